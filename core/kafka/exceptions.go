@@ -1,5 +1,7 @@
 package kafka
 
+import "cmp"
+
 // This file maps Kafka's protocol error codes to their Java exception classes and default messages.
 
 // exception is the Java exception class and default message of a protocol error code.
@@ -39,6 +41,18 @@ var exceptions = map[Error]exception{
 	INVALID_TOPIC_EXCEPTION: {
 		"InvalidTopicException",
 		"The request attempted to perform an operation on an invalid topic.",
+	},
+	NETWORK_EXCEPTION: {
+		"NetworkException",
+		"The server disconnected before a response was received.",
+	},
+	NOT_ENOUGH_REPLICAS: {
+		"NotEnoughReplicasException",
+		"Messages are rejected since there are fewer in-sync replicas than required.",
+	},
+	NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
+		"NotEnoughReplicasAfterAppendException",
+		"Messages are written to the log, but to fewer in-sync replicas than required.",
 	},
 	TOPIC_ALREADY_EXISTS: {
 		"TopicExistsException",
@@ -131,6 +145,9 @@ func (e Error) Exception() string {
 	}
 	return e.Error()
 }
+
+// ExceptionName is like Exception, without the package.
+func (e Error) ExceptionName() string { return cmp.Or(exceptions[e].class, e.Error()) }
 
 // Message returns Kafka's default message for the code. It mirrors Errors.message.
 func (e Error) Message() string { return exceptions[e].message }

@@ -60,6 +60,47 @@ var brokerCommands = []command{
 		run:    onBroker((*sim.Simulation).ResumeBroker),
 	},
 	{
+		name:   "broker isolate",
+		params: []script.Param{brokerParam},
+		help:   "Cuts broker N off from ZooKeeper and the other brokers. Clients still reach it.",
+		run:    onBroker((*sim.Simulation).Isolate),
+	},
+	{
+		name:   "broker reconnect",
+		params: []script.Param{brokerParam},
+		help:   "Undoes broker isolate.",
+		run:    onBroker((*sim.Simulation).Reconnect),
+	},
+	{
+		name:   "broker power-loss",
+		params: []script.Param{brokerParam, one("COUNT", script.Int)},
+		help:   "Crashes broker N, and each of its logs loses its last COUNT records.",
+		run: func(r *Run, line *script.Line) error {
+			if line.Int("COUNT") < 0 {
+				return errors.New("the record count must not be negative")
+			}
+			return r.simulation.LosePower(brokerOf(line), line.Int("COUNT"))
+		},
+	},
+	{
+		name:   "broker wipe",
+		params: []script.Param{brokerParam},
+		help:   "Erases the disk of the stopped broker N, so that it restarts without any logs.",
+		run:    onBroker((*sim.Simulation).WipeDisk),
+	},
+	{
+		name:   "net cut",
+		params: []script.Param{brokerParam, one("PEER", script.Broker)},
+		help:   "Drops all traffic between brokers N and PEER, in both directions and on any connection.",
+		run:    setLinkCut(true),
+	},
+	{
+		name:   "net heal",
+		params: []script.Param{brokerParam, one("PEER", script.Broker)},
+		help:   "Undoes net cut.",
+		run:    setLinkCut(false),
+	},
+	{
 		name:   "broker config",
 		params: []script.Param{brokerParam, optionsParam},
 		help:   "Sets server.properties entries for the next start of broker N.",
@@ -79,6 +120,12 @@ var brokerCommands = []command{
 		help:   "Alias for broker start.",
 		run:    onBroker((*sim.Simulation).StartBroker),
 	},
+}
+
+func setLinkCut(cut bool) handler {
+	return func(r *Run, line *script.Line) error {
+		return r.simulation.SetLinkCut(brokerOf(line), kafka.BrokerID(line.Int("PEER")), cut)
+	}
 }
 
 // bounce restarts a broker while the controller's process is paused. When the controller resumes,

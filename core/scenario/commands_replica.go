@@ -1,8 +1,6 @@
 package scenario
 
 import (
-	"fmt"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
@@ -10,15 +8,9 @@ import (
 
 // This file implements the script commands that affect replication, and builds their requests.
 
-// replicaCommands are the script commands that affect replication: they produce records, stall
-// followers, impersonate brokers and fail log directories.
+// replicaCommands are the script commands that affect replication: they stall followers,
+// impersonate brokers and fail log directories.
 var replicaCommands = []command{
-	{
-		name:    "produce",
-		params:  []script.Param{partitionParam, optional(one("COUNT", script.Int))},
-		help:    "Produces COUNT records (default 1) to the partition leader with acks=1.",
-		request: produceRequest,
-	},
 	{
 		name:   "lag",
 		params: []script.Param{brokerParam, partitionParam},
@@ -71,22 +63,6 @@ var replicaCommands = []command{
 			return r.simulation.FailLogDir(brokerOf(line), int(line.Int("DIR")))
 		},
 	},
-}
-
-func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
-	arg, _ := line.Arg("T-P")
-	tp, records := partitionOf(arg), int64(1)
-	if n, ok := line.Arg("COUNT"); ok {
-		records = n.Int
-	}
-	leader := s.Leader(tp)
-	switch {
-	case records < 1:
-		return AdminRequest{}, fmt.Errorf("invalid record count %d (want at least 1)", records)
-	case leader == kafka.NoBroker:
-		return AdminRequest{}, fmt.Errorf("%s has no leader to produce to", tp)
-	}
-	return toBroker(leader, request.Produce{TopicPartition: tp, Records: records}, tp.String())
 }
 
 func alterIsrRequest(s ClusterState, line *script.Line) (AdminRequest, error) {

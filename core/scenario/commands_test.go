@@ -102,15 +102,24 @@ expect not broker[2].up
 
 func TestCommandErrors(t *testing.T) {
 	for line, want := range map[string]string{
-		"elect preferred t-0 *":       "* cannot be combined with other partitions",
-		"produce x-0":                 "x-0 has no leader to produce to",
-		"config set users/a x=y":      "the value of quota x is not a number",
-		"config set brokers/one a=b":  `invalid broker ID "one" (want a number or <default>)`,
-		"request shutdown 3 E3.2":     "broker 3 has registered 1 times; there is no registration 2",
-		"lag 3 x-0":                   "broker 3 does not follow x-0; only a follower can lag",
-		"logdir fail 2 2":             "broker 2 has no log directory 2 (want 0 to 1)",
-		"logdir block 9 0 x-0":        "no broker 9; the cluster has [1 2 3]",
-		"cluster brokers=1 logdirs=x": "the cluster is already defined; cluster must be the first command",
+		"elect preferred t-0 *":            "* cannot be combined with other partitions",
+		"produce x-0 acks=2":               `invalid acks "2"`,
+		"produce x-0 broker=9":             "no broker 9",
+		"produce x-0 retries=1":            `unknown option "retries"`,
+		"producer start p x-0 every=0s":    "invalid interval",
+		"producer start p x-0 linger.ms=5": `unsupported producer config "linger.ms"`,
+		"producer start produce x-0":       "invalid producer name",
+		"producer stop p":                  "producer p is not running",
+		"broker reconnect 1":               "broker 1 is not isolated",
+		"net cut 1 1":                      "a link needs two brokers",
+		"net heal 2 1":                     "is not cut",
+		"config set users/a x=y":           "the value of quota x is not a number",
+		"config set brokers/one a=b":       `invalid broker ID "one" (want a number or <default>)`,
+		"request shutdown 3 E3.2":          "broker 3 has registered 1 times; there is no registration 2",
+		"lag 3 x-0":                        "broker 3 does not follow x-0; only a follower can lag",
+		"logdir fail 2 2":                  "broker 2 has no log directory 2 (want 0 to 1)",
+		"logdir block 9 0 x-0":             "no broker 9; the cluster has [1 2 3]",
+		"cluster brokers=1 logdirs=x":      "the cluster is already defined; cluster must be the first command",
 	} {
 		r, err := scenario.Start(scenario.Inputs{Script: threeBrokers + line + "\n"},
 			scenario.Options{Store: zkmem.New(zkmem.Options{})})

@@ -41,8 +41,9 @@ var timeCommands = []command{
 	{
 		name:   "until",
 		params: []script.Param{exprParam},
-		help:   "Runs until EXPR is true, and fails if the simulation becomes idle first.",
-		run:    (*Run).untilTrue,
+		help: "Runs until EXPR is true, and fails if the simulation becomes idle first. A running " +
+			"producer gets six more minutes.",
+		run: (*Run).untilTrue,
 	},
 	{
 		name: "run",
@@ -80,6 +81,10 @@ func (r *Run) untilIdle(*script.Line) error {
 	return nil
 }
 
+// maxProducingMS limits how long "until" waits in a cluster that is idle but for its producers. It
+// exceeds all of a producer's default timeouts.
+const maxProducingMS = 6 * 60_000
+
 func (r *Run) untilTrue(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
@@ -87,6 +92,10 @@ func (r *Run) untilTrue(line *script.Line) error {
 	r.until, r.reached = line.Expr, line.Expr.True(r.Scope())
 	defer func() { r.until = nil }()
 	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
+		return err
+	}
+	stop := func() bool { return r.reached || r.aborted() }
+	if err := r.simulation.RunWhileProducing(maxProducingMS, r.actionLimit(), stop); err != nil {
 		return err
 	}
 	if !r.reached && r.violated == nil {

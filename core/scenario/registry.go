@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk"
 )
@@ -19,6 +20,7 @@ var registry = slices.Concat(
 	topicCommands,
 	configCommands,
 	toolCommands,
+	producerCommands,
 	replicaCommands,
 	zookeeperCommands,
 	clientCommands,
@@ -94,6 +96,9 @@ func (c command) execute(r *Run, line *script.Line) error {
 	call, err := c.request(r.simulation, line)
 	if err != nil {
 		return err
+	}
+	if produce, ok := call.Request.(request.Produce); ok {
+		return r.simulation.Produce(call.To, produce)
 	}
 	if call.To == kafka.NoBroker {
 		r.simulation.SendToController(call.Request, call.Entity)

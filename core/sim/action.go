@@ -5,6 +5,7 @@ import (
 	"container/heap"
 	"strconv"
 
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 )
 
@@ -42,6 +43,7 @@ type Action struct {
 	thread     *thread
 	pipe       *pipe
 	exchange   *exchange         // set if it delivers a Kafka request
+	responseTo *exchange         // set if it delivers a Kafka response
 	zkRequest  *zkRequest        // set if it delivers a ZooKeeper request
 	reconnects *session          // set if it reconnects a session
 	background bool              // does not prevent the simulation from being idle
@@ -72,6 +74,12 @@ func (a *Action) targetProcess() *process {
 		return a.exchange.sim.processes[a.exchange.conn.To.String()]
 	}
 	return a.proc
+}
+
+// carriesRecords reports whether the action belongs to the traffic that a steady producer causes.
+func (a *Action) carriesRecords() bool {
+	x := cmp.Or(a.exchange, a.responseTo)
+	return x != nil && (x.from.isProducer || x.request.Kind() == request.FetchAPI)
 }
 
 // Droppable reports whether DropAction accepts the action.

@@ -38,6 +38,7 @@ type machine struct {
 	disk       *broker.Disk
 	server     *server.Server // nil while the broker is not running
 	proc       *process
+	isolated   bool
 	exitReason string  // the error with which the last process exited
 	epochs     []int64 // broker epochs of its registrations, in order
 }
@@ -67,7 +68,7 @@ func (sim *Simulation) boot(m *machine) {
 	p := sim.newProcess(m.ID.String(), m.Skew)
 	m.exitReason = ""
 	m.disk.Restart()
-	m.proc = p
+	m.proc, p.machine = p, m
 	props := sim.props(m)
 	m.server = server.New(server.Config{
 		ID:         m.ID,

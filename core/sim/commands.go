@@ -22,8 +22,10 @@ func (sim *Simulation) command(event env.TraceEvent, f func()) {
 	}
 	sim.withContext(&causalContext{thread: "admin"}, func() {
 		sim.emit(event)
+		sim.lastChangeMS = sim.now
 		f()
 		sim.wakeReadyThreads()
+		sim.checkRecords()
 	})
 }
 
@@ -197,6 +199,9 @@ func (sim *Simulation) HealSession(id kafka.BrokerID) error {
 	if err != nil {
 		return err
 	}
+	if sim.Isolated(id) {
+		return fmt.Errorf(`broker %d is isolated; use "broker reconnect %[1]d"`, id)
+	}
 	sim.command(brokerEvent(id, events.HealSession{Broker: id}), s.reconnect)
 	return nil
 }
@@ -230,6 +235,9 @@ func (sim *Simulation) SetGuard(name string, on bool) error {
 		return fmt.Errorf("unknown guard %s; available guards: %v", name, env.Guards())
 	}
 	sim.guards[name] = on
+	if !on {
+		sim.records.noteRisk("", events.RemovedGuardRisk)
+	}
 	sim.command(env.TraceEvent{
 		Data:    events.SetGuard{Name: name, On: on},
 		Entity:  "guard." + name,

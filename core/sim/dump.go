@@ -25,9 +25,12 @@ type walker interface {
 func (sim *Simulation) Dump(d *state.Changes) {
 	sim.dumpStore(d)
 	for _, key := range slices.Sorted(maps.Keys(sim.exchanges)) {
-		x := sim.exchanges[key]
-		d.Add(request.DocumentChanges(x.request, x.state, x.channel, x.id)...)
+		if x := sim.exchanges[key]; !x.from.isProducer {
+			d.Add(request.DocumentChanges(x.request, x.state, x.channel, x.id)...)
+		}
 	}
+	sim.dumpProducers(d)
+	sim.dumpNetwork(d)
 	sim.dumpEnsemble(d)
 	for _, target := range slices.Sorted(maps.Keys(sim.held)) {
 		d.Add(state.Hold(target).Set(true))

@@ -117,7 +117,7 @@ func (sim *Simulation) LoseQuorum() error {
 		for _, s := range sim.allSessions {
 			if s.server == state.SessionConnected {
 				s.disconnect()
-				s.deferUntilQuorum(s.reconnect)
+				s.deferUntilReachable(s.reconnect)
 			}
 			s.suspendExpiry()
 		}
@@ -154,22 +154,27 @@ func (sim *Simulation) RegainQuorum() error {
 				s.stopHeartbeats()
 			}
 		}
-		due := sim.quorumRetries
-		sim.quorumRetries = nil
-		for _, retry := range due {
-			retry()
-		}
+		sim.retryConnections()
 	})
 	return nil
 }
 
-// deferUntilQuorum reports whether the quorum is lost and, if so, arranges for retry to run after
-// it is restored.
-func (s *session) deferUntilQuorum(retry func()) bool {
-	if s.sim.noQuorum {
-		s.sim.quorumRetries = append(s.sim.quorumRetries, func() { s.scheduleReconnect(retry) })
+// deferUntilReachable reports whether the quorum is lost or the client is isolated and, if so, arranges
+// for retry to run after that may have changed.
+func (s *session) deferUntilReachable(retry func()) bool {
+	unreachable := s.sim.noQuorum || s.proc.machine != nil && s.proc.machine.isolated
+	if unreachable {
+		s.sim.connectionRetries = append(s.sim.connectionRetries, func() { s.scheduleReconnect(retry) })
 	}
-	return s.sim.noQuorum
+	return unreachable
+}
+
+func (sim *Simulation) retryConnections() {
+	due := sim.connectionRetries
+	sim.connectionRetries = nil
+	for _, retry := range due {
+		retry()
+	}
 }
 
 // scheduleReconnect runs retry after the client library's reconnect delay.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
@@ -34,6 +35,11 @@ func Invariants() []Invariant {
 			Description: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
 		},
 		{Name: "one-controller", Description: "Each controller epoch has at most one controller."},
+		{
+			Name: "committed-records-kept",
+			Description: "No record acknowledged with acks=all is lost, unless there was an unclean election, " +
+				"lost storage, a topic deletion, a removed guard, a forged request or a hand-edited znode.",
+		},
 		{
 			Name: "leader-role-applied",
 			Description: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
@@ -73,6 +79,9 @@ func NewChecker() *Checker { return &Checker{map[string]cachedTopic{}} }
 // values that the event changed. Assign it to trace.Recorder.Check.
 func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 	var violations []string
+	if lost, ok := event.Data.(events.RecordsLost); ok && lost.Acks == kafka.AcksAll && lost.Risk == "" {
+		violations = append(violations, "committed-records-kept")
+	}
 	for _, d := range event.Diff {
 		switch {
 		case anyZnodeData.Matches(d.Path):

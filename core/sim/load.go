@@ -205,6 +205,9 @@ func (l loader) restore(nodes zktree.Tree) {
 		nodes[i].Owner = l.sessions[node.Owner].id
 	}
 	zxid, err := l.store.Restore(StartTimeMS, nodes)
+	for _, node := range nodes {
+		l.sim.records.observeWrite([]zk.Node{{Path: node.Path, Data: node.Data}}, false)
+	}
 	l.sim.zxid = zxid
 	l.sim.fail(err)
 }

@@ -35,6 +35,7 @@ type exchange struct {
 	to         *process // set on delivery
 	state      state.RequestState
 	responded  bool
+	abandoned  bool // see abandonCutRequests
 	done       func(request.Response, error)
 	connection *connection
 	response   *Action // set while the response waits behind an earlier one
@@ -99,7 +100,7 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 	}
 	sim.exchanges[x.channel+"/"+id] = x
 	sim.notifyListener(x, nil, false)
-	if sim.tracing() {
+	if x.isTraced() {
 		if path := state.Request(x.channel, id); path.Exists(sim.config.Recorder.Doc()) { // traced when it was queued
 			sim.tracer.Stage(path.State().Set(x.state))
 		} else {
@@ -140,6 +141,8 @@ func (n network) Drop(c request.Conn) {
 	delete(n.proc.sim.connections, connectionKey{n.proc, c})
 }
 
+func (x *exchange) isTraced() bool { return x.sim.tracing() && !x.from.isProducer }
+
 func (x *exchange) describe() events.Request {
 	return events.Request{API: x.request.Kind(), To: x.conn.To}
 }
@@ -148,6 +151,10 @@ func (x *exchange) describe() events.Request {
 func (x *exchange) deliver() {
 	sim := x.sim
 	sim.context.thread = x.channel
+	if x.abandoned {
+		x.drop(events.RequestLost{Request: x.describe()})
+		return
+	}
 	to := sim.processes[x.conn.To.String()]
 	if to == nil || to.handler == nil {
 		x.drop(events.ConnectionRefused{Request: x.describe()})
@@ -155,7 +162,7 @@ func (x *exchange) deliver() {
 	}
 	x.to, x.state = to, state.RequestDelivered
 	to.pending = append(to.pending, x)
-	if sim.tracing() {
+	if x.isTraced() {
 		sim.tracer.Stage(state.Request(x.channel, x.id).State().Set(x.state))
 		sim.tracer.Emit(x.label, events.NewRequestDelivered(x.request, x.conn.To))
 	}
@@ -184,7 +191,9 @@ func (x *exchange) abort() {
 // drop fails a request that was never delivered.
 func (x *exchange) drop(data events.Event) {
 	x.responded = true
-	x.sim.emit(env.TraceEvent{Data: data, Thread: x.channel, Entity: x.label})
+	if x.isTraced() {
+		x.sim.emit(env.TraceEvent{Data: data, Thread: x.channel, Entity: x.label})
+	}
 	x.respond(nil, ErrConnection)
 }
 
@@ -200,13 +209,14 @@ func (x *exchange) respond(r request.Response, err error) {
 		number:      int(sim.sequence) + 1,
 		cause:       sim.context.last(),
 		proc:        x.from,
+		responseTo:  x,
 	}
 	action.run = func() {
 		x.connection.complete(x)
 		delete(sim.exchanges, x.channel+"/"+x.id)
 		sim.notifyListener(x, r, err != nil)
 		sim.context.thread = x.channel
-		if sim.tracing() {
+		if x.isTraced() {
 			sim.tracer.Stage(state.Request(x.channel, x.id).Unset())
 			sim.tracer.Emit(x.label, events.NewRequestCompleted(x.request.Kind(), x.conn.To, r, err))
 		}

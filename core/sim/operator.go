@@ -184,6 +184,9 @@ func firstError(r request.Response) string {
 // send sends an admin request. Each represents a separate client, so responses can arrive in any
 // order.
 func (o *operator) send(to kafka.BrokerID, r request.Request, done func(request.Response, error)) {
+	if api := r.Kind(); api == request.AlterIsrAPI || api == request.ControlledShutdownAPI {
+		o.proc.sim.records.noteRisk("", events.ForgedRequestRisk)
+	}
 	o.requests++
 	network{o.proc}.Send(request.Conn{To: to, Address: endpoint(to), Purpose: "api"},
 		"a"+strconv.Itoa(o.requests), r, done)

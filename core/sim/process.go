@@ -15,12 +15,14 @@ import (
 // This file gives each simulated program, such as a broker, its clock, timers, threads and event
 // logging, and stops them when the program exits.
 
-// process is a simulated OS process: a broker, a standalone client or the operator. It implements
-// env.Env, providing threads, timers, a clock and tracing.
+// process is a simulated OS process: a broker, a producer, a standalone client or the operator. It
+// implements env.Env, providing threads, timers, a clock and tracing.
 type process struct {
 	sim        *Simulation
-	name       string // "0", "admin"
-	skew       int64  // clock offset from virtual time, in ms
+	name       string   // "0", "admin"
+	skew       int64    // clock offset from virtual time, in ms
+	machine    *machine // set for a broker
+	isProducer bool     // its requests are not traced; it has events of its own
 	paused     bool
 	dead       bool
 	signal     func() // handles a SIGTERM that arrived while paused

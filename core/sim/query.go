@@ -16,7 +16,10 @@ import (
 // Settled reports whether the simulation is idle with nothing held, paused, lagging or
 // disconnected. Only then can caches be expected to agree with ZooKeeper.
 func (sim *Simulation) Settled() bool {
-	if len(sim.held)+len(sim.lagging) > 0 || sim.noQuorum || !sim.Idle() {
+	if len(sim.held)+len(sim.lagging)+len(sim.cutLinks) > 0 || sim.noQuorum || !sim.Idle() {
+		return false
+	}
+	if slices.ContainsFunc(sim.Brokers(), sim.Isolated) {
 		return false
 	}
 	for _, p := range sim.processes {
@@ -91,15 +94,9 @@ func (sim *Simulation) PartitionCount(topic string) int {
 	return 0
 }
 
-// Leader returns a partition's leader according to the metadata cache of the first responsive
-// broker, or kafka.NoBroker.
+// Leader returns a partition's leader according to ZooKeeper, or kafka.NoBroker.
 func (sim *Simulation) Leader(tp kafka.TopicPartition) kafka.BrokerID {
-	if b := sim.firstResponsiveBroker(); b != nil {
-		if p, known := b.CachedPartition(tp); known && p.Leader >= 0 {
-			return p.Leader
-		}
-	}
-	return kafka.NoBroker
+	return sim.records.storedLeader(tp)
 }
 
 func (sim *Simulation) firstResponsiveBroker() *broker.Broker {

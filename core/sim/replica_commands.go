@@ -85,18 +85,3 @@ func (sim *Simulation) machineWithDir(id kafka.BrokerID, dir int) (*machine, err
 func (sim *Simulation) commandInProcess(m *machine, event env.TraceEvent, f func()) {
 	sim.command(event, func() { sim.withContext(sim.context.fork(m.proc.name), f) })
 }
-
-// Produce appends n records to the log of a partition's leader, like a producer with acks=1.
-func (sim *Simulation) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
-	code := kafka.NOT_LEADER_OR_FOLLOWER
-	sim.command(env.TraceEvent{Data: events.AppendRecords{Partition: tp, Records: n}, Entity: tp.String()}, func() {
-		for _, id := range sim.Brokers() {
-			m := sim.brokers[id]
-			if m.server == nil || m.proc.paused || code == kafka.NONE {
-				continue
-			}
-			sim.withContext(sim.context.fork(m.proc.name), func() { code = m.server.Broker().Append(tp, n) })
-		}
-	})
-	return code
-}

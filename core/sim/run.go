@@ -4,14 +4,27 @@ import "fmt"
 
 // Run loops that drive a simulation until it is idle or a given time has passed.
 
-// Idle reports whether only blocked actions and background timers remain. Background timers are
-// periodic tasks and retries that could go on forever.
+// catchUpMS is how long producers get to react to a change: a few of their retries.
+const catchUpMS = 300
+
+// Idle reports whether only blocked actions and background work remain. Background work could go on
+// forever: periodic tasks, retries, and the writes of a steady producer once it has had time to react
+// to the last change. A producer that has been stopped is waited for, since all its records end in time.
 func (sim *Simulation) Idle() bool {
-	if sim.peek() == nil {
+	next := sim.peek()
+	if next == nil {
 		return true
 	}
+	producing, recent := false, next.Due <= sim.lastChangeMS+catchUpMS
+	for _, app := range sim.applications { // order is irrelevant
+		if app.isWaiting() && (recent || app.stopTick == nil) {
+			return false
+		}
+		producing = producing || app.stopTick != nil
+	}
 	for _, action := range sim.queue {
-		if !action.done && !action.background && !sim.blocked(action) {
+		steady := producing && !recent && action.carriesRecords()
+		if !action.done && !action.background && !steady && !sim.blocked(action) {
 			return false
 		}
 	}
@@ -52,6 +65,15 @@ func (sim *Simulation) RunToIdle(limit int, stop func() bool) error {
 
 // Advance moves virtual time forward by ms milliseconds, running every action that becomes due.
 func (sim *Simulation) Advance(ms int64) error { return sim.advance(ms, 0, nil) }
+
+// RunWhileProducing is like Advance with limit and stop as in RunToIdle, but it does nothing unless a
+// producer is running.
+func (sim *Simulation) RunWhileProducing(ms int64, limit int, stop func() bool) error {
+	if len(sim.Producers()) == 0 {
+		return nil
+	}
+	return sim.advance(ms, limit, stop)
+}
 
 // advance implements Advance, with limit and stop as in RunToIdle.
 func (sim *Simulation) advance(ms int64, limit int, stop func() bool) error {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"container/heap"
 	"fmt"
 
@@ -55,6 +56,9 @@ func (sim *Simulation) Deliver(id string) error {
 	}
 	if p := action.targetProcess(); p != nil && p.paused {
 		return fmt.Errorf("cannot deliver %s: broker %s is paused; resume it first", id, p.name)
+	}
+	if x := cmp.Or(action.exchange, action.responseTo); x != nil && sim.isCutOff(x) {
+		return fmt.Errorf("cannot deliver %s across a network partition; heal it first", id)
 	}
 	action.Due = sim.now
 	sim.execute(action)

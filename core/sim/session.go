@@ -88,7 +88,7 @@ func (p *process) newSession(owner zk.Owner, o zk.Options) *session {
 
 // connect handles the connect request on the server.
 func (s *session) connect() {
-	if s.deferUntilQuorum(s.connect) {
+	if s.deferUntilReachable(s.connect) {
 		return
 	}
 	s.sim.context.thread = "zk"

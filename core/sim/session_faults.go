@@ -132,7 +132,7 @@ func (s *session) reconnect() {
 		s.in.push(&Action{Kind: StateToClient, Description: "reconnect", proc: s.proc, reconnects: s, run: s.reconnect})
 		return
 	}
-	if s.deferUntilQuorum(s.reconnect) {
+	if s.deferUntilReachable(s.reconnect) {
 		return
 	}
 	if s.server != state.SessionDisconnected {

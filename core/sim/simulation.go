@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"container/heap"
 	"fmt"
 	"maps"
@@ -9,6 +10,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -69,7 +71,12 @@ type Simulation struct {
 	fixes             map[string]bool     // disabled if absent
 	repliesToLose     map[string][]string // paths passed to LoseReply, by process
 	operator          *operator
-	refusal           string             // see Refusal
+	refusal           string                  // see Refusal
+	applications      map[string]*application // including stopped ones
+	produced          int64                   // records sent by Produce
+	records           recordTracker
+	lastChangeMS      int64 // see Idle
+	cutLinks          map[link]bool
 	clients           map[string]*client // open standalone clients
 	lagging           map[int]bool       // lagging ZooKeeper followers
 	loading           bool               // see Load
@@ -77,7 +84,7 @@ type Simulation struct {
 	deferWakeups      bool // see SetDeferredWakeups
 	containerCheckDue bool
 	containerChecks   int
-	quorumRetries     []func()      // run when the quorum is restored
+	connectionRetries []func()      // run when the quorum is restored or a broker is no longer isolated
 	listener          func(Message) // see Listen
 }
 
@@ -97,6 +104,11 @@ func New(cfg Config) *Simulation {
 		repliesToLose:    map[string][]string{},
 		lagging:          map[int]bool{},
 		clients:          map[string]*client{},
+		applications:     map[string]*application{},
+		cutLinks:         map[link]bool{},
+		records: recordTracker{
+			counts: map[string]*recordCounts{}, stateData: map[string][]byte{}, risks: map[string]events.Risk{},
+		},
 	}
 	sim.rng, sim.tracer.Sink = splitMix64{cfg.Seed}, traceSink{sim}
 	sim.context = &causalContext{thread: "world"}
@@ -144,9 +156,12 @@ func (sim *Simulation) Threads() int { return sim.threads }
 // Batches returns the number of pipelined request batches sent to ZooKeeper so far.
 func (sim *Simulation) Batches() int { return sim.batches }
 
-// blocked reports whether an action is held or its process is paused.
+// blocked reports whether an action is held or cut off, or its process is paused.
 func (sim *Simulation) blocked(action *Action) bool {
 	if p := action.targetProcess(); p != nil && p.paused {
+		return true
+	}
+	if x := cmp.Or(action.exchange, action.responseTo); x != nil && sim.isCutOff(x) {
 		return true
 	}
 	if len(sim.held) == 0 {
@@ -199,6 +214,9 @@ func (sim *Simulation) execute(action *Action) {
 	defer sim.finishAction()
 	action.done = true
 	sim.now = max(sim.now, action.Due)
+	if !action.background && !action.carriesRecords() {
+		sim.lastChangeMS = sim.now
+	}
 	if action.pipe != nil {
 		action.pipe.pop()
 	}
@@ -215,6 +233,7 @@ func (sim *Simulation) execute(action *Action) {
 			sim.threadExited = false
 			sim.reap()
 		}
+		sim.checkRecords()
 	})
 }
 

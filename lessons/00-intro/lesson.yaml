@@ -26,8 +26,8 @@ runs:
       clock +62s
     steps:
       - id: brokers
-        from: event.args.api = Produce
-        at: event.name = AdminResponseReceived
+        from: event.name = Produce
+        at: event.name = RecordsAcknowledged
         show:
           hide: [zookeeper, controller]
           messages: [Produce request]
@@ -48,7 +48,7 @@ runs:
           --replica-assignment 1:2:0,2:0:1
         defines: [topic, partition, replica, replication-factor, leader, follower]
       - id: replication
-        from: event.name = SendAdminRequest
+        from: event.name = Produce
         at: broker[0].log[orders-0] = 3 and broker[2].log[orders-0] = 3
         show:
           partitions: [orders-0]

@@ -108,7 +108,7 @@ runs:
         happens:
           - event.name = AdminResponseReceived
       - id: writes
-        from: event.name = SendAdminRequest
+        from: event.name = Produce
         at: broker[2].log[orders-0] = 8
         show:
           writes: [orders-0]

@@ -102,6 +102,7 @@ func translateFiles(source, dir string, names ...string) (string, error) {
 func stateTypes(coreDir string) (string, error) {
 	schema, err := tsgen.Translate(filepath.Join(coreDir, "kafka", "state", "schema.go"), map[string]string{
 		"document":             "State",
+		"kafka.Acks":           "'0' | '1' | 'all'",
 		"kafka.BrokerID":       "number",
 		"kafka.TopicPartition": "string",
 		"kafka.PartitionState": "string",

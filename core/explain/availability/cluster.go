@@ -3,6 +3,7 @@ package availability
 // This file decides whether a partition is writable in one state of the cluster.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -101,15 +102,20 @@ var (
 	anyLeadership = state.Context(state.Any).Leadership(state.Any)
 	anyConfig     = state.Config(state.Any, zkdata.ConfigTypeTopics, state.Any)
 
-	roleInput      = anyReplica.Role()
-	znodeInput     = anyZnode.Data()
-	replicaInputs  = []state.Node{anyReplica.Leader().Node, anyReplica.LeaderEpoch().Node, anyReplica.ISR().Node}
+	roleInput     = anyReplica.Role()
+	znodeInput    = anyZnode.Data()
+	holdInput     = state.Hold(state.Any)
+	replicaInputs = []state.Node{ // the keys of each are a broker and a partition
+		anyReplica.Leader().Node, anyReplica.LeaderEpoch().Node, anyReplica.ISR().Node,
+		anyBroker.Lagging().At(state.Any).Node,
+	}
 	electionInputs = []state.Node{
 		state.Controller(state.Any).IsActive().Node, state.Context(state.Any).Epoch().Node,
 		state.Znode(zkdata.ControllerPath).Data().Node, state.Znode(zkdata.ControllerEpochPath).Data().Node,
 	}
-	brokerInputs = []state.Node{ // the only key of each is a broker
-		anyBroker.Up().Node, anyBroker.MinISR().Node, state.Hold(state.Any).Node, state.RemoteBroker(state.Any).Node,
+	brokerInputs = []state.Node{ // the first key of each is a broker
+		anyBroker.Up().Node, anyBroker.MinISR().Node, state.RemoteBroker(state.Any).Node,
+		state.IsolatedBroker(state.Any).Node, state.CutLink(state.Any, state.Any).Node,
 		state.BrokerConfig(state.Any, minISRKey).Node,
 	}
 )
@@ -129,7 +135,10 @@ func (c *cluster) set(path state.Path, value any) {
 		defer c.indexReplica(keys[0], keys[1]) // reads the new value
 		c.affected = append(c.affected, keys[1])
 	case find(replicaInputs) >= 0:
-		c.affected = append(c.affected, anyReplica.Keys(path)[1])
+		c.affected = append(c.affected, replicaInputs[find(replicaInputs)].Keys(path)[1])
+	case holdInput.Matches(path): // a paused broker, or a connection such as net.2>1.fetch
+		sender, _, _ := strings.Cut(strings.TrimPrefix(holdInput.Keys(path)[0], "net."), ">")
+		c.affect("broker/" + sender)
 	case find(brokerInputs) >= 0:
 		c.affect("broker/" + brokerInputs[find(brokerInputs)].Keys(path)[0])
 	case anyZnode.Matches(path) && strings.HasPrefix(anyZnode.Keys(path)[0], registrationPrefix):
@@ -170,19 +179,26 @@ func (c *cluster) status(partition string) Status {
 	if c.isRemote(recorded) {
 		return c.remoteStatus(recorded)
 	}
-	leader, acting := c.actingLeader(partition)
-	if !acting {
-		return Status{Exists: true, Broker: int(max(recorded, -1)), Reason: c.whyNotLeading(recorded, partition)}
+	leaders := c.actingLeaders(partition)
+	status := Status{Exists: true, Broker: int(max(recorded, -1))}
+	if i := slices.IndexFunc(leaders, func(id kafka.BrokerID) bool { return id != recorded }); i >= 0 {
+		status.StaleLeader = leaders[i].String()
+	}
+	if len(leaders) == 0 || recorded < 0 { // new producers do not find a leader that ZooKeeper has dropped
+		status.Reason = c.whyNotLeading(recorded, partition)
+		return status
+	}
+	leader := leaders[0]
+	if slices.Contains(leaders, recorded) {
+		leader = recorded
 	}
 	isr := replica(leader, partition).ISR().Get(c.doc)
 	waiting := slices.ContainsFunc(isr, func(follower kafka.BrokerID) bool {
-		followed, ok := replica(follower, partition).Leader().Lookup(c.doc)
-		return !c.isRemote(follower) && (!c.running(follower) || !ok || followed != leader)
+		return follower != leader && !c.isRemote(follower) && !c.fetches(follower, leader, partition)
 	})
-	status := Status{Exists: true, Broker: int(leader)}
-	switch {
-	case waiting && leader != recorded:
-		// Only the recorded leader can shrink the ISR, so this one would wait forever.
+	switch status.Broker = int(leader); {
+	case leader != recorded && (waiting || !slices.Contains(isr, recorded)):
+		// Only the recorded leader can shrink the ISR, and what it does not fetch is lost.
 		status.Reason = StaleLeader
 	case len(isr) < c.minISR(leader.String(), topicOf(partition)):
 		status.Reason = MinISR
@@ -190,6 +206,19 @@ func (c *cluster) status(partition string) Status {
 		status.Writable, status.Delayed = true, waiting
 	}
 	return status
+}
+
+// fetches reports whether a follower's fetches reach a leader and are accepted.
+func (c *cluster) fetches(follower, leader kafka.BrokerID, partition string) bool {
+	own, from, to := replica(follower, partition), follower.String(), leader.String()
+	followed, ok := own.Leader().Lookup(c.doc)
+	isHeld := slices.ContainsFunc(state.Holds.Names(c.doc), func(target string) bool {
+		return strings.HasPrefix(target, state.FetchConnection(from, to))
+	})
+	return ok && followed == leader && c.running(follower) &&
+		own.LeaderEpoch().Get(c.doc) == replica(leader, partition).LeaderEpoch().Get(c.doc) &&
+		!state.Broker(from).Lagging().Has(c.doc, partition) && !isHeld && !state.CutLink(from, to).Exists(c.doc) &&
+		!state.IsolatedBrokers.Has(c.doc, from) && !state.IsolatedBrokers.Has(c.doc, to)
 }
 
 // isRemote reports whether a broker belongs to another process, even if it has never been seen.
@@ -207,18 +236,18 @@ func (c *cluster) remoteStatus(leader kafka.BrokerID) Status {
 	return status
 }
 
-// actingLeader returns the running broker that leads a partition with the highest leader epoch.
-func (c *cluster) actingLeader(partition string) (leader kafka.BrokerID, ok bool) {
-	var highest int32
-	for _, key := range slices.Sorted(maps.Keys(c.leaders[partition])) {
-		id, err := strconv.ParseInt(key, 10, 32)
-		broker := kafka.BrokerID(id)
-		epoch := replica(broker, partition).LeaderEpoch().Get(c.doc)
-		if err == nil && c.running(broker) && (!ok || epoch > highest) {
-			leader, highest, ok = broker, epoch, true
+// actingLeaders returns the running brokers that lead a partition, highest leader epoch first.
+func (c *cluster) actingLeaders(partition string) (leaders []kafka.BrokerID) {
+	for key := range c.leaders[partition] {
+		if id, err := strconv.ParseInt(key, 10, 32); err == nil && c.running(kafka.BrokerID(id)) {
+			leaders = append(leaders, kafka.BrokerID(id))
 		}
 	}
-	return leader, ok
+	epoch := func(id kafka.BrokerID) int32 { return replica(id, partition).LeaderEpoch().Get(c.doc) }
+	slices.SortFunc(leaders, func(a, b kafka.BrokerID) int {
+		return cmp.Or(cmp.Compare(epoch(b), epoch(a)), cmp.Compare(a, b))
+	})
+	return leaders
 }
 
 // whyNotLeading explains why the leader that ZooKeeper records does not accept writes.

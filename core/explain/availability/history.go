@@ -37,10 +37,41 @@ type Status struct {
 	Remote bool
 	// Broker is the broker that a producer would send to, or -1.
 	Broker int
+	// StaleLeader is a running broker that acts as the leader although ZooKeeper does not name it, if any.
+	StaleLeader string
 	// Reason says why an existing partition is not writable.
 	Reason string
 	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
 	DownMS int64
+}
+
+// Interruption classifies the times at which writes do not simply succeed, by what a producer sees.
+type Interruption string
+
+// The kinds of interruptions.
+const (
+	Leaderless Interruption = "leaderless" // no broker acknowledges a write
+	Disputed   Interruption = "disputed"   // only a stale leader does
+	Rejecting  Interruption = "rejecting"  // writes with acks=all fail with NOT_ENOUGH_REPLICAS
+	Waiting    Interruption = "waiting"    // writes with acks=all wait for a follower
+)
+
+// Interruptions returns all kinds of interruptions.
+func Interruptions() []Interruption { return []Interruption{Leaderless, Disputed, Rejecting, Waiting} }
+
+// Interruption returns the kind of the current interruption, or "" if there is none.
+func (s Status) Interruption() Interruption {
+	switch {
+	case s.Delayed:
+		return Waiting
+	case !s.down():
+		return ""
+	case s.Reason == MinISR:
+		return Rejecting
+	case s.StaleLeader != "":
+		return Disputed
+	}
+	return Leaderless
 }
 
 func (s Status) down() bool { return s.Exists && !s.Writable }
@@ -56,8 +87,7 @@ type History struct {
 // change is the status of a partition from one event on.
 type change struct {
 	Status
-	event       int
-	totalDownMS int64 // all outages up to the event
+	event int
 }
 
 // Measure returns the history of t. It takes time proportional to the size of the trace.
@@ -103,7 +133,7 @@ func (h *History) record(event int) {
 			status.Broker = previous.Broker
 		}
 		if status != previous.Status {
-			h.changes[partition] = append(h.changes[partition], change{status, event, previous.totalDownMS})
+			h.changes[partition] = append(h.changes[partition], change{status, event})
 		}
 		if status.Exists && !previous.Exists {
 			count++
@@ -125,9 +155,24 @@ func (h *History) Count(event int) int {
 // At returns the status of a partition just after an event. The index -1 is the initial state.
 func (h *History) At(partition string, event int) Status { return h.at(partition, event).Status }
 
-// Downtime returns for how many milliseconds a partition was unavailable between two events.
-func (h *History) Downtime(partition string, from, to int) int64 {
-	return h.at(partition, to).totalDownMS - h.at(partition, from).totalDownMS
+// Duration returns for how many milliseconds a partition had one kind of interruption between two
+// events. One that was in progress at the first event counts in full.
+func (h *History) Duration(partition string, kind Interruption, from, to int) (ms int64) {
+	changes, end := h.changes[partition], to
+	for i := sort.Search(len(changes), func(i int) bool { return changes[i].event > to }) - 1; i >= 0; i-- {
+		c := changes[i]
+		switch {
+		case c.Interruption() == kind:
+			ms += h.timeMS(end) - h.timeMS(c.event)
+			if c.event < 0 && c.down() {
+				ms += c.DownMS // from before the window
+			}
+		case c.event <= from:
+			return ms
+		}
+		end = c.event
+	}
+	return ms
 }
 
 // NextWritable returns the first event after from at which a partition becomes writable.
@@ -152,9 +197,7 @@ func (h *History) at(partition string, event int) change {
 	}
 	latest := changes[next-1]
 	if latest.down() {
-		elapsed := h.timeMS(event) - h.timeMS(latest.event)
-		latest.DownMS += elapsed
-		latest.totalDownMS += elapsed
+		latest.DownMS += h.timeMS(event) - h.timeMS(latest.event)
 	}
 	return latest
 }

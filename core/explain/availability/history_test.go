@@ -66,7 +66,7 @@ func TestStatus(t *testing.T) {
 			got := availability.Measure(run).At("orders-0", len(run.Events)-1)
 			assert.InDelta(t, test.downSeconds*1000, got.DownMS, 100)
 			assert.Equal(t, availability.Status{Exists: true, Writable: test.reason == "", Delayed: test.delayed,
-				Broker: test.broker, Reason: test.reason, DownMS: got.DownMS}, got)
+				StaleLeader: "1", StaleLeader: "1", Broker: test.broker, Reason: test.reason, DownMS: got.DownMS}, got)
 		})
 	}
 }
@@ -89,7 +89,8 @@ func TestDowntimeOfGrowingTrace(t *testing.T) {
 	assert.Equal(t, whole.Partitions(), history.Partitions())
 	for i := -1; i < len(run.Events); i++ {
 		assert.Equal(t, whole.At("orders-0", i), history.At("orders-0", i))
-		assert.Equal(t, whole.Downtime("orders-0", -1, i), history.Downtime("orders-0", -1, i))
+		assert.Equal(t, whole.Duration("orders-0", availability.Leaderless, -1, i),
+			history.Duration("orders-0", availability.Leaderless, -1, i))
 	}
-	assert.EqualValues(t, 5000, history.Downtime("orders-0", -1, len(run.Events)-1))
+	assert.EqualValues(t, 5000, history.Duration("orders-0", availability.Leaderless, -1, len(run.Events)-1))
 }

@@ -55,7 +55,8 @@ func (b *Builder) title(id string) string {
 func (s *scope) downStatus(name string) string {
 	last, broker := s.lifecycle[name].latest(s.cursor.Index()).Data, state.Broker(name)
 	switch {
-	case events.Is[events.KillBroker](last), events.Is[events.CrashBroker](last):
+	case events.Is[events.KillBroker](last), events.Is[events.CrashBroker](last),
+		events.Is[events.LosePower](last):
 		return "crashed"
 	case broker.ExitReason().Exists(s.doc):
 		return "failed"

@@ -209,6 +209,8 @@ func lifecycleNode(e events.Event) string {
 		return e.Broker.String()
 	case events.CrashBroker:
 		return e.Broker.String()
+	case events.LosePower:
+		return e.Broker.String()
 	case events.ClientExited:
 		return e.Client
 	}

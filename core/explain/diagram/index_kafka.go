@@ -131,6 +131,10 @@ func (x *indexer) addVerdict(event *trace.Event) {
 		if x.answered != nil && x.answered.arrives == firstCause(event) {
 			x.answered.fail(e.Error)
 		}
+	case events.RecordsFailed:
+		if x.answered != nil && x.answered.arrives == firstCause(event) {
+			x.answered.fail(e.Error)
+		}
 	case events.FetchApplied:
 		if isFetch() {
 			x.answered.fetched += e.LogEndOffset - e.From

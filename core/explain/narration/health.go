@@ -22,8 +22,8 @@ func (n *Narrator) problems() []string {
 		return append(n.brokerProblems(), n.text.format("health.unknown"))
 	}
 	gone := n.cluster.where(state.RemoteBrokers.Node, func(id string) bool { return !n.cluster.isRegistered(id) })
-	return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), n.mention("health.unregistered", gone),
-		n.outages(), n.controllerBacklog())
+	return slices.Concat(n.zooKeeperProblems(), n.networkProblems(), n.brokerProblems(),
+		n.mention("health.unregistered", gone), n.outages(), n.staleLeaders(), n.controllerBacklog())
 }
 
 // held describes the threads, connections and actions that are on hold, but not paused processes.
@@ -134,7 +134,8 @@ func (n *Narrator) busy() bool {
 		if !n.cluster.isLive() { // a real-time trace records the arrival instead
 			return true
 		}
-	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession:
+	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession,
+		events.ReconnectBroker, events.HealLink:
 		return true
 	case events.UseClient:
 		return last.Action != events.ClientRegister

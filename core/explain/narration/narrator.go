@@ -50,7 +50,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		history:  availability.Measure(t),
 		position: cursor.Index(),
 		covered:  cursor.Index(),
-		cluster:  snapshot{Document: cursor.Doc()},
+		cluster:  snapshot{Document: cursor.Doc(), writes: newWriteWatcher()},
 	}
 	n.partitions = n.findPartitions()
 	n.startReport()
@@ -115,6 +115,7 @@ func (n *Narrator) collect(end int) []*group {
 		n.position++
 		event := n.events[n.position]
 		n.cluster.apply(event)
+		n.countWrites(event)
 		for _, violation := range event.Violations {
 			name, _, _ := strings.Cut(violation, " ") // the rest says where
 			n.reported.violations[name] = true

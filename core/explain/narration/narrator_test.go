@@ -96,14 +96,15 @@ func TestGolden(t *testing.T) {
 	}
 }
 
+const outageOf18s = "For 18 s, orders-0 had no working leader to acknowledge writes with `acks=1` or `acks=all`."
+
 func TestFailoverLengthIsIndependentOfPartitionCount(t *testing.T) {
 	for _, partitions := range []int{1, 6, 100} {
 		setup := fmt.Sprintf("%s topic create orders %dx3; run", threeBrokers, partitions)
 		run := simulate(t, setup, "broker crash 0; run")
 		steps := Narrate(run, -1, load(t, "en"))
 		assert.InDelta(t, 10, len(steps), 1, "%d partitions", partitions)
-		assert.Contains(t, steps[len(steps)-1].Text,
-			"orders-0 moved from broker 0 to broker 1 and was unavailable for 18 s.")
+		assert.Subset(t, steps[len(steps)-1].Text, list{"orders-0 moved from broker 0 to broker 1.", outageOf18s})
 	}
 }
 
@@ -111,8 +112,7 @@ func TestOutageRightAfterCreationIsReported(t *testing.T) {
 	run := simulate(t, threeBrokers,
 		"topic create orders [1,2]; until broker[1].replica[orders-0].role = leader; broker crash 1; clock 20s")
 	steps := Narrate(run, -1, load(t, "en"))
-	assert.Contains(t, steps[len(steps)-1].Text,
-		"orders-0 moved from broker 1 to broker 2 and was unavailable for 18 s.")
+	assert.Subset(t, steps[len(steps)-1].Text, list{"orders-0 moved from broker 1 to broker 2.", outageOf18s})
 	assert.InDelta(t, 18_000, run.Events[steps[len(steps)-2].MainEvent].TimeMS, 500, "not at the end of the wait")
 }
 

@@ -6,7 +6,6 @@ package narration
 import (
 	"maps"
 	"slices"
-	"strconv"
 
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
@@ -27,6 +26,7 @@ type report struct {
 
 	recaps     []string
 	violations map[string]bool
+	writes     writeReport
 }
 
 func (n *Narrator) startReport() {
@@ -39,6 +39,7 @@ func (n *Narrator) startReport() {
 		problems:   n.problems(),
 		outOfSync:  len(n.underReplicated()) > 0,
 		violations: map[string]bool{},
+		writes:     writeReport{commitMS: map[string]int64{}, unobserved: map[string]bool{}},
 	}
 }
 
@@ -71,14 +72,15 @@ func (n *Narrator) describeController(key string, c controller) string {
 }
 
 func (n *Narrator) hasNews() bool {
-	return len(n.news()) > 0 || !slices.Equal(n.problems(), n.reported.problems)
+	return len(n.news()) > 0 || n.hasWriteNews() || !slices.Equal(n.problems(), n.reported.problems)
 }
 
 func (n *Narrator) outcome() Step {
+	news := append(n.news(), n.writeNews()...)
 	if n.busy() {
-		return n.summary("outcome", "outcome.busy", n.news(), n.pendingWork())
+		return n.summary("outcome", "outcome.busy", news, n.pendingWork())
 	}
-	return n.summary("outcome", "outcome.title", n.news(), nil)
+	return n.summary("outcome", "outcome.title", news, nil)
 }
 
 // summary returns a step that has the health of the cluster between two other passages.
@@ -87,7 +89,7 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 		status := n.history.At(name, n.position)
 		return !status.Writable || status.Delayed
 	})
-	text := slices.Concat(opening, n.problems())
+	text := slices.Concat(opening, n.waitingProducers(), n.problems())
 	if !impaired && len(n.neverLed()) == 0 {
 		text = append(text, n.mention(n.wording("health.writable"), n.partitions)...)
 	}
@@ -124,72 +126,6 @@ func (n *Narrator) news() []string {
 		text = append(text, n.text.format("outcome.inSync"))
 	}
 	return append(text, n.mention("outcome.violated", slices.Sorted(maps.Keys(n.reported.violations)))...)
-}
-
-// partitionNews describes the partitions that are new, have changed leaders or were interrupted.
-func (n *Narrator) partitionNews() []string {
-	if n.reported.uninformed {
-		return n.mention("outcome.found", n.partitions)
-	}
-	var text, created, others, incomplete []string
-	var longestMS int64
-	for _, name := range n.partitions {
-		since := n.reported.event
-		if !n.history.At(name, since).Exists {
-			created = append(created, name)
-			// Waiting for the first leader is not an outage, but a failure right afterward is.
-			var ok bool
-			if since, ok = n.history.NextWritable(name, since); !ok || since > n.position {
-				continue
-			}
-		}
-		before, now := n.history.At(name, since), n.history.At(name, n.position)
-		downMS := n.history.Downtime(name, since, n.position)
-		if !before.Writable {
-			downMS += before.DownMS
-		}
-		moved := before.Broker >= 0 && before.Broker != now.Broker
-		key := recoveryKey(moved, downMS)
-		if before.Remote || now.Remote { // the trace does not show when such a leader stops or starts
-			key, downMS = "remote.leader", 0
-		}
-		switch {
-		case !now.Writable, before.Writable && !moved && downMS == 0:
-			continue
-		case len(text) == maxExamples:
-			others, longestMS = append(others, name), max(longestMS, downMS)
-		default:
-			text = append(text, n.text.format(key, "partition", name,
-				"from", before.Broker, "to", now.Broker, "duration", n.text.catalog.Duration(downMS)))
-		}
-		if !now.Remote && n.lacksRecords(now.Broker, name) {
-			incomplete = append(incomplete, name)
-		}
-	}
-	othersKey := "outcome.others"
-	if longestMS == 0 {
-		othersKey = "outcome.othersMoved"
-	}
-	return slices.Concat(n.mention("outcome.created", created), text,
-		n.mention(othersKey, others, "duration", n.text.catalog.Duration(longestMS)),
-		n.mention("outcome.lost", incomplete))
-}
-
-func recoveryKey(moved bool, downMS int64) string {
-	switch {
-	case !moved:
-		return "outcome.recovered"
-	case downMS == 0:
-		return "outcome.handedOver"
-	}
-	return "outcome.moved"
-}
-
-// lacksRecords reports whether another broker's log of a partition is longer than the leader's.
-func (n *Narrator) lacksRecords(leader int, partition string) bool {
-	end := func(broker string) int64 { return state.Broker(broker).Log(partition).Get(n.cluster) }
-	leaderEnd := end(strconv.Itoa(leader))
-	return slices.ContainsFunc(state.Brokers.Names(n.cluster), func(id string) bool { return end(id) > leaderEnd })
 }
 
 // mention returns a sentence about names, or nothing if there are none.

@@ -124,7 +124,19 @@ func (p phrases) arguments(event *trace.Event) []any {
 	ms := events.Duration(event.Data)
 	return append(args, "entity", clip(event.Entity), "process", clip(process(event)),
 		"target", p.target(event.Entity), "actor", p.processName(process(event)),
-		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms))
+		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms),
+		"batch", p.batch(event))
+}
+
+// batch describes the records that an event is about, as in "3 records from producer app".
+func (p phrases) batch(event *trace.Event) string {
+	e, ok := event.Data.(interface{ Written() events.Write })
+	if !ok {
+		return ""
+	}
+	w := e.Written()
+	return p.format(pick(isSteady(w.Producer), "batch.steady", "batch.single"),
+		"count", w.Records, "producer", w.Producer)
 }
 
 // requestID matches the simulator's label for a request, as in "LeaderAndIsr r21".

@@ -37,7 +37,7 @@ type rule struct {
 // ruleFor returns the rule for an event, given the state just after it.
 func (s snapshot) ruleFor(event *trace.Event) rule {
 	for _, find := range []func(*trace.Event) rule{
-		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.adminRule, s.liveRule,
+		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
 	} {
 		if r := find(event); r.key != "" {
 			return r

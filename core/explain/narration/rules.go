@@ -39,6 +39,18 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 	case events.ResumeBroker:
 		key := pick(s.controller().broker == e.Broker.String(), "resume.controller", "resume")
 		return onBroker(key, e.Broker, is[events.HeartbeatsResumed])
+	case events.IsolateBroker:
+		return onBroker("isolate", e.Broker, processStops)
+	case events.ReconnectBroker:
+		return onBroker("unisolate", e.Broker, is[events.SessionReconnected])
+	case events.CutLink:
+		return rule{key: "link.cut"}
+	case events.HealLink:
+		return rule{key: "link.heal"}
+	case events.LosePower:
+		return onBroker("powerLoss", e.Broker, processStops)
+	case events.WipeDisk:
+		return rule{key: "wipe"}
 	case events.ConfigureBroker:
 		return rule{key: "properties"}
 	case events.ProposeIsr:
@@ -77,8 +89,6 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		return rule{key: "request", variant: e.API, through: adminRequestArrives, show: show}
 	case events.RunTool:
 		return rule{key: "tool"}
-	case events.AppendRecords:
-		return rule{key: "produce", show: showOffsets}
 	case events.LagReplica:
 		return rule{key: "lag", about: names(e.Partition), show: showOffsets}
 	case events.CatchUpReplica:
@@ -278,12 +288,6 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 			rule{key: "roles", show: showRoles})
 	case events.ReplicaDeleted:
 		return rule{key: "replica.deleted", show: showMessages("StopReplica request")}
-	case events.RecordsAppended:
-		return rule{key: "appended", show: showOffsets}
-	case events.HighWatermarkAdvanced:
-		return rule{key: "committed", show: showOffsets}
-	case events.LogTruncated:
-		return rule{key: "truncated", show: showOffsets}
 
 	case events.IsrExpansionProposed:
 		key := pick(s.endsWithLeavingBroker(e.Proposed), "isr.readmit", "isr.expand")

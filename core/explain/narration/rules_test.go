@@ -25,7 +25,7 @@ func TestEveryCommandHasARule(t *testing.T) {
 	cluster := snapshot{Document: trace.NewDocument()}
 	for _, name := range events.Names() {
 		if event := emptyEvent(t, name); event.IsCommand() {
-			assert.NotEmpty(t, cluster.commandRule(event).key, name)
+			assert.NotEmpty(t, cluster.ruleFor(event).key, name)
 		}
 	}
 }

@@ -19,12 +19,14 @@ import (
 // snapshot is the cluster at one event.
 type snapshot struct {
 	*trace.Document
+	writes       *writeWatcher
 	toolRunning  bool   // whether a Kafka command-line tool has started and not exited
 	reconnecting string // the broker that the last command lets reconnect to ZooKeeper
 }
 
 func (s *snapshot) apply(event *trace.Event) {
 	s.Apply(event)
+	s.writes.apply(event, s.Document)
 	if event.IsCommand() && s.isLive() {
 		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
 	}

@@ -1,6 +1,6 @@
 // Package broker models the replica management of a Kafka broker: hosted partitions, replication,
-// ISR maintenance and the metadata cache. Logs store offsets and leader epochs but no records,
-// which is enough to show high watermarks, truncation and data loss.
+// ISR maintenance and the metadata cache. Logs store offsets, leader epochs and the identities of
+// records, but no payloads. That is enough to show high watermarks, truncation and data loss.
 //
 // The broker is the receiving end of the controller's LeaderAndIsr, StopReplica and UpdateMetadata
 // requests. Three epochs protect it from stale ones. The broker epoch rejects requests meant for an
@@ -49,6 +49,8 @@ type Config struct {
 	// TopicConfig reads a topic's config for a new log, and may block. If it fails, the log is not
 	// created.
 	TopicConfig func(topic string) (map[string]string, error)
+	// MinISR returns the value of min.insync.replicas that this broker has for a topic.
+	MinISR func(topic string) int
 	// SetLogConfig receives the config of a topic's first local log, and nil when its last log is
 	// deleted. It returns the resulting trace changes. It may be nil.
 	SetLogConfig func(topic string, config map[string]string) []state.Change
@@ -78,6 +80,7 @@ type Broker struct {
 	failingDirs     map[int]bool                  // log directories with an unhandled failure
 	fetchers        map[kafka.BrokerID]*fetcher
 	sessions        map[kafka.BrokerID]*fetchSession
+	delayedProduces []*delayedProduce
 	lagging         map[kafka.TopicPartition]bool // see Lag
 	connectionCount int64
 	requestCount    int64
@@ -215,6 +218,9 @@ func (b *Broker) Dump(d *state.Changes) {
 	}
 	for tp, p := range b.partitions {
 		d.Add(p.changes(b.path.Replica(tp.String()))...)
+	}
+	for tp := range b.lagging {
+		d.Add(b.path.Lagging().At(tp.String()).Set(true))
 	}
 	b.metadata.dump(b.path.Metadata(), d)
 	b.disk.Dump(b.config.ID, d)

@@ -129,8 +129,10 @@ func (b *Broker) expandISRForWaitingFollowers(p *partition) {
 	}
 }
 
-// flushSessions responds to every waiting fetch that has a ready partition.
+// flushSessions responds to every waiting fetch that has a ready partition, and to the writes that
+// waited for the same changes.
 func (b *Broker) flushSessions() {
+	b.completeDelayedProduces()
 	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
 		s := b.sessions[follower]
 		if s.reply == nil || len(s.ready) == 0 {
@@ -163,6 +165,7 @@ func (b *Broker) fetchResult(follower kafka.BrokerID, x request.FetchPartition) 
 		return result
 	}
 	result.EndOffset, result.HighWatermark = p.log.EndOffset, p.log.HighWatermark
+	result.Batches = p.log.BatchesFrom(x.Offset)
 	from := max(0, slices.IndexFunc(p.log.Epochs, func(e EpochStart) bool { return e.Offset >= x.Offset }))
 	for _, e := range p.log.Epochs[from:] {
 		result.Epochs = append(result.Epochs, request.EpochStart(e))

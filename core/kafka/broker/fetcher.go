@@ -149,9 +149,9 @@ func (b *Broker) applyFetchResult(p *partition, x request.FetchResult) {
 	l, before := p.log, *p.log
 	if x.Diverging {
 		end := l.endOffsetFor(x.DivergingEpoch)
-		l.truncate(min(x.DivergingEnd, end.Offset))
+		l.Truncate(min(x.DivergingEnd, end.Offset))
 	} else {
-		l.appendAsFollower(x.EndOffset, epochStarts(x.Epochs))
+		l.appendAsFollower(x.EndOffset, epochStarts(x.Epochs), x.Batches)
 		l.HighWatermark = min(x.HighWatermark, l.EndOffset)
 	}
 	if l.EndOffset == before.EndOffset && l.HighWatermark == before.HighWatermark {
@@ -242,6 +242,7 @@ func (b *Broker) SetLagging(partitions []kafka.TopicPartition, on bool) {
 			b.startFetching(p) // only stops if the partition is lagging
 		}
 		if b.trace.Enabled() {
+			b.trace.Stage(b.path.Lagging().At(tp.String()).SetIf(on, true))
 			b.trace.Emit(tp.String(), events.FetchingSwitched{Paused: on})
 		}
 	}

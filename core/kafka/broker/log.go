@@ -2,13 +2,14 @@ package broker
 
 import (
 	"slices"
+	"sort"
 
 	"controllerscope/core/kafka"
 )
 
 // This file models a replica's log: appending, truncating and finding where a leader epoch ends.
 
-// Log models a replica's log by its offsets and leader epochs, without any records. It mirrors
+// Log models a replica's log by its offsets, leader epochs and batches. It mirrors
 // kafka.log.Log, its LeaderEpochFileCache and the high watermark checkpoint.
 type Log struct {
 	TopicID       kafka.UUID // zero until set by checkOrSetTopicID
@@ -16,6 +17,10 @@ type Log struct {
 	HighWatermark int64
 	Epochs        []EpochStart // ascending in both fields
 	Dir           int          // index in Disk.Dirs
+	Truncations   int          // how often it has lost records
+
+	batches   []kafka.StoredBatch   // ascending; a truncation can cut one short
+	positions map[kafka.Batch][]int // indexes into batches
 }
 
 // EpochStart is the first offset of a leader epoch.
@@ -58,16 +63,60 @@ func (l *Log) endOffsetFor(epoch int32) EpochStart {
 	return EpochStart{kafka.NoEpoch, 0}
 }
 
-// truncate removes the records at and after offset. It mirrors Log.truncateTo.
-func (l *Log) truncate(offset int64) {
-	l.EndOffset = min(l.EndOffset, offset)
+// Truncate removes the records at and after offset. It mirrors Log.truncateTo.
+func (l *Log) Truncate(offset int64) {
+	if offset < l.EndOffset {
+		l.EndOffset, l.Truncations = offset, l.Truncations+1
+	}
 	l.HighWatermark = min(l.HighWatermark, l.EndOffset)
 	l.Epochs = slices.DeleteFunc(l.Epochs, func(e EpochStart) bool { return e.Offset >= l.EndOffset })
+	for n := len(l.batches); n > 0 && l.batches[n-1].Offset >= l.EndOffset; n-- {
+		last := l.batches[n-1].Batch
+		l.batches, l.positions[last] = l.batches[:n-1], l.positions[last][:len(l.positions[last])-1]
+	}
 }
 
-// appendAsFollower extends the log to end and copies the leader's epochs for the new records. It
-// mirrors Log.appendAsFollower.
-func (l *Log) appendAsFollower(end int64, epochs []EpochStart) {
+// appendAsLeader mirrors Log.appendAsLeader.
+func (l *Log) appendAsLeader(batch kafka.Batch) {
+	l.store(kafka.StoredBatch{Batch: batch, Offset: l.EndOffset})
+	l.EndOffset += batch.Records
+}
+
+func (l *Log) store(stored kafka.StoredBatch) {
+	if l.positions == nil {
+		l.positions = map[kafka.Batch][]int{}
+	}
+	l.positions[stored.Batch] = append(l.positions[stored.Batch], len(l.batches))
+	l.batches = append(l.batches, stored)
+}
+
+// BatchesFrom returns the batches that start at or after an offset.
+func (l *Log) BatchesFrom(offset int64) []kafka.StoredBatch {
+	i := sort.Search(len(l.batches), func(i int) bool { return l.batches[i].Offset >= offset })
+	return slices.Clone(l.batches[i:])
+}
+
+// Copies returns how many records of a batch the log holds at least once, and at least twice.
+func (l *Log) Copies(batch kafka.Batch) (once, twice int64) {
+	for _, i := range l.positions[batch] {
+		end := l.EndOffset
+		if i+1 < len(l.batches) {
+			end = l.batches[i+1].Offset
+		}
+		length := min(batch.Records, end-l.batches[i].Offset)
+		once, twice = max(once, length), max(twice, min(once, length))
+	}
+	return once, twice
+}
+
+// appendAsFollower extends the log to end and copies the leader's epochs and batches for the new
+// records. It mirrors Log.appendAsFollower.
+func (l *Log) appendAsFollower(end int64, epochs []EpochStart, batches []kafka.StoredBatch) {
+	for _, stored := range batches {
+		if stored.Offset >= l.EndOffset {
+			l.store(stored)
+		}
+	}
 	for _, e := range epochs {
 		if e.Offset >= l.EndOffset && e.Offset < end && l.latestCachedEpoch() < e.Epoch {
 			l.Epochs = append(l.Epochs, e)

@@ -10,7 +10,7 @@ import (
 )
 
 // This file holds the broker's state for each partition that it hosts, reports that state for
-// display, and has basic operations on it, such as appending records and going offline.
+// display, and takes a partition offline.
 
 // partition is a local replica. It mirrors kafka.cluster.Partition and HostedPartition.
 type partition struct {
@@ -150,27 +150,4 @@ func (b *Broker) markOffline(p *partition) {
 	if b.trace.Enabled() {
 		b.trace.Emit(p.tp.String(), events.PartitionMarkedOffline{})
 	}
-}
-
-// Append adds n records to a partition that this broker leads. It mirrors
-// Partition.appendRecordsToLeader.
-func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
-	p := b.partitions[tp]
-	switch {
-	case p == nil:
-		return kafka.UNKNOWN_TOPIC_OR_PARTITION
-	case p.role == state.RoleOffline:
-		return kafka.KAFKA_STORAGE_ERROR
-	case p.role != state.RoleLeader:
-		return kafka.NOT_LEADER_OR_FOLLOWER
-	}
-	p.log.EndOffset += n
-	b.advanceHighWatermark(p)
-	b.stagePartition(p)
-	if b.trace.Enabled() {
-		b.trace.Emit(tp.String(), events.RecordsAppended{Records: n, LogEndOffset: p.log.EndOffset})
-	}
-	b.wakeFollowers(p)
-	b.flushSessions()
-	return kafka.NONE
 }

@@ -75,7 +75,7 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, ReplicaState{Role: state.RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 
-	require.Equal(t, kafka.NONE, leader.Append(t0, 2))
+	require.Equal(t, kafka.NONE, leader.append(t0, 2))
 	h.deliverAll()
 	s, _ = leader.Hosted(t0)
 	require.Equal(t, ReplicaState{
@@ -88,7 +88,7 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	}, s)
 	s, _ = follower.Hosted(t0)
 	require.Equal(t, ReplicaState{Role: state.RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
-	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.Append(t0, 1))
+	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.append(t0, 1))
 
 	sent := len(h.sent)
 	h.advance(hourMS)
@@ -102,7 +102,7 @@ func TestShrinkAndExpand(t *testing.T) {
 	h, leader, follower := leaderAndFollower(t, t0)
 	h.deliverAll()
 	require.True(t, follower.Lag(t0, true))
-	leader.Append(t0, 3)
+	leader.append(t0, 3)
 	// The leader checks twice per lag limit. At the second check the lag only equals the limit, so
 	// the third one removes the follower.
 	const checkIntervalMS = replicaLagTimeMaxMS / 2
@@ -144,18 +144,17 @@ func TestSilentFollowerWithoutLagStays(t *testing.T) {
 // After an unclean election, the old leader truncates its log at the point of divergence.
 func TestTruncationAfterUncleanElection(t *testing.T) {
 	h, old, successor := leaderAndFollower(t, t0)
-	old.Append(t0, 3)
+	old.append(t0, 3)
 	h.deliverAll()
 	successor.Lag(t0, true)
-	old.Append(t0, 2)
+	old.append(t0, 2)
 	h.deliverAll()
-	delete(successor.lagging, t0)
 	for _, n := range []*testBroker{successor, old} {
 		e := entry(t0, 3, 1, 2, 3)
 		e.ISR = []kafka.BrokerID{3}
 		n.HandleLeaderAndIsr(leaderAndISR(1, e))
 	}
-	successor.Append(t0, 1)
+	successor.append(t0, 1)
 	require.Equal(t, []EpochStart{{0, 0}, {1, 3}}, successor.disk.Logs[t0].Epochs)
 	require.Equal(t, int64(5), old.disk.Logs[t0].EndOffset)
 	h.deliverAll()
@@ -241,7 +240,7 @@ func TestAlterIsrPartitionErrors(t *testing.T) {
 			return request.AlterIsrResponse{Partitions: []request.AlterIsrResult{{TopicPartition: t0, Error: code}}}
 		}
 		h.deliverAll()
-		leader.Append(t0, 1)
+		leader.append(t0, 1)
 		h.deliverAll()
 		s, _ := leader.Hosted(t0)
 		if code == kafka.UNKNOWN_SERVER_ERROR {
@@ -343,4 +342,11 @@ func TestAlterIsrTimeout(t *testing.T) {
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
 	h.advance(hourMS)
 	require.Len(t, h.proposals(), 2)
+}
+
+// append writes records with acks=1.
+func (b *testBroker) append(tp kafka.TopicPartition, records int64) (code kafka.Error) {
+	r := request.Produce{TopicPartition: tp, Batch: kafka.Batch{Records: records}, Acks: kafka.AcksLeader}
+	b.HandleProduce(r, func(result kafka.Error) { code = result })
+	return code
 }

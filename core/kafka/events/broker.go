@@ -230,7 +230,16 @@ type IsrChangesPropagated struct {
 // Kafka: Partition.appendRecordsToLeader
 type RecordsAppended struct {
 	event
+	Producer     string `json:",omitempty"`
+	First        int64  `json:",omitempty"` // the producer's number for the first record
 	Records      int64
+	LogEndOffset int64
+}
+
+// LogTailLost reports that a power loss has removed the last records of a log.
+type LogTailLost struct {
+	event
+	From         int64 // the log end offset before
 	LogEndOffset int64
 }
 

@@ -140,6 +140,66 @@ type RunTool struct {
 	Arguments string // with secrets hidden
 }
 
+// StartProducer records the command "producer start".
+type StartProducer struct {
+	command
+	Producer string
+	Acks     kafka.Acks
+	EveryMS  int64
+}
+
+// StopProducer records the command "producer stop".
+type StopProducer struct {
+	command
+	Producer string
+}
+
+// Produce records the command "produce".
+type Produce struct {
+	command
+	Write
+	Broker kafka.BrokerID // -1 if the partition has no leader
+}
+
+// IsolateBroker records the command "broker isolate".
+type IsolateBroker struct {
+	command
+	Broker kafka.BrokerID
+}
+
+// ReconnectBroker records the command "broker reconnect".
+type ReconnectBroker struct {
+	command
+	Broker kafka.BrokerID
+}
+
+// CutLink records the command "net cut".
+type CutLink struct {
+	command
+	Broker kafka.BrokerID
+	Peer   kafka.BrokerID
+}
+
+// HealLink records the command "net heal".
+type HealLink struct {
+	command
+	Broker kafka.BrokerID
+	Peer   kafka.BrokerID
+}
+
+// LosePower records the command "broker power-loss".
+type LosePower struct {
+	command
+	Broker  kafka.BrokerID
+	Records int64
+}
+
+// WipeDisk records the command "broker wipe".
+type WipeDisk struct {
+	command
+	Broker kafka.BrokerID
+}
+
 // AppendRecords records records being handed to a partition's leader without a Produce request.
 //
 // Kafka: ReplicaManager.appendRecords
@@ -302,6 +362,12 @@ func Duration(e Event) int64 {
 		return e.MS
 	case DelayAction:
 		return e.MS
+	case StartProducer:
+		return e.EveryMS
+	case RecordsAcknowledged:
+		return e.WaitedMS
+	case RecordsFailed:
+		return e.WaitedMS
 	case SkewClock:
 		return max(e.MS, -e.MS)
 	}

@@ -4,9 +4,9 @@ import "controllerscope/core/kafka"
 
 // This file defines the Fetch request, with which followers replicate, and its response.
 
-// Fetch is a follower's fetch request. Replication is modeled with offsets and epochs only, without
-// record data. As in an incremental fetch session (KIP-227), the request lists only the partitions
-// that changed since the previous fetch.
+// Fetch is a follower's fetch request. Replication is modeled with offsets, epochs and the
+// identities of records. As in an incremental fetch session (KIP-227), the request lists only the
+// partitions that changed since the previous fetch.
 type Fetch struct {
 	ReplicaID  kafka.BrokerID
 	Full       bool // starts a new fetch session
@@ -39,7 +39,8 @@ type FetchResult struct {
 	LeaderEpoch    int32 // copied from the request
 	EndOffset      int64
 	HighWatermark  int64
-	Epochs         []EpochStart // leader epochs that start at or after the fetch offset
+	Epochs         []EpochStart        // leader epochs that start at or after the fetch offset
+	Batches        []kafka.StoredBatch // those that start at or after the fetch offset
 	Diverging      bool
 	DivergingEpoch int32
 	DivergingEnd   int64

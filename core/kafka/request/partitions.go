@@ -56,11 +56,13 @@ type OngoingReassignment struct {
 	kafka.ReplicaAssignment
 }
 
-// Produce asks a leader to append records with acks=1. Unlike Kafka's ProduceRequest, it carries
-// only the number of records.
+// Produce asks a leader to append one batch. Unlike Kafka, a broker responds even with acks=0; an error
+// in that response stands for closing the connection. It mirrors ProduceRequest.
 type Produce struct {
 	kafka.TopicPartition
-	Records int64
+	kafka.Batch
+	Acks      kafka.Acks
+	TimeoutMS int64 // how long the leader may wait for the followers
 }
 
 // These methods implement Request and Response.

@@ -64,7 +64,7 @@ type Transport interface {
 type Conn struct {
 	To      kafka.BrokerID
 	Address kafka.Endpoint
-	Purpose string // "control", "alterisr", "fetch", "shutdown" or "api"
+	Purpose string // "control", "alterisr", "fetch", "shutdown", "api", "produce" or "metadata"
 	Ordinal int64
 }
 

@@ -33,7 +33,9 @@ func TestISRThroughZooKeeper(t *testing.T) {
 	n, m := len(store.requests[store.sessions[1]]), len(store.requests[store.sessions[0]])
 	require.NoError(t, cluster.Lag(3, tp("t", 0), true))
 	require.Empty(t,
-		await(t, cluster, cluster.SendToBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 5}, "t-0")))
+		await(t, cluster, cluster.SendToBroker(2, request.Produce{
+			TopicPartition: tp("t", 0), Batch: kafka.Batch{Records: 5},
+		}, "t-0")))
 	require.NoError(t, cluster.AdvanceClock(5000, 0, nil))
 	state := "/brokers/topics/t/partitions/0/state"
 	require.Equal(t, `{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2]}`,
@@ -71,7 +73,9 @@ func TestISRThroughZooKeeperGivesUp(t *testing.T) {
 	n := len(store.requests[store.sessions[1]])
 	require.NoError(t, cluster.Lag(3, tp("t", 0), true))
 	require.Empty(t,
-		await(t, cluster, cluster.SendToBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 1}, "t-0")))
+		await(t, cluster, cluster.SendToBroker(2, request.Produce{
+			TopicPartition: tp("t", 0), Batch: kafka.Batch{Records: 1},
+		}, "t-0")))
 	require.NoError(t, cluster.AdvanceClock(20_000, 0, nil))
 	require.Equal(t, []string{"set " + state + " BADVERSION", "get " + state}, store.matching(store.sessions[1], n, ""))
 	s, _ := cluster.Server(2).Broker().Hosted(tp("t", 0))

@@ -42,7 +42,9 @@ func TestLogDirFailure(t *testing.T) {
 			znodeData(t, store, "/brokers/topics/"+topic+"/partitions/0/state"), topic)
 	}
 	require.Equal(t, "KAFKA_STORAGE_ERROR",
-		await(t, cluster, cluster.SendToBroker(2, request.Produce{TopicPartition: tp("b", 0), Records: 1}, "b-0")))
+		await(t, cluster, cluster.SendToBroker(2, request.Produce{
+			TopicPartition: tp("b", 0), Batch: kafka.Batch{Records: 1},
+		}, "b-0")))
 	require.NoError(t, cluster.StopBroker(2))
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
 	require.NoError(t, cluster.BlockLog(2, 1, "d-0", false))

@@ -1,9 +1,14 @@
 package server
 
 import (
+	"cmp"
+	"strconv"
+	"strings"
+
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkdata"
 )
 
 // Handlers for leader election, reassignment and produce requests.
@@ -110,8 +115,21 @@ func (s *Server) listReassignments(r request.ListPartitionReassignments, reply f
 	})
 }
 
-// produce appends records and responds without waiting for replication, as with acks=1.
+// produce mirrors KafkaApis.handleProduceRequest.
 func (s *Server) produce(r request.Produce, reply func(request.Response)) {
-	reply(request.PartitionResponse{RequestKind: r.Kind(), Partitions: []request.PartitionResult{
-		{TopicPartition: r.TopicPartition, Error: s.broker.Append(r.TopicPartition, r.Records)}}})
+	s.broker.HandleProduce(r, func(code kafka.Error) {
+		reply(request.PartitionResponse{
+			RequestKind: r.Kind(),
+			Partitions:  []request.PartitionResult{{TopicPartition: r.TopicPartition, Error: code}},
+		})
+	})
+}
+
+// minISR returns the min.insync.replicas of a topic's logs, which is the broker's unless overridden.
+func (s *Server) minISR(topic string) int {
+	const key = "min.insync.replicas"
+	overrides := s.configManager.Config(zkdata.ConfigTypeTopics, topic)
+	value := cmp.Or(overrides[key], s.dynamic.current[key], s.config.Props[key])
+	size, _ := strconv.Atoi(strings.TrimSpace(value))
+	return max(1, size)
 }

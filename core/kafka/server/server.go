@@ -147,6 +147,7 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Transport) *Serve
 		BrokerEpoch:         s.Epoch,
 		TopicConfig:         s.readTopicConfig,
 		SetLogConfig:        s.configManager.SetLogConfig,
+		MinISR:              s.minISR,
 		ISRs:                isrs,
 		LogDirFailed:        func() error { return s.zk.PropagateLogDirEvent(cfg.ID) },
 		Halt:                s.markExited,

@@ -128,7 +128,7 @@ func ProcessExit(broker string) Changes {
 		Batches.At(broker).Node, Channels.At(broker).Node, Handlers.At(broker).Node, Configs.At(broker).Node,
 		NotificationListeners.At(broker).Node, BrokerConfigs.At(broker).Node, Timers.At(broker).Node,
 		local.Replicas().Node, local.Metadata().Node, local.MinISR().Node, local.Epoch().Node,
-		local.ControllerEpoch().Node, Hold(broker).Node,
+		local.ControllerEpoch().Node, local.Lagging().Node, Hold(broker).Node,
 	} {
 		changes.Add(node.Unset())
 	}
@@ -140,3 +140,9 @@ func ControllerThread(broker string) string { return broker + ".controller" }
 
 // ConfigThread returns the name of the thread that processes a broker's config notifications.
 func ConfigThread(broker string) string { return broker + ".config" }
+
+// FetchConnection returns the name in [Holds] of a follower's first connection to a leader. Later
+// connections and single messages add a suffix.
+func FetchConnection(follower, leader string) string {
+	return "net." + follower + ">" + leader + ".fetch"
+}

@@ -48,6 +48,14 @@ func Client(client string) ClientPath {
 	return Clients.At(client)
 }
 
+// Producers holds the producers by name. The command "produce" counts as one named "produce".
+var Producers = Map[ProducerPath]{Node{Path{"producer"}}}
+
+// Producer is the path of one element of Producers.
+func Producer(producer string) ProducerPath {
+	return Producers.At(producer)
+}
+
 // Brokers holds each broker's local state.
 var Brokers = Map[BrokerPath]{Node{Path{"broker"}}}
 
@@ -158,6 +166,22 @@ var Holds = Map[Leaf[bool]]{Node{Path{"hold"}}}
 // Hold is the path of one element of Holds.
 func Hold(target string) Leaf[bool] {
 	return Holds.At(target)
+}
+
+// IsolatedBrokers is the set of brokers that can reach only clients.
+var IsolatedBrokers = Map[Leaf[bool]]{Node{Path{"isolatedBroker"}}}
+
+// IsolatedBroker is the path of one element of IsolatedBrokers.
+func IsolatedBroker(broker string) Leaf[bool] {
+	return IsolatedBrokers.At(broker)
+}
+
+// CutLinks holds the set of brokers that "net cut" has separated from each broker.
+var CutLinks = Map[Map[Leaf[bool]]]{Node{Path{"unreachable"}}}
+
+// CutLink is the path of one element of CutLinks.
+func CutLink(broker, broker2 string) Leaf[bool] {
+	return CutLinks.At(broker).At(broker2)
 }
 
 // LaggingServers is the set of ZooKeeper followers that have fallen behind.
@@ -330,6 +354,59 @@ func (p ReadResultPath) Children() Leaf[[]string] {
 	return Leaf[[]string]{p.child("children")}
 }
 
+// ProducerPath is the path of a subtree of type producer.
+type ProducerPath struct{ Node }
+
+// Acknowledged counts the records that the application was told were written.
+func (p ProducerPath) Acknowledged() Leaf[int64] {
+	return Leaf[int64]{p.child("acknowledged")}
+}
+
+// Failed counts the records for which it got an exception. A log may hold them all the same.
+func (p ProducerPath) Failed() Leaf[int64] {
+	return Leaf[int64]{p.child("failed")}
+}
+
+// Pending counts the records that have no result yet.
+func (p ProducerPath) Pending() Leaf[int64] {
+	return Leaf[int64]{p.child("pending")}
+}
+
+// Lost counts the acknowledged records that the elected leader lacks or that no disk holds.
+func (p ProducerPath) Lost() Leaf[int64] {
+	return Leaf[int64]{p.child("lost")}
+}
+
+// Duplicated counts the records that the elected leader's log holds more than once.
+func (p ProducerPath) Duplicated() Leaf[int64] {
+	return Leaf[int64]{p.child("duplicated")}
+}
+
+// Running is the path of "running".
+func (p ProducerPath) Running() Leaf[bool] {
+	return Leaf[bool]{p.child("running")}
+}
+
+// Partition is the path of "partition".
+func (p ProducerPath) Partition() Leaf[kafka.TopicPartition] {
+	return Leaf[kafka.TopicPartition]{p.child("partition")}
+}
+
+// Acks is the path of "acks".
+func (p ProducerPath) Acks() Leaf[kafka.Acks] {
+	return Leaf[kafka.Acks]{p.child("acks")}
+}
+
+// Leader is the leader in its cached metadata, or -1.
+func (p ProducerPath) Leader() Leaf[kafka.BrokerID] {
+	return Leaf[kafka.BrokerID]{p.child("leader")}
+}
+
+// WaitingSinceMS is the virtual time at which the oldest pending record was queued.
+func (p ProducerPath) WaitingSinceMS() Leaf[int64] {
+	return Leaf[int64]{p.child("waitingSinceMs")}
+}
+
 // BrokerPath is the path of a subtree of type broker.
 type BrokerPath struct{ Node }
 
@@ -371,6 +448,11 @@ func (p BrokerPath) Replicas() Map[ReplicaPath] {
 // Replica is the path of one element of Replicas.
 func (p BrokerPath) Replica(partition string) ReplicaPath {
 	return p.Replicas().At(partition)
+}
+
+// Lagging is the set of partitions that the command "lag" keeps the broker from fetching.
+func (p BrokerPath) Lagging() Map[Leaf[bool]] {
+	return Map[Leaf[bool]]{p.child("lagging")}
 }
 
 // Logs holds the end offset of each log on disk. Logs survive a restart.
@@ -700,8 +782,10 @@ var leafValues = []any{
 	*new(int),
 	*new(int32),
 	*new(int64),
+	*new(kafka.Acks),
 	*new(kafka.BrokerID),
 	*new(kafka.PartitionState),
 	*new(kafka.ReplicaState),
+	*new(kafka.TopicPartition),
 	*new(string),
 }

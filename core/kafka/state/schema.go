@@ -30,6 +30,9 @@ type document struct {
 	// Clients holds the standalone ZooKeeper clients that a script opened.
 	Clients map[string]client `json:"client,omitempty" key:"client"`
 
+	// Producers holds the producers by name. The command "produce" counts as one named "produce".
+	Producers map[string]producer `json:"producer,omitempty" key:"producer"`
+
 	// Brokers holds each broker's local state.
 	Brokers map[string]broker `json:"broker,omitempty" key:"broker"`
 	// Controllers holds each broker's KafkaController, active or not.
@@ -60,6 +63,10 @@ type document struct {
 	ClockSkews map[string]int64 `json:"clockSkew,omitempty" key:"broker"`
 	// Holds is the set of processes, threads and connections that the script has suspended.
 	Holds map[string]bool `json:"hold,omitempty" key:"target"`
+	// IsolatedBrokers is the set of brokers that can reach only clients.
+	IsolatedBrokers map[string]bool `json:"isolatedBroker,omitempty" key:"broker"`
+	// CutLinks holds the set of brokers that "net cut" has separated from each broker.
+	CutLinks map[string]map[string]bool `json:"unreachable,omitempty" key:"broker,broker"`
 	// LaggingServers is the set of ZooKeeper followers that have fallen behind.
 	LaggingServers map[string]bool `json:"laggingServer,omitempty" key:"server"`
 	// QuorumLost is set while ZooKeeper has no quorum.
@@ -122,6 +129,28 @@ type readResult struct {
 	Children []string `json:"children,omitempty"`
 }
 
+// producer is a producer and the fate of its records.
+type producer struct {
+	// Acknowledged counts the records that the application was told were written.
+	Acknowledged int64 `json:"acknowledged,omitempty"`
+	// Failed counts the records for which it got an exception. A log may hold them all the same.
+	Failed int64 `json:"failed,omitempty"`
+	// Pending counts the records that have no result yet.
+	Pending int64 `json:"pending,omitempty"`
+	// Lost counts the acknowledged records that the elected leader lacks or that no disk holds.
+	Lost int64 `json:"lost,omitempty"`
+	// Duplicated counts the records that the elected leader's log holds more than once.
+	Duplicated int64 `json:"duplicated,omitempty"`
+
+	Running   bool                 `json:"running,omitempty"`
+	Partition kafka.TopicPartition `json:"partition,omitempty"`
+	Acks      kafka.Acks           `json:"acks,omitempty"`
+	// Leader is the leader in its cached metadata, or -1.
+	Leader kafka.BrokerID `json:"leader,omitempty"`
+	// WaitingSinceMS is the virtual time at which the oldest pending record was queued.
+	WaitingSinceMS int64 `json:"waitingSinceMs,omitempty"`
+}
+
 // broker is the local state of a broker.
 type broker struct {
 	// State is the numeric value of Kafka's BrokerState.
@@ -138,6 +167,8 @@ type broker struct {
 	ExitReason string `json:"exitReason,omitempty"`
 	// Replicas holds the hosted replicas. An offline one has only a role.
 	Replicas map[string]replica `json:"replica,omitempty" key:"partition"`
+	// Lagging is the set of partitions that the command "lag" keeps the broker from fetching.
+	Lagging map[string]bool `json:"lagging,omitempty" key:"partition"`
 	// Logs holds the end offset of each log on disk. Logs survive a restart.
 	Logs map[string]int64 `json:"log,omitempty" key:"partition"`
 	// Metadata is the cluster metadata that the broker received in UpdateMetadata requests.

@@ -102,5 +102,5 @@ func TestTopicCreationIsRackAware(t *testing.T) {
 		produce auto-0
 		until idle`)
 	require.Equal(t, 1,
-		c.countEvents("event.name = AdminResponseReceived and event.entity = auto-0 and event.args.error = NONE"))
+		c.countEvents("event.name = RecordsAcknowledged and event.entity = auto-0"))
 }

@@ -62,8 +62,9 @@ func TestUncleanElectionEnabledByTopicOverride(t *testing.T) {
 func TestUncleanElectionDisabledWaitsForISR(t *testing.T) {
 	c := loseLeaderWithStaleFollower(t, "")
 	c.run("expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1")
-	require.ErrorContains(t, c.Append("produce t-0"), "t-0 has no leader to produce to")
 	c.run(`
+		produce t-0
+		expect producer[produce].failed = 1
 		broker start 0
 		until idle
 		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 0

@@ -39,7 +39,7 @@ func TestComplete(t *testing.T) {
 		"topic create t 2x3 ":          {"config"},
 		"topic create t 2x3 con":       {"config"},
 		"guard.broker-epoch ":          {"off", "on"},
-		"until i":                      {"idle"},
+		"until id":                     {"idle"},
 		"until context[0].epoch = 1 a": {"and"},
 		"expect not zk":                {"zk"},
 		"config n":                     {"notify"},

@@ -324,6 +324,10 @@ func mismatch(t *state.Type, value *literal) (*literal, string) {
 			}
 		}
 	case state.StringKind:
+		if t.Values != nil && isNumber && !value.example { // as in acks = 1
+			text, _ = toText(value.value)
+			isText = slices.Contains(t.Values, text)
+		}
 		if t == violationType {
 			text, _, _ = strings.Cut(text, " ") // a partition or znode may follow the name
 		}

@@ -125,6 +125,13 @@ var durationUnits = []struct {
 }{{"ms", 1}, {"h", 3_600_000}, {"m", 60_000}, {"s", 1000}}
 
 // parseDuration parses an optional sign followed by integers with the units h, m, s or ms.
+// ParseDuration returns the milliseconds in a duration such as 4s, +15m or 250ms.
+func ParseDuration(text string) (ms int64, ok bool) {
+	var a Arg
+	ok = parseDuration(text, &a)
+	return a.Int, ok
+}
+
 func parseDuration(text string, a *Arg) bool {
 	sign := int64(1)
 	rest := strings.TrimPrefix(text, "+")

@@ -26,6 +26,14 @@ broker crash 2
 broker bounce 2 # faster than the controller can look
 broker pause 1
 broker resume 1
+broker isolate 1
+broker reconnect 1
+broker power-loss 1 3
+broker wipe 1
+net cut 1 2
+net heal 1 2
+producer start app orders-0 every=500ms acks=all
+producer stop app
 broker config 1 inter.broker.protocol.version=2.8 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT
 broker set-listener 2 127.0.0.1:9093
 topic create orders 2x3
@@ -239,13 +247,13 @@ func TestLineErrors(t *testing.T) {
     broker start
                 ^`},
 		{"broker leave 1",
-			"f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
-				"set-listener after broker" + `
+			"f:7:8: expected start, stop, kill, crash, bounce, pause, resume, isolate, reconnect, power-loss, wipe, " +
+				"config or set-listener after broker" + `
     broker leave 1
            ^^^^^`},
 		{"broker",
-			"f:7:7: expected start, stop, kill, crash, bounce, pause, resume, config or " +
-				"set-listener after broker" + `
+			"f:7:7: expected start, stop, kill, crash, bounce, pause, resume, isolate, reconnect, power-loss, wipe, " +
+				"config or set-listener after broker" + `
     broker
           ^`},
 		{"broker start 1 2", `f:7:16: expected the end of the line; usage: broker start N

@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 )
 
@@ -191,7 +192,10 @@ func TestKadmReassignment(t *testing.T) {
 func TestKadmLogsAndGroups(t *testing.T) {
 	c := startCluster(t, "log.dirs", "/data")
 	c.createTopic("orders", 1)
-	c.Brokers()[1].Inspect(func(s *server.Server) { s.Broker().Append(kafka.TopicPartition{Topic: "orders"}, 7) })
+	c.Brokers()[1].Inspect(func(s *server.Server) {
+		r := request.Produce{TopicPartition: kafka.TopicPartition{Topic: "orders"}, Batch: kafka.Batch{Records: 7}}
+		s.Broker().HandleProduce(r, func(kafka.Error) {})
+	})
 	admin := c.admin()
 	assert.EqualValues(t, 0, must(admin.ListStartOffsets(c.ctx))["orders"][0].Offset)
 	assert.EqualValues(t, 7, must(admin.ListEndOffsets(c.ctx))["orders"][0].Offset)

@@ -195,7 +195,9 @@ var exchanges = map[string]exchange{
 		Filter: []request.QuotaEntity{{Type: "user", Name: "alice"}, {Type: "client-id", Default: true}, {Type: "ip"}}},
 		request.DescribeClientQuotasResponse{Entries: []request.DescribedQuotas{
 			{Entity: []request.QuotaEntity{{Type: "user", Default: true}}, Values: map[string]float64{"k": 1.5}}}}},
-	"Produce": {0, request.Produce{TopicPartition: a1, Records: 7}, request.PartitionResponse{RequestKind: "Produce",
+	"Produce": {0, request.Produce{
+		TopicPartition: a1, Batch: kafka.Batch{Records: 7}, Acks: kafka.AcksAll, TimeoutMS: 5,
+	}, request.PartitionResponse{RequestKind: "Produce",
 		Partitions: []request.PartitionResult{{TopicPartition: a1, Error: kafka.NOT_LEADER_OR_FOLLOWER}}}},
 	"CreatePartitions": {37, request.CreatePartitions{TimeoutMS: 5, Topics: []request.NewPartitions{
 		{Name: "a", Count: 3},

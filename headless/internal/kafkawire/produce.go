@@ -16,7 +16,11 @@ import (
 func encodeProduce(r request.Produce) *kmsg.ProduceRequest {
 	partition := kmsg.ProduceRequestTopicPartition{Partition: r.Partition, Records: []byte{}}
 	partition.UnknownTags.Set(logTag, binary.AppendVarint(nil, r.Records))
-	return &kmsg.ProduceRequest{Acks: 1, TimeoutMillis: adminTimeoutMS, Topics: []kmsg.ProduceRequestTopic{
+	acks := int16(1) // also for acks=0, because the sender expects a response
+	if r.Acks == kafka.AcksAll {
+		acks = -1
+	}
+	return &kmsg.ProduceRequest{Acks: acks, TimeoutMillis: int32(r.TimeoutMS), Topics: []kmsg.ProduceRequestTopic{
 		{Topic: r.Topic, Partitions: []kmsg.ProduceRequestTopicPartition{partition}}}}
 }
 
@@ -26,7 +30,11 @@ func decodeProduce(msg *kmsg.ProduceRequest) (request.Produce, error) {
 		partition := msg.Topics[0].Partitions[0]
 		if count, size := binary.Varint(logField(partition.UnknownTags)); size > 0 && count >= 0 {
 			tp := kafka.TopicPartition{Topic: msg.Topics[0].Topic, Partition: partition.Partition}
-			return request.Produce{TopicPartition: tp, Records: count}, nil
+			r := request.Produce{TopicPartition: tp, Acks: kafka.AcksLeader, TimeoutMS: int64(msg.TimeoutMillis)}
+			if r.Records = count; msg.Acks == -1 {
+				r.Acks = kafka.AcksAll
+			}
+			return r, nil
 		}
 	}
 	return request.Produce{}, errors.New("cannot store records")

@@ -48,6 +48,7 @@ var sections = []struct{ file, title, note string }{
 			"about several partitions has `\"broker ID\"`, the owner of their request batch, or none."},
 	{"topics.go", "Topics and reassignments", "The entity of a reassignment is its partition."},
 	{"broker.go", "Brokers", "The entity is the partition, if there is one, and otherwise `\"broker ID\"`."},
+	{"producer.go", "Producers and their records", "The entity is the partition, and the thread is `producer-NAME`."},
 	{"configs.go", "Configs and notifications",
 		"The entity is a config entity, such as `topics/orders`, or the path of a znode."},
 	{"process.go", "The network, timers and processes",
@@ -131,7 +132,8 @@ var typeNames = map[string]string{
 	"any": "free-form", "Record": "free-form",
 	"kafka.BrokerID": "broker ID", "kafka.TopicPartition": "partition", "kafka.PartitionReplica": "replica",
 	"kafka.PartitionState": "partition state", "kafka.ReplicaState": "replica state", "kafka.Error": "Kafka error code",
-	"zk.Code": "ZooKeeper result code", "zk.Kind": "ZooKeeper operation", "zk.WatchKind": "`data` or `child`",
+	"kafka.Acks": "`0`, `1` or `all`",
+	"zk.Code":    "ZooKeeper result code", "zk.Kind": "ZooKeeper operation", "zk.WatchKind": "`data` or `child`",
 	"zk.EventType": "watch event type", "zk.Outcome": "string",
 }
 

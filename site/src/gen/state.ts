@@ -25,6 +25,8 @@ export interface State {
   handler?: Record<string, Record<string, boolean>>;
   /** `client` holds the standalone ZooKeeper clients that a script opened. */
   client?: Record<string, Client>;
+  /** `producer` holds the producers by name. The command "produce" counts as one named "produce". */
+  producer?: Record<string, Producer>;
   /** `broker` holds each broker's local state. */
   broker?: Record<string, Broker>;
   /** `controller` holds each broker's KafkaController, active or not. */
@@ -53,6 +55,10 @@ export interface State {
   clockSkew?: Record<string, number>;
   /** `hold` is the set of processes, threads and connections that the script has suspended. */
   hold?: Record<string, boolean>;
+  /** `isolatedBroker` is the set of brokers that can reach only clients. */
+  isolatedBroker?: Record<string, boolean>;
+  /** `unreachable` holds the set of brokers that "net cut" has separated from each broker. */
+  unreachable?: Record<string, Record<string, boolean>>;
   /** `laggingServer` is the set of ZooKeeper followers that have fallen behind. */
   laggingServer?: Record<string, boolean>;
   /** `quorumLost` is set while ZooKeeper has no quorum. */
@@ -114,6 +120,27 @@ export interface ReadResult {
   children?: string[];
 }
 
+/** Producer is a producer and the fate of its records. */
+export interface Producer {
+  /** `acknowledged` counts the records that the application was told were written. */
+  acknowledged?: number;
+  /** `failed` counts the records for which it got an exception. A log may hold them all the same. */
+  failed?: number;
+  /** `pending` counts the records that have no result yet. */
+  pending?: number;
+  /** `lost` counts the acknowledged records that the elected leader lacks or that no disk holds. */
+  lost?: number;
+  /** `duplicated` counts the records that the elected leader's log holds more than once. */
+  duplicated?: number;
+  running?: boolean;
+  partition?: string;
+  acks?: '0' | '1' | 'all';
+  /** `leader` is the leader in its cached metadata, or -1. */
+  leader?: number;
+  /** `waitingSinceMs` is the virtual time at which the oldest pending record was queued. */
+  waitingSinceMs?: number;
+}
+
 /** Broker is the local state of a broker. */
 export interface Broker {
   /** `state` is the numeric value of Kafka's BrokerState. */
@@ -130,6 +157,8 @@ export interface Broker {
   exitReason?: string;
   /** `replica` holds the hosted replicas. An offline one has only a role. */
   replica?: Record<string, Replica>;
+  /** `lagging` is the set of partitions that the command "lag" keeps the broker from fetching. */
+  lagging?: Record<string, boolean>;
   /** `log` holds the end offset of each log on disk. Logs survive a restart. */
   log?: Record<string, number>;
   /** `metadata` is the cluster metadata that the broker received in UpdateMetadata requests. */

@@ -112,6 +112,7 @@ export interface EventArgs {
   ControllerMoveSkipped: {controller: number};
   ControllerMoved: {event: string; id: string; error: string};
   CrashBroker: {broker: number};
+  CutLink: {broker: number; peer: number};
   CutSession: {broker: number};
   DelayAction: {description: string; ms: number};
   DeletionCompleted: {topic: string};
@@ -123,6 +124,7 @@ export interface EventArgs {
   DeletionsLoaded: {topics: string[]; ineligible: string[]};
   DropMessage: {description: string};
   DuplicateRequest: {description: string};
+  DuplicatesChanged: {producer: string; acks: string; first: number; records: number; leader: number};
   ErrorResponseReceived: {broker: number; id: string; error: string};
   EventFailed: {event: string; id: string; error: string; cause?: string};
   EventFinished: {event: string; id: string};
@@ -139,12 +141,14 @@ export interface EventArgs {
   HandlerRegistered: {path: string; kind: string};
   HandlerUnregistered: {path: string; kind: string};
   HandlersCleared: {};
+  HealLink: {broker: number; peer: number};
   HealSession: {broker: number};
   HeartbeatsResumed: {client: string};
   HeartbeatsStopped: {client: string};
   HighWatermarkAdvanced: {highWatermark: number; follower: number};
   Hold: {name: string};
   InvalidConfigsIgnored: {entityName: string; keys: string[]};
+  IsolateBroker: {broker: number};
   IsrChangesPropagated: {partitions: string[]};
   IsrChangesReceived: {partitions: string[]};
   IsrExpansionProposed: {isr: number[]; proposed: number[]; zkVersion: number};
@@ -175,7 +179,9 @@ export interface EventArgs {
   LogConfigReloaded: {};
   LogDirFailed: {dir: number};
   LogDirFailureReceived: {brokers: number[]};
+  LogTailLost: {from: number; logEndOffset: number};
   LogTruncated: {from: number; logEndOffset: number; highWatermark: number};
+  LosePower: {broker: number; records: number};
   LoseQuorum: {};
   LoseZkResponse: {broker: number; path: string};
   MetadataUpdated: {controller: number; brokers: number[]; partitions: number};
@@ -203,6 +209,9 @@ export interface EventArgs {
   PreferredElectionFailed: {leader: number};
   PreferredElectionSucceeded: {leader: number};
   ProcessExited: {broker: number};
+  Produce: {producer: string; acks: string; first: number; records: number; broker: number};
+  ProduceRetried: {producer: string; acks: string; broker: number; error: string; timeout?: string};
+  ProducerMetadataUpdated: {producer: string; source: number; leaderBefore: number; leader: number};
   PropagateIsrChanges: {broker: number};
   ProposeIsr: {broker: number};
   ReassignmentAccepted: {replicas: number[]; adding: number[]; removing: number[]};
@@ -211,7 +220,14 @@ export interface EventArgs {
   ReassignmentFailed: {error: string; cause?: string};
   ReassignmentMalformed: {error: string};
   ReassignmentStarted: {};
-  RecordsAppended: {records: number; logEndOffset: number};
+  ReconnectBroker: {broker: number};
+  RecordQueued: {producer: string; record: number};
+  RecordsAcknowledged: {producer: string; acks: string; first: number; records: number; broker: number; waitedMs: number};
+  RecordsAppended: {producer?: string; first?: number; records: number; logEndOffset: number};
+  RecordsFailed: {producer: string; acks: string; first: number; records: number; broker: number; error: string; timeout?: string; waitedMs: number};
+  RecordsLost: {producer: string; acks: string; first: number; records: number; leader: number; risk?: string};
+  RecordsRestored: {producer: string; acks: string; first: number; records: number; leader: number};
+  RecordsSent: {producer: string; acks: string; first: number; records: number; broker: number};
   RegainQuorum: {};
   Release: {name: string};
   RemoteBrokerListed: {path: string; broker: string};
@@ -266,7 +282,9 @@ export interface EventArgs {
   StaleBrokerEpoch: {api: string; controller: number; epoch: string; currentEpoch: string};
   StaleControllerEpoch: {api: string; controller: number; epoch: number; currentEpoch: number};
   StartBroker: {broker: number};
+  StartProducer: {producer: string; acks: string; everyMs: number};
   StopBroker: {broker: number};
+  StopProducer: {producer: string};
   StopReplicaRejected: {leaderEpoch: number; currentEpoch: number; error: string};
   TargetAssignmentCached: {replicas: number[]; adding: number[]; removing: number[]};
   TimerCanceled: {process: string; name: string; dueMs: number};
@@ -285,6 +303,7 @@ export interface EventArgs {
   UseClient: {client: string; action: string; path?: string; description: string};
   WatchFired: {client: string; type: string; path: string};
   WatchSet: {client: string; path: string; kind: string};
+  WipeDisk: {broker: number};
   ZkCheck: {client: string; path: string; code: string};
   ZkClientConnected: {client: string};
   ZkClientDisconnected: {client: string};

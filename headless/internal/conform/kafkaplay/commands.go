@@ -254,7 +254,7 @@ func (p *player) produce(l *script.Line) error {
 		n = a.Int
 	}
 	to := kafka.TopicPartition{Topic: tp.Topic, Partition: int32(tp.Int)}
-	if code := p.simulation.Produce(to, n); code != kafka.NONE {
+	if code := p.simulation.AppendRecords(to, n); code != kafka.NONE {
 		return resultError{code.Error()}
 	}
 	return nil

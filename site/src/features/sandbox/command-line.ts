@@ -40,6 +40,8 @@ export const commandLine = new Prompt({ run, complete });
 export function printedLines(recording: Recording, event: TraceEvent, script: string): string[] {
   if (isEvent(event, 'ToolPrinted')) return [formatTags(event.args.line)];
   if (isEvent(event, 'AdminErrorExplained')) return [formatTags(event.args.message)];
+  if (isEvent(event, 'RecordsFailed') && event.args.producer === 'produce')
+    return [describeEvent(event)];
   if (isEvent(event, 'AdminResponseReceived') && event.args.error !== 'NONE')
     return [describeEvent(event)];
   if (!script.startsWith('zk ') || !isEvent(event, ...zkRequests)) return [];

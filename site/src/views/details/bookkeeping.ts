@@ -74,6 +74,7 @@ export const bookkeeping = new Set<EventName>([
   'ReassignmentChecked',
   'ReassignmentCompleted',
   'ReassignmentStarted',
+  'RecordQueued',
   'ReplicaElectionStarted',
   'ReplicaStateChanged',
   'ReplicaStatesDefaulted',

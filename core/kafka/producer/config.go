@@ -1,0 +1,82 @@
+package producer
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka"
+)
+
+// The timeouts after which a record fails.
+const (
+	DeliveryTimeout = "delivery.timeout.ms"
+	MaxBlock        = "max.block.ms"
+	RequestTimeout  = "request.timeout.ms"
+)
+
+// Config holds the supported producer configs. It mirrors ProducerConfig.
+type Config struct {
+	Acks              kafka.Acks
+	Retries           int64
+	RetryBackoffMS    int64
+	RequestTimeoutMS  int64
+	DeliveryTimeoutMS int64 // for a batch, including all retries
+	MaxBlockMS        int64 // how long Send waits for the partition to appear in the metadata
+	MetadataMaxAgeMS  int64
+}
+
+// ParseConfig applies properties to the defaults of Kafka 2.8.2. Unlike Kafka, it rejects a config
+// that it does not implement, rather than appear to apply it.
+func ParseConfig(props map[string]string) (Config, error) {
+	c := Config{
+		Acks: kafka.AcksLeader, Retries: math.MaxInt32, RetryBackoffMS: 100, RequestTimeoutMS: 30_000,
+		DeliveryTimeoutMS: 120_000, MaxBlockMS: 60_000, MetadataMaxAgeMS: 300_000,
+	}
+	// Kafka allows less than these minimums, but time would stand still in the resulting retry loops.
+	numbers := map[string]struct {
+		value   *int64
+		minimum int64
+	}{
+		"retries": {&c.Retries, 0}, "retry.backoff.ms": {&c.RetryBackoffMS, 1},
+		RequestTimeout: {&c.RequestTimeoutMS, 1}, DeliveryTimeout: {&c.DeliveryTimeoutMS, 1},
+		MaxBlock: {&c.MaxBlockMS, 0}, "metadata.max.age.ms": {&c.MetadataMaxAgeMS, 0},
+	}
+	for _, key := range slices.Sorted(maps.Keys(props)) {
+		var err error
+		switch number, isNumber := numbers[key]; {
+		case key == "acks":
+			c.Acks, err = ParseAcks(props[key])
+		case isNumber:
+			if *number.value, err = strconv.ParseInt(props[key], 10, 32); err != nil || *number.value < number.minimum {
+				err = fmt.Errorf("invalid %s %q (want %d to %d)", key, props[key], number.minimum, math.MaxInt32)
+			}
+		default:
+			err = fmt.Errorf("unsupported producer config %q (want acks, %s)", key,
+				strings.Join(slices.Sorted(maps.Keys(numbers)), ", "))
+		}
+		if err != nil {
+			return Config{}, err
+		}
+	}
+	// As in KafkaProducer.configureDeliveryTimeout, only the default is raised silently.
+	if c.DeliveryTimeoutMS < c.RequestTimeoutMS && props[DeliveryTimeout] != "" {
+		return Config{}, fmt.Errorf("%s must be at least %s (%d)", DeliveryTimeout, RequestTimeout, c.RequestTimeoutMS)
+	}
+	c.DeliveryTimeoutMS = max(c.DeliveryTimeoutMS, c.RequestTimeoutMS)
+	return c, nil
+}
+
+// ParseAcks parses the value of acks, where -1 is another name for all.
+func ParseAcks(text string) (kafka.Acks, error) {
+	switch acks := kafka.Acks(text); acks {
+	case kafka.AcksNone, kafka.AcksLeader, kafka.AcksAll:
+		return acks, nil
+	case "-1":
+		return kafka.AcksAll, nil
+	}
+	return "", fmt.Errorf("invalid acks %q (want 0, 1 or all)", text)
+}

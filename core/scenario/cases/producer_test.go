@@ -1,0 +1,236 @@
+package cases
+
+import (
+	"fmt"
+	"testing"
+
+	"controllerscope/core/kafka/state"
+
+	"github.com/stretchr/testify/require"
+)
+
+// These tests check the producer and the fate of its records against counts worked out by hand. A
+// producer sends its first record when it starts, so "clock +2500ms" makes three.
+
+// writingCluster has a partition t-0 on brokers 1 (the leader), 2 and 3. Broker 0 is the controller.
+func writingCluster(t *testing.T, config string) *testCluster {
+	c := startCluster(t, 4)
+	c.run("topic create t [1,2,3] " + config + "\nuntil idle")
+	return c
+}
+
+func (c *testCluster) requireCounts(producer, want string) {
+	c.Helper()
+	path := state.Producer(producer)
+	require.Equal(c, want, fmt.Sprintf("acknowledged=%d failed=%d lost=%d duplicated=%d",
+		path.Acknowledged().Get(c.Doc()), path.Failed().Get(c.Doc()),
+		path.Lost().Get(c.Doc()), path.Duplicated().Get(c.Doc())))
+}
+
+func TestLeaderCrashLosesUnreplicatedRecordsOnlyWithAcks1(t *testing.T) {
+	for acks, want := range map[string]string{
+		"1":   "acknowledged=6 failed=0 lost=3 duplicated=0",
+		"all": "acknowledged=6 failed=0 lost=0 duplicated=0",
+	} {
+		c := writingCluster(t, "")
+		c.run("producer start p t-0 acks=" + acks + `
+			clock +2500ms
+			lag 2 t-0
+			lag 3 t-0
+			clock +3s
+			producer stop p
+			broker crash 1
+			catch-up 3
+			until idle`)
+		c.requireCounts("p", want)
+	}
+}
+
+func TestIsolatedLeaderKeepsAcknowledging(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		producer start one t-0
+		producer start all t-0 acks=all
+		clock +2500ms
+		broker isolate 1
+		clock +17s
+		expect producer[one].lost = 0 and producer[all].pending = 17
+		clock +23s
+		expect producer[one].leader = 1 and producer[all].leader = 2`)
+	c.requireCounts("one", "acknowledged=43 failed=0 lost=40 duplicated=0")
+	c.requireCounts("all", "acknowledged=43 failed=0 lost=0 duplicated=0")
+	require.Equal(t, 1, c.countEvents("event.name = ProduceRetried and event.args.timeout = request.timeout.ms"))
+	c.run(`
+		broker reconnect 1
+		clock +5s
+		expect producer[one].leader = 2 and broker[1].log[t-0] = broker[2].log[t-0]`)
+	c.requireCounts("one", "acknowledged=48 failed=0 lost=40 duplicated=0")
+}
+
+func TestSmallISRRejectsAcksAllUntilDeliveryTimeout(t *testing.T) {
+	c := writingCluster(t, "config min.insync.replicas=3")
+	c.run(`
+		broker kill 3
+		until idle
+		producer start p t-0 acks=all
+		producer start impatient t-0 acks=all retries=0
+		producer start one t-0
+		clock +4500ms
+		producer stop p
+		producer stop impatient
+		producer stop one
+		until idle`)
+	c.requireCounts("p", "acknowledged=0 failed=5 lost=0 duplicated=0")
+	c.requireCounts("one", "acknowledged=5 failed=0 lost=0 duplicated=0")
+	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.error = NotEnoughReplicasException"))
+	require.Equal(t, 2, c.countEvents("event.name = RecordsFailed and event.args.waitedMs = 120000"), "two batches")
+	require.Equal(t, 1, c.countEvents("event.name = ProduceRetried"), "identical retries are not traced")
+	c.run("expect broker[1].log[t-0] = 5")
+}
+
+func TestShrinkingBelowMinISRAfterAppendCausesADuplicate(t *testing.T) {
+	c := writingCluster(t, "config min.insync.replicas=3")
+	c.run(`
+		broker crash 3
+		producer start p t-0 acks=all every=1h
+		clock +20s
+		broker start 3
+		until idle`)
+	require.Equal(t, 1,
+		c.countEvents("event.name = ProduceRetried and event.args.error = NOT_ENOUGH_REPLICAS_AFTER_APPEND"))
+	c.requireCounts("p", "acknowledged=1 failed=0 lost=0 duplicated=1")
+}
+
+func TestRecordsOfOfflinePartitionAreOnlyUnavailable(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		broker kill 2
+		broker kill 3
+		until idle
+		produce t-0 8 acks=all
+		until idle
+		broker power-loss 1 3
+		until idle`)
+	c.requireCounts("produce", "acknowledged=8 failed=0 lost=3 duplicated=0")
+	c.run("broker wipe 1")
+	c.requireCounts("produce", "acknowledged=8 failed=0 lost=8 duplicated=0")
+}
+
+// This is the problem behind KIP-966.
+func TestLastReplicaStandingTruncatesTheOthers(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		produce t-0 8 acks=all
+		until idle
+		broker kill 2
+		broker kill 3
+		until idle
+		broker power-loss 1 3
+		until idle
+		broker start 2
+		until idle
+		expect producer[produce].lost = 0
+		broker start 1
+		until idle
+		expect broker[2].log[t-0] = 5`)
+	c.requireCounts("produce", "acknowledged=8 failed=0 lost=3 duplicated=0")
+	require.Equal(t, 1,
+		c.countEvents("event.name = RecordsLost and event.args.first = 6 and event.args.risk = lost-storage"))
+}
+
+func TestLossIsFoundAlthoughLogsHaveTheSameLength(t *testing.T) {
+	c := writingCluster(t, "config unclean.leader.election.enable=true")
+	c.run(`
+		broker kill 2
+		broker kill 3
+		until idle
+		produce t-0 5 acks=all
+		until idle
+		broker kill 1
+		broker start 2
+		until idle
+		produce t-0 5 acks=all
+		until idle`)
+	c.requireCounts("produce", "acknowledged=10 failed=0 lost=5 duplicated=0")
+	c.run(`
+		broker kill 2
+		broker start 1
+		until idle`)
+	c.requireCounts("produce", "acknowledged=10 failed=0 lost=5 duplicated=0") // now the other five
+	require.Equal(t, 2, c.countEvents("event.name = RecordsLost and event.args.risk = unclean-election"))
+	require.Equal(t, 1, c.countEvents("event.name = RecordsRestored"))
+}
+
+func TestAcks0CountsARejectedWriteAsLost(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		never producer[p].lost > 0
+		producer start p t-0 acks=0
+		produce t-0 2 acks=0 broker=2
+		produce t-0 4 broker=2
+		clock +2500ms`)
+	c.requireCounts("p", "acknowledged=3 failed=0 lost=0 duplicated=0")
+	c.requireCounts("produce", "acknowledged=2 failed=4 lost=2 duplicated=0")
+}
+
+func TestControlledShutdownCostsNoRecords(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		never producer[p].lost > 0 or producer[p].failed > 0 or producer[p].pending > 20
+		producer start p t-0 acks=all every=10ms
+		clock +1s
+		broker stop 1
+		until idle
+		expect producer[p].leader = 2`)
+}
+
+func TestUnknownPartitionBlocksTheApplication(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		producer start p t-7
+		until producer[p].failed = 2
+		expect event.args.timeout = max.block.ms and event.args.waitedMs = 60000 and producer[p].pending = 0`)
+}
+
+func TestProducerCreatesItsTopic(t *testing.T) {
+	writingCluster(t, "").run("producer start p new-0\nuntil producer[p].acknowledged = 3")
+}
+
+func TestCutLinkAlsoBlocksLaterConnections(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		net cut 3 2
+		broker kill 1
+		until idle
+		produce t-0 3
+		until idle
+		expect broker[2].log[t-0] = 3 and broker[3].log[t-0] = 0
+		clock +1m
+		expect broker[2].replica[t-0].isr = [2]
+		net heal 2 3
+		until idle
+		expect broker[3].log[t-0] = 3 and broker[2].replica[t-0].isr = [2,3]`)
+}
+
+func TestIsolationOutlastsARestart(t *testing.T) {
+	c := writingCluster(t, "")
+	c.run(`
+		broker isolate 3
+		broker kill 3
+		broker start 3
+		clock +10s
+		expect not zk[/brokers/ids/3]
+		broker reconnect 3
+		until idle
+		expect broker[1].replica[t-0].isr = [1,2,3]`)
+}
+
+func TestProducersDoNotKeepTheClusterBusy(t *testing.T) {
+	c := writingCluster(t, "")
+	for _, name := range []string{"a", "b", "c"} {
+		c.run("producer start " + name + " t-0 acks=all every=10ms\nwait 3ms")
+	}
+	before := c.Simulation().Now()
+	c.run("until idle")
+	require.Less(t, c.Simulation().Now()-before, int64(1000))
+}

@@ -1,0 +1,92 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/producer"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// This file implements the script commands that write records.
+
+var producerCommands = []command{
+	{
+		name:   "producer start",
+		params: []script.Param{nameParam, partitionParam, optional(optionsParam)},
+		help: "Starts a producer that writes one record per second, or as set by every=TIME. Other keys " +
+			"are producer configs, such as acks=all or retries=0.",
+		run: (*Run).startProducer,
+	},
+	{
+		name:   "producer stop",
+		params: []script.Param{nameParam},
+		help:   "Stops a producer. The records that it has queued are still sent.",
+		run:    onWord(nameParam, (*sim.Simulation).StopProducer),
+	},
+	{
+		name:   "produce",
+		params: []script.Param{partitionParam, optional(one("COUNT", script.Int)), optional(optionsParam)},
+		help: "Sends COUNT records (default 1) in one request, without retries. It goes to the leader " +
+			"with acks=1, unless broker=N or acks=0|all is given.",
+		request: produceRequest,
+	},
+}
+
+const (
+	minIntervalMS = 10 // a little more than one write with acks=all takes
+	maxRecords    = 1_000_000_000
+)
+
+func (r *Run) startProducer(line *script.Line) error {
+	props := OptionsOf(line)
+	every := cmp.Or(props["every"], "1s")
+	everyMS, ok := script.ParseDuration(every)
+	if !ok || everyMS < minIntervalMS {
+		return fmt.Errorf("invalid interval %q (want at least %dms, as in every=500ms)", every, minIntervalMS)
+	}
+	delete(props, "every")
+	config, err := producer.ParseConfig(props)
+	if err != nil {
+		return err
+	}
+	arg, _ := line.Arg("T-P")
+	return r.simulation.StartProducer(line.Text("NAME"), partitionOf(arg), everyMS, config)
+}
+
+func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
+	defaults, _ := producer.ParseConfig(nil)
+	arg, _ := line.Arg("T-P")
+	r := request.Produce{TopicPartition: partitionOf(arg), Acks: defaults.Acks, TimeoutMS: defaults.RequestTimeoutMS}
+	r.Records = 1
+	if n, ok := line.Arg("COUNT"); ok {
+		r.Records = n.Int
+	}
+	if r.Records < 1 || r.Records > maxRecords {
+		return AdminRequest{}, fmt.Errorf("invalid record count %d (want 1 to %d)", r.Records, maxRecords)
+	}
+	to, options := s.Leader(r.TopicPartition), OptionsOf(line)
+	for _, key := range slices.Sorted(maps.Keys(options)) {
+		var err error
+		switch id, idErr := strconv.ParseUint(options[key], 10, 31); {
+		case key == "acks":
+			r.Acks, err = producer.ParseAcks(options[key])
+		case key != "broker":
+			err = fmt.Errorf("unknown option %q (want acks or broker)", key)
+		case idErr != nil:
+			err = fmt.Errorf("invalid broker ID %q", options[key])
+		default:
+			to = kafka.BrokerID(id)
+		}
+		if err != nil {
+			return AdminRequest{}, err
+		}
+	}
+	return toBroker(to, r, r.String())
+}

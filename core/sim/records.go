@@ -1,0 +1,274 @@
+package sim
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/producer"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+// This file follows every record from its producer to the logs. No part of Kafka knows that an
+// acknowledged record is gone, so the simulation finds out by looking at ZooKeeper and the disks.
+
+// recordTracker knows the fate of each record.
+type recordTracker struct {
+	counts     map[string]*recordCounts // by producer
+	partitions []*trackedPartition      // those that have been written to
+	stateData  map[string][]byte        // the data of each partition state znode, by path
+	risks      map[string]events.Risk   // the first one, by partition, by topic, or for "" the whole cluster
+}
+
+// recordCounts holds the fields of the same name in the state document.
+type recordCounts struct{ acknowledged, failed, lost, duplicated int64 }
+
+type trackedPartition struct {
+	tp      kafka.TopicPartition
+	batches []*trackedBatch
+	byValue map[kafka.Batch]*trackedBatch
+	stored  kafka.BrokerID // the leader in ZooKeeper
+
+	// All batches are examined again only if the leader or a log's version differs from these.
+	// Otherwise it is enough to examine those that have changed and those after checkedOffset.
+	leader        kafka.BrokerID
+	versions      []logVersion
+	checkedOffset int64
+	changed       []*trackedBatch
+}
+
+// logVersion changes whenever a broker's log is created or deleted, or loses records.
+type logVersion struct {
+	log         *broker.Log
+	truncations int
+}
+
+type trackedBatch struct {
+	kafka.Batch
+	acks             kafka.Acks
+	acknowledged     bool
+	inFlight         bool // acknowledged with acks=0, but still on its way
+	lost, duplicated int64
+}
+
+// track returns the entry of a batch, and has it examined after the current action.
+func (t *recordTracker) track(tp kafka.TopicPartition, batch kafka.Batch, acks kafka.Acks) *trackedBatch {
+	p := t.find(tp)
+	if p == nil {
+		p = &trackedPartition{tp: tp, byValue: map[kafka.Batch]*trackedBatch{}, stored: t.storedLeader(tp)}
+		t.partitions = append(t.partitions, p)
+	}
+	b := p.byValue[batch]
+	if b == nil {
+		b = &trackedBatch{Batch: batch, acks: acks}
+		p.byValue[batch], p.batches = b, append(p.batches, b)
+	}
+	p.changed = append(p.changed, b)
+	return b
+}
+
+func (t *recordTracker) find(tp kafka.TopicPartition) *trackedPartition {
+	if i := slices.IndexFunc(t.partitions, func(p *trackedPartition) bool { return p.tp == tp }); i >= 0 {
+		return t.partitions[i]
+	}
+	return nil
+}
+
+func (t *recordTracker) storedLeader(tp kafka.TopicPartition) kafka.BrokerID {
+	data := t.stateData[zkdata.TopicPartitionStatePath(tp)]
+	if stored, ok := decodeState(tp, string(data)); ok && stored.Leader >= 0 {
+		return stored.Leader
+	}
+	return kafka.NoBroker
+}
+
+// noteRisk records a risk for a partition or topic, or for the whole cluster if scope is "".
+func (t *recordTracker) noteRisk(scope string, risk events.Risk) {
+	t.risks[scope] = cmp.Or(t.risks[scope], risk)
+}
+
+// topicScope keeps a topic apart from a partition of the same name.
+func topicScope(topic string) string { return "/" + topic }
+
+// observeWrite notes the leaders and risks in a ZooKeeper transaction.
+func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
+	for _, node := range nodes {
+		if byHand && (strings.HasPrefix(node.Path, "/brokers/") || node.Path == zkdata.ControllerEpochPath) {
+			t.noteRisk("", events.EditedZnodeRisk)
+		}
+		if topic, ok := strings.CutPrefix(node.Path, zkdata.DeleteTopicsPath+"/"); ok {
+			t.noteRisk(topicScope(topic), events.TopicDeletionRisk)
+		}
+		tp, ok := parseStatePath(node.Path)
+		if !ok {
+			continue
+		}
+		previous := t.stateData[node.Path]
+		t.stateData[node.Path] = node.Data
+		if p := t.find(tp); p != nil {
+			p.stored = t.storedLeader(tp)
+			before, existed := decodeState(tp, string(previous))
+			if existed && p.stored != kafka.NoBroker && !slices.Contains(before.ISR, p.stored) {
+				t.noteRisk(tp.String(), events.UncleanElectionRisk)
+			}
+		}
+	}
+}
+
+// reportResult counts and traces what an application has learned about a batch.
+func (sim *Simulation) reportResult(tp kafka.TopicPartition, acks kafka.Acks, result producer.Result) {
+	counts, write := sim.records.counts[result.Producer], events.NewWrite(result.Batch, acks)
+	var event events.Event = events.RecordsAcknowledged{Write: write, Broker: result.Broker, WaitedMS: result.WaitedMS}
+	if result.Error == kafka.NONE {
+		counts.acknowledged += result.Records
+		sim.records.track(tp, result.Batch, acks).acknowledged = true
+	} else {
+		counts.failed += result.Records
+		event = events.RecordsFailed{
+			Write: write, Broker: result.Broker, Error: result.Error.ExceptionName(), Timeout: result.Timeout,
+			WaitedMS: result.WaitedMS,
+		}
+	}
+	sim.traceProducer(result.Producer, tp, event)
+}
+
+// checkRecords brings the fate of all records up to date. It runs after every action and command.
+func (sim *Simulation) checkRecords() {
+	for _, p := range sim.records.partitions {
+		leader, log := sim.electedLeader(p)
+		var versions []logVersion
+		for _, id := range sim.Brokers() {
+			if l := sim.brokers[id].disk.Logs[p.tp]; l != nil {
+				versions = append(versions, logVersion{l, l.Truncations})
+			}
+		}
+		if leader != p.leader || !slices.Equal(versions, p.versions) {
+			p.leader, p.versions, p.changed = leader, versions, p.batches
+		} else if log != nil {
+			for _, stored := range log.BatchesFrom(p.checkedOffset) {
+				if b := p.byValue[stored.Batch]; b != nil {
+					p.changed = append(p.changed, b)
+				}
+			}
+		}
+		if log != nil {
+			p.checkedOffset = log.EndOffset
+		}
+		sim.examineBatches(p, log)
+		p.changed = nil
+	}
+}
+
+// electedLeader returns the broker that ZooKeeper names as the leader, and its log, once it has taken
+// the role. Until then it may still be fetching the last records from its predecessor.
+func (sim *Simulation) electedLeader(p *trackedPartition) (kafka.BrokerID, *broker.Log) {
+	if server := sim.Server(p.stored); server != nil && server.Broker() != nil {
+		if replica, _ := server.Broker().Hosted(p.tp); replica.Role == state.RoleLeader {
+			return p.stored, sim.brokers[p.stored].disk.Logs[p.tp]
+		}
+	}
+	return kafka.NoBroker, nil
+}
+
+// fateChange is a change in a producer's number of lost or duplicated records.
+type fateChange struct {
+	events.Write
+	duplicates bool
+}
+
+// examineBatches updates the changed batches of a partition, with one event for each producer.
+func (sim *Simulation) examineBatches(p *trackedPartition, leaderLog *broker.Log) {
+	var changes []fateChange
+	add := func(b *trackedBatch, first, delta int64, duplicates bool) {
+		i := slices.IndexFunc(changes, func(c fateChange) bool {
+			return c.Producer == b.Producer && c.Acks == b.acks && c.duplicates == duplicates && c.Records*delta > 0
+		})
+		switch {
+		case i >= 0:
+			changes[i].Records += delta
+		case delta != 0:
+			write := events.Write{Producer: b.Producer, Acks: b.acks, First: first, Records: delta}
+			changes = append(changes, fateChange{write, duplicates})
+		}
+	}
+	for _, b := range p.changed {
+		lost, duplicated := b.fate(leaderLog, p.versions)
+		add(b, b.First+b.Records-max(lost, b.lost), lost-b.lost, false) // a log loses the end of a batch
+		add(b, b.First, duplicated-b.duplicated, true)
+		b.lost, b.duplicated = lost, duplicated
+	}
+	for _, change := range changes {
+		sim.reportFate(p, change)
+	}
+}
+
+// fate returns how many records of a batch are lost and duplicated. Without an elected leader, what
+// was lost stays lost, and any other record that is on some disk is only unavailable.
+func (b *trackedBatch) fate(leaderLog *broker.Log, logs []logVersion) (lost, duplicated int64) {
+	var held int64
+	if leaderLog != nil {
+		held, duplicated = leaderLog.Copies(b.Batch)
+	} else {
+		for _, version := range logs {
+			once, _ := version.log.Copies(b.Batch)
+			held = max(held, once)
+		}
+		held, duplicated = min(held, b.Records-b.lost), b.duplicated
+	}
+	if !b.acknowledged || b.inFlight {
+		return 0, duplicated
+	}
+	return b.Records - held, duplicated
+}
+
+func (sim *Simulation) reportFate(p *trackedPartition, change fateChange) {
+	counts, risks := sim.records.counts[change.Producer], sim.records.risks
+	var event events.Event
+	switch {
+	case change.duplicates:
+		counts.duplicated += change.Records
+		event = events.DuplicatesChanged{Write: change.Write, Leader: p.leader}
+	case change.Records > 0:
+		counts.lost += change.Records
+		risk := cmp.Or(risks[topicScope(p.tp.Topic)], risks[p.tp.String()], risks[""])
+		event = events.RecordsLost{Write: change.Write, Leader: p.leader, Risk: risk}
+	default:
+		counts.lost += change.Records
+		change.Records = -change.Records
+		event = events.RecordsRestored{Write: change.Write, Leader: p.leader}
+	}
+	sim.traceProducer(change.Producer, p.tp, event)
+}
+
+// traceProducer emits an event with a producer's current state.
+func (sim *Simulation) traceProducer(name string, tp kafka.TopicPartition, data events.Event) {
+	if sim.tracing() {
+		event := env.TraceEvent{Data: data, Thread: producerProcess(name), Entity: tp.String()}
+		sim.dumpProducer(name, &event.Changes)
+		sim.emit(event)
+	}
+}
+
+func (sim *Simulation) dumpProducers(d *state.Changes) {
+	for _, name := range slices.Sorted(maps.Keys(sim.records.counts)) {
+		sim.dumpProducer(name, d)
+	}
+}
+
+func (sim *Simulation) dumpProducer(name string, d *state.Changes) {
+	path, counts := state.Producer(name), sim.records.counts[name]
+	d.Add(path.Acknowledged().Set(counts.acknowledged), path.Failed().Set(counts.failed),
+		path.Lost().Set(counts.lost), path.Duplicated().Set(counts.duplicated))
+	if app := sim.applications[name]; app != nil {
+		app.dump(path, d)
+	} else {
+		d.Add(path.Pending().Set(sim.produced - counts.acknowledged - counts.failed))
+	}
+}
