@@ -4,7 +4,10 @@ package cluster
 
 import (
 	"net"
+	"os"
+	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -49,6 +52,28 @@ func TestPipeSurvivesErrorsAndEndOfInput(t *testing.T) {
 	code, stderr := p.wait()
 	require.Zero(t, code)
 	requireOneLine(t, stderr, "standard input:5: hold: works only in the simulator")
+}
+
+func TestListenBaseOverridesAnotherHost(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "server.properties")
+	const properties = "broker.id=1\nlisteners=PLAINTEXT://192.0.2.10:9092\nmin.insync.replicas=2\n"
+	require.NoError(t, os.WriteFile(file, []byte(properties), 0o600))
+	code, stderr := onFreePorts(t, "quit", "--props", file).wait()
+	require.Equal(t, 3, code)
+	require.Contains(t, stderr, "--listen-base")
+
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	require.NoError(t, free.Close())
+	base := free.Addr().(*net.TCPAddr).Port - 1
+	if base > 64535 {
+		t.Skip("the port that the system chose is too high for --listen-base")
+	}
+	p := onFreePorts(t, "get /brokers/ids/1\nquit", "--props", file, "--listen-base", strconv.Itoa(base))
+	code, stderr = p.wait()
+	require.Zero(t, code)
+	requireOneLine(t, stderr, "--listen-base overrides listeners")
+	require.Contains(t, p.stdout(), `"endpoints":["PLAINTEXT://`+free.Addr().String()+`"]`)
 }
 
 func TestScriptIsValidatedBeforeStartup(t *testing.T) {

@@ -44,7 +44,9 @@ func (a *app) clusterCommand() *cobra.Command {
 		Short: "Run live brokers and control them from a prompt",
 		Long: `Run brokers in real time, over real connections, and narrate what they do.
 Without --zk they use an embedded ZooKeeper, which real clients can connect to.
-Processes that share a --zk address form one cluster.
+Processes that share a --zk address form one cluster. To use the
+server.properties of another machine, add --listen-base: it overrides their
+listeners.
 
 Script commands are read from -f and then from standard input; type "help" for
 a list. The end of the input does not stop the cluster. "quit" or Ctrl+C starts
@@ -158,6 +160,9 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	if err == nil {
 		err = a.applyBrokerFlags(o, &config)
 	}
+	if err == nil && o.listenBase != 0 {
+		a.dropAddresses(config.Props)
+	}
 	if err == nil {
 		err = a.secureCluster(&config)
 	}
@@ -191,6 +196,27 @@ func (a *app) applyBrokerFlags(o clusterOptions, config *live.Config) error {
 		}
 	}
 	return nil
+}
+
+// addressProps are the properties that say where a broker listens, or that name one of its listeners.
+var addressProps = []string{
+	"listeners", "host.name", "port", "advertised.listeners", "advertised.host.name", "advertised.port",
+	"listener.security.protocol.map", "inter.broker.listener.name", "control.plane.listener.name",
+	"security.inter.broker.protocol",
+}
+
+// dropAddresses makes way for --listen-base, so that the server.properties of another machine work here.
+func (a *app) dropAddresses(props map[string]string) {
+	var dropped []string
+	for _, key := range addressProps {
+		if props[key] != "" {
+			dropped = append(dropped, key)
+		}
+		delete(props, key)
+	}
+	if dropped != nil {
+		fmt.Fprintf(a.stderr, "warning: --listen-base overrides %s\n", strings.Join(dropped, ", "))
+	}
 }
 
 func parseBrokerIDs(list string) ([]kafka.BrokerID, error) {
