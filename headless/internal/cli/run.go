@@ -136,8 +136,11 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	}
 	if r.treeFile != "" {
 		kind, inapplicable = "--load", append(inapplicable, "zk")
-	} else if r.load.chroot != "" || len(r.load.props) > 0 {
-		return errors.New("--chroot and --props require --load")
+	} else if r.load.chroot != "" {
+		return errors.New("--chroot requires --load")
+	} else if len(r.load.props) > 0 {
+		return errors.New(`--props requires --load; a script sets properties on its first line, ` +
+			`as in "cluster min.insync.replicas=2"`)
 	}
 	for _, name := range inapplicable {
 		if cmd.Flags().Changed(name) {
@@ -274,16 +277,16 @@ func (r *runner) replayTrace() error {
 	return r.finish(tr)
 }
 
-// simulate runs a script to its end. If a check fails, it returns both the error and the trace,
-// which shows what led to the failure. For any other error the trace is nil. The function locate
-// adds a source position to errors.
+// simulate runs a script to its end. If a check or a command fails, it returns both the error and
+// the trace, which shows what led to the failure. The trace is nil if the script could not start or
+// ZooKeeper failed. The function locate adds a source position to errors.
 func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
 	var tr *trace.Trace
 	err := r.withStore(ctx, r.address, func(store zk.Store) (err error) {
 		tr, err = r.simulateOn(store, inputs, locate)
 		return err
 	})
-	if err != nil && exitCode(err) != exitFailed {
+	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage {
 		return nil, err
 	}
 	return tr, err

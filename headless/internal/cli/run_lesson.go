@@ -66,7 +66,7 @@ func (r *runner) selectRuns(l *lesson.Lesson) ([]lesson.Run, error) {
 func (p *lessonPlayer) play(ctx context.Context, run lesson.Run) error {
 	locate := func(err error) error { return p.lesson.LocateError(run, err) }
 	tr, failure := p.simulate(ctx, p.lesson.Inputs(run), locate)
-	if tr == nil {
+	if tr == nil || exitCode(failure) == exitUsage { // the steps of an invalid lesson cannot be resolved
 		return failure
 	}
 	steps, err := p.lesson.Resolve(run, tr)
