@@ -34,8 +34,8 @@ func TestCheckToolCommands(t *testing.T) {
 }
 
 // otherProgram matches the errors for real programs that scripts cannot run, such as kill.
-var otherProgram = regexp.MustCompile(`unknown command|unsupported tool "kafka-(server-start|server-stop|` +
-	`console-producer|console-consumer|log-dirs|features|preferred-replica-election|run-class|dump-log)"`)
+var otherProgram = regexp.MustCompile(`unknown command|kafka-(server-st(art|op)|console-\w+) is not supported|` +
+	`unsupported tool "kafka-(log-dirs|features|preferred-replica-election|run-class|dump-log)"`)
 
 func checkToolCommands(text string) error {
 	if !strings.Contains(text, "kafka-") {

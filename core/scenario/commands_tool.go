@@ -6,7 +6,6 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario/script"
@@ -20,6 +19,10 @@ var toolCommands = []command{
 	toolCommand("kafka-configs", "Describes or alters dynamic configs and quotas with Kafka's tool."),
 	toolCommand("kafka-leader-election", "Triggers a preferred or unclean leader election with Kafka's tool."),
 	toolCommand("kafka-reassign-partitions", "Plans, starts, checks or cancels reassignments with Kafka's tool."),
+	shellCommand(tools.ZooKeeperShell, "HOST:PORT [COMMAND]",
+		"Runs ls, get, stat, set, create, delete or deleteall in the ZooKeeper shell. These also work on their own.",
+		(*Run).runTool),
+	shellCommand(tools.ZkCli, "-server HOST:PORT [COMMAND]", "Alias for zookeeper-shell.", (*Run).runTool),
 	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.",
 		onFiles(Files.Cat)),
 	shellCommand("tee", "FILE <<EOF", "Alias for cat > FILE.", onFiles(Files.Tee)),
@@ -67,9 +70,10 @@ func (f Files) ToolCommand(line *script.Line) (tools.Command, error) {
 	if line.Shell.Output != "" {
 		return tools.Command{}, errors.New("cannot redirect a tool's output; define the file with cat > FILE <<EOF")
 	}
-	files := map[string]string{"/dev/stdin": line.Shell.Input}
+	files := map[string]string{}
 	maps.Copy(files, f)
-	return tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files}, nil
+	files[tools.Stdin] = line.Shell.Input
+	return tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files, Typed: line.Shell.Typed}, nil
 }
 
 // Cat executes a cat command.
@@ -101,14 +105,8 @@ func (f Files) Tee(line *script.Line) error {
 
 // Echo executes an echo command.
 func (f Files) Echo(line *script.Line) error {
-	text := strings.Join(line.Shell.Args, " ") + "\n"
-	if rest, found := strings.CutPrefix(text, "-n "); found {
-		text = strings.TrimSuffix(rest, "\n")
-	} else if rest, found := strings.CutPrefix(text, "-e "); found {
-		text = strings.NewReplacer(`\\`, `\`, `\n`, "\n", `\t`, "\t").Replace(rest)
-	}
 	if line.Shell.Output != "" {
-		f.write(line.Shell.Output, text, line.Shell.Append)
+		f.write(line.Shell.Output, line.Shell.Echo(), line.Shell.Append)
 	}
 	return nil
 }

@@ -15,9 +15,21 @@ import (
 var zookeeperCommands = []command{
 	{
 		name:   "zk get",
-		params: []script.Param{pathParam},
-		help:   "Reads a znode.",
+		params: []script.Param{pathParam, backgroundParam},
+		help:   "Prints the data of a znode.",
 		op:     znodeOp(zk.Op{Kind: zk.Get}),
+	},
+	{
+		name:   "zk ls",
+		params: []script.Param{pathParam, backgroundParam},
+		help:   "Prints the children of a znode.",
+		op:     znodeOp(zk.Op{Kind: zk.Children}),
+	},
+	{
+		name:   "zk stat",
+		params: []script.Param{pathParam, backgroundParam},
+		help:   "Prints the versions, zxids and owner of a znode.",
+		op:     znodeOp(zk.Op{Kind: zk.Exists}),
 	},
 	{
 		name:   "zk set",
@@ -120,6 +132,18 @@ var zookeeperCommands = []command{
 		},
 	},
 }
+
+// backgroundParam lets the script continue before the response arrives, as & does for a tool.
+var backgroundParam = script.Param{Name: "&", Kinds: []script.Kind{script.Word}, Choices: []string{"&"}, Optional: true}
+
+// ReadsZnode reports whether the named command only prints a znode.
+func ReadsZnode(command string) bool {
+	return command == "zk get" || command == "zk ls" || command == "zk stat"
+}
+
+// awaitsRead reports whether a line waits for ZooKeeper's response, so that later commands cannot
+// change what it prints.
+func awaitsRead(line *script.Line) bool { return ReadsZnode(line.Command) && line.Text("&") == "" }
 
 // znodeOp returns a function that completes op with the arguments of a line.
 func znodeOp(op zk.Op) func(*script.Line) zk.Op {

@@ -51,6 +51,9 @@ func (r *Run) words() (out []string) {
 // Complete returns the sorted completions for the last word of a partial line.
 func (v Vocabulary) Complete(commands script.Grammar, line string) []string {
 	cut := strings.LastIndexByte(line, ' ') + 1
+	if head, err := commands.ParseLine("", 1, line); err == nil && tools.IsZooKeeperShell(head.Command) && cut > 0 {
+		return commands.Complete("zk get "+line[cut:], v.valuesOf)
+	}
 	if head, err := commands.ParseLine("", 1, line[:cut]); err == nil && head.Shell != nil {
 		tool := tools.Command{Name: head.Command, Args: head.Shell.Args, Files: v.Files}
 		return tool.Complete(line[cut:], v.topics(), v.valuesOf(script.Broker))

@@ -3,6 +3,8 @@ package scenario
 import (
 	"fmt"
 	"strings"
+
+	"controllerscope/core/scenario/script"
 )
 
 // This file branches a simulation run: it builds a script that repeats the run up to a chosen event
@@ -63,6 +65,10 @@ func (e executedLine) truncate(i int) string {
 		line.Shell, shell.Background = &shell, true
 		return fmt.Sprintf("%s\nuntil event.index >= %d\n", &line, i)
 	}
+	if awaitsRead(e.line) {
+		path := script.QuoteWord(e.line.Text("PATH"))
+		return fmt.Sprintf("%s %s &\nuntil event.index >= %d\n", e.line.Command, path, i)
+	}
 	switch e.line.Command {
 	case "clock", "wait":
 		return fmt.Sprintf("%s %s until event.index >= %d\n", e.line.Command, e.line.Text("TIME"), i)
@@ -80,5 +86,5 @@ func (e executedLine) interruptible(i int) bool {
 	if e.line.Command == "broker bounce" {
 		return i < e.resume
 	}
-	return advancesTime(e.line) || e.line.Shell != nil && !e.line.Shell.Background
+	return advancesTime(e.line) || awaitsRead(e.line) || e.line.Shell != nil && !e.line.Shell.Background
 }

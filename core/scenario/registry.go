@@ -84,13 +84,16 @@ func ParseLine(file string, number int, text string) (*script.Line, error) {
 	return grammar.ParseLine(file, number, text)
 }
 
-// execute runs the command's handler, or sends its request without waiting for the response.
+// execute runs the command's handler, or sends its request. Only a read waits for the response.
 func (c command) execute(r *Run, line *script.Line) error {
 	if c.run != nil {
 		return c.run(r, line)
 	}
 	if c.op != nil {
-		r.simulation.SendToZooKeeper(c.op(line))
+		outcome := r.simulation.SendToZooKeeper(c.op(line))
+		if awaitsRead(line) {
+			return r.runToIdle(func() bool { return outcome.Done })
+		}
 		return nil
 	}
 	call, err := c.request(r.simulation, line)

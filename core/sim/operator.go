@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/zk"
 )
 
@@ -19,6 +20,7 @@ import (
 type operator struct {
 	proc     *process
 	session  zk.Session
+	shell    tools.ShellSession
 	requests int
 }
 
@@ -44,7 +46,8 @@ func (*operator) WatchEvent(zk.Event)                  {}
 func (*operator) StateChanged(zk.State)                {}
 func (*operator) Interested(string, zk.WatchKind) bool { return false }
 
-// SendToZooKeeper sends one request on the operator's session, like zkCli.
+// SendToZooKeeper sends one request on the operator's session, and prints what a read returns,
+// like zkCli.
 func (sim *Simulation) SendToZooKeeper(op zk.Op) *Outcome { return sim.SendBatchToZooKeeper(op) }
 
 // SendBatchToZooKeeper pipelines one or more requests and returns the outcome of the first.
@@ -62,6 +65,10 @@ func (sim *Simulation) SendBatchToZooKeeper(ops ...zk.Op) *Outcome {
 			out.Result = o.session.Do(ops...)[0]
 			if out.Result.Err != zk.OK {
 				out.Error = out.Result.Err.Error()
+			}
+			for _, line := range tools.FormatRead(op, out.Result) {
+				printed := events.ToolPrinted{Tool: tools.ZooKeeperShell, Line: line}
+				o.proc.Trace(env.TraceEvent{Data: printed, Thread: "admin", Entity: printed.Tool})
 			}
 			out.Done = true
 		})

@@ -29,7 +29,9 @@ func (sim *Simulation) StartTool(command tools.Command, delayMS int64) *ToolRun 
 	event := func(data events.Event) env.TraceEvent {
 		return env.TraceEvent{Data: data, Thread: "admin", Entity: command.Name}
 	}
-	host := tools.Host{Env: o.proc, Client: tools.Client{Transport: o}, ZooKeeper: o.zooKeeper}
+	host := tools.Host{
+		Env: o.proc, Client: tools.Client{Transport: o}, ZooKeeper: o.zooKeeper, Shell: &o.shell, Simulated: true,
+	}
 	host.Print = func(line string) {
 		run.Lines = append(run.Lines, line)
 		o.proc.Trace(event(events.ToolPrinted{Tool: command.Name, Line: line}))

@@ -30,6 +30,10 @@ func TestSandboxCommandLine(t *testing.T) {
 		"$ bin/kafka-topics.sh --bootstrap-server x --describe --topic orders")
 	p.waitForText(".command-output", "Configs: retention.ms=1")
 
+	p.runCommand("[zk: localhost:2181(CONNECTED) 0] ls /brokers/topics\n[pasted]\nzk ls /missing")
+	p.waitForText(".command-output", "Node does not exist: /missing")
+	require.Contains(t, p.text(".command-output"), "[orders]")
+
 	// A command that is typed during playback goes to the end of the run.
 	p.tryCommand("broker crash 1")
 	p.runCommand("broker start 1")

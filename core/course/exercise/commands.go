@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 )
@@ -22,10 +23,24 @@ var operatorCommands = []string{
 // allows reports whether the command is free or starts with an allowed prefix. The prefix must end
 // at a space or a dot, so "hold 1" allows "hold 1.controller" but not "hold 10".
 func (p *instance) allows(line *script.Line) bool {
+	text := line.String()
+	if writes := shellWrites(line); len(writes) == 1 { // several would count as one command
+		text = "zk " + writes[0][0] + " " + writes[0].Path()
+	}
 	return isFree(line) || slices.ContainsFunc(p.Commands, func(prefix string) bool {
-		rest, found := strings.CutPrefix(line.String(), prefix)
+		rest, found := strings.CutPrefix(text, prefix)
 		return line.Command == prefix || found && (rest == "" || rest[0] == ' ' || rest[0] == '.')
 	})
+}
+
+// shellWrites returns the commands with which a line changes znodes in the ZooKeeper shell.
+func shellWrites(line *script.Line) []tools.ShellCommand {
+	if !tools.IsZooKeeperShell(line.Command) {
+		return nil
+	}
+	// A line that has no invocation fails when it runs.
+	invocation, _ := scenario.Files{}.ToolCommand(line)
+	return slices.DeleteFunc(invocation.ShellCommands(), func(c tools.ShellCommand) bool { return !c.Writes() })
 }
 
 func waits(line *script.Line) bool {
@@ -35,7 +50,10 @@ func waits(line *script.Line) bool {
 // isFree reports whether a command only waits, looks at the cluster or defines a file.
 func isFree(line *script.Line) bool {
 	if line.Shell == nil {
-		return waits(line) || line.Command == "zk get"
+		return waits(line) || scenario.ReadsZnode(line.Command)
+	}
+	if tools.IsZooKeeperShell(line.Command) {
+		return len(shellWrites(line)) == 0
 	}
 	// The tools reject abbreviated options, but grading does not rely on that.
 	has := func(options ...string) bool {

@@ -177,8 +177,6 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 		return when(s.isClient(e.Client), onClient("client.missed"))
 	case events.ZkCreate, events.ZkSetData, events.ZkDelete:
 		return when(s.isRejectedByHand(e.(events.ZkRequest).Call()), rule{key: "zk.rejected", show: showZnode})
-	case events.ZkGetData:
-		return when(s.isRejectedByHand(e.ZkCall) && !s.isClient(e.Client), rule{key: "zk.rejected", show: showZnode})
 	}
 	return rule{}
 }

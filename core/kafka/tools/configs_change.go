@@ -39,7 +39,7 @@ func (c configChange) checkDeletions(current map[string]string) error {
 func parseConfigChange(p *process) (change configChange, err error) {
 	for _, list := range p.options.values("delete-config") {
 		// Errors quote these keys, and key=password is an easy mistake to make here.
-		for _, key := range split(redact(list, true), ",") {
+		for _, key := range split(hideSecrets(list, true), ",") {
 			change.deleted = append(change.deleted, strings.TrimSpace(key))
 		}
 	}

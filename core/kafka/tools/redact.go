@@ -19,19 +19,22 @@ var (
 
 // RedactedArgs returns the arguments, separated by spaces, without any passwords.
 func (c Command) RedactedArgs() string {
+	if IsZooKeeperShell(c.Name) {
+		return c.redactedShellArgs()
+	}
 	// Brokers accept the configs of plugins, whose secrets can have any name.
 	strict := slices.ContainsFunc(c.Args, func(arg string) bool { return strings.Contains(arg, "broker") })
 	// An unquoted secret can span several arguments, so each option is redacted as a whole.
 	parts := strings.Split(strings.Join(c.Args, "\x00"), "\x00--")
 	for i, part := range parts {
-		parts[i] = redact(strings.ReplaceAll(part, "\x00", " "), strict)
+		parts[i] = hideSecrets(strings.ReplaceAll(part, "\x00", " "), strict)
 	}
 	return strings.Join(parts, " --")
 }
 
-// redact hides everything after the first secret key, because the end of a malformed value cannot
+// hideSecrets hides everything after the first secret key, because the end of a malformed value cannot
 // be found. If strict is set, every unknown dotted key counts as secret.
-func redact(text string, strict bool) string {
+func hideSecrets(text string, strict bool) string {
 	for _, match := range assignedKey.FindAllStringSubmatchIndex(text, -1) {
 		key := text[match[2]:match[3]]
 		if dynconfig.IsSensitive(key) && (secretKey.MatchString(key) || strict && strings.Contains(key, ".")) {

@@ -1,5 +1,5 @@
 // Package tools implements Kafka's command-line tools: kafka-topics, kafka-configs,
-// kafka-leader-election and kafka-reassign-partitions.
+// kafka-leader-election, kafka-reassign-partitions and zookeeper-shell.
 //
 // Like the originals, they reach the cluster through an admin client (--bootstrap-server) or a
 // ZooKeeper session (--zookeeper). Their output copies that of Kafka 2.8.2, except that it omits
@@ -21,7 +21,11 @@ type Command struct {
 	Name  string // such as "kafka-topics"
 	Args  []string
 	Files map[string]string // contents by clean path
+	Typed string            // in place of Args: a line typed at the prompt of the ZooKeeper shell
 }
+
+// Stdin is the name of the standard input in Command.Files.
+const Stdin = "/dev/stdin"
 
 // Host connects a tool to the cluster and the terminal.
 type Host struct {
@@ -30,6 +34,8 @@ type Host struct {
 	ZooKeeper func() (*zkclient.Client, error) // opens a session, which the tool closes
 	Print     func(line string)
 	ReadFile  func(name string) ([]byte, error) // optional: for files not in Command.Files
+	Shell     *ShellSession                     // optional: keeps a session between typed lines
+	Simulated bool                              // whether a mistake cannot damage a real cluster
 }
 
 // definition describes one tool.
@@ -80,6 +86,9 @@ func (c Command) parse() (options, error) {
 // Run executes the command and reports whether it succeeded. It blocks, so it must be called from a
 // thread started with env.Env.Go.
 func (c Command) Run(host Host) bool {
+	if IsZooKeeperShell(c.Name) {
+		return c.runShell(host)
+	}
 	parsed, err := c.parse()
 	p := &process{Host: host, options: parsed, files: c.Files}
 	running := err == nil
@@ -140,11 +149,11 @@ func (p *process) readFile(option string) (string, error) {
 	if p.ReadFile != nil {
 		data, err := p.ReadFile(name)
 		if err != nil {
-			return "", terseError("Error: Unable to read file: " + redact(err.Error(), false))
+			return "", terseError("Error: Unable to read file: " + hideSecrets(err.Error(), false))
 		}
 		return string(data), nil
 	}
 	return "", terseError(fmt.Sprintf("Error: Unable to read file %s\n"+
 		"Scripts cannot read your disk. Define the file first: "+
-		"write cat > %[1]s <<EOF, then its contents, then EOF on a line of its own.", redact(name, false)))
+		"write cat > %[1]s <<EOF, then its contents, then EOF on a line of its own.", hideSecrets(name, false)))
 }

@@ -79,7 +79,7 @@ func parseTopicConfig(o options) (configChange, error) {
 	}
 	for _, key := range change.deleted {
 		if dynconfig.ValidateKey(zkdata.ConfigTypeTopics, key) != nil {
-			return change, throw(illegalArgument, "Unknown topic config name: %s", redact(key, false))
+			return change, throw(illegalArgument, "Unknown topic config name: %s", hideSecrets(key, false))
 		}
 	}
 	return change, dynconfig.ValidateTopicConfig(change.set)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -48,16 +49,18 @@ func (g Grammar) ParseLine(file string, number int, source string) (*Line, error
 func (g Grammar) parseFirst(file string, number int, source string) (*Line, int, error) {
 	line := &Line{File: file, Number: number}
 	var err *Error
-	var end int
+	text, _, _ := strings.Cut(source, "\n")
+	end := len(text)
 	if program, found := g.findProgram(source); found {
 		end, err = g.parseShell(source, program, line)
-	} else {
-		text, _, _ := strings.Cut(source, "\n")
-		p := &lineParser{grammar: g, source: text, line: line}
-		err, end = p.parse(), len(text)
+	} else if !g.parseTyped(text, line) {
+		err = (&lineParser{grammar: g, source: text, line: line}).parse()
 	}
 	if err != nil {
-		return nil, end, err.in(file, number)
+		return nil, end, cmp.Or(findReplacement(source[:end]), err).in(file, number)
+	}
+	if tools.IsZooKeeperShell(line.Command) {
+		end = g.skipOutput(source, end, strings.HasPrefix(line.Shell.Typed, "get "))
 	}
 	return line, end, nil
 }

@@ -70,6 +70,10 @@ logdir unblock 2 1 d-0
 logdir fail 2
 logdir fail 2 1
 zk get /controller
+zk ls /brokers/ids &
+zk stat /controller
+zookeeper-shell localhost:2181 ls /
+zkCli -server localhost:2181 ls /
 zk set /brokers/ids/1 not JSON # data
 zk create /admin/delete_topics/t
 zk create /admin/preferred_replica_election this is not JSON
@@ -289,7 +293,7 @@ func TestLineErrors(t *testing.T) {
 				"[ids] ..." + `
     reassign t-0 [1] t-1
                         ^`},
-		{"zk get controller", `f:7:8: expected a znode path (such as /controller); usage: zk get PATH
+		{"zk get controller", `f:7:8: expected a znode path (such as /controller); usage: zk get PATH [&]
     zk get controller
            ^^^^^^^^^^`},
 		{"topic delete é 'x", `f:7:16: unterminated string; expected ' before the end of the line

@@ -8,12 +8,14 @@ import (
 	"regexp"
 	"strings"
 
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario/spelling"
 )
 
 // Shell holds the arguments and redirections of a shell command.
 type Shell struct {
 	Args       []string
+	Typed      string // in place of Args: a line typed at the prompt of the ZooKeeper shell
 	Input      string // the body of a heredoc
 	Output     string // the file after > or >>
 	Append     bool   // whether the redirection is >>
@@ -24,8 +26,9 @@ var (
 	// prompt matches "$", ">", "[root@host kafka]#", "user@host:~$", "bash-5.1#" and "C:\kafka>".
 	prompt = regexp.MustCompile(`^\s*([$%] |>|\[[^\]]*\] ?[$#]|(\S+@|bash-|sh-)\S*( \S*)??[$#%] |(PS )?\w:\\[^>]*>)`)
 	// launcher matches the words that start a command line without being the program of interest.
-	launcher    = regexp.MustCompile(`^(sudo|sh|bash|docker|docker-compose|podman|kubectl|[A-Z_]+=.*)$`)
+	launcher    = regexp.MustCompile(`^(sudo|nohup|sh|bash|docker|docker-compose|podman|kubectl|oc|[A-Z_]+=.*)$`)
 	programPath = regexp.MustCompile(`^("[^"\n]*"|'[^'\n]*'|[^\s\x{a0}<>])+`)
+	extension   = regexp.MustCompile(`\.(sh|bat|cmd)$`)
 	// errorRedirection matches redirections of standard error, which are ignored.
 	errorRedirection = regexp.MustCompile(`^2> ?(&1|/dev/null)`)
 	pipeToTee        = regexp.MustCompile(`^\| *(sudo +)?tee\b`)
@@ -43,8 +46,9 @@ func (g Grammar) findProgram(source string) (name token, found bool) {
 		l.skipSpace()
 		word := strings.TrimSuffix(programPath.FindString(l.rest()), `\`)
 		base := strings.Trim(word[strings.LastIndexAny(word, `/\`)+1:], `"'`)
-		name = token{strings.TrimSuffix(strings.TrimSuffix(base, ".sh"), ".bat"), l.pos, l.pos + len(word)}
-		if g.shellCommand(name.text) != nil || first && strings.HasPrefix(base, "kafka-") {
+		name = token{extension.ReplaceAllString(base, ""), l.pos, l.pos + len(word)}
+		if g.shellCommand(name.text) != nil || replacements[name.text] != "" ||
+			first && strings.HasPrefix(base, "kafka-") {
 			return name, true
 		}
 		if word == "" || first && !launcher.MatchString(word) {
@@ -66,7 +70,7 @@ func (g Grammar) shellCommand(name string) *Command {
 // parseShell parses the command that runs program into line and returns its end offset.
 func (g Grammar) parseShell(source string, program token, line *Line) (int, *Error) {
 	line.Command, line.command, line.Shell = program.text, g.shellCommand(program.text), &Shell{}
-	p := &shellParser{shellLexer: shellLexer{source, program.to}, line: line}
+	p := &shellParser{shellLexer: shellLexer{source, program.to}, grammar: g, line: line}
 	err := p.parse()
 	if line.command == nil {
 		err = p.errorAt(program.from, "unsupported tool %q; expected %s",
@@ -92,6 +96,7 @@ func (g Grammar) Continues(text string) (closer string, continues bool) {
 // shellParser parses what follows the name of a shell command.
 type shellParser struct {
 	shellLexer
+	grammar   Grammar
 	line      *Line
 	delimiter string // of the heredoc, if any
 	heredocAt int
@@ -139,7 +144,7 @@ func (p *shellParser) element() (err *Error) {
 		shell.Background = true
 		return p.endOfCommand(start)
 	case rest[0] == '|':
-		return p.errorAt(start, "pipes are not supported; remove | and the command after it")
+		return p.pipe()
 	case rest[0] == '<':
 		return p.errorAt(start, "unexpected <; replace a <placeholder> with a value, or quote it")
 	default:
@@ -148,6 +153,18 @@ func (p *shellParser) element() (err *Error) {
 		shell.Args = append(shell.Args, word)
 	}
 	return err
+}
+
+// pipe parses "echo COMMAND | zookeeper-shell", which is the only pipe into a tool that is supported.
+func (p *shellParser) pipe() *Error {
+	program, found := p.grammar.findProgram(p.rest()[1:])
+	if !found || p.line.Command != "echo" || !tools.IsZooKeeperShell(program.text) {
+		return p.errorAt(p.pos, "pipes are not supported; remove | and the command after it")
+	}
+	p.pos += 1 + program.to
+	p.line.Command, p.line.command = program.text, p.grammar.shellCommand(program.text)
+	*p.line.Shell = Shell{Input: strings.TrimSuffix(p.line.Shell.Echo(), "\n") + "\n"}
+	return nil
 }
 
 func (p *shellParser) endOfCommand(operatorAt int) *Error {
@@ -201,9 +218,24 @@ func (p *shellParser) listing() {
 	}
 }
 
+// Echo returns what echo prints for the arguments.
+func (s *Shell) Echo() string {
+	text := strings.Join(s.Args, " ") + "\n"
+	if rest, found := strings.CutPrefix(text, "-n "); found {
+		return strings.TrimSuffix(rest, "\n")
+	}
+	if rest, found := strings.CutPrefix(text, "-e "); found {
+		return strings.NewReplacer(`\\`, `\`, `\n`, "\n", `\t`, "\t").Replace(rest)
+	}
+	return text
+}
+
 // format returns the canonical form of the command, which may span several lines.
 func (s *Shell) format(name, comment string) string {
 	words, heredoc := []string{name}, ""
+	if s.Typed != "" {
+		words[0] = formatTyped(s.Typed)
+	}
 	for _, arg := range s.Args {
 		words = append(words, ShellQuote(arg))
 	}

@@ -13,7 +13,8 @@ var (
 	// web page often has spaces after the escape character.
 	continuation = regexp.MustCompile("^[\\\\^`][ \t\u00a0]*(\n|$)")
 	plainWord    = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-	secretStart  = regexp.MustCompile(`(?i)(password|secret|jaas|scram|token|key)[\w.-]*\s*=`)
+	secretStart  = regexp.MustCompile(`(?i)(password|secret|jaas|scram|token|key)[\w.-]*(\s*=|\\?":)|` +
+		`\b(set|create)\s.*?/(config|delegation_token)/\S+\s|\baddauth\s`)
 )
 
 // shellLexer is a position in a script that starts with a shell command.

@@ -33,9 +33,14 @@ var shellForms = map[string][]string{
 		"cat <<-EOF | sudo tee f >/dev/null\n\t{\n\t\"it's\": 1}\n\tEOF",
 		"> cat f\n{\n\"it's\": 1}",
 	},
-	"cat > f <<'EOFEOF'\nEOF\nEOFEOF": {"cat > f <<< EOF"},
-	"# bin/kafka-topics.sh it's":      nil,
-	"topic delete cat":                nil,
+	"cat > f <<'EOFEOF'\nEOF\nEOFEOF":       {"cat > f <<< EOF"},
+	`set -v 1 /a {"b":"#"} & # note`:        {`[zk: host:2181/kafka(CONNECTED) 12] set -v 1 /a {"b":"#"}  &  # note`},
+	"ls /":                                  {"ls /\n[admin, brokers]", "[zkshell: 0] ls /\n\nNode does not exist: /"},
+	"deleteall /a":                          {"zk deleteall /a"},
+	"[zk: localhost:2181] quit":             {"quit"},
+	"zookeeper-shell zk <<'EOF'\nls /\nEOF": {"echo -n ls / | bin/zookeeper-shell.sh zk"},
+	"# bin/kafka-topics.sh it's":            nil,
+	"topic delete cat":                      nil,
 }
 
 func TestShellForms(t *testing.T) {
@@ -58,6 +63,27 @@ func TestShellErrorPositions(t *testing.T) {
 		"kafka-topics --topic <name>":                           "f:1:22: unexpected <",
 		"echo a && echo b":                                      "f:1:8: put each command on a line",
 		"$ bin/kafka-acls.sh \\\n --list":                       `f:1:3: unsupported tool "kafka-acls"`,
+	} {
+		_, err := scenario.Parse("f", text)
+		if assert.ErrorContains(t, err, want) {
+			assert.NotContains(t, err.Error(), "\nf:", "one mistake causes one error")
+		}
+	}
+}
+
+func TestUnsupportedLinesPointToAnEquivalent(t *testing.T) {
+	for text, want := range map[string]string{
+		"$ bin/kafka-console-producer.sh \\\n --topic t":              `"produce T-P [COUNT]"`,
+		"seq 10 | kafka-console-producer --topic t":                   `"producer start NAME T-P"`,
+		"echo a | docker exec -i kafka kafka-console-producer":        `"produce T-P [COUNT]"`,
+		"kafka-producer-perf-test.sh --num-records 5":                 "throughput is not simulated",
+		"docker exec kafka kafka-console-consumer \\\n --topic t":     "there is no equivalent",
+		"nohup bin/kafka-server-start.sh config/server.properties &":  `"broker start N"`,
+		`.\bin\windows\kafka-server-stop.bat`:                         `"broker stop N"`,
+		"> bin/zookeeper-server-start.sh config/zookeeper.properties": "already running",
+		"zookeeper-server-stop":                                       `"zk lose-quorum"`,
+		"create topic t":                                              `unknown command "create"`,
+		"ls /\nbrokr kill 1\nls /":                                    "did you mean broker?",
 	} {
 		_, err := scenario.Parse("f", text)
 		if assert.ErrorContains(t, err, want) {

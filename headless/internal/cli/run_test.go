@@ -130,6 +130,30 @@ func TestRunFailingScript(t *testing.T) {
 	assertGolden(t, "failing-scripts", messages)
 }
 
+func TestRunNarratesUpToAnImpossibleCommand(t *testing.T) {
+	startup := mustRun(t, "run", "-f", tempFile(t, "script.txt", startScript))
+	code, out, stderr := runCLI("run", "-f", tempFile(t, "script.txt", startScript+"broker start 0\nbroker start 1\n"))
+	assert.Equal(t, exitUsage, code)
+	assert.Equal(t, startup, out)
+	assert.Contains(t, stderr, "script.txt:4: broker start 0: ")
+}
+
+func TestRunLooksAround(t *testing.T) {
+	const cluster = "cluster brokers=1,2,3\nbroker start 1\nuntil idle\nbroker start 2\nbroker start 3\nuntil idle\n"
+	run := func(tail string) []string { return []string{"run", "-f", tempFile(t, "script.txt", cluster+tail)} }
+	assert.Regexp(t, `\n\{"version":1,"brokerid":1,"timestamp":"\d+"\}\n`,
+		mustRun(t, run("zk get /controller\nuntil idle\n")...))
+	assert.Contains(t, mustRun(t, run("$ bin/zookeeper-shell.sh zk.example.org:2181 ls /brokers/ids\n")...),
+		"\n[1, 2, 3]\n")
+	assert.NotContains(t, mustRun(t, append(run("create /config/users/a hush\nget /config/users/a\n"+
+		"set /config/users/a hush2\nzk get /config/users/a\n"), "-vv")...), "hush")
+
+	code, _, stderr := runCLI(run("topic create t [1,2]\nuntil idle\n" +
+		"$ bin/kafka-console-producer.sh --topic t --bootstrap-server localhost:9092\n")...)
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, `script.txt:9:7: kafka-console-producer is not supported; write with "produce `)
+}
+
 // As in Kafka, a corrupt broker registration makes every new controller resign, forever.
 func TestLimitEndsElectionLoop(t *testing.T) {
 	script := tempFile(t, "loop.txt", "cluster brokers=0,1\nbroker start 0\nbroker start 1\nuntil idle\n"+

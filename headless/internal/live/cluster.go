@@ -57,6 +57,7 @@ type Cluster struct {
 	usualPorts bool // the emulator has usualZooKeeperPort
 
 	adminRequests atomic.Int32                    // sent by commands
+	inShell       atomic.Bool                     // an interactive ZooKeeper shell has been started and not quit
 	peers         atomic.Pointer[map[string]bool] // see checkPeers
 
 	mu       sync.Mutex // acquired before the lock of any broker

@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
@@ -100,7 +101,7 @@ func handlerFor(command string) handler {
 		return (*invocation).sendRequest
 	case scenario.SendsOp(command):
 		return (*invocation).sendOp
-	case strings.HasPrefix(command, "kafka-"):
+	case strings.HasPrefix(command, "kafka-"), tools.IsZooKeeperShell(command):
 		return (*invocation).runTool
 	}
 	return handlers[command]
@@ -219,7 +220,14 @@ func (in *invocation) record(event env.TraceEvent) causeList {
 	return at.causes
 }
 
-func (*invocation) quit() error { return ErrQuit }
+// quit ends the cluster, unless it is the end of a pasted session of the ZooKeeper shell.
+func (in *invocation) quit() error {
+	if !in.cluster.inShell.Swap(false) {
+		return ErrQuit
+	}
+	in.printf(`Left the ZooKeeper shell. To stop the cluster, type "quit" again.`)
+	return nil
+}
 
 // Complete returns the sorted completions for the last word of a partial command.
 func (c *Cluster) Complete(line string) []string {

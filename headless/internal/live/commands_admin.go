@@ -72,10 +72,11 @@ func (in *invocation) sendOp() error {
 			return fmt.Errorf("%w: %v", ErrRequestFailed, err)
 		case results[0].Err != zk.OK:
 			return fmt.Errorf("%w: %s: %v", ErrRequestFailed, op.Path, results[0].Err)
-		case op.Kind == zk.Get:
-			o.print(string(redact.Znode(op.Path, results[0].Data)))
 		case op.Kind == zk.Create:
 			o.print("Created " + results[0].Path)
+		}
+		for _, line := range tools.FormatRead(op, results[0]) {
+			o.print(line)
 		}
 		return nil
 	})
@@ -89,6 +90,14 @@ func (in *invocation) runTool() error {
 	if err != nil {
 		return err
 	}
+	clean := redact.Text
+	if tools.IsZooKeeperShell(command.Name) {
+		// The shell redacts znodes value by value, whereas Text would hide all of a config.
+		clean = func(line string) string { return line }
+		if commands := command.ShellCommands(); commands == nil || command.Typed == "quit" {
+			in.cluster.inShell.Store(commands == nil)
+		}
+	}
 	in.awaitIdle(settleTimeout)
 	return in.operate(func(o *operator) error {
 		started := events.RunTool{Tool: command.Name, Arguments: command.RedactedArgs()}
@@ -98,7 +107,7 @@ func (in *invocation) runTool() error {
 			Client:    tools.Client{Transport: o},
 			ZooKeeper: o.tracedClient,
 			ReadFile:  in.ReadFile,
-			Print:     func(line string) { o.print(redact.Text(line)) },
+			Print:     func(line string) { o.print(clean(line)) },
 		})
 		o.Trace(adminEvent(command.Name, events.ToolExited{Tool: command.Name, OK: ok}))
 		if !ok {

@@ -148,6 +148,8 @@ func TestCommandsDoNotEchoSecrets(t *testing.T) {
 		"broker config 1 ssl.key.password=CANARY num.partitions=0",
 		`zk create /config/users/a {"version":1,"config":{"SCRAM-SHA-256":"salt=CANARY"}}`,
 		"zk get /config/users/a",
+		"get -s /config/users/a",
+		"zookeeper-shell x set /config/users/a CANARY",
 		"kafka-configs --zookeeper x --describe --entity-type users",
 	} {
 		fmt.Fprintln(&out, c.Execute(t.Context(), text, &out))
@@ -155,6 +157,21 @@ func TestCommandsDoNotEchoSecrets(t *testing.T) {
 	stopAndReadTrace(t, c, recording)
 	assert.NotContains(t, out.String(), "CANARY")
 	assert.False(t, strings.Contains(recording.buffer.String(), "CANARY"), "the trace has the secret")
+}
+
+func TestZooKeeperShell(t *testing.T) {
+	c, _ := start(t, 1, 2)
+	runScript(t, c, "topic create t [1] config retention.ms=5", "until idle")
+	assert.Equal(t, "[1, 2]\n[1, 2]\n", runScript(t, c, "zk ls /brokers/ids", "zookeeper-shell.sh x ls /brokers/ids"))
+	assert.Equal(t, `{"version":1,"config":{"retention.ms":"5"}}`+"\n", runScript(t, c, "get /config/topics/t"))
+	runScript(t, c, "create /a", "create /a/b", "zk deleteall /a", "expect not zk[/a]")
+
+	var out strings.Builder
+	assert.ErrorIs(t, c.Execute(t.Context(), "deleteall /kafka/brokers", &out), ErrRequestFailed)
+	assert.Contains(t, out.String(), "use /brokers.")
+
+	runScript(t, c, "zookeeper-shell.sh x", "quit")
+	assert.ErrorIs(t, c.Execute(t.Context(), "quit", &out), ErrQuit)
 }
 
 // cancelOnOutput cancels a command as soon as it prints something.

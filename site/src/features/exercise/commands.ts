@@ -29,7 +29,7 @@ const lastOutput = computed(() => {
   if (!recording || to === undefined) return '';
   const command = view.value!.work.commands.at(-1)!;
   const events = recording.trace.events.slice(from + 1, to + 1);
-  return events.flatMap((event) => printedLines(recording, event, command)).join('\n');
+  return events.flatMap((event) => printedLines(event, command)).join('\n');
 });
 
 export function terminal(): TemplateResult {

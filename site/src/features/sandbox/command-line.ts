@@ -2,8 +2,7 @@
 
 import { computed } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
-import { isEvent, statePath, zkRequests } from '../../engine/event.ts';
-import type { Recording } from '../../engine/recording.ts';
+import { isEvent } from '../../engine/event.ts';
 import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatTags } from '../../lib/format.ts';
 import type { Content } from '../../ui/template.ts';
@@ -17,7 +16,6 @@ import {
   runCommands,
   session,
 } from './session.ts';
-import { fullValue } from './value.ts';
 
 async function complete(prefix: string): Promise<string[]> {
   const entry = currentEntry.value;
@@ -37,18 +35,15 @@ async function run(script: string): Promise<boolean> {
 export const commandLine = new Prompt({ run, complete });
 
 /** Returns what the operator's terminal would print for an event. */
-export function printedLines(recording: Recording, event: TraceEvent, script: string): string[] {
+export function printedLines(event: TraceEvent, script: string): string[] {
   if (isEvent(event, 'ToolPrinted')) return [formatTags(event.args.line)];
   if (isEvent(event, 'AdminErrorExplained')) return [formatTags(event.args.message)];
   if (isEvent(event, 'RecordsFailed') && event.args.producer === 'produce')
     return [describeEvent(event)];
   if (isEvent(event, 'AdminResponseReceived') && event.args.error !== 'NONE')
     return [describeEvent(event)];
-  if (!script.startsWith('zk ') || !isEvent(event, ...zkRequests)) return [];
-  if (event.args.client !== 'admin') return [];
-  if (event.args.code !== 'OK') return [describeEvent(event)];
-  if (event.name !== 'ZkGetData') return [];
-  return [fullValue(recording.docAt(event.index).state, statePath('zk', event.args.path))];
+  if (!script.startsWith('zk ') || !isEvent(event, 'ZkCreate', 'ZkSetData', 'ZkDelete')) return [];
+  return event.args.client === 'admin' && event.args.code !== 'OK' ? [describeEvent(event)] : [];
 }
 
 const output = computed(() => {
@@ -58,7 +53,7 @@ const output = computed(() => {
     .flatMap(({ from, eventCount, script }) =>
       recording.trace.events
         .slice(from, eventCount)
-        .flatMap((event) => printedLines(recording, event, script)),
+        .flatMap((event) => printedLines(event, script)),
     )
     .join('\n');
 });

@@ -27,7 +27,7 @@ const examples: Record<string, string[]> = {
 };
 
 /** Aliases, and a command that is valid only at the start of a script. */
-const unlisted = ['start', 'run', 'wait', 'cluster'];
+const unlisted = ['start', 'run', 'wait', 'zkCli', 'cluster'];
 
 const chosenName = signal('');
 const typedValues = signal<string[] | undefined>(undefined);

@@ -22,6 +22,18 @@ test('a shell command keeps all of its lines', () => {
   assert.deepEqual(scriptLines(pasted), commands);
 });
 
+test('a command of the ZooKeeper shell keeps its pasted output', () => {
+  const commands = [
+    '$ zookeeper-shell.sh zk\nConnecting to zk\n\nWATCHER::\n\nWatchedEvent state:SyncConnected',
+    'ls /brokers/ids\n[0, 1]',
+    '[zk: zk(CONNECTED) 0] get -s /a\nhello\ncZxid = 0x2',
+    '[zk: zk(CONNECTED) 1] create /b\nCreated /b',
+    'zkCli.sh <<EOF\nls /\nEOF',
+    'run',
+  ];
+  assert.deepEqual(scriptLines(commands.join('\n')), commands);
+});
+
 test('each command plays out unless the script paces itself', () => {
   assert.deepEqual(followUps('hold 0\nclock 1s\nhold 1', true), ['until idle', '', 'until idle']);
   const race = 'start 0\nstart 1\nuntil idle\nhold 0';

@@ -10,7 +10,13 @@ export const untilIdle = 'until idle';
 
 /** Matches the commands that have shell syntax, which are the only ones that can span lines. */
 const shellCommand =
-  /kafka-(topics|configs|leader-election|reassign)|(^|[$#%>] ?|sudo )(cat|tee|echo)\b|[\\^`]$/;
+  /kafka-(topics|configs|leader-election|reassign)|zookeeper-shell|zkCli|(^|[$#%>] ?|sudo )(cat|tee|echo)\b|[\\^`]$/;
+/** Matches a command of the ZooKeeper shell, which may be pasted along with its output. */
+const zkCommand =
+  /zookeeper-shell|zkCli|^\[(zk|zkshell): |^(ls2?|get|stat|set|create|delete|deleteall|rmr|sync)\s/;
+/** Matches a line of that output. The engine checks it (core/scenario/script/transcript.go). */
+const zkOutput =
+  /^([A-Z][a-z]+ |JLine |WATCHER::|WatchedEvent |Keeper|org\.|version No |\w+ = |[\d{']|\[[^\]]*\](cZxid|$)|(null|\/\S*)$)/;
 /** Matches through the first line break that is neither quoted nor escaped. */
 const shellLine = /^(?:[\\^`][^\S\n]*\n|\\.|[ \t]#.*|'[^']*'|"(?:\\[\s\S]|[^"\\])*"|.)*/;
 const heredocStart = /(?:^|[^<])<<-?\s*['"\\]?([^\s'"<>|;&]+)/;
@@ -44,12 +50,26 @@ function commandLength(text: string): number {
   return line.length + (/\bcat\s/.test(line) && /^\s*\{/.test(rest) ? objectLength(rest) : 0);
 }
 
+/** Returns the length of the ZooKeeper shell's output that text starts with. */
+function outputLength(text: string): number {
+  let length = 0;
+  for (const line of text.matchAll(/\S.*/g)) {
+    const end = line.index + line[0].length;
+    const isData = /^(?!run$)\w+$/.test(line[0]) && /^\s*(cZxid|\[zk)/.test(text.slice(end));
+    if (/^\[zk(shell)?: /.test(line[0]) || !(isData || zkOutput.test(line[0].trim()))) break;
+    length = end;
+  }
+  return length;
+}
+
 /** Returns the commands of a script. A shell command keeps its continuation lines and heredoc. */
 export function scriptLines(text: string): string[] {
   const lines: string[] = [];
   let rest = text.replace(/\r\n?/g, '\n').trim();
   while (rest !== '') {
-    const length = commandLength(rest);
+    let length = commandLength(rest);
+    if (!rest.startsWith('#') && zkCommand.test(rest.slice(0, length)))
+      length += outputLength(rest.slice(length));
     if (!rest.startsWith('#')) lines.push(rest.slice(0, length).trim());
     rest = rest.slice(length).trimStart();
   }
