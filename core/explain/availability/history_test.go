@@ -64,9 +64,10 @@ func TestStatus(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			run := record(t, test.script)
 			got := availability.Measure(run).At("orders-0", len(run.Events)-1)
+			stale := map[string]string{"two leaders": "1", "only a zombie": "1"}
 			assert.InDelta(t, test.downSeconds*1000, got.DownMS, 100)
 			assert.Equal(t, availability.Status{Exists: true, Writable: test.reason == "", Delayed: test.delayed,
-				StaleLeader: "1", StaleLeader: "1", Broker: test.broker, Reason: test.reason, DownMS: got.DownMS}, got)
+				Broker: test.broker, StaleLeader: stale[test.name], Reason: test.reason, DownMS: got.DownMS}, got)
 		})
 	}
 }

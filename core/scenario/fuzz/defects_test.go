@@ -24,6 +24,7 @@ func TestDefectSymptomsMatchReproducers(t *testing.T) {
 
 func TestRareDefectsAreRecognized(t *testing.T) {
 	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+	fuzzer.ControllerOnly = true
 	for seed, name := range map[uint64]string{
 		7310408: "leaderless-reassignment-blocks-deletion",
 		7310998: "leaderless-reassignment-hides-broker-failure",

@@ -1,7 +1,7 @@
 // Package fuzz tests the controller with randomly generated scripts.
 //
-// A [Generator] turns a seed into a script of admin operations and faults. A [Fuzzer] runs that
-// script, checks the invariants of package sim, and shrinks a failing script to a short
+// A [Generator] turns a seed into a script of admin operations, producers and faults. A [Fuzzer] runs
+// that script, checks the invariants of package sim, and shrinks a failing script to a short
 // reproducer. [ConfigFuzzer] does the same for the propagation of dynamic configs, and
 // [RandomFault] injects faults into an interactive run. All results are reproducible from the seed.
 //

@@ -15,7 +15,7 @@ func (b *builder) hasSession(id kafka.BrokerID) bool {
 
 func (b *builder) isCut(id kafka.BrokerID) bool {
 	_, isCut := b.run.Simulation().HasSession(id)
-	return isCut
+	return isCut && !b.run.Simulation().Isolated(id)
 }
 
 func (b *builder) expire() bool { return b.onBroker("zk expire %d", b.hasSession) }
@@ -85,6 +85,7 @@ func (b *builder) undoFaults() {
 		return
 	}
 	simulation := b.run.Simulation()
+	b.undoRecordFaults()
 	for _, target := range simulation.Held() {
 		b.emit("release %s", script.QuoteWord(target))
 	}

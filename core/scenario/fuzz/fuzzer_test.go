@@ -26,7 +26,7 @@ func TestFuzzerFindsOnlyKnownDefects(t *testing.T) {
 
 // Seed 59 loses the response to a write. Four of its lines are enough to reproduce the violation.
 func TestFuzzerShrinksFindings(t *testing.T) {
-	found, err := fuzz.Fuzzer{NewStore: emulator}.Try(59)
+	found, err := fuzz.Fuzzer{Generator: fuzz.Generator{ControllerOnly: true}, NewStore: emulator}.Try(59)
 	require.NoError(t, err)
 	require.NotNil(t, found)
 	require.Equal(t,
@@ -60,7 +60,8 @@ func TestDefectReproducers(t *testing.T) {
 func TestFuzzerDetectsDisabledGuards(t *testing.T) {
 	for guard, firstSeed := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
 		line := "guard." + guard + " off"
-		fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Switches: []string{line}}, NewStore: emulator}
+		generator := fuzz.Generator{Switches: []string{line}, ControllerOnly: true}
+		fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: emulator}
 		seed := sample(firstSeed, 1)
 		for ; seed <= 100; seed++ {
 			found, err := fuzzer.Try(seed)

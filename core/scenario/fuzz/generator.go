@@ -3,6 +3,7 @@ package fuzz
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
@@ -20,6 +21,8 @@ type Generator struct {
 	Commands int
 	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
 	Switches []string
+	// ControllerOnly leaves out producers and the faults in producers.go.
+	ControllerOnly bool
 }
 
 const (
@@ -39,11 +42,15 @@ func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
 		return "", err
 	}
 	defer b.run.Close()
+	if !g.ControllerOnly {
+		b.mix = slices.Concat(commandMix, producerMix)
+	}
 	b.startCluster(g.Switches)
 	for range cmp.Or(g.Commands, defaultCommands) {
 		b.randomCommand()
 	}
 	b.undoFaults()
+	b.stopProducers()
 	return b.text.String(), b.err
 }
 
@@ -54,6 +61,7 @@ const livelockLimit = 30_000
 type builder struct {
 	rng
 	run            *scenario.Run
+	mix            []weightedCommand
 	text           strings.Builder
 	err            error    // the first error; once set, emit does nothing
 	topics         []string // all topics requested so far, including deleted ones
@@ -66,7 +74,7 @@ func newBuilder(name string, seed uint64, store zk.Store) (*builder, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &builder{rng: rng{state: seed}, run: run, partitionsLeft: maxPartitions}, nil
+	return &builder{rng: rng{state: seed}, run: run, mix: commandMix, partitionsLeft: maxPartitions}, nil
 }
 
 // emit appends a line to the script and executes it.
@@ -137,11 +145,11 @@ func (b *builder) randomCommand() {
 
 func (b *builder) pick() weightedCommand {
 	total := 0
-	for _, a := range commandMix {
+	for _, a := range b.mix {
 		total += a.weight
 	}
 	n := b.intN(total)
-	for _, a := range commandMix {
+	for _, a := range b.mix {
 		if n -= a.weight; n < 0 {
 			return a
 		}
