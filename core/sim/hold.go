@@ -73,9 +73,9 @@ func (sim *Simulation) checkConnectionName(target, route string) error {
 	return sim.checkProcessName(target, to)
 }
 
-// checkProcessName returns an error unless name is "admin" or a broker of the cluster.
+// checkProcessName returns an error unless name is "admin", a producer or a broker of the cluster.
 func (sim *Simulation) checkProcessName(target, name string) error {
-	if name == "admin" {
+	if p := sim.processes[name]; name == "admin" || p != nil && p.isProducer {
 		return nil
 	}
 	id, err := strconv.ParseInt(name, 10, 32)

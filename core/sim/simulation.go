@@ -237,11 +237,13 @@ func (sim *Simulation) execute(action *Action) {
 	})
 }
 
-// PendingActions returns the runnable actions, earliest first. Blocked actions are omitted.
+// PendingActions returns the runnable actions, earliest first. Blocked actions are omitted, and so
+// are a producer's timers.
 func (sim *Simulation) PendingActions() []*Action {
 	var out []*Action
 	for _, action := range sim.queue {
-		if !action.done && !sim.blocked(action) {
+		isProducerTimer := action.Kind == TimerFire && action.proc.isProducer
+		if !action.done && !isProducerTimer && !sim.blocked(action) {
 			out = append(out, action)
 		}
 	}

@@ -33,8 +33,12 @@ import (
 // complete, a target broker starts, or the controller fails over. It derives the phase from the
 // assignment and the ISR each time, so a new controller needs no other record of progress.
 func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
-	if _, led := c.ctx.leadership(tp); !led && c.env.Fix(env.FixLeaderlessReassignment) {
+	current, led := c.ctx.leadership(tp)
+	if !led && c.env.Fix(env.FixLeaderlessReassignment) {
 		return missingLeadership(tp)
+	}
+	if led && c.env.Fix(env.FixUncleanCancellation) && len(kafka.Without(current.ISR, a.Replicas)) == len(current.ISR) {
+		return illegalState("the new assignment of " + tp.String() + " has no in-sync replica")
 	}
 	c.deletionManager.markTopicIneligibleForDeletion([]string{tp.Topic}, events.ReassignmentInProgress)
 	if err := c.updateCurrentReassignment(tp, a); err != nil {

@@ -94,12 +94,14 @@ const (
 	// Brokers are notified of a broker failure even if some partition was already offline
 	// (KAFKA-13225, Kafka 3.1.0).
 	FixMetadataNewOffline = "metadata-new-offline"
+	// A reassignment cannot be canceled or replaced if that would drop every in-sync replica.
+	FixUncleanCancellation = "unclean-cancellation"
 )
 
 // Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
 	return []string{FixClearBatchOnResign, FixDeletionWaits, FixLeaderlessReassignment, FixLogConfig,
-		FixMetadataNewOffline, FixRebalanceDuringReassignment, FixRetriedWrite}
+		FixMetadataNewOffline, FixRebalanceDuringReassignment, FixRetriedWrite, FixUncleanCancellation}
 }
 
 // WaitUpTo is like Env.Wait, but gives up after ms milliseconds. It reports whether ready is true.

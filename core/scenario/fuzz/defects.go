@@ -296,6 +296,34 @@ until idle
 	},
 	confirmWithFix: true,
 }, {
+	Name:   "cancellation-deletes-last-in-sync-replica",
+	Breaks: []string{"committed-records-kept", "isr-in-assignment", "live-isr-has-leader", "reassignment-finishes"},
+	// See KafkaController.updateCurrentReassignment.
+	Reason: "The original replicas fail during a reassignment, which leaves only new ones in the " +
+		"ISR. Canceling or replacing the reassignment deletes those, together with the records " +
+		"that only they hold. The partition stays offline, because its ISR names no assigned broker.",
+	Script: `cluster brokers=0,1,2,3
+broker start 0
+until idle
+broker start 1
+broker start 2
+broker start 3
+topic create t0 [1]
+until idle
+broker crash 3
+reassign t0-0 [2,3]
+until idle
+broker kill 1
+until idle
+produce t0-0 acks=all
+until idle
+reassign cancel t0-0
+until idle
+`,
+	Fix:            env.FixUncleanCancellation,
+	symptom:        func(event *trace.Event) bool { return events.Is[events.ReassignmentAccepted](event.Data) },
+	confirmWithFix: true,
+}, {
 	Name: "request-batch-not-cleared",
 	Breaks: []string{
 		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-role-applied",

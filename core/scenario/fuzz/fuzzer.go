@@ -157,8 +157,10 @@ func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
 // knownDefect returns the first suspected defect that explains every violation in v, or nil. v is the
 // verdict for the script and seed.
 func (f Fuzzer) knownDefect(script string, seed uint64, v verdict) *Defect {
-	for _, d := range v.suspects {
-		if slices.ContainsFunc(v.violations, func(name string) bool { return !d.CanCause(name) }) {
+	for i := range Defects {
+		d := &Defects[i]
+		if !slices.Contains(v.suspects, d) ||
+			slices.ContainsFunc(v.violations, func(name string) bool { return !d.CanCause(name) }) {
 			continue
 		}
 		if !d.confirmWithFix {

@@ -1,0 +1,81 @@
+sections:
+  - id: broken
+  - id: fixed
+runs:
+  - id: broken
+    setup: |
+      cluster brokers=0,1,2,3
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      broker start 3
+      until idle
+      topic create orders [1]
+      until idle
+      broker crash 3
+      reassign orders-0 [2,3]
+      until idle
+      fix.unclean-cancellation off
+    script: &script |
+      broker crash 1
+      until idle
+      produce orders-0 5 acks=all
+      until idle
+      reassign cancel orders-0
+      until idle
+    steps:
+      - id: written
+        at: event.name = RecordsAcknowledged
+        show:
+          partitions: [orders]
+          brokers: [offsets]
+          controller: [reassignments]
+          messages: [Produce request]
+        claims:
+          - producer[produce].acknowledged = 5 and broker[2].replica[orders-0].isr = [2]
+          - not broker[1].up and not broker[3].up
+      - id: canceled
+        at: event.name = ReassignmentAccepted
+        show:
+          messages: [AlterPartitionReassignments request]
+        claims:
+          - context[0].partitionAssignments[orders-0].replicas = [1]
+      - id: lost
+        at: end
+        show:
+          messages: [StopReplica @2]
+        claims:
+          - producer[produce].lost = 5
+          - not exists(broker[2].log[orders-0])
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
+          - writes[orders-0].reason = no-leader
+  - id: fixed
+    setup: |
+      cluster brokers=0,1,2,3
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      broker start 3
+      until idle
+      topic create orders [1]
+      until idle
+      broker crash 3
+      reassign orders-0 [2,3]
+      until idle
+      fix.unclean-cancellation on
+    script: *script
+    steps:
+      - id: outcome
+        section: fixed
+        from: event.name = SendAdminRequest
+        at: end
+        show:
+          messages: [AlterPartitionReassignments]
+        claims:
+          - not (producer[produce].lost = 5)
+          - broker[2].log[orders-0] = 5
+          - orders-0 in context[0].partitionsBeingReassigned
+        happens:
+          - event.name = ReassignmentFailed
