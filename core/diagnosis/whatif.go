@@ -63,6 +63,8 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 			return nil, errors.New(d.text("whatIf.expire"))
 		case "zk lose-quorum": // the znodes would stop changing, and so look healthy
 			return nil, errors.New(d.text("whatIf.quorum"))
+		case "broker isolate", "broker power-loss", "broker wipe", "net cut", "producer start":
+			return nil, errors.New(d.text("whatIf.records", "command", line.Command))
 		}
 	}
 	if !d.cluster.canBeSimulated() {

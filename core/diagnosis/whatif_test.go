@@ -48,6 +48,7 @@ func TestWhatIfErrors(t *testing.T) {
 		"broker bounce 3":       "to predict a restart",
 		"zk expire 3":           "to predict a session expiry",
 		"zk lose-quorum":        "cannot predict",
+		"broker isolate 3":      "cannot tell",
 		"# nothing":             "expected a script command",
 		"reassign single-0 [4]": "INVALID_REPLICA_ASSIGNMENT",
 		"kafka-topics --bootstrap-server k:9092 --delete --topic typo": "does not exist",

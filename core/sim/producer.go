@@ -141,7 +141,9 @@ func (sim *Simulation) Produce(to kafka.BrokerID, r request.Produce) error {
 	o, startMS, reported := sim.ensureOperator(), sim.now, false
 	report := func(code kafka.Error, timeout string) {
 		if !reported {
-			reported = true
+			if reported = true; code != kafka.NONE {
+				sim.refusal = code.Error()
+			}
 			sim.reportResult(r.TopicPartition, r.Acks,
 				producer.Result{Batch: r.Batch, Broker: to, Error: code, Timeout: timeout, WaitedMS: sim.now - startMS})
 		}

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/course/source"
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -80,10 +81,10 @@ func (p *instance) verifyNames() error {
 	return nil
 }
 
-// verifyConstraint rejects a goal that misspells a partition. No student could miss such a goal if
-// the condition is negated.
+// verifyConstraint rejects a goal that misspells a partition or producer. No student could miss such
+// a goal if the condition is negated.
 func (r *run) verifyConstraint(goal Goal) error {
-	existing := r.query.Partitions()
+	existing, producers := r.query.Partitions(), state.Producers.Names(r.simulation.Doc())
 	for _, c := range []struct{ field, text string }{{"never", goal.Never}, {"still", goal.Still}, {"end", goal.End}} {
 		if c.text == "" {
 			continue
@@ -96,6 +97,12 @@ func (r *run) verifyConstraint(goal Goal) error {
 			if !slices.Contains(existing, partition) {
 				return source.FieldErrorf(c.field, "partition %s does not exist in the solution; %s",
 					partition, spelling.Hint(partition, existing))
+			}
+		}
+		for _, name := range condition.Producers() {
+			if !slices.Contains(producers, name) {
+				return source.FieldErrorf(c.field, "producer %s does not exist in the solution; %s",
+					name, spelling.Hint(name, producers))
 			}
 		}
 	}

@@ -14,10 +14,12 @@ import (
 	"controllerscope/core/scenario/spelling"
 )
 
-// checker finds the first mistake in an expression, and collects the partitions that it names.
+// checker finds the first mistake in an expression, and collects the partitions and producers
+// that it names.
 type checker struct {
 	source     string
 	partitions []string
+	producers  []string
 }
 
 // types lists the types that a value may have. There are several for an argument that several

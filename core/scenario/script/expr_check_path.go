@@ -123,8 +123,11 @@ func (c *checker) child(t *state.Type, n *pathNode, i int) (*state.Type, *Error)
 	return nil, c.errorAt(n.spans[i], "%s is %s and has no fields", c.before(n, i), t.Kind)
 }
 
-// noteKey collects the partition in a map key.
+// noteKey collects the partition or producer in a map key.
 func (c *checker) noteKey(kind, key string) {
+	if kind == "producer" {
+		c.producers = append(c.producers, key)
+	}
 	if kind == "replica" {
 		key, _ = kafka.SplitReplica(key)
 	}

@@ -13,6 +13,7 @@ type Expr struct {
 	root       node
 	text       string
 	partitions []string
+	producers  []string
 }
 
 // ParseExpr parses an expression and checks its names and types. Errors are of type *Error.
@@ -29,6 +30,9 @@ func ParseExpr(text string) (*Expr, error) {
 
 // String returns the expression with canonical spacing.
 func (e *Expr) String() string { return e.text }
+
+// Producers returns the producers that the expression names, as in producer[app].lost.
+func (e *Expr) Producers() []string { return slices.Clone(e.producers) }
 
 // Partitions returns the partitions that the expression uses as keys, as in writes[orders-0].
 func (e *Expr) Partitions() []string { return slices.Clone(e.partitions) }
@@ -64,7 +68,7 @@ func parseExpr(source string, from int) (*Expr, int, *Error) {
 	if _, err := c.check(root, nil); err != nil {
 		return nil, 0, err
 	}
-	return &Expr{root, joinTokens(p.consumed), c.partitions}, p.token.from, nil
+	return &Expr{root, joinTokens(p.consumed), c.partitions, c.producers}, p.token.from, nil
 }
 
 // advance consumes the current token.

@@ -3,6 +3,7 @@ package live
 // This file implements the commands that send admin requests, access znodes and run Kafka's tools.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,6 +28,12 @@ func (in *invocation) sendRequest() error {
 		call, _, err := scenario.BuildRequest(o, in.line)
 		if err != nil {
 			return err
+		}
+		switch produce, ok := call.Request.(request.Produce); {
+		case ok && call.To == kafka.NoBroker:
+			return fmt.Errorf("%w: %s has no leader to produce to", ErrRequestFailed, call.Entity)
+		case ok && produce.Acks == kafka.AcksNone:
+			return errors.New("acks=0 works only in a simulation")
 		}
 		sent := events.SendAdminRequest{API: call.Request.Kind(), Resource: call.Entity}
 		o.cursor.causes = in.record(adminEvent(call.Entity, sent))
