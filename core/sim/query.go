@@ -49,6 +49,14 @@ func (sim *Simulation) Server(id kafka.BrokerID) *server.Server {
 	return nil
 }
 
+// Log returns the log of a partition on a broker's disk, or nil. The caller must not modify it.
+func (sim *Simulation) Log(id kafka.BrokerID, tp kafka.TopicPartition) *broker.Log {
+	if m := sim.brokers[id]; m != nil {
+		return m.disk.Logs[tp]
+	}
+	return nil
+}
+
 // ActiveController returns the broker that considers itself the controller, or NoBroker. If several
 // do, it returns the one with the highest epoch; the others are zombies.
 func (sim *Simulation) ActiveController() kafka.BrokerID {

@@ -145,7 +145,7 @@ func (sim *Simulation) checkRecords() {
 		leader, log := sim.electedLeader(p)
 		var versions []logVersion
 		for _, id := range sim.Brokers() {
-			if l := sim.brokers[id].disk.Logs[p.tp]; l != nil {
+			if l := sim.Log(id, p.tp); l != nil {
 				versions = append(versions, logVersion{l, l.Truncations})
 			}
 		}
@@ -171,7 +171,7 @@ func (sim *Simulation) checkRecords() {
 func (sim *Simulation) electedLeader(p *trackedPartition) (kafka.BrokerID, *broker.Log) {
 	if server := sim.Server(p.stored); server != nil && server.Broker() != nil {
 		if replica, _ := server.Broker().Hosted(p.tp); replica.Role == state.RoleLeader {
-			return p.stored, sim.brokers[p.stored].disk.Logs[p.tp]
+			return p.stored, sim.Log(p.stored, p.tp)
 		}
 	}
 	return kafka.NoBroker, nil
