@@ -16,7 +16,7 @@ import (
 type metadata struct {
 	brokers     []kafka.BrokerID
 	known       bool // whether the partition exists
-	misses      uint // consecutive responses without the partition
+	misses      uint // requests for an unknown partition since the last acknowledgment
 	topicID     kafka.UUID
 	leader      kafka.BrokerID
 	leaderEpoch int32
@@ -57,8 +57,12 @@ func (p *Producer) pollMetadata() {
 	}
 	m.lastAsked = broker
 	// Kafka's producer asks for a missing topic to be created every time. Each attempt goes to ZooKeeper,
-	// so a topic that cannot be created would keep a simulation busy forever.
-	r := request.Metadata{Topics: []string{p.Partition.Topic}, AutoCreate: bits.OnesCount(m.misses) <= 1}
+	// and would keep a simulation busy forever, so this one doubles the number of requests in between.
+	r := request.Metadata{Topics: []string{p.Partition.Topic}}
+	if !m.known {
+		m.misses++
+		r.AutoCreate = bits.OnesCount(m.misses) == 1
+	}
 	m.inFlight = p.call(broker, "metadata", r, func(response request.Response, _ kafka.Error) {
 		m.inFlight = nil
 		if response, ok := response.(request.MetadataResponse); ok {
@@ -117,9 +121,6 @@ func (p *Producer) updateMetadata(from kafka.BrokerID, response request.Metadata
 	i := slices.IndexFunc(topic.Partitions, func(x request.MetadataPartition) bool {
 		return x.Partition == p.Partition.Partition
 	})
-	if m.misses++; i >= 0 {
-		m.misses = 0
-	}
 	switch m.known = i >= 0; {
 	case !m.known:
 		m.leader = kafka.NoLeader
