@@ -155,6 +155,7 @@ func (r *Run) bounce(line *script.Line) error {
 		if err := step(); err != nil {
 			return err
 		}
+		r.recordBusy()
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,6 +32,8 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 	}
 	kind, rest, dotted := strings.Cut(name, ".")
 	switch {
+	case kind == "net" && !isAction && strings.HasPrefix(rest, "admin>") && !strings.ContainsAny(rest, "./"):
+		return target + ".api", sim.checkConnectionName(target, rest) // the operator has no other connection
 	case kind == "net", kind == "response" && isAction:
 		return target, sim.checkConnectionName(target, rest)
 	case kind == "zk", kind == "client":
@@ -59,14 +62,22 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 	return target, nil
 }
 
+// connectionSuffix matches what may follow the recipient in a name from nextConnectionName.
+var connectionSuffix = regexp.MustCompile(`^(\.(fetch|alterisr|shutdown|api))?(/[1-9]\d*)?$`)
+
 // checkConnectionName validates a route such as "0>2", "0>2/2" or "0>2.fetch".
 func (sim *Simulation) checkConnectionName(target, route string) error {
 	from, to, ok := strings.Cut(route, ">")
 	if !ok {
 		return fmt.Errorf("cannot hold %q: a connection needs a sender and a recipient, as in net.0>2", target)
 	}
-	to, _, _ = strings.Cut(to, "/")
-	to, _, _ = strings.Cut(to, ".")
+	if i := strings.IndexAny(to, "./"); i >= 0 {
+		if !connectionSuffix.MatchString(to[i:]) {
+			return fmt.Errorf("cannot hold %q: unknown connection %q (want .fetch, .alterisr, .shutdown or .api, "+
+				"or nothing for the controller's; /2 selects the second of a kind)", target, to[i:])
+		}
+		to = to[:i]
+	}
 	if err := sim.checkProcessName(target, from); err != nil {
 		return err
 	}

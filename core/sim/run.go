@@ -1,6 +1,9 @@
 package sim
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // Run loops that drive a simulation until it is idle or a given time has passed.
 
@@ -11,24 +14,28 @@ const catchUpMS = 300
 // forever: periodic tasks, retries, and the writes of a steady producer once it has had time to react
 // to the last change. A producer that has been stopped is waited for, since all its records end in time.
 func (sim *Simulation) Idle() bool {
-	next := sim.peek()
-	if next == nil {
-		return true
+	sim.peek() // it sets aside the actions that cannot run
+	return !sim.Busy()
+}
+
+// Busy is the opposite of Idle, but leaves the queue as it is, so that asking cannot change a run.
+func (sim *Simulation) Busy() bool {
+	canRun := func(action *Action) bool { return !action.done && !sim.blocked(action) }
+	if !slices.ContainsFunc(sim.queue, canRun) {
+		return false
 	}
-	producing, recent := false, next.Due <= sim.lastChangeMS+catchUpMS
+	isRecent := func(action *Action) bool { return action.Due <= sim.lastChangeMS+catchUpMS && canRun(action) }
+	producing, recent := false, len(sim.applications) > 0 && slices.ContainsFunc(sim.queue, isRecent)
 	for _, app := range sim.applications { // order is irrelevant
 		if app.isWaiting() && (recent || app.stopTick == nil) {
-			return false
+			return true
 		}
 		producing = producing || app.stopTick != nil
 	}
-	for _, action := range sim.queue {
+	return slices.ContainsFunc(sim.queue, func(action *Action) bool {
 		steady := producing && !recent && action.carriesRecords()
-		if !action.done && !action.background && !steady && !sim.blocked(action) {
-			return false
-		}
-	}
-	return true
+		return !action.background && !steady && canRun(action)
+	})
 }
 
 // DefaultActionLimit is the number of actions after which a run is assumed to be in a livelock.

@@ -51,6 +51,7 @@ type packedEventJSON struct {
 	Reads        []state.Path `json:"reads,omitempty"`
 	IDs          idsJSON      `json:"ids,omitzero"`
 	Violations   []string     `json:"violations,omitempty"`
+	Busy         bool         `json:"busy,omitempty"`
 	Hash         string       `json:"hash"`
 }
 
@@ -64,6 +65,7 @@ func packEvent(event *Event, previousMS int64) packedEventJSON {
 		Reads:      event.Reads,
 		IDs:        idsJSON(event.IDs),
 		Violations: event.Violations,
+		Busy:       event.Busy,
 		Hash:       event.Hash.String(),
 	}
 	for _, cause := range event.Causes {
@@ -172,6 +174,7 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 		Reads:      packed.Reads,
 		IDs:        packed.IDs,
 		Violations: packed.Violations,
+		Busy:       packed.Busy,
 		Hash:       packed.Hash,
 	}
 	u.index++

@@ -142,3 +142,11 @@ func (r *Recorder) AddViolations(names ...string) {
 		last.Violations = slices.Concat(last.Violations, names)
 	}
 }
+
+// SetBusy records in the last event whether the simulation has work left, which only its scheduler
+// knows: the state document has neither quiet timers nor messages to and from ZooKeeper.
+func (r *Recorder) SetBusy(busy bool) {
+	if len(r.events) > 0 {
+		r.events[len(r.events)-1].Busy = busy
+	}
+}

@@ -3,10 +3,13 @@ package narration
 // This file gathers related events into groups and decides where each group's step ends.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -14,80 +17,129 @@ import (
 // requests and shorter than any timeout.
 const pauseMS = 400
 
-// quietMS is the uneventful time at the end of an episode that gets a step of its own.
+// quietMS is the uneventful time at the end of an episode that is left to the outcome.
 const quietMS = 5000
-
-// maxInterruptions is how many other stories may begin before a story counts as over.
-const maxInterruptions = 2
 
 // maxRepeats is how often an episode tells the same story, so that a retry loop stays short.
 const maxRepeats = 3
 
 // group holds the facts of one step: the events that it is about, as opposed to those it absorbs.
 type group struct {
-	rule       rule
-	key        string // prefix of the catalog keys
-	story      string // the key and the arguments that its text mentions
-	facts      []*trace.Event
-	subjects   []string
-	seen       map[[2]string]bool // the process and entity of each fact
-	last       *trace.Event       // the latest fact, or the event that it awaits
-	groupCount int                // how many groups there were at the latest fact
+	rule     rule
+	key      string // prefix of the catalog keys
+	story    string // the key and the arguments that its text mentions
+	facts    []*trace.Event
+	subjects []string
+	// marks are the events that its step should include: the facts and the events that they await.
+	marks []*trace.Event
+	// position orders the groups. It is the index of the first fact, or of the event that it awaits.
+	position int
+	unstored int // how many facts are decisions that ZooKeeper is not known to have stored
+}
+
+// write is a controller's batch of decisions that ZooKeeper has yet to store.
+type write struct {
+	decisions []*trace.Event
+	groups    []*group        // of each decision
+	failed    map[string]bool // by partition
 }
 
 // grouper sorts the facts of one episode into groups.
 type grouper struct {
 	text    phrases
 	all     []*group
-	open    map[string]*group // by story
-	waiting map[string]*group // groups that await an event, by thread
-	latest  *group
+	stories map[string][]*group // in order
+	writes  map[string]*write   // by thread
+	about   map[string]*group   // by partition, the group of its latest fact
+	newest  *group
+	barrier int // the position before which groups take no more facts
+	latest  *trace.Event
 }
 
 func newGrouper(text phrases) *grouper {
-	return &grouper{text: text, open: map[string]*group{}, waiting: map[string]*group{}}
+	return &grouper{text: text, stories: map[string][]*group{}, writes: map[string]*write{}, about: map[string]*group{}}
 }
 
-// add puts a fact in the open group with the same story. Brokers work concurrently, so other facts
-// may come in between, but then the story starts over if it happens to the same thing again.
+// add puts a fact in the first group with the same story that does not precede its possible causes.
+//
+// Partitions are independent of each other, so one that is late can join the others in an earlier
+// group, and a reassignment of many partitions has the same few phases as that of one. A fact never
+// moves ahead of one about the same partition, of one that is not about a partition, or of a pause.
 func (s *grouper) add(r rule, fact *trace.Event) {
 	key := s.text.keyFor(r)
-	story := key + s.text.mentionedArguments(key, fact)
-	source := [2]string{process(fact), fact.Entity}
-	g := s.open[story]
-	if g == nil || g != s.latest && (g.seen[source] || s.hasMovedOn(g, fact)) {
-		g = &group{rule: r, key: key, story: story, seen: map[[2]string]bool{}}
-		s.open[story], s.all = g, append(s.all, g)
+	story := key + s.text.mentionedArguments(key, r, fact)
+	ofPartition := isPartition(fact.Entity)
+	if s.newest != nil && (!ofPartition || fact.TimeMS-s.latest.TimeMS >= pauseMS) {
+		s.barrier = s.newest.position
 	}
-	g.facts = append(g.facts, fact)
+	earliest := s.barrier
+	if previous := s.about[fact.Entity]; previous != nil {
+		earliest = max(earliest, previous.position)
+	}
+	i, _ := slices.BinarySearchFunc(s.stories[story], earliest, func(g *group, i int) int { return g.position - i })
+	if i == len(s.stories[story]) {
+		s.newest = &group{rule: r, key: key, story: story, position: fact.Index}
+		s.stories[story], s.all = append(s.stories[story], s.newest), append(s.all, s.newest)
+	}
+	g := s.stories[story][i]
+	g.facts, g.marks, s.latest = append(g.facts, fact), append(g.marks, fact), fact
 	g.subjects = append(g.subjects, r.subjects(fact)...)
-	g.seen[source], g.last, g.groupCount = true, fact, len(s.all)
-	s.latest = g
+	g.rule.note = cmp.Or(g.rule.note, r.note)
+	if ofPartition {
+		s.about[fact.Entity] = g
+	} else {
+		s.barrier = g.position
+	}
 	if r.awaits != nil {
-		s.waiting[fact.Thread] = g
+		w := cmp.Or(s.writes[fact.Thread], &write{failed: map[string]bool{}})
+		w.decisions, w.groups, s.writes[fact.Thread] = append(w.decisions, fact), append(w.groups, g), w
+		g.unstored++
+	} else if w := s.writes[fact.Thread]; w != nil && is[events.PartitionStateChangeFailed](fact) {
+		w.failed[fact.Entity] = true
 	}
 }
 
-func (s *grouper) hasMovedOn(g *group, fact *trace.Event) bool {
-	return fact.TimeMS-g.last.TimeMS >= pauseMS || len(s.all)-g.groupCount > maxInterruptions
+func isPartition(entity string) bool {
+	_, err := kafka.ParseTopicPartition(entity)
+	return err == nil && !strings.ContainsAny(entity, "/ ")
 }
 
 // absorb takes note of an event that no rule applies to.
 func (s *grouper) absorb(event *trace.Event) {
-	if g := s.waiting[event.Thread]; g != nil && g.rule.awaits(event) {
-		g.last = event
-		delete(s.waiting, event.Thread)
+	w := s.writes[event.Thread]
+	if w == nil {
+		return
+	}
+	g := w.groups[len(w.groups)-1]
+	if !g.rule.awaits(event) {
+		if is[events.EventFinished](event) { // it has failed
+			delete(s.writes, event.Thread)
+		}
+		return
+	}
+	delete(s.writes, event.Thread)
+	cached := map[string]bool{} // a controller caches only the states that ZooKeeper has accepted
+	for _, diff := range event.Diff {
+		if anyLeadership.Matches(diff.Path) {
+			cached[anyLeadership.Keys(diff.Path)[1]] = true
+		}
+	}
+	for i, decision := range w.decisions {
+		if cached[decision.Entity] && !w.failed[decision.Entity] || is[events.AlterIsrAnswered](event) {
+			w.groups[i].unstored--
+		}
+	}
+	g.marks = append(g.marks, event)
+	if g.position >= w.decisions[0].Index { // the group is new, so nothing has followed from it yet
+		g.position, s.newest = event.Index, g
 	}
 }
 
-// finish returns at least one group for an episode that ends with the given event. The groups are
-// in the order in which they complete, so that everything a step says has happened when it ends.
-func (s *grouper) finish(end *trace.Event) []*group {
-	if s.latest == nil || !s.latest.last.IsCommand() && is[events.ClockAdvanced](end) &&
-		end.TimeMS-s.latest.last.TimeMS >= quietMS {
-		s.add(routine, end)
-	}
-	slices.SortFunc(s.all, func(a, b *group) int { return a.last.Index - b.last.Index })
+var anyLeadership = state.Context(state.Any).Leadership(state.Any)
+
+// finish returns the groups in the order in which they are told.
+func (s *grouper) finish() []*group {
+	slices.SortFunc(s.all, func(a, b *group) int { return a.position - b.position })
 	var groups []*group
 	told := map[string]int{}
 	for _, g := range s.all {
@@ -103,10 +155,8 @@ func (s *grouper) finish(end *trace.Event) []*group {
 // end returns the index of the last event of g's step. The routine events between two groups
 // usually lead up to the second, unless g's rule claims them or a pause comes first.
 func (g *group) end(events []*trace.Event, next *group) int {
-	last, following := g.last, next.last
-	if i := slices.IndexFunc(next.facts, func(fact *trace.Event) bool { return fact.Index > last.Index }); i >= 0 {
-		following = next.facts[i]
-	}
+	last := g.marks[countBefore(g.marks, next.position)-1]
+	following := next.marks[countBefore(next.marks, last.Index+1)]
 	pause := following.TimeMS-last.TimeMS >= pauseMS
 	end := last.Index
 	for i := end + 1; i < following.Index && events[i].TimeMS-last.TimeMS < pauseMS/4; i++ {
@@ -115,4 +165,10 @@ func (g *group) end(events []*trace.Event, next *group) int {
 		}
 	}
 	return end
+}
+
+// countBefore returns how many of the events, which are in order, precede an index.
+func countBefore(events []*trace.Event, index int) int {
+	count, _ := slices.BinarySearchFunc(events, index, func(event *trace.Event, i int) int { return event.Index - i })
+	return count
 }

@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 // problems describes what is wrong with the cluster now.
@@ -23,7 +23,9 @@ func (n *Narrator) problems() []string {
 	}
 	gone := n.cluster.where(state.RemoteBrokers.Node, func(id string) bool { return !n.cluster.isRegistered(id) })
 	return slices.Concat(n.zooKeeperProblems(), n.networkProblems(), n.brokerProblems(),
-		n.mention("health.unregistered", gone), n.outages(), n.staleLeaders(), n.controllerBacklog())
+		n.mention("health.unregistered", gone), n.outages(), n.staleLeaders(),
+		n.mention("health.underReplicated", n.underReplicated()),
+		n.staleConfigs(), n.pendingDeletions(), n.pendingReassignments())
 }
 
 // held describes the threads, connections and actions that are on hold, but not paused processes.
@@ -61,7 +63,7 @@ func (n *Narrator) brokerProblems() []string {
 		{"health.unelected", func(id string) bool { return id == active && c.isUnelected(id) }},
 		{"health.down", func(id string) bool { return !c.isUp(id) && !c.isRemote(id) }},
 		{"health.disconnected", c.isDisconnected},
-		{"health.paused", c.isPaused},
+		{"health.paused", func(id string) bool { return c.isUp(id) && c.isPaused(id) }},
 		{"health.unregistered", func(id string) bool {
 			return c.isUp(id) && !c.isPaused(id) && !c.isRegistered(id)
 		}},
@@ -113,36 +115,22 @@ func (n *Narrator) underReplicated() []string {
 	return c.where(cache.Leaderships().Node, func(name string) bool {
 		assignment := cache.Assignment(name).Get(c)
 		wanted := len(assignment.Replicas) - len(assignment.Adding)
-		return len(cache.Leadership(name).Get(c).ISR) < wanted && n.history.At(name, n.position).Writable
+		isr := cache.Leadership(name).Get(c).ISR
+		if stored, ok := view.StoredState(c.Document, name); ok && !c.isLive() {
+			isr = stored.ISR // the cache can be out of date
+		}
+		return len(isr) < wanted && n.history.At(name, n.position).Writable
 	})
 }
 
-// controllerBacklog describes the conditions that the active controller is waiting out.
-func (n *Narrator) controllerBacklog() []string {
-	cache := state.Context(n.cluster.controller().broker)
-	return slices.Concat(
-		n.mention("health.underReplicated", n.underReplicated()),
-		n.mention("health.deleting", cache.TopicsToBeDeleted().Names(n.cluster)),
-		n.mention("health.reassigning", cache.PartitionsBeingReassigned().Names(n.cluster)))
-}
-
-// busy reports whether the consequences of the commands so far have yet to play out. A trace does
-// not record the scheduler's queue, so this goes by the work that is visible in it.
+// busy reports whether the consequences of the commands so far have yet to play out. A simulation
+// records whether it is idle. That disregards retries and work that is held up, and a real-time
+// cluster has no scheduler to ask, so this also looks for work in the state.
 func (n *Narrator) busy() bool {
-	switch last := n.events[n.position].Data.(type) {
-	case events.WatchFired:
-		if !n.cluster.isLive() { // a real-time trace records the arrival instead
-			return true
-		}
-	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession,
-		events.ReconnectBroker, events.HealLink:
-		return true
-	case events.UseClient:
-		return last.Action != events.ClientRegister
-	}
-	waiting := len(n.expiringSessions()) > 0
+	last := n.events[n.position]
+	waiting := last.Busy || len(n.expiringSessions()) > 0
 	if n.cluster.isLive() {
-		waiting = n.awaitsOutsideWorld()
+		waiting = startsWork(last) || n.awaitsOutsideWorld()
 	}
 	return waiting || n.cluster.toolRunning || n.hasRequestsInFlight() ||
 		slices.ContainsFunc(n.running(), n.isWorking)

@@ -155,6 +155,17 @@ func (s snapshot) isDisconnected(broker string) bool {
 // rounds the timeout up to its tick, and restarts it when the ensemble elects a new leader.
 const expiryGraceMS = 30_000
 
+// startsWork reports whether an event is a command that does not show in the state until it has an effect.
+func startsWork(event *trace.Event) bool {
+	switch e := event.Data.(type) {
+	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession:
+		return true
+	case events.UseClient:
+		return e.Action != events.ClientRegister
+	}
+	return false
+}
+
 // awaitsOutsideWorld reports whether a real-time cluster expects a session to expire, a broker to
 // reconnect, or a new controller in another process to get in touch.
 func (n *Narrator) awaitsOutsideWorld() bool {

@@ -4,8 +4,11 @@
 // events worth mentioning (rules.go), and events that tell the same story, such as the leader
 // elections of many partitions, form a group (group.go). Each group becomes a step, which also
 // absorbs the routine events around it. Once the cluster has settled, an outcome says what changed
-// and what is still wrong (outcome.go, health.go). The wording is in package locale. Real-time
-// clusters need a few more rules (live.go).
+// and what is still wrong (outcome.go, health.go, bugs.go). The wording is in package locale.
+// Real-time clusters need a few more rules (live.go).
+//
+// A sentence either holds in every run, or has a rule whose condition establishes it for this one.
+// truth_test.go checks such claims against the simulation itself.
 //
 // An episode is narrated without looking past its end, so later commands never change its steps.
 package narration
@@ -14,6 +17,7 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
@@ -38,6 +42,7 @@ type Narrator struct {
 	cluster    snapshot // the state at position
 	partitions []string // those that exist at position
 	reported   report
+	bugs       *bugFinder
 }
 
 // New returns a narrator that starts after the event with index from.
@@ -51,6 +56,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		position: cursor.Index(),
 		covered:  cursor.Index(),
 		cluster:  snapshot{Document: cursor.Doc(), writes: newWriteWatcher()},
+		bugs:     newBugFinder(),
 	}
 	n.partitions = n.findPartitions()
 	n.startReport()
@@ -68,12 +74,17 @@ func (n *Narrator) Advance(t *trace.Trace) []Step {
 		for end+1 < len(n.events) && !n.startsEpisode(end+1) {
 			end++
 		}
-		steps = append(steps, n.episode(end)...)
-		if !n.busy() && n.hasNews() {
-			steps = append(steps, n.outcome())
-			n.covered = n.position
+		told := n.episode(end)
+		// In a simulation, every event is in a step. Only one that is narrated from the middle of an
+		// episode can have nothing to tell.
+		if !n.busy() && n.hasNews() || len(told) == 0 && !n.cluster.isLive() {
+			told = append(told, n.outcome())
 			n.startReport()
 		}
+		if len(told) > 0 {
+			told[len(told)-1].To, n.covered = end, end
+		}
+		steps = append(steps, told...)
 	}
 	return steps
 }
@@ -83,22 +94,29 @@ func (n *Narrator) startsEpisode(i int) bool {
 	return n.events[i].IsCommand() || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
 }
 
-// episode narrates the events up to index end.
+// episode narrates the events up to index end. Its steps may stop short of a long wait at the end.
 func (n *Narrator) episode(end int) []Step {
 	groups := n.collect(end)
 	base := overview(n.cluster)
 	var steps []Step
 	for i, g := range groups {
 		step := Step{From: n.covered, To: end, MainEvent: g.facts[0].Index, Kind: "event"}
-		if i+1 < len(groups) {
+		if step.MainEvent <= step.From {
+			step.MainEvent = g.position
+		}
+		last := g.marks[len(g.marks)-1]
+		switch {
+		case i+1 < len(groups):
 			step.To = g.end(n.events, groups[i+1])
+		case is[events.ClockAdvanced](n.events[end]) && !last.IsCommand() && n.events[end].TimeMS-last.TimeMS >= quietMS:
+			step.To = g.end(n.events, &group{marks: n.events[end : end+1], position: end})
 		}
 		step.Show = g.show(n.events[step.From+1:step.To+1], base)
 		if g.facts[0].IsCommand() || g.rule.isOutsideAction() {
 			step.Kind = "command"
 		}
 		var recap string
-		step.Title, step.Text, recap = n.text.describe(g)
+		step.Title, step.Text, recap = n.text.describe(g, step.To)
 		if recap != "" {
 			n.reported.recaps = append(n.reported.recaps, recap)
 		}
@@ -107,8 +125,7 @@ func (n *Narrator) episode(end int) []Step {
 	return steps
 }
 
-// collect advances to index end and returns the groups for the events on the way. A simulation has
-// at least one.
+// collect advances to index end and returns the groups for the events on the way.
 func (n *Narrator) collect(end int) []*group {
 	groups := newGrouper(n.text)
 	for n.position < end {
@@ -116,6 +133,9 @@ func (n *Narrator) collect(end int) []*group {
 		event := n.events[n.position]
 		n.cluster.apply(event)
 		n.countWrites(event)
+		if n.bugs.observe(n.cluster, event) {
+			n.reported.hitBug = true
+		}
 		for _, violation := range event.Violations {
 			name, _, _ := strings.Cut(violation, " ") // the rest says where
 			n.reported.violations[name] = true
@@ -127,8 +147,5 @@ func (n *Narrator) collect(end int) []*group {
 		}
 	}
 	n.partitions = n.findPartitions()
-	if groups.latest == nil && n.cluster.isLive() {
-		return nil
-	}
-	return groups.finish(n.events[end])
+	return groups.finish()
 }

@@ -154,13 +154,14 @@ func TestEmptyTraceHasOnlyItsState(t *testing.T) {
 func TestSchedulerNamesArePutIntoWords(t *testing.T) {
 	text := phrases{load(t, "en")}
 	for name, want := range map[string]string{
-		"0.controller":   "broker 0's controller thread",
-		"net.0>2":        "messages between broker 0 and broker 2",
-		"net.admin>1#3":  "a message between the admin client and broker 1",
-		"client.1'2#40":  "a message from ZooKeeper to broker 1",
-		"response.1>1#9": "a message between broker 1 and its own controller",
-		"zk.A":           "messages from client A to ZooKeeper",
-		"unknown":        "`unknown`",
+		"0.controller":      "broker 0's controller thread",
+		"net.0>2":           "controller requests from broker 0 to broker 2",
+		"net.2>0.fetch/2":   "fetch requests from broker 2 to broker 0",
+		"net.admin>1.api#3": "a request from the admin client to broker 1",
+		"client.1'2#40":     "a message from ZooKeeper to broker 1",
+		"response.1>2#9":    "a response from broker 2 to broker 1",
+		"zk.A":              "messages from client A to ZooKeeper",
+		"unknown":           "`unknown`",
 	} {
 		assert.Equal(t, want, text.target(name))
 	}

@@ -26,6 +26,7 @@ type report struct {
 
 	recaps     []string
 	violations map[string]bool
+	hitBug     bool
 	writes     writeReport
 }
 
@@ -125,7 +126,24 @@ func (n *Narrator) news() []string {
 	if n.reported.outOfSync && len(n.partitions) > 0 && len(n.problems()) == 0 {
 		text = append(text, n.text.format("outcome.inSync"))
 	}
-	return append(text, n.mention("outcome.violated", slices.Sorted(maps.Keys(n.reported.violations)))...)
+	return append(text, n.malfunctions()...)
+}
+
+// malfunctions describes the invariants that were violated since the last report, and the known bugs
+// that the run has hit. A bug is recalled with each violation, because the damage can show much later.
+func (n *Narrator) malfunctions() []string {
+	var text []string
+	for _, name := range slices.Sorted(maps.Keys(n.reported.violations)) {
+		key := pick(n.text.has("violated."+name), "violated."+name, "violated.other")
+		text = append(text, n.text.format("outcome.violated", "name", clip(name), "violation", n.text.format(key)))
+	}
+	if n.reported.hitBug || len(text) > 0 {
+		for _, bug := range n.bugs.found {
+			text = append(text, n.text.format("outcome.bug",
+				"bug", n.text.format("bug."+bug), "title", n.text.format("bug."+bug+".entry")))
+		}
+	}
+	return text
 }
 
 // mention returns a sentence about names, or nothing if there are none.

@@ -27,7 +27,7 @@ const (
 type phrases struct{ catalog *locale.Catalog }
 
 // hanGap matches the space that a Chinese template leaves for a name, if the value is Chinese too.
-var hanGap = regexp.MustCompile(`(\p{Han}) (\p{Han})`)
+var hanGap = regexp.MustCompile(`([\p{Han}）]) (\p{Han})`)
 
 func (p phrases) has(key string) bool { return p.catalog.Has("narration." + key) }
 
@@ -67,11 +67,14 @@ func (p phrases) keyFor(r rule) string {
 
 // mentionedArguments returns the values that a step's title and text would take from event. Events
 // can share a step only if they agree on these.
-func (p phrases) mentionedArguments(key string, event *trace.Event) string {
+func (p phrases) mentionedArguments(key string, r rule, event *trace.Event) string {
 	template := p.catalog.Format("narration."+key+".title") + p.catalog.Format("narration."+key+".text")
 	var values strings.Builder
 	if strings.Contains(template, "{process}") {
 		values.WriteString("\x00" + process(event))
+	}
+	if strings.Contains(template, "heController}") {
+		values.WriteString("\x00" + r.term + r.controller)
 	}
 	for _, arg := range events.Args(event.Data) {
 		if strings.Contains(template, "{"+arg.Name+"}") {
@@ -81,22 +84,33 @@ func (p phrases) mentionedArguments(key string, event *trace.Event) string {
 	return values.String()
 }
 
-// describe words a group with the templates KEY.title and KEY.text. If they exist, KEY.each adds a
-// sentence for each of the first few facts, and KEY.recap is a sentence for the next outcome.
-func (p phrases) describe(g *group) (title string, text []string, recap string) {
-	args := p.arguments(g.facts[0])
-	text = append([]string{p.about(g.key+".text", g.subjects, args...)}, p.examples(g)...)
-	if p.has(g.key + ".recap") {
-		recap = p.about(g.key+".recap", g.subjects, args...)
+// describe words a group, whose step ends at index end, with the templates KEY.title and KEY.text. If
+// they exist, KEY.each adds a sentence for each of the first few facts, and KEY.recap is a sentence
+// for the next outcome.
+func (p phrases) describe(g *group, end int) (title string, text []string, recap string) {
+	term := cmp.Or(g.rule.term, "only")
+	args := append(p.arguments(g.facts[0]),
+		"theController", p.format("term."+term, "broker", g.rule.controller),
+		"TheController", p.format("Term."+term, "broker", g.rule.controller))
+	text = append([]string{p.about(g.key+".text", g.subjects, args...)}, p.examples(g, end)...)
+	if g.rule.note != "" {
+		text = append(text, p.format(g.rule.note))
+	}
+	switch key := cmp.Or(g.rule.recap, g.key+".recap"); {
+	case g.unstored > 0:
+		text = append(text, p.format("unstored"))
+	case p.has(key):
+		recap = p.about(key, g.subjects, args...)
 	}
 	return p.about(g.key+".title", g.subjects, args...), text, recap
 }
 
-// examples describes individual facts. A kind of event that has its own template, KEY.each.NAME,
-// is more interesting than the others and displaces them.
-func (p phrases) examples(g *group) []string {
+// examples describes individual facts up to index end. A kind of event that has its own template,
+// KEY.each.NAME, is more interesting than the others and displaces them.
+func (p phrases) examples(g *group, end int) []string {
 	key, facts := g.key+".each", g.facts
-	if i := slices.IndexFunc(facts, func(fact *trace.Event) bool { return p.has(key + "." + fact.Name()) }); i >= 0 {
+	isSpecial := func(fact *trace.Event) bool { return fact.Index <= end && p.has(key+"."+fact.Name()) }
+	if i := slices.IndexFunc(facts, isSpecial); i >= 0 {
 		name := facts[i].Name()
 		key += "." + name
 		facts = slices.DeleteFunc(slices.Clone(facts), func(fact *trace.Event) bool { return fact.Name() != name })
@@ -104,7 +118,7 @@ func (p phrases) examples(g *group) []string {
 	if !p.has(key) {
 		return nil
 	}
-	limit := min(cmp.Or(g.rule.examples, maxExamples), len(facts))
+	limit := min(cmp.Or(g.rule.examples, maxExamples), countBefore(facts, end+1))
 	var sentences []string
 	for _, fact := range facts[:limit] {
 		sentences = append(sentences, p.format(key, p.arguments(fact)...))

@@ -56,10 +56,14 @@ func TestStepsAreCompleteAndFit(t *testing.T) {
 func requireCoverage(t *testing.T, run *trace.Trace, from int, steps []Step) {
 	for _, step := range steps {
 		require.Equal(t, from, step.From, step.Title)
-		if step.Kind == "state" || step.Kind == "outcome" {
+		switch step.Kind {
+		case "state":
 			require.Equal(t, from, step.To, step.Title)
-		} else {
-			require.Greater(t, step.To, from, step.Title)
+		case "outcome": // it may cover a long wait, but no command
+			require.False(t, slices.ContainsFunc(run.Events[from+1:step.To+1], (*trace.Event).IsCommand), step.Title)
+		default:
+			require.Greater(t, step.MainEvent, from, step.Title)
+			require.GreaterOrEqual(t, step.To, step.MainEvent, step.Title)
 			require.Equal(t, run.Events[from+1].IsCommand(), step.Kind == "command", step.Title)
 		}
 		from = step.To

@@ -1,6 +1,10 @@
 package narration
 
 import (
+	"cmp"
+	"path"
+	"slices"
+	"strconv"
 	"strings"
 
 	"controllerscope/core/explain/diagram"
@@ -9,7 +13,9 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -28,6 +34,14 @@ type rule struct {
 	awaits filter
 	// through selects later events that the step includes unless another step has begun.
 	through filter
+	// note is the key of a sentence that is added to the text.
+	note string
+	// recap overrides the key of the sentence that the next outcome recalls the step with.
+	recap string
+	// controller is the broker that {theController} stands for. It defaults to the event's process.
+	controller string
+	// term is "old" or "new" if "the controller" would not identify that broker. It is set by ruleFor.
+	term string
 	// examples overrides how many events are described individually.
 	examples int
 	// show is a template for the step's diagram; see group.show.
@@ -40,6 +54,8 @@ func (s snapshot) ruleFor(event *trace.Event) rule {
 		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
 	} {
 		if r := find(event); r.key != "" {
+			r.controller = cmp.Or(r.controller, process(event))
+			r.term = s.term(r.controller)
 			return r
 		}
 	}
@@ -123,6 +139,68 @@ func (s snapshot) isRejectedByHand(call events.ZkCall) bool {
 	return call.Code != zk.OK && (s.isClient(call.Client) || call.Client == "admin" && !s.toolRunning)
 }
 
+// term returns "old" for a controller that has been replaced, "new" for one whose predecessor does not
+// know that yet, and otherwise "".
+func (s snapshot) term(broker string) string {
+	latest, _ := strconv.Atoi(state.Znode(zkdata.ControllerEpochPath).Data().Get(s))
+	epoch := state.Context(broker).Epoch().Get(s)
+	switch {
+	case epoch > 0 && int(epoch) < latest:
+		return "old"
+	case slices.ContainsFunc(view.Controllers(s.Document), func(other string) bool { return other != broker }):
+		return pick(view.IsZombie(s.Document, broker), "old", "new")
+	}
+	return ""
+}
+
+// owner returns the client whose session owns an ephemeral znode, or "".
+func (s snapshot) owner(znode string) string {
+	return state.Session(state.Znode(znode).EphemeralOwner().Get(s)).Client().Get(s)
+}
+
+// holdsControl reports whether a broker is the active controller and no other can take over.
+func (s snapshot) holdsControl(broker kafka.BrokerID) bool {
+	return s.isActive(broker.String()) && s.owner(zkdata.ControllerPath) == broker.String()
+}
+
+// isOnline mirrors ControllerContext.isReplicaOnline for the cache of a controller.
+func (s snapshot) isOnline(controller, broker, partition string) bool {
+	cache := state.Context(controller)
+	return cache.LiveBrokerEpochs().Has(s, broker) && !cache.ShuttingDownBrokerIDs().Has(s, broker) &&
+		!cache.ReplicasOnOfflineDirs().At(broker).Has(s, partition)
+}
+
+// hasOnlineReplica reports whether the controller that is handling a partition sees any replica online.
+func (s snapshot) hasOnlineReplica(event *trace.Event) bool {
+	replicas := names(state.Context(event.Process()).Assignment(event.Entity).Get(s).Replicas...)
+	return slices.ContainsFunc(replicas, func(id string) bool { return s.isOnline(event.Process(), id, event.Entity) })
+}
+
+// leavingNote explains why a replica is not online, if its broker has asked to shut down.
+func (s snapshot) leavingNote(event *trace.Event) string {
+	cache := state.Context(event.Process())
+	isLeaving := func(id kafka.BrokerID) bool { return cache.ShuttingDownBrokerIDs().Has(s, id.String()) }
+	return pick(slices.ContainsFunc(cache.Assignment(event.Entity).Get(s).Replicas, isLeaving), "leavingIsOffline", "")
+}
+
+// unreplicated returns the partitions that a broker leads and, as a controller knows, nobody follows.
+func (s snapshot) unreplicated(broker string, controller kafka.BrokerID) []string {
+	replicas := state.Broker(broker).Replicas()
+	return s.where(replicas.Node, func(partition string) bool {
+		assigned := state.Context(controller.String()).Assignment(partition).Get(s).Replicas
+		return replicas.At(partition).Role().Get(s) == state.RoleLeader && slices.Equal(names(assigned...), list{broker})
+	})
+}
+
+// discardedDeletion returns the topic whose deletion request a controller removes without having
+// acted on it, or "".
+func (s snapshot) discardedDeletion(call events.ZkCall) string {
+	topic := path.Base(call.Path)
+	discarded := s.writesChildOf(call, zkdata.DeleteTopicsPath) && !state.Znodes.Has(s, call.Path) &&
+		s.isActive(call.Client) && !state.Context(call.Client).TopicsToBeDeleted().Has(s, topic)
+	return pick(discarded, topic, "")
+}
+
 func (s snapshot) hasSuccessor(broker string) bool {
 	active := s.controller().broker
 	return active != "" && active != broker
@@ -132,8 +210,7 @@ func (s snapshot) hasSuccessor(broker string) bool {
 // caches it.
 func (s snapshot) failureUnnoticed(broker string) bool {
 	active := s.controller().broker
-	return (s.isPaused(active) || s.isControllerHeld(active)) &&
-		state.Context(active).LiveBrokerEpochs().Has(s, broker) && !s.isRegistered(broker)
+	return s.isStalled(active) && state.Context(active).LiveBrokerEpochs().Has(s, broker) && !s.isRegistered(broker)
 }
 
 // beingDeleted reports whether the controller that is handling a partition has queued its topic.

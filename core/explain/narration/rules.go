@@ -9,35 +9,36 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/zk"
 )
 
 // This file picks the events that deserve a step. Any other event is absorbed by a neighboring step.
 
-// routine covers a stretch of events that no rule applies to.
-var routine = rule{key: "routine"}
-
 // commandRule covers the script commands. Each of these events starts an episode.
 func (s snapshot) commandRule(event *trace.Event) rule {
 	onBroker := func(key string, broker kafka.BrokerID, through filter) rule {
-		return rule{key: key, about: names(broker), through: through, show: showSession}
+		return rule{key: key, about: names(broker), controller: broker.String(), through: through, show: showSession}
 	}
 	switch e := event.Data.(type) {
 	case events.StartBroker:
 		key := pick(s.failureUnnoticed(e.Broker.String()), "start.bounce", "start")
-		return onBroker(key, e.Broker, is[events.SessionOpened])
+		r := onBroker(key, e.Broker, is[events.SessionOpened])
+		r.controller = s.controller().broker
+		return r
 	case events.StopBroker:
 		return onBroker("stop", e.Broker, is[events.BrokerStateChanged])
 	case events.KillBroker:
 		return onBroker("kill", e.Broker, processStops)
 	case events.CrashBroker:
-		return onBroker(pick(s.isActive(e.Broker.String()), "crash.controller", "crash"), e.Broker, processStops)
+		return onBroker(pick(s.holdsControl(e.Broker), "crash.controller", "crash"), e.Broker, processStops)
 	case events.PauseBroker:
-		return onBroker(pick(s.isActive(e.Broker.String()), "pause.controller", "pause"), e.Broker, processStops)
+		return onBroker(pick(s.holdsControl(e.Broker), "pause.controller", "pause"), e.Broker, processStops)
 	case events.ResumeBroker:
-		key := pick(s.controller().broker == e.Broker.String(), "resume.controller", "resume")
+		key := pick(s.holdsControl(e.Broker), "resume.controller", "resume")
 		return onBroker(key, e.Broker, is[events.HeartbeatsResumed])
 	case events.IsolateBroker:
 		return onBroker("isolate", e.Broker, processStops)
@@ -103,8 +104,10 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		return rule{key: "logDir.fail"}
 
 	case events.Hold:
-		broker, isController := strings.CutSuffix(e.Name, state.ControllerThread(""))
-		return rule{key: pick(isController && s.isActive(broker), "hold.controller", "hold")}
+		if broker, ok := strings.CutSuffix(e.Name, state.ControllerThread("")); ok && s.isActive(broker) {
+			return rule{key: "hold.controller", controller: broker}
+		}
+		return rule{key: pick(brokerConnection.MatchString(e.Name), "hold.connection", "hold")}
 	case events.Release:
 		return rule{key: "release"}
 	case events.DropMessage:
@@ -133,11 +136,18 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 	case events.BrokerRegistered:
 		return when(!s.isLive(), rule{key: "registered", about: list{event.Process()}, show: showRegistration})
 	case events.BrokerShutDown:
-		return when(e.Error != "",
-			rule{key: "exit", about: list{event.Process()}, through: processStops, show: showSession})
+		broker := event.Process()
+		tooSoon := strings.Contains(e.Error, zk.NodeExists.Error()) && s.owner(zkdata.BrokerIDsPath+"/"+broker) == broker
+		key := pick(tooSoon, "exit.tooSoon", "exit")
+		return when(e.Error != "", rule{key: key, about: list{broker}, through: processStops, show: showSession})
 	case events.ControlledShutdownStarted:
-		return rule{key: "shutdown.begin", show: showShutdown}
+		broker := e.Broker.String()
+		waits := s.isRemote(broker) || s.brokerState(broker) == server.PendingControlledShutdown
+		return rule{key: pick(waits, "shutdown.begin", "shutdown.unawaited"), show: showShutdown}
 	case events.ControlledShutdownAttempted:
+		if led := s.unreplicated(event.Process(), e.Controller); e.Result == events.ShutdownSucceeded && len(led) > 0 {
+			return rule{key: "shutdown.unreplicated", about: led, show: showShutdown}
+		}
 		return rule{key: "shutdown.result", variant: string(e.Result), show: showShutdown}
 	case events.SessionClosed:
 		switch {
@@ -149,7 +159,7 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 		}
 	case events.SessionExpired:
 		if s.isBroker(e.Client) {
-			heldController := event.Changes(state.Znode(zkdata.ControllerPath).Node)
+			heldController := event.Changes(state.Znode(zkdata.ControllerPath).Node) && s.term(e.Client) == ""
 			return onSession(pick(heldController, "session.expired.controller", "session.expired"))
 		}
 		return when(s.isClient(e.Client), onClient("client.expired"))
@@ -186,6 +196,8 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 	switch e := event.Data.(type) {
 	case events.EventStarted:
 		switch broker := event.Process(); {
+		case strings.HasSuffix(e.Event, "UncleanLeaderElectionEnable"):
+			return when(s.isActive(broker), rule{key: "unclean.enabled", show: showQuiet})
 		case e.Event != events.Reelect:
 		case !state.Znodes.Has(s, zkdata.ControllerPath):
 			return rule{key: "vacancy", about: list{broker}, show: showVacancy}
@@ -197,7 +209,8 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 	case events.FailoverFailed:
 		return rule{key: "failover.failed", show: showControllerEpoch}
 	case events.ContextInitialized:
-		return rule{key: "failover", about: names(e.Brokers...), show: showFailover}
+		key := pick(s.term(event.Process()) == "old", "failover.replaced", "failover")
+		return rule{key: key, about: names(e.Brokers...), show: showFailover}
 	case events.ResignationStarted:
 		key := pick(s.hasSuccessor(event.Process()), "resign.replaced", "resign")
 		return when(e.Epoch != 0, rule{key: key, through: is[events.ResignationCompleted], show: showQuiet})
@@ -221,6 +234,10 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 			return rule{key: "brokers.dead", about: names(e.Dead...), through: liveSetUpdate, show: showBrokerChange}
 		case changes == len(e.Bounced):
 			return rule{key: "brokers.bounced", about: names(e.Bounced...), show: showBounce}
+		case len(e.Bounced) > 0:
+			return rule{
+				key: "brokers.mixed", recap: "brokers.bounced.recap", about: names(e.Bounced...), show: showBrokerChange,
+			}
 		default:
 			return rule{key: "brokers.mixed", show: showBrokerChange}
 		}
@@ -249,7 +266,7 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 	switch e := event.Data.(type) {
 	case events.PartitionStateChanged:
 		return when(e.To == kafka.OfflinePartition && e.From != e.To && !s.beingDeleted(event),
-			rule{key: "offline", show: showPartitionStates})
+			rule{key: "offline", note: s.leavingNote(event), show: showPartitionStates})
 	case events.FirstLeaderChosen:
 		return election("leader.first", "", showStateWrite)
 	case events.LeaderChosen:
@@ -257,23 +274,28 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 	case events.UncleanLeaderChosen:
 		return election("leader.unclean", "", showLeaderElection)
 	case events.NoLiveReplica:
-		return rule{key: "leader.noReplica", show: showPartitionStates}
+		return rule{key: "leader.noReplica", note: s.leavingNote(event), show: showPartitionStates}
 	case events.PartitionStateChangeFailed:
-		if e.Cause == events.NoEligibleLeader {
-			return rule{key: "leader.none", variant: e.From.String(), show: showLeaderElection}
+		switch {
+		case e.Cause != events.NoEligibleLeader:
+			return rule{key: "leader.failed", show: showStateWrite}
+		case e.Strategy != events.OfflineStrategy:
+			return rule{key: "leader.stays", show: showLeaderElection}
+		case e.UncleanEnabled:
+			return rule{key: "leader.awaitsAny", note: s.leavingNote(event), show: showLeaderElection}
 		}
-		return rule{key: "leader.failed", show: showStateWrite}
+		key := pick(s.hasOnlineReplica(event), "leader.outOfSync", "leader.awaitsIsr")
+		return rule{key: key, note: s.leavingNote(event), show: showLeaderElection}
 	case events.ReplicaElectionStarted:
 		return when(e.Trigger == events.AutoTriggered && len(e.Partitions) > 0,
 			rule{key: "rebalance", about: names(e.Partitions...), show: showQuiet})
 	case events.IsrRemovalChosen:
-		switch deleting := s.beingDeleted(event); {
-		case !deleting && slices.Equal(e.ISR, e.ISRBefore):
-			return isrRemoval("isr.last")
-		case s.beingReassigned(event):
-			return isrRemoval("isr.retire")
-		case !deleting:
-			return isrRemoval("isr.remove")
+		switch moving := s.beingReassigned(event); {
+		case s.beingDeleted(event) && !moving:
+		case slices.Equal(e.ISR, e.ISRBefore):
+			return when(e.Leader == kafka.NoLeader, isrRemoval("isr.last"))
+		default:
+			return isrRemoval(pick(moving, "isr.retire", "isr.remove"))
 		}
 
 	case events.BecameLeader:
@@ -285,7 +307,8 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(event.Changes(anyReplica.Role().Node) || event.Changes(anyReplica.Leader().Node),
 			rule{key: "roles", show: showRoles})
 	case events.ReplicaDeleted:
-		return rule{key: "replica.deleted", show: showMessages("StopReplica request")}
+		return when(event.Changes(state.Broker(state.Any).Logs().Node),
+			rule{key: "replica.deleted", show: showMessages("StopReplica request")})
 
 	case events.IsrExpansionProposed:
 		key := pick(s.endsWithLeavingBroker(e.Proposed), "isr.readmit", "isr.expand")
@@ -328,6 +351,12 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 			show: showWatch(eventZnode, "assignments"),
 		})
 
+	case events.ZkDelete, events.ZkMulti:
+		call := e.(events.ZkRequest).Call()
+		if topic := s.discardedDeletion(call); topic != "" {
+			key := pick(state.Context(call.Client).AllTopics().Has(s, topic), "deletion.disabled", "deletion.unknown")
+			return rule{key: key, about: list{topic}, show: showDeletion}
+		}
 	case events.DeletionQueued:
 		return when(len(e.Topics) > 0,
 			rule{key: "deletion.queued", about: e.Topics, show: showWatch(zkdata.DeleteTopicsPath, "deletions")})
@@ -347,7 +376,9 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 		key := pick(canceled, "reassign.cancel", "reassign.begin")
 		return rule{key: key, through: is[events.ReassignmentStarted], show: showReassignment}
 	case events.ReassignmentCompleted:
-		return rule{key: "reassign.done", show: showReassignment}
+		isr := state.Context(event.Process()).Leadership(event.Entity).Get(s).ISR
+		key := pick(len(kafka.Without(e.Replicas, isr)) == 0, "reassign.done", "reassign.unmoved")
+		return rule{key: key, recap: "reassign.done.recap", show: showReassignment}
 	case events.ReassignmentFailed:
 		return rule{key: "reassign.failed", show: showReassignment}
 	case events.ReassignmentMalformed:

@@ -49,7 +49,7 @@ func TestRulesHaveTextThatFitsTheirEvents(t *testing.T) {
 				}
 				for _, key := range keysIn(clause) {
 					g := &group{key: key, facts: []*trace.Event{emptyEvent(t, eventName)}}
-					title, sentences, recap := text.describe(g)
+					title, sentences, recap := text.describe(g, 0)
 					assertPresentable(t, Step{Title: title, Text: append(sentences, recap)})
 					checked++
 				}

@@ -72,6 +72,11 @@ func (s snapshot) isControllerHeld(broker string) bool {
 	return state.Holds.Has(s, state.ControllerThread(broker))
 }
 
+// isStalled reports whether a broker's controller cannot process events.
+func (s snapshot) isStalled(broker string) bool {
+	return s.isPaused(broker) || s.isControllerHeld(broker)
+}
+
 // isActive reports whether a broker considers itself the controller.
 func (s snapshot) isActive(broker string) bool { return state.Controller(broker).IsActive().Get(s) }
 

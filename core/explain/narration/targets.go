@@ -20,20 +20,26 @@ var targetPatterns = []struct {
 	{"expiry", regexp.MustCompile(`^expiry\.(\w+)`)},
 	{"toZooKeeper", regexp.MustCompile(`^zk\.(\w+)`)},
 	{"fromZooKeeper", regexp.MustCompile(`^client\.(\w+)`)},
-	{"network", regexp.MustCompile(`^(?:net|response)\.(\w+)>(\w+)`)},
+	{"response", regexp.MustCompile(`^response\.(\w+)>(\w+)`)},
+	{"request", regexp.MustCompile(`^net\.(\w+)>(\w+).*#`)},
+	{"fetch", regexp.MustCompile(`^net\.(\w+)>(\w+)\.fetch`)},
+	{"alterIsr", regexp.MustCompile(`^net\.(\w+)>(\w+)\.alterisr`)},
+	{"shutdown", regexp.MustCompile(`^net\.(\w+)>(\w+)\.shutdown`)},
+	{"requests", regexp.MustCompile(`^net\.(\w+)>(\w+)\.`)},
+	{"control", regexp.MustCompile(`^net\.(\w+)>(\w+)`)},
 }
 
+// brokerConnection matches the name of a connection between brokers, but not of a request on it.
+var brokerConnection = regexp.MustCompile(`^net\.\d+>[^#]*$`)
+
 // target describes what a command such as hold or delay acts on. For example, "net.0>2#3" is a
-// message between brokers 0 and 2, and "net.0>2" is all such messages.
+// request from broker 0 to broker 2, and "net.0>2" is the connection of broker 0's controller to it.
 func (p phrases) target(name string) string {
 	for _, t := range targetPatterns {
 		if match := t.pattern.FindStringSubmatch(name); match != nil {
 			messages := p.format("target.messages")
 			if strings.Contains(name, "#") {
 				messages = p.format("target.message")
-			}
-			if len(match) == 3 && match[1] == match[2] {
-				t.key = "loopback"
 			}
 			return p.format("target."+t.key, "messages", messages,
 				"owner", p.processName(match[1]), "peer", p.processName(match[len(match)-1]))

@@ -15,8 +15,13 @@ type Transcript struct {
 	text     *locale.Catalog
 	narrator *Narrator
 	steps    []Step // without the provisional outcome
-	// violations counts those of the last event, which can gain more when the cluster is found idle.
+	ending   ending // of the last event
+}
+
+// ending is what can change in the last event of a trace, when a later command finds the cluster idle.
+type ending struct {
 	violations int
+	busy       bool
 }
 
 // NewTranscript returns an empty transcript.
@@ -30,7 +35,7 @@ func (s *Transcript) Update(t *trace.Trace, from int) []Step {
 	}
 	n := s.narrator
 	s.steps = append(s.steps, n.Advance(t)...)
-	s.violations = countViolations(t, n.position)
+	s.ending = endingAt(t, n.position)
 	steps := slices.Clone(s.steps)
 	if n.reported.event < n.position {
 		steps = append(steps, n.outcome())
@@ -44,12 +49,12 @@ func (s *Transcript) canResume(t *trace.Trace, from int) bool {
 		return false
 	}
 	last := s.narrator.position
-	return countViolations(t, last) == s.violations && (last+1 == len(t.Events) || t.Events[last+1].IsCommand())
+	return endingAt(t, last) == s.ending && (last+1 == len(t.Events) || t.Events[last+1].IsCommand())
 }
 
-func countViolations(t *trace.Trace, event int) int {
+func endingAt(t *trace.Trace, event int) ending {
 	if event < 0 {
-		return 0
+		return ending{}
 	}
-	return len(t.Events[event].Violations)
+	return ending{len(t.Events[event].Violations), t.Events[event].Busy}
 }

@@ -27,7 +27,7 @@ type fetcher struct {
 	outstanding   int
 	started       bool // the initial full fetch has been sent
 	broken        bool // disconnected and waiting to reconnect
-	failures      int  // consecutive failures
+	failures      int  // backoffs since a fetch succeeded or a partition was added
 	cancelBackoff func()
 }
 
@@ -48,7 +48,7 @@ func (b *Broker) startFetching(p *partition) {
 			dirty: map[kafka.TopicPartition]bool{}, delayed: map[kafka.TopicPartition]bool{}}
 		b.fetchers[p.leader] = f
 	}
-	p.fetcher = f
+	p.fetcher, f.failures = f, 0
 	f.assigned[p.tp], f.dirty[p.tp] = p, true
 }
 
@@ -132,7 +132,6 @@ func (b *Broker) handleFetchResponse(f *fetcher, x request.FetchResponse) {
 	case !needsBackoff:
 		f.failures = 0
 	default:
-		f.failures++
 		b.backOff(f, func() {
 			for tp := range f.delayed {
 				f.dirty[tp] = true
@@ -184,7 +183,6 @@ func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
 	}
 	b.net.Drop(f.conn)
 	f.broken, f.started, f.outstanding = true, false, 0
-	f.failures++
 	b.backOff(f, func() {
 		to, ok := b.metadata.aliveBroker(leader)
 		if !ok {
@@ -198,8 +196,9 @@ func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
 	})
 }
 
-// foregroundFetchRetries is the number of consecutive failures after which retries no longer keep a
-// simulation from being idle.
+// foregroundFetchRetries is the number of retries in a row that keep a simulation from being idle.
+// Errors that share a backoff count once: in a reassignment, each new follower may well fetch before
+// its leader has heard of it.
 const foregroundFetchRetries = 2
 
 // backOff waits for replica.fetch.backoff.ms, calls prepare and fetches again.
@@ -210,10 +209,11 @@ func (b *Broker) backOff(f *fetcher, prepare func()) {
 	f.cancelBackoff = b.env.After(env.Timer{
 		Name:     "fetch-backoff",
 		MS:       b.config.FetchBackoffMS,
-		Periodic: f.failures > foregroundFetchRetries,
+		Periodic: f.failures >= foregroundFetchRetries,
 		Quiet:    true,
 	}, func() {
 		f.cancelBackoff = nil
+		f.failures++
 		prepare()
 		b.sendFetches()
 	})

@@ -33,6 +33,7 @@ func stateChangeFailed(format string, args ...any) error {
 type noEligibleLeaderError struct {
 	tp       kafka.TopicPartition
 	strategy events.Strategy
+	unclean  uncleanPermission
 }
 
 func (e noEligibleLeaderError) Error() string {

@@ -98,7 +98,7 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		}
 		chosen, ok := m.chooseLeader(s, c, unclean[c.tp])
 		if !ok {
-			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, s.kind}}
+			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, s.kind, unclean[c.tp]}}
 			continue
 		}
 		recipients[c.tp] = chosen.Recipients

@@ -97,6 +97,7 @@ func (t *tracer) partitionTransitionFailed(ctx *controllerContext, tp kafka.Topi
 	}
 	if election, ok := errors.AsType[noEligibleLeaderError](err); ok {
 		failed.Strategy = election.strategy
+		failed.UncleanEnabled = election.unclean.allowed && election.unclean.source != "request"
 	}
 	t.readElectionInputs(ctx, tp)
 	t.Emit(tp.String(), failed)

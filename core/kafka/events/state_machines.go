@@ -46,6 +46,8 @@ type PartitionStateChangeFailed struct {
 	To   kafka.PartitionState
 	Failure
 	Strategy Strategy `json:",omitempty"` // set if the cause is NoEligibleLeader
+	// UncleanEnabled is set if the election failed although unclean.leader.election.enable is true.
+	UncleanEnabled bool `json:",omitempty"`
 }
 
 // PartitionStateChangesFenced reports that transitions were aborted because another broker has become

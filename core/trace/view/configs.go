@@ -2,6 +2,7 @@ package view
 
 import (
 	"maps"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
@@ -30,11 +31,42 @@ func staleConfigs(doc *trace.Document, broker string) map[string]bool {
 	return stale
 }
 
-func isConfigStale(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
+// BrokersWithStaleConfig returns, for each entity that has a valid config in ZooKeeper, those of the
+// given brokers that have yet to apply it. It scans all znodes.
+func BrokersWithStaleConfig(doc *trace.Document, brokers []string) map[string][]string {
+	stale, hosted := map[string][]string{}, map[string]map[string]bool{}
+	for _, broker := range brokers {
+		hosted[broker] = hostedTopics(doc, broker)
+	}
+	for _, znode := range state.Znodes.Names(doc) {
+		name, isConfig := strings.CutPrefix(znode, zkdata.ConfigPath+"/")
+		entityType, entity, isEntity := strings.Cut(name, "/")
+		if !isConfig || !isEntity || entityType == "changes" {
+			continue
+		}
+		stored, err := zkdata.DecodeConfig(znode, znodeData(doc, znode))
+		for _, broker := range brokers {
+			if err == nil && keepsConfig(doc, broker, entityType, entity, hosted[broker]) &&
+				!maps.Equal(state.Config(broker, entityType, entity).Get(doc), stored) {
+				stale[name] = append(stale[name], broker)
+			}
+		}
+	}
+	return stale
+}
+
+// keepsConfig reports whether a broker is running and has a use for an entity's config.
+func keepsConfig(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
 	switch {
-	case !state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Exists(doc), // not running
-		entityType == "brokers" && entity != broker && entity != "<default>",
+	case entityType == "brokers" && entity != broker && entity != "<default>",
 		entityType == "topics" && !hosted[entity]:
+		return false
+	}
+	return state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Exists(doc)
+}
+
+func isConfigStale(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
+	if !keepsConfig(doc, broker, entityType, entity, hosted) {
 		return false
 	}
 	applied := state.Config(broker, entityType, entity).Get(doc)

@@ -34,6 +34,8 @@ export interface TraceEvent {
   ids?: IDs;
   /** `violations` names the invariants that are violated after the event. */
   violations?: string[];
+  /** `busy` is set if a script line ended after the event with the simulation not yet idle. */
+  busy?: boolean;
   /** `hash` is the hash of the state document after the event. */
   hash: string;
 }
@@ -197,7 +199,7 @@ export interface EventArgs {
   OfflineDirsCleared: {brokers: number[]};
   OfflineDirsUpdated: {broker: number};
   PartitionMarkedOffline: {};
-  PartitionStateChangeFailed: {from: string; to: string; error: string; cause?: string; strategy?: string};
+  PartitionStateChangeFailed: {from: string; to: string; error: string; cause?: string; strategy?: string; uncleanEnabled?: boolean};
   PartitionStateChangeInvalid: {from: string; to: string};
   PartitionStateChanged: {from: string; to: string};
   PartitionStateChangesAborted: {target: string; partitions: string[]; error: string; cause?: string};

@@ -1,0 +1,174 @@
+package narration
+
+// This file checks the narration of scripts that are easy to get wrong. They are in testdata/inputs,
+// and their expect lines show the state that the text has to agree with.
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
+)
+
+var inputs = []struct {
+	name    string
+	says    list // in this order
+	outcome list // in the last step
+	never   list
+}{
+	{
+		name:    "cancel-not-in-sync",
+		says:    list{"t-0 is waiting for broker 3 to join the ISR", "cancels", "doesn't wait for the target replicas"},
+		outcome: list{"has ended, with replicas [3, 2]"},
+		never:   list{"All target replicas are in sync"},
+	},
+	{
+		name:    "delete-while-moving",
+		says:    list{"Broker 2 stays in the ISR", "The deletion of topic t is waiting for broker 3,"},
+		outcome: list{"known bug", "“A reassignment outlives its topic”", "although the topic is gone"},
+		never:   list{"from [2] to [2]"},
+	},
+	{
+		name:    "deletion-disabled",
+		says:    list{"The controller discards the request to delete t"},
+		outcome: list{"discarded because `delete.topic.enable` is false"},
+		never:   list{"has not finished"},
+	},
+	{
+		name: "effect-before-cause",
+		says: list{
+			"starts the reassignment", "take up their roles", "Followers catch up", "ISRs are stored",
+			"ends the reassignment",
+		},
+		never: list{"is waiting for"},
+	},
+	{
+		name:    "held-link-replicates",
+		says:    list{"This holds one connection", "`net.FOLLOWER>LEADER.fetch`", "`net cut`"},
+		outcome: list{"controller requests from broker 2 to broker 3"},
+		never:   list{"messages between"},
+	},
+	{
+		name:    "idle-too-early",
+		outcome: list{"Outcome", "has ended"},
+		never:   list{"is waiting for", "has not finished"},
+	},
+	{
+		name:    "missed-config",
+		outcome: list{"The config of topics/t is outdated on broker 3, and no notification is left"},
+		never:   list{"Routine work"},
+	},
+	{
+		name:    "outcome-too-early",
+		outcome: list{"Still in progress", "topics/t has not been applied on brokers 1 and 2"},
+	},
+	{
+		name:    "restart-too-soon",
+		says:    list{"still owns `/brokers/ids/2`", "Start the broker again after the old session expires"},
+		outcome: list{"restarted before its old session had expired", "Broker 2 is down"},
+	},
+	{
+		name:  "single-replica-shutdown",
+		says:  list{"but still leads t-0", "skips partitions with only one replica", "sees no replica of t-0 online"},
+		never: list{"no leadership left", "out of sync", "the others"},
+	},
+	{
+		name: "unclean-by-config",
+		says: list{
+			"unclean leader election is off", "Broker 1 has read `unclean.leader.election.enable=true`",
+			"holds an unclean election",
+		},
+		never: list{"plays no part"},
+	},
+	{
+		name:  "wrong-reason-to-wait",
+		says:  list{"sees no replica of t-0 online", "the first one to return can lead, in sync or not"},
+		never: list{"could be missing committed records"},
+	},
+}
+
+func readInput(t *testing.T, name string) string {
+	script, err := os.ReadFile("testdata/inputs/" + name + ".txt")
+	require.NoError(t, err)
+	return string(script)
+}
+
+func plainText(steps ...Step) string {
+	var text strings.Builder
+	for _, step := range steps {
+		text.WriteString(step.Title + "\n  " + strings.Join(step.Text, "\n  ") + "\n")
+	}
+	return text.String()
+}
+
+func TestInputs(t *testing.T) {
+	for _, input := range inputs {
+		t.Run(input.name, func(t *testing.T) {
+			steps := Narrate(record(t, scenario.Inputs{Script: readInput(t, input.name)}), -1, load(t, "en"))
+			text := plainText(steps...)
+			rest := text
+			for _, phrase := range input.says {
+				var found bool
+				_, rest, found = strings.Cut(rest, phrase)
+				require.True(t, found, "%q is missing or out of order in\n%s", phrase, text)
+			}
+			for _, phrase := range input.outcome {
+				assert.Contains(t, plainText(steps[len(steps)-1]), phrase)
+			}
+			for _, phrase := range input.never {
+				assert.NotContains(t, text, phrase)
+			}
+		})
+	}
+}
+
+func TestKnownDefectsNameTheirGalleryEntry(t *testing.T) {
+	for _, defect := range fuzz.Defects {
+		if defect.Fix == "" || defect.CanCause(fuzz.Livelock) { // it has no gallery entry, or no outcome
+			continue
+		}
+		for _, language := range []string{"en", "zh"} {
+			entry, err := os.ReadFile("../../../site/text/bugs/" + defect.Fix + "/" + language + ".md")
+			require.NoError(t, err)
+			title, _, _ := strings.Cut(strings.TrimPrefix(string(entry), "# "), "\n")
+			narrate := func(script string) string {
+				return plainText(Narrate(record(t, scenario.Inputs{Script: script, Seed: 1}), -1, load(t, language))...)
+			}
+			assert.Contains(t, narrate(defect.Script), "“"+title+"”", defect.Name)
+			assert.NotContains(t, narrate(defect.WithFix(defect.Script)), title, defect.Name)
+		}
+	}
+}
+
+func TestRequestsFromAnExitedBroker(t *testing.T) {
+	run := simulate(t, withLogs, "hold 0; broker stop 1; run; start 1; run; release 0; run")
+	steps := Narrate(run, -1, load(t, "en"))
+	assert.NotContains(t, plainText(steps...), "while it is still running")
+	assert.Contains(t, plainText(steps...), "Broker 1 is not waiting for a response")
+	assert.Contains(t, plainText(steps[len(steps)-1]), "Broker 1 bounced")
+}
+
+func TestTwoControllersAreToldApart(t *testing.T) {
+	run := simulate(t, withLogs, "hold client.0; zk delete /controller; run; broker kill 2; run; release client.0; run")
+	text := plainText(Narrate(run, -1, load(t, "en"))...)
+	assert.Contains(t, text, "Broker 0 still considers itself the controller")
+	assert.Contains(t, text, "The new controller (broker 1) notices that broker 2 is gone")
+}
+
+func TestReassignmentLengthIsIndependentOfPartitionCount(t *testing.T) {
+	for _, partitions := range []int{1, 6, 60} {
+		script := "reassign"
+		for i := range partitions {
+			script += fmt.Sprintf(" t-%d [0,1,2]", i)
+		}
+		setup := fmt.Sprintf("%s topic create t %dx1; run", threeBrokers, partitions)
+		steps := Narrate(simulate(t, setup, script+"; run"), -1, load(t, "en"))
+		assert.LessOrEqual(t, len(steps), 20, plainText(steps...))
+	}
+}

@@ -1,0 +1,358 @@
+package narration
+
+// This file lists the claims that TestNarrationIsTrue checks, and reads the evidence for them.
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/zk"
+	"controllerscope/core/zk/zkmem"
+)
+
+const anyOutcome = `^(Outcome|Still in progress)$`
+
+var claims = []*claim{
+	// Controllers
+	{"", `^Broker (\d+) is now the controller \(epoch (\d+)\)`, func(w *world, m []string) bool {
+		return w.elected() == id(m[1]) && w.claimsControl(id(m[1])) && w.znode("/controller_epoch") == m[2]
+	}},
+	{"", `broker (\d+) gets there first.* epoch to (\d+)`, func(w *world, m []string) bool {
+		return w.claimsControl(id(m[1])) && strconv.Itoa(int(w.server(id(m[1])).Controller().Epoch())) == m[2]
+	}},
+	{"", `^There is no active controller`, func(w *world, _ []string) bool { return !w.claimsControl(w.elected()) }},
+	{"", `^Brokers? LIST (each )?still considers? \w+ the controller`, func(w *world, m []string) bool {
+		return w.claimsControl(id(m[1])) && w.elected() != id(m[1])
+	}},
+	{anyOutcome, anyOutcome, func(w *world, _ []string) bool { // and no such broker goes unmentioned
+		return w.says("still consider") == w.any(func(b kafka.BrokerID) bool { return w.claimsControl(b) && w.elected() != b })
+	}},
+	{"", `^The controller [a-z]+s `, func(w *world, _ []string) bool { return len(w.brokers(w.claimsControl)) <= 1 }},
+	{"", `he old controller \(broker (\d+)\)`, func(w *world, m []string) bool { return !w.isInCharge(id(m[1])) }},
+	{"", `he new controller \(broker (\d+)\)`, func(w *world, m []string) bool {
+		return w.isInCharge(id(m[1])) || len(w.brokers(w.claimsControl)) > 1
+	}},
+	{"", `^The controller, broker (\d+), `, func(w *world, m []string) bool { return w.elected() == id(m[1]) }},
+
+	// Brokers
+	{anyOutcome, `^Brokers? LIST (is|are) down`, func(w *world, m []string) bool { return w.isDown(id(m[1])) }},
+	{anyOutcome, `^Brokers? LIST (is|are) now running`, func(w *world, m []string) bool { return !w.isDown(id(m[1])) }},
+	{anyOutcome, `^Brokers? LIST (is|are) paused`, func(w *world, m []string) bool { return w.isPaused(id(m[1])) }},
+	{"", `^Brokers? LIST (is|are) not registered`, func(w *world, m []string) bool { return !w.isRegistered(id(m[1])) }},
+	{"", `^Brokers? LIST bounced`, func(w *world, m []string) bool {
+		_, err := w.run.Simulation().NthRegistration(id(m[1]), 2)
+		return err == nil
+	}},
+	{"", `previous process has not expired and still owns ./brokers/ids/(\d+)`, func(w *world, m []string) bool {
+		return w.isRegistered(id(m[1])) && !w.isReady(id(m[1]))
+	}},
+	{"", `^Broker (\d+) asks .* while it is still running`, func(w *world, m []string) bool {
+		return w.isShuttingDown(id(m[1]))
+	}},
+	{"", `^Broker (\d+) is cleared to shut down$`, func(w *world, m []string) bool {
+		return w.server(id(m[1])) != nil &&
+			!slices.ContainsFunc(w.server(id(m[1])).Broker().HostedPartitions(), func(tp kafka.TopicPartition) bool {
+				p := w.partition(tp.String())
+				return w.leads(id(m[1]), tp.String()) && len(p.replicas) == 1 && p.Leader == id(m[1])
+			})
+	}},
+	{"", `^Broker (\d+) is cleared to shut down, but still leads LIST`, func(w *world, m []string) bool {
+		return w.leads(id(m[1]), m[2]) && len(w.partition(m[2]).replicas) == 1
+	}},
+
+	// Leaders and ISRs
+	{"", `^For (\S+), that is broker (\d+)`, storesLeader},
+	{"", `^(\S+) (?:gets|goes back to|goes from broker \S+ to) broker (\d+)`, storesLeader},
+	{"", `^The ISR of (\S+) shrinks from \[(.*)\] to \[(.*)\]`, func(w *world, m []string) bool {
+		return len(ids(m[3])) < len(ids(m[2])) && (w.isUndecided() || slices.Equal(w.partition(m[1]).ISR, ids(m[3])))
+	}},
+	{"", `records that LIST ha(s|ve) no leader`, func(w *world, m []string) bool {
+		return w.isUndecided() || w.partition(m[1]).Leader == kafka.NoLeader && len(w.partition(m[1]).ISR) == 1
+	}},
+	{"", `^Broker (\d+) (?:still )?leads (\S+?),? (?:now )?with ISR \[(.*)\]`, func(w *world, m []string) bool {
+		return w.leads(id(m[1]), m[2]) && slices.Equal(w.replica(id(m[1]), m[2]).ISR, ids(m[3]))
+	}},
+	{"", `^Broker (\d+) follows broker (\d+) for (\S+)\.`, func(w *world, m []string) bool {
+		return w.replica(id(m[1]), m[3]).Role == state.RoleFollower && w.replica(id(m[1]), m[3]).Leader == id(m[2])
+	}},
+	{"", `^Broker (\d+) now has ISR \[(.*)\] for (\S+)\.`, func(w *world, m []string) bool {
+		return slices.Equal(w.replica(id(m[1]), m[3]).ISR, ids(m[2]))
+	}},
+	{"", `sees no replica of LIST online`, func(w *world, m []string) bool {
+		return w.says("has asked to shut down") || w.any(func(controller kafka.BrokerID) bool {
+			return w.claimsControl(controller) && !slices.ContainsFunc(w.partition(m[1]).replicas,
+				func(b kafka.BrokerID) bool {
+					return w.isListed(controller, b) && w.isInService(b, m[1]) && w.isReady(b)
+				})
+		})
+	}},
+	{"", `sees only replicas of LIST online that are out of sync`, func(w *world, m []string) bool {
+		p := w.partition(m[1])
+		return w.any(func(controller kafka.BrokerID) bool {
+			return slices.ContainsFunc(kafka.Without(p.replicas, p.ISR),
+				func(b kafka.BrokerID) bool { return w.isListed(controller, b) })
+		})
+	}},
+	{"", `of LIST online.* [Uu]nclean leader election is (on|off)`, func(w *world, m []string) bool {
+		topic, _ := kafka.SplitPartition(m[1])
+		const key = "unclean.leader.election.enable"
+		return w.any(func(b kafka.BrokerID) bool {
+			return w.claimsControl(b) &&
+				(cmp.Or(w.config("topics/" + topic)[key], w.server(b).Levels().Static[key]) == "true") == (m[2] == "on")
+		})
+	}},
+	{"", `^LIST (is|are) under-replicated`, func(w *world, m []string) bool {
+		return len(kafka.Without(w.partition(m[1]).replicas, w.partition(m[1]).ISR)) > 0
+	}},
+	{"", `^Every replica is back in sync`, func(w *world, _ []string) bool {
+		return !slices.ContainsFunc(w.partitions(), func(name string) bool {
+			return len(kafka.Without(w.partition(name).replicas, w.partition(name).ISR)) > 0
+		})
+	}},
+
+	// Deletions and reassignments
+	{"", `^The deletion of topics? LIST is complete`, func(w *world, m []string) bool {
+		return !w.exists("/admin/delete_topics/" + m[1])
+	}},
+	{"", `^The deletion of topics? LIST (has not finished|is waiting)`, func(w *world, m []string) bool {
+		return w.exists("/admin/delete_topics/" + m[1])
+	}},
+	{"", `^The deletion of topic (\S+) is waiting for brokers? LIST, where`, func(w *world, m []string) bool {
+		return slices.ContainsFunc(w.partitions(), func(name string) bool {
+			return strings.HasPrefix(name, m[1]+"-") && slices.Contains(w.partition(name).replicas, id(m[2])) &&
+				!w.isInService(id(m[2]), name)
+		})
+	}},
+	{"", `discards the request to delete LIST`, func(w *world, m []string) bool {
+		return !w.exists("/admin/delete_topics/"+m[1]) && (w.says("no such topic") || w.exists("/brokers/topics/"+m[1]))
+	}},
+	{"", "^Broker (\\d+) has `delete.topic.enable=false`", func(w *world, m []string) bool {
+		return w.server(id(m[1])) != nil && w.server(id(m[1])).Levels().Static["delete.topic.enable"] == "false"
+	}},
+	{"", `^The reassignment of (\S+) is waiting for brokers? LIST to join`, func(w *world, m []string) bool {
+		p := w.partition(m[1])
+		return slices.Contains(kafka.Without(kafka.Without(p.replicas, p.removing), p.ISR), id(m[2])) &&
+			w.isInService(p.Leader, m[1])
+	}},
+	{"", `still counts LIST as being reassigned`, func(w *world, m []string) bool {
+		return w.partition(m[1]).replicas == nil
+	}},
+	{"ends the reassignment", `^(\S+) is now assigned to \[(.*)\]`, func(w *world, m []string) bool {
+		p := w.partition(m[1])
+		return slices.Equal(p.replicas, ids(m[2])) &&
+			w.says("All target replicas are in sync") == (len(kafka.Without(p.replicas, p.ISR)) == 0)
+	}},
+
+	// Configs
+	{"", `config of (\S+) (?:is outdated|has not been applied) on brokers? LIST(?:, and no|\.$)`, func(w *world, m []string) bool {
+		return w.hasOldConfig(id(m[2]), m[1])
+	}},
+	{anyOutcome, `^Outcome$`, func(w *world, _ []string) bool { // and no old config goes unmentioned
+		return w.says("is outdated") || w.says("has not been applied") || !w.any(func(b kafka.BrokerID) bool {
+			return slices.ContainsFunc(w.children("/config/*/*"), func(entity string) bool {
+				return w.hasOldConfig(b, strings.TrimPrefix(entity, "/config/"))
+			})
+		})
+	}},
+
+	// The run as a whole
+	{"", `^Outcome$`, func(w *world, _ []string) bool {
+		// The test cannot look between the commands that make up a bounce, during which a broker is paused.
+		return !w.run.Simulation().Busy() || w.says(" paused.") && strings.Contains(w.inputs.Script, "broker bounce")
+	}},
+	{"", `known bug .* See “(.*)” in the bug gallery`, func(w *world, m []string) bool {
+		return slices.ContainsFunc(env.Fixes(), func(fix string) bool {
+			return load(w.t, "en").Format("narration.bug."+fix+".entry") == m[1] && w.isChangedBy(fix)
+		})
+	}},
+}
+
+func storesLeader(w *world, m []string) bool {
+	return w.isUndecided() || w.partition(m[1]).Leader == id(m[2])
+}
+
+func id(name string) kafka.BrokerID {
+	number, _ := strconv.Atoi(name)
+	return kafka.BrokerID(number)
+}
+
+func ids(list string) (brokers []kafka.BrokerID) {
+	for _, name := range items(list) {
+		brokers = append(brokers, id(name))
+	}
+	return brokers
+}
+
+// world is a run in progress. Its methods never read the state document.
+type world struct {
+	t         *testing.T
+	inputs    scenario.Inputs
+	run       *scenario.Run
+	store     *zkmem.Store
+	changedBy map[string]bool // by fix
+	step      Step            // the one whose claim is being checked
+}
+
+func (w *world) says(phrase string) bool { return strings.Contains(plainText(w.step), phrase) }
+
+// isUndecided reports whether the step leaves open if ZooKeeper has accepted the controller's write.
+func (w *world) isUndecided() bool { return w.says("only if ZooKeeper accepts") }
+
+func (w *world) brokers(keep func(kafka.BrokerID) bool) []kafka.BrokerID {
+	return slices.DeleteFunc(w.run.Simulation().Brokers(), func(b kafka.BrokerID) bool { return !keep(b) })
+}
+
+func (w *world) any(test func(kafka.BrokerID) bool) bool { return len(w.brokers(test)) > 0 }
+
+func (w *world) server(b kafka.BrokerID) *server.Server { return w.run.Simulation().Server(b) }
+
+func (w *world) isDown(b kafka.BrokerID) bool {
+	if w.server(b) == nil {
+		return true
+	}
+	exited, _ := w.server(b).Exited()
+	return exited
+}
+
+func (w *world) isPaused(b kafka.BrokerID) bool { return w.run.Simulation().CanResume(b) == nil }
+
+func (w *world) isReady(b kafka.BrokerID) bool { return w.run.Simulation().Started(b) }
+
+func (w *world) isShuttingDown(b kafka.BrokerID) bool {
+	return w.server(b) != nil && w.server(b).State() == server.PendingControlledShutdown
+}
+
+func (w *world) claimsControl(b kafka.BrokerID) bool {
+	return w.server(b) != nil && w.server(b).Controller().IsActive()
+}
+
+func (w *world) isInCharge(b kafka.BrokerID) bool {
+	return w.claimsControl(b) && w.elected() == b &&
+		strconv.Itoa(int(w.server(b).Controller().Epoch())) == w.znode("/controller_epoch")
+}
+
+// isListed reports whether a controller has a broker in its cache.
+func (w *world) isListed(controller, b kafka.BrokerID) bool {
+	return w.claimsControl(controller) && slices.ContainsFunc(
+		w.server(controller).Controller().Metadata().AliveBrokers(), func(alive kafka.Broker) bool { return alive.ID == b })
+}
+
+func (w *world) replica(b kafka.BrokerID, partition string) (replica broker.ReplicaState) {
+	if tp, err := kafka.ParseTopicPartition(partition); err == nil && w.server(b) != nil {
+		replica, _ = w.server(b).Broker().Hosted(tp)
+	}
+	return replica
+}
+
+func (w *world) leads(b kafka.BrokerID, partition string) bool {
+	return w.replica(b, partition).Role == state.RoleLeader
+}
+
+func (w *world) isInService(b kafka.BrokerID, partition string) bool {
+	return !w.isDown(b) && !w.isPaused(b) && w.isRegistered(b) && w.replica(b, partition).Role != state.RoleOffline
+}
+
+func (w *world) hasOldConfig(b kafka.BrokerID, entity string) bool {
+	entityType, name, _ := strings.Cut(entity, "/")
+	if !w.isReady(b) || entityType == "changes" || entityType == "topics" && !w.server(b).Config().HasLog(name) {
+		return false
+	}
+	return !maps.Equal(w.server(b).Config().Config(entityType, name), w.config(entity))
+}
+
+// isChangedBy reports whether the run takes another course with a fix, which shows that it hit the bug.
+func (w *world) isChangedBy(fix string) bool {
+	course := func(inputs scenario.Inputs) (names []string) {
+		run := start(w.t, inputs, nil).run
+		_ = run.Finish() // a command may have become impossible
+		for _, event := range slices.DeleteFunc(slices.Clone(run.Trace().Events), is[events.SetFix]) {
+			names = append(names, event.Name()+event.Entity)
+		}
+		return names
+	}
+	if _, known := w.changedBy[fix]; !known {
+		fixed := w.inputs
+		fixed.Script = (&fuzz.Defect{Fix: fix}).WithFix(fixed.Script)
+		w.changedBy[fix] = !slices.Equal(course(w.inputs), course(fixed))
+	}
+	return w.changedBy[fix]
+}
+
+func (w *world) exists(znode string) bool {
+	_, _, found := w.store.Node(znode)
+	return found
+}
+
+func (w *world) znode(path string) string {
+	data, _, _ := w.store.Node(path)
+	return string(data)
+}
+
+// decode leaves value as it is if the znode is missing.
+func (w *world) decode(path string, value any) { _ = json.Unmarshal([]byte(w.znode(path)), value) }
+
+func (w *world) children(pattern string) (znodes []string) {
+	w.store.Walk(func(znode string, _ []byte, _ zk.Stat) {
+		if matches(znode, pattern) {
+			znodes = append(znodes, znode)
+		}
+	})
+	return znodes
+}
+
+func (w *world) isRegistered(b kafka.BrokerID) bool { return w.exists("/brokers/ids/" + b.String()) }
+
+func (w *world) elected() kafka.BrokerID {
+	data := struct{ BrokerID kafka.BrokerID }{kafka.NoBroker}
+	w.decode("/controller", &data)
+	return data.BrokerID
+}
+
+func (w *world) config(entity string) map[string]string {
+	var data struct{ Config map[string]string }
+	w.decode("/config/"+entity, &data)
+	return data.Config
+}
+
+type storedPartition struct {
+	Leader             kafka.BrokerID
+	ISR                []kafka.BrokerID
+	replicas, removing []kafka.BrokerID
+}
+
+func (w *world) partition(name string) storedPartition {
+	topic, number := kafka.SplitPartition(name)
+	var data struct {
+		Partitions map[string][]kafka.BrokerID
+		Removing   map[string][]kafka.BrokerID `json:"removing_replicas"`
+	}
+	w.decode("/brokers/topics/"+topic, &data)
+	p := storedPartition{Leader: kafka.NoLeader, replicas: data.Partitions[number], removing: data.Removing[number]}
+	w.decode("/brokers/topics/"+topic+"/partitions/"+number+"/state", &p)
+	return p
+}
+
+func (w *world) partitions() (names []string) {
+	for _, znode := range w.children("/brokers/topics/*") {
+		var data struct{ Partitions map[string]any }
+		w.decode(znode, &data)
+		for number := range data.Partitions {
+			names = append(names, path.Base(znode)+"-"+number)
+		}
+	}
+	return names
+}
