@@ -155,7 +155,6 @@ func (r *Run) bounce(line *script.Line) error {
 		if err := step(); err != nil {
 			return err
 		}
-		r.recordBusy()
 	}
 	return nil
 }

@@ -241,9 +241,7 @@ func (r *Run) execute(line *script.Line) error {
 			return withPosition(line, err)
 		}
 	}
-	err := commandsByName[line.Command].execute(r, line)
-	r.recordBusy()
-	if err != nil {
+	if err := commandsByName[line.Command].execute(r, line); err != nil {
 		return withPosition(line, err)
 	}
 	if !slices.Contains([]string{"expect", "never", "cat", "tee", "echo"}, line.Command) {
@@ -260,13 +258,6 @@ func (r *Run) execute(line *script.Line) error {
 			fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxEvents))
 	}
 	return nil
-}
-
-// recordBusy notes in the trace whether the commands so far have left the simulation with work to do.
-func (r *Run) recordBusy() {
-	if r.recorder != nil && r.simulation != nil {
-		r.recorder.SetBusy(r.simulation.Busy())
-	}
 }
 
 // withPosition prefixes err with the position and text of line. A Failure already includes them.

@@ -27,6 +27,7 @@ func (sim *Simulation) command(event env.TraceEvent, f func()) {
 		sim.wakeReadyThreads()
 		sim.checkRecords()
 	})
+	sim.recordIdle()
 }
 
 // findMachine returns the machine of broker id, or an error that lists the valid IDs.
@@ -274,6 +275,7 @@ func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error
 	}
 	event.Data = events.ClockAdvanced{MS: ms}
 	sim.withContext(&causalContext{causes: []int{startEvent}}, func() { sim.emit(event) })
+	sim.recordIdle()
 	return nil
 }
 

@@ -38,6 +38,13 @@ func (sim *Simulation) Busy() bool {
 	})
 }
 
+// recordIdle notes in the trace whether the latest action or command has left the simulation idle.
+func (sim *Simulation) recordIdle() {
+	if sim.tracing() {
+		sim.config.Recorder.SetIdle(!sim.Busy())
+	}
+}
+
 // DefaultActionLimit is the number of actions after which a run is assumed to be in a livelock.
 const DefaultActionLimit = 20_000_000
 

@@ -212,6 +212,7 @@ func (sim *Simulation) Next() bool {
 func (sim *Simulation) execute(action *Action) {
 	sim.logAction(action)
 	defer sim.finishAction()
+	defer sim.recordIdle()
 	action.done = true
 	sim.now = max(sim.now, action.Due)
 	if !action.background && !action.carriesRecords() {

@@ -26,7 +26,7 @@ type Event struct {
 	Reads      []state.Path // the state that the event's decision was based on
 	IDs        env.IDs
 	Violations []string // names of the invariants that are violated after the event
-	Busy       bool     // whether a script line ended here with the simulation not yet idle
+	Idle       bool     // whether the simulation is idle after the event
 	Hash       Hash     // hash of the state document after the event
 }
 

@@ -53,8 +53,8 @@ type eventJSON struct {
 	IDs    idsJSON      `json:"ids,omitzero"`
 	// Violations names the invariants that are violated after the event.
 	Violations []string `json:"violations,omitempty"`
-	// Busy is set if a script line ended after the event with the simulation not yet idle.
-	Busy bool `json:"busy,omitempty"`
+	// Idle is set if the simulation has no work left after the event.
+	Idle bool `json:"idle,omitempty"`
 	// Hash is the hash of the state document after the event.
 	Hash string `json:"hash"`
 }
@@ -132,7 +132,7 @@ func (e *Event) encode() eventJSON {
 		Reads:      e.Reads,
 		IDs:        idsJSON(e.IDs),
 		Violations: e.Violations,
-		Busy:       e.Busy,
+		Idle:       e.Idle,
 		Hash:       e.Hash.String(),
 	}
 }

@@ -51,7 +51,7 @@ type packedEventJSON struct {
 	Reads        []state.Path `json:"reads,omitempty"`
 	IDs          idsJSON      `json:"ids,omitzero"`
 	Violations   []string     `json:"violations,omitempty"`
-	Busy         bool         `json:"busy,omitempty"`
+	Idle         bool         `json:"idle,omitempty"`
 	Hash         string       `json:"hash"`
 }
 
@@ -65,7 +65,7 @@ func packEvent(event *Event, previousMS int64) packedEventJSON {
 		Reads:      event.Reads,
 		IDs:        idsJSON(event.IDs),
 		Violations: event.Violations,
-		Busy:       event.Busy,
+		Idle:       event.Idle,
 		Hash:       event.Hash.String(),
 	}
 	for _, cause := range event.Causes {
@@ -174,7 +174,7 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 		Reads:      packed.Reads,
 		IDs:        packed.IDs,
 		Violations: packed.Violations,
-		Busy:       packed.Busy,
+		Idle:       packed.Idle,
 		Hash:       packed.Hash,
 	}
 	u.index++

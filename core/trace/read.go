@@ -220,7 +220,7 @@ func (e *eventJSON) decode() (*Event, error) {
 		Reads:      e.Reads,
 		IDs:        env.IDs(e.IDs),
 		Violations: e.Violations,
-		Busy:       e.Busy,
+		Idle:       e.Idle,
 		Hash:       hash,
 	}
 	for i, encoded := range e.Diff {

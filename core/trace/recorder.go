@@ -143,10 +143,10 @@ func (r *Recorder) AddViolations(names ...string) {
 	}
 }
 
-// SetBusy records in the last event whether the simulation has work left, which only its scheduler
+// SetIdle records in the last event whether the simulation is idle, which only its scheduler
 // knows: the state document has neither quiet timers nor messages to and from ZooKeeper.
-func (r *Recorder) SetBusy(busy bool) {
+func (r *Recorder) SetIdle(idle bool) {
 	if len(r.events) > 0 {
-		r.events[len(r.events)-1].Busy = busy
+		r.events[len(r.events)-1].Idle = idle
 	}
 }

@@ -57,6 +57,11 @@ func (f *bugFinder) bugAt(s snapshot, event *trace.Event) string {
 				return env.FixDeletionWaits
 			}
 		}
+	case events.ReassignmentAccepted:
+		isr := cache.Leadership(event.Entity).Get(s).ISR
+		if len(isr) > 0 && len(kafka.Without(isr, e.Replicas)) == len(isr) {
+			return env.FixUncleanCancellation
+		}
 	case events.AlterIsrAnswered:
 		for partition, err := range e.Partitions {
 			if err == kafka.INVALID_UPDATE_VERSION && f.missedOwnWrite(s, broker, partition) {

@@ -128,7 +128,7 @@ func (n *Narrator) underReplicated() []string {
 // cluster has no scheduler to ask, so this also looks for work in the state.
 func (n *Narrator) busy() bool {
 	last := n.events[n.position]
-	waiting := last.Busy || len(n.expiringSessions()) > 0
+	waiting := !last.Idle || len(n.expiringSessions()) > 0
 	if n.cluster.isLive() {
 		waiting = startsWork(last) || n.awaitsOutsideWorld()
 	}

@@ -21,7 +21,7 @@ type Transcript struct {
 // ending is what can change in the last event of a trace, when a later command finds the cluster idle.
 type ending struct {
 	violations int
-	busy       bool
+	idle       bool
 }
 
 // NewTranscript returns an empty transcript.
@@ -56,5 +56,5 @@ func endingAt(t *trace.Trace, event int) ending {
 	if event < 0 {
 		return ending{}
 	}
-	return ending{len(t.Events[event].Violations), t.Events[event].Busy}
+	return ending{len(t.Events[event].Violations), t.Events[event].Idle}
 }

@@ -143,7 +143,7 @@ const stuckDeletionFile = "../../../core/dump/testdata/deletion-stuck.tree"
 func TestRunLoadKeepsTheIncident(t *testing.T) {
 	out := mustRun(t, "run", "--load", stuckDeletionFile)
 	assert.Contains(t, out, "Broker 3 is down.")
-	assert.Contains(t, out, "The deletion of topic doomed cannot finish")
+	assert.Contains(t, out, "The deletion of topic doomed is waiting for broker 3")
 	assert.Contains(t, out, "controllerscope diagnose "+stuckDeletionFile)
 	assert.NotContains(t, out, "Loading rebuilt")
 	assert.Less(t, strings.Count(out, "\n"), 24)

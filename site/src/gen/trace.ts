@@ -34,8 +34,8 @@ export interface TraceEvent {
   ids?: IDs;
   /** `violations` names the invariants that are violated after the event. */
   violations?: string[];
-  /** `busy` is set if a script line ended after the event with the simulation not yet idle. */
-  busy?: boolean;
+  /** `idle` is set if the simulation has no work left after the event. */
+  idle?: boolean;
   /** `hash` is the hash of the state document after the event. */
   hash: string;
 }
