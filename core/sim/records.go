@@ -23,6 +23,7 @@ import (
 type recordTracker struct {
 	counts     map[string]*recordCounts // by producer
 	partitions []*trackedPartition      // those that have been written to
+	deleting   map[string]bool          // the topics with a deletion request
 	stateData  map[string][]byte        // the data of each partition state znode, by path
 	risks      map[string]events.Risk   // the first one, by partition, by topic, or for "" the whole cluster
 }
@@ -55,6 +56,7 @@ type trackedBatch struct {
 	acks             kafka.Acks
 	acknowledged     bool
 	inFlight         bool // acknowledged with acks=0, but still on its way
+	deleted          bool // its topic was deleted on purpose, even if there is a new one of that name
 	lost, duplicated int64
 }
 
@@ -105,6 +107,10 @@ func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
 		}
 		if topic, ok := strings.CutPrefix(node.Path, zkdata.DeleteTopicsPath+"/"); ok {
 			t.noteRisk(topicScope(topic), events.TopicDeletionRisk)
+			t.deleting[topic] = !node.Deleted
+		}
+		if topic, ok := strings.CutPrefix(node.Path, zkdata.TopicsPath+"/"); ok && node.Deleted {
+			t.markDeleted(topic)
 		}
 		tp, ok := parseStatePath(node.Path)
 		if !ok {
@@ -117,6 +123,16 @@ func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
 			before, existed := decodeState(tp, string(previous))
 			if existed && p.stored != kafka.NoBroker && !slices.Contains(before.ISR, p.stored) {
 				t.noteRisk(tp.String(), events.UncleanElectionRisk)
+			}
+		}
+	}
+}
+
+func (t *recordTracker) markDeleted(topic string) {
+	for _, p := range t.partitions {
+		if p.tp.Topic == topic {
+			for _, b := range p.batches {
+				b.deleted = true
 			}
 		}
 	}
@@ -180,22 +196,25 @@ func (sim *Simulation) electedLeader(p *trackedPartition) (kafka.BrokerID, *brok
 // fateChange is a change in a producer's number of lost or duplicated records.
 type fateChange struct {
 	events.Write
-	duplicates bool
+	duplicates, deleted bool
 }
 
 // examineBatches updates the changed batches of a partition, with one event for each producer.
 func (sim *Simulation) examineBatches(p *trackedPartition, leaderLog *broker.Log) {
 	var changes []fateChange
 	add := func(b *trackedBatch, first, delta int64, duplicates bool) {
+		deleted := b.deleted || sim.records.deleting[p.tp.Topic]
 		i := slices.IndexFunc(changes, func(c fateChange) bool {
-			return c.Producer == b.Producer && c.Acks == b.acks && c.duplicates == duplicates && c.Records*delta > 0
+			return c.Producer == b.Producer && c.Acks == b.acks && c.duplicates == duplicates && c.deleted == deleted &&
+				(c.Records > 0) == (delta > 0)
 		})
 		switch {
+		case delta == 0:
 		case i >= 0:
 			changes[i].Records += delta
-		case delta != 0:
+		default:
 			write := events.Write{Producer: b.Producer, Acks: b.acks, First: first, Records: delta}
-			changes = append(changes, fateChange{write, duplicates})
+			changes = append(changes, fateChange{write, duplicates, deleted})
 		}
 	}
 	for _, b := range p.changed {
@@ -238,11 +257,11 @@ func (sim *Simulation) reportFate(p *trackedPartition, change fateChange) {
 	case change.Records > 0:
 		counts.lost += change.Records
 		risk := cmp.Or(risks[topicScope(p.tp.Topic)], risks[p.tp.String()], risks[""])
-		event = events.RecordsLost{Write: change.Write, Leader: p.leader, Risk: risk}
+		event = events.RecordsLost{Write: change.Write, Leader: p.leader, Risk: risk, Deleted: change.deleted}
 	default:
 		counts.lost += change.Records
 		change.Records = -change.Records
-		event = events.RecordsRestored{Write: change.Write, Leader: p.leader}
+		event = events.RecordsRestored{Write: change.Write, Leader: p.leader, Deleted: change.deleted}
 	}
 	sim.traceProducer(change.Producer, p.tp, event)
 }

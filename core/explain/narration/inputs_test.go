@@ -91,6 +91,38 @@ var inputs = []struct {
 		says:  list{"sees no replica of t-0 online", "the first one to return can lead, in sync or not"},
 		never: list{"could be missing committed records"},
 	},
+	{
+		name:  "false-record-loss",
+		says:  list{"3 records were acknowledged", "Topic t was deleted", "moved from broker 2 to broker 1"},
+		never: list{"lost"},
+	},
+	{
+		name: "follower-crash-stall",
+		says: list{
+			"For 18 s, not every in-sync replica of t-0 was fetching",
+			"took 18 s to be committed",
+		},
+	},
+	{
+		name:    "leaderless-but-writable",
+		outcome: list{"t-0 is offline", "Broker 2 still acts as the leader of t-0, but only producers with stale metadata"},
+	},
+	{
+		name:    "min-isr-called-unavailable",
+		says:    list{"2 records were acknowledged"},
+		outcome: list{"For 1 min, the ISR of t-0 was smaller", "but not those with `acks=1`"},
+		never:   list{"unavailable", "no working leader"},
+	},
+	{
+		name:    "produce-while-offline",
+		says:    list{"A write fails", "1 record failed with `LeaderNotAvailableException`"},
+		outcome: list{"t-0 accepts writes"},
+	},
+	{
+		name:    "two-leaders",
+		outcome: list{"t-0 has two leaders: broker 2 has not learned that broker 3", "with `acks=1` is lost"},
+		never:   list{"without an outage"},
+	},
 }
 
 func readInput(t *testing.T, name string) string {

@@ -51,9 +51,10 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 	case events.RecordsFailed:
 		return when(s.writes.isNews, onPartition("failed", e.Timeout))
 	case events.RecordsLost:
-		return when(s.writes.isNews, onPartition(pick(e.Leader == kafka.NoLeader, "lost.everywhere", "lost"), ""))
+		key := pick(e.Leader == kafka.NoLeader, "lost.everywhere", "lost")
+		return when(s.writes.isNews && !e.Deleted, onPartition(key, ""))
 	case events.RecordsRestored:
-		return onPartition("restored", "")
+		return when(!e.Deleted, onPartition("restored", ""))
 	}
 	return rule{}
 }
@@ -159,14 +160,18 @@ func (n *Narrator) countWrites(event *trace.Event) {
 	case events.RecordsFailed:
 		r.tally(event, e.Write).failed[e.Error] += e.Records
 	case events.RecordsLost:
+		if e.Deleted { // that is what the operator asked for
+			break
+		}
 		t := r.tally(event, e.Write)
 		if t.lost <= 0 || e.First < t.firstLost {
 			t.firstLost = e.First
 		}
 		t.lost += e.Records
 	case events.RecordsRestored:
-		t := r.tally(event, e.Write)
-		t.lost, t.firstLost = t.lost-e.Records, 0
+		if t := r.tally(event, e.Write); !e.Deleted {
+			t.lost, t.firstLost = t.lost-e.Records, 0
+		}
 	case events.DuplicatesChanged:
 		r.tally(event, e.Write).duplicated += e.Records
 	}

@@ -77,15 +77,17 @@ type RecordsFailed struct {
 type RecordsLost struct {
 	event
 	Write
-	Leader kafka.BrokerID // the elected leader, or -1 if the partition has none
-	Risk   Risk           `json:",omitempty"`
+	Leader  kafka.BrokerID // the elected leader, or -1 if the partition has none
+	Risk    Risk           `json:",omitempty"`
+	Deleted bool           `json:",omitempty"` // their topic has been deleted, or is being deleted
 }
 
 // RecordsRestored reports that the elected leader has records that were counted as lost.
 type RecordsRestored struct {
 	event
 	Write
-	Leader kafka.BrokerID
+	Leader  kafka.BrokerID
+	Deleted bool `json:",omitempty"` // as in [RecordsLost]
 }
 
 // DuplicatesChanged reports a change in the number of records that the elected leader's log holds more

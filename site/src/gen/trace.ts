@@ -227,8 +227,8 @@ export interface EventArgs {
   RecordsAcknowledged: {producer: string; acks: string; first: number; records: number; broker: number; waitedMs: number};
   RecordsAppended: {producer?: string; first?: number; records: number; logEndOffset: number};
   RecordsFailed: {producer: string; acks: string; first: number; records: number; broker: number; error: string; timeout?: string; waitedMs: number};
-  RecordsLost: {producer: string; acks: string; first: number; records: number; leader: number; risk?: string};
-  RecordsRestored: {producer: string; acks: string; first: number; records: number; leader: number};
+  RecordsLost: {producer: string; acks: string; first: number; records: number; leader: number; risk?: string; deleted?: boolean};
+  RecordsRestored: {producer: string; acks: string; first: number; records: number; leader: number; deleted?: boolean};
   RecordsSent: {producer: string; acks: string; first: number; records: number; broker: number};
   RegainQuorum: {};
   Release: {name: string};
