@@ -63,7 +63,7 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 }
 
 // connectionSuffix matches what may follow the recipient in a name from nextConnectionName.
-var connectionSuffix = regexp.MustCompile(`^(\.(fetch|alterisr|shutdown|api))?(/[1-9]\d*)?$`)
+var connectionSuffix = regexp.MustCompile(`^(\.(fetch|alterisr|shutdown|api|produce|metadata))?(/[1-9]\d*)?$`)
 
 // checkConnectionName validates a route such as "0>2", "0>2/2" or "0>2.fetch".
 func (sim *Simulation) checkConnectionName(target, route string) error {
@@ -73,8 +73,8 @@ func (sim *Simulation) checkConnectionName(target, route string) error {
 	}
 	if i := strings.IndexAny(to, "./"); i >= 0 {
 		if !connectionSuffix.MatchString(to[i:]) {
-			return fmt.Errorf("cannot hold %q: unknown connection %q (want .fetch, .alterisr, .shutdown or .api, "+
-				"or nothing for the controller's; /2 selects the second of a kind)", target, to[i:])
+			return fmt.Errorf("cannot hold %q: unknown connection %q (want .fetch, .alterisr, .shutdown, .api, "+
+				".produce, .metadata or, for the controller's, nothing)", target, to[i:])
 		}
 		to = to[:i]
 	}

@@ -188,6 +188,9 @@ func (s snapshot) unreplicated(broker string, controller kafka.BrokerID) []strin
 	replicas := state.Broker(broker).Replicas()
 	return s.where(replicas.Node, func(partition string) bool {
 		assigned := state.Context(controller.String()).Assignment(partition).Get(s).Replicas
+		if len(assigned) == 0 { // the controller is behind, or has resigned since it responded
+			assigned = state.Broker(broker).Metadata().Partitions().At(partition).Get(s).Replicas
+		}
 		return replicas.At(partition).Role().Get(s) == state.RoleLeader && slices.Equal(names(assigned...), list{broker})
 	})
 }

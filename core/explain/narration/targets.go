@@ -20,13 +20,13 @@ var targetPatterns = []struct {
 	{"expiry", regexp.MustCompile(`^expiry\.(\w+)`)},
 	{"toZooKeeper", regexp.MustCompile(`^zk\.(\w+)`)},
 	{"fromZooKeeper", regexp.MustCompile(`^client\.(\w+)`)},
-	{"response", regexp.MustCompile(`^response\.(\w+)>(\w+)`)},
-	{"request", regexp.MustCompile(`^net\.(\w+)>(\w+).*#`)},
-	{"fetch", regexp.MustCompile(`^net\.(\w+)>(\w+)\.fetch`)},
-	{"alterIsr", regexp.MustCompile(`^net\.(\w+)>(\w+)\.alterisr`)},
-	{"shutdown", regexp.MustCompile(`^net\.(\w+)>(\w+)\.shutdown`)},
-	{"requests", regexp.MustCompile(`^net\.(\w+)>(\w+)\.`)},
-	{"control", regexp.MustCompile(`^net\.(\w+)>(\w+)`)},
+	{"response", regexp.MustCompile(`^response\.([^>]+)>(\w+)`)},
+	{"request", regexp.MustCompile(`^net\.([^>]+)>(\w+).*#`)},
+	{"fetch", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.fetch`)},
+	{"alterIsr", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.alterisr`)},
+	{"shutdown", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.shutdown`)},
+	{"requests", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.`)},
+	{"control", regexp.MustCompile(`^net\.([^>]+)>(\w+)`)},
 }
 
 // brokerConnection matches the name of a connection between brokers, but not of a request on it.
@@ -52,6 +52,8 @@ func (p phrases) processName(name string) string {
 	switch {
 	case name == "admin":
 		return p.format("target.operator")
+	case strings.HasPrefix(name, "producer-"):
+		return p.format("target.producer", "name", clip(strings.TrimPrefix(name, "producer-")))
 	case strings.Trim(name, "0123456789") == "":
 		return p.format("target.broker", "name", clip(name))
 	}
