@@ -82,8 +82,9 @@ func (n *Narrator) pendingDeletions() []string {
 	blockers := map[string][]string{} // by topic
 	for _, replica := range cache.ReplicaStates().Names(c) {
 		partition, broker, _ := strings.Cut(replica, "@")
-		if topic, _ := kafka.SplitPartition(partition); cache.TopicsToBeDeleted().Has(c, topic) &&
-			cache.ReplicaState(replica).Get(c) != kafka.ReplicaDeletionSuccessful && c.isOutOfService(broker, partition) {
+		topic, _ := kafka.SplitPartition(partition)
+		isDeleted := cache.ReplicaState(replica).Get(c) == kafka.ReplicaDeletionSuccessful
+		if cache.TopicsToBeDeleted().Has(c, topic) && !isDeleted && c.isOutOfService(broker, partition) {
 			blockers[topic] = append(blockers[topic], broker)
 		}
 	}

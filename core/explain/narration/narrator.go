@@ -108,7 +108,8 @@ func (n *Narrator) episode(end int) []Step {
 		switch {
 		case i+1 < len(groups):
 			step.To = g.end(n.events, groups[i+1])
-		case is[events.ClockAdvanced](n.events[end]) && !last.IsCommand() && n.events[end].TimeMS-last.TimeMS >= quietMS:
+		case is[events.ClockAdvanced](n.events[end]) && !last.IsCommand() &&
+			n.events[end].TimeMS-last.TimeMS >= quietMS:
 			step.To = g.end(n.events, &group{marks: n.events[end : end+1], position: end})
 		}
 		step.Show = g.show(n.events[step.From+1:step.To+1], base)

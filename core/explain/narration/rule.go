@@ -191,7 +191,8 @@ func (s snapshot) unreplicated(broker string, controller kafka.BrokerID) []strin
 		if len(assigned) == 0 { // the controller is behind, or has resigned since it responded
 			assigned = state.Broker(broker).Metadata().Partitions().At(partition).Get(s).Replicas
 		}
-		return replicas.At(partition).Role().Get(s) == state.RoleLeader && slices.Equal(names(assigned...), list{broker})
+		leads := replicas.At(partition).Role().Get(s) == state.RoleLeader
+		return leads && slices.Equal(names(assigned...), list{broker})
 	})
 }
 

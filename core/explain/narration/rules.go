@@ -137,8 +137,8 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 		return when(!s.isLive(), rule{key: "registered", about: list{event.Process()}, show: showRegistration})
 	case events.BrokerShutDown:
 		broker := event.Process()
-		tooSoon := strings.Contains(e.Error, zk.NodeExists.Error()) && s.owner(zkdata.BrokerIDsPath+"/"+broker) == broker
-		key := pick(tooSoon, "exit.tooSoon", "exit")
+		stillRegistered := s.owner(zkdata.BrokerIDsPath+"/"+broker) == broker
+		key := pick(stillRegistered && strings.Contains(e.Error, zk.NodeExists.Error()), "exit.tooSoon", "exit")
 		return when(e.Error != "", rule{key: key, about: list{broker}, through: processStops, show: showSession})
 	case events.ControlledShutdownStarted:
 		broker := e.Broker.String()
@@ -236,7 +236,8 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 			return rule{key: "brokers.bounced", about: names(e.Bounced...), show: showBounce}
 		case len(e.Bounced) > 0:
 			return rule{
-				key: "brokers.mixed", recap: "brokers.bounced.recap", about: names(e.Bounced...), show: showBrokerChange,
+				key: "brokers.mixed", show: showBrokerChange,
+				recap: "brokers.bounced.recap", about: names(e.Bounced...),
 			}
 		default:
 			return rule{key: "brokers.mixed", show: showBrokerChange}

@@ -39,7 +39,8 @@ var claims = []*claim{
 		return w.claimsControl(id(m[1])) && w.elected() != id(m[1])
 	}},
 	{anyOutcome, anyOutcome, func(w *world, _ []string) bool { // and no such broker goes unmentioned
-		return w.says("still consider") == w.any(func(b kafka.BrokerID) bool { return w.claimsControl(b) && w.elected() != b })
+		isZombie := func(b kafka.BrokerID) bool { return w.claimsControl(b) && w.elected() != b }
+		return w.says("still consider") == w.any(isZombie)
 	}},
 	{"", `^The controller [a-z]+s `, func(w *world, _ []string) bool { return len(w.brokers(w.claimsControl)) <= 1 }},
 	{"", `he old controller \(broker (\d+)\)`, func(w *world, m []string) bool { return !w.isInCharge(id(m[1])) }},
@@ -50,9 +51,13 @@ var claims = []*claim{
 
 	// Brokers
 	{anyOutcome, `^Brokers? LIST (is|are) down`, func(w *world, m []string) bool { return w.isDown(id(m[1])) }},
-	{anyOutcome, `^Brokers? LIST (is|are) now running`, func(w *world, m []string) bool { return !w.isDown(id(m[1])) }},
+	{anyOutcome, `^Brokers? LIST (is|are) now running`, func(w *world, m []string) bool {
+		return !w.isDown(id(m[1]))
+	}},
 	{anyOutcome, `^Brokers? LIST (is|are) paused`, func(w *world, m []string) bool { return w.isPaused(id(m[1])) }},
-	{"", `^Brokers? LIST (is|are) not registered`, func(w *world, m []string) bool { return !w.isRegistered(id(m[1])) }},
+	{"", `^Brokers? LIST (is|are) not registered`, func(w *world, m []string) bool {
+		return !w.isRegistered(id(m[1]))
+	}},
 	{"", `^Brokers? LIST bounced`, func(w *world, m []string) bool {
 		_, err := w.run.Simulation().NthRegistration(id(m[1]), 2)
 		return err == nil
@@ -158,7 +163,7 @@ var claims = []*claim{
 	}},
 
 	// Configs
-	{"", `config of (\S+) (?:is outdated|has not been applied) on brokers? LIST(?:, and no|\.$)`, func(w *world, m []string) bool {
+	{"", `config of (\S+) (?:is|has not) [\w ]+ on brokers? LIST(?:, and no|\.$)`, func(w *world, m []string) bool {
 		return w.hasOldConfig(id(m[2]), m[1])
 	}},
 	{anyOutcome, `^Outcome$`, func(w *world, _ []string) bool { // and no old config goes unmentioned
@@ -248,7 +253,8 @@ func (w *world) isInCharge(b kafka.BrokerID) bool {
 // isListed reports whether a controller has a broker in its cache.
 func (w *world) isListed(controller, b kafka.BrokerID) bool {
 	return w.claimsControl(controller) && slices.ContainsFunc(
-		w.server(controller).Controller().Metadata().AliveBrokers(), func(alive kafka.Broker) bool { return alive.ID == b })
+		w.server(controller).Controller().Metadata().AliveBrokers(),
+		func(alive kafka.Broker) bool { return alive.ID == b })
 }
 
 func (w *world) replica(b kafka.BrokerID, partition string) (replica broker.ReplicaState) {

@@ -176,6 +176,9 @@ func verify(t *testing.T, inputs scenario.Inputs, checked map[*claim]int) {
 
 const listPattern = `(?P<list>[\w/.-]+(?:, [\w/.-]+)*(?: and [\w/.-]*\w(?: more)?)?)`
 
+// decisions matches the titles of the steps in which a controller decides on a leader or an ISR.
+const decisions = `ontroller.* (picks|elects|holds|removes|moves|restores) |stays in|^Leadership moves`
+
 var compiled = map[string]*regexp.Regexp{}
 
 func compile(pattern string) *regexp.Regexp {
@@ -196,7 +199,7 @@ func findClaims(run *trace.Trace, steps []Step) (checks []check) {
 			latest++
 		}
 		to := step.To
-		if compile(`ontroller.* (picks|elects|holds|removes|moves|restores) |stays in|^Leadership moves`).MatchString(step.Title) {
+		if compile(decisions).MatchString(step.Title) {
 			to = latest
 		}
 		for _, c := range claims {
