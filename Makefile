@@ -18,7 +18,7 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site build site release generate check fmt test test-ci test-all setup \
-	bench fuzz fidelity record screenshot ensemble zkcli
+	bench fuzz fidelity record experiments screenshot ensemble zkcli
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -118,8 +118,8 @@ fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 	$(GO) run ./headless fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
 
 fidelity: setup ## regenerate the conformance results on the Fidelity page
-	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$' \
-		./headless/internal/conform/kafkaplay ./headless/internal/conform/zkplay -update
+	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$|^TestExperiments$$' \
+		$(addprefix ./headless/internal/conform/,kafkaplay zkplay producers) -update
 
 RECORDINGS := headless/internal/conform/kafkaplay/testdata
 SCENARIOS ?= $(RECORDINGS)/*.yaml $(RECORDINGS)/extended/*.yaml
@@ -128,6 +128,13 @@ record: ## record scenarios on real Kafka into out/ and replay them; SCENARIOS=F
 	$(GO) run ./headless/tools/recorder -o out/recordings $(SCENARIOS)
 	@$(GO) run ./headless conform kafka \
 		$(patsubst %,out/recordings/%.json.gz,$(basename $(notdir $(wildcard $(SCENARIOS)))))
+
+PRODUCERS := headless/internal/conform/producers
+EXPERIMENTS ?= $(PRODUCERS)/testdata/*.txt
+
+experiments: ## rerun the producer experiments on real Kafka and compare; EXPERIMENTS=FILES selects some
+	$(GO) run ./headless/tools/recorder -o $(PRODUCERS)/testdata $(EXPERIMENTS)
+	$(GO_TEST) ./$(PRODUCERS) -update
 
 screenshot: site/node_modules ## regenerate the pictures in the README
 	$(GO) run ./site/build -fast

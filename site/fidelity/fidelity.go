@@ -29,13 +29,31 @@ type Row struct {
 	Skipped       map[string]int `json:"skipped,omitempty"`       // comparisons left out, by reason
 }
 
+// Experiment is what happened to a producer's records in one experiment on real Kafka. The
+// simulation gives the same result, apart from Races.
+type Experiment struct {
+	Name       string   `json:"name"`
+	Lost       bool     `json:"lost,omitempty"`       // an acknowledged record is missing from the log
+	Duplicated bool     `json:"duplicated,omitempty"` // a record is in the log more than once
+	Failed     []string `json:"failed,omitempty"`     // exceptions that the application received
+	Retried    []string `json:"retried,omitempty"`    // errors after which the producer retried
+	Timeout    string   `json:"timeout,omitempty"`    // the config that ended a stall, if there was one
+	Races      Races    `json:"races,omitzero"`
+}
+
+// Races is what depends on timing in an experiment. It is left out of the other fields.
+type Races struct {
+	Duplicated bool     `json:"duplicated,omitempty"`
+	Retried    []string `json:"retried,omitempty"`
+}
+
 func path(root, suite string) string {
 	return filepath.Join(root, filepath.FromSlash(folder), suite+".json")
 }
 
 // Read returns the published results of a suite. root is the repository root.
-func Read(root, suite string) ([]Row, error) {
-	var rows []Row
+func Read[R Row | Experiment](root, suite string) ([]R, error) {
+	var rows []R
 	data, err := os.ReadFile(path(root, suite))
 	if err == nil {
 		err = json.Unmarshal(data, &rows)
@@ -51,12 +69,12 @@ func Read(root, suite string) ([]Row, error) {
 
 // Check returns an error if rows differ from the published results of a suite. With update, it
 // publishes rows instead.
-func Check(root, suite string, rows []Row, update bool) error {
+func Check[R Row | Experiment](root, suite string, rows []R, update bool) error {
 	measured := encode(rows)
 	if update {
 		return os.WriteFile(path(root, suite), []byte("[\n"+strings.Join(measured, ",\n")+"\n]\n"), 0o644)
 	}
-	old, err := Read(root, suite)
+	old, err := Read[R](root, suite)
 	if err != nil {
 		return err
 	}
@@ -72,10 +90,10 @@ func Check(root, suite string, rows []Row, update bool) error {
 }
 
 // encode returns one line of JSON per row, which keeps diffs readable.
-func encode(rows []Row) []string {
+func encode[R Row | Experiment](rows []R) []string {
 	lines := make([]string, len(rows))
 	for i, row := range rows {
-		line, _ := json.Marshal(row) // No field of Row can fail to encode.
+		line, _ := json.Marshal(row) // No field can fail to encode.
 		lines[i] = string(line)
 	}
 	return lines

@@ -23,12 +23,12 @@ func TestCheckDetectsStaleResults(t *testing.T) {
 
 func TestReadRejectsMissingOrDamagedResults(t *testing.T) {
 	root := t.TempDir()
-	_, err := Read(root, "suite")
+	_, err := Read[Row](root, "suite")
 	require.ErrorIs(t, err, os.ErrNotExist)
 	require.NoError(t, os.MkdirAll(filepath.Join(root, folder), 0o755))
 	for _, text := range []string{"{", "[]"} {
 		require.NoError(t, os.WriteFile(path(root, "suite"), []byte(text), 0o644))
-		_, err = Read(root, "suite")
+		_, err = Read[Row](root, "suite")
 		require.ErrorContains(t, err, "make fidelity")
 	}
 }

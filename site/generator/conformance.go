@@ -19,6 +19,13 @@ type conformance struct {
 	Total            fidelity.Row // sum of the Kafka rows
 	Divergences      []divergence
 	Skips            []skipCount
+	Experiments      []experiment
+}
+
+// experiment is the result of a producer experiment, with its description.
+type experiment struct {
+	fidelity.Experiment
+	Text string
 }
 
 // divergence is a recording that does not replay exactly, with the explanation.
@@ -35,7 +42,7 @@ type skipCount struct {
 
 // conformanceText is text/fidelity.yaml. Each section maps a key and a language to a text.
 type conformanceText struct {
-	Divergences, Skips, Servers map[string]map[string]string
+	Divergences, Skips, Servers, Experiments map[string]map[string]string
 }
 
 // readConformance loads the published results and their explanations in one language.
@@ -44,20 +51,24 @@ func (b *builder) readConformance(lang string) (conformance, error) {
 	if err := readYAML("fidelity.yaml", &text); err != nil {
 		return conformance{}, err
 	}
-	kafka, err := readSuites("kafka-divergent", "kafka-basic", "kafka-extended")
+	kafka, err := readSuites[fidelity.Row]("kafka-divergent", "kafka-basic", "kafka-extended")
 	if err != nil {
 		return conformance{}, err
 	}
-	zooKeeper, err := readSuites("zookeeper-emulator", "zookeeper-real")
+	zooKeeper, err := readSuites[fidelity.Row]("zookeeper-emulator", "zookeeper-real")
 	if err != nil {
 		return conformance{}, err
 	}
-	return summarizeConformance(kafka, zooKeeper, text, lang)
+	experiments, err := readSuites[fidelity.Experiment]("producer")
+	if err != nil {
+		return conformance{}, err
+	}
+	return summarizeConformance(kafka, zooKeeper, experiments, text, lang)
 }
 
-func readSuites(suites ...string) (all []fidelity.Row, err error) {
+func readSuites[R any](suites ...string) (all []R, err error) {
 	for _, suite := range suites {
-		var rows []fidelity.Row
+		var rows []R
 		data, err := site.Content.ReadFile("fidelity/results/" + suite + ".json")
 		if err == nil {
 			err = json.Unmarshal(data, &rows)
@@ -72,7 +83,9 @@ func readSuites(suites ...string) (all []fidelity.Row, err error) {
 
 // summarizeConformance totals the results. A divergence or skipped comparison without an
 // explanation is an error, so that none can be left off the page.
-func summarizeConformance(kafka, zooKeeper []fidelity.Row, text conformanceText, lang string) (conformance, error) {
+func summarizeConformance(
+	kafka, zooKeeper []fidelity.Row, experiments []fidelity.Experiment, text conformanceText, lang string,
+) (conformance, error) {
 	var missing []string
 	explain := func(section map[string]map[string]string, key string) string {
 		if section[key][lang] == "" {
@@ -102,6 +115,9 @@ func summarizeConformance(kafka, zooKeeper []fidelity.Row, text conformanceText,
 	for _, row := range zooKeeper {
 		row.Name = explain(text.Servers, row.Name)
 		out.ZooKeeper = append(out.ZooKeeper, row)
+	}
+	for _, row := range experiments {
+		out.Experiments = append(out.Experiments, experiment{row, explain(text.Experiments, row.Name)})
 	}
 	if len(missing) > 0 {
 		return conformance{}, fmt.Errorf("text/fidelity.yaml: add the %q text for %q", lang, missing)

@@ -15,6 +15,7 @@ func TestConformanceIsPublishedInBothLanguages(t *testing.T) {
 		c, err := (&builder{}).readConformance(lang)
 		require.NoError(t, err)
 		require.Len(t, c.ZooKeeper, 4)
+		require.NotEmpty(t, c.Experiments)
 		var names []string
 		for _, d := range c.Divergences {
 			names = append(names, d.Name)
@@ -32,12 +33,12 @@ func TestConformanceSummary(t *testing.T) {
 		Divergences: map[string]map[string]string{"bad": {"en": "A race"}},
 		Skips:       map[string]map[string]string{"retry": {"en": "Retries"}, "read": {"en": "Reads"}},
 	}
-	c, err := summarizeConformance(rows, nil, text, "en")
+	c, err := summarizeConformance(rows, nil, nil, text, "en")
 	require.NoError(t, err)
 	require.Equal(t, fidelity.Row{Passed: 4, Failed: 2, Inconclusive: 1}, c.Total)
 	require.Equal(t, []divergence{{rows[1], "A race"}}, c.Divergences)
 	require.Equal(t, []skipCount{{"Reads", 0}, {"Retries", 7}}, c.Skips)
 
-	_, err = summarizeConformance(rows, nil, conformanceText{}, "en")
-	require.ErrorContains(t, err, `add the "en" text for ["bad" "retry"]`)
+	_, err = summarizeConformance(rows, nil, []fidelity.Experiment{{Name: "crash"}}, conformanceText{}, "en")
+	require.ErrorContains(t, err, `add the "en" text for ["bad" "retry" "crash"]`)
 }

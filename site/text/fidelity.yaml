@@ -57,3 +57,40 @@ servers:
   pipe: {en: Emulator in process, zh: 模拟器（进程内）}
   standalone: {en: Real standalone server, zh: 真实的单机服务器}
   follower of three: {en: Real follower in an ensemble of three, zh: 真实三节点集群中的 Follower}
+experiments:
+  below-min-isr:
+    en: The ISR stays below min.insync.replicas for over two minutes (acks=all).
+    zh: ISR 小于 min.insync.replicas，持续两分钟以上（acks=all）。
+  below-min-isr-no-retries:
+    en: The ISR falls below min.insync.replicas (acks=all, retries=0).
+    zh: ISR 小于 min.insync.replicas（acks=all，retries=0）。
+  controlled-shutdown:
+    en: The leader does a controlled shutdown (acks=all).
+    zh: Leader 受控关闭（acks=all）。
+  follower-crash:
+    en: A follower crashes (acks=all).
+    zh: Follower 崩溃（acks=all）。
+  follower-crash-short-timeout:
+    en: A follower crashes (acks=all, request.timeout.ms=5000).
+    zh: Follower 崩溃（acks=all，request.timeout.ms=5000）。
+  isolated-leader-acks-1:
+    en: The leader is cut off from ZooKeeper and the other brokers for 80 seconds, but not from the producer (acks=1).
+    zh: Leader 与 ZooKeeper 及其他 Broker 断开 80 秒，但生产者仍能访问它（acks=1）。
+  isolated-leader-acks-all:
+    en: The leader is cut off from ZooKeeper and the other brokers for 80 seconds, but not from the producer (acks=all).
+    zh: Leader 与 ZooKeeper 及其他 Broker 断开 80 秒，但生产者仍能访问它（acks=all）。
+  last-replica-loses-tail:
+    en: The last in-sync replica loses the end of its log in a power loss, and is elected again (acks=all, min.insync.replicas=2).
+    zh: ISR 中最后一个副本因断电丢失日志末尾，随后再次当选（acks=all，min.insync.replicas=2）。
+  leader-crash-acks-1:
+    en: The leader crashes while its followers are paused (acks=1).
+    zh: Follower 暂停期间 Leader 崩溃（acks=1）。
+  leader-crash-acks-all:
+    en: The leader crashes while its followers are paused (acks=all).
+    zh: Follower 暂停期间 Leader 崩溃（acks=all）。
+  reassignment-canceled:
+    en: A reassignment from [1] to [2,3] is canceled while broker 2 is the only in-sync replica. The controller deletes that replica (acks=all).
+    zh: 从 [1] 到 [2,3] 的重分配被取消，此时 ISR 中只有 Broker 2，Controller 仍删除了它的副本（acks=all）。
+  unclean-election:
+    en: The only in-sync replica crashes, and an unclean election follows (acks=all).
+    zh: ISR 中唯一的副本崩溃，随后发生 Unclean 选举（acks=all）。

@@ -17,7 +17,7 @@ import (
 const ClassArchive = "classes.jsa"
 
 // An Installation is a directory in the user's cache that holds the Kafka and ZooKeeper jars, the
-// files of the java directory, and the recorder's compiled metrics reporter.
+// files of the java directory, and the recorder's compiled Java classes.
 type Installation string
 
 //go:embed java
@@ -33,9 +33,9 @@ func (in Installation) Has(name string) bool {
 }
 
 // Classpath returns the Java class path of Kafka's broker and tools.
-func (in Installation) Classpath() string { return in.Path("libs/*") + ":" + in.Path("gauges.jar") }
+func (in Installation) Classpath() string { return in.Path("libs/*") + ":" + in.Path("recorder.jar") }
 
-// Install downloads Kafka with Maven and compiles the metrics reporter, unless that has been
+// Install downloads Kafka with Maven and compiles the Java files, unless that has been
 // done before. The directory is named after a hash of the embedded files, so editing them results
 // in a new installation.
 func Install() (Installation, error) {
@@ -44,7 +44,7 @@ func Install() (Installation, error) {
 		return "", err
 	}
 	hash := sha256.New()
-	for _, name := range []string{"pom.xml", "ControllerGauges.java", "log4j.properties"} {
+	for _, name := range []string{"pom.xml", "Clients.java", "ControllerGauges.java", "log4j.properties"} {
 		data, err := javaFiles.ReadFile("java/" + name)
 		if err != nil {
 			return "", err
@@ -53,7 +53,7 @@ func Install() (Installation, error) {
 	}
 	dir := filepath.Join(cache, "controllerscope", fmt.Sprintf("kafka-%.4x", hash.Sum(nil)))
 	in := Installation(dir)
-	if in.Has("gauges.jar") {
+	if in.Has("recorder.jar") {
 		return in, nil
 	}
 
@@ -67,8 +67,8 @@ func Install() (Installation, error) {
 	for _, args := range [][]string{
 		{"mvn", "-q", "-B", "-f", "java/pom.xml",
 			"dependency:copy-dependencies", "-DoutputDirectory=" + in.Path("libs")},
-		{"javac", "-cp", "libs/*", "-d", "classes", "java/ControllerGauges.java"},
-		{"jar", "cf", "gauges.jar", "-C", "classes", "."},
+		{"javac", "-cp", "libs/*", "-d", "classes", "java/Clients.java", "java/ControllerGauges.java"},
+		{"jar", "cf", "recorder.jar", "-C", "classes", "."},
 	} {
 		cmd := exec.Command(args[0], args[1:]...)
 		cmd.Dir, cmd.Stdout, cmd.Stderr = dir, os.Stderr, os.Stderr

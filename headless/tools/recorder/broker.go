@@ -63,8 +63,8 @@ func (c *cluster) addBroker(spec brokerSpec) error {
 	b := &broker{
 		brokerSpec:     spec,
 		dir:            dir,
-		zkProxy:        &zkProxy{capture: c.capture, broker: id},
-		kafkaProxy:     &kafkaProxy{capture: c.capture, broker: id},
+		zkProxy:        &zkProxy{capture: c.capture, firewall: &c.firewall, broker: id},
+		kafkaProxy:     &kafkaProxy{capture: c.capture, firewall: &c.firewall, broker: id},
 		stateChangeLog: logTail{path: dir + "/log/state-change.log"},
 		controllerLog:  logTail{path: dir + "/log/controller.log"},
 		serverLog:      logTail{path: dir + "/log/server.log"},

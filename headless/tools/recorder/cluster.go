@@ -37,6 +37,8 @@ type cluster struct {
 	zkProcess   *process // nil with an external server
 	operator    *zk.Conn // the recorder's own session, which bypasses the proxies
 	brokers     map[int]*broker
+	producers   map[string]*client
+	firewall    firewall
 	tree        map[string]znode // as of the last settled step
 }
 
@@ -51,6 +53,7 @@ func startCluster(ctx context.Context, kafka kafkatest.Installation, opts option
 		archiveFlag: "-XX:SharedArchiveFile=" + kafka.Path(kafkatest.ClassArchive),
 		capture:     newCapture(opts.ports),
 		brokers:     map[int]*broker{},
+		producers:   map[string]*client{},
 	}
 	if err := c.setUp(); err != nil {
 		c.close()
@@ -129,6 +132,10 @@ func zooKeeperReady(addr string) bool {
 }
 
 func (c *cluster) close() {
+	c.firewall.isolated.Clear()
+	for _, producer := range c.producers {
+		producer.kill()
+	}
 	for _, b := range c.brokers {
 		b.process.kill()
 		b.zkProxy.close()

@@ -34,6 +34,9 @@ var commands = map[string]command{
 	"broker pause":         brokerCommand((*cluster).pause),
 	"broker resume":        brokerCommand((*cluster).resume),
 	"broker bounce":        brokerCommand((*cluster).bounce),
+	"broker isolate":       brokerCommand((*cluster).isolate),
+	"broker reconnect":     brokerCommand((*cluster).reconnect),
+	"broker power-loss":    {2, (*cluster).powerLoss},
 	"zk expire":            brokerCommand((*cluster).expire),
 	"broker config":        {2, (*cluster).setBrokerConfig},
 	"topic create":         {1, (*cluster).createTopic},
@@ -48,6 +51,8 @@ var commands = map[string]command{
 	"alterisr":             {6, (*cluster).alterISR},
 	"request shutdown":     {1, (*cluster).requestShutdown},
 	"produce":              {1, (*cluster).produce},
+	"producer start":       {2, (*cluster).startProducer},
+	"producer stop":        {1, (*cluster).stopProducer},
 	"logdir block":         {3, bind((*cluster).blockLogDir, true)},
 	"logdir unblock":       {3, bind((*cluster).blockLogDir, false)},
 	"zk create":            {1, bind((*cluster).writeZnode, "create")},
@@ -56,6 +61,8 @@ var commands = map[string]command{
 	"zk delete":            {1, bind((*cluster).writeZnode, "delete")},
 	"zk lose-reply":        {2, (*cluster).loseReply},
 	"wait":                 {1, (*cluster).wait},
+	"clock":                {1, (*cluster).wait},
+	"until idle":           {0, (*cluster).untilIdle},
 }
 
 // bind fixes the first argument of a method that implements several commands.
@@ -119,6 +126,13 @@ func (c *cluster) wait(args []string) error {
 	select {
 	case <-time.After(duration):
 	case <-c.ctx.Done():
+	}
+	return nil
+}
+
+func (c *cluster) untilIdle([]string) error {
+	if !c.awaitIdle(c.quietPeriod) {
+		return errors.New("the cluster did not become idle")
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -22,8 +23,9 @@ import (
 // pass through: LeaderAndIsr, UpdateMetadata, StopReplica, ControlledShutdown and AlterIsr.
 type kafkaProxy struct {
 	tcpProxy
-	capture *capture
-	broker  int
+	capture  *capture
+	firewall *firewall
+	broker   int
 }
 
 // A kafkaCall is a captured request that awaits its response.
@@ -33,8 +35,16 @@ type kafkaCall struct {
 }
 
 func (p *kafkaProxy) serve(client, server net.Conn) {
-	var inFlight sync.Map // correlation ID -> kafkaCall
+	var inFlight sync.Map   // correlation ID -> kafkaCall
+	var sender atomic.Int32 // broker ID, or 0 for a client
+	passFirewall := func() {
+		if peer := int(sender.Load()); peer != 0 {
+			p.firewall.pass(p.broker, peer)
+		}
+	}
 	go forward(server, client, func(body []byte) bool {
+		sender.Store(int32(sendingBroker(body)))
+		passFirewall()
 		if req, id := decodeControlRequest(body); req != nil {
 			fields := p.describeRequest(req)
 			inFlight.Store(id, kafkaCall{req, fields})
@@ -43,6 +53,7 @@ func (p *kafkaProxy) serve(client, server net.Conn) {
 		return true
 	})
 	forward(client, server, func(body []byte) bool {
+		passFirewall()
 		if len(body) >= 4 {
 			if call, ok := inFlight.LoadAndDelete(binary.BigEndian.Uint32(body)); ok {
 				p.capture.update(func() { p.addResponse(call.(kafkaCall), body) })

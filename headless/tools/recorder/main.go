@@ -1,11 +1,12 @@
 //go:build unix
 
 // Command recorder runs scenarios on a real Kafka 2.8.2 cluster and records what the controller
-// does. Package kafkaplay replays the recordings to check the simulation against Kafka.
+// does. Package kafkaplay replays the recordings to check the simulation against Kafka. It
+// also runs experiments with the Java producer, which package producers repeats.
 //
 // Usage:
 //
-//	go run ./headless/tools/recorder [flags] SCENARIO.yaml...
+//	go run ./headless/tools/recorder [flags] SCENARIO.yaml|EXPERIMENT.txt...
 //
 // The recorder deliberately imports nothing from core, so that a bug in the simulation cannot also
 // end up in the recordings. README.md describes scenarios and FORMAT.md describes the output.
@@ -45,7 +46,7 @@ func main() {
 	flag.BoolVar(&opts.verbose, "v", false, "print every step")
 	printClasspath := flag.Bool("classpath", false, "download Kafka if necessary and print its class path")
 	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "usage: recorder [flags] SCENARIO.yaml...")
+		fmt.Fprintln(os.Stderr, "usage: recorder [flags] SCENARIO.yaml|EXPERIMENT.txt...")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -95,11 +96,7 @@ func recordAll(kafka kafkatest.Installation, opts options, scenarios []*scenario
 			return context.Cause(ctx)
 		}
 		fmt.Printf("[%d/%d] %s\n", i+1, len(scenarios), s.Name)
-		recording, err := record(ctx, kafka, opts, s)
-		if err == nil {
-			err = writeRecording(filepath.Join(opts.outputDir, s.baseName+".json.gz"), recording)
-		}
-		if err != nil {
+		if err := recordOne(ctx, kafka, opts, s); err != nil {
 			log.Printf("record %s: %v", s.Name, err)
 			failed++
 		}
@@ -108,4 +105,16 @@ func recordAll(kafka kafkatest.Installation, opts options, scenarios []*scenario
 		return fmt.Errorf("%d of %d scenarios failed", failed, len(scenarios))
 	}
 	return nil
+}
+
+func recordOne(ctx context.Context, kafka kafkatest.Installation, opts options, s *scenario) error {
+	file := filepath.Join(opts.outputDir, s.baseName+".json")
+	if s.script != nil {
+		return runExperiment(ctx, kafka, opts, s, file)
+	}
+	recording, err := record(ctx, kafka, opts, s)
+	if err != nil {
+		return err
+	}
+	return writeRecording(file+".gz", recording)
 }

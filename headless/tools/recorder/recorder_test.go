@@ -9,11 +9,13 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // These tests cover the parts of the Kafka recorder that need no cluster: scenario files, command
@@ -69,6 +71,47 @@ func TestParseCommand(t *testing.T) {
 	require.ErrorContains(t, err, "unknown command")
 	_, _, err = parseCommand("logdir block 1")
 	require.ErrorContains(t, err, "want at least 3 arguments")
+}
+
+func TestParseExperiment(t *testing.T) {
+	s, err := parseExperiment("# About\ncluster brokers=2,1 zookeeper.session.timeout.ms=6000\n\nclock +1s # Why\n")
+	require.NoError(t, err)
+	require.Equal(t, []brokerSpec{{ID: 2}, {ID: 1}}, s.Brokers)
+	require.Equal(t, "6000", s.Config["zookeeper.session.timeout.ms"])
+	require.Equal(t, []step{{Do: "clock +1s"}}, s.Steps)
+	_, err = parseExperiment("broker start 1")
+	require.ErrorContains(t, err, "must start with")
+}
+
+func TestExperimentResult(t *testing.T) {
+	const (
+		output = "result a/0 5 ok\nresult a/1 900 ok\nresult a/2 7 ok\nresult a/3 8 TimeoutException\ndone\n"
+		log    = "WARN [Producer clientId=producer-1] Got error produce response with correlation id 56 on " +
+			"topic-partition t-0, retrying (2147483646 attempts left). Error: NETWORK_EXCEPTION. " +
+			"Error Message: Disconnected from node 2\n"
+	)
+	r := experimentResult{Failed: map[string]int{}, Retried: map[string]int{}}
+	r.add(output, log, "record a/0\nrecord a/1\nrecord a/1\ndone\n")
+	require.Equal(t, experimentResult{
+		Acknowledged: 3, Lost: 1, Duplicated: 1, LongestWaitMS: 900,
+		Failed: map[string]int{"TimeoutException": 1}, Retried: map[string]int{"NETWORK_EXCEPTION": 1},
+	}, r)
+}
+
+func TestSendingBroker(t *testing.T) {
+	for clientID, want := range map[string]int{"3": 3, "broker-2-fetcher-0": 2, "producer-1": 0, "": 0} {
+		frame := kmsg.NewRequestFormatter(kmsg.FormatterClientID(clientID)).
+			AppendRequest(nil, kmsg.NewPtrMetadataRequest(), 1)
+		require.Equal(t, want, sendingBroker(frame[4:]), clientID)
+	}
+}
+
+func TestSizeWithoutTail(t *testing.T) {
+	first, second := recordBatch(1), recordBatch(2)
+	segment := slices.Concat(first, second)
+	for count, want := range []int{len(segment), len(first), len(first), 0, 0} {
+		require.Equal(t, want, sizeWithoutTail(segment, count), "without %d records", count)
+	}
 }
 
 func TestDecodeMulti(t *testing.T) {

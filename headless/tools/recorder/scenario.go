@@ -27,7 +27,8 @@ type scenario struct {
 	Race    bool              `yaml:"race"` // do not steer controller elections
 	Steps   []step            `yaml:"steps"`
 
-	baseName string // file name without the extension
+	baseName string   // file name without the extension
+	script   []string // the commands of an experiment; nil for a recording
 }
 
 type brokerSpec struct {
@@ -56,14 +57,19 @@ func (s *step) UnmarshalYAML(unmarshal func(any) error) error {
 
 func (s step) settles() bool { return s.Settle == nil || *s.Settle }
 
-// loadScenario reads and validates a scenario file, and fills in the defaults.
+// loadScenario reads and validates a scenario or an experiment, and fills in the defaults.
 func loadScenario(file string) (*scenario, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
 	s := &scenario{Config: map[string]string{}}
-	if err := yaml.UnmarshalWithOptions(data, s, yaml.Strict()); err != nil {
+	if filepath.Ext(file) == ".txt" {
+		s, err = parseExperiment(string(data))
+	} else {
+		err = yaml.UnmarshalWithOptions(data, s, yaml.Strict())
+	}
+	if err != nil {
 		return nil, err
 	}
 	s.baseName = strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))

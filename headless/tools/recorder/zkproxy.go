@@ -17,8 +17,9 @@ import (
 // but delays some of them to make recordings repeatable.
 type zkProxy struct {
 	tcpProxy
-	capture *capture
-	broker  int
+	capture  *capture
+	firewall *firewall
+	broker   int
 
 	// The remaining fields are guarded by capture.mu.
 	sessions   []session // oldest first
@@ -103,6 +104,7 @@ func (c *zkConnection) add(thread string, fields object) *zkEntry {
 }
 
 func (c *zkConnection) onRequest(body []byte) bool {
+	c.firewall.pass(c.broker, zooKeeperPeer)
 	c.capture.mu.Lock()
 	defer c.capture.mu.Unlock()
 	r := &juteReader{data: body}
@@ -142,6 +144,7 @@ func (c *zkConnection) onRequest(body []byte) bool {
 
 // onResponse captures a message from ZooKeeper. It returns false to drop it and disconnect.
 func (c *zkConnection) onResponse(body []byte) bool {
+	c.firewall.pass(c.broker, zooKeeperPeer)
 	c.capture.mu.Lock()
 	defer c.capture.mu.Unlock()
 	for i := 0; i < maxBatchWindows && time.Since(c.lastRequest) < batchWindow; i++ {

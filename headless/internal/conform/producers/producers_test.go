@@ -1,0 +1,122 @@
+package producers
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk/zkmem"
+	"controllerscope/site/fidelity"
+)
+
+// These tests run each experiment on the simulation and compare it with the result on real Kafka.
+
+var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
+
+// races lists what may or may not happen in an experiment, even on real Kafka. It is not compared.
+var races = map[string]fidelity.Races{
+	// A write may arrive before the old leader closes its socket, while it does, or afterward.
+	"controlled-shutdown": {Duplicated: true, Retried: []string{"NETWORK_EXCEPTION", "NOT_LEADER_OR_FOLLOWER"}},
+	// The followers' last fetch before the pause may return a record, which is then retried.
+	"leader-crash-acks-all": {Duplicated: true},
+}
+
+// A result is what happened in one run of an experiment, in the recorder's format.
+type result struct {
+	Script           []string
+	Acknowledged     int
+	Lost, Duplicated int
+	Failed, Retried  map[string]int
+	LongestWaitMS    int64
+}
+
+func TestExperiments(t *testing.T) {
+	files, err := filepath.Glob("testdata/*.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	var rows []fidelity.Experiment
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".txt")
+		t.Run(name, func(t *testing.T) {
+			script, recorded := readExperiment(t, name)
+			want := classify(t, name, recorded)
+			rows = append(rows, want)
+			for seed := range uint64(5) {
+				require.Equal(t, want, classify(t, name, simulate(t, script, seed)), "seed %d", seed)
+			}
+		})
+	}
+	if len(rows) == len(files) && !t.Failed() {
+		require.NoError(t, fidelity.Check("../../../..", "producer", rows, *update))
+	}
+}
+
+// readExperiment returns a script and its result on real Kafka.
+func readExperiment(t *testing.T, name string) (script string, recorded result) {
+	const hint = `run "make experiments"`
+	text, err := os.ReadFile("testdata/" + name + ".txt")
+	require.NoError(t, err)
+	data, err := os.ReadFile("testdata/" + name + ".json")
+	require.NoError(t, err, hint)
+	require.NoError(t, json.Unmarshal(data, &recorded))
+	var commands []string
+	for line := range strings.Lines(string(text)) {
+		line, _, _ = strings.Cut(line, "#")
+		if line = strings.TrimSpace(line); line != "" {
+			commands = append(commands, line)
+		}
+	}
+	require.Equal(t, recorded.Script, commands, "the script has changed since it ran on Kafka: %s", hint)
+	return string(text), recorded
+}
+
+// classify reduces a result to what does not depend on timing.
+func classify(t *testing.T, name string, r result) fidelity.Experiment {
+	require.Positive(t, r.Acknowledged)
+	timeout, err := timeoutBehind(time.Duration(r.LongestWaitMS) * time.Millisecond)
+	require.NoError(t, err)
+	retried := maps.Clone(r.Retried)
+	for _, race := range races[name].Retried {
+		delete(retried, race)
+	}
+	return fidelity.Experiment{
+		Name:       name,
+		Lost:       r.Lost > 0,
+		Duplicated: r.Duplicated > 0 && !races[name].Duplicated,
+		Failed:     slices.Sorted(maps.Keys(r.Failed)),
+		Retried:    slices.Sorted(maps.Keys(retried)),
+		Timeout:    timeout,
+		Races:      races[name],
+	}
+}
+
+// timeoutBehind names the default timeout that explains a wait, or returns "" for a short wait.
+func timeoutBehind(wait time.Duration) (string, error) {
+	switch s := wait.Seconds(); {
+	case s < 5:
+		return "", nil
+	// The 18 seconds count from the last heartbeat, up to 6 seconds before a crash, and are rounded
+	// up to a tick of 2 seconds. A record may also have waited for paused followers before the crash.
+	case s >= 11 && s < 26:
+		return "zookeeper.session.timeout.ms", nil
+	case s >= 30 && s < 36:
+		return "request.timeout.ms", nil
+	case s >= 60 && s < 66:
+		return "2 × request.timeout.ms", nil
+	case s >= 120 && s < 122:
+		return "delivery.timeout.ms", nil
+	}
+	return "", fmt.Errorf("no timeout explains a wait of %v", wait)
+}
