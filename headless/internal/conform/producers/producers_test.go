@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -36,8 +37,8 @@ var races = map[string]fidelity.Races{
 // A result is what happened in one run of an experiment, in the recorder's format.
 type result struct {
 	Script           []string
-	Acknowledged     int
-	Lost, Duplicated int
+	Acknowledged     int64
+	Lost, Duplicated int64
 	Failed, Retried  map[string]int
 	LongestWaitMS    int64
 }
@@ -80,6 +81,31 @@ func readExperiment(t *testing.T, name string) (script string, recorded result) 
 	}
 	require.Equal(t, recorded.Script, commands, "the script has changed since it ran on Kafka: %s", hint)
 	return string(text), recorded
+}
+
+// simulate runs a script, whose producer is named app, on the simulation.
+func simulate(t *testing.T, script string, seed uint64) result {
+	r := result{Failed: map[string]int{}, Retried: map[string]int{}}
+	onEvent := func(event *trace.Event, _ *trace.Document) {
+		switch e := event.Data.(type) {
+		case events.RecordsAcknowledged:
+			r.LongestWaitMS = max(r.LongestWaitMS, e.WaitedMS)
+		case events.RecordsFailed:
+			r.LongestWaitMS = max(r.LongestWaitMS, e.WaitedMS)
+			r.Failed[e.Error] += int(e.Records)
+		case events.ProduceRetried:
+			r.Retried[e.Error.Error()]++
+		}
+	}
+	run, err := scenario.Start(scenario.Inputs{Script: script, Seed: seed},
+		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true, OnEvent: onEvent})
+	require.NoError(t, err)
+	defer run.Close()
+	require.NoError(t, run.Finish())
+	app, doc := state.Producer("app"), run.Doc()
+	r.Acknowledged, r.Lost, r.Duplicated = app.Acknowledged().Get(doc), app.Lost().Get(doc), app.Duplicated().Get(doc)
+	t.Logf("seed %d: %+v", seed, r)
+	return r
 }
 
 // classify reduces a result to what does not depend on timing.
