@@ -86,8 +86,12 @@ func (app *application) tick() {
 	sim := app.proc.sim
 	// Set first, so that the timer's cause is not the record, which would chain all records together.
 	app.stopTick = app.proc.After(env.Timer{Name: "send", MS: app.everyMS, Periodic: true, Quiet: true}, app.tick)
-	if !app.Blocked() {
-		sim.traceProducer(app.Name, app.Partition, events.RecordQueued{Producer: app.Name, Record: app.Send()})
+	if app.Blocked() {
+		return
+	}
+	record, newBatch := app.Send()
+	sim.traceProducer(app.Name, app.Partition, events.RecordQueued{Producer: app.Name, Record: record})
+	if newBatch {
 		app.Poll()
 	}
 }

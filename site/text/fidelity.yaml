@@ -71,8 +71,8 @@ experiments:
     en: A follower crashes (acks=all).
     zh: Follower 崩溃（acks=all）。
   follower-crash-short-timeout:
-    en: A follower crashes (acks=all, request.timeout.ms=5000).
-    zh: Follower 崩溃（acks=all，request.timeout.ms=5000）。
+    en: A follower crashes (acks=all, request.timeout.ms=5500).
+    zh: Follower 崩溃（acks=all，request.timeout.ms=5500）。
   isolated-leader-acks-1:
     en: The leader is cut off from ZooKeeper and the other brokers for 80 seconds, but not from the producer (acks=1).
     zh: Leader 与 ZooKeeper 及其他 Broker 断开 80 秒，但生产者仍能访问它（acks=1）。

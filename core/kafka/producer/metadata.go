@@ -47,7 +47,7 @@ func (p *Producer) pollMetadata() {
 		return
 	}
 	if m.inFlight != nil {
-		p.disconnect(m.inFlight)
+		p.disconnect(m.inFlight.conn)
 		m.inFlight = nil
 	}
 	m.stale, m.notBeforeMS = true, now+p.config.RetryBackoffMS
@@ -89,7 +89,7 @@ func (p *Producer) leastLoadedBroker() (broker kafka.BrokerID, ok bool) {
 	}
 	load := func(id kafka.BrokerID) int {
 		switch {
-		case p.inFlight != nil && p.inFlight.conn.To == id:
+		case len(p.inFlight) > 0 && p.inFlight[0].broker == id:
 			return 2
 		case p.connected[id]:
 			return 0

@@ -6,9 +6,9 @@
 // after an error or after metadata.max.age.ms, and nobody tells it about an election.
 //
 // It is not idempotent, so a retry can store a batch twice. It differs from KafkaProducer in three
-// ways. Records have no size, so a batch is never full. At most one request awaits a response,
-// because a broker handles the requests of a connection one at a time anyway. And it notices at once
-// that a broker's process has exited, as it would from a TCP reset.
+// ways. Records have no size, so a batch is never full. It does not send to a new leader while
+// requests to the old one are in flight. And it notices at once that a broker's process has
+// exited, as it would from a TCP reset.
 package producer
 
 import (
@@ -22,6 +22,9 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 )
+
+// maxInFlight is the default of max.in.flight.requests.per.connection.
+const maxInFlight = 5
 
 // Network connects a producer to the brokers.
 type Network interface {
@@ -59,7 +62,7 @@ type Producer struct {
 
 	metadata   metadata
 	batches    []*batch // those without a result, oldest first
-	inFlight   *call    // the request for batches[0]
+	inFlight   []*batch // those sent on the leader's connection, in that order; some may have expired
 	connected  map[kafka.BrokerID]bool
 	calls      int64
 	lastRetry  events.ProduceRetried // the zero value after a success
@@ -74,6 +77,7 @@ type batch struct {
 	blocked   bool // the application is still inside Send, waiting for metadata
 	attempts  int64
 	broker    kafka.BrokerID // of the last attempt
+	timeoutMS int64          // when the last attempt times out
 	retryAtMS int64
 }
 
@@ -100,22 +104,25 @@ func (p *Producer) Waiting() (records, ms int64) {
 	if len(p.batches) == 0 {
 		return 0, 0
 	}
-	return p.Sent - p.batches[0].First + 1, p.env.Now() - p.batches[0].createdMS
+	for _, b := range p.batches {
+		records += b.Records
+	}
+	return records, p.env.Now() - p.batches[0].createdMS
 }
 
 // Send adds a record to the last batch, unless that has been sent, and returns the record's number.
-// The caller must then call Poll. It mirrors KafkaProducer.send.
-func (p *Producer) Send() int64 {
+// The caller must then call Poll if the record starts a new batch. It mirrors KafkaProducer.send.
+func (p *Producer) Send() (record int64, newBatch bool) {
 	p.Sent++
 	if n := len(p.batches); n > 0 && p.batches[n-1].attempts == 0 && p.metadata.known {
 		p.batches[n-1].Records++
-		return p.Sent
+		return p.Sent, false
 	}
 	p.batches = append(p.batches, &batch{
 		Batch:     kafka.Batch{Producer: p.Name, First: p.Sent, Records: 1},
 		createdMS: p.env.Now(), blocked: !p.metadata.known, broker: kafka.NoBroker,
 	})
-	return p.Sent
+	return p.Sent, true
 }
 
 // Close ends the producer's work once every record has a result. It mirrors KafkaProducer.close.
@@ -127,12 +134,12 @@ func (p *Producer) Close() {
 // Poll does whatever is due and sets a timer for the next deadline. It mirrors Sender.runOnce.
 func (p *Producer) Poll() {
 	p.expireBatches()
-	if c := p.inFlight; c != nil && p.env.Now() >= c.deadlineMS {
-		p.disconnect(c)
+	if len(p.inFlight) > 0 && p.env.Now() >= p.inFlight[0].timeoutMS {
+		p.disconnect(request.Conn{To: p.inFlight[0].broker, Purpose: "produce"})
 		p.handleResponse(kafka.NETWORK_EXCEPTION, RequestTimeout)
 	}
-	for p.canSend() {
-		p.sendBatch(p.batches[0])
+	for b := p.nextBatch(); b != nil; b = p.nextBatch() {
+		p.sendBatch(b)
 	}
 	p.cancelPoll()
 	if p.closed && len(p.batches) == 0 {
@@ -152,8 +159,12 @@ func (p *Producer) nextDeadline() int64 {
 		expiryMS, _ := p.expiry(b)
 		deadlines = append(deadlines, expiryMS, b.retryAtMS)
 	}
-	if p.inFlight != nil {
-		deadlines = append(deadlines, p.inFlight.deadlineMS)
+	if len(p.inFlight) > 0 {
+		// NetworkClient.poll sleeps for a whole request timeout, not until the oldest request is due.
+		// A timeout is therefore noticed late, and the broker's REQUEST_TIMED_OUT often comes first.
+		deadlines = append(deadlines, p.env.Now()+p.config.RequestTimeoutMS)
+	} else if len(p.batches) > 0 && p.metadata.leader != kafka.NoLeader && !p.hasLeader() {
+		deadlines = append(deadlines, p.env.Now()+p.config.RetryBackoffMS) // to reconnect
 	}
 	return slices.Min(slices.DeleteFunc(deadlines, func(ms int64) bool { return ms <= p.env.Now() }))
 }
@@ -171,18 +182,22 @@ func (p *Producer) expiry(b *batch) (ms int64, timeout string) {
 func (p *Producer) expireBatches() {
 	for _, b := range slices.Clone(p.batches) {
 		if ms, timeout := p.expiry(b); p.env.Now() >= ms {
-			if p.inFlight != nil && b == p.batches[0] {
-				p.disconnect(p.inFlight)
-				p.inFlight = nil
-			}
 			p.complete(b, kafka.REQUEST_TIMED_OUT, timeout)
 		}
 	}
 }
 
-func (p *Producer) canSend() bool {
-	return len(p.batches) > 0 && p.inFlight == nil && !p.batches[0].blocked &&
-		p.env.Now() >= p.batches[0].retryAtMS && p.hasLeader()
+// nextBatch returns the oldest batch that is not in flight if it can be sent now, or else nil. It
+// mirrors RecordAccumulator.drain.
+func (p *Producer) nextBatch() *batch {
+	if n := len(p.inFlight); !p.hasLeader() || n == maxInFlight || n > 0 && p.inFlight[0].broker != p.metadata.leader {
+		return nil
+	}
+	i := slices.IndexFunc(p.batches, func(b *batch) bool { return !slices.Contains(p.inFlight, b) })
+	if i < 0 || p.batches[i].blocked || p.env.Now() < p.batches[i].retryAtMS {
+		return nil
+	}
+	return p.batches[i]
 }
 
 func (p *Producer) hasLeader() bool {
@@ -194,28 +209,49 @@ func (p *Producer) sendBatch(b *batch) {
 	if b.attempts == 0 || b.broker != p.metadata.leader { // other retries would fill the trace
 		p.trace.Emit(p.Partition.String(), events.RecordsSent{Write: p.describe(b), Broker: p.metadata.leader})
 	}
-	b.attempts, b.broker = b.attempts+1, p.metadata.leader
-	r := request.Produce{
-		TopicPartition: p.Partition, Batch: b.Batch, Acks: p.config.Acks, TimeoutMS: p.config.RequestTimeoutMS,
-	}
-	if r.Acks == kafka.AcksNone {
+	b.attempts, b.broker, b.timeoutMS = b.attempts+1, p.metadata.leader, p.env.Now()+p.config.RequestTimeoutMS
+	if p.config.Acks == kafka.AcksNone {
 		// There is no response, but a broker closes the connection after an error.
-		p.call(b.broker, "produce", r, func(_ request.Response, code kafka.Error) {
-			p.metadata.stale = p.metadata.stale || code != kafka.NONE
-		})
+		p.transmit(b, func(code kafka.Error) { p.metadata.stale = p.metadata.stale || code != kafka.NONE })
 		p.complete(b, kafka.NONE, "")
 		return
 	}
-	p.inFlight = p.call(b.broker, "produce", r, func(_ request.Response, code kafka.Error) {
-		p.handleResponse(code, "")
-	})
+	if p.inFlight = append(p.inFlight, b); len(p.inFlight) == 1 {
+		p.transmitOldest()
+	}
 }
 
-// handleResponse completes or retries the batch in flight. Every error that a broker can return here
-// is retriable. It mirrors Sender.completeBatch.
+// transmitOldest hands the oldest request in flight to the network. The others wait as if in the
+// socket's buffer, because a broker reads a request only after it has responded to the previous one.
+func (p *Producer) transmitOldest() {
+	p.transmit(p.inFlight[0], func(code kafka.Error) { p.handleResponse(code, "") })
+}
+
+func (p *Producer) transmit(b *batch, handle func(kafka.Error)) {
+	r := request.Produce{
+		TopicPartition: p.Partition, Batch: b.Batch, Acks: p.config.Acks, TimeoutMS: p.config.RequestTimeoutMS,
+	}
+	p.call(b.broker, "produce", r, func(_ request.Response, code kafka.Error) { handle(code) })
+}
+
+// handleResponse ends the oldest request in flight, or all of them if the connection is closed.
 func (p *Producer) handleResponse(code kafka.Error, timeout string) {
-	b := p.batches[0]
-	p.inFlight = nil
+	ended := p.inFlight
+	if code != kafka.NETWORK_EXCEPTION {
+		ended = ended[:1]
+	}
+	if p.inFlight = p.inFlight[len(ended):]; len(p.inFlight) > 0 {
+		p.transmitOldest()
+	}
+	for _, b := range ended {
+		if slices.Contains(p.batches, b) { // otherwise it has expired
+			p.completeOrRetry(b, code, timeout)
+		}
+	}
+}
+
+// completeOrRetry mirrors Sender.completeBatch. Every error that a broker can return here is retriable.
+func (p *Producer) completeOrRetry(b *batch, code kafka.Error, timeout string) {
 	switch code {
 	case kafka.NETWORK_EXCEPTION, kafka.NOT_LEADER_OR_FOLLOWER, kafka.UNKNOWN_TOPIC_OR_PARTITION,
 		kafka.KAFKA_STORAGE_ERROR: // the subclasses of InvalidMetadataException
@@ -273,11 +309,11 @@ func ErrorCode(response request.Response, err error) kafka.Error {
 	return kafka.NONE
 }
 
-// disconnect gives up on a request. It mirrors NetworkClient.handleTimedOutRequests.
-func (p *Producer) disconnect(c *call) {
-	p.net.Drop(c.conn)
-	delete(p.connected, c.conn.To)
-	p.metadata.stale, p.metadata.lastAsked = true, c.conn.To
+// disconnect gives up on the requests of a connection. It mirrors NetworkClient.handleTimedOutRequests.
+func (p *Producer) disconnect(conn request.Conn) {
+	p.net.Drop(conn)
+	delete(p.connected, conn.To)
+	p.metadata.stale, p.metadata.lastAsked = true, conn.To
 }
 
 func (p *Producer) describe(b *batch) events.Write { return events.NewWrite(b.Batch, p.config.Acks) }

@@ -55,16 +55,16 @@ func TestIsolatedLeaderKeepsAcknowledging(t *testing.T) {
 		broker isolate 1
 		clock +17s
 		expect producer[one].lost = 0 and producer[all].pending = 17
-		clock +23s
+		clock +53s
 		expect producer[one].leader = 1 and producer[all].leader = 2`)
-	c.requireCounts("one", "acknowledged=43 failed=0 lost=40 duplicated=0")
-	c.requireCounts("all", "acknowledged=43 failed=0 lost=0 duplicated=0")
+	c.requireCounts("one", "acknowledged=73 failed=0 lost=70 duplicated=0")
+	c.requireCounts("all", "acknowledged=73 failed=0 lost=0 duplicated=0")
 	require.Equal(t, 1, c.countEvents("event.name = ProduceRetried and event.args.timeout = request.timeout.ms"))
 	c.run(`
 		broker reconnect 1
 		clock +5s
 		expect producer[one].leader = 2 and broker[1].log[t-0] = broker[2].log[t-0]`)
-	c.requireCounts("one", "acknowledged=48 failed=0 lost=40 duplicated=0")
+	c.requireCounts("one", "acknowledged=78 failed=0 lost=70 duplicated=0")
 }
 
 func TestSmallISRRejectsAcksAllUntilDeliveryTimeout(t *testing.T) {
@@ -83,7 +83,7 @@ func TestSmallISRRejectsAcksAllUntilDeliveryTimeout(t *testing.T) {
 	c.requireCounts("p", "acknowledged=0 failed=5 lost=0 duplicated=0")
 	c.requireCounts("one", "acknowledged=5 failed=0 lost=0 duplicated=0")
 	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.error = NotEnoughReplicasException"))
-	require.Equal(t, 2, c.countEvents("event.name = RecordsFailed and event.args.waitedMs = 120000"), "two batches")
+	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.waitedMs = 120000"), "five batches")
 	require.Equal(t, 1, c.countEvents("event.name = ProduceRetried"), "identical retries are not traced")
 	c.run("expect broker[1].log[t-0] = 5")
 }

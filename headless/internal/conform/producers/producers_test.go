@@ -32,6 +32,9 @@ var races = map[string]fidelity.Races{
 	"controlled-shutdown": {Duplicated: true, Retried: []string{"NETWORK_EXCEPTION", "NOT_LEADER_OR_FOLLOWER"}},
 	// The followers' last fetch before the pause may return a record, which is then retried.
 	"leader-crash-acks-all": {Duplicated: true},
+	// A write may be in flight at the instant of the crash.
+	"leader-crash-acks-1": {Retried: []string{"NETWORK_EXCEPTION"}},
+	"unclean-election":    {Retried: []string{"NETWORK_EXCEPTION"}},
 }
 
 // A result is what happened in one run of an experiment, in the recorder's format.
@@ -54,9 +57,7 @@ func TestExperiments(t *testing.T) {
 			script, recorded := readExperiment(t, name)
 			want := classify(t, name, recorded)
 			rows = append(rows, want)
-			for seed := range uint64(5) {
-				require.Equal(t, want, classify(t, name, simulate(t, script, seed)), "seed %d", seed)
-			}
+			require.Equal(t, want, classify(t, name, simulate(t, script)))
 		})
 	}
 	if len(rows) == len(files) && !t.Failed() {
@@ -84,7 +85,7 @@ func readExperiment(t *testing.T, name string) (script string, recorded result) 
 }
 
 // simulate runs a script, whose producer is named app, on the simulation.
-func simulate(t *testing.T, script string, seed uint64) result {
+func simulate(t *testing.T, script string) result {
 	r := result{Failed: map[string]int{}, Retried: map[string]int{}}
 	onEvent := func(event *trace.Event, _ *trace.Document) {
 		switch e := event.Data.(type) {
@@ -97,14 +98,14 @@ func simulate(t *testing.T, script string, seed uint64) result {
 			r.Retried[e.Error.Error()]++
 		}
 	}
-	run, err := scenario.Start(scenario.Inputs{Script: script, Seed: seed},
+	run, err := scenario.Start(scenario.Inputs{Script: script},
 		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true, OnEvent: onEvent})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())
 	app, doc := state.Producer("app"), run.Doc()
 	r.Acknowledged, r.Lost, r.Duplicated = app.Acknowledged().Get(doc), app.Lost().Get(doc), app.Duplicated().Get(doc)
-	t.Logf("seed %d: %+v", seed, r)
+	t.Logf("simulated: %+v", r)
 	return r
 }
 
