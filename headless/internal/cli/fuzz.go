@@ -25,6 +25,7 @@ type fuzzSearch struct {
 	seed               uint64
 	runs, commands     int
 	switches           []string
+	controllerOnly     bool
 	config, skew, json bool
 }
 
@@ -61,7 +62,7 @@ Known defects of Kafka 2.8.2 are reported but do not count as failures.`,
 		Example: `  controllerscope fuzz --runs 20
 
   # See what broker epochs (KIP-380) protect against
-  controllerscope fuzz --seed 27 --runs 1 --switch 'guard.broker-epoch off'  # exit code 1
+  controllerscope fuzz --no-producers --seed 27 --runs 1 --switch 'guard.broker-epoch off'  # exit code 1
 
   # Lose a config update to clock skew
   controllerscope fuzz --config --skew --runs 10`,
@@ -80,6 +81,7 @@ Known defects of Kafka 2.8.2 are reported but do not count as failures.`,
 	flags.StringArrayVar(&f.switches, "switch", nil, "add a guard, fix or order `COMMAND` to every script (repeatable)")
 	flags.BoolVar(&f.config, "config", false, "check instead that dynamic configs reach every broker")
 	flags.BoolVar(&f.skew, "skew", false, "with --config, let broker clocks be 20 minutes off")
+	flags.BoolVar(&f.controllerOnly, "no-producers", false, "leave out producers, network partitions and lost storage")
 	flags.BoolVar(&f.json, "json", false, "print a JSON object")
 	return cmd
 }
@@ -168,7 +170,8 @@ func (f *fuzzSearch) run() error {
 
 // tryInvariants runs one random script. It returns nil if all invariants hold.
 func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
-	fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Commands: f.commands, Switches: f.switches}, NewStore: newEmulator}
+	generator := fuzz.Generator{Commands: f.commands, Switches: f.switches, ControllerOnly: f.controllerOnly}
+	fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: newEmulator}
 	found, err := fuzzer.Try(seed)
 	if err != nil || found == nil {
 		return nil, err

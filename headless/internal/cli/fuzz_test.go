@@ -15,7 +15,7 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: shrinks a script twice")
 	}
-	args := []string{"fuzz", "--seed", "27", "--runs", "1", "--switch", "guard.broker-epoch off"}
+	args := []string{"fuzz", "--no-producers", "--seed", "27", "--runs", "1", "--switch", "guard.broker-epoch off"}
 	code, out, stderr := runCLI(args...)
 	require.Equal(t, exitFailed, code, stderr)
 	assert.Regexp(t, "^# seed 27 violates ", out)
@@ -31,7 +31,7 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 }
 
 func TestFuzzToleratesKnownDefects(t *testing.T) {
-	out := mustRun(t, "fuzz", "--seed", "1016", "--runs", "2")
+	out := mustRun(t, "fuzz", "--no-producers", "--seed", "1016", "--runs", "2")
 	assert.Contains(t, out, "known in 2.8.2: lost-partition-state-response")
 	assert.Contains(t, out, "\nbroker start 0\nbroker start 2\ntopic create t0 3x3\n"+
 		"zk lose-reply 0 /brokers/topics/t0/partitions/0/state\nuntil idle\n")

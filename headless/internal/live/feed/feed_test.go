@@ -102,7 +102,7 @@ func TestBrokersInAnotherProcess(t *testing.T) {
 	second.readUntil("Either its session ended or a client deleted the znode")
 	assert.Subset(t, second.readUntil("Broker 3 is now the controller (epoch 2).").end().Text, []string{
 		"Brokers 0, 1 and 2 are not registered in ZooKeeper.",
-		"orders-0 is offline: there is no leader to write to.",
+		"orders-0 is offline: it has no leader.",
 	})
 	first.readUntil("the state of the other brokers and the partitions is unknown")
 	first.run("broker start 0")
