@@ -61,7 +61,7 @@ func (sim *Simulation) StartProducer(
 func (sim *Simulation) StopProducer(name string) error {
 	app := sim.applications[name]
 	if app == nil || app.stopTick == nil {
-		return fmt.Errorf("producer %s is not running; running producers: %v", name, sim.Producers())
+		return fmt.Errorf("producer %s is not running; start it first", name)
 	}
 	app.stopTick()
 	app.stopTick = nil

@@ -105,7 +105,7 @@ var inputs = []struct {
 	},
 	{
 		name:    "leaderless-but-writable",
-		outcome: list{"t-0 is offline", "Broker 2 still acts as the leader of t-0, but only producers with stale metadata"},
+		outcome: list{"t-0 is offline", "Broker 2 still acts as the leader", "only producers with stale metadata"},
 	},
 	{
 		name:    "min-isr-called-unavailable",

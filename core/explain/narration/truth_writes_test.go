@@ -39,7 +39,9 @@ var writeClaims = []struct {
 	{"^LIST accepts writes, even with `acks=all`", func(p *probe, _ bool) bool {
 		return len(p.accepted[kafka.AcksAll]) > 0
 	}},
-	{"^Writes to LIST with `acks=1` or `acks=all` cannot succeed", func(p *probe, _ bool) bool { return p.isRefused() }},
+	{"^Writes to LIST with `acks=1` or `acks=all` cannot succeed", func(p *probe, _ bool) bool {
+		return p.isRefused()
+	}},
 	{"^LIST (is|are) offline", func(p *probe, hasStaleLeader bool) bool { return p.isRefused() != hasStaleLeader }},
 	{"^Writes to LIST with `acks=all` fail", func(p *probe, _ bool) bool {
 		return slices.Contains(p.errors, "NotEnoughReplicasException") && len(p.accepted[kafka.AcksLeader]) > 0
@@ -169,7 +171,7 @@ func sendProbes(t *testing.T, inputs scenario.Inputs) map[string]*probe {
 func verifyLosses(t *testing.T, w *world, steps []Step, checked map[string]int) {
 	var reported, atLeast, atMost int64
 	for _, step := range steps {
-		for _, match := range compile(`: (\d+) (acknowledged records? w|lost records? )`).
+		for _, match := range compile(`: (\d+) (acknowledged records? w|records? that had been sent|lost records? )`).
 			FindAllStringSubmatch(plainText(step), -1) {
 			count, _ := strconv.ParseInt(match[1], 10, 64)
 			if strings.HasPrefix(match[2], "lost") {

@@ -47,7 +47,9 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 		isFirst := e.LeaderBefore == kafka.NoLeader && state.Producer(e.Producer).Acknowledged().Get(s) == 0
 		return when(!isFirst, onPartition(pick(e.Leader == kafka.NoLeader, "metadata.none", "metadata"), ""))
 	case events.RecordsAcknowledged:
-		return when(e.WaitedMS >= stallMS && s.writes.isNews, onPartition("acknowledged", ""))
+		return when(e.WaitedMS >= stallMS && s.writes.isNews, onPartition("acknowledged", string(e.Acks)))
+	case events.TopicAutoCreated:
+		return when(!s.isLive(), rule{key: "autoCreated", show: showQuiet})
 	case events.RecordsFailed:
 		return when(s.writes.isNews, onPartition("failed", e.Timeout))
 	case events.RecordsLost:
@@ -124,10 +126,10 @@ type writer struct {
 // tally holds what has happened to a writer's records since the last outcome.
 type tally struct {
 	writer
-	acknowledged, longestMS int64
-	failed                  map[string]int64 // by exception
-	lost, firstLost         int64            // lost is negative if records have been restored
-	duplicated              int64
+	acknowledged, longestMS   int64
+	failed                    map[string]int64 // by exception
+	lost, firstLost, restored int64
+	duplicated                int64
 }
 
 // writeReport is the part of a report that is about writes.
@@ -164,13 +166,13 @@ func (n *Narrator) countWrites(event *trace.Event) {
 			break
 		}
 		t := r.tally(event, e.Write)
-		if t.lost <= 0 || e.First < t.firstLost {
+		if t.lost == 0 || e.First < t.firstLost {
 			t.firstLost = e.First
 		}
 		t.lost += e.Records
 	case events.RecordsRestored:
 		if t := r.tally(event, e.Write); !e.Deleted {
-			t.lost, t.firstLost = t.lost-e.Records, 0
+			t.restored += e.Records
 		}
 	case events.DuplicatesChanged:
 		r.tally(event, e.Write).duplicated += e.Records
@@ -184,7 +186,8 @@ func (n *Narrator) countWrites(event *trace.Event) {
 func (n *Narrator) hasWriteNews() bool {
 	r := n.reported.writes
 	return len(r.commitMS) > 0 || slices.ContainsFunc(r.tallies, func(t *tally) bool {
-		return !isSteady(t.producer) || t.longestMS >= stallMS || len(t.failed) > 0 || t.lost != 0 || t.duplicated > 0
+		return !isSteady(t.producer) || t.longestMS >= stallMS || len(t.failed) > 0 || t.lost+t.restored > 0 ||
+			t.duplicated > 0
 	})
 }
 
@@ -199,15 +202,15 @@ func (n *Narrator) writeNews() (text []string) {
 				text = append(text, n.text.format(key, append(args, "count", count, "source", source)...))
 			}
 		}
-		prompt := pick(t.acks == kafka.AcksNone, "records.sent", "records.ok")
-		say(pick(t.longestMS >= stallMS, "records.stalled", prompt), t.acknowledged,
+		key := pick(t.longestMS >= stallMS, "records.stalled", "records.ok")
+		say(pick(t.acks == kafka.AcksNone, "records.sent", key), t.acknowledged,
 			"duration", n.text.catalog.Duration(t.longestMS))
 		for _, exception := range slices.Sorted(maps.Keys(t.failed)) {
 			say("records.failed", t.failed[exception], "error", exception)
 		}
-		say(pick(t.firstLost > 0 && isSteady(t.producer), "records.lostFrom", "records.lost"), t.lost,
-			"first", t.firstLost)
-		say("records.restored", -t.lost)
+		key = pick(isSteady(t.producer), "records.lostFrom", "records.lost")
+		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
+		say("records.restored", t.restored)
 		say("records.duplicated", t.duplicated)
 	}
 	for _, partition := range slices.Sorted(maps.Keys(r.commitMS)) {
@@ -223,7 +226,9 @@ func (n *Narrator) waitingProducers() (text []string) {
 		producer := state.Producer(name)
 		since, ok := producer.WaitingSinceMS().Lookup(n.cluster)
 		if ok && n.position >= 0 && n.events[n.position].TimeMS-since >= stallMS {
-			text = append(text, n.text.format("records.waiting", "producer", name,
+			leader := producer.Leader().Get(n.cluster)
+			route := n.text.format(pick(leader < 0, "records.route.none", "records.route"), "broker", int(leader))
+			text = append(text, n.text.format("records.waiting", "producer", name, "route", route,
 				"count", producer.Pending().Get(n.cluster), "acks", string(producer.Acks().Get(n.cluster)),
 				"duration", n.text.catalog.Duration(n.events[n.position].TimeMS-since)))
 		}
@@ -238,11 +243,12 @@ func (n *Narrator) wasInterrupted(partition string) bool {
 	})
 }
 
-// isObserved reports whether a steady producer has been writing to a partition since the last report.
+// isObserved reports whether a steady producer with acks=all, which notices every kind of
+// interruption, has been writing to a partition since the last report.
 func (n *Narrator) isObserved(partition string) bool {
 	r := n.reported.writes
 	return !r.unobserved[partition] && slices.ContainsFunc(r.tallies, func(t *tally) bool {
-		return t.partition == partition && isSteady(t.producer)
+		return t.partition == partition && isSteady(t.producer) && t.acks == kafka.AcksAll
 	})
 }
 

@@ -49,14 +49,15 @@ func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.Topi
 
 // AutoCreateTopic creates a topic with the broker's defaults and returns its error code for the
 // Metadata response. Any broker can do this, and it does not wait for the controller, so success is
-// LEADER_NOT_AVAILABLE. It mirrors DefaultAutoTopicCreationManager.createTopicsInZk.
-func (m *Manager) AutoCreateTopic(name string) kafka.Error {
+// LEADER_NOT_AVAILABLE. So is finding the topic in ZooKeeper already; created tells the two apart. It
+// mirrors DefaultAutoTopicCreationManager.createTopicsInZk.
+func (m *Manager) AutoCreateTopic(name string) (code kafka.Error, created bool) {
 	topic := request.NewTopic{Name: name, NumPartitions: useDefault, ReplicationFactor: useDefault}
 	result := m.createTopic(topic, false)
 	if result.Error == kafka.NONE || result.Error == kafka.TOPIC_ALREADY_EXISTS {
-		return kafka.LEADER_NOT_AVAILABLE
+		return kafka.LEADER_NOT_AVAILABLE, result.Error == kafka.NONE
 	}
-	return result.Error
+	return result.Error, false
 }
 
 func (m *Manager) createTopic(t request.NewTopic, validateOnly bool) request.TopicResult {

@@ -112,6 +112,9 @@ func (l *Log) Copies(batch kafka.Batch) (once, twice int64) {
 // appendAsFollower extends the log to end and copies the leader's epochs and batches for the new
 // records. It mirrors Log.appendAsFollower.
 func (l *Log) appendAsFollower(end int64, epochs []EpochStart, batches []kafka.StoredBatch) {
+	if end > l.EndOffset { // as in LeaderEpochFileCache.assign, forget an epoch in which it led but wrote nothing
+		l.Epochs = slices.DeleteFunc(l.Epochs, func(e EpochStart) bool { return e.Offset >= l.EndOffset })
+	}
 	for _, stored := range batches {
 		if stored.Offset >= l.EndOffset {
 			l.store(stored)

@@ -162,6 +162,7 @@ var all = []Event{
 	RecordsSent{},
 	ProduceRetried{},
 	ProducerMetadataUpdated{},
+	TopicAutoCreated{},
 	RecordsAcknowledged{},
 	RecordsFailed{},
 	RecordsLost{},

@@ -49,6 +49,14 @@ type ProducerMetadataUpdated struct {
 	Leader       kafka.BrokerID // -1 if there is none
 }
 
+// TopicAutoCreated reports that a broker has created a topic because a client asked for its metadata.
+//
+// Kafka: DefaultAutoTopicCreationManager.createTopicsInZk
+type TopicAutoCreated struct {
+	event
+	Topic string
+}
+
 // RecordsAcknowledged reports that an application has been told that a batch was written.
 //
 // Kafka: Sender.completeBatch

@@ -55,7 +55,7 @@ func ParseConfig(props map[string]string) (Config, error) {
 				err = fmt.Errorf("invalid %s %q (want %d to %d)", key, props[key], number.minimum, math.MaxInt32)
 			}
 		default:
-			err = fmt.Errorf("unsupported producer config %q (want acks, %s)", key,
+			err = fmt.Errorf("unsupported producer config %q (supported: acks, %s)", key,
 				strings.Join(slices.Sorted(maps.Keys(numbers)), ", "))
 		}
 		if err != nil {

@@ -61,7 +61,7 @@ func (p *Producer) pollMetadata() {
 	r := request.Metadata{Topics: []string{p.Partition.Topic}}
 	if !m.known {
 		m.misses++
-		r.AutoCreate = bits.OnesCount(m.misses) == 1
+		r.AutoCreate = bits.OnesCount(m.misses) == 1 // a power of two
 	}
 	m.inFlight = p.call(broker, "metadata", r, func(response request.Response, _ kafka.Error) {
 		m.inFlight = nil
@@ -128,7 +128,8 @@ func (p *Producer) updateMetadata(from kafka.BrokerID, response request.Metadata
 		m.topicID, m.leader, m.leaderEpoch = topic.ID, topic.Partitions[i].Leader, topic.Partitions[i].LeaderEpoch
 	}
 	if m.known && p.Blocked() {
-		p.batches[len(p.batches)-1].blocked = false
+		b := p.batches[len(p.batches)-1]
+		b.blocked, b.blockedMS = false, p.env.Now()-b.createdMS
 	}
 	if m.leader != before {
 		p.trace.Stage(state.Producer(p.Name).Leader().Set(m.leader))

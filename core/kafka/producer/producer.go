@@ -3,7 +3,8 @@
 // acknowledged by a broker that is no longer the leader.
 //
 // The producer sends to the leader in its cached metadata. It asks a broker for new metadata only
-// after an error or after metadata.max.age.ms, and nobody tells it about an election.
+// after an error that points to another leader, or after metadata.max.age.ms. Nobody tells it about
+// an election. Like the real one, it notices a request timeout only when something wakes it.
 //
 // It is not idempotent, so a retry can store a batch twice. It differs from KafkaProducer in three
 // ways. Records have no size, so a batch is never full. It does not send to a new leader while
@@ -74,7 +75,8 @@ type Producer struct {
 type batch struct {
 	kafka.Batch
 	createdMS int64
-	blocked   bool // the application is still inside Send, waiting for metadata
+	blockedMS int64 // how long Send waited for metadata
+	blocked   bool  // the application is still inside Send, waiting for metadata
 	attempts  int64
 	broker    kafka.BrokerID // of the last attempt
 	timeoutMS int64          // when the last attempt times out
@@ -174,7 +176,7 @@ func (p *Producer) expiry(b *batch) (ms int64, timeout string) {
 	if b.blocked {
 		return b.createdMS + p.config.MaxBlockMS, MaxBlock
 	}
-	return b.createdMS + p.config.DeliveryTimeoutMS, DeliveryTimeout
+	return b.createdMS + b.blockedMS + p.config.DeliveryTimeoutMS, DeliveryTimeout
 }
 
 // expireBatches fails the batches that have run out of time, even one that a broker may still store.

@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/admin"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
@@ -26,7 +27,10 @@ func (s *Server) handleMetadata(r request.Metadata, reply func(request.Response)
 	s.goHandler(func() {
 		for i, topic := range response.Topics {
 			if creatable(topic) {
-				response.Topics[i].Error = s.admin.AutoCreateTopic(topic.Name)
+				var created bool
+				if response.Topics[i].Error, created = s.admin.AutoCreateTopic(topic.Name); created {
+					s.trace(topic.Name, events.TopicAutoCreated{Topic: topic.Name})
+				}
 			}
 		}
 		reply(response)

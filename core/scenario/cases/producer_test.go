@@ -83,7 +83,7 @@ func TestSmallISRRejectsAcksAllUntilDeliveryTimeout(t *testing.T) {
 	c.requireCounts("p", "acknowledged=0 failed=5 lost=0 duplicated=0")
 	c.requireCounts("one", "acknowledged=5 failed=0 lost=0 duplicated=0")
 	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.error = NotEnoughReplicasException"))
-	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.waitedMs = 120000"), "five batches")
+	require.Equal(t, 5, c.countEvents("event.name = RecordsFailed and event.args.waitedMs >= 120000"), "five batches")
 	require.Equal(t, 1, c.countEvents("event.name = ProduceRetried"), "identical retries are not traced")
 	c.run("expect broker[1].log[t-0] = 5")
 }
@@ -233,4 +233,33 @@ func TestProducersDoNotKeepTheClusterBusy(t *testing.T) {
 	before := c.Simulation().Now()
 	c.run("until idle")
 	require.Less(t, c.Simulation().Now()-before, int64(1000))
+}
+
+func TestFormerLeaderWithAnEmptyEpochKeepsWhatItFetches(t *testing.T) {
+	c := writingCluster(t, "config unclean.leader.election.enable=true")
+	c.run(`
+		never event.name = LogTruncated
+		broker kill 2
+		broker kill 3
+		until idle
+		produce t-0 5
+		until idle
+		broker kill 1
+		broker start 2
+		until idle
+		broker kill 2
+		broker start 1
+		until idle
+		broker start 2
+		until idle
+		expect broker[2].log[t-0] = 5`)
+}
+
+func TestDeliveryTimeoutStartsWhenSendReturns(t *testing.T) {
+	writingCluster(t, "").run(`
+		producer start p t-1 request.timeout.ms=5000 delivery.timeout.ms=5000
+		clock +10s
+		topic add-partitions t [1,2,3]
+		until producer[p].acknowledged > 0
+		expect producer[p].failed = 0`)
 }

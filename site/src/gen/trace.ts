@@ -294,6 +294,7 @@ export interface EventArgs {
   TimerSet: {process: string; name: string; dueMs: number};
   ToolExited: {tool: string; ok: boolean};
   ToolPrinted: {tool: string; line: string};
+  TopicAutoCreated: {topic: string};
   TopicConfigSkipped: {topic: string};
   TopicIdsCached: {};
   TopicModified: {topic: string; added: number[]; queuedForDeletion: boolean};
