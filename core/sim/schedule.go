@@ -61,6 +61,7 @@ func (sim *Simulation) Deliver(id string) error {
 		return fmt.Errorf("cannot deliver %s across a network partition; heal it first", id)
 	}
 	action.Due = sim.now
+	heap.Init(&sim.queue) // the action stays in the queue until peek reaches it
 	sim.execute(action)
 	return sim.err
 }

@@ -263,3 +263,20 @@ func TestDeliveryTimeoutStartsWhenSendReturns(t *testing.T) {
 		until producer[p].acknowledged > 0
 		expect producer[p].failed = 0`)
 }
+
+func TestDeliveringATimerEarlyDelaysNoLaterRequest(t *testing.T) {
+	startScript(t, `
+		cluster brokers=0,1
+		broker start 0
+		until idle
+		topic create t0 1x2
+		until idle
+		delay timer.0.auto-leader-rebalance-task#5 45ms
+		broker start 1
+		config set topics/t0 min.insync.replicas=2
+		clock +18s
+		deliver timer.0.auto-leader-rebalance-task#8
+		produce t0-0
+		clock +10ms
+		expect producer[produce].acknowledged = 1`)
+}

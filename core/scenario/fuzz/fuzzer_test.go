@@ -58,12 +58,12 @@ func TestDefectReproducers(t *testing.T) {
 // Disabling one of Kafka's safeguards must produce a new finding. The table gives the first seed
 // that does; the full test also checks the seeds before it.
 func TestFuzzerDetectsDisabledGuards(t *testing.T) {
-	for guard, firstSeed := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
+	for guard, firstSeed := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 115} {
 		line := "guard." + guard + " off"
 		generator := fuzz.Generator{Switches: []string{line}, ControllerOnly: true}
 		fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: emulator}
 		seed := sample(firstSeed, 1)
-		for ; seed <= 100; seed++ {
+		for ; seed <= 200; seed++ {
 			found, err := fuzzer.Try(seed)
 			require.NoError(t, err)
 			if found != nil && found.Known == nil && strings.Contains(found.Shrunk, line) {
