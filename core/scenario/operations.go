@@ -60,6 +60,7 @@ type BrokerCondition struct {
 	Started         bool // its startup is complete
 	HasSession      bool
 	Disconnected    bool // from ZooKeeper
+	Isolated        bool // by "broker isolate"
 	Held            bool // its controller thread is suspended by "hold"
 }
 
@@ -72,6 +73,7 @@ func conditionOf(s *sim.Simulation, id kafka.BrokerID) BrokerCondition {
 		Started:      running && s.Started(id),
 		HasSession:   hasSession,
 		Disconnected: running && s.Disconnected(id),
+		Isolated:     s.Isolated(id),
 		Held:         s.CanRelease(id.String()+".controller") == nil,
 	}
 }
@@ -88,7 +90,8 @@ func BrokerOperations(id kafka.BrokerID, b BrokerCondition) []Operation {
 	}{
 		{"start", "broker start N", !b.Running, false},
 		{"resume", "broker resume N", b.Paused, false},
-		{"reconnect", "zk heal N", responsive && b.Disconnected, false},
+		{"reconnect", "zk heal N", responsive && b.Disconnected && !b.Isolated, false},
+		{"reconnect", "broker reconnect N", b.Isolated, false},
 		{"release", "release N", b.Held, false},
 		{"crash", "broker crash N", b.Running, false},
 		{"stop", "broker stop N", connected && b.Started, false},
