@@ -26,6 +26,7 @@ type probe struct {
 	accepted    map[kafka.Acks][]kafka.BrokerID // the brokers that acknowledged them
 	errors      list
 	lost        map[kafka.Acks]bool
+	hasLeader   bool // in ZooKeeper; otherwise a new producer would not find the broker
 	isDisturbed bool // the partition's state changed before the probe was over
 }
 
@@ -37,7 +38,7 @@ var writeClaims = []struct {
 	holds func(p *probe, hasStaleLeader bool) bool
 }{
 	{"^LIST accepts writes, even with `acks=all`", func(p *probe, _ bool) bool {
-		return len(p.accepted[kafka.AcksAll]) > 0
+		return len(p.accepted[kafka.AcksAll]) > 0 && p.hasLeader
 	}},
 	{"^Writes to LIST with `acks=1` or `acks=all` cannot succeed", func(p *probe, _ bool) bool {
 		return p.isRefused()
@@ -161,6 +162,7 @@ func sendProbes(t *testing.T, inputs scenario.Inputs) map[string]*probe {
 	}
 	for name, p := range probes {
 		tp, _ := kafka.ParseTopicPartition(name)
+		p.hasLeader = w.run.Simulation().Leader(tp) != kafka.NoBroker
 		p.isDisturbed = w.znode(zkdata.TopicPartitionStatePath(tp)) != before[name]
 	}
 	return probes
