@@ -29,7 +29,8 @@ type proxy struct {
 	cut         bool // connections are broken and new ones refused
 	stalled     bool // nothing from a server reaches the client
 	conns       map[*proxyConn]struct{}
-	sent        int                  // number of requests so far, not counting pings
+	started     int                  // number of requests so far, not counting pings
+	sent        int                  // how many of those have been written in full
 	watchesSent bool                 // SetWatches was sent on the current connection
 	handshake   jute.ConnectResponse // the most recent connect response
 }
@@ -129,15 +130,16 @@ func (p *proxy) credentials() (zk.SessionID, []byte) {
 	return p.handshake.SessionID, p.handshake.Password
 }
 
-// requests returns the number of requests that the client has sent, and how many of those on open
-// connections the server has yet to respond to. A response counts even if a stall withholds it.
-func (p *proxy) requests() (sent, pending int) {
+// requests returns the number of requests that the client has started to send, the number that it has
+// sent, and how many on open connections the server has yet to respond to. A response counts even if
+// a stall withholds it.
+func (p *proxy) requests() (started, sent, pending int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for c := range p.conns {
 		pending += c.pending
 	}
-	return p.sent, pending
+	return p.started, p.sent, pending
 }
 
 // proxyConn is a connection that is subject to its proxy's faults.
@@ -225,13 +227,19 @@ func (c *proxyConn) Write(p []byte) (int, error) {
 	if isSetWatches {
 		p = sortSetWatches(p)
 	}
+	isRequest := hasHeader && hasRequestXid(p[4:])
+	if isRequest { // the call may return before the write does
+		c.proxy.mu.Lock()
+		c.proxy.started++
+		c.pending++
+		c.proxy.mu.Unlock()
+	}
 	n, err := c.Conn.Write(p)
 	c.connectSent = true
 	c.proxy.mu.Lock()
 	defer c.proxy.mu.Unlock()
-	if hasHeader && hasRequestXid(p[4:]) {
+	if isRequest {
 		c.proxy.sent++
-		c.pending++
 	}
 	if isSetWatches && err == nil {
 		c.proxy.watchesSent = true

@@ -59,7 +59,8 @@ func TestCutDropsStalledResponses(t *testing.T) {
 	}
 }
 
-// withSlowWrites makes every request take longer than queuePause to reach the server.
+// withSlowWrites makes every request take longer than queuePause to reach the server, and its
+// response arrive before the write has returned.
 func withSlowWrites(dial Dial) Dial {
 	return func(network, address string, timeout time.Duration) (net.Conn, error) {
 		conn, err := dial(network, address, timeout)
@@ -71,5 +72,6 @@ type slowConn struct{ net.Conn }
 
 func (c slowConn) Write(p []byte) (int, error) {
 	time.Sleep(2 * queuePause)
+	defer time.Sleep(queuePause)
 	return c.Conn.Write(p)
 }

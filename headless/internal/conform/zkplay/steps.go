@@ -121,13 +121,13 @@ const queuePause = 50 * time.Millisecond
 func (p *player) startAsync(s *session, step *zktest.Step) {
 	done, result := make(chan struct{}), make(chan zktest.Result, 1)
 	s.calls[step.Async] = result
-	before, _ := s.proxy.requests()
+	before, _, _ := s.proxy.requests()
 	go func() {
 		result <- p.call(s, step.Op, step.Args)
 		close(done)
 	}()
 	for start := time.Now(); time.Since(start) < waitTimeout; {
-		sent, pending := s.proxy.requests()
+		_, sent, pending := s.proxy.requests()
 		if _, stalled := s.proxy.faults(); sent > before && (!stalled || pending == 0) {
 			return
 		}
