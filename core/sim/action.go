@@ -82,6 +82,13 @@ func (a *Action) carriesRecords() bool {
 	return x != nil && (x.from.isProducer || x.request.Kind() == request.FetchAPI)
 }
 
+// isChange reports whether the action is one that producers get time to react to. The messages of a
+// retry loop are not, because they may never end. If one has an effect, further actions follow.
+func (a *Action) isChange() bool {
+	x := cmp.Or(a.exchange, a.responseTo)
+	return !a.background && !a.carriesRecords() && (x == nil || !x.isRetry)
+}
+
 // Droppable reports whether DropAction accepts the action.
 func (a *Action) Droppable() bool { return a.onDrop != nil }
 

@@ -34,6 +34,7 @@ type exchange struct {
 	request    request.Request
 	to         *process // set on delivery
 	state      state.RequestState
+	isRetry    bool // background work has sent it, such as the timer of a retry loop
 	responded  bool
 	abandoned  bool // see abandonCutRequests
 	done       func(request.Response, error)
@@ -88,6 +89,7 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		request: r,
 		state:   state.RequestInFlight,
 		done:    done,
+		isRetry: sim.inBackground,
 	}
 	key := connectionKey{n.proc, c}
 	p := sim.connections[key]

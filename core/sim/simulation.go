@@ -76,6 +76,7 @@ type Simulation struct {
 	produced          int64                   // records sent by Produce
 	records           recordTracker
 	lastChangeMS      int64 // see Idle
+	inBackground      bool  // a background action is running
 	cutLinks          map[link]bool
 	clients           map[string]*client // open standalone clients
 	lagging           map[int]bool       // lagging ZooKeeper followers
@@ -216,9 +217,11 @@ func (sim *Simulation) execute(action *Action) {
 	defer sim.recordIdle()
 	action.done = true
 	sim.now = max(sim.now, action.Due)
-	if !action.background && !action.carriesRecords() {
+	if action.isChange() {
 		sim.lastChangeMS = sim.now
 	}
+	sim.inBackground = action.background
+	defer func() { sim.inBackground = false }()
 	if action.pipe != nil {
 		action.pipe.pop()
 	}
