@@ -99,11 +99,20 @@ func (t *recordTracker) noteRisk(scope string, risk events.Risk) {
 // topicScope keeps a topic apart from a partition of the same name.
 func topicScope(topic string) string { return "/" + topic }
 
+// editScope returns the scope of a hand-edited znode: its topic if it has one.
+func editScope(znode string) string {
+	if rest, ok := strings.CutPrefix(znode, zkdata.TopicsPath+"/"); ok {
+		topic, _, _ := strings.Cut(rest, "/")
+		return topicScope(topic)
+	}
+	return ""
+}
+
 // observeWrite notes the leaders and risks in a ZooKeeper transaction.
 func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
 	for _, node := range nodes {
 		if byHand && (strings.HasPrefix(node.Path, "/brokers/") || node.Path == zkdata.ControllerEpochPath) {
-			t.noteRisk("", events.EditedZnodeRisk)
+			t.noteRisk(editScope(node.Path), events.EditedZnodeRisk)
 		}
 		if topic, ok := strings.CutPrefix(node.Path, zkdata.DeleteTopicsPath+"/"); ok {
 			t.noteRisk(topicScope(topic), events.TopicDeletionRisk)
@@ -193,34 +202,47 @@ func (sim *Simulation) electedLeader(p *trackedPartition) (kafka.BrokerID, *brok
 	return kafka.NoBroker, nil
 }
 
-// fateChange is a change in a producer's number of lost or duplicated records.
+// fateKind is a way in which the fate of records can change.
+type fateKind int
+
+const (
+	recordsLost fateKind = iota
+	recordsRestored
+	duplicatesAdded
+	duplicatesRemoved // a new leader lacks the copies
+)
+
+// fateChange holds the records of one producer whose fate has changed in the same way.
 type fateChange struct {
 	events.Write
-	duplicates, deleted bool
+	kind    fateKind
+	deleted bool
 }
 
-// examineBatches updates the changed batches of a partition, with one event for each producer.
+// examineBatches updates the changed batches of a partition, with one event for each kind of change.
 func (sim *Simulation) examineBatches(p *trackedPartition, leaderLog *broker.Log) {
 	var changes []fateChange
-	add := func(b *trackedBatch, first, delta int64, duplicates bool) {
+	add := func(kind fateKind, b *trackedBatch, first, records int64) {
 		deleted := b.deleted || sim.records.deleting[p.tp.Topic]
 		i := slices.IndexFunc(changes, func(c fateChange) bool {
-			return c.Producer == b.Producer && c.Acks == b.acks && c.duplicates == duplicates && c.deleted == deleted &&
-				(c.Records > 0) == (delta > 0)
+			return c.Producer == b.Producer && c.Acks == b.acks && c.kind == kind && c.deleted == deleted
 		})
 		switch {
-		case delta == 0:
+		case records <= 0:
 		case i >= 0:
-			changes[i].Records += delta
+			changes[i].Records += records
 		default:
-			write := events.Write{Producer: b.Producer, Acks: b.acks, First: first, Records: delta}
-			changes = append(changes, fateChange{write, duplicates, deleted})
+			write := events.Write{Producer: b.Producer, Acks: b.acks, First: first, Records: records}
+			changes = append(changes, fateChange{write, kind, deleted})
 		}
 	}
 	for _, b := range p.changed {
 		lost, duplicated := b.fate(leaderLog, p.versions)
-		add(b, b.First+b.Records-max(lost, b.lost), lost-b.lost, false) // a log loses the end of a batch
-		add(b, b.First, duplicated-b.duplicated, true)
+		end := b.First + b.Records // a log loses the end of a batch first
+		add(recordsLost, b, end-lost, lost-b.lost)
+		add(recordsRestored, b, end-b.lost, b.lost-lost)
+		add(duplicatesAdded, b, b.First, duplicated-b.duplicated)
+		add(duplicatesRemoved, b, b.First, b.duplicated-duplicated)
 		b.lost, b.duplicated = lost, duplicated
 	}
 	for _, change := range changes {
@@ -250,17 +272,19 @@ func (b *trackedBatch) fate(leaderLog *broker.Log, logs []logVersion) (lost, dup
 func (sim *Simulation) reportFate(p *trackedPartition, change fateChange) {
 	counts, risks := sim.records.counts[change.Producer], sim.records.risks
 	var event events.Event
-	switch {
-	case change.duplicates:
+	switch change.kind {
+	case duplicatesRemoved:
+		change.Records = -change.Records
+		fallthrough
+	case duplicatesAdded:
 		counts.duplicated += change.Records
 		event = events.DuplicatesChanged{Write: change.Write, Leader: p.leader}
-	case change.Records > 0:
+	case recordsLost:
 		counts.lost += change.Records
 		risk := cmp.Or(risks[topicScope(p.tp.Topic)], risks[p.tp.String()], risks[""])
 		event = events.RecordsLost{Write: change.Write, Leader: p.leader, Risk: risk, Deleted: change.deleted}
-	default:
-		counts.lost += change.Records
-		change.Records = -change.Records
+	case recordsRestored:
+		counts.lost -= change.Records
 		event = events.RecordsRestored{Write: change.Write, Leader: p.leader, Deleted: change.deleted}
 	}
 	sim.traceProducer(change.Producer, p.tp, event)
