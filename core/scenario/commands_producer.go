@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -53,7 +54,9 @@ func (r *Run) startProducer(line *script.Line) error {
 	}
 	delete(props, "every")
 	config, err := producer.ParseConfig(props)
-	if err != nil {
+	if errors.Is(err, producer.ErrUnsupportedConfig) {
+		return fmt.Errorf("%w; every=TIME sets the interval", err)
+	} else if err != nil {
 		return err
 	}
 	arg, _ := line.Arg("T-P")

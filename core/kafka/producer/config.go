@@ -1,6 +1,7 @@
 package producer
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -17,6 +18,9 @@ const (
 	MaxBlock        = "max.block.ms"
 	RequestTimeout  = "request.timeout.ms"
 )
+
+// ErrUnsupportedConfig is wrapped by the error for a config that the model does not implement.
+var ErrUnsupportedConfig = errors.New("unsupported producer config")
 
 // Config holds the supported producer configs. It mirrors ProducerConfig.
 type Config struct {
@@ -55,7 +59,7 @@ func ParseConfig(props map[string]string) (Config, error) {
 				err = fmt.Errorf("invalid %s %q (want %d to %d)", key, props[key], number.minimum, math.MaxInt32)
 			}
 		default:
-			err = fmt.Errorf("unsupported producer config %q (supported: acks, %s)", key,
+			err = fmt.Errorf("%w %q (supported: acks, %s)", ErrUnsupportedConfig, key,
 				strings.Join(slices.Sorted(maps.Keys(numbers)), ", "))
 		}
 		if err != nil {

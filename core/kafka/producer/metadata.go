@@ -21,11 +21,12 @@ type metadata struct {
 	leader      kafka.BrokerID
 	leaderEpoch int32
 
-	stale       bool // an error suggests that it is out of date
-	updatedMS   int64
-	notBeforeMS int64 // the end of the backoff between two requests
-	lastAsked   kafka.BrokerID
-	inFlight    *call
+	bootstrapped bool // a response has replaced bootstrap.servers
+	stale        bool // an error suggests that it is out of date
+	updatedMS    int64
+	notBeforeMS  int64 // the end of the backoff between two requests
+	lastAsked    kafka.BrokerID
+	inFlight     *call
 }
 
 func (m *metadata) nextDeadline(c Config) int64 {
@@ -110,8 +111,9 @@ func (p *Producer) updateMetadata(from kafka.BrokerID, response request.Metadata
 		delete(p.connected, from)
 		return
 	}
-	if m.updatedMS == 0 {
+	if !m.bootstrapped {
 		delete(p.connected, from) // the bootstrap connection is not used again
+		m.bootstrapped = true
 	}
 	m.stale, m.updatedMS, m.brokers = false, p.env.Now(), nil
 	for _, broker := range response.Brokers {

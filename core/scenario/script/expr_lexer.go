@@ -50,6 +50,8 @@ func (l *lexer) next() (exprToken, *Error) {
 		return l.quoted(t)
 	case strings.HasPrefix(s[l.pos:], "!=") || strings.HasPrefix(s[l.pos:], "<=") || strings.HasPrefix(s[l.pos:], ">="):
 		l.pos += 2
+	case strings.HasPrefix(s[l.pos:], "=="):
+		return t, errorAt(s, t.from, t.from+2, `expected "=" instead of "=="`)
 	case strings.IndexByte("=<>()[],", c) >= 0:
 		l.pos++
 	case isWordByte(c):
