@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"strconv"
 	"strings"
 )
 
@@ -108,6 +109,8 @@ func (c *Catalog) Duration(ms int64) string {
 	switch {
 	case ms < 1000:
 		return c.Format("duration.ms", "ms", ms)
+	case ms < 10_000 && ms%1000 != 0 && ms%100 == 0: // an exact fraction, which a script has asked for
+		return c.Format("duration.seconds", "seconds", strconv.FormatFloat(float64(ms)/1000, 'f', 1, 64))
 	case seconds < 60:
 		return c.Format("duration.seconds", "seconds", seconds)
 	case seconds%60 == 0:

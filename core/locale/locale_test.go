@@ -93,7 +93,8 @@ func TestFormat(t *testing.T) {
 func TestDuration(t *testing.T) {
 	english := loadAll(t, "en")
 	for ms, want := range map[int64]string{
-		0: "0 ms", 999: "999 ms", 1000: "1 s", 18_499: "18 s", 59_500: "1 min", 910_000: "15 min 10 s",
+		0: "0 ms", 999: "999 ms", 1000: "1 s", 2500: "2.5 s", 2501: "3 s", 18_499: "18 s",
+		59_500: "1 min", 910_000: "15 min 10 s",
 	} {
 		assert.Equal(t, want, english.Duration(ms))
 	}

@@ -130,7 +130,13 @@ func (s *grouper) absorb(event *trace.Event) {
 		}
 	}
 	g.marks = append(g.marks, event)
-	if g.position >= w.decisions[0].Index { // the group is new, so nothing has followed from it yet
+	// A former leader that is elected again has the role already, so the write alone decides the fate
+	// of records. Otherwise, if the group is new, nothing has followed from it yet.
+	hasEffect := slices.ContainsFunc(w.decisions, func(decision *trace.Event) bool {
+		latest := s.about[decision.Entity]
+		return latest != nil && (is[events.RecordsLost](latest.facts[0]) || is[events.RecordsRestored](latest.facts[0]))
+	})
+	if g.position >= w.decisions[0].Index && !hasEffect {
 		g.position, s.newest = event.Index, g
 	}
 }

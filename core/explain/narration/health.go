@@ -5,8 +5,10 @@ package narration
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
@@ -181,4 +183,54 @@ func (n *Narrator) pendingWork() []string {
 		return list{n.text.format("pending.work")}
 	}
 	return text
+}
+
+// staleLeaders describes the brokers that act as leaders although ZooKeeper names another, or none.
+func (n *Narrator) staleLeaders() (text []string) {
+	var others []string
+	for _, name := range n.partitions {
+		status := n.history.At(name, n.position)
+		key := "health.staleLeader"
+		switch {
+		case status.StaleLeader == "" || n.isBeingDeleted(name):
+			continue
+		case len(text) == maxExamples:
+			others = append(others, name)
+			continue
+		case status.Reason == availability.NoLeader:
+			key += ".offline"
+		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader:
+			key += ".replaced"
+		}
+		text = append(text, n.text.format(key, "partition", name,
+			"broker", status.StaleLeader, "leader", status.Broker))
+	}
+	return append(text, n.mention("health.staleLeader.others", others)...)
+}
+
+// networkProblems describes the network partitions between brokers.
+func (n *Narrator) networkProblems() []string {
+	text := n.mention("health.isolated", sortNames(state.IsolatedBrokers.Names(n.cluster)))
+	for _, broker := range sortNames(state.CutLinks.Names(n.cluster)) {
+		peers := n.cluster.where(state.CutLinks.At(broker).Node, func(peer string) bool {
+			return sortNames(list{broker, peer})[0] == broker // each link is stored in both directions
+		})
+		text = append(text, n.mention("health.cut", peers, "broker", broker)...)
+	}
+	return append(text, n.mention("health.uninstructed", n.cluster.uninstructed())...)
+}
+
+// uninstructed returns the running brokers for which the active controller has a LeaderAndIsr request
+// that a network partition holds up.
+func (s snapshot) uninstructed() []string {
+	active := s.controller().broker
+	return s.where(state.Brokers.Node, func(broker string) bool {
+		isCutOff := state.CutLink(active, broker).Get(s) ||
+			broker != active && (state.IsolatedBroker(active).Get(s) || state.IsolatedBroker(broker).Get(s))
+		channel := active + ">" + broker
+		return isCutOff && s.isUp(broker) && slices.ContainsFunc(state.Requests.At(channel).Names(s), func(id string) bool {
+			r := state.Request(channel, id)
+			return r.API().Get(s) == request.LeaderAndIsrAPI && r.State().Get(s) != state.RequestDelivered
+		})
+	})
 }

@@ -123,6 +123,30 @@ var inputs = []struct {
 		outcome: list{"t-0 has two leaders: broker 2 has not learned that broker 3", "with `acks=1` is lost"},
 		never:   list{"without an outage"},
 	},
+	{
+		name: "isolated-leader",
+		says: list{
+			"runs for up to 2.5 s", "“safe” has to wait", "“fast” keeps writing to the old leader",
+			"A delayed write succeeds", "More records have been queued",
+		},
+		outcome: list{"70 records were lost after they had been acknowledged"},
+		never:   list{"“fast” has to wait", "“safe” keeps writing"},
+	},
+	{
+		name: "empty-disk-elected",
+		says: list{"elects a new leader", "has picked a broker whose log is empty", "Records are lost"},
+	},
+	{
+		name: "instruction-cut-off",
+		outcome: list{
+			"`TimeoutException`, after waiting up to 2 min",
+			"a `LeaderAndIsr` request for broker 2 that cannot get through",
+		},
+	},
+	{
+		name: "stale-leader-elected",
+		says: list{"holds an unclean election", "Lost records are back"},
+	},
 }
 
 func readInput(t *testing.T, name string) string {

@@ -183,6 +183,13 @@ func (s snapshot) leavingNote(event *trace.Event) string {
 	return pick(slices.ContainsFunc(cache.Assignment(event.Entity).Get(s).Replicas, isLeaving), "leavingIsOffline", "")
 }
 
+// emptyLogNote points out that a partition's next leader has no records, if another broker has some.
+func (s snapshot) emptyLogNote(leader kafka.BrokerID, partition string) string {
+	hasRecords := func(broker string) bool { return state.Broker(broker).Log(partition).Get(s) > 0 }
+	isEmpty := s.isBroker(leader.String()) && !hasRecords(leader.String())
+	return pick(isEmpty && slices.ContainsFunc(state.Brokers.Names(s), hasRecords), "leaderHasNoRecords", "")
+}
+
 // unreplicated returns the partitions that a broker leads and, as a controller knows, nobody follows.
 func (s snapshot) unreplicated(broker string, controller kafka.BrokerID) []string {
 	replicas := state.Broker(broker).Replicas()

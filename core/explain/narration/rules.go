@@ -11,6 +11,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -32,7 +33,7 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 	case events.StopBroker:
 		return onBroker("stop", e.Broker, is[events.BrokerStateChanged])
 	case events.KillBroker:
-		return onBroker("kill", e.Broker, processStops)
+		return onBroker(pick(s.holdsControl(e.Broker), "kill.controller", "kill"), e.Broker, processStops)
 	case events.CrashBroker:
 		return onBroker(pick(s.holdsControl(e.Broker), "crash.controller", "crash"), e.Broker, processStops)
 	case events.PauseBroker:
@@ -41,7 +42,7 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		key := pick(s.holdsControl(e.Broker), "resume.controller", "resume")
 		return onBroker(key, e.Broker, is[events.HeartbeatsResumed])
 	case events.IsolateBroker:
-		return onBroker("isolate", e.Broker, processStops)
+		return onBroker(pick(s.holdsControl(e.Broker), "isolate.controller", "isolate"), e.Broker, processStops)
 	case events.ReconnectBroker:
 		return onBroker("unisolate", e.Broker, is[events.SessionReconnected])
 	case events.CutLink:
@@ -89,7 +90,7 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		show := showMessages(e.API + " request")
 		return rule{key: "request", variant: e.API, through: adminRequestArrives, show: show}
 	case events.RunTool:
-		return rule{key: "tool"}
+		return rule{key: pick(tools.IsZooKeeperShell(e.Tool), "tool.shell", "tool")}
 	case events.LagReplica:
 		return rule{key: "lag", about: names(e.Partition), show: showOffsets}
 	case events.CatchUpReplica:
@@ -271,9 +272,13 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 	case events.FirstLeaderChosen:
 		return election("leader.first", "", showStateWrite)
 	case events.LeaderChosen:
-		return election("leader", e.Strategy, showLeaderElection)
+		r := election("leader", e.Strategy, showLeaderElection)
+		r.note = s.emptyLogNote(e.Leader, event.Entity)
+		return r
 	case events.UncleanLeaderChosen:
-		return election("leader.unclean", "", showLeaderElection)
+		r := election("leader.unclean", "", showLeaderElection)
+		r.note = s.emptyLogNote(e.Leader, event.Entity)
+		return r
 	case events.NoLiveReplica:
 		return rule{key: "leader.noReplica", note: s.leavingNote(event), show: showPartitionStates}
 	case events.PartitionStateChangeFailed:
@@ -402,7 +407,7 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 	case events.ToolPrinted:
 		return when(e.Line != "", rule{key: "tool.output", examples: maxOutputLines})
 	case events.ToolExited:
-		return when(!e.OK, rule{key: "tool.failed"})
+		return when(!e.OK && !tools.IsZooKeeperShell(e.Tool), rule{key: "tool.failed"})
 	}
 	return rule{}
 }

@@ -129,6 +129,21 @@ var claims = []*claim{
 		})
 	}},
 
+	{"", `^Broker (\d+) has been replaced, but still acts as the leader of (\S+)`, func(w *world, m []string) bool {
+		return w.leads(id(m[1]), m[2]) && w.partition(m[2]).Leader != id(m[1])
+	}},
+	{"", `has picked a broker whose log is empty`, func(w *world, _ []string) bool {
+		return w.isUndecided() || slices.ContainsFunc(w.partitions(), func(name string) bool {
+			tp, _ := kafka.ParseTopicPartition(name)
+			log := w.run.Simulation().Log(w.partition(name).Leader, tp)
+			return log == nil || log.EndOffset == 0
+		})
+	}},
+	{"", `request for brokers? LIST that cannot get through`, func(w *world, m []string) bool {
+		s := w.run.Simulation()
+		return s.LinkCut(w.elected(), id(m[1])) || s.Isolated(w.elected()) || s.Isolated(id(m[1]))
+	}},
+
 	// Deletions and reassignments
 	{"", `^The deletion of topics? LIST is complete`, func(w *world, m []string) bool {
 		return !w.exists("/admin/delete_topics/" + m[1])

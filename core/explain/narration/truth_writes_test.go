@@ -173,7 +173,7 @@ func sendProbes(t *testing.T, inputs scenario.Inputs) map[string]*probe {
 func verifyLosses(t *testing.T, w *world, steps []Step, checked map[string]int) {
 	var reported, atLeast, atMost int64
 	for _, step := range steps {
-		for _, match := range compile(`: (\d+) (acknowledged records? w|records? that had been sent|lost records? )`).
+		for _, match := range compile(`: (\d+) (records? \w+ lost after|records? that had been sent|lost records? )`).
 			FindAllStringSubmatch(plainText(step), -1) {
 			count, _ := strconv.ParseInt(match[1], 10, 64)
 			if strings.HasPrefix(match[2], "lost") {

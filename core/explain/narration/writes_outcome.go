@@ -1,0 +1,218 @@
+package narration
+
+// This file reports writes in an outcome: what producers saw, what became of their records and, for a
+// partition without a producer, what one would have seen.
+
+import (
+	"maps"
+	"slices"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
+)
+
+// writer identifies the records that an outcome reports together.
+type writer struct {
+	producer, partition string
+	acks                kafka.Acks
+}
+
+// tally holds what has happened to a writer's records since the last outcome.
+type tally struct {
+	writer
+	acknowledged, longestMS   int64
+	failed                    map[string]failures // by exception
+	lost, firstLost, restored int64
+	duplicated                int64
+}
+
+// failures counts the records that have failed with one exception.
+type failures struct{ records, longestMS int64 }
+
+// writeReport is the part of a report that is about writes.
+type writeReport struct {
+	tallies    []*tally
+	commitMS   map[string]int64 // the longest that a single write took to be committed, by partition
+	unobserved map[string]bool  // the partitions whose steady producer may have missed an interruption
+}
+
+func (r *writeReport) tally(event *trace.Event, write events.Write) *tally {
+	key := writer{write.Producer, event.Entity, write.Acks}
+	if i := slices.IndexFunc(r.tallies, func(t *tally) bool { return t.writer == key }); i >= 0 {
+		return r.tallies[i]
+	}
+	r.tallies = append(r.tallies, &tally{writer: key, failed: map[string]failures{}})
+	return r.tallies[len(r.tallies)-1]
+}
+
+// countWrites adds an event to the next outcome.
+func (n *Narrator) countWrites(event *trace.Event) {
+	r := &n.reported.writes
+	switch e := event.Data.(type) {
+	case events.StartProducer:
+		r.unobserved[event.Entity] = n.wasInterrupted(event.Entity)
+	case events.StopProducer:
+		r.unobserved[event.Entity] = true
+	case events.RecordsAcknowledged:
+		t := r.tally(event, e.Write)
+		t.acknowledged, t.longestMS = t.acknowledged+e.Records, max(t.longestMS, e.WaitedMS)
+	case events.RecordsFailed:
+		failed := r.tally(event, e.Write).failed
+		failed[e.Error] = failures{failed[e.Error].records + e.Records, max(failed[e.Error].longestMS, e.WaitedMS)}
+	case events.RecordsLost:
+		if e.Deleted { // that is what the operator asked for
+			break
+		}
+		t := r.tally(event, e.Write)
+		if t.lost == 0 || e.First < t.firstLost {
+			t.firstLost = e.First
+		}
+		t.lost += e.Records
+	case events.RecordsRestored:
+		if t := r.tally(event, e.Write); !e.Deleted {
+			t.restored += e.Records
+		}
+	case events.DuplicatesChanged:
+		r.tally(event, e.Write).duplicated += e.Records
+	}
+	if write := n.cluster.writes.justCommitted; write != nil && event.TimeMS-write.timeMS >= stallMS {
+		r.commitMS[write.partition] = max(r.commitMS[write.partition], event.TimeMS-write.timeMS)
+	}
+}
+
+// hasWriteNews reports whether writes alone call for an outcome. Steady ones do not.
+func (n *Narrator) hasWriteNews() bool {
+	r := n.reported.writes
+	return len(r.commitMS) > 0 || slices.ContainsFunc(r.tallies, func(t *tally) bool {
+		return !isSteady(t.producer) || t.longestMS >= stallMS || len(t.failed) > 0 || t.lost+t.restored > 0 ||
+			t.duplicated > 0
+	})
+}
+
+// writeNews describes what has happened to the records since the last report.
+func (n *Narrator) writeNews() (text []string) {
+	r := n.reported.writes
+	for _, t := range r.tallies {
+		say := func(key string, count int64, args ...any) {
+			if count > 0 {
+				source := n.text.format(pick(isSteady(t.producer), "records.steady", "records.single"),
+					"producer", t.producer, "partition", t.partition, "acks", string(t.acks))
+				text = append(text, n.text.format(key, append(args, "count", count, "source", source)...))
+			}
+		}
+		key := pick(t.longestMS >= stallMS, "records.stalled", "records.ok")
+		say(pick(t.acks == kafka.AcksNone, "records.sent", key), t.acknowledged,
+			"duration", n.text.catalog.Duration(t.longestMS))
+		for _, exception := range slices.Sorted(maps.Keys(t.failed)) {
+			f := t.failed[exception]
+			say(pick(f.longestMS >= stallMS, "records.failedLate", "records.failed"), f.records,
+				"error", exception, "duration", n.text.catalog.Duration(f.longestMS))
+		}
+		key = pick(isSteady(t.producer), "records.lostFrom", "records.lost")
+		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
+		say("records.restored", t.restored)
+		say("records.duplicated", t.duplicated)
+	}
+	for _, partition := range slices.Sorted(maps.Keys(r.commitMS)) {
+		duration := n.text.catalog.Duration(r.commitMS[partition])
+		text = append(text, n.text.format("records.committed", "partition", partition, "duration", duration))
+	}
+	return text
+}
+
+// waitingProducers describes the steady producers that are stalled now.
+func (n *Narrator) waitingProducers() (text []string) {
+	for _, name := range state.Producers.Names(n.cluster) {
+		producer := state.Producer(name)
+		since, ok := producer.WaitingSinceMS().Lookup(n.cluster)
+		if ok && n.position >= 0 && n.events[n.position].TimeMS-since >= stallMS {
+			leader := producer.Leader().Get(n.cluster)
+			route := n.text.format(pick(leader < 0, "records.route.none", "records.route"), "broker", int(leader))
+			text = append(text, n.text.format("records.waiting", "producer", name, "route", route,
+				"count", producer.Pending().Get(n.cluster), "acks", string(producer.Acks().Get(n.cluster)),
+				"duration", n.text.catalog.Duration(n.events[n.position].TimeMS-since)))
+		}
+	}
+	return text
+}
+
+// wasInterrupted reports whether a partition has had any interruption since the last report.
+func (n *Narrator) wasInterrupted(partition string) bool {
+	return slices.ContainsFunc(availability.Interruptions(), func(kind availability.Interruption) bool {
+		return n.history.Duration(partition, kind, n.reported.event, n.position) > 0
+	})
+}
+
+// isObserved reports whether a steady producer with acks=all, which notices every kind of
+// interruption, has been writing to a partition since the last report.
+func (n *Narrator) isObserved(partition string) bool {
+	r := n.reported.writes
+	return !r.unobserved[partition] && slices.ContainsFunc(r.tallies, func(t *tally) bool {
+		return t.partition == partition && isSteady(t.producer) && t.acks == kafka.AcksAll
+	})
+}
+
+// partitionNews describes the partitions that are new, have changed leaders or were interrupted.
+func (n *Narrator) partitionNews() []string {
+	if n.reported.uninformed {
+		return n.mention("outcome.found", n.partitions)
+	}
+	var text, created, others []string
+	var examples int
+	for _, name := range n.partitions {
+		since := n.reported.event
+		if !n.history.At(name, since).Exists {
+			created = append(created, name)
+			// Waiting for the first leader is not an outage, but a failure right afterward is.
+			var ok bool
+			if since, ok = n.history.NextWritable(name, since); !ok || since > n.position {
+				continue
+			}
+		}
+		switch changes := n.partitionChanges(name, since); {
+		case len(changes) == 0:
+		case examples == maxExamples:
+			others = append(others, name)
+		default:
+			text, examples = append(text, changes...), examples+1
+		}
+	}
+	return slices.Concat(n.mention("outcome.created", created), text, n.mention("outcome.others", others))
+}
+
+// partitionChanges describes a partition's new leader and the interruptions that have ended after an
+// event. If a producer was writing, what it saw is reported instead of what one would have seen.
+func (n *Narrator) partitionChanges(name string, since int) (text []string) {
+	before, now := n.history.At(name, since), n.history.At(name, n.position)
+	say := func(key string, ms int64) {
+		text = append(text, n.text.format(key, "partition", name, "from", before.Broker, "to", now.Broker,
+			"duration", n.text.catalog.Duration(ms)))
+	}
+	moved := before.Broker >= 0 && before.Broker != now.Broker
+	isRemote := before.Remote || now.Remote // the trace does not show when such a leader stops or starts
+	switch {
+	case !now.Writable && now.Reason != availability.MinISR:
+	case isRemote && (moved || !before.Writable || n.wasInterrupted(name)):
+		say("remote.leader", 0)
+	case moved:
+		say("outcome.moved", 0)
+	case before.Broker != now.Broker:
+		say("outcome.leader", 0)
+	}
+	if isRemote || n.isObserved(name) {
+		return text
+	}
+	for _, kind := range availability.Interruptions() {
+		if now.Interruption() == kind {
+			continue // outages describes it
+		}
+		ms := n.history.Duration(name, kind, since, n.position)
+		if ms >= stallMS || ms > 0 && kind == availability.Leaderless {
+			say("outcome."+string(kind), ms)
+		}
+	}
+	return text
+}
