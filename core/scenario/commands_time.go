@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"fmt"
 	"slices"
 
 	"controllerscope/core/scenario/script"
@@ -100,6 +101,9 @@ func (r *Run) untilTrue(line *script.Line) error {
 	}
 	if !r.reached && r.violated == nil {
 		reason := "expression never became true; the simulation is idle at " + r.simulation.Summary()
+		if len(r.simulation.Producers()) > 0 {
+			reason = fmt.Sprintf("expression did not become true in %d more minutes of writing", maxProducingMS/60_000)
+		}
 		return r.failure(line, nil, reason)
 	}
 	return nil

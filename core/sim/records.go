@@ -25,7 +25,8 @@ type recordTracker struct {
 	partitions []*trackedPartition      // those that have been written to
 	deleting   map[string]bool          // the topics with a deletion request
 	stateData  map[string][]byte        // the data of each partition state znode, by path
-	risks      map[string]events.Risk   // the first one, by partition, by topic, or for "" the whole cluster
+	// risks holds the first event that voided the guarantee of acks=all; see noteRisk for the keys.
+	risks map[string]events.Risk
 }
 
 // recordCounts holds the fields of the same name in the state document.
@@ -35,7 +36,7 @@ type trackedPartition struct {
 	tp      kafka.TopicPartition
 	batches []*trackedBatch
 	byValue map[kafka.Batch]*trackedBatch
-	stored  kafka.BrokerID // the leader in ZooKeeper
+	named   kafka.BrokerID // the leader that ZooKeeper names, which may not have taken the role yet
 
 	// All batches are examined again only if the leader or a log's version differs from these.
 	// Otherwise it is enough to examine those that have changed and those after checkedOffset.
@@ -64,7 +65,7 @@ type trackedBatch struct {
 func (t *recordTracker) track(tp kafka.TopicPartition, batch kafka.Batch, acks kafka.Acks) *trackedBatch {
 	p := t.find(tp)
 	if p == nil {
-		p = &trackedPartition{tp: tp, byValue: map[kafka.Batch]*trackedBatch{}, stored: t.storedLeader(tp)}
+		p = &trackedPartition{tp: tp, byValue: map[kafka.Batch]*trackedBatch{}, named: t.storedLeader(tp)}
 		t.partitions = append(t.partitions, p)
 	}
 	b := p.byValue[batch]
@@ -108,8 +109,8 @@ func editScope(znode string) string {
 	return ""
 }
 
-// observeWrite notes the leaders and risks in a ZooKeeper transaction.
-func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
+// observeTransaction notes the leaders and risks in a ZooKeeper transaction.
+func (t *recordTracker) observeTransaction(nodes []zk.Node, byHand bool) {
 	for _, node := range nodes {
 		if byHand && (strings.HasPrefix(node.Path, "/brokers/") || node.Path == zkdata.ControllerEpochPath) {
 			t.noteRisk(editScope(node.Path), events.EditedZnodeRisk)
@@ -128,9 +129,9 @@ func (t *recordTracker) observeWrite(nodes []zk.Node, byHand bool) {
 		previous := t.stateData[node.Path]
 		t.stateData[node.Path] = node.Data
 		if p := t.find(tp); p != nil {
-			p.stored = t.storedLeader(tp)
+			p.named = t.storedLeader(tp)
 			before, existed := decodeState(tp, string(previous))
-			if existed && p.stored != kafka.NoBroker && !slices.Contains(before.ISR, p.stored) {
+			if existed && p.named != kafka.NoBroker && !slices.Contains(before.ISR, p.named) {
 				t.noteRisk(tp.String(), events.UncleanElectionRisk)
 			}
 		}
@@ -194,9 +195,9 @@ func (sim *Simulation) checkRecords() {
 // electedLeader returns the broker that ZooKeeper names as the leader, and its log, once it has taken
 // the role. Until then it may still be fetching the last records from its predecessor.
 func (sim *Simulation) electedLeader(p *trackedPartition) (kafka.BrokerID, *broker.Log) {
-	if server := sim.Server(p.stored); server != nil && server.Broker() != nil {
+	if server := sim.Server(p.named); server != nil && server.Broker() != nil {
 		if replica, _ := server.Broker().Hosted(p.tp); replica.Role == state.RoleLeader {
-			return p.stored, sim.Log(p.stored, p.tp)
+			return p.named, sim.Log(p.named, p.tp)
 		}
 	}
 	return kafka.NoBroker, nil
@@ -225,10 +226,11 @@ func (sim *Simulation) examineBatches(p *trackedPartition, leaderLog *broker.Log
 	add := func(kind fateKind, b *trackedBatch, first, records int64) {
 		deleted := b.deleted || sim.records.deleting[p.tp.Topic]
 		i := slices.IndexFunc(changes, func(c fateChange) bool {
-			return c.Producer == b.Producer && c.Acks == b.acks && c.kind == kind && c.deleted == deleted
+			return c.Producer == b.Producer && c.Acks == b.acks && c.kind == kind && c.deleted == deleted &&
+				(kind >= duplicatesAdded || c.First+c.Records == first) // a loss names an exact range
 		})
 		switch {
-		case records <= 0:
+		case records <= 0: // nothing has changed in this direction
 		case i >= 0:
 			changes[i].Records += records
 		default:

@@ -80,7 +80,7 @@ type RecordsFailed struct {
 	WaitedMS int64
 }
 
-// RecordsLost reports that the elected leader lacks acknowledged records, or that no disk holds them.
+// RecordsLost reports that acknowledged records are missing from the elected leader or from every disk.
 // Nothing in Kafka notices this.
 type RecordsLost struct {
 	event

@@ -3,8 +3,9 @@
 // acknowledged by a broker that is no longer the leader.
 //
 // The producer sends to the leader in its cached metadata. It asks a broker for new metadata only
-// after an error that points to another leader, or after metadata.max.age.ms. Nobody tells it about
-// an election. Like the real one, it notices a request timeout only when something wakes it.
+// after an error that points to another leader, a broken connection or a request timeout, or after
+// metadata.max.age.ms. Nobody tells it about an election. Like the real one, it notices a request
+// timeout only when something wakes it.
 //
 // It is not idempotent, so a retry can store a batch twice. It differs from KafkaProducer in three
 // ways. Records have no size, so a batch is never full. It does not send to a new leader while
@@ -74,13 +75,13 @@ type Producer struct {
 // batch mirrors ProducerBatch.
 type batch struct {
 	kafka.Batch
-	createdMS int64
-	blockedMS int64 // how long Send waited for metadata
-	blocked   bool  // the application is still inside Send, waiting for metadata
-	attempts  int64
-	broker    kafka.BrokerID // of the last attempt
-	timeoutMS int64          // when the last attempt times out
-	retryAtMS int64
+	createdMS  int64
+	blockedMS  int64 // how long Send waited for metadata
+	blocked    bool  // the application is still inside Send, waiting for metadata
+	attempts   int64
+	broker     kafka.BrokerID // of the last attempt
+	deadlineMS int64          // when the last attempt times out
+	retryAtMS  int64
 }
 
 // call is a request that awaits its response.
@@ -136,7 +137,7 @@ func (p *Producer) Close() {
 // Poll does whatever is due and sets a timer for the next deadline. It mirrors Sender.runOnce.
 func (p *Producer) Poll() {
 	p.expireBatches()
-	if len(p.inFlight) > 0 && p.env.Now() >= p.inFlight[0].timeoutMS {
+	if len(p.inFlight) > 0 && p.env.Now() >= p.inFlight[0].deadlineMS {
 		p.disconnect(request.Conn{To: p.inFlight[0].broker, Purpose: "produce"})
 		p.handleResponse(kafka.NETWORK_EXCEPTION, RequestTimeout)
 	}
@@ -192,7 +193,8 @@ func (p *Producer) expireBatches() {
 // nextBatch returns the oldest batch that is not in flight if it can be sent now, or else nil. It
 // mirrors RecordAccumulator.drain.
 func (p *Producer) nextBatch() *batch {
-	if n := len(p.inFlight); !p.hasLeader() || n == maxInFlight || n > 0 && p.inFlight[0].broker != p.metadata.leader {
+	n := len(p.inFlight)
+	if !p.hasLeader() || n == maxInFlight || (n > 0 && p.inFlight[0].broker != p.metadata.leader) {
 		return nil
 	}
 	i := slices.IndexFunc(p.batches, func(b *batch) bool { return !slices.Contains(p.inFlight, b) })
@@ -211,14 +213,15 @@ func (p *Producer) sendBatch(b *batch) {
 	if b.attempts == 0 || b.broker != p.metadata.leader { // other retries would fill the trace
 		p.trace.Emit(p.Partition.String(), events.RecordsSent{Write: p.describe(b), Broker: p.metadata.leader})
 	}
-	b.attempts, b.broker, b.timeoutMS = b.attempts+1, p.metadata.leader, p.env.Now()+p.config.RequestTimeoutMS
+	b.attempts, b.broker, b.deadlineMS = b.attempts+1, p.metadata.leader, p.env.Now()+p.config.RequestTimeoutMS
 	if p.config.Acks == kafka.AcksNone {
 		// There is no response, but a broker closes the connection after an error.
 		p.transmit(b, func(code kafka.Error) { p.metadata.stale = p.metadata.stale || code != kafka.NONE })
 		p.complete(b, kafka.NONE, "")
 		return
 	}
-	if p.inFlight = append(p.inFlight, b); len(p.inFlight) == 1 {
+	p.inFlight = append(p.inFlight, b)
+	if len(p.inFlight) == 1 {
 		p.transmitOldest()
 	}
 }
@@ -242,7 +245,8 @@ func (p *Producer) handleResponse(code kafka.Error, timeout string) {
 	if code != kafka.NETWORK_EXCEPTION {
 		ended = ended[:1]
 	}
-	if p.inFlight = p.inFlight[len(ended):]; len(p.inFlight) > 0 {
+	p.inFlight = p.inFlight[len(ended):]
+	if len(p.inFlight) > 0 {
 		p.transmitOldest()
 	}
 	for _, b := range ended {

@@ -382,17 +382,17 @@ func (p ProducerPath) Duplicated() Leaf[int64] {
 	return Leaf[int64]{p.child("duplicated")}
 }
 
-// Running is the path of "running".
+// Running reports whether the application is still sending new records.
 func (p ProducerPath) Running() Leaf[bool] {
 	return Leaf[bool]{p.child("running")}
 }
 
-// Partition is the path of "partition".
+// Partition is the one that it writes to.
 func (p ProducerPath) Partition() Leaf[kafka.TopicPartition] {
 	return Leaf[kafka.TopicPartition]{p.child("partition")}
 }
 
-// Acks is the path of "acks".
+// Acks is its acks config.
 func (p ProducerPath) Acks() Leaf[kafka.Acks] {
 	return Leaf[kafka.Acks]{p.child("acks")}
 }

@@ -142,9 +142,12 @@ type producer struct {
 	// Duplicated counts the records that the elected leader's log holds more than once.
 	Duplicated int64 `json:"duplicated,omitempty"`
 
-	Running   bool                 `json:"running,omitempty"`
+	// Running reports whether the application is still sending new records.
+	Running bool `json:"running,omitempty"`
+	// Partition is the one that it writes to.
 	Partition kafka.TopicPartition `json:"partition,omitempty"`
-	Acks      kafka.Acks           `json:"acks,omitempty"`
+	// Acks is its acks config.
+	Acks kafka.Acks `json:"acks,omitempty"`
 	// Leader is the leader in its cached metadata, or -1.
 	Leader kafka.BrokerID `json:"leader,omitempty"`
 	// WaitingSinceMS is the virtual time at which the oldest pending record was queued.

@@ -132,8 +132,11 @@ export interface Producer {
   lost?: number;
   /** `duplicated` counts the records that the elected leader's log holds more than once. */
   duplicated?: number;
+  /** `running` reports whether the application is still sending new records. */
   running?: boolean;
+  /** `partition` is the one that it writes to. */
   partition?: string;
+  /** `acks` is its acks config. */
   acks?: '0' | '1' | 'all';
   /** `leader` is the leader in its cached metadata, or -1. */
   leader?: number;
