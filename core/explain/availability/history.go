@@ -144,6 +144,20 @@ func (h *History) record(event int) {
 	h.counts = append(h.counts, count)
 }
 
+// LastDeletion returns the last event after from, and up to to, at which a partition was deleted. If
+// there is none, it returns from.
+func (h *History) LastDeletion(partition string, from, to int) int {
+	for _, c := range slices.Backward(h.changes[partition]) {
+		if c.event <= from {
+			break
+		}
+		if c.event <= to && !c.Exists {
+			return c.event
+		}
+	}
+	return from
+}
+
 // Count returns the number of partitions that exist just after an event.
 func (h *History) Count(event int) int {
 	if event < -1 {

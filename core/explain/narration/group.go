@@ -134,7 +134,7 @@ func (s *grouper) absorb(event *trace.Event) {
 	// of records. Otherwise, if the group is new, nothing has followed from it yet.
 	hasEffect := slices.ContainsFunc(w.decisions, func(decision *trace.Event) bool {
 		latest := s.about[decision.Entity]
-		return latest != nil && (is[events.RecordsLost](latest.facts[0]) || is[events.RecordsRestored](latest.facts[0]))
+		return latest != nil && changesFate(latest.facts[0])
 	})
 	if g.position >= w.decisions[0].Index && !hasEffect {
 		g.position, s.newest = event.Index, g

@@ -25,7 +25,7 @@ func (n *Narrator) problems() []string {
 	}
 	gone := n.cluster.where(state.RemoteBrokers.Node, func(id string) bool { return !n.cluster.isRegistered(id) })
 	return slices.Concat(n.zooKeeperProblems(), n.networkProblems(), n.brokerProblems(),
-		n.mention("health.unregistered", gone), n.outages(), n.staleLeaders(),
+		n.mention("health.unregistered", gone), n.outages(), n.fencedFollowers(), n.staleLeaders(),
 		n.mention("health.underReplicated", n.underReplicated()),
 		n.staleConfigs(), n.pendingDeletions(), n.pendingReassignments())
 }
@@ -153,9 +153,13 @@ func (n *Narrator) hasRequestsInFlight() bool {
 	return slices.ContainsFunc(state.Requests.Names(c), func(channel string) bool {
 		from, to, _ := strings.Cut(channel, ">")
 		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || state.Holds.Has(c, "net."+channel) ||
-			c.isLive() && !c.isUp(from) // a real client may have given up
+			c.isCutOff(from, to) ||
+			(c.isLive() || c.isBroker(from)) && !c.isUp(from) // nobody awaits the response
 		return !blocked && slices.ContainsFunc(state.Requests.At(channel).Names(c), func(id string) bool {
-			return state.Request(channel, id).API().Get(c) != request.FetchAPI
+			r := state.Request(channel, id)
+			// A controller never responds to an AlterIsr request that it discards when its session expires.
+			mayBeDiscarded := r.API().Get(c) == request.AlterIsrAPI && r.State().Get(c) == state.RequestDelivered
+			return r.API().Get(c) != request.FetchAPI && !mayBeDiscarded
 		})
 	})
 }
@@ -225,12 +229,35 @@ func (n *Narrator) networkProblems() []string {
 func (s snapshot) uninstructed() []string {
 	active := s.controller().broker
 	return s.where(state.Brokers.Node, func(broker string) bool {
-		isCutOff := state.CutLink(active, broker).Get(s) ||
-			broker != active && (state.IsolatedBroker(active).Get(s) || state.IsolatedBroker(broker).Get(s))
-		channel := active + ">" + broker
-		return isCutOff && s.isUp(broker) && slices.ContainsFunc(state.Requests.At(channel).Names(s), func(id string) bool {
-			r := state.Request(channel, id)
-			return r.API().Get(s) == request.LeaderAndIsrAPI && r.State().Get(s) != state.RequestDelivered
-		})
+		requests := state.Requests.At(active + ">" + broker)
+		return s.isCutOff(active, broker) && s.isUp(broker) &&
+			slices.ContainsFunc(requests.Names(s), func(id string) bool {
+				r := requests.At(id)
+				return r.API().Get(s) == request.LeaderAndIsrAPI && r.State().Get(s) != state.RequestDelivered
+			})
 	})
+}
+
+// isCutOff reports whether a network partition lies between two processes, which must be brokers.
+func (s snapshot) isCutOff(a, b string) bool {
+	return a != b && s.isBroker(a) && s.isBroker(b) &&
+		(state.CutLink(a, b).Get(s) || state.IsolatedBroker(a).Get(s) || state.IsolatedBroker(b).Get(s))
+}
+
+// fencedFollowers describes the followers whose fetches are rejected because of their leader epoch.
+func (n *Narrator) fencedFollowers() []string {
+	c, fenced := n.cluster, backlog{}
+	for _, name := range n.delayed() {
+		leader := n.history.At(name, n.position).Broker
+		epoch := state.Broker(strconv.Itoa(leader)).Replica(name).LeaderEpoch().Get(c)
+		followers := c.where(state.Brokers.Node, func(id string) bool {
+			r := state.Broker(id).Replica(name)
+			return c.isUp(id) && r.Role().Get(c) == state.RoleFollower && int(r.Leader().Get(c)) == leader &&
+				r.LeaderEpoch().Get(c) != epoch
+		})
+		if len(followers) > 0 {
+			fenced.add(name, "health.fenced", followers...)
+		}
+	}
+	return fenced.describe(n.text)
 }

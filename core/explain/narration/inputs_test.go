@@ -110,7 +110,7 @@ var inputs = []struct {
 	{
 		name:    "min-isr-called-unavailable",
 		says:    list{"2 records were acknowledged"},
-		outcome: list{"For 1 min, the ISR of t-0 was smaller", "but not those with `acks=1`"},
+		outcome: list{"For 1 min, t-0 accepted writes with `acks=1` but not with `acks=all`"},
 		never:   list{"unavailable", "no working leader"},
 	},
 	{
@@ -147,6 +147,14 @@ var inputs = []struct {
 		name: "stale-leader-elected",
 		says: list{"holds an unclean election", "Lost records are back"},
 	},
+	{
+		name:    "missed-leader-epoch",
+		says:    list{"The leader of t-0 rejects fetches from broker 3, because their leader epochs differ"},
+		outcome: list{"Outcome"},
+	},
+	{name: "topic-recreated", says: list{"Topic t was deleted", "Partition t-0 was created"}, never: list{"moved"}},
+	{name: "many-ranges-lost", says: list{"doesn't have 40 records from producer `z`"}},
+	{name: "outdated-role", says: list{"Broker 2 resumes", "already out of date"}},
 }
 
 func readInput(t *testing.T, name string) string {

@@ -43,6 +43,8 @@ type Narrator struct {
 	partitions []string // those that exist at position
 	reported   report
 	bugs       *bugFinder
+
+	hasDeletedRecords bool // a deleted topic had records
 }
 
 // New returns a narrator that starts after the event with index from.

@@ -90,9 +90,12 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 		status := n.history.At(name, n.position)
 		return !status.Writable || status.Delayed
 	})
-	text := slices.Concat(opening, n.waitingProducers(), n.problems())
+	waiting := n.waitingProducers()
+	text := slices.Concat(opening, waiting, n.problems())
 	if !impaired && len(n.neverLed()) == 0 {
-		text = append(text, n.mention(n.wording("health.writable"), n.partitions)...)
+		mayMiss := !n.cluster.isLive() && len(waiting)+len(n.staleLeaders()) > 0
+		key := pick(mayMiss, "health.writable.ifInformed", n.wording("health.writable"))
+		text = append(text, n.mention(key, n.partitions)...)
 	}
 	text = slices.Concat(text, n.mention("health.held", n.held()), closing)
 	switch {

@@ -76,6 +76,9 @@ func (p phrases) mentionedArguments(key string, r rule, event *trace.Event) stri
 	if strings.Contains(template, "heController}") {
 		values.WriteString("\x00" + r.term + r.controller)
 	}
+	if e, ok := event.Data.(writeEvent); ok && strings.Contains(template, "{batch}") {
+		values.WriteString("\x00" + e.Written().Producer)
+	}
 	for _, arg := range events.Args(event.Data) {
 		if strings.Contains(template, "{"+arg.Name+"}") {
 			values.WriteString("\x00" + trace.ValueText(arg.Value))
@@ -89,7 +92,7 @@ func (p phrases) mentionedArguments(key string, r rule, event *trace.Event) stri
 // for the next outcome.
 func (p phrases) describe(g *group, end int) (title string, text []string, recap string) {
 	term := cmp.Or(g.rule.term, "only")
-	args := append(p.arguments(g.facts[0]),
+	args := append(p.arguments(g.facts[0]), "batch", p.batch(g.facts),
 		"theController", p.format("term."+term, "broker", g.rule.controller),
 		"TheController", p.format("Term."+term, "broker", g.rule.controller))
 	text = append([]string{p.about(g.key+".text", g.subjects, args...)}, p.examples(g, end)...)
@@ -138,17 +141,25 @@ func (p phrases) arguments(event *trace.Event) []any {
 	ms := events.Duration(event.Data)
 	return append(args, "entity", clip(event.Entity), "process", clip(process(event)),
 		"target", p.target(event.Entity), "actor", p.processName(process(event)),
-		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms),
-		"batch", p.batch(event))
+		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms))
 }
 
-// batch describes the records that an event is about, as in "3 records from producer app".
-func (p phrases) batch(event *trace.Event) string {
-	e, ok := event.Data.(interface{ Written() events.Write })
+// writeEvent is an event about some of a producer's records.
+type writeEvent interface{ Written() events.Write }
+
+// batch describes the records that a step is about, as in "3 records from producer app". They are
+// those of its first fact or, for a loss, of all its facts at that moment.
+func (p phrases) batch(facts []*trace.Event) string {
+	e, ok := facts[0].Data.(writeEvent)
 	if !ok {
 		return ""
 	}
 	w := e.Written()
+	for _, fact := range facts[1:] {
+		if changesFate(fact) && fact.TimeMS == facts[0].TimeMS {
+			w.Records += fact.Data.(writeEvent).Written().Records
+		}
+	}
 	return p.format(pick(isSteady(w.Producer), "batch.steady", "batch.single"),
 		"count", w.Records, "producer", w.Producer)
 }

@@ -86,6 +86,10 @@ type filter func(*trace.Event) bool
 // is selects the events of one type.
 func is[T events.Event](event *trace.Event) bool { return events.Is[T](event.Data) }
 
+func changesFate(event *trace.Event) bool {
+	return is[events.RecordsLost](event) || is[events.RecordsRestored](event)
+}
+
 func processStops(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProcessExited, events.SessionDisconnected, events.HeartbeatsStopped:
@@ -188,6 +192,13 @@ func (s snapshot) emptyLogNote(leader kafka.BrokerID, partition string) string {
 	hasRecords := func(broker string) bool { return state.Broker(broker).Log(partition).Get(s) > 0 }
 	isEmpty := s.isBroker(leader.String()) && !hasRecords(leader.String())
 	return pick(isEmpty && slices.ContainsFunc(state.Brokers.Names(s), hasRecords), "leaderHasNoRecords", "")
+}
+
+// outdatedRoleNote points out that a broker has become the leader although ZooKeeper has moved on.
+func (s snapshot) outdatedRoleNote(event *trace.Event) string {
+	stored, ok := view.StoredState(s.Document, event.Entity)
+	isNewer := stored.LeaderEpoch > state.Broker(event.Process()).Replica(event.Entity).LeaderEpoch().Get(s)
+	return pick(ok && isNewer && stored.Leader.String() != event.Process(), "roles.outdated", "")
 }
 
 // unreplicated returns the partitions that a broker leads and, as a controller knows, nobody follows.

@@ -306,7 +306,7 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 
 	case events.BecameLeader:
 		if event.Changes(anyReplica.Role().Node) {
-			return rule{key: "roles", show: showRoles}
+			return rule{key: "roles", note: s.outdatedRoleNote(event), show: showRoles}
 		}
 		return when(event.Changes(anyReplica.ISR().Node), rule{key: "isr.received", show: showRoles})
 	case events.BecameFollower:

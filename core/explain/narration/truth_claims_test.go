@@ -105,7 +105,7 @@ var claims = []*claim{
 				})
 		})
 	}},
-	{"", `sees only replicas of LIST online that are out of sync`, func(w *world, m []string) bool {
+	{"", `sees replicas of LIST online, but none that is in sync`, func(w *world, m []string) bool {
 		p := w.partition(m[1])
 		return w.any(func(controller kafka.BrokerID) bool {
 			return slices.ContainsFunc(kafka.Without(p.replicas, p.ISR),
@@ -142,6 +142,11 @@ var claims = []*claim{
 	{"", `request for brokers? LIST that cannot get through`, func(w *world, m []string) bool {
 		s := w.run.Simulation()
 		return s.LinkCut(w.elected(), id(m[1])) || s.Isolated(w.elected()) || s.Isolated(id(m[1]))
+	}},
+
+	{"", `^The leader of (\S+) rejects fetches from brokers? LIST, because`, func(w *world, m []string) bool {
+		follower := w.replica(id(m[2]), m[1])
+		return w.leads(follower.Leader, m[1]) && w.replica(follower.Leader, m[1]).LeaderEpoch != follower.LeaderEpoch
 	}},
 
 	// Deletions and reassignments

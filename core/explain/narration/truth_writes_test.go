@@ -44,7 +44,7 @@ var writeClaims = []struct {
 		return p.isRefused()
 	}},
 	{"^LIST (is|are) offline", func(p *probe, hasStaleLeader bool) bool { return p.isRefused() != hasStaleLeader }},
-	{"^Writes to LIST with `acks=all` fail", func(p *probe, _ bool) bool {
+	{"^Writes to LIST with `acks=all` are rejected", func(p *probe, _ bool) bool {
 		return slices.Contains(p.errors, "NotEnoughReplicasException") && len(p.accepted[kafka.AcksLeader]) > 0
 	}},
 	{"^Writes to LIST with `acks=all` wait", func(p *probe, hasStaleLeader bool) bool {

@@ -17,50 +17,50 @@ const stallMS = 1000
 
 // writeRule covers producers and records. A steady producer gets a step only when something changes.
 func (s snapshot) writeRule(event *trace.Event) rule {
-	onPartition := func(key, variant string) rule { return rule{key: key, variant: variant, show: showOffsets} }
+	showingLogs := func(key, variant string) rule { return rule{key: key, variant: variant, show: showOffsets} }
 	switch e := event.Data.(type) {
 	case events.StartProducer:
-		return onPartition("producer.start", string(e.Acks))
+		return showingLogs("producer.start", string(e.Acks))
 	case events.StopProducer:
-		return onPartition("producer.stop", "")
+		return showingLogs("producer.stop", "")
 	case events.Produce:
-		r := onPartition(pick(e.Broker == kafka.NoBroker, "produce.nowhere", "produce"), string(e.Acks))
+		r := showingLogs(pick(e.Broker == kafka.NoBroker, "produce.nowhere", "produce"), string(e.Acks))
 		r.through = adminRequestArrives
 		return r
 	case events.AppendRecords:
-		return onPartition("produce", "")
+		return showingLogs("produce", "")
 	case events.RecordsAppended:
-		return when(!isSteady(e.Producer), onPartition("appended", ""))
+		return when(!isSteady(e.Producer), showingLogs("appended", ""))
 	case events.HighWatermarkAdvanced:
-		return when(s.writes.justCommitted != nil, onPartition("committed", ""))
+		return when(s.writes.justCommitted != nil, showingLogs("committed", ""))
 	case events.LogTruncated:
-		return onPartition("truncated", "")
+		return showingLogs("truncated", "")
 	case events.LogTailLost:
-		return onPartition("tailLost", "")
+		return showingLogs("tailLost", "")
 
 	case events.RecordQueued:
-		return when(s.writes.isNews, onPartition("stalled", ""))
+		return when(s.writes.isNews, showingLogs("stalled", ""))
 	case events.ProduceRetried:
-		return onPartition("retried", pick(e.Timeout != "", "timeout", e.Error.Error()))
+		return showingLogs("retried", pick(e.Timeout != "", "timeout", e.Error.Error()))
 	case events.ProducerMetadataUpdated:
 		isFirst := e.LeaderBefore == kafka.NoLeader && state.Producer(e.Producer).Acknowledged().Get(s) == 0
-		return when(!isFirst, onPartition(pick(e.Leader == kafka.NoLeader, "metadata.none", "metadata"), ""))
+		return when(!isFirst, showingLogs(pick(e.Leader == kafka.NoLeader, "metadata.none", "metadata"), ""))
 	case events.RecordsAcknowledged:
-		if e.WaitedMS < stallMS {
-			return when(s.writes.isNews, onPartition("misdirected", ""))
+		if e.WaitedMS < stallMS { // a prompt acknowledgment is news only if a replaced leader sent it
+			return when(s.writes.isNews, showingLogs("misdirected", ""))
 		}
-		r := onPartition("acknowledged", string(e.Acks))
+		r := showingLogs("acknowledged", string(e.Acks))
 		r.note = pick(isSteady(e.Producer) && state.Producer(e.Producer).Pending().Get(s) > 0, "acknowledged.more", "")
 		return when(s.writes.isNews, r)
 	case events.TopicAutoCreated:
 		return when(!s.isLive(), rule{key: "autoCreated", show: showQuiet})
 	case events.RecordsFailed:
-		return when(s.writes.isNews, onPartition("failed", e.Timeout))
+		return when(s.writes.isNews, showingLogs("failed", e.Timeout))
 	case events.RecordsLost:
 		key := pick(e.Leader == kafka.NoLeader, "lost.everywhere", "lost")
-		return when(s.writes.isNews && !e.Deleted, onPartition(key, ""))
+		return when(s.writes.isNews && !e.Deleted, showingLogs(key, string(e.Acks)))
 	case events.RecordsRestored:
-		return when(!e.Deleted, onPartition("restored", ""))
+		return when(!e.Deleted, showingLogs("restored", ""))
 	}
 	return rule{}
 }
@@ -70,7 +70,7 @@ func isSteady(producer string) bool { return producer != "" && producer != event
 
 // writeWatcher remembers enough about earlier writes to tell news from repetition.
 type writeWatcher struct {
-	producers   map[string]*told // by name
+	producers   map[string]*producerStatus // by name
 	uncommitted []singleWrite
 
 	// These describe the latest event.
@@ -78,13 +78,14 @@ type writeWatcher struct {
 	justCommitted *singleWrite
 }
 
-// told holds what the steps have said about a steady producer, for as long as it stays true.
-type told struct {
+// producerStatus holds what the steps have said about a steady producer, for as long as it stays true.
+type producerStatus struct {
 	stalled     bool   // a record is waiting
 	delayed     bool   // its latest result was a late acknowledgment
 	failure     string // its latest result was this exception and timeout
 	misdirected bool   // it writes to a leader that has been replaced
 	losing      bool   // the leader in its metadata has lost records
+	lossMS      int64  // the time of the last loss that got a step
 }
 
 // singleWrite is a write that did not come from a steady producer.
@@ -93,12 +94,12 @@ type singleWrite struct {
 	endOffset, timeMS int64
 }
 
-func newWriteWatcher() *writeWatcher { return &writeWatcher{producers: map[string]*told{}} }
+func newWriteWatcher() *writeWatcher { return &writeWatcher{producers: map[string]*producerStatus{}} }
 
-// about returns what has been told about a producer. Every single write is news.
-func (w *writeWatcher) about(producer string) *told {
+// status returns what has been reported about a producer. Each single write starts with a blank one.
+func (w *writeWatcher) status(producer string) *producerStatus {
 	if w.producers[producer] == nil || !isSteady(producer) {
-		w.producers[producer] = &told{}
+		w.producers[producer] = &producerStatus{}
 	}
 	return w.producers[producer]
 }
@@ -115,11 +116,11 @@ func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) 
 	case events.StartProducer:
 		delete(w.producers, e.Producer)
 	case events.RecordQueued:
-		t := w.about(e.Producer)
+		t := w.status(e.Producer)
 		stalled := event.TimeMS-state.Producer(e.Producer).WaitingSinceMS().Get(doc) >= stallMS
 		isNews, t.stalled = stalled && !t.stalled, stalled
 	case events.RecordsAcknowledged:
-		t, delayed := w.about(e.Producer), e.WaitedMS >= stallMS
+		t, delayed := w.status(e.Producer), e.WaitedMS >= stallMS
 		if delayed {
 			isNews = !t.delayed
 		} else if isSteady(e.Producer) && e.Acks == kafka.AcksLeader && isReplaced(doc, e.Broker, event.Entity) {
@@ -127,14 +128,20 @@ func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) 
 		}
 		t.delayed, t.failure = delayed, ""
 	case events.RecordsFailed:
-		t := w.about(e.Producer)
+		t := w.status(e.Producer)
 		isNews = t.failure != e.Error+e.Timeout
 		t.delayed, t.failure = false, e.Error+e.Timeout
 	case events.RecordsLost:
-		t := w.about(e.Producer)
-		isNews, t.losing = !t.losing || e.Records > 1, true
+		t := w.status(e.Producer)
+		// A stale leader loses each record as it acknowledges it, and one step says so. An election
+		// loses many at once, with an event for each range.
+		isNews = !t.losing || e.Records > 1 || event.TimeMS == t.lossMS
+		t.losing = true
+		if isNews {
+			t.lossMS = event.TimeMS
+		}
 	case events.ProducerMetadataUpdated:
-		t := w.about(e.Producer)
+		t := w.status(e.Producer)
 		t.misdirected, t.losing = false, false
 	}
 	return isNews

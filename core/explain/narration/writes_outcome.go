@@ -64,6 +64,7 @@ func (n *Narrator) countWrites(event *trace.Event) {
 		failed[e.Error] = failures{failed[e.Error].records + e.Records, max(failed[e.Error].longestMS, e.WaitedMS)}
 	case events.RecordsLost:
 		if e.Deleted { // that is what the operator asked for
+			n.hasDeletedRecords = true
 			break
 		}
 		t := r.tally(event, e.Write)
@@ -115,12 +116,25 @@ func (n *Narrator) writeNews() (text []string) {
 		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
 		say("records.restored", t.restored)
 		say("records.duplicated", t.duplicated)
+		text = append(text, n.totals(t)...)
 	}
 	for _, partition := range slices.Sorted(maps.Keys(r.commitMS)) {
 		duration := n.text.catalog.Duration(r.commitMS[partition])
 		text = append(text, n.text.format("records.committed", "partition", partition, "duration", duration))
 	}
 	return text
+}
+
+// totals gives a steady producer's counts for the whole run, if a tally has only a part of them.
+func (n *Narrator) totals(t *tally) []string {
+	producer := state.Producer(t.producer)
+	acknowledged := producer.Acknowledged().Get(n.cluster)
+	// The count of lost records includes those of deleted topics, which an outcome does not call lost.
+	if !isSteady(t.producer) || t.acks == kafka.AcksNone || acknowledged == t.acknowledged || n.hasDeletedRecords {
+		return nil
+	}
+	return list{n.text.format("records.totals", "producer", t.producer, "acknowledged", acknowledged,
+		"lost", producer.Lost().Get(n.cluster), "failed", producer.Failed().Get(n.cluster))}
 }
 
 // waitingProducers describes the steady producers that are stalled now.
@@ -163,7 +177,7 @@ func (n *Narrator) partitionNews() []string {
 	var text, created, others []string
 	var examples int
 	for _, name := range n.partitions {
-		since := n.reported.event
+		since := n.history.LastDeletion(name, n.reported.event, n.position)
 		if !n.history.At(name, since).Exists {
 			created = append(created, name)
 			// Waiting for the first leader is not an outage, but a failure right afterward is.
