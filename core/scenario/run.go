@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -274,6 +275,18 @@ func withPosition(line *script.Line, err error) error {
 		return fmt.Errorf("%s: %w", text, err)
 	}
 	return fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, text, err)
+}
+
+// ExecutedLines yields the number of each script line that has run, and the index that the next trace
+// event had at that time.
+func (r *Run) ExecutedLines() iter.Seq2[int, int] {
+	return func(yield func(number, start int) bool) {
+		for _, executed := range r.executed {
+			if !yield(executed.line.Number, executed.start) {
+				return
+			}
+		}
+	}
 }
 
 // Inputs returns the inputs that reproduce the run, including appended commands.

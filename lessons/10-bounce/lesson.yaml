@@ -1,5 +1,6 @@
 prerequisites: [00-intro]
 minutes: 10
+summary: in-sync
 sections:
   - id: restart
   - id: recovery
@@ -51,6 +52,9 @@ runs:
         source: ControllerEventThread.doWork
         claims:
           - exists(watch[/brokers/ids])
+        action:
+          target: broker:2
+          line: broker stop 2
       - id: stopped
         at: broker[2].up = false and count(queue[0]) > 0
         show:
@@ -73,6 +77,11 @@ runs:
             - id: second
               key: exists(watch[/brokers/ids])
             - id: later
+        action:
+          target: broker:2
+          line: broker start 2
+          alternatives:
+            - {run: noticed, target: 'broker:0'}
       - id: registered
         at: broker[2].state = 3
         show:
@@ -282,3 +291,31 @@ runs:
         source: KafkaApis.isBrokerEpochStale
         claims:
           - event.args.api = LeaderAndIsr and not exists(broker[2].replica)
+  - id: noticed
+    script: |
+      release 0
+      until idle
+      broker start 2
+      until idle
+    steps:
+      - id: seen-dead
+        at: writes[orders-1].ok
+        show:
+          panels: []
+          messages: [read /brokers/ids response, LeaderAndIsr]
+          subjects: ['cache:0:brokers', 'replica:0:orders-1']
+        source: KafkaController.processBrokerChange
+        happens:
+          - event.name = BrokersChanged and event.args.dead = [2] and event.args.bounced = []
+        claims:
+          - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 5
+          - exists(watch[/brokers/ids])
+      - id: seen-new
+        from: event.name = StartBroker
+        at: broker[2].replica[orders-1].role = follower
+        show:
+          messages: [write /brokers/ids/2 request, watch /brokers/ids, LeaderAndIsr @2]
+          subjects: ['cache:0:brokers', 'replica:2:orders-1']
+        source: KafkaController.onBrokerStartup
+        happens:
+          - event.name = BrokersChanged and event.args.new = [2] and event.args.bounced = []

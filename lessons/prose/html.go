@@ -2,6 +2,7 @@ package prose
 
 import (
 	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -59,6 +60,9 @@ func resolveLink(link *ast.Link, resolve Resolver) error {
 	switch scheme {
 	case "https":
 		return nil
+	case "diagram":
+		unwrap(link, `<span class="phrase" data-part="`+template.HTMLEscapeString(target)+`">`, "</span>")
+		return nil
 	case "term":
 		link.SetAttributeString("class", "term")
 		link.SetAttributeString("data-term", target)
@@ -66,11 +70,21 @@ func resolveLink(link *ast.Link, resolve Resolver) error {
 	url, err := resolve(scheme, target)
 	link.Destination = []byte(url)
 	if url == "" {
-		parent := link.Parent()
-		for _, child := range children(link) {
-			parent.InsertBefore(parent, link, child)
-		}
-		parent.RemoveChild(parent, link)
+		unwrap(link, "", "")
 	}
 	return err
+}
+
+// unwrap replaces a link with its content, between two pieces of HTML.
+func unwrap(link *ast.Link, before, after string) {
+	verbatim := func(html string) []ast.Node {
+		node := ast.NewString([]byte(html))
+		node.SetCode(true)
+		return []ast.Node{node}
+	}
+	parent := link.Parent()
+	for _, node := range slices.Concat(verbatim(before), children(link), verbatim(after)) {
+		parent.InsertBefore(parent, link, node)
+	}
+	parent.RemoveChild(parent, link)
 }

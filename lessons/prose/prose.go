@@ -2,7 +2,7 @@
 //
 // The dialect is CommonMark with tables, but without raw HTML or images. A link leads to an HTTPS
 // URL, a glossary term (term:ID), a lesson (lesson:ID or lesson:ID#STEP) or another page of the site
-// (page:PATH).
+// (page:PATH). A link to diagram:ID marks a phrase that stands for a part of the cluster diagram.
 package prose
 
 import (
@@ -31,7 +31,8 @@ var (
 	inlineParser = parser.NewParser(
 		parser.WithBlockParsers(util.Prioritized(parser.NewParagraphParser(), 0)),
 		parser.WithInlineParsers(parser.DefaultInlineParsers()...))
-	linkTarget = regexp.MustCompile(`^(https://.+|term:[\w-]+|lesson:[\w-]+(#[\w-]+)?|page:([\w-]+/)+(#.+)?)$`)
+	linkTarget   = regexp.MustCompile(`^(https://.+|term:[\w-]+|lesson:[\w-]+(#[\w-]+)?|page:([\w-]+/)+(#.+)?)$`)
+	phraseTarget = regexp.MustCompile(`^diagram:(\S+)$`)
 )
 
 // document is parsed Markdown.
@@ -128,8 +129,8 @@ func (d document) check(node ast.Node) error {
 	case *ast.Image:
 		return errors.New("images are not supported")
 	case *ast.Link:
-		if !linkTarget.Match(node.Destination) {
-			return fmt.Errorf("invalid link %q (want https://…, term:ID, lesson:ID#STEP or page:PATH/)",
+		if !linkTarget.Match(node.Destination) && !phraseTarget.Match(node.Destination) {
+			return fmt.Errorf("invalid link %q (want https://…, term:ID, lesson:ID#STEP, page:PATH/ or diagram:ID)",
 				node.Destination)
 		}
 	case *ast.Text:

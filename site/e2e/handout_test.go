@@ -46,6 +46,9 @@ func stepPassages(text *lesson.StepText) []string {
 	for _, note := range text.Notes {
 		passages = append(passages, note.Title, note.Body)
 	}
+	if text.Action != nil {
+		passages = append(passages, text.Action.Label, text.Action.Body)
+	}
 	if text.Question != nil {
 		passages = append(passages, text.Question.Text)
 		for _, option := range text.Question.Options {

@@ -47,7 +47,7 @@ func fixtureLesson(t *testing.T) lessonjson.Lesson {
 	scene := l.Steps[animated].Scene
 	l.Title = "Fixture"
 	l.Sections = []lessonjson.Section{{Title: "Basics"}, {Title: "Edge cases", Optional: true}}
-	l.Summary.HTML = "<p>The main point.</p>"
+	l.Summary = lessonjson.Summary{HTML: "<p>The main point.</p>"}
 	l.Steps = []lessonjson.Step{
 		plainStep: {},
 		annotatedStep: {

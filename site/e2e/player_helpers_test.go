@@ -52,13 +52,32 @@ func builtLesson(t *testing.T, id, lang string) lessonjson.Lesson {
 func playerTitles(l lessonjson.Lesson) []string {
 	var main, optional []string
 	for _, step := range l.Steps {
-		if l.Sections[step.Section].Optional {
+		switch {
+		case step.Origin > 0: // shown only if chosen
+		case l.Sections[step.Section].Optional:
 			optional = append(optional, step.Title)
-		} else {
+		default:
 			main = append(main, step.Title)
 		}
 	}
 	return slices.Concat(main, []string{"Summary"}, optional)
+}
+
+// lessonAnchors returns what follows "#s=" in the links to a lesson's steps, alternatives and summary.
+func lessonAnchors(l lessonjson.Lesson) []string {
+	var anchors []string
+	for i := range l.Steps {
+		anchors = append(anchors, fmt.Sprint(i+1))
+	}
+	return append(anchors, "summary")
+}
+
+// openAnchor shows a step of the open lesson without reloading the page.
+func (p *page) openAnchor(anchor string) {
+	p.t.Helper()
+	p.execute("location.hash = " + quote("s="+anchor))
+	p.waitUntil("controllerscopePage.player.step.value.anchor === " + quote(anchor))
+	p.waitForRender()
 }
 
 // savedAnswers returns the JSON that the site has stored for a lesson's answers.

@@ -22,9 +22,9 @@ func TestEveryStepIsReadable(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
 				for _, id := range lessons.Names() {
 					p.visit(prefix + "lessons/" + id + "/")
-					for i := range eval[int](p, "controllerscopePage.player.steps.value.length") {
-						p.goTo(i)
-						assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %d", id, i+1)
+					for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
+						p.openAnchor(anchor)
+						assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", id, anchor)
 					}
 				}
 			})

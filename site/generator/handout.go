@@ -12,6 +12,7 @@ import (
 type handout struct {
 	lessonData
 	MainPath, Optional []handoutSection
+	Alternatives       []handoutSection // titled with their buttons
 	Summary            template.HTML
 	Questions          []handoutStep // the steps in the answer key
 }
@@ -53,7 +54,15 @@ func newHandout(r *lessonRenderer, interactive lessonData) handout {
 			step.Correct, step.Wrong = r.options(correct), r.options(wrong)
 			h.Questions = append(h.Questions, step)
 		}
-		bySection[s.SectionIndex] = append(bySection[s.SectionIndex], step)
+		if s.Origin == 0 {
+			bySection[s.SectionIndex] = append(bySection[s.SectionIndex], step)
+			continue
+		}
+		if s.StartsRun {
+			h.Alternatives = append(h.Alternatives, handoutSection{Title: r.text.Labels[l.Runs[s.RunIndex].ID]})
+		}
+		alternative := &h.Alternatives[len(h.Alternatives)-1]
+		alternative.Steps = append(alternative.Steps, step)
 	}
 	for i, section := range doc.Sections {
 		if section.Optional {

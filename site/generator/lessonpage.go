@@ -60,7 +60,7 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		}
 		step := r.step(s.ResolvedStep)
 		step.Scene = scenes.Scene(s.From, s.To, s.Show)
-		if step.NewRun != "" {
+		if step.NewRun != "" && s.Origin == 0 {
 			scenes.MarkNewRun(&step.Scene, s.From)
 		}
 		if s.practice != nil {
@@ -68,7 +68,7 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		}
 		doc.Steps = append(doc.Steps, step)
 	}
-	doc.Summary.HTML = r.html(r.text.Summary)
+	doc.Summary = lessonjson.Summary{Step: l.SummaryStep, HTML: r.html(r.text.Summary)}
 	b.addCourseLinks(&doc, r)
 	return doc, r.err
 }

@@ -58,6 +58,11 @@ func TestLessonJSON(t *testing.T) {
 	assert.Equal(t, `kill -9 "$BROKER_PID"`, crash.Command)
 	assert.Contains(t, noticed.Source.URL, "/KafkaController.scala")
 	assert.Equal(t, lesson.Choice, noticed.Question.Kind)
+	assert.EqualValues(t, `<p>Crash <span class="phrase" data-part="replica">one of the replicas</span>.</p>`,
+		healthy.Action.HTML)
+	assert.Equal(t, lessonjson.Button{Label: "Crash a follower", Target: "broker:1", Line: "broker kill 1", Next: 6},
+		healthy.Action.Buttons[1])
+	assert.Equal(t, 1, doc.Steps[5].Origin)
 	assert.Empty(t, healthy.NewRun)
 	assert.Equal(t, "This time broker 2 restarts, and the controller ignores broker epochs.", missed.NewRun)
 
@@ -74,6 +79,8 @@ func TestHandoutAndShortLinks(t *testing.T) {
 	handout := string(read("lessons/00-sample/text/index.html"))
 	assert.Contains(t, handout, `href="../../../glossary/#broker"`)
 	assert.Regexp(t, `(?s)0\. Leader failure.*id="s4".*id="summary".*Go deeper: A fast restart.*id="s5"`, handout)
+	assert.Regexp(t, `(?s)Your turn.*broker kill 1.*href="#s6".*Another choice at step 1: Crash a follower.*id="s6"`,
+		handout)
 	assert.Contains(t, handout, "Question (put these in order)")
 	assert.Regexp(t, `✓ The session expires.*✓ The controller reads.*✓ Writes resume`, handout)
 	assert.Contains(t, string(read("zh/l/0/5/index.html")), "../../../lessons/00-sample/#s=5")

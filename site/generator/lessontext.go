@@ -39,6 +39,7 @@ func (r *lessonRenderer) step(s lesson.ResolvedStep) lessonjson.Step {
 		Section: s.SectionIndex,
 		From:    s.From,
 		To:      s.To,
+		Origin:  s.Origin,
 		Title:   text.Title,
 		HTML:    r.html(text.Body),
 		Command: strings.TrimSpace(s.Command),
@@ -54,6 +55,12 @@ func (r *lessonRenderer) step(s lesson.ResolvedStep) lessonjson.Step {
 	}
 	if s.Question != nil {
 		step.Question = r.question(r.lesson.Prompt(s.Step, r.lang))
+	}
+	if s.Action != nil {
+		step.Action = &lessonjson.Action{HTML: r.html(text.Action.Body)}
+		for _, button := range r.lesson.Buttons(s.Step, r.lang) {
+			step.Action.Buttons = append(step.Action.Buttons, lessonjson.Button(button))
+		}
 	}
 	return step
 }

@@ -29,6 +29,8 @@ type Lesson struct {
 	Minutes       int       `yaml:"minutes"`       // estimated time without the optional sections
 	Sections      []Section `yaml:"sections"`
 	Runs          []Run     `yaml:"runs"`
+	// SummaryStep is the ID of the step whose picture the summary shows. The default is the step before it.
+	SummaryStep string `yaml:"summary"`
 
 	// Texts holds the prose by language code.
 	Texts map[string]*Text `yaml:"-"`
@@ -43,7 +45,8 @@ type Section struct {
 	Optional bool `yaml:"optional"`
 }
 
-// Run is a script and the steps that narrate its trace. Setup runs before tracing starts.
+// Run is a script and the steps that narrate its trace. Setup runs before tracing starts. A run that
+// is an [Alternative] continues another, and has no setup or seed of its own.
 type Run struct {
 	ID     string `yaml:"id"`
 	Seed   uint64 `yaml:"seed"` // the default is 1
@@ -70,12 +73,14 @@ type Step struct {
 	Defines  []string  `yaml:"defines"`  // IDs of the glossary terms that the step introduces
 	Articles []string  `yaml:"articles"` // IDs of the entries in site/text/articles.yaml that it covers
 	Question *Question `yaml:"question"`
+	Action   *Action   `yaml:"action"`
 
 	// These fields are set by Lesson.Steps.
 	Number       int    `yaml:"-"` // position in the lesson, from 1
 	RunIndex     int    `yaml:"-"`
 	SectionIndex int    `yaml:"-"`
 	StartsRun    bool   `yaml:"-"`
+	Origin       int    `yaml:"-"` // in an alternative, the number of the step that offers it; otherwise 0
 	path         string // in lesson.yaml, such as "runs[0].steps[2]"
 }
 
@@ -94,7 +99,8 @@ func (l *Lesson) Number() int {
 	return number
 }
 
-// Steps returns the steps of all runs in order, with their inherited fields filled in.
+// Steps returns the steps of all runs in order, with their inherited fields filled in. The
+// steps of alternatives come last, and inherit from the step that offers them.
 func (l *Lesson) Steps() []Step {
 	var steps []Step
 	var previous Step
@@ -102,7 +108,12 @@ func (l *Lesson) Steps() []Step {
 		previous.Section = l.Sections[0].ID
 	}
 	for i, run := range l.Runs {
+		origin := slices.IndexFunc(steps, func(s Step) bool { return s.offers(run.ID) })
+		if origin >= 0 {
+			previous = steps[origin]
+		}
 		for j, step := range run.Steps {
+			step.Origin = origin + 1
 			step.Section = cmp.Or(step.Section, previous.Section)
 			step.SectionIndex = slices.IndexFunc(l.Sections, func(s Section) bool { return s.ID == step.Section })
 			step.Show = step.Show.Inherit(previous.Show)
@@ -114,13 +125,24 @@ func (l *Lesson) Steps() []Step {
 	return steps
 }
 
-// MainPathLength returns the number of steps before the first optional section.
+// MainPathLength returns the number of steps before the first optional section, without alternatives.
 func (l *Lesson) MainPathLength() int {
-	return len(slices.DeleteFunc(l.Steps(), func(s Step) bool { return l.Sections[s.SectionIndex].Optional }))
+	return len(slices.DeleteFunc(l.Steps(), func(s Step) bool {
+		return s.Origin > 0 || s.SectionIndex >= 0 && l.Sections[s.SectionIndex].Optional
+	}))
+}
+
+// endsPath reports whether a step is the last of the main path or of the optional sections.
+func (l *Lesson) endsPath(s Step) bool {
+	steps := l.Steps()
+	return s.Number == l.MainPathLength() || s.Number == len(steps) || steps[s.Number].Origin > 0
 }
 
 // Inputs returns the scenario inputs that produce the trace of r.
 func (l *Lesson) Inputs(r Run) scenario.Inputs {
+	if parent, shared, ok := l.origin(r); ok {
+		r.Setup, r.Seed, r.Script = parent.Setup, parent.Seed, strings.Join(append(shared, r.Script), "\n")
+	}
 	return scenario.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: cmp.Or(r.Seed, 1)}
 }
 

@@ -40,7 +40,13 @@ func (l *Lesson) LocateError(r Run, err error) error {
 		text, hasPrefix := strings.CutPrefix(err.Error(), prefix)
 		number, rest, _ := strings.Cut(text, ":")
 		line, parseErr := strconv.Atoi(number)
-		position, known := l.Positions[l.runPath(r)+"."+field]
+		owner := r
+		if parent, shared, ok := l.origin(r); ok && (field == "setup" || line <= len(shared)) {
+			owner = parent
+		} else {
+			line -= len(shared)
+		}
+		position, known := l.Positions[l.runPath(owner)+"."+field]
 		if hasPrefix && known && parseErr == nil {
 			return &relocatedError{fmt.Sprintf("%s/lesson.yaml:%d:%s", l.ID, position.Line+line-1, rest), err}
 		}

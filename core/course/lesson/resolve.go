@@ -35,6 +35,9 @@ func (l *Lesson) Resolve(r Run, t *trace.Trace) ([]ResolvedStep, error) {
 		if l.Runs[definition.RunIndex].ID != r.ID {
 			continue
 		}
+		if definition.StartsRun && definition.Origin > 0 {
+			previous = l.locateOrigin(e, definition)
+		}
 		step, err := definition.locate(e, previous)
 		if err != nil {
 			errs = append(errs, l.StepError(definition, "", err))
@@ -43,10 +46,30 @@ func (l *Lesson) Resolve(r Run, t *trace.Trace) ([]ResolvedStep, error) {
 		for _, err := range step.verify(e, scenes) {
 			errs = append(errs, l.StepError(definition, "", err))
 		}
-		errs = append(errs, l.verifyAnswers(e, step, previous))
+		errs = append(errs, l.verifyAnswers(e, step, previous), l.verifyCause(t, step, previous))
+		scene := scenes.Scene(step.From, step.To, step.Show)
+		errs = append(errs, l.verifyPhrases(definition, scene))
+		if step.Action != nil {
+			errs = append(errs, l.StepError(definition, "", step.Action.verifyTargets(scene)))
+		}
 		resolved, previous = append(resolved, step), step.To
 	}
 	return resolved, errors.Join(errs...)
+}
+
+// locateOrigin returns the index at which the step that offers an alternative ends. Up to there, the
+// alternative's trace is that of the step's own run, which reports an anchor without a match.
+func (l *Lesson) locateOrigin(e *query.Evaluator, first Step) int {
+	steps, end := l.Steps()[:first.Origin], -1
+	for _, s := range steps {
+		if s.RunIndex != steps[first.Origin-1].RunIndex {
+			continue
+		}
+		if located, err := s.locate(e, end); err == nil {
+			end = located.To
+		}
+	}
+	return end
 }
 
 // locate finds the events of a step, given the index at which the previous step ends.
@@ -99,18 +122,36 @@ func (s ResolvedStep) verify(e *query.Evaluator, scenes *diagram.Builder) (errs 
 // verifyAnswers checks the questions that a step answers: that of the step before it, which may be
 // in another run, and its own if it ends the main path or the lesson.
 func (l *Lesson) verifyAnswers(e *query.Evaluator, step ResolvedStep, previous int) error {
-	steps, mainPathEnd := l.Steps(), l.MainPathLength()
 	var errs []error
 	verify := func(s Step, asked int) {
 		if s.Question != nil {
 			errs = append(errs, l.StepError(s, "question", s.Question.verify(e, asked, step.To)))
 		}
 	}
-	if before := step.Number - 1; before != 0 && before != mainPathEnd {
-		verify(steps[before-1], previous)
+	if before, ok := l.predecessor(step.Step); ok {
+		verify(before, previous)
 	}
-	if step.Number == mainPathEnd || step.Number == len(steps) {
+	if l.endsPath(step.Step) {
 		verify(step.Step, step.To)
 	}
 	return errors.Join(errs...)
+}
+
+// verifyCause checks that a step shows the result of the action before it, if there is one.
+func (l *Lesson) verifyCause(t *trace.Trace, step ResolvedStep, previous int) error {
+	before, ok := l.predecessor(step.Step)
+	if !ok || before.Action == nil {
+		return nil
+	}
+	inputs := l.Inputs(l.Runs[step.RunIndex])
+	return l.StepError(before, "action", before.Action.verifyLine(inputs, t, previous, step.To))
+}
+
+// predecessor returns the step whose question or action leads to s by default, if there is one.
+func (l *Lesson) predecessor(s Step) (Step, bool) {
+	if s.Number == 1 {
+		return Step{}, false
+	}
+	before := l.Steps()[s.Number-2]
+	return before, !l.endsPath(before)
 }

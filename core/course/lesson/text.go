@@ -21,6 +21,7 @@ type Text struct {
 	Description string               // a sentence for the lesson list
 	Sections    map[string]string    // titles by section ID
 	Runs        map[string]string    // by run ID, for each run after the first
+	Labels      map[string]string    // by run ID, the button of each alternative
 	Steps       map[string]*StepText // by step ID
 	Summary     string
 	Markdown    string // the whole file, for locating problems
@@ -32,7 +33,11 @@ type StepText struct {
 	Notes              []Note
 	Source             string // commentary on Step.Method
 	Question, Practice *QuestionText
+	Action             *ActionText
 }
+
+// ActionText is the label of an action's button, in plain text, and the instruction to the learner.
+type ActionText struct{ Label, Body string }
 
 // Note is a collapsible aside.
 type Note struct{ Title, Body string }
@@ -73,6 +78,16 @@ func (t *Text) validate(l *Lesson, file string) error {
 			if err := text.validate(step); err != nil {
 				report(lines["## "+step.ID], fmt.Errorf("step %s: %w", step.ID, err))
 			}
+		}
+	}
+	for _, run := range l.Runs {
+		if _, _, isAlternative := l.origin(run); t.Runs[run.ID] != "" && isAlternative != (t.Labels[run.ID] != "") {
+			report(lines["## run "+run.ID], errors.New(`an alternative, and no other run, needs "## run ID · BUTTON"`))
+		}
+	}
+	for _, p := range t.phrases() {
+		if p.step == "" {
+			report(p.line, errors.New("a diagram: link must be in a step, and not in its practice question"))
 		}
 	}
 	return errors.Join(problems...)
@@ -134,6 +149,8 @@ func (t *StepText) validate(s Step) error {
 	switch {
 	case t.Source != "" && s.Method == "":
 		return errors.New(`"### source" needs a source in lesson.yaml`)
+	case (t.Action != nil) != (s.Action != nil):
+		return errors.New(`an action needs both "### action · BUTTON" and an entry in lesson.yaml`)
 	case (t.Question != nil) != (q != nil):
 		return errors.New(`a question needs both "### question" and an entry in lesson.yaml`)
 	case (t.Practice != nil) != (q != nil && q.Practice != nil):

@@ -16,7 +16,7 @@ import (
 // described in lessons/README.md.
 func ParseText(file, markdown string) (*Text, error) {
 	t := &Text{Sections: map[string]string{}, Runs: map[string]string{}, Steps: map[string]*StepText{}}
-	t.Markdown = markdown
+	t.Labels, t.Markdown = map[string]string{}, markdown
 	parser := textParser{text: t, seen: map[string]bool{}}
 	for _, b := range source.SplitBlocks(markdown) {
 		if err := parser.add(b); err != nil {
@@ -53,7 +53,7 @@ func (p *textParser) add(b source.Block) error {
 	case b.Heading == "## summary":
 		p.text.Summary = b.Body()
 	case isRun:
-		p.text.Runs[run] = source.PlainText(b.Lines...)
+		p.text.Runs[run], p.text.Labels[run] = source.PlainText(b.Lines...), b.Title
 	case b.Title == "":
 		return errors.New("expected ## ID · TITLE, ## section ID · TITLE, ## run ID or ## summary")
 	case isSection:
@@ -71,6 +71,8 @@ func (p *textParser) addToStep(b source.Block) (err error) {
 		return errors.New("this heading must be under a step")
 	case b.Heading == "### note" && b.Title != "":
 		step.Notes = append(step.Notes, Note{Title: b.Title, Body: b.Body()})
+	case b.Heading == "### action" && b.Title != "" && step.Action == nil:
+		step.Action = &ActionText{Label: b.Title, Body: b.Body()}
 	case b.Heading == "### source" && step.Source == "":
 		step.Source = b.Body()
 	case b.Heading == "### question" && step.Question == nil:
@@ -78,7 +80,8 @@ func (p *textParser) addToStep(b source.Block) (err error) {
 	case b.Heading == "### practice" && step.Practice == nil:
 		step.Practice, err = parseQuestion(b.Body())
 	default:
-		return errors.New("expected ### note · TITLE, or at most one each of ### source, question and practice")
+		return errors.New("expected ### note · TITLE, " +
+			"or at most one each of ### action · BUTTON, source, question and practice")
 	}
 	return err
 }

@@ -16,7 +16,7 @@ import (
 // Validate checks the lesson without running it: IDs are unique, scripts and expressions parse,
 // and the prose is complete in every language. The other methods require a valid lesson.
 func (l *Lesson) Validate() error {
-	if err := cmp.Or(l.validateRuns(), l.validateSections(), l.validateSteps()); err != nil {
+	if err := cmp.Or(l.validateRuns(), l.validateSections(), l.validateSteps(), l.validateSummary()); err != nil {
 		return err
 	}
 	var problems []error
@@ -50,7 +50,7 @@ func (l *Lesson) validateRuns() error {
 	ids := idSet{}
 	for i, r := range l.Runs {
 		field := fmt.Sprintf("runs[%d]", i)
-		if err := ids.add(r.ID); err != nil {
+		if err := cmp.Or(ids.add(r.ID), l.validateAlternative(i)); err != nil {
 			return l.ErrorAt(field, err)
 		}
 		if len(r.Steps) == 0 {
@@ -91,17 +91,25 @@ func (l *Lesson) validateSteps() error {
 	var problems []error
 	ids, section := idSet{}, 0
 	for _, step := range l.Steps() {
-		problems = append(problems, l.StepError(step, "", cmp.Or(ids.add(step.ID), step.validate(section))))
+		err := cmp.Or(ids.add(step.ID), step.validate(section), l.validateAction(step))
+		problems = append(problems, l.StepError(step, "", err))
 		section = step.SectionIndex
 	}
 	return errors.Join(problems...)
+}
+
+func (l *Lesson) validateSummary() error {
+	if l.SummaryStep != "" && !slices.ContainsFunc(l.Steps(), func(s Step) bool { return s.ID == l.SummaryStep }) {
+		return l.ErrorAt("summary", fmt.Errorf("unknown step %q", l.SummaryStep))
+	}
+	return nil
 }
 
 func (s Step) validate(previousSection int) error {
 	switch {
 	case s.SectionIndex < 0:
 		return source.FieldErrorf("section", "%q is not listed under sections", s.Section)
-	case s.SectionIndex < previousSection:
+	case s.SectionIndex < previousSection && s.Origin == 0:
 		return source.FieldErrorf("section", "%q is out of order", s.Section)
 	}
 	errs := []error{query.CheckAnchor("from", s.FromAnchor), query.CheckAnchor("at", s.Anchor)}

@@ -117,6 +117,15 @@ func (s *scope) checkSubjects() error {
 	})
 }
 
+// CheckPart returns an error unless id names something in the still frame, as a subject does.
+func (s Scene) CheckPart(id string) error {
+	ids := Scene{Start: s.Still()}.ids()
+	if len(resolveSubjects([]string{id}, ids)) == 0 {
+		return fmt.Errorf("%q is not in the diagram (available: %s)", id, strings.Join(ids, ", "))
+	}
+	return nil
+}
+
 // ids returns the sorted IDs of the elements in any frame of the scene.
 func (s Scene) ids() []string {
 	ids := map[string]bool{}

@@ -118,7 +118,11 @@ func (p *lessonPlayer) printHeadings(step lesson.Step) {
 		p.printBlock("", p.style.Bold(p.text.Title))
 		p.printBlock("", prose.Wrap(p.text.Description, lessonWidth))
 	}
-	if step.Section != p.section {
+	if step.Origin > 0 && step.StartsRun {
+		p.section = step.Section
+		label := p.text.Labels[p.lesson.Runs[step.RunIndex].ID]
+		p.printSectionTitle(p.catalog.Format("lesson.alternative", "n", step.Origin, "label", label))
+	} else if step.Section != p.section {
 		p.section = step.Section
 		title := p.text.Sections[step.Section]
 		if p.lesson.Sections[step.SectionIndex].Optional {
@@ -153,6 +157,18 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep, scenes *diagram.Build
 	if step.Question != nil {
 		p.printQuestion(p.lesson.Prompt(step.Step, p.language))
 	}
+	if step.Action != nil {
+		p.printAction(text.Action.Body, p.lesson.Buttons(step.Step, p.language))
+	}
+}
+
+func (p *lessonPlayer) printAction(markdown string, buttons []lesson.Button) {
+	fmt.Fprintln(p.stdout, stepIndent+p.style.Yellow(p.catalog.Format("lesson.yourTurn")))
+	p.printMarkdown(markdown)
+	for _, b := range buttons {
+		p.printItem("- ", fmt.Sprintf("%s (`%s`) → %s", b.Label, b.Line, p.catalog.Format("lesson.step", "n", b.Next)))
+	}
+	fmt.Fprintln(p.stdout)
 }
 
 func (p *lessonPlayer) printQuestion(prompt lesson.Prompt) {

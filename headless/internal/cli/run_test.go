@@ -40,7 +40,7 @@ func TestRunFindsLessonByNameOrFolder(t *testing.T) {
 func TestRunRejectsUnknownRun(t *testing.T) {
 	code, _, stderr := runCLI("run", sampleLesson, "--only", "x")
 	assert.Equal(t, exitUsage, code)
-	assert.Contains(t, stderr, `lesson 00-sample has no run "x" (want one of main, unguarded)`)
+	assert.Contains(t, stderr, `lesson 00-sample has no run "x" (want one of main, unguarded, follower)`)
 }
 
 func TestRunVerbosePrintsEvents(t *testing.T) {

@@ -1,6 +1,7 @@
 # Tests use this lesson, so that editing the course does not break them.
 prerequisites: [03-election]
 minutes: 3
+summary: recovered
 sections:
   - id: failure
   - id: restart
@@ -30,6 +31,11 @@ runs:
         claims:
           - writes[orders-0].broker = 2
         defines: [broker]
+        action:
+          target: broker:2
+          line: broker crash 2
+          alternatives:
+            - {run: follower, target: 'broker:1'}
       - id: crash
         at: writes[orders-0].reason = leader-down
         command: kill -9 "$BROKER_PID"
@@ -95,3 +101,12 @@ runs:
           value: count(broker[2].replica)
           correct: ['0']
           options: [{id: '0'}, {id: '1'}]
+  - id: follower
+    script: |
+      broker kill 1
+      until idle
+    steps:
+      - id: unaffected
+        at: not broker[1].up and not zk[/brokers/ids/1]
+        claims:
+          - writes[orders-0].broker = 2

@@ -18,7 +18,8 @@ type Lesson struct {
 	Title    string    `json:"title"`
 	Runs     []Run     `json:"runs"`
 	Sections []Section `json:"sections"`
-	Steps    []Step    `json:"steps"`
+	// Steps holds the main path, then the optional sections, and then the alternatives.
+	Steps []Step `json:"steps"`
 	// Summary follows the last step that is not in an optional section.
 	Summary Summary `json:"summary"`
 	// Next is the following lesson of the course.
@@ -60,6 +61,25 @@ type Step struct {
 	Scene  diagram.Scene `json:"scene" ts:"Scene"`
 	// Question follows the step's text. The next step reveals the answer.
 	Question *Question `json:"question,omitempty"`
+	// Action lets the learner cause what happens next.
+	Action *Action `json:"action,omitempty"`
+	// Origin is set in an alternative, to the number of the step whose action offers it.
+	Origin int `json:"origin,omitempty"`
+}
+
+// Action is the learner's turn.
+type Action struct {
+	HTML template.HTML `json:"html" ts:"string"`
+	// Buttons starts with the one that continues the lesson. The others lead to alternatives.
+	Buttons []Button `json:"buttons"`
+}
+
+// Button is one of the choices at an action.
+type Button struct {
+	Label  string `json:"label"`
+	Target string `json:"target"` // the ID of its part of the diagram
+	Line   string `json:"line"`   // the script line that it stands for
+	Next   int    `json:"next"`   // the number of the step that shows the result, from 1
 }
 
 // Note is a collapsible aside.
@@ -106,6 +126,8 @@ type PracticeVariant struct {
 
 // Summary is the closing text of a lesson.
 type Summary struct {
+	// Step is the ID of the step whose picture the summary shows, if not the step before it.
+	Step string        `json:"step,omitempty"`
 	HTML template.HTML `json:"html" ts:"string"`
 }
 

@@ -23,6 +23,8 @@ export interface PlayerStep {
   recording?: () => Recording | undefined;
   /** Replaces "Step 2 of 9". */
   label?: string;
+  /** Replaces "Next" once the step's animation has ended. */
+  nextLabel?: string;
   /** Sets the step apart on the scrubber. */
   marker?: 'optional';
   /** Reports whether automatic playback should stop here, as it does at an open question. */

@@ -10,6 +10,7 @@ export interface Lesson {
   title: string;
   runs: Run[];
   sections: Section[];
+  /** `steps` holds the main path, then the optional sections, and then the alternatives. */
   steps: Step[];
   /** `summary` follows the last step that is not in an optional section. */
   summary: Summary;
@@ -57,6 +58,28 @@ export interface Step {
   scene: Scene;
   /** `question` follows the step's text. The next step reveals the answer. */
   question?: Question;
+  /** `action` lets the learner cause what happens next. */
+  action?: Action;
+  /** `origin` is set in an alternative, to the number of the step whose action offers it. */
+  origin?: number;
+}
+
+/** Action is the learner's turn. */
+export interface Action {
+  html: string;
+  /** `buttons` starts with the one that continues the lesson. The others lead to alternatives. */
+  buttons: Button[];
+}
+
+/** Button is one of the choices at an action. */
+export interface Button {
+  label: string;
+  /** the ID of its part of the diagram */
+  target: string;
+  /** the script line that it stands for */
+  line: string;
+  /** the number of the step that shows the result, from 1 */
+  next: number;
 }
 
 /** Note is a collapsible aside. */
@@ -107,6 +130,8 @@ export interface PracticeVariant {
 
 /** Summary is the closing text of a lesson. */
 export interface Summary {
+  /** `step` is the ID of the step whose picture the summary shows, if not the step before it. */
+  step?: string;
   html: string;
 }
 

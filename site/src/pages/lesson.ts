@@ -5,9 +5,11 @@ import { render } from 'lit-html';
 import { noticeBar } from '../app/frame.ts';
 import { loadUIStrings } from '../app/messages.ts';
 import { mount, startWorkers } from '../app/start.ts';
+import { initTaskCue } from '../features/lesson/cue.ts';
 import { buildEntries } from '../features/lesson/entries.ts';
 import { lessonLayout } from '../features/lesson/layout.ts';
 import { syncLocation } from '../features/lesson/location.ts';
+import { initPhrases } from '../features/lesson/phrases.ts';
 import { shareLesson } from '../features/lesson/share.ts';
 import { trackProgress } from '../features/lesson/storage.ts';
 import { initSpeakerNotes } from '../features/presenter/notes.ts';
@@ -28,6 +30,8 @@ async function main(): Promise<void> {
   syncLocation();
   trackProgress(lesson);
   setShareHandler(() => shareLesson(lesson));
+  initPhrases();
+  initTaskCue();
   await mount(() => lessonLayout(lesson));
   if (isEmbedded) {
     initEmbedding();

@@ -16,6 +16,7 @@ export interface LessonEntry extends PlayerStep {
 }
 
 export const currentLesson = signal<Lesson | undefined>(undefined);
+/** The entries that the player has: those of the lesson, and of an alternative while it is shown. */
 export const lessonEntries = signal<readonly LessonEntry[]>([]);
 
 /** The entry on screen, or undefined during a detour. */
@@ -25,16 +26,45 @@ export const lessonEntry = computed(() =>
 
 export const lessonStep = computed(() => lessonEntry.value?.step);
 
+let allEntries: readonly LessonEntry[] = [];
 let lastIndex = 0;
 
+/** Returns the lesson's entries. If `shown` is in an alternative, that follows its action. */
+function entriesAround(shown?: LessonEntry): LessonEntry[] {
+  const entries = allEntries.filter(({ step }) => !step.origin);
+  if (!shown?.step.origin) return entries;
+  const action = entries.findIndex(({ anchor }) => anchor === String(shown.step.origin));
+  entries.splice(action + 1, 0, ...allEntries.filter(({ step }) => step.run === shown.step.run));
+  return entries;
+}
+
 export function openLesson(lesson: Lesson, entries: readonly LessonEntry[]): void {
+  allEntries = entries;
   batch(() => {
     currentLesson.value = lesson;
-    lessonEntries.value = entries;
+    lessonEntries.value = entriesAround();
   });
   effect(() => {
-    if (lessonEntry.value) lastIndex = player.index.value;
+    const entry = lessonEntry.value;
+    if (!entry) return;
+    // Once the reader has left an alternative, Back and Next must not lead into it again.
+    if (!entry.step.origin && lessonEntries.value.some(({ step }) => step.origin)) {
+      lessonEntries.value = entriesAround();
+      player.update(lessonEntries.value);
+    }
+    lastIndex = player.index.value;
   });
+}
+
+/** Shows the still frame of the entry with the given anchor. Reports whether there is one. */
+export function goToAnchor(anchor: string): boolean {
+  const entry = allEntries.find((candidate) => candidate.anchor === anchor);
+  if (!entry) return false;
+  batch(() => {
+    lessonEntries.value = entriesAround(entry);
+    goToEntry(lessonEntries.value.indexOf(entry));
+  });
+  return true;
 }
 
 /** Shows an entry of the lesson, ending any detour. */
@@ -48,5 +78,5 @@ export function returnToLesson(): void {
 
 /** Counts the steps before the summary. The optional ones follow it. */
 export function mainPathLength({ steps, sections }: Lesson): number {
-  return steps.filter((step) => !sections[step.section]?.optional).length;
+  return steps.filter((step) => !step.origin && !sections[step.section]?.optional).length;
 }

@@ -1,4 +1,5 @@
-// Arranges a lesson for the player: the main path, the summary, and then the optional steps.
+// Arranges a lesson for the player: the main path, the summary, the optional steps, and then the
+// alternatives that its actions offer.
 
 import { parseRecording } from '../../engine/recording.ts';
 import type { Lesson, Run, Step } from '../../gen/lesson.ts';
@@ -18,14 +19,16 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
 }
 
 function stepEntry(step: Step, index: number): LessonEntry {
-  const { title, scene, run, from, to, question } = step;
+  const { title, scene, run, from, to, question, action } = step;
+  const markup = [step.html, question?.html, action?.html].join(' ');
   return {
     step,
     question,
     anchor: String(index + 1),
     title,
-    text: `${step.newRun ?? ''} ${plainText(`${step.html} ${question?.html ?? ''}`)}`.trim(),
+    text: `${step.newRun ?? ''} ${plainText(markup)}`.trim(),
     body: () => stepBody(step),
+    nextLabel: action && t('lesson.doItForMe'),
     scene,
     run,
     from,
@@ -34,12 +37,15 @@ function stepEntry(step: Step, index: number): LessonEntry {
   };
 }
 
-/** The summary shows the cluster as the previous step left it. */
-function summaryEntry(lesson: Lesson, previous: LessonEntry): LessonEntry {
-  const { start, stages, description } = previous.step.scene;
+/** The summary shows the cluster as the `pictured` step left it. */
+function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
+  const { start, stages, description } = pictured.step.scene;
   return {
-    ...previous,
+    ...pictured,
+    step: previous.step,
     anchor: 'summary',
+    nextLabel: undefined,
+    marker: undefined,
     question: undefined,
     label: t('lesson.complete'),
     title: t('lesson.summary'),
@@ -52,10 +58,12 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry): LessonEntry {
 
 export function buildEntries(lesson: Lesson): LessonEntry[] {
   const recordings = lesson.runs.map(lazyRecording);
-  const main: LessonEntry[] = lesson.steps.map((step, i) => ({
+  const entries: LessonEntry[] = lesson.steps.map((step, i) => ({
     ...stepEntry(step, i),
     recording: recordings[step.run],
   }));
+  const main = entries.filter(({ step }) => !step.origin);
+  const alternatives = entries.filter(({ step }) => step.origin);
   const optional = main.splice(mainPathLength(lesson));
   for (const [i, entry] of main.entries()) {
     entry.label = t('player.position', { n: i + 1, total: main.length });
@@ -64,5 +72,11 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
     entry.label = t('lesson.optionalPosition', { n: i + 1, total: optional.length });
     entry.marker = 'optional';
   }
-  return [...main, summaryEntry(lesson, main.at(-1)!), ...optional];
+  for (const entry of alternatives) {
+    const run = alternatives.filter(({ step }) => step.run === entry.run);
+    entry.label = t('lesson.alternativePosition', { n: run.indexOf(entry) + 1, total: run.length });
+    entry.marker = 'optional';
+  }
+  const pictured = entries.find(({ step }) => step.id === lesson.summary.step);
+  return [...main, summaryEntry(lesson, main.at(-1)!, pictured), ...optional, ...alternatives];
 }

@@ -10,7 +10,10 @@ import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
 import { type PlayerSlots, playerLayout } from '../player/layout.ts';
 import { speakerNotesButton } from '../presenter/notes.ts';
+import { diagramButtons } from './action.ts';
+import { taskCue } from './cue.ts';
 import { outline } from './outline.ts';
+import { highlightedPart } from './phrases.ts';
 import { onwardLinks } from './summary.ts';
 import { tryItSlots } from './try-it.ts';
 
@@ -27,7 +30,13 @@ function shortURL(lesson: Lesson): Content {
 /** Returns the slots that apply to the lesson's own steps, but not to a detour. */
 function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   if (!lessonStep.value) return {};
-  return { [isStacked() ? 'below' : 'pinned']: onwardLinks(lesson), headerNote: shortURL(lesson) };
+  const cue = taskCue();
+  return {
+    [isStacked() ? 'below' : 'pinned']: onwardLinks(lesson),
+    ...(cue && { pinned: cue }),
+    headerNote: shortURL(lesson),
+    annotations: { buttons: diagramButtons(), highlight: highlightedPart.value },
+  };
 }
 
 export function lessonLayout(lesson: Lesson): TemplateResult {

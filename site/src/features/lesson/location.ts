@@ -3,7 +3,7 @@
 import { effect } from '@preact/signals-core';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
-import { goToEntry, lessonEntries, lessonEntry, returnToLesson } from '../../state/lesson.ts';
+import { goToAnchor, lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 
@@ -21,12 +21,8 @@ export function stepFragment(hideAnswers = linkHidesAnswers): string {
 
 function openFragment(): void {
   const anchor = fragmentParameter('s');
-  const index = lessonEntries.value.findIndex((entry) => entry.anchor === anchor);
   player.setView(fragmentParameter('v') === 'details' ? 'details' : 'cluster');
-  if (index >= 0) {
-    goToEntry(index);
-    return;
-  }
+  if (anchor !== null && goToAnchor(anchor)) return;
   if (anchor !== null) notice.value = t('error.badLink');
   returnToLesson();
 }

@@ -1,4 +1,4 @@
-// The narration of a lesson step: its text, command, question and collapsible notes.
+// The narration of a lesson step: its text, command, question, action and collapsible notes.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Question, Source, Step } from '../../gen/lesson.ts';
@@ -6,6 +6,7 @@ import { t } from '../../lib/i18n.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { authoredText } from '../player/authored.ts';
 import { poll } from '../presenter/poll.ts';
+import { actionEcho, rejoinBox, yourTurn } from './action.ts';
 import { feedback } from './feedback.ts';
 import { practiceButton } from './practice.ts';
 import { askQuestion, questionCard } from './question.ts';
@@ -57,10 +58,11 @@ export function stepBody(step: Step): TemplateResult {
   const text = authoredText(step.html);
   // An audience cannot scroll, so a poll takes the place of the text.
   const collapsed = question && presenterMode.value;
-  return html`${newRun ? newRunBanner(newRun) : nothing}
-  ${collapsed ? note(t('player.narration'), text) : text}
+  return html`${newRun && !step.origin ? newRunBanner(newRun) : nothing}
+  ${collapsed ? nothing : actionEcho(step)} ${collapsed ? note(t('player.narration'), text) : text}
   ${command && !collapsed ? realCommand(command) : nothing}
   ${question ? questionCard(question, questionContent(step.id, question)) : nothing}
+  ${yourTurn(step)} ${rejoinBox(step)}
   ${notes?.map((aside) => note(aside.title, authoredText(aside.html)))}
   ${source ? sourceNote(source) : nothing}`;
 }

@@ -48,7 +48,7 @@ export function trackProgress(lesson: Lesson): void {
   restoreAnswers(lesson);
   const length = mainPathLength(lesson);
   effect(() => {
-    if (!lessonEntry.value) return;
+    if (!lessonEntry.value || lessonEntry.value.step.origin) return;
     const reached = Math.min(player.index.value + 1, length);
     savePosition(lesson.id, { n: reached, of: length });
   });

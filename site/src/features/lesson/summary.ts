@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
-import { mainPathLength } from '../../state/lesson.ts';
+import { lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
@@ -31,7 +31,7 @@ function goDeeperButton(): TemplateResult {
 /** Renders the ways to continue, at the summary and after the last optional step. */
 export function onwardLinks(lesson: Lesson): Content {
   const atEnd = player.atEnd.value;
-  if (!atEnd && player.index.value !== mainPathLength(lesson)) return nothing;
+  if (!atEnd && lessonEntry.value?.anchor !== 'summary') return nothing;
   const { next, exercise } = lesson;
   const nextLesson = next
     ? link('primary', next.href, t('lesson.next', { title: next.title }))

@@ -19,6 +19,7 @@ export function positionLabel(player: Player): string {
 
 /** Renders Back, Next and Replay. */
 export function stepButtons(player: Player): TemplateResult {
+  const nextLabel = player.phase.value === 'animating' ? undefined : player.step.value?.nextLabel;
   return html`<button
       class="box"
       data-action="back"
@@ -33,7 +34,7 @@ export function stepButtons(player: Player): TemplateResult {
       aria-disabled=${player.atEnd.value && player.phase.value !== 'animating'}
       @click=${() => player.next()}
     >
-      ${t('player.next')} ${icon('arrow')}
+      ${nextLabel ?? t('player.next')} ${icon('arrow')}
     </button>
     <button class="box" data-action="replay" @click=${() => player.replay()}>
       ${icon('replay')} ${t('player.replay')}

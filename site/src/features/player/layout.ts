@@ -41,6 +41,8 @@ export interface PlayerSlots {
   overlay?: Content;
   /** Makes the parts of the diagram clickable. */
   onSelect?: Diagram['onSelect'];
+  /** Buttons and a highlight on the parts of the diagram. */
+  annotations?: Diagram['annotations'];
 }
 
 export const diagram = new Diagram();
@@ -102,6 +104,7 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
   if (player.phase.value === 'failed') return failureMessage(() => player.replay());
   diagram.sizing = isStacked() ? 'content' : 'fill';
   diagram.onSelect = slots.onSelect;
+  diagram.annotations = slots.annotations;
   return diagram.element;
 }
 

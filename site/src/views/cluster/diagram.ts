@@ -3,6 +3,7 @@
 import { html, render } from 'lit-html';
 import type { Scene } from '../../gen/diagram.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+import { type Annotations, drawAnnotations, placeAnnotations } from './annotations.ts';
 import { drawScene } from './draw.ts';
 import { ease, type Size } from './geometry.ts';
 import { type Layout, layoutScene } from './layout.ts';
@@ -28,6 +29,7 @@ export class Diagram {
 
   #sizing: 'fill' | 'content' = 'fill';
   #onSelect: SelectHandler | undefined;
+  #annotations: Annotations | undefined;
   #scene: Scene | undefined;
   #layout: Layout | undefined;
   #timings: StageTiming[] = [];
@@ -55,6 +57,11 @@ export class Diagram {
   /** If set, nodes, items and messages become buttons. */
   set onSelect(handler: SelectHandler | undefined) {
     this.#onSelect = handler;
+    this.#draw();
+  }
+
+  set annotations(annotations: Annotations | undefined) {
+    this.#annotations = annotations;
     this.#draw();
   }
 
@@ -155,6 +162,7 @@ export class Diagram {
     >
       ${drawScene(scene, layout, momentAt(this.#timings, time), nodesTop, options)}
     </svg>`;
-    render(picture, this.element);
+    render([picture, drawAnnotations(this.#annotations)], this.element);
+    placeAnnotations(this.element);
   }
 }

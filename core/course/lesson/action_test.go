@@ -1,0 +1,72 @@
+package lesson_test
+
+// These tests cover actions, their alternatives and marked phrases.
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/lesson"
+)
+
+func TestButtons(t *testing.T) {
+	l := sample(t)
+	assert.Equal(t, []lesson.Button{
+		{Label: "Crash the leader", Target: "broker:2", Line: "broker crash 2", Next: 2},
+		{Label: "Crash a follower", Target: "broker:1", Line: "broker kill 1", Next: 6},
+	}, l.Buttons(l.Steps()[0], "en"))
+}
+
+func TestAlternativeContinuesFromItsAction(t *testing.T) {
+	l := sample(t)
+	l.Runs[0].Seed, l.Runs[0].Script = 7, "produce orders-0 3\nuntil idle\n"+l.Runs[0].Script
+	l.Runs[0].Steps[0].Anchor = "broker[1].log[orders-0] = 3"
+	inputs := l.Inputs(l.Runs[2])
+	assert.Equal(t, "produce orders-0 3\nuntil idle\nbroker kill 1\nuntil idle\n", inputs.Script)
+	assert.Equal(t, l.Runs[0].Setup, inputs.Setup)
+	assert.EqualValues(t, 7, inputs.Seed)
+
+	steps, err := resolve(t, l)
+	require.NoError(t, err)
+	action, alternative := steps[0], steps[5]
+	assert.Positive(t, action.To)
+	assert.Equal(t, action.To, alternative.From)
+	assert.Equal(t, 1, alternative.Origin)
+	assert.Equal(t, action.Show, alternative.Show)
+	assert.Equal(t, "failure", alternative.Section)
+
+	locate := func(text string) string { return l.LocateError(l.Runs[2], errors.New(text)).Error() }
+	assert.Equal(t, l.ErrorAt("runs[0].script", errors.New("x")).Error(), locate("00-sample/follower:1: x"))
+	assert.Equal(t, l.ErrorAt("runs[2].script", errors.New("x")).Error(), locate("00-sample/follower:3: x"))
+}
+
+func TestInvalidAction(t *testing.T) {
+	const action = "action: {target: zookeeper, line: until idle}"
+	checkMistakes(t, "lesson.yaml", []mistake{
+		{"target: broker:2", "target: broker:7", `HERE: step healthy: "broker:7" is not in the diagram .*broker:2`},
+		{"target: 'broker:1'", "target: operator", `HERE: step healthy: "operator" is not in the diagram`},
+		{"target: broker:2", "target: ''", `step healthy: action: needs a target and a line`},
+		{"line: broker crash 2", "line: broker crash 1", `HERE: .* "broker crash 1" is not in the script of run main`},
+		{"line: broker crash 2", "line: until idle", `HERE: step healthy: line: runs at events \[\d+\], but must`},
+		{"{run: follower, target: 'broker:1'}", "{run: x}", `HERE: step healthy: .* unknown run "x"`},
+		{"id: follower", "id: follower\n    seed: 2", `HERE: run follower is an alternative, so it has the setup`},
+		{"{run: follower,", "{run: unguarded,", `run unguarded is an alternative`},
+		{"at: end", action + "\n        at: end", `HERE: step recovered: action: needs a next step`},
+		{"id: unaffected", "id: unaffected\n        " + action, `HERE: .* alternative cannot have an action`},
+		{"summary: recovered", "summary: x", `HERE: unknown step "x"`},
+	})
+}
+
+func TestInvalidActionText(t *testing.T) {
+	checkMistakes(t, "en.md", []mistake{
+		{"### action · Crash the leader", "### action", `HERE: expected .* ### action · BUTTON`},
+		{"### action", "### note", `step healthy: an action needs both`},
+		{"## run follower · Crash a follower", "## run follower", `HERE: an alternative, and no other run, needs`},
+		{"## run unguarded", "## run unguarded · Go", `HERE: an alternative, and no other run, needs`},
+		{"(diagram:broker:2)", "(diagram:broker:5)", `HERE: step unaffected: "broker:5" is not in the diagram`},
+		{"detects the failure", "[detects](diagram:zookeeper)", `HERE: a diagram: link must be in a step`},
+	})
+}

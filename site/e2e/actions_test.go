@@ -1,0 +1,143 @@
+package e2e
+
+// These tests cover the learner's turn in a lesson: actions, choices, marked phrases, and the cue for a
+// task below the fold.
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons"
+	"controllerscope/site/generator/lessonjson"
+)
+
+const diagramButton = ".cluster-buttons button"
+
+// openSampleStep opens a step of the sample lesson on a page that cannot download the simulator.
+func openSampleStep(t *testing.T, id string) *page {
+	t.Helper()
+	steps := builtLesson(t, sampleLesson, "en").Steps
+	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+		if !strings.Contains(r.URL.Path, ".wasm") {
+			return false
+		}
+		http.NotFound(w, r)
+		return true
+	}})
+	p.reduceMotion()
+	p.visitStep(sampleLesson, 1+slices.IndexFunc(steps, func(s lessonjson.Step) bool { return s.ID == id }))
+	return p
+}
+
+func TestActionWorksByPointerKeyboardAndNext(t *testing.T) {
+	p := openSampleStep(t, "busy")
+	for _, act := range []func(){
+		func() { p.click(diagramButton) },
+		func() { p.focus(diagramButton); p.typeKeys(kb.Enter) },
+		func() { p.clickButton("[data-action=next]", "Do it for me") },
+	} {
+		p.waitForText(diagramButton, "Stop broker 2")
+		require.Equal(t, "Your turn", p.text(".step-action h2"))
+		x, _ := p.bounds(diagramButton).center()
+		broker := p.bounds(`[data-id="broker:2"]`)
+		require.InDelta(t, broker.Left+broker.Width/2, x, broker.Width/2)
+		act()
+		p.waitForText("#headline", "Broker 2 stops")
+		require.Equal(t, "broker stop 2", p.text(".action-echo code"))
+		p.click("[data-action=back]")
+	}
+}
+
+func TestJourneyThroughAChoice(t *testing.T) {
+	p := openSampleStep(t, "stopped")
+	steps := p.count(".lesson-outline button")
+	takeAlternative := func() {
+		p.click(diagramButton + `[title="release 0"]`)
+		p.waitForText("#headline", "The controller sees the gap")
+		require.Equal(t, "release 0", p.text(".action-echo code"))
+		require.Equal(t, "Another choice: step 1 of 2", p.text(".step-position"))
+		p.click("[data-action=next]")
+		p.waitForText(".step-action", "this time with “Restart broker 2”")
+	}
+	takeAlternative()
+	link := eval[string](p, "location.hash")
+	p.click("[data-action=choose-again]")
+	p.waitForText(diagramButton+":has(.icon)", "Resume the controller")
+	p.click("[data-action=next]")
+	p.waitForText("#headline", "Broker 2 returns unnoticed")
+
+	p.click("[data-action=back]")
+	takeAlternative()
+	p.click("[data-action=next]")
+	p.waitForText("#headline", "Broker 2 returns unnoticed")
+	require.Equal(t, "broker start 2", p.text(".action-echo code"))
+	require.Equal(t, steps, p.count(".lesson-outline button"))
+
+	p.visit(sampleLessonPath + link)
+	p.waitForText(".step-position", "Another choice: step 2 of 2")
+}
+
+func TestMarkedPhraseHighlightsItsPart(t *testing.T) {
+	p := openSampleStep(t, "healthy")
+	for _, point := range []func(string){p.hover, p.focus} {
+		point(`.phrase[data-part="broker:2"]`)
+		p.waitFor(".cluster-highlight")
+		got, want := p.bounds(".cluster-highlight"), p.bounds(`[data-id="broker:2"]`)
+		require.InDeltaSlice(t, []float64{want.Left, want.Top, want.Width, want.Height},
+			[]float64{got.Left, got.Top, got.Width, got.Height}, 1)
+		point("#headline")
+		p.waitForCount(".cluster-highlight", 0)
+	}
+}
+
+func TestSummaryShowsTheRecoveredCluster(t *testing.T) {
+	p := openSampleStep(t, "in-sync")
+	const picture = "document.querySelector('.cluster-diagram svg').ariaLabel"
+	recovered := eval[string](p, picture)
+	p.visit(sampleLessonPath + "#s=summary")
+	p.waitForText("#headline", "Summary")
+	require.Equal(t, recovered, eval[string](p, picture))
+}
+
+// Every question and action is in view, or has a cue in view that leads to it. Every button finds its
+// part of the diagram.
+func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
+	const onTop = `(e => {
+		const box = e?.getBoundingClientRect();
+		return !!e && e.contains(document.elementFromPoint(box.left + 12, box.top + box.height / 2));
+	})(%s)`
+	for _, size := range []viewport{laptop, phone} {
+		p, cues := newPage(t, pageOptions{viewport: size}), 0
+		for _, name := range lessons.Names() {
+			p.visitStep(name, 1)
+			for i, step := range builtLesson(t, name, "en").Steps {
+				if step.Question == nil && step.Action == nil {
+					continue
+				}
+				p.openAnchor(fmt.Sprint(i + 1))
+				if step.Action != nil {
+					p.waitForCount(".cluster-buttons:not([hidden]) button", len(step.Action.Buttons))
+				}
+				for _, task := range []string{".step-question :is(button, input:not([type=hidden]))", "#your-turn"} {
+					isVisible := fmt.Sprintf(onTop, query(task))
+					if !p.exists(task) || eval[bool](p, isVisible) {
+						continue
+					}
+					p.waitUntil(fmt.Sprintf(onTop, query(".task-cue")))
+					p.poll(name+": the cue leads to the task of "+step.ID, func() bool {
+						p.execute(query(".task-cue") + "?.click()")
+						return eval[bool](p, isVisible)
+					})
+					cues++
+				}
+			}
+		}
+		require.Positive(t, cues, "no task was below the fold")
+	}
+}
