@@ -63,7 +63,10 @@ func bundle(site string, testHooks bool) (*generator.Assets, error) {
 	for _, file := range result.OutputFiles {
 		name := path.Join(options.Outdir, filepath.Base(file.Path))
 		switch output := meta.Outputs[name]; output.EntryPoint {
-		case "": // a shared chunk or a page's CSS
+		case "": // a shared chunk, a page's CSS or a font
+			if strings.HasPrefix(path.Base(name), "inter-") {
+				a.Font = name
+			}
 		case serviceWorkerEntry:
 			a.ServiceWorker = string(file.Contents)
 			continue
@@ -113,6 +116,8 @@ func esbuildOptions(site string, testHooks bool) (api.BuildOptions, error) {
 		Outdir:            "a", // only names the outputs; esbuild returns them in memory
 		EntryNames:        "[name]-[hash]",
 		ChunkNames:        "chunk-[hash]",
+		AssetNames:        "[name]-[hash]",
+		Loader:            map[string]api.Loader{".woff2": api.LoaderFile},
 		Bundle:            true,
 		Splitting:         true,
 		Metafile:          true,

@@ -23,6 +23,7 @@ func TestFirstRenderShowsClusterView(t *testing.T) {
 			"lesson",
 			"10-bounce-en",
 			"strings-en",
+			"inter-latin-wght-normal",
 		}, eval[[]string](p, "e2e.firstRender.assets.filter(name => name !== 'chunk')"))
 		require.Equal(t, eval[[]string](p, "e2e.panelBounds()"),
 			eval[[]string](p, "e2e.firstRender.bounds"))

@@ -103,6 +103,7 @@ type page struct {
 
 	// These paths are relative to Root.
 	Stylesheet   string
+	Font         string
 	CatalogFile  string
 	MessagesFile string
 	TooltipsFile string
@@ -165,6 +166,7 @@ func (b *builder) newPage(path, lang string) page {
 		Home:         home,
 		Policy:       serve.Policy,
 		Stylesheet:   b.assets.StaticStyle,
+		Font:         b.assets.Font,
 		CatalogFile:  b.shared[lang].catalogFile,
 		MessagesFile: b.shared[lang].messagesFile,
 		DetailsFile:  b.assets.Details[lang],

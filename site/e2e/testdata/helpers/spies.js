@@ -49,7 +49,10 @@ Object.assign(e2e, {
       e2e.firstRender = {
         bounds: e2e.panelBounds(),
         brokers: e2e.all('[data-id^="broker:"]').length,
-        assets: urls.filter((url) => url.includes('/a/')).map(withoutPathAndHash),
+        // Code is shown in a system font until its own has loaded.
+        assets: urls
+          .filter((url) => url.includes('/a/') && !url.includes('-mono-'))
+          .map(withoutPathAndHash),
       };
     }).observe(document, { childList: true, subtree: true });
   },

@@ -20,7 +20,19 @@ function activeRules(list: CSSRuleList): string {
   return result;
 }
 
-function toSVG(stage: HTMLElement): { text: string; width: number; height: number } {
+/** Replaces the URLs of a style sheet's fonts with their data, because an image cannot load files. */
+async function withFonts(sheet: CSSStyleSheet): Promise<string> {
+  let rules = activeRules(sheet.cssRules);
+  for (const url of new Set(rules.match(/[^"]+\.woff2/g))) {
+    const response = await fetch(new URL(url, sheet.href ?? location.href));
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    const data = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+    rules = rules.replaceAll(url, `data:font/woff2;base64,${data}`);
+  }
+  return rules;
+}
+
+async function toSVG(stage: HTMLElement): Promise<{ text: string; width: number; height: number }> {
   const width = stage.clientWidth;
   const height = Math.max(stage.clientHeight, stage.scrollHeight);
   const root = document.createElementNS(svgNamespace, 'svg');
@@ -32,7 +44,7 @@ function toSVG(stage: HTMLElement): { text: string; width: number; height: numbe
     document.documentElement.dataset.theme ??
     (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
   const style = document.createElementNS(svgNamespace, 'style');
-  for (const sheet of document.styleSheets) style.textContent += activeRules(sheet.cssRules);
+  style.textContent = (await Promise.all([...document.styleSheets].map(withFonts))).join('');
   const frame = document.createElementNS(svgNamespace, 'foreignObject');
   frame.setAttribute('width', '100%');
   frame.setAttribute('height', '100%');
@@ -53,8 +65,8 @@ function toSVG(stage: HTMLElement): { text: string; width: number; height: numbe
   return { text: new XMLSerializer().serializeToString(root), width, height };
 }
 
-export function saveSVG(stage: HTMLElement, name: string): void {
-  downloadText(`${name}.svg`, toSVG(stage).text);
+export async function saveSVG(stage: HTMLElement, name: string): Promise<void> {
+  downloadText(`${name}.svg`, (await toSVG(stage)).text);
 }
 
 /**
@@ -62,7 +74,7 @@ export function saveSVG(stage: HTMLElement, name: string): void {
  * false.
  */
 export async function savePNG(stage: HTMLElement, name: string): Promise<boolean> {
-  const { text, width, height } = toSVG(stage);
+  const { text, width, height } = await toSVG(stage);
   try {
     const image = new Image();
     image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;

@@ -44,6 +44,7 @@ export class Diagram {
     this.element.className = 'cluster-diagram';
     // Drawing can change the element's height, which must not happen inside the observer.
     new ResizeObserver(() => requestAnimationFrame(() => this.arrange())).observe(this.element);
+    document.fonts.addEventListener('loadingdone', () => this.arrange());
   }
 
   /** "fill" takes the parent's height and scales up on large screens; "content" sets its own. */

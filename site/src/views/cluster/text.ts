@@ -1,5 +1,5 @@
-// Measures and wraps text for the diagram. SVG has no line breaking, and fonts differ between
-// machines, so every box is sized from the measured width of its text.
+// Measures and wraps text for the diagram. SVG has no line breaking, so every box is sized from the
+// measured width of its text.
 
 export interface Font {
   /** In pixels; at least 14. */
@@ -25,6 +25,7 @@ function measureInBrowser(text: string, font: Font): number {
     const family = style.getPropertyValue(font.mono ? '--mono' : '--ui');
     context = document.createElement('canvas').getContext('2d')!;
     context.font = `${font.bold ? 600 : 400} ${font.size}px ${family}`;
+    context.textRendering = 'geometricPrecision'; // as in diagram.css
     contexts.set(key, context);
   }
   return context.measureText(text).width;
