@@ -142,7 +142,7 @@ func (sim *Simulation) LosePower(id kafka.BrokerID, records int64) error {
 				sim.emit(env.TraceEvent{
 					Data:   events.LogTailLost{From: before, LogEndOffset: log.EndOffset},
 					Thread: id.String(), Entity: tp.String(),
-					Changes: state.Changes{state.Broker(id.String()).Log(tp.String()).Set(log.EndOffset)},
+					Changes: log.Changes(state.Broker(id.String()), tp.String()),
 				})
 			}
 		}
@@ -160,6 +160,7 @@ func (sim *Simulation) WipeDisk(id kafka.BrokerID) error {
 		sim.records.noteRisk(tp.String(), events.LostStorageRisk)
 	}
 	m.disk = broker.NewDisk(len(m.disk.Dirs))
-	sim.command(brokerEvent(id, events.WipeDisk{Broker: id}, state.Broker(id.String()).Logs().Unset()), func() {})
+	path := state.Broker(id.String())
+	sim.command(brokerEvent(id, events.WipeDisk{Broker: id}, path.Logs().Unset(), path.Tails().Unset()), func() {})
 	return nil
 }

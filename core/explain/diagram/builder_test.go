@@ -319,8 +319,9 @@ func TestStalledConfigThread(t *testing.T) {
 
 func TestReplacedLeader(t *testing.T) {
 	scene := wholeScene(t, withOrders, "broker pause 1; clock 19s; run", Show{Partitions: words("orders-0")})
-	assert.Empty(t, scene.Still().Nodes[0].Replicas[0].Note)
-	assert.Equal(t, "replaced", scene.Still().Nodes[1].Replicas[0].Note)
+	assert.Equal(t, "leader", scene.Still().Nodes[0].Replicas[0].Style)
+	assert.Equal(t, "problem", scene.Still().Nodes[1].Replicas[0].Style)
+	assert.Equal(t, "⚠ stale leader", scene.Still().Nodes[1].Replicas[0].Value)
 }
 
 func TestMarkNewRun(t *testing.T) {

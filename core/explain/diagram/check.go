@@ -42,7 +42,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 			append(slices.Clone(nodeFieldNames), "config:TYPE/NAME:KEY", "config:KEY"), isConfig),
 		checkEntries("details", show.Details,
 			[]string{"watches", "owners", "addresses", "versions", "zxids", "sessions"}, nil),
-		checkEntries("hide", show.Hide, []string{"zookeeper", "controller", "leader-epoch"}, nil),
+		checkEntries("hide", show.Hide, []string{"zookeeper", "controller", "leader-epoch", "producer"}, nil),
 		checkEntries("panels", show.Panels, panelNames, nil),
 		s.checkMessages(),
 		s.checkSubjects(),

@@ -41,11 +41,14 @@ func (b *Builder) describe(scene Scene) []string {
 		}
 	}
 	for _, node := range still.Nodes {
-		say(node.Title, cmp.Or(node.Status, b.format("status.running")), node.Session.label(),
+		say(node.Title, node.Rack, cmp.Or(node.Status, b.format("status.running")), node.Session.label(),
 			b.describeItems(node.Replicas), b.describeItems(node.Fields))
 		if c := node.Controller; c != nil {
 			say(b.title(c.ID), cmp.Or(c.Status, b.format("status.active")), c.Epoch, b.describeItems(c.Fields))
 		}
+	}
+	for _, p := range still.Producers {
+		say(p.Title, p.Acks, p.Status, p.Counts)
 	}
 	for _, writes := range still.Writes {
 		say(writes.Label, writes.Text)
@@ -78,6 +81,9 @@ func (b *Builder) describeItems(items []Item) string {
 	var facts []string
 	for _, item := range items {
 		facts = append(facts, b.format("labeled", "label", item.Label, "value", item.Value), item.Note)
+		if item.Log != nil {
+			facts = append(facts, item.Log.Text)
+		}
 	}
 	return joinNonEmpty(separator, facts...)
 }

@@ -28,6 +28,9 @@ type openingItem struct {
 func (s *scope) frame(event int, nowMS int64) Frame {
 	s.cursor.Seek(event)
 	frame := Frame{Writes: s.writesAt(event, nowMS)}
+	for _, name := range s.producers {
+		frame.Producers = append(frame.Producers, s.producer(name, nowMS))
+	}
 	if !s.hides("zookeeper") {
 		frame.ZooKeeper = s.zooKeeper()
 	}

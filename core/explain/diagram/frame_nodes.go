@@ -3,6 +3,7 @@ package diagram
 // This file draws brokers and standalone clients with their sessions and replicas.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,6 +32,14 @@ func (s *scope) node(name string, nowMS int64) Node {
 	if status != "" {
 		node.Status = s.format("status." + status)
 	}
+	if rack := s.racks[name]; rack != "" {
+		node.Rack = s.format("rack", "name", rack)
+	}
+	node.Isolated = state.IsolatedBroker(name).Get(s.doc)
+	peers := state.CutLinks.At(name).Names(s.doc)
+	for _, peer := range peers {
+		node.CutFrom = append(node.CutFrom, processID(peer))
+	}
 	if !s.hides("zookeeper") {
 		node.Session = s.session(name, session, nowMS)
 	}
@@ -42,6 +51,10 @@ func (s *scope) node(name string, nowMS int64) Node {
 	if s.isUp(name) {
 		node.Controller = s.controller(name)
 		node.Fields = s.nodeFields(name)
+	}
+	if len(peers) > 0 {
+		cut := Item{ID: "field:" + name + ":network", Label: s.format("network.cut"), Style: "problem"}
+		node.Fields = append(node.Fields, s.withValue(cut, literal(s.format("value.broker", "value", s.list(peers)))))
 	}
 	return node
 }
@@ -71,6 +84,8 @@ func (s *scope) upStatus(name, session string) string {
 	switch current := server.State(state.Broker(name).State().Get(s.doc)); {
 	case current == server.PendingControlledShutdown, current == server.ShuttingDown:
 		return "shuttingDown"
+	case state.IsolatedBroker(name).Get(s.doc):
+		return "isolated"
 	case s.justRestarted(name):
 		return "restarted"
 	case current == server.Starting, current == server.Recovery:
@@ -119,7 +134,8 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 		return &Session{State: "ended", Text: s.format("session." + string(current))}
 	case expiring:
 		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
-		return &Session{State: "silent", Text: s.format("session.expiring"), Seconds: seconds}
+		timeout := int(state.Session(id).TimeoutMS().Get(s.doc)+999) / 1000
+		return &Session{State: "silent", Text: s.format("session.expiring"), Seconds: seconds, Timeout: timeout}
 	case current != state.SessionConnected:
 		return &Session{State: "silent", Text: s.format("status.disconnected")}
 	case !s.hasDetail("sessions"):
@@ -134,7 +150,7 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 	replica := state.Broker(broker).Replica(partition)
 	item = Item{ID: "replica:" + broker + ":" + partition, Label: partition, Style: "absent", Path: replica.Path}
-	role := replica.Role().Get(s.doc)
+	role, key := replica.Role().Get(s.doc), ""
 	switch {
 	case role == "" && !state.Broker(broker).Logs().Has(s.doc, partition):
 		if _, existed := s.opening[item.ID]; !existed {
@@ -145,47 +161,31 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 		role = state.RoleOffline
 	case role == state.RoleOffline:
 		item.Style = "problem"
+	case role == state.RoleLeader && s.hasSuccessor(broker, partition):
+		item.Style, key = "problem", "role.stale"
 	case role == state.RoleLeader, role == state.RoleFollower:
 		item.Style = string(role)
 	default:
 		role = "none"
 	}
+	value := s.format(cmp.Or(key, "role."+string(role)))
 	item.Note = s.replicaNote(broker, partition, role)
-	return s.withValue(item, literal(s.format("role."+string(role)))), true
+	if partition == s.logged || s.logged == "" && slices.Contains(s.show.Brokers, "offsets") {
+		item.Log = s.log(item.ID, broker, partition, role)
+	}
+	return s.withValue(item, literal(value)), true
 }
 
 func (s *scope) replicaNote(broker, partition string, role state.Role) string {
-	var notes []string
-	if slices.Contains(s.show.Brokers, "offsets") {
-		notes = s.logNotes(broker, partition)
+	stored, isStored := view.StoredState(s.doc, partition)
+	switch {
+	case role == state.RoleLeader && slices.Contains(s.show.Brokers, "isr"):
+		return s.format("value.isr", "value", s.brokerList(state.Broker(broker).Replica(partition).ISR().Get(s.doc)))
+	case role == state.RoleFollower && !s.hides("controller") && isStored &&
+		!slices.Contains(plainAll(stored.ISR), broker):
+		return s.format("replica.notInISR")
 	}
-	if role == state.RoleLeader && s.hasSuccessor(broker, partition) {
-		notes = append(notes, s.format("status.replaced"))
-	}
-	if role == state.RoleLeader && slices.Contains(s.show.Brokers, "isr") {
-		isr := state.Broker(broker).Replica(partition).ISR().Get(s.doc)
-		notes = append(notes, s.format("value.isr", "value", s.brokerList(isr)))
-	}
-	if role == state.RoleFollower && !s.hides("controller") {
-		stored, ok := view.StoredState(s.doc, partition)
-		if ok && !slices.Contains(plainAll(stored.ISR), broker) {
-			notes = append(notes, s.format("replica.notInISR"))
-		}
-	}
-	return strings.Join(notes, separator)
-}
-
-// logNotes returns the length of a replica's log, and how much of it the scene has truncated.
-func (s *scope) logNotes(broker, partition string) []string {
-	id, records := broker+":"+partition, state.Broker(broker).Log(partition).Get(s.doc)
-	if s.cursor.Index() == s.from {
-		s.openingRecords[id] = records
-	}
-	notes := []string{s.format("replica.records", "count", records)}
-	if lost := s.openingRecords[id] - records; lost > 0 {
-		notes = append(notes, s.format("replica.truncated", "count", lost))
-	}
-	return notes
+	return ""
 }
 
 // hasSuccessor reports whether ZooKeeper names another leader that has already taken up the role.

@@ -46,6 +46,13 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 		return s.withValue(item, literal(s.format("more", "count", slot.omitted)))
 	}
 	item.Path, item.Note = state.Znode(znode).Path, s.znodeNote(znode)
+	if s.hasDetail("watches") {
+		if state.Watches.Has(s.doc, znode) {
+			item.Watch = "set"
+		} else if s.hasFired(znode) {
+			item.Watch, item.Note = "used", joinNonEmpty(separator, item.Note, s.format("znode.watchUsed"))
+		}
+	}
 	value := s.readZnode(znode)
 	switch {
 	case !value.exists:
@@ -108,4 +115,11 @@ func (s *scope) znodeNote(znode string) string {
 		notes = append(notes, s.format("znode.watchers", "list", watchers))
 	}
 	return strings.Join(notes, separator)
+}
+
+// hasFired reports whether a watch on a znode has fired in the scene so far.
+func (s *scope) hasFired(znode string) bool {
+	return slices.ContainsFunc(s.transfers, func(t *transfer) bool {
+		return t.kind == "watch" && t.znode == znode && t.arrives > s.from && t.sent <= s.cursor.Index()
+	})
 }

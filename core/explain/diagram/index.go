@@ -3,14 +3,17 @@ package diagram
 // This file indexes a trace in one pass, so that building a scene does not have to search it.
 
 import (
+	"encoding/json"
 	"maps"
 	"math"
 	"path"
 	"slices"
 	"sort"
+	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
 
@@ -62,6 +65,12 @@ func (l eventLog) upTo(event int) eventLog {
 	return l[:sort.Search(len(l), func(i int) bool { return l[i].Index > event })]
 }
 
+// between returns the events after trace index from, up to and including index to.
+func (l eventLog) between(from, to int) eventLog {
+	l = l.upTo(to)
+	return l[len(l.upTo(from)):]
+}
+
 // latest returns the last event up to the given trace index, or an empty event with index -1.
 func (l eventLog) latest(event int) *trace.Event {
 	if past := l.upTo(event); len(past) > 0 {
@@ -85,6 +94,9 @@ type index struct {
 	children      map[string][]string // paths, by the parent's path
 	sessions      map[string][]string // session IDs, by process
 	metrics       map[string]bool
+
+	records recordIndex
+	racks   map[string]string // by broker, as last registered
 
 	commands    eventLog            // the script's commands
 	lifecycle   map[string]eventLog // starts and exits, by node
@@ -115,6 +127,8 @@ func newIndexer(t *trace.Trace) *indexer {
 	x := &indexer{
 		index: &index{
 			trace: t, cursor: cursor, doc: cursor.Doc(),
+			records:     newRecordIndex(),
+			racks:       map[string]string{},
 			nodeSet:     map[string]bool{},
 			remoteSet:   map[string]bool{},
 			sessions:    map[string][]string{},
@@ -177,6 +191,7 @@ func (x *index) isDrawn(t *transfer) bool {
 func (x *indexer) addEvent(event *trace.Event) {
 	x.addZooKeeperEvent(event)
 	x.addKafkaEvent(event)
+	x.records.add(event, x.doc)
 	for _, diff := range event.Diff {
 		x.addDiff(event, diff)
 	}
@@ -225,6 +240,8 @@ var (
 	anyLog           = state.Broker(state.Any).Log(state.Any)
 	anyAssignment    = state.Context(state.Any).Assignment(state.Any)
 	anyMzxid         = state.Znode(state.Any).Mzxid()
+	anyData          = state.Znode(state.Any).Data()
+	anyTail          = state.Broker(state.Any).Tail(state.Any)
 	anyMetric        = state.Metric(state.Any, state.Any)
 	anySessionClient = state.Session(state.Any).Client()
 	anyRequestAPI    = state.Request(state.Any, state.Any).API()
@@ -249,6 +266,17 @@ func (x *indexer) addDiff(event *trace.Event, diff trace.Diff) {
 		x.znodeWrites[znode] = append(x.znodeWrites[znode], event)
 		if partition := statePartition(znode); partition != "" {
 			x.partitionSet[partition] = true
+		}
+	case anyData.Matches(path):
+		if broker, ok := strings.CutPrefix(anyData.Keys(path)[0], zkdata.BrokerIDsPath+"/"); ok {
+			var registration struct{ Rack string }
+			if json.Unmarshal([]byte(anyData.Decode(diff.After)), &registration) == nil {
+				x.racks[broker] = registration.Rack
+			}
+		}
+	case anyTail.Matches(path) && event.Index < 0:
+		for _, r := range anyTail.Decode(diff.After) {
+			x.records.addProducer(r.Producer)
 		}
 	case anyMetric.Matches(path):
 		x.metrics[anyMetric.Keys(path)[1]] = true

@@ -44,6 +44,10 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 	if a.from == zooKeeperProcess || a.arrives == never {
 		message.Event = max(a.sent, 0)
 	}
+	isElsewhere := func(t *transfer) bool { return t.znode != a.znode }
+	if slices.Contains(s.znodes, znodeSlot{path: a.znode}) && !slices.ContainsFunc(a.batch, isElsewhere) {
+		message.Znode = "znode:" + a.znode
+	}
 	fromController := a.isControl()
 	toController := a.client() != operatorProcess &&
 		(a.verb == request.AlterIsrAPI || a.verb == request.ControlledShutdownAPI)

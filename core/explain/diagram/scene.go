@@ -20,7 +20,19 @@ type Scene struct {
 // arrive. A stage without messages is a local change, such as a crash or a state transition.
 type Stage struct {
 	Messages []Message `json:"messages,omitempty"`
+	Flows    []Flow    `json:"flows,omitempty"`
 	Frame    Frame     `json:"frame"`
+}
+
+// Flow is routine data traffic, which is drawn only while it moves.
+type Flow struct {
+	// Kind is "write" from a producer to a broker, "fetch" from a leader to a follower, or
+	// "acknowledgment" from a broker to a producer.
+	Kind string `json:"kind" enum:"write,fetch,acknowledgment"`
+	From string `json:"from"`
+	To   string `json:"to"`
+	// Label is that of the record, or a count such as "×12". An acknowledgment has none.
+	Label string `json:"label,omitempty"`
 }
 
 // Message is a request, a response or a watch event, or a batch of them.
@@ -32,6 +44,8 @@ type Message struct {
 	// To lists the receivers. Only a message between nodes can have more than one.
 	To   []string `json:"to"`
 	Text string   `json:"text"` // such as "create /controller" or "LeaderAndIsr: leader is 0"
+	// Znode is the ID of the znode that the message is about, if the scene shows it.
+	Znode string `json:"znode,omitempty"`
 	// Number is the position in causal order, from 1. Concurrent messages share a number. It is 0
 	// if the order is obvious.
 	Number int `json:"number,omitempty"`
@@ -51,9 +65,10 @@ type Frame struct {
 	// Operator is the label of the admin client. It is set if the scene has a message from or to it.
 	Operator string `json:"operator,omitempty"`
 	// Nodes is in display order and has the same members in every frame of a scene.
-	Nodes  []Node   `json:"nodes,omitempty"`
-	Writes []Writes `json:"writes,omitempty"`
-	Panels []Panel  `json:"panels,omitempty"`
+	Nodes     []Node     `json:"nodes,omitempty"`
+	Producers []Producer `json:"producers,omitempty"`
+	Writes    []Writes   `json:"writes,omitempty"`
+	Panels    []Panel    `json:"panels,omitempty"`
 }
 
 // ZooKeeper is the ensemble and the znodes that the step shows. Its ID is "zookeeper".
@@ -72,12 +87,51 @@ type Item struct {
 	Value string `json:"value"`
 	Note  string `json:"note,omitempty"` // such as "watched by 0, 1, 2" or "not in ISR"
 	// Style is "absent" for a missing znode or a replica without a role, and "problem" for a value
-	// that is stale or has failed. The text always says the same.
+	// that is stale or has failed, such as a leader that has been replaced. The text always says the same.
 	Style string `json:"style,omitempty" enum:"leader,follower,absent,problem"`
+	// Watch is "set" on a znode that is being watched, and "used" once the scene has fired its watches.
+	Watch string `json:"watch,omitempty" enum:"set,used"`
+	// Log is the end of a replica's log, if the scene follows its partition.
+	Log *Log `json:"log,omitempty"`
 	// Changed reports whether the item differs from the start of the scene.
 	Changed bool `json:"changed,omitempty"`
 	// Path locates the value in the state document, for inspecting it.
 	Path []string `json:"path,omitempty"`
+}
+
+// Log is the end of a replica's log.
+type Log struct {
+	// Start is the offset of the first of Records.
+	Start   int64    `json:"start"`
+	Records []Record `json:"records,omitempty"`
+	// HighWatermark is the offset of the first uncommitted record. It is -1 except on a leader.
+	HighWatermark int64  `json:"highWatermark"`
+	Text          string `json:"text"` // such as "6 committed · 2 uncommitted"
+}
+
+// Record is a record in a log. It has the same label on every replica.
+type Record struct {
+	Label string `json:"label"`
+	// State is "lost" if the record was acknowledged but the elected leader lacks it, "truncated" if
+	// the scene has removed it, and "stored" on a broker that is not serving the partition.
+	State string `json:"state" enum:"committed,uncommitted,lost,truncated,stored"`
+}
+
+// Producer is an application that keeps writing to a partition.
+type Producer struct {
+	ID    string `json:"id"` // "producer:NAME"
+	Title string `json:"title"`
+	Acks  string `json:"acks"` // such as "acks=all"
+	// Node is the ID of the leader in its cached metadata. It is empty if there is none.
+	Node   string `json:"node,omitempty"`
+	State  string `json:"state" enum:"writing,waiting,stopped"`
+	Status string `json:"status"` // such as "waiting for 7 s · broker 0 is unreachable"
+	// Queue holds the labels of the newest records that have no result yet, and Pending counts all.
+	Queue   []string `json:"queue,omitempty"`
+	Pending int64    `json:"pending,omitempty"`
+	Counts  string   `json:"counts"` // such as "6 acknowledged · 0 lost"
+	// HasLosses reports whether any record has been lost or has failed.
+	HasLosses bool `json:"hasLosses,omitempty"`
 }
 
 // Node is a broker or a standalone ZooKeeper client.
@@ -86,6 +140,11 @@ type Node struct {
 	Title  string `json:"title"`
 	State  string `json:"state" enum:"up,down,paused,remote"` // "remote" is in another process
 	Status string `json:"status,omitempty"`                   // such as "crashed", "restarted" or "shutting down"
+	Rack   string `json:"rack,omitempty"`                     // such as "rack a"
+	// Isolated reports whether the broker can reach only clients.
+	Isolated bool `json:"isolated,omitempty"`
+	// CutFrom holds the IDs of the single brokers that it cannot reach.
+	CutFrom []string `json:"cutFrom,omitempty"`
 	// Session is absent if the node has no ZooKeeper session.
 	Session *Session `json:"session,omitempty"`
 	// Replicas holds the replicas of the partitions that the step shows.
@@ -105,6 +164,8 @@ type Session struct {
 	// Seconds, so that it can count down between frames.
 	Text    string `json:"text,omitempty"`
 	Seconds int    `json:"seconds,omitempty"`
+	// Timeout is the number of seconds from which the countdown started.
+	Timeout int `json:"timeout,omitempty"`
 }
 
 // Controller is the controller inside a broker.

@@ -31,9 +31,11 @@ type scope struct {
 	drawn      []string        // those that are drawn individually
 	followed   map[string]bool // those that the labels of requests are about
 	writes     []string
+	producers  []string // the steady ones that are drawn
+	logged     string   // the partition that the first of them writes to
 
-	opening        map[string]openingItem // the items of the first frame, by ID
-	openingRecords map[string]int64       // the log lengths in the first frame, by "BROKER:PARTITION"
+	opening map[string]openingItem // the items of the first frame, by ID
+	logs    map[string]Log         // the latest frame's, by replica ID
 }
 
 // znodeSlot is a znode, or a pattern with the number of its matches that are left out.
@@ -46,7 +48,7 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 	to = max(-1, min(to, len(b.trace.Events)-1))
 	s := &scope{
 		Builder: b, from: max(-1, min(from, to)), to: to, show: show,
-		followed: map[string]bool{}, opening: map[string]openingItem{}, openingRecords: map[string]int64{},
+		followed: map[string]bool{}, opening: map[string]openingItem{}, logs: map[string]Log{},
 	}
 	present := s.presentPartitions()
 	s.partitions = matchPartitions(present, show.Partitions)
@@ -55,6 +57,7 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 	if len(s.nodes) > maxBrokers || len(s.partitions) > maxPartitions {
 		s.drawn = namedOnly(s.partitions, show.Partitions, maxPartitions)
 	}
+	s.findProducers()
 	for _, partition := range s.focus() {
 		s.followed[partition] = true
 	}

@@ -22,7 +22,8 @@ type Show struct {
 	// Details adds "watches", "owners", "versions" or "zxids" to the znodes, or labels the "sessions".
 	// With "addresses", a broker's registration shows its address instead of its epoch.
 	Details []string `yaml:"details" json:"details,omitempty"`
-	// Hide omits "zookeeper", "controller" or "leader-epoch", for a reader who has not met them yet.
+	// Hide omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
+	// them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
 	Hide []string `yaml:"hide" json:"hide,omitempty"`
 	// Panels lists "partition-states", "replica-states", "broker-states", "queue", "election" or
 	// "notifications".

@@ -19,6 +19,8 @@ const (
 	pauseMS = 900
 	// maxLocalStages limits the stages without messages, which a long range has too many of.
 	maxLocalStages = 12
+	// maxStagesWithRecords is the length of a scene from which records get no stages of their own.
+	maxStagesWithRecords = 16
 	// sessionEnd is the local change when a session expires or is closed.
 	sessionEnd = "session end"
 )
@@ -34,13 +36,26 @@ type phase struct {
 func (s *scope) stages(start Frame) []Stage {
 	var stages []Stage
 	var arrows [][]*arrow
-	previous, captions := start, captioner{scope: s, done: s.from}
-	add := func(event int, nowMS int64, traveling []*arrow) {
-		frame := s.frame(event, nowMS)
-		frame.Caption = captions.at(event)
-		if len(traveling) > 0 || !reflect.DeepEqual(frame, previous) {
-			stages, arrows, previous = append(stages, Stage{Frame: frame}), append(arrows, traveling), frame
+	previous, done, captions := start, s.from, captioner{scope: s, done: s.from}
+	addStage := func(event int, nowMS int64, traveling []*arrow) {
+		stage := Stage{Frame: s.frame(event, nowMS), Flows: s.flows(done, event)}
+		stage.Frame.Caption, done = captions.at(event), event
+		if len(traveling) > 0 || len(stage.Flows) > 0 || !reflect.DeepEqual(stage.Frame, previous) {
+			stages, arrows, previous = append(stages, stage), append(arrows, traveling), stage.Frame
 		}
+	}
+	addRecords := func(upTo int) {
+		if len(stages) < maxStagesWithRecords {
+			for _, event := range s.recordStages(done, upTo) {
+				addStage(event, s.timeAt(event), nil)
+			}
+		}
+	}
+	add := func(event int, nowMS int64, traveling []*arrow) {
+		if len(traveling) == 0 { // otherwise the records travel with the messages
+			addRecords(event)
+		}
+		addStage(event, max(nowMS, s.timeAt(done)), traveling)
 	}
 	phases := s.phases()
 	for i, current := range phases {
@@ -56,8 +71,9 @@ func (s *scope) stages(start Frame) []Stage {
 		}
 		settled := s.settle(current.last, end)
 		add(settled, nowMS, current.arrows)
+		addRecords(end)
 		captions.pass(nextMS - nowMS)
-		add(end, nextMS, nil)
+		addStage(end, nextMS, nil)
 	}
 	s.addMessages(start, stages, arrows)
 	return stages

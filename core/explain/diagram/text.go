@@ -25,6 +25,9 @@ func (s Scene) Text() string {
 			route := fmt.Sprintf("%s -> %s %q", m.From, strings.Join(m.To, ", "), m.Text)
 			fmt.Fprintf(&out, "  > %s\n", joinNonEmpty(" ", route, m.Outcome))
 		}
+		for _, flow := range stage.Flows {
+			fmt.Fprintf(&out, "  ~ %s\n", joinNonEmpty(" ", flow.From, "->", flow.To, flow.Kind, flow.Label))
+		}
 		lines := stage.Frame.lines()
 		writeChanges(&out, previous, lines)
 		previous = lines
@@ -53,7 +56,7 @@ func (f Frame) lines() []textLine {
 			if item.Changed {
 				item.Value += " *"
 			}
-			add(item.ID, item.Value, item.Note)
+			add(item.ID, item.Value, item.Note, item.Log.text())
 		}
 	}
 	if f.Caption != "" {
@@ -71,13 +74,16 @@ func (f Frame) lines() []textLine {
 		if node.Session == nil && f.ZooKeeper != nil {
 			session = "no session"
 		}
-		add(node.ID, node.State, node.Status, session)
+		add(node.ID, node.State, node.Status, node.Rack, session)
 		addItems(node.Replicas)
 		addItems(node.Fields)
 		if c := node.Controller; c != nil {
 			add(c.ID, c.Epoch, c.Status)
 			addItems(c.Fields)
 		}
+	}
+	for _, p := range f.Producers {
+		add(p.ID, p.Acks, p.Status, strings.Join(p.Queue, " "), p.Counts)
 	}
 	for _, writes := range f.Writes {
 		add(writes.ID, writes.Text, writes.Node)
@@ -87,4 +93,19 @@ func (f Frame) lines() []textLine {
 		add(panel.ID, string(data))
 	}
 	return lines
+}
+
+// recordMarks follow the label of a record that is not committed.
+var recordMarks = map[string]string{"uncommitted": "?", "lost": "!", "truncated": "-"}
+
+// text returns the records and their summary. The log may be nil.
+func (l *Log) text() string {
+	if l == nil {
+		return ""
+	}
+	var records []string
+	for _, record := range l.Records {
+		records = append(records, record.Label+recordMarks[record.State])
+	}
+	return "[" + strings.Join(records, " ") + "] " + l.Text
 }

@@ -122,10 +122,10 @@ func (d *Disk) remove(tp kafka.TopicPartition) {
 	}
 }
 
-// Dump writes the log end offsets of broker b to the state document.
+// Dump writes the logs of broker b to the state document.
 func (d *Disk) Dump(b kafka.BrokerID, out *state.Changes) {
 	for tp, l := range d.Logs {
-		out.Add(state.Broker(b.String()).Log(tp.String()).Set(l.EndOffset))
+		out.Add(l.Changes(state.Broker(b.String()), tp.String())...)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 )
 
 // This file models a replica's log: appending, truncating and finding where a leader epoch ends.
@@ -94,6 +95,32 @@ func (l *Log) store(stored kafka.StoredBatch) {
 func (l *Log) BatchesFrom(offset int64) []kafka.StoredBatch {
 	i := sort.Search(len(l.batches), func(i int) bool { return l.batches[i].Offset >= offset })
 	return slices.Clone(l.batches[i:])
+}
+
+// tailLength is the number of records that the state document identifies in each log.
+const tailLength = 8
+
+// tail returns the last records, oldest first.
+func (l *Log) tail() (ranges []state.RecordRange) {
+	start, end := l.EndOffset-tailLength, l.EndOffset
+	for i := len(l.batches) - 1; i >= 0 && end > start; i-- {
+		b := l.batches[i]
+		skipped := max(0, start-b.Offset)
+		r := state.RecordRange{Producer: b.Producer, First: b.First + skipped, Records: end - b.Offset - skipped}
+		if len(ranges) > 0 && ranges[0].Producer == r.Producer && ranges[0].First == r.First+r.Records {
+			ranges[0].First, ranges[0].Records = r.First, ranges[0].Records+r.Records
+		} else {
+			ranges = slices.Insert(ranges, 0, r)
+		}
+		end = b.Offset
+	}
+	return ranges
+}
+
+// Changes describes the log of a broker's partition in the state document.
+func (l *Log) Changes(broker state.BrokerPath, partition string) state.Changes {
+	tail := l.tail()
+	return state.Changes{broker.Log(partition).Set(l.EndOffset), broker.Tail(partition).SetIf(len(tail) > 0, tail)}
 }
 
 // Copies returns how many records of a batch the log holds at least once, and at least twice.

@@ -124,7 +124,7 @@ func (b *Broker) stagePartition(p *partition) {
 	name := p.tp.String()
 	b.trace.Stage(p.changes(b.path.Replica(name))...)
 	if l := b.disk.Logs[p.tp]; l != nil {
-		b.trace.Stage(b.path.Log(name).Set(l.EndOffset))
+		b.trace.Stage(l.Changes(b.path, name)...)
 	}
 }
 

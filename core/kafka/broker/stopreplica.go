@@ -80,7 +80,7 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 			return kafka.KAFKA_STORAGE_ERROR
 		}
 		b.disk.remove(x.TopicPartition)
-		b.trace.Stage(b.path.Log(name).Unset())
+		b.trace.Stage(b.path.Log(name).Unset(), b.path.Tail(name).Unset())
 		if !b.disk.HasTopic(x.Topic) {
 			b.setLogConfig(x.Topic, nil)
 		}

@@ -465,6 +465,16 @@ func (p BrokerPath) Log(partition string) Leaf[int64] {
 	return p.Logs().At(partition)
 }
 
+// Tails identifies the last 8 records of each log that has any, oldest first.
+func (p BrokerPath) Tails() Map[Leaf[[]RecordRange]] {
+	return Map[Leaf[[]RecordRange]]{p.child("tail")}
+}
+
+// Tail is the path of one element of Tails.
+func (p BrokerPath) Tail(partition string) Leaf[[]RecordRange] {
+	return p.Tails().At(partition)
+}
+
 // Metadata is the cluster metadata that the broker received in UpdateMetadata requests.
 func (p BrokerPath) Metadata() MetadataCachePath {
 	return MetadataCachePath{p.child("metadata")}
@@ -775,6 +785,7 @@ var leafValues = []any{
 	*new(RequestState),
 	*new(Role),
 	*new(SessionState),
+	*new([]RecordRange),
 	*new([]kafka.BrokerID),
 	*new([]kafka.TopicPartition),
 	*new([]string),

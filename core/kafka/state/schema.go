@@ -174,6 +174,8 @@ type broker struct {
 	Lagging map[string]bool `json:"lagging,omitempty" key:"partition"`
 	// Logs holds the end offset of each log on disk. Logs survive a restart.
 	Logs map[string]int64 `json:"log,omitempty" key:"partition"`
+	// Tails identifies the last 8 records of each log that has any, oldest first.
+	Tails map[string][]RecordRange `json:"tail,omitempty" key:"partition"`
 	// Metadata is the cluster metadata that the broker received in UpdateMetadata requests.
 	Metadata metadataCache `json:"metadata,omitempty"`
 }
@@ -306,6 +308,14 @@ type Leadership struct {
 	ISR             []kafka.BrokerID `json:"isr"`
 	ZkVersion       int32            `json:"zkVersion"`
 	ControllerEpoch int32            `json:"controllerEpoch"`
+}
+
+// RecordRange is a run of records that a producer has numbered consecutively.
+type RecordRange struct {
+	// Producer is empty for records that were appended without a request.
+	Producer string `json:"producer"`
+	First    int64  `json:"first"`
+	Records  int64  `json:"records"`
 }
 
 // ControllerEvent is an entry in a controller's event queue.

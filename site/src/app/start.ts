@@ -33,7 +33,9 @@ export async function mount(layout: () => TemplateResult): Promise<void> {
   followSteps();
   if (!isEmbedded) initPresenterMode();
   // The page has preloaded the font. Rendering before it arrives would make the text jump.
-  await document.fonts.load(`1em ${getComputedStyle(document.body).fontFamily}`).catch(() => undefined);
+  await document.fonts
+    .load(`1em ${getComputedStyle(document.body).fontFamily}`)
+    .catch(() => undefined);
   await startRendering(() => {
     try {
       return layout();

@@ -7,6 +7,7 @@ import type { Scene } from '../gen/diagram.ts';
 import { type Display, Player, type PlayerStep, readingTimeMs } from './player.ts';
 
 class FakeDisplay implements Display {
+  run = [];
   speed = 1;
   playing = false;
   calls: string[] = [];

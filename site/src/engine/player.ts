@@ -34,6 +34,8 @@ export interface PlayerStep {
 /** The part of the cluster diagram that the player drives. */
 export interface Display {
   speed: number;
+  /** The scenes that the current one shares its layout with. */
+  run: readonly Scene[];
   readonly playing: boolean;
   show(scene: Scene): void;
   play(scene: Scene): Promise<boolean>;
@@ -206,6 +208,7 @@ export class Player {
         const scene = this.loadedScene(step) ?? (await this.fetchScene(step));
         if (!scene || generation !== this.generation) return;
         display.speed = this.speed.peek();
+        display.run = this.prebuiltScenes(step);
         if (animate) {
           this.phase.value = 'animating';
           await display.play(scene);
@@ -222,6 +225,12 @@ export class Player {
       this.pause();
       this.onError?.(error);
     }
+  }
+
+  /** Returns the scenes of a step's run, unless they are fetched one by one. */
+  private prebuiltScenes({ run }: PlayerStep): Scene[] {
+    const scenes = this.steps.peek().flatMap((step) => (step.run === run ? step.scene : []));
+    return scenes.every((scene) => typeof scene !== 'function') ? scenes : [];
   }
 
   private loadedScene(step: PlayerStep): Scene | undefined {

@@ -21,7 +21,21 @@ export interface Scene {
  */
 export interface Stage {
   messages?: Message[];
+  flows?: Flow[];
   frame: Frame;
+}
+
+/** Flow is routine data traffic, which is drawn only while it moves. */
+export interface Flow {
+  /**
+   * `kind` is "write" from a producer to a broker, "fetch" from a leader to a follower, or
+   * "acknowledgment" from a broker to a producer.
+   */
+  kind: 'write' | 'fetch' | 'acknowledgment';
+  from: string;
+  to: string;
+  /** `label` is that of the record, or a count such as "×12". An acknowledgment has none. */
+  label?: string;
 }
 
 /** Message is a request, a response or a watch event, or a batch of them. */
@@ -34,6 +48,8 @@ export interface Message {
   to: string[];
   /** such as "create /controller" or "LeaderAndIsr: leader is 0" */
   text: string;
+  /** `znode` is the ID of the znode that the message is about, if the scene shows it. */
+  znode?: string;
   /**
    * `number` is the position in causal order, from 1. Concurrent messages share a number. It is 0
    * if the order is obvious.
@@ -58,6 +74,7 @@ export interface Frame {
   operator?: string;
   /** `nodes` is in display order and has the same members in every frame of a scene. */
   nodes?: Node[];
+  producers?: Producer[];
   writes?: Writes[];
   panels?: Panel[];
 }
@@ -83,13 +100,59 @@ export interface Item {
   note?: string;
   /**
    * `style` is "absent" for a missing znode or a replica without a role, and "problem" for a value
-   * that is stale or has failed. The text always says the same.
+   * that is stale or has failed, such as a leader that has been replaced. The text always says the same.
    */
   style?: 'leader' | 'follower' | 'absent' | 'problem';
+  /** `watch` is "set" on a znode that is being watched, and "used" once the scene has fired its watches. */
+  watch?: 'set' | 'used';
+  /** `log` is the end of a replica's log, if the scene follows its partition. */
+  log?: Log;
   /** `changed` reports whether the item differs from the start of the scene. */
   changed?: boolean;
   /** `path` locates the value in the state document, for inspecting it. */
   path?: string[];
+}
+
+/** Log is the end of a replica's log. */
+export interface Log {
+  /** `start` is the offset of the first of Records. */
+  start: number;
+  records?: Record[];
+  /** `highWatermark` is the offset of the first uncommitted record. It is -1 except on a leader. */
+  highWatermark: number;
+  /** such as "6 committed · 2 uncommitted" */
+  text: string;
+}
+
+/** Record is a record in a log. It has the same label on every replica. */
+export interface Record {
+  label: string;
+  /**
+   * `state` is "lost" if the record was acknowledged but the elected leader lacks it, "truncated" if
+   * the scene has removed it, and "stored" on a broker that is not serving the partition.
+   */
+  state: 'committed' | 'uncommitted' | 'lost' | 'truncated' | 'stored';
+}
+
+/** Producer is an application that keeps writing to a partition. */
+export interface Producer {
+  /** "producer:NAME" */
+  id: string;
+  title: string;
+  /** such as "acks=all" */
+  acks: string;
+  /** `node` is the ID of the leader in its cached metadata. It is empty if there is none. */
+  node?: string;
+  state: 'writing' | 'waiting' | 'stopped';
+  /** such as "waiting for 7 s · broker 0 is unreachable" */
+  status: string;
+  /** `queue` holds the labels of the newest records that have no result yet, and Pending counts all. */
+  queue?: string[];
+  pending?: number;
+  /** such as "6 acknowledged · 0 lost" */
+  counts: string;
+  /** `hasLosses` reports whether any record has been lost or has failed. */
+  hasLosses?: boolean;
 }
 
 /** Node is a broker or a standalone ZooKeeper client. */
@@ -101,6 +164,12 @@ export interface Node {
   state: 'up' | 'down' | 'paused' | 'remote';
   /** such as "crashed", "restarted" or "shutting down" */
   status?: string;
+  /** such as "rack a" */
+  rack?: string;
+  /** `isolated` reports whether the broker can reach only clients. */
+  isolated?: boolean;
+  /** `cutFrom` holds the IDs of the single brokers that it cannot reach. */
+  cutFrom?: string[];
   /** `session` is absent if the node has no ZooKeeper session. */
   session?: Session;
   /** `replicas` holds the replicas of the partitions that the step shows. */
@@ -124,6 +193,8 @@ export interface Session {
    */
   text?: string;
   seconds?: number;
+  /** `timeout` is the number of seconds from which the countdown started. */
+  timeout?: number;
 }
 
 /** Controller is the controller inside a broker. */
@@ -319,7 +390,10 @@ export interface Show {
    * With "addresses", a broker's registration shows its address instead of its epoch.
    */
   details?: string[];
-  /** `hide` omits "zookeeper", "controller" or "leader-epoch", for a reader who has not met them yet. */
+  /**
+   * `hide` omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
+   * them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
+   */
   hide?: string[];
   /**
    * `panels` lists "partition-states", "replica-states", "broker-states", "queue", "election" or

@@ -164,6 +164,8 @@ export interface Broker {
   lagging?: Record<string, boolean>;
   /** `log` holds the end offset of each log on disk. Logs survive a restart. */
   log?: Record<string, number>;
+  /** `tail` identifies the last 8 records of each log that has any, oldest first. */
+  tail?: Record<string, RecordRange[]>;
   /** `metadata` is the cluster metadata that the broker received in UpdateMetadata requests. */
   metadata?: MetadataCache;
 }
@@ -291,6 +293,14 @@ export interface Leadership {
   isr: number[];
   zkVersion: number;
   controllerEpoch: number;
+}
+
+/** RecordRange is a run of records that a producer has numbered consecutively. */
+export interface RecordRange {
+  /** `producer` is empty for records that were appended without a request. */
+  producer: string;
+  first: number;
+  records: number;
 }
 
 /** ControllerEvent is an entry in a controller's event queue. */

@@ -122,7 +122,7 @@ export function openMenu(selection: Selection, anchor: SVGElement): void {
     openPopover(anchor, selection.node.title, () => nodeMenu(selection.node));
   } else if (selection.kind === 'message') {
     openPopover(anchor, selection.message.text, messageMenu(selection.message));
-  } else {
+  } else if (selection.kind === 'item') {
     openPopover(anchor, selection.item.label, itemMenu(selection.item));
   }
   player.display?.finish();

@@ -6,7 +6,7 @@ import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { type Annotations, drawAnnotations, placeAnnotations } from './annotations.ts';
 import { drawScene } from './draw.ts';
 import { ease, type Size } from './geometry.ts';
-import { type Layout, layoutScene } from './layout.ts';
+import { type Layout, layoutScene, type Room, roomFor } from './layout.ts';
 import type { SelectHandler } from './part.ts';
 import { LEAD_IN_MS, momentAt, type StageTiming, scheduleStages } from './timeline.ts';
 
@@ -18,6 +18,9 @@ const DESIGN_SIZE: Size = { width: 976, height: 650 };
 /** The height to aim for when the diagram sets its own. */
 const CONTENT_HEIGHT = 470;
 
+/** On a phone, the window's height less this is available. The rest is for the header and controls. */
+const CHROME_HEIGHT = 130;
+
 /** A longer gap between animation frames, as in a hidden tab, does not advance the animation. */
 const MAX_FRAME_MS = 250;
 
@@ -27,11 +30,21 @@ export class Diagram {
   /** The playback rate; 1 is normal. At 0 the animation is paused. */
   speed = 1;
 
+  /**
+   * The scenes of the current run, if they are known in advance. The brokers then have the same place
+   * in all of them. Otherwise they stay where the previous scene had them, if there is room.
+   */
+  run: readonly Scene[] = [];
+
   #sizing: 'fill' | 'content' = 'fill';
   #onSelect: SelectHandler | undefined;
   #annotations: Annotations | undefined;
   #scene: Scene | undefined;
   #layout: Layout | undefined;
+  /** The positions that the next scene inherits, and what they were measured for. */
+  #shared: { room: Room; size: string; first: Scene | undefined } | undefined;
+  /** The time in ms for which scenes have been playing. */
+  #clock = 0;
   #timings: StageTiming[] = [];
   #scale = 1;
   /** The position in the animation, from 0 to 1. */
@@ -44,7 +57,10 @@ export class Diagram {
     this.element.className = 'cluster-diagram';
     // Drawing can change the element's height, which must not happen inside the observer.
     new ResizeObserver(() => requestAnimationFrame(() => this.arrange())).observe(this.element);
-    document.fonts.addEventListener('loadingdone', () => this.arrange());
+    document.fonts.addEventListener('loadingdone', () => {
+      this.#shared = undefined;
+      this.arrange();
+    });
   }
 
   /** "fill" takes the parent's height and scales up on large screens; "content" sets its own. */
@@ -117,6 +133,7 @@ export class Diagram {
   #requestFrame(previous?: number): void {
     this.#frameRequest = requestAnimationFrame((now) => {
       const elapsed = Math.min(now - (previous ?? now), MAX_FRAME_MS);
+      this.#clock += elapsed * this.speed;
       this.#fraction += (elapsed * this.speed) / this.duration;
       if (this.#fraction >= 1) return this.finish();
       this.#draw();
@@ -133,10 +150,27 @@ export class Diagram {
     const height = fills ? this.element.clientHeight : CONTENT_HEIGHT;
     const scale = Math.max(1, Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height));
     this.#scale = scale;
-    this.#layout = layoutScene(this.#scene, { width: width / scale, height: height / scale });
+    const available = { width: width / scale, height: height / scale };
+    this.#layout = this.#layOut(
+      this.#scene,
+      available,
+      fills ? available.height : innerHeight - CHROME_HEIGHT,
+    );
     this.#timings = scheduleStages(this.#scene, this.#layout);
     this.#draw();
     this.#revealSubject();
+  }
+
+  #layOut(scene: Scene, available: Size, maxHeight: number): Layout {
+    const size = `${available.width}x${available.height}`;
+    const first = this.run.includes(scene) ? this.run[0] : undefined;
+    if (this.#shared?.size !== size || this.#shared.first !== first) {
+      this.#shared = { room: roomFor(first ? [...this.run] : [scene], available), size, first };
+    }
+    const layout = layoutScene(scene, available, this.#shared.room, maxHeight);
+    const { metrics, nodesTop, producersTop } = layout;
+    if (!first) this.#shared.room = { metrics, nodesTop, producersTop };
+    return layout;
   }
 
   /** Scrolls a cluster that is wider than the element to the first emphasized part. */
@@ -161,7 +195,7 @@ export class Diagram {
       width=${layout.width * this.#scale}
       height=${layout.height * this.#scale}
     >
-      ${drawScene(scene, layout, momentAt(this.#timings, time), nodesTop, options)}
+      ${drawScene(scene, layout, momentAt(this.#timings, time), nodesTop, this.#clock, options)}
     </svg>`;
     render([picture, drawAnnotations(this.#annotations)], this.element);
     placeAnnotations(this.element);

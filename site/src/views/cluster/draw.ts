@@ -10,12 +10,16 @@ import { type DrawOptions, part } from './part.ts';
 import { countdown, drawSessionLabel, drawSessionLine } from './sessions.ts';
 import type { Moment } from './timeline.ts';
 
-/** `nodesTop` differs from the layout's while the brokers slide in from the previous scene. */
+/**
+ * `nodesTop` differs from the layout's while the brokers slide in from the previous scene. `clock`
+ * drives the heartbeats, which continue from one scene to the next.
+ */
 export function drawScene(
   scene: Scene,
   layout: Layout,
   { stage, travel, change }: Moment,
   nodesTop: number,
+  clock: number,
   options: DrawOptions,
 ): SVGTemplateResult {
   const frames = framesOf(scene);
@@ -38,7 +42,7 @@ export function drawScene(
     const session = frame.nodes?.[i]?.session;
     if (!session) return [];
     const elapsed = travel * countdown(session, after.nodes?.[i]?.session);
-    const seconds = Math.round((session.seconds ?? 0) - elapsed);
+    const seconds = (session.seconds ?? 0) - elapsed;
     return { placed: { ...placed, bottom: nodesTop }, session: { ...session, seconds } };
   });
 
@@ -51,15 +55,17 @@ export function drawScene(
   });
 
   return svg`
-    ${sessions.map(({ placed, session }) => drawSessionLine(placed, session))}
     ${perFrame(() => layout.header.draw(frame, options))}
-    <g transform="translate(0 ${nodesTop})">
-      ${perFrame(() => layout.nodes.draw(frame.nodes ?? [], options))}
-      ${perFrame(() => layout.writes.draw(frame.writes ?? [], options))}
-      ${panels} ${arrows(layout.brokerMessages)} ${labels(layout.brokerMessages)}
-    </g>
     <g transform="translate(0 ${layout.header.height})">
       ${perFrame(() => frame.zookeeper && layout.zookeeper.draw(frame.zookeeper, options))}
+    </g>
+    ${sessions.map(({ placed, session }) => drawSessionLine(placed, session, clock))}
+    <g transform="translate(0 ${nodesTop})">
+      ${perFrame(() => layout.nodes.draw(frame.nodes ?? [], options))}
+      ${perFrame(() => layout.producers.draw(frame.producers ?? [], options))}
+      ${perFrame(() => layout.writes.draw(frame.writes ?? [], options))}
+      ${panels} ${arrows(layout.brokerMessages)} ${labels(layout.brokerMessages)}
+      ${travel < 1 ? layout.producers.drawFlows(scene.stages?.[stage]?.flows ?? [], travel) : nothing}
     </g>
     ${arrows(layout.upperMessages)}
     ${sessions.map(({ placed, session }) => drawSessionLabel(placed, session, options))}

@@ -2,12 +2,15 @@
 
 import { nothing, type SVGTemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { Eye, EyeOff } from 'lucide';
 import type { Item } from '../../gen/diagram.ts';
 import type { Point, Rect } from './geometry.ts';
+import { ICON_ROOM, icon } from './icons.ts';
 import type { Metrics } from './metrics.ts';
 import { type DrawOptions, part } from './part.ts';
+import { drawLog, endOf, logHeight } from './records.ts';
 import { box, text } from './shapes.ts';
-import { type TextBlock, wrap } from './text.ts';
+import { lineHeight, type TextBlock, wrap } from './text.ts';
 
 /** Groups the things in a scene's frames by ID, in order of first appearance. */
 export function versionsByID<T extends { id: string }>(frames: (T[] | undefined)[]): T[][] {
@@ -17,6 +20,9 @@ export function versionsByID<T extends { id: string }>(frames: (T[] | undefined)
   }
   return [...versions.values()];
 }
+
+/** The least space between a label and the value beside it. */
+const LABEL_GAP = 10;
 
 interface ItemText {
   label: TextBlock;
@@ -38,9 +44,16 @@ function wrapItem(item: Item, width: number, metrics: Metrics): ItemText {
   const label = wrap(item.label, { size: isZnode ? 14 : metrics.text, mono: isZnode }, inner);
   const bold = kindOf(item) === 'replica' ? isLeader : item.style !== 'absent';
   const valueFont = { size: isZnode ? metrics.value : metrics.text, bold };
-  const value = wrap(isLeader ? `★ ${item.value}` : item.value, valueFont, inner);
-  const note = wrap(item.note ?? '', { size: 14 }, inner);
-  const inline = !isZnode && label.width + value.width + 8 <= inner;
+  const valueText = isLeader ? `★ ${item.value}` : item.value;
+  const fitsBesideLabel = (block: TextBlock): boolean =>
+    label.width + block.width + LABEL_GAP <= inner;
+  // A replica that leaves the ISR should not grow by a line.
+  const joined = wrap(`${valueText} · ${item.note}`, valueFont);
+  const joins = kindOf(item) === 'replica' && Boolean(item.note) && fitsBesideLabel(joined);
+  const value = joins ? joined : wrap(valueText, valueFont, inner);
+  const noteIndent = item.watch ? ICON_ROOM : 0;
+  const note = wrap(joins ? '' : (item.note ?? ''), { size: 14 }, inner - noteIndent);
+  const inline = fitsBesideLabel(value);
   const main = inline ? Math.max(label.height, value.height) : label.height + value.height;
   return { label, value, note, inline, height: main + note.height };
 }
@@ -49,9 +62,18 @@ function wrapItem(item: Item, width: number, metrics: Metrics): ItemText {
 export function naturalWidth(versions: Item[], metrics: Metrics): number {
   const widths = versions.flatMap((item) => {
     const { label, value, note } = wrapItem(item, Infinity, metrics);
-    return [label.width, value.width, note.width];
+    return [label.width, value.width, note.width + (item.watch ? ICON_ROOM : 0)];
   });
   return Math.max(...widths) + 2 * metrics.padding;
+}
+
+/** Returns the width that a card needs to show every value of an item beside its label. */
+export function inlineWidth(versions: Item[], metrics: Metrics): number {
+  const widths = versions.map((item) => {
+    const { label, value } = wrapItem(item, Infinity, metrics);
+    return label.width + value.width + LABEL_GAP + 2 * metrics.padding;
+  });
+  return Math.max(naturalWidth(versions, metrics), ...widths);
 }
 
 /** Returns the height that a card needs for every version of an item. */
@@ -63,7 +85,7 @@ export function itemHeight(versions: Item[], width: number, metrics: Metrics): n
 /** The rectangles of a set of cards, by item ID. */
 export type Slots = Map<string, Rect>;
 
-/** Stacks cards downward from `at`. `bottom` includes the gap after the last one. */
+/** Stacks cards, and the logs below them, downward from `at`. `bottom` includes the gap after the last one. */
 export function stackItems(
   items: Item[][],
   at: Point,
@@ -75,7 +97,8 @@ export function stackItems(
   for (const versions of items) {
     const height = itemHeight(versions, width, metrics);
     slots.set(versions[0]!.id, { x: at.x, y, width, height });
-    y += height + metrics.gap;
+    const logs = versions.map(({ log }) => (log ? logHeight(log, width) : 0));
+    y += height + Math.max(...logs) + metrics.gap;
   }
   return { slots, bottom: y };
 }
@@ -91,14 +114,26 @@ function drawItem(
   const top = rect.y + (rect.height - height) / 2;
   const x = inline ? rect.x + rect.width - metrics.padding : left;
   const anchor = inline ? 'end' : 'start';
+  const noteTop = top + height - note.height;
+  const eye = { x: left, y: noteTop + lineHeight(note.font) / 2 };
   const className = `cluster-item is-${item.style ?? 'plain'} ${item.changed ? 'is-changed' : ''}`;
   return part({ id: item.id, className, selection: { kind: 'item', item } }, options, [
     // A new key recreates the element, which restarts its CSS animation.
     item.changed ? keyed(item.value + item.note, box(rect, 8, 'cluster-flash')) : nothing,
     box(rect, 8, 'cluster-box'),
-    text(label, { x: left, y: top }, 'start', 'cluster-secondary'),
+    text(
+      label,
+      { x: left, y: inline ? top + (height - note.height - label.height) / 2 : top },
+      'start',
+      'cluster-secondary',
+    ),
     text(value, { x, y: inline ? top : top + label.height }, anchor),
-    text(note, { x, y: top + height - note.height }, anchor, 'cluster-secondary'),
+    item.watch
+      ? icon(item.watch === 'set' ? Eye : EyeOff, eye, `cluster-watch is-${item.watch}`)
+      : nothing,
+    item.watch
+      ? text(note, { x: left + ICON_ROOM, y: noteTop }, 'start', `cluster-watch is-${item.watch}`)
+      : text(note, { x, y: noteTop }, anchor, 'cluster-secondary'),
   ]);
 }
 
@@ -109,4 +144,14 @@ export function drawItems(
   options: DrawOptions,
 ): SVGTemplateResult[] {
   return (items ?? []).map((item) => drawItem(item, slots.get(item.id)!, metrics, options));
+}
+
+/** Draws the logs of a broker's replicas. `peers` holds the replicas of all brokers. */
+export function drawLogs(replicas: Item[], peers: Item[], slots: Slots): unknown {
+  return replicas.map(({ id, label, log }) => {
+    if (!log) return nothing;
+    const ends = peers.flatMap((peer) => (peer.label === label && peer.log ? endOf(peer.log) : []));
+    const slot = slots.get(id)!;
+    return drawLog(log, Math.max(...ends), slot, slot.y + slot.height);
+  });
 }

@@ -1,15 +1,17 @@
-// Arranges a scene from top to bottom: header, ZooKeeper, brokers, producers' writes and panels.
-// Every part gets room for its contents in all frames, so nothing shifts during an animation.
+// Arranges a scene from top to bottom: header, ZooKeeper, brokers, producers and panels. Every part
+// gets room for its contents in all frames, so nothing shifts during an animation. The scenes of a
+// run agree on a `Room`, so that the brokers and producers also stay put from step to step.
 
 import type { Frame, Message, Scene } from '../../gen/diagram.ts';
 import { routeBrokerLinks } from './broker-links.ts';
-import type { Point, Size } from './geometry.ts';
+import type { Point, Size, Span } from './geometry.ts';
 import { type HeaderLayout, layoutHeader, layoutHeaderAboveNodes } from './header.ts';
 import { versionsByID } from './items.ts';
 import type { PlacedMessage } from './messages.ts';
 import { compact, type Metrics, narrow, roomy, tight } from './metrics.ts';
 import { layoutNodes, type NodesLayout } from './nodes.ts';
 import { layoutPanel, type PanelLayout } from './panels/panel.ts';
+import { LINK_HEIGHT, layoutProducers, type ProducersLayout } from './producers.ts';
 import type { PlacedSession } from './sessions.ts';
 import { layoutWrites, type WritesLayout } from './writes.ts';
 import { layoutZooKeeper, type ZooKeeperLayout } from './zookeeper.ts';
@@ -21,19 +23,33 @@ const TIGHT_COLUMN_WIDTH = 94;
 const NARROW_COLUMN_WIDTH = 180;
 const ROOMY_COLUMN_WIDTH = 240;
 
-/** The brokers stay at this share of the height unless the scene needs the room. */
+/** The brokers are at this share of the height, or somewhat lower if little is below them. */
 const NODES_TOP = 0.43;
 
-export interface Layout extends Size {
+/** The share of the width that a producer takes beside a panel. */
+const PRODUCER_SHARE = 0.29;
+const MIN_WIDTH_BESIDE_PANEL = 860;
+
+/** The positions and the type size that consecutive scenes share. */
+export interface Room {
+  metrics: Metrics;
+  nodesTop: number;
+  /** Relative to `nodesTop`. */
+  producersTop: number;
+}
+
+export interface Layout extends Size, Room {
+  /** The least `nodesTop` that the scene needs. */
+  minNodesTop: number;
   header: HeaderLayout;
   zookeeper: ZooKeeperLayout;
   sessions: PlacedSession[];
   /** The messages from and to ZooKeeper and the operator. */
   upperMessages: PlacedMessage[];
-  /** The y coordinate of the nodes. The remaining fields are relative to it. */
-  nodesTop: number;
+  /** This and the remaining fields are relative to `nodesTop`. */
   nodes: NodesLayout;
   brokerMessages: PlacedMessage[];
+  producers: ProducersLayout;
   writes: WritesLayout;
   panels: { id: string; at: Point; layout: PanelLayout }[];
 }
@@ -50,70 +66,142 @@ function linkOf({ from, to }: Message, hasZooKeeper: boolean) {
   return involves('zookeeper') ? 'node-zookeeper' : 'broker-broker';
 }
 
-function layoutWith(scene: Scene, available: Size, metrics: Metrics): Layout {
+/** Lays out what is below the brokers and their messages, which end at `top`. */
+function layoutLower(frames: Frame[], nodes: NodesLayout, top: number, span: Span, room: Room) {
+  const { metrics } = room;
+  const cards = versionsByID(frames.map((frame) => frame.producers));
+  const pills = versionsByID(frames.map((frame) => frame.writes));
+  const panelVersions = versionsByID(frames.map((frame) => frame.panels));
+  const producersTop = cards.length
+    ? Math.max(room.producersTop, nodes.height + LINK_HEIGHT, top + metrics.padding)
+    : 0;
+  const arrange = (producerWidth: number) => {
+    const isBeside = producerWidth < span.width;
+    const producerSpan = { x: span.x, width: producerWidth };
+    const producers = layoutProducers(cards, nodes, producersTop, producerSpan, metrics);
+    const writes = layoutWrites(pills, nodes, Math.max(top, producers.bottom), span, metrics);
+    const indent = isBeside ? producerWidth + 2 * metrics.padding : 0;
+    let y = isBeside ? producersTop : writes.bottom + metrics.padding + 4;
+    const panels = panelVersions.map((versions) => {
+      const layout = layoutPanel(versions, span.width - indent);
+      const at = { x: span.x + indent, y };
+      y += layout.height + metrics.padding;
+      return { id: versions[0]!.id, at, layout };
+    });
+    const height = Math.max(y, writes.bottom + metrics.padding);
+    return { producers, writes, panels, producersTop, height };
+  };
+  const stacked = arrange(span.width);
+  const canShareRow = cards.length === 1 && panelVersions.length > 0 && pills.length === 0;
+  if (!canShareRow || span.width < MIN_WIDTH_BESIDE_PANEL) return stacked;
+  const beside = arrange(span.width * PRODUCER_SHARE);
+  return beside.height < stacked.height ? beside : stacked;
+}
+
+/** Takes the room's positions as minimums. */
+function layoutWith(scene: Scene, width: number, room: Room): Layout {
+  const { metrics } = room;
   const frames = framesOf(scene);
   const messages = (scene.stages ?? []).flatMap((stage) => stage.messages ?? []);
   const hasZooKeeper = scene.start.zookeeper !== undefined;
   const on = (link: ReturnType<typeof linkOf>) =>
     messages.filter((m) => linkOf(m, hasZooKeeper) === link);
   const margin = metrics === narrow ? 8 : 24;
-  const span = { x: margin, width: available.width - 2 * margin };
+  const span = { x: margin, width: width - 2 * margin };
 
   const nodeVersions = versionsByID(frames.map((frame) => frame.nodes));
   const nodes =
-    available.width < nodeVersions.length * TIGHT_COLUMN_WIDTH
-      ? layoutNodes(nodeVersions, { x: 1, width: available.width - 2 }, tight)
+    width < nodeVersions.length * TIGHT_COLUMN_WIDTH
+      ? layoutNodes(nodeVersions, { x: 1, width: width - 2 }, tight)
       : layoutNodes(nodeVersions, span, metrics);
   const { endpoints } = nodes;
   const brokerLinks = routeBrokerLinks(on('broker-broker'), endpoints, nodes.height, span, metrics);
-  const cards = versionsByID(frames.map((frame) => frame.writes));
-  const writes = layoutWrites(cards, nodes, brokerLinks.bottom, span, metrics);
-  let lowerHeight = writes.bottom + metrics.padding + 4;
-  const panels = versionsByID(frames.map((frame) => frame.panels)).map((versions) => {
-    const layout = layoutPanel(versions, span.width);
-    const at = { x: span.x, y: lowerHeight };
-    lowerHeight += layout.height + metrics.padding;
-    return { id: versions[0]!.id, at, layout };
-  });
+  const lower = layoutLower(frames, nodes, brokerLinks.bottom, span, room);
 
   const header = hasZooKeeper
     ? layoutHeader(frames, on('operator'), span, metrics)
     : layoutHeaderAboveNodes(frames, span, metrics);
   const zookeeperVersions = frames.flatMap((frame) => frame.zookeeper ?? []);
-  const zookeeper = layoutZooKeeper(zookeeperVersions, span, metrics);
+  const zookeeper = layoutZooKeeper(zookeeperVersions, endpoints, span, metrics);
   const links = routeZooKeeperLinks(on('node-zookeeper'), nodeVersions, endpoints, span, metrics);
   const linksTop = header.height + zookeeper.height;
-  const nodesTop = Math.max(
-    linksTop + links.minHeight,
-    Math.floor(Math.min(available.height * NODES_TOP, available.height - lowerHeight)),
+  const minNodesTop = linksTop + links.minHeight;
+  const nodesTop = Math.max(minNodesTop, room.nodesTop);
+  const znodes = new Map(
+    [...zookeeper.slots].map(([id, slot]) => [id, { ...slot, y: slot.y + header.height }]),
   );
-  const placed = links.place(linksTop, nodesTop);
+  const placed = links.place(linksTop, nodesTop, znodes);
   return {
-    width: available.width,
-    height: nodesTop + lowerHeight,
+    ...lower,
+    width,
+    height: nodesTop + lower.height,
+    metrics,
     header,
     zookeeper,
     sessions: hasZooKeeper ? placed.sessions : [],
     upperMessages: [...header.route(endpoints, nodesTop), ...placed.messages],
+    minNodesTop,
     nodesTop,
     nodes,
     brokerMessages: brokerLinks.messages,
-    writes,
-    panels,
   };
 }
 
+function columnsOf(scene: Scene): number {
+  return Math.max(3, scene.start.nodes?.length ?? 0);
+}
+
+function widened(scene: Scene, available: Size): Size {
+  return { ...available, width: Math.max(available.width, columnsOf(scene) * MIN_COLUMN_WIDTH) };
+}
+
+/** Returns the room that suits all of the scenes, with the largest type in which they fit. */
+export function roomFor(scenes: Scene[], available: Size): Room {
+  const size = widened(scenes[0]!, available);
+  const measure = (metrics: Metrics) => {
+    const layouts = scenes.map((s) =>
+      layoutWith(s, size.width, { metrics, nodesTop: 0, producersTop: 0 }),
+    );
+    const most = (of: (layout: Layout) => number): number => Math.max(...layouts.map(of));
+    const lower = most(({ height, nodesTop }) => height - nodesTop);
+    const spare = size.height - lower;
+    const preferred = Math.floor(Math.min(spare, Math.max(size.height, 1.4 * spare) * NODES_TOP));
+    const nodesTop = Math.max(
+      preferred,
+      most(({ minNodesTop }) => minNodesTop),
+    );
+    const room = { metrics, nodesTop, producersTop: most(({ producersTop }) => producersTop) };
+    return { room, fits: nodesTop + lower <= size.height };
+  };
+  const columnWidth = size.width / columnsOf(scenes[0]!);
+  if (columnWidth < NARROW_COLUMN_WIDTH) return measure(narrow).room;
+  const large = columnWidth >= ROOMY_COLUMN_WIDTH ? measure(roomy) : undefined;
+  return large?.fits ? large.room : measure(compact).room;
+}
+
 /**
- * Lays out a scene in the largest type that fits. The result is larger than `available` if the
- * scene does not fit even at 14 px.
+ * Lays out a scene in a room that it shares with others. If it is then taller than `maxHeight`, it
+ * moves the producers and, as a last resort, the brokers. The result is still too tall if the scene
+ * does not fit even at 14 px.
  */
-export function layoutScene(scene: Scene, available: Size): Layout {
-  const columns = Math.max(3, scene.start.nodes?.length ?? 0);
-  const size = { ...available, width: Math.max(available.width, columns * MIN_COLUMN_WIDTH) };
-  if (size.width < columns * NARROW_COLUMN_WIDTH) return layoutWith(scene, size, narrow);
-  if (size.width >= columns * ROOMY_COLUMN_WIDTH) {
-    const layout = layoutWith(scene, size, roomy);
-    if (layout.height <= size.height) return layout;
+export function layoutScene(
+  scene: Scene,
+  available: Size,
+  shared?: Room,
+  maxHeight = available.height,
+): Layout {
+  const size = widened(scene, available);
+  const isNarrow = size.width / columnsOf(scene) < NARROW_COLUMN_WIDTH;
+  if (shared && isNarrow === (shared.metrics === narrow)) {
+    for (const room of [shared, { ...shared, producersTop: 0 }]) {
+      const layout = layoutWith(scene, size.width, room);
+      if (layout.height <= maxHeight) return layout;
+    }
   }
-  return layoutWith(scene, size, compact);
+  const own = roomFor([scene], available);
+  const layout = layoutWith(scene, size.width, own);
+  if (!shared) return layout;
+  // The brokers move no farther than they have to.
+  const nodesTop = Math.min(shared.nodesTop, layout.nodesTop + maxHeight - layout.height);
+  return layoutWith(scene, size.width, { ...own, nodesTop });
 }

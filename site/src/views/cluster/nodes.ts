@@ -1,16 +1,21 @@
 // Lays out and draws the row of brokers, each with its replicas and, if it has one, the controller.
 
 import { nothing, svg } from 'lit-html';
+import { Crown, Server, ServerOff } from 'lucide';
 import type { Controller, Item, Node } from '../../gen/diagram.ts';
-import type { Rect, Span } from './geometry.ts';
-import { drawItems, stackItems, versionsByID } from './items.ts';
+import { center, type Point, type Rect, type Span } from './geometry.ts';
+import { ICON_ROOM, icon } from './icons.ts';
+import { drawItems, drawLogs, stackItems, versionsByID } from './items.ts';
 import { type Metrics, tight } from './metrics.ts';
 import { type DrawOptions, part } from './part.ts';
+import { BLOCK_HEIGHT } from './records.ts';
 import { box, text } from './shapes.ts';
-import { type Font, textWidth, wrap } from './text.ts';
+import { type Font, lineHeight, textWidth, wrap } from './text.ts';
 
 const MAX_NODE_WIDTH = 340;
-const CROWN_WIDTH = 26;
+/** A narrower box has no room for an icon. */
+const MIN_WIDTH_FOR_ICON = 140;
+const BARRIER_MARGIN = 8;
 
 /** Nodes whose heights differ by less than this are drawn equally tall. */
 const SIMILAR_HEIGHT = 76;
@@ -38,7 +43,7 @@ function inset({ x, width }: Span, by: number): Span {
 
 function layoutController(versions: Controller[], span: Span, y: number, metrics: Metrics) {
   const inner = inset(span, metrics.padding);
-  const crownWidth = inner.width >= 140 ? CROWN_WIDTH : 0;
+  const crownWidth = inner.width >= MIN_WIDTH_FOR_ICON ? ICON_ROOM : 0;
   const headingOf = ({ title, epoch, status }: Controller) =>
     heading(
       title,
@@ -57,8 +62,7 @@ function layoutController(versions: Controller[], span: Span, y: number, metrics
     metrics,
   );
   const rect = { ...span, y, height: bottom + 2 - y };
-  const crown = svg`<path class="cluster-crown" transform="translate(${inner.x} ${top + 2})"
-    d="M2 15 0 3l6 4 4-7 4 7 6-4-2 12z" />`;
+  const crown = icon(Crown, { x: inner.x, y: top + lineHeight({ size: metrics.text }) / 2 });
   const draw = (controller: Controller, options: DrawOptions) => {
     const className = `cluster-controller ${controller.stale ? 'is-stale' : ''}`;
     return [
@@ -84,7 +88,34 @@ function layoutController(versions: Controller[], span: Span, y: number, metrics
 function nodeHeading(node: Node, span: Span, metrics: Metrics) {
   const font = { size: metrics.text, bold: true };
   const inner = inset(span, metrics.padding + 3);
-  return heading(node.title, metrics.title, node.status ?? '', font, inner);
+  const indent = inner.width >= MIN_WIDTH_FOR_ICON && node.id.startsWith('broker:') ? ICON_ROOM : 0;
+  const rest = { x: inner.x + indent, width: inner.width - indent };
+  const title = heading(node.title, metrics.title, node.status ?? '', font, rest);
+  const rack = wrap(node.rack ?? '', { size: 14 }, rest.width);
+  return {
+    height: title.height + rack.height,
+    draw(y: number) {
+      const at = { x: inner.x, y: y + lineHeight({ size: metrics.title }) / 2 };
+      return [
+        indent ? icon(node.state === 'down' ? ServerOff : Server, at) : nothing,
+        title.draw(y, 'cluster-status'),
+        text(rack, { x: rest.x, y: y + title.height }, 'start', 'cluster-secondary'),
+      ];
+    },
+  };
+}
+
+/** Draws the network partitions around a broker. An isolated one is open only toward its clients. */
+function drawBarriers(node: Node, rect: Rect, margin: number, endpoints: Map<string, Endpoint>) {
+  const [left, right] = [rect.x - margin, rect.x + rect.width + margin];
+  const [top, bottom] = [-BARRIER_MARGIN, rect.height + BARRIER_MARGIN];
+  const sides = (node.cutFrom ?? []).map((id) =>
+    (endpoints.get(id)?.node.x ?? 0) < rect.x ? left : right,
+  );
+  const path = node.isolated
+    ? `M${left} ${bottom}V${top}H${right}V${bottom}`
+    : [...new Set(sides)].map((x) => `M${x} ${top}V${bottom}`).join('');
+  return path ? svg`<path class="cluster-barrier" d=${path} />` : nothing;
 }
 
 function itemsOf(node: Node): Item[] {
@@ -105,19 +136,24 @@ function layoutNode(versions: Node[], span: Span, metrics: Metrics) {
   const controller = controllers[0] && layoutController(controllers, inner, bottom + 2, metrics);
   const end = controller ? controller.rect.y + controller.rect.height : bottom - metrics.gap;
   const height = Math.max(end + metrics.padding + 1, 4 * metrics.title);
-  const draw = (node: Node, rect: Rect, options: DrawOptions) => {
-    const className = `cluster-node is-${node.state}`;
+  const draw = (node: Node, rect: Rect, replicas: Item[], options: DrawOptions) => {
+    const className = `cluster-node is-${node.state} ${node.isolated ? 'is-isolated' : ''}`;
     return [
       part({ id: node.id, className, selection: { kind: 'node', node } }, options, [
         box(rect, 14, 'cluster-box'),
-        nodeHeading(node, span, metrics).draw(top, 'cluster-status'),
+        nodeHeading(node, span, metrics).draw(top),
       ]),
       drawItems(itemsOf(node), slots, metrics, options),
+      drawLogs(node.replicas ?? [], replicas, slots),
       node.controller ? controller?.draw(node.controller, options) : nothing,
       !node.controller && versions[0]!.controller ? controller?.drawFormer(options) : nothing,
     ];
   };
-  return { id: versions[0]!.id, span, height, controller, draw };
+  const logged = slots.get(
+    versions.flatMap((v) => v.replicas ?? []).find(({ log }) => log)?.id ?? '',
+  );
+  const log = logged && { x: center(logged).x, y: logged.y + logged.height + BLOCK_HEIGHT * 0.75 };
+  return { id: versions[0]!.id, span, height, controller, log, draw };
 }
 
 /** Where the arrows of a node or its controller attach. */
@@ -131,6 +167,8 @@ export interface NodesLayout {
   height: number;
   /** By the ID of a node or a controller. */
   endpoints: Map<string, Endpoint>;
+  /** The middle of the first log of each broker that shows one, by the broker's ID. */
+  logs: Map<string, Point>;
   draw(nodes: Node[], options: DrawOptions): unknown;
 }
 
@@ -160,7 +198,14 @@ export function layoutNodes(nodes: Node[][], span: Span, metrics: Metrics): Node
   return {
     height: Math.max(0, ...heights),
     endpoints,
-    draw: (current, options) =>
-      current.map((node, i) => columns[i]!.draw(node, endpoints.get(node.id)!.node, options)),
+    logs: new Map(columns.flatMap(({ id, log }) => (log ? [[id, log]] : []))),
+    draw(current, options) {
+      const replicas = current.flatMap((node) => node.replicas ?? []);
+      return current.map((node, i) => {
+        const rect = endpoints.get(node.id)!.node;
+        const barriers = drawBarriers(node, rect, Math.min(gap / 2, BARRIER_MARGIN), endpoints);
+        return [barriers, columns[i]!.draw(node, rect, replicas, options)];
+      });
+    },
   };
 }

@@ -1,12 +1,13 @@
 // Wraps a part of the diagram, such as a broker or a znode, so that it can be found and selected.
 
 import { type SVGTemplateResult, svg } from 'lit-html';
-import type { Item, Message, Node } from '../../gen/diagram.ts';
+import type { Item, Message, Node, Producer } from '../../gen/diagram.ts';
 
 /** A part of the diagram that the reader clicked or activated with the keyboard. */
 export type Selection =
   | { kind: 'node'; node: Node }
   | { kind: 'item'; item: Item }
+  | { kind: 'producer'; producer: Producer }
   | { kind: 'message'; message: Message };
 
 export type SelectHandler = (selection: Selection, anchor: SVGElement) => void;
@@ -24,8 +25,12 @@ function accessibleName(selection: Selection): string {
       return [title, status, controller?.title].filter(Boolean).join(', ');
     }
     case 'item': {
-      const { label, value, note } = selection.item;
-      return [`${label}: ${value}`, note].filter(Boolean).join(', ');
+      const { label, value, note, log } = selection.item;
+      return [`${label}: ${value}`, note, log?.text].filter(Boolean).join(', ');
+    }
+    case 'producer': {
+      const { title, acks, status, counts } = selection.producer;
+      return [title, acks, status, counts].filter(Boolean).join(', ');
     }
     case 'message':
       return selection.message.text;

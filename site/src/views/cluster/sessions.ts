@@ -1,8 +1,8 @@
-// Draws a ZooKeeper session as a line, with a countdown once its heartbeats have stopped.
+// Draws a ZooKeeper session as a line with heartbeats, and a ring that drains once they have stopped.
 
 import { nothing, svg } from 'lit-html';
 import type { Session } from '../../gen/diagram.ts';
-import { center, type Rect } from './geometry.ts';
+import { center, type Point, type Rect } from './geometry.ts';
 import type { Label } from './messages.ts';
 import { type DrawOptions, part } from './part.ts';
 import { box, text } from './shapes.ts';
@@ -15,12 +15,22 @@ export interface PlacedSession {
   bottom: number;
   /** Room for the longest label of any frame. */
   label: Rect | undefined;
+  /** Whether a message takes the same line. */
+  isCovered: boolean;
 }
 
+const HEARTBEAT_MS = 1600;
+const RING_RADIUS = 9;
+const RING_ROOM = 2 * RING_RADIUS + 8;
+
 export function sessionLabel(session: Session, maxWidth: number): Label {
-  const content = (session.text ?? '').replace('{seconds}', String(session.seconds ?? 0));
-  const block = wrap(content, { size: 14, bold: session.state !== 'connected' }, maxWidth - 16);
-  return { block, width: block.width + 16, height: block.height + 8 };
+  const content = (session.text ?? '').replace(
+    '{seconds}',
+    String(Math.round(session.seconds ?? 0)),
+  );
+  const frame = 16 + (session.timeout ? RING_ROOM : 0);
+  const block = wrap(content, { size: 14, bold: session.state !== 'connected' }, maxWidth - frame);
+  return { block, width: block.width + frame, height: block.height + (session.timeout ? 12 : 8) };
 }
 
 /** Returns the seconds by which a session's countdown drops between two frames. */
@@ -29,8 +39,24 @@ export function countdown(before: Session | undefined, after: Session | undefine
   return (before.seconds ?? 0) - (after?.seconds ?? 0);
 }
 
-export function drawSessionLine({ x, top, bottom }: PlacedSession, session: Session): unknown {
-  return svg`<path class="cluster-session is-${session.state}" d="M${x} ${top}V${bottom}" />`;
+/** `clock` is the time in ms for which the diagram has been playing. */
+export function drawSessionLine(
+  { x, top, bottom, isCovered }: PlacedSession,
+  session: Session,
+  clock: number,
+): unknown {
+  // Brokers do not send their heartbeats in unison.
+  const phase = (clock / HEARTBEAT_MS + 0.15 + ((x * 0.618) % 0.15)) % 1;
+  const heartbeat = svg`<circle class="cluster-heartbeat" cx=${x} cy=${bottom + (top - bottom) * phase} r="4" />`;
+  return svg`<path class="cluster-session is-${session.state}" d="M${x} ${top}V${bottom}" />
+    ${session.state === 'connected' && !isCovered ? heartbeat : nothing}`;
+}
+
+function drawRing({ x, y }: Point, remaining: number): unknown {
+  return svg`<g class="cluster-ring" transform="translate(${x} ${y}) rotate(-90)">
+    <circle r=${RING_RADIUS} opacity="0.2" />
+    <circle r=${RING_RADIUS} pathLength="1" stroke-dasharray="${remaining} 1" />
+  </g>`;
 }
 
 export function drawSessionLabel(
@@ -41,9 +67,11 @@ export function drawSessionLabel(
   if (!label || !session.text) return nothing;
   const { block } = sessionLabel(session, label.width);
   const { x, y } = center(label);
+  const { seconds = 0, timeout } = session;
   const className = `cluster-session-label is-${session.state}`;
   return part({ id: `session:${nodeID}`, className }, options, [
     box(label, 13, 'cluster-box'),
-    text(block, { x, y: y - block.height / 2 }, 'middle'),
+    timeout ? drawRing({ x: label.x + 7 + RING_RADIUS, y }, seconds / timeout) : nothing,
+    text(block, { x: x + (timeout ? RING_ROOM / 2 : 0), y: y - block.height / 2 }, 'middle'),
   ]);
 }

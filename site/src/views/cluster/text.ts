@@ -15,20 +15,22 @@ export interface TextBlock {
   height: number;
 }
 
+/** Text is measured at this size and scaled, because a canvas rounds the width of each small glyph. */
+const MEASURED_SIZE = 400;
+
 const contexts = new Map<string, CanvasRenderingContext2D>();
 
 function measureInBrowser(text: string, font: Font): number {
-  const key = `${font.size} ${font.bold} ${font.mono}`;
+  const key = `${font.bold} ${font.mono}`;
   let context = contexts.get(key);
   if (!context) {
     const style = getComputedStyle(document.documentElement);
     const family = style.getPropertyValue(font.mono ? '--mono' : '--ui');
     context = document.createElement('canvas').getContext('2d')!;
-    context.font = `${font.bold ? 600 : 400} ${font.size}px ${family}`;
-    context.textRendering = 'geometricPrecision'; // as in diagram.css
+    context.font = `${font.bold ? 600 : 400} ${MEASURED_SIZE}px ${family}`;
     contexts.set(key, context);
   }
-  return context.measureText(text).width;
+  return (context.measureText(text).width * font.size) / MEASURED_SIZE;
 }
 
 /** Returns the width of one line in pixels. Outside a browser, it is an estimate. */

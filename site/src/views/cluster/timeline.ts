@@ -8,8 +8,12 @@ import { countdown } from './sessions.ts';
 /** The pause before the first stage, in which the reader sees the starting state. */
 export const LEAD_IN_MS = 450;
 const TRAVEL_MS = 1300;
+const FLOW_MS = 450;
+/** The time in which a whole session timeout passes. */
 const COUNTDOWN_MS = 2200;
 const CHANGE_MS = 600;
+/** The pause after a stage in which only records have moved. */
+const ROUTINE_CHANGE_MS = 100;
 
 /** The times of one stage, in milliseconds from the start of the scene. */
 export interface StageTiming {
@@ -18,20 +22,25 @@ export interface StageTiming {
   end: number;
 }
 
-function travelTime(before: Frame, { messages, frame }: Stage): number {
-  const nodes = before.nodes ?? [];
-  if (nodes.some((node, i) => countdown(node.session, frame.nodes?.[i]?.session) > 1)) {
-    return COUNTDOWN_MS;
-  }
-  return messages?.length ? TRAVEL_MS : 0;
+function travelTime(before: Frame, { messages, flows, frame }: Stage): number {
+  const drained = (before.nodes ?? []).map(({ session }, i) => {
+    const seconds = countdown(session, frame.nodes?.[i]?.session);
+    return seconds > 0 ? seconds / (session?.timeout ?? seconds) : 0;
+  });
+  return Math.max(
+    COUNTDOWN_MS * Math.max(0, ...drained),
+    messages?.length ? TRAVEL_MS : 0,
+    flows?.length ? FLOW_MS : 0,
+  );
 }
 
-function changeTime(before: Frame, after: Frame, layout: Layout): number {
+function changeTime(before: Frame, { messages, frame: after }: Stage, layout: Layout): number {
   const times = layout.panels.map(({ id, layout }) => {
     const [from, to] = [before, after].map((frame) => frame.panels?.find((p) => p.id === id));
     return to ? layout.duration(from, to) : 0;
   });
-  return Math.max(CHANGE_MS, ...times);
+  const isRoutine = after.producers && !messages?.length && after.caption === before.caption;
+  return Math.max(isRoutine ? ROUTINE_CHANGE_MS : CHANGE_MS, ...times);
 }
 
 export function scheduleStages(scene: Scene, layout: Layout): StageTiming[] {
@@ -40,7 +49,7 @@ export function scheduleStages(scene: Scene, layout: Layout): StageTiming[] {
   return (scene.stages ?? []).map((stage, i) => {
     const start = end;
     const arrival = start + travelTime(frames[i]!, stage);
-    end = arrival + changeTime(frames[i]!, stage.frame, layout);
+    end = arrival + changeTime(frames[i]!, stage, layout);
     return { start, arrival, end };
   });
 }

@@ -2,7 +2,8 @@
 // vertical arrow per direction, and the labels are stacked along the arrows without overlapping.
 
 import type { Message, Node } from '../../gen/diagram.ts';
-import { center, clamp, type Rect, type Size, type Span } from './geometry.ts';
+import { center, clamp, type Rect, type Route, type Size, type Span } from './geometry.ts';
+import type { Slots } from './items.ts';
 import { messageLabel, type PlacedMessage } from './messages.ts';
 import type { Metrics } from './metrics.ts';
 import type { Endpoint } from './nodes.ts';
@@ -78,10 +79,51 @@ function roomAround(x: number, lines: number[], reach: number, span: Span): Span
   return { x: left, width: right - left };
 }
 
+/** The distance that an arrow keeps from the corners and sides of cards. */
+const CARD_CLEARANCE = 10;
+
+/**
+ * Returns the end of a route that comes up at x and leads to a znode, or only to the edge of
+ * ZooKeeper, at y = top, if other znodes are in the way. A turn is made `drop` pixels below that edge.
+ */
+function routeToZnode(
+  x: number,
+  top: number,
+  drop: number,
+  id: string | undefined,
+  znodes: Slots,
+): Route {
+  const card = znodes.get(id ?? '');
+  if (!card) return [{ x, y: top }];
+  const below = [...znodes.values()].filter((other) => other.y > card.y);
+  const [left, right] = [
+    card.x + CARD_CLEARANCE + drop,
+    card.x + card.width - CARD_CLEARANCE - drop,
+  ];
+  const beside = below.flatMap((other) => [
+    other.x - CARD_CLEARANCE - drop,
+    other.x + other.width + CARD_CLEARANCE + drop,
+  ]);
+  const isFree = (at: number): boolean =>
+    below.every(
+      (other) => at <= other.x - CARD_CLEARANCE || at >= other.x + other.width + CARD_CLEARANCE,
+    );
+  const port = [clamp(x, left, right), ...beside]
+    .filter((at) => left <= at && at <= right && isFree(at))
+    .sort((a, b) => Math.abs(a - x) - Math.abs(b - x))[0];
+  if (port === undefined) return [{ x, y: top }];
+  const end = { x: port, y: card.y + card.height };
+  return port === x ? [end] : [{ x, y: top + drop }, { x: port, y: top + drop }, end];
+}
+
 export interface ZooKeeperLinks {
   minHeight: number;
-  /** Stretches the links from top to bottom. */
-  place(top: number, bottom: number): { messages: PlacedMessage[]; sessions: PlacedSession[] };
+  /** Stretches the links from top to bottom, and extends them to their znodes. */
+  place(
+    top: number,
+    bottom: number,
+    znodes: Slots,
+  ): { messages: PlacedMessage[]; sessions: PlacedSession[] };
 }
 
 export function routeZooKeeperLinks(
@@ -109,7 +151,12 @@ export function routeZooKeeperLinks(
       );
       const width = Math.max(...sizes.map((size) => size.width));
       const height = Math.max(...sizes.map((size) => size.height));
-      return { nodeID, x, label: sizes[0] && stack(placed, { width, height }, x - width / 2) };
+      return {
+        nodeID,
+        x,
+        isCovered,
+        label: sizes[0] && stack(placed, { width, height }, x - width / 2),
+      };
     });
     const placeLabel = (group: Arrow[]) => {
       const xs = group.map((arrow) => arrow.x);
@@ -140,16 +187,25 @@ export function routeZooKeeperLinks(
 
   return {
     minHeight: height > 0 ? height + 2 * ARROW_ROOM : ARROW_ROOM + metrics.padding,
-    place(top, bottom) {
+    place(top, bottom, znodes) {
       const shift = <T extends Rect>(label: T): T => ({
         ...label,
         y: label.y + (top + bottom - height) / 2,
       });
       return {
-        sessions: sessions.map((s) => ({ ...s, top, bottom, label: s.label && shift(s.label) })),
+        sessions: sessions.map((s) => {
+          const id = s.nodeID.replace('broker:', 'znode:/brokers/ids/');
+          const route = routeToZnode(s.x, top, 0, id, znodes);
+          const end = route.length === 1 ? route[0]!.y : top;
+          return { ...s, top: end, bottom, label: s.label && shift(s.label) };
+        }),
         messages: arrows.map(({ message, x, up }, i) => {
           const label = shift(labels[i]!);
-          const route = (up ? [bottom, top] : [top, bottom]).map((y) => ({ x, y }));
+          const route = [
+            { x, y: bottom },
+            ...routeToZnode(x, top, up ? 11 : 3, message.znode, znodes),
+          ];
+          if (!up) route.reverse();
           const y = up ? bottom - label.height / 2 : top + label.height / 2;
           const sharesLabel = labels.indexOf(labels[i]!) < i;
           return {

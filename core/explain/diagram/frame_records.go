@@ -1,0 +1,208 @@
+package diagram
+
+// This file draws steady producers and the ends of logs.
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+)
+
+// maxProducers is the number of producers that fit side by side.
+const maxProducers = 3
+
+// findProducers selects the steady producers of the scene's partitions. They take the place of the
+// statements about what a producer would see. It leaves the cursor at the start of the scene.
+func (s *scope) findProducers() {
+	if s.hides("producer") {
+		return
+	}
+	s.cursor.Seek(s.to)
+	var observed []string
+	for _, name := range state.Producers.Names(s.doc) {
+		tp, isSteady := state.Producer(name).Partition().Lookup(s.doc)
+		if isSteady && (slices.Contains(s.partitions, tp.String()) || slices.Contains(s.writes, tp.String())) {
+			s.producers, observed = append(s.producers, name), append(observed, tp.String())
+		}
+	}
+	if len(s.producers) > 0 {
+		slices.SortStableFunc(s.producers, func(a, b string) int {
+			return slices.Index(s.records.producers, a) - slices.Index(s.records.producers, b)
+		})
+		s.producers = s.producers[:min(len(s.producers), maxProducers)]
+		s.logged = state.Producer(s.producers[0]).Partition().Get(s.doc).String()
+		if slices.Contains(s.partitions, s.logged) { // it comes first, whatever else is drawn
+			s.drawn = append([]string{s.logged}, keep(s.drawn, func(other string) bool { return other != s.logged })...)
+		}
+		s.writes = keep(namedOnly(s.writes, s.show.Writes, maxWrites), func(partition string) bool {
+			return !slices.Contains(observed, partition)
+		})
+	}
+	s.cursor.Seek(s.from)
+}
+
+func (s *scope) producer(name string, nowMS int64) Producer {
+	path := state.Producer(name)
+	p := Producer{
+		ID: "producer:" + name, Title: s.format("title.producer"), State: "writing",
+		Pending: path.Pending().Get(s.doc), Queue: s.queue(name),
+	}
+	if len(s.producers) > 1 {
+		p.Title = s.format("producer.named", "name", name)
+	}
+	if acks, ok := path.Acks().Lookup(s.doc); ok {
+		p.Acks = "acks=" + string(acks)
+	}
+	leader, hasMetadata := path.Leader().Lookup(s.doc)
+	if hasMetadata && s.nodeSet[leader.String()] {
+		p.Node = processID(leader.String())
+	}
+	since, isPending := path.WaitingSinceMS().Lookup(s.doc)
+	switch {
+	case isPending && nowMS-since >= pauseMS:
+		p.State = "waiting"
+		p.Status = s.format("producer.waiting", "time", s.text.Duration(nowMS-since)) + separator +
+			s.obstacle(name, leader)
+	case !path.Running().Get(s.doc):
+		p.State, p.Node = "stopped", ""
+		p.Status = s.format(pick(hasMetadata, "status.stopped", "status.notStarted"))
+	case p.Node == "":
+		p.Status = s.format("producer.asking")
+	default:
+		p.Status = s.format("producer.writing", "broker", leader.String())
+	}
+	lost, failed := path.Lost().Get(s.doc), path.Failed().Get(s.doc)
+	sent := pick(path.Acks().Get(s.doc) == kafka.AcksNone, "producer.sent", "producer.acknowledged")
+	p.Counts = s.format(sent, "count", path.Acknowledged().Get(s.doc)) + separator +
+		s.format(pick(lost > 0, "producer.lost", "producer.noneLost"), "count", lost)
+	if failed > 0 {
+		p.Counts += separator + s.format("producer.failed", "count", failed)
+	}
+	p.HasLosses = lost+failed > 0
+	return p
+}
+
+// obstacle says what a producer that has to wait sees of the broker that it sends to.
+func (s *scope) obstacle(name string, leader kafka.BrokerID) string {
+	now := s.cursor.Index()
+	last := s.records.retries[name].latest(now)
+	retry, isRetrying := last.Data.(events.ProduceRetried)
+	switch {
+	case leader < 0:
+		return s.format("producer.noLeader")
+	case !s.isUp(leader.String()):
+		return s.format("producer.unreachable", "broker", leader.String())
+	case isRetrying && retry.Broker == leader && retry.Error != kafka.NETWORK_EXCEPTION &&
+		last.Index > s.records.results[name].latest(now).Index:
+		return s.format("producer.error", "error", retry.Error.Error())
+	}
+	return s.format("producer.silent", "broker", leader.String())
+}
+
+// queue returns the labels of a producer's newest records without a result, oldest first.
+func (s *scope) queue(name string) (labels []string) {
+	const window = 64 // a record is overtaken by only a few batches
+	path, results := state.Producer(name), s.records.results[name].upTo(s.cursor.Index())
+	results = results[max(0, len(results)-window):]
+	pending := path.Pending().Get(s.doc)
+	newest := pending + path.Acknowledged().Get(s.doc) + path.Failed().Get(s.doc)
+	for n := newest; n > max(0, newest-window) && int64(len(labels)) < min(pending, maxBlocks); n-- {
+		if id := (recordID{name, n}); results.lastAbout(id) == nil {
+			labels = slices.Insert(labels, 0, s.records.label(id))
+		}
+	}
+	return labels
+}
+
+// log returns the end of a replica's log. Frames must be built in order.
+func (s *scope) log(id, broker, partition string, role state.Role) *Log {
+	end, replica := state.Broker(broker).Log(partition).Get(s.doc), state.Broker(broker).Replica(partition)
+	tail := s.tail(broker, partition)
+	log := Log{Start: end - int64(len(tail)), HighWatermark: -1}
+	for i, record := range tail {
+		log.Records = append(log.Records,
+			Record{s.records.label(record), s.recordState(record, log.Start+int64(i), broker, partition, role)})
+	}
+	notes := []string{s.format("replica.records", "count", end)}
+	if role == state.RoleLeader {
+		log.HighWatermark = replica.HighWatermark().Get(s.doc)
+		notes = []string{s.format("replica.committed", "count", log.HighWatermark)}
+		if end > log.HighWatermark {
+			notes = append(notes, s.format("replica.uncommitted", "count", end-log.HighWatermark))
+		}
+	}
+	if slices.ContainsFunc(log.Records, func(r Record) bool { return r.State == "lost" }) {
+		notes = append(notes, s.format("replica.lost"))
+	}
+	if truncated := s.truncated(broker, partition); truncated > 0 {
+		notes = append(notes, s.format("replica.truncated", "count", truncated))
+		// The records that were just cut off stay in sight until others take their place.
+		if before := s.logs[id]; before.Start <= end && end < before.Start+int64(len(before.Records)) {
+			for _, record := range before.Records[end-before.Start:] {
+				log.Records = append(log.Records, Record{record.Label, "truncated"})
+			}
+		}
+	}
+	log.Text, s.logs[id] = joinNonEmpty(separator, notes...), log
+	return &log
+}
+
+// tail returns the last records of a log. A log that was loaded from a dump has unknown ones.
+func (s *scope) tail(broker, partition string) []recordID {
+	known := expandTail(state.Broker(broker).Tail(partition).Get(s.doc))
+	unknown := min(state.Broker(broker).Log(partition).Get(s.doc), maxBlocks) - int64(len(known))
+	return append(make([]recordID, max(0, unknown)), known...)
+}
+
+// recordState returns Record.State for the record at an offset of a broker's log.
+func (s *scope) recordState(id recordID, offset int64, broker, partition string, role state.Role) string {
+	isBelowWatermark := func(broker string) bool {
+		return offset < state.Broker(broker).Replica(partition).HighWatermark().Get(s.doc)
+	}
+	switch {
+	case state.Producer(id.producer).Lost().Get(s.doc) > 0 &&
+		events.Is[events.RecordsLost](s.records.fates[id.producer].upTo(s.cursor.Index()).lastAbout(id)):
+		return "lost"
+	case role != state.RoleLeader && role != state.RoleFollower:
+		return "stored"
+	case isBelowWatermark(broker):
+		return "committed"
+	}
+	// A follower learns of the high watermark only with its next fetch, but the record is committed
+	// once any replica that has it knows so.
+	for _, other := range s.nodes {
+		if tail := s.tail(other, partition); isBelowWatermark(other) {
+			i := offset - state.Broker(other).Log(partition).Get(s.doc) + int64(len(tail))
+			if i >= 0 && i < int64(len(tail)) && tail[i] == id {
+				return "committed"
+			}
+		}
+	}
+	return "uncommitted"
+}
+
+// truncated returns how many records the scene has removed from a log so far.
+func (s *scope) truncated(broker, partition string) (records int64) {
+	for _, event := range s.records.traffic[partition].between(s.from, s.cursor.Index()) {
+		if event.Process() != broker {
+			continue
+		}
+		switch e := event.Data.(type) {
+		case events.LogTruncated:
+			records += e.From - e.LogEndOffset
+		case events.LogTailLost:
+			records += e.From - e.LogEndOffset
+		}
+	}
+	return records
+}
+
+// pick returns the key of a special case if it applies, and otherwise the general one.
+func pick(applies bool, special, general string) string {
+	if applies {
+		return special
+	}
+	return general
+}

@@ -1,0 +1,117 @@
+package diagram
+
+// This file indexes what happens to records, and gives each of them a label.
+
+import (
+	"slices"
+	"strconv"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
+)
+
+// recordIndex holds the events about records.
+type recordIndex struct {
+	producers []string            // in order of appearance
+	results   map[string]eventLog // acknowledgments and failures, by producer
+	retries   map[string]eventLog // by producer
+	fates     map[string]eventLog // losses and their reversals, by producer
+	traffic   map[string]eventLog // the events that move records, by partition
+	fetches   map[int]fetch       // by event
+}
+
+// fetch is what the state just after a follower's append says about it.
+type fetch struct {
+	leader string
+	last   recordID
+}
+
+// recordID identifies a record. The zero value is a record whose origin is unknown.
+type recordID struct {
+	producer string
+	number   int64
+}
+
+func newRecordIndex() recordIndex {
+	return recordIndex{
+		results: map[string]eventLog{}, retries: map[string]eventLog{}, fates: map[string]eventLog{},
+		traffic: map[string]eventLog{}, fetches: map[int]fetch{},
+	}
+}
+
+// add indexes an event, given the state just after it.
+func (x *recordIndex) add(event *trace.Event, doc *trace.Document) {
+	add := func(logs map[string]eventLog, key string) { logs[key] = append(logs[key], event) }
+	switch e := event.Data.(type) {
+	case events.StartProducer:
+		x.addProducer(e.Producer)
+	case events.Produce:
+		x.addProducer(e.Producer)
+	case events.RecordQueued, events.RecordsAppended, events.LogTruncated, events.LogTailLost:
+		add(x.traffic, event.Entity)
+	case events.FetchApplied:
+		broker := state.Broker(event.Process())
+		if tail := expandTail(broker.Tail(event.Entity).Get(doc)); e.LogEndOffset > e.From && len(tail) > 0 {
+			x.fetches[event.Index] = fetch{broker.Replica(event.Entity).Leader().Get(doc).String(), tail[len(tail)-1]}
+			add(x.traffic, event.Entity)
+		}
+	case events.RecordsAcknowledged:
+		add(x.traffic, event.Entity)
+		add(x.results, e.Producer)
+	case events.RecordsFailed:
+		add(x.results, e.Producer)
+	case events.ProduceRetried:
+		add(x.retries, e.Producer)
+	case events.RecordsLost:
+		add(x.fates, e.Producer)
+	case events.RecordsRestored:
+		add(x.fates, e.Producer)
+	}
+}
+
+func (x *recordIndex) addProducer(name string) {
+	if name != "" && !slices.Contains(x.producers, name) {
+		x.producers = append(x.producers, name)
+	}
+}
+
+// label returns a short name for a record: A to Z for the first producer, 1 to 99 for the second and
+// a to z for the third. Labels repeat, but not within the part of a log that is drawn.
+func (x *recordIndex) label(id recordID) string {
+	i := slices.Index(x.producers, id.producer)
+	switch {
+	case i < 0 || id.number < 1:
+		return ""
+	case i%3 == 1:
+		return strconv.FormatInt((id.number-1)%99+1, 10)
+	case i%3 == 2:
+		return string(rune('a' + (id.number-1)%26))
+	}
+	return string(rune('A' + (id.number-1)%26))
+}
+
+// lastAbout returns the data of the last event that is about a record, or nil.
+func (l eventLog) lastAbout(id recordID) events.Event {
+	for _, event := range slices.Backward(l) {
+		if e, ok := event.Data.(interface{ Written() events.Write }); ok {
+			if w := e.Written(); w.First <= id.number && id.number < w.First+w.Records {
+				return event.Data
+			}
+		}
+	}
+	return nil
+}
+
+// maxBlocks is the number of records that a log or a producer's queue shows.
+const maxBlocks = 8
+
+// expandTail lists the records of a log's tail one by one.
+func expandTail(ranges []state.RecordRange) (ids []recordID) {
+	for _, r := range ranges {
+		for i := range min(r.Records, maxBlocks) {
+			ids = append(ids, recordID{r.Producer, r.First + i})
+		}
+	}
+	return ids
+}

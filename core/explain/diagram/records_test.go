@@ -1,0 +1,134 @@
+package diagram
+
+// These tests check producers and logs against records counted by hand. A producer sends its first
+// record when it starts, so "clock +2500ms" makes three. Broker 1 leads orders-0.
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/zk/zkmem"
+)
+
+var showOrders = Show{Partitions: words("orders-0"), Writes: words("orders-0")}
+
+// sceneOf returns the scene of a script's commands, which follow those of before.
+func sceneOf(t *testing.T, before, script string, show Show) Scene {
+	from := play(t, withOrders, before, 0).EventCount() - 1
+	run := play(t, withOrders, before+"; "+script, 0)
+	return builderFor(t, run.Trace(), "en").Scene(from, run.EventCount()-1, show)
+}
+
+func logsIn(frame Frame) (logs []string) {
+	for _, node := range frame.Nodes {
+		logs = append(logs, node.Replicas[0].Log.text())
+	}
+	return logs
+}
+
+func TestARecordIsReplicatedBeforeItIsAcknowledged(t *testing.T) {
+	scene := sceneOf(t, "producer start app orders-0 acks=all; clock +500ms", "clock +700ms", showOrders)
+	require.Len(t, scene.Stages, 3)
+	assert.Equal(t, []Flow{{"write", "producer:app", "broker:1", "B"}}, scene.Stages[0].Flows)
+	assert.Equal(t, []string{"[A] 1 record", "[A B?] 1 committed · 1 uncommitted", "[A] 1 record"},
+		logsIn(scene.Stages[0].Frame))
+	assert.Equal(t, []string{"B"}, scene.Stages[0].Frame.Producers[0].Queue)
+	assert.ElementsMatch(t, []Flow{{"fetch", "broker:1", "broker:0", "B"}, {"fetch", "broker:1", "broker:2", "B"}},
+		scene.Stages[1].Flows)
+	assert.Equal(t, []Flow{{"acknowledgment", "broker:1", "producer:app", ""}}, scene.Stages[2].Flows)
+	assert.Equal(t, []string{"[A B] 2 records", "[A B] 2 committed", "[A B] 2 records"}, logsIn(scene.Still()))
+	assert.Equal(t, "2 acknowledged · none lost", scene.Still().Producers[0].Counts)
+	assert.Empty(t, scene.Still().Writes, "the producer shows what happens to writes")
+}
+
+func TestRecordsQueueUpWhileTheLeaderIsDown(t *testing.T) {
+	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "broker crash 1; clock +4s", showOrders).Still()
+	assert.Equal(t, words("D E F G"), still.Producers[0].Queue)
+	assert.Equal(t, "waiting for 3.5 s · cannot connect to broker 1", still.Producers[0].Status)
+	assert.Equal(t, "stored", still.Nodes[1].Replicas[0].Log.Records[0].State)
+	assert.Equal(t, Session{"silent", "expires in {seconds} s", 14, 18}, *still.Nodes[1].Session)
+}
+
+func TestAnIsolatedLeadersRecordsAreLostAndThenTruncated(t *testing.T) {
+	const isolation = "producer start app orders-0 every=6s; clock +7s; broker isolate 1; clock +19s"
+	still := sceneOf(t, isolation, "clock +1ms", showOrders).Still()
+	assert.True(t, still.Nodes[1].Isolated)
+	assert.Equal(t, "[A B C! D! E!] 2 committed · 3 uncommitted · crossed out: lost", logsIn(still)[1])
+	assert.Equal(t, "5 acknowledged · 3 of them lost", still.Producers[0].Counts)
+	assert.Equal(t, "broker:1", still.Producers[0].Node)
+
+	still = sceneOf(t, isolation, "broker reconnect 1; clock +1s", showOrders).Still()
+	assert.Equal(t, "[A B C- D- E-] 2 records · 3 truncated", logsIn(still)[1])
+}
+
+func TestTwoProducersHaveDifferentLabels(t *testing.T) {
+	still := sceneOf(t, "producer start b orders-0; clock +500ms", "producer start a orders-0; clock +1200ms",
+		showOrders).Still()
+	assert.Equal(t, "[A 1 B 2] 4 committed", logsIn(still)[1])
+	assert.Equal(t, "Producer b", still.Producers[0].Title)
+}
+
+func TestALongStretchOfWritesHasFewStages(t *testing.T) {
+	scene := sceneOf(t, "producer start app orders-0; clock +500ms", "clock +4m", showOrders)
+	assert.LessOrEqual(t, len(scene.Stages), 3*maxRounds+1)
+	assert.Equal(t, Flow{"write", "producer:app", "broker:1", "×80"}, scene.Stages[0].Flows[0])
+	assert.Equal(t, "[Z A B C D E F G] 241 committed", logsIn(scene.Still())[1])
+}
+
+func TestHiddenProducer(t *testing.T) {
+	show := showOrders
+	show.Hide = words("producer")
+	still := sceneOf(t, "producer start app orders-0", "clock +2s", show).Still()
+	assert.Empty(t, still.Producers)
+	assert.Nil(t, still.Nodes[0].Replicas[0].Log)
+}
+
+func TestCutLinksAndRacks(t *testing.T) {
+	const restart = "broker stop 2; run; broker config 2 broker.rack=east; start 2; run"
+	still := sceneOf(t, restart, "net cut 0 2; broker kill 2; run", Show{}).Still()
+	assert.Equal(t, "rack east", still.Nodes[2].Rack)
+	assert.Equal(t, []string{"broker:2"}, still.Nodes[0].CutFrom)
+	assert.Empty(t, still.Nodes[1].CutFrom)
+}
+
+// The drawn logs are compared with the brokers' own, which the diagram never sees.
+func TestLogsMatchTheDisksAfterRandomFaults(t *testing.T) {
+	var compared int
+	for seed := range uint64(12) {
+		script, err := new(fuzz.Generator).Script(seed, zkmem.New(zkmem.Options{}))
+		require.NoError(t, err, "seed %d", seed)
+		run := play(t, "", script, seed)
+		b, last := builderFor(t, run.Trace(), "en"), run.EventCount()-1
+		for _, partition := range b.allPartitions {
+			tp, _ := kafka.ParseTopicPartition(partition)
+			frame := b.Scene(last, last, Show{Partitions: words(partition), Brokers: words("offsets")}).Start
+			for _, id := range run.Simulation().Brokers() {
+				log := run.Simulation().Log(id, tp)
+				i := slices.IndexFunc(frame.Nodes, func(node Node) bool { return node.ID == "broker:"+id.String() })
+				if log == nil || i < 0 {
+					continue
+				}
+				var want, got []string
+				for _, batch := range log.BatchesFrom(0) {
+					want = want[:batch.Offset]
+					for n := range batch.Records {
+						want = append(want, b.records.label(recordID{batch.Producer, batch.First + n}))
+					}
+				}
+				drawn := frame.Nodes[i].Replicas[0].Log
+				for _, record := range drawn.Records {
+					got = append(got, record.Label)
+				}
+				require.Equal(t, strings.Join(want[drawn.Start:log.EndOffset], " "), strings.Join(got, " "), "seed %d", seed)
+				compared += len(got)
+			}
+		}
+	}
+	assert.Greater(t, compared, 50)
+}

@@ -1,0 +1,141 @@
+// Lays out and draws the producers below the brokers, and the records that travel.
+
+import { nothing, svg } from 'lit-html';
+import { Send } from 'lucide';
+import type { Flow, Producer } from '../../gen/diagram.ts';
+import { center, ease, type Point, partOf, type Rect, type Route, type Span } from './geometry.ts';
+import { ICON_ROOM, icon } from './icons.ts';
+import type { Metrics } from './metrics.ts';
+import type { NodesLayout } from './nodes.ts';
+import { type DrawOptions, part } from './part.ts';
+import { BLOCK_HEIGHT, BLOCK_PITCH, blocksThatFit, drawBlock, drawEllipsis } from './records.ts';
+import { arrow, box, text } from './shapes.ts';
+import { wrap } from './text.ts';
+
+const MAX_CARD_WIDTH = 470;
+const MIN_CARD_WIDTH = 170;
+/** The least height of the line from a producer to its broker. */
+export const LINK_HEIGHT = 40;
+const CURVE_POINTS = 16;
+
+/** Lays out a card: the title and the queue on the first line if both fit, then status and counts. */
+function wrapCard(producer: Producer, width: number, metrics: Metrics) {
+  const padding = Math.max(metrics.padding, 8);
+  const inner = width - 2 * padding;
+  const title = wrap(producer.title, { size: metrics.text + 2, bold: true }, inner - ICON_ROOM);
+  const acks = wrap(producer.acks, { size: 14, mono: true });
+  const headingWidth = ICON_ROOM + title.width + 10 + wrap('acks=all', acks.font).width;
+  const acksBelow = headingWidth > inner;
+  const queueBelow = inner - headingWidth < 5 * BLOCK_PITCH;
+  const headingHeight = Math.max(title.height, BLOCK_HEIGHT) + (acksBelow ? acks.height : 0);
+  const status = wrap(producer.status, { size: 14, bold: producer.state === 'waiting' }, inner);
+  const counts = wrap(producer.counts, { size: 14, bold: producer.hasLosses ?? false }, inner);
+  const statusTop = metrics.gap + headingHeight + (queueBelow ? BLOCK_HEIGHT + 4 : 2);
+
+  const draw = (rect: Rect) => {
+    const [left, y] = [rect.x + padding, rect.y + metrics.gap];
+    const middle = y + Math.max(title.height, BLOCK_HEIGHT) / 2;
+    const queueLeft = queueBelow ? left : left + headingWidth + 8;
+    const queue = (producer.queue ?? []).slice(-blocksThatFit(left + inner - queueLeft));
+    const queueAt = { x: queueLeft + 14, y: queueBelow ? y + headingHeight : y };
+    const acksAt = acksBelow
+      ? { x: left, y: y + headingHeight - acks.height }
+      : { x: left + ICON_ROOM + title.width + 10, y: middle - acks.height / 2 };
+    const countsClass = producer.hasLosses ? 'cluster-status' : 'cluster-secondary';
+    return [
+      box(rect, 14, 'cluster-box'),
+      icon(Send, { x: left, y: middle }),
+      text(title, { x: left + ICON_ROOM, y: middle - title.height / 2 }),
+      text(acks, acksAt),
+      (producer.pending ?? 0) > queue.length ? drawEllipsis(queueAt) : nothing,
+      queue.map((label, i) =>
+        drawBlock(label, 'queued', { ...queueAt, x: queueAt.x + i * BLOCK_PITCH }),
+      ),
+      text(status, { x: left, y: rect.y + statusTop }, 'start', 'cluster-producer-status'),
+      text(counts, { x: left, y: rect.y + statusTop + status.height }, 'start', countsClass),
+    ];
+  };
+  return { height: statusTop + status.height + counts.height + metrics.gap + 2, draw };
+}
+
+/** Returns an S-shaped curve that leaves and arrives vertically. */
+function curve(from: Point, to: Point): Route {
+  const end = to.y + 14; // a straight end for the arrowhead
+  const points = Array.from({ length: CURVE_POINTS }, (_, i) => {
+    const t = i / (CURVE_POINTS - 1);
+    const rise = 1.5 * t * (1 - t) + t ** 3;
+    return { x: from.x + (to.x - from.x) * t * t * (3 - 2 * t), y: from.y + (end - from.y) * rise };
+  });
+  return [...points, to];
+}
+
+export interface ProducersLayout {
+  bottom: number;
+  draw(producers: Producer[], options: DrawOptions): unknown;
+  /** Draws the records that are `progress` (0 to 1) of the way to their receivers. */
+  drawFlows(flows: Flow[], progress: number): unknown;
+}
+
+/** Lays out the cards at `top`, in the coordinates of the nodes. */
+export function layoutProducers(
+  cards: Producer[][],
+  nodes: NodesLayout,
+  top: number,
+  span: Span,
+  metrics: Metrics,
+): ProducersLayout {
+  const gap = metrics.padding;
+  const columns = Math.max(1, Math.min(cards.length, Math.floor(span.width / MIN_CARD_WIDTH)));
+  const pitch = (span.width + gap) / columns;
+  const width = Math.min(pitch - gap, MAX_CARD_WIDTH);
+  const height = Math.max(0, ...cards.flat().map((card) => wrapCard(card, width, metrics).height));
+  const rects = new Map(
+    cards.map((versions, i) => {
+      const x = span.x + (i % columns) * pitch + (pitch - gap - width) / 2;
+      return [
+        versions[0]!.id,
+        { x, y: top + Math.floor(i / columns) * (height + gap), width, height },
+      ];
+    }),
+  );
+
+  const link = (producer: string, broker: string): Route | undefined => {
+    const [card, node] = [rects.get(producer), nodes.endpoints.get(broker)?.node];
+    if (!card || !node) return undefined;
+    const shift = 24 * ([...rects.keys()].indexOf(producer) - (rects.size - 1) / 2);
+    return curve({ x: center(card).x, y: card.y }, { x: center(node).x + shift, y: node.height });
+  };
+  const routeOf = ({ kind, from, to }: Flow): Route | undefined => {
+    if (kind === 'write') return link(from, to);
+    if (kind === 'acknowledgment') return link(to, from)?.reverse();
+    const [leader, follower] = [nodes.logs.get(from), nodes.logs.get(to)];
+    return leader && follower && [leader, follower];
+  };
+
+  return {
+    bottom: Math.max(top, ...[...rects.values()].map((rect) => rect.y + rect.height)),
+    draw: (producers, options) =>
+      producers.map((producer) => {
+        const route = link(producer.id, producer.node ?? '');
+        const selection = { kind: 'producer', producer } as const;
+        const className = `cluster-producer is-${producer.state}`;
+        return [
+          route ? arrow(route, `cluster-link is-${producer.state}`) : nothing,
+          part({ id: producer.id, className, selection }, options, [
+            wrapCard(producer, width, metrics).draw(rects.get(producer.id)!),
+          ]),
+        ];
+      }),
+    drawFlows: (flows, progress) =>
+      flows.map((flow) => {
+        const route = routeOf(flow);
+        if (!route) return nothing;
+        const { x, y } = partOf(route, ease(progress)).at(-1)!;
+        const check = svg`<circle cx=${x} cy=${y} r="9" /><path d="M${x - 4} ${y}l3 3 5-6" />`;
+        const corner = { x: x - BLOCK_PITCH / 2, y: y - BLOCK_HEIGHT / 2 };
+        return svg`<g class="cluster-flow is-${flow.kind}" aria-hidden="true">
+          ${flow.kind === 'acknowledgment' ? check : drawBlock(flow.label ?? '', 'moving', corner)}
+        </g>`;
+      }),
+  };
+}
