@@ -106,6 +106,124 @@ groups:
             Information about the cluster itself, such as which brokers are alive, which topics
             exist and which broker leads each partition.
           zh: 描述集群本身的信息，例如哪些 Broker 存活、有哪些 Topic、每个分区的 Leader 是谁。
+  - title: {en: Clients, zh: 客户端}
+    terms:
+      - id: acks
+        name: {en: acks, zh: acks}
+        text:
+          en: >-
+            The producer setting for when a write counts as done: once it is sent (0), once the
+            leader has it (1), or once every in-sync replica has it (all). The default is 1 in Kafka
+            2.8, and all since 3.0.
+          zh: 生产者参数，决定写入何时算成功：发出即可（0）、Leader 写入即可（1），或 ISR 中所有副本都已写入（all）。Kafka 2.8 默认为 1，从 3.0 起默认为 all。
+      - id: bootstrap-servers
+        name: {en: bootstrap.servers, zh: bootstrap.servers}
+        text:
+          en: >-
+            The brokers that a client first asks for metadata. It then connects directly to the
+            leaders that it needs, whether or not they are on this list.
+          zh: 客户端启动时用来获取元数据的 Broker 列表。之后客户端会直接连接所需的 Leader，不论它是否在这个列表中。
+      - id: metadata-refresh
+        name: {en: metadata refresh, zh: 元数据刷新}
+        text:
+          en: >-
+            A client's request for the current partition leaders, which any broker answers from its
+            cache. The controller never notifies clients, so they refresh after an error or a lost
+            connection, and every 5 minutes by default (metadata.max.age.ms).
+          zh: 客户端重新查询各分区的 Leader，任意 Broker 都能用自己的缓存回答。Controller 不会通知客户端，所以客户端会在出错或断连后刷新，平时默认每 5 分钟刷新一次（metadata.max.age.ms）。
+      - id: delivery-timeout
+        name: {en: delivery.timeout.ms, zh: delivery.timeout.ms}
+        text:
+          en: >-
+            How long a producer keeps retrying a record before the application gets a
+            TimeoutException, 2 minutes by default. A shorter outage usually shows up only as
+            latency. A record that timed out may still have been written.
+          zh: 生产者为一条消息重试的总时限，默认 2 分钟，超时后应用会收到 TimeoutException。比它短的故障通常只表现为延迟升高。超时的消息也可能已经写入。
+      - id: idempotent-producer
+        name: {en: idempotent producer, zh: 幂等生产者}
+        text:
+          en: >-
+            A producer that numbers its records, so that the leader can recognize a retry and not
+            store it twice. It needs enable.idempotence=true, which is off by default in Kafka 2.8.
+          zh: 给消息编上序号的生产者，Leader 据此识别重试，避免重复写入。需要设置 enable.idempotence=true，Kafka 2.8 默认不开启。
+      - id: consumer
+        name: {en: consumer, zh: 消费者}
+        text:
+          en: >-
+            A client that reads records from Kafka, normally from each partition's leader. It sees
+            only committed records.
+          zh: 从 Kafka 读取消息的客户端，通常从各分区的 Leader 读取，只能读到已提交的消息。
+      - id: consumer-group
+        name: {en: consumer group, zh: 消费者组}
+        text:
+          en: >-
+            Consumers that share the work of reading topics, with each partition assigned to one
+            member. Redistributing the partitions is called a rebalance. The group coordinator runs
+            it, not the controller.
+          zh: 分工读取 Topic 的一组消费者，每个分区只分给其中一个成员。重新分配分区的过程叫重平衡（Rebalance），由组协调器负责，而不是 Controller。
+      - id: group-coordinator
+        name: {en: group coordinator, zh: 组协调器（Group Coordinator）}
+        text:
+          en: >-
+            The broker that tracks a consumer group's members and committed offsets. It is not the
+            controller, but the leader of the group's partition of __consumer_offsets, so it moves
+            whenever that partition gets a new leader.
+          zh: 管理消费者组成员和已提交位移的 Broker。它不是 Controller，而是该组在 __consumer_offsets 中对应分区的 Leader，因此会随这个分区的 Leader 切换而迁移。
+  - title: {en: Errors that clients see, zh: 客户端常见错误}
+    terms:
+      - id: not-leader-or-follower
+        name: {en: NOT_LEADER_OR_FOLLOWER, zh: NOT_LEADER_OR_FOLLOWER}
+        text:
+          en: >-
+            The client sent a request to a broker that does not lead the partition, usually because
+            the leader has just moved. The client refreshes its metadata and retries. Before Kafka
+            2.6, it was called NOT_LEADER_FOR_PARTITION.
+          zh: 收到请求的 Broker 不是该分区的 Leader，通常是因为 Leader 刚刚切换。客户端会刷新元数据后重试。Kafka 2.6 之前叫 NOT_LEADER_FOR_PARTITION。
+      - id: leader-not-available
+        name: {en: LEADER_NOT_AVAILABLE, zh: LEADER_NOT_AVAILABLE}
+        text:
+          en: >-
+            The broker knows of no live leader for the partition. This is brief during an election
+            or after a topic is created. If it lasts, the partition is probably offline.
+          zh: Broker 不知道该分区有哪个存活的 Leader。选举期间或 Topic 刚创建时会短暂出现；如果持续出现，分区很可能已经离线。
+      - id: not-enough-replicas
+        name: {en: NOT_ENOUGH_REPLICAS, zh: NOT_ENOUGH_REPLICAS}
+        text:
+          en: >-
+            The leader rejected a write with acks=all because the ISR is smaller than
+            min.insync.replicas. Nothing was written, and the producer retries.
+          zh: ISR 小于 min.insync.replicas，Leader 拒绝了 acks=all 的写入。消息没有写入日志，生产者会重试。
+      - id: not-enough-replicas-after-append
+        name: {en: NOT_ENOUGH_REPLICAS_AFTER_APPEND, zh: NOT_ENOUGH_REPLICAS_AFTER_APPEND}
+        text:
+          en: >-
+            The ISR shrank below min.insync.replicas after the leader had appended a write with
+            acks=all. The record stays in the log, so a retry can duplicate it unless the producer
+            is idempotent.
+          zh: Leader 追加了 acks=all 的消息之后，ISR 才缩小到 min.insync.replicas 以下。消息仍留在日志中，如果生产者没有开启幂等，重试可能造成重复。
+      - id: unknown-topic-or-partition
+        name: {en: UNKNOWN_TOPIC_OR_PARTITION, zh: UNKNOWN_TOPIC_OR_PARTITION}
+        text:
+          en: >-
+            The broker does not know the topic or partition. Either it does not exist, or it is so
+            new that the controller's update has not reached this broker yet.
+          zh: Broker 不认识这个 Topic 或分区：要么它不存在，要么它刚刚创建，Controller 的更新还没有到达这个 Broker。
+      - id: not-controller
+        name: {en: NOT_CONTROLLER, zh: NOT_CONTROLLER}
+        text:
+          en: >-
+            A request that only the controller can handle, such as creating a topic, went to another
+            broker, usually after a failover. The admin client looks up the controller again and
+            retries.
+          zh: 只有 Controller 才能处理的请求（如创建 Topic）发给了别的 Broker，通常发生在故障转移之后。AdminClient 会重新查找 Controller 并重试。
+      - id: fenced-leader-epoch
+        name: {en: FENCED_LEADER_EPOCH, zh: FENCED_LEADER_EPOCH}
+        text:
+          en: >-
+            A consumer or follower sent an older leader epoch than the broker's, so it has missed a
+            change to the partition. A consumer refreshes its metadata, and a follower waits for the
+            controller's next LeaderAndIsr.
+          zh: 消费者或 Follower 请求中的 Leader epoch 比 Broker 的旧，说明它错过了分区的某次变更。消费者会刷新元数据，Follower 则等待 Controller 的下一个 LeaderAndIsr。
   - title: {en: ZooKeeper, zh: ZooKeeper}
     terms:
       - id: zookeeper
