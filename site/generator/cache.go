@@ -45,12 +45,12 @@ func (b *builder) once(name string, inputs []any, task func(*builder) error) err
 
 // outline returns everything that a page's navigation and links depend on.
 func (b *builder) outline(lang string) []any {
-	outline := []any{b.course.Title, b.course.Languages, b.course.Omitted}
+	outline := []any{b.course.Title, b.course.Languages, b.course.Omitted, b.route(lang)}
 	for _, p := range b.pages {
 		outline = append(outline, p.Path)
 	}
 	for _, l := range b.lessons {
-		outline = append(outline, l.ID, l.Texts[lang].Title)
+		outline = append(outline, l.ID)
 		for _, step := range l.steps {
 			outline = append(outline, step.ID)
 		}

@@ -4,13 +4,14 @@ package generator
 
 import (
 	"cmp"
-	"slices"
+
+	"controllerscope/site/generator/lessonjson"
 )
 
 type courseMap struct {
 	Units            []courseUnit
-	ShortPath        []lessonSummary
-	ShortPathMinutes int
+	ShortPath *coursePath
+	Route []lessonjson.RouteItem
 }
 
 // courseUnit is a group of consecutive lessons.
@@ -35,13 +36,13 @@ func (b *builder) courseMap(lang string) (course courseMap, err error) {
 		if title, startsUnit := unitTitles[l.ID]; startsUnit || i == 0 {
 			course.Units = append(course.Units, courseUnit{Title: cmp.Or(title, b.course.Title.In(lang))})
 		}
-		summary, unit := b.summarize(l, lang), &course.Units[len(course.Units)-1]
-		unit.Lessons = append(unit.Lessons, summary)
-		if slices.Contains(b.course.ShortPath, l.ID) {
-			course.ShortPath = append(course.ShortPath, summary)
-			course.ShortPathMinutes += l.Minutes
-		}
+		unit := &course.Units[len(course.Units)-1]
+		unit.Lessons = append(unit.Lessons, b.summarize(l, lang))
 	}
+	if paths := b.paths(lang); len(paths) > 1 {
+		course.ShortPath = &paths[0]
+	}
+	course.Route = b.route(lang)
 	return course, nil
 }
 

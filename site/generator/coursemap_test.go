@@ -28,6 +28,6 @@ func TestCourseMapGroupsLessonsIntoUnits(t *testing.T) {
 		units = append(units, numbers(unit.Lessons))
 	}
 	require.Equal(t, [][]int{{0, 1}, {3}, {7, 9}}, units)
-	require.Equal(t, []int{0, 3}, numbers(course.ShortPath))
-	require.Equal(t, b.lessons[0].Minutes+b.lessons[2].Minutes, course.ShortPathMinutes)
+	require.Equal(t, []int{0, 3}, numbers(course.ShortPath.Lessons))
+	require.Equal(t, b.lessons[0].Minutes+b.lessons[2].Minutes, course.ShortPath.Minutes)
 }

@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/lessons/prose"
+	"controllerscope/site/generator/lessonjson"
 )
 
 // This file collects the course's exercises and assignments for the Exercises page.
@@ -15,6 +16,7 @@ import (
 type exercisesData struct {
 	Entries     []exerciseEntry   `json:"entries"`
 	Assignments []assignmentEntry `json:"assignments"`
+	Route []lessonjson.RouteItem `json:"route"`
 }
 
 type exerciseEntry struct {
@@ -36,7 +38,7 @@ type assignmentEntry struct {
 
 func (b *builder) exercises(lang string) (exercisesData, error) {
 	const home = "../"
-	data := exercisesData{Entries: []exerciseEntry{}, Assignments: []assignmentEntry{}}
+	data := exercisesData{Entries: []exerciseEntry{}, Assignments: []assignmentEntry{}, Route: b.route(lang)}
 	for _, e := range b.course.Exercises {
 		text, err := renderExerciseText(e.Text(lang), b.resolver(home))
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/site/generator/lessonjson"
 )
 
 // homeFile is the schema of text/home.yaml.
@@ -24,17 +25,14 @@ type homeFile struct {
 		Until    string // empty for a still scene
 		Messages []string
 	}
-	Topics []struct {
-		Lesson          string
-		Title, Question localized
-	}
 }
 
 type homeData struct {
 	Heading, Lead string
-	FirstLesson   lessonSummary
 	Scenes        []captionedScene
-	Cards         []homeCard
+	Paths []coursePath
+	Route []lessonjson.RouteItem
+	Assignments []homeCard
 }
 
 type captionedScene struct {
@@ -49,7 +47,7 @@ func (b *builder) home(lang string) (data homeData, err error) {
 	if err := readYAML("home.yaml", &file); err != nil {
 		return data, err
 	}
-	data.FirstLesson = b.summarize(b.lessons[0], lang)
+	data.Paths, data.Route = b.paths(lang), b.route(lang)
 	data.Scenes, err = cached(b, "animation "+lang, nil, func(*builder) ([]captionedScene, error) {
 		return file.record(lang)
 	})
@@ -58,27 +56,16 @@ func (b *builder) home(lang string) (data homeData, err error) {
 	}
 	words := b.shared[lang].words
 	data.Lead = cmp.Or(b.course.Description.In(lang), words["homeLead"])
-	if !isStandard(b.course) {
-		data.Heading, data.Cards = b.course.Title.In(lang), b.courseCards(lang)
-		return data, nil
-	}
 	data.Heading = words["title.home"]
-	for _, topic := range file.Topics {
-		l, err := b.findLesson(topic.Lesson)
-		if err != nil {
-			return data, fmt.Errorf("home.yaml: %w", err)
-		}
-		data.Cards = append(data.Cards, homeCard{topic.Title[lang], topic.Question[lang], l.path()})
+	if !isStandard(b.course) {
+		data.Heading, data.Assignments = b.course.Title.In(lang), b.assignmentCards(lang)
 	}
 	return data, nil
 }
 
-// courseCards links to every lesson and assignment of an instructor's course.
-func (b *builder) courseCards(lang string) []homeCard {
+// assignmentCards links to every assignment of an instructor's course.
+func (b *builder) assignmentCards(lang string) []homeCard {
 	var cards []homeCard
-	for _, l := range b.lessons {
-		cards = append(cards, homeCard{l.Texts[lang].Title, l.Texts[lang].Description, l.path()})
-	}
 	for _, assignment := range b.course.Assignments {
 		var titles []string
 		for _, id := range assignment.Exercises {

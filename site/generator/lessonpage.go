@@ -69,7 +69,7 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		doc.Steps = append(doc.Steps, step)
 	}
 	doc.Summary = lessonjson.Summary{Step: l.SummaryStep, HTML: r.html(r.text.Summary)}
-	b.addCourseLinks(&doc, r)
+	doc.Route = b.route(r.lang)
 	return doc, r.err
 }
 
@@ -85,20 +85,6 @@ func (b *builder) writePractice(r *lessonRenderer, step tracedStep, catalog *loc
 		})
 	}
 	return path.Base(b.files.AddHashed(r.lesson.ID+"-practice-"+step.ID+"-"+r.lang+".json", toJSON(variants)))
-}
-
-// addCourseLinks adds the links to the other lessons and to the exercise.
-func (b *builder) addCourseLinks(doc *lessonjson.Lesson, r *lessonRenderer) {
-	for i, l := range b.lessons {
-		title, href := l.Texts[r.lang].Title, r.home+l.path()
-		doc.Lessons = append(doc.Lessons, lessonjson.LessonLink{Number: l.number, Title: title, Href: href})
-		if i > 0 && b.lessons[i-1] == r.lesson {
-			doc.Next = &lessonjson.Link{Title: title, Href: href}
-		}
-	}
-	if e := b.course.Exercise(r.lesson.ID); e != nil && b.course.AllowsPractice(e.ID) {
-		doc.Exercise = &lessonjson.Link{Title: e.Text(r.lang).Title, Href: r.home + "exercises/?resume#" + e.ID}
-	}
 }
 
 // writeShortLinks writes a redirect page for each lesson step at a URL such as l/10/3/, which is

@@ -93,15 +93,12 @@ func TestEveryLessonRendersWithinBudget(t *testing.T) {
 	}
 	const maxCompressedBytes = 24 << 10
 	b := testBuilder(t)
-	for i, l := range b.lessons {
+	for _, l := range b.lessons {
 		for _, lang := range lesson.Languages() {
 			r := b.newLessonRenderer(l, page{Lang: lang})
 			doc, err := b.lessonDocument(r)
 			assert.NoError(t, err)
 			assert.Less(t, len(serve.Brotli(toJSON(doc))), maxCompressedBytes, "%s (%s)", l.ID, lang)
-			if i+1 < len(b.lessons) {
-				assert.Equal(t, b.lessons[i+1].path(), doc.Next.Href)
-			}
 		}
 	}
 }

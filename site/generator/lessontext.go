@@ -19,15 +19,12 @@ type lessonRenderer struct {
 	lesson  *tracedLesson
 	text    *lesson.Text
 	lang    string
-	home    string // URL of the language root, relative to the page
 	resolve prose.Resolver
 	err     error
 }
 
 func (b *builder) newLessonRenderer(l *tracedLesson, p page) *lessonRenderer {
-	return &lessonRenderer{
-		lesson: l, text: l.Texts[p.Lang], lang: p.Lang, home: p.Home, resolve: b.resolver(p.Home),
-	}
+	return &lessonRenderer{lesson: l, text: l.Texts[p.Lang], lang: p.Lang, resolve: b.resolver(p.Home)}
 }
 
 // step returns a step without its scene and practice questions.

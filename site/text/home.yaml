@@ -1,4 +1,4 @@
-# The content of the home page.
+# The animation on the home page.
 
 # The animation plays a trace of this script. Each scene ends at the next event that matches `until`.
 setup: |
@@ -48,26 +48,3 @@ scenes:
       zh: 新 Controller 指定 Broker 2 为 Leader，写入恢复。
     until: broker[2].replica[orders-0].role = leader
     messages: [LeaderAndIsr @2 request]
-
-# The lessons that the page links to. An instructor's course lists its own instead.
-topics:
-  - lesson: 03-election
-    title: {en: Controller election, zh: Controller 选举}
-    question:
-      en: How do brokers agree on one controller without a vote?
-      zh: 不用投票，Broker 如何选出唯一的 Controller？
-  - lesson: 10-bounce
-    title: {en: Broker bounce, zh: Broker 快速重启}
-    question:
-      en: How does the controller detect a restart that it never saw?
-      zh: 没看到 Broker 下线，Controller 如何知道它重启过？
-  - lesson: 08-broker-dies
-    title: {en: Broker failure, zh: Broker 故障}
-    question:
-      en: How do partitions and replicas change state after a crash?
-      zh: Broker 宕机后，分区和副本的状态如何转换？
-  - lesson: 16-purge
-    title: {en: Notification purge, zh: 过期通知清理}
-    question:
-      en: Who deletes old config notifications, and when?
-      zh: 旧的配置变更通知由谁删除？删早了会怎样？

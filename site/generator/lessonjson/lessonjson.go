@@ -22,12 +22,8 @@ type Lesson struct {
 	Steps []Step `json:"steps"`
 	// Summary follows the last step that is not in an optional section.
 	Summary Summary `json:"summary"`
-	// Next is the following lesson of the course.
-	Next *Link `json:"next,omitempty"`
-	// Exercise is the lesson's graded exercise.
-	Exercise *Link `json:"exercise,omitempty"`
-	// Lessons lists the whole course, including this lesson.
-	Lessons []LessonLink `json:"lessons"`
+	// Route lists the whole course, including this lesson.
+	Route []RouteItem `json:"route"`
 }
 
 // Run is one simulation of a lesson.
@@ -131,15 +127,14 @@ type Summary struct {
 	HTML template.HTML `json:"html" ts:"string"`
 }
 
-// LessonLink leads to a lesson.
-type LessonLink struct {
-	Number int    `json:"number"`
-	Title  string `json:"title"`
-	Href   string `json:"href"`
-}
-
-// Link leads to another page.
-type Link struct {
+// RouteItem is a lesson or an exercise. A route lists them in the order in which to take them.
+type RouteItem struct {
+	Kind  string `json:"kind" enum:"lesson,exercise"`
+	ID    string `json:"id"` // a lesson and its exercise have the same one
 	Title string `json:"title"`
-	Href  string `json:"href"`
+	Href  string `json:"href"` // relative to the home page
+	// Number is the lesson's number. An exercise has none.
+	Number *int `json:"number,omitempty"`
+	// Short marks the items on the short path.
+	Short bool `json:"short,omitempty"`
 }

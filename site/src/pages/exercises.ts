@@ -6,11 +6,13 @@ import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
 import { saveFailed } from '../features/exercise/storage.ts';
+import { followLinkedPath } from '../features/route/path.ts';
 import { showError } from '../state/notice.ts';
 
 import '../features/exercise/exercise.css';
 
 async function main(): Promise<void> {
+  followLinkedPath();
   keepAssignment();
   // The Back button can restore this page after a link with another class code was opened.
   addEventListener('pageshow', keepAssignment);

@@ -1,5 +1,6 @@
 // Entry point of the home page: loops the recorded scenes of a controller failover.
 
+import { initPathChoice } from '../features/route/choice.ts';
 import type { Scene } from '../gen/diagram.ts';
 import { initStaticPage, slot } from '../ui/static-page.ts';
 import { Diagram } from '../views/cluster/diagram.ts';
@@ -55,6 +56,7 @@ function setPlaying(playing: boolean): void {
 }
 
 initStaticPage();
+initPathChoice();
 slot(figure, 'stage').append(diagram.element);
 startScene(0);
 setPlaying(!reducedMotion.matches);

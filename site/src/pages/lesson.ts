@@ -16,6 +16,7 @@ import { initSpeakerNotes } from '../features/presenter/notes.ts';
 import { initPolls } from '../features/presenter/poll.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { initEmbedding } from '../features/share/embed.ts';
+import { followLinkedPath } from '../features/route/path.ts';
 import type { Lesson } from '../gen/lesson.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
@@ -25,6 +26,7 @@ import { restoreTheme } from '../ui/theme.ts';
 
 async function main(): Promise<void> {
   restoreTheme();
+  followLinkedPath();
   const [lesson] = await Promise.all([fetchJSON<Lesson>(pageConfig.lesson), loadUIStrings()]);
   openLesson(lesson, buildEntries(lesson));
   syncLocation();

@@ -1,40 +1,14 @@
 // Entry point of the lesson index: shows, exports and imports the reader's progress.
 
+import { showProgress } from '../features/route/resume.ts';
 import { interpolate } from '../lib/i18n.ts';
-import {
-  exportProgress,
-  hasPassed,
-  importProgress,
-  type LessonPosition,
-  savedPositions,
-} from '../state/progress.ts';
+import { exportProgress, importProgress, savedPath } from '../state/progress.ts';
 import { initStaticPage, slot } from '../ui/static-page.ts';
 
-const course = document.querySelector<HTMLElement>('.course')!;
-const labels = course.dataset;
+const labels = document.querySelector<HTMLElement>('.course')!.dataset;
 
-function showProgress(): void {
-  const { last, at } = savedPositions();
-  for (const link of course.querySelectorAll<HTMLAnchorElement>('[data-lesson]')) {
-    const id = link.dataset.lesson!;
-    const position = at[id];
-    slot(link, 'progress').textContent = hasPassed(id) ? labels.passed! : describe(position);
-    if (id === last && position && position.n < position.of) showResumeLink(link, position.n);
-  }
-}
-
-function describe(position: LessonPosition | undefined): string {
-  if (!position) return '';
-  const { n, of } = position;
-  return n >= of ? labels.finished! : interpolate(labels.position!, { n, of });
-}
-
-function showResumeLink(lesson: HTMLAnchorElement, step: number): void {
-  const link = slot<HTMLAnchorElement>(document, 'resume');
-  const title = lesson.querySelector('h3')!.textContent!;
-  link.textContent = interpolate(labels.resume!, { title });
-  link.href = `${lesson.href}#s=${Math.max(1, step)}`;
-  link.hidden = false;
+function refresh(): void {
+  showProgress(savedPath() ?? 'full');
 }
 
 function initImportExport(): void {
@@ -56,7 +30,7 @@ function initImportExport(): void {
           confirm(interpolate(labels.conflict!, { exercises: ids.join(', ') })),
         );
         slot(document, 'message').textContent = labels[outcome]!;
-        showProgress();
+        refresh();
       },
       () => {
         slot(document, 'message').textContent = labels.invalidFile!;
@@ -78,6 +52,7 @@ function hasStorage(): boolean {
 initStaticPage();
 
 if (hasStorage()) {
-  showProgress();
+  refresh();
+  addEventListener('pageshow', refresh); // The Back button can restore this page as it was.
   initImportExport();
 }

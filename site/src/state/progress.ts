@@ -9,9 +9,18 @@ export interface LessonPosition {
 }
 
 interface SavedPositions {
+  /** The ID of the lesson that was open last. */
   last: string;
   at: Record<string, LessonPosition>;
 }
+
+export interface Progress extends SavedPositions {
+  /** The IDs of the exercises with full marks. */
+  passed: string[];
+}
+
+/** The essential lessons only, or the whole course. */
+export type Path = 'short' | 'full';
 
 /** Returns a stored object, or undefined if it is missing or corrupt, or storage is disabled. */
 function read(key: string): Record<string, unknown> | undefined {
@@ -29,7 +38,7 @@ function asCount(value: unknown): number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : 0;
 }
 
-export function savedPositions(): SavedPositions {
+function savedPositions(): SavedPositions {
   const saved = read('places');
   const at: Record<string, LessonPosition> = {};
   for (const [id, position] of Object.entries(
@@ -72,8 +81,26 @@ export function saveAnswer(lesson: string, step: string, answer: string): boolea
   }
 }
 
-export function hasPassed(lesson: string): boolean {
-  return read('passed')?.[lesson] === true;
+export function savedProgress(): Progress {
+  const passed = read('passed') ?? {};
+  return { ...savedPositions(), passed: Object.keys(passed).filter((id) => passed[id] === true) };
+}
+
+export function isPath(value: unknown): value is Path {
+  return value === 'short' || value === 'full';
+}
+
+export function savedPath(): Path | undefined {
+  const path = read('route')?.path;
+  return isPath(path) ? path : undefined;
+}
+
+export function savePath(path: Path): void {
+  try {
+    localStorage.setItem(`${prefix}route`, JSON.stringify({ path }));
+  } catch {
+    // Without storage, the next page follows the full course.
+  }
 }
 
 export function markPassed(lesson: string): void {
@@ -128,7 +155,7 @@ export function importProgress(
       .filter(([key, value]) => replacesWork(key, value))
       .map(([key]) => /^exercise\W+([\w-]+)/.exec(key)?.[1] ?? key);
     if (conflicts.length > 0 && !confirmReplace([...new Set(conflicts)])) return 'canceled';
-    const passed = Object.keys(read('passed') ?? {}).filter(hasPassed);
+    const { passed } = savedProgress();
     for (const [key, value] of entries) localStorage.setItem(prefix + key, value);
     for (const lesson of passed) markPassed(lesson);
     return 'imported';

@@ -2,6 +2,7 @@
 
 import type { Screen } from '../../gen/exercise.ts';
 import { pageData } from '../../lib/page-config.ts';
+import type { Route } from '../route/route.ts';
 
 export interface Entry {
   title: string;
@@ -22,9 +23,9 @@ export interface Assignment {
   checking: boolean;
 }
 
-const data = pageData<{ entries: Entry[]; assignments: Assignment[] }>();
+const data = pageData<{ entries: Entry[]; assignments: Assignment[]; route: Route }>();
 
-export const { assignments } = data;
+export const { assignments, route } = data;
 export const practiceEntries = data.entries.filter(({ practice }) => practice);
 
 export function entriesOf({ exercises }: Assignment): Entry[] {

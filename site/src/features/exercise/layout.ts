@@ -1,17 +1,20 @@
 // Fills the player's slots for an exercise, or shows the list of exercises.
 
-import { nothing, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { pageFrame } from '../../app/frame.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
+import { scrollCue } from '../../ui/scroll-cue.ts';
 import type { Selection } from '../../views/cluster/diagram.ts';
 import { playerLayout } from '../player/layout.ts';
 import { openMenu } from '../sandbox/menus.ts';
+import { engineStatus } from '../sandbox/slots.ts';
+import type { Entry } from './catalog.ts';
 import { terminal } from './commands.ts';
 import { operatorConsole } from './console.ts';
 import { exerciseList } from './list.ts';
 import { exercisePanel } from './panel.ts';
-import { view } from './state.ts';
+import { opening, view } from './state.ts';
 
 /** Commands always go at the end of the run, so a message of the past cannot be intercepted. */
 function select(selection: Selection, anchor: SVGElement): void {
@@ -23,14 +26,26 @@ function select(selection: Selection, anchor: SVGElement): void {
   }
 }
 
+function loadingPage({ title, description }: Entry): TemplateResult {
+  return pageFrame(
+    { title },
+    html`<main class="exercise-loading" id="stage" tabindex="-1">
+      <h1>${title}</h1>
+      <p>${description}</p>
+      <div role="status">${engineStatus(true)}</div>
+    </main>`,
+  );
+}
+
 export function exerciseLayout(): TemplateResult {
   const current = view.value;
+  if (!current && opening.value) return loadingPage(opening.value);
   if (!current) return pageFrame({ title: t('exercise.title') }, exerciseList());
   const { attempt, screen, revealed } = current;
   return playerLayout({
     title: attempt.entry.title,
     aside: exercisePanel(current),
-    stage: screen.console && !revealed ? operatorConsole(screen.console) : nothing,
+    stage: screen.console && !revealed ? html`${operatorConsole(screen.console)}${scrollCue()}` : nothing,
     belowStage: screen.commands && !revealed ? terminal() : nothing,
     onSelect: select,
   });

@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
-import { engineStatus } from '../sandbox/slots.ts';
 import {
   assignment,
   assignmentLink,
@@ -44,7 +43,7 @@ function otherNames(): Content {
   return html`<p class="other-names">${t('exercise.otherNames', { names: names.join(' / ') })}</p>`;
 }
 
-function assignmentIntroduction(): TemplateResult {
+function assignmentIntroduction(target: Assignment): TemplateResult {
   const edit = (e: Event): void => {
     studentName.value = inputValue(e);
   };
@@ -66,7 +65,7 @@ function assignmentIntroduction(): TemplateResult {
           @input=${edit}
         />
       </label>
-      ${submitButton()}
+      ${submitButton(target)}
     </div>
     <p class="hint">${t('exercise.nameHint')}</p>
     ${otherNames()} ${otherCodeLinks(studentName.value)}`;
@@ -104,8 +103,7 @@ function assignmentLinks(): Content {
 export function exerciseList(): TemplateResult {
   return html`<main class="exercise-list" id="stage" tabindex="-1">
     <h1>${assignment?.title ?? t('exercise.title')}</h1>
-    ${assignment ? assignmentIntroduction() : practiceIntroduction()}
-    <div class="exercise-loading">${engineStatus(true)}</div>
+    ${assignment ? assignmentIntroduction(assignment) : practiceIntroduction()}
     <ul>
       ${entries.map(exerciseCard)}
     </ul>

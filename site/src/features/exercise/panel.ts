@@ -6,11 +6,15 @@ import { keyed } from 'lit-html/directives/keyed.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import type { Identity } from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
-import { t } from '../../lib/i18n.ts';
+import { type MessageKey, t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
+import { pageConfig } from '../../lib/page-config.ts';
+import { scrollCue } from '../../ui/scroll-cue.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
+import { chosenPath } from '../route/path.ts';
+import { itemsAfter } from '../route/route.ts';
 import {
   assignment,
   assignmentLink,
@@ -19,7 +23,7 @@ import {
   entries,
   startedAssignmentWith,
 } from './assignment.ts';
-import type { Entry } from './catalog.ts';
+import { type Entry, route } from './catalog.ts';
 import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
 import { explanation, question } from './questions.ts';
@@ -31,11 +35,12 @@ import {
   hintsShown,
   isChecked,
   isGoal,
+  navigate,
   setRevealed,
   solved,
   type View,
 } from './state.ts';
-import { saveFailed } from './storage.ts';
+import { advancePracticeVariant, saveFailed } from './storage.ts';
 import { submitButton } from './submit.ts';
 
 function partLinks({ attempt, part }: View): Content {
@@ -54,12 +59,20 @@ function assignmentContext({ student }: Identity): TemplateResult {
 }
 
 /** Practice otherwise looks just like an assignment. */
-function practiceContext({ exercise: { id } }: Entry): TemplateResult {
+function practiceContext(entry: Entry): TemplateResult {
+  const { id } = entry.exercise;
+  const restart = (): void => {
+    advancePracticeVariant(entry);
+    navigate(id);
+  };
   const started = startedAssignmentWith(id);
   const link = started
     ? html`<a href="${assignmentLink(started)}#${id}">${t('exercise.openInAssignment')}</a>`
     : nothing;
-  return html`${t('exercise.practice')} ${link}`;
+  return html`${t('exercise.practice')} ${link}
+    <button class="text-button" data-action="variant" @click=${restart}>
+      ${t('exercise.newVariant')}
+    </button>`;
 }
 
 function task(current: View): TemplateResult {
@@ -73,7 +86,7 @@ function task(current: View): TemplateResult {
     </p>
     <section class="exercise-task" tabindex="0" aria-labelledby="task-title">
       <h2 id="task-title">${current.screen.title}</h2>
-      ${authoredText(current.screen.task)}
+      ${authoredText(current.screen.task)} ${scrollCue()}
     </section>`;
 }
 
@@ -126,12 +139,27 @@ function hints({ hints = [] }: Screen): TemplateResult {
   </div>`;
 }
 
-function nextLink({ attempt: { entry }, part }: View): Content {
+/** An assignment leads through its own exercises. Practice follows the reader's path. */
+function nextTarget({ attempt: { entry }, part }: View): [href: string, label: MessageKey] {
   const { id, parts } = entry.exercise;
   const nextPart = parts[parts.findIndex((other) => other.id === part) + 1];
-  if (nextPart) return html`<a href="#${id}/${nextPart.id}">${t('exercise.nextPart')} →</a>`;
-  const next = entries[entries.indexOf(entry) + 1];
-  return next ? html`<a href="#${next.exercise.id}">${t('exercise.nextExercise')} →</a>` : nothing;
+  if (nextPart) return [`#${id}/${nextPart.id}`, 'exercise.nextPart'];
+  if (assignment) {
+    const next = entries[entries.indexOf(entry) + 1];
+    return next ? [`#${next.exercise.id}`, 'exercise.nextExercise'] : ['#', 'exercise.toAssignment'];
+  }
+  const [next] = itemsAfter(route, chosenPath.value, 'exercise', id);
+  if (!next) return [`${pageConfig.home}lessons/`, 'lesson.all'];
+  const label = next.kind === 'lesson' ? 'exercise.nextLesson' : 'exercise.nextExercise';
+  return [pageConfig.home + next.href, label];
+}
+
+/** The link is always there, so that nobody is stuck. It stands out once the part is solved. */
+function nextLink(current: View): TemplateResult {
+  const [href, label] = nextTarget(current);
+  return html`<a class=${solved.value ? 'primary' : 'box'} data-action="onward" href=${href}>
+    ${t(label)}
+  </a>`;
 }
 
 /** Practice also lets a student who is stuck watch, after an honest attempt. */
@@ -148,7 +176,7 @@ function conclusion(current: View): Content {
   const { used, par, debrief } = current.screen;
   return html`<div class="result solved">
     <b>${used > par ? t('exercise.overPar', { n: par }) : t('exercise.solved')}</b>
-    ${authoredText(debrief)} ${revealButton(current)} ${nextLink(current)}
+    ${authoredText(debrief)} ${revealButton(current)}
   </div>`;
 }
 
@@ -176,7 +204,7 @@ function work(current: View): TemplateResult {
   return html`<div class="exercise-work">
     ${conclusion(current)}
     ${items.map((item, i) => (isGoal(item) ? missedGoal(current, item) : question(current, item, i)))}
-    ${commandHistory(current)} ${hints(current.screen)} ${checking ? nothing : nextLink(current)}
+    ${commandHistory(current)} ${hints(current.screen)} ${scrollCue()}
   </div>`;
 }
 
@@ -190,15 +218,15 @@ export function exercisePanel(current: View): TemplateResult {
   >
     ${task(current)} ${keyed(attempt, work(current))}
     <div class="exercise-status">
-      ${saveFailed.value ? failure : nothing}
+      ${scrollCue()} ${saveFailed.value ? failure : nothing}
       <ul class="exercise-goals" aria-label=${t('exercise.goals')} aria-live="polite">
         ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
       </ul>
       <div class="exercise-buttons">
-        <button class="primary" data-action="check" @click=${checkAndScroll}>
+        <button class=${solved.value ? 'box' : 'primary'} data-action="check" @click=${checkAndScroll}>
           ${t('exercise.check')}
         </button>
-        ${submitButton()} <span role="status">${summary(screen)}</span>
+        ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing} <span role="status">${summary(screen)}</span>
       </div>
     </div>
   </div>`;

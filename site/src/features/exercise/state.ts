@@ -5,6 +5,7 @@
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
+import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
@@ -39,6 +40,10 @@ export interface View {
 /** The name in the form. An open exercise has its own copy. */
 export const studentName = signal(storage.loadStudent());
 export const view = signal<View | undefined>(undefined);
+
+/** The exercise that is being opened, which has to wait for the simulator. */
+export const opening = signal<Entry | undefined>(undefined);
+
 export const hintsShown = signal(0);
 
 /** The command lists that Redo brings back, the next one first. */
@@ -135,21 +140,37 @@ async function show(next: View, playFrom?: number): Promise<void> {
   });
 }
 
-/** Opens the part that the URL names, or the list if it names none or a name is still needed. */
+/** Returns the last part with saved work, or else the first. */
+function partToResume(attempt: storage.Attempt): string {
+  const { parts } = attempt.entry.exercise;
+  return (parts.findLast(({ id }) => storage.hasWork(attempt, id)) ?? parts[0]!).id;
+}
+
+/**
+ * Opens the part that the URL names, or the list if it names no exercise or a name is still needed.
+ * If it names only an exercise, that opens where the student left off.
+ */
 export function openLocation(): void {
   const [id, partID] = location.hash.slice(1).split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
   const attempt = entry && attemptAt(entry);
-  void enqueue(async () => {
-    if (!attempt?.identity.student) {
+  opening.value = attempt?.identity.student ? entry : undefined;
+  if (!attempt?.identity.student) {
+    void enqueue(async () => {
       view.value = undefined;
       closeSession();
       player.load([]);
-      return;
-    }
+    });
+    return;
+  }
+  const { parts } = attempt.entry.exercise;
+  const part = parts.find((other) => other.id === partID)?.id ?? partToResume(attempt);
+  replaceFragment(`#${id}/${part}`);
+  void enqueue(async () => {
     if (assignment) storage.saveStudent(attempt.identity.student);
-    const { parts } = attempt.entry.exercise;
-    await show(await evaluate(attempt, (parts.find((part) => part.id === partID) ?? parts[0]!).id));
+    await show(await evaluate(attempt, part));
+  }).then(() => {
+    if (opening.value === entry) opening.value = undefined;
   });
 }
 

@@ -103,6 +103,11 @@ export function loadWork(attempt: Attempt, part: string): PartWork {
   };
 }
 
+export function hasWork(attempt: Attempt, part: string): boolean {
+  const { commands, answers } = loadWork(attempt, part);
+  return commands.length + Object.keys(answers).length > 0;
+}
+
 /** Returns the number that takes the place of a name in practice. */
 export function practiceVariant(entry: Entry): number {
   return Number(read(`${prefix}${entry.exercise.id}.variant`)) || 0;

@@ -1,4 +1,4 @@
-// The dialog that sums up the student's work and, outside of practice, downloads it as one file.
+// The dialog that sums up the student's work on an assignment and downloads it as one file.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -7,11 +7,11 @@ import { downloadText } from '../../lib/download.ts';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { enqueue } from '../sandbox/session.ts';
-import { assignment, checking, classCode, entries } from './assignment.ts';
-import type { Entry } from './catalog.ts';
+import { checking, classCode, entries } from './assignment.ts';
+import type { Assignment } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import { attemptAt, gradeAttempt, isGoal, navigate, view } from './state.ts';
-import { type Attempt, advancePracticeVariant, loadWork } from './storage.ts';
+import { attemptAt, gradeAttempt, isGoal } from './state.ts';
+import { type Attempt, hasWork, loadWork } from './storage.ts';
 
 function savedParts(attempt: Attempt): Record<string, engine.PartWork> {
   return Object.fromEntries(
@@ -20,10 +20,8 @@ function savedParts(attempt: Attempt): Record<string, engine.PartWork> {
 }
 
 export function progress(attempt: Attempt): string {
-  const parts = Object.values(savedParts(attempt));
-  const n = parts.filter(
-    (work) => work.commands.length + Object.keys(work.answers).length > 0,
-  ).length;
+  const { parts } = attempt.entry.exercise;
+  const n = parts.filter(({ id }) => hasWork(attempt, id)).length;
   return n === 0 ? t('exercise.notStarted') : t('exercise.started', { n, m: parts.length });
 }
 
@@ -56,26 +54,14 @@ function submitForm(id: string, attempts: Attempt[]): TemplateResult {
     </button>`;
 }
 
-function practiceAgain(entry: Entry): TemplateResult {
-  const restart = (): void => {
-    closeDialog();
-    advancePracticeVariant(entry);
-    navigate(entry.exercise.id);
-  };
-  return html`<p>${t('exercise.practiceOnly')}</p>
-    <button class="box" data-action="variant" @click=${restart}>
-      ${t('exercise.newVariant')}
-    </button>`;
-}
-
 /** Asks for the student's name if the form for it is on the screen and empty. */
 export function requireName(): boolean {
   return document.querySelector<HTMLInputElement>('#student')?.reportValidity() ?? true;
 }
 
-function showSubmission(): void {
+function showSubmission({ id, title }: Assignment): void {
   if (!requireName()) return;
-  const attempts = assignment ? entries.map(attemptAt) : [view.value!.attempt];
+  const attempts = entries.map(attemptAt);
   const outcomes = signal<string[]>([]);
   void enqueue(async () => {
     for (const attempt of attempts) outcomes.value = [...outcomes.value, await outcome(attempt)];
@@ -83,24 +69,24 @@ function showSubmission(): void {
   const row = ({ entry }: Attempt, i: number): TemplateResult =>
     html`<li><span>${entry.title}</span> <b>${outcomes.value[i] ?? nothing}</b></li>`;
   openDialog(
-    assignment?.title ?? t('exercise.practiceScore'),
+    title,
     () =>
       html`<div class="submission">
         <ul>
           ${attempts.map(row)}
         </ul>
-        ${assignment ? submitForm(assignment.id, attempts) : practiceAgain(attempts[0]!.entry)}
+        ${submitForm(id, attempts)}
       </div>`,
   );
 }
 
-export function submitButton(): TemplateResult {
+export function submitButton(target: Assignment): TemplateResult {
   return html`<button
     class="box"
     data-action="submit"
     aria-haspopup="dialog"
-    @click=${showSubmission}
+    @click=${() => showSubmission(target)}
   >
-    ${t(assignment ? 'exercise.submit' : 'exercise.showScore')}
+    ${t('exercise.submit')}
   </button>`;
 }

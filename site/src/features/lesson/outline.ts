@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
+import { pageConfig } from '../../lib/page-config.ts';
 import { goToEntry, type LessonEntry, lessonEntries, lessonEntry } from '../../state/lesson.ts';
 import type { Content } from '../../ui/template.ts';
 
@@ -30,9 +31,9 @@ export function outline(lesson: Lesson): TemplateResult {
     sectionHeading(lesson, entry, i),
     entryButton(entry, i),
   ]);
-  const lessons = lesson.lessons.map(
-    ({ number, title, href }) =>
-      html`<a href=${href} aria-current=${number === lesson.number ? 'page' : nothing}>
+  const lessons = lesson.route.filter(({ kind }) => kind === 'lesson').map(
+    ({ id, number, title, href }) =>
+      html`<a href=${pageConfig.home + href} aria-current=${id === lesson.id ? 'page' : nothing}>
         <span class="outline-number">${number}</span> ${title}
       </a>`,
   );

@@ -10,6 +10,7 @@ import { downloadFailed, lazy, retryDownloads } from '../../state/lazy.ts';
 import { currentSnapshot, player } from '../../state/player.ts';
 import { narrationHidden } from '../../state/presenter.ts';
 import { isPhone, isStacked } from '../../state/viewport.ts';
+import { scrollCue } from '../../ui/scroll-cue.ts';
 import { afterRender, type Content } from '../../ui/template.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { presenterMenu, presenterOverlay } from '../presenter/mode.ts';
@@ -139,7 +140,7 @@ function narration(slots: PlayerSlots): TemplateResult {
 function caption(slots: PlayerSlots): TemplateResult {
   if (!player.step.value) return stepNarration(slots);
   return html`<section class="step-caption" tabindex="0" aria-label=${t('player.narration')}>
-    ${stepNarration(slots)}
+    ${stepNarration(slots)} ${scrollCue()}
   </section>`;
 }
 

@@ -1,0 +1,24 @@
+// The home page's choice between the short path and the full course.
+
+import { type Path, savedPath, savedProgress, savePath } from '../../state/progress.ts';
+import { showProgress } from './resume.ts';
+
+const options = [...document.querySelectorAll<HTMLInputElement>('.path-choice input')];
+
+/** Newcomers are offered the short path. Others have been on the full course unless they chose. */
+function refresh(): void {
+  const path = savedPath() ?? (savedProgress().last ? 'full' : 'short');
+  for (const option of options) option.checked = option.value === path;
+  showProgress(path);
+}
+
+export function initPathChoice(): void {
+  for (const option of options) {
+    option.addEventListener('change', () => {
+      savePath(option.value as Path);
+      showProgress(option.value as Path);
+    });
+  }
+  refresh();
+  addEventListener('pageshow', refresh); // The Back button can restore this page as it was.
+}

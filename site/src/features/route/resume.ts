@@ -1,0 +1,38 @@
+// Shows the reader's progress on the home page and in the list of lessons, with a link to continue.
+
+import { interpolate } from '../../lib/i18n.ts';
+import { type Path, type Progress, savedProgress } from '../../state/progress.ts';
+import { slot } from '../../ui/static-page.ts';
+import { itemsOn, type Route, resumeItem } from './route.ts';
+
+const link = slot<HTMLAnchorElement>(document, 'resume');
+const labels = link.dataset;
+const route = JSON.parse(labels.route!) as Route;
+
+function describe(id: string, { at, passed }: Progress): string {
+  const position = at[id];
+  if (passed.includes(id)) return labels.passed!;
+  if (!position) return '';
+  const { n, of } = position;
+  return n >= of ? labels.finished! : interpolate(labels.position!, { n, of });
+}
+
+/** Updates the page. Following the link makes `path` the reader's choice. */
+export function showProgress(path: Path): void {
+  const progress = savedProgress();
+  for (const card of document.querySelectorAll<HTMLElement>('[data-lesson]')) {
+    slot(card, 'progress').textContent = describe(card.dataset.lesson!, progress);
+  }
+  const item = resumeItem(route, path, progress);
+  const onPath = itemsOn(route, path);
+  const url = new URL(document.body.dataset.home + (item ?? onPath[0]!).href, location.href);
+  // A reader who has finished the short path goes on to the rest of the course.
+  const leavesPath = item && item.id !== progress.last && !onPath.includes(item);
+  url.searchParams.set('path', leavesPath ? 'full' : path);
+  const position = item?.kind === 'lesson' ? progress.at[item.id] : undefined;
+  if (position) url.hash = `s=${Math.max(1, position.n)}`;
+  link.href = url.href;
+  const label = item?.kind === 'exercise' ? labels.resumeExercise! : labels.resumeLesson!;
+  link.textContent = item ? interpolate(label, { title: item.title }) : labels.start!;
+  if (item) link.hidden = false;
+}

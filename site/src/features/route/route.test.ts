@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { RouteItem } from '../../gen/lesson.ts';
+import type { Path } from '../../state/progress.ts';
+import { itemsAfter, resumeItem } from './route.ts';
+
+function item(kind: RouteItem['kind'], id: string): RouteItem {
+  return { kind, id, title: `${kind} ${id}`, href: '', short: id === 'a' || id === 'c' };
+}
+
+const route = [
+  ...['a', 'b', 'c', 'd'].flatMap((id) => [item('lesson', id), item('exercise', id)]),
+  item('exercise', 'capstone'),
+];
+
+test('a lesson leads to its exercise, and then along the path', () => {
+  const after = (path: Path, kind: RouteItem['kind'], id: string): string[] =>
+    itemsAfter(route, path, kind, id).map(({ title }) => title);
+  assert.deepEqual(after('short', 'lesson', 'a'), ['exercise a', 'lesson c', 'exercise c']);
+  assert.deepEqual(after('short', 'lesson', 'b'), ['exercise b', 'lesson c', 'exercise c']);
+  assert.deepEqual(after('short', 'exercise', 'c'), []);
+  assert.deepEqual(after('full', 'exercise', 'c'), ['lesson d', 'exercise d', 'exercise capstone']);
+  assert.deepEqual(after('full', 'exercise', 'unknown'), []);
+});
+
+test('a remembered short path does not apply to a course without one', () => {
+  const plain = route.map((other) => ({ ...other, short: false }));
+  assert.equal(itemsAfter(plain, 'short', 'exercise', 'a')[0]?.title, 'lesson b');
+});
+
+test('a reader resumes with the first thing that is not done', () => {
+  const resume = (path: Path, last: string, finished: string, passed: string): unknown => {
+    const at = Object.fromEntries([...finished].map((id) => [id, { n: 9, of: 9 }]));
+    const progress = { last, at: { [last]: { n: 2, of: 9 }, ...at }, passed: [...passed] };
+    return resumeItem(route, path, progress)?.title;
+  };
+  assert.equal(resume('short', '', '', ''), undefined);
+  assert.equal(resume('short', 'b', '', ''), 'lesson b');
+  assert.equal(resume('short', 'a', 'a', ''), 'exercise a');
+  assert.equal(resume('short', 'a', 'a', 'a'), 'lesson c');
+  assert.equal(resume('full', 'a', 'a', 'a'), 'lesson b');
+  assert.equal(resume('short', 'c', 'c', 'c'), 'lesson a');
+  assert.equal(resume('short', 'c', 'ac', 'c'), 'lesson b');
+  assert.equal(resume('short', 'c', 'abcd', 'c'), undefined);
+  assert.equal(resume('full', 'c', 'ac', 'c'), 'lesson d');
+});

@@ -1,0 +1,42 @@
+// Decides what a reader does next: a lesson, its exercise, then the next lesson on their path.
+
+import type { RouteItem } from '../../gen/lesson.ts';
+import type { Path, Progress } from '../../state/progress.ts';
+
+export type Route = readonly RouteItem[];
+
+export function hasShortPath(route: Route): boolean {
+  return route.some((item) => item.short);
+}
+
+/** In a course without a short path, every item is on both paths. */
+export function itemsOn(route: Route, path: Path): Route {
+  return path === 'short' && hasShortPath(route) ? route.filter((item) => item.short) : route;
+}
+
+/** Returns the items that follow one. A lesson off the path still leads to its own exercise. */
+export function itemsAfter(route: Route, path: Path, kind: RouteItem['kind'], id: string): Route {
+  const index = route.findIndex((item) => item.kind === kind && item.id === id);
+  if (index < 0) return [];
+  const onPath = itemsOn(route, path);
+  return route.slice(index + 1).filter((item) => item.id === id || onPath.includes(item));
+}
+
+function isDone({ kind, id }: RouteItem, { at, passed }: Progress): boolean {
+  const position = at[id];
+  if (kind === 'exercise') return passed.includes(id);
+  return position !== undefined && position.n >= position.of;
+}
+
+/**
+ * Returns where a reader left off, or undefined if they have not started or nothing is left. After
+ * the end of the path come the lessons that they skipped on it, and then the other lessons.
+ */
+export function resumeItem(route: Route, path: Path, progress: Progress): RouteItem | undefined {
+  const last = route.find(({ kind, id }) => kind === 'lesson' && id === progress.last);
+  if (!last) return undefined;
+  const lessons = [...itemsOn(route, path), ...route].filter(({ kind }) => kind === 'lesson');
+  return [last, ...itemsAfter(route, path, 'lesson', last.id), ...lessons].find(
+    (item) => !isDone(item, progress),
+  );
+}
