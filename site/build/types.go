@@ -55,6 +55,10 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	searchSource, err := tsgen.Translate(filepath.Join(site, "generator", "searchjson", "searchjson.go"), nil)
+	if err != nil {
+		return nil, err
+	}
 	exerciseSource, err := tsgen.Translate(filepath.Join(coreDir, "course", "exercise", "screen.go"), nil)
 	if err != nil {
 		return nil, err
@@ -73,6 +77,7 @@ func generateTypes(site string) (map[string]string, error) {
 		"live.ts":      liveSource,
 		"diagnosis.ts": diagnosisSource,
 		"exercise.ts":  generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,
+		"search.ts":    strings.TrimSuffix(generatedHeader, "\n") + searchSource,
 		"state.ts":     stateSource,
 		"trace.ts":     traceSource,
 		"diagram.ts":   diagramSource,

@@ -36,13 +36,8 @@ func (f articlesFile) entries() []*articleEntry {
 	return all
 }
 
-type articlesData struct {
-	articlesFile
-	Index []indexEntry
-}
-
-func (b *builder) articles(lang string) (data articlesData, err error) {
-	if err := readYAML("articles.yaml", &data.articlesFile); err != nil {
+func (b *builder) articles(lang string) (data articlesFile, err error) {
+	if err := readYAML("articles.yaml", &data); err != nil {
 		return data, err
 	}
 	var ids []string
@@ -56,6 +51,5 @@ func (b *builder) articles(lang string) (data articlesData, err error) {
 	for _, entry := range data.entries() {
 		entry.Steps = links[entry.ID]
 	}
-	data.Index, err = b.nameIndex(lang)
-	return data, err
+	return data, nil
 }

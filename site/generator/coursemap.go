@@ -9,9 +9,9 @@ import (
 )
 
 type courseMap struct {
-	Units            []courseUnit
+	Units     []courseUnit
 	ShortPath *coursePath
-	Route []lessonjson.RouteItem
+	Route     []lessonjson.RouteItem
 }
 
 // courseUnit is a group of consecutive lessons.

@@ -14,9 +14,9 @@ import (
 
 // exercisesData is the JSON embedded in the page; see src/features/exercise/catalog.ts.
 type exercisesData struct {
-	Entries     []exerciseEntry   `json:"entries"`
-	Assignments []assignmentEntry `json:"assignments"`
-	Route []lessonjson.RouteItem `json:"route"`
+	Entries     []exerciseEntry        `json:"entries"`
+	Assignments []assignmentEntry      `json:"assignments"`
+	Route       []lessonjson.RouteItem `json:"route"`
 }
 
 type exerciseEntry struct {

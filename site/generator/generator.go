@@ -68,7 +68,7 @@ func Generate(c *course.Course, assets *Assets, options Options) (Files, error) 
 	if options.LessonsOnly || len(b.lessons) == 0 {
 		return b.files, nil
 	}
-	if err := cmp.Or(b.writeSitePages(), b.writeNotFoundPage(base)); err != nil {
+	if err := cmp.Or(b.writeSitePages(), b.writeSearchFiles(), b.writeNotFoundPage(base)); err != nil {
 		return nil, err
 	}
 	b.files.addServiceWorker(assets.ServiceWorker)

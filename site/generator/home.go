@@ -30,9 +30,9 @@ type homeFile struct {
 type homeData struct {
 	Heading, Lead string
 	Scenes        []captionedScene
-	Paths []coursePath
-	Route []lessonjson.RouteItem
-	Assignments []homeCard
+	Paths         []coursePath
+	Route         []lessonjson.RouteItem
+	Assignments   []homeCard
 }
 
 type captionedScene struct {

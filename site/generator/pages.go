@@ -55,6 +55,7 @@ var sitePages = []sitePage{
 	{Path: "lab/", Name: "lab"},
 	{Path: "reference/", Name: "reference", Nav: true},
 	{Path: "glossary/", Name: "glossary", Reference: true, Data: loader((*builder).glossary)},
+	{Path: "names/", Name: "names", Reference: true, Data: loader((*builder).names)},
 	{Path: "state-machines/", Name: "state-machines", Reference: true, Standalone: true,
 		Data: loader((*builder).stateMachines)},
 	{Path: "bugs/", Name: "bugs", Reference: true, Standalone: true, Data: loader((*builder).bugGallery)},

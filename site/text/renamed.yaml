@@ -1,5 +1,5 @@
 # Names in the source articles that Kafka 2.8 no longer has, each with its replacement and the
-# release that dropped the name. The name index on the Source articles page lists them.
+# release that dropped the name. The page of Kafka's names lists them.
 - name: BrokerChangeListener
   replacement: BrokerChangeHandler
   since: "1.1.0"

@@ -3,9 +3,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { showShortcutHelp } from '../features/keyboard/help.ts';
+import { openSearch } from '../features/search/open.ts';
 import { currentFragment } from '../lib/fragment.ts';
 import { t } from '../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../lib/page-config.ts';
+import { showError } from '../state/notice.ts';
 import { isPhone } from '../state/viewport.ts';
 import { icon } from '../ui/icons.ts';
 import type { Content } from '../ui/template.ts';
@@ -66,6 +68,22 @@ function languageLink(): TemplateResult | typeof nothing {
   >`;
 }
 
+export function showSearch(): void {
+  openSearch(pageConfig.home).catch(showError);
+}
+
+function searchButton(): TemplateResult {
+  return html`<button
+    class="header-button search-button"
+    data-action="search"
+    aria-haspopup="dialog"
+    aria-keyshortcuts="Control+K Meta+K"
+    @click=${showSearch}
+  >
+    ${icon('search')} <span>${t('search.title')}</span>
+  </button>`;
+}
+
 function siteNavigation(): TemplateResult {
   const links = pageConfig.navigation.map(
     (link) =>
@@ -109,6 +127,6 @@ export function header({ title, titleMenu, controls, menu }: HeaderSlots): Templ
     >
     ${titleMenu ? dropdown('title-menu', html`${name}${icon('chevron')}`, titleMenu) : name}
     <span class="space"></span>
-    ${controls} ${isPhone() ? nothing : languageLink()} ${mainMenu(menu)}
+    ${controls} ${searchButton()} ${isPhone() ? nothing : languageLink()} ${mainMenu(menu)}
   </header>`;
 }

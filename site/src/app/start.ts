@@ -8,12 +8,14 @@ import { addShortcuts, handleShortcut } from '../features/keyboard/shortcuts.ts'
 import { followSteps } from '../features/player/attention.ts';
 import { playerShortcuts } from '../features/player/shortcuts.ts';
 import { initPresenterMode } from '../features/presenter/mode.ts';
+import { onSearchShortcut } from '../features/search/open.ts';
 import { enableOffline } from '../lib/offline.ts';
 import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
 import { errorMessage } from '../state/notice.ts';
 import { toggleReducedMotion } from '../ui/reduced-motion.ts';
 import { restoreTheme, toggleTheme } from '../ui/theme.ts';
 import { errorPage } from './frame.ts';
+import { showSearch } from './header.ts';
 import { loadTraceMessages, loadUIStrings } from './messages.ts';
 import { startRendering } from './render.ts';
 
@@ -25,6 +27,7 @@ function initKeyboard(): void {
     { keys: ['?'], description: 'shortcut.title', run: showShortcutHelp },
   );
   addEventListener('keydown', handleShortcut);
+  if (!isEmbedded) onSearchShortcut(showSearch);
 }
 
 /** Renders a layout, or the error that it throws. Resolves once it is on the screen. */

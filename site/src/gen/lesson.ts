@@ -14,12 +14,8 @@ export interface Lesson {
   steps: Step[];
   /** `summary` follows the last step that is not in an optional section. */
   summary: Summary;
-  /** `next` is the following lesson of the course. */
-  next?: Link;
-  /** `exercise` is the lesson's graded exercise. */
-  exercise?: Link;
-  /** `lessons` lists the whole course, including this lesson. */
-  lessons: LessonLink[];
+  /** `route` lists the whole course, including this lesson. */
+  route: RouteItem[];
 }
 
 /** Run is one simulation of a lesson. */
@@ -135,15 +131,16 @@ export interface Summary {
   html: string;
 }
 
-/** LessonLink leads to a lesson. */
-export interface LessonLink {
-  number: number;
+/** RouteItem is a lesson or an exercise. A route lists them in the order in which to take them. */
+export interface RouteItem {
+  kind: 'lesson' | 'exercise';
+  /** a lesson and its exercise have the same one */
+  id: string;
   title: string;
+  /** relative to the home page */
   href: string;
-}
-
-/** Link leads to another page. */
-export interface Link {
-  title: string;
-  href: string;
+  /** `number` is the lesson's number. An exercise has none. */
+  number?: number;
+  /** `short` marks the items on the short path. */
+  short?: boolean;
 }

@@ -14,6 +14,8 @@ const shapes = {
     stroke-width="2.2"/>`,
   cross: svg`<path d="m4 4 8 8M12 4l-8 8" fill="none" stroke="currentColor" stroke-width="2.2"/>`,
   chevron: svg`<path d="m3 6 5 5 5-5" fill="none" stroke="currentColor" stroke-width="1.6"/>`,
+  search: svg`<path d="M12 7A5 5 0 1 1 2 7a5 5 0 0 1 10 0zm-1.4 3.6L15 15" fill="none"
+    stroke="currentColor" stroke-width="1.6"/>`,
   logo: svg`<circle cx="8" cy="8" r="6.8" fill="none" stroke="currentColor" stroke-width="1.4"/>
     <path d="M1.5 8h13" stroke="currentColor" stroke-width="1.4"/><circle cx="8" cy="8" r="2.6"
     fill="var(--logo)"/>`,

@@ -1,6 +1,8 @@
 // Behavior shared by the pages that site/generator renders as complete HTML.
 
+import { onSearchShortcut, openSearch } from '../features/search/open.ts';
 import { fetchJSON } from '../lib/fetch.ts';
+import { addCatalog, hasTemplate } from '../lib/i18n.ts';
 import { enableOffline } from '../lib/offline.ts';
 import { restoreTheme, toggleTheme } from './theme.ts';
 import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
@@ -26,6 +28,7 @@ export function initStaticPage(): void {
     menu.open = false;
     menu.querySelector('summary')?.focus();
   });
+  initSearch();
   if (document.querySelector('a.term')) initTermTooltips();
   enableOffline(document.body.dataset.root ?? '');
 }
@@ -33,6 +36,22 @@ export function initStaticPage(): void {
 /** Returns the descendant of `root` that the HTML template marked with data-slot="name". */
 export function slot<E extends Element = HTMLElement>(root: ParentNode, name: string): E {
   return root.querySelector<E>(`[data-slot="${name}"]`)!;
+}
+
+function initSearch(): void {
+  const button = document.querySelector<HTMLButtonElement>('[data-action="search"]')!;
+  const { home, strings } = document.body.dataset;
+  const open = async (): Promise<void> => {
+    try {
+      if (!hasTemplate('search.title')) addCatalog(await fetchJSON(strings!));
+      await openSearch(home!);
+    } catch {
+      alert(button.dataset.error);
+    }
+  };
+  button.hidden = false;
+  button.addEventListener('click', open);
+  onSearchShortcut(open);
 }
 
 function initTermTooltips(): void {

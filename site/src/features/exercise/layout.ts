@@ -45,7 +45,10 @@ export function exerciseLayout(): TemplateResult {
   return playerLayout({
     title: attempt.entry.title,
     aside: exercisePanel(current),
-    stage: screen.console && !revealed ? html`${operatorConsole(screen.console)}${scrollCue()}` : nothing,
+    stage:
+      screen.console && !revealed
+        ? html`${operatorConsole(screen.console)}${scrollCue()}`
+        : nothing,
     belowStage: screen.commands && !revealed ? terminal() : nothing,
     onSelect: select,
   });

@@ -7,10 +7,10 @@ import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import type { Identity } from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
 import { type MessageKey, t } from '../../lib/i18n.ts';
-import { player } from '../../state/player.ts';
 import { pageConfig } from '../../lib/page-config.ts';
-import { scrollCue } from '../../ui/scroll-cue.ts';
+import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
+import { scrollCue } from '../../ui/scroll-cue.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
 import { chosenPath } from '../route/path.ts';
@@ -146,7 +146,9 @@ function nextTarget({ attempt: { entry }, part }: View): [href: string, label: M
   if (nextPart) return [`#${id}/${nextPart.id}`, 'exercise.nextPart'];
   if (assignment) {
     const next = entries[entries.indexOf(entry) + 1];
-    return next ? [`#${next.exercise.id}`, 'exercise.nextExercise'] : ['#', 'exercise.toAssignment'];
+    return next
+      ? [`#${next.exercise.id}`, 'exercise.nextExercise']
+      : ['#', 'exercise.toAssignment'];
   }
   const [next] = itemsAfter(route, chosenPath.value, 'exercise', id);
   if (!next) return [`${pageConfig.home}lessons/`, 'lesson.all'];
@@ -223,10 +225,15 @@ export function exercisePanel(current: View): TemplateResult {
         ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
       </ul>
       <div class="exercise-buttons">
-        <button class=${solved.value ? 'box' : 'primary'} data-action="check" @click=${checkAndScroll}>
+        <button
+          class=${solved.value ? 'box' : 'primary'}
+          data-action="check"
+          @click=${checkAndScroll}
+        >
           ${t('exercise.check')}
         </button>
-        ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing} <span role="status">${summary(screen)}</span>
+        ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing}
+        <span role="status">${summary(screen)}</span>
       </div>
     </div>
   </div>`;

@@ -2,8 +2,16 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { isEmbedded } from '../../lib/page-config.ts';
 import { openDialog } from '../../ui/dialog.ts';
 import { activeShortcuts, type Shortcut } from './shortcuts.ts';
+
+type Listed = Pick<Shortcut, 'keys' | 'description'>;
+
+/** The static pages have this shortcut too, so it is not in the registry. */
+const search: Listed[] = isEmbedded
+  ? []
+  : [{ keys: ['Ctrl+K', '⌘K'], description: 'search.title' }];
 
 function keyLabel(key: string): string {
   if (key === ' ') return t('shortcut.spaceKey');
@@ -11,7 +19,7 @@ function keyLabel(key: string): string {
   return key.replace('ArrowLeft', '←').replace('ArrowRight', '→').replace('Page', 'Page ');
 }
 
-function row({ keys, description }: Shortcut): TemplateResult {
+function row({ keys, description }: Listed): TemplateResult {
   return html`<dt>${keys.map((key) => html`<kbd>${keyLabel(key)}</kbd> `)}</dt>
     <dd>${t(description)}</dd>`;
 }
@@ -19,6 +27,6 @@ function row({ keys, description }: Shortcut): TemplateResult {
 export function showShortcutHelp(): void {
   openDialog(
     t('shortcut.title'),
-    () => html`<dl class="shortcut-list">${activeShortcuts().map(row)}</dl>`,
+    () => html`<dl class="shortcut-list">${[...activeShortcuts(), ...search].map(row)}</dl>`,
   );
 }

@@ -31,12 +31,14 @@ export function outline(lesson: Lesson): TemplateResult {
     sectionHeading(lesson, entry, i),
     entryButton(entry, i),
   ]);
-  const lessons = lesson.route.filter(({ kind }) => kind === 'lesson').map(
-    ({ id, number, title, href }) =>
-      html`<a href=${pageConfig.home + href} aria-current=${id === lesson.id ? 'page' : nothing}>
-        <span class="outline-number">${number}</span> ${title}
-      </a>`,
-  );
+  const lessons = lesson.route
+    .filter(({ kind }) => kind === 'lesson')
+    .map(
+      ({ id, number, title, href }) =>
+        html`<a href=${pageConfig.home + href} aria-current=${id === lesson.id ? 'page' : nothing}>
+          <span class="outline-number">${number}</span> ${title}
+        </a>`,
+    );
   return html`<div class="lesson-outline">
     <nav aria-label=${t('lesson.outline')}>
       <h2>${t('lesson.outline')}</h2>

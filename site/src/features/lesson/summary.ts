@@ -61,8 +61,8 @@ export function onwardLinks(lesson: Lesson): Content {
     ? link(style, next.href, t(`route.next.${next.kind}`, { title: next.title }))
     : link(style, 'lessons/', t('lesson.all'));
   return html`<div class="step-buttons onward-links">
-    ${exercise ? link('primary', exercise.href, t('lesson.exercise')) : nothing} ${onward}
-    ${atEnd ? nothing : goDeeperButton()}
-  </div>
-  ${pathPosition(lesson)}`;
+      ${exercise ? link('primary', exercise.href, t('lesson.exercise')) : nothing} ${onward}
+      ${atEnd ? nothing : goDeeperButton()}
+    </div>
+    ${pathPosition(lesson)}`;
 }

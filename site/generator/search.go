@@ -1,0 +1,140 @@
+package generator
+
+// This file collects the text that the search dialog indexes.
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
+	"controllerscope/lessons/prose"
+	"controllerscope/site/generator/searchjson"
+)
+
+// searchFile is in each language's root. Its name has no content hash, because every page would
+// then change with every word of the course.
+const searchFile = "search.json"
+
+func (b *builder) writeSearchFiles() error {
+	for _, lang := range b.course.Languages {
+		documents, err := b.searchDocuments(lang)
+		if err != nil {
+			return err
+		}
+		b.files[b.languageRoot(lang)+searchFile] = toJSON(documents)
+	}
+	return nil
+}
+
+func (b *builder) searchDocuments(lang string) ([]searchjson.Document, error) {
+	var glossary glossaryFile
+	if err := readYAML("glossary.yaml", &glossary); err != nil {
+		return nil, err
+	}
+	names, err := b.names(lang)
+	if err != nil {
+		return nil, err
+	}
+	var documents []searchjson.Document
+	for _, term := range glossary.terms() {
+		documents = append(documents, term.searchDocument(lang))
+	}
+	for _, l := range b.lessons {
+		documents = append(documents, b.lessonDocuments(l, lang)...)
+	}
+	return slices.Concat(documents, b.nameDocuments(names, lang), b.pageDocuments(lang)), nil
+}
+
+// searchDocument lets a reader find the term by its name in any language.
+func (s termSpec) searchDocument(lang string) searchjson.Document {
+	document := searchjson.Document{Kind: "term", Title: s.Name[lang], Text: s.Text[lang], Href: "glossary/#" + s.ID}
+	for _, other := range lesson.Languages() {
+		document.Synonyms = slices.Concat(document.Synonyms, []string{s.Name[other]}, s.Aliases[other])
+	}
+	return document
+}
+
+// lessonDocuments returns a lesson, its steps and its summary.
+func (b *builder) lessonDocuments(l *tracedLesson, lang string) []searchjson.Document {
+	text, words := l.Texts[lang], b.shared[lang].words
+	context := locale.Fill(words["stepLink"], "lesson", l.number, "title", text.Title)
+	documents := []searchjson.Document{{
+		Kind: "lesson", Title: text.Title, Text: text.Description, Href: l.path(),
+		Context: locale.Fill(words["exercise.lesson"], "n", l.number),
+	}}
+	for _, step := range l.steps {
+		link := step.link(lang)
+		documents = append(documents, searchjson.Document{
+			Kind: "step", Title: link.Text, Context: context, Text: step.plainText(lang), Href: link.Href,
+		})
+	}
+	return append(documents, searchjson.Document{
+		Kind: "step", Title: words["lesson.summary"], Context: context,
+		Text: plainText(text.Summary), Href: l.path() + "#s=summary",
+	})
+}
+
+// plainText returns everything that the step says, except its question, which excerpts could spoil.
+func (s tracedStep) plainText(lang string) string {
+	text := s.lesson.Texts[lang].Steps[s.ID]
+	parts := []string{plainText(text.Body)}
+	for _, note := range text.Notes {
+		parts = append(parts, note.Title, plainText(note.Body))
+	}
+	return oneLine(strings.Join(append(parts, s.Command, s.Method, plainText(text.Source)), " "))
+}
+
+func (b *builder) nameDocuments(names namesData, lang string) []searchjson.Document {
+	var documents []searchjson.Document
+	for _, e := range names.Errors {
+		documents = append(documents, searchjson.Document{
+			Kind: "error", Title: e.Name, Text: fmt.Sprintf("%s: %s", e.Code.ExceptionName(), e.Code.Message()),
+			Synonyms: []string{e.Code.ExceptionName(), e.Code.Exception()}, Href: "names/#" + e.Name,
+		})
+	}
+	for _, entry := range names.Index {
+		var parts []string
+		if entry.Since != "" {
+			parts = append(parts, plainText(locale.Fill(b.shared[lang].words["namesReplaced"],
+				"version", entry.Since, "replacement", entry.Replacement)))
+		}
+		for _, step := range entry.Steps {
+			parts = append(parts, step.Text)
+		}
+		documents = append(documents, searchjson.Document{
+			Kind: "name", Title: entry.Name, Href: "names/#" + entry.Name,
+			Text: strings.Join(append(parts, entry.GoFunctions...), " · "),
+		})
+	}
+	return documents
+}
+
+// pageDocuments returns the exercises, and the pages that the navigation leads to.
+func (b *builder) pageDocuments(lang string) []searchjson.Document {
+	var documents []searchjson.Document
+	for _, item := range b.route(lang) {
+		if item.Kind == "exercise" {
+			documents = append(documents, searchjson.Document{
+				Kind: "exercise", Title: item.Title, Href: item.Href,
+				Text: b.course.Exercise(item.ID).Text(lang).Description,
+			})
+		}
+	}
+	words := b.shared[lang].words
+	for _, p := range b.pages {
+		if p.Nav || p.Reference {
+			documents = append(documents, searchjson.Document{
+				Kind: "page", Title: words["title."+p.Name], Text: words["about."+p.Name], Href: p.Path,
+			})
+		}
+	}
+	return documents
+}
+
+// plainText renders Markdown as one line of text.
+func plainText(markdown string) string { return oneLine(prose.Text(markdown, math.MaxInt)) }
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
