@@ -36,7 +36,7 @@ func TestJourneyAssignmentKeepsClassCode(t *testing.T) {
 	p.waitForText(".other-work", "Week 2")
 	p.click(week2Card)
 	p.waitForText(".exercise-context", "Practice")
-	require.Equal(t, "Show score", p.text(submitButton))
+	require.False(t, p.exists(submitButton))
 	p.requireAccessible("practice on an assigned exercise")
 	p.click(".exercise-context a")
 	p.waitFor(".exercise :checked")

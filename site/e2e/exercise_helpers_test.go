@@ -24,6 +24,7 @@ const (
 	sampleExercise = "every-kind"
 	checkButton    = "[data-action=check]"
 	submitButton   = "[data-action=submit]"
+	onwardLink     = "[data-action=onward]"
 	undoButton     = "[data-action=undo]"
 )
 
@@ -140,17 +141,22 @@ func (p *page) solveExercise(e *exercise.Exercise, class, student string) {
 	for _, part := range e.Parts {
 		p.click(link)
 		p.waitForPart(e.ID, part.ID)
-		for id, answer := range model.Parts[part.ID].Answers {
-			p.answerQuestion(id, answer)
-		}
-		for _, command := range model.Parts[part.ID].Commands {
-			p.runCommand(command)
-		}
-		p.click(checkButton)
-		p.waitFor(".solved")
-		require.Empty(p.t, p.text(".notice"))
-		link = ".solved > a"
+		p.solvePart(model.Parts[part.ID])
+		link = onwardLink + ".primary"
 	}
+}
+
+func (p *page) solvePart(work exercise.PartWork) {
+	p.t.Helper()
+	for id, answer := range work.Answers {
+		p.answerQuestion(id, answer)
+	}
+	for _, command := range work.Commands {
+		p.runCommand(command)
+	}
+	p.click(checkButton)
+	p.waitFor(".solved")
+	require.Empty(p.t, p.text(".notice"))
 }
 
 // submission downloads the assignment and parses the file.

@@ -76,7 +76,7 @@ func TestExercisePracticeExplainsMistakes(t *testing.T) {
 	narration := eval[string](p, "controllerscopePage.player.steps.value.map(s => s.title + s.text).join()")
 	require.NotRegexp(t, "dead|expire|leader", narration, "the narration must not give the answer away")
 
-	p.click(submitButton)
+	require.False(t, p.exists(submitButton), "practice has nothing to hand in")
 	p.click("[data-action=variant]")
 	p.waitForPart(sampleExercise, "bounce")
 	p.openPart(sampleExercise, "failover")
@@ -92,10 +92,10 @@ func TestExerciseIncidentIsHiddenUntilSolved(t *testing.T) {
 	p.answerQuestion("cause", "imbalance")
 	p.click(checkButton)
 	p.waitFor(".mistake")
-	require.False(t, p.exists("#stage svg, [data-view=details], [data-action=watch], [data-action=moment]"))
+	require.False(t, p.exists("#stage .cluster-diagram, [data-view=details], [data-action=watch], [data-action=moment]"))
 	p.runCommand("elect preferred orders-0")
 	p.click(".solved [data-action=watch]")
-	p.waitFor("#stage svg")
+	p.waitFor("#stage .cluster-diagram")
 	p.requireNoErrors()
 }
 
@@ -123,6 +123,40 @@ func TestExerciseOnPhone(t *testing.T) {
 			onTop := fmt.Sprintf("%s.contains(document.elementFromPoint(%f, %f))", query(selector), x, y)
 			require.True(t, eval[bool](p, onTop), selector)
 		}
+	}
+}
+
+// uncuedPanes lists the panes that hide content below their edge without a cue that can be clicked.
+const uncuedPanes = `e2e.all('main, main *')
+	.filter(pane => /auto|scroll/.test(getComputedStyle(pane).overflowY) && !pane.matches('textarea'))
+	.filter(pane => pane.scrollHeight - pane.clientHeight - pane.scrollTop > 16)
+	.filter(pane => ![...pane.querySelectorAll('.scroll-cue button')].some(cue => {
+		const {left, top, width, height} = cue.getBoundingClientRect();
+		return cue.contains(document.elementFromPoint(left + width / 2, top + height / 2));
+	}))
+	.map(pane => pane.className)`
+
+func TestExercisesHideNothingWithoutACue(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	for i, size := range []viewport{laptop, phone} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.reduceMotion()
+		p.load("exercises/")
+		for _, e := range append(sample(c.Exercises, 4, i), c.Exercise("capstone")) {
+			for _, part := range e.Parts {
+				p.openPart(e.ID, part.ID)
+				assert.Empty(t, eval[[]string](p, uncuedPanes), "%s/%s at %v", e.ID, part.ID, size)
+			}
+		}
+		const cue = ".scroll-cue[data-more] button"
+		require.True(t, p.exists(cue), "the capstone does not fit")
+		p.poll("the cues to lead to the end", func() bool {
+			p.execute(query(cue) + "?.click()")
+			return !p.exists(cue)
+		})
+		require.Empty(t, eval[[]string](p, uncuedPanes))
+		require.Less(t, p.bounds("[data-action=hint]").Bottom, p.bounds(".exercise-status").Top+1)
 	}
 }
 

@@ -71,7 +71,11 @@ func TestEngineLoadingIndicator(t *testing.T) {
 	p.submitText(".command-line textarea", "broker kill 1")
 	p.waitFor(`progress[aria-label="Loading the simulator…"]`)
 	p.load("zh/exercises/#10-bounce")
-	p.waitFor(`progress[aria-label="正在加载模拟器…"]`)
+	p.waitFor(`main progress[aria-label="正在加载模拟器…"]`)
+	require.Equal(t, p.text(".header-title"), p.text("h1"))
+	require.False(t, p.exists(".exercise-list"), "a link to an exercise must not show the list")
+	p.execute("location.hash = ''")
+	p.waitFor(".exercise-list")
 	p.requireNoErrors()
 }
 

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/lessons"
 )
 
 const homeCaption = ".demo li.current"
@@ -81,7 +79,4 @@ func TestHomeLinks(t *testing.T) {
 	p.load("")
 	require.Equal(t, []string{"Lessons", "Sandbox", "Exercises", "For instructors", "Reference"},
 		p.texts("nav.wide a"))
-	require.Equal(t,
-		[]string{lessons.Names()[0], "03-election", "10-bounce", "08-broker-dies", "16-purge"},
-		eval[[]string](p, "e2e.all('main a').map(a => a.pathname.split('/').at(-2))"))
 }

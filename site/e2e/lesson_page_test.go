@@ -36,7 +36,7 @@ func TestSummaryFollowsTheMainPath(t *testing.T) {
 	require.Equal(t, "Go deeper: step 1 of 1", p.text(".step-position"))
 	require.Equal(t, "#s=7", eval[string](p, "location.hash"))
 	p.click(".onward-links .primary")
-	p.waitForText(".header-title", fixtureLesson(t).Next.Title)
+	p.waitFor(".exercise[data-part^='" + sampleLesson + "/']")
 	p.requireNoErrors()
 }
 

@@ -43,6 +43,7 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 		p.showDetails()
 		p.load("zh/glossary/")
 		require.Contains(t, p.visibleText("h1"), "术语")
+		p.search("会话过期")
 		p.load("lessons/10-bounce/text/index.html")
 		require.Contains(t, p.visibleText("h1"), "10")
 	}

@@ -65,23 +65,6 @@ func TestTouchTargetSizes(t *testing.T) {
 	}
 }
 
-func TestArticleIndexSearch(t *testing.T) {
-	p := newPage(t, pageOptions{})
-	p.load("articles/")
-	find := func(text string) []string {
-		p.typeInto(".find input", 0, text)
-		return eval[[]string](p,
-			"e2e.all('[data-find]').filter(r => !r.hidden).map(r => r.dataset.find)")
-	}
-	require.Equal(t, []string{"ZookeeperLeaderElector"}, find("zookeeperleader"))
-	require.Contains(t, p.visibleText("[data-find=ZookeeperLeaderElector]"), "KafkaController.elect")
-	require.Equal(t, []string{"KafkaHealthcheck"}, find("health kafka"))
-	require.Empty(t, find("no such name"))
-	require.Equal(t, "No matching names.", p.visibleText(".find [data-slot=message]"))
-	require.Greater(t, len(find("")), 100)
-	p.requireNoErrors()
-}
-
 func TestShortcutsForInstructorsExist(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	for _, lang := range []string{"", "zh/"} {

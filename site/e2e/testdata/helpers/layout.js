@@ -33,7 +33,7 @@ Object.assign(e2e, {
   /** Finds controls less than 44 px high. Links within running text are exempt. */
   smallTouchTargets() {
     const small = e2e.all('a, button, summary, input, select').filter((element) => {
-      const { width, height } = bounds(element);
+      const { width, height } = bounds(element.closest('label') ?? element);
       const inText =
         getComputedStyle(element).display === 'inline' &&
         element.parentElement.textContent.trim() !== element.textContent.trim();

@@ -6,7 +6,6 @@ import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
 import { lessonStep } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
-import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
 import { type PlayerSlots, playerLayout } from '../player/layout.ts';
 import { speakerNotesButton } from '../presenter/notes.ts';
@@ -30,10 +29,8 @@ function shortURL(lesson: Lesson): Content {
 /** Returns the slots that apply to the lesson's own steps, but not to a detour. */
 function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   if (!lessonStep.value) return {};
-  const cue = taskCue();
   return {
-    [isStacked() ? 'below' : 'pinned']: onwardLinks(lesson),
-    ...(cue && { pinned: cue }),
+    pinned: taskCue() ?? onwardLinks(lesson),
     headerNote: shortURL(lesson),
     annotations: { buttons: diagramButtons(), highlight: highlightedPart.value },
   };

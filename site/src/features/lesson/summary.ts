@@ -32,16 +32,16 @@ export function summaryBody(lesson: Lesson): TemplateResult {
   const { right, wrong } = score(lesson);
   const text = t('question.score', { right, of: right + wrong });
   return html`${authoredText(lesson.summary.html)}
-  ${right + wrong > 0 ? html`<p class="lesson-score">${text}</p>` : nothing}`;
+  ${right + wrong > 0 ? html`<p class="lesson-score">${text}</p>` : nothing} ${pathPosition(lesson)}`;
 }
 
-function link(style: 'primary' | 'box', href: string, text: string): TemplateResult {
+function link(style: 'primary' | 'text-button', href: string, text: string): TemplateResult {
   const target = isEmbedded ? '_blank' : nothing;
   return html`<a class=${style} href=${pageConfig.home + href} target=${target}>${text}</a>`;
 }
 
 function goDeeperButton(): TemplateResult {
-  return html`<button class="box" data-action="deeper" @click=${() => player.advance()}>
+  return html`<button class="text-button" data-action="deeper" @click=${() => player.advance()}>
     ${t('lesson.goDeeper')}
   </button>`;
 }
@@ -56,13 +56,12 @@ export function onwardLinks(lesson: Lesson): Content {
   const after = itemsAfter(lesson.route, chosenPath.value, 'lesson', lesson.id);
   const exercise = after.find(({ id }) => id === lesson.id);
   const next = after.find(({ id }) => id !== lesson.id);
-  const style = exercise ? 'box' : 'primary';
+  const style = exercise ? 'text-button' : 'primary';
   const onward = next
     ? link(style, next.href, t(`route.next.${next.kind}`, { title: next.title }))
     : link(style, 'lessons/', t('lesson.all'));
-  return html`<div class="step-buttons onward-links">
-      ${exercise ? link('primary', exercise.href, t('lesson.exercise')) : nothing} ${onward}
-      ${atEnd ? nothing : goDeeperButton()}
-    </div>
-    ${pathPosition(lesson)}`;
+  return html`<div class="onward-links">
+    ${exercise ? link('primary', exercise.href, t('lesson.exercise')) : nothing} ${onward}
+    ${atEnd ? nothing : goDeeperButton()}
+  </div>`;
 }

@@ -65,6 +65,7 @@ function highlighted(text: string, pattern: RegExp): (string | TemplateResult)[]
 
 function resultLink(home: string, found: Document, position: number): TemplateResult {
   const { pattern } = results.value!;
+  const text = found.kind === 'term' ? found.text : excerpt(found.text, pattern);
   return html`<a
     id="search-result-${position}"
     role="option"
@@ -75,7 +76,7 @@ function resultLink(home: string, found: Document, position: number): TemplateRe
   >
     <b>${highlighted(found.title, pattern)}</b>
     <span class="meta">${found.context ?? t(`search.kind.${found.kind}`)}</span>
-    <p>${highlighted(excerpt(found.text, pattern), pattern)}</p>
+    <p>${highlighted(text, pattern)}</p>
   </a>`;
 }
 

@@ -2,7 +2,7 @@
 
 import MiniSearch, { type SearchOptions } from 'minisearch';
 import type { Document } from '../../gen/search.ts';
-import { indexTerms, isChinese, queryTerms, squeeze } from './words.ts';
+import { indexTerms, inSiteTerms, isChinese, queryTerms, squeeze } from './words.ts';
 
 export interface Results {
   /** The best match comes first. */
@@ -57,7 +57,8 @@ export class SearchIndex {
   }
 
   /** Returns the documents with all words of the query. Failing that, it allows for typos. */
-  search(query: string): Results {
+  search(typed: string): Results {
+    const query = inSiteTerms(typed);
     let matches = this.#index.search(query, exact);
     let terms = queryTerms(query);
     if (matches.length === 0) {
@@ -84,7 +85,7 @@ export function excerpt(text: string, pattern: RegExp): string {
   const start = match < length / 2 ? 0 : match - length / 4;
   let shown = text.slice(start, start + length);
   // Drop the words that were cut in half.
-  if (start > 0) shown = `…${shown.replace(/^\w{0,15}\s*/, '')}`;
-  if (start + length < text.length) shown = `${shown.replace(/\s+\w*$/, '')}…`;
+  if (start > 0) shown = `…${shown.replace(/^\w{0,15}[\s,.，。]*/, '')}`;
+  if (start + length < text.length) shown = `${shown.replace(/[,.]?\s+\w*$/, '')}…`;
   return shown;
 }

@@ -18,6 +18,23 @@ const questionWords = new Set([
   ...'的 是 吗 什么 为什么 为什 怎么 怎样 如何 什么是'.split(' '),
 ]);
 
+/** The Chinese text keeps these terms in English, but many books translate them. */
+const untranslated = {
+  控制器: 'Controller',
+  主题: 'Topic',
+  领导者: 'Leader',
+  追随者: 'Follower',
+  纪元: 'epoch',
+};
+
+/** Rewrites a query in the terms that the site uses. */
+export function inSiteTerms(query: string): string {
+  return Object.entries(untranslated).reduce(
+    (text, [chinese, english]) => text.replaceAll(chinese, ` ${english} `),
+    query,
+  );
+}
+
 export function isChinese(text: string): boolean {
   return /\p{Script=Han}/u.test(text);
 }

@@ -1,0 +1,113 @@
+package e2e
+
+// These tests follow a reader from the home page through lessons and exercises, on both paths.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons"
+)
+
+const (
+	resumeLink    = "[data-slot=resume]"
+	primaryOnward = ".onward-links .primary"
+)
+
+func (p *page) waitForLesson(id string) {
+	p.t.Helper()
+	p.waitUntil("location.pathname.endsWith("+quote("/lessons/"+id+"/")+")", query(lessonRendered)+" !== null")
+}
+
+// finishLesson waits for a lesson and goes to its summary.
+func (p *page) finishLesson(id string) {
+	p.t.Helper()
+	p.waitForLesson(id)
+	p.execute("location.hash = 's=summary'")
+	p.waitForCount(primaryOnward, 1)
+}
+
+func (p *page) lessonsOnHomePage() []string {
+	return eval[[]string](p, "e2e.all('[data-lesson]').filter(a => a.offsetParent).map(a => a.dataset.lesson)")
+}
+
+func TestJourneyAlongTheShortPath(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	first, second, third := c.ShortPath[0], c.ShortPath[1], c.ShortPath[2]
+	p := newPage(t, pageOptions{prefix: "/a/b/"})
+	p.reduceMotion()
+	p.visit("")
+	require.Equal(t, c.ShortPath, p.lessonsOnHomePage())
+	p.click(resumeLink)
+	p.finishLesson(first)
+	p.click(primaryOnward) // The introduction has no exercise.
+	p.finishLesson(second)
+	p.click(primaryOnward)
+
+	e := c.Exercise(second)
+	model, err := e.Variant("practice", "0").Solve()
+	require.NoError(t, err)
+	for i, part := range e.Parts {
+		p.waitForPart(e.ID, part.ID)
+		p.solvePart(model.Parts[part.ID])
+		if i == 0 {
+			p.visit("")
+			require.Equal(t, "Continue with the exercise: "+e.Text("en").Title, p.text(resumeLink))
+			p.click(resumeLink)
+			p.waitForPart(e.ID, part.ID)
+		}
+		p.waitUntil("controllerscopePage.ready()")
+		p.click(onwardLink)
+	}
+	p.waitForLesson(third)
+	p.goTo(2)
+
+	p.visit("zh/")
+	require.Equal(t, "练习已通过", p.text("[data-lesson='"+second+"'] [data-slot=progress]"))
+	require.Equal(t, "继续学习："+c.Lesson(third).Texts["zh"].Title, p.text(resumeLink))
+	p.click(resumeLink)
+	p.waitForLesson(third)
+	require.Equal(t, 2, p.stepIndex())
+	p.requireNoErrors()
+}
+
+func TestChosenPathIsRememberedAndCanBeChanged(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	nextLesson := func(id string) string { return "Next lesson: " + c.Lesson(id).Texts["en"].Title }
+	all := lessons.Names()
+	p := newPage(t, pageOptions{})
+	p.visit("")
+	p.click(".path-choice [value=full]")
+	p.visit("")
+	require.Equal(t, all, p.lessonsOnHomePage())
+	p.click(resumeLink)
+	p.finishLesson(all[0])
+	require.Equal(t, nextLesson(all[1]), p.text(primaryOnward))
+
+	p.click("[data-action=path]")
+	require.Equal(t, nextLesson(c.ShortPath[1]), p.text(primaryOnward))
+	require.Empty(t, eval[string](p, "location.search"), "reloading must not undo the change")
+	p.visit("")
+	require.Equal(t, c.ShortPath, p.lessonsOnHomePage())
+
+	p.click(".path-choice [value=full]")
+	p.load("lessons/")
+	p.click(".short-path a")
+	p.finishLesson(all[0])
+	require.Equal(t, nextLesson(c.ShortPath[1]), p.text(primaryOnward))
+	p.requireNoErrors()
+}
+
+func TestSummaryHasOnePrimaryButton(t *testing.T) {
+	for _, size := range []viewport{laptop, phone} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.visit(sampleLessonPath + "#s=summary")
+		filled := eval[[]string](p, `e2e.all('a, button').filter(e => e.offsetParent &&
+			getComputedStyle(e).backgroundColor === getComputedStyle(`+query(primaryOnward)+`).backgroundColor)
+			.map(e => e.textContent.trim())`)
+		require.Equal(t, []string{"Do the exercise"}, filled, size)
+	}
+}

@@ -1,0 +1,160 @@
+package e2e
+
+// These tests cover the search dialog on the static and the interactive pages.
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/site/generator/searchjson"
+)
+
+const (
+	searchButton   = "[data-action=search]"
+	searchField    = ".search input"
+	searchStatus   = ".search [role=status]"
+	selectedResult = "#search-results [aria-selected=true]"
+)
+
+// search enters a query, in a new dialog if none is open, and waits for its results.
+func (p *page) search(text string) {
+	p.t.Helper()
+	if !p.exists(searchField) {
+		p.click(searchButton)
+		p.waitFor(searchField)
+	}
+	p.typeInto(searchField, 0, text)
+	p.waitFor(selectedResult)
+}
+
+func TestJourneySearchByKeyboard(t *testing.T) {
+	var downloads atomic.Int32
+	p := newPage(t, pageOptions{prefix: "/a/b/", intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+		file := strings.TrimPrefix(r.URL.Path, "/a/b/")
+		script, _ := os.ReadFile(filepath.Join(shared.dir, file))
+		if file == "search.json" || filepath.Ext(file) == ".js" && bytes.Contains(script, []byte("MiniSearch")) {
+			downloads.Add(1)
+		}
+		return false
+	}})
+	find := func(text string) {
+		require.NoError(t, chromedp.Do(p.ctx, chromedp.KeyEvent("k", chromedp.KeyModifiers(kb.ModifierCtrl))))
+		p.waitFor(searchField + ":focus")
+		p.typeKeys(text)
+		p.waitFor(selectedResult)
+	}
+	openStep := func(number int) {
+		link := fmt.Sprintf("[href$='%s#s=%d']", sampleLessonPath, number)
+		require.True(t, p.exists("#search-results "+link))
+		for !p.exists(selectedResult + link) {
+			p.typeKeys(kb.ArrowDown)
+		}
+		p.typeKeys(kb.Enter)
+	}
+	steps := builtLesson(t, sampleLesson, "en").Steps
+	p.visit("")
+	require.Zero(t, downloads.Load(), "search must load only when it is opened")
+	find(steps[2].Title)
+	require.EqualValues(t, 2, downloads.Load(), "want the script and the documents")
+	openStep(3)
+	p.waitForText(lessonRendered, steps[2].Title)
+
+	find(steps[4].Title) // The letters must not act as the player's shortcuts.
+	require.Equal(t, 2, p.stepIndex())
+	openStep(5)
+	p.waitForText("#headline", steps[4].Title)
+	require.False(t, p.exists("dialog[open]"))
+
+	find("NOT_ENOUGH_REPLICAS") // This replaces the previous query.
+	titles := p.texts("#search-results b")
+	p.typeKeys(kb.ArrowUp)
+	require.Equal(t, titles[len(titles)-1], p.text(selectedResult+" b"))
+	p.typeKeys(kb.ArrowDown + kb.Enter)
+	p.waitForText(".definitions > :target", "smaller than min.insync.replicas")
+	p.requireNoErrors()
+}
+
+func TestSearchPutsTheBestAnswerFirst(t *testing.T) {
+	for lang, answers := range map[string]map[string]string{
+		"": {
+			"group coordinator":          "glossary/#group-coordinator",
+			"what is the high watermark": "glossary/#high-watermark",
+			"split brain":                "glossary/#zombie-controller",
+			"NOT_LEADER_FOR_PARTITION":   "glossary/#not-leader-or-follower",
+			"ControllerMovedException":   "names/#STALE_CONTROLLER_EPOCH",
+			"zookeeperleader":            "names/#ZookeeperLeaderElector",
+			"KafkaController.elect":      "names/#KafkaController.elect",
+			"org.apache.kafka.common.errors.NotControllerException": "names/#NOT_CONTROLLER",
+		},
+		"zh/": {
+			"临时节点":           "glossary/#ephemeral-znode",
+			"什么是高水位":         "glossary/#high-watermark",
+			"high watermark": "glossary/#high-watermark",
+			"僵尸控制器":          "glossary/#zombie-controller",
+		},
+	} {
+		p := newPage(t, pageOptions{})
+		p.load(lang + "about/")
+		for text, href := range answers {
+			p.search(text)
+			assert.Equal(t, p.base+lang+href, eval[string](p, query(selectedResult)+".href"), text)
+		}
+	}
+}
+
+func TestEverySearchResultHasATarget(t *testing.T) {
+	pages := htmlPages(t)
+	for _, lang := range []string{"", "zh/"} {
+		var documents []searchjson.Document
+		require.NoError(t, json.Unmarshal([]byte(readSiteFile(t, lang+"search.json")), &documents))
+		require.NotEmpty(t, documents)
+		for _, d := range documents {
+			path, fragment, _ := strings.Cut(d.Href, "#")
+			page, found := pages[lang+strings.TrimSuffix(path, "?resume")]
+			assert.True(t, found, d.Href)
+			if fragment != "" && strings.Contains(page, `class="static-page`) {
+				assert.Equal(t, 1, strings.Count(page, fmt.Sprintf(` id=%q`, fragment)), d.Href)
+			}
+		}
+	}
+}
+
+func TestSearchRecoversFromFailedDownload(t *testing.T) {
+	var online atomic.Bool
+	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+		return r.URL.Path == "/search.json" && !online.Load() && dropConnection(w)
+	}})
+	p.load("exercises/")
+	p.waitFor(searchButton)
+	p.focus(searchButton)
+	p.typeKeys(kb.Enter)
+	p.waitForText(searchStatus, "could not be loaded")
+	p.typeKeys(kb.Escape)
+	p.waitFor(searchButton + ":focus")
+	p.waitForCount(searchField, 0)
+	online.Store(true)
+	p.search("watch")
+	p.typeInto(searchField, 0, "xyzzy")
+	require.Contains(t, p.text(searchStatus), "No results")
+}
+
+func TestSearchLayouts(t *testing.T) {
+	for name, path := range map[string]string{"search page": "glossary/", "search lesson": sampleLessonPath} {
+		checkLayouts(t, name, func(p *page, lang string, _ int64) {
+			p.load(lang + path)
+			p.search("epoch")
+		})
+	}
+}

@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Document } from '../../gen/search.ts';
+import { excerpt, SearchIndex } from './search-index.ts';
+
+function step(title: string, text = ''): Document {
+  return { kind: 'step', title, text, href: '' };
+}
+
+const index = new SearchIndex([
+  step('ZookeeperLeaderElector'),
+  step('NOT_LEADER_OR_FOLLOWER'),
+  step('NotLeaderOrFollowerException'),
+  step(
+    'Roles',
+    'A replica is not a leader or a follower until it is told. Set min.insync.replicas.',
+  ),
+  step('A watch fires', 'The watch is used up, so the broker sets another watch.'),
+  { ...step('watch', 'A request to be notified.'), kind: 'term', synonyms: ['监听'] },
+  step('注册', '会话过期后，临时节点被删除，Controller随即收到通知。'),
+  step('点名', '临近超时的时候，按节拍发送心跳。'),
+]);
+
+function find(query: string): string[] {
+  return index.search(query).documents.map(({ title }) => title);
+}
+
+test('an identifier is found from the start of any of its parts', () => {
+  for (const query of ['zookeeperleader', 'LeaderElect', 'elector zookeeper', 'ｅｌｅｃｔｏｒ']) {
+    assert.deepEqual(find(query), ['ZookeeperLeaderElector'], query);
+  }
+  assert.deepEqual(find('min.insync.replicas'), ['Roles']);
+});
+
+test('an error code finds its exception, but not its words in a sentence', () => {
+  assert.deepEqual(find('not_leader_or_follower'), [
+    'NOT_LEADER_OR_FOLLOWER',
+    'NotLeaderOrFollowerException',
+  ]);
+});
+
+test('Chinese words match in any order, but their characters must be adjacent', () => {
+  for (const query of [
+    '临时节点',
+    '节点',
+    '删除会话',
+    '什么是临时节点？',
+    'controller通知',
+    '通知控制器',
+    '删',
+  ]) {
+    assert.deepEqual(find(query), ['注册'], query);
+  }
+});
+
+test('an exact name or synonym comes first', () => {
+  assert.deepEqual(find('watch'), ['watch', 'A watch fires']);
+  assert.deepEqual(find('What is a watch?'), ['watch', 'A watch fires']);
+  assert.deepEqual(find('监听'), ['watch']);
+});
+
+test('typos are forgiven, but every word must match', () => {
+  assert.deepEqual(find('notifeid'), ['watch']);
+  assert.deepEqual(find('watch elector'), []);
+  assert.deepEqual(find('(*'), []);
+});
+
+test('an excerpt shows whole words around the match', () => {
+  const text = `${'before '.repeat(40)}NOT_LEADER_OR_FOLLOWER${' after'.repeat(40)}`;
+  const { pattern } = index.search('NotLeaderOrFollower');
+  assert.match(excerpt(text, pattern), /^…(before )+NOT_LEADER_OR_FOLLOWER( after)+…$/);
+  assert.equal(excerpt('Short text.', pattern), 'Short text.');
+});
