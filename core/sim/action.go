@@ -83,10 +83,11 @@ func (a *Action) carriesRecords() bool {
 }
 
 // isChange reports whether the action is one that producers get time to react to. The messages of a
-// retry loop are not, because they may never end. If one has an effect, further actions follow.
+// retry loop are not, because they may never end, and neither is the thread that responds to them. If
+// they have an effect, further actions follow.
 func (a *Action) isChange() bool {
 	x := cmp.Or(a.exchange, a.responseTo)
-	return !a.background && !a.carriesRecords() && (x == nil || !x.isRetry)
+	return !a.background && a.Kind != ThreadWake && !a.carriesRecords() && (x == nil || !x.isRetry)
 }
 
 // Droppable reports whether DropAction accepts the action.

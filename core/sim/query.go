@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 )
@@ -21,6 +22,12 @@ func (sim *Simulation) Settled() bool {
 	}
 	if slices.ContainsFunc(sim.Brokers(), sim.Isolated) {
 		return false
+	}
+	// A leader that has retried for long does so in the background, and may be waiting for a timeout.
+	for _, x := range sim.exchanges { // order is irrelevant
+		if x.request.Kind() == request.AlterIsrAPI && x.done != nil && !x.from.dead {
+			return false
+		}
 	}
 	for _, p := range sim.processes {
 		if s := p.session(); p.paused || s != nil && s.server == state.SessionDisconnected {

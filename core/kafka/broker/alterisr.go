@@ -19,10 +19,8 @@ const (
 	alterISRRetryMS  = 50  // backoff after a top-level error
 	controllerPollMS = 100 // backoff when the controller is unknown or unreachable
 
-	// After this many consecutive failures, or fewer that each take a timeout, retries no longer keep a
-	// simulation from being idle.
-	foregroundAlterISRRetries  = 20
-	foregroundAlterISRTimeouts = 2
+	// After this many consecutive failures, retries no longer keep a simulation from being idle.
+	foregroundAlterISRRetries = 20
 )
 
 // alterISRManager batches ISR proposals and sends them to the controller, with at most one request
@@ -33,7 +31,6 @@ type alterISRManager struct {
 	conn     request.Conn
 	open     bool
 	failures int
-	timeouts int    // among the failures
 	cancel   func() // cancels the retry timer; nil if none is set
 }
 
@@ -122,19 +119,14 @@ func (a *alterISRManager) startTimeout(b *Broker) (cancel func()) {
 	t := env.Timer{
 		Name:     "alter-isr-timeout",
 		MS:       b.config.SocketTimeoutMS,
-		Periodic: a.keepsFailing(),
+		Periodic: a.failures > foregroundAlterISRRetries,
 		Quiet:    true,
 	}
 	return b.env.After(t, func() {
 		a.inFlight = false
-		a.timeouts++
 		a.disconnect(b)
 		a.retry(b, controllerPollMS)
 	})
-}
-
-func (a *alterISRManager) keepsFailing() bool {
-	return a.failures > foregroundAlterISRRetries || a.timeouts >= foregroundAlterISRTimeouts
 }
 
 // connect opens a connection to the controller in the metadata cache, if needed, and reports
@@ -172,7 +164,7 @@ func (a *alterISRManager) handleResponse(b *Broker, items []*proposal, response 
 		a.retry(b, alterISRRetryMS)
 		return
 	}
-	a.failures, a.timeouts = 0, 0
+	a.failures = 0
 	results := map[kafka.TopicPartition]request.AlterIsrResult{}
 	if r, ok := response.(request.AlterIsrResponse); ok {
 		for _, x := range r.Partitions {
@@ -199,7 +191,7 @@ func (a *alterISRManager) retry(b *Broker, ms int64) {
 	a.cancel = b.env.After(env.Timer{
 		Name:     "send-alter-isr",
 		MS:       ms,
-		Periodic: a.keepsFailing(),
+		Periodic: a.failures > foregroundAlterISRRetries,
 		Quiet:    true,
 	}, func() {
 		a.cancel = nil

@@ -236,13 +236,13 @@ func TestProducersDoNotKeepTheClusterBusy(t *testing.T) {
 }
 
 func TestRetryLoopsDoNotKeepAProducerBusy(t *testing.T) {
-	// The leader proposes a smaller ISR to a controller that refuses connections, or never responds.
-	for _, fault := range []string{"broker crash 0", "broker pause 0"} {
+	// The leader proposes a smaller ISR to a controller that refuses connections, or rejects its epoch.
+	for _, fault := range []string{"broker crash 0", "clock +1s"} {
 		c := writingCluster(t, "")
 		c.run("producer start p t-0 acks=all\nclock +1s\nzk cut 1\nbroker pause 2\nbroker pause 3\n" + fault + `
 			clock +50s
 			until idle`)
-		require.Less(t, c.Simulation().Now(), int64(120_000), fault)
+		require.Less(t, c.Simulation().Now(), int64(60_000), fault)
 	}
 }
 
