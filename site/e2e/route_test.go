@@ -111,3 +111,25 @@ func TestSummaryHasOnePrimaryButton(t *testing.T) {
 		require.Equal(t, []string{"Do the exercise"}, filled, size)
 	}
 }
+
+func TestLessonResumesAssignedExerciseAndStaysOnTheRoute(t *testing.T) {
+	c, err := exerciseCourse()
+	require.NoError(t, err)
+	e := c.Exercises[0]
+	last := e.Parts[len(e.Parts)-1].ID
+	require.NotEqual(t, e.Parts[0].ID, last)
+	model, err := e.Variant("", "Ada").Solve()
+	require.NoError(t, err)
+	p := newExercisePage(t, pageOptions{})
+	p.openAssignment("exercises/?assignment=week-1", "Ada")
+	p.openPart(e.ID, last)
+	p.solvePart(model.Parts[last])
+	require.Equal(t, "Next exercise", p.text(onwardLink))
+
+	p.visit("lessons/" + e.ID + "/#s=summary")
+	p.click(primaryOnward)
+	p.waitForPart(e.ID, last)
+	require.True(t, p.exists(submitButton), "the exercise must open in the assignment")
+	p.click(onwardLink)
+	p.waitForLesson(c.Lessons[c.Lesson(e.ID).Number()+1].ID)
+}

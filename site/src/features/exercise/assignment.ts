@@ -62,6 +62,9 @@ export const requestedAssignment = query.has('resume')
 export const assignment = assignments.find(({ id }) => id === requestedAssignment);
 export const classCode = assignment ? (query.get('class') ?? defaultClassCode(assignment)) : '';
 
+/** Whether an exercise leads to the next lesson, instead of the assignment's next exercise. */
+export const followsRoute = !assignment || query.has('resume');
+
 /** Whether the student may see results. */
 export const checking = assignment?.checking ?? true;
 

@@ -21,6 +21,7 @@ import {
   checking,
   classCode,
   entries,
+  followsRoute,
   startedAssignmentWith,
 } from './assignment.ts';
 import { type Entry, route } from './catalog.ts';
@@ -139,12 +140,11 @@ function hints({ hints = [] }: Screen): TemplateResult {
   </div>`;
 }
 
-/** An assignment leads through its own exercises. Practice follows the reader's path. */
 function nextTarget({ attempt: { entry }, part }: View): [href: string, label: MessageKey] {
   const { id, parts } = entry.exercise;
   const nextPart = parts[parts.findIndex((other) => other.id === part) + 1];
   if (nextPart) return [`#${id}/${nextPart.id}`, 'exercise.nextPart'];
-  if (assignment) {
+  if (!followsRoute) {
     const next = entries[entries.indexOf(entry) + 1];
     return next
       ? [`#${next.exercise.id}`, 'exercise.nextExercise']
