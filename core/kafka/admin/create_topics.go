@@ -89,7 +89,8 @@ func (m *Manager) createTopic(t request.NewTopic, validateOnly bool) request.Top
 }
 
 // WriteTopic validates a topic and writes its config, even if empty, and then its assignment. The
-// writes are not atomic. The assignment goes last because it triggers the controller's watch.
+// writes are not atomic. The assignment goes last because it triggers the controller's watch. It
+// mirrors AdminZkClient.createTopicWithAssignment.
 func (m *Manager) WriteTopic(topic string, replicas [][]kafka.BrokerID, config map[string]string) error {
 	if err := m.validateNewTopic(topic, replicas, config); err != nil {
 		return err

@@ -131,7 +131,8 @@ func (d *Disk) Dump(b kafka.BrokerID, out *state.Changes) {
 
 // FailLogDir takes a log directory and its replicas offline and notifies the controller. If no
 // directory remains, the broker halts. The work runs on a separate thread, after any request that
-// holds the replica lock. It mirrors handleLogDirFailure in ReplicaManager and LogManager.
+// holds the replica lock. It mirrors ReplicaManager.handleLogDirFailure and
+// LogManager.handleLogDirFailure.
 func (b *Broker) FailLogDir(dir int) {
 	if b.failingDirs[dir] || b.disk.Dirs[dir].Offline {
 		return

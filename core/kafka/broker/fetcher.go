@@ -143,7 +143,8 @@ func (b *Broker) handleFetchResponse(f *fetcher, x request.FetchResponse) {
 }
 
 // applyFetchResult truncates the follower's log if it has diverged from the leader's, and otherwise
-// appends to it.
+// appends to it. It mirrors ReplicaFetcherThread.processPartitionData and
+// ReplicaFetcherThread.truncate.
 func (b *Broker) applyFetchResult(p *partition, x request.FetchResult) {
 	l, before := p.log, *p.log
 	if x.Diverging {

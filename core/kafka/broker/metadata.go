@@ -22,7 +22,8 @@ type metadataCache struct {
 }
 
 // HandleUpdateMetadata replaces the list of live brokers and merges the partition states into the
-// metadata cache. It mirrors KafkaApis.handleUpdateMetadataRequest.
+// metadata cache. It mirrors KafkaApis.handleUpdateMetadataRequest and
+// ReplicaManager.maybeUpdateMetadataCache.
 func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlResponse {
 	response := request.ControlResponse{RequestKind: r.Kind()}
 	switch {
@@ -37,7 +38,7 @@ func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlR
 }
 
 // updateCache applies a request without comparing leader epochs, so the last write wins. It mirrors
-// MetadataCache.updateMetadata.
+// ZkMetadataCache.updateMetadata.
 func (b *Broker) updateCache(r request.UpdateMetadata) {
 	m := &b.metadata
 	m.controller = r.ControllerID

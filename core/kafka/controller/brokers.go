@@ -201,7 +201,7 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 
 // processBrokerModification handles an update to a live broker's registration, such as a listener
 // change. It ignores updates that change neither endpoints nor features. It mirrors
-// KafkaController.processBrokerModification.
+// KafkaController.processBrokerModification and KafkaController.onBrokerUpdate.
 func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 	if !c.IsActive() {
 		return nil

@@ -14,7 +14,8 @@ import (
 
 // ControlledShutdown enqueues a broker's request to hand over its partitions before it stops.
 // Moving leadership while the broker is still running avoids the outage between a broker's exit and
-// the controller's reaction. It mirrors KafkaController.controlledShutdown.
+// the controller's reaction. It mirrors KafkaApis.handleControlledShutdownRequest and
+// KafkaController.controlledShutdown.
 func (c *Controller) ControlledShutdown(
 	req request.ControlledShutdown, reply func(request.ControlledShutdownResponse),
 ) {

@@ -25,7 +25,9 @@ func (c *Controller) registerControllerHandler() (bool, error) {
 	})
 }
 
-// registerFailoverHandlers registers the cluster-wide handlers of the active controller.
+// registerFailoverHandlers registers the cluster-wide handlers of the active controller. It mirrors
+// BrokerChangeHandler.handleChildChange, TopicChangeHandler.handleChildChange and
+// TopicDeletionHandler.handleChildChange.
 func (c *Controller) registerFailoverHandlers() error {
 	put := func(ev event) func() { return func() { c.putEvent(ev) } }
 	c.zk.RegisterZNodeChildChangeHandler(zkdata.BrokerIDsPath, put(brokerChangeEvent))
@@ -57,6 +59,8 @@ func (c *Controller) registerReassignmentHandler() (bool, error) {
 	})
 }
 
+// registerBrokerModificationsHandlers watches the registrations of brokers for changes. It mirrors
+// BrokerModificationsHandler.handleDataChange.
 func (c *Controller) registerBrokerModificationsHandlers(ids []kafka.BrokerID) error {
 	for _, id := range ids {
 		handler := zkclient.ZNodeChangeHandler{

@@ -58,7 +58,7 @@ func (l *listener) init() {
 }
 
 // enqueue schedules a scan of the notifications unless one is already queued. It mirrors
-// addChangeNotification.
+// ZkNodeChangeNotificationListener.addChangeNotification.
 func (l *listener) enqueue() {
 	switch {
 	case l.closed:
@@ -100,7 +100,8 @@ func (l *listener) close() {
 }
 
 // processNotifications makes one scan: it lists the notifications, processes the new ones and
-// purges the expired ones. An error aborts the scan and leaves the rest to the next one.
+// purges the expired ones. An error aborts the scan and leaves the rest to the next one. It mirrors
+// ZkNodeChangeNotificationListener.processNotifications.
 func (l *listener) processNotifications() error {
 	names, err := l.zk.GetChildren(l.root)
 	if err != nil {
@@ -162,7 +163,8 @@ func (l *listener) sequenceNumber(name string) (int64, error) {
 }
 
 // processNotification reads and handles one notification. A handler error is traced, but the
-// notification still counts as processed and is not retried.
+// notification still counts as processed and is not retried. It mirrors
+// ZkNodeChangeNotificationListener.processNotification.
 func (l *listener) processNotification(name string, number int64) error {
 	path := l.root + "/" + name
 	data, _, found, err := l.zk.GetDataAndStat(path)
@@ -185,7 +187,7 @@ func (l *listener) processNotification(name string, number int64) error {
 
 // purge deletes the notifications that had expired when the scan began. It compares the broker's
 // clock with ZooKeeper's creation time, and never deletes a znode with null data. It mirrors
-// purgeObsoleteNotifications.
+// ZkNodeChangeNotificationListener.purgeObsoleteNotifications.
 func (l *listener) purge(names []string) (purged int, err error) {
 	for _, name := range names {
 		if l.closed {

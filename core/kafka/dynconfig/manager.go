@@ -146,7 +146,8 @@ func (m *Manager) processNotification(data []byte) error {
 }
 
 // Apply stores a config and calls its handler, unless the config is for another broker. It mirrors
-// ConfigHandler.processConfigChanges.
+// ConfigHandler.processConfigChanges, ClientIdConfigHandler and UserConfigHandler. The last two need
+// no Handler, because quotas are looked up in the stored configs.
 func (m *Manager) Apply(entityType, entity string, config map[string]string) error {
 	applies, err := m.appliesHere(entityType, entity)
 	if err != nil || !applies {

@@ -79,7 +79,7 @@ type ControllerEpochRaised struct {
 
 // MetadataUpdated reports that a broker has updated its metadata cache.
 //
-// Kafka: MetadataCache.updateMetadata
+// Kafka: ZkMetadataCache.updateMetadata
 type MetadataUpdated struct {
 	event
 	Controller kafka.BrokerID

@@ -13,7 +13,7 @@
 //
 // To add an event, declare it here, emit it, give it a sentence in the events catalogs of package
 // locale, and run "make generate". A last line "Kafka: Class.method" in its comment links it to Kafka's
-// source. The site finds the Go function that emits it by itself.
+// source. If the event reports a decision, list the deciding code in site/text/decisions.yaml.
 package events
 
 import (

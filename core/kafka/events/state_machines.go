@@ -21,7 +21,7 @@ type PartitionStatesDefaulted struct{ event }
 
 // PartitionStateChanged reports that a partition has made a transition.
 //
-// Kafka: ControllerContext.putPartitionState
+// Kafka: ZkPartitionStateMachine.doHandleStateChanges
 type PartitionStateChanged struct {
 	event
 	From kafka.PartitionState
@@ -225,7 +225,7 @@ type ReplicaStatesDefaulted struct{ event }
 
 // ReplicaStateChanged reports that a replica has made a transition.
 //
-// Kafka: ControllerContext.putReplicaState
+// Kafka: ZkReplicaStateMachine.doHandleStateChanges
 type ReplicaStateChanged struct {
 	event
 	From kafka.ReplicaState

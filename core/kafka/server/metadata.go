@@ -62,7 +62,7 @@ func (s *Server) metadata(r request.Metadata) request.MetadataResponse {
 	return response
 }
 
-// topicMetadata mirrors MetadataCache.getPartitionMetadata. reachable has an entry for each live
+// topicMetadata mirrors ZkMetadataCache.getPartitionMetadata. reachable has an entry for each live
 // broker, which is true if the broker has the client's listener.
 func (s *Server) topicMetadata(name string, reachable map[kafka.BrokerID]bool) request.MetadataTopic {
 	topic := request.MetadataTopic{Name: name}

@@ -38,7 +38,7 @@ type ShellCommand []string
 
 var shellWord = regexp.MustCompile(`[^"'\s]\S*|"[^"]*"|'[^']*'`)
 
-// splitShellLine mirrors MyCommandOptions.parseCommand. Quotes count only at the start of a word,
+// splitShellLine mirrors zkCli's MyCommandOptions.parseCommand. Quotes count only at the start of a word,
 // so JSON without spaces needs none.
 func splitShellLine(line string) ShellCommand {
 	words := shellWord.FindAllString(line, -1)

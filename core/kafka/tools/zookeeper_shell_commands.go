@@ -119,7 +119,7 @@ func (s *shell) echo(word string) string {
 
 var invalidName = regexp.MustCompile(`/(/)|/\.?(\.)(?:/|$)`)
 
-// validatePath mirrors PathUtils.validatePath, but leaves invalid characters to the server.
+// validatePath mirrors zkCli's PathUtils.validatePath, but leaves invalid characters to the server.
 func validatePath(path string) error {
 	switch {
 	case path == "":

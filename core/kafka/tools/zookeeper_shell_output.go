@@ -40,12 +40,12 @@ var shellMessages = map[zk.Code]string{
 	zk.NoAuth:                  "Authentication is not valid : ",
 }
 
-// shellMessage mirrors CliWrapperException.getMessage.
+// shellMessage mirrors zkCli's CliWrapperException.getMessage.
 func shellMessage(code zk.Code, path string) string {
 	return cmp.Or(shellMessages[code], "KeeperErrorCode = "+code.Error()+" for ") + path
 }
 
-// formatStat mirrors StatPrinter.print.
+// formatStat mirrors zkCli's StatPrinter.print.
 func formatStat(s zk.Stat) []string {
 	return strings.Split(fmt.Sprintf("cZxid = %#x\nctime = %s\nmZxid = %#x\nmtime = %s\npZxid = %#x\n"+
 		"cversion = %d\ndataVersion = %d\naclVersion = %d\nephemeralOwner = %#x\ndataLength = %d\nnumChildren = %d",

@@ -20,7 +20,7 @@ type BrokerAndEpoch struct {
 
 // RegisterBroker creates a broker's ephemeral znode and returns its broker epoch. If the current
 // session already owns the znode, it succeeds without changing it. If another process owns the
-// znode, it fails with zk.NodeExists.
+// znode, it fails with zk.NodeExists. It mirrors KafkaZkClient.registerBroker.
 func (c *Client) RegisterBroker(info zkdata.BrokerInfo) (epoch int64, err error) {
 	stat, err := c.checkedEphemeralCreate(zkdata.BrokerIDPath(info.ID), zkdata.EncodeBroker(info, c.env.Now()))
 	return stat.Czxid, err

@@ -78,7 +78,7 @@ func (c *Client) SetOrCreateEntityConfigs(entityType, name string, config map[st
 }
 
 // CreateConfigChangeNotification notifies all brokers that the config of an entity such as
-// "topics/orders" has changed.
+// "topics/orders" has changed. It mirrors KafkaZkClient.createConfigChangeNotification.
 func (c *Client) CreateConfigChangeNotification(entityPath string) error {
 	if err := c.MakeSurePersistentPathExists(zkdata.ConfigChangesPath); err != nil {
 		return err

@@ -37,7 +37,8 @@ func (c *Client) GetControllerEpoch() (epoch, zkVersion int32, found bool, err e
 //
 // One multi creates /controller and increments /controller_epoch. With separate writes, a broker
 // could create /controller, lose its session, and then increment the epoch after its successor had,
-// fencing out the legitimate controller.
+// fencing out the legitimate controller. It mirrors
+// KafkaZkClient.registerControllerAndIncrementControllerEpoch.
 func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID) (epoch, zkVersion int32, err error) {
 	timestamp := c.env.Now()
 	current, version, found, err := c.GetControllerEpoch()

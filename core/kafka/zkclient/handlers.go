@@ -101,7 +101,7 @@ func (c *Client) withWatches(ops []zk.Op) []zk.Op {
 }
 
 // shouldWatch reports whether op should set a watch. That requires a registered handler and, for
-// getChildren, that the caller asked for a watch.
+// getChildren, that the caller asked for a watch. It mirrors ZooKeeperClient.shouldWatch.
 func (c *Client) shouldWatch(op *zk.Op) bool {
 	switch op.Kind {
 	case zk.Exists, zk.Get:

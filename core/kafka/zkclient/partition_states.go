@@ -162,7 +162,7 @@ type FinishedUpdate struct {
 
 // UpdateLeaderAndIsr conditionally writes new partition states, stamped with controllerEpoch. The
 // only error it returns is ErrControllerMoved. Any other failure of the batch is reported for each
-// partition in Finished.
+// partition in Finished. It mirrors KafkaZkClient.updateLeaderAndIsr.
 func (c *Client) UpdateLeaderAndIsr(
 	updates []PartitionLeaderAndIsr, controllerEpoch, expectedZkVersion int32,
 ) (UpdateLeaderAndIsrResult, error) {

@@ -77,7 +77,7 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 // checks the data version of /controller_epoch. It returns ErrControllerMoved if the version is not
 // expectedZkVersion. The batch is not atomic, so earlier writes may have been applied by then.
 //
-// The check is skipped for kafka.MatchAnyVersion, or if env.GuardControllerEpoch is disabled. See
+// The check is skipped for kafka.MatchAnyVersion, or if env.GuardControllerEpoch is disabled. It mirrors
 // KafkaZkClient.wrapRequestWithControllerEpochCheck.
 func (c *Client) RetryFenced(ops []zk.Op, expectedZkVersion int32) ([]zk.Result, error) {
 	if expectedZkVersion < kafka.MatchAnyVersion {

@@ -103,7 +103,8 @@ func (c *Client) ConditionalUpdatePath(path string, data []byte, expectVersion i
 	return false, UnknownVersion, codeError(path, r.Err)
 }
 
-// CreateTopLevelPaths creates any of zkdata.PersistentPaths that are missing.
+// CreateTopLevelPaths creates any of zkdata.PersistentPaths that are missing. It mirrors
+// KafkaZkClient.createTopLevelPaths.
 func (c *Client) CreateTopLevelPaths() error {
 	for _, path := range zkdata.PersistentPaths() {
 		if err := c.MakeSurePersistentPathExists(path); err != nil {
