@@ -17,8 +17,8 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 	grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
-.PHONY: help run lab quick-site build site release generate check fmt test test-ci test-all setup \
-	bench fuzz fidelity record experiments screenshot ensemble zkcli
+.PHONY: help run lab quick-site build site release generate kafka-lines check fmt test test-ci test-all \
+	setup bench fuzz fidelity record experiments screenshot ensemble zkcli
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -70,6 +70,9 @@ site/node_modules: site/package-lock.json
 generate: ## regenerate the typed paths, TypeScript types and reference from the Go declarations
 	$(GO) run ./headless/tools/generate
 	$(GO) run ./site/build -types
+
+kafka-lines: ## look up the cited classes and methods in Kafka's source, for the site's links (needs Maven)
+	$(GO) run ./site/build -kafka-lines
 
 check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .

@@ -23,7 +23,10 @@ func buildAssets(o options) (*generator.Assets, error) {
 	if assets.Files["icon.svg"], err = os.ReadFile(filepath.Join(o.site, "icon.svg")); err != nil {
 		return nil, err
 	}
-	if err := addDetails(assets, os.DirFS(filepath.Join(o.site, ".."))); err != nil {
+	if err := addDetails(assets); err != nil {
+		return nil, err
+	}
+	if err := addCode(assets, os.DirFS(filepath.Join(o.site, ".."))); err != nil {
 		return nil, err
 	}
 	if o.lessons != "" {

@@ -6,6 +6,7 @@
 //	go run ./site/build -fast            skip the precompressed .gz and .br copies
 //	go run ./site/build -lessons ID,ID   preview some lessons, without the engine or other pages
 //	go run ./site/build -types           only regenerate the TypeScript types
+//	go run ./site/build -kafka-lines     only regenerate the line numbers of Kafka's source (needs Maven)
 package main
 
 import (
@@ -26,6 +27,7 @@ func main() {
 	out := flag.String("out", "", "output `directory` (default site/dist)")
 	wasm := flag.String("wasm", "", "use this WASM `file` instead of compiling the engine")
 	typesOnly := flag.Bool("types", false, "only write "+typesDir)
+	kafkaLinesOnly := flag.Bool("kafka-lines", false, "only write "+kafkaLinesFile)
 	fast := flag.Bool("fast", false, "skip gzip and Brotli compression")
 	base := flag.String("base", "/", "URL `path` of the site root (used only by the 404 page)")
 	testHooks := flag.Bool("test-hooks", false, "expose page state to the browser tests")
@@ -34,8 +36,10 @@ func main() {
 	if *out == "" {
 		*out = filepath.Join(*site, "dist")
 	}
-	err := writeTypes(*site)
-	if err == nil && !*typesOnly {
+	var err error
+	if *kafkaLinesOnly {
+		err = writeKafkaLines(*site)
+	} else if err = writeTypes(*site); err == nil && !*typesOnly {
 		err = build(options{
 			site: *site, out: *out, wasm: *wasm, base: *base, compress: !*fast, testHooks: *testHooks,
 			lessons: *lessons,

@@ -74,8 +74,10 @@ func TestContrastMeetsWCAG(t *testing.T) {
 		for tint, texts := range map[string][]string{
 			"accentT":      {"ink", "muted", "accent"},
 			"changed-tint": {"ink", "muted", "changed"},
-			"okT":          {"ink", "muted", "ok"},
-			"errT":         {"ink", "muted", "err"},
+			// The marked lines of the Code view.
+			"zookeeper-tint": {"ink", "muted", "accent", "changed", "zookeeper", "ok", "err"},
+			"okT":            {"ink", "muted", "ok"},
+			"errT":           {"ink", "muted", "err"},
 		} {
 			for _, text := range texts {
 				require.GreaterOrEqual(t, contrast(c[text], c[tint]), 4.5, "%s: %s on %s", theme, text, tint)

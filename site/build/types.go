@@ -73,7 +73,12 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	codeSource, err := translateFiles(strings.TrimSuffix(generatedHeader, "\n"), site, "build/codejson/codejson.go")
+	if err != nil {
+		return nil, err
+	}
 	return map[string]string{
+		"code.ts":      codeSource,
 		"live.ts":      liveSource,
 		"diagnosis.ts": diagnosisSource,
 		"exercise.ts":  generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,

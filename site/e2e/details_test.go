@@ -109,19 +109,13 @@ func TestDetailsShowsTwoControllersSideBySide(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestDetailsShowsChangesAndSourceOfEvent(t *testing.T) {
+func TestDetailsShowsChangesOfEvent(t *testing.T) {
 	p := newDetailsPage(t, ordersSetup, crashScript)
 	p.inspectEvent("ZkMulti partitions/1/state")
 	require.Equal(t, "data › leader: 2 → 0", p.visibleText(".details-changes dd"))
 	at := p.eventIndex()
 	p.click("#next-event")
 	require.Equal(t, at+1, p.eventIndex())
-
-	p.inspectEvent("dead bounced")
-	p.waitForText(".details-inspector summary", "core/kafka/controller/brokers.go")
-	require.Contains(t, p.text(".details-inspector pre"), "processBrokerChange")
-	require.Equal(t, 1, p.count(".details-inspector mark"))
-	require.True(t, p.exists(".details-inspector a[href*='2.8.2'][href*='KafkaController.scala']"))
 	p.requireNoErrors()
 }
 

@@ -118,6 +118,13 @@ func (p *page) showDetails() {
 	p.waitForCount("#stage > .loading", 0)
 }
 
+// showCode switches to the Code view and waits for it to load.
+func (p *page) showCode() {
+	p.t.Helper()
+	p.click("[data-view=code]")
+	p.waitFor("#stage > .code")
+}
+
 func (p *page) waitForEngine() {
 	p.t.Helper()
 	p.waitUntil("globalThis.controllerscopePage?.engine() === 'ready'")

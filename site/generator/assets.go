@@ -17,8 +17,9 @@ type Assets struct {
 	Font                  string            // of the body text, which pages preload
 	Scripts               map[string]Script // by page name
 	Details               map[string]string // data for the Details view, by language
+	Code                  string            // data for the Code view
 
-	// GoFunctions lists the functions that emit trace events, by the Kafka method that they mirror.
+	// GoFunctions lists the Go functions and types that mirror each Kafka name that the Go code cites.
 	GoFunctions map[string][]string
 
 	// ServiceWorker holds code, not a path. It is written last, with the site's version.

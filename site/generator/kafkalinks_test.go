@@ -6,12 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestFindKafkaSource checks the GitHub link generated for a Kafka method.
-func TestFindKafkaSource(t *testing.T) {
-	a, ok := FindKafkaSource("KafkaController.elect")
-	require.True(t, ok)
-	require.Equal(t,
-		"https://github.com/apache/kafka/blob/2.8.2/core/src/main/scala/kafka/controller/KafkaController.scala", a.URL)
-	_, ok = FindKafkaSource("")
-	require.False(t, ok)
+func TestKafkaURLsPointAtDeclarations(t *testing.T) {
+	const file = "https://github.com/apache/kafka/blob/2.8.2/core/src/main/scala/kafka/controller/KafkaController.scala"
+	require.Equal(t, file+"#L1560", KafkaURL("KafkaController.processBrokerChange"))
+	require.Equal(t, file+"#L1560", stepSourceURL("KafkaController.processBrokerChange"))
+
+	require.Empty(t, KafkaURL("KafkaController.unlisted"))
+	require.Equal(t, file+"#L71", stepSourceURL("KafkaController.unlisted"))
+	require.Empty(t, stepSourceURL("Unlisted.elect"))
+	require.Empty(t, stepSourceURL(""))
 }

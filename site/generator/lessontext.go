@@ -47,8 +47,8 @@ func (r *lessonRenderer) step(s lesson.ResolvedStep) lessonjson.Step {
 	for _, note := range text.Notes {
 		step.Notes = append(step.Notes, lessonjson.Note{Title: note.Title, HTML: r.html(note.Body)})
 	}
-	if source, ok := FindKafkaSource(s.Method); ok {
-		step.Source = &lessonjson.Source{Method: s.Method, URL: source.URL, HTML: r.html(text.Source)}
+	if url := stepSourceURL(s.Method); url != "" {
+		step.Source = &lessonjson.Source{Method: s.Method, URL: url, HTML: r.html(text.Source)}
 	}
 	if s.Question != nil {
 		step.Question = r.question(r.lesson.Prompt(s.Step, r.lang))

@@ -65,11 +65,12 @@ type indexEntry struct {
 	Name string
 	// An obsolete name has its Replacement in Kafka 2.8, and the release that made the change.
 	Replacement, Since string
+	URL                string     `yaml:"-"` // of the declaration in Kafka 2.8.2
 	GoFunctions        []string   `yaml:"-"`
 	Steps              []stepLink `yaml:"-"`
 }
 
-// nameIndex lists obsolete names and the names that traces and lessons cite, alphabetically.
+// nameIndex lists obsolete names and the names that the Go code and the lessons cite, alphabetically.
 func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 	var index []indexEntry
 	if err := readYAML("renamed.yaml", &index); err != nil {
@@ -86,10 +87,10 @@ func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 			current[step.Method] = entry
 		}
 	}
-	delete(current, "") // events and steps without a counterpart in Kafka
+	delete(current, "") // steps without a counterpart in Kafka
 	for _, name := range slices.Sorted(maps.Keys(current)) {
 		entry := current[name]
-		entry.Name = name
+		entry.Name, entry.URL = name, stepSourceURL(name)
 		index = append(index, entry)
 	}
 	slices.SortStableFunc(index, func(a, b indexEntry) int {

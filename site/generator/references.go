@@ -17,7 +17,7 @@ import (
 func (b *builder) checkReferences(l *lesson.Lesson) error {
 	var problems []error
 	for _, step := range l.Steps() {
-		if _, ok := FindKafkaSource(step.Method); !ok && step.Method != "" {
+		if step.Method != "" && stepSourceURL(step.Method) == "" {
 			err := fmt.Errorf("unknown Kafka class in %q", step.Method)
 			problems = append(problems, l.StepError(step, "source", err))
 		}

@@ -1,3 +1,6 @@
-// Lets page entry points import style sheets, which esbuild bundles.
+// Lets scripts import style sheets, which esbuild bundles or, with { type: 'text' }, provides as text.
 
-declare module '*.css';
+declare module '*.css' {
+  const text: string;
+  export default text;
+}

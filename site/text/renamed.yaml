@@ -57,3 +57,9 @@
 - name: addLiveBrokersAndEpochs
   replacement: addLiveBrokers
   since: "2.6.0"
+- name: KafkaController.shutdownBroker
+  replacement: KafkaController.controlledShutdown
+  since: "1.1.0"
+- name: RunningAsBroker
+  replacement: BrokerState.RUNNING
+  since: "2.8.0"

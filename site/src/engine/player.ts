@@ -21,6 +21,8 @@ export interface PlayerStep {
   run?: number;
   /** Returns the step's trace, or undefined while it is loading. */
   recording?: () => Recording | undefined;
+  /** The Kafka method that the step's author cites, such as "KafkaController.elect". */
+  kafkaMethod?: string | undefined;
   /** Replaces "Step 2 of 9". */
   label?: string;
   /** Replaces "Next" once the step's animation has ended. */
@@ -42,6 +44,9 @@ export interface Display {
   finish(): void;
 }
 
+export const views = ['cluster', 'details', 'code'] as const;
+export type View = (typeof views)[number];
+
 export const speeds = [0.5, 1, 1.5, 2, 4];
 
 const minReadingMs = 1500;
@@ -60,7 +65,7 @@ export class Player {
   readonly index = signal(0);
   readonly step = computed(() => this.steps.value[this.index.value]);
   readonly atEnd = computed(() => this.index.value >= this.steps.value.length - 1);
-  readonly view = signal<'cluster' | 'details'>('cluster');
+  readonly view = signal<View>('cluster');
   readonly speed = signal(1);
   /** Whether the player advances by itself. */
   readonly playing = signal(false);
@@ -162,10 +167,10 @@ export class Player {
     if (this.phase.value === 'still') this.scheduleAdvance();
   }
 
-  /** Switches views. A step without a trace has no details. */
-  setView(view: 'cluster' | 'details'): void {
+  /** Switches views. A step without a trace has only the cluster view. */
+  setView(view: View): void {
     const step = this.step.value;
-    if (view === this.view.value || (view === 'details' && step && !step.recording)) return;
+    if (view === this.view.value || (view !== 'cluster' && step && !step.recording)) return;
     this.view.value = view;
     this.goTo(this.index.value);
   }

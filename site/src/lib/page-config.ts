@@ -21,6 +21,7 @@ export const pageConfig = {
   traceMessages: attributes.messages!,
   glossary: attributes.glossary!,
   details: attributes.details!,
+  code: attributes.code!,
   worker: attributes.worker!,
   wasm: attributes.wasm!,
   // Lesson pages only.

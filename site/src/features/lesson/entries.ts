@@ -33,6 +33,7 @@ function stepEntry(step: Step, index: number): LessonEntry {
     run,
     from,
     to,
+    kafkaMethod: step.source?.method,
     waitsForReader: () => Boolean(question) && (presenterMode.value || !answers.value[step.id]),
   };
 }

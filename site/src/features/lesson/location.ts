@@ -1,6 +1,7 @@
 // Keeps the URL fragment (#s=5) and the current step in sync, so that a link reopens the same step.
 
 import { effect } from '@preact/signals-core';
+import { views } from '../../engine/player.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { goToAnchor, lessonEntry, returnToLesson } from '../../state/lesson.ts';
@@ -15,13 +16,13 @@ function fragmentParameter(name: string): string | null {
 export const linkHidesAnswers = fragmentParameter('h') === '1';
 
 export function stepFragment(hideAnswers = linkHidesAnswers): string {
-  const view = player.view.value === 'details' ? '&v=details' : '';
+  const view = player.view.value === 'cluster' ? '' : `&v=${player.view.value}`;
   return `#s=${lessonEntry.value?.anchor}${view}${hideAnswers ? '&h=1' : ''}`;
 }
 
 function openFragment(): void {
   const anchor = fragmentParameter('s');
-  player.setView(fragmentParameter('v') === 'details' ? 'details' : 'cluster');
+  player.setView(views.find((view) => view === fragmentParameter('v')) ?? 'cluster');
   if (anchor !== null && goToAnchor(anchor)) return;
   if (anchor !== null) notice.value = t('error.badLink');
   returnToLesson();

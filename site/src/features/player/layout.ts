@@ -1,10 +1,12 @@
 // The full-page player that lessons, the sandbox, exercises and trace files share: narration beside
-// the cluster diagram or the Details view, above the controls. Pages add to it through slots.
+// the cluster diagram, the Details view or the Code view, above the controls. Pages add to it
+// through slots.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { pageFrame } from '../../app/frame.ts';
 import { loadTraceMessages } from '../../app/messages.ts';
+import { type View, views } from '../../engine/player.ts';
 import { t } from '../../lib/i18n.ts';
 import { downloadFailed, lazy, retryDownloads } from '../../state/lazy.ts';
 import { currentSnapshot, player } from '../../state/player.ts';
@@ -33,7 +35,7 @@ export interface PlayerSlots {
   pinned?: Content;
   /** Replaces the narration column. The step becomes a caption below the diagram. */
   aside?: Content;
-  /** Replaces the diagram and the Details view. */
+  /** Replaces the diagram and the other views. */
   stage?: Content;
   belowStage?: Content;
   /** Buttons at the end of the footer or, on narrow screens, after the narration. */
@@ -56,8 +58,8 @@ afterRender.push(() => {
   diagramInPage = diagram.element.isConnected;
 });
 
-const detailsModule = lazy(async () => {
-  const [module] = await Promise.all([import('../../views/details/view.ts'), loadTraceMessages()]);
+const traceViews = lazy(async () => {
+  const [module] = await Promise.all([import('../../views/trace-views.ts'), loadTraceMessages()]);
   return module;
 });
 
@@ -67,7 +69,7 @@ function isFilled(slot: Content | undefined): slot is TemplateResult {
 
 function viewSwitch(): Content {
   if (!player.step.value?.recording) return nothing;
-  const button = (view: 'cluster' | 'details'): TemplateResult =>
+  const button = (view: View): TemplateResult =>
     html`<button
       data-view=${view}
       aria-pressed=${isPhone() ? nothing : player.view.value === view}
@@ -75,10 +77,10 @@ function viewSwitch(): Content {
     >
       ${t(`player.${view}`)}
     </button>`;
-  // Phones offer only the other view, which leaves room for the title.
-  const otherView = player.view.value === 'cluster' ? 'details' : 'cluster';
+  // Phones offer only the other views, which leaves room for the title.
+  const offered = views.filter((view) => !isPhone() || view !== player.view.value);
   return html`<div class="view-switch" role="group" aria-label=${t('player.view')}>
-    ${isPhone() ? button(otherView) : [button('cluster'), button('details')]}
+    ${offered.map(button)}
   </div>`;
 }
 
@@ -92,16 +94,17 @@ function failureMessage(retry: () => void): TemplateResult {
   </p>`;
 }
 
-function details(): Content {
-  const [module, snapshot] = [detailsModule(), currentSnapshot.value];
-  if (module && snapshot) return module.detailsView(snapshot);
+function traceView(view: 'details' | 'code'): Content {
+  const [module, snapshot] = [traceViews(), currentSnapshot.value];
+  const content = snapshot && module?.[view](snapshot);
+  if (content) return content;
   return downloadFailed.value ? failureMessage(retryDownloads) : loadingMessage();
 }
 
 function stageContent(slots: PlayerSlots): Content | HTMLElement {
   if (isFilled(slots.stage)) return slots.stage;
   if (!player.step.value) return nothing;
-  if (player.view.value === 'details') return details();
+  if (player.view.value !== 'cluster') return traceView(player.view.value);
   if (player.phase.value === 'failed') return failureMessage(() => player.replay());
   diagram.sizing = isStacked() ? 'content' : 'fill';
   diagram.onSelect = slots.onSelect;

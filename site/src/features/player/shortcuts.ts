@@ -31,6 +31,11 @@ const shortcuts: Shortcut[] = [
     run: () => player.setView(player.view.value === 'cluster' ? 'details' : 'cluster'),
   },
   {
+    keys: ['c'],
+    description: 'shortcut.code',
+    run: () => player.setView(player.view.value === 'code' ? 'cluster' : 'code'),
+  },
+  {
     keys: ['Shift+ArrowLeft', 'Shift+ArrowRight'],
     description: 'shortcut.event',
     when: () => player.view.value === 'details',

@@ -141,7 +141,7 @@ async function present(playFrom = Infinity): Promise<void> {
   const [owner, entry] = [session.value, currentEntry.value];
   if (!owner || !entry) return;
   const steps = await stepsOf(entry, owner, followedPartition.value);
-  if (player.view.value === 'details') await loadRecording(entry);
+  if (player.view.value !== 'cluster') await loadRecording(entry);
   if (session.value !== owner) return;
   notice.value = entry.failure;
   showSteps(steps, playFrom);

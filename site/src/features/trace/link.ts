@@ -1,5 +1,6 @@
 // Links to a position in one of the site's own traces. The URL fragment holds the trace (t), the
 // step (s) and, in the Details view, the event (i) with the hash of the state after it (c).
+// v=code opens the Code view.
 
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
@@ -15,6 +16,7 @@ export async function followLink(): Promise<void> {
   if (openTrace.value?.address !== address) return;
   const integer = (name: string): number => Number.parseInt(params.get(name) ?? '', 10) || 0;
   player.goTo(integer('s') - 1);
+  if (params.get('v') === 'code') player.setView('code');
   if (!params.has('i')) return;
   player.setView('details');
   goToEvent(integer('i'));
@@ -26,6 +28,6 @@ export function updateLink(): void {
   const trace = openTrace.value;
   if (!trace?.address || !player.step.value) return;
   const hash = trace.recording.event(cursor.value)?.hash ?? '';
-  const event = player.view.value === 'details' ? `&i=${cursor.value}&c=${hash}` : '';
-  replaceFragment(`#t=${trace.address}&s=${player.index.value + 1}${event}`);
+  const views = { cluster: '', details: `&i=${cursor.value}&c=${hash}`, code: '&v=code' };
+  replaceFragment(`#t=${trace.address}&s=${player.index.value + 1}${views[player.view.value]}`);
 }

@@ -15,7 +15,7 @@ import { eventSummary, eventTitle } from './events.ts';
 import { fieldName, pathName, pathNames, valueAt, valueText } from './labels.ts';
 import type { Position } from './position.ts';
 import { eventActions, inspectEvent, inspected, type Path } from './selection.ts';
-import { sourceCode, violations } from './source.ts';
+import { sourceLinks, violations } from './source.ts';
 import { breakable, moreButton } from './table.ts';
 
 const initialChanges = 10;
@@ -113,7 +113,7 @@ function causeList(chain: TraceEvent[], onSelect?: (index: number) => void): Tem
 function eventDetails(position: Position, event: TraceEvent): TemplateResult {
   const causes = explain(position.recording, event, undefined).slice(1);
   return html`<p>${describeEvent(event)}</p>
-    ${violations(event)} ${eventActions.value?.(event)} ${changeList(event)} ${sourceCode(event)}
+    ${violations(event)} ${eventActions.value?.(event)} ${changeList(event)} ${sourceLinks(event)}
     <h3>${t('details.why')}</h3>
     ${causeList(causes, inspectEvent)}`;
 }
