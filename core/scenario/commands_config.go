@@ -20,7 +20,7 @@ var configCommands = []command{
 		name:   "config set",
 		params: []script.Param{one("TYPE/NAME", script.Entity), optionsParam},
 		help: "Sets dynamic configs. TYPE is topics, brokers, users, clients or ips. Except for " +
-			"topics, NAME may be <default>.",
+			"topics, NAME may be <default>. The request goes to the controller, unless broker=N is given.",
 		request: alterConfigRequest,
 	},
 	{
@@ -39,11 +39,18 @@ var configCommands = []command{
 
 // alterConfigRequest picks the API as kafka-configs does: IncrementalAlterConfigs for topics and
 // brokers, and AlterClientQuotas for users, clients and IPs. A per-broker config must be sent to
-// the broker it applies to.
+// the broker it applies to, and any broker accepts the others.
 func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	var ops []request.ConfigOp
+	to := kafka.NoBroker
 	for _, option := range line.Options {
-		ops = append(ops, request.ConfigOp{Key: option.Key, Value: option.Value})
+		if option.Key != "broker" {
+			ops = append(ops, request.ConfigOp{Key: option.Key, Value: option.Value})
+		} else if id, err := strconv.ParseUint(option.Value, 10, 31); err == nil {
+			to = kafka.BrokerID(id)
+		} else {
+			return AdminRequest{}, fmt.Errorf("invalid broker ID %q", option.Value)
+		}
 	}
 	for _, key := range line.All("K") {
 		ops = append(ops, request.ConfigOp{Key: key.Text, Delete: true})
@@ -52,9 +59,8 @@ func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error)
 	entity := line.Text("TYPE/NAME")
 	entityType, name, _ := strings.Cut(entity, "/")
 	if entityType != zkdata.ConfigTypeTopics && entityType != zkdata.ConfigTypeBrokers {
-		return alterQuotasRequest(entity, ops)
+		return alterQuotasRequest(to, entity, ops)
 	}
-	to := kafka.NoBroker
 	if entityType == zkdata.ConfigTypeBrokers {
 		if name == zkdata.DefaultEntity {
 			name = ""
@@ -68,7 +74,7 @@ func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error)
 	return toBroker(to, request.IncrementalAlterConfigs{Resources: resources}, entity)
 }
 
-func alterQuotasRequest(entity string, ops []request.ConfigOp) (AdminRequest, error) {
+func alterQuotasRequest(to kafka.BrokerID, entity string, ops []request.ConfigOp) (AdminRequest, error) {
 	entry := request.AlterQuotas{Entity: quotaEntity(entity)}
 	for _, op := range ops {
 		quota := request.QuotaOp{Key: op.Key, Remove: op.Delete}
@@ -81,7 +87,7 @@ func alterQuotasRequest(entity string, ops []request.ConfigOp) (AdminRequest, er
 		}
 		entry.Ops = append(entry.Ops, quota)
 	}
-	return toController(request.AlterClientQuotas{Entries: []request.AlterQuotas{entry}}, entity)
+	return toBroker(to, request.AlterClientQuotas{Entries: []request.AlterQuotas{entry}}, entity)
 }
 
 // quotaEntity parses a path such as "users/alice/clients/app-1".

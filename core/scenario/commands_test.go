@@ -66,7 +66,9 @@ until idle
 func TestConfigAndReplicaCommands(t *testing.T) {
 	r := runScript(t, threeBrokers+`topic create t [2,3]
 until idle
-config set topics/t retention.ms=1000
+config set topics/t retention.ms=1000 broker=3
+until event.name = ZkSetData and event.entity = /config/topics/t
+expect event.args.client = '3' and not controller[3].isActive and count(zk[/config/topics/t].data.config) = 1
 config set brokers/2 log.cleaner.threads=2
 config set brokers/<default> background.threads=5
 config set users/alice/clients/app-1 producer_byte_rate=10
@@ -113,6 +115,7 @@ func TestCommandErrors(t *testing.T) {
 		"broker reconnect 1":               "broker 1 is not isolated",
 		"net cut 1 1":                      "a link needs two brokers",
 		"net heal 2 1":                     "is not cut",
+		"config set topics/t broker=x":     `invalid broker ID "x"`,
 		"config set users/a x=y":           "the value of quota x is not a number",
 		"config set brokers/one a=b":       `invalid broker ID "one" (want a number or <default>)`,
 		"request shutdown 3 E3.2":          "broker 3 has registered 1 times; there is no registration 2",
