@@ -68,7 +68,7 @@ func TestJourneyThroughAChoice(t *testing.T) {
 	takeAlternative()
 	link := eval[string](p, "location.hash")
 	p.click("[data-action=choose-again]")
-	p.waitForText(diagramButton+":has(.icon)", "Resume the controller")
+	p.waitForText(diagramButton+":has(.sr-only)", "Resume the controller")
 	p.click("[data-action=next]")
 	p.waitForText("#headline", "Broker 2 returns unnoticed")
 

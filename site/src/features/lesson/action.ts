@@ -33,7 +33,7 @@ function actionButton(button: Button, style: 'primary' | 'box', isChoice: boolea
     title=${button.line}
     @click=${() => choose(button)}
   >
-    ${button.label} ${isChoice && tried.value.includes(button) ? mark : nothing}
+    ${isChoice && tried.value.includes(button) ? mark : icon('pointer')} ${button.label}
   </button>`;
 }
 
