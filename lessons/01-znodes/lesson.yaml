@@ -66,6 +66,9 @@ runs:
           - count(watch[/workers].child) = 1
         source: ZooKeeperClient.shouldWatch
         defines: [watch]
+        action:
+          target: client:C
+          line: client create-ephemeral C /workers/c host-c
       - id: notification
         at: client[A].notifications[/workers] = 1
         show:
@@ -132,6 +135,9 @@ runs:
         claims:
           - not b in client[A].lastRead[/workers].children and exists(watch[/workers].child)
         source: KafkaController.processBrokerChange
+        action:
+          target: client:C
+          line: client pause C
       - id: silence
         section: failure
         at: event.name = HeartbeatsStopped

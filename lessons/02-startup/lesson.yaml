@@ -44,6 +44,9 @@ runs:
           writes: [orders-0]
         claims:
           - not broker[2].up and not writes[orders-0].ok
+        action:
+          target: broker:2
+          line: broker start 2
       - id: connect
         at: event.name = ZkGetData and event.entity = /cluster/id
         show:
@@ -177,6 +180,9 @@ runs:
                 key: broker[2].up
               - id: exits
                 key: not broker[2].up
+        action:
+          target: broker:2
+          line: broker start 2
       - id: too-soon
         at: event.name = ProcessExited
         show:

@@ -31,6 +31,7 @@ runs:
       hold zk.2
       hold zk.1
       until idle
+      clock 1ms               # the requests are in flight while the learner chooses
       release zk.0
       release zk.2
       release zk.1
@@ -70,7 +71,7 @@ runs:
           - not zk[/controller]
         source: KafkaController.elect
       - id: epoch
-        at: event.name = Release and event.args.name = zk.0
+        at: event.name = AdvanceClock
         show:
           znodes: [/controller, /controller_epoch]
           messages: [read /controller_epoch]
@@ -79,7 +80,7 @@ runs:
           - zk[/controller_epoch].data = 0
         defines: [controller-epoch]
       - id: race
-        at: event.name = Release and event.args.name = zk.1
+        at: event.name = ClockAdvanced
         show:
           brokers: []
           messages: [write /controller request]
@@ -95,6 +96,12 @@ runs:
             - id: last
               key: zk[/controller].data.brokerid = 1
             - id: lowest
+        action:
+          target: broker:0
+          line: release zk.0
+          alternatives:
+            - {run: broker-1-first, target: 'broker:1'}
+            - {run: broker-2-first, target: 'broker:2'}
       - id: winner
         at: event.name = ZkGetData and event.entity = /controller
         show:
@@ -128,6 +135,9 @@ runs:
         claims:
           - zk[/controller].ephemeralOwner = zk[/brokers/ids/0].ephemeralOwner
         source: KafkaController.onControllerFailover
+        action:
+          target: broker:0
+          line: broker crash 0
       - id: crash
         section: replacement
         from: event.name = CrashBroker
@@ -280,3 +290,51 @@ runs:
         happens:
           - event.name = ZkMulti and event.args.code = NODEEXISTS
         source: KafkaController.elect
+  - id: broker-1-first
+    script: |
+      release zk.1
+      until zk[/controller]
+      release zk.0
+      release zk.2
+      until idle
+    steps:
+      - id: broker-1-wins
+        at: event.name = ZkGetData and event.entity = /controller
+        show:
+          controller: [epoch]
+          messages: [write /controller response]
+          subjects: ['znode:/controller', 'controller:1']
+        claims:
+          - controller[1].isActive and zk[/controller_epoch].data = 1
+        happens:
+          - event.name = ZkMulti and event.args.client = '0' and event.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.client = '2' and event.args.code = NODEEXISTS
+        source: KafkaController.elect
+  - id: broker-2-first
+    script: |
+      release zk.2
+      clock 5s
+      release zk.0
+      release zk.1
+      until idle
+    steps:
+      - id: broker-2-wins
+        at: event.name = ClockAdvanced
+        show:
+          controller: [epoch]
+          messages: [write /controller @2 response]
+          subjects: ['znode:/controller', 'controller:2']
+        claims:
+          - controller[2].isActive and zk[/controller_epoch].data = 1
+        source: KafkaController.elect
+      - id: latecomers
+        at: controller[0].activeControllerId = 2 and controller[1].activeControllerId = 2
+        show:
+          brokers: [controller]
+          messages: [write /controller response]
+          subjects: ['znode:/controller', 'field:0:controller', 'field:1:controller']
+        claims:
+          - zk[/controller_epoch].data = 1
+        happens:
+          - event.name = ZkMulti and event.args.client = '0' and event.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.client = '1' and event.args.code = NODEEXISTS

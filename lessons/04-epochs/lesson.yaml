@@ -72,6 +72,9 @@ runs:
         claims:
           - broker[2].metadata.partition[orders-0].leader = 1
         defines: [update-metadata]
+        action:
+          target: broker:0
+          line: broker pause 0
       - id: zombie
         section: requests
         from: event.name = PauseBroker
@@ -132,6 +135,9 @@ runs:
                 key: event.args.error = STALE_CONTROLLER_EPOCH
               - id: accepts
                 key: event.args.error = NONE
+        action:
+          target: broker:0
+          line: broker resume 0
       - id: rejected
         from: event.name = ResumeBroker
         at: event.name = RequestCompleted and event.args.error = STALE_CONTROLLER_EPOCH

@@ -29,27 +29,28 @@ runs:
       until idle
     steps:
       - id: crash
-        at: event.name = SessionDisconnected
         show:
           znodes: [/controller]
           partitions: [orders]
           writes: [orders-0]
           hide: [leader-epoch]
-          messages: []
           subjects: ['broker:0', 'writes:orders-0']
         claims:
-          - writes[orders-0].reason = leader-down
+          - controller[0].isActive and writes[orders-0].broker = 0
         command: kill -9 "$BROKER_PID"
         defines: [failover]
+        action:
+          target: broker:0
+          line: broker crash 0
       - id: empty
         at: event.name = ControllerElected
         show:
-          writes: []
           controller: [brokers, leaders]
           messages: [write /controller @1 request]
           subjects: ['controller:1']
         claims:
           - context[1].epoch = 2 and count(context[1].liveBrokers) = 0
+          - writes[orders-0].reason = leader-down
         defines: [controller-cache]
         question:
           correct: [zookeeper]
@@ -57,6 +58,7 @@ runs:
       - id: brokers
         at: event.name = BrokersLoaded
         show:
+          writes: []
           znodes: [/brokers/ids]
           details: [watches]
           messages: [read /brokers/ids @1]
@@ -138,6 +140,9 @@ runs:
         claims:
           - writes[orders-0].broker = 2 and writes[orders-0].downSeconds = 18
         articles: [failover, controller-components]
+        action:
+          target: controller:1
+          line: zk delete /controller
       - id: resign
         section: resigning
         from: event.name = ZkDelete and event.entity = /controller

@@ -83,6 +83,9 @@ runs:
         command: >-
           kafka-topics.sh --bootstrap-server localhost:9092
           --create --topic clicks --replica-assignment 1
+        action:
+          target: broker:2
+          line: broker crash 2
       - id: crash
         from: event.name = CrashBroker
         at: event.name = EventQueued and event.entity = BrokerChange
@@ -107,6 +110,9 @@ runs:
               key: count(context[0].allTopics) = 2
             - id: urgent
               key: not 2 in context[0].liveBrokerEpochs
+        action:
+          target: broker:0
+          line: release 0
       - id: read
         section: processing
         at: count(context[0].allTopics) = 3

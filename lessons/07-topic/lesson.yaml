@@ -33,22 +33,23 @@ runs:
       until idle
     steps:
       - id: request
-        at: event.name = RequestDelivered
         show:
           znodes: [/brokers/topics/orders]
-          messages: [CreateTopics request]
           subjects: ['broker:0']
         claims:
           - not zk[/brokers/topics/orders]
         command: |-
           kafka-topics.sh --bootstrap-server localhost:9092 \
             --create --topic orders --replica-assignment 1:2:0
+        action:
+          target: broker:0
+          line: topic create orders [1,2,0]
       - id: assignment
         at: zk[/brokers/topics/orders]
         show:
           partitions: [orders-0]
           controller: [assignments]
-          messages: [write /brokers/topics/orders request]
+          messages: [CreateTopics request, write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [1,2,0] and not context[0].partitionAssignments[orders-0]
@@ -144,6 +145,12 @@ runs:
           subjects: ['field:0:metadata', 'field:1:metadata', 'field:2:metadata']
         claims:
           - writes[orders-0].ok
+        action:
+          target: broker:0
+          line: produce orders-0 3
+          alternatives:
+            - {run: leader-crash, target: 'broker:1'}
+            - {run: follower-crash, target: 'broker:2'}
       - id: first-write
         at: broker[2].log[orders-0] = 3 and broker[0].log[orders-0] = 3
         show:
@@ -244,3 +251,56 @@ runs:
         command: |-
           kafka-topics.sh --bootstrap-server localhost:9092 \
             --alter --topic orders --partitions 2 --replica-assignment 1:2:0,2:0:1
+  - id: leader-crash
+    script: |
+      broker crash 1
+      until idle
+    steps:
+      - id: partition-offline
+        at: context[0].partitionStates[orders-0] = OfflinePartition
+        show:
+          brokers: []
+          panels: [partition-states]
+          messages: []
+          subjects: ['replica:1:orders-0']
+        claims:
+          - not writes[orders-0].ok and writes[orders-0].downSeconds = 18
+        source: KafkaController.onReplicasBecomeOffline
+      - id: partition-back
+        at: context[0].partitionStates[orders-0] = OnlinePartition
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
+      - id: leader-replica-offline
+        at: end
+        show:
+          panels: [replica-states]
+          messages: [LeaderAndIsr]
+          subjects: ['replica:2:orders-0']
+        claims:
+          - context[0].replicaStates[orders-0@1] = OfflineReplica and writes[orders-0].ok
+          - context[0].partitionStates[orders-0] = OnlinePartition
+  - id: follower-crash
+    script: |
+      broker crash 2
+      never context[0].partitionStates[orders-0] != OnlinePartition
+      until idle
+    steps:
+      - id: replica-offline
+        at: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0] and context[0].replicaStates[orders-0@2] = OfflineReplica
+        show:
+          brokers: []
+          panels: [replica-states]
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['replica:2:orders-0']
+        source: KafkaController.onReplicasBecomeOffline
+      - id: partition-unmoved
+        at: end
+        show:
+          panels: [partition-states]
+          messages: [LeaderAndIsr]
+          subjects: ['replica:1:orders-0']
+        claims:
+          - writes[orders-0].ok and writes[orders-0].broker = 1

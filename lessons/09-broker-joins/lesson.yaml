@@ -49,6 +49,9 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
           - writes[orders-0].ok and writes[orders-0].broker = 1
+        action:
+          target: broker:2
+          line: broker start 2
       - id: registered
         at: event.name = BrokerRegistered
         show:
@@ -243,6 +246,11 @@ runs:
               until idle
             kind: value
             value: zk[/brokers/topics/payments/partitions/0/state].data.leader
+        action:
+          target: broker:1
+          line: broker start 1
+          alternatives:
+            - {run: last-first, target: 'broker:2'}
       - id: not-eligible
         at: event.name = PartitionStateChangeFailed
         show:
@@ -305,3 +313,18 @@ runs:
         articles: [features-are-compared]
         happens:
           - event.name = MetadataUpdated and event.entity = 'broker 1' and event.args.partitions = 0
+  - id: last-first
+    script: |
+      broker start 2
+      until idle
+    steps:
+      - id: straight-back
+        at: writes[payments-0].ok
+        show:
+          panels: [partition-states]
+          messages: [LeaderAndIsr @2]
+          subjects: ['replica:2:payments-0']
+        claims:
+          - context[0].partitionStates[payments-0] = OnlinePartition and not broker[1].up
+          - zk[/brokers/topics/payments/partitions/0/state].data.isr = [2]
+        source: KafkaController.onBrokerStartup

@@ -32,6 +32,9 @@ runs:
         claims:
           - broker[0].log[orders-0] = 3
         defines: [topic-deletion]
+        action:
+          target: broker:0
+          line: topic delete orders
       - id: marker
         at: zk[/admin/delete_topics/orders]
         show:
@@ -202,6 +205,9 @@ runs:
         command: >-
           kafka-topics.sh --bootstrap-server localhost:9092 --create
           --topic orders --replica-assignment 0:1
+        action:
+          target: broker:2
+          line: broker start 2
       - id: resumed
         at: event.name = DeletionCompleted
         show:

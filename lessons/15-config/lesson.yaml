@@ -47,6 +47,9 @@ runs:
           znodes: [/config/topics/orders]
           brokers: ['config:topics/orders:max.message.bytes']
         defines: [dynamic-config]
+        action:
+          target: broker:0
+          line: config set topics/orders max.message.bytes=2000000
       - id: stored
         at: event.name = ZkSetData and event.entity = /config/topics/orders
         show:
@@ -116,6 +119,9 @@ runs:
               key: config[1].topics.orders[max.message.bytes] = 3000000
             - id: skip
               key: config[1].topics.orders[max.message.bytes] = 2000000
+        action:
+          target: broker:1
+          line: release 1.config
       - id: latest
         at: event.name = ConfigApplied and event.thread = '1.config'
         show:

@@ -6,6 +6,8 @@ sections:
   - id: skew
 runs:
   - id: main
+    # The controller plays no part in this lesson. Broker 0 takes the requests and is the first to purge,
+    # so the setup moves the controller to broker 1.
     setup: |
       cluster brokers=0,1,2 auto.leader.rebalance.enable=false
       broker start 0
@@ -13,6 +15,13 @@ runs:
       broker start 1
       until idle
       broker start 2
+      until idle
+      hold 0
+      hold 2
+      zk delete /controller
+      until idle
+      release 0
+      release 2
       until idle
       topic create orders [1,2,0]
       topic create clicks [2,0,1]
@@ -24,21 +33,21 @@ runs:
       until idle
       clock +8m
     script: |
-      config set topics/orders retention.ms=86400000
+      config set topics/orders retention.ms=86400000 broker=0
       until idle
       clock +8m
-      config set topics/clicks retention.ms=10800000
+      config set topics/clicks retention.ms=10800000 broker=0
       until idle
 
       skew 2 +20m
       hold 1.config
-      config set topics/orders retention.ms=604800000
+      config set topics/orders retention.ms=604800000 broker=0
       until idle
       release 1.config
       until idle
 
       skew 2 0s
-      config set topics/orders retention.ms=604800000
+      config set topics/orders retention.ms=604800000 broker=0
       until idle
     steps:
       - id: problem
@@ -51,6 +60,7 @@ runs:
           messages: [IncrementalAlterConfigs request, write /config/topics/orders request]
           subjects: ['znode:/config/topics/orders']
         claims:
+          - event.args.client = '0' and controller[1].isActive
           - not config[1].topics.orders[retention.ms]
           - exists(broker[0].log[orders-0]) and exists(broker[1].log[orders-0]) and exists(broker[2].log[orders-0])
         command: >-
@@ -76,13 +86,11 @@ runs:
         source: ZkNodeChangeNotificationListener.processNotifications
       - id: expiry
         section: purge
-        from: event.name = AdvanceClock
         show:
           partitions: []
           znodes: [/config/changes]
           brokers: []
           panels: [notifications]
-          messages: []
         claims:
           - zk[/config/changes/config_change_0000000000] and zk[/config/changes/config_change_0000000001]
         defines: [purge]
@@ -95,16 +103,24 @@ runs:
               key: not zk[/config/changes/config_change_0000000000]
             - id: zookeeper
               key: not zk[/config/changes/config_change_0000000000]
+        action:
+          target: panel:notifications
+          line: clock +8m
+          alternatives:
+            - {run: too-early, target: 'broker:0'}
       - id: no-timer
-        at: event.name = SendAdminRequest
+        at: event.name = ClockAdvanced
         show:
           messages: []
         claims:
           - zk[/config/changes/config_change_0000000000] and zk[/config/changes/config_change_0000000001]
+        action:
+          target: broker:0
+          line: config set topics/clicks retention.ms=10800000 broker=0
       - id: trigger
         at: notificationListener[0][/config/changes].lastExecutedChange = 3 and notificationListener[1][/config/changes].lastExecutedChange = 3 and notificationListener[2][/config/changes].lastExecutedChange = 3
         show:
-          messages: [write /config/changes/* request, watch /config/changes]
+          messages: [IncrementalAlterConfigs request, write /config/changes/* request, watch /config/changes]
         claims:
           - zk[/config/changes/config_change_0000000000] and zk[/config/changes/config_change_0000000003]
         command: >-
@@ -166,6 +182,11 @@ runs:
           - zk[/config/changes/config_change_0000000002] and zk[/config/changes/config_change_0000000003]
         source: ZkNodeChangeNotificationListener.purgeObsoleteNotifications
         articles: [notification-purge, purge-is-by-age]
+        action:
+          target: broker:2
+          line: skew 2 +20m
+          alternatives:
+            - {run: slow-clock}
       - id: fast-clock
         section: skew
         at: event.name = SkewClock and event.args.broker = 2
@@ -181,7 +202,7 @@ runs:
           znodes: [/config/topics/orders, /config/changes]
           brokers: ['config:topics/orders:retention.ms']
           panels: []
-          messages: [write /config/changes/* request, watch /config/changes]
+          messages: [IncrementalAlterConfigs request, write /config/changes/* request, watch /config/changes]
           subjects: ['field:1:config:topics/orders:retention.ms']
         claims:
           - config[0].topics.orders[retention.ms] = 604800000
@@ -225,7 +246,11 @@ runs:
         from: event.name = SendAdminRequest
         at: end
         show:
-          messages: [write /config/changes/* request, watch /config/changes @1, read /config/topics/orders @1]
+          messages:
+            - IncrementalAlterConfigs request
+            - write /config/changes/* request
+            - watch /config/changes @1
+            - read /config/topics/orders @1
           subjects: ['field:1:config:topics/orders:retention.ms']
         claims:
           - config[1].topics.orders[retention.ms] = 604800000
@@ -233,3 +258,30 @@ runs:
         command: >-
           kafka-configs.sh --bootstrap-server localhost:9092 --alter
           --entity-type topics --entity-name orders --add-config retention.ms=604800000
+  - id: too-early
+    script: |
+      config set topics/clicks retention.ms=10800000 broker=0
+      until idle
+    steps:
+      - id: nothing-expired
+        at: end
+        show:
+          messages: [IncrementalAlterConfigs request, write /config/changes/* request, watch /config/changes]
+        claims:
+          - count(zk[/config/changes]) = 4
+          - notificationListener[1][/config/changes].lastExecutedChange = 3
+        source: ZkNodeChangeNotificationListener.purgeObsoleteNotifications
+  - id: slow-clock
+    script: |
+      skew 2 -20m
+      clock +10m
+      config set topics/orders retention.ms=604800000 broker=0
+      until idle
+    steps:
+      - id: purged-by-others
+        at: end
+        show:
+          messages: [IncrementalAlterConfigs request, write /config/changes/* request]
+        claims:
+          - not zk[/config/changes/config_change_0000000002] and count(zk[/config/changes]) = 2
+          - config[2].topics.orders[retention.ms] = 604800000
