@@ -146,10 +146,10 @@ runs:
         claims:
           - writes[orders-0].ok
         action:
-          target: broker:0
+          target: broker:1
           line: produce orders-0 3
           alternatives:
-            - {run: leader-crash, target: 'broker:1'}
+            - {run: leader-crash}
             - {run: follower-crash, target: 'broker:2'}
       - id: first-write
         at: broker[2].log[orders-0] = 3 and broker[0].log[orders-0] = 3

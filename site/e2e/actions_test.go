@@ -17,7 +17,7 @@ import (
 	"controllerscope/site/generator/lessonjson"
 )
 
-const diagramButton = ".cluster-buttons button"
+const diagramButton = ".cluster-button button"
 
 // openSampleStep opens a step of the sample lesson on a page that cannot download the simulator.
 func openSampleStep(t *testing.T, id string) *page {
@@ -122,7 +122,7 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 				}
 				p.openAnchor(fmt.Sprint(i + 1))
 				if step.Action != nil {
-					p.waitForCount(".cluster-buttons:not([hidden]) button", len(step.Action.Buttons))
+					p.waitForCount(".cluster-button:not([hidden]) button", len(step.Action.Buttons))
 				}
 				for _, task := range []string{".step-question :is(button, input:not([type=hidden]))", "#your-turn"} {
 					isVisible := fmt.Sprintf(onTop, query(task))

@@ -37,9 +37,8 @@ function actionButton(button: Button, style: 'primary' | 'box', isChoice: boolea
   </button>`;
 }
 
-/** Returns the current step's buttons, once the picture that they belong to has come to a stop. */
 export function diagramButtons(): PartButton[] {
-  const buttons = (player.phase.value === 'still' && lessonEntry.value?.step.action?.buttons) || [];
+  const buttons = lessonEntry.value?.step.action?.buttons ?? [];
   return buttons.map((button) => ({
     target: button.target,
     button: actionButton(button, 'primary', buttons.length > 1),

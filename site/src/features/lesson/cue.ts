@@ -6,20 +6,22 @@ import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
 
-/** A task counts as seen once this much of it is in view, in pixels: the prompt and an option. */
-const SEEN_HEIGHT = 120;
+/** Each kind of task, and the part of it that must be in view for the reader to notice it. */
+const tasks = {
+  '.step-question:has([data-action=skip], .poll)':
+    '.answer-option, input:not([type=hidden]), button',
+  '.step-action': 'p',
+};
 
 const hiddenTask = signal<Element | undefined>(undefined);
 
 function findHiddenTask(): void {
   const fold = document.querySelector('.player')?.getBoundingClientRect().bottom ?? Infinity;
-  const tasks = document.querySelectorAll(
-    '.step-question:has([data-action=skip], .poll), .step-action',
-  );
-  hiddenTask.value = [...tasks].find((task) => {
-    const { top, height } = task.getBoundingClientRect();
-    return Math.floor(top + Math.min(height, SEEN_HEIGHT)) > fold;
+  const hidden = Object.entries(tasks).find(([task, part]) => {
+    const box = document.querySelector(`${task} :is(${part})`)?.getBoundingClientRect();
+    return box && Math.floor(box.bottom) > fold;
   });
+  hiddenTask.value = hidden && document.querySelector(hidden[0])!;
 }
 
 export function initTaskCue(): void {

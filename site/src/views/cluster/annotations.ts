@@ -16,18 +16,18 @@ export interface Annotations {
   highlight: string | undefined;
 }
 
-/** The distance between buttons and their part, or the edge of the picture. */
+/** The room that a button leaves around itself. */
 const GAP = 6;
+
+/** How many square pixels of text it is worth covering to move a button one pixel closer. */
+const DISTANCE_COST = 2;
 
 export function drawAnnotations(annotations: Annotations | undefined): Content {
   if (!annotations) return nothing;
   const { buttons, highlight } = annotations;
-  const targets = [...new Set(buttons.map(({ target }) => target))];
-  const group = (id: string): TemplateResult =>
-    html`<div class="cluster-buttons" data-target=${id}>
-      ${buttons.filter(({ target }) => target === id).map(({ button }) => button)}
-    </div>`;
-  return html`${targets.map(group)}
+  return html`${buttons.map(
+    ({ target, button }) => html`<div class="cluster-button" data-target=${target}>${button}</div>`,
+  )}
   ${highlight ? html`<div class="cluster-highlight" data-target=${highlight}></div>` : nothing}`;
 }
 
@@ -51,44 +51,65 @@ function overlap(a: DOMRect, b: DOMRect): number {
   return Math.max(0, width) * Math.max(0, height);
 }
 
-/** Returns the place at the edge of `part`, and inside `area`, that covers the least of `taken`. */
-function freePlace(size: DOMRect, part: DOMRect, area: DOMRect, taken: DOMRect[]): DOMRect {
-  const { width, height } = size;
-  const [center, middle] = [part.x + (part.width - width) / 2, part.y + (part.height - height) / 2];
-  const rows = [
-    part.bottom - 2 * GAP,
-    part.top - height + GAP,
-    part.bottom + GAP,
-    part.top - height - GAP,
-  ];
-  const places = [
-    ...[center, part.left, part.right - width].flatMap((x) => rows.map((y) => ({ x, y }))),
-    { x: part.right + GAP, y: middle },
-    { x: part.left - width - GAP, y: middle },
-    { x: center, y: middle },
-  ].map(({ x, y }) => {
-    const left = Math.max(area.left + GAP, Math.min(x, area.right - width - GAP));
-    const top = Math.max(area.top + GAP, Math.min(y, area.bottom - height - GAP));
-    return new DOMRect(left, top, width, height);
-  });
-  const covered = places.map((place) => taken.reduce((sum, box) => sum + overlap(place, box), 0));
-  return places[covered.indexOf(Math.min(...covered))]!;
+function withGap({ x, y, width, height }: DOMRect): DOMRect {
+  return new DOMRect(x - GAP, y - GAP, width + 2 * GAP, height + 2 * GAP);
+}
+
+/** Returns the place within `area` with the lowest cost, ideally on the lower edge of `part`. */
+function bestPlace(
+  { width, height }: DOMRect,
+  part: DOMRect,
+  area: DOMRect,
+  costOf: (place: DOMRect) => number,
+): DOMRect {
+  const ideal = { x: part.x + (part.width - width) / 2, y: part.bottom - 2 * GAP };
+  const reach = Math.abs(part.width - width) / 2;
+  let best = { place: new DOMRect(), cost: Infinity };
+  for (const shift of [0, -0.5, 0.5, -1, 1]) {
+    for (let top = part.top - height - GAP; top <= part.bottom + height; top += GAP) {
+      const x = Math.max(
+        area.left + GAP,
+        Math.min(ideal.x + shift * reach, area.right - width - GAP),
+      );
+      const y = Math.max(area.top + GAP, Math.min(top, area.bottom - height - GAP));
+      const place = new DOMRect(x, y, width, height);
+      const cost = costOf(withGap(place)) + DISTANCE_COST * Math.hypot(x - ideal.x, y - ideal.y);
+      if (cost < best.cost) best = { place, cost };
+    }
+  }
+  return best.place;
 }
 
 /** Moves what drawAnnotations has rendered into `diagram` to its parts. */
 export function placeAnnotations(diagram: HTMLElement): void {
-  const annotations = diagram.querySelectorAll<HTMLElement>(':scope > [data-target]');
+  // Buttons are invisible during an animation, and placing them is too slow for every frame.
+  const annotations = diagram.querySelectorAll<HTMLElement>(
+    diagram.hasAttribute('data-playing')
+      ? '.cluster-highlight'
+      : '.cluster-highlight, .cluster-button',
+  );
   if (!annotations.length) return;
-  const area = diagram.querySelector('svg')!.getBoundingClientRect();
-  const taken = [...diagram.querySelectorAll('text')].map((text) => text.getBoundingClientRect());
+  const picture = diagram.querySelector('svg')!.getBoundingClientRect();
   const origin = diagram.getBoundingClientRect();
+  const area = new DOMRect(
+    picture.x,
+    picture.y,
+    picture.width,
+    Math.max(picture.height, origin.height),
+  );
+  const texts = [...diagram.querySelectorAll('text')].map((text) => text.getBoundingClientRect());
+  const buttons: DOMRect[] = [];
+  const costOf = (place: DOMRect): number =>
+    buttons.some((button) => overlap(place, button))
+      ? Number.MAX_SAFE_INTEGER
+      : texts.reduce((sum, text) => sum + overlap(place, text), 0);
   for (const element of annotations) {
     let place = boundsOf(diagram, element.dataset.target!);
     element.hidden = !place;
     if (!place) continue;
-    if (element.matches('.cluster-buttons')) {
-      place = freePlace(element.getBoundingClientRect(), place, area, taken);
-      taken.push(place);
+    if (element.matches('.cluster-button')) {
+      place = bestPlace(element.getBoundingClientRect(), place, area, costOf);
+      buttons.push(place);
     }
     element.style.setProperty('--x', `${place.x - origin.x + diagram.scrollLeft}px`);
     element.style.setProperty('--y', `${place.y - origin.y + diagram.scrollTop}px`);
