@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons"
@@ -94,6 +95,30 @@ func TestMarkedPhraseHighlightsItsPart(t *testing.T) {
 		point("#headline")
 		p.waitForCount(".cluster-highlight", 0)
 	}
+}
+
+// The build checks a phrase against the scene, which does not prove that the page draws its part.
+func TestEveryMarkedPhraseHasAHighlight(t *testing.T) {
+	p := newPage(t, pageOptions{viewport: phone}) // which leaves out the most
+	for _, name := range lessons.Names() {
+		p.visitStep(name, 1)
+		for i, step := range builtLesson(t, name, "en").Steps {
+			if !strings.Contains(string(step.HTML), `class="phrase"`) {
+				continue
+			}
+			p.openAnchor(fmt.Sprint(i + 1))
+			for n := range p.count(".step-text .phrase") {
+				p.execute(fmt.Sprintf("e2e.all('.step-text .phrase')[%d].focus()", n))
+				assert.Positive(t, p.bounds(".cluster-highlight").Width, "%s, step %s, phrase %d", name, step.ID, n+1)
+			}
+		}
+	}
+}
+
+func TestAutoplayPerformsActions(t *testing.T) {
+	p := openSampleStep(t, "healthy")
+	p.execute("controllerscopePage.player.holdMs = () => 0; controllerscopePage.player.play()")
+	p.waitForText("#headline", "Broker 2 stops")
 }
 
 func TestSummaryShowsTheRecoveredCluster(t *testing.T) {
