@@ -14,7 +14,7 @@ func TestHomeScenesMatchCaptions(t *testing.T) {
 	require.NoError(t, err)
 	type outcome struct {
 		controller, writesGoTo string
-		hasMessages            bool
+		isWaiting, hasMessages bool
 	}
 	var outcomes []outcome
 	for _, captioned := range data.Scenes {
@@ -29,19 +29,19 @@ func TestHomeScenesMatchCaptions(t *testing.T) {
 				o.controller += node.ID
 			}
 		}
-		require.Len(t, frame.Writes, 1)
-		if frame.Writes[0].OK {
-			o.writesGoTo = frame.Writes[0].Node
-		}
+		require.Len(t, frame.Producers, 1)
+		require.False(t, frame.Producers[0].HasLosses)
+		o.writesGoTo, o.isWaiting = frame.Producers[0].Node, frame.Producers[0].State == "waiting"
 		outcomes = append(outcomes, o)
 	}
 	require.Equal(t, []outcome{
 		{controller: "broker:0", writesGoTo: "broker:0"},
-		{},
-		{hasMessages: true},
-		{hasMessages: true},
-		{controller: "broker:1", hasMessages: true},
-		{controller: "broker:1", writesGoTo: "broker:2", hasMessages: true},
+		{writesGoTo: "broker:0"},
+		{writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
+		{writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
+		{controller: "broker:1", writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
+		{controller: "broker:1", writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
+		{controller: "broker:1", writesGoTo: "broker:2"},
 	}, outcomes)
 }
 

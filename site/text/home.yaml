@@ -11,20 +11,24 @@ setup: |
   until idle
   topic create orders [0,2,1]
   until idle
+  producer start app orders-0 acks=all every=4s
+  clock +1s
 script: |
+  clock +8s
   broker crash 0
   until event.name = SessionExpired
   until idle
 show:
   znodes: [/controller]
   partitions: [orders-0]
-  writes: [orders-0]
 scenes:
   - caption:
       en: Broker 0 is the controller. It also leads the partition orders-0.
       zh: Broker 0 是 Controller，也是分区 orders-0 的 Leader。
+    until: producer[app].acknowledged = 3
+    messages: []
   - caption:
-      en: Broker 0 crashes, and writes to the partition start to fail.
+      en: Broker 0 crashes, so nobody accepts writes to the partition.
       zh: Broker 0 宕机，分区无法写入。
     until: event.name = SessionDisconnected
     messages: []
@@ -44,7 +48,12 @@ scenes:
     until: event.name = LeaderUnavailable and event.thread = '2.api-0'
     messages: [write /controller response]
   - caption:
-      en: The new controller makes broker 2 the leader, and writes resume.
-      zh: 新 Controller 指定 Broker 2 为 Leader，写入恢复。
+      en: The new controller makes broker 2 the leader.
+      zh: 新 Controller 指定 Broker 2 为 Leader。
     until: broker[2].replica[orders-0].role = leader
     messages: [LeaderAndIsr @2 request]
+  - caption:
+      en: The producer finds the new leader, and no record is lost.
+      zh: 生产者找到新 Leader，没有消息丢失。
+    until: producer[app].pending = 0
+    messages: []

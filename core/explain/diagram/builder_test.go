@@ -343,3 +343,23 @@ func BenchmarkLargeScene(b *testing.B) {
 }
 
 func is[T events.Event](event *trace.Event) bool { return events.Is[T](event.Data) }
+
+func TestPartitionsOfEarlierStepsAreDimmed(t *testing.T) {
+	show := Show{Partitions: words("orders-1")}.Inherit(Show{Partitions: words("orders")})
+	replicas := wholeScene(t, withOrders, "broker kill 1; run", show).Still().Nodes[0].Replicas
+	require.Len(t, replicas, 2)
+	assert.Equal(t, []bool{true, false}, []bool{replicas[0].Dimmed, replicas[1].Dimmed})
+	assert.Equal(t, "leader", replicas[0].Value)
+	assert.False(t, replicas[0].Changed)
+}
+
+func TestOutdatedBrokerEpochIsShownBesideTheCurrentOne(t *testing.T) {
+	show := Show{Controller: words("broker-epochs"), Subjects: words("cache:0:broker-epochs")}
+	scene := wholeScene(t, threeBrokers, "hold 0; broker kill 2; start 2; run", show)
+	assert.Regexp(t, `^\d+ here ≠ \d+ in ZooKeeper$`, scene.Still().Nodes[0].Controller.Fields[0].Note)
+}
+
+func TestMessagesNameTheZnodeThatIsShown(t *testing.T) {
+	scene := wholeScene(t, threeBrokers, "zk delete /controller", Show{Znodes: words("/controller")})
+	assert.Equal(t, "znode:/controller", scene.Stages[0].Messages[0].Znode)
+}

@@ -43,7 +43,7 @@ func (s *scope) node(name string, nowMS int64) Node {
 	if !s.hides("zookeeper") {
 		node.Session = s.session(name, session, nowMS)
 	}
-	for _, partition := range s.drawn {
+	for _, partition := range s.rows {
 		if replica, ok := s.replica(name, partition); ok {
 			node.Replicas = append(node.Replicas, replica)
 		}
@@ -169,6 +169,10 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 		role = "none"
 	}
 	value := s.format(cmp.Or(key, "role."+string(role)))
+	if !slices.Contains(s.drawn, partition) {
+		item.Value, item.Dimmed = value, true
+		return item, true
+	}
 	item.Note = s.replicaNote(broker, partition, role)
 	if partition == s.logged || s.logged == "" && slices.Contains(s.show.Brokers, "offsets") {
 		item.Log = s.log(item.ID, broker, partition, role)

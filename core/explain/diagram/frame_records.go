@@ -33,8 +33,8 @@ func (s *scope) findProducers() {
 		})
 		s.producers = s.producers[:min(len(s.producers), maxProducers)]
 		s.logged = state.Producer(s.producers[0]).Partition().Get(s.doc).String()
-		if slices.Contains(s.partitions, s.logged) { // it comes first, whatever else is drawn
-			s.drawn = append([]string{s.logged}, keep(s.drawn, func(other string) bool { return other != s.logged })...)
+		if slices.Contains(s.partitions, s.logged) && !slices.Contains(s.drawn, s.logged) {
+			s.drawn = append(slices.Clone(s.drawn), s.logged)
 		}
 		s.writes = keep(namedOnly(s.writes, s.show.Writes, maxWrites), func(partition string) bool {
 			return !slices.Contains(observed, partition)

@@ -93,6 +93,8 @@ type Item struct {
 	Watch string `json:"watch,omitempty" enum:"set,used"`
 	// Log is the end of a replica's log, if the scene follows its partition.
 	Log *Log `json:"log,omitempty"`
+	// Dimmed marks a replica that the step does not need. It is left out if there is no room.
+	Dimmed bool `json:"dimmed,omitempty"`
 	// Changed reports whether the item differs from the start of the scene.
 	Changed bool `json:"changed,omitempty"`
 	// Path locates the value in the state document, for inspecting it.

@@ -16,6 +16,7 @@ import (
 const (
 	maxBrokers    = 5
 	maxPartitions = 6
+	maxWithDimmed = 3 // partitions, including the dimmed ones
 	maxWrites     = 3
 	maxMatches    = 6 // znodes per pattern
 )
@@ -29,6 +30,7 @@ type scope struct {
 	znodes     []znodeSlot
 	partitions []string        // all that Show.Partitions selects
 	drawn      []string        // those that are drawn individually
+	rows       []string        // those and the dimmed ones, in display order
 	followed   map[string]bool // those that the labels of requests are about
 	writes     []string
 	producers  []string // the steady ones that are drawn
@@ -58,6 +60,7 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 		s.drawn = namedOnly(s.partitions, show.Partitions, maxPartitions)
 	}
 	s.findProducers()
+	s.rows = s.withDimmed(present)
 	for _, partition := range s.focus() {
 		s.followed[partition] = true
 	}
@@ -69,6 +72,19 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 		}
 	}
 	return s
+}
+
+// withDimmed returns the drawn partitions and, if there are few, those that earlier steps have shown.
+// The one with a producer comes first.
+func (s *scope) withDimmed(present []string) []string {
+	rows := matchPartitions(present, slices.Concat(s.drawn, s.show.Earlier))
+	if len(rows) > maxWithDimmed || len(s.nodes) > maxBrokers || len(s.drawn) < len(s.partitions) {
+		rows = s.drawn
+	}
+	if slices.Contains(rows, s.logged) {
+		rows = append([]string{s.logged}, keep(rows, func(other string) bool { return other != s.logged })...)
+	}
+	return rows
 }
 
 // focus returns the partitions that are drawn individually or, if there are none, counted.

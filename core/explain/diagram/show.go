@@ -2,6 +2,8 @@ package diagram
 
 // This file defines how a step selects the parts of the cluster that its diagram shows.
 
+import "slices"
+
 // Show lists what a scene contains. The brokers are always drawn.
 type Show struct {
 	// Znodes lists paths, in which "*" matches one segment.
@@ -37,6 +39,10 @@ type Show struct {
 	Messages []string `yaml:"messages" json:"messages,omitzero"`
 	// Subjects lists the IDs of the items to emphasize.
 	Subjects []string `yaml:"subjects" json:"subjects,omitempty"`
+
+	// Earlier lists the partitions that earlier steps have shown. Their replicas are dimmed rather than
+	// removed, which would look like a deletion. Inherit fills it in.
+	Earlier []string `yaml:"-" json:"earlier,omitempty"`
 }
 
 // Inherit returns s with its nil fields taken from previous, except for Messages and Subjects.
@@ -54,5 +60,6 @@ func (s Show) Inherit(previous Show) Show {
 	inherit(&s.Details, previous.Details)
 	inherit(&s.Hide, previous.Hide)
 	inherit(&s.Panels, previous.Panels)
+	s.Earlier = slices.Compact(slices.Sorted(slices.Values(slices.Concat(previous.Earlier, previous.Partitions))))
 	return s
 }

@@ -53,6 +53,9 @@ func (f Frame) lines() []textLine {
 	add := func(id string, facts ...string) { lines = append(lines, textLine{id, joinNonEmpty(" | ", facts...)}) }
 	addItems := func(items []Item) {
 		for _, item := range items {
+			if item.Dimmed {
+				item.Value += " (dimmed)"
+			}
 			if item.Changed {
 				item.Value += " *"
 			}

@@ -17,6 +17,7 @@ const button = figure.querySelector('button')!;
 const scenes = JSON.parse(figure.dataset.scenes!) as { scene: Scene }[];
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 const diagram = new Diagram();
+diagram.run = scenes.map(({ scene }) => scene);
 
 let index = 0;
 let elapsedMs = 0;

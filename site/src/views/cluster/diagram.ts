@@ -97,6 +97,7 @@ export class Diagram {
     if (scene !== this.#scene) this.#previousNodesTop = this.#layout?.nodesTop;
     this.#scene = scene;
     this.#fraction = fraction;
+    if (0 < fraction && fraction < 1) this.#clock = fraction * this.duration;
     this.arrange();
   }
 

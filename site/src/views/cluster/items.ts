@@ -40,7 +40,7 @@ function kindOf(item: Item): string {
 function wrapItem(item: Item, width: number, metrics: Metrics): ItemText {
   const inner = width - 2 * metrics.padding;
   const isZnode = kindOf(item) === 'znode';
-  const isLeader = item.style === 'leader';
+  const isLeader = item.style === 'leader' && !item.dimmed;
   const label = wrap(item.label, { size: isZnode ? 14 : metrics.text, mono: isZnode }, inner);
   const bold = kindOf(item) === 'replica' ? isLeader : item.style !== 'absent';
   const valueFont = { size: isZnode ? metrics.value : metrics.text, bold };
@@ -116,7 +116,7 @@ function drawItem(
   const anchor = inline ? 'end' : 'start';
   const noteTop = top + height - note.height;
   const eye = { x: left, y: noteTop + lineHeight(note.font) / 2 };
-  const className = `cluster-item is-${item.style ?? 'plain'} ${item.changed ? 'is-changed' : ''}`;
+  const className = `cluster-item is-${item.dimmed ? 'dimmed' : (item.style ?? 'plain')} ${item.changed ? 'is-changed' : ''}`;
   return part({ id: item.id, className, selection: { kind: 'item', item } }, options, [
     // A new key recreates the element, which restarts its CSS animation.
     item.changed ? keyed(item.value + item.note, box(rect, 8, 'cluster-flash')) : nothing,
@@ -143,7 +143,8 @@ export function drawItems(
   metrics: Metrics,
   options: DrawOptions,
 ): SVGTemplateResult[] {
-  return (items ?? []).map((item) => drawItem(item, slots.get(item.id)!, metrics, options));
+  const placed = (items ?? []).filter((item) => slots.has(item.id));
+  return placed.map((item) => drawItem(item, slots.get(item.id)!, metrics, options));
 }
 
 /** Draws the logs of a broker's replicas. `peers` holds the replicas of all brokers. */

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Frame, Message, Scene } from '../../gen/diagram.ts';
-import { layoutScene } from './layout.ts';
+import type { Frame, Log, Message, Scene } from '../../gen/diagram.ts';
+import { layoutScene, type Room, roomFor } from './layout.ts';
+import { firstOffset } from './records.ts';
 import { momentAt, scheduleStages } from './timeline.ts';
 
 const laptop = { width: 976, height: 650 };
@@ -87,4 +88,30 @@ test('five brokers fit the width of a phone', () => {
 test('the labels of ten racing brokers share rows', () => {
   const rows = new Set(layoutScene(raceOf(10), laptop).upperMessages.map(({ label }) => label.y));
   assert.ok(rows.size <= 3, `${rows.size} rows`);
+});
+
+test('the scenes of a run agree on where the brokers are', () => {
+  const messages = Array.from({ length: 9 }, (_, i) => message('broker:0', 'zookeeper', `read ${i}`));
+  const scenes = [{ start: frame }, { start: frame, stages: [{ frame, messages }] }];
+  const tops = (room?: Room) => scenes.map((scene) => layoutScene(scene, laptop, room).nodesTop);
+  assert.equal(new Set(tops()).size, 2);
+  assert.equal(new Set(tops(roomFor(scenes, laptop))).size, 1);
+});
+
+test('an arrow ends at the znode that it concerns', () => {
+  const znode = { id: 'znode:/controller', label: '/controller', value: 'broker 0' };
+  const start = { ...frame, zookeeper: { znodes: [znode] } };
+  const messages = [{ ...message('broker:2', 'zookeeper', 'read'), znode: znode.id }];
+  const layout = layoutScene({ start, stages: [{ frame: start, messages }] }, laptop);
+  const [card, tip] = [layout.zookeeper.slots.get(znode.id)!, layout.upperMessages[0]!.routes[0]!.at(-1)!];
+  assert.ok(card.x < tip.x && tip.x < card.x + card.width);
+  assert.equal(tip.y, layout.header.height + card.y + card.height);
+});
+
+test('logs show the same offsets unless one is far behind', () => {
+  const endingAt = (end: number): Log => {
+    const records = Array.from({ length: Math.min(end, 8) }, () => ({ label: 'A', state: 'committed' as const }));
+    return { start: end - records.length, records, highWatermark: -1, text: '' };
+  };
+  assert.deepEqual([20, 18, 5, 2].map((end) => firstOffset(endingAt(end), 20, 8)), [12, 12, 2, 0]);
 });

@@ -147,6 +147,19 @@ function layoutWith(scene: Scene, width: number, room: Room): Layout {
   };
 }
 
+/** Returns a scene that needs less room, because it has only the replicas that its step is about. */
+function withoutDimmed(scene: Scene): Scene {
+  const trim = (frame: Frame): Frame => ({
+    ...frame,
+    nodes: (frame.nodes ?? []).map((node) => ({
+      ...node,
+      replicas: (node.replicas ?? []).filter(({ dimmed }) => !dimmed),
+    })),
+  });
+  const stages = (scene.stages ?? []).map((stage) => ({ ...stage, frame: trim(stage.frame) }));
+  return { ...scene, start: trim(scene.start), stages };
+}
+
 function columnsOf(scene: Scene): number {
   return Math.max(3, scene.start.nodes?.length ?? 0);
 }
@@ -160,7 +173,7 @@ export function roomFor(scenes: Scene[], available: Size): Room {
   const size = widened(scenes[0]!, available);
   const measure = (metrics: Metrics) => {
     const layouts = scenes.map((s) =>
-      layoutWith(s, size.width, { metrics, nodesTop: 0, producersTop: 0 }),
+      layoutWith(withoutDimmed(s), size.width, { metrics, nodesTop: 0, producersTop: 0 }),
     );
     const most = (of: (layout: Layout) => number): number => Math.max(...layouts.map(of));
     const lower = most(({ height, nodesTop }) => height - nodesTop);
@@ -181,7 +194,8 @@ export function roomFor(scenes: Scene[], available: Size): Room {
 
 /**
  * Lays out a scene in a room that it shares with others. If it is then taller than `maxHeight`, it
- * moves the producers and, as a last resort, the brokers. The result is still too tall if the scene
+ * moves the producers, drops the dimmed replicas and, as a last resort, moves the brokers.
+ * The result is still too tall if the scene
  * does not fit even at 14 px.
  */
 export function layoutScene(
@@ -193,15 +207,17 @@ export function layoutScene(
   const size = widened(scene, available);
   const isNarrow = size.width / columnsOf(scene) < NARROW_COLUMN_WIDTH;
   if (shared && isNarrow === (shared.metrics === narrow)) {
-    for (const room of [shared, { ...shared, producersTop: 0 }]) {
-      const layout = layoutWith(scene, size.width, room);
-      if (layout.height <= maxHeight) return layout;
+    for (const version of [scene, withoutDimmed(scene)]) {
+      for (const room of [shared, { ...shared, producersTop: 0 }]) {
+        const layout = layoutWith(version, size.width, room);
+        if (layout.height <= maxHeight) return layout;
+      }
     }
   }
   const own = roomFor([scene], available);
-  const layout = layoutWith(scene, size.width, own);
+  const layout = layoutWith(withoutDimmed(scene), size.width, own);
   if (!shared) return layout;
   // The brokers move no farther than they have to.
   const nodesTop = Math.min(shared.nodesTop, layout.nodesTop + maxHeight - layout.height);
-  return layoutWith(scene, size.width, { ...own, nodesTop });
+  return layoutWith(withoutDimmed(scene), size.width, { ...own, nodesTop });
 }
