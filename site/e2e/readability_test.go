@@ -2,9 +2,10 @@ package e2e
 
 // These tests check that every step of the lessons, the reference examples and the sandbox's suggested
 // runs is readable on a laptop and on a phone: no text is clipped, covered or under 14 px, and the
-// step's subjects and messages are in view.
+// step's subjects and messages are in view. In a lesson, the brokers also stay in place within each run.
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -22,9 +23,14 @@ func TestEveryStepIsReadable(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
 				for _, id := range lessons.Names() {
 					p.visit(prefix + "lessons/" + id + "/")
+					brokerCorners := map[string]string{} // by run
 					for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
 						p.openAnchor(anchor)
 						assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", id, anchor)
+						run := eval[string](p, "String(controllerscopePage.player.step.value.run)")
+						corners := eval[string](p, "e2e.brokerCorners()")
+						brokerCorners[run] = cmp.Or(brokerCorners[run], corners)
+						assert.Equal(t, brokerCorners[run], corners, "the brokers move in %s, step %s", id, anchor)
 					}
 				}
 			})

@@ -360,6 +360,6 @@ func TestOutdatedBrokerEpochIsShownBesideTheCurrentOne(t *testing.T) {
 }
 
 func TestMessagesNameTheZnodeThatIsShown(t *testing.T) {
-	scene := wholeScene(t, threeBrokers, "zk delete /controller", Show{Znodes: words("/controller")})
+	scene := wholeScene(t, threeBrokers, "zk delete /controller; run", Show{Znodes: words("/controller")})
 	assert.Equal(t, "znode:/controller", scene.Stages[0].Messages[0].Znode)
 }

@@ -65,6 +65,8 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 		p.State = "waiting"
 		p.Status = s.format("producer.waiting", "time", s.text.Duration(nowMS-since)) + separator +
 			s.obstacle(name, leader)
+	case isPending && p.Node != "" && !s.isUp(leader.String()):
+		p.State, p.Status = "waiting", s.obstacle(name, leader)
 	case !path.Running().Get(s.doc):
 		p.State, p.Node = "stopped", ""
 		p.Status = s.format(pick(hasMetadata, "status.stopped", "status.notStarted"))

@@ -107,6 +107,8 @@ export interface Item {
   watch?: 'set' | 'used';
   /** `log` is the end of a replica's log, if the scene follows its partition. */
   log?: Log;
+  /** `dimmed` marks a replica that the step does not need. It is left out if there is no room. */
+  dimmed?: boolean;
   /** `changed` reports whether the item differs from the start of the scene. */
   changed?: boolean;
   /** `path` locates the value in the state document, for inspecting it. */
@@ -410,6 +412,11 @@ export interface Show {
   messages?: string[];
   /** `subjects` lists the IDs of the items to emphasize. */
   subjects?: string[];
+  /**
+   * `earlier` lists the partitions that earlier steps have shown. Their replicas are dimmed rather than
+   * removed, which would look like a deletion. Inherit fills it in.
+   */
+  earlier?: string[];
 }
 
 /** Step is a group of consecutive trace events with an explanation. */

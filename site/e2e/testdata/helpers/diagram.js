@@ -72,6 +72,16 @@ function pageTextProblems() {
 }
 
 Object.assign(e2e, {
+  /** Returns the top left corner of each broker within the diagram. */
+  brokerCorners() {
+    const origin = document.querySelector('.cluster-diagram > svg').getBoundingClientRect();
+    const corners = e2e.all('.cluster-node > .cluster-box').map((box) => {
+      const { x, y } = box.getBoundingClientRect();
+      return `${Math.round(x - origin.x)},${Math.round(y - origin.y)}`;
+    });
+    return corners.join(' ');
+  },
+
   /** Plays the example that an element's data-steps names and returns its readability problems. */
   async exampleProblems(source) {
     const entry = source.closest('[id]');

@@ -46,6 +46,11 @@ export function drawScene(
     return { placed: { ...placed, bottom: nodesTop }, session: { ...session, seconds } };
   });
 
+  const isCovered = (x: number): boolean =>
+    layout.upperMessages.some(
+      (m) => progressOf(m) > 0 && m.routes[0]!.some((point) => point.x === x),
+    );
+
   const panels = layout.panels.map(({ id, at, layout }) => {
     const [from, to] = [before, frame].map((f) => f.panels?.find((panel) => panel.id === id));
     if (!to) return nothing;
@@ -59,7 +64,7 @@ export function drawScene(
     <g transform="translate(0 ${layout.header.height})">
       ${perFrame(() => frame.zookeeper && layout.zookeeper.draw(frame.zookeeper, options))}
     </g>
-    ${sessions.map(({ placed, session }) => drawSessionLine(placed, session, clock))}
+    ${sessions.map(({ placed, session }) => drawSessionLine(placed, session, clock, isCovered(placed.x)))}
     <g transform="translate(0 ${nodesTop})">
       ${perFrame(() => layout.nodes.draw(frame.nodes ?? [], options))}
       ${perFrame(() => layout.producers.draw(frame.producers ?? [], options))}

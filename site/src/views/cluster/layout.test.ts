@@ -91,7 +91,9 @@ test('the labels of ten racing brokers share rows', () => {
 });
 
 test('the scenes of a run agree on where the brokers are', () => {
-  const messages = Array.from({ length: 9 }, (_, i) => message('broker:0', 'zookeeper', `read ${i}`));
+  const messages = Array.from({ length: 9 }, (_, i) =>
+    message('broker:0', 'zookeeper', `read ${i}`),
+  );
   const scenes = [{ start: frame }, { start: frame, stages: [{ frame, messages }] }];
   const tops = (room?: Room) => scenes.map((scene) => layoutScene(scene, laptop, room).nodesTop);
   assert.equal(new Set(tops()).size, 2);
@@ -103,15 +105,24 @@ test('an arrow ends at the znode that it concerns', () => {
   const start = { ...frame, zookeeper: { znodes: [znode] } };
   const messages = [{ ...message('broker:2', 'zookeeper', 'read'), znode: znode.id }];
   const layout = layoutScene({ start, stages: [{ frame: start, messages }] }, laptop);
-  const [card, tip] = [layout.zookeeper.slots.get(znode.id)!, layout.upperMessages[0]!.routes[0]!.at(-1)!];
+  const [card, tip] = [
+    layout.zookeeper.slots.get(znode.id)!,
+    layout.upperMessages[0]!.routes[0]!.at(-1)!,
+  ];
   assert.ok(card.x < tip.x && tip.x < card.x + card.width);
   assert.equal(tip.y, layout.header.height + card.y + card.height);
 });
 
 test('logs show the same offsets unless one is far behind', () => {
   const endingAt = (end: number): Log => {
-    const records = Array.from({ length: Math.min(end, 8) }, () => ({ label: 'A', state: 'committed' as const }));
+    const records = Array.from({ length: Math.min(end, 8) }, () => ({
+      label: 'A',
+      state: 'committed' as const,
+    }));
     return { start: end - records.length, records, highWatermark: -1, text: '' };
   };
-  assert.deepEqual([20, 18, 5, 2].map((end) => firstOffset(endingAt(end), 20, 8)), [12, 12, 2, 0]);
+  assert.deepEqual(
+    [20, 18, 5, 2].map((end) => firstOffset(endingAt(end), 20, 8)),
+    [12, 12, 2, 0],
+  );
 });

@@ -15,8 +15,6 @@ export interface PlacedSession {
   bottom: number;
   /** Room for the longest label of any frame. */
   label: Rect | undefined;
-  /** Whether a message takes the same line. */
-  isCovered: boolean;
 }
 
 const HEARTBEAT_MS = 1600;
@@ -39,11 +37,15 @@ export function countdown(before: Session | undefined, after: Session | undefine
   return (before.seconds ?? 0) - (after?.seconds ?? 0);
 }
 
-/** `clock` is the time in ms for which the diagram has been playing. */
+/**
+ * `clock` is the time in ms for which the diagram has been playing. A line that a message
+ * covers has no heartbeat.
+ */
 export function drawSessionLine(
-  { x, top, bottom, isCovered }: PlacedSession,
+  { x, top, bottom }: PlacedSession,
   session: Session,
   clock: number,
+  isCovered: boolean,
 ): unknown {
   // Brokers do not send their heartbeats in unison.
   const phase = (clock / HEARTBEAT_MS + 0.15 + ((x * 0.618) % 0.15)) % 1;

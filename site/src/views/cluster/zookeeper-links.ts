@@ -154,7 +154,6 @@ export function routeZooKeeperLinks(
       return {
         nodeID,
         x,
-        isCovered,
         label: sizes[0] && stack(placed, { width, height }, x - width / 2),
       };
     });
