@@ -60,6 +60,8 @@ func (s Show) Inherit(previous Show) Show {
 	inherit(&s.Details, previous.Details)
 	inherit(&s.Hide, previous.Hide)
 	inherit(&s.Panels, previous.Panels)
-	s.Earlier = slices.Compact(slices.Sorted(slices.Values(slices.Concat(previous.Earlier, previous.Partitions))))
+	s.Earlier = keep(slices.Concat(previous.Earlier, previous.Partitions), func(pattern string) bool {
+		return !slices.Contains(s.Partitions, pattern)
+	})
 	return s
 }
