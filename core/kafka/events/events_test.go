@@ -1,6 +1,9 @@
 package events_test
 
 import (
+	"io/fs"
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -82,4 +85,25 @@ func TestClient(t *testing.T) {
 	assert.Equal(t, "admin", name)
 	_, ok = events.Client(events.KillBroker{})
 	assert.False(t, ok)
+}
+
+func TestEveryEventIsConstructed(t *testing.T) {
+	repository, literal := os.DirFS("../../.."), regexp.MustCompile(`\b([A-Z]\w+)\{`)
+	constructed := map[string]bool{}
+	for _, dir := range []string{"core/kafka", "core/sim", "headless"} {
+		require.NoError(t, fs.WalkDir(repository, dir, func(name string, _ fs.DirEntry, err error) error {
+			isSource := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
+			if err != nil || !isSource || strings.HasSuffix(name, "_gen.go") {
+				return err
+			}
+			text, err := fs.ReadFile(repository, name)
+			for _, match := range literal.FindAllSubmatch(text, -1) {
+				constructed[string(match[1])] = true
+			}
+			return err
+		}))
+	}
+	for _, name := range events.Names() {
+		assert.True(t, constructed[name], "nothing emits %s", name)
+	}
 }
