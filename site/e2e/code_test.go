@@ -96,6 +96,23 @@ func TestReaderChoosesAmongDecisionsInSandbox(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestCodeIsOneTapAwayOnPhones(t *testing.T) {
+	p := newPage(t, pageOptions{viewport: phone})
+	p.visit("lessons/16-purge/")
+	require.LessOrEqual(t, p.bounds(".header-title").Height, p.bounds(".app-header").Height)
+	p.showCode()
+	p.click("[data-view=code][aria-pressed=true]")
+	p.waitFor("#stage .cluster-diagram")
+	p.requireNoErrors()
+}
+
+func TestNamesPageLinksToKafkasLines(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.load("names/")
+	require.Equal(t, kafkaControllerURL+"KafkaController.scala#L594",
+		eval[string](p, query("[id='KafkaController.onBrokerUpdate'] a")+".href"))
+}
+
 func TestCodeLayouts(t *testing.T) {
 	link := stepCiting(t, "10-bounce", "KafkaController.processBrokerChange")
 	checkLayouts(t, "code", func(p *page, lang string, _ int64) {

@@ -17,6 +17,8 @@ const shapes = {
   search: svg`<path d="M12 7A5 5 0 1 1 2 7a5 5 0 0 1 10 0zm-1.4 3.6L15 15" fill="none"
     stroke="currentColor" stroke-width="1.6"/>`,
   pointer: svg`<path d="M3 1.5v11l3.2-2.8 2 4.8 2.2-1-2-4.5h4.3z" fill="currentColor"/>`,
+  code: svg`<path d="M4.5 4 1 8l3.5 4m7-8L15 8l-3.5 4M9.3 2.5l-2.6 11" fill="none"
+    stroke="currentColor" stroke-width="1.5"/>`,
   logo: svg`<circle cx="8" cy="8" r="6.8" fill="none" stroke="currentColor" stroke-width="1.4"/>
     <path d="M1.5 8h13" stroke="currentColor" stroke-width="1.4"/><circle cx="8" cy="8" r="2.6"
     fill="var(--logo)"/>`,

@@ -12,6 +12,7 @@ import { downloadFailed, lazy, retryDownloads } from '../../state/lazy.ts';
 import { currentSnapshot, player } from '../../state/player.ts';
 import { narrationHidden } from '../../state/presenter.ts';
 import { isPhone, isStacked } from '../../state/viewport.ts';
+import { icon } from '../../ui/icons.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import { afterRender, type Content } from '../../ui/template.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
@@ -69,18 +70,27 @@ function isFilled(slot: Content | undefined): slot is TemplateResult {
 
 function viewSwitch(): Content {
   if (!player.step.value?.recording) return nothing;
+  const current = player.view.value;
   const button = (view: View): TemplateResult =>
     html`<button
       data-view=${view}
-      aria-pressed=${isPhone() ? nothing : player.view.value === view}
+      aria-pressed=${isPhone() ? nothing : current === view}
       @click=${() => player.setView(view)}
     >
       ${t(`player.${view}`)}
     </button>`;
-  // Phones offer only the other views, which leaves room for the title.
-  const offered = views.filter((view) => !isPhone() || view !== player.view.value);
+  // Phones offer one other view by name and Code as a toggle, which leaves room for the title.
+  const compact = html`${button(current === 'cluster' ? 'details' : 'cluster')}
+    <button
+      data-view="code"
+      aria-label=${t('player.code')}
+      aria-pressed=${current === 'code'}
+      @click=${() => player.setView(current === 'code' ? 'cluster' : 'code')}
+    >
+      ${icon('code')}
+    </button>`;
   return html`<div class="view-switch" role="group" aria-label=${t('player.view')}>
-    ${offered.map(button)}
+    ${isPhone() ? compact : views.map(button)}
   </div>`;
 }
 
