@@ -41,7 +41,8 @@ func describeExample(t *testing.T, decisions string) (codejson.Code, error) {
 }
 
 func TestDecisionMarksWholeStatements(t *testing.T) {
-	code, err := describeExample(t, `[{event: ControllerElected, code: [{in: controller.Controller.elect, mark: [if]}]}]`)
+	code, err := describeExample(t,
+		`[{event: ControllerElected, code: [{in: controller.Controller.elect, mark: [if]}]}]`)
 	require.NoError(t, err)
 	require.Equal(t, []codejson.Listing{{Function: "controller.Controller.elect", Marked: []int{6, 7, 8, 9, 10}}},
 		code.Decisions[0].Listings)

@@ -83,7 +83,8 @@ func TestReaderChoosesAmongDecisionsInSandbox(t *testing.T) {
 	p.runCommand("broker kill 1")
 	p.waitForRender()
 	p.execute(`const {player} = controllerscopePage;
-		player.goToEvent(player.steps.value.at(-1).recording().trace.events.findLast(e => e.name === 'LeaderChosen').index)`)
+		const {events} = player.steps.value.at(-1).recording().trace;
+		player.goToEvent(events.findLast(e => e.name === 'LeaderChosen').index)`)
 	p.requireListing("election.OfflinePartitionLeader", "firstInSync(", "PartitionStateMachine.scala#L523")
 
 	step := p.stepIndex()
