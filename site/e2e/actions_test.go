@@ -40,7 +40,11 @@ func TestActionWorksByPointerKeyboardAndNext(t *testing.T) {
 	p := openSampleStep(t, "busy")
 	for _, act := range []func(){
 		func() { p.click(diagramButton) },
-		func() { p.focus(diagramButton); p.typeKeys(kb.Enter) },
+		func() {
+			p.focus(diagramButton)
+			p.typeKeys(kb.Enter)
+			p.waitFor("#headline:focus")
+		},
 		func() { p.clickButton("[data-action=next]", "Do it for me") },
 	} {
 		p.waitForText(diagramButton, "Stop broker 2")

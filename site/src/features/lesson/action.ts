@@ -24,6 +24,8 @@ function choose(button: Button): void {
     goToAnchor(String(button.next));
     player.replay();
   });
+  // The button may live on as one of the next step's, which must not inherit the focus.
+  document.getElementById('headline')?.focus({ preventScroll: true });
 }
 
 function actionButton(button: Button, style: 'primary' | 'box', isChoice: boolean): TemplateResult {
