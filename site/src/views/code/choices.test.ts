@@ -40,7 +40,7 @@ const events = [
 ];
 
 function label(choice: Choice | undefined): string {
-  return `${choice?.listings[0]!.function} ${choice?.events.length}`;
+  return `${choice?.listings[0]?.function} ${choice?.events.length}`;
 }
 
 test('groups events by decision, in time order, and opens the most important', () => {
