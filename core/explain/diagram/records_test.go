@@ -125,7 +125,8 @@ func TestLogsMatchTheDisksAfterRandomFaults(t *testing.T) {
 				for _, record := range drawn.Records {
 					got = append(got, record.Label)
 				}
-				require.Equal(t, strings.Join(want[drawn.Start:log.EndOffset], " "), strings.Join(got, " "), "seed %d", seed)
+				want = want[drawn.Start:log.EndOffset]
+				require.Equal(t, strings.Join(want, " "), strings.Join(got, " "), "seed %d", seed)
 				compared += len(got)
 			}
 		}
