@@ -60,7 +60,26 @@ func (r *Run) startProducer(line *script.Line) error {
 		return err
 	}
 	arg, _ := line.Arg("T-P")
-	return r.simulation.StartProducer(line.Text("NAME"), partitionOf(arg), everyMS, config)
+	if err := r.simulation.StartProducer(line.Text("NAME"), partitionOf(arg), everyMS, config); err != nil {
+		return err
+	}
+	r.producers[line.Text("NAME")] = line
+	return nil
+}
+
+// WithoutSteadyWrites returns the lines that an interactive user should run for one. A long jump in
+// time would fill the trace with records, so the running producers are stopped for its duration.
+func (r *Run) WithoutSteadyWrites(text string) []string {
+	line, err := r.parseCommand(text)
+	if err != nil || r.simulation == nil || !advancesTime(line) || line.Expr != nil ||
+		line.Int("TIME") <= maxProducingMS {
+		return []string{text}
+	}
+	var stops, starts []string
+	for _, name := range r.simulation.Producers() {
+		stops, starts = append(stops, "producer stop "+name), append(starts, r.producers[name].String())
+	}
+	return slices.Concat(stops, []string{text}, starts)
 }
 
 func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {

@@ -21,6 +21,13 @@ var timeCommands = []command{
 		run:    (*Run).advanceClock,
 	},
 	{
+		name:   "play",
+		params: []script.Param{timeParam, clause("until", exprParam)},
+		help: "Like clock, but narrates only what happens, not that time passes. Two in a row equal one " +
+			"with the sum of their times. The sandbox's running clock writes these lines.",
+		run: (*Run).advanceClock,
+	},
+	{
 		name:   "skew",
 		params: []script.Param{brokerParam, timeParam},
 		help:   "Offsets the wall clock of broker N from virtual time.",
@@ -55,19 +62,50 @@ var timeCommands = []command{
 
 // advancesTime reports whether the command does nothing but run the simulation.
 func advancesTime(line *script.Line) bool {
-	return slices.Contains([]string{"until", "until idle", "run", "clock", "wait"}, line.Command)
+	return slices.Contains([]string{"until", "until idle", "run", "clock", "wait", "play"}, line.Command)
 }
 
 func (r *Run) advanceClock(line *script.Line) error {
-	if line.Expr == nil {
-		return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), r.aborted)
+	stop := r.aborted
+	if line.Expr != nil {
+		if r.recorder == nil {
+			return errNotRecorded
+		}
+		r.until, r.reached = line.Expr, false
+		defer func() { r.until = nil }()
+		stop = func() bool { return r.reached || r.aborted() }
 	}
-	if r.recorder == nil {
-		return errNotRecorded
+	if line.Command == "play" {
+		return r.simulation.Play(line.Int("TIME"), r.isPlainPlay(len(r.executed)-2), r.actionLimit(), stop)
 	}
-	r.until, r.reached = line.Expr, false
-	defer func() { r.until = nil }()
-	return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), func() bool { return r.reached || r.aborted() })
+	return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), stop)
+}
+
+// isPlainPlay reports whether there is an executed line with index i that is "play TIME".
+func (r *Run) isPlainPlay(i int) bool {
+	return i >= 0 && r.executed[i].line.Command == "play" && r.executed[i].line.Expr == nil
+}
+
+// mergePlays joins the last two lines of the script if both are "play TIME", so that the script does
+// not grow while a clock runs.
+func (r *Run) mergePlays() error {
+	last := len(r.executed) - 1
+	if !r.isPlainPlay(last) || !r.isPlainPlay(last-1) {
+		return nil
+	}
+	first := r.executed[last-1].line
+	ms := first.Int("TIME") + r.executed[last].line.Int("TIME")
+	text := fmt.Sprintf("play %dms", ms)
+	if ms%1000 == 0 {
+		text = fmt.Sprintf("play %ds", ms/1000)
+	}
+	merged, err := ParseLine(first.File, first.Number, text)
+	if err != nil {
+		return err
+	}
+	r.executed[last-1].line, r.executed = merged, r.executed[:last]
+	r.inputs.Script = r.scriptThrough(r.EventCount() - 1)
+	return nil
 }
 
 // untilIdle runs until the simulation is idle. If no fault is still in effect, it then checks the

@@ -70,7 +70,7 @@ func (e executedLine) truncate(i int) string {
 		return fmt.Sprintf("%s %s &\nuntil event.index >= %d\n", e.line.Command, path, i)
 	}
 	switch e.line.Command {
-	case "clock", "wait":
+	case "clock", "wait", "play":
 		return fmt.Sprintf("%s %s until event.index >= %d\n", e.line.Command, e.line.Text("TIME"), i)
 	case "broker bounce":
 		id := e.line.Int("N")

@@ -1,28 +1,35 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/producer"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
 
-// This file decides what the sandbox offers when the user clicks a broker or a message.
+// This file decides what the sandbox offers when the user clicks a broker, a producer or a message.
 
 // Operation is an entry in a menu. Its script only starts things. Following it with "until idle"
 // plays out the consequences, including any session timeout.
 type Operation struct {
 	Name   string `json:"name"`             // such as "crash"; the site translates it
 	Broker string `json:"broker,omitempty"` // the broker that it affects
-	Script string `json:"script"`           // one or more lines
+	// Producer is the steady producer that it affects.
+	Producer string `json:"producer,omitempty"`
+	Script   string `json:"script"` // one or more lines
 	// Advanced marks an operation that has no everyday counterpart, but that an exercise may need.
 	Advanced bool `json:"advanced,omitempty"`
+	// Repair marks a suggestion that undoes a fault.
+	Repair bool `json:"repair,omitempty"`
 }
 
-// Menu holds the operations on brokers that apply at one moment.
+// Menu holds the operations on brokers and producers that apply at one moment.
 type Menu struct {
 	Operations []Operation `json:"operations"`
 	// Suggested holds up to three instructive things to try next.
@@ -39,7 +46,7 @@ type MessageMenu struct {
 
 const maxSuggested = 3
 
-// Menu returns the operations on brokers that apply now.
+// Menu returns the operations on brokers and producers that apply now.
 func (r *Run) Menu() Menu {
 	menu := Menu{Operations: []Operation{}, Suggested: []Operation{}, Idle: true}
 	if r.simulation == nil {
@@ -47,6 +54,10 @@ func (r *Run) Menu() Menu {
 	}
 	for _, id := range r.simulation.Brokers() {
 		menu.Operations = append(menu.Operations, BrokerOperations(id, conditionOf(r.simulation, id))...)
+		menu.Operations = append(menu.Operations, r.simulatedFaults(id)...)
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.producers)) {
+		menu.Operations = append(menu.Operations, r.producerOperations(name)...)
 	}
 	menu.Operations = append(menu.Operations, releaseOthers(r.simulation)...)
 	menu.Suggested = suggestOperations(menu.Operations, r.ActiveController())
@@ -103,8 +114,54 @@ func BrokerOperations(id kafka.BrokerID, b BrokerCondition) []Operation {
 	} {
 		if o.applies {
 			lines := strings.ReplaceAll(o.script, "N", id.String())
-			operations = append(operations, Operation{o.name, id.String(), lines, o.advanced})
+			operations = append(operations, Operation{Name: o.name, Broker: id.String(), Script: lines, Advanced: o.advanced})
 		}
+	}
+	return operations
+}
+
+// simulatedFaults returns the operations on a broker that a live cluster does not have.
+func (r *Run) simulatedFaults(id kafka.BrokerID) (operations []Operation) {
+	add := func(name string) {
+		operations = append(operations,
+			Operation{Name: name, Broker: id.String(), Script: fmt.Sprintf("broker %s %d", name, id)})
+	}
+	b := conditionOf(r.simulation, id)
+	if b.Running && !b.Paused && !b.Isolated {
+		add("isolate")
+	}
+	if b.Started && !b.Paused && !b.Disconnected && r.CanBounce(id) == nil {
+		add("bounce")
+	}
+	return operations
+}
+
+// producerOperations returns the ways to stop a producer, start it again or change its acks.
+func (r *Run) producerOperations(name string) (operations []Operation) {
+	line := r.producers[name]
+	add := func(operation, lines string) {
+		operations = append(operations, Operation{Name: operation, Producer: name, Script: lines})
+	}
+	// A producer cannot start again until all its records have a result.
+	prelude := "until idle\n"
+	if stop := "producer stop " + name; slices.Contains(r.simulation.Producers(), name) {
+		add("stopProducer", stop)
+		prelude = stop + "\n" + prelude
+	} else {
+		add("startProducer", prelude+line.String())
+	}
+	options := OptionsOf(line)
+	current, _ := producer.ParseAcks(cmp.Or(options["acks"], string(kafka.AcksLeader))) // it has started with them
+	for _, acks := range []kafka.Acks{kafka.AcksAll, kafka.AcksLeader, kafka.AcksNone} {
+		if acks == current {
+			continue
+		}
+		options["acks"] = string(acks)
+		words := []string{"producer start", name, line.Text("T-P")}
+		for _, key := range slices.Sorted(maps.Keys(options)) {
+			words = append(words, script.QuoteWord(key+"="+options[key]))
+		}
+		add("acks-"+string(acks), prelude+strings.Join(words, " "))
 	}
 	return operations
 }
@@ -128,6 +185,7 @@ func suggestOperations(operations []Operation, controller string) []Operation {
 	suggested := []Operation{}
 	for _, o := range operations {
 		if slices.Contains([]string{"start", "resume", "reconnect", "release", "releaseOthers"}, o.Name) {
+			o.Repair = true
 			suggested = append(suggested, o)
 		}
 	}

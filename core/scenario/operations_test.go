@@ -25,12 +25,12 @@ func runOnSmallCluster(t *testing.T, script string) *scenario.Run {
 
 func TestMenuOffersWhatApplies(t *testing.T) {
 	for script, want := range map[string]string{
-		"":                                "crash stop restart pause disconnect",
+		"":                                "crash stop restart pause disconnect isolate",
 		"broker crash 0":                  "start",
 		"broker pause 0":                  "resume crash",
-		"zk cut 0":                        "reconnect crash pause",
-		"zk cut 0\nuntil idle\nzk heal 0": "crash stop restart pause disconnect",
-		"hold 0":                          "release crash stop pause disconnect",
+		"zk cut 0":                        "reconnect crash pause isolate",
+		"zk cut 0\nuntil idle\nzk heal 0": "crash stop restart pause disconnect isolate bounce",
+		"hold 0":                          "release crash stop pause disconnect isolate",
 	} {
 		script += "\nuntil idle\n"
 		var names []string
@@ -109,4 +109,58 @@ func TestReleasingHeldConnectionsAndThreadsIsSuggested(t *testing.T) {
 	release := runOnSmallCluster(t, holds).Menu().Suggested[0]
 	require.Equal(t, "releaseOthers", release.Name)
 	require.Equal(t, "crash", runOnSmallCluster(t, holds+release.Script).Menu().Suggested[0].Name)
+}
+
+func TestProducerOperations(t *testing.T) {
+	const script = "producer start app orders-0 acks=all every=2s\nbroker crash 0\nclock 3s\n"
+	operations := func(r *scenario.Run) map[string]string {
+		scripts := map[string]string{}
+		for _, o := range r.Menu().Operations {
+			if o.Producer == "app" {
+				scripts[o.Name] = o.Script
+			}
+		}
+		return scripts
+	}
+	running := operations(runOnSmallCluster(t, script))
+	require.Equal(t, map[string]string{
+		"stopProducer": "producer stop app",
+		"acks-1":       "producer stop app\nuntil idle\nproducer start app orders-0 acks=1 every=2s",
+		"acks-0":       "producer stop app\nuntil idle\nproducer start app orders-0 acks=0 every=2s",
+	}, running)
+	require.Contains(t, operations(runOnSmallCluster(t, script+running["acks-1"])), "acks-all")
+
+	stopped := script + running["stopProducer"] + "\n"
+	restart := operations(runOnSmallCluster(t, stopped))["startProducer"]
+	require.Equal(t, running, operations(runOnSmallCluster(t, stopped+restart)))
+}
+
+func TestLongJumpStopsTheProducers(t *testing.T) {
+	r := runOnSmallCluster(t, "producer start app orders-0 acks=all\n")
+	require.Equal(t, []string{"producer stop app", "clock 16m", "producer start app orders-0 acks=all"},
+		r.WithoutSteadyWrites("clock 16m"))
+	for _, line := range []string{"clock 5m", "clock 16m until event.index > 9", "skew 1 16m", "clock x"} {
+		require.Equal(t, []string{line}, r.WithoutSteadyWrites(line))
+	}
+}
+
+func TestPlayLinesMergeWithoutChangingTheRun(t *testing.T) {
+	const script = "producer start app orders-0 acks=all\nbroker crash 0\n"
+	r := runOnSmallCluster(t, script)
+	for range 25 {
+		require.NoError(t, r.Append("play 1s"))
+	}
+	require.Equal(t, script+"play 25s\n", r.Inputs().Script)
+	require.NoError(t, r.Append("play 500ms"))
+	require.Equal(t, script+"play 25500ms\n", r.Inputs().Script)
+	replayed := runOnSmallCluster(t, r.Inputs().Script)
+	require.Equal(t, r.Trace().Hash(), replayed.Trace().Hash())
+	require.Equal(t, r.Simulation().Now(), replayed.Simulation().Now())
+
+	middle := r.EventCount() / 2
+	inputs, err := r.At(middle)
+	require.NoError(t, err)
+	branch := runOnSmallCluster(t, inputs.Script)
+	require.Equal(t, r.Trace().Events[middle].TimeMS, branch.Simulation().Now())
+	require.Equal(t, r.Trace().Events[middle].Hash, branch.Trace().Events[middle].Hash)
 }

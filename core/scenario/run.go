@@ -69,7 +69,8 @@ type Run struct {
 	history    *availability.History // nil until an expression reads writes[...]
 
 	files        Files
-	justAdvanced bool // whether the latest command that affects the cluster was "until" or "clock"
+	producers    map[string]*script.Line // the latest "producer start", by name
+	justAdvanced bool                    // whether the latest command that affects the cluster was "until" or "clock"
 
 	until    *script.Expr   // condition that the current command is waiting for
 	reached  bool           // whether until has become true
@@ -113,7 +114,7 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 	if inputs.Name == "" {
 		inputs.Name = "script"
 	}
-	r := &Run{inputs: inputs, options: options, files: map[string]string{}}
+	r := &Run{inputs: inputs, options: options, files: map[string]string{}, producers: map[string]*script.Line{}}
 	setup, errSetup := Parse(inputs.Name+" setup", inputs.Setup)
 	parsed, errScript := Parse(inputs.Name, inputs.Script)
 	if err := errors.Join(errSetup, errScript); err != nil {
@@ -202,7 +203,9 @@ func (r *Run) Append(text string) error {
 	before, events := r.inputs.Script, r.EventCount()
 	r.inputs.Script = r.scriptThrough(events-1) + line.String() + "\n"
 	r.remaining = append(r.remaining, line)
-	if _, err = r.Advance(); err == nil || r.EventCount() > events || !r.recoverable(err) {
+	if _, err = r.Advance(); err == nil {
+		return r.mergePlays()
+	} else if r.EventCount() > events || !r.recoverable(err) {
 		return err
 	}
 	r.inputs.Script, r.executed, r.err = before, r.executed[:len(r.executed)-1], nil

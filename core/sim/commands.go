@@ -261,11 +261,13 @@ func (sim *Simulation) SetFix(name string, on bool) error {
 	return nil
 }
 
+var errBackward = errors.New("cannot move time backward; use skew to change one broker's clock")
+
 // AdvanceClock is the script command for Advance; limit and stop work as in RunToIdle. It emits one
 // trace event at the start and, unless it ends early, another at the end.
 func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error {
 	if ms < 0 {
-		return errors.New("cannot move time backward; use skew to change one broker's clock")
+		return errBackward
 	}
 	event := env.TraceEvent{Data: events.AdvanceClock{MS: ms}, Thread: "admin", Entity: "clock"}
 	startEvent := -1
@@ -277,6 +279,19 @@ func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error
 	sim.withContext(&causalContext{causes: []int{startEvent}}, func() { sim.emit(event) })
 	sim.recordIdle()
 	return nil
+}
+
+// Play is like AdvanceClock, but its only trace event is the one at the start, and a call that
+// continues the previous one omits that too. A stretch of time therefore has the same trace however
+// it is divided into calls.
+func (sim *Simulation) Play(ms int64, continues bool, limit int, stop func() bool) error {
+	if ms < 0 {
+		return errBackward
+	}
+	if !continues {
+		sim.command(env.TraceEvent{Data: events.Play{}, Entity: "clock"}, func() {})
+	}
+	return sim.advance(ms, limit, stop)
 }
 
 // Skew sets the offset of a broker's clock from virtual time, in milliseconds.

@@ -81,6 +81,7 @@ var all = []Event{
 	SetGuard{},
 	SetFix{},
 	AdvanceClock{},
+	Play{},
 	SkewClock{},
 	ConfigApplied{},
 	TopicConfigSkipped{},

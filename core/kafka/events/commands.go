@@ -324,6 +324,9 @@ type AdvanceClock struct {
 	MS int64
 }
 
+// Play records the command "play". Consecutive "play" commands share one event.
+type Play struct{ command }
+
 // SkewClock records the command "skew".
 type SkewClock struct {
 	command

@@ -80,6 +80,7 @@ func init() { // help refers to handlers, which rules out an initializer
 		"echo":           (*invocation).echo,
 		"clock":          (*invocation).sleep,
 		"wait":           (*invocation).sleep,
+		"play":           (*invocation).sleep,
 		"until idle":     (*invocation).untilIdle,
 		"run":            (*invocation).untilIdle,
 		"until":          (*invocation).untilTrue,

@@ -208,6 +208,7 @@ export interface EventArgs {
   PartitionStatesInitialized: {};
   PauseBroker: {broker: number};
   PendingElectionsLoaded: {listed: string[]; pending: string[]};
+  Play: {};
   PreferredElectionFailed: {leader: number};
   PreferredElectionSucceeded: {leader: number};
   ProcessExited: {broker: number};
