@@ -29,6 +29,15 @@ func (t *Trace) Hash() Hash {
 	return Hash(h >> 32)
 }
 
+// TimeAt returns the time of an event in milliseconds. The initial state, -1, has the time of the first
+// event, or 0 if there is none.
+func (t *Trace) TimeAt(index int) int64 {
+	if len(t.Events) == 0 {
+		return 0
+	}
+	return t.Events[max(index, 0)].TimeMS
+}
+
 // Verify replays the trace and returns an error for the first event whose index, ID, time, causes,
 // diff or hash is inconsistent.
 func (t *Trace) Verify() error {

@@ -81,7 +81,22 @@ type History struct {
 	cluster *cluster
 	events  []*trace.Event
 	changes map[string][]change // by partition, in event order
-	counts  []int               // partitions that exist, initially and then after each event
+	counts  []Counts            // initially and then after each event
+}
+
+// Counts holds how many partitions exist, and how many of those are not writable or are delayed.
+type Counts struct{ Existing, Down, Delayed int }
+
+func (c *Counts) add(s Status, n int) {
+	if s.Exists {
+		c.Existing += n
+	}
+	if s.down() {
+		c.Down += n
+	}
+	if s.Delayed {
+		c.Delayed += n
+	}
 }
 
 // change is the status of a partition from one event on.
@@ -135,11 +150,8 @@ func (h *History) record(event int) {
 		if status != previous.Status {
 			h.changes[partition] = append(h.changes[partition], change{status, event})
 		}
-		if status.Exists && !previous.Exists {
-			count++
-		} else if previous.Exists && !status.Exists {
-			count--
-		}
+		count.add(previous.Status, -1)
+		count.add(status, 1)
 	}
 	h.counts = append(h.counts, count)
 }
@@ -158,10 +170,10 @@ func (h *History) LastDeletion(partition string, from, to int) int {
 	return from
 }
 
-// Count returns the number of partitions that exist just after an event.
-func (h *History) Count(event int) int {
+// Count counts the partitions just after an event.
+func (h *History) Count(event int) Counts {
 	if event < -1 {
-		return 0
+		return Counts{}
 	}
 	return h.counts[event+1]
 }

@@ -76,7 +76,7 @@ func TestDeletedPartition(t *testing.T) {
 	run := record(t, "topic delete orders\nrun")
 	history := availability.Measure(run)
 	assert.True(t, history.At("orders-0", -1).Writable)
-	assert.Equal(t, []int{1, 0}, []int{history.Count(-1), history.Count(len(run.Events) - 1)})
+	assert.Equal(t, []int{1, 0}, []int{history.Count(-1).Existing, history.Count(len(run.Events) - 1).Existing})
 	assert.Equal(t, availability.Status{Broker: -1}, history.At("orders-0", len(run.Events)-1))
 }
 

@@ -63,7 +63,7 @@ func (w writes) Count(path ...string) int {
 	if len(path) != 1 {
 		return 0
 	}
-	return w.history.Count(w.event)
+	return w.history.Count(w.event).Existing
 }
 
 func (w writes) Names(path ...string) []string {

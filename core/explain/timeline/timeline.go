@@ -1,0 +1,215 @@
+// Package timeline summarizes a trace as two rows along the player's scrubber: who was the controller,
+// and what happened to writes.
+//
+// The scale is not linear, because an election takes milliseconds and a session timeout takes seconds.
+// Every step gets a slot that is wide enough to click, and which grows with the logarithm of its duration.
+package timeline
+
+import (
+	"math/bits"
+	"slices"
+	"sort"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
+)
+
+const (
+	stepWidth     = 100
+	doublingWidth = 60 // added for the first second, and each time the duration doubles
+	// maxSpans limits a slot, which could otherwise have a span for each retry of a producer.
+	maxSpans = 8
+	// waitMS is how long a record goes without a result before its producer counts as waiting.
+	waitMS = 500
+)
+
+// Builder builds the slots of one trace in one language. It is not safe for concurrent use.
+type Builder struct {
+	text         *locale.Catalog
+	trace        *trace.Trace
+	cursor       *trace.Cursor
+	availability *availability.History
+	changes      []change          // in event order, starting with the initial state
+	results      map[string]string // by steady producer, the status of its latest record with a result
+}
+
+// change holds the rows from one event on.
+type change struct {
+	event              int
+	controller, writes Status
+}
+
+// NewBuilder returns a builder for t.
+func NewBuilder(t *trace.Trace, text *locale.Catalog) *Builder {
+	b := &Builder{
+		text: text, trace: t, cursor: trace.NewCursor(t), availability: availability.Measure(t),
+		results: map[string]string{},
+	}
+	b.changes = []change{{-1, b.controller(), b.writes()}}
+	b.Extend(t)
+	return b
+}
+
+// controllerInputs lists the parts of the state document that the controller row depends on.
+var controllerInputs = []state.Node{
+	state.Controller(state.Any).IsActive().Node, state.Context(state.Any).Epoch().Node,
+	state.Znode(zkdata.ControllerPath).Data().Node, state.Znode(zkdata.ControllerEpochPath).Data().Node,
+	state.Broker(state.Any).Up().Node, state.Hold(state.Any).Node, state.IsolatedBroker(state.Any).Node,
+}
+
+// Extend adds the events that have been appended to the builder's trace.
+func (b *Builder) Extend(t *trace.Trace) {
+	b.trace = t
+	b.cursor.Extend(t)
+	b.availability.Extend(t)
+	for _, event := range t.Events[b.cursor.Index()+1:] {
+		b.cursor.Seek(b.cursor.Index() + 1)
+		b.noteResult(event)
+		last := b.changes[len(b.changes)-1]
+		next := change{b.cursor.Index(), last.controller, b.writes()}
+		if slices.ContainsFunc(controllerInputs, event.Changes) || remote.IsLive(b.cursor.Doc()) {
+			next.controller = b.controller()
+		}
+		if next.controller != last.controller || next.writes != last.writes {
+			b.changes = append(b.changes, next)
+		}
+	}
+}
+
+// Slot returns the slot for the events after index from, up to and including index to.
+func (b *Builder) Slot(from, to int) Slot {
+	at := func(event int) int {
+		return sort.Search(len(b.changes), func(i int) bool { return b.changes[i].event > event }) - 1
+	}
+	first, last := at(min(from+1, to)), at(to)
+	// The state before the step lasts until its first event, which matters only if that is a while.
+	if b.trace.TimeAt(min(from+1, to))-b.trace.TimeAt(from) >= waitMS {
+		first = at(from)
+	}
+	slot := Slot{TimeMS: b.trace.TimeAt(to)}
+	for i := first; i <= last; i++ {
+		c, end, endMS := b.changes[i], to, slot.TimeMS
+		if i < last {
+			end, endMS = b.changes[i+1].event-1, b.trace.TimeAt(b.changes[i+1].event)
+		}
+		seconds := (endMS - b.trace.TimeAt(max(c.event, from))) / 1000
+		width := doublingWidth * bits.Len64(uint64(max(seconds, 0)))
+		slot.Spans = append(slot.Spans, Span{To: end, Width: width, Controller: c.controller, Writes: c.writes})
+	}
+	for len(slot.Spans) > maxSpans {
+		narrowest := slices.MinFunc(slot.Spans[:len(slot.Spans)-1], func(a, b Span) int { return a.Width - b.Width })
+		slot.Spans = slices.DeleteFunc(slot.Spans, func(s Span) bool { return s == narrowest })
+	}
+	for i := range slot.Spans {
+		slot.Spans[i].Width += stepWidth / len(slot.Spans)
+	}
+	return slot
+}
+
+// HideController empties the controller row, for a reader who has not met the controller yet.
+func (s Slot) HideController() {
+	for i := range s.Spans {
+		s.Spans[i].Controller = Status{}
+	}
+}
+
+func (b *Builder) status(key string, problem bool, args ...any) Status {
+	return Status{Text: b.text.Format("timeline."+key, args...), Problem: problem}
+}
+
+func (b *Builder) controller() Status {
+	doc := b.cursor.Doc()
+	broker, claimants := view.PrimaryController(doc), view.Controllers(doc)
+	switch {
+	case remote.IsOutdated(doc):
+		return Status{}
+	case remote.Controller(doc) != "":
+		return b.status("broker", false, "broker", remote.Controller(doc))
+	case !state.Brokers.Exists(doc):
+		return Status{}
+	case broker == "" && state.Znodes.Has(doc, zkdata.ControllerPath):
+		id, ok, _ := zkdata.DecodeController([]byte(state.Znode(zkdata.ControllerPath).Data().Get(doc)))
+		if ok && state.Brokers.Has(doc, id.String()) && !state.Broker(id.String()).Up().Get(doc) {
+			return b.status("down", true)
+		}
+		return b.status("none", true)
+	case broker == "" || view.IsZombie(doc, broker):
+		return b.status("none", true)
+	case state.Holds.Has(doc, broker) || state.Holds.Has(doc, state.ControllerThread(broker)):
+		return b.status("stalled", true, "broker", broker)
+	case state.IsolatedBrokers.Has(doc, broker):
+		return b.status("isolated", true, "broker", broker)
+	case len(claimants) > 1:
+		return b.status("zombie", true, "broker", broker)
+	}
+	return b.status("broker", false, "broker", broker)
+}
+
+// The statuses of a producer that are not a problem.
+const (
+	acknowledged = "acknowledged"
+	sent         = "sent" // with acks=0
+)
+
+// noteResult remembers what became of a producer's latest record.
+func (b *Builder) noteResult(event *trace.Event) {
+	switch e := event.Data.(type) {
+	case events.StartProducer:
+		delete(b.results, e.Producer)
+	case events.RecordsFailed:
+		b.results[e.Producer] = "failing"
+	case events.RecordsLost:
+		if !e.Deleted {
+			b.results[e.Producer] = "lost"
+		}
+	case events.RecordsAcknowledged:
+		partition := b.availability.At(event.Entity, b.cursor.Index())
+		isStale := partition.StaleLeader == e.Broker.String()
+		switch {
+		case isStale && b.results[e.Producer] == "lost": // so is this record
+		case e.Acks == kafka.AcksNone:
+			b.results[e.Producer] = sent
+		case e.Acks == kafka.AcksLeader && (isStale || partition.Delayed):
+			b.results[e.Producer] = "uncommitted"
+		default:
+			b.results[e.Producer] = acknowledged
+		}
+	}
+}
+
+// writes says what the steady producers see, with a problem taking precedence. If there are none, it
+// says what a producer with acks=all would see.
+func (b *Builder) writes() (status Status) {
+	doc, index := b.cursor.Doc(), b.cursor.Index()
+	for _, name := range state.Producers.Names(doc) {
+		producer := state.Producer(name)
+		since, isPending := producer.WaitingSinceMS().Lookup(doc)
+		switch result := b.results[name]; {
+		case name == events.SingleWrites || !producer.Running().Get(doc) && !isPending:
+		case isPending && b.trace.TimeAt(index)-since >= waitMS:
+			return b.status("waiting", true)
+		case result == acknowledged || result == sent:
+			status = b.status(result, false)
+		case result != "":
+			return b.status(result, true)
+		}
+	}
+	switch count := b.availability.Count(index); {
+	case status != Status{} || count.Existing == 0 || remote.IsLive(doc): // real-time brokers store no records
+		return status
+	case count.Down == count.Existing:
+		return b.status("unavailable", true)
+	case count.Down > 0:
+		return b.status("partlyUnavailable", true)
+	case count.Delayed > 0:
+		return b.status("delayed", true)
+	}
+	return b.status("available", false)
+}
