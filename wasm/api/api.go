@@ -12,6 +12,7 @@
 //   - open reads a trace file.
 //   - narrate explains the current run or the open file as a list of steps.
 //   - scene builds the animated diagram of one step.
+//   - beat builds the next second or so of continuous playback.
 //   - summarize derives the values that the Details view shows beside a state.
 //   - diagnose explains the dump of a real cluster.
 //   - exercise presents and checks a part of an exercise.
@@ -77,6 +78,7 @@ var handlers = map[string]func(*API, string) (any, error){
 	"exercise":  jsonHandler((*API).exercise),
 	"submit":    jsonHandler((*API).submit),
 	"scene":     jsonHandler((*API).scene),
+	"beat":      jsonHandler((*API).beat),
 	"summarize": jsonHandler((*API).summarize),
 }
 

@@ -5,6 +5,8 @@ import (
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/scenario"
 )
 
@@ -43,6 +45,8 @@ type runResponse struct {
 	Inputs scenario.Inputs `json:"inputs"`
 	// Failure is set if the script failed, for example on an expectation. The trace ends there.
 	Failure string `json:"failure,omitempty"`
+	// Idle reports whether the consequences of the commands have played out.
+	Idle bool `json:"idle"`
 	// CommandEvent is the index of the first event of the command passed to act.
 	CommandEvent *int `json:"from,omitempty"`
 }
@@ -56,6 +60,8 @@ type actionsRequest struct {
 	Syntax bool `json:"syntax"`
 	// FaultLevel requests a random fault: "light" or "heavy" (see fuzz.RandomFault).
 	FaultLevel string `json:"faultLevel"`
+	// Line requests the lines to run in its place (see scenario.Run.WithoutSteadyWrites).
+	Line string `json:"line"`
 }
 
 type actionsResponse struct {
@@ -64,6 +70,7 @@ type actionsResponse struct {
 	Completions    []string                 `json:"completions,omitzero"`
 	Syntax         []commandSyntax          `json:"syntax,omitzero"`
 	Fault          *string                  `json:"fault,omitempty"` // a script command
+	Lines          []string                 `json:"lines,omitempty"`
 }
 
 // interceptRequest identifies a diagram.Message of the current run.
@@ -121,10 +128,34 @@ type sourceRequest struct {
 	Language string `json:"language"` // "en" or "zh"
 }
 
-// narrateRequest asks for the steps after event From. The response is a list of narration.Step.
+// narrateRequest asks for the steps after event From. The response is a list of narratedStep.
 type narrateRequest struct {
 	From int `json:"from"`
 	sourceRequest
+}
+
+type narratedStep struct {
+	narration.Step
+	TimeMS int64         `json:"timeMs"` // of its main event
+	Slot   timeline.Slot `json:"slot"`
+}
+
+// beatRequest asks for the narration.Beat that follows event After and the virtual time TimeMS, in the
+// current run as narrated after event From. The fields that are set in Show override the beat's own.
+type beatRequest struct {
+	From     int          `json:"from"`
+	After    int          `json:"after"`
+	TimeMS   int64        `json:"timeMs"`
+	Show     diagram.Show `json:"show"`
+	Language string       `json:"language"`
+}
+
+type beatResponse struct {
+	To        int           `json:"to"`
+	TimeMS    int64         `json:"timeMs"` // at its end
+	SilenceMS int64         `json:"silenceMs"`
+	Routine   bool          `json:"routine"`
+	Scene     diagram.Scene `json:"scene"`
 }
 
 // sceneRequest asks for the diagram.Scene of the events after From, up to and including To.

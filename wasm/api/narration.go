@@ -5,20 +5,22 @@ import (
 
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
 
 // This file implements the API methods that present a run or a trace file ("open") as narrated
-// steps ("narrate") and animated diagrams ("scene").
+// steps ("narrate") and animated diagrams ("scene" and "beat").
 
 // presentation is a trace in one language. It is kept between calls and grows with the run, because
 // narrating and indexing read the whole trace.
 type presentation struct {
-	source sourceRequest
-	trace  *trace.Trace
-	steps  *narration.Transcript
-	scenes *diagram.Builder
+	source   sourceRequest
+	trace    *trace.Trace
+	steps    *narration.Transcript
+	scenes   *diagram.Builder
+	timeline *timeline.Builder
 }
 
 func (a *API) open(request openRequest) (any, error) {
@@ -35,7 +37,37 @@ func (a *API) narrate(request narrateRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.steps.Update(p.trace, request.From), nil
+	var steps []narratedStep
+	previous := request.From
+	for _, step := range p.steps.Update(p.trace, request.From) {
+		steps = append(steps, narratedStep{step, p.trace.TimeAt(step.MainEvent), p.timeline.Slot(previous, step.To)})
+		previous = step.To
+	}
+	return steps, nil
+}
+
+func (a *API) beat(request beatRequest) (any, error) {
+	p, err := a.present(sourceRequest{Language: request.Language}, request.From, request.After)
+	if err != nil {
+		return nil, err
+	}
+	beat := narration.NextBeat(p.trace, p.steps.Update(p.trace, request.From), request.After, request.TimeMS)
+	show := request.Show.Inherit(beat.Show)
+	show.Messages = beat.Show.Messages
+	response := beatResponse{
+		To: beat.To, TimeMS: p.trace.TimeAt(beat.To), SilenceMS: beat.SilenceMS, Routine: beat.Routine,
+		Scene: p.scenes.Scene(request.After, beat.To, show),
+	}
+	if beat.Routine && beat.SilenceMS == 0 {
+		// The clock is in view, and "1 s later" would flash by every second.
+		for i := range response.Scene.Stages {
+			response.Scene.Stages[i].Frame.Caption = ""
+		}
+	}
+	if s := a.current.Simulation(); s != nil && beat.To == len(p.trace.Events)-1 {
+		response.TimeMS = s.Now()
+	}
+	return response, nil
 }
 
 func (a *API) scene(request sceneRequest) (any, error) {
@@ -59,6 +91,7 @@ func (a *API) present(source sourceRequest, from, to int) (*presentation, error)
 	if !source.File && a.current.EventCount() > len(p.trace.Events) {
 		p.trace = a.current.Trace()
 		p.scenes.Extend(p.trace)
+		p.timeline.Extend(p.trace)
 	}
 	if count := len(p.trace.Events); from < -1 || from > to || to >= count {
 		return nil, fmt.Errorf("invalid event range %d to %d; the run has %d events", from, to, count)
@@ -80,6 +113,6 @@ func (a *API) newPresentation(source sourceRequest) (*presentation, error) {
 	default:
 		return nil, errNoRun
 	}
-	p.scenes = diagram.NewBuilder(p.trace, text)
+	p.scenes, p.timeline = diagram.NewBuilder(p.trace, text), timeline.NewBuilder(p.trace, text)
 	return p, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
@@ -47,7 +48,14 @@ func TestGrowingRunIsPresentedLikeAFinishedOne(t *testing.T) {
 			require.Empty(t, call(t, a, "act", actRequest{Base: base, Command: line}).Error)
 			tr := a.current.Trace()
 			steps, scenes := narration.Narrate(tr, -1, text), diagram.NewBuilder(tr, text)
-			require.Equal(t, encode(steps), a.Call("narrate", encode(narrateRequest{-1, english})), line)
+			var narrated []narratedStep
+			unmarshal(t, a.Call("narrate", encode(narrateRequest{-1, english})), &narrated)
+			require.Len(t, narrated, len(steps), line)
+			slots := timeline.NewBuilder(tr, text)
+			for i, step := range steps {
+				want := narratedStep{step, tr.TimeAt(step.MainEvent), slots.Slot(step.From, step.To)}
+				require.Equal(t, encode(want), encode(narrated[i]), line)
+			}
 
 			from, to := max(-1, base-5), len(tr.Events)-1
 			show := diagram.Show{Znodes: []string{"/brokers/ids/*"}, Partitions: []string{"*"}, Writes: []string{"*"}}

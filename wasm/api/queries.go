@@ -30,6 +30,9 @@ func (a *API) actions(request actionsRequest) (any, error) {
 	if request.FaultLevel != "" {
 		response.Fault = new(fuzz.RandomFault(run, request.FaultLevel))
 	}
+	if request.Line != "" {
+		response.Lines = run.WithoutSteadyWrites(request.Line)
+	}
 	if request.Syntax {
 		response.Syntax = describeCommands(run)
 	}

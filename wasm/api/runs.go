@@ -68,6 +68,7 @@ func (a *API) trace(request traceRequest) (any, error) {
 func newRunResponse(run *scenario.Run, omitTrace bool) runResponse {
 	response := runResponse{Inputs: run.Inputs(), EventCount: run.EventCount()}
 	response.Inputs.Name = "" // load does not accept a name
+	response.Idle = run.Simulation() == nil || !run.Simulation().Busy()
 	if !omitTrace {
 		response.Trace = run.Trace().JSONValue()
 	}

@@ -21,6 +21,7 @@ const pauseMS = 400
 const quietMS = 5000
 
 // maxRepeats is how often an episode tells the same story, so that a retry loop stays short.
+// The episodes of "play" continue the count of the one before them.
 const maxRepeats = 3
 
 // group holds the facts of one step: the events that it is about, as opposed to those it absorbs.
@@ -143,11 +144,10 @@ func (s *grouper) absorb(event *trace.Event) {
 
 var anyLeadership = state.Context(state.Any).Leadership(state.Any)
 
-// finish returns the groups in the order in which they are told.
-func (s *grouper) finish() []*group {
+// finish returns the groups in the order in which they are told, and counts their stories in told.
+func (s *grouper) finish(told map[string]int) []*group {
 	slices.SortFunc(s.all, func(a, b *group) int { return a.position - b.position })
 	var groups []*group
-	told := map[string]int{}
 	for _, g := range s.all {
 		g.subjects = sortNames(g.subjects)
 		story := g.story + strings.Join(g.subjects, ",")

@@ -14,6 +14,7 @@
 package narration
 
 import (
+	"slices"
 	"strings"
 
 	"controllerscope/core/explain/availability"
@@ -24,7 +25,8 @@ import (
 
 // Narrate explains the events after index from, which is -1 for a whole trace. The first step
 // describes the state at that point. If any events follow, the other steps cover them without gaps
-// and end with an outcome.
+// and end with an outcome. The exception is uneventful time during "play": no step covers it, and if
+// the trace ends in it, the last step describes the state again.
 //
 // If the cluster is still busy at the end, or nothing came of the last command, that final outcome
 // is provisional: it is the only step that appending a command can remove.
@@ -43,6 +45,8 @@ type Narrator struct {
 	partitions []string // those that exist at position
 	reported   report
 	bugs       *bugFinder
+	playing    bool           // whether the latest command is "play"
+	told       map[string]int // how often each story has been told; see maxRepeats
 
 	hasDeletedRecords bool // a deleted topic had records
 }
@@ -59,6 +63,13 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		covered:  cursor.Index(),
 		cluster:  snapshot{Document: cursor.Doc(), writes: newWriteWatcher()},
 		bugs:     newBugFinder(),
+		told:     map[string]int{},
+	}
+	for _, event := range slices.Backward(t.Events[:n.position+1]) {
+		if event.IsCommand() {
+			n.playing = is[events.Play](event)
+			break
+		}
 	}
 	n.partitions = n.findPartitions()
 	n.startReport()
@@ -73,10 +84,20 @@ func (n *Narrator) Advance(t *trace.Trace) []Step {
 	var steps []Step
 	for n.position < len(n.events)-1 {
 		end := n.position + 1
+		if first := n.events[end]; first.IsCommand() {
+			n.playing = is[events.Play](first)
+		}
+		if !n.playing {
+			clear(n.told)
+		}
 		for end+1 < len(n.events) && !n.startsEpisode(end+1) {
 			end++
 		}
 		told := n.episode(end)
+		if n.playing && len(told) == 0 {
+			n.covered = end
+			continue
+		}
 		// In a simulation, every event is in a step. Only one that is narrated from the middle of an
 		// episode can have nothing to tell.
 		if !n.busy() && n.hasNews() || len(told) == 0 && !n.cluster.isLive() {
@@ -91,14 +112,19 @@ func (n *Narrator) Advance(t *trace.Trace) []Step {
 	return steps
 }
 
-// startsEpisode reports whether an event is a command or, in real time, the end of a silence.
+// startsEpisode reports whether an event is a command or, in real time, the end of a silence. During
+// "play", which may go on indefinitely, an episode ends whenever the cluster is idle.
 func (n *Narrator) startsEpisode(i int) bool {
-	return n.events[i].IsCommand() || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
+	return n.events[i].IsCommand() || n.playing && n.events[i-1].Idle ||
+		n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
 }
 
 // episode narrates the events up to index end. Its steps may stop short of a long wait at the end.
 func (n *Narrator) episode(end int) []Step {
 	groups := n.collect(end)
+	if len(groups) == 0 {
+		return nil
+	}
 	base := overview(n.cluster)
 	var steps []Step
 	for i, g := range groups {
@@ -150,5 +176,5 @@ func (n *Narrator) collect(end int) []*group {
 		}
 	}
 	n.partitions = n.findPartitions()
-	return groups.finish()
+	return groups.finish(n.told)
 }

@@ -24,7 +24,7 @@ func emptyEvent(t *testing.T, name string) *trace.Event {
 func TestEveryCommandHasARule(t *testing.T) {
 	cluster := snapshot{Document: trace.NewDocument()}
 	for _, name := range events.Names() {
-		if event := emptyEvent(t, name); event.IsCommand() {
+		if event := emptyEvent(t, name); event.IsCommand() && !is[events.Play](event) {
 			assert.NotEmpty(t, cluster.ruleFor(event).key, name)
 		}
 	}

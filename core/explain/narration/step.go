@@ -12,8 +12,8 @@ type Step struct {
 	To int `json:"to"`
 	// MainEvent is the index of the event that the title refers to. The step may extend past it, over
 	// routine events and idle time.
-	MainEvent int `json:"mainEvent" ts:"-"`
-	// Kind is "state" for a description of the cluster before anything happens, "command" for a
+	MainEvent int `json:"mainEvent"`
+	// Kind is "state" for a description of the cluster when nothing is happening, "command" for a
 	// script command or an outside client's action, "event" for the cluster's reaction and
 	// "outcome" for a summary.
 	Kind  string `json:"kind" enum:"state,command,event,outcome"`

@@ -37,7 +37,12 @@ func (s *Transcript) Update(t *trace.Trace, from int) []Step {
 	s.steps = append(s.steps, n.Advance(t)...)
 	s.ending = endingAt(t, n.position)
 	steps := slices.Clone(s.steps)
-	if n.reported.event < n.position {
+	switch {
+	case n.playing && n.position > steps[len(steps)-1].To:
+		now := n.State()
+		now.Title = n.text.format("state.now")
+		steps = append(steps, now)
+	case n.reported.event < n.position:
 		steps = append(steps, n.outcome())
 	}
 	return steps
@@ -49,7 +54,8 @@ func (s *Transcript) canResume(t *trace.Trace, from int) bool {
 		return false
 	}
 	last := s.narrator.position
-	return endingAt(t, last) == s.ending && (last+1 == len(t.Events) || t.Events[last+1].IsCommand())
+	return endingAt(t, last) == s.ending && (last+1 == len(t.Events) || t.Events[last+1].IsCommand() ||
+		s.narrator.playing && s.ending.idle)
 }
 
 func endingAt(t *trace.Trace, event int) ending {

@@ -43,7 +43,8 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 	case events.ProduceRetried:
 		return showingLogs("retried", pick(e.Timeout != "", "timeout", e.Error.Error()))
 	case events.ProducerMetadataUpdated:
-		isFirst := e.LeaderBefore == kafka.NoLeader && state.Producer(e.Producer).Acknowledged().Get(s) == 0
+		isFirst := !s.writes.isNews ||
+			e.LeaderBefore == kafka.NoLeader && state.Producer(e.Producer).Acknowledged().Get(s) == 0
 		return when(!isFirst, showingLogs(pick(e.Leader == kafka.NoLeader, "metadata.none", "metadata"), ""))
 	case events.RecordsAcknowledged:
 		if e.WaitedMS < stallMS { // a prompt acknowledgment is news only if a replaced leader sent it
@@ -80,6 +81,7 @@ type writeWatcher struct {
 
 // producerStatus holds what the steps have said about a steady producer, for as long as it stays true.
 type producerStatus struct {
+	starting    bool   // it has yet to fetch its first metadata
 	stalled     bool   // a record is waiting
 	delayed     bool   // its latest result was a late acknowledgment
 	failure     string // its latest result was this exception and timeout
@@ -114,7 +116,7 @@ func (w *writeWatcher) apply(event *trace.Event, doc *trace.Document) {
 func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) (isNews bool) {
 	switch e := event.Data.(type) {
 	case events.StartProducer:
-		delete(w.producers, e.Producer)
+		w.producers[e.Producer] = &producerStatus{starting: true}
 	case events.RecordQueued:
 		t := w.status(e.Producer)
 		stalled := event.TimeMS-state.Producer(e.Producer).WaitingSinceMS().Get(doc) >= stallMS
@@ -142,6 +144,7 @@ func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) 
 		}
 	case events.ProducerMetadataUpdated:
 		t := w.status(e.Producer)
+		isNews, t.starting = !t.starting, false
 		t.misdirected, t.losing = false, false
 	}
 	return isNews
