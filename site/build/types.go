@@ -86,14 +86,15 @@ func generateTypes(site string) (map[string]string, error) {
 		"state.ts":     stateSource,
 		"trace.ts":     traceSource,
 		"diagram.ts":   diagramSource,
-		"lesson.ts":    generatedHeader + "import type { Scene } from './diagram.ts';\n" + lessonSource,
+		"lesson.ts":    generatedHeader + "import type { Scene, Slot } from './diagram.ts';\n" + lessonSource,
 	}, nil
 }
 
 // diagramTypes translates the scenes of the cluster diagram and the narrated steps.
 func diagramTypes(explainDir string) (string, error) {
 	return translateFiles(strings.TrimSuffix(generatedHeader, "\n"),
-		explainDir, "diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go")
+		explainDir, "diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go",
+		"timeline/slot.go")
 }
 
 // translateFiles appends the types of the named Go files in dir to source.

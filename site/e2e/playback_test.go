@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -59,17 +60,28 @@ func TestStepButtons(t *testing.T) {
 func TestScrubber(t *testing.T) {
 	p := openFixture(t, plainStep, pageOptions{})
 	const steps = optionalStep + 1 // with the summary
-	require.Equal(t, steps, p.count(".step-scrubber i"))
+	require.Equal(t, steps, p.count(".timeline-steps i"))
 	for i := steps - 1; i >= 0; i-- {
-		segment := p.bounds(fmt.Sprintf(".step-scrubber i:nth-of-type(%d)", i+1))
+		segment := p.bounds(fmt.Sprintf(".timeline-steps i:nth-of-type(%d)", i+1))
 		require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(segment.Left+4, segment.Top)))
 		p.waitForRender()
 		p.requirePosition(i, false)
 	}
 	p.typeKeys(kb.ArrowRight)
 	p.requirePosition(1, false)
-	require.True(t, p.exists(`.step-scrubber [aria-valuetext="Step 2 of 6: Title 2"]`))
+	require.True(t, p.exists(`.timeline [aria-valuetext^="Step 2 of 6: Title 2"]`))
 	p.waitForText("#live", "Step 2 of 6. Title 2. The cluster starts over. A watch fires.")
+}
+
+func TestTimelineShowsTheRunUpToTheStepWithoutTheSimulator(t *testing.T) {
+	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+		return strings.HasSuffix(r.URL.Path, ".wasm")
+	}})
+	p.visit("lessons/03-election/")
+	require.Equal(t, []string{"none"}, p.texts("[data-row=controller] > .known"))
+	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findLastIndex((s) => s.anchor === 'summary')"))
+	require.Equal(t, []string{"none", "broker 0"}, p.texts("[data-row=controller] > .known")[:2])
+	require.Contains(t, eval[string](p, query(".timeline input")+".ariaValueText"), "Controller: broker")
 }
 
 func TestPlayStopsAtQuestions(t *testing.T) {

@@ -66,8 +66,8 @@ func TestSandboxIsReadable(t *testing.T) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
 				p.openSandbox(prefix + "sandbox/")
-				for n := range p.count(".suggestion") {
-					p.assertSuggestionIsReadable("default", n)
+				for n := range p.count(".topics button") {
+					p.assertSuggestionIsReadable("default", fmt.Sprintf(".topics button:nth-of-type(%d)", n+1))
 					p.changeRun(func() { p.press("u") })
 				}
 				p.openTool("cluster")
@@ -75,21 +75,21 @@ func TestSandboxIsReadable(t *testing.T) {
 				p.press("Escape")
 				for _, id := range presets[1:] {
 					p.openPreset(id)
-					p.assertSuggestionIsReadable(id, 0)
+					p.assertSuggestionIsReadable(id, ".suggestion")
 				}
 			})
 		}
 	}
 }
 
-// assertSuggestionIsReadable runs the nth suggestion, from 0, and checks every step.
-func (p *page) assertSuggestionIsReadable(preset string, n int) {
+// assertSuggestionIsReadable clicks a topic or a suggestion, and checks every step.
+func (p *page) assertSuggestionIsReadable(preset, button string) {
 	p.t.Helper()
-	p.changeRun(func() { p.click(fmt.Sprintf(".suggestion:nth-of-type(%d)", n+1)) })
+	p.changeRun(func() { p.click(button) })
 	for i := range eval[int](p, "controllerscopePage.player.steps.value.length") {
 		p.goTo(i)
 		p.waitFor(".player-stage:not([aria-busy=true])")
-		assert.Empty(p.t, eval[[]string](p, "e2e.stepProblems()"), "%s, suggestion %d, step %d", preset, n+1, i+1)
+		assert.Empty(p.t, eval[[]string](p, "e2e.stepProblems()"), "%s, %s, step %d", preset, button, i+1)
 	}
 }
 

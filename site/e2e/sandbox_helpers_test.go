@@ -6,9 +6,11 @@ import "fmt"
 
 const commandInput = ".command-line textarea"
 
-// openSandbox opens the sandbox and waits until the simulator has caught up with the first scene.
+// openSandbox opens the sandbox and waits until the simulator has caught up with the first scene. It
+// asks for reduced motion, with which the clock does not run by itself and the run stays predictable.
 func (p *page) openSandbox(path string) {
 	p.t.Helper()
+	p.reduceMotion()
 	p.load(path)
 	p.waitForHistory(1)
 }

@@ -23,19 +23,19 @@ func TestSandboxKeepsAClickMadeBeforeTheSimulatorLoads(t *testing.T) {
 		return false
 	}})
 	p.load("sandbox/")
-	p.waitForCount(".suggestion", 3)
+	p.waitForText(".timeline", "broker 0")
 	p.clickInDiagram("broker:0")
-	require.Equal(t, []string{"Crash", "Stop", "Restart", "Pause", "Disconnect"}, p.texts(".popover b"))
+	require.Equal(t, []string{"Crash", "Stop", "Restart", "Pause", "Disconnect", "Isolate"},
+		p.texts(".popover b"))
 	p.click("[data-item=crash]")
 	require.Equal(t, "broker crash 0", p.text(".script-echo"))
 
 	close(download)
-	p.waitForHistory(2)
-	require.True(t, eval[bool](p, "controllerscopePage.player.playing.value"))
-	require.Less(t, eval[int](p, "controllerscopePage.player.steps.value.length"), 14)
+	p.waitForText("#headline", "The controller, broker 0, crashes")
 	p.clickButton(".text-button", "Skip to the outcome")
-	require.Regexp(t, `(?s)Broker 1 is now the controller.*18.s`, p.text(".step-text"))
 	p.waitForText(".suggestion", "Start broker 0")
+	require.Regexp(t, `(?s)Broker 1 is now the controller.*18.s`, p.text(".step-text"))
+	p.pauseClock()
 	p.requireMatchesNativeRun()
 	p.requireNoErrors()
 }

@@ -14,7 +14,8 @@ func TestSandboxCommandLine(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
 	p.tryCommand("broker kil 1")
-	p.waitForText(".notice", "kil")
+	p.waitForText(".command-output", "did you mean broker kill?")
+	require.NotContains(t, p.text(".command-output"), "script:")
 	p.waitUntil(query(commandInput) + ".value === 'broker kil 1'")
 	p.typeInto(commandInput, 0, "broker kil")
 	p.waitForText(".completions", "kill")
@@ -34,10 +35,12 @@ func TestSandboxCommandLine(t *testing.T) {
 	p.waitForText(".command-output", "Node does not exist: /missing")
 	require.Contains(t, p.text(".command-output"), "[orders]")
 
-	// A command that is typed during playback goes to the end of the run.
-	p.tryCommand("broker crash 1")
-	p.runCommand("broker start 1")
-	require.Contains(t, p.requireMatchesNativeRun().Script, "broker crash 1\nuntil idle\nbroker start 1\n")
+	for command, want := range map[string]string{
+		"help": "broker crash 0", "help skew": "skew N TIME", "help all": "topic delete", "help x": "No available",
+	} {
+		p.tryCommand(command)
+		require.Contains(t, p.text(".command-output"), want)
+	}
 
 	const script = "cluster brokers=7\nbroker start 7\nuntil idle\n"
 	p.runCommand(script)
@@ -49,7 +52,8 @@ func TestSandboxOperationExamplesRun(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
 	for _, name := range []string{
-		"topic create", "reassign", "elect preferred", "config set", "clock", "topic delete", "zk delete", "hold",
+		"topic create", "reassign", "elect preferred", "config set", "produce", "clock", "skew", "topic delete",
+		"zk delete", "hold",
 	} {
 		p.openTool("operations")
 		p.commitValue(".modal[open] select", name)

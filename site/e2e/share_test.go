@@ -134,7 +134,7 @@ func TestShareTryItYourselfAsSandboxLink(t *testing.T) {
 
 func TestJourneyShareFromSandbox(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
-	p.visit("sandbox/")
+	p.openSandbox("sandbox/")
 	p.crashBrokerAndShare("Copy link")
 	p.openShareDialog()
 	p.clickShareButton("Script")

@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/locale"
 	"controllerscope/lessons"
@@ -84,12 +85,12 @@ func (r *lessonRenderer) embeddedSteps(run lesson.Run) ([]embeddedStep, error) {
 	if err != nil {
 		return nil, err
 	}
-	scenes := diagram.NewBuilder(t, catalog)
+	scenes, slots := diagram.NewBuilder(t, catalog), timeline.NewBuilder(t, catalog)
 	var steps []embeddedStep
 	for _, s := range resolved {
 		step := r.step(s)
 		html := r.html(step.NewRun) + step.HTML
-		steps = append(steps, embeddedStep{step.Title, html, scenes.Scene(s.From, s.To, s.Show)})
+		steps = append(steps, embeddedStep{step.Title, html, scenes.Scene(s.From, s.To, s.Show), slots.Slot(s.From, s.To)})
 	}
 	return steps, nil
 }

@@ -3,8 +3,10 @@ package generator
 import (
 	"fmt"
 	"path"
+	"slices"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/locale"
 	"controllerscope/site/generator/lessonjson"
 )
@@ -53,13 +55,18 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		doc.Sections = append(doc.Sections, lessonjson.Section{Title: r.text.Sections[s.ID], Optional: s.Optional})
 	}
 	var scenes *diagram.Builder
+	var slots *timeline.Builder
 	for _, s := range l.steps {
 		if s.StartsRun {
-			scenes = diagram.NewBuilder(s.trace, catalog)
+			scenes, slots = diagram.NewBuilder(s.trace, catalog), timeline.NewBuilder(s.trace, catalog)
 			doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(l.traceFiles[s.RunIndex])})
 		}
 		step := r.step(s.ResolvedStep)
 		step.Scene = scenes.Scene(s.From, s.To, s.Show)
+		step.Slot = slots.Slot(s.From, s.To)
+		if slices.Contains(s.Show.Hide, "controller") {
+			step.Slot.HideController()
+		}
 		if step.NewRun != "" && s.Origin == 0 {
 			scenes.MarkNewRun(&step.Scene, s.From)
 		}

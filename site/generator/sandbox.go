@@ -3,6 +3,7 @@ package generator
 import (
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
@@ -25,17 +26,19 @@ type sandboxData struct {
 type sandboxOpening struct {
 	At    int           `json:"at"`
 	Scene diagram.Scene `json:"scene"`
+	Slot  timeline.Slot `json:"slot"`
 	Menu  scenario.Menu `json:"menu"`
 }
 
 // preset is a starting cluster from text/presets.yaml.
 type preset struct {
-	ID     string            `yaml:"id" json:"id"`
-	Setup  string            `yaml:"setup" json:"setup"`
-	Repeat *repeatedCommand  `yaml:"repeat" json:"repeat,omitempty"`
-	Script string            `yaml:"script" json:"script"`
-	Show   *diagram.Show     `yaml:"show" json:"show,omitempty"`
-	Try    *presetSuggestion `yaml:"try" json:"try,omitempty"`
+	ID     string              `yaml:"id" json:"id"`
+	Setup  string              `yaml:"setup" json:"setup"`
+	Repeat *repeatedCommand    `yaml:"repeat" json:"repeat,omitempty"`
+	Script string              `yaml:"script" json:"script"`
+	Show   *diagram.Show       `yaml:"show" json:"show,omitempty"`
+	Try    *presetSuggestion   `yaml:"try" json:"try,omitempty"`
+	Topics []*presetSuggestion `yaml:"topics" json:"topics,omitempty"`
 
 	TitleByLanguage map[string]string `yaml:"title" json:"-"`
 	AboutByLanguage map[string]string `yaml:"about" json:"-"`
@@ -43,11 +46,13 @@ type preset struct {
 	About           string            `yaml:"-" json:"about"`
 }
 
-// presetSuggestion is the first thing to try on a preset.
+// presetSuggestion is something to try on a preset. Show overrides parts of its diagrams.
 type presetSuggestion struct {
-	Script          string            `yaml:"script" json:"script"`
-	LabelByLanguage map[string]string `yaml:"label" json:"-"`
-	Label           string            `yaml:"-" json:"label"`
+	// Show has the keys of a diagram.Show, which would drop an empty list from the JSON.
+	Show            map[string][]string `yaml:"show" json:"show,omitempty"`
+	Script          string              `yaml:"script" json:"script"`
+	LabelByLanguage map[string]string   `yaml:"label" json:"-"`
+	Label           string              `yaml:"-" json:"label"`
 }
 
 // repeatedCommand keeps a large preset short. The page appends Times copies of Command to the
@@ -67,6 +72,9 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 		p.Title, p.About = p.TitleByLanguage[lang], p.AboutByLanguage[lang]
 		if p.Try != nil {
 			p.Try.Label = p.Try.LabelByLanguage[lang]
+		}
+		for _, topic := range p.Topics {
+			topic.Label = topic.LabelByLanguage[lang]
 		}
 	}
 	example, err := site.Content.ReadFile("text/example.tree")
@@ -97,5 +105,8 @@ func (p preset) opening(lang string) (sandboxOpening, error) {
 	}
 	t, last := run.Trace(), run.EventCount()-1
 	show := narration.Narrate(t, last, text)[0].Show
-	return sandboxOpening{At: last, Scene: diagram.NewBuilder(t, text).Scene(last, last, show), Menu: run.Menu()}, nil
+	return sandboxOpening{
+		At: last, Scene: diagram.NewBuilder(t, text).Scene(last, last, show),
+		Slot: timeline.NewBuilder(t, text).Slot(last, last), Menu: run.Menu(),
+	}, nil
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
@@ -46,6 +47,7 @@ type embeddedStep struct {
 	Title string        `json:"title"`
 	HTML  template.HTML `json:"html"`
 	Scene diagram.Scene `json:"scene"`
+	Slot  timeline.Slot `json:"slot,omitzero"`
 }
 
 // ID returns the transition's URL fragment.
@@ -83,8 +85,8 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 		}
 		words := b.shared[lang].words
 		steps := []embeddedStep{
-			{words["transitionBefore"], beforeHTML, before},
-			{words["transitionAfter"], afterHTML, after},
+			{Title: words["transitionBefore"], HTML: beforeHTML, Scene: before},
+			{Title: words["transitionAfter"], HTML: afterHTML, Scene: after},
 		}
 		machines[i].Transitions = append(machines[i].Transitions,
 			recordedTransition{t, b.files.AddHashed(t.ID()+"-"+lang+".json", toJSON(steps))})

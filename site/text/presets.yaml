@@ -3,12 +3,13 @@
 # The reader takes over at the end of `script`, whose events "Why?" can explain. `setup` runs before
 # tracing starts, and `repeat` appends one command to it many times. `show`, as in a lesson, selects
 # what the first step draws. `try` replaces the usual suggestions, which are about broker failures.
+# Each of the `topics` is a button that runs its script from the start, and draws it with its `show`.
 - id: orders
   title: {en: A running cluster, zh: 一个运行中的集群}
   about:
-    en: Three brokers host the topic `orders`, and broker 0 is the controller. Break something and watch the cluster recover.
-    zh: 三个 Broker 上有一个 Topic `orders`，Broker 0 是 Controller。制造一次故障，看看集群如何恢复。
-  script: &orders |
+    en: A producer writes a record to `orders-0` every second, and broker 0 is the controller. Break something and watch the cluster recover.
+    zh: 生产者每秒向 `orders-0` 写入一条消息，Broker 0 是 Controller。制造一次故障，看看集群如何恢复。
+  script: |
     cluster brokers=0,1,2
     broker start 0
     until idle
@@ -17,6 +18,41 @@
     until idle
     topic create orders [0,2,1] [1,0,2]
     until idle
+    producer start app orders-0 acks=all
+    play 2500ms
+  topics:
+    - label: {en: Controller election, zh: Controller 选举}
+      script: broker crash 0
+    - label: {en: Broker bounce, zh: Broker 快速重启}
+      script: |-
+        hold 0
+        broker kill 1
+        broker start 1
+        until idle
+        release 0
+    - label: {en: State machines, zh: 状态机}
+      show: {panels: [partition-states, replica-states], partitions: [orders-1], writes: [], hide: [producer, zookeeper]}
+      script: |-
+        broker kill 1
+        until idle
+        broker start 1
+    - label: {en: Notification purge, zh: 通知清理}
+      show: {znodes: [/config/changes], panels: [notifications], partitions: [], writes: [], hide: [producer]}
+      script: |-
+        config set topics/orders retention.ms=90000
+        until idle
+        clock 16m
+        config set topics/orders retention.ms=60000
+    - label: {en: Lose a record, zh: 丢失消息}
+      script: |-
+        producer stop app
+        until idle
+        producer start app orders-0 acks=1
+        play 1500ms
+        broker isolate 0
+        until idle
+        play 2s
+        broker reconnect 0
 
 - id: race
   title: {en: Before the first election, zh: 首次选举之前}
@@ -38,7 +74,15 @@
   about:
     en: Broker 1 restarted while the controller's thread was on hold. Release the thread to see how the controller notices.
     zh: Controller 线程挂起期间，Broker 1 完成了重启。恢复该线程，看看 Controller 如何发现这次重启。
-  setup: *orders
+  setup: &orders |
+    cluster brokers=0,1,2
+    broker start 0
+    until idle
+    broker start 1
+    broker start 2
+    until idle
+    topic create orders [0,2,1] [1,0,2]
+    until idle
   script: |
     hold 0
     broker kill 1

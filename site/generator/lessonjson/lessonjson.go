@@ -9,6 +9,7 @@ import (
 	"html/template"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
 )
 
 // Lesson is a recorded lesson in one language. It can be played without its traces.
@@ -55,6 +56,7 @@ type Step struct {
 	// NewRun is a plain-text sentence that introduces the run, on the first step of each later run.
 	NewRun string        `json:"newRun,omitempty"`
 	Scene  diagram.Scene `json:"scene" ts:"Scene"`
+	Slot   timeline.Slot `json:"slot" ts:"Slot"`
 	// Question follows the step's text. The next step reveals the answer.
 	Question *Question `json:"question,omitempty"`
 	// Action lets the learner cause what happens next.

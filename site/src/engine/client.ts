@@ -3,7 +3,7 @@
 
 import { effect, signal } from '@preact/signals-core';
 import type { Playback } from '../gen/diagnosis.ts';
-import type { Message, Scene, Show, Step } from '../gen/diagram.ts';
+import type { Message, Scene, Show, Slot, Step } from '../gen/diagram.ts';
 import type { Screen } from '../gen/exercise.ts';
 import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
@@ -26,6 +26,8 @@ export interface RunResult {
   inputs: Inputs;
   eventCount: number;
   from: number;
+  /** Whether the consequences of the commands have played out. */
+  idle: boolean;
   failure?: string;
 }
 
@@ -50,12 +52,15 @@ export interface CommandOption {
   reason?: string;
 }
 
-/** An entry in the menu of a broker or a message. Only exercises offer the advanced ones. */
+/** An entry in the menu of a broker, a producer or a message. Only exercises offer the advanced ones. */
 export interface Operation {
   name: string;
   broker?: string;
+  producer?: string;
   script: string;
   advanced?: boolean;
+  /** Marks a suggestion that undoes a fault. */
+  repair?: boolean;
 }
 
 export interface Menu {
@@ -99,6 +104,8 @@ export interface AvailableActions {
   /** A randomly chosen fault, as a script command. */
   fault?: string;
   completions?: string[];
+  /** The lines to run for the given one, which differ for a long jump in time. */
+  lines?: string[];
   syntax?: CommandSyntax[];
 }
 
@@ -215,6 +222,7 @@ type Method =
   | 'open'
   | 'narrate'
   | 'scene'
+  | 'beat'
   | 'summarize'
   | 'diagnose'
   | 'exercise'
@@ -374,7 +382,7 @@ export function intercept(run: Inputs, { event, kind }: Message): Promise<Messag
 export function availableActions(
   run: Inputs,
   eventIndex: number,
-  options: { prefix?: string; syntax?: boolean; faultLevel?: string } = {},
+  options: { prefix?: string; syntax?: boolean; faultLevel?: string; line?: string } = {},
 ): Promise<AvailableActions> {
   return exclusive(async () => {
     await ensureLoaded(run);
@@ -409,12 +417,43 @@ export async function openTrace(text: string): Promise<TraceFile> {
   return file;
 }
 
+export interface NarratedStep extends Step {
+  /** The virtual time of its main event. */
+  timeMs: number;
+  slot: Slot;
+}
+
 /** Explains the events after index `from`. The first step describes the state at that point. */
-export function narrate(source: Source, from: number): Promise<Step[]> {
-  return exclusive(async () => call<Step[]>('narrate', { from, ...(await select(source)) }));
+export function narrate(source: Source, from: number): Promise<NarratedStep[]> {
+  return exclusive(async () =>
+    call<NarratedStep[]>('narrate', { from, ...(await select(source)) }),
+  );
 }
 
 /** Builds the diagram of the events after index `from`, up to and including `to`. */
 export function scene(source: Source, from: number, to: number, show: Show): Promise<Scene> {
   return exclusive(async () => call<Scene>('scene', { from, to, show, ...(await select(source)) }));
+}
+
+/** A short range of events in continuous playback; see Beat in core/explain/narration. */
+export interface Beat {
+  to: number;
+  /** The virtual time at its end. */
+  timeMs: number;
+  /** The virtual time that passes before its first event, if that is long enough to show. */
+  silenceMs: number;
+  /** Whether it has no event that a step is about. */
+  routine: boolean;
+  scene: Scene;
+}
+
+/** Builds the beat that follows an event and a virtual time, in a run that is narrated after `from`. */
+export function beat(
+  run: Inputs,
+  request: { from: number; after: number; timeMs: number; show: Show },
+): Promise<Beat> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    return call<Beat>('beat', { ...request, language: pageLanguage() });
+  });
 }

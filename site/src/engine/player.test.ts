@@ -10,6 +10,7 @@ class FakeDisplay implements Display {
   run = [];
   speed = 1;
   playing = false;
+  progress = 0;
   calls: string[] = [];
   private resolve = (_finished: boolean): void => {};
 
@@ -139,4 +140,27 @@ test('the step follows the event cursor within its run', () => {
 test('reading time has a minimum and is longer per Chinese character', () => {
   assert.equal(readingTimeMs('OK'), 1500);
   assert.equal(readingTimeMs(`ISR${'副本'.repeat(10)}`), 3135);
+});
+
+test('continuous playback reaches a step with its main event, and an event after its silence', async () => {
+  const main = (event: number): Partial<PlayerStep> => ({ main: { event, timeMs: 0 } });
+  const [player, display] = setUp(main(10), main(18), main(30));
+  const scene = { start: {} };
+  const beats = [
+    { scene, durationMs: 1, to: 15, timeMs: 1000, silenceMs: 0 },
+    { scene, durationMs: 1, to: 20, timeMs: 19_000, silenceMs: 18_000 },
+  ];
+  player.beats = async () => beats.shift();
+  const position = (): unknown[] => [player.index.value, player.cursor.value, player.timeMs.value];
+  player.play();
+  await settle();
+  assert.deepEqual(position(), [0, 15, 1000]);
+  display.finish();
+  await settle();
+  display.progress = 0.5;
+  assert.deepEqual([...position(), player.silenceShownMs], [0, 15, 1000, 9000]);
+  display.finish();
+  await settle();
+  assert.deepEqual([...position(), player.silenceShownMs], [1, 20, 19_000, 0]);
+  assert.equal(player.playing.value, false);
 });

@@ -2,7 +2,7 @@
 // It needs no DOM; features/player renders it.
 
 import { batch, computed, signal } from '@preact/signals-core';
-import type { Scene } from '../gen/diagram.ts';
+import type { Scene, Slot } from '../gen/diagram.ts';
 import type { Recording } from './recording.ts';
 
 /** A step written by a lesson's author or narrated by the simulator. */
@@ -27,7 +27,13 @@ export interface PlayerStep {
   label?: string;
   /** Replaces "Next" once the step's animation has ended. */
   nextLabel?: string;
-  /** Sets the step apart on the scrubber. */
+  /** The step's part of the timeline. Without one, the timeline only marks the step. */
+  slot?: Slot | undefined;
+  /** The event that the title refers to, and its virtual time. A step without one is not logged. */
+  main?: { event: number; timeMs: number } | undefined;
+  /** Whether it is one of many reactions, of which continuous playback gives only the title. */
+  minor?: boolean;
+  /** Sets the step apart on the timeline. */
   marker?: 'optional';
   /** Reports whether automatic playback should stop here, as it does at an open question. */
   waitsForReader?: () => boolean;
@@ -40,12 +46,32 @@ export interface Display {
   run: readonly Scene[];
   readonly playing: boolean;
   show(scene: Scene): void;
-  play(scene: Scene): Promise<boolean>;
+  /** How far the animation has got, from 0 to 1. */
+  readonly progress: number;
+  play(scene: Scene, durationMs?: number): Promise<boolean>;
   finish(): void;
 }
 
 export const views = ['cluster', 'details', 'code'] as const;
 export type View = (typeof views)[number];
+
+/** A short animation in continuous playback: a step, or part of the time between steps. */
+export interface Beat {
+  scene: Scene;
+  /** How long it takes to show at normal speed. */
+  durationMs: number;
+  /** The index of its last event, and the virtual time at its end. */
+  to: number;
+  timeMs: number;
+  /** The virtual time that passes before its first event. */
+  silenceMs: number;
+}
+
+/**
+ * Returns the beat that follows the player's position, or undefined to pause. It may take its time,
+ * and should give up once `wanted` returns false.
+ */
+export type BeatSource = (wanted: () => boolean) => Promise<Beat | undefined>;
 
 export const speeds = [0.5, 1, 1.5, 2, 4];
 
@@ -75,8 +101,13 @@ export class Player {
   private readonly selectedEvent = signal<number | undefined>(undefined);
   /** The index of the current trace event: the step's last, unless the reader chose another. */
   readonly cursor = computed(() => this.selectedEvent.value ?? this.step.value?.to ?? -1);
+  private readonly beatTimeMs = signal<number | undefined>(undefined);
+  /** The virtual time on the screen, if it is known. */
+  readonly timeMs = computed(() => this.beatTimeMs.value ?? this.step.value?.slot?.timeMs);
 
   display: Display | undefined;
+  /** If set, automatic playback is continuous: it shows beats, and does not wait for reading. */
+  beats: BeatSource | undefined;
   onError: ((error: unknown) => void) | undefined;
   /** Whether more steps may arrive. Automatic playback then waits at the end instead of stopping. */
   openEnded = false;
@@ -90,6 +121,8 @@ export class Player {
   private timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether automatic playback would have advanced by now if there were another step. */
   private overdue = false;
+  /** The beat that the display is animating, if any. */
+  private beat: Beat | undefined;
 
   /** Replaces the steps and shows the still frame of one of them. */
   load(steps: readonly PlayerStep[], index = 0): void {
@@ -106,6 +139,33 @@ export class Player {
       this.steps.value = steps;
       if (this.playing.value && this.overdue) this.advance();
     });
+  }
+
+  /** Takes the steps of a run that has grown. Those that it had before keep their identity. */
+  extend(steps: readonly PlayerStep[]): void {
+    const before = this.steps.value;
+    batch(() => {
+      this.steps.value = steps.map((step, i) => {
+        const old = before[i];
+        return old?.to === step.to && old.text === step.text ? Object.assign(old, step) : step;
+      });
+      this.index.value = Math.min(this.index.value, steps.length - 1);
+    });
+  }
+
+  /** Replaces the steps, and plays continuously from an event without showing a still frame first. */
+  playFrom(steps: readonly PlayerStep[], event: number, timeMs: number): void {
+    batch(() => {
+      this.steps.value = steps;
+      this.reach(event, timeMs);
+      this.playing.value = true;
+      void this.playBeats();
+    });
+  }
+
+  /** The virtual time that has visibly passed since the cursor, while no event happens. */
+  get silenceShownMs(): number {
+    return Math.floor((this.beat?.silenceMs ?? 0) * (this.display?.progress ?? 0));
   }
 
   /** Shows the still frame of a step. */
@@ -140,7 +200,9 @@ export class Player {
   /** Starts automatic playback. At the end, it starts over, unless more steps may arrive. */
   play(): void {
     this.playing.value = true;
-    if (this.display?.playing) this.display.speed = this.speed.value;
+    if (this.beats) this.view.value = 'cluster';
+    if (this.display && this.phase.value === 'animating') this.display.speed = this.speed.value;
+    else if (this.beats) void this.playBeats();
     else if (this.atEnd.value && !this.openEnded) this.enter(0, true);
     else this.advance();
   }
@@ -164,7 +226,7 @@ export class Player {
   setSpeed(speed: number): void {
     this.speed.value = speed;
     if (this.display && this.display.speed > 0) this.display.speed = speed;
-    if (this.phase.value === 'still') this.scheduleAdvance();
+    if (this.phase.value === 'still' && !this.beats) this.scheduleAdvance();
   }
 
   /** Switches views. A step without a trace has only the cluster view. */
@@ -172,7 +234,9 @@ export class Player {
     const step = this.step.value;
     if (view === this.view.value || (view !== 'cluster' && step && !step.recording)) return;
     this.view.value = view;
-    this.goTo(this.index.value);
+    // Continuous playback may have gone on past the end of the step.
+    const isPast = this.beats && step && this.cursor.value > step.to;
+    this.goTo(this.index.value + (isPast ? 1 : 0));
   }
 
   /** Moves the cursor to an event of the current run, and to the step that covers it, if any. */
@@ -200,12 +264,63 @@ export class Player {
     batch(() => {
       this.index.value = Math.max(0, Math.min(index, this.steps.peek().length - 1));
       this.selectedEvent.value = undefined;
+      this.beatTimeMs.value = undefined;
       void this.draw(animate);
     });
   }
 
+  /** Moves the cursor to an event, and to the latest step that has happened by then. */
+  private reach(event: number, timeMs: number): void {
+    const index = this.steps.value.findLastIndex(({ main }) => main && main.event <= event);
+    batch(() => {
+      this.index.value = Math.max(0, index);
+      this.selectedEvent.value = event;
+      this.beatTimeMs.value = timeMs;
+    });
+  }
+
+  private async playBeats(): Promise<void> {
+    const generation = ++this.generation;
+    const wanted = (): boolean => generation === this.generation && this.playing.peek();
+    this.beat = undefined;
+    this.phase.value = 'still';
+    try {
+      while (wanted()) {
+        const beat = await this.beats?.(wanted);
+        if (!wanted()) return;
+        if (beat) await this.showBeat(beat, generation);
+        else this.pause();
+      }
+    } catch (error) {
+      if (generation !== this.generation) return;
+      this.pause();
+      this.onError?.(error);
+    }
+  }
+
+  private async showBeat(beat: Beat, generation: number): Promise<void> {
+    const display = this.display!;
+    display.speed = this.speed.peek();
+    const played = display.play(beat.scene, beat.durationMs);
+    // The events after a silence have not happened until it is over.
+    if (beat.silenceMs === 0 || !display.playing) this.reach(beat.to, beat.timeMs);
+    if (!display.playing) {
+      // With reduced motion, the still frame stays for as long as the animation would have taken.
+      await new Promise((resolve) => setTimeout(resolve, beat.durationMs / this.speed.peek()));
+      return;
+    }
+    this.beat = beat;
+    this.phase.value = 'animating';
+    await played;
+    if (generation !== this.generation) return;
+    this.beat = undefined;
+    this.phase.value = 'still';
+    this.reach(beat.to, beat.timeMs);
+  }
+
   private async draw(animate: boolean): Promise<void> {
     const generation = ++this.generation;
+    this.beat = undefined;
     const [step, display] = [this.step.peek(), this.display];
     if (display?.playing) display.finish();
     try {
@@ -262,6 +377,10 @@ export class Player {
   private scheduleAdvance(): void {
     clearTimeout(this.timer);
     if (!this.playing.peek()) return;
+    if (this.beats) {
+      void this.playBeats();
+      return;
+    }
     const step = this.step.value;
     if (!step || (this.atEnd.value && !this.openEnded) || step.waitsForReader?.()) {
       this.pause();

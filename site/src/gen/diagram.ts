@@ -426,7 +426,12 @@ export interface Step {
   /** `to` is the index of the step's last event. It equals From in a step that only describes a state. */
   to: number;
   /**
-   * `kind` is "state" for a description of the cluster before anything happens, "command" for a
+   * `mainEvent` is the index of the event that the title refers to. The step may extend past it, over
+   * routine events and idle time.
+   */
+  mainEvent: number;
+  /**
+   * `kind` is "state" for a description of the cluster when nothing is happening, "command" for a
    * script command or an outside client's action, "event" for the cluster's reaction and
    * "outcome" for a summary.
    */
@@ -436,4 +441,31 @@ export interface Step {
   text: string[];
   /** `show` selects what the step's diagram shows. */
   show: Show;
+}
+
+/** Slot is the part of the timeline that belongs to one step. A timeline is its slots side by side. */
+export interface Slot {
+  /** `timeMs` is the virtual time at the end of the step. */
+  timeMs: number;
+  /** `spans` has at least one member, in order. */
+  spans: Span[];
+}
+
+/** Span is a stretch of a run in which neither row of the timeline changes. */
+export interface Span {
+  /** `to` is the index of its last trace event. */
+  to: number;
+  /** `width` is relative to a step that takes no time, which is 100 wide. */
+  width: number;
+  /** `controller` says who is the controller. It is absent while there are no brokers. */
+  controller?: Status;
+  /** `writes` says what happens to writes. It is absent while there is nothing to write to, and in real time. */
+  writes?: Status;
+}
+
+/** Status is the state of one row. */
+export interface Status {
+  /** translated, such as "broker 0" or "waiting" */
+  text: string;
+  problem?: boolean;
 }

@@ -10,6 +10,7 @@ import {
 } from '../features/diagnosis/dialog.ts';
 import { diagnosisSlots } from '../features/diagnosis/findings.ts';
 import { playerLayout } from '../features/player/layout.ts';
+import { watchReader } from '../features/sandbox/clock.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menu-item.ts';
 import { openLink, rememberRun } from '../features/sandbox/open-link.ts';
@@ -36,6 +37,7 @@ async function openFragment(): Promise<void> {
 async function main(): Promise<void> {
   await startPage(layout);
   addToolShortcuts();
+  watchReader();
   setShareHandler(shareSession);
   addEventListener('hashchange', openFragment);
   onFileDrop(openFiles);

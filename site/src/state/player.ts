@@ -14,7 +14,10 @@ player.onError = showError;
 export const cursor = player.cursor;
 
 /** The current step's trace. In a lesson, reading this starts the download. */
-export const currentRecording = computed(() => player.step.value?.recording?.());
+export const currentRecording = computed(() =>
+  // When a run grows, the step stays the same but its trace does not.
+  player.steps.value[player.index.value]?.recording?.(),
+);
 
 /** The complete state of the cluster after event `at`. */
 export interface Snapshot {

@@ -3,6 +3,7 @@
 import { effect } from '@preact/signals-core';
 import { html, render } from 'lit-html';
 import { closeButton } from './controls.ts';
+import { openOverlays } from './overlays.ts';
 import type { Content } from './template.ts';
 
 export function closeDialog(): void {
@@ -34,7 +35,9 @@ export function openDialog(title: string, content: () => Content): void {
   dialog.addEventListener('close', () => {
     stopRendering();
     dialog.remove();
+    openOverlays.value--;
   });
   document.body.append(dialog);
   dialog.showModal();
+  openOverlays.value++;
 }

@@ -3,6 +3,7 @@
 import { effect } from '@preact/signals-core';
 import { html, render } from 'lit-html';
 import { closeButton } from './controls.ts';
+import { openOverlays } from './overlays.ts';
 import type { Content } from './template.ts';
 
 const margin = 8;
@@ -61,9 +62,11 @@ export function openPopover(anchor: Element, title: string, content: () => Conte
     stopRendering();
     observer.disconnect();
     popover.remove();
+    openOverlays.value--;
   });
   document.body.append(popover);
   popover.showPopover();
+  openOverlays.value++;
   place(popover, bounds);
   popover.focus();
 }

@@ -34,7 +34,7 @@ async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
     text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
     show: shown.shows[shown.selected],
   };
-  const steps = await stepsOf(root, { opening }, '');
+  const steps = await stepsOf(root, { opening });
   batch(() => {
     latest.value = shown;
     openSession({ opening, openScript }, entries, root, steps);

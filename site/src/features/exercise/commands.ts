@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
-import { commandLine, printedLines } from '../sandbox/command-line.ts';
+import { commandLine, printedLines, reply } from '../sandbox/command-line.ts';
 import { showOperationForm } from '../sandbox/operation-form.ts';
 import { focusCommandLine } from '../sandbox/prompt.ts';
 import { scheduler } from '../sandbox/scheduler.ts';
@@ -33,14 +33,15 @@ const lastOutput = computed(() => {
 });
 
 export function terminal(): TemplateResult {
+  const text = reply.value || lastOutput.value;
   const output = html`<pre
     class="command-output"
     role="log"
     tabindex="0"
     aria-label=${t('sandbox.output')}
   >
-${lastOutput.value}</pre>`;
-  return html`${lastOutput.value ? output : nothing}
+${text}</pre>`;
+  return html`${text ? output : nothing}
     <div class="exercise-terminal">
       ${commandLine.render()}
       <button class="box" data-action="operations" @click=${() => showOperationForm()}>

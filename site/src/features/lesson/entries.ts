@@ -10,6 +10,7 @@ import { lazy } from '../../state/lazy.ts';
 import { type LessonEntry, mainPathLength } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { plainText } from '../player/authored.ts';
+import { stepWidth } from '../player/timeline.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
 import { summaryBody } from './summary.ts';
@@ -19,7 +20,7 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
 }
 
 function stepEntry(step: Step, index: number): LessonEntry {
-  const { title, scene, run, from, to, question, action } = step;
+  const { title, scene, slot, run, from, to, question, action } = step;
   const markup = [step.html, question?.html, action?.html].join(' ');
   return {
     step,
@@ -30,6 +31,7 @@ function stepEntry(step: Step, index: number): LessonEntry {
     body: () => stepBody(step),
     nextLabel: action && t('lesson.doItForMe'),
     scene,
+    slot,
     run,
     from,
     to,
@@ -41,6 +43,7 @@ function stepEntry(step: Step, index: number): LessonEntry {
 /** The summary shows the cluster as the `pictured` step left it. */
 function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
   const { start, stages, description } = pictured.step.scene;
+  const { timeMs, spans } = pictured.step.slot;
   return {
     ...pictured,
     step: previous.step,
@@ -53,6 +56,7 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     text: plainText(lesson.summary.html),
     body: () => summaryBody(lesson),
     scene: { start: { ...(stages?.at(-1)?.frame ?? start), caption: undefined }, description },
+    slot: { timeMs, spans: [{ ...spans.at(-1)!, width: stepWidth }] },
     waitsForReader: () => true,
   };
 }

@@ -1,7 +1,7 @@
 // Directs the reader to each new step: scrolls to its start, keeps the keyboard focus on the page
 // and announces it to screen readers.
 
-import { effect } from '@preact/signals-core';
+import { effect, untracked } from '@preact/signals-core';
 import { player } from '../../state/player.ts';
 import { narrationHidden } from '../../state/presenter.ts';
 import { afterRender } from '../../ui/template.ts';
@@ -14,7 +14,10 @@ function announceStep(): (() => void) | undefined {
   const step = player.step.value;
   if (!step) return undefined;
   const narration = narrationHidden.value ? [] : [step.title, step.text];
-  const text = [positionLabel(player), ...narration].join('. ');
+  const inPassing = player.beats && player.playing.peek() && step.minor;
+  // Only a new step is announced, and not a change in the number of steps.
+  const position = untracked(() => positionLabel(player));
+  const text = inPassing ? step.title : [position, ...narration].join('. ');
   const timer = setTimeout(() => {
     document.getElementById('live')!.textContent = text;
   }, announceDelayMs);
@@ -31,7 +34,9 @@ export function followSteps(): void {
   afterRender.push(() => {
     if (shown === player.step.value) return;
     shown = player.step.value;
-    for (const area of document.querySelectorAll('.player, .narration-content')) area.scrollTop = 0;
+    // A log keeps its own place.
+    const areas = player.beats ? [] : document.querySelectorAll('.player, .narration-content');
+    for (const area of areas) area.scrollTop = 0;
     if (lastFocused && !lastFocused.isConnected) {
       document.getElementById('headline')?.focus({ preventScroll: true });
     }

@@ -1,15 +1,12 @@
-// The player's buttons and scrubber. Buttons use aria-disabled, because a disabled button would
+// The player's buttons. Buttons use aria-disabled, because a disabled button would
 // drop the keyboard focus when the reader reaches the first or last step.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { type Player, speeds } from '../../engine/player.ts';
 import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
-import { classNames, cssVars, inputValue } from '../../ui/template.ts';
-
-/** With more steps than this, the scrubber is one continuous bar. */
-const maxSegments = 40;
+import { inputValue } from '../../ui/template.ts';
 
 /** Returns the position in words, such as "Step 5 of 11". */
 export function positionLabel(player: Player): string {
@@ -17,9 +14,12 @@ export function positionLabel(player: Player): string {
   return player.step.value?.label ?? t('player.position', position);
 }
 
-/** Renders Back, Next and Replay. */
+/** Renders Back, Next and, unless a log offers the same for every step, Replay. */
 export function stepButtons(player: Player): TemplateResult {
   const nextLabel = player.phase.value === 'animating' ? undefined : player.step.value?.nextLabel;
+  const replay = html`<button class="box" data-action="replay" @click=${() => player.replay()}>
+    ${icon('replay')} ${t('player.replay')}
+  </button>`;
   return html`<button
       class="box"
       data-action="back"
@@ -29,21 +29,23 @@ export function stepButtons(player: Player): TemplateResult {
       ${t('player.back')}
     </button>
     <button
-      class="primary"
+      class=${player.beats ? 'box' : 'primary'}
       data-action="next"
       aria-disabled=${player.atEnd.value && player.phase.value !== 'animating'}
       @click=${() => player.next()}
     >
       ${nextLabel ?? t('player.next')} ${icon('arrow')}
     </button>
-    <button class="box" data-action="replay" @click=${() => player.replay()}>
-      ${icon('replay')} ${t('player.replay')}
-    </button>`;
+    ${player.beats ? nothing : replay}`;
 }
 
 export function playButton(player: Player): TemplateResult {
   const playing = player.playing.value;
-  return html`<button class="box" data-action="play" @click=${() => player.togglePlayback()}>
+  return html`<button
+    class=${player.beats ? 'primary' : 'box'}
+    data-action="play"
+    @click=${() => player.togglePlayback()}
+  >
     ${icon(playing ? 'pause' : 'run')} ${t(playing ? 'player.pause' : 'player.play')}
   </button>`;
 }
@@ -58,39 +60,4 @@ export function speedSelect(player: Player): TemplateResult {
   >
     ${speeds.map(option)}
   </select>`;
-}
-
-function scrubberTrack(player: Player): TemplateResult | TemplateResult[] {
-  const [steps, index] = [player.steps.value, player.index.value];
-  if (steps.length > maxSegments) {
-    return html`<i class="reached" ${cssVars({ '--span': index + 1 })}></i>
-      <i ${cssVars({ '--span': steps.length - index - 1 })}></i>`;
-  }
-  return steps.map(({ marker }, i) => {
-    const classes = { reached: i <= index, current: i === index, optional: marker === 'optional' };
-    return html`<i class=${classNames(classes)}></i>`;
-  });
-}
-
-/** Renders one segment per step, under a transparent native slider that handles all input. */
-export function scrubber(player: Player): TemplateResult {
-  const count = Math.max(1, player.steps.value.length);
-  const showTitle = (e: PointerEvent): void => {
-    const slider = e.currentTarget as HTMLElement;
-    const index = Math.floor((e.offsetX / slider.clientWidth) * count);
-    slider.title = player.steps.value[index]?.title ?? '';
-  };
-  return html`<div class="step-scrubber" ${cssVars({ '--count': count })}>
-    ${scrubberTrack(player)}
-    <input
-      type="range"
-      min="1"
-      max=${count}
-      .value=${live(String(player.index.value + 1))}
-      aria-label=${t('player.steps')}
-      aria-valuetext="${positionLabel(player)}: ${player.step.value?.title}"
-      @input=${(e: Event) => player.goTo(Number(inputValue(e)) - 1)}
-      @pointermove=${showTitle}
-    />
-  </div>`;
 }

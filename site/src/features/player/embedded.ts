@@ -4,18 +4,20 @@
 import { effect } from '@preact/signals-core';
 import { html, render, type TemplateResult } from 'lit-html';
 import { Player, type PlayerStep } from '../../engine/player.ts';
-import type { Scene } from '../../gen/diagram.ts';
+import type { Scene, Slot } from '../../gen/diagram.ts';
 import { fetchJSON } from '../../lib/fetch.ts';
 import { addCatalog, type Catalog, t } from '../../lib/i18n.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { authoredText, plainText } from './authored.ts';
-import { positionLabel, scrubber, stepButtons } from './controls.ts';
+import { positionLabel, stepButtons } from './controls.ts';
+import { timeline } from './timeline.ts';
 
 /** A step that site/generator has rendered. */
 interface PrebuiltStep {
   title: string;
   html: string;
   scene: Scene;
+  slot?: Slot;
 }
 
 /** A player, and the URL of the steps that it was last asked to show. */
@@ -27,9 +29,9 @@ interface Embedding {
 
 const embeddings = new WeakMap<HTMLElement, Embedding>();
 
-function toPlayerStep({ title, html: markup, scene }: PrebuiltStep): PlayerStep {
+function toPlayerStep({ title, html: markup, scene, slot }: PrebuiltStep): PlayerStep {
   const body = (): TemplateResult => authoredText(markup);
-  return { title, text: plainText(markup), body, scene, from: -1, to: -1 };
+  return { title, text: plainText(markup), body, scene, slot, from: -1, to: -1 };
 }
 
 function handleArrowKey(player: Player, e: KeyboardEvent): void {
@@ -46,7 +48,7 @@ function layout(player: Player, diagram: Diagram): TemplateResult {
     @keydown=${(e: KeyboardEvent) => handleArrowKey(player, e)}
   >
     <div class="player-controls" role="group" aria-label=${t('player.controls')}>
-      ${stepButtons(player)} ${scrubber(player)}
+      ${stepButtons(player)} ${timeline(player)}
     </div>
     <div class="player-stage">${diagram.element}</div>
     <div class="narration-content" aria-live="polite">

@@ -18,7 +18,8 @@ import { afterRender, type Content } from '../../ui/template.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { presenterMenu, presenterOverlay } from '../presenter/mode.ts';
 import { shareButton } from '../share/action.ts';
-import { playButton, positionLabel, scrubber, speedSelect, stepButtons } from './controls.ts';
+import { playButton, positionLabel, speedSelect, stepButtons } from './controls.ts';
+import { timeline } from './timeline.ts';
 
 export interface PlayerSlots {
   /** The page's name in the header. */
@@ -32,6 +33,8 @@ export interface PlayerSlots {
   /** Content before and after the step in the narration column. */
   above?: Content;
   below?: Content;
+  /** Replaces the step in the narration column. It must have an element with the ID "headline". */
+  narration?: Content;
   /** Content at the bottom of the narration column that stays in view. */
   pinned?: Content;
   /** Replaces the narration column. The step becomes a caption below the diagram. */
@@ -143,8 +146,8 @@ function actions(slots: PlayerSlots): Content {
 function narration(slots: PlayerSlots): TemplateResult {
   return html`<div class="narration">
     <section class="narration-content" tabindex="0" aria-label=${t('player.narration')}>
-      ${slots.above} ${stepNarration(slots)} ${slots.below}
-      ${isStacked() ? actions(slots) : nothing}
+      ${slots.above} ${(!narrationHidden.value && slots.narration) || stepNarration(slots)}
+      ${slots.below} ${isStacked() ? actions(slots) : nothing}
     </section>
     ${isFilled(slots.pinned) ? html`<div class="narration-pinned">${slots.pinned}</div>` : nothing}
   </div>`;
@@ -164,7 +167,7 @@ function footer(slots: PlayerSlots): TemplateResult {
     ?inert=${!player.step.value}
   >
     ${stepButtons(player)} ${playButton(player)} ${isPhone() ? nothing : speedSelect(player)}
-    ${scrubber(player)} ${isStacked() ? nothing : actions(slots)}
+    ${timeline(player)} ${isStacked() ? nothing : actions(slots)}
   </nav>`;
 }
 

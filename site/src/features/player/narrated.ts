@@ -1,6 +1,7 @@
 // Turns the simulator's automatic narration into steps for the player.
 
 import { html, type TemplateResult } from 'lit-html';
+import type { NarratedStep } from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Scene, Step } from '../../gen/diagram.ts';
@@ -36,15 +37,19 @@ export function narratedText(
 
 /** `fetchScene` is called when a step is first shown. */
 export function narratedSteps(
-  steps: readonly Step[],
+  steps: readonly NarratedStep[],
   recording: () => Recording | undefined,
   fetchScene: (step: Step) => Promise<Scene>,
 ): PlayerStep[] {
-  return steps.map((step) => ({
+  return steps.map((step, i) => ({
     ...narratedText(step.title, step.text),
     scene: () => fetchScene(step),
     from: step.from,
     to: step.to,
+    slot: step.slot,
+    main:
+      step.kind === 'state' && i > 0 ? undefined : { event: step.mainEvent, timeMs: step.timeMs },
+    minor: step.kind === 'event',
     recording,
   }));
 }

@@ -5,7 +5,7 @@ import { type Signal, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
 import { showError } from '../../state/notice.ts';
 import type { HistoryEntry } from './history.ts';
-import { currentEntry, insertionPoint, session, working } from './session.ts';
+import { currentEntry, insertionPoint, queueBusy, session } from './session.ts';
 
 interface Query {
   entry: HistoryEntry;
@@ -20,7 +20,7 @@ export function availableActions(): engine.AvailableActions | undefined {
   const [entry, at] = [currentEntry.value, insertionPoint.value];
   if (latest && latest.entry === entry && latest.at === at) return latest.result.value;
   // Waiting for the simulator skips the steps that the reader only passes through.
-  if (!entry || working.value || engine.busy.value) return undefined;
+  if (!entry || queueBusy.value || engine.busy.value) return undefined;
   const result: Query['result'] = signal(undefined);
   latest = { entry, at, result };
   engine.availableActions(entry.inputs, at, { syntax: true }).then((actions) => {

@@ -4,15 +4,19 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { inputValue } from '../../ui/template.ts';
-import { type HistoryEntry, lastEvent } from './history.ts';
+import { commandEntry, type HistoryEntry, isClockEntry, lastEvent } from './history.ts';
 import { currentEntry, historyEntries, showEntry } from './session.ts';
 
 function label(entry: HistoryEntry): string {
   return entry.name || entry.script.replaceAll('\n', '; ') || t('sandbox.start');
 }
 
+function selected(): HistoryEntry | undefined {
+  return currentEntry.value && commandEntry(currentEntry.value);
+}
+
 function item(entry: HistoryEntry, i: number, entries: HistoryEntry[]): TemplateResult {
-  const { parent } = entry;
+  const parent = entry.parent && commandEntry(entry.parent);
   const startsBranch =
     i > 1 && parent && (parent !== entries[i - 1] || entry.base < lastEvent(parent));
   const choose = (): void => {
@@ -21,29 +25,25 @@ function item(entry: HistoryEntry, i: number, entries: HistoryEntry[]): Template
   };
   return html`<li>
     ${startsBranch ? html`<h3>${t('sandbox.branchFrom', { name: label(parent) })}</h3>` : nothing}
-    <button class="menu-item" aria-current=${entry === currentEntry.value} @click=${choose}>
+    <button class="menu-item" aria-current=${entry === selected()} @click=${choose}>
       ${label(entry)}
     </button>
   </li>`;
 }
 
 function rename(e: Event): void {
-  if (currentEntry.value) currentEntry.value.name = inputValue(e).trim();
+  const entry = selected();
+  if (entry) entry.name = inputValue(e).trim();
   historyEntries.value = [...historyEntries.value];
 }
 
 function branchList(): TemplateResult {
   return html`<ol class="branch-list">
-      ${historyEntries.value.map(item)}
+      ${historyEntries.value.filter((entry) => !isClockEntry(entry)).map(item)}
     </ol>
     <label class="form-field">
       ${t('sandbox.name')}
-      <input
-        maxlength="40"
-        autocomplete="off"
-        .value=${currentEntry.value?.name ?? ''}
-        @change=${rename}
-      />
+      <input maxlength="40" autocomplete="off" .value=${selected()?.name ?? ''} @change=${rename} />
     </label>`;
 }
 

@@ -1,14 +1,15 @@
 // Opens the sandbox on a cluster: a preset from site/generator/sandbox.go, or one that the reader made.
 
 import * as engine from '../../engine/client.ts';
-import type { Scene, Show } from '../../gen/diagram.ts';
+import type { Scene, Show, Slot } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
 import { player } from '../../state/player.ts';
 import type { LinkedRun } from '../share/run-link.ts';
+import { nextBeat, startClock } from './clock.ts';
 import { deserialize, lastEvent, rootEntry } from './history.ts';
 import { enqueue, openImmediately, openSession } from './session.ts';
-import { type Opening, stepsOf } from './steps.ts';
+import { type Opening, type Suggestion, stepsOf } from './steps.ts';
 
 export interface Preset {
   id: string;
@@ -19,13 +20,14 @@ export interface Preset {
   repeat?: { line: string; times: number };
   script: string;
   show?: Show;
-  try?: Opening['suggestion'];
+  try?: Suggestion;
+  topics?: Suggestion[];
 }
 
 interface SandboxData {
   presets: Preset[];
   /** The end of the first preset. */
-  opening: { at: number; scene: Scene; menu: engine.Menu };
+  opening: { at: number; scene: Scene; slot: Slot; menu: engine.Menu };
 }
 
 const data = pageData<SandboxData>();
@@ -36,20 +38,22 @@ function inputsOf({ setup, repeat, script }: Preset): engine.Inputs {
   return { setup: setup + repeated, script, seed: 1 };
 }
 
-function openingOf({ title, about, show, try: suggestion }: Preset, at: number): Opening {
+function openingOf({ title, about, show, try: suggestion, topics }: Preset, at: number): Opening {
   return {
     at,
     show,
     suggestion,
+    topics,
     label: t('sandbox.title'),
     title,
-    text: [about, t('sandbox.invitation')],
+    text: topics ? [about] : [about, t('sandbox.invitation')],
   };
 }
 
 export function openDefaultCluster(): void {
   const opening = { ...openingOf(presets[0]!, data.opening.at), ...data.opening };
-  openImmediately(inputsOf(presets[0]!), { opening, openScript });
+  openImmediately(inputsOf(presets[0]!), { opening, openScript, beats: nextBeat });
+  startClock();
 }
 
 /** Replays a run and its history. If a command fails, it shows the earlier ones and throws. */
@@ -59,18 +63,23 @@ export async function loadRun({ run, history = [], current = 0 }: LinkedRun): Pr
   const preset = presets.find(
     (preset) => preset.script === run.script && inputsOf(preset).setup === run.setup,
   );
-  const opened = { opening: preset && openingOf(preset, lastEvent(root)), openScript };
+  const opened = {
+    opening: preset && openingOf(preset, lastEvent(root)),
+    openScript,
+    beats: nextBeat,
+  };
   const shown = entries[current] ?? entries.at(-1)!;
-  openSession(opened, entries, shown, await stepsOf(shown, opened, ''));
+  openSession(opened, entries, shown, await stepsOf(shown, opened));
   if (error) throw new Error(error);
 }
 
-/** Replaces the simulation, and plays its script if it has one. */
+/** Replaces the simulation, and plays it from the start. */
 export function openCluster(run: engine.Inputs): Promise<boolean> {
   return enqueue(async () => {
     await loadRun({ run });
     history.replaceState(null, '', location.pathname + location.search);
-    if (player.steps.value.length > 1) player.play();
+    player.goTo(0);
+    startClock();
   });
 }
 

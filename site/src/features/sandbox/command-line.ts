@@ -1,35 +1,83 @@
 // Connects the command line to the simulator: running commands, completing them, and their output.
 
-import { computed } from '@preact/signals-core';
+import { computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
 import { isEvent } from '../../engine/event.ts';
 import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatTags } from '../../lib/format.ts';
+import { t } from '../../lib/i18n.ts';
+import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
+import { commandEntry, lastEvent } from './history.ts';
 import { Prompt, promptOutput } from './prompt.ts';
-import { parseCommands, scriptLines } from './script.ts';
+import { parseCommands, scriptLines, startsWithWords } from './script.ts';
 import {
   autoRun,
   currentEntry,
+  enqueue,
+  enqueueInBackground,
   insertionPoint,
+  isOffered,
   latestEntries,
   runCommands,
   session,
 } from './session.ts';
 
-async function complete(prefix: string): Promise<string[]> {
+/** The prompt's own reply to the latest input: help, or an error. */
+export const reply = signal('');
+latestEntries.subscribe(() => {
+  reply.value = '';
+});
+
+/** Asks about the end of the run unless it is paused, because any other moment takes a replay. */
+async function ask(options: {
+  prefix?: string;
+  syntax?: boolean;
+}): Promise<Partial<engine.AvailableActions>> {
   const entry = currentEntry.value;
-  if (!entry) return [];
-  const actions = await engine.availableActions(entry.inputs, insertionPoint.value, { prefix });
-  return actions.completions ?? [];
+  if (!entry) return {};
+  const at = player.playing.value ? lastEvent(entry) : insertionPoint.value;
+  return engine.availableActions(entry.inputs, at, options);
+}
+
+async function complete(prefix: string): Promise<string[]> {
+  return (await enqueueInBackground(() => ask({ prefix }))).completions ?? [];
+}
+
+/** Returns examples or, given the first words of commands or "all", their syntax. */
+async function help(words: string): Promise<string> {
+  // The examples need not be allowed in an exercise.
+  if (words === '' && !session.value?.allowed) return t('sandbox.help');
+  const { syntax = [] } = await ask({ syntax: true });
+  const lines = syntax
+    .filter(({ name }) => ['', 'all'].includes(words) || name.startsWith(words))
+    .filter(({ name }) => isOffered(name))
+    .map(({ usage, summary }) => `${usage}\n    ${summary}`);
+  return lines.join('\n') || t('sandbox.helpUnknown', { words });
 }
 
 async function run(script: string): Promise<boolean> {
-  const before = currentEntry.value;
-  const openScript = scriptLines(script)[0]?.startsWith('cluster ') && session.value?.openScript;
-  if (openScript) await openScript(script);
-  else await runCommands(parseCommands(script, autoRun.value));
-  return currentEntry.value !== before;
+  const [first = ''] = scriptLines(script);
+  if (startsWithWords(first, 'help')) {
+    latestEntries.value = [];
+    return enqueue(async () => {
+      reply.value = await help(first.slice('help'.length).trim());
+    });
+  }
+  reply.value = '';
+  const current = (): unknown => currentEntry.value && commandEntry(currentEntry.value);
+  const before = current();
+  const openScript = first.startsWith('cluster ') && session.value?.openScript;
+  const succeeded = await (openScript
+    ? openScript(script)
+    : runCommands(parseCommands(script, autoRun.value)));
+  if (!succeeded && session.value?.beats) {
+    // A terminal prints its errors. The position in the run's script would mean nothing here.
+    reply.value = `${notice.value.replace(/^script:[\d:]+ /, '')}\n${t('sandbox.helpHint')}`;
+    notice.value = '';
+  }
+  return current() !== before;
 }
 
 export const commandLine = new Prompt({ run, complete });
@@ -46,18 +94,20 @@ export function printedLines(event: TraceEvent, script: string): string[] {
   return event.args.client === 'admin' && event.args.code !== 'OK' ? [describeEvent(event)] : [];
 }
 
+/** The output up to the moment on the screen, which is where the next command will run. */
 const output = computed(() => {
-  const recording = currentEntry.value?.recording.value;
-  if (!recording || latestEntries.value.at(-1) !== currentEntry.value) return '';
+  const entry = currentEntry.value;
+  const recording = entry?.recording.value;
+  if (!entry || !recording || latestEntries.value.at(-1) !== commandEntry(entry)) return '';
   return latestEntries.value
     .flatMap(({ from, eventCount, script }) =>
       recording.trace.events
-        .slice(from, eventCount)
+        .slice(from, Math.min(eventCount, insertionPoint.value + 1))
         .flatMap((event) => printedLines(event, script)),
     )
     .join('\n');
 });
 
 export function commandOutput(): Content {
-  return promptOutput(output.value);
+  return promptOutput([output.value, reply.value].filter(Boolean).join('\n'));
 }

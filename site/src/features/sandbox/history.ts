@@ -6,9 +6,12 @@ import * as engine from '../../engine/client.ts';
 import { Recording } from '../../engine/recording.ts';
 import { errorMessage } from '../../state/notice.ts';
 import type { SerializedEntry } from '../share/run-link.ts';
-import { type Command, scriptLines } from './script.ts';
+import { type Command, scriptLines, tick, untilIdle, withTick } from './script.ts';
 
-/** A command and the run up to its end. The root entry is the cluster that the reader was given. */
+/**
+ * A command and the run up to its end. The root entry is the cluster that the reader was given. A
+ * clock entry has no command, only a follow-up with the time that the running clock has added.
+ */
 export interface HistoryEntry extends Command {
   /** The name given by the reader, if any. */
   name: string;
@@ -24,6 +27,8 @@ export interface HistoryEntry extends Command {
   /** The index of the entry's first event. */
   from: number;
   failure: string;
+  /** Whether nothing more will happen without a command or a periodic timer. */
+  idle: boolean;
 }
 
 /** A history that was rebuilt up to the first command that failed, if any. */
@@ -33,7 +38,7 @@ export interface Replay {
 }
 
 export function rootEntry(run: Omit<engine.RunResult, 'from'>): HistoryEntry {
-  const { inputs, eventCount, failure = '' } = run;
+  const { inputs, eventCount, idle, failure = '' } = run;
   const recording = signal<Recording | undefined>(new Recording(run.trace, true));
   return {
     script: '',
@@ -45,6 +50,7 @@ export function rootEntry(run: Omit<engine.RunResult, 'from'>): HistoryEntry {
     base: -1,
     from: 0,
     failure,
+    idle,
   };
 }
 
@@ -93,9 +99,34 @@ export async function extend(
     entry.inputs = result.inputs;
     entry.eventCount = result.eventCount;
     entry.failure = result.failure ?? '';
+    entry.idle = result.idle;
     if (entry.failure) break;
   }
   return entry;
+}
+
+export function isClockEntry(entry: HistoryEntry): boolean {
+  return entry.parent !== undefined && entry.script === '';
+}
+
+/** Returns the entry itself or, for a clock entry, the command or root that it follows. */
+export function commandEntry(entry: HistoryEntry): HistoryEntry {
+  return isClockEntry(entry) ? commandEntry(entry.parent!) : entry;
+}
+
+/**
+ * Lets a second pass, and then plays out whatever has begun in it. With `merge`, the result takes the
+ * place of `entry`, which must be a clock entry, instead of becoming its child.
+ */
+export async function advanceClock(entry: HistoryEntry, merge: boolean): Promise<HistoryEntry> {
+  const run = (from: HistoryEntry, followUp: string): Promise<HistoryEntry> =>
+    extend(from, lastEvent(from), { script: '', followUp });
+  const ticked = await run(entry, tick);
+  const end = ticked.idle || ticked.failure ? ticked : await run(ticked, untilIdle);
+  await loadRecording(end);
+  const { inputs, eventCount, recording, failure, idle } = end;
+  const followUp = withTick(merge ? entry.followUp : '') + (end === ticked ? '' : `\n${untilIdle}`);
+  return { ...(merge ? entry : ticked), inputs, eventCount, recording, failure, idle, followUp };
 }
 
 export function serialize(entries: readonly HistoryEntry[]): SerializedEntry[] {

@@ -1,5 +1,5 @@
-// The popovers that open when the reader clicks a broker, a message or a value in the diagram. The
-// simulator decides which operations apply.
+// The popovers that open when the reader clicks a broker, a producer, a message or a value in the
+// diagram. The simulator decides which operations apply.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -36,6 +36,12 @@ function operationItems(operations: engine.Operation[], base?: number): Template
 function brokerItems(id: string): Content {
   const menu = brokerMenu();
   return menu ? operationItems(menu.operations.filter(({ broker }) => broker === id)) : loading();
+}
+
+function producerItems(name: string): Content {
+  const menu = brokerMenu();
+  if (!menu) return loading();
+  return operationItems(menu.operations.filter(({ producer }) => producer === name));
 }
 
 function nodeMenu(node: Node): Content {
@@ -115,15 +121,18 @@ function itemMenu({ id, value, note, path }: Item): () => Content {
       }`;
 }
 
-/** Stops playback first, so that the menu applies to the step that the reader is looking at. */
+/** Stops playback, so that the menu applies to what the reader is looking at. A clock only waits. */
 export function openMenu(selection: Selection, anchor: SVGElement): void {
-  player.pause();
+  if (!player.beats) player.pause();
   if (selection.kind === 'node') {
     openPopover(anchor, selection.node.title, () => nodeMenu(selection.node));
   } else if (selection.kind === 'message') {
     openPopover(anchor, selection.message.text, messageMenu(selection.message));
-  } else if (selection.kind === 'item') {
+  } else if (selection.kind === 'producer') {
+    const { id, title } = selection.producer;
+    openPopover(anchor, title, () => producerItems(id.slice('producer:'.length)));
+  } else {
     openPopover(anchor, selection.item.label, itemMenu(selection.item));
   }
-  player.display?.finish();
+  if (player.silenceShownMs === 0) player.display?.finish();
 }

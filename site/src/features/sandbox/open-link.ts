@@ -4,10 +4,15 @@ import { effect } from '@preact/signals-core';
 import { currentFragment, rememberFragment, replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
 import { decodeRunLink, isOutdatedLink } from '../share/run-link.ts';
 import { loadRun, openDefaultCluster } from './clusters.ts';
-import { currentEntry, enqueue, session, working } from './session.ts';
+import { commandEntry, isClockEntry } from './history.ts';
+import { currentEntry, enqueue, historyEntries, session, working } from './session.ts';
 import { finalHash, historyFragment } from './share.ts';
+
+/** Browsers limit how often a page may change its history entry. */
+const clockSaveMs = 900;
 
 async function replayLink(params: URLSearchParams): Promise<void> {
   if (isOutdatedLink(params)) {
@@ -32,11 +37,15 @@ export async function openLink(): Promise<void> {
 
 /** Keeps the reader's work across a reload, the browser's Back button and a change of language. */
 export function rememberRun(): void {
+  let savedAt = 0;
   effect(() => {
     const entry = currentEntry.value;
-    if (!entry || working.value) return;
+    if (!entry?.recording.value || working.value) return;
+    if (isClockEntry(entry) && player.playing.value && Date.now() - savedAt < clockSaveMs) return;
+    savedAt = Date.now();
     // The default cluster opens faster without a replay, and a ZooKeeper dump may be confidential.
-    const isUntouched = !entry.parent && session.value?.opening?.scene;
+    const isUntouched =
+      historyEntries.value.every((e) => !commandEntry(e).parent) && session.value?.opening?.scene;
     if (isUntouched || entry.inputs.tree) {
       rememberFragment(undefined);
       return;

@@ -9,8 +9,8 @@ import { notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { availableActions } from './available.ts';
-import { parseCommands, startsWithWords } from './script.ts';
-import { autoRun, isAllowed, runCommands, session, working } from './session.ts';
+import { parseCommands } from './script.ts';
+import { autoRun, isOffered, runCommands, working } from './session.ts';
 
 const maxSuggestions = 200;
 
@@ -21,7 +21,9 @@ const examples: Record<string, string[]> = {
   reassign: ['orders-0', '[2,1]'],
   'elect preferred': ['*'],
   'config set': ['topics/orders', 'retention.ms=60000'],
+  produce: ['orders-1', '5'],
   clock: ['16m'],
+  skew: ['1', '20m'],
   hold: ['0'],
   'zk delete': ['/controller'],
 };
@@ -32,9 +34,8 @@ const unlisted = ['start', 'run', 'wait', 'zkCli', 'cluster'];
 const chosenName = signal('');
 const typedValues = signal<string[] | undefined>(undefined);
 
-function isOffered({ name }: CommandSyntax): boolean {
-  const partlyAllowed = session.value?.allowed?.some((prefix) => startsWithWords(prefix, name));
-  return !unlisted.includes(name) && (partlyAllowed || isAllowed(name));
+function isListed({ name }: CommandSyntax): boolean {
+  return !unlisted.includes(name) && isOffered(name);
 }
 
 function messageKey({ name }: CommandSyntax): string {
@@ -106,7 +107,7 @@ function fields(syntax: CommandSyntax, values: string[]): TemplateResult {
 }
 
 function form(): TemplateResult {
-  const commands = availableActions()?.syntax?.filter(isOffered) ?? [];
+  const commands = availableActions()?.syntax?.filter(isListed) ?? [];
   const syntax = commands.find(({ name }) => name === chosenName.value) ?? commands[0];
   if (!syntax) return html`<p>${t('shell.loading')}</p>`;
   const values = typedValues.value ?? examples[syntax.name] ?? [];

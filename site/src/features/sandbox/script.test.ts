@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseCommands, scriptLines } from './script.ts';
+import { parseCommands, scriptLines, withTick } from './script.ts';
 
 function followUps(text: string, autoRun: boolean): string[] {
   return parseCommands(text, autoRun).map((command) => command.followUp);
@@ -39,4 +39,11 @@ test('each command plays out unless the script paces itself', () => {
   const race = 'start 0\nstart 1\nuntil idle\nhold 0';
   assert.deepEqual(followUps(race, true), ['', 'until idle', 'until idle']);
   assert.deepEqual(followUps(race, false), ['', 'until idle', '']);
+});
+
+test('the seconds of the running clock merge into one line', () => {
+  assert.equal(withTick(''), 'play 1s');
+  assert.equal(withTick('play 59s'), 'play 60s');
+  assert.equal(withTick('play 2s\nuntil idle'), 'play 2s\nuntil idle\nplay 1s');
+  assert.equal(withTick('play 2s\nuntil idle\nplay 1s'), 'play 2s\nuntil idle\nplay 2s');
 });

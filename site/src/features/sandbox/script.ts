@@ -7,6 +7,8 @@ export interface Command {
 }
 
 export const untilIdle = 'until idle';
+/** The line with which the running clock advances the simulation. */
+export const tick = 'play 1s';
 
 /** Matches the commands that have shell syntax, which are the only ones that can span lines. */
 const shellCommand =
@@ -77,7 +79,7 @@ export function scriptLines(text: string): string[] {
 }
 
 function controlsTime(line: string): boolean {
-  return /^(until|run|expect|never|clock|wait)\b/.test(line);
+  return /^(until|run|expect|never|clock|wait|play)\b/.test(line);
 }
 
 /**
@@ -96,6 +98,13 @@ export function parseCommands(text: string, autoRun: boolean): Command[] {
     if (written) i++;
   }
   return commands;
+}
+
+/** Adds a second of the running clock to a script, in its last line if that is the clock's too. */
+export function withTick(script: string): string {
+  const [line, seconds] = /(?<=^|\n)play (\d+)s$/.exec(script) ?? [];
+  if (line) return `${script.slice(0, -line.length)}play ${Number(seconds) + 1}s`;
+  return `${script}\n${tick}`.trim();
 }
 
 /** Reports whether a line starts with whole words: "hold 1" starts "hold 1.api" but not "hold 10". */

@@ -4,10 +4,12 @@
 
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
-import type { PlayerStep } from '../../engine/player.ts';
+import type { BeatSource, PlayerStep } from '../../engine/player.ts';
+import type { Show } from '../../gen/diagram.ts';
 import { notice, showError } from '../../state/notice.ts';
 import { cursor, player } from '../../state/player.ts';
 import {
+  commandEntry,
   entryAt,
   extend,
   type HistoryEntry,
@@ -25,6 +27,8 @@ export interface Session extends StepOptions {
   run?: (commands: Command[]) => Promise<void>;
   /** Runs a script that defines its own cluster, if the page permits that. */
   openScript?: (script: string) => Promise<unknown>;
+  /** Makes the clock run (see clock.ts), and replaces the narration with a log. */
+  beats?: BeatSource;
 }
 
 export const session = signal<Session | undefined>(undefined);
@@ -32,6 +36,15 @@ export const historyEntries = signal<HistoryEntry[]>([]);
 export const currentEntry = signal<HistoryEntry | undefined>(undefined);
 export const undoneEntries = signal<HistoryEntry[]>([]);
 export const followedPartition = signal('');
+/** Panels that stay in view, and what makes room for them. */
+export const pinnedShow = signal<Show | undefined>(undefined);
+
+/** What the reader has chosen to see in every diagram, if anything. */
+export const showOverrides = computed<Show | undefined>(() => {
+  const partition = followedPartition.value;
+  if (!partition) return pinnedShow.value;
+  return { ...pinnedShow.value, partitions: [partition], writes: [partition] };
+});
 
 /** The entries that the reader's latest input added. A pasted script adds several. */
 export const latestEntries = signal<HistoryEntry[]>([]);
@@ -42,24 +55,41 @@ export const autoRun = signal(true);
 /** The script that is waiting for the simulator, if any. */
 export const pendingScript = signal('');
 
-/**
- * The event after which the next command runs. During playback that is the end of the run, because
- * the outcome of a command must not depend on how fast the reader types.
- */
-export const insertionPoint = computed(() =>
-  (player.playing.value || session.value?.run) && currentEntry.value
-    ? lastEvent(currentEntry.value)
-    : cursor.value,
-);
+/** The end of the latest command's first step, until continuous playback has begun to show it. */
+export const unshownCommand = signal<number | undefined>(undefined);
 
-const queueLength = signal(0);
-export const working = computed(() => queueLength.value > 0);
+/**
+ * The event after which the next command runs: the moment on the screen. Playback that waits for the
+ * reader to read is far behind the simulation, so there it is the end of the run instead.
+ */
+export const insertionPoint = computed(() => {
+  const [entry, playing] = [currentEntry.value, player.playing.value];
+  if (session.value?.beats) return (playing ? unshownCommand.value : undefined) ?? cursor.value;
+  return (playing || session.value?.run) && entry ? lastEvent(entry) : cursor.value;
+});
+
+const [queueLength, inputsQueued] = [signal(0), signal(0)];
+/** Whether any task is queued, which may change the current entry. */
+export const queueBusy = computed(() => queueLength.value > 0);
+/** Whether the reader is waiting for one. */
+export const working = computed(() => inputsQueued.value > 0);
 let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs a task that the reader has not asked for after all earlier ones. */
+export function enqueueInBackground<T>(task: () => Promise<T>): Promise<T> {
+  queueLength.value++;
+  const result = queue
+    .then(engine.ready)
+    .then(task)
+    .finally(() => queueLength.value--);
+  queue = result.catch(() => undefined);
+  return result;
+}
 
 /** Runs a task after all earlier ones. Resolves to false, and shows the error, if it throws. */
 export function enqueue(task: () => Promise<unknown>): Promise<boolean> {
-  queueLength.value++;
-  const done = queue.then(engine.ready).then(async () => {
+  inputsQueued.value++;
+  return enqueueInBackground(async () => {
     try {
       await task();
       return true;
@@ -67,11 +97,9 @@ export function enqueue(task: () => Promise<unknown>): Promise<boolean> {
       showError(error);
       return false;
     } finally {
-      queueLength.value--;
+      inputsQueued.value--;
     }
   });
-  queue = done;
-  return done;
 }
 
 /** Queues a task that is dropped if the reader has left the session by its turn. */
@@ -92,6 +120,9 @@ export function closeSession(): void {
     historyEntries.value = [];
     undoneEntries.value = [];
     followedPartition.value = '';
+    pinnedShow.value = undefined;
+    unshownCommand.value = undefined;
+    player.beats = undefined;
     pendingScript.value = '';
     autoRun.value = true;
   });
@@ -107,6 +138,7 @@ export function openSession(
   batch(() => {
     closeSession();
     session.value = opened;
+    player.beats = opened.beats;
     historyEntries.value = entries;
     currentEntry.value = shown;
     notice.value = shown.failure;
@@ -123,6 +155,7 @@ export function openImmediately(
   const { opening } = opened;
   closeSession();
   session.value = opened;
+  player.beats = opened.beats;
   player.load([
     openingStep(opening, opening.scene, () => historyEntries.value[0]?.recording.value),
   ]);
@@ -140,10 +173,17 @@ export function openImmediately(
 async function present(playFrom = Infinity): Promise<void> {
   const [owner, entry] = [session.value, currentEntry.value];
   if (!owner || !entry) return;
-  const steps = await stepsOf(entry, owner, followedPartition.value);
+  const steps = await stepsOf(entry, owner, showOverrides.value);
   if (player.view.value !== 'cluster') await loadRecording(entry);
   if (session.value !== owner) return;
   notice.value = entry.failure;
+  const first = steps.find((step) => step.to >= playFrom);
+  if (owner.beats && first && player.view.value === 'cluster') {
+    // The clock fetches the trace after its first beat.
+    unshownCommand.value = first.to;
+    player.playFrom(steps, playFrom - 1, first.main?.timeMs ?? player.timeMs.value ?? 0);
+    return;
+  }
   showSteps(steps, playFrom);
   // The diagram does not need the trace, which can be megabytes long, so the scene goes first.
   await player.scenesFetched();
@@ -172,6 +212,17 @@ async function append(owner: Session, command: Command, base: number): Promise<H
   return entry;
 }
 
+/** Has the simulator stop the producers during a long jump in time, which keeps the run small. */
+async function withoutSteadyWrites(command: Command, base: number): Promise<Command> {
+  const lines = scriptLines(command.script);
+  const jump = lines.findIndex((line) => /^(clock|wait|play) /.test(line));
+  if (jump < 0) return command;
+  const { inputs } = entryAt(currentEntry.value!, base);
+  const actions = await engine.availableActions(inputs, base, { line: lines[jump]! });
+  lines.splice(jump, 1, ...actions.lines!);
+  return { ...command, script: lines.join('\n') };
+}
+
 /** Runs commands, up to the first that fails, and plays what follows from them. */
 export async function runCommands(
   commands: Command[] | AsyncIterable<Command>,
@@ -181,10 +232,14 @@ export async function runCommands(
   const succeeded = await enqueueEdit(async (owner) => {
     if (owner.run && Array.isArray(commands)) return owner.run(commands);
     let after = base ?? insertionPoint.value;
+    const silenceMs = base === undefined ? player.silenceShownMs : 0;
     const added: HistoryEntry[] = [];
     try {
-      for await (const command of commands) {
-        const entry = await append(owner, command, after);
+      for await (const given of commands) {
+        const { script, followUp } = await withoutSteadyWrites(given, after);
+        // The reader may have acted in the middle of a wait that has no events.
+        const wait = silenceMs > 0 && added.length === 0 ? `play ${silenceMs}ms\n` : '';
+        const entry = await append(owner, { script: wait + script, followUp }, after);
         added.push(entry);
         after = lastEvent(entry);
         if (entry.failure || session.value !== owner) break;
@@ -212,6 +267,11 @@ export function isAllowed(script: string): boolean {
   );
 }
 
+/** Reports whether the session allows a command, at least with some arguments. */
+export function isOffered(name: string): boolean {
+  return isAllowed(name) || session.value!.allowed!.some((prefix) => startsWithWords(prefix, name));
+}
+
 async function moveTo(entry: HistoryEntry, undone: HistoryEntry[]): Promise<void> {
   currentEntry.value = entry;
   undoneEntries.value = undone;
@@ -220,7 +280,8 @@ async function moveTo(entry: HistoryEntry, undone: HistoryEntry[]): Promise<void
 
 export function undo(): void {
   void enqueueEdit(async (_, entry) => {
-    if (entry.previous) await moveTo(entry.previous, [entry, ...undoneEntries.value]);
+    const { previous } = commandEntry(entry);
+    if (previous) await moveTo(previous, [entry, ...undoneEntries.value]);
   });
 }
 
@@ -234,7 +295,8 @@ export function redo(): void {
 /** Returns to the start. Redo brings everything back. */
 export function reset(): void {
   void enqueueEdit(async (_, entry) => {
-    if (entry.parent) await moveTo(historyEntries.value[0]!, [entry, ...undoneEntries.value]);
+    if (commandEntry(entry).parent)
+      await moveTo(historyEntries.value[0]!, [entry, ...undoneEntries.value]);
   });
 }
 
@@ -242,10 +304,23 @@ export function showEntry(entry: HistoryEntry): void {
   void enqueueEdit(() => moveTo(entry, []));
 }
 
+/** Draws the steps again, after a change of `showOverrides`. */
+function redraw(): void {
+  void enqueueEdit(async (owner, entry) => {
+    const steps = await stepsOf(entry, owner, showOverrides.value);
+    if (session.value !== owner) return;
+    if (owner.beats && player.playing.value)
+      player.playFrom(steps, cursor.value, player.timeMs.value ?? 0);
+    else player.load(steps, player.index.value);
+  });
+}
+
 export function followPartition(partition: string): void {
   followedPartition.value = partition;
-  void enqueueEdit(async (owner, entry) => {
-    const steps = await stepsOf(entry, owner, partition);
-    if (session.value === owner) player.load(steps, player.index.value);
-  });
+  redraw();
+}
+
+export function pinShow(show: Show | undefined): void {
+  pinnedShow.value = show;
+  redraw();
 }

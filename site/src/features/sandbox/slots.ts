@@ -11,7 +11,10 @@ import { loadFailure, loadingStatus } from '../../ui/engine-status.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import type { PlayerSlots } from '../player/layout.ts';
 import { brokerMenu } from './available.ts';
-import { entryAt } from './history.ts';
+import { leftAlone, startClock } from './clock.ts';
+import { commandLine } from './command-line.ts';
+import { commandEntry, entryAt, type HistoryEntry, lastEvent } from './history.ts';
+import { log } from './log.ts';
 import { openMenu } from './menus.ts';
 import { autoRunCheckbox } from './scheduler.ts';
 import { untilIdle } from './script.ts';
@@ -21,9 +24,12 @@ import {
   followedPartition,
   followPartition,
   pendingScript,
+  pinnedShow,
+  pinShow,
   runOperation,
   session,
 } from './session.ts';
+import type { Suggestion } from './steps.ts';
 import { toolButtons, toolPanel } from './tools.ts';
 
 /** The diagram draws every replica up to this size, and counts beyond it. */
@@ -38,9 +44,10 @@ export function engineStatus(waiting: boolean): Content {
   return waiting && status.phase === 'loading' ? loadingStatus(t('engine.loading')) : nothing;
 }
 
-export function scriptEcho(): Content {
+/** Shows the script that is about to run, or else the one that led to an event. */
+export function scriptEcho(event = cursor.value): Content {
   const entry = currentEntry.value;
-  const script = pendingScript.value || (entry && entryAt(entry, cursor.value).script);
+  const script = pendingScript.value || (entry && entryAt(entry, event).script);
   if (!script) return nothing;
   return html`<div class="last-command">
     ${t(pendingScript.value ? 'sandbox.running' : 'sandbox.yourCommand')}
@@ -60,26 +67,80 @@ function suggestion(label: string, script: string): TemplateResult {
 
 /** Offers to go on if the simulation has stopped with work left to do. */
 export function continueButton(): Content {
-  const unfinished = player.atEnd.value && brokerMenu()?.idle === false;
+  const isStopped = player.atEnd.value && !(player.beats && player.playing.value);
+  const unfinished = isStopped && brokerMenu()?.idle === false;
   return unfinished ? suggestion(t('sandbox.continue'), untilIdle) : nothing;
+}
+
+/** The menu after the latest command. The seconds that the clock adds rarely change it. */
+let lastMenu: { command: HistoryEntry; menu: engine.Menu } | undefined;
+
+/** Returns what to try next. A running clock is asked only at the end, where that needs no replay. */
+function suggestedOperations(): engine.Operation[] {
+  const entry = currentEntry.value;
+  if (!entry || !player.beats || !player.playing.value) return brokerMenu()?.suggested ?? [];
+  const command = commandEntry(entry);
+  if (lastMenu?.command !== command && cursor.value === lastEvent(entry)) {
+    const menu = brokerMenu();
+    lastMenu = menu && { command, menu };
+  }
+  return lastMenu?.command === command ? lastMenu.menu.suggested : [];
 }
 
 function suggestions(): Content {
   if (pendingScript.value || !player.step.value) return nothing;
-  if (!player.atEnd.value) {
-    return html`<button class="text-button" @click=${() => player.goTo(Infinity)}>
+  if (player.steps.value.some(({ main }, i) => main && i > player.index.value)) {
+    return html`<button class="text-button" @click=${skipToOutcome}>
       ${t('sandbox.skipToOutcome')}
     </button>`;
   }
-  const first = !currentEntry.value?.parent && session.value?.opening?.suggestion;
-  if (first)
+  const isFirst = !currentEntry.value || !commandEntry(currentEntry.value).parent;
+  const opening = isFirst ? session.value?.opening : undefined;
+  if (opening?.topics) return nothing;
+  if (opening?.suggestion) {
     return html`<h2>${t('sandbox.tryFirst')}</h2>
-      ${suggestion(first.label, first.script)}`;
-  const suggested = brokerMenu()?.suggested ?? [];
+      ${suggestion(opening.suggestion.label, opening.suggestion.script)}`;
+  }
+  let suggested = suggestedOperations();
+  // Once a log has filled the column, there is room only for what follows from the last action.
+  if (player.beats && !isFirst) suggested = suggested.filter(({ repair }) => repair).slice(0, 1);
   if (suggested.length === 0) return continueButton();
-  return html`<h2>${t(currentEntry.value?.parent ? 'sandbox.tryNext' : 'sandbox.tryFirst')}</h2>
+  return html`<h2>${t(isFirst ? 'sandbox.tryFirst' : 'sandbox.tryNext')}</h2>
     ${suggested.map(({ name, broker = '', script }) => suggestion(tDynamic(`sandbox.suggest.${name}`, { broker }), script))}
     ${continueButton()}`;
+}
+
+function skipToOutcome(): void {
+  const keepsRunning = player.beats && player.playing.value;
+  player.goTo(Infinity);
+  if (keepsRunning) startClock();
+}
+
+function runTopic({ script, show }: Suggestion, base: number): void {
+  if (pendingScript.value) return;
+  pinnedShow.value = show;
+  autoRun.value = true;
+  void runOperation(script, base);
+}
+
+function topicButtons(): Content {
+  const { topics, at = -1 } = session.value?.opening ?? {};
+  if (!topics) return nothing;
+  const button = (topic: Suggestion): TemplateResult =>
+    html`<button class="box" title=${topic.script} @click=${() => runTopic(topic, at)}>
+      ${topic.label}
+    </button>`;
+  return html`<div class="topics" role="group" aria-labelledby="topics-label">
+    <p id="topics-label">${t('sandbox.topics')}</p>
+    ${topics.map(button)}
+  </div>`;
+}
+
+function unpinButton(): Content {
+  if (!pinnedShow.value) return nothing;
+  return html`<button class="text-button" data-action="unpin" @click=${() => pinShow(undefined)}>
+    ${t('sandbox.usualView')}
+  </button>`;
 }
 
 function violations(): Content {
@@ -118,11 +179,19 @@ function partitionSelect(): Content {
 }
 
 export function sandboxSlots(extraTools?: Content): Omit<PlayerSlots, 'title'> {
+  const hasLog = session.value?.beats !== undefined;
+  const guide = html`<div class="sandbox-guide">
+    ${violations()} ${hasLog && !pendingScript.value ? nothing : scriptEcho()}
+    ${engineStatus(pendingScript.value !== '' || !session.value)}
+    ${leftAlone.value ? html`<p role="status">${t('sandbox.leftAlone')}</p>` : nothing}
+    ${autoRun.value ? nothing : autoRunCheckbox()} ${partitionSelect()} ${suggestions()}
+    ${unpinButton()}
+  </div>`;
+  const echo = (event: number): Content => (pendingScript.value ? nothing : scriptEcho(event));
   return {
-    below: html`<div class="sandbox-guide">
-      ${violations()} ${scriptEcho()} ${engineStatus(pendingScript.value !== '' || !session.value)}
-      ${autoRun.value ? nothing : autoRunCheckbox()} ${partitionSelect()} ${suggestions()}
-    </div>`,
+    ...(hasLog
+      ? { narration: html`${log(echo)} ${guide} ${topicButtons()} ${commandLine.render()}` }
+      : { below: guide }),
     belowStage: toolPanel(),
     actions: toolButtons(extraTools),
     onSelect: openMenu,

@@ -3,9 +3,16 @@
 import * as engine from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
-import type { Scene, Show, Step } from '../../gen/diagram.ts';
+import type { Scene, Show, Slot, Step } from '../../gen/diagram.ts';
 import { narratedSteps, narratedText } from '../player/narrated.ts';
 import { ancestry, type HistoryEntry } from './history.ts';
+
+/** Something to try. `show` overrides parts of its diagrams. */
+export interface Suggestion {
+  label: string;
+  script: string;
+  show?: Show;
+}
 
 /** A first step that invites the reader to act. The events before it are not narrated. */
 export interface Opening {
@@ -15,45 +22,64 @@ export interface Opening {
   title: string;
   text: string[];
   /** Takes the place of the simulator's suggestions. */
-  suggestion?: { label: string; script: string } | undefined;
+  suggestion?: Suggestion | undefined;
+  /** Demonstrations that start from here. */
+  topics?: Suggestion[] | undefined;
   show?: Show | undefined;
-  /** A scene and a menu that are available before the simulator has loaded. */
+  /** A scene, a slot of the timeline and a menu that are available before the simulator has loaded. */
   scene?: PlayerStep['scene'];
+  slot?: Slot | undefined;
   menu?: engine.Menu;
 }
 
 export interface StepOptions {
   opening?: Opening | undefined;
   /** Edits the narration, for example to leave out the answer to a question. */
-  adapt?: (steps: Step[]) => Step[];
+  adapt?: (steps: engine.NarratedStep[]) => engine.NarratedStep[];
 }
 
 export function openingStep(
-  { at, label, title, text }: Opening,
+  { at, label, title, text, slot }: Opening,
   scene: PlayerStep['scene'],
   recording: () => Recording | undefined,
 ): PlayerStep {
-  return { ...narratedText(title, text), label, from: at, to: at, scene, recording };
+  const main = slot && { event: at, timeMs: slot.timeMs };
+  // The timeline needs room to label the state that everything starts from.
+  const spans = slot?.spans.map((span) => ({ ...span, width: 4 * span.width })) ?? [];
+  const step = {
+    label,
+    from: at,
+    to: at,
+    main,
+    slot: slot && { ...slot, spans },
+    scene,
+    recording,
+  };
+  return { ...narratedText(title, text), ...step };
 }
 
-/** If `partition` is not empty, the diagram shows no other partition. */
+/** Returns the event after which an entry is narrated. */
+export function narrationStart(entry: HistoryEntry, opening: Opening | undefined): number {
+  // Delaying a message of the opening scene branches off before the opening.
+  const bases = ancestry(entry).flatMap(({ parent, base }) => (parent ? [base] : []));
+  return Math.min(opening?.at ?? -1, ...bases);
+}
+
+/** The fields of `overrides` replace those that each step's diagram would show. */
 export async function stepsOf(
   entry: HistoryEntry,
   { opening, adapt }: StepOptions,
-  partition: string,
+  overrides?: Show,
 ): Promise<PlayerStep[]> {
-  // Delaying a message of the opening scene branches off before the opening.
-  const bases = ancestry(entry).flatMap(({ parent, base }) => (parent ? [base] : []));
-  const start = Math.min(opening?.at ?? -1, ...bases);
+  const start = narrationStart(entry, opening);
   const narration = await engine.narrate(entry.inputs, start);
   if (opening?.show) narration[0]!.show = opening.show;
-  const followed = partition ? { partitions: [partition], writes: [partition] } : {};
   const fetchScene = ({ from, to, show }: Step): Promise<Scene> =>
-    engine.scene(entry.inputs, from, to, { ...show, ...followed });
+    engine.scene(entry.inputs, from, to, { ...show, ...overrides });
   const recording = (): Recording | undefined => entry.recording.value;
   const steps = narratedSteps(adapt?.(narration) ?? narration, recording, fetchScene);
   if (opening?.at !== start) return steps;
-  const scene = opening.scene && !partition ? opening.scene : steps[0]!.scene;
-  const first = openingStep(opening, scene, recording);
+  const scene = opening.scene && !overrides ? opening.scene : steps[0]!.scene;
+  const first = openingStep({ ...opening, slot: steps[0]!.slot }, scene, recording);
   return entry.parent ? [first, ...steps.slice(1)] : [first];
 }

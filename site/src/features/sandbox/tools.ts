@@ -10,21 +10,32 @@ import { addShortcuts } from '../keyboard/shortcuts.ts';
 import { showBranches } from './branches.ts';
 import { commandLine, commandOutput } from './command-line.ts';
 import { faultMenu } from './fault-injection.ts';
+import { commandEntry } from './history.ts';
 import { menuItem } from './menu-item.ts';
 import { showOperationForm } from './operation-form.ts';
 import { focusCommandLine } from './prompt.ts';
 import { scheduler } from './scheduler.ts';
-import { autoRun, currentEntry, redo, reset, session, undo, undoneEntries } from './session.ts';
+import {
+  autoRun,
+  currentEntry,
+  pinShow,
+  redo,
+  reset,
+  session,
+  undo,
+  undoneEntries,
+} from './session.ts';
 
 const openPanel = signal<'commandLine' | 'scheduler' | undefined>(undefined);
 
 // A new session runs automatically again, which would leave the scheduler with nothing to do.
 session.subscribe(() => {
-  if (openPanel.value === 'scheduler') openPanel.value = undefined;
+  if (openPanel.value === 'scheduler' || session.value?.beats) openPanel.value = undefined;
 });
 
 function showCommandLine(): void {
-  openPanel.value = 'commandLine';
+  // Beside a log, the command line is always there.
+  if (!session.value?.beats) openPanel.value = 'commandLine';
   requestAnimationFrame(focusCommandLine);
 }
 
@@ -33,11 +44,20 @@ function showScheduler(): void {
   autoRun.value = false;
 }
 
+function showMachines(): void {
+  pinShow({
+    panels: ['partition-states', 'replica-states'],
+    writes: [],
+    hide: ['producer', 'zookeeper'],
+  });
+}
+
 function toolsMenu(anchor: Element, extraItems: Content): TemplateResult {
   const showFaults = (): void => openPopover(anchor, t('sandbox.menu.faults'), faultMenu);
   return html`${menuItem('operations', showOperationForm)} ${extraItems}
-  ${menuItem('commandLine', showCommandLine)} ${menuItem('scheduler', showScheduler)}
-  ${menuItem('faults', showFaults)} ${menuItem('branches', showBranches)}`;
+  ${session.value?.beats ? menuItem('machines', showMachines) : menuItem('commandLine', showCommandLine)}
+  ${menuItem('scheduler', showScheduler)} ${menuItem('faults', showFaults)}
+  ${menuItem('branches', showBranches)}`;
 }
 
 export function toolButtons(extraItems: Content = nothing): TemplateResult {
@@ -49,7 +69,7 @@ export function toolButtons(extraItems: Content = nothing): TemplateResult {
     const anchor = e.currentTarget as Element;
     openPopover(anchor, t('sandbox.tools'), () => toolsMenu(anchor, extraItems));
   };
-  const changed = currentEntry.value?.parent !== undefined;
+  const changed = Boolean(currentEntry.value && commandEntry(currentEntry.value).parent);
   return html`${button('undo', undo, changed)}
     ${button('redo', redo, undoneEntries.value.length > 0)} ${button('reset', reset, changed)}
     <button class="box" data-action="tools" aria-haspopup="dialog" @click=${showTools}>

@@ -1,13 +1,13 @@
 // The sandbox page with hooks for browser tests.
 
-import { currentEntry, historyEntries, working } from '../../features/sandbox/session.ts';
+import { currentEntry, historyEntries, queueBusy } from '../../features/sandbox/session.ts';
 import { historyFragment } from '../../features/sandbox/share.ts';
 import { installHooks, isEngineIdle } from '../hooks.ts';
 
 import '../../pages/sandbox.ts';
 
 installHooks({
-  ready: () => isEngineIdle() && !working.value,
+  ready: () => isEngineIdle() && !queueBusy.value && Boolean(currentEntry.value?.recording.value),
   hash: () => currentEntry.value?.recording.value?.trace.hash ?? '',
   inputs: () => JSON.stringify(currentEntry.value?.inputs ?? null),
   ops: () => historyEntries.value.length,

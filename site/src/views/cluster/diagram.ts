@@ -19,7 +19,7 @@ const DESIGN_SIZE: Size = { width: 976, height: 650 };
 const CONTENT_HEIGHT = 470;
 
 /** On a phone, the window's height less this is available. The rest is for the header and controls. */
-const CHROME_HEIGHT = 130;
+const CHROME_HEIGHT = 138;
 
 /** A longer gap between animation frames, as in a hidden tab, does not advance the animation. */
 const MAX_FRAME_MS = 250;
@@ -27,8 +27,6 @@ const MAX_FRAME_MS = 250;
 export class Diagram {
   /** Insert this into the page. It takes its parent's width. */
   readonly element = document.createElement('div');
-  /** The playback rate; 1 is normal. At 0 the animation is paused. */
-  speed = 1;
 
   /**
    * The scenes of the current run, if they are known in advance. The brokers then have the same place
@@ -36,6 +34,9 @@ export class Diagram {
    */
   run: readonly Scene[] = [];
 
+  #speed = 1;
+  /** The time that the current animation was asked to take, if any. */
+  #requestedMs: number | undefined;
   #sizing: 'fill' | 'content' = 'fill';
   #onSelect: SelectHandler | undefined;
   #annotations: Annotations | undefined;
@@ -82,6 +83,23 @@ export class Diagram {
     this.#draw();
   }
 
+  /** The playback rate; 1 is normal. At 0 the animation is paused, and takes no frames. */
+  get speed(): number {
+    return this.#speed;
+  }
+
+  set speed(speed: number) {
+    const wasPaused = this.#speed === 0;
+    this.#speed = speed;
+    if (speed === 0) cancelAnimationFrame(this.#frameRequest);
+    else if (wasPaused && this.playing) this.#requestFrame();
+  }
+
+  /** How far the animation has got, from 0 to 1. */
+  get progress(): number {
+    return this.#fraction;
+  }
+
   get playing(): boolean {
     return this.#resolvePlay !== undefined;
   }
@@ -98,16 +116,19 @@ export class Diagram {
     this.#scene = scene;
     this.#fraction = fraction;
     if (0 < fraction && fraction < 1) this.#clock = fraction * this.duration;
+    this.#requestedMs = undefined;
     this.arrange();
   }
 
   /**
    * Animates a scene, or shows its still frame if the reader prefers reduced motion. Resolves to
-   * true at the end, or to false if another scene replaces it first.
+   * true at the end, or to false if another scene replaces it first. Given a duration, it takes that
+   * long at normal speed and has no lead-in, so that scenes can follow each other seamlessly.
    */
-  play(scene: Scene): Promise<boolean> {
-    const isStill = !scene.stages?.length || prefersReducedMotion();
+  play(scene: Scene, durationMs?: number): Promise<boolean> {
+    const isStill = !(scene.stages?.length || durationMs) || prefersReducedMotion();
     this.show(scene, isStill ? 1 : 0);
+    this.#requestedMs = durationMs;
     if (isStill) return Promise.resolve(true);
     this.element.toggleAttribute('data-playing', true);
     this.#requestFrame();
@@ -135,7 +156,7 @@ export class Diagram {
     this.#frameRequest = requestAnimationFrame((now) => {
       const elapsed = Math.min(now - (previous ?? now), MAX_FRAME_MS);
       this.#clock += elapsed * this.speed;
-      this.#fraction += (elapsed * this.speed) / this.duration;
+      this.#fraction += (elapsed * this.speed) / (this.#requestedMs ?? this.duration);
       if (this.#fraction >= 1) return this.finish();
       this.#draw();
       this.#requestFrame(now);
@@ -185,7 +206,8 @@ export class Diagram {
   #draw(): void {
     const [scene, layout] = [this.#scene, this.#layout];
     if (!scene || !layout) return;
-    const time = this.#fraction * this.duration;
+    const skipped = this.#requestedMs ? LEAD_IN_MS : 0;
+    const time = skipped + this.#fraction * (this.duration - skipped);
     const from = this.#previousNodesTop ?? layout.nodesTop;
     const nodesTop = from + (layout.nodesTop - from) * ease(time / LEAD_IN_MS);
     const options = { subjects: scene.subjects ?? [], onSelect: this.#onSelect };

@@ -33,7 +33,7 @@ function accessibleName(selection: Selection): string {
       return [title, acks, status, counts].filter(Boolean).join(', ');
     }
     case 'message':
-      return selection.message.text;
+      return [selection.message.number, selection.message.text].filter(Boolean).join(' ');
   }
 }
 

@@ -1,0 +1,158 @@
+package e2e
+
+// These tests cover the sandbox's running clock, its log and its topics.
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// runClock presses Play, at the highest speed, and waits until the given virtual time is on the screen.
+func (p *page) runClock(untilMS int) {
+	p.t.Helper()
+	p.commitValue(".speed-select", "4")
+	p.execute("controllerscopePage.player.play()")
+	p.waitUntil(fmt.Sprintf("controllerscopePage.player.timeMs.value >= %d", untilMS))
+}
+
+func (p *page) pauseClock() {
+	p.t.Helper()
+	p.click("[data-action=play]")
+	require.Equal(p.t, "Play", p.text("[data-action=play]"))
+	p.waitUntil("controllerscopePage.ready()")
+}
+
+// pauseAt returns a script that pauses the player as soon as a condition on it holds.
+func pauseAt(condition string) string {
+	return `const {player} = controllerscopePage;
+		const stop = player.timeMs.subscribe(() => queueMicrotask(() => {
+			if (` + condition + `) { player.pause(); stop(); }
+		}))`
+}
+
+func TestJourneySandboxRunsAndReproducesItsRun(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.load("sandbox/")
+	p.waitUntil("globalThis.controllerscopePage?.player.timeMs.value > 4000") // without any input
+	p.clickInDiagram("broker:0")
+	p.click(":popover-open [data-item=crash]")
+	p.waitForText(".last-command", "broker crash 0")
+	p.runClock(26_000)
+	p.pauseClock()
+	require.Regexp(t, `acks=all\nplay \d+ms\nbroker crash 0\nuntil idle\nplay \d+s\n$`,
+		p.requireMatchesNativeRun().Script)
+	require.Equal(t, []string{"broker 0", "down", "none", "broker 1"}, p.texts("[data-row=controller] > .known"))
+	require.Equal(t, []string{"acknowledged", "waiting", "acknowledged"}, p.texts("[data-row=writes] > .known"))
+
+	want := p.inputs()
+	link := eval[string](p, "controllerscopePage.link()")
+	p.waitUntil("history.state === " + quote(link))
+	eval[bool](p, "(globalThis.controllerscopePage = undefined, setTimeout(() => location.reload()), true)")
+	p.waitForHistory(4) // the root, the clock, the crash and the clock again
+	require.Equal(t, want, p.inputs())
+	require.Equal(t, link, eval[string](p, "controllerscopePage.link()"))
+
+	p.changeRun(func() { p.click("[data-action=undo]") })
+	require.Regexp(t, `acks=all\nplay \d+ms\n$`, p.requireMatchesNativeRun().Script)
+	p.changeRun(func() { p.click("[data-action=redo]") })
+	require.Equal(t, want, p.inputs())
+	p.requireNoErrors()
+}
+
+func TestSandboxActsAtTheMomentOnScreen(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.execute(pauseAt("player.timeMs.value > 8000"))
+	p.commitValue(".speed-select", "4")
+	p.tryCommand("broker crash 1")
+	p.waitUntil("controllerscopePage.player.timeMs.value > 8000", "controllerscopePage.ready()")
+	require.NotContains(t, p.text(".log"), "expires")
+
+	p.runCommand("broker start 1") // while its old session is still alive
+	require.Contains(t, p.text(".log"), "Broker 1 cannot register and exits")
+	require.Regexp(t, `broker crash 1\nuntil event.index >= \d+\nbroker start 1\n`, p.requireMatchesNativeRun().Script)
+	p.requireNoErrors()
+}
+
+func TestSandboxOutputDoesNotRunAhead(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.runCommand("kafka-topics.sh --bootstrap-server x --create --topic pay")
+	require.Contains(t, p.text(".command-output"), "Created topic pay.")
+	p.goTo(1)
+	require.False(t, p.exists(".command-output"))
+}
+
+func TestSandboxTopicsAndLog(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	for _, topic := range []struct{ label, entry, part string }{
+		{"Broker bounce", "broker 1 registered again", "broker:1"},
+		{"State machines", "removes broker 1 from the ISR", "panel:replica-states"},
+		{"Notification purge", "An old notification is purged", "panel:notifications"},
+		{"Lose a record", "Records are lost", "producer:app"},
+		{"Controller election", "Broker 1 becomes the controller", "controller:1"},
+	} {
+		p.changeRun(func() { p.clickButton(".topics button", topic.label) })
+		require.Contains(t, p.text(".log"), topic.entry)
+		p.waitFor("#stage [data-id=" + quote(topic.part) + "]")
+		require.Less(t, eval[int](p, "controllerscopePage.length()"), 2500, "a long jump has no writes")
+	}
+
+	entries := p.count(".log > li")
+	p.execute("const entry = e2e.all('.log button').find((b) => /1 becomes/.test(b.textContent));" +
+		"entry.focus(); entry.click()")
+	require.Equal(t, "Broker 1 becomes the controller", p.text("#headline"))
+	require.Equal(t, "headline", eval[string](p, "document.activeElement.id"))
+	p.click("[data-action=next]")
+	require.Contains(t, p.text(".log .open"), "starts with an empty cache")
+	require.Equal(t, entries, p.count(".log > li"))
+	p.requireAccessible("log")
+	p.requireNoErrors()
+}
+
+func TestSandboxProducerMenu(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.chooseFromMenu("producer:app", "acks-1")
+	p.chooseFromMenu("producer:app", "stopProducer")
+	p.chooseFromMenu("producer:app", "startProducer")
+	require.Regexp(t, `producer stop app\n(until idle\n)+producer start app orders-0 acks=1\nuntil idle\n$`,
+		p.requireMatchesNativeRun().Script)
+	p.requireNoErrors()
+}
+
+func TestSandboxClockStops(t *testing.T) {
+	// The page counts the work that it schedules, and its timers fire at once.
+	p := newPage(t, pageOptions{script: `globalThis.work = 0;
+		const [frame, timeout, post] = [requestAnimationFrame, setTimeout, Worker.prototype.postMessage];
+		globalThis.requestAnimationFrame = (f) => (work++, frame(f));
+		Worker.prototype.postMessage = function (m) { work++; post.call(this, m) };
+		globalThis.setTimeout = (f, ms) => timeout(f, ms <= 1000 ? 0 : ms);
+		globalThis.isQuiet = () => new Promise((resolve) => {
+			const before = work;
+			timeout(() => resolve(work === before), 300);
+		});`})
+	p.load("sandbox/")
+	p.waitUntil("globalThis.controllerscopePage?.diagram.playing === true")
+	p.pauseClock()
+	p.waitUntil("isQuiet()")
+
+	setHidden := func(hidden bool) {
+		p.execute(fmt.Sprintf(`Object.defineProperty(document, 'hidden', {value: %t, configurable: true});
+			document.dispatchEvent(new Event('visibilitychange'))`, hidden))
+	}
+	setHidden(true)
+	p.click("[data-action=play]")
+	p.waitUntil("isQuiet()")
+	require.Equal(t, "Pause", p.text("[data-action=play]"))
+
+	p.reduceMotion()
+	setHidden(false)
+	p.waitForText(".sandbox-guide", "left alone")
+	require.Equal(t, "Play", p.text("[data-action=play]"))
+	require.Regexp(t, `\nplay 12\d500ms\n$`, p.requireMatchesNativeRun().Script)
+	p.requireNoErrors()
+}

@@ -1,0 +1,150 @@
+// The sandbox's running clock. It feeds the player with beats of the current run and, at the end of
+// the run, extends it a second at a time with ordinary script lines.
+
+import { batch, computed, effect, signal } from '@preact/signals-core';
+import * as engine from '../../engine/client.ts';
+import type { Beat } from '../../engine/player.ts';
+import { notice, showError } from '../../state/notice.ts';
+import { cursor, player } from '../../state/player.ts';
+import { openOverlays } from '../../ui/overlays.ts';
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+import {
+  advanceClock,
+  type HistoryEntry,
+  isClockEntry,
+  lastEvent,
+  loadRecording,
+} from './history.ts';
+import {
+  autoRun,
+  currentEntry,
+  enqueueInBackground,
+  historyEntries,
+  session,
+  showOverrides,
+  unshownCommand,
+  working,
+} from './session.ts';
+import { narrationStart, stepsOf } from './steps.ts';
+
+const routineBeatMs = 1000;
+/** The time for one stage of a step's animation, and the limits for all of them together. */
+const stepPace = { stageMs: 500, minMs: 800, maxMs: 1400 };
+/** A panel takes longer to follow than a message. */
+const panelPace = { stageMs: 700, minMs: 900, maxMs: 2400 };
+const silenceSpeedUp = 3;
+const maxSilenceMs = 3000;
+/** The clock pauses after this many seconds of the simulation without input. */
+const maxUnattendedTicks = 120;
+
+/** Whether the clock has paused because nobody seems to be watching. */
+export const leftAlone = signal(false);
+let unattendedTicks = 0;
+/** Whether playback should pause at the end of the run, instead of extending it. */
+let stopsAtEnd = false;
+
+const tabHidden = signal(document.hidden);
+/** Whether the clock has to wait, so that the reader acts on the moment on the screen. */
+const held = computed(() => tabHidden.value || openOverlays.value > 0 || working.value);
+
+/** Starts the clock, except for a reader who prefers that nothing moves by itself. */
+export function startClock(): void {
+  if (!prefersReducedMotion()) player.play();
+}
+
+/** Connects the clock to the reader's presence and input. */
+export function watchReader(): void {
+  document.addEventListener('visibilitychange', () => {
+    tabHidden.value = document.hidden;
+  });
+  for (const type of ['pointerdown', 'keydown', 'wheel']) {
+    addEventListener(
+      type,
+      () => {
+        unattendedTicks = 0;
+      },
+      { capture: true, passive: true },
+    );
+  }
+  effect(() => {
+    if (player.playing.value) leftAlone.value = false;
+  });
+  effect(() => {
+    const [isHeld, { display }] = [held.value, player];
+    if (!display || !player.beats || !player.playing.peek()) return;
+    // Any other beat is already counted as shown, and may play to its end.
+    display.speed = isHeld && player.silenceShownMs > 0 ? 0 : player.speed.peek();
+  });
+}
+
+async function released(): Promise<void> {
+  let unsubscribe: (() => void) | undefined;
+  await new Promise<void>((resolve) => {
+    unsubscribe = held.subscribe((isHeld) => isHeld || resolve());
+  });
+  unsubscribe?.();
+}
+
+function durationMs({ scene, routine, silenceMs }: engine.Beat): number {
+  const { stageMs, minMs, maxMs } = scene.start.panels?.length ? panelPace : stepPace;
+  const stagesMs = Math.max(minMs, Math.min(maxMs, stageMs * (scene.stages?.length ?? 0)));
+  const waitMs = silenceMs / silenceSpeedUp;
+  if (routine) return Math.max(routineBeatMs, Math.min(waitMs, 2 * routineBeatMs));
+  return stagesMs + Math.min(waitMs, maxSilenceMs);
+}
+
+/** Adds a second to the run. Returns false if the clock should pause instead. */
+async function extendRun(entry: HistoryEntry): Promise<boolean> {
+  const [owner, entries] = [session.value!, historyEntries.value];
+  leftAlone.value = unattendedTicks >= maxUnattendedTicks;
+  if (leftAlone.value || stopsAtEnd || entry.failure || !autoRun.value) {
+    [stopsAtEnd, unattendedTicks] = [false, 0];
+    return false;
+  }
+  unattendedTicks++;
+  // An entry that others have branched from must keep its end.
+  const merge = isClockEntry(entry) && entry === entries.at(-1);
+  const next = await advanceClock(entry, merge);
+  const steps = await stepsOf(next, owner, showOverrides.value);
+  if (session.value !== owner) return false;
+  batch(() => {
+    historyEntries.value = [...(merge ? entries.slice(0, -1) : entries), next];
+    currentEntry.value = next;
+    if (next.failure) notice.value = next.failure;
+    player.extend(steps);
+  });
+  return true;
+}
+
+async function fetchBeat(): Promise<Beat | undefined> {
+  const [entry, after, timeMs = 0] = [currentEntry.value, cursor.value, player.timeMs.value];
+  if (unshownCommand.value !== undefined) stopsAtEnd = prefersReducedMotion();
+  if (!entry || (after >= lastEvent(entry) && !(await extendRun(entry)))) return undefined;
+  const opening = session.value?.opening;
+  const beat = await engine.beat(currentEntry.value!.inputs, {
+    from: narrationStart(entry, opening),
+    after,
+    timeMs,
+    show: { ...opening?.show, ...showOverrides.value },
+  });
+  return { ...beat, durationMs: durationMs(beat) };
+}
+
+/** The player's BeatSource. */
+export async function nextBeat(wanted: () => boolean): Promise<Beat | undefined> {
+  let result: { beat: Beat | undefined } | undefined;
+  while (!result && wanted()) {
+    await released();
+    // The reader may act before the task's turn comes.
+    result = await enqueueInBackground(async () =>
+      wanted() && !held.value ? { beat: await fetchBeat() } : undefined,
+    );
+  }
+  // With input in the queue, this beat will not be the first that the reader sees.
+  if (wanted() && !working.value) unshownCommand.value = undefined;
+  // The diagram does not need the trace, which can be megabytes long, so the beat goes first.
+  enqueueInBackground(async () => currentEntry.value && loadRecording(currentEntry.value)).catch(
+    showError,
+  );
+  return result?.beat;
+}

@@ -1,0 +1,71 @@
+// The narration of a running sandbox: a list of the steps so far, one of which is shown in full.
+// Choosing an entry replays it, and Next goes on from there.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
+import type { PlayerStep } from '../../engine/player.ts';
+import { t } from '../../lib/i18n.ts';
+import { player } from '../../state/player.ts';
+import { afterRender, type Content } from '../../ui/template.ts';
+import { clockTime } from '../player/timeline.ts';
+
+function time({ main, slot }: PlayerStep): TemplateResult {
+  return html`<span class="log-time">${clockTime(main?.timeMs ?? slot?.timeMs ?? 0)}</span>`;
+}
+
+function replay(index: number): void {
+  player.goTo(index);
+  player.replay();
+}
+
+/** The furthest step that the reader has reached. Going back does not take entries out of the log. */
+let furthest: PlayerStep | undefined;
+
+/** `echo` renders the script line that led to an event. */
+export function log(echo: (event: number) => Content): TemplateResult {
+  const [steps, index] = [player.steps.value, player.index.value];
+  const last = Math.max(index, furthest ? steps.indexOf(furthest) : -1);
+  furthest = steps[last];
+  // Reactions pass too quickly to read, so playback keeps their cause open.
+  const open = player.playing.value
+    ? steps.findLastIndex(({ minor }, i) => i <= index && !minor)
+    : index;
+  const entry = (step: PlayerStep, i: number): unknown => {
+    const current = i === index ? 'step' : nothing;
+    if (i === open) {
+      return html`<li class="open" aria-current=${current}>
+        ${time(step)}
+        <h1 id="headline" tabindex="-1">${step.title}</h1>
+        ${step.body()} ${step.minor ? nothing : echo(step.to)}
+      </li>`;
+    }
+    if (!step.main) return nothing;
+    return guard(
+      [step, current],
+      () =>
+        html`<li aria-current=${current}>
+          <button @click=${() => replay(i)}>${time(step)} <span>${step.title}</span></button>
+        </li>`,
+    );
+  };
+  return html`<h2 class="log-title" id="log-title">${t('sandbox.log')}</h2>
+    <ol class="log" tabindex="0" aria-labelledby="log-title">
+      ${steps.slice(0, last + 1).map(entry)}
+    </ol>`;
+}
+
+/** How much of the earlier entries stays in view above a long one. */
+const contextPx = 48;
+/** What the log was last scrolled for. Until that changes, the reader may scroll freely. */
+let scrolledFor = '';
+
+afterRender.push(() => {
+  const current = document.querySelector<HTMLElement>('.log > [aria-current]');
+  const list = current?.parentElement;
+  const state = `${player.index.value} ${player.playing.value} ${list?.clientHeight}`;
+  if (!current || !list || state === scrolledFor) return;
+  scrolledFor = state;
+  // Unlike scrollIntoView, this leaves the page alone.
+  const bottomAligned = current.offsetTop + current.offsetHeight - list.clientHeight;
+  list.scrollTop = Math.min(current.offsetTop - contextPx, Math.max(list.scrollTop, bottomAligned));
+});
