@@ -47,6 +47,11 @@ const lessonPath = "/lessons/10-bounce/"
 var measurements = []measurement{
 	{"first step (9 Mbit/s, 4x slower CPU)", "ms", lessonPath, "measure.firstStep", true},
 	{"lesson playback", "fps", lessonPath, "measure.frameRate()", false},
+	{"running sandbox", "fps", "/sandbox/", "measure.sandboxFrameRate()", false},
+	{"running sandbox: open a menu", "ms", "/sandbox/", "measure.crashAt(5, 'menu')", false},
+	{"running sandbox: crash a broker", "ms", "/sandbox/", "measure.crashAt(5, 'crash')", false},
+	{"running sandbox: the crash plays out", "ms", "/sandbox/", "measure.crashAt(5, 'outcome')", false},
+	{"after 5 minutes: crash a broker", "ms", "/sandbox/", "measure.crashAt(300, 'crash')", false},
 	{"default sandbox: first command", "ms", "/sandbox/", "measure.killAfterRestarts(0)", false},
 	{"default sandbox: 31st command", "ms", "/sandbox/", "measure.killAfterRestarts(15)", false},
 	{"sandbox, 10 x 200: create a znode", "ms", largeSandbox(), "measure.command('zk create /a')", false},

@@ -5,12 +5,14 @@ delete Navigator.prototype.serviceWorker; // its prefetching would compete with 
 globalThis.measure = (() => {
   const nextFrame = () => new Promise(requestAnimationFrame);
   const nextPaint = () => nextFrame().then(() => new Promise((resolve) => setTimeout(resolve)));
-  const headline = () => document.querySelector('#headline')?.textContent;
+  const text = (selector) => document.querySelector(selector)?.textContent;
+  const headline = () => text('#headline');
+  const isAnimating = () => document.querySelector('[data-playing]') !== null;
   const press = (key) =>
     document.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
 
   async function waitFor(condition) {
-    const deadline = performance.now() + 60_000;
+    const deadline = performance.now() + 300_000;
     while (!condition()) {
       if (performance.now() > deadline) throw new Error(`timed out waiting for ${condition}`);
       await nextFrame();
@@ -23,20 +25,19 @@ globalThis.measure = (() => {
     .then(() => performance.now());
 
   /** Steps through a lesson's animations for ten seconds and returns the frames per second. */
-  async function frameRate() {
+  async function frameRate(advance = () => press('ArrowRight')) {
     await firstStep;
     const start = await nextFrame();
     let frames = 0;
     while ((await nextFrame()) - start <= 10_000) {
       frames++;
-      if (!document.querySelector('[data-playing]')) press('ArrowRight');
+      if (!isAnimating()) advance();
     }
     return frames / 10;
   }
 
   /** Enters a sandbox command and returns the milliseconds until its first scene is painted. */
   async function command(line, typingMs = 2000) {
-    const position = () => document.querySelector('.step-position').textContent;
     const sceneReady = () => document.querySelector('#stage[aria-busy=false]');
     await waitFor(() => headline() && sceneReady());
     press('End');
@@ -46,9 +47,11 @@ globalThis.measure = (() => {
     input.value = line;
     input.dispatchEvent(new Event('input'));
     await new Promise((resolve) => setTimeout(resolve, typingMs));
-    const [start, before] = [performance.now(), position()];
+    press('End');
+    await nextPaint();
+    const start = performance.now();
     input.form.requestSubmit();
-    await waitFor(() => position() !== before && sceneReady());
+    await waitFor(() => text('.last-command')?.includes(line) && isAnimating());
     await nextPaint();
     return performance.now() - start;
   }
@@ -62,5 +65,41 @@ globalThis.measure = (() => {
     return command('broker kill 2');
   }
 
-  return { firstStep, frameRate, command, killAfterRestarts };
+  /** Lets the sandbox's clock run at full speed until it shows the given number of seconds. */
+  async function runUntil(seconds) {
+    await waitFor(isAnimating);
+    for (const _ of '...') press('.');
+    await waitFor(() => {
+      press('Shift'); // the clock pauses without input
+      const [minutes, rest] = text('.timeline-time').split(':').map(Number);
+      return 60 * minutes + rest >= seconds;
+    });
+    for (const _ of '...') press(',');
+  }
+
+  /** Clicks an element and returns the milliseconds until a condition holds on the screen. */
+  async function click(selector, condition) {
+    const start = performance.now();
+    document.querySelector(selector).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await waitFor(condition);
+    await nextPaint();
+    return performance.now() - start;
+  }
+
+  /** Crashes the controller in the running sandbox, and times its menu, the crash or the outcome. */
+  async function crashAt(seconds, part) {
+    await runUntil(seconds);
+    const menu = await click('[data-id="broker:0"]', () => text('[data-item=crash]'));
+    if (part === 'menu') return menu;
+    const title = part === 'crash' ? 'crashes' : 'Outcome';
+    return click('[data-item=crash]', () => headline().includes(title));
+  }
+
+  /** Returns the frames per second while records flow in the sandbox. */
+  async function sandboxFrameRate() {
+    await runUntil(5);
+    return frameRate(() => {});
+  }
+
+  return { firstStep, frameRate, command, killAfterRestarts, crashAt, sandboxFrameRate };
 })();
