@@ -29,8 +29,8 @@ function accessibleName(selection: Selection): string {
       return [`${label}: ${value}`, note, log?.text].filter(Boolean).join(', ');
     }
     case 'producer': {
-      const { title, acks, status, counts } = selection.producer;
-      return [title, acks, status, counts].filter(Boolean).join(', ');
+      const { title, acks, queue = [], status, counts } = selection.producer;
+      return [title, acks, ...queue, status, counts].filter(Boolean).join(', ');
     }
     case 'message':
       return [selection.message.number, selection.message.text].filter(Boolean).join(' ');

@@ -31,13 +31,13 @@ function wrapCard(producer: Producer, width: number, metrics: Metrics) {
   const status = wrap(producer.status, { size: 14, bold: producer.state === 'waiting' }, inner);
   const counts = wrap(producer.counts, { size: 14, bold: producer.hasLosses ?? false }, inner);
   const statusTop = metrics.gap + headingHeight + (queueBelow ? BLOCK_HEIGHT + 4 : 2);
+  const queueIndent = queueBelow ? 0 : headingWidth + 8;
+  const queue = (producer.queue ?? []).slice(-blocksThatFit(inner - queueIndent));
 
   const draw = (rect: Rect) => {
     const [left, y] = [rect.x + padding, rect.y + metrics.gap];
     const middle = y + Math.max(title.height, BLOCK_HEIGHT) / 2;
-    const queueLeft = queueBelow ? left : left + headingWidth + 8;
-    const queue = (producer.queue ?? []).slice(-blocksThatFit(left + inner - queueLeft));
-    const queueAt = { x: queueLeft + 14, y: queueBelow ? y + headingHeight : y };
+    const queueAt = { x: left + queueIndent + 14, y: queueBelow ? y + headingHeight : y };
     const acksAt = acksBelow
       ? { x: left, y: y + headingHeight - acks.height }
       : { x: left + ICON_ROOM + title.width + 10, y: middle - acks.height / 2 };
@@ -55,7 +55,7 @@ function wrapCard(producer: Producer, width: number, metrics: Metrics) {
       text(counts, { x: left, y: rect.y + statusTop + status.height }, 'start', countsClass),
     ];
   };
-  return { height: statusTop + status.height + counts.height + metrics.gap + 2, draw };
+  return { height: statusTop + status.height + counts.height + metrics.gap + 2, queue, draw };
 }
 
 /** Returns an S-shaped curve that leaves and arrives vertically. */
@@ -117,13 +117,12 @@ export function layoutProducers(
     draw: (producers, options) =>
       producers.map((producer) => {
         const route = link(producer.id, producer.node ?? '');
-        const selection = { kind: 'producer', producer } as const;
+        const { queue, draw } = wrapCard(producer, width, metrics);
+        const selection = { kind: 'producer', producer: { ...producer, queue } } as const;
         const className = `cluster-producer is-${producer.state}`;
         return [
           route ? arrow(route, `cluster-link is-${producer.state}`) : nothing,
-          part({ id: producer.id, className, selection }, options, [
-            wrapCard(producer, width, metrics).draw(rects.get(producer.id)!),
-          ]),
+          part({ id: producer.id, className, selection }, options, [draw(rects.get(producer.id)!)]),
         ];
       }),
     drawFlows: (flows, progress) =>
