@@ -31,7 +31,12 @@
         until idle
         release 0
     - label: {en: State machines, zh: 状态机}
-      show: {panels: [partition-states, replica-states], partitions: [orders-1], writes: [], hide: [producer, zookeeper]}
+      show:
+        panels: [partition-states, replica-states]
+        partitions: [orders-1]
+        writes: []
+        messages: []
+        hide: [producer, zookeeper]
       script: |-
         broker kill 1
         until idle

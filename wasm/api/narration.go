@@ -53,7 +53,9 @@ func (a *API) beat(request beatRequest) (any, error) {
 	}
 	beat := narration.NextBeat(p.trace, p.steps.Update(p.trace, request.From), request.After, request.TimeMS)
 	show := request.Show.Inherit(beat.Show)
-	show.Messages = beat.Show.Messages
+	if show.Messages == nil {
+		show.Messages = beat.Show.Messages
+	}
 	response := beatResponse{
 		To: beat.To, TimeMS: p.trace.TimeAt(beat.To), SilenceMS: beat.SilenceMS, Routine: beat.Routine,
 		Scene: p.scenes.Scene(request.After, beat.To, show),

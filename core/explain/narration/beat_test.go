@@ -71,10 +71,10 @@ func TestBeatsSpeedUpWaitsAndSlowDownBursts(t *testing.T) {
 	_, beats, routine = beatsOf(producing, "play 10s")
 	assert.Equal(t, []int{10, 10}, []int{len(beats), routine})
 
-	_, beats, _ = beatsOf(withOrders, "broker crash 0; run")
+	_, beats, _ = beatsOf(threeBrokers, "broker crash 0; run")
 	var silenceMS int64
 	for _, beat := range beats {
 		silenceMS += beat.SilenceMS
 	}
-	assert.InDelta(t, 18_000, silenceMS, minSilenceMS, "without a producer, the timeout has hardly any events")
+	assert.InDelta(t, 18_000, silenceMS, minSilenceMS, "without partitions, the timeout has hardly any events")
 }

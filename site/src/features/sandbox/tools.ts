@@ -48,6 +48,7 @@ function showMachines(): void {
   pinShow({
     panels: ['partition-states', 'replica-states'],
     writes: [],
+    messages: [],
     hide: ['producer', 'zookeeper'],
   });
 }
