@@ -9,6 +9,7 @@ units:
   - {from: 07-topic, title: {en: Topics and brokers, zh: Topic 与 Broker}}
   - {from: 11-leader-election, title: {en: Cluster operations, zh: 集群运维}}
   - {from: 15-config, title: {en: Dynamic configuration, zh: 动态配置}}
+  - {from: 17-lost-write, title: {en: Durability, zh: 数据可靠性}}
 
 # These should add up to about 45 minutes.
 shortPath: [00-intro, 03-election, 08-broker-dies, 10-bounce, 16-purge]
@@ -41,4 +42,5 @@ assignments:
       - 14-reassignment
       - 15-config
       - 16-purge
+      - 17-lost-write
       - capstone

@@ -84,6 +84,13 @@ groups:
             The offset that every in-sync replica has reached in the log. Records below it are
             committed, and consumers can read only those.
           zh: ISR 中所有副本都已复制到的位置。高水位之前的消息是已提交的，消费者只能读到这些消息。
+      - id: truncation
+        name: {en: log truncation, zh: 日志截断}
+        text:
+          en: >-
+            A follower's deletion of the records at the end of its log that the leader doesn't have.
+            It uses leader epochs to find where the two logs diverge.
+          zh: Follower 删除自己日志末尾那些 Leader 没有的消息。两份日志从哪里开始不一致，要靠 Leader epoch 来确定。
       - id: min-isr
         name: {en: min.insync.replicas, zh: min.insync.replicas}
         text:
@@ -502,8 +509,8 @@ groups:
           en: >-
             A per-partition number that increases when the controller elects a leader, removes a
             replica from the ISR or reassigns the partition. Brokers use it to ignore outdated
-            instructions.
-          zh: 每个分区各自的编号，在 Controller 选举 Leader、把副本移出 ISR 或重分配分区时递增。Broker 靠它忽略过期的指令。
+            instructions, and to find where their logs diverge.
+          zh: 每个分区各自的编号，在 Controller 选举 Leader、把副本移出 ISR 或重分配分区时递增。Broker 靠它忽略过期的指令，并找出日志的分歧点。
       - id: preferred-replica
         name: {en: preferred replica, zh: 优先副本}
         aliases:

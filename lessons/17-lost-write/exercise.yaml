@@ -1,0 +1,112 @@
+version: 1
+parts:
+  - id: count
+    kind: predict
+    vary:
+      - &brokers {names: [a, b, c], of: [0, 1, 2]}
+      - names: [shared, extra, unacknowledged]
+        of: [1, 2, 3, 4]
+    setup: |
+      cluster brokers=0,1,2
+      broker start {c}
+      until idle
+      broker start {a}
+      broker start {b}
+      until idle
+      topic create orders [{a},{b},{c}]
+      until idle
+      produce orders-0 {shared} acks=all
+      until idle
+    then: |
+      broker isolate {a}
+      produce orders-0 {extra} acks=1
+      clock +1s
+      produce orders-0 {unacknowledged} acks=all
+      clock +40s
+      broker reconnect {a}
+      until idle
+    show: &evidence
+      znodes: [/brokers/topics/orders/partitions/0/state]
+      partitions: [orders-0]
+      brokers: [offsets]
+    questions:
+      - id: lost
+        value: producer[produce].lost
+      - id: length
+        value: broker[{a}].log[orders-0]
+
+  - id: lose
+    kind: goal
+    vary: [*brokers]
+    setup: |
+      cluster brokers=0,1,2
+      broker start {c}
+      until idle
+      broker start {a}
+      broker start {b}
+      until idle
+      topic create orders [{a},{b}] config min.insync.replicas=2
+      until idle
+      produce orders-0 4 acks=all
+      until idle
+    show: *evidence
+    commands: [broker stop, broker start, 'broker wipe {a}']
+    goals:
+      - id: lost
+        points: 2
+        end: broker[{b}].log[orders-0] = 0 and producer[produce].lost = 4
+      - id: healthy
+        end: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 2 and producer[produce].lost > 0
+    par: 5
+    solution: |
+      broker stop {b}
+      broker stop {a}
+      broker wipe {a}
+      broker start {a}
+      broker start {b}
+    mistakes:
+      - | # the other replica takes over, and the erased one copies its log
+        broker stop {a}
+        broker wipe {a}
+        broker start {a}
+
+  - id: rescue
+    kind: repair
+    vary: [*brokers]
+    setup: |
+      cluster brokers=0,1,2
+      broker start {c}
+      until idle
+      broker start {a}
+      broker start {b}
+      until idle
+      topic create orders [{a},{b}] config min.insync.replicas=2
+      until idle
+      produce orders-0 5 acks=all
+      until idle
+      broker stop {b}
+      until idle
+      broker power-loss {a} 3
+      until idle
+    show: *evidence
+    goals:
+      - id: writable
+        end: writes[orders-0].ok
+      - id: intact
+        points: 2
+        still: broker[{b}].log[orders-0] = 5
+      - id: limit
+        still: zk[/config/topics/orders].data.config[min.insync.replicas] = 2
+    par: 3
+    solution: |
+      broker start {b}
+      kafka-leader-election --bootstrap-server localhost:9092 --election-type unclean --topic orders --partition 0
+      broker start {a}
+    mistakes:
+      - | # the damaged replica is the ISR, so it wins
+        broker start {b}
+        broker start {a}
+      - | # accepts writes with a single copy
+        broker start {b}
+        elect unclean orders-0
+        config set topics/orders min.insync.replicas=1
