@@ -1,14 +1,13 @@
 prerequisites: [00-intro]
 minutes: 10
 sections:
-  - id: detection
   - id: leaders
   - id: followers
   - id: no-candidate
     optional: true
 runs:
   - id: main
-    setup: |
+    setup: &cluster |
       cluster brokers=0,1,2
       broker start 0
       until idle
@@ -16,160 +15,141 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders [1,2,0] [2,0,1]
+      topic create orders [2,1,0]
       until idle
-    # The hold lets the election's requests arrive before the controller turns to the followers.
     script: |
+      producer start app orders-0 every=5s acks=all
+      clock +13s
       broker crash 2
-      clock 10s
-      until event.name = SessionExpired
-      until event.name = PartitionStateChanged and event.args.to = OnlinePartition
-      hold zk.0
-      clock 6ms
-      release zk.0
-      until idle
+      clock +18500ms
     steps:
       - id: healthy
-        show:
-          znodes: [/brokers/ids/*]
-          partitions: [orders]
-          writes: [orders-1]
-          details: [addresses]
-          subjects: ['replica:2:orders-1']
-        claims:
-          - writes[orders-1].ok and writes[orders-1].broker = 2
-          - broker[2].replica[orders-0].role = follower
-      - id: crash
-        at: event.name = SessionDisconnected
-        show:
-          controller: [brokers]
-          details: [addresses, sessions]
-          messages: []
-          subjects: ['znode:/brokers/ids/2']
-        command: kill -9 "$BROKER_2_PID"
-        claims:
-          - zk[/brokers/ids/2] and writes[orders-1].reason = leader-down
-        question:
-          correct: [session]
-          when: event.name = BrokersChanged
-          options:
-            - id: session
-              key: not zk[/brokers/ids/2] and writes[orders-1].downSeconds = 18
-            - id: followers
-              key: writes[orders-1].downSeconds < 2
-            - id: connection
-              key: writes[orders-1].downSeconds = 0
-      - id: waiting
+        section: leaders
         at: event.name = ClockAdvanced
         show:
-          messages: [Fetch @1]
-          subjects: ['cache:0:brokers']
+          znodes: [/brokers/ids, /brokers/topics/orders/partitions/0/state]
+          partitions: [orders-0]
+          panels: [partition-states]
+          messages: []
+          subjects: ['replica:2:orders-0']
         claims:
-          - 2 in context[0].liveBrokerEpochs and writes[orders-1].downSeconds = 10
-        happens:
-          - event.name = ConnectionRefused and event.args.api = Fetch
-      - id: expired
-        at: event.name = EventStarted and event.entity = BrokerChange
+          - context[0].partitionStates[orders-0] = OnlinePartition
+          - producer[app].leader = 2 and producer[app].acknowledged = 3
+        action:
+          target: broker:2
+          line: broker crash 2
+          alternatives:
+            - run: pause
+            - run: stop
+      - id: waiting
+        at: producer[app].pending = 3
         show:
-          controller: [event, brokers]
-          messages: [watch /brokers/ids]
-          subjects: ['znode:/brokers/ids/2']
-        source: BrokerChangeHandler.handleChildChange
+          messages: []
+          subjects: ['znode:/brokers/ids', 'producer:app']
+        command: kill -9 "$BROKER_2_PID"
         claims:
-          - not zk[/brokers/ids/2] and writes[orders-1].downSeconds = 18
+          - not broker[2].up and zk[/brokers/ids/2] and producer[app].acknowledged = 3
+          - context[0].partitionStates[orders-0] = OnlinePartition
       - id: dead
         at: event.name = LiveBrokersRemoved
         show:
-          details: [addresses]
-          messages: [read /brokers/ids]
-          subjects: ['cache:0:brokers']
+          messages: [watch /brokers/ids, read /brokers/ids response]
+          subjects: ['znode:/brokers/ids']
         source: KafkaController.processBrokerChange
         articles: [dead-brokers, broker-leaves]
+        claims:
+          - not zk[/brokers/ids/2] and writes[orders-0].downSeconds = 18
         happens:
           - event.name = BrokersChanged and event.args.dead = [2]
           - event.name = ChannelClosed and event.args.broker = 2
       - id: offline
-        section: leaders
         at: event.name = PartitionStateChanged
         show:
-          znodes: [/brokers/topics/orders/partitions/1/state]
-          controller: []
-          panels: [partition-states]
           messages: []
-          subjects: ['replica:2:orders-1']
+          subjects: ['replica:2:orders-0']
         source: KafkaController.onBrokerFailure
         defines: [offline-partition]
         articles: [on-broker-failure, partition-states]
         claims:
-          - context[0].partitionStates[orders-1] = OfflinePartition
-          - context[0].partitionStates[orders-0] = OnlinePartition
-      - id: candidates
-        at: event.name = ZkGetData
-        show:
-          partitions: [orders-1]
-          panels: [election]
-          messages: [read /brokers/topics/orders/partitions/1/state request]
-          subjects: ['znode:/brokers/topics/orders/partitions/1/state']
-        claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,0,1]
+          - context[0].partitionStates[orders-0] = OfflinePartition
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,1,0]
         question:
           correct: [either]
           options:
             - id: either
-              key: zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1]
+              key: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
             - id: longest
-            - id: neither
-              key: zk[/brokers/topics/orders/partitions/1/state].data.leader = -1
+            - id: vote
       - id: elected
         at: event.name = ZkMulti
         show:
-          messages: [write /brokers/topics/orders/partitions/1/state request]
-          subjects: ['znode:/brokers/topics/orders/partitions/1/state']
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         source: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection
         claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.leader = 0
-          - zk[/brokers/topics/orders/partitions/1/state].data.leader_epoch = 1
-          - not writes[orders-1].ok
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
+          - not writes[orders-0].ok
       - id: online
-        at: event.name = BecameFollower
+        at: broker[1].replica[orders-0].role = leader and broker[0].replica[orders-0].leader = 1
         show:
-          panels: [partition-states]
           messages: [LeaderAndIsr]
-          subjects: ['replica:0:orders-1']
+          subjects: ['replica:1:orders-0']
         source: ZkPartitionStateMachine.doElectLeaderForPartitions
         articles: [partition-back-online]
         claims:
-          - context[0].partitionStates[orders-1] = OnlinePartition
-          - writes[orders-1].ok and writes[orders-1].broker = 0
+          - context[0].partitionStates[orders-0] = OnlinePartition
+          - producer[app].leader = 2 and producer[app].pending = 4
+        question:
+          correct: [asks]
+          options:
+            - id: asks
+              key: producer[app].leader = 1
+            - id: told
+            - id: watches
       - id: metadata
-        at: event.name = MetadataUpdated and event.entity = 'broker 1'
+        at: end
         show:
-          brokers: [metadata]
-          panels: []
           messages: [UpdateMetadata]
-          subjects: ['field:0:metadata', 'field:1:metadata']
+          subjects: ['producer:app']
         source: ReplicaManager.maybeUpdateMetadataCache
+        defines: [metadata-refresh, delivery-timeout]
         claims:
-          - event.args.brokers = [0,1]
+          - broker[1].log[orders-0] = 7 and producer[app].acknowledged = 7
+          - producer[app].lost = 0 and producer[app].failed = 0
+        happens:
+          - event.name = ProducerMetadataUpdated and event.args.leader = 1
+  - id: follower
+    setup: *cluster
+    script: |
+      producer start app orders-0 every=5s acks=all
+      clock +13s
+      broker crash 1
+      clock +18500ms
+    steps:
       - id: stalled
         section: followers
+        from: event.name = CrashBroker
+        at: producer[app].pending = 3
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          partitions: [orders]
-          writes: [orders-0]
-          brokers: []
-          subjects: ['znode:/brokers/topics/orders/partitions/0/state', 'replica:2:orders-0']
+          hide: [producer] # a phone has no room for it beside this panel
+          brokers: [offsets]
+          panels: [replica-states]
+          messages: []
+          subjects: ['replica:1:orders-0', 'replica:2:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2,0]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,1,0] and producer[app].acknowledged = 3
+          - broker[2].log[orders-0] = 4 and broker[0].log[orders-0] = 4 and broker[1].log[orders-0] = 3
         question:
           correct: [shrink]
           options:
             - id: shrink
-              key: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
+              key: zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,0]
             - id: elect
-              key: zk[/brokers/topics/orders/partitions/0/state].data.leader != 1
+              key: zk[/brokers/topics/orders/partitions/0/state].data.leader != 2
             - id: unassign
-              key: not 2 in zk[/brokers/topics/orders].data.partitions[0]
+              key: not 1 in zk[/brokers/topics/orders].data.partitions[0]
           practice:
             vary:
               - names: [a, b, c]
@@ -195,33 +175,25 @@ runs:
             kind: value
             value: zk[/brokers/topics/orders/partitions/0/state].data.leader
       - id: shrink
-        at: event.name = ReplicaStateChanged and event.entity = 'orders-1@2'
+        at: event.name = ReplicaStateChanged
         show:
-          partitions: [orders-0]
-          writes: []
-          panels: [replica-states]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         source: ZkReplicaStateMachine.removeReplicasFromIsr
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
-          - zk[/brokers/topics/orders/partitions/1/state].data.leader_epoch = 1
+          - context[0].partitionStates[orders-0] = OnlinePartition
         happens:
-          - event.entity = 'orders-0@2' and event.args.to = OfflineReplica
+          - event.entity = 'orders-0@1' and event.args.to = OfflineReplica
       - id: recovered
         at: end
         show:
-          znodes: [/brokers/topics/orders/partitions/*/state]
-          partitions: [orders]
-          writes: [orders]
-          panels: []
           messages: [LeaderAndIsr request]
-          subjects: ['replica:1:orders-0']
+          subjects: ['replica:2:orders-0']
         defines: [under-replicated-partition]
         claims:
-          - broker[1].replica[orders-0].isr = [1,0]
-          - writes[orders-0].ok and writes[orders-1].ok
-          - writes[orders-1].downSeconds = 18
+          - broker[2].replica[orders-0].isr = [2,0]
+          - producer[app].acknowledged = 7 and producer[app].pending = 0
   - id: lagging
     setup: |
       cluster brokers=0,1,2
@@ -231,38 +203,68 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders [1,2,0] [2,0,1]
+      topic create orders [2,1,0]
       until idle
-      lag 0 orders-1
-      lag 1 orders-1
-      produce orders-1 5
-      clock 50s
-      until idle
+      producer start app orders-0 every=15s acks=all
+      clock +20s
+      lag 0 orders-0
+      lag 1 orders-0
+      clock +50s
     script: |
       broker crash 2
-      until event.name = SessionExpired
-      until idle
+      clock +19s
     steps:
       - id: election-fails
         section: no-candidate
         at: event.name = PartitionStateChangeFailed
         show:
-          znodes: [/brokers/topics/orders/partitions/1/state]
-          partitions: [orders-1]
-          writes: [orders-1]
           panels: [election]
-          messages: [read /brokers/topics/orders/partitions/1/state response]
-          subjects: ['znode:/brokers/topics/orders/partitions/1/state']
+          messages: [read /brokers/topics/orders/partitions/0/state response]
+          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2] and producer[app].acknowledged = 5
+          - broker[2].log[orders-0] = 5 and broker[0].log[orders-0] = 2 and broker[1].log[orders-0] = 2
       - id: stays-offline
         at: end
         show:
-          panels: [partition-states]
-          messages: [write /brokers/topics/orders/partitions/1/state request]
-          subjects: ['znode:/brokers/topics/orders/partitions/1/state']
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         source: ZkReplicaStateMachine.doRemoveReplicasFromIsr
         claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.leader = -1
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2]
-          - context[0].partitionStates[orders-1] = OfflinePartition
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
+          - context[0].partitionStates[orders-0] = OfflinePartition
+  - id: pause
+    script: |
+      broker pause 2
+      clock +10s
+      broker resume 2
+      clock +500ms
+    steps:
+      - id: paused
+        at: end
+        show:
+          znodes: [/brokers/ids]
+          messages: []
+          subjects: ['replica:2:orders-0']
+        claims:
+          - context[0].partitionStates[orders-0] = OnlinePartition
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 0 and producer[app].acknowledged = 5
+        happens:
+          - producer[app].pending = 2
+  - id: stop
+    script: |
+      broker stop 2
+      clock +2500ms
+    steps:
+      - id: handed-over
+        at: end
+        show:
+          znodes: []
+          messages: [ControlledShutdown request]
+          subjects: ['replica:1:orders-0']
+        claims:
+          - not broker[2].up and producer[app].leader = 1 and producer[app].acknowledged = 4
+        happens:
+          - event.name = PartitionStateChanged and event.args.from = OnlinePartition and event.args.to = OnlinePartition
+        source: KafkaController.doControlledShutdown
