@@ -7,38 +7,34 @@ sections:
 runs:
   - id: without-controller
     # Kafka always elects a controller, so this run suspends its thread and hides it.
-    setup: |
+    setup: &cluster |
       cluster brokers=0,1,2
       broker start 0
       until idle
       broker start 1
       broker start 2
       until idle
-    script: |
       topic create orders [1,2,0] [2,0,1]
       until idle
-      produce orders-0
-      until idle
-      produce orders-0 2
-      until idle
+    script: |
+      producer start app orders-0 every=8s acks=all
+      clock +21s
       hold 0.controller
       broker crash 1
-      clock +62s
+      clock +61s
     steps:
       - id: brokers
-        from: event.name = Produce
-        at: event.name = RecordsAcknowledged
+        at: broker[0].replica[orders-0].hw = 1 and broker[2].replica[orders-0].hw = 1
         show:
           hide: [zookeeper, controller]
-          messages: [Produce request]
-          subjects: ['broker:1']
+          partitions: [orders]
+          messages: []
+          subjects: ['producer:app', 'broker:1']
         claims:
-          - writes[orders-0].ok and writes[orders-0].broker = 1
+          - producer[app].leader = 1 and producer[app].acknowledged = 1
         defines: [broker, producer]
       - id: replicas
         show:
-          partitions: [orders]
-          writes: [orders-0, orders-1]
           subjects: ['replica:1:orders-0', 'replica:2:orders-1']
         claims:
           - broker[1].replica[orders-0].role = leader
@@ -48,26 +44,27 @@ runs:
           --replica-assignment 1:2:0,2:0:1
         defines: [topic, partition, replica, replication-factor, leader, follower]
       - id: replication
-        from: event.name = Produce
-        at: broker[0].log[orders-0] = 3 and broker[2].log[orders-0] = 3
+        at: event.name = ClockAdvanced
         show:
-          partitions: [orders-0]
-          writes: [orders-0]
-          brokers: [offsets, isr]
-          messages: [Produce request, Fetch response]
-          subjects: ['replica:1:orders-0']
+          brokers: [isr]
+          messages: []
+          subjects: ['replica:0:orders-0', 'replica:2:orders-0']
         claims:
-          - broker[1].replica[orders-0].isr = [1,2,0]
+          - broker[1].replica[orders-0].isr = [1,2,0] and producer[app].acknowledged = 3
+          - broker[0].log[orders-0] = 3 and broker[2].log[orders-0] = 3
         defines: [isr]
+        action:
+          target: broker:1
+          line: broker crash 1
       - id: crash
         section: without
         from: event.name = CrashBroker
-        at: not broker[1].up
+        at: producer[app].pending = 2
         show:
           messages: []
-          subjects: ['writes:orders-0']
+          subjects: ['broker:1', 'producer:app']
         claims:
-          - writes[orders-0].reason = leader-down
+          - not broker[1].up and broker[0].log[orders-0] = 3 and broker[2].log[orders-0] = 3
         question:
           correct: [retry]
           options:
@@ -78,35 +75,28 @@ runs:
             - id: both
               key: broker[0].log[orders-0] > 3 and broker[2].log[orders-0] > 3
       - id: stuck
-        at: writes[orders-0].downSeconds >= 60
+        at: end
         show:
           messages: [Fetch request]
-          subjects: ['writes:orders-0']
+          subjects: ['producer:app']
         claims:
-          - not writes[orders-0].ok
+          - writes[orders-0].downSeconds = 61 and producer[app].acknowledged = 3 and producer[app].pending = 8
         defines: [offset]
   - id: with-controller
-    setup: |
-      cluster brokers=0,1,2
-      broker start 0
-      until idle
-      broker start 1
-      broker start 2
-      until idle
-      topic create orders [1,2,0] [2,0,1]
-      until idle
-      produce orders-0 3
-      until idle
+    setup: *cluster
     script: |
+      producer start app orders-0 every=8s acks=all
+      clock +21s
       broker crash 1
-      until idle
+      clock +18500ms
     steps:
       - id: zookeeper
         section: with
+        from: event.name = ClockAdvanced
         show:
-          hide: [controller]
+          hide: [controller, leader-epoch]
           znodes: [/brokers/ids]
-          details: [sessions]
+          partitions: [orders-0]
           brokers: []
           subjects: ['znode:/brokers/ids']
         claims:
@@ -123,14 +113,16 @@ runs:
         source: KafkaController
         defines: [controller]
         articles: [controller-role]
+        action:
+          target: broker:1
+          line: broker crash 1
       - id: detect
         at: event.name = EventStarted and event.entity = BrokerChange
         show:
-          details: []
           messages: [watch /brokers/ids]
           subjects: ['znode:/brokers/ids']
         claims:
-          - not zk[/brokers/ids/1] and writes[orders-0].downSeconds = 18
+          - not zk[/brokers/ids/1] and writes[orders-0].downSeconds = 18 and producer[app].pending = 2
         question:
           correct: [isr]
           options:
@@ -149,11 +141,11 @@ runs:
           - broker[2].replica[orders-0].role = follower and not writes[orders-0].ok
         source: KafkaController.onBrokerFailure
       - id: recover
-        at: writes[orders-0].ok
+        at: end
         show:
           messages: [LeaderAndIsr]
-          subjects: ['replica:2:orders-0', 'writes:orders-0']
+          subjects: ['replica:2:orders-0', 'producer:app']
         claims:
-          - writes[orders-0].broker = 2 and writes[orders-0].downSeconds = 18
-          - broker[2].log[orders-0] = 3
+          - producer[app].leader = 2 and writes[orders-0].downSeconds = 18
+          - broker[2].log[orders-0] = 5 and producer[app].acknowledged = 5 and producer[app].lost = 0
         source: ReplicaManager.becomeLeaderOrFollower

@@ -1,11 +1,10 @@
 prerequisites: [08-broker-dies, 09-broker-joins]
 minutes: 15
+summary: rebalance
 sections:
   - id: failure
   - id: planned
   - id: unclean
-  - id: special-cases
-    optional: true
 runs:
   - id: clean
     # Broker 2 leaves the ISR and rejoins, so that the ISR and the assignment differ in order.
@@ -48,7 +47,6 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
-          writes: [orders-0]
           hide: [leader-epoch]
           panels: [election]
           subjects: ['replica:1:orders-0']
@@ -56,11 +54,14 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3,2]
         defines: [leader-election]
         articles: [election-strategies]
+        action:
+          target: broker:1
+          line: broker crash 1
       - id: crash
         at: event.name = PartitionStateChanged
         show:
           messages: []
-          subjects: ['writes:orders-0']
+          subjects: ['replica:1:orders-0']
         claims:
           - not writes[orders-0].ok
         question:
@@ -112,7 +113,6 @@ runs:
         from: event.name = SendAdminRequest
         at: event.name = ReplicaElectionStarted
         show:
-          writes: []
           messages: [ElectLeaders request]
           subjects: ['replica:1:orders-0']
         claims:
@@ -138,16 +138,8 @@ runs:
           - event.name = PartitionStateChangeFailed
         source: Election.leaderForPreferredReplica
         articles: [preferred-election, preferred-is-first-assigned]
-      - id: caught-up
-        from: event.name = IsrExpansionProposed
-        at: event.name = IsrUpdated
-        show:
-          controller: ['metric:PreferredReplicaImbalanceCount']
-          messages: [AlterIsr request, write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['replica:1:orders-0']
-        claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2,1] and zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
       - id: rebalance
+        from: event.name = IsrUpdated
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
@@ -162,7 +154,6 @@ runs:
         from: event.name = StopBroker
         at: broker[2].replica[orders-0].role = leader and broker[1].replica[orders-0].role = follower
         show:
-          controller: []
           messages:
             - ControlledShutdown request
             - LeaderAndIsr
@@ -177,7 +168,6 @@ runs:
         from: event.name = TargetAssignmentCached
         at: broker[2].replica[orders-0].role != leader
         show:
-          znodes: [/brokers/topics/orders]
           messages: [LeaderAndIsr, StopReplica]
           subjects: ['replica:0:orders-0']
         claims:
@@ -197,56 +187,55 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
-      produce orders-0 5
-      until idle
+      producer start app orders-0 every=10s acks=all
+      clock +21s
       broker kill 2
-      until idle
+      clock +1s
       hold net.2>1.fetch/2
       broker start 2
       clock +1s
     script: |
-      produce orders-0 3
-      clock +1s
+      clock +28s
       broker crash 1
-      until idle
+      clock +20s
       elect unclean orders-0
-      until idle
+      clock +1s
       broker start 1
-      until idle
+      clock +1s
     steps:
       - id: alone
         section: unclean
-        at: broker[1].log[orders-0] = 8
+        at: event.name = ClockAdvanced
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
-          writes: [orders-0]
-          brokers: [offsets]
-          panels: []
-          messages: [Produce request]
+          messages: []
           subjects: ['replica:1:orders-0', 'replica:2:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and broker[2].log[orders-0] = 5
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and broker[2].log[orders-0] = 3
+          - broker[1].replica[orders-0].hw = 6 and producer[app].acknowledged = 6
       - id: no-candidate
-        from: event.name = CrashBroker
-        at: event.name = LeaderUnavailable
+        at: event.name = ClockAdvanced
         show:
-          panels: [election]
-          messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['writes:orders-0']
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['producer:app']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
+          - producer[app].pending = 2 and producer[app].lost = 0
         articles: [isr-is-never-empty, elections-can-fail]
+        action:
+          target: broker:2
+          line: elect unclean orders-0
+          alternatives:
+            - {run: wait, target: 'broker:1'}
       - id: force
-        from: event.name = SendAdminRequest
-        at: event.name = AdminResponseReceived
+        at: producer[app].acknowledged = 8
         show:
           messages:
             - ElectLeaders request
-            - LeaderAndIsr
             - write /brokers/topics/orders/partitions/0/state request
           subjects: ['replica:2:orders-0']
         claims:
-          - writes[orders-0].ok and zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2] and broker[2].log[orders-0] = 5
         defines: [unclean-election]
         articles: [unclean-election]
         command: |-
@@ -256,50 +245,33 @@ runs:
           correct: [deleted]
           options:
             - id: deleted
-              key: broker[1].log[orders-0] = 5
+              key: broker[1].log[orders-0] = 3
             - id: copied
-              key: broker[2].log[orders-0] = 8
+              key: broker[2].log[orders-0] > 5
             - id: leads
               key: zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
       - id: truncate
         from: event.name = BecameFollower and broker[1].up
         at: event.name = LogTruncated
         show:
-          panels: []
-          messages: [Fetch response]
+          messages: [Fetch @1 response]
           subjects: ['replica:1:orders-0']
         claims:
-          - before.broker[1].log[orders-0] = 8 and broker[1].log[orders-0] = 5
+          - producer[app].lost = 3 and producer[app].failed = 0
+          - before.broker[1].log[orders-0] = 6 and broker[1].log[orders-0] = 3
   - id: wait
-    setup: |
-      cluster brokers=0,1,2
-      broker start 0
-      until idle
-      broker start 1
-      broker start 2
-      until idle
-      topic create orders [1,2]
-      until idle
-      produce orders-0 5
-      until idle
-      lag 2 orders-0
-      produce orders-0 3
-      clock +50s
     script: |
-      broker crash 1
-      clock +2m
       broker start 1
-      until idle
-      catch-up 2 orders-0
-      until idle
+      release net.2>1.fetch/2
+      clock +3s
     steps:
       - id: wait
-        section: special-cases
-        from: event.name = StartBroker
-        at: broker[2].log[orders-0] = 8
+        at: end
         show:
-          panels: [election]
-          messages: [write /brokers/topics/orders/partitions/0/state request, Fetch response]
-          subjects: ['replica:2:orders-0']
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['replica:1:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1 and writes[orders-0].downSeconds = 120
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
+          - broker[2].log[orders-0] = 8 and producer[app].acknowledged = 8 and producer[app].lost = 0
+        happens:
+          - broker[1].log[orders-0] = 6 and broker[2].log[orders-0] = 3 and producer[app].pending = 2

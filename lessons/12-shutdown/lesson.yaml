@@ -1,5 +1,6 @@
 prerequisites: [06-event-queue, 11-leader-election]
 minutes: 12
+summary: exit
 sections:
   - id: crash
   - id: handover
@@ -8,7 +9,8 @@ sections:
     optional: true
 runs:
   - id: kill
-    setup: |
+    # The next record is due just after the leader changes in the run "stop".
+    setup: &cluster |
       cluster brokers=0,1,2
       broker start 0
       until idle
@@ -18,38 +20,34 @@ runs:
       topic create orders [1,2,0] [2,0,1]
       until idle
       clock +10s
+      producer start app orders-0 every=4s acks=all
+      clock +11988ms
     script: |
       broker crash 1
-      until idle
+      clock +18500ms
     steps:
       - id: maintenance
         show:
-          znodes: [/brokers/ids/1]
+          znodes: [/brokers/topics/orders/partitions/*/state]
           partitions: [orders]
-          writes: [orders-0]
           hide: [leader-epoch]
           subjects: ['broker:1']
         claims:
           - writes[orders-0].broker = 1 and writes[orders-1].broker = 2
+          - producer[app].acknowledged = 3
+        action:
+          target: broker:1
+          line: broker crash 1
       - id: kill
-        at: writes[orders-0].ok and writes[orders-0].broker = 2
+        at: zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
         show:
-          messages: [watch /brokers/ids, LeaderAndIsr]
-          subjects: ['writes:orders-0']
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['producer:app']
         claims:
-          - writes[orders-0].downSeconds = 18
+          - writes[orders-0].downSeconds = 18 and producer[app].acknowledged = 3 and producer[app].pending = 5
         command: kill -9 "$BROKER_PID"
   - id: stop
-    setup: |
-      cluster brokers=0,1,2
-      broker start 0
-      until idle
-      broker start 1
-      broker start 2
-      until idle
-      topic create orders [1,2,0] [2,0,1]
-      until idle
-      clock +10s
+    setup: *cluster
     # The hold separates the phases.
     script: |
       broker stop 1
@@ -57,13 +55,21 @@ runs:
       hold zk.0
       clock +20ms
       release zk.0
-      until idle
+      clock +500ms
     steps:
-      - id: request
+      - id: sigterm
         section: handover
-        at: event.name = ControlledShutdownStarted
         show:
           controller: [shutting-down]
+          subjects: ['broker:1']
+        claims:
+          - writes[orders-0].broker = 1 and producer[app].acknowledged = 3
+        action:
+          target: broker:1
+          line: broker stop 1
+      - id: request
+        at: event.name = ControlledShutdownStarted
+        show:
           messages: [ControlledShutdown request]
           subjects: ['cache:0:shutting-down']
         claims:
@@ -75,21 +81,22 @@ runs:
       - id: elect
         at: event.name = ZkMulti
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state, /brokers/topics/orders/partitions/1/state]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2 and zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,0]
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,0]
           - broker[1].replica[orders-0].role = leader
         source: KafkaController.doControlledShutdown
         articles: [shutdown-handling]
       - id: switch
-        at: broker[2].replica[orders-0].role = leader and writes[orders-0].ok
+        at: event.name = ProduceRetried
         show:
           messages: [LeaderAndIsr]
-          subjects: ['writes:orders-0', 'replica:2:orders-0']
+          subjects: ['producer:app', 'replica:2:orders-0']
         claims:
-          - writes[orders-0].ok and writes[orders-0].broker = 2 and writes[orders-0].downMs < 10
+          - event.args.error = NOT_LEADER_OR_FOLLOWER and event.args.broker = 1 and producer[app].pending = 1
+        defines: [not-leader-or-follower]
         question:
           correct: [shrink]
           options:
@@ -107,24 +114,17 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
         defines: [stop-replica]
-      - id: response
-        at: event.name = BrokerStateChanged
-        show:
-          znodes: [/brokers/ids/1]
-          brokers: [state]
-          messages: [ControlledShutdown response]
-          subjects: ['field:1:state']
-        claims:
-          - broker[1].up and zk[/brokers/ids/1]
       - id: exit
-        at: event.name = BrokersShutDown
+        at: end
         show:
-          brokers: []
-          messages: [watch /brokers/ids]
-          subjects: ['znode:/brokers/ids/1', 'writes:orders-0']
+          messages: [ControlledShutdown response]
+          subjects: ['broker:1', 'producer:app']
         claims:
           - not broker[1].up and not zk[/brokers/ids/1]
-          - writes[orders-0].ok and writes[orders-0].downMs < 10
+          - producer[app].acknowledged = 4 and producer[app].lost = 0 and producer[app].failed = 0
+        happens:
+          - event.name = ControlledShutdownAnswered and count(event.args.remaining) = 0
+          - event.name = RecordsAcknowledged and event.args.waitedMs >= 100 and event.args.waitedMs < 150
   - id: lagging
     setup: |
       cluster brokers=0,1,2
@@ -135,35 +135,33 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
+      producer start app orders-0 every=12s acks=all
+      clock +13s
       lag 2 orders-0
-      produce orders-0 3
-      clock +50s
+      clock +44s
     script: |
       broker stop 1
-      until idle
+      clock +29s
     steps:
       - id: stuck
         section: retries
         at: event.name = ControlledShutdownAttempted
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          writes: []
           controller: []
           panels: [election]
           messages: [ControlledShutdown]
           subjects: ['replica:1:orders-0']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and writes[orders-0].ok
+          - broker[2].log[orders-0] = 2 and broker[1].replica[orders-0].hw = 5
       - id: retry
         at: event.name = ControlledShutdownAttempted and event.args.attempt = 2
         show:
-          writes: [orders-0]
-          brokers: [offsets]
-          panels: []
           messages: [ControlledShutdown]
           subjects: ['replica:2:orders-0']
         claims:
-          - broker[2].log[orders-0] = 0 and writes[orders-0].ok
+          - broker[2].log[orders-0] = 2 and broker[1].log[orders-0] = 6 and producer[app].acknowledged = 6
         articles: [shutdown-retries]
         question:
           correct: [exits]
@@ -177,10 +175,10 @@ runs:
       - id: give-up
         at: end
         show:
-          messages: [ControlledShutdown, LeaderAndIsr]
-          subjects: ['writes:orders-0']
+          messages: [ControlledShutdown]
+          subjects: ['producer:app']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1 and producer[app].pending = 1
         happens:
           - event.name = ControlledShutdownAttempted and event.args.attempt = 3
         command: |-
@@ -204,7 +202,8 @@ runs:
         section: special-cases
         at: end
         show:
-          brokers: []
+          writes: [orders-0]
+          panels: []
           messages: [ControlledShutdown]
           subjects: ['writes:orders-0']
         claims:

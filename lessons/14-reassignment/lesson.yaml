@@ -1,5 +1,6 @@
 prerequisites: [09-broker-joins, 11-leader-election, 12-shutdown]
 minutes: 12
+summary: finish
 sections:
   - id: grow
   - id: shrink
@@ -18,16 +19,14 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
-      produce orders-0 5
-      until idle
       clock +10s
+      producer start app orders-0 every=1s acks=all
+      clock +2500ms
       hold net.3>1.fetch
     # Holding broker 3's fetches simulates a long copy. The other holds separate the phases.
     script: |
       reassign orders-0 [3,2]
-      clock +1s
-      produce orders-0 3
-      clock +1s
+      clock +3s
       release net.3>1.fetch
       until event.name = PartitionStateChanged
       hold zk.0
@@ -37,22 +36,22 @@ runs:
       hold zk.0
       clock +20ms
       release zk.0
-      until idle
+      clock +800ms
     steps:
       - id: empty-broker
         show:
           znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
-          writes: [orders-0]
-          brokers: [offsets]
           subjects: ['broker:3']
         claims:
-          - broker[1].log[orders-0] = 5 and not broker[3].replica[orders-0]
+          - broker[1].log[orders-0] = 3 and not broker[3].replica[orders-0]
         defines: [reassignment]
+        action:
+          target: broker:3
+          line: reassign orders-0 [3,2]
       - id: request
         at: event.name = EventStarted
         show:
-          writes: []
           messages: [AlterPartitionReassignments request]
           subjects: ['znode:/brokers/topics/orders']
         articles: [reassignment-api]
@@ -95,27 +94,21 @@ runs:
           messages: [write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
-          - zk[/brokers/topics/orders].data.adding_replicas[0] = [3] and zk[/brokers/topics/orders].data.removing_replicas[0] = [1]
+          - zk[/brokers/topics/orders].data.adding_replicas[0] = [3]
+          - zk[/brokers/topics/orders].data.removing_replicas[0] = [1]
         source: KafkaController.onPartitionReassignment
         articles: [reassignment]
       - id: follower
-        at: broker[3].replica[orders-0].role = follower
+        at: event.name = ClockAdvanced
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:3:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1 and zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
+          - broker[1].replica[orders-0].hw = 6 and producer[app].acknowledged = 6 and broker[3].log[orders-0] = 0
         happens:
           - event.name = AdminResponseReceived
-      - id: writes
-        from: event.name = Produce
-        at: broker[2].log[orders-0] = 8
-        show:
-          writes: [orders-0]
-          messages: [Produce request, Fetch @2 response]
-          subjects: ['replica:1:orders-0', 'replica:3:orders-0']
-        claims:
-          - writes[orders-0].ok and broker[3].log[orders-0] = 0
         question:
           correct: [isr]
           options:
@@ -130,7 +123,7 @@ runs:
           messages: [Fetch @3 response, AlterIsr request, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:3:orders-0', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2,3] and broker[3].log[orders-0] = 8
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2,3] and broker[3].log[orders-0] = 6
         source: KafkaController.maybeCompleteReassignment
       - id: leader
         section: shrink
@@ -157,9 +150,13 @@ runs:
         at: end
         show:
           messages: [write /brokers/topics/orders request, UpdateMetadata]
-          subjects: ['znode:/brokers/topics/orders']
+          subjects: ['znode:/brokers/topics/orders', 'producer:app']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [3,2]
+          - producer[app].leader = 3 and producer[app].acknowledged = 7
+          - producer[app].lost = 0 and producer[app].failed = 0
+        happens:
+          - event.name = ProduceRetried and event.args.broker = 1
         command: |-
           kafka-reassign-partitions.sh --bootstrap-server localhost:9092 \
             --reassignment-json-file plan.json --verify
@@ -174,8 +171,8 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
-      produce orders-0 5
-      until idle
+      producer start app orders-0 every=5s acks=all
+      clock +12s
       hold net.3>1.fetch
       reassign orders-0 [3,2]
       clock +1s
@@ -183,13 +180,14 @@ runs:
       broker crash 0
       clock +20s
       release net.3>1.fetch
-      until idle
+      clock +1s
     steps:
       - id: crash
         section: recovery
         at: event.name = SessionDisconnected
         show:
           znodes: [/brokers/topics/orders]
+          controller: [reassignments]
           messages: []
           subjects: ['broker:0', 'znode:/brokers/topics/orders']
         question:
@@ -205,11 +203,10 @@ runs:
       - id: resume
         at: event.name = LeaderEpochIncremented
         show:
-          controller: [reassignments]
           messages: [read /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
-          - zk[/controller_epoch].data = 2 and writes[orders-0].ok
+          - zk[/controller_epoch].data = 2 and producer[app].acknowledged = 7 and producer[app].pending = 0
         source: KafkaController.initializePartitionReassignments
   - id: cancel
     setup: |
@@ -240,6 +237,8 @@ runs:
         section: special-cases
         at: event.name = ClockAdvanced
         show:
+          writes: [orders-0]
+          brokers: [offsets]
           messages: []
           subjects: ['broker:3', 'cache:0:reassignments']
         claims:
@@ -258,7 +257,6 @@ runs:
         from: event.name = SendAdminRequest
         at: event.name = ReassignmentAccepted
         show:
-          writes: []
           messages: [AlterPartitionReassignments request, write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
