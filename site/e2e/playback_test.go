@@ -78,9 +78,9 @@ func TestTimelineShowsTheRunUpToTheStepWithoutTheSimulator(t *testing.T) {
 		return strings.HasSuffix(r.URL.Path, ".wasm")
 	}})
 	p.visit("lessons/03-election/")
-	require.Equal(t, []string{"none"}, p.texts("[data-row=controller] > .known"))
+	require.Equal(t, []string{"none"}, p.timelineRow("controller"))
 	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findLastIndex((s) => s.anchor === 'summary')"))
-	require.Equal(t, []string{"none", "broker 0"}, p.texts("[data-row=controller] > .known")[:2])
+	require.Equal(t, []string{"none", "broker 0"}, p.timelineRow("controller")[:2])
 	require.Contains(t, eval[string](p, query(".timeline input")+".ariaValueText"), "Controller: broker")
 }
 

@@ -111,6 +111,12 @@ func (p *page) stepIndex() int {
 	return eval[int](p, "controllerscopePage.player.index.value")
 }
 
+// timelineRow returns the statuses in the row "controller" or "writes", up to the playhead.
+func (p *page) timelineRow(name string) []string {
+	p.t.Helper()
+	return eval[[]string](p, "e2e.all('[data-row="+name+"] > .known').map((span) => span.dataset.label)")
+}
+
 // showDetails switches to the Details view and waits for it to load.
 func (p *page) showDetails() {
 	p.t.Helper()

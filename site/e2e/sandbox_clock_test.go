@@ -43,8 +43,8 @@ func TestJourneySandboxRunsAndReproducesItsRun(t *testing.T) {
 	p.pauseClock()
 	require.Regexp(t, `acks=all\nplay \d+ms\nbroker crash 0\nuntil idle\nplay \d+s\n$`,
 		p.requireMatchesNativeRun().Script)
-	require.Equal(t, []string{"broker 0", "down", "none", "broker 1"}, p.texts("[data-row=controller] > .known"))
-	require.Equal(t, []string{"acknowledged", "waiting", "acknowledged"}, p.texts("[data-row=writes] > .known"))
+	require.Equal(t, []string{"broker 0", "down", "none", "broker 1"}, p.timelineRow("controller"))
+	require.Equal(t, []string{"acknowledged", "waiting", "acknowledged"}, p.timelineRow("writes"))
 
 	want := p.inputs()
 	link := eval[string](p, "controllerscopePage.link()")

@@ -23,7 +23,7 @@ func TestSandboxKeepsAClickMadeBeforeTheSimulatorLoads(t *testing.T) {
 		return false
 	}})
 	p.load("sandbox/")
-	p.waitForText(".timeline", "broker 0")
+	p.waitFor(`.timeline [data-label="broker 0"]`)
 	p.clickInDiagram("broker:0")
 	require.Equal(t, []string{"Crash", "Stop", "Restart", "Pause", "Disconnect", "Isolate"},
 		p.texts(".popover b"))

@@ -35,6 +35,7 @@
         panels: [partition-states, replica-states]
         partitions: [orders-1]
         writes: []
+        controller: []
         messages: []
         hide: [producer, zookeeper]
       script: |-

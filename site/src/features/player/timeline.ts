@@ -55,8 +55,8 @@ function row(name: Row, spans: Span[], total: number): TemplateResult {
     html`<span
       class=${classNames({ known: status, problem: status?.problem })}
       ${cssVars({ '--share': width / total })}
-      ><span>${status?.text}</span></span
-    >`;
+      data-label=${status?.text ?? ''}
+    ></span>`;
   return html`<div class="timeline-row" data-row=${name}>${segments.map(segment)}</div>`;
 }
 

@@ -48,6 +48,7 @@ function showMachines(): void {
   pinShow({
     panels: ['partition-states', 'replica-states'],
     writes: [],
+    controller: [],
     messages: [],
     hide: ['producer', 'zookeeper'],
   });
