@@ -215,7 +215,7 @@ runs:
       - id: no-candidate
         at: event.name = ClockAdvanced
         show:
-          messages: [write /brokers/topics/orders/partitions/0/state request]
+          messages: []
           subjects: ['producer:app']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]

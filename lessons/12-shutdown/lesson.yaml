@@ -60,7 +60,6 @@ runs:
       - id: sigterm
         section: handover
         show:
-          controller: [shutting-down]
           subjects: ['broker:1']
         claims:
           - writes[orders-0].broker = 1 and producer[app].acknowledged = 3
@@ -71,7 +70,7 @@ runs:
         at: event.name = ControlledShutdownStarted
         show:
           messages: [ControlledShutdown request]
-          subjects: ['cache:0:shutting-down']
+          subjects: ['broker:1']
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1
         command: kafka-server-stop.sh
@@ -148,7 +147,6 @@ runs:
         at: event.name = ControlledShutdownAttempted
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          controller: []
           panels: [election]
           messages: [ControlledShutdown]
           subjects: ['replica:1:orders-0']
