@@ -27,7 +27,7 @@ runs:
         section: leaders
         at: event.name = ClockAdvanced
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
+          znodes: [/brokers/ids, /brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
           panels: [partition-states]
           messages: []
@@ -45,7 +45,7 @@ runs:
         at: producer[app].pending = 3
         show:
           messages: []
-          subjects: ['broker:2', 'producer:app']
+          subjects: ['znode:/brokers/ids', 'producer:app']
         command: kill -9 "$BROKER_2_PID"
         claims:
           - not broker[2].up and zk[/brokers/ids/2] and producer[app].acknowledged = 3
@@ -54,7 +54,7 @@ runs:
         at: event.name = LiveBrokersRemoved
         show:
           messages: [watch /brokers/ids, read /brokers/ids response]
-          subjects: ['controller:0']
+          subjects: ['znode:/brokers/ids']
         source: KafkaController.processBrokerChange
         articles: [dead-brokers, broker-leaves]
         claims:
@@ -132,6 +132,7 @@ runs:
         from: event.name = CrashBroker
         at: producer[app].pending = 3
         show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
           hide: [producer] # a phone has no room for it beside this panel
           brokers: [offsets]
           panels: [replica-states]
