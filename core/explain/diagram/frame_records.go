@@ -171,6 +171,8 @@ func (s *scope) recordState(id recordID, offset int64, broker, partition string,
 		return "stored"
 	case isBelowWatermark(broker):
 		return "committed"
+	case role == state.RoleLeader:
+		return "uncommitted"
 	}
 	// A follower learns of the high watermark only with its next fetch, but the record is committed
 	// once any replica that has it knows so.
