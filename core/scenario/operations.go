@@ -114,7 +114,8 @@ func BrokerOperations(id kafka.BrokerID, b BrokerCondition) []Operation {
 	} {
 		if o.applies {
 			lines := strings.ReplaceAll(o.script, "N", id.String())
-			operations = append(operations, Operation{Name: o.name, Broker: id.String(), Script: lines, Advanced: o.advanced})
+			operations = append(operations,
+				Operation{Name: o.name, Broker: id.String(), Script: lines, Advanced: o.advanced})
 		}
 	}
 	return operations

@@ -90,7 +90,8 @@ func (r *lessonRenderer) embeddedSteps(run lesson.Run) ([]embeddedStep, error) {
 	for _, s := range resolved {
 		step := r.step(s)
 		html := r.html(step.NewRun) + step.HTML
-		steps = append(steps, embeddedStep{step.Title, html, scenes.Scene(s.From, s.To, s.Show), slots.Slot(s.From, s.To)})
+		scene := scenes.Scene(s.From, s.To, s.Show)
+		steps = append(steps, embeddedStep{step.Title, html, scene, slots.Slot(s.From, s.To)})
 	}
 	return steps, nil
 }
