@@ -111,6 +111,7 @@ drop 0>1/r3
 delay 0>1/r3 +5s
 duplicate 0>1/r3
 clock +15m
+play +2s
 skew 1 -20m
 wait 1h30m
 until idle
