@@ -2,7 +2,7 @@ package e2e
 
 // These tests check that every step of the lessons, the reference examples and the sandbox's suggested
 // runs is readable on a laptop and on a phone: no text is clipped, covered or under 14 px, and the
-// step's subjects and messages are in view. In a lesson, the brokers also stay in place within each run.
+// step's subjects and messages are in view. On a laptop, the brokers also stay put within a lesson's run.
 
 import (
 	"cmp"
@@ -27,6 +27,9 @@ func TestEveryStepIsReadable(t *testing.T) {
 					for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
 						p.openAnchor(anchor)
 						assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", id, anchor)
+						if size == phone { // where a tall step moves the brokers up rather than leave the screen
+							continue
+						}
 						run := eval[string](p, "String(controllerscopePage.player.step.value.run)")
 						corners := eval[string](p, "e2e.brokerCorners()")
 						brokerCorners[run] = cmp.Or(brokerCorners[run], corners)
