@@ -14,13 +14,13 @@ const GRID_SIZE = 24;
 function drawShape([tag, a]: IconNode[number]): SVGTemplateResult {
   switch (tag) {
     case 'circle':
-      return svg`<circle cx=${a['cx']} cy=${a['cy']} r=${a['r']} />`;
+      return svg`<circle cx=${a.cx} cy=${a.cy} r=${a.r} />`;
     case 'line':
-      return svg`<line x1=${a['x1']} y1=${a['y1']} x2=${a['x2']} y2=${a['y2']} />`;
+      return svg`<line x1=${a.x1} y1=${a.y1} x2=${a.x2} y2=${a.y2} />`;
     case 'rect':
-      return svg`<rect x=${a['x']} y=${a['y']} width=${a['width']} height=${a['height']} rx=${a['rx']} />`;
+      return svg`<rect x=${a.x} y=${a.y} width=${a.width} height=${a.height} rx=${a.rx} />`;
     default:
-      return svg`<path d=${a['d']} />`;
+      return svg`<path d=${a.d} />`;
   }
 }
 
