@@ -154,6 +154,7 @@ var inputs = []struct {
 	},
 	{name: "topic-recreated", says: list{"Topic t was deleted", "Partition t-0 was created"}, never: list{"moved"}},
 	{name: "many-ranges-lost", says: list{"doesn't have 40 records from producer `z`"}},
+	{name: "restarted-with-acks", says: list{"were sent", "were acknowledged"}, never: list{"Totals"}},
 	{name: "outdated-role", says: list{"Broker 2 resumes", "already out of date"}},
 }
 

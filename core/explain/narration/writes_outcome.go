@@ -57,6 +57,9 @@ func (n *Narrator) countWrites(event *trace.Event) {
 	case events.StopProducer:
 		r.unobserved[event.Entity] = true
 	case events.RecordsAcknowledged:
+		if e.Acks == kafka.AcksNone {
+			n.withoutTotals[e.Producer] = true
+		}
 		t := r.tally(event, e.Write)
 		t.acknowledged, t.longestMS = t.acknowledged+e.Records, max(t.longestMS, e.WaitedMS)
 	case events.RecordsFailed:
@@ -64,7 +67,7 @@ func (n *Narrator) countWrites(event *trace.Event) {
 		failed[e.Error] = failures{failed[e.Error].records + e.Records, max(failed[e.Error].longestMS, e.WaitedMS)}
 	case events.RecordsLost:
 		if e.Deleted { // that is what the operator asked for
-			n.hasDeletedRecords = true
+			n.withoutTotals[e.Producer] = true
 			break
 		}
 		t := r.tally(event, e.Write)
@@ -129,8 +132,8 @@ func (n *Narrator) writeNews() (text []string) {
 func (n *Narrator) totals(t *tally) []string {
 	producer := state.Producer(t.producer)
 	acknowledged := producer.Acknowledged().Get(n.cluster)
-	// The count of lost records includes those of deleted topics, which an outcome does not call lost.
-	if !isSteady(t.producer) || t.acks == kafka.AcksNone || acknowledged == t.acknowledged || n.hasDeletedRecords {
+	if !isSteady(t.producer) || t.acks == kafka.AcksNone || acknowledged == t.acknowledged ||
+		n.withoutTotals[t.producer] {
 		return nil
 	}
 	return list{n.text.format("records.totals", "producer", t.producer, "acknowledged", acknowledged,
