@@ -195,8 +195,7 @@ export function roomFor(scenes: Scene[], available: Size): Room {
 /**
  * Lays out a scene in a room that it shares with others. If it is then taller than `maxHeight`, it
  * moves the producers, drops the dimmed replicas and, as a last resort, moves the brokers.
- * The result is still too tall if the scene
- * does not fit even at 14 px.
+ * The result is still too tall if the scene does not fit even at 14 px.
  */
 export function layoutScene(
   scene: Scene,
