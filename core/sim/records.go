@@ -30,7 +30,7 @@ type recordTracker struct {
 }
 
 // recordCounts holds the fields of the same name in the state document.
-type recordCounts struct{ acknowledged, failed, lost, duplicated int64 }
+type recordCounts struct{ acknowledged, unconfirmed, failed, lost, deleted, duplicated int64 }
 
 type trackedPartition struct {
 	tp      kafka.TopicPartition
@@ -154,6 +154,9 @@ func (sim *Simulation) reportResult(tp kafka.TopicPartition, acks kafka.Acks, re
 	var event events.Event = events.RecordsAcknowledged{Write: write, Broker: result.Broker, WaitedMS: result.WaitedMS}
 	if result.Error == kafka.NONE {
 		counts.acknowledged += result.Records
+		if acks == kafka.AcksNone {
+			counts.unconfirmed += result.Records
+		}
 		sim.records.track(tp, result.Batch, acks).acknowledged = true
 	} else {
 		counts.failed += result.Records
@@ -283,10 +286,16 @@ func (sim *Simulation) reportFate(p *trackedPartition, change fateChange) {
 		event = events.DuplicatesChanged{Write: change.Write, Leader: p.leader}
 	case recordsLost:
 		counts.lost += change.Records
+		if change.deleted {
+			counts.deleted += change.Records
+		}
 		risk := cmp.Or(risks[topicScope(p.tp.Topic)], risks[p.tp.String()], risks[""])
 		event = events.RecordsLost{Write: change.Write, Leader: p.leader, Risk: risk, Deleted: change.deleted}
 	case recordsRestored:
 		counts.lost -= change.Records
+		if change.deleted {
+			counts.deleted = max(0, counts.deleted-change.Records) // they may have been lost before the deletion
+		}
 		event = events.RecordsRestored{Write: change.Write, Leader: p.leader, Deleted: change.deleted}
 	}
 	sim.traceProducer(change.Producer, p.tp, event)
@@ -310,7 +319,8 @@ func (sim *Simulation) dumpProducers(d *state.Changes) {
 func (sim *Simulation) dumpProducer(name string, d *state.Changes) {
 	path, counts := state.Producer(name), sim.records.counts[name]
 	d.Add(path.Acknowledged().Set(counts.acknowledged), path.Failed().Set(counts.failed),
-		path.Lost().Set(counts.lost), path.Duplicated().Set(counts.duplicated))
+		path.Lost().Set(counts.lost), path.Duplicated().Set(counts.duplicated),
+		path.Unconfirmed().Set(counts.unconfirmed), path.Deleted().Set(counts.deleted))
 	if app := sim.applications[name]; app != nil {
 		app.dump(path, d)
 	} else {

@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace/view"
 )
 
 // maxProducers is the number of producers that fit side by side.
@@ -59,14 +60,14 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 	if hasMetadata && s.nodeSet[leader.String()] {
 		p.Node = processID(leader.String())
 	}
-	since, isPending := path.WaitingSinceMS().Lookup(s.doc)
+	waitedMS, isStalled := view.Stall(s.doc, name, nowMS)
 	switch {
-	case isPending && nowMS-since >= pauseMS:
+	case isStalled:
 		p.State = "waiting"
-		p.Status = s.format("producer.waiting", "time", s.text.Duration(nowMS-since)) + separator +
-			s.obstacle(name, leader)
-	case isPending && p.Node != "" && !s.isUp(leader.String()):
-		p.State, p.Status = "waiting", s.obstacle(name, leader)
+		p.Status = s.format("producer.waiting", "time", s.text.Duration(waitedMS)) + separator +
+			s.obstacle(name, leader, nowMS)
+	case p.Pending > 0 && p.Node != "" && !s.isUp(leader.String()):
+		p.State, p.Status = "waiting", s.obstacle(name, leader, nowMS)
 	case !path.Running().Get(s.doc):
 		p.State, p.Node = "stopped", ""
 		p.Status = s.format(pick(hasMetadata, "status.stopped", "status.notStarted"))
@@ -75,21 +76,27 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 	default:
 		p.Status = s.format("producer.writing", "broker", leader.String())
 	}
-	lost, failed := path.Lost().Get(s.doc), path.Failed().Get(s.doc)
-	sent := pick(path.Acks().Get(s.doc) == kafka.AcksNone, "producer.sent", "producer.acknowledged")
-	p.Counts = s.format(sent, "count", path.Acknowledged().Get(s.doc)) + separator +
-		s.format(pick(lost > 0, "producer.lost", "producer.noneLost"), "count", lost)
-	if failed > 0 {
-		p.Counts += separator + s.format("producer.failed", "count", failed)
-	}
-	p.HasLosses = lost+failed > 0
+	totals := view.Totals(s.doc, name)
+	p.Counts, p.HasLosses = s.counts(totals, path.Acks().Get(s.doc)), totals.Lost+totals.Failed > 0
 	return p
 }
 
+func (s *scope) counts(t view.RecordTotals, acks kafka.Acks) string {
+	part := func(isShown bool, key string, count int64) string {
+		return pick(isShown, s.format("producer."+key, "count", count), "")
+	}
+	isSending := acks == kafka.AcksNone
+	return joinNonEmpty(separator,
+		part(t.Acknowledged > 0 || !isSending, "acknowledged", t.Acknowledged),
+		part(t.Sent > 0 || isSending, "sent", t.Sent),
+		part(true, pick(t.Lost > 0, "lost", "noneLost"), t.Lost),
+		part(t.Failed > 0, "failed", t.Failed))
+}
+
 // obstacle says what a producer that has to wait sees of the broker that it sends to.
-func (s *scope) obstacle(name string, leader kafka.BrokerID) string {
+func (s *scope) obstacle(name string, leader kafka.BrokerID, nowMS int64) string {
 	now := s.cursor.Index()
-	last := s.records.retries[name].latest(now)
+	last := s.records.attempts[name].latest(now)
 	retry, isRetrying := last.Data.(events.ProduceRetried)
 	switch {
 	case leader < 0:
@@ -99,6 +106,8 @@ func (s *scope) obstacle(name string, leader kafka.BrokerID) string {
 	case isRetrying && retry.Broker == leader && retry.Error != kafka.NETWORK_EXCEPTION &&
 		last.Index > s.records.results[name].latest(now).Index:
 		return s.format("producer.error", "error", retry.Error.Error())
+	case events.Is[events.ProducerMetadataUpdated](last.Data) && nowMS-last.TimeMS < view.StallMS:
+		return s.format("producer.writing", "broker", leader.String()) // it has had no time to respond
 	}
 	return s.format("producer.silent", "broker", leader.String())
 }
@@ -138,8 +147,14 @@ func (s *scope) log(id, broker, partition string, role state.Role) *Log {
 	if slices.ContainsFunc(log.Records, func(r Record) bool { return r.State == "lost" }) {
 		notes = append(notes, s.format("replica.lost"))
 	}
-	if truncated := s.truncated(broker, partition); truncated > 0 {
+	truncated, unflushed := s.removed(broker, partition)
+	if unflushed > 0 {
+		notes = append(notes, s.format("replica.unflushed", "count", unflushed))
+	}
+	if truncated > 0 {
 		notes = append(notes, s.format("replica.truncated", "count", truncated))
+	}
+	if truncated+unflushed > 0 {
 		// The records that were just cut off stay in sight until others take their place.
 		if before := s.logs[id]; before.Start <= end && end < before.Start+int64(len(before.Records)) {
 			for _, record := range before.Records[end-before.Start:] {
@@ -187,20 +202,20 @@ func (s *scope) recordState(id recordID, offset int64, broker, partition string,
 	return "uncommitted"
 }
 
-// truncated returns how many records the scene has removed from a log so far.
-func (s *scope) truncated(broker, partition string) (records int64) {
+// removed returns how many records the scene has removed from a log so far, on purpose and by a power loss.
+func (s *scope) removed(broker, partition string) (truncated, unflushed int64) {
 	for _, event := range s.records.traffic[partition].between(s.from, s.cursor.Index()) {
 		if event.Process() != broker {
 			continue
 		}
 		switch e := event.Data.(type) {
 		case events.LogTruncated:
-			records += e.From - e.LogEndOffset
+			truncated += e.From - e.LogEndOffset
 		case events.LogTailLost:
-			records += e.From - e.LogEndOffset
+			unflushed += e.From - e.LogEndOffset
 		}
 	}
-	return records
+	return truncated, unflushed
 }
 
 // pick returns the key of a special case if it applies, and otherwise the general one.

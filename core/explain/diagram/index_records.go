@@ -15,7 +15,7 @@ import (
 type recordIndex struct {
 	producers []string            // in order of appearance
 	results   map[string]eventLog // acknowledgments and failures, by producer
-	retries   map[string]eventLog // by producer
+	attempts  map[string]eventLog // retries and changes of the cached leader, by producer
 	fates     map[string]eventLog // losses and their reversals, by producer
 	traffic   map[string]eventLog // the events that move records, by partition
 	fetches   map[int]fetch       // by event
@@ -35,7 +35,7 @@ type recordID struct {
 
 func newRecordIndex() recordIndex {
 	return recordIndex{
-		results: map[string]eventLog{}, retries: map[string]eventLog{}, fates: map[string]eventLog{},
+		results: map[string]eventLog{}, attempts: map[string]eventLog{}, fates: map[string]eventLog{},
 		traffic: map[string]eventLog{}, fetches: map[int]fetch{},
 	}
 }
@@ -62,7 +62,9 @@ func (x *recordIndex) add(event *trace.Event, doc *trace.Document) {
 	case events.RecordsFailed:
 		add(x.results, e.Producer)
 	case events.ProduceRetried:
-		add(x.retries, e.Producer)
+		add(x.attempts, e.Producer)
+	case events.ProducerMetadataUpdated:
+		add(x.attempts, e.Producer)
 	case events.RecordsLost:
 		add(x.fates, e.Producer)
 	case events.RecordsRestored:
@@ -94,7 +96,7 @@ func (x *recordIndex) label(id recordID) string {
 // lastAbout returns the data of the last event that is about a record, or nil.
 func (l eventLog) lastAbout(id recordID) events.Event {
 	for _, event := range slices.Backward(l) {
-		if e, ok := event.Data.(interface{ Written() events.Write }); ok {
+		if e, ok := event.Data.(events.WriteEvent); ok {
 			if w := e.Written(); w.First <= id.number && id.number < w.First+w.Records {
 				return event.Data
 			}

@@ -133,3 +133,18 @@ func TestLogsMatchTheDisksAfterRandomFaults(t *testing.T) {
 	}
 	assert.Greater(t, compared, 50)
 }
+
+func TestCountsTellSentAndDeletedRecordsApart(t *testing.T) {
+	const unconfirmed = "producer start app orders-0 acks=0; clock +2500ms; producer stop app; run"
+	still := sceneOf(t, unconfirmed, "producer start app orders-0 acks=all; clock +1500ms", showOrders).Still()
+	assert.Equal(t, "2 acknowledged · 3 sent · none lost", still.Producers[0].Counts)
+
+	still = sceneOf(t, "producer start app orders-0; clock +2500ms", "topic delete orders; clock +400ms",
+		showOrders).Still()
+	assert.Equal(t, "3 acknowledged · none lost", still.Producers[0].Counts)
+}
+
+func TestAPowerLossIsNotATruncation(t *testing.T) {
+	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "broker power-loss 1 2", showOrders).Still()
+	assert.Equal(t, "[A B- C-] 1 record · 2 never flushed", logsIn(still)[1])
+}

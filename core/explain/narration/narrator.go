@@ -47,10 +47,6 @@ type Narrator struct {
 	bugs       *bugFinder
 	playing    bool           // whether the latest command is "play"
 	told       map[string]int // how often each story has been told; see maxRepeats
-
-	// withoutTotals holds the producers whose counts would mislead, because they include records that
-	// were only sent (acks=0), or that were deleted with their topic rather than lost.
-	withoutTotals map[string]bool
 }
 
 // New returns a narrator that starts after the event with index from.
@@ -65,9 +61,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		covered:  cursor.Index(),
 		cluster:  snapshot{Document: cursor.Doc(), writes: newWriteWatcher()},
 		bugs:     newBugFinder(),
-
-		withoutTotals: map[string]bool{},
-		told:          map[string]int{},
+		told:     map[string]int{},
 	}
 	for _, event := range slices.Backward(t.Events[:n.position+1]) {
 		if event.IsCommand() {

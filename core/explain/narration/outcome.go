@@ -62,7 +62,7 @@ func (n *Narrator) State() Step {
 	if c := n.cluster.controller(); c.broker != "" && !n.cluster.isUnelected(c.broker) {
 		text = append(text, n.describeController("state.controller", c))
 	}
-	return n.summary("state", "state.title", text, nil)
+	return n.summary("state", "state.title", append(text, n.losses()...), nil)
 }
 
 func (n *Narrator) describeController(key string, c controller) string {
@@ -90,12 +90,12 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 		status := n.history.At(name, n.position)
 		return !status.Writable || status.Delayed
 	})
-	waiting := n.waitingProducers()
-	text := slices.Concat(opening, waiting, n.problems())
-	if !impaired && len(n.neverLed()) == 0 {
-		mayMiss := !n.cluster.isLive() && len(waiting)+len(n.staleLeaders()) > 0
-		key := pick(mayMiss, "health.writable.ifInformed", n.wording("health.writable"))
-		text = append(text, n.mention(key, n.partitions)...)
+	producers := n.producerProblems()
+	text := slices.Concat(opening, producers, n.problems())
+	if !impaired && len(n.neverLed()) == 0 && len(n.partitions) > 0 {
+		mayMiss := !n.cluster.isLive() && len(producers)+len(n.staleLeaders()) > 0
+		key := pick(mayMiss, "health.writable.somewhere", n.wording("health.writable"))
+		text = append(text, n.text.about(key, n.partitions, "broker", n.history.At(n.partitions[0], n.position).Broker))
 	}
 	text = slices.Concat(text, n.mention("health.held", n.held()), closing)
 	switch {

@@ -76,7 +76,7 @@ func (p phrases) mentionedArguments(key string, r rule, event *trace.Event) stri
 	if strings.Contains(template, "heController}") {
 		values.WriteString("\x00" + r.term + r.controller)
 	}
-	if e, ok := event.Data.(writeEvent); ok && strings.Contains(template, "{batch}") {
+	if e, ok := event.Data.(events.WriteEvent); ok && strings.Contains(template, "{batch}") {
 		values.WriteString("\x00" + e.Written().Producer)
 	}
 	for _, arg := range events.Args(event.Data) {
@@ -144,20 +144,17 @@ func (p phrases) arguments(event *trace.Event) []any {
 		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms))
 }
 
-// writeEvent is an event about some of a producer's records.
-type writeEvent interface{ Written() events.Write }
-
 // batch describes the records that a step is about, as in "3 records from producer app". They are
 // those of its first fact or, for a loss, of all its facts at that moment.
 func (p phrases) batch(facts []*trace.Event) string {
-	e, ok := facts[0].Data.(writeEvent)
+	e, ok := facts[0].Data.(events.WriteEvent)
 	if !ok {
 		return ""
 	}
 	w := e.Written()
 	for _, fact := range facts[1:] {
 		if changesFate(fact) && fact.TimeMS == facts[0].TimeMS {
-			w.Records += fact.Data.(writeEvent).Written().Records
+			w.Records += fact.Data.(events.WriteEvent).Written().Records
 		}
 	}
 	return p.format(pick(isSteady(w.Producer), "batch.steady", "batch.single"),

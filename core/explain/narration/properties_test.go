@@ -54,22 +54,27 @@ func TestStepsAreCompleteAndFit(t *testing.T) {
 }
 
 func requireCoverage(t *testing.T, run *trace.Trace, from int, steps []Step) {
+	plays := slices.ContainsFunc(run.Events, is[events.Play])
 	for _, step := range steps {
+		if plays { // its uneventful time is in no step
+			from = max(from, step.From)
+		}
 		require.Equal(t, from, step.From, step.Title)
 		switch step.Kind {
 		case "state":
-			require.Equal(t, from, step.To, step.Title)
+			require.True(t, plays || from == step.To, step.Title)
 		case "outcome": // it may cover a long wait, but no command
 			require.False(t, slices.ContainsFunc(run.Events[from+1:step.To+1], (*trace.Event).IsCommand), step.Title)
 		default:
 			require.Greater(t, step.MainEvent, from, step.Title)
 			require.GreaterOrEqual(t, step.To, step.MainEvent, step.Title)
-			require.Equal(t, run.Events[from+1].IsCommand(), step.Kind == "command", step.Title)
+			first := run.Events[from+1]
+			require.Equal(t, first.IsCommand() && !is[events.Play](first), step.Kind == "command", step.Title)
 		}
 		from = step.To
 	}
 	require.Equal(t, len(run.Events)-1, from)
-	require.Equal(t, "outcome", steps[len(steps)-1].Kind)
+	require.True(t, plays || steps[len(steps)-1].Kind == "outcome")
 }
 
 func assertPresentable(t *testing.T, step Step) {

@@ -192,10 +192,11 @@ func compile(pattern string) *regexp.Regexp {
 func findClaims(run *trace.Trace, steps []Step) (checks []check) {
 	for _, step := range steps[1:] {
 		from, latest := step.From+1, step.To
-		if step.Kind == "outcome" {
+		takesStock := step.Kind == "outcome" || step.Kind == "state"
+		if takesStock {
 			from = step.To
 		}
-		for step.Kind != "outcome" && latest+1 < len(run.Events) && !run.Events[latest+1].IsCommand() {
+		for !takesStock && latest+1 < len(run.Events) && !run.Events[latest+1].IsCommand() {
 			latest++
 		}
 		to := step.To

@@ -111,6 +111,12 @@ func verifyProbe(name string, p *probe, paragraphs list, checked map[string]int)
 			if match == nil || !slices.Contains(items(match[pattern.SubexpIndex("list")]), name) {
 				continue
 			}
+			if _, broker, ok := strings.Cut(paragraph, "`acks=all`, on broker "); ok &&
+				!slices.ContainsFunc(p.accepted[kafka.AcksAll], func(id kafka.BrokerID) bool {
+					return id.String()+"." == broker
+				}) {
+				return false
+			}
 			if checked[c.says]++; !c.holds(p, isListed) && !c.holds(p, mayBeStale) {
 				return false
 			}

@@ -12,9 +12,6 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// stallMS is the shortest wait that is worth a mention. Every leader change causes a shorter one.
-const stallMS = 1000
-
 // writeRule covers producers and records. A steady producer gets a step only when something changes.
 func (s snapshot) writeRule(event *trace.Event) rule {
 	showingLogs := func(key, variant string) rule { return rule{key: key, variant: variant, show: showOffsets} }
@@ -47,7 +44,7 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 			e.LeaderBefore == kafka.NoLeader && state.Producer(e.Producer).Acknowledged().Get(s) == 0
 		return when(!isFirst, showingLogs(pick(e.Leader == kafka.NoLeader, "metadata.none", "metadata"), ""))
 	case events.RecordsAcknowledged:
-		if e.WaitedMS < stallMS { // a prompt acknowledgment is news only if a replaced leader sent it
+		if e.WaitedMS < view.StallMS { // a prompt acknowledgment is news only if a replaced leader sent it
 			return when(s.writes.isNews, showingLogs("misdirected", ""))
 		}
 		r := showingLogs("acknowledged", string(e.Acks))
@@ -56,10 +53,14 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 	case events.TopicAutoCreated:
 		return when(!s.isLive(), rule{key: "autoCreated", show: showQuiet})
 	case events.RecordsFailed:
-		return when(s.writes.isNews, showingLogs("failed", e.Timeout))
+		r := showingLogs("failed", e.Timeout)
+		r.note = pick(mayBeStored(e), "failed.mayBeStored", "")
+		return when(s.writes.isNews, r)
 	case events.RecordsLost:
 		key := pick(e.Leader == kafka.NoLeader, "lost.everywhere", "lost")
-		return when(s.writes.isNews && !e.Deleted, showingLogs(key, string(e.Acks)))
+		r := showingLogs(key, string(e.Acks))
+		r.note = pick(e.Acks != kafka.AcksAll && s.isMisdirected(e.Producer), "lost.more", "")
+		return when(s.writes.isNews && !e.Deleted, r)
 	case events.RecordsRestored:
 		return when(!e.Deleted, showingLogs("restored", ""))
 	}
@@ -68,6 +69,23 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 
 // isSteady reports whether a producer was started with "producer start".
 func isSteady(producer string) bool { return producer != "" && producer != events.SingleWrites }
+
+// mayBeStored reports whether a write failed after it was sent, with an error that does not rule out
+// that the broker has appended it.
+func mayBeStored(e events.RecordsFailed) bool {
+	inconclusive := []kafka.Error{
+		kafka.REQUEST_TIMED_OUT, kafka.NETWORK_EXCEPTION, kafka.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+	}
+	return e.Broker != kafka.NoBroker &&
+		slices.ContainsFunc(inconclusive, func(code kafka.Error) bool { return code.ExceptionName() == e.Error })
+}
+
+// isMisdirected reports whether a running producer sends to a leader that has been replaced.
+func (s snapshot) isMisdirected(name string) bool {
+	producer := state.Producer(name)
+	return producer.Running().Get(s) &&
+		isReplaced(s.Document, producer.Leader().Get(s), producer.Partition().Get(s).String())
+}
 
 // writeWatcher remembers enough about earlier writes to tell news from repetition.
 type writeWatcher struct {
@@ -119,10 +137,10 @@ func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) 
 		w.producers[e.Producer] = &producerStatus{starting: true}
 	case events.RecordQueued:
 		t := w.status(e.Producer)
-		stalled := event.TimeMS-state.Producer(e.Producer).WaitingSinceMS().Get(doc) >= stallMS
+		_, stalled := view.Stall(doc, e.Producer, event.TimeMS)
 		isNews, t.stalled = stalled && !t.stalled, stalled
 	case events.RecordsAcknowledged:
-		t, delayed := w.status(e.Producer), e.WaitedMS >= stallMS
+		t, delayed := w.status(e.Producer), e.WaitedMS >= view.StallMS
 		if delayed {
 			isNews = !t.delayed
 		} else if isSteady(e.Producer) && e.Acks == kafka.AcksLeader && isReplaced(doc, e.Broker, event.Entity) {

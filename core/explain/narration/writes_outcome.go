@@ -12,6 +12,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // writer identifies the records that an outcome reports together.
@@ -34,9 +35,10 @@ type failures struct{ records, longestMS int64 }
 
 // writeReport is the part of a report that is about writes.
 type writeReport struct {
-	tallies    []*tally
-	commitMS   map[string]int64 // the longest that a single write took to be committed, by partition
-	unobserved map[string]bool  // the partitions whose steady producer may have missed an interruption
+	tallies     []*tally
+	commitMS    map[string]int64 // the longest that a single write took to be committed, by partition
+	unobserved  map[string]bool  // the partitions whose steady producer may have missed an interruption
+	mayBeStored bool             // whether a record that has failed can be in a log all the same
 }
 
 func (r *writeReport) tally(event *trace.Event, write events.Write) *tally {
@@ -57,17 +59,14 @@ func (n *Narrator) countWrites(event *trace.Event) {
 	case events.StopProducer:
 		r.unobserved[event.Entity] = true
 	case events.RecordsAcknowledged:
-		if e.Acks == kafka.AcksNone {
-			n.withoutTotals[e.Producer] = true
-		}
 		t := r.tally(event, e.Write)
 		t.acknowledged, t.longestMS = t.acknowledged+e.Records, max(t.longestMS, e.WaitedMS)
 	case events.RecordsFailed:
+		r.mayBeStored = r.mayBeStored || mayBeStored(e)
 		failed := r.tally(event, e.Write).failed
 		failed[e.Error] = failures{failed[e.Error].records + e.Records, max(failed[e.Error].longestMS, e.WaitedMS)}
 	case events.RecordsLost:
 		if e.Deleted { // that is what the operator asked for
-			n.withoutTotals[e.Producer] = true
 			break
 		}
 		t := r.tally(event, e.Write)
@@ -82,7 +81,7 @@ func (n *Narrator) countWrites(event *trace.Event) {
 	case events.DuplicatesChanged:
 		r.tally(event, e.Write).duplicated += e.Records
 	}
-	if write := n.cluster.writes.justCommitted; write != nil && event.TimeMS-write.timeMS >= stallMS {
+	if write := n.cluster.writes.justCommitted; write != nil && event.TimeMS-write.timeMS >= view.StallMS {
 		r.commitMS[write.partition] = max(r.commitMS[write.partition], event.TimeMS-write.timeMS)
 	}
 }
@@ -91,7 +90,7 @@ func (n *Narrator) countWrites(event *trace.Event) {
 func (n *Narrator) hasWriteNews() bool {
 	r := n.reported.writes
 	return len(r.commitMS) > 0 || slices.ContainsFunc(r.tallies, func(t *tally) bool {
-		return !isSteady(t.producer) || t.longestMS >= stallMS || len(t.failed) > 0 || t.lost+t.restored > 0 ||
+		return !isSteady(t.producer) || t.longestMS >= view.StallMS || len(t.failed) > 0 || t.lost+t.restored > 0 ||
 			t.duplicated > 0
 	})
 }
@@ -99,6 +98,7 @@ func (n *Narrator) hasWriteNews() bool {
 // writeNews describes what has happened to the records since the last report.
 func (n *Narrator) writeNews() (text []string) {
 	r := n.reported.writes
+	reported := map[string]int64{} // the acknowledged and sent records, by steady producer
 	for _, t := range r.tallies {
 		say := func(key string, count int64, args ...any) {
 			if count > 0 {
@@ -107,19 +107,29 @@ func (n *Narrator) writeNews() (text []string) {
 				text = append(text, n.text.format(key, append(args, "count", count, "source", source)...))
 			}
 		}
-		key := pick(t.longestMS >= stallMS, "records.stalled", "records.ok")
+		key := pick(t.longestMS >= view.StallMS, "records.stalled", "records.ok")
 		say(pick(t.acks == kafka.AcksNone, "records.sent", key), t.acknowledged,
 			"duration", n.text.catalog.Duration(t.longestMS))
 		for _, exception := range slices.Sorted(maps.Keys(t.failed)) {
 			f := t.failed[exception]
-			say(pick(f.longestMS >= stallMS, "records.failedLate", "records.failed"), f.records,
+			say(pick(f.longestMS >= view.StallMS, "records.failedLate", "records.failed"), f.records,
 				"error", exception, "duration", n.text.catalog.Duration(f.longestMS))
 		}
 		key = pick(isSteady(t.producer), "records.lostFrom", "records.lost")
 		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
 		say("records.restored", t.restored)
 		say("records.duplicated", t.duplicated)
-		text = append(text, n.totals(t)...)
+		if isSteady(t.producer) {
+			reported[t.producer] += t.acknowledged
+		}
+	}
+	if r.mayBeStored {
+		text = append(text, n.text.format("failed.mayBeStored"))
+	}
+	for _, name := range slices.Sorted(maps.Keys(reported)) {
+		if reported[name] < state.Producer(name).Acknowledged().Get(n.cluster) {
+			text = append(text, n.totals(name))
+		}
 	}
 	for _, partition := range slices.Sorted(maps.Keys(r.commitMS)) {
 		duration := n.text.catalog.Duration(r.commitMS[partition])
@@ -128,29 +138,40 @@ func (n *Narrator) writeNews() (text []string) {
 	return text
 }
 
-// totals gives a steady producer's counts for the whole run, if a tally has only a part of them.
-func (n *Narrator) totals(t *tally) []string {
-	producer := state.Producer(t.producer)
-	acknowledged := producer.Acknowledged().Get(n.cluster)
-	if !isSteady(t.producer) || t.acks == kafka.AcksNone || acknowledged == t.acknowledged ||
-		n.withoutTotals[t.producer] {
-		return nil
+// totals gives a steady producer's counts for the whole run.
+func (n *Narrator) totals(producer string) string {
+	t, key := view.Totals(n.cluster.Document, producer), "records.totals"
+	if t.Sent > 0 {
+		key = pick(t.Acknowledged > 0, "records.totals.mixed", "records.totals.sent")
 	}
-	return list{n.text.format("records.totals", "producer", t.producer, "acknowledged", acknowledged,
-		"lost", producer.Lost().Get(n.cluster), "failed", producer.Failed().Get(n.cluster))}
+	return n.text.format(key, "producer", producer, "acknowledged", t.Acknowledged, "sent", t.Sent,
+		"lost", t.Lost, "failed", t.Failed)
 }
 
-// waitingProducers describes the steady producers that are stalled now.
-func (n *Narrator) waitingProducers() (text []string) {
+// losses gives the totals of the steady producers with lost or failed records.
+func (n *Narrator) losses() (text []string) {
+	for _, name := range state.Producers.Names(n.cluster) {
+		if t := view.Totals(n.cluster.Document, name); isSteady(name) && t.Lost+t.Failed > 0 {
+			text = append(text, n.totals(name))
+		}
+	}
+	return text
+}
+
+// producerProblems describes the steady producers that are stalled now, or write to a stale leader.
+func (n *Narrator) producerProblems() (text []string) {
+	if n.position < 0 {
+		return nil
+	}
 	for _, name := range state.Producers.Names(n.cluster) {
 		producer := state.Producer(name)
-		since, ok := producer.WaitingSinceMS().Lookup(n.cluster)
-		if ok && n.position >= 0 && n.events[n.position].TimeMS-since >= stallMS {
-			leader := producer.Leader().Get(n.cluster)
-			route := n.text.format(pick(leader < 0, "records.route.none", "records.route"), "broker", int(leader))
-			text = append(text, n.text.format("records.waiting", "producer", name, "route", route,
-				"count", producer.Pending().Get(n.cluster), "acks", string(producer.Acks().Get(n.cluster)),
-				"duration", n.text.catalog.Duration(n.events[n.position].TimeMS-since)))
+		leader, acks := int(producer.Leader().Get(n.cluster)), string(producer.Acks().Get(n.cluster))
+		if ms, isStalled := view.Stall(n.cluster.Document, name, n.events[n.position].TimeMS); isStalled {
+			route := n.text.format(pick(leader < 0, "records.route.none", "records.route"), "broker", leader)
+			text = append(text, n.text.format("records.waiting", "producer", name, "acks", acks, "route", route,
+				"count", producer.Pending().Get(n.cluster), "duration", n.text.catalog.Duration(ms)))
+		} else if n.cluster.isMisdirected(name) {
+			text = append(text, n.text.format("records.misdirected", "producer", name, "acks", acks, "broker", leader))
 		}
 	}
 	return text
@@ -227,7 +248,7 @@ func (n *Narrator) partitionChanges(name string, since int) (text []string) {
 			continue // outages describes it
 		}
 		ms := n.history.Duration(name, kind, since, n.position)
-		if ms >= stallMS || ms > 0 && kind == availability.Leaderless {
+		if ms >= view.StallMS || ms > 0 && kind == availability.Leaderless {
 			say("outcome."+string(kind), ms)
 		}
 	}

@@ -26,8 +26,8 @@ const (
 	doublingWidth = 60 // added for the first second, and each time the duration doubles
 	// maxSpans limits a slot, which could otherwise have a span for each retry of a producer.
 	maxSpans = 8
-	// waitMS is how long a record goes without a result before its producer counts as waiting.
-	waitMS = 500
+	// minLeadInMS is the shortest time before a step's first event that gets a span.
+	minLeadInMS = 500
 )
 
 // Builder builds the slots of one trace in one language. It is not safe for concurrent use.
@@ -90,7 +90,7 @@ func (b *Builder) Slot(from, to int) Slot {
 	}
 	first, last := at(min(from+1, to)), at(to)
 	// The state before the step lasts until its first event, which matters only if that is a while.
-	if b.trace.TimeAt(min(from+1, to))-b.trace.TimeAt(from) >= waitMS {
+	if b.trace.TimeAt(min(from+1, to))-b.trace.TimeAt(from) >= minLeadInMS {
 		first = at(from)
 	}
 	slot := Slot{TimeMS: b.trace.TimeAt(to)}
@@ -190,10 +190,10 @@ func (b *Builder) writes() (status Status) {
 	doc, index := b.cursor.Doc(), b.cursor.Index()
 	for _, name := range state.Producers.Names(doc) {
 		producer := state.Producer(name)
-		since, isPending := producer.WaitingSinceMS().Lookup(doc)
+		_, isStalled := view.Stall(doc, name, b.trace.TimeAt(index))
 		switch result := b.results[name]; {
-		case name == events.SingleWrites || !producer.Running().Get(doc) && !isPending:
-		case isPending && b.trace.TimeAt(index)-since >= waitMS:
+		case name == events.SingleWrites || !producer.Running().Get(doc) && producer.Pending().Get(doc) == 0:
+		case isStalled:
 			return b.status("waiting", true)
 		case result == acknowledged || result == sent:
 			status = b.status(result, false)

@@ -120,6 +120,9 @@ type Write struct {
 // Written returns the records that an event is about.
 func (w Write) Written() Write { return w }
 
+// WriteEvent is implemented by the events that embed a Write.
+type WriteEvent interface{ Written() Write }
+
 // NewWrite describes a whole batch.
 func NewWrite(batch kafka.Batch, acks kafka.Acks) Write {
 	return Write{Producer: batch.Producer, Acks: acks, First: batch.First, Records: batch.Records}

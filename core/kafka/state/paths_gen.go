@@ -362,6 +362,11 @@ func (p ProducerPath) Acknowledged() Leaf[int64] {
 	return Leaf[int64]{p.child("acknowledged")}
 }
 
+// Unconfirmed counts those of the acknowledged records that were only sent, with acks=0.
+func (p ProducerPath) Unconfirmed() Leaf[int64] {
+	return Leaf[int64]{p.child("unconfirmed")}
+}
+
 // Failed counts the records for which it got an exception. A log may hold them all the same.
 func (p ProducerPath) Failed() Leaf[int64] {
 	return Leaf[int64]{p.child("failed")}
@@ -375,6 +380,11 @@ func (p ProducerPath) Pending() Leaf[int64] {
 // Lost counts the acknowledged records that the elected leader lacks or that no disk holds.
 func (p ProducerPath) Lost() Leaf[int64] {
 	return Leaf[int64]{p.child("lost")}
+}
+
+// Deleted counts those of the lost records whose topic was deleted on purpose.
+func (p ProducerPath) Deleted() Leaf[int64] {
+	return Leaf[int64]{p.child("deleted")}
 }
 
 // Duplicated counts the records that the elected leader's log holds more than once.

@@ -133,12 +133,16 @@ type readResult struct {
 type producer struct {
 	// Acknowledged counts the records that the application was told were written.
 	Acknowledged int64 `json:"acknowledged,omitempty"`
+	// Unconfirmed counts those of the acknowledged records that were only sent, with acks=0.
+	Unconfirmed int64 `json:"unconfirmed,omitempty"`
 	// Failed counts the records for which it got an exception. A log may hold them all the same.
 	Failed int64 `json:"failed,omitempty"`
 	// Pending counts the records that have no result yet.
 	Pending int64 `json:"pending,omitempty"`
 	// Lost counts the acknowledged records that the elected leader lacks or that no disk holds.
 	Lost int64 `json:"lost,omitempty"`
+	// Deleted counts those of the lost records whose topic was deleted on purpose.
+	Deleted int64 `json:"deleted,omitempty"`
 	// Duplicated counts the records that the elected leader's log holds more than once.
 	Duplicated int64 `json:"duplicated,omitempty"`
 

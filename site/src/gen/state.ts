@@ -124,12 +124,16 @@ export interface ReadResult {
 export interface Producer {
   /** `acknowledged` counts the records that the application was told were written. */
   acknowledged?: number;
+  /** `unconfirmed` counts those of the acknowledged records that were only sent, with acks=0. */
+  unconfirmed?: number;
   /** `failed` counts the records for which it got an exception. A log may hold them all the same. */
   failed?: number;
   /** `pending` counts the records that have no result yet. */
   pending?: number;
   /** `lost` counts the acknowledged records that the elected leader lacks or that no disk holds. */
   lost?: number;
+  /** `deleted` counts those of the lost records whose topic was deleted on purpose. */
+  deleted?: number;
   /** `duplicated` counts the records that the elected leader's log holds more than once. */
   duplicated?: number;
   /** `running` reports whether the application is still sending new records. */
