@@ -8,6 +8,8 @@
 package diagram
 
 import (
+	"slices"
+
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
@@ -54,6 +56,9 @@ func (b *Builder) Scene(from, to int, show Show) Scene {
 	s.addOperator(&scene)
 	scene.Subjects = resolveSubjects(show.Subjects, scene.ids())
 	scene.Description = s.describe(scene)
+	if !slices.ContainsFunc(scene.Stages, func(stage Stage) bool { return len(stage.Messages) > 0 }) {
+		scene.Legend = &Legend{b.format("legend.heartbeat"), b.format("legend.highWatermark")}
+	}
 	return scene
 }
 

@@ -56,7 +56,8 @@ func (c *captioner) at(event int) string {
 func (c *captioner) pass(ms int64) {
 	c.begin("caption.later", true)
 	c.elapsedMS += ms
-	c.entries = append(c.entries, c.format("caption.later", "time", c.text.Duration(c.elapsedMS)))
+	key := pick(len(c.entries) > 0, "caption.then", "caption.later")
+	c.entries = append(c.entries, c.format(key, "time", c.text.Duration(c.elapsedMS)))
 }
 
 // begin prepares for a new entry, which replaces the last one if it can include it.

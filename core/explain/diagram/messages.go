@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/trace/view"
 )
 
 // addMessages gives each stage the messages for its arrows.
@@ -39,7 +40,9 @@ func (s *scope) addMessages(start Frame, stages []Stage, arrows [][]*arrow) {
 func (s *scope) message(a *arrow, frames []Frame) Message {
 	message := Message{Kind: a.kind, Text: a.label, Outcome: s.outcome(a.transfer), Event: a.arrives}
 	if message.Outcome == "pending" {
-		message.Text = s.format("message.pending", "label", a.label)
+		s.cursor.Seek(s.to)
+		key := pick(view.IsCutOff(s.doc, a.from, a.to), "message.blocked", "message.pending")
+		message.Text = s.format(key, "label", a.label)
 	}
 	if a.from == zooKeeperProcess || a.arrives == never {
 		message.Event = max(a.sent, 0)

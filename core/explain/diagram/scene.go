@@ -14,6 +14,14 @@ type Scene struct {
 	Subjects []string `json:"subjects,omitempty"`
 	// Description is the text alternative for screen readers, one sentence per entry.
 	Description []string `json:"description,omitempty"`
+	// Legend is present only in a scene without messages, which has room for it.
+	Legend *Legend `json:"legend,omitempty"`
+}
+
+// Legend names the marks that have no label of their own.
+type Legend struct {
+	Heartbeat     string `json:"heartbeat"`
+	HighWatermark string `json:"highWatermark"`
 }
 
 // Stage is one phase of an animation: its messages travel together, and Frame appears when they

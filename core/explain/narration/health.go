@@ -153,7 +153,7 @@ func (n *Narrator) hasRequestsInFlight() bool {
 	return slices.ContainsFunc(state.Requests.Names(c), func(channel string) bool {
 		from, to, _ := strings.Cut(channel, ">")
 		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || state.Holds.Has(c, "net."+channel) ||
-			c.isCutOff(from, to) ||
+			view.IsCutOff(c.Document, from, to) ||
 			(c.isLive() || c.isBroker(from)) && !c.isUp(from) // nobody awaits the response
 		return !blocked && slices.ContainsFunc(state.Requests.At(channel).Names(c), func(id string) bool {
 			r := state.Request(channel, id)
@@ -230,18 +230,12 @@ func (s snapshot) uninstructed() []string {
 	active := s.controller().broker
 	return s.where(state.Brokers.Node, func(broker string) bool {
 		requests := state.Requests.At(active + ">" + broker)
-		return s.isCutOff(active, broker) && s.isUp(broker) &&
+		return view.IsCutOff(s.Document, active, broker) && s.isUp(broker) &&
 			slices.ContainsFunc(requests.Names(s), func(id string) bool {
 				r := requests.At(id)
 				return r.API().Get(s) == request.LeaderAndIsrAPI && r.State().Get(s) != state.RequestDelivered
 			})
 	})
-}
-
-// isCutOff reports whether a network partition lies between two processes, which must be brokers.
-func (s snapshot) isCutOff(a, b string) bool {
-	return a != b && s.isBroker(a) && s.isBroker(b) &&
-		(state.CutLink(a, b).Get(s) || state.IsolatedBroker(a).Get(s) || state.IsolatedBroker(b).Get(s))
 }
 
 // fencedFollowers describes the followers whose fetches are rejected because of their leader epoch.

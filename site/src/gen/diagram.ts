@@ -13,6 +13,14 @@ export interface Scene {
   subjects?: string[];
   /** `description` is the text alternative for screen readers, one sentence per entry. */
   description?: string[];
+  /** `legend` is present only in a scene without messages, which has room for it. */
+  legend?: Legend;
+}
+
+/** Legend names the marks that have no label of their own. */
+export interface Legend {
+  heartbeat: string;
+  highWatermark: string;
 }
 
 /**

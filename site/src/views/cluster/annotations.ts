@@ -22,12 +22,18 @@ const GAP = 6;
 /** How many square pixels of text it is worth covering to move a button one pixel closer. */
 const DISTANCE_COST = 2;
 
+/** The distance between the points at which an arrow is kept clear. */
+const LINE_SAMPLE = 12;
+
 export function drawAnnotations(annotations: Annotations | undefined): Content {
   if (!annotations) return nothing;
   const { buttons, highlight } = annotations;
-  return html`${buttons.map(
-    ({ target, button }) => html`<div class="cluster-button" data-target=${target}>${button}</div>`,
-  )}
+  // The buttons of one part stay together.
+  const group = (target: string): TemplateResult =>
+    html`<div class="cluster-button" data-target=${target}>
+      ${buttons.filter((other) => other.target === target).map(({ button }) => button)}
+    </div>`;
+  return html`${[...new Set(buttons.map(({ target }) => target))].map(group)}
   ${highlight ? html`<div class="cluster-highlight" data-target=${highlight}></div>` : nothing}`;
 }
 
@@ -55,6 +61,21 @@ function withGap({ x, y, width, height }: DOMRect): DOMRect {
   return new DOMRect(x - GAP, y - GAP, width + 2 * GAP, height + 2 * GAP);
 }
 
+/** Returns what a button should not cover: text, and a small square every few pixels along each arrow. */
+function obstacles(diagram: HTMLElement): DOMRect[] {
+  const texts = [...diagram.querySelectorAll('text')].map((text) => text.getBoundingClientRect());
+  const lines = [...diagram.querySelectorAll<SVGPathElement>('.cluster-arrow path')].flatMap(
+    (path) =>
+      Array.from({ length: path.getTotalLength() / LINE_SAMPLE }, (_, i) => {
+        const { x, y } = path
+          .getPointAtLength(i * LINE_SAMPLE)
+          .matrixTransform(path.getScreenCTM()!);
+        return new DOMRect(x - GAP, y - GAP, 2 * GAP, 2 * GAP);
+      }),
+  );
+  return [...texts, ...lines];
+}
+
 /** Returns the place within `area` with the lowest cost, ideally on the lower edge of `part`. */
 function bestPlace(
   { width, height }: DOMRect,
@@ -63,10 +84,11 @@ function bestPlace(
   costOf: (place: DOMRect) => number,
 ): DOMRect {
   const ideal = { x: part.x + (part.width - width) / 2, y: part.bottom - 2 * GAP };
-  const reach = Math.abs(part.width - width) / 2;
+  // Far enough to the side to clear an arrow that ends in the middle of the part.
+  const reach = Math.max(Math.abs(part.width - width) / 2, width / 2 + 3 * GAP);
   let best = { place: new DOMRect(), cost: Infinity };
   for (const shift of [0, -0.5, 0.5, -1, 1]) {
-    for (let top = part.top - height - GAP; top <= part.bottom + height; top += GAP) {
+    for (let top = part.top - height - GAP; top <= part.bottom + 2 * height; top += GAP) {
       const x = Math.max(
         area.left + GAP,
         Math.min(ideal.x + shift * reach, area.right - width - GAP),
@@ -97,12 +119,14 @@ export function placeAnnotations(diagram: HTMLElement): void {
     picture.width,
     Math.max(picture.height, origin.height),
   );
-  const texts = [...diagram.querySelectorAll('text')].map((text) => text.getBoundingClientRect());
+  const avoided = [...annotations].some((element) => element.matches('.cluster-button'))
+    ? obstacles(diagram)
+    : [];
   const buttons: DOMRect[] = [];
   const costOf = (place: DOMRect): number =>
     buttons.some((button) => overlap(place, button))
       ? Number.MAX_SAFE_INTEGER
-      : texts.reduce((sum, text) => sum + overlap(place, text), 0);
+      : avoided.reduce((sum, obstacle) => sum + overlap(place, obstacle), 0);
   for (const element of annotations) {
     let place = boundsOf(diagram, element.dataset.target!);
     element.hidden = !place;

@@ -6,7 +6,7 @@ import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { type Annotations, drawAnnotations, placeAnnotations } from './annotations.ts';
 import { drawScene } from './draw.ts';
 import { ease, type Size } from './geometry.ts';
-import { type Layout, layoutScene, type Room, roomFor } from './layout.ts';
+import { type Layout, layoutScene, type Room, roomFor, roomToGrow } from './layout.ts';
 import type { SelectHandler } from './part.ts';
 import { LEAD_IN_MS, momentAt, type StageTiming, scheduleStages } from './timeline.ts';
 
@@ -187,7 +187,8 @@ export class Diagram {
     const size = `${available.width}x${available.height}`;
     const first = this.run.includes(scene) ? this.run[0] : undefined;
     if (this.#shared?.size !== size || this.#shared.first !== first) {
-      this.#shared = { room: roomFor(first ? [...this.run] : [scene], available), size, first };
+      const room = first ? roomFor([...this.run], available) : roomToGrow(scene, available);
+      this.#shared = { room, size, first };
     }
     const layout = layoutScene(scene, available, this.#shared.room, maxHeight);
     const { metrics, nodesTop, producersTop } = layout;
@@ -210,7 +211,8 @@ export class Diagram {
     const time = skipped + this.#fraction * (this.duration - skipped);
     const from = this.#previousNodesTop ?? layout.nodesTop;
     const nodesTop = from + (layout.nodesTop - from) * ease(time / LEAD_IN_MS);
-    const options = { subjects: scene.subjects ?? [], onSelect: this.#onSelect };
+    const { subjects = [], legend } = scene;
+    const options = { subjects, legend, onSelect: this.#onSelect };
     const picture = html`<svg
       role=${this.#onSelect ? 'group' : 'img'}
       aria-label=${scene.description?.join(' ') ?? ''}

@@ -7,7 +7,7 @@ import type { Scene } from '../../gen/diagram.ts';
 import { framesOf, type Layout } from './layout.ts';
 import { drawArrows, drawLabel, type PlacedMessage } from './messages.ts';
 import { type DrawOptions, part } from './part.ts';
-import { countdown, drawSessionLabel, drawSessionLine } from './sessions.ts';
+import { countdown, drawHeartbeatName, drawSessionLabel, drawSessionLine } from './sessions.ts';
 import type { Moment } from './timeline.ts';
 
 /**
@@ -65,6 +65,7 @@ export function drawScene(
       ${perFrame(() => frame.zookeeper && layout.zookeeper.draw(frame.zookeeper, options))}
     </g>
     ${sessions.map(({ placed, session }) => drawSessionLine(placed, session, clock, isCovered(placed.x)))}
+    ${drawHeartbeatName(sessions, options.legend?.heartbeat)}
     <g transform="translate(0 ${nodesTop})">
       ${perFrame(() => layout.nodes.draw(frame.nodes ?? [], options))}
       ${perFrame(() => layout.producers.draw(frame.producers ?? [], options))}

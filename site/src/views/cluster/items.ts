@@ -44,7 +44,7 @@ function wrapItem(item: Item, width: number, metrics: Metrics): ItemText {
   const label = wrap(item.label, { size: isZnode ? 14 : metrics.text, mono: isZnode }, inner);
   const bold = kindOf(item) === 'replica' ? isLeader : item.style !== 'absent';
   const valueFont = { size: isZnode ? metrics.value : metrics.text, bold };
-  const valueText = isLeader ? `★ ${item.value}` : item.value;
+  const valueText = item.style === 'leader' ? `★ ${item.value}` : item.value;
   const fitsBesideLabel = (block: TextBlock): boolean =>
     label.width + block.width + LABEL_GAP <= inner;
   // A replica that leaves the ISR should not grow by a line.
@@ -148,11 +148,16 @@ export function drawItems(
 }
 
 /** Draws the logs of a broker's replicas. `peers` holds the replicas of all brokers. */
-export function drawLogs(replicas: Item[], peers: Item[], slots: Slots): unknown {
+export function drawLogs(
+  replicas: Item[],
+  peers: Item[],
+  slots: Slots,
+  { legend }: DrawOptions,
+): unknown {
   return replicas.map(({ id, label, log }) => {
     if (!log) return nothing;
     const ends = peers.flatMap((peer) => (peer.label === label && peer.log ? endOf(peer.log) : []));
     const slot = slots.get(id)!;
-    return drawLog(log, Math.max(...ends), slot, slot.y + slot.height);
+    return drawLog(log, Math.max(...ends), slot, slot.y + slot.height, legend?.highWatermark);
   });
 }

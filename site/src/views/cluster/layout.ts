@@ -26,6 +26,9 @@ const ROOMY_COLUMN_WIDTH = 240;
 /** The brokers are at this share of the height, or somewhat lower if little is below them. */
 const NODES_TOP = 0.43;
 
+/** Room for a message from ZooKeeper, in case one of the scenes that are not known yet has one. */
+const SPARE_LINK_HEIGHT = 76;
+
 /** The share of the width that a producer takes beside a panel. */
 const PRODUCER_SHARE = 0.29;
 const MIN_WIDTH_BESIDE_PANEL = 860;
@@ -190,6 +193,14 @@ export function roomFor(scenes: Scene[], available: Size): Room {
   if (columnWidth < NARROW_COLUMN_WIDTH) return measure(narrow).room;
   const large = columnWidth >= ROOMY_COLUMN_WIDTH ? measure(roomy) : undefined;
   return large?.fits ? large.room : measure(compact).room;
+}
+
+/** Returns the room for a scene and for those that may follow it. */
+export function roomToGrow(scene: Scene, available: Size): Room {
+  const room = roomFor([scene], available);
+  const { header, zookeeper } = layoutWith(scene, widened(scene, available).width, room);
+  const wanted = header.height + zookeeper.height + SPARE_LINK_HEIGHT;
+  return { ...room, nodesTop: zookeeper.height ? Math.max(room.nodesTop, wanted) : room.nodesTop };
 }
 
 /**

@@ -144,7 +144,7 @@ function layoutNode(versions: Node[], span: Span, metrics: Metrics) {
         nodeHeading(node, span, metrics).draw(top),
       ]),
       drawItems(itemsOf(node), slots, metrics, options),
-      drawLogs(node.replicas ?? [], replicas, slots),
+      drawLogs(node.replicas ?? [], replicas, slots, options),
       node.controller ? controller?.draw(node.controller, options) : nothing,
       !node.controller && versions[0]!.controller ? controller?.drawFormer(options) : nothing,
     ];

@@ -1,7 +1,7 @@
 // Wraps a part of the diagram, such as a broker or a znode, so that it can be found and selected.
 
 import { type SVGTemplateResult, svg } from 'lit-html';
-import type { Item, Message, Node, Producer } from '../../gen/diagram.ts';
+import type { Item, Legend, Message, Node, Producer } from '../../gen/diagram.ts';
 
 /** A part of the diagram that the reader clicked or activated with the keyboard. */
 export type Selection =
@@ -15,6 +15,7 @@ export type SelectHandler = (selection: Selection, anchor: SVGElement) => void;
 export interface DrawOptions {
   /** The IDs of the parts to emphasize. */
   subjects: string[];
+  legend?: Legend | undefined;
   onSelect?: SelectHandler | undefined;
 }
 

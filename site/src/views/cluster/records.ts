@@ -67,8 +67,23 @@ export function logHeight(log: Log, width: number): number {
   return MARGIN + BLOCK_HEIGHT + MARGIN / 2 + summary(log, width).height;
 }
 
+/** Names the high watermark at the right end of a row, if there is room after `left`. */
+function drawWatermarkName(name: string, left: number, right: number, y: number): unknown {
+  const block = wrap(name, { size: 14 });
+  const x = right - block.width - MARGIN;
+  if (x < left + 2 * MARGIN) return nothing;
+  return svg`<path class="cluster-watermark" d="M${x} ${y + MARGIN}v${BLOCK_HEIGHT - 2 * MARGIN}" />
+    ${text(block, { x: x + MARGIN, y: y + (BLOCK_HEIGHT - block.height) / 2 }, 'start', 'cluster-secondary')}`;
+}
+
 /** Draws a log below `top`. `longestEnd` is the largest end offset among the partition's replicas. */
-export function drawLog(log: Log, longestEnd: number, span: Span, top: number): SVGTemplateResult {
+export function drawLog(
+  log: Log,
+  longestEnd: number,
+  span: Span,
+  top: number,
+  watermarkName?: string,
+): SVGTemplateResult {
   const first = firstOffset(log, longestEnd, blocksThatFit(span.width));
   const y = top + MARGIN;
   const xOf = (offset: number): number => span.x + ELLIPSIS_WIDTH + (offset - first) * BLOCK_PITCH;
@@ -77,10 +92,12 @@ export function drawLog(log: Log, longestEnd: number, span: Span, top: number): 
     .map(({ label, state }, i) => drawBlock(label, state, { x: xOf(first + i), y }));
   const watermark = svg`<path class="cluster-watermark"
     d="M${xOf(log.highWatermark) - 1.5} ${y - 3}v${BLOCK_HEIGHT + 6}" />`;
+  const hasWatermark = log.highWatermark >= first && blocks.length > 0;
   const below = { x: span.x + 4, y: y + BLOCK_HEIGHT + MARGIN / 2 };
   return svg`<g class="cluster-log" aria-hidden="true">
     ${first > 0 ? drawEllipsis({ x: xOf(first), y }) : nothing} ${blocks}
-    ${log.highWatermark >= first && blocks.length > 0 ? watermark : nothing}
+    ${hasWatermark ? watermark : nothing}
+    ${hasWatermark && watermarkName ? drawWatermarkName(watermarkName, xOf(endOf(log)), span.x + span.width, y) : nothing}
     ${text(summary(log, span.width), below, 'start', 'cluster-secondary')}
   </g>`;
 }

@@ -54,6 +54,18 @@ export function drawSessionLine(
     ${session.state === 'connected' && !isCovered ? heartbeat : nothing}`;
 }
 
+/** Names the heartbeats beside the last connected session, unless labels need the room. */
+export function drawHeartbeatName(
+  sessions: { placed: PlacedSession; session: Session }[],
+  name: string | undefined,
+): unknown {
+  const line = sessions.findLast(({ session }) => session.state === 'connected')?.placed;
+  if (!name || !line || sessions.some(({ placed }) => placed.label)) return nothing;
+  const block = wrap(name, { size: 14 });
+  const at = { x: line.x - 14, y: (line.top + line.bottom - block.height) / 2 };
+  return svg`<g aria-hidden="true">${text(block, at, 'end', 'cluster-secondary')}</g>`;
+}
+
 function drawRing({ x, y }: Point, remaining: number): unknown {
   return svg`<g class="cluster-ring" transform="translate(${x} ${y}) rotate(-90)">
     <circle r=${RING_RADIUS} opacity="0.2" />

@@ -80,40 +80,56 @@ function roomAround(x: number, lines: number[], reach: number, span: Span): Span
 }
 
 /** The distance that an arrow keeps from the corners and sides of cards. */
-const CARD_CLEARANCE = 10;
+const CARD_CLEARANCE = 12;
+/** The distance between arrows that end side by side, and at most between those that run side by side. */
+const PORT_PITCH = 16;
+const LANE_PITCH = 11;
 
 /**
- * Returns the end of a route that comes up at x and leads to a znode, or only to the edge of
- * ZooKeeper, at y = top, if other znodes are in the way. A turn is made `drop` pixels below that edge.
+ * Returns the x at which an arrow that comes up at x can enter a znode from below, `inset` farther from
+ * the corners than necessary, or undefined if other znodes are in the way.
  */
-function routeToZnode(
-  x: number,
-  top: number,
-  drop: number,
-  id: string | undefined,
-  znodes: Slots,
-): Route {
-  const card = znodes.get(id ?? '');
-  if (!card) return [{ x, y: top }];
+function portOf(x: number, card: Rect, znodes: Slots, inset = 0): number | undefined {
+  const margin = CARD_CLEARANCE + inset;
+  const [left, right] = [card.x + margin, card.x + card.width - margin];
   const below = [...znodes.values()].filter((other) => other.y > card.y);
-  const [left, right] = [
-    card.x + CARD_CLEARANCE + drop,
-    card.x + card.width - CARD_CLEARANCE - drop,
-  ];
-  const beside = below.flatMap((other) => [
-    other.x - CARD_CLEARANCE - drop,
-    other.x + other.width + CARD_CLEARANCE + drop,
-  ]);
+  const beside = below.flatMap((other) => [other.x - margin, other.x + other.width + margin]);
   const isFree = (at: number): boolean =>
     below.every(
       (other) => at <= other.x - CARD_CLEARANCE || at >= other.x + other.width + CARD_CLEARANCE,
     );
-  const port = [clamp(x, left, right), ...beside]
+  return [clamp(x, left, right), ...beside]
     .filter((at) => left <= at && at <= right && isFree(at))
     .sort((a, b) => Math.abs(a - x) - Math.abs(b - x))[0];
-  if (port === undefined) return [{ x, y: top }];
-  const end = { x: port, y: card.y + card.height };
-  return port === x ? [end] : [{ x, y: top + drop }, { x: port, y: top + drop }, end];
+}
+
+/**
+ * Returns the upper end of each arrow's route, going up. It leads to the znode, or only to the edge of
+ * ZooKeeper, at y = top, if others are in the way. Arrows that have to turn do so within `room` below
+ * that edge, each in its own lane and with its own port, ordered so that they do not cross.
+ */
+function routesToZnodes(arrows: Arrow[], top: number, room: number, znodes: Slots): Route[] {
+  const ends = arrows.map(({ x, message }) => {
+    const card = znodes.get(message.znode ?? '');
+    const port = card && portOf(x, card, znodes);
+    // An arrow that comes up near a corner has to make way for those that turn in from that side.
+    const inner = card && portOf(x, card, znodes, 3 * PORT_PITCH);
+    return { x, card, port, side: Math.sign(x - (inner ?? port ?? x)) };
+  });
+  return ends.map(({ x, card, port, side }) => {
+    if (!card || port === undefined) return [{ x, y: top }];
+    const bottom = card.y + card.height;
+    const lines = [...new Set(ends.filter((end) => end.side === side).map((end) => end.x))];
+    const lane = lines.filter((other) => (other - x) * side > 0).length;
+    const y = top + (lane + 1) * Math.min(LANE_PITCH, room / lines.length);
+    const ownPort = portOf(x, card, znodes, lane * PORT_PITCH) ?? port;
+    if (ownPort === x) return [{ x, y: bottom }];
+    return [
+      { x, y },
+      { x: ownPort, y },
+      { x: ownPort, y: bottom },
+    ];
+  });
 }
 
 export interface ZooKeeperLinks {
@@ -191,19 +207,21 @@ export function routeZooKeeperLinks(
         ...label,
         y: label.y + (top + bottom - height) / 2,
       });
+      const upperEnds = routesToZnodes(
+        arrows,
+        top,
+        (bottom - top - height) / 2 - LABEL_GAP,
+        znodes,
+      );
       return {
         sessions: sessions.map((s) => {
-          const id = s.nodeID.replace('broker:', 'znode:/brokers/ids/');
-          const route = routeToZnode(s.x, top, 0, id, znodes);
-          const end = route.length === 1 ? route[0]!.y : top;
+          const card = znodes.get(s.nodeID.replace('broker:', 'znode:/brokers/ids/'));
+          const end = card && portOf(s.x, card, znodes) === s.x ? card.y + card.height : top;
           return { ...s, top: end, bottom, label: s.label && shift(s.label) };
         }),
         messages: arrows.map(({ message, x, up }, i) => {
           const label = shift(labels[i]!);
-          const route = [
-            { x, y: bottom },
-            ...routeToZnode(x, top, up ? 11 : 3, message.znode, znodes),
-          ];
+          const route = [{ x, y: bottom }, ...upperEnds[i]!];
           if (!up) route.reverse();
           const y = up ? bottom - label.height / 2 : top + label.height / 2;
           const sharesLabel = labels.indexOf(labels[i]!) < i;
