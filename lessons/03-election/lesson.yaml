@@ -39,8 +39,9 @@ runs:
       topic create orders [1,2]
       until idle
       broker crash 0
-      clock +10s
-      produce orders-0 3
+      clock +8s
+      producer start app orders-0 acks=all
+      clock +2500ms
       until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
       hold zk.2
       hold zk.1
@@ -160,19 +161,16 @@ runs:
             - id: unreplicated
               key: broker[1].log[orders-0] > broker[2].log[orders-0]
       - id: gap
-        at: broker[2].log[orders-0] = 3
+        at: producer[app].acknowledged = 3
         show:
-          writes: [orders-0]
-          brokers: [offsets]
-          messages: [Produce request, Fetch response]
-          subjects: ['writes:orders-0']
+          messages: []
+          subjects: ['producer:app']
         claims:
           - writes[orders-0].ok and not controller[1].isActive and not controller[2].isActive
       - id: expiry
         at: event.name = ZkExists and event.entity = /controller
         show:
-          writes: []
-          brokers: []
+          hide: [producer]
           messages: [watch /controller]
           subjects: ['znode:/controller']
         claims:

@@ -19,7 +19,9 @@ runs:
     script: |
       topic create orders [1,2,0]
       until idle
-      produce orders-0 3
+      producer start app orders-0 acks=all
+      clock +2500ms
+      producer stop app
       until idle
       broker kill 2
       until idle
@@ -147,17 +149,18 @@ runs:
           - writes[orders-0].ok
         action:
           target: broker:1
-          line: produce orders-0 3
+          line: producer start app orders-0 acks=all
           alternatives:
             - {run: leader-crash}
             - {run: follower-crash, target: 'broker:2'}
       - id: first-write
-        at: broker[2].log[orders-0] = 3 and broker[0].log[orders-0] = 3
+        at: producer[app].acknowledged = 3
         show:
-          writes: [orders-0]
-          brokers: [offsets]
-          messages: [Produce request, Fetch response]
-          subjects: ['writes:orders-0']
+          brokers: []
+          messages: []
+          subjects: ['producer:app']
+        claims:
+          - broker[2].log[orders-0] = 3 and broker[0].log[orders-0] = 3
       - id: broker-down
         section: broker-down
         from: event.name = SendAdminRequest and not broker[2].up
@@ -165,8 +168,7 @@ runs:
         show:
           znodes: [/brokers/topics/payments, /brokers/topics/payments/partitions/0/state]
           partitions: [payments-0]
-          writes: []
-          brokers: []
+          hide: [producer]
           messages: [CreateTopics request, write /brokers/topics/payments request]
           subjects: ['znode:/brokers/topics/payments']
         command: |-
