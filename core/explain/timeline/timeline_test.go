@@ -40,7 +40,7 @@ func TestRows(t *testing.T) {
 		{all + "broker crash 0; run", "broker 0|down|none|broker 1", "available|acknowledged|waiting|acknowledged"},
 		{
 			one + "broker isolate 0; run; play 3s", "broker 0|broker 0, isolated|none|broker 1 and a zombie",
-			"available|acknowledged|acknowledged, not committed|lost",
+			"available|acknowledged|uncommitted|lost",
 		},
 		{"hold 0; release 0", "broker 0|broker 0, stalled|broker 0", "available"},
 	} {

@@ -9,7 +9,6 @@ import { initTaskCue } from '../features/lesson/cue.ts';
 import { buildEntries } from '../features/lesson/entries.ts';
 import { lessonLayout } from '../features/lesson/layout.ts';
 import { syncLocation } from '../features/lesson/location.ts';
-import { initPhrases } from '../features/lesson/phrases.ts';
 import { shareLesson } from '../features/lesson/share.ts';
 import { trackProgress } from '../features/lesson/storage.ts';
 import { initSpeakerNotes } from '../features/presenter/notes.ts';
@@ -32,7 +31,6 @@ async function main(): Promise<void> {
   syncLocation();
   trackProgress(lesson);
   setShareHandler(() => shareLesson(lesson));
-  initPhrases();
   initTaskCue();
   await mount(() => lessonLayout(lesson));
   if (isEmbedded) {

@@ -12,7 +12,6 @@ import { speakerNotesButton } from '../presenter/notes.ts';
 import { diagramButtons } from './action.ts';
 import { taskCue } from './cue.ts';
 import { outline } from './outline.ts';
-import { highlightedPart } from './phrases.ts';
 import { onwardLinks } from './summary.ts';
 import { tryItSlots } from './try-it.ts';
 
@@ -32,7 +31,7 @@ function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   return {
     pinned: taskCue() ?? onwardLinks(lesson),
     headerNote: shortURL(lesson),
-    annotations: { buttons: diagramButtons(), highlight: highlightedPart.value },
+    diagramButtons: diagramButtons(),
   };
 }
 

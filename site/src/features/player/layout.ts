@@ -15,10 +15,12 @@ import { isPhone, isStacked } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import { afterRender, type Content } from '../../ui/template.ts';
+import type { PartButton } from '../../views/cluster/annotations.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { presenterMenu, presenterOverlay } from '../presenter/mode.ts';
 import { shareButton } from '../share/action.ts';
 import { playButton, positionLabel, speedSelect, stepButtons } from './controls.ts';
+import { highlightedPart } from './phrases.ts';
 import { timeline } from './timeline.ts';
 
 export interface PlayerSlots {
@@ -48,8 +50,7 @@ export interface PlayerSlots {
   overlay?: Content;
   /** Makes the parts of the diagram clickable. */
   onSelect?: Diagram['onSelect'];
-  /** Buttons and a highlight on the parts of the diagram. */
-  annotations?: Diagram['annotations'];
+  diagramButtons?: PartButton[];
 }
 
 export const diagram = new Diagram();
@@ -121,7 +122,7 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
   if (player.phase.value === 'failed') return failureMessage(() => player.replay());
   diagram.sizing = isStacked() ? 'content' : 'fill';
   diagram.onSelect = slots.onSelect;
-  diagram.annotations = slots.annotations;
+  diagram.annotations = { buttons: slots.diagramButtons ?? [], highlight: highlightedPart.value };
   return diagram.element;
 }
 

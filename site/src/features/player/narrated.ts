@@ -10,15 +10,23 @@ import type { Scene, Step } from '../../gen/diagram.ts';
 const unbreakable =
   /(\b\w{1,16}-\d+\b|\[[\d, ]{1,16}\]|\b\d+ (?:ms|s|min)\b|(?:[Bb]roker|epoch) \d+)/;
 
-function keepTogether(text: string): unknown[] {
-  return text
-    .split(unbreakable)
-    .map((part, i) => (i % 2 ? html`<span class="unbroken">${part}</span>` : part));
+function keepTogether(text: string, marked?: Set<string>): unknown[] {
+  return text.split(unbreakable).map((part, i) => {
+    if (i % 2 === 0) return part;
+    const broker = /^broker (\d+)$/i.exec(part)?.[1];
+    if (!marked || !broker || marked.has(broker))
+      return html`<span class="unbroken">${part}</span>`;
+    marked.add(broker);
+    return html`<span class="unbroken phrase" data-part="broker:${broker}">${part}</span>`;
+  });
 }
 
-/** Renders plain text in which `code` is set in backticks. */
-export function withCode(text: string): TemplateResult {
-  return html`${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : keepTogether(part)))}`;
+/**
+ * Renders plain text in which `code` is set in backticks. Given the brokers that earlier text has
+ * marked as phrases, it marks the first mention of each other one, and adds it.
+ */
+export function withCode(text: string, marked?: Set<string>): TemplateResult {
+  return html`${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : keepTogether(part, marked)))}`;
 }
 
 export function narratedText(
@@ -28,10 +36,12 @@ export function narratedText(
   return {
     title: title.replaceAll('`', ''),
     text: paragraphs.join(' ').replaceAll('`', ''),
-    body: () =>
-      html`<div class="step-text">
-        ${paragraphs.map((text) => html`<p>${withCode(text)}</p>`)}
-      </div>`,
+    body: () => {
+      const marked = new Set<string>();
+      return html`<div class="step-text">
+        ${paragraphs.map((text) => html`<p>${withCode(text, marked)}</p>`)}
+      </div>`;
+    },
   };
 }
 

@@ -14,6 +14,9 @@ export const stepWidth = 100;
 /** The timeline of a run that keeps growing changes its scale only at multiples of this. */
 const growthWidth = 8 * stepWidth;
 
+/** Up to this share of the track, a label fits after the playhead. */
+const lastRoomAhead = 0.8;
+
 type Row = 'controller' | 'writes';
 
 /** Formats a virtual time as in "1:05". */
@@ -22,8 +25,11 @@ export function clockTime(ms: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-function spansOf(step: PlayerStep): Span[] {
-  return step.slot?.spans ?? [{ to: step.to, width: stepWidth }];
+/** A span, and which of a lesson's runs it belongs to. */
+type RunSpan = Span & Pick<PlayerStep, 'run'>;
+
+function spansOf({ slot, to, run = 0 }: PlayerStep): RunSpan[] {
+  return (slot?.spans ?? [{ to, width: stepWidth }]).map((span) => ({ ...span, run }));
 }
 
 function widthOf(spans: Span[]): number {
@@ -31,7 +37,7 @@ function widthOf(spans: Span[]): number {
 }
 
 /** Returns the spans up to the playhead, which continuous playback can put in the middle of one. */
-function elapsedSpans(player: Player): Span[] {
+function elapsedSpans(player: Player): RunSpan[] {
   const [steps, cursor] = [player.steps.value, player.cursor.value];
   if (!player.beats || cursor === player.step.value?.to) {
     return steps.slice(0, player.index.value + 1).flatMap(spansOf);
@@ -44,16 +50,16 @@ function elapsedSpans(player: Player): Span[] {
   return [...spans.slice(0, i), ...(part.width > 0 ? [part] : [])];
 }
 
-function row(name: Row, spans: Span[], total: number): TemplateResult {
-  const segments: { status: Status | undefined; width: number }[] = [];
-  for (const { [name]: status, width } of spans) {
-    const last = segments.at(-1);
-    if (last && last.status?.text === status?.text) last.width += width;
-    else segments.push({ status, width });
+function row(name: Row, spans: RunSpan[], total: number): TemplateResult {
+  const segments: { status: Status | undefined; width: number; startsOver: boolean }[] = [];
+  for (const [i, { [name]: status, width, run }] of spans.entries()) {
+    const [last, startsOver] = [segments.at(-1), i > 0 && run !== spans[i - 1]!.run];
+    if (last && !startsOver && last.status?.text === status?.text) last.width += width;
+    else segments.push({ status, width, startsOver });
   }
-  const segment = ({ status, width }: (typeof segments)[number]): TemplateResult =>
+  const segment = ({ status, width, startsOver }: (typeof segments)[number]): TemplateResult =>
     html`<span
-      class=${classNames({ known: status, problem: status?.problem })}
+      class=${classNames({ known: status, problem: status?.problem, 'starts-over': startsOver })}
       ${cssVars({ '--share': width / total })}
       data-label=${status?.text ?? ''}
     ></span>`;
@@ -77,6 +83,7 @@ export function timeline(player: Player): TemplateResult {
   const used = widths.reduce((sum, width) => sum + width, 0);
   const total = player.beats ? Math.ceil(used / growthWidth) * growthWidth : used;
   const elapsed = elapsedSpans(player);
+  const playhead = widthOf(elapsed) / (total || 1);
   const rows = (['controller', 'writes'] as const).filter((name) =>
     steps.some(({ slot }) => slot?.spans.some((span) => span[name])),
   );
@@ -114,7 +121,8 @@ export function timeline(player: Player): TemplateResult {
     </div>
     <div
       class="timeline-track"
-      ${cssVars({ '--playhead': widthOf(elapsed) / (total || 1) })}
+      ?data-room-ahead=${playhead < lastRoomAhead}
+      ${cssVars({ '--playhead': playhead })}
       @pointerdown=${press}
       @pointermove=${move}
       @mousedown=${(e: Event) => e.preventDefault()}

@@ -56,6 +56,7 @@ export function log(echo: (event: number) => Content): TemplateResult {
 
 /** How much of the earlier entries stays in view above a long one. */
 const contextPx = 48;
+const minVisiblePx = 64;
 /** What the log was last scrolled for. Until that changes, the reader may scroll freely. */
 let scrolledFor = '';
 
@@ -65,7 +66,12 @@ afterRender.push(() => {
   const state = `${player.index.value} ${player.playing.value} ${list?.clientHeight}`;
   if (!current || !list || state === scrolledFor) return;
   scrolledFor = state;
+  // On a phone, only the top of the list may be on the screen.
+  const fold = list.closest('.player')!.getBoundingClientRect().bottom;
+  const aboveFold = Math.max(minVisiblePx, fold - list.getBoundingClientRect().top);
+  const visible = Math.min(list.clientHeight, aboveFold);
+  const context = visible < list.clientHeight ? 0 : contextPx;
   // Unlike scrollIntoView, this leaves the page alone.
-  const bottomAligned = current.offsetTop + current.offsetHeight - list.clientHeight;
-  list.scrollTop = Math.min(current.offsetTop - contextPx, Math.max(list.scrollTop, bottomAligned));
+  const bottomAligned = current.offsetTop + current.offsetHeight - visible;
+  list.scrollTop = Math.min(current.offsetTop - context, Math.max(list.scrollTop, bottomAligned));
 });
