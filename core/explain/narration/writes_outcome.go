@@ -115,7 +115,11 @@ func (n *Narrator) writeNews() (text []string) {
 			say(pick(f.longestMS >= view.StallMS, "records.failedLate", "records.failed"), f.records,
 				"error", exception, "duration", n.text.catalog.Duration(f.longestMS))
 		}
-		key = pick(isSteady(t.producer), "records.lostFrom", "records.lost")
+		key = "records.lost"
+		if isSteady(t.producer) {
+			isMore := view.Totals(n.cluster.Document, t.producer).Lost > t.lost
+			key = pick(isMore, "records.lostMore", "records.lostFrom")
+		}
 		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
 		say("records.restored", t.restored)
 		say("records.duplicated", t.duplicated)
