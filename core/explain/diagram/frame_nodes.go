@@ -111,8 +111,14 @@ func (s *scope) justRestarted(broker string) bool {
 	return events.Is[events.StartBroker](last.Data) && (last.Index > s.from || waiting)
 }
 
-// currentSession returns the ID of a node's newest session, or "".
+// currentSession returns the ID of a node's newest session, or "". While the node is down, an older one
+// that has yet to expire takes precedence, because it makes a restart fail.
 func (s *scope) currentSession(name string) string {
+	for _, session := range s.sessions[name] {
+		if state.Session(session).ExpiresAtMS().Exists(s.doc) && !s.isUp(name) {
+			return session
+		}
+	}
 	for _, session := range slices.Backward(s.sessions[name]) {
 		if state.Sessions.Has(s.doc, session) {
 			return session

@@ -24,7 +24,10 @@ func (s *scope) findProducers() {
 	var observed []string
 	for _, name := range state.Producers.Names(s.doc) {
 		tp, isSteady := state.Producer(name).Partition().Lookup(s.doc)
-		if isSteady && (slices.Contains(s.partitions, tp.String()) || slices.Contains(s.writes, tp.String())) {
+		isShown := slices.Contains(s.partitions, tp.String()) || slices.Contains(s.writes, tp.String())
+		// No scene can select a partition that does not exist, but its producer still has a story.
+		_, exists := view.StoredState(s.doc, tp.String())
+		if isSteady && (isShown || !exists && state.Producer(name).Running().Get(s.doc)) {
 			s.producers, observed = append(s.producers, name), append(observed, tp.String())
 		}
 	}

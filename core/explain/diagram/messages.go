@@ -3,6 +3,7 @@ package diagram
 // This file attaches a scene's messages to the boxes that its frames contain, and numbers them.
 
 import (
+	"path"
 	"slices"
 	"strconv"
 
@@ -47,9 +48,9 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 	if a.from == zooKeeperProcess || a.arrives == never {
 		message.Event = max(a.sent, 0)
 	}
-	isElsewhere := func(t *transfer) bool { return t.znode != a.znode }
-	if slices.Contains(s.znodes, znodeSlot{path: a.znode}) && !slices.ContainsFunc(a.batch, isElsewhere) {
-		message.Znode = "znode:" + a.znode
+	isElsewhere := func(t *transfer) bool { return s.drawnZnode(t.znode) != s.drawnZnode(a.znode) }
+	if znode := s.drawnZnode(a.znode); znode != "" && !slices.ContainsFunc(a.batch, isElsewhere) {
+		message.Znode = "znode:" + znode
 	}
 	fromController := a.isControl()
 	toController := a.client() != operatorProcess &&
@@ -113,4 +114,14 @@ func (s *scope) addOperator(scene *Scene) {
 	for i := range scene.Stages {
 		scene.Stages[i].Frame.Operator = scene.Start.Operator
 	}
+}
+
+// drawnZnode returns a znode if the scene draws it, or else its parent if that is drawn, or else "".
+func (s *scope) drawnZnode(znode string) string {
+	for _, candidate := range []string{znode, path.Dir(znode)} {
+		if slices.Contains(s.znodes, znodeSlot{path: candidate}) {
+			return candidate
+		}
+	}
+	return ""
 }

@@ -148,3 +148,13 @@ func TestAPowerLossIsNotATruncation(t *testing.T) {
 	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "broker power-loss 1 2", showOrders).Still()
 	assert.Equal(t, "[A B- C-] 1 record · 2 never flushed", logsIn(still)[1])
 }
+
+func TestAProducerOutlastsItsTopic(t *testing.T) {
+	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "topic delete orders; clock +400ms", Show{}).Still()
+	assert.Len(t, still.Producers, 1)
+}
+
+func TestTheOldSessionStaysInSightAfterAFailedRestart(t *testing.T) {
+	still := sceneOf(t, "broker crash 1", "broker start 1; clock +4s", showOrders).Still()
+	assert.Equal(t, Session{"silent", "expires in {seconds} s", 14, 18}, *still.Nodes[1].Session)
+}

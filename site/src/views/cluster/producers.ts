@@ -109,7 +109,10 @@ export function layoutProducers(
     if (kind === 'write') return link(from, to);
     if (kind === 'acknowledgment') return link(to, from)?.reverse();
     const [leader, follower] = [nodes.logs.get(from), nodes.logs.get(to)];
-    return leader && follower && [leader, follower];
+    if (!leader || !follower) return undefined;
+    // The record passes below the logs, where it cannot be mistaken for one of theirs.
+    const below = ({ x, y }: Point): Point => ({ x, y: y + BLOCK_HEIGHT + 2 });
+    return [leader, below(leader), below(follower), follower];
   };
 
   return {
