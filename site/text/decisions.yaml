@@ -1,9 +1,9 @@
 # The decisions that the Code view can show, from the most important to the least. A step opens on
-# the first one that occurs in it, unless its lesson names the Kafka method of another.
+# the first one that occurs in it, unless its lesson names a Kafka method.
 #
 #   event    the trace event that reports the decision (see core/scenario/TRACE.md)
 #   when     the values that its arguments must have. An event belongs to the first entry that it matches.
-#   routine  set if it recurs whenever records flow. It is listed last, and yields to a lesson's method.
+#   routine  set if it recurs whenever records flow. It is listed last.
 #   code     the functions to show, in this order
 #     in     a function in core/kafka, as PACKAGE.FUNCTION or PACKAGE.TYPE.METHOD
 #     mark   the statements or case clauses that decide, each given by its first characters

@@ -20,7 +20,8 @@ type delayedProduce struct {
 }
 
 // HandleProduce appends a batch and calls reply once, with acks=all only after the batch is committed
-// or the request times out. It does not block. It mirrors ReplicaManager.appendRecords.
+// or the request times out. It does not block. It mirrors ReplicaManager.appendRecords and
+// Partition.appendRecordsToLeader.
 func (b *Broker) HandleProduce(r request.Produce, reply func(kafka.Error)) {
 	p, err := b.partitionForProduce(r.TopicPartition)
 	if err == kafka.NONE && r.Acks == kafka.AcksAll && len(p.isr) < b.config.MinISR(r.Topic) {

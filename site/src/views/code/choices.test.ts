@@ -56,10 +56,10 @@ test('opens the decision that the lesson cites', () => {
   assert.deepEqual(kafkaMethods(code, initial!), [[code.events.BrokersChanged], []]);
 });
 
-test('offers cited code that made none of the decisions after them', () => {
+test('lists cited code that made none of the decisions after them, and opens it', () => {
   const { choices, initial } = choicesFor(code, events, 'Controller.onFailure');
   assert.equal(label(choices.at(-1)), 'onFailure 0');
-  assert.equal(label(initial), 'offline 2');
+  assert.equal(label(initial), 'onFailure 0');
   assert.equal(label(choicesFor(code, [], 'Controller.onFailure').initial), 'onFailure 0');
 });
 

@@ -67,6 +67,6 @@ export function choicesFor(
       ...(citedCode ? [citedCode] : []),
       ...inOrder.filter(({ routine }) => routine),
     ],
-    initial: citedDecision ?? ranked.find(({ routine }) => !routine) ?? citedCode ?? ranked[0],
+    initial: citedDecision ?? citedCode ?? ranked.find(({ routine }) => !routine) ?? ranked[0],
   };
 }
