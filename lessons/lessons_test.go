@@ -5,6 +5,7 @@ package lessons
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -47,6 +48,17 @@ func TestEveryStepResolves(t *testing.T) {
 			assert.NoError(t, err)
 		}
 	})
+}
+
+func TestEveryLessonAsksTheLearnerToAct(t *testing.T) {
+	acts := map[string]bool{}
+	forEachRun(t, func(_ *testing.T, l *lesson.Lesson, r lesson.Run, _ *trace.Trace) {
+		acts[l.ID] = acts[l.ID] || slices.ContainsFunc(r.Steps, func(s lesson.Step) bool { return s.Action != nil })
+	})
+	require.NotEmpty(t, acts)
+	for id, ok := range acts {
+		assert.True(t, ok, "%s has no action", id)
+	}
 }
 
 func TestEveryLessonFolderIsEmbedded(t *testing.T) {

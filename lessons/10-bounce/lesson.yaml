@@ -299,7 +299,7 @@ runs:
       until idle
     steps:
       - id: seen-dead
-        at: writes[orders-1].ok
+        at: writes[orders-1].ok and broker[1].replica[orders-1].leader = 0
         show:
           panels: []
           messages: [read /brokers/ids response, LeaderAndIsr]
