@@ -124,6 +124,24 @@ func TestSandboxProducerMenu(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestSandboxRestartsTheProducerAfterAnInterruptedJump(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.runCommand("clock 16m")
+	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findIndex((step) => /stops/.test(step.title))"))
+	p.runCommand("broker crash 1")
+	require.Regexp(t, `producer stop app\n(until idle\n)?broker crash 1\nuntil idle\nproducer start app orders-0 acks=all\n`,
+		p.requireMatchesNativeRun().Script)
+	p.requireNoErrors()
+}
+
+func TestSandboxMarksBrokersInItsNarration(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.execute("document.querySelector('.log .phrase').focus()")
+	p.waitFor(".cluster-highlight[data-target='broker:0']:not([hidden])")
+}
+
 func TestSandboxClockStops(t *testing.T) {
 	// The page counts the work that it schedules, and its timers fire at once.
 	p := newPage(t, pageOptions{script: `globalThis.work = 0;

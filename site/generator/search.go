@@ -5,6 +5,7 @@ package generator
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -135,6 +136,10 @@ func (b *builder) pageDocuments(lang string) []searchjson.Document {
 }
 
 // plainText renders Markdown as one line of text.
-func plainText(markdown string) string { return oneLine(prose.Text(markdown, math.MaxInt)) }
+var bullet = regexp.MustCompile(`(?m)^\s*- `)
+
+func plainText(markdown string) string {
+	return oneLine(bullet.ReplaceAllString(prose.Text(markdown, math.MaxInt), ""))
+}
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -184,8 +184,8 @@ groups:
           en: >-
             The client sent a request to a broker that does not lead the partition, usually because
             the leader has just moved. The client refreshes its metadata and retries. Before Kafka
-            2.6, it was called NOT_LEADER_FOR_PARTITION.
-          zh: 收到请求的 Broker 不是该分区的 Leader，通常是因为 Leader 刚刚切换。客户端会刷新元数据后重试。Kafka 2.6 之前叫 NOT_LEADER_FOR_PARTITION。
+            2.6, it was called NOT_LEADER_FOR_PARTITION (NotLeaderForPartitionException).
+          zh: 收到请求的 Broker 不是该分区的 Leader，通常是因为 Leader 刚刚切换。客户端会刷新元数据后重试。Kafka 2.6 之前叫 NOT_LEADER_FOR_PARTITION（NotLeaderForPartitionException）。
       - id: leader-not-available
         name: {en: LEADER_NOT_AVAILABLE, zh: LEADER_NOT_AVAILABLE}
         text:

@@ -24,6 +24,12 @@
     - label: {en: Controller election, zh: Controller 选举}
       script: broker crash 0
     - label: {en: Broker bounce, zh: Broker 快速重启}
+      show:
+        znodes: [/brokers/ids/*]
+        controller: [broker-epochs]
+        partitions: [orders-1]
+        writes: []
+        hide: [producer]
       script: |-
         hold 0
         broker kill 1

@@ -113,7 +113,7 @@ function embeddedHeader(title: TemplateResult): TemplateResult {
   return html`<header class="app-header">
     ${title}<span class="space"></span>
     <a class="header-button" href="./" target="_blank" rel="noopener" @click=${keepPosition}
-      >${t('share.openLesson')}</a
+      >${t('share.openInTab')}</a
     >
   </header>`;
 }

@@ -223,6 +223,22 @@ async function withoutSteadyWrites(command: Command, base: number): Promise<Comm
   return { ...command, script: lines.join('\n') };
 }
 
+/**
+ * Returns the lines that restart the producers which an earlier command, such as a long jump, has
+ * stopped for a while. A command that runs after event `base` would otherwise cut them off.
+ */
+async function pendingRestarts(base: number): Promise<string[]> {
+  const entry = entryAt(currentEntry.value!, base);
+  const lines = scriptLines(`${entry.script}\n${entry.followUp}`);
+  const starts = lines.filter((line) => startsWithWords(line, 'producer start'));
+  if (starts.length === 0 || base === lastEvent(entry)) return [];
+  const { menu } = await engine.availableActions(entry.inputs, base);
+  const stopped = menu.operations.filter(({ name }) => name === 'startProducer');
+  return starts.filter((line) =>
+    stopped.some(({ producer }) => startsWithWords(line, `producer start ${producer}`)),
+  );
+}
+
 /** Runs commands, up to the first that fails, and plays what follows from them. */
 export async function runCommands(
   commands: Command[] | AsyncIterable<Command>,
@@ -239,7 +255,10 @@ export async function runCommands(
         const { script, followUp } = await withoutSteadyWrites(given, after);
         // The reader may have acted in the middle of a wait that has no events.
         const wait = silenceMs > 0 && added.length === 0 ? `play ${silenceMs}ms\n` : '';
-        const entry = await append(owner, { script: wait + script, followUp }, after);
+        const restarts =
+          followUp && !script.includes('producer ') ? await pendingRestarts(after) : [];
+        const rest = [followUp, ...restarts.flatMap((line) => [line, untilIdle])].join('\n');
+        const entry = await append(owner, { script: wait + script, followUp: rest }, after);
         added.push(entry);
         after = lastEvent(entry);
         if (entry.failure || session.value !== owner) break;

@@ -121,6 +121,8 @@ function runTopic({ script, show }: Suggestion, base: number): void {
   pinnedShow.value = show;
   autoRun.value = true;
   void runOperation(script, base);
+  // On a phone, the buttons are below the diagram.
+  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
 }
 
 function topicButtons(): Content {
