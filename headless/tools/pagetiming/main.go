@@ -2,9 +2,10 @@
 // to a lesson's first step, playback frame rate, sandbox response time and the size of the WASM
 // download.
 //
-//	go run ./headless/tools/pagetiming site/dist [OTHER_BUILD...]
+//	go run ./headless/tools/pagetiming [-only REGEXP] site/dist [OTHER_BUILD...]
 //
-// Times vary a lot between machines, so compare builds by passing them to the same run.
+// Times vary a lot between machines, so compare builds by passing them to the same run. Use -only
+// to select the measurements that an older build supports.
 package main
 
 import (
@@ -15,11 +16,13 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"log"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -60,10 +63,18 @@ var measurements = []measurement{
 
 func main() {
 	log.SetFlags(0)
-	if len(os.Args) < 2 {
-		log.Fatal("usage: pagetiming BUILT_SITE...")
+	flag.Func("only", "take only the measurements whose names match this `regexp`", func(pattern string) error {
+		wanted, err := regexp.Compile(pattern)
+		if err == nil {
+			isUnwanted := func(m measurement) bool { return !wanted.MatchString(m.name) }
+			measurements = slices.DeleteFunc(measurements, isUnwanted)
+		}
+		return err
+	})
+	if flag.Parse(); flag.NArg() == 0 {
+		log.Fatal("usage: pagetiming [-only REGEXP] BUILT_SITE...")
 	}
-	if err := run(os.Args[1:]); err != nil {
+	if err := run(flag.Args()); err != nil {
 		log.Fatal("pagetiming: ", err)
 	}
 }
