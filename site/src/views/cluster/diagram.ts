@@ -8,6 +8,7 @@ import { drawScene } from './draw.ts';
 import { ease, type Size } from './geometry.ts';
 import { type Layout, layoutScene, type Room, roomFor, roomToGrow } from './layout.ts';
 import type { SelectHandler } from './part.ts';
+import { forgetWidths } from './text.ts';
 import { LEAD_IN_MS, momentAt, type StageTiming, scheduleStages } from './timeline.ts';
 
 export type { Selection } from './part.ts';
@@ -59,6 +60,7 @@ export class Diagram {
     // Drawing can change the element's height, which must not happen inside the observer.
     new ResizeObserver(() => requestAnimationFrame(() => this.arrange())).observe(this.element);
     document.fonts.addEventListener('loadingdone', () => {
+      forgetWidths();
       this.#shared = undefined;
       this.arrange();
     });
@@ -166,7 +168,12 @@ export class Diagram {
   /** Lays the scene out for the size of the element. Resizing does this too, but a frame later. */
   arrange(): void {
     if (!this.#scene) return;
-    // The element has no size until it is in the page. The resize observer then calls this again.
+    // The element has no size until it is in the page. The resize observer then calls this again, so
+    // measuring a whole run now would be wasted.
+    if (!this.element.isConnected && this.run.length > 0) {
+      this.#layout = undefined;
+      return;
+    }
     const width = this.element.clientWidth || DESIGN_SIZE.width;
     const fills = this.#sizing === 'fill';
     const height = fills ? this.element.clientHeight : CONTENT_HEIGHT;

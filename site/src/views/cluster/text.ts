@@ -18,19 +18,32 @@ export interface TextBlock {
 /** Text is measured at this size and scaled, because a canvas rounds the width of each small glyph. */
 const MEASURED_SIZE = 400;
 
-const contexts = new Map<string, CanvasRenderingContext2D>();
+/** Enough for a lesson's run. A running cluster keeps producing new text, so there has to be a limit. */
+const MAX_REMEMBERED = 4000;
 
-function measureInBrowser(text: string, font: Font): number {
-  const key = `${font.bold} ${font.mono}`;
-  let context = contexts.get(key);
-  if (!context) {
+/** A context for each typeface, and the widths that it has measured. */
+const rulers = new Map<
+  string,
+  { context: CanvasRenderingContext2D; widths: Map<string, number> }
+>();
+
+/** Must be called when a font has loaded, because text was measured with a substitute until then. */
+export function forgetWidths(): void {
+  rulers.clear();
+}
+
+function measureInBrowser(text: string, { size, bold = false, mono = false }: Font): number {
+  const key = `${bold} ${mono}`;
+  if (!rulers.has(key)) {
     const style = getComputedStyle(document.documentElement);
-    const family = style.getPropertyValue(font.mono ? '--mono' : '--ui');
-    context = document.createElement('canvas').getContext('2d')!;
-    context.font = `${font.bold ? 600 : 400} ${MEASURED_SIZE}px ${family}`;
-    contexts.set(key, context);
+    const context = document.createElement('canvas').getContext('2d')!;
+    context.font = `${bold ? 600 : 400} ${MEASURED_SIZE}px ${style.getPropertyValue(mono ? '--mono' : '--ui')}`;
+    rulers.set(key, { context, widths: new Map() });
   }
-  return (context.measureText(text).width * font.size) / MEASURED_SIZE;
+  const { context, widths } = rulers.get(key)!;
+  if (widths.size >= MAX_REMEMBERED) widths.clear();
+  if (!widths.has(text)) widths.set(text, context.measureText(text).width);
+  return (widths.get(text)! * size) / MEASURED_SIZE;
 }
 
 /** Returns the width of one line in pixels. Outside a browser, it is an estimate. */
