@@ -86,11 +86,13 @@ globalThis.measure = (() => {
     return performance.now() - start;
   }
 
-  /** Crashes the controller in the running sandbox, and times its menu, the crash or the outcome. */
+  /** Crashes the controller in the running sandbox, and times one part: menu, echo, crash or outcome. */
   async function crashAt(seconds, part) {
     await runUntil(seconds);
     const menu = await click('[data-id="broker:0"]', () => text('[data-item=crash]'));
     if (part === 'menu') return menu;
+    if (part === 'echo')
+      return click('[data-item=crash]', () => text('.last-command')?.includes('crash'));
     const title = part === 'crash' ? 'crashes' : 'Outcome';
     return click('[data-item=crash]', () => headline().includes(title));
   }
