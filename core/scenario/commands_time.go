@@ -49,8 +49,8 @@ var timeCommands = []command{
 	{
 		name:   "until",
 		params: []script.Param{exprParam},
-		help: "Runs until EXPR is true, and fails if the simulation becomes idle first. A running " +
-			"producer gets six more minutes.",
+		help: "Runs until EXPR is true, and fails if the simulation becomes idle first. If a producer " +
+			"is running, it first waits another six minutes.",
 		run: (*Run).untilTrue,
 	},
 	{
@@ -71,12 +71,14 @@ func (r *Run) advanceClock(line *script.Line) error {
 		if r.recorder == nil {
 			return errNotRecorded
 		}
-		r.until, r.reached = line.Expr, false
+		// The expression is checked after each event, but "play" may not begin with one.
+		r.until, r.reached = line.Expr, line.Command == "play" && line.Expr.True(r.Scope())
 		defer func() { r.until = nil }()
 		stop = func() bool { return r.reached || r.aborted() }
 	}
 	if line.Command == "play" {
-		return r.simulation.Play(line.Int("TIME"), r.isPlainPlay(len(r.executed)-2), r.actionLimit(), stop)
+		previous := len(r.executed) - 2 // this line is the last
+		return r.simulation.Play(line.Int("TIME"), r.isPlainPlay(previous), r.actionLimit(), stop)
 	}
 	return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), stop)
 }

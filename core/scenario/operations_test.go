@@ -164,3 +164,10 @@ func TestPlayLinesMergeWithoutChangingTheRun(t *testing.T) {
 	require.Equal(t, r.Trace().Events[middle].TimeMS, branch.Simulation().Now())
 	require.Equal(t, r.Trace().Events[middle].Hash, branch.Trace().Events[middle].Hash)
 }
+
+func TestPlayStopsAtOnceIfItsConditionHolds(t *testing.T) {
+	r := runOnSmallCluster(t, "play 1s")
+	before := r.Simulation().Now()
+	require.NoError(t, r.Append("play 5s until zk[/controller]"))
+	require.Equal(t, before, r.Simulation().Now())
+}
