@@ -92,8 +92,9 @@ func (b *builder) nameDocuments(names namesData, lang string) []searchjson.Docum
 	var documents []searchjson.Document
 	for _, e := range names.Errors {
 		documents = append(documents, searchjson.Document{
-			Kind: "error", Title: e.Name, Text: fmt.Sprintf("%s: %s", e.Code.ExceptionName(), e.Code.Message()),
-			Synonyms: []string{e.Code.ExceptionName(), e.Code.Exception()}, Href: "names/#" + e.Name,
+			Kind: "error", Title: e.Name, Href: "names/#" + e.Name,
+			Text:     fmt.Sprintf("%s: %s", e.Code.ExceptionName(), e.Code.Message()),
+			Synonyms: []string{e.Code.ExceptionName(), e.Code.Exception(), fmt.Sprintf("error code %d", e.Code)},
 		})
 	}
 	for _, entry := range names.Index {
@@ -135,9 +136,9 @@ func (b *builder) pageDocuments(lang string) []searchjson.Document {
 	return documents
 }
 
-// plainText renders Markdown as one line of text.
 var bullet = regexp.MustCompile(`(?m)^\s*- `)
 
+// plainText renders Markdown as one line of text.
 func plainText(markdown string) string {
 	return oneLine(bullet.ReplaceAllString(prose.Text(markdown, math.MaxInt), ""))
 }

@@ -283,7 +283,7 @@ groups:
           zh: 如果在超时时间内（Kafka 2.8 默认 18 秒）没有收到客户端的心跳或请求，ZooKeeper 就会结束会话。它无法区分宕机、长时间停顿和网络故障。
       - id: ephemeral-znode
         name: {en: ephemeral znode, zh: 临时节点}
-        aliases: {en: [ephemeral znode, ephemeral znodes, ephemeral], zh: [临时节点]}
+        aliases: {en: [ephemeral znode, ephemeral znodes, ephemeral node, ephemeral], zh: [临时节点]}
         text:
           en: >-
             A znode that ZooKeeper deletes when the session that created it ends. Its disappearance

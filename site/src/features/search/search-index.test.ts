@@ -56,6 +56,7 @@ test('Chinese words match in any order, but their characters must be adjacent', 
 test('an exact name or synonym comes first', () => {
   assert.deepEqual(find('watch'), ['watch', 'A watch fires']);
   assert.deepEqual(find('What is a watch?'), ['watch', 'A watch fires']);
+  assert.deepEqual(find('How can I watch?'), ['watch', 'A watch fires']);
   assert.deepEqual(find('监听'), ['watch']);
 });
 

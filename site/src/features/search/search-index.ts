@@ -2,7 +2,7 @@
 
 import MiniSearch, { type SearchOptions } from 'minisearch';
 import type { Document } from '../../gen/search.ts';
-import { indexTerms, inSiteTerms, isChinese, queryTerms, squeeze } from './words.ts';
+import { indexTerms, inSiteTerms, isChinese, queryTerms, squeeze, topicWords } from './words.ts';
 
 export interface Results {
   /** The best match comes first. */
@@ -65,12 +65,15 @@ export class SearchIndex {
       matches = this.#index.search(query, misspelled);
       terms = matches.flatMap((match) => match.terms);
     }
-    const phrase = squeeze(query);
+    const phrases = [squeeze(query), topicWords(query).join('')];
     const ranked = matches.map(({ id, score }) => {
       const document = this.#documents[id]!;
       return {
         document,
-        score: score * kindWeights[document.kind] * phraseWeight(document, phrase),
+        score:
+          score *
+          kindWeights[document.kind] *
+          Math.max(...phrases.map((phrase) => phraseWeight(document, phrase))),
       };
     });
     ranked.sort((a, b) => b.score - a.score);

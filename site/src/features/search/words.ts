@@ -14,7 +14,7 @@ const chineseWords = new Intl.Segmenter('zh', { granularity: 'word' });
 
 /** The words that turn a topic into a question. The answer need not contain them. */
 const questionWords = new Set([
-  ...'a an the is are do does what why how when who which'.split(' '),
+  ...'a an the i to can is are do does what why how when who which'.split(' '),
   ...'的 是 吗 什么 为什么 为什 怎么 怎样 如何 什么是'.split(' '),
 ]);
 
@@ -60,14 +60,19 @@ export function indexTerms(text: string): string[] {
   );
 }
 
-export function queryTerms(query: string): string[] {
+/** Returns the words of a query that are about its topic. */
+export function topicWords(query: string): string[] {
   const words = splitRuns(query).flatMap((run) =>
     isChinese(run)
       ? [...chineseWords.segment(run)].map(({ segment }) => segment)
       : identifierTerms(run).slice(0, 1),
   );
   const topic = words.filter((word) => !questionWords.has(word));
-  return (topic.length > 0 ? topic : words).flatMap((word) =>
+  return topic.length > 0 ? topic : words;
+}
+
+export function queryTerms(query: string): string[] {
+  return topicWords(query).flatMap((word) =>
     isChinese(word) && word.length > 2 ? pairs(word) : word,
   );
 }
