@@ -2,7 +2,7 @@
 
 const prefix = 'controllerscope.';
 
-/** The last step visited: number `n` on a main path of `of` steps. */
+/** The last step visited, or the end once it has been reached: number `n` on a main path of `of` steps. */
 export interface LessonPosition {
   n: number;
   of: number;
@@ -54,8 +54,14 @@ function savedPositions(): SavedPositions {
   return { last: typeof saved?.last === 'string' ? saved.last : '', at };
 }
 
-export function savePosition(lesson: string, position: LessonPosition): void {
+export function isFinished(position: LessonPosition | undefined): boolean {
+  return position !== undefined && position.n >= position.of;
+}
+
+/** A lesson stays finished when the reader comes back to look something up. */
+export function savePosition(lesson: string, current: LessonPosition): void {
   const saved = savedPositions();
+  const position = isFinished(saved.at[lesson]) ? { ...current, n: current.of } : current;
   try {
     localStorage.setItem(
       `${prefix}places`,

@@ -5,7 +5,7 @@ import { showProgress } from './resume.ts';
 
 const options = [...document.querySelectorAll<HTMLInputElement>('.path-choice input')];
 
-/** Newcomers are offered the short path. Others have been on the full course unless they chose. */
+/** Newcomers are offered the short path. A reader who began without choosing is on the full course. */
 function refresh(): void {
   const path = savedPath() ?? (savedProgress().last ? 'full' : 'short');
   for (const option of options) option.checked = option.value === path;

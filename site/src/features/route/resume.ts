@@ -1,7 +1,7 @@
 // Shows the reader's progress on the home page and in the list of lessons, with a link to continue.
 
 import { interpolate } from '../../lib/i18n.ts';
-import { type Path, type Progress, savedProgress } from '../../state/progress.ts';
+import { isFinished, type Path, type Progress, savedProgress } from '../../state/progress.ts';
 import { slot } from '../../ui/static-page.ts';
 import { itemsOn, type Route, resumeItem } from './route.ts';
 
@@ -14,7 +14,7 @@ function describe(id: string, { at, passed }: Progress): string {
   if (passed.includes(id)) return labels.passed!;
   if (!position) return '';
   const { n, of } = position;
-  return n >= of ? labels.finished! : interpolate(labels.position!, { n, of });
+  return isFinished(position) ? labels.finished! : interpolate(labels.position!, { n, of });
 }
 
 /** Updates the page. Following the link makes `path` the reader's choice. */

@@ -1,7 +1,7 @@
 // Decides what a reader does next: a lesson, its exercise, then the next lesson on their path.
 
 import type { RouteItem } from '../../gen/lesson.ts';
-import type { Path, Progress } from '../../state/progress.ts';
+import { isFinished, type Path, type Progress } from '../../state/progress.ts';
 
 export type Route = readonly RouteItem[];
 
@@ -23,13 +23,11 @@ export function itemsAfter(route: Route, path: Path, kind: RouteItem['kind'], id
 }
 
 function isDone({ kind, id }: RouteItem, { at, passed }: Progress): boolean {
-  const position = at[id];
-  if (kind === 'exercise') return passed.includes(id);
-  return position !== undefined && position.n >= position.of;
+  return kind === 'exercise' ? passed.includes(id) : isFinished(at[id]);
 }
 
 /**
- * Returns where a reader left off, or undefined if they have not started or nothing is left. After
+ * Returns where a reader left off, or undefined if they have not started or no lesson is left. After
  * the end of the path come the lessons that they skipped on it, and then the other lessons.
  */
 export function resumeItem(route: Route, path: Path, progress: Progress): RouteItem | undefined {
