@@ -130,7 +130,8 @@ func TestSandboxRestartsTheProducerAfterAnInterruptedJump(t *testing.T) {
 	p.runCommand("clock 16m")
 	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findIndex((step) => /stops/.test(step.title))"))
 	p.runCommand("broker crash 1")
-	require.Regexp(t, `producer stop app\n(until idle\n)?broker crash 1\nuntil idle\nproducer start app orders-0 acks=all\n`,
+	require.Regexp(t,
+		`producer stop app\n(until idle\n)?broker crash 1\nuntil idle\nproducer start app orders-0 acks=all\n`,
 		p.requireMatchesNativeRun().Script)
 	p.requireNoErrors()
 }

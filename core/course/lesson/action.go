@@ -162,6 +162,8 @@ func (a *Action) verifyLine(inputs scenario.Inputs, t *trace.Trace, asked, shown
 		}
 	}
 	switch i := slices.IndexFunc(starts, func(start int) bool { return asked < start && start <= shown }); {
+	case i < 0 && len(starts) > 0 && slices.Max(starts) <= asked:
+		return source.FieldErrorf("line", `runs before the step ends; move the step's "at" before it: %s`, a.Line)
 	case i < 0:
 		return source.FieldErrorf("line", "runs at events %v, but must run after event %d and by event %d: %s",
 			starts, asked, shown, a.Line)

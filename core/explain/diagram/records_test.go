@@ -150,8 +150,8 @@ func TestAPowerLossIsNotATruncation(t *testing.T) {
 }
 
 func TestAProducerOutlastsItsTopic(t *testing.T) {
-	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "topic delete orders; clock +400ms", Show{}).Still()
-	assert.Len(t, still.Producers, 1)
+	scene := sceneOf(t, "producer start app orders-0; clock +2500ms", "topic delete orders; clock +400ms", Show{})
+	assert.Len(t, scene.Still().Producers, 1)
 }
 
 func TestTheOldSessionStaysInSightAfterAFailedRestart(t *testing.T) {

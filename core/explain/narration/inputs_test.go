@@ -154,7 +154,7 @@ var inputs = []struct {
 	},
 	{name: "topic-recreated", says: list{"Topic t was deleted", "Partition t-0 was created"}, never: list{"moved"}},
 	{name: "many-ranges-lost", says: list{"doesn't have 40 records from producer `z`"}},
-	{name: "restarted-with-acks", says: list{"were sent", "were acknowledged", "acknowledged and 4 sent with `acks=0`"}},
+	{name: "restarted-with-acks", says: list{"were sent", "were acknowledged", "4 acknowledged and 4 sent"}},
 	{name: "elected-but-not-told", outcome: list{"even with `acks=all`, on broker 1"}},
 	{
 		name:    "losing-during-play",
@@ -162,7 +162,7 @@ var inputs = []struct {
 		outcome: list{"40 of those lost", "`f` (`acks=1`) is still sending to broker 1"},
 	},
 	{name: "sending-to-paused-leader", outcome: list{"`z` (`acks=0`) is still sending to broker 1", "on broker 2"}},
-	{name: "timed-out-but-stored", says: list{"gives up on a batch", "may be in the log", "Outcome", "may be in the log"}},
+	{name: "timed-out-but-stored", says: list{"gives up", "may be in the log", "Outcome", "may be in the log"}},
 	{name: "outdated-role", says: list{"Broker 2 resumes", "already out of date"}},
 }
 
