@@ -6,6 +6,7 @@ import { live } from 'lit-html/directives/live.js';
 import type { Player, PlayerStep } from '../../engine/player.ts';
 import type { Span, Status } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
+import { isPhone } from '../../state/viewport.ts';
 import { classNames, cssVars, inputValue } from '../../ui/template.ts';
 import { positionLabel } from './controls.ts';
 
@@ -15,7 +16,7 @@ export const stepWidth = 100;
 const growthWidth = 8 * stepWidth;
 
 /** Up to this share of the track, a label fits after the playhead. */
-const lastRoomAhead = 0.8;
+const lastRoomAhead = { phone: 0.6, wider: 0.8 };
 
 type Row = 'controller' | 'writes';
 
@@ -121,7 +122,7 @@ export function timeline(player: Player): TemplateResult {
     </div>
     <div
       class="timeline-track"
-      ?data-room-ahead=${playhead < lastRoomAhead}
+      ?data-room-ahead=${playhead < lastRoomAhead[isPhone() ? 'phone' : 'wider']}
       ${cssVars({ '--playhead': playhead })}
       @pointerdown=${press}
       @pointermove=${move}

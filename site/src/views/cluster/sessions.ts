@@ -18,6 +18,7 @@ export interface PlacedSession {
 }
 
 const HEARTBEAT_MS = 1600;
+const NAME_GAP = 14;
 const RING_RADIUS = 9;
 const RING_ROOM = 2 * RING_RADIUS + 8;
 
@@ -62,8 +63,10 @@ export function drawHeartbeatName(
   const line = sessions.findLast(({ session }) => session.state === 'connected')?.placed;
   if (!name || !line || sessions.some(({ placed }) => placed.label)) return nothing;
   const block = wrap(name, { size: 14 });
-  const at = { x: line.x - 14, y: (line.top + line.bottom - block.height) / 2 };
-  return svg`<g aria-hidden="true">${text(block, at, 'end', 'cluster-secondary')}</g>`;
+  const left = line.x - NAME_GAP - block.width;
+  const y = (line.top + line.bottom - block.height) / 2;
+  const at = { x: left > 0 ? left : line.x + NAME_GAP, y };
+  return svg`<g aria-hidden="true">${text(block, at, 'start', 'cluster-secondary')}</g>`;
 }
 
 function drawRing({ x, y }: Point, remaining: number): unknown {
