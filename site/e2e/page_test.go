@@ -77,9 +77,21 @@ func newPage(t *testing.T, options pageOptions) *page {
 			files.ServeHTTP(w, r)
 		}
 	})
-	server := httptest.NewServer(mux)
-	t.Cleanup(server.Close)
-	return newTab(t, server.URL+prefix, options)
+	return newTab(t, serveAtNewOrigin(t, mux)+prefix, options)
+}
+
+var usedOrigins sync.Map
+
+// serveAtNewOrigin starts a server and returns its URL. The tests share a browser, so a port that an
+// earlier one has used would come with its cache and its storage.
+func serveAtNewOrigin(t *testing.T, handler http.Handler) string {
+	for {
+		server := httptest.NewServer(handler)
+		t.Cleanup(server.Close)
+		if _, isUsed := usedOrigins.LoadOrStore(server.URL, true); !isUsed {
+			return server.URL
+		}
+	}
 }
 
 // newTab opens a blank tab for the site at base. Tabs with the same base share localStorage.
