@@ -84,8 +84,9 @@ function bestPlace(
   costOf: (place: DOMRect) => number,
 ): DOMRect {
   const ideal = { x: part.x + (part.width - width) / 2, y: part.bottom - 2 * GAP };
-  // Far enough to the side to clear an arrow that ends in the middle of the part.
-  const reach = Math.max(Math.abs(part.width - width) / 2, width / 2 + 3 * GAP);
+  // Ideally far enough to clear an arrow in the middle, but not so far that it seems to be the neighbor's.
+  const clearance = Math.min(width / 2 + 3 * GAP, part.width / 3);
+  const reach = Math.max(Math.abs(part.width - width) / 2, clearance);
   let best = { place: new DOMRect(), cost: Infinity };
   for (const shift of [0, -0.5, 0.5, -1, 1]) {
     for (let top = part.top - height - GAP; top <= part.bottom + 2 * height; top += GAP) {
