@@ -217,8 +217,7 @@ func (c *cluster) fetches(follower, leader kafka.BrokerID, partition string) boo
 	})
 	return ok && followed == leader && c.running(follower) &&
 		own.LeaderEpoch().Get(c.doc) == replica(leader, partition).LeaderEpoch().Get(c.doc) &&
-		!state.Broker(from).Lagging().Has(c.doc, partition) && !isHeld && !state.CutLink(from, to).Exists(c.doc) &&
-		!state.IsolatedBrokers.Has(c.doc, from) && !state.IsolatedBrokers.Has(c.doc, to)
+		!state.Broker(from).Lagging().Has(c.doc, partition) && !isHeld && !view.IsCutOff(c.doc, from, to)
 }
 
 // isRemote reports whether a broker belongs to another process, even if it has never been seen.
