@@ -155,6 +155,7 @@ var inputs = []struct {
 	{name: "topic-recreated", says: list{"Topic t was deleted", "Partition t-0 was created"}, never: list{"moved"}},
 	{name: "many-ranges-lost", says: list{"doesn't have 40 records from producer `z`"}},
 	{name: "restarted-with-acks", says: list{"were sent", "were acknowledged", "4 acknowledged and 4 sent"}},
+	{name: "lost-with-two-acks", outcome: list{"starting with record 3", "had been sent"}, never: list{"earlier ones"}},
 	{name: "elected-but-not-told", outcome: list{"even with `acks=all`, on broker 1"}},
 	{
 		name:    "losing-during-play",

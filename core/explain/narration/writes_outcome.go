@@ -50,6 +50,16 @@ func (r *writeReport) tally(event *trace.Event, write events.Write) *tally {
 	return r.tallies[len(r.tallies)-1]
 }
 
+// lost returns how many records of a producer the report has as lost, with any acks and partition.
+func (r *writeReport) lost(producer string) (records int64) {
+	for _, t := range r.tallies {
+		if t.producer == producer {
+			records += t.lost
+		}
+	}
+	return records
+}
+
 // countWrites adds an event to the next outcome.
 func (n *Narrator) countWrites(event *trace.Event) {
 	r := &n.reported.writes
@@ -117,7 +127,7 @@ func (n *Narrator) writeNews() (text []string) {
 		}
 		key = "records.lost"
 		if isSteady(t.producer) {
-			isMore := view.Totals(n.cluster.Document, t.producer).Lost > t.lost
+			isMore := view.Totals(n.cluster.Document, t.producer).Lost > r.lost(t.producer)
 			key = pick(isMore, "records.lostMore", "records.lostFrom")
 		}
 		say(pick(t.acks == kafka.AcksNone, "records.lostSilently", key), t.lost, "first", t.firstLost)
