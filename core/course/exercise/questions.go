@@ -60,14 +60,30 @@ func (k *answerKey) stepNumber(answer string) int {
 	return index + 1
 }
 
-// labeledNumber matches "broker 1" or "epoch 4", which are as good as the bare number.
-var labeledNumber = regexp.MustCompile(`\b(?:brokers?|epoch)\s*(\d)`)
+// These match numbers with a word that does not change their value, which are as good as bare numbers.
+var (
+	labeledNumber = regexp.MustCompile(`\b(?:brokers?|epoch)\s*(\d)`) // broker 1
+	// countedNumber has a Chinese measure word and perhaps its noun: 9个, 2 个 Broker, 3号.
+	countedNumber = regexp.MustCompile(`(\d)\s*[个個次条台份号](?:\s*(?:broker|znode|节点|分区|副本|记录|消息|请求|通知))?`)
+)
+
+// narrow converts the full-width form of an ASCII character, which Chinese input methods can produce.
+func narrow(r rune) rune {
+	if unicode.IsSpace(r) {
+		return ' '
+	}
+	if '！' <= r && r <= '～' {
+		return r - '！' + '!'
+	}
+	return r
+}
 
 // normalize removes the differences that do not affect grading.
 func (k *answerKey) normalize(answer string) string {
-	answer = labeledNumber.ReplaceAllString(strings.ToLower(answer), "$1")
+	answer = strings.ToLower(strings.Map(narrow, answer))
+	answer = labeledNumber.ReplaceAllString(countedNumber.ReplaceAllString(answer, "$1 "), "$1")
 	words := strings.FieldsFunc(answer, func(r rune) bool {
-		return unicode.IsSpace(r) || strings.ContainsRune(`,，、[]"'`, r)
+		return unicode.IsSpace(r) || strings.ContainsRune(`,、。[]"'`, r)
 	})
 	if k.unordered || k.control == multiControl {
 		slices.Sort(words)

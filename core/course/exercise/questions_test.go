@@ -22,3 +22,18 @@ func TestNumbersMayBeLabeled(t *testing.T) {
 		assert.Equal(t, want, key.accepts(answer), answer)
 	}
 }
+
+func TestAnswersFromChineseInputMethods(t *testing.T) {
+	for want, answers := range map[string]map[string]bool{
+		"11":       {"１１": true, "Ｂｒｏｋｅｒ　１１": true, "１ １": false, "1个1": false},
+		"9":        {"9个": true, "９ 次。": true, "9 个 Broker": true, "9条通知": true, "9万": false, "9个以上": false},
+		"-1":       {"－１": true, "１": false},
+		"[1,2]":    {"［１，２］": true, "1号、2号": true, "2号、1号": false},
+		"orders-0": {"ｏｒｄｅｒｓ－０": true},
+	} {
+		key := answerKey{control: textControl, want: want}
+		for answer, accepted := range answers {
+			assert.Equal(t, accepted, key.accepts(answer), answer)
+		}
+	}
+}
