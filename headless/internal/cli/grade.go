@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -25,7 +26,7 @@ type grader struct {
 	*app
 	options                      grading.Options
 	courseDir, class, rosterFile string
-	outputDir, column            string
+	outputDir                    string
 	gradescopeFile               string
 	json                         bool
 }
@@ -41,8 +42,8 @@ Canvas, Moodle, Blackboard or Gradescope exports.
 Every submission is replayed on the student's own variant. With -o, the command
 also writes a gradebook, feedback for each student and an HTML class report.
 
-Missing, duplicate, unreadable and mismatched submissions are listed and make
-the exit code 1. The rest of the class is still graded.`,
+Missing, late, duplicate, unreadable and mismatched submissions are listed and
+make the exit code 1. The rest of the class is still graded.`,
 		Example: `  controllerscope grade submissions
   controllerscope grade submissions --roster roster.csv -o grades`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -53,6 +54,9 @@ the exit code 1. The rest of the class is still graded.`,
 			if cmd.Flags().Changed("class") {
 				g.options.Class = &g.class
 			}
+			if outOf := g.options.OutOf; cmd.Flags().Changed("out-of") && !(0 < outOf && outOf < math.Inf(1)) {
+				return fmt.Errorf("invalid --out-of %v (want a positive number)", outOf)
+			}
 			return g.run(args)
 		},
 	}
@@ -61,7 +65,9 @@ the exit code 1. The rest of the class is still graded.`,
 	flags.StringVar(&g.options.Assignment, "assignment", "", "the assignment's `ID` (default: from the submissions)")
 	flags.StringVar(&g.class, "class", "", "the class `CODE` (default: from the course or the submissions)")
 	flags.StringVar(&g.rosterFile, "roster", "", "match submissions to the students in this CSV `FILE`")
-	flags.StringVar(&g.column, "column", "", "the roster's column `NAME` for scores (default: the title)")
+	flags.StringVar(&g.options.Column, "column", "", "the roster's column `NAME` for scores (default: the title)")
+	flags.Float64Var(&g.options.OutOf, "out-of", 0, "scale scores to `N` if the roster gives no maximum")
+	flags.BoolVar(&g.options.Latest, "latest", false, "score the last of a student's Blackboard attempts")
 	flags.StringVarP(&g.outputDir, "output", "o", "", "write the gradebook, feedback and report to `DIR`")
 	flags.StringVar(&g.gradescopeFile, "gradescope", "", "run as a Gradescope autograder and write results to `FILE`")
 	flags.BoolVar(&g.json, "json", false, "print the scores and problems as JSON")
@@ -103,8 +109,10 @@ func (g *grader) checkFlags() error {
 	switch {
 	case g.options.Jobs < 1:
 		return fmt.Errorf("invalid --jobs %d (want 1 or more)", g.options.Jobs)
-	case g.column != "" && g.rosterFile == "":
+	case g.options.Column != "" && g.rosterFile == "":
 		return errors.New("--column requires --roster")
+	case g.options.OutOf != 0 && g.rosterFile == "":
+		return errors.New("--out-of requires --roster")
 	case g.options.Autograder && g.options.Assignment == "":
 		return errors.New("--gradescope requires --assignment")
 	case g.options.Autograder && (g.rosterFile != "" || g.outputDir != ""):
@@ -175,7 +183,7 @@ func (g *grader) write(results *grading.Results) error {
 	if g.outputDir == "" {
 		return nil
 	}
-	output, err := results.Output(g.column)
+	output, err := results.Output()
 	if err != nil {
 		return err
 	}

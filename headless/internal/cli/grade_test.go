@@ -71,7 +71,7 @@ func TestGradeCanvasExport(t *testing.T) {
 	assert.Equal(t, header+"王伟,11,s1,\n王伟,12,s2,10\n", string(readFile(t, "out/gradebook.csv")))
 
 	// The second run must not mistake the output of the first for submissions.
-	writeFile(t, ".", "王伟_LATE_11_501_week-1.json", solvedSubmission(t, "s1"))
+	writeFile(t, ".", "王伟_11_501_week-1.json", solvedSubmission(t, "s1"))
 	var results struct{ Students []struct{ Points int } }
 	require.NoError(t, json.Unmarshal([]byte(mustRun(t, append(args, "--json")...)), &results))
 	assert.Equal(t, []struct{ Points int }{{1}, {1}}, results.Students)

@@ -94,6 +94,7 @@ func readFile(t *testing.T, file string) []byte {
 
 func writeFile(t *testing.T, dir, name string, data []byte) {
 	t.Helper()
+	require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, name), data, 0o600))
 }
 

@@ -26,6 +26,9 @@ type Options struct {
 	Assignment string  // by default, the one that most submissions name
 	Class      *string // by default the assignment's, or else the one that most submissions name
 	Roster     *lms.Roster
+	Column     string  // the roster's column for the scores; by default, the assignment's title
+	OutOf      float64 // the full score in that column, if the roster does not say
+	Latest     bool    // whether only a student's last upload counts, if the LMS dates them
 	// Autograder is set when one student is graded without an instructor to review problems. The
 	// class code must then come from Class or the course, and the submission be in its uploader's name.
 	Autograder bool
@@ -57,7 +60,12 @@ const (
 	Ambiguous   Status = "ambiguous"
 	OtherName   Status = "other-name"
 	Stopped     Status = "stopped" // some commands were not run
+	Late        Status = "late"
+	Excused     Status = "excused" // the gradebook keeps a mark such as EX instead of the score
 )
+
+// UnknownScale means that raw points went into a column whose maximum the roster does not state.
+const UnknownScale Status = "unknown-scale"
 
 // Problem is something that the instructor should look at.
 type Problem struct {
@@ -91,13 +99,14 @@ type Score struct {
 
 // Results is a graded assignment.
 type Results struct {
-	Assignment string     `json:"assignment"`
-	Title      string     `json:"title"`
-	Class      string     `json:"class"`
-	MaxPoints  int        `json:"maxPoints"`
-	Students   []*Student `json:"students"` // the roster's first, then the rest in file order
-	Problems   []Problem  `json:"problems"`
-	Ignored    []string   `json:"ignored,omitempty"` // files that are not submissions
+	Assignment string      `json:"assignment"`
+	Title      string      `json:"title"`
+	Class      string      `json:"class"`
+	MaxPoints  int         `json:"maxPoints"`
+	Students   []*Student  `json:"students"` // the roster's first, then the rest in file order
+	Problems   []Problem   `json:"problems"`
+	Ignored    []string    `json:"ignored,omitempty"` // files that are not submissions
+	Column     *lms.Column `json:"column,omitempty"`  // nil without a roster
 
 	options   Options
 	catalog   *locale.Catalog
@@ -119,11 +128,18 @@ func Grade(files []lms.File, options Options) (*Results, error) {
 		return nil, err
 	}
 	r := &Results{Students: []*Student{}, Problems: []Problem{}, options: options, catalog: catalog}
+	if options.Latest {
+		files = lms.Latest(files)
+	}
 	uploads := r.parse(files)
 	if err := r.selectAssignment(uploads); err != nil {
 		return nil, err
 	}
+	if err := r.selectColumn(); err != nil {
+		return nil, err
+	}
 	r.scoreAll(r.identify(uploads))
+	r.reportLateAndExcused()
 	for _, s := range r.Students {
 		r.Problems = append(r.Problems, s.problems...)
 	}

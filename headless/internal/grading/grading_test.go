@@ -74,7 +74,7 @@ func TestRosterMatching(t *testing.T) {
 		"Alan Turing (5)":   "- missing",
 		"Alan":              "3 not-on-roster",
 	}, outcomes(results))
-	gradebook, err := results.gradebook("")
+	gradebook, err := results.gradebook()
 	require.NoError(t, err)
 	assert.Equal(t, "Name;ID;Week 1\nLovelace, Ada;1;3\n王伟;2;\n王伟;3;3\nGrace Hopper;4;\nAlan Turing;5;\n",
 		string(gradebook))
@@ -157,7 +157,7 @@ func BenchmarkClass(b *testing.B) {
 		require.NoError(b, err)
 		require.Empty(b, results.Problems)
 		require.Empty(b, results.mostMissed())
-		output, err := results.Output("")
+		output, err := results.Output()
 		require.NoError(b, err)
 		require.NoError(b, output.Write(b.TempDir()))
 	}

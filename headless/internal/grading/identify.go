@@ -186,8 +186,12 @@ func (g *registry) choose(s *Student, valid []*upload) *upload {
 	}
 	first := valid[0]
 	if slices.ContainsFunc(valid, func(u *upload) bool { return !bytes.Equal(u.Data, first.Data) }) {
+		message := "duplicate"
+		if first.Owner != nil && first.Owner.Upload.Time != "" && !g.options.Latest {
+			message = "duplicateDated"
+		}
 		for _, u := range valid {
-			s.report(Duplicate, u.Path, g.text("duplicate", "count", len(valid)))
+			s.report(Duplicate, u.Path, g.text(message, "count", len(valid)))
 		}
 		return nil
 	}

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"controllerscope/headless/internal/grading/lms"
 )
 
 const (
@@ -20,6 +22,7 @@ const (
 	scoresFile       = "scores.csv"
 	problemsFile     = "problems.csv"
 	feedbackFolder   = "feedback"
+	moodleFile       = feedbackFolder + "/moodle.zip"
 	gradescopeFolder = "gradescope"
 
 	// generatorTag in the report shows that a folder holds the output of an earlier run.
@@ -52,21 +55,29 @@ func CheckOutput(dir string) error {
 // Output holds the contents of the output files by slash-separated path.
 type Output map[string][]byte
 
-// Output formats all output files. The gradebook's column defaults to the assignment's title.
-func (r *Results) Output(column string) (Output, error) {
+// Output formats all output files.
+func (r *Results) Output() (Output, error) {
 	output := Output{}
-	var errs [4]error
+	var errs [5]error
 	output[reportFile], errs[0] = r.htmlReport()
-	output[gradebookFile], errs[1] = r.gradebook(column)
+	output[gradebookFile], errs[1] = r.gradebook()
 	output[scoresFile], errs[2] = r.scoreTable()
 	output[problemsFile], errs[3] = r.problemTable()
-	names := fileNames{}
+	names, byAccount := fileNames{}, map[string][]byte{}
 	for _, s := range r.Students {
 		if s.Status != Missing {
-			name := names.next(s.Label())
-			output[feedbackFolder+"/"+name+".txt"] = r.feedback(s)
+			name, feedback := names.next(s.Label()), r.feedback(s)
+			output[feedbackFolder+"/"+name+".txt"] = feedback
 			output[gradescopeFolder+"/"+name+"/results.json"] = r.gradescope(s, s.problems)
+			for _, u := range s.uploads {
+				if u.Owner != nil {
+					byAccount[u.Owner.Key] = feedback
+				}
+			}
 		}
+	}
+	if output[moodleFile], errs[4] = lms.MoodleFeedback(byAccount); output[moodleFile] == nil {
+		delete(output, moodleFile)
 	}
 	return output, errors.Join(errs[:]...)
 }

@@ -22,7 +22,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the golden files")
 
 func format(t *testing.T, results *Results) Output {
-	output, err := results.Output("")
+	output, err := results.Output()
 	require.NoError(t, err)
 	return output
 }

@@ -12,25 +12,6 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
-// gradebook returns the roster with the totals filled in. Without a roster, it is the score table.
-func (r *Results) gradebook(column string) ([]byte, error) {
-	roster := r.options.Roster
-	if roster == nil {
-		return r.scoreTable()
-	}
-	scores := lms.Scores{Title: cmp.Or(column, r.Title), MaxPoints: r.MaxPoints, Points: map[int]int{}}
-	for i, s := range r.Students[:len(roster.Students)] {
-		if s.Status == Graded {
-			scores.Points[i] = *s.Points
-		}
-	}
-	table, err := roster.Gradebook(scores)
-	if err != nil {
-		return nil, fmt.Errorf("roster: %w (choose one with --column)", err)
-	}
-	return table, nil
-}
-
 func (r *Results) scoreTable() ([]byte, error) {
 	header := []string{"Name", "ID", "Status", "Max points", "Points"}
 	for _, e := range r.exercises {
@@ -77,6 +58,9 @@ func (r *Results) Print(w io.Writer, style terminal.Style) {
 	}
 	for _, p := range r.Problems {
 		fmt.Fprintf(w, "  %s: %s\n    %s\n", style.Red(string(p.Kind)), cmp.Or(p.File, p.Student), p.Message)
+	}
+	if r.Column != nil {
+		fmt.Fprintf(w, "\n%s\n", r.ColumnSummary())
 	}
 	summary := r.text("summary", "graded", len(r.graded()), "students", len(r.Students), "count", len(r.Problems))
 	fmt.Fprintf(w, "\n%s\n", summary)

@@ -44,6 +44,19 @@ type File struct {
 	Err   error // why there is no Data
 }
 
+// Latest returns files without those that a later upload by the same owner has replaced.
+func Latest(files []File) []File {
+	latest := map[string]string{}
+	for _, f := range files {
+		if f.Owner != nil {
+			latest[f.Owner.Key] = max(latest[f.Owner.Key], f.Owner.Upload.Time)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(files), func(f File) bool {
+		return f.Owner != nil && f.Owner.Upload.Time < latest[f.Owner.Key]
+	})
+}
+
 // Reader collects uploaded JSON files.
 type Reader struct {
 	MaxFileBytes int64

@@ -46,6 +46,13 @@ func readZip(t *testing.T, files contents) []File {
 	return found
 }
 
+func describeOwner(file File) string {
+	if file.Owner == nil {
+		return "<nil>"
+	}
+	return fmt.Sprintf("&{%v %s}", file.Owner.Person, file.Owner.Key)
+}
+
 // Each JSON file contains the owner that it should get.
 func TestLayouts(t *testing.T) {
 	const attempt = "_attempt_2026-09-01-12-00-00"
@@ -82,7 +89,7 @@ func TestLayouts(t *testing.T) {
 			assert.Len(t, found, count)
 			for _, file := range found {
 				if isJSON(file.Path) {
-					assert.Equal(t, string(file.Data), fmt.Sprint(file.Owner), file.Path)
+					assert.Equal(t, string(file.Data), describeOwner(file), file.Path)
 				} else {
 					assert.ErrorIs(t, file.Err, ErrIgnored)
 				}

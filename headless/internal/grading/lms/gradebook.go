@@ -3,49 +3,42 @@ package lms
 // This file fills scores into a roster, producing a file that its LMS can import.
 
 import (
+	"cmp"
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+	"unicode"
 )
 
-var (
-	// columnSuffix matches what follows an assignment's title in Canvas, "Homework (123)", and in
-	// Blackboard, "Homework [Total Pts: 20 Score] |123".
-	columnSuffix      = regexp.MustCompile(` \(\d+\)$| *(\[[^\[]*\] *)?\|\d+$`)
-	blackboardMaximum = regexp.MustCompile(`\[[^\[\d]*([\d.,]+)[^\[]*\] *\|\d+$`)
-)
-
-// Scores are the results of one assignment.
+// Scores are the results of one assignment. Its maps are indexed like Roster.Students.
 type Scores struct {
 	Title     string
 	MaxPoints int
-	Points    map[int]int // by index into Roster.Students
+	Points    map[int]int
+	Comments  map[int]string // one line each, for a Moodle worksheet
 }
 
-// Gradebook returns the roster with a column of scores, in the roster's own encoding and dialect.
-// If the assignment already has a column, scores are scaled to that column's maximum, and students
-// without a score keep the value they had.
-func (r *Roster) Gradebook(scores Scores) ([]byte, error) {
-	target, err := r.scoreColumn(scores.Title)
-	if err != nil {
-		return nil, err
-	}
+// Gradebook returns the roster with the scores in a column, in the roster's own encoding and dialect.
+// Students without a score, and those with a [Roster.Mark], keep the value they had.
+func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 	// The new column is always appended, and dropped again below unless it is the target.
-	rows := [][]string{append(slices.Clone(r.header), scores.Title)}
+	rows := [][]string{append(slices.Clone(r.header), target.Heading)}
 	if r.pointsPossible != nil {
-		rows = append(rows, append(slices.Clone(r.pointsPossible), strconv.Itoa(scores.MaxPoints)))
+		maximum := fmt.Sprint(cmp.Or(target.Maximum, float64(scores.MaxPoints)))
+		rows = append(rows, append(slices.Clone(r.pointsPossible), maximum))
 	}
 	for i, row := range r.rows {
 		row = append(slices.Clone(row), "")
-		if points, ok := scores.Points[i]; ok {
-			row[target] = scale(points, scores.MaxPoints, r.maximum(row, target))
+		if points, ok := scores.Points[i]; ok && r.Mark(target, i) == "" {
+			row[target.index] = target.format(points, scores.MaxPoints)
+			if r.worksheet != nil {
+				r.worksheet.comment(row, scores.Title, scores.Comments[i])
+			}
 		}
 		rows = append(rows, row)
 	}
-	columns := append(r.keptColumns(), target)
+	columns := append(r.keptColumns(), target.index)
 	slices.Sort(columns)
 	columns = slices.Compact(columns)
 	for i, row := range rows {
@@ -57,70 +50,37 @@ func (r *Roster) Gradebook(scores Scores) ([]byte, error) {
 	return r.dialect.format(rows)
 }
 
-// scoreColumn returns the index of an assignment's column, or len(r.header) if it has none.
-func (r *Roster) scoreColumn(title string) (int, error) {
-	if grade := r.column("grade", "成绩"); r.keyPrefix == moodleKey && grade >= 0 {
-		return grade, nil
-	}
-	found := len(r.header)
-	for i, heading := range r.header {
-		switch {
-		case heading != title && !strings.EqualFold(columnSuffix.ReplaceAllString(heading, ""), title):
-		case slices.Contains(r.identityColumns(), i):
-			return 0, fmt.Errorf("column %q identifies students and cannot hold scores", heading)
-		case found < len(r.header):
-			return 0, fmt.Errorf("columns %q and %q both match %q", r.header[found], heading, title)
-		default:
-			found = i
-		}
-	}
-	return found, nil
-}
+var excused = regexp.MustCompile(`(?i)^(ex|excused|exempt(ed)?)$`)
 
-// keptColumns returns the columns to copy. Canvas and Blackboard import every assignment in a file,
-// so copying the others would undo any grading done since the roster was exported.
-func (r *Roster) keptColumns() []int {
-	if r.keyPrefix == canvasKey || slices.ContainsFunc(r.header, blackboardMaximum.MatchString) {
-		return append(r.identityColumns(), r.columns("integrationid", "rootaccount", "section")...)
-	}
-	all := make([]int, len(r.header))
-	for i := range all {
-		all[i] = i
-	}
-	return all
-}
-
-// maximum returns the full score of a column as the LMS wrote it, or "".
-func (r *Roster) maximum(row []string, column int) string {
-	if column == len(r.header) {
+// Mark returns the text that a student has in a column instead of a number, such as Canvas's EX for
+// excused, or "". It records a decision of the instructor's, which a score must not undo.
+func (r *Roster) Mark(c Column, student int) string {
+	if c.New {
 		return ""
 	}
-	if r.pointsPossible != nil {
-		return r.pointsPossible[column]
+	cell := strings.TrimSpace(r.rows[student][c.index])
+	// Blackboard fills in statuses of its own, such as "Needs Grading", and translates them.
+	if !strings.ContainsFunc(cell, unicode.IsLetter) || r.isBlackboard() && !excused.MatchString(cell) {
+		return ""
 	}
-	if match := blackboardMaximum.FindStringSubmatch(r.header[column]); match != nil {
-		return match[1]
-	}
-	return r.cell(row, "maximumgrade", "最高成绩", "最高分")
+	return cell
 }
 
-// localizedNumber splits numbers like 1,000.00 and 100,00 at the decimal separator.
-var localizedNumber = regexp.MustCompile(`^([\d.,]+?)(?:([.,])(\d\d?|\d{4,}))?$`)
+func (r *Roster) isBlackboard() bool {
+	return slices.ContainsFunc(r.header, blackboardMaximum.MatchString)
+}
 
-// scale converts points to a share of maximum, whose decimal separator it adopts.
-func scale(points, maxPoints int, maximum string) string {
-	match := localizedNumber.FindStringSubmatch(strings.TrimSpace(maximum))
-	if match == nil {
-		return strconv.Itoa(points)
+// keptColumns returns the columns to copy. Canvas, Blackboard and Brightspace import every assignment
+// in a file, so copying the others would undo any grading done since the roster was exported.
+func (r *Roster) keptColumns() []int {
+	if r.keyPrefix == canvasKey || r.isBlackboard() {
+		return append(r.identityColumns(), r.columns("integrationid", "rootaccount", "section")...)
 	}
-	whole := strings.NewReplacer(",", "", ".", "").Replace(match[1])
-	full, err := strconv.ParseFloat(whole+"."+match[3], 64)
-	if err != nil || full == 0 || maxPoints == 0 {
-		return strconv.Itoa(points)
+	var kept []int
+	for i, heading := range r.header {
+		if !brightspaceMaximum.MatchString(heading) {
+			kept = append(kept, i)
+		}
 	}
-	score := strconv.FormatFloat(math.Round(100*full*float64(points)/float64(maxPoints))/100, 'f', -1, 64)
-	if match[2] == "," {
-		return strings.Replace(score, ".", ",", 1)
-	}
-	return score
+	return kept
 }

@@ -17,6 +17,14 @@ import (
 type Account struct {
 	Person
 	Key string // "LMS:ID", which distinguishes students of the same name
+	// Upload describes the file in whose name the account was found.
+	Upload Upload
+}
+
+// Upload is what the name of a file in an export says about when it was submitted.
+type Upload struct {
+	Late bool   // only from Canvas
+	Time string // only from Blackboard, as 2026-09-01-12-00-00
 }
 
 // ID returns the account's identifier within its LMS.
@@ -39,11 +47,11 @@ const (
 
 var (
 	// lovelaceada_LATE_USER_ATTACHMENT_file.json
-	canvasFile = regexp.MustCompile(`^([^_ ]*)_(?i:late_)?(\d+)_\d+_`)
+	canvasFile = regexp.MustCompile(`^([^_ ]*)_((?i)late_)?(\d+)_\d+_`)
 	// Ada Lovelace_PARTICIPANT_assignsubmission_file, as a folder or as the start of a file name
 	moodlePath = regexp.MustCompile(`([^/]*?)_(\d+)_assignsubmission_`)
 	// Homework 1_USERNAME_attempt_2026-09-01-12-00-00_file.json, where "attempt" is translated
-	blackboardPath = regexp.MustCompile(`^(?:.*/)?[^/]*?_([^_/]+)_\pL+_\d{4}(?:-\d\d){5}`)
+	blackboardPath = regexp.MustCompile(`^(?:.*/)?[^/]*?_([^_/]+)_\pL+_(\d{4}(?:-\d\d){5})`)
 	// The first line of the receipt that accompanies each attempt: "Name: Ada Lovelace (USERNAME)"
 	blackboardReceipt = regexp.MustCompile(`^.*?[:：] *(.+) \((.+)\)`)
 	// submission_NUMBER/file.json
@@ -87,7 +95,7 @@ func canvasOwner(name string) *Account {
 	if match == nil {
 		return nil
 	}
-	return &Account{Person{Name: match[1]}, canvasKey + match[2]}
+	return &Account{Person{Name: match[1]}, canvasKey + match[3], Upload{Late: match[2] != ""}}
 }
 
 func moodleOwner(name string) *Account {
@@ -95,7 +103,7 @@ func moodleOwner(name string) *Account {
 	if match == nil {
 		return nil
 	}
-	return &Account{Person{Name: match[1]}, moodleKey + match[2]}
+	return &Account{Person: Person{Name: match[1]}, Key: moodleKey + match[2]}
 }
 
 func (x export) blackboardOwner(name string) *Account {
@@ -110,7 +118,7 @@ func (x export) blackboardOwner(name string) *Account {
 			person = Person{Name: string(line[1]), IDs: []string{string(line[2])}}
 		}
 	}
-	return &Account{person, "blackboard:" + person.IDs[0]}
+	return &Account{person, "blackboard:" + person.IDs[0], Upload{Time: match[2]}}
 }
 
 type gradescopeSubmission struct {
@@ -129,7 +137,7 @@ func (s gradescopeSubmission) account() *Account {
 		return nil
 	}
 	user := s.Users[0]
-	return &Account{Person{user.Name, []string{user.Email, user.StudentID}}, "gradescope:" + user.Email}
+	return &Account{Person: Person{user.Name, []string{user.Email, user.StudentID}}, Key: "gradescope:" + user.Email}
 }
 
 func (x export) gradescopeOwner(name string) *Account {
@@ -149,7 +157,7 @@ func (x export) gradescopeOwner(name string) *Account {
 		return account
 	}
 	// An owner who matches nobody gets the file reported instead of trusting the name in it.
-	return &Account{Person{Name: match[2]}, "gradescope:" + match[2]}
+	return &Account{Person: Person{Name: match[2]}, Key: "gradescope:" + match[2]}
 }
 
 var submittersBlock = regexp.MustCompile(

@@ -13,14 +13,12 @@ import (
 // Column headings, in lowercase and without spaces or punctuation.
 var (
 	fullNameHeadings  = strings.Fields("student name fullname studentname 姓名 全名 学生 学生姓名")
-	firstNameHeadings = strings.Fields("firstname givenname 名 名字")
-	lastNameHeadings  = strings.Fields("lastname surname familyname 姓 姓氏")
+	firstNameHeadings = strings.Fields("firstname givenname vorname 名 名字")
+	lastNameHeadings  = strings.Fields("lastname surname familyname nachname 姓 姓氏")
 	idHeadings        = strings.Fields("id sid studentid studentnumber idnumber userid sisuserid sisloginid " +
-		"login netid username email emailaddress 学号 学生id 用户名 邮箱 电子邮件 电子邮件地址")
+		"login netid username email emailaddress emailadresse 学号 学生id 用户名 邮箱 电子邮件 电子邮件地址")
+	statusHeadings = strings.Fields("status 状态")
 )
-
-// participant matches the first cell of a row in Moodle's grading worksheet.
-var participant = regexp.MustCompile(`^(?:Participant|参与者) ?(\d+)$`)
 
 // Roster is a class list: a Canvas or Blackboard gradebook, a Moodle grading worksheet, or any CSV
 // file with a column of names or identifiers.
@@ -30,6 +28,7 @@ type Roster struct {
 	dialect        dialect
 	header         []string
 	pointsPossible []string   // Canvas's second header row, or nil
+	worksheet      *worksheet // nil unless the roster is a Moodle grading worksheet
 	rows           [][]string // parallel to Students
 	directory      Directory
 	keyPrefix      string           // canvasKey or moodleKey if the rows have account keys
@@ -46,19 +45,27 @@ func ParseRoster(data []byte) (*Roster, error) {
 		return nil, errors.New("the file is empty")
 	}
 	r := &Roster{dialect: dialect, header: rows[0], byKey: map[string][]int{}}
-	if len(r.identityColumns()) == 0 {
-		return nil, errors.New(`the first row has no heading such as "Name", "Last name", "Student ID" or "Email"`)
-	}
-	if r.column("id") >= 0 && r.column("sisloginid", "sisuserid") >= 0 {
-		r.keyPrefix = canvasKey
-	}
+	var body [][]string
 	for i, row := range rows[1:] {
 		if len(row) > len(r.header) && strings.Join(row[len(r.header):], "") != "" {
 			return nil, fmt.Errorf("row %d has more cells than the first row (quote names that contain a comma)", i+2)
 		}
 		padded := make([]string, len(r.header))
 		copy(padded, row)
-		r.addRow(padded)
+		if strings.Join(row, "") != "" {
+			body = append(body, padded)
+		}
+	}
+	switch r.worksheet = r.findWorksheet(body); {
+	case r.worksheet != nil:
+		r.keyPrefix = moodleKey
+	case len(r.identityColumns()) == 0:
+		return nil, errors.New(`the first row has no heading such as "Name", "Last name", "Student ID" or "Email"`)
+	case r.column("id") >= 0 && r.column("sisloginid", "sisuserid") >= 0:
+		r.keyPrefix = canvasKey
+	}
+	for _, row := range body {
+		r.addRow(row)
 	}
 	if len(r.Students) == 0 {
 		return nil, errors.New("the file lists no students")
@@ -68,7 +75,7 @@ func ParseRoster(data []byte) (*Roster, error) {
 
 func (r *Roster) addRow(row []string) {
 	person, key := r.person(row), ""
-	switch match := participant.FindStringSubmatch(row[0]); {
+	switch {
 	case person.Name == "Points Possible":
 		if r.pointsPossible = row; r.column("id") >= 0 {
 			r.keyPrefix = canvasKey
@@ -79,8 +86,8 @@ func (r *Roster) addRow(row []string) {
 		if key = r.cell(row, "id"); key == "" || person.Name == "Student, Test" || person.Name == "Test Student" {
 			return
 		}
-	case match != nil:
-		r.keyPrefix, key = moodleKey, match[1]
+	case r.worksheet != nil:
+		person, key = r.worksheetPerson(row), participant.FindStringSubmatch(row[0])[1]
 	case person.Name == "":
 		return
 	}

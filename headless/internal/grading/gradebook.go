@@ -1,0 +1,104 @@
+package grading
+
+// This file puts the scores in the roster, and reports whatever could make them wrong in the LMS.
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"controllerscope/headless/internal/grading/lms"
+)
+
+// selectColumn sets r.Column, if there is a roster.
+func (r *Results) selectColumn() error {
+	if r.options.Roster == nil {
+		return nil
+	}
+	column, err := r.options.Roster.Column(cmp.Or(r.options.Column, r.Title))
+	if err != nil {
+		return fmt.Errorf("roster: %w (choose one with --column)", err)
+	}
+	switch outOf := r.options.OutOf; {
+	case column.New:
+		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
+	case column.Maximum == 0 && outOf == 0:
+		message := r.text("unknownScale", "column", column.Heading, "max", r.MaxPoints)
+		r.Problems = append(r.Problems, Problem{Kind: UnknownScale, File: gradebookFile, Message: oneLine(message)})
+	case column.Maximum == 0:
+		column.Maximum = outOf
+	case outOf != 0 && outOf != column.Maximum:
+		return fmt.Errorf("roster: column %q is out of %v, not %v (omit --out-of)",
+			column.Heading, column.Maximum, outOf)
+	}
+	r.Column = &column
+	return nil
+}
+
+// reportLateAndExcused reports the scores that the instructor may not want to count in full.
+func (r *Results) reportLateAndExcused() {
+	roster := r.options.Roster
+	for i, s := range r.Students {
+		if s.Status != Graded {
+			continue
+		}
+		enrolled := roster != nil && i < len(roster.Students)
+		if file := s.lateFile(); file != "" || enrolled && roster.IsLate(i) {
+			s.report(Late, file, r.text("late"))
+		}
+		if enrolled && roster.Mark(*r.Column, i) != "" {
+			s.report(Excused, "", r.text("excused", "mark", roster.Mark(*r.Column, i)))
+		}
+		s.Status = Graded
+	}
+}
+
+func (s *Student) lateFile() string {
+	for _, u := range s.uploads {
+		if u.submission != nil && u.Owner != nil && u.Owner.Upload.Late {
+			return u.Path
+		}
+	}
+	return ""
+}
+
+// ColumnSummary says which column of the gradebook has the scores, and on what scale. It is empty
+// without a roster.
+func (r *Results) ColumnSummary() string {
+	if r.Column == nil {
+		return ""
+	}
+	place, scale := "existingColumn", "scaled"
+	if r.Column.New {
+		place = "newColumn"
+	}
+	if r.Column.Maximum == 0 || r.Column.Maximum == float64(r.MaxPoints) {
+		scale = "unscaled"
+	}
+	scale = r.text(scale, "max", r.MaxPoints, "outOf", fmt.Sprint(r.Column.Maximum))
+	return r.text(place, "column", oneLine(r.Column.Heading), "scale", scale)
+}
+
+// gradebook returns the roster with the totals filled in. Without a roster, it is the score table.
+func (r *Results) gradebook() ([]byte, error) {
+	roster := r.options.Roster
+	if roster == nil {
+		return r.scoreTable()
+	}
+	scores := lms.Scores{Title: r.Title, MaxPoints: r.MaxPoints, Points: map[int]int{}, Comments: map[int]string{}}
+	for i, s := range r.Students[:len(roster.Students)] {
+		if s.Status == Graded {
+			scores.Points[i], scores.Comments[i] = *s.Points, r.comment(s)
+		}
+	}
+	return roster.Gradebook(*r.Column, scores)
+}
+
+// comment returns a student's points per exercise, on one line.
+func (r *Results) comment(s *Student) string {
+	var exercises []string
+	for i, score := range s.Exercises {
+		exercises = append(exercises, fmt.Sprintf("%s %d/%d", r.exerciseTitle(i), score.Points, score.MaxPoints))
+	}
+	return fmt.Sprintf("%d/%d (%s)", *s.Points, s.MaxPoints, strings.Join(exercises, " · "))
+}

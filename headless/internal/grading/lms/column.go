@@ -1,0 +1,119 @@
+package lms
+
+// This file decides which column of a roster receives the scores, and on what scale.
+
+import (
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+var (
+	// decoratedTitle captures an assignment's title in the heading that an LMS gives its column.
+	decoratedTitle = regexp.MustCompile(`^(?:` +
+		`(.*?) *(?:\[[^\[]*\] *)?\|\d+|` + // Blackboard: Lab [Total Pts: 20 Score] |123
+		`(.*) Points Grade(?: <.*>)?|` + // Brightspace: Lab Points Grade <Numeric MaxPoints:20>
+		`(.*) \(\d+\)|` + // Canvas: Lab (123)
+		`[^:：]+[:：] ?(.*?) ?[(（][^(（]+[)）]` + // Moodle's gradebook: Assignment: Lab (Real)
+		`)$`)
+	blackboardMaximum  = regexp.MustCompile(`\[[^\[\d]*([\d.,]+)([^\[]*)\] *\|\d+$`)
+	brightspaceMaximum = regexp.MustCompile(`<[^<]*MaxPoints:(\d+(?:[.,]\d+)?)[^<]*>$`)
+	// notPoints matches the ways in which a Blackboard column can show something other than points.
+	notPoints = regexp.MustCompile(`Percentage|Letter|Text|Complete`)
+	// localizedNumber splits numbers like 1,000.00 and 100,00 at the decimal separator.
+	localizedNumber = regexp.MustCompile(`^([\d.,]+?)(?:([.,])(\d\d?|\d{4,}))?$`)
+)
+
+// Column is the place of an assignment's scores in a roster.
+type Column struct {
+	Heading string `json:"heading"`
+	New     bool   `json:"new"` // the roster does not have it yet
+	// Maximum is the value of a full score. It is 0 if the roster does not say, and raw points are
+	// then written.
+	Maximum float64 `json:"maximum"`
+
+	index        int
+	decimalComma bool
+}
+
+// Column returns the column with the given heading or assignment title, or else a new one. A Moodle
+// worksheet cannot take new columns, so there the default is its grade column. Column fails if the
+// title matches several columns, or one that identifies students.
+func (r *Roster) Column(title string) (Column, error) {
+	matches := r.columnsTitled(title)
+	if len(matches) == 0 && r.worksheet != nil {
+		matches = []int{r.worksheet.grade}
+	}
+	switch {
+	case len(matches) == 0:
+		return Column{Heading: title, New: true, index: len(r.header)}, nil
+	case len(matches) > 1:
+		return Column{}, fmt.Errorf("columns %q and %q both match %q",
+			r.header[matches[0]], r.header[matches[1]], title)
+	case slices.Contains(r.identityColumns(), matches[0]):
+		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores", r.header[matches[0]])
+	}
+	c := Column{Heading: r.header[matches[0]], index: matches[0]}
+	c.Maximum, c.decimalComma = parseNumber(r.maximum(c.index))
+	return c, nil
+}
+
+// columnsTitled prefers whole headings, so that any one of several similar columns can be chosen.
+func (r *Roster) columnsTitled(title string) []int {
+	var whole, decorated []int
+	for i, heading := range r.header {
+		if heading = strings.TrimSpace(heading); strings.EqualFold(heading, title) {
+			whole = append(whole, i)
+		} else if strings.EqualFold(decoratedTitle.ReplaceAllString(heading, "$1$2$3$4"), title) {
+			decorated = append(decorated, i)
+		}
+	}
+	if len(whole) > 0 {
+		return whole
+	}
+	return decorated
+}
+
+// maximum returns the full score of a column as the LMS wrote it, or "".
+func (r *Roster) maximum(column int) string {
+	if r.pointsPossible != nil {
+		return r.pointsPossible[column]
+	}
+	if r.worksheet != nil && column == r.worksheet.grade {
+		return r.worksheet.maximum
+	}
+	heading := r.header[column]
+	if match := blackboardMaximum.FindStringSubmatch(heading); match != nil && !notPoints.MatchString(match[2]) {
+		return match[1]
+	}
+	if match := brightspaceMaximum.FindStringSubmatch(heading); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+// parseNumber returns 0 if text is not a number.
+func parseNumber(text string) (value float64, decimalComma bool) {
+	match := localizedNumber.FindStringSubmatch(strings.TrimSpace(text))
+	if match == nil {
+		return 0, false
+	}
+	whole := strings.NewReplacer(",", "", ".", "").Replace(match[1])
+	value, _ = strconv.ParseFloat(whole+"."+match[3], 64)
+	return value, match[2] == ","
+}
+
+// format converts points to the column's scale and decimal separator.
+func (c Column) format(points, maxPoints int) string {
+	if c.Maximum == 0 || maxPoints == 0 {
+		return strconv.Itoa(points)
+	}
+	score := strconv.FormatFloat(math.Round(100*c.Maximum*float64(points)/float64(maxPoints))/100, 'f', -1, 64)
+	if c.decimalComma {
+		return strings.Replace(score, ".", ",", 1)
+	}
+	return score
+}
