@@ -30,7 +30,7 @@ func TestCapstoneEvidence(t *testing.T) {
 		require.NoError(t, err)
 		screen, err := variant.Present("incident", exercise.PartWork{}, "en", catalog)
 		require.NoError(t, err)
-		cause := work.Parts["incident"].Answers["cause"]
+		cause := work.Parts["incident"][0].Answers["cause"]
 		assert.Equal(t, []string{cause}, likelyCauses(screen.Console))
 		seen[cause] = true
 	}

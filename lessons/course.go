@@ -3,6 +3,7 @@ package lessons
 // This file loads a course: its course.yaml file and the lessons and exercises that it selects.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +14,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course"
+	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/course/source"
 )
@@ -38,6 +40,8 @@ type courseSpec struct {
 	ShortPath []string `yaml:"shortPath"`
 	// Assignments are sets of exercises that a student submits as one file.
 	Assignments []assignmentSpec `yaml:"assignments"`
+	// Withdrawn lists what no longer counts, as EXERCISE, EXERCISE/PART or EXERCISE/PART/ID.
+	Withdrawn []string `yaml:"withdrawn"`
 }
 
 type assignmentSpec struct {
@@ -49,6 +53,9 @@ type assignmentSpec struct {
 	Exercises []string `yaml:"exercises"`
 	// Checking lets students check their work before they submit it. The default is true.
 	Checking *bool `yaml:"checking"`
+	// Attempts is how often students can check a part's answers, each time on a new variant. The best
+	// attempt counts. The default is 3.
+	Attempts *int `yaml:"attempts"`
 }
 
 // ErrNoCourse means that a directory has no course.yaml.
@@ -102,6 +109,11 @@ func loadCourse(own fs.FS) (*course.Course, error) {
 	c.checkTitle("title", c.spec.Title)
 	c.addContent()
 	c.checkOutline()
+	for i, path := range c.spec.Withdrawn {
+		if err := c.course.Withdraw(path); err != nil {
+			c.reportf(fmt.Sprintf("withdrawn[%d]", i), "%w", err)
+		}
+	}
 	for i, spec := range c.spec.Assignments {
 		c.addAssignment(fmt.Sprintf("assignments[%d]", i), spec)
 	}
@@ -244,6 +256,10 @@ func (c *courseLoader) addAssignment(field string, spec assignmentSpec) {
 		c.reportf(field+".exercises", "assignment %s has no exercises", spec.ID)
 	}
 	c.checkTitle(field+".title", spec.Title)
+	attempts := *cmp.Or(spec.Attempts, new(exercise.DefaultAttempts))
+	if err := exercise.ValidateAttempts(attempts); err != nil {
+		c.reportf(field+".attempts", "%w", err)
+	}
 	ids := c.checkList(field+".exercises", "exercise", spec.Exercises, c.exercises)
 	c.course.Assignments = append(c.course.Assignments, course.Assignment{
 		ID:        spec.ID,
@@ -251,6 +267,7 @@ func (c *courseLoader) addAssignment(field string, spec assignmentSpec) {
 		Class:     spec.Class,
 		Exercises: slices.DeleteFunc(ids, func(id string) bool { return c.course.Exercise(id) == nil }),
 		Checking:  spec.Checking == nil || *spec.Checking,
+		Attempts:  attempts,
 	})
 }
 

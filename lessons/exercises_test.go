@@ -57,10 +57,10 @@ func gradeSamples(t *testing.T, e *exercise.Exercise) {
 		work, err := variant.Solve()
 		require.NoError(t, err)
 		start := time.Now()
-		report, err := variant.Grade(work)
+		report, err := variant.Grade(work, 1)
 		require.NoError(t, err)
 		assert.Equal(t, e.Points(), report.Points)
-		t.Logf("%s, graded in %d ms: %q", student, time.Since(start).Milliseconds(), work.Parts)
+		t.Logf("%s, graded in %d ms: %v", student, time.Since(start).Milliseconds(), work.Parts)
 	}
 }
 
@@ -92,7 +92,7 @@ func BenchmarkGrade(b *testing.B) {
 			work, err := variant.Solve()
 			require.NoError(b, err)
 			for b.Loop() {
-				_, err := variant.Grade(work)
+				_, err := variant.Grade(work, 1)
 				require.NoError(b, err)
 			}
 		})

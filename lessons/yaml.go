@@ -3,6 +3,7 @@ package lessons
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
@@ -44,6 +45,9 @@ func decodeYAML(file string, data []byte, into any) (source.Positions, error) {
 		if integerFields.MatchString(f.path) && !f.isInteger() {
 			return nil, f.error(file, "expected an integer from 0 to 2^63-1")
 		}
+		if advice := f.misuse(); advice != "" && filepath.Base(file) == "exercise.yaml" {
+			return nil, f.error(file, advice)
+		}
 	}
 	if err := yaml.NodeToValue(docs[0].Body, into, yaml.Strict()); err != nil {
 		return nil, decodeError(file, fields, err)
@@ -53,7 +57,7 @@ func decodeYAML(file string, data []byte, into any) (source.Positions, error) {
 
 // integerFields matches the paths of numeric fields. They need their own check because even strict
 // decoding truncates 1.5 to 1, and because traces store seeds as signed integers.
-var integerFields = regexp.MustCompile(`^(minutes|version|.*\]\.(seed|par|limit|points))$`)
+var integerFields = regexp.MustCompile(`^(minutes|.*\]\.(seed|par|limit|points|attempts))$`)
 
 // field is a YAML value and its path, such as "runs[0].seed". The root's path is empty.
 type field struct {
@@ -88,6 +92,18 @@ func listFields(path string, node ast.Node) []field {
 func (f field) isInteger() bool {
 	_, err := strconv.ParseUint(f.node.GetToken().Value, 0, 63)
 	return err == nil && f.node.Type() == ast.IntegerType
+}
+
+// misuse explains a field of an exercise that does not do what its author expects, or returns "".
+func (f field) misuse() string {
+	number, err := strconv.ParseUint(f.node.GetToken().Value, 0, 63)
+	switch {
+	case f.path == "version":
+		return "delete this line; changes that affect grading are now detected automatically"
+	case strings.HasSuffix(f.path, "].points") && err == nil && number == 0:
+		return `must be 1 or more; to stop counting something, list it under "withdrawn" in course.yaml`
+	}
+	return ""
 }
 
 // position returns where the value starts in the file with the given lines.

@@ -11,8 +11,10 @@ package course
 
 import (
 	"cmp"
+	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
@@ -45,6 +47,7 @@ type Assignment struct {
 	Class     string   // with the student's name, selects the variant of each exercise
 	Exercises []string // IDs
 	Checking  bool     // whether students can check their work before submitting it
+	Attempts  int      // at each part that has questions, unless the link sets another number
 }
 
 // Link returns the URL that students open, relative to the home page.
@@ -69,6 +72,23 @@ func (c *Course) Exercise(id string) *exercise.Exercise {
 	if i := slices.IndexFunc(c.Exercises, func(e *exercise.Exercise) bool { return e.ID == id }); i >= 0 {
 		return c.Exercises[i]
 	}
+	return nil
+}
+
+// Withdraw takes something out of grading, in every assignment. The path is EXERCISE, EXERCISE/PART
+// or EXERCISE/PART/ID. It does not affect other copies of the Course.
+func (c *Course) Withdraw(path string) error {
+	id, rest, _ := strings.Cut(path, "/")
+	original := c.Exercise(id)
+	if original == nil {
+		return fmt.Errorf("the course has no exercise %q; want EXERCISE, EXERCISE/PART or EXERCISE/PART/ID", id)
+	}
+	reduced, err := original.Withdraw(rest)
+	if err != nil {
+		return err
+	}
+	c.Exercises = slices.Clone(c.Exercises)
+	c.Exercises[slices.Index(c.Exercises, original)] = reduced
 	return nil
 }
 

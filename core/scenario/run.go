@@ -20,7 +20,9 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// Version is the engine version that is written into traces.
+// Version is the engine version that is written into traces and students' work. Raise it whenever a
+// script can produce different events. TestEngineVersion in package lessons enforces that for the
+// built-in exercises.
 const Version = "0.1.0"
 
 // Inputs fully determine a run: equal inputs produce byte-identical traces.

@@ -1,4 +1,3 @@
-version: 1
 vary:
   - names: [old, new]
     of: [B, C]

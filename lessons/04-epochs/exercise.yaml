@@ -1,4 +1,3 @@
-version: 1
 vary:
   - names: [controller, a, b, c]
     of: [0, 1, 2, 3]

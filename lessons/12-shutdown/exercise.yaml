@@ -1,4 +1,3 @@
-version: 1
 parts:
   - id: check
     kind: predict

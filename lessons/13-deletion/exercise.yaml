@@ -1,4 +1,3 @@
-version: 2
 parts:
   - id: forecast
     kind: predict

@@ -1,4 +1,3 @@
-version: 1
 vary:
   # Kafka rejects a change that more than doubles or halves a thread pool.
   - names: [file, shared, own, first, second]

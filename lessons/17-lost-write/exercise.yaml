@@ -1,4 +1,3 @@
-version: 1
 parts:
   - id: count
     kind: predict

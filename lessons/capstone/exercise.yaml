@@ -1,4 +1,3 @@
-version: 1
 vary:
   - names: [a, b, c, retired]
     of: [0, 1, 2, 3]

@@ -39,6 +39,7 @@ var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
 	assign := func(id string, exercises ...string) {
 		c.Assignments = append(c.Assignments, course.Assignment{
 			ID: id, Title: course.Localized{"en": id}, Exercises: exercises, Checking: id != "unchecked",
+			Attempts: exercise.DefaultAttempts,
 		})
 	}
 	c.Exercises = append(c.Exercises, sample)
@@ -141,7 +142,7 @@ func (p *page) solveExercise(e *exercise.Exercise, class, student string) {
 	for _, part := range e.Parts {
 		p.click(link)
 		p.waitForPart(e.ID, part.ID)
-		p.solvePart(model.Parts[part.ID])
+		p.solvePart(model.Parts[part.ID][0])
 		link = onwardLink + ".primary"
 	}
 }
@@ -171,7 +172,8 @@ func (p *page) submission() *exercise.Submission {
 	return s
 }
 
+// submittedPart returns the first attempt at a part of the sample.
 func (p *page) submittedPart(part string) exercise.PartWork {
 	p.t.Helper()
-	return p.submission().Work[sampleExercise].Parts[part]
+	return p.submission().Work[sampleExercise].Parts[part][0]
 }

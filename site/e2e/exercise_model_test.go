@@ -90,7 +90,12 @@ func (m *exerciseModel) verify(tab *exerciseTab) {
 	require.Empty(tab.t, tab.text(".notice"))
 	submission := tab.submission()
 	require.Equal(tab.t, tab.student, submission.Student)
-	for part, got := range submission.Work[sampleExercise].Parts {
+	for part, attempts := range submission.Work[sampleExercise].Parts {
+		var got exercise.PartWork
+		if len(attempts) > 0 {
+			require.Len(tab.t, attempts, 1)
+			got.Commands, got.Answers = attempts[0].Commands, attempts[0].Answers
+		}
 		require.Equal(tab.t, mustJSON(tab.t, saved[part]), mustJSON(tab.t, got), part)
 	}
 }

@@ -19,8 +19,8 @@ func TestExerciseSwitchKeepsCommands(t *testing.T) {
 	p.waitForPart(sampleExercise, "restore")
 	work := p.submission().Work
 	require.Len(t, work, 2, "one file has the whole assignment")
-	require.Empty(t, work[sampleExercise].Parts["restore"].Commands)
-	require.Len(t, work[sampleExercise].Parts["bounce"].Commands, 4)
+	require.Empty(t, work[sampleExercise].Parts["restore"])
+	require.Len(t, work[sampleExercise].Parts["bounce"][0].Commands, 4)
 	p.openPart(sampleExercise, "bounce")
 	p.waitFor("[data-status=met]")
 	p.requireNoErrors()
@@ -63,8 +63,8 @@ func TestExerciseWithFullStorage(t *testing.T) {
 	require.False(t, eval[bool](p, "dispatchEvent(new Event('beforeunload', {cancelable: true}))"),
 		"leaving the page must require confirmation")
 	parts := p.submission().Work[sampleExercise].Parts
-	require.Equal(t, []string{"hold 0"}, parts["bounce"].Commands)
-	require.Equal(t, "deletion", parts["page"].Answers["cause"])
+	require.Equal(t, []string{"hold 0"}, parts["bounce"][0].Commands)
+	require.Equal(t, "deletion", parts["page"][0].Answers["cause"])
 	p.requireNoErrors()
 }
 

@@ -22,7 +22,7 @@ func TestSolveEveryExercise(t *testing.T) {
 			p.solveExercise(e, "fall", "Ada 李")
 			submission := p.submission()
 			assert.Equal(t, "Ada-李-only-"+e.ID+".json", eval[string](p, "e2e.downloads[0].name"))
-			report, err := e.Variant(submission.Class, submission.Student).Grade(submission.Work[e.ID])
+			report, err := e.Variant(submission.Class, submission.Student).Grade(submission.Work[e.ID], 1)
 			require.NoError(t, err)
 			assert.Equal(t, e.Points(), report.Points)
 			p.requireNoErrors()

@@ -51,7 +51,7 @@ func TestJourneyAlongTheShortPath(t *testing.T) {
 	require.NoError(t, err)
 	for i, part := range e.Parts {
 		p.waitForPart(e.ID, part.ID)
-		p.solvePart(model.Parts[part.ID])
+		p.solvePart(model.Parts[part.ID][0])
 		if i == 0 {
 			p.visit("")
 			require.Equal(t, "Continue with the exercise: "+e.Text("en").Title, p.text(resumeLink))
@@ -123,7 +123,7 @@ func TestLessonResumesAssignedExerciseAndStaysOnTheRoute(t *testing.T) {
 	p := newExercisePage(t, pageOptions{})
 	p.openAssignment("exercises/?assignment=week-1", "Ada")
 	p.openPart(e.ID, last)
-	p.solvePart(model.Parts[last])
+	p.solvePart(model.Parts[last][0])
 	require.Equal(t, "Next exercise", p.text(onwardLink))
 
 	p.visit("lessons/" + e.ID + "/#s=summary")

@@ -6,6 +6,7 @@ import (
 	"html/template"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/scenario"
 	"controllerscope/lessons/prose"
 	"controllerscope/site/generator/lessonjson"
 )
@@ -17,6 +18,8 @@ type exercisesData struct {
 	Entries     []exerciseEntry        `json:"entries"`
 	Assignments []assignmentEntry      `json:"assignments"`
 	Route       []lessonjson.RouteItem `json:"route"`
+	Engine      string                 `json:"engine"`
+	MaxAttempts int                    `json:"maxAttempts"`
 }
 
 type exerciseEntry struct {
@@ -26,6 +29,7 @@ type exerciseEntry struct {
 	Points      int               `json:"points"`
 	Practice    bool              `json:"practice"`
 	Exercise    exercise.Exercise `json:"exercise"` // with its prose in one language, as HTML
+	Hashes      map[string]string `json:"hashes"`   // by part
 }
 
 type assignmentEntry struct {
@@ -34,11 +38,13 @@ type assignmentEntry struct {
 	Class     string   `json:"class"`
 	Exercises []string `json:"exercises"`
 	Checking  bool     `json:"checking"`
+	Attempts  int      `json:"attempts"`
 }
 
 func (b *builder) exercises(lang string) (exercisesData, error) {
 	const home = "../"
 	data := exercisesData{Entries: []exerciseEntry{}, Assignments: []assignmentEntry{}, Route: b.route(lang)}
+	data.Engine, data.MaxAttempts = scenario.Version, exercise.MaxAttempts
 	for _, e := range b.course.Exercises {
 		text, err := renderExerciseText(e.Text(lang), b.resolver(home))
 		if err != nil {
@@ -47,6 +53,10 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 		entry := exerciseEntry{Title: text.Title, Description: text.Description, Points: e.Points(), Exercise: *e}
 		entry.Exercise.Texts = map[string]*exercise.Text{lang: text}
 		entry.Practice = b.course.AllowsPractice(e.ID)
+		entry.Hashes = map[string]string{}
+		for _, part := range e.Parts {
+			entry.Hashes[part.ID] = e.Hash(part)
+		}
 		if l := b.course.Lesson(e.ID); l != nil {
 			entry.Lesson = new(l.Number())
 		}
@@ -54,7 +64,7 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 	}
 	for _, a := range b.course.Assignments {
 		data.Assignments = append(data.Assignments,
-			assignmentEntry{a.ID, a.Title.In(lang), a.Class, a.Exercises, a.Checking})
+			assignmentEntry{a.ID, a.Title.In(lang), a.Class, a.Exercises, a.Checking, a.Attempts})
 	}
 	return data, nil
 }

@@ -16,7 +16,8 @@
 //   - summarize derives the values that the Details view shows beside a state.
 //   - diagnose explains the dump of a real cluster.
 //   - exercise presents and checks a part of an exercise.
-//   - submit encodes a submission file.
+//   - draw chooses the variant for another attempt at a part.
+//   - submit encodes a submission file, and resume decodes one.
 //
 // An event index refers to the state just after that event, and -1 to the initial state. Invalid
 // input produces {"error": message}, and a bug in the simulator produces {"panic": report}.
@@ -76,6 +77,8 @@ var handlers = map[string]func(*API, string) (any, error){
 	"narrate":   jsonHandler((*API).narrate),
 	"diagnose":  jsonHandler((*API).diagnose),
 	"exercise":  jsonHandler((*API).exercise),
+	"draw":      jsonHandler((*API).draw),
+	"resume":    jsonHandler((*API).resume),
 	"submit":    jsonHandler((*API).submit),
 	"scene":     jsonHandler((*API).scene),
 	"beat":      jsonHandler((*API).beat),

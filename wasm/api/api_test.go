@@ -81,7 +81,8 @@ func TestInvalidRequests(t *testing.T) {
 		{"actions", `{"at":0}`, "no run is loaded; load one first"},
 		{"eval", `{"at":0,"expr":"zk"}`, "no run is loaded; load one first"},
 		{"save", `{}`, "unknown method \"save\" (want one of " +
-			"[act actions beat diagnose eval exercise intercept load narrate open scene submit summarize trace])"},
+			"[act actions beat diagnose draw eval exercise intercept load narrate open resume scene submit " +
+			"summarize trace])"},
 		{"load", `{"setup":{},"script":"","seed":1}`, "invalid request: field setup: got object, want string"},
 		{"load", `{"script":"","sead":1}`, `unknown field "sead"`},
 		{"load", `{`, "invalid request: unexpected EOF"},

@@ -1,38 +1,62 @@
 package api
 
 import (
+	"errors"
 	"maps"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
 )
 
-// This file implements the API methods that present an exercise ("exercise") and write the file
-// that a student hands in ("submit"). The module does not embed the course, so each request carries
-// definitions, which the site's build has validated.
+// This file implements the API methods that present an exercise ("exercise"), choose the variant of
+// a new attempt ("draw"), and write and read the file that a student hands in ("submit", "resume").
+// The module does not embed the course, so each request carries definitions, which the site's build
+// has validated. None of them changes the current run.
 
-// exerciseRequest asks for the exercise.Screen of a part. It does not change the current run.
-type exerciseRequest struct {
+// partRequest identifies a student's variant of a part.
+type partRequest struct {
 	Exercise exercise.Exercise `json:"exercise"`
 	Student  string            `json:"student"`
 	Class    string            `json:"class"`
 	Part     string            `json:"part"`
+}
+
+// exerciseRequest asks for the exercise.Screen of an attempt.
+type exerciseRequest struct {
+	partRequest
 	Work     exercise.PartWork `json:"work"`
 	Language string            `json:"language"`
 }
 
+type drawRequest struct {
+	partRequest
+	Revealed []int `json:"revealed"`
+}
+
+type drawResponse struct {
+	Draw int `json:"draw"`
+}
+
 type submitRequest struct {
-	Student    string `json:"student"`
-	Class      string `json:"class"`
-	Assignment string `json:"assignment"`
-	Work       []struct {
-		Exercise exercise.Exercise            `json:"exercise"`
-		Parts    map[string]exercise.PartWork `json:"parts"`
+	Student      string `json:"student"`
+	OriginalName string `json:"originalName"`
+	Class        string `json:"class"`
+	Assignment   string `json:"assignment"`
+	Attempts     int    `json:"attempts"`
+	Work         []struct {
+		Exercise exercise.Exercise              `json:"exercise"`
+		Parts    map[string][]exercise.PartWork `json:"parts"`
 	} `json:"work"`
 }
 
-type submitResponse struct {
+// submissionFile is the response to "submit" and the request of "resume".
+type submissionFile struct {
 	File string `json:"file"`
+}
+
+// resumeResponse has no submission if the file is from an older release.
+type resumeResponse struct {
+	Submission *exercise.Submission `json:"submission,omitempty"`
 }
 
 func (a *API) exercise(request exerciseRequest) (any, error) {
@@ -44,10 +68,33 @@ func (a *API) exercise(request exerciseRequest) (any, error) {
 	return variant.Present(request.Part, request.Work, request.Language, catalog)
 }
 
+func (a *API) draw(request drawRequest) (any, error) {
+	draw, err := request.Exercise.Variant(request.Class, request.Student).NextDraw(request.Part, request.Revealed)
+	return drawResponse{draw}, err
+}
+
+func (a *API) resume(request submissionFile) (any, error) {
+	submission, err := exercise.ParseSubmission([]byte(request.File))
+	if errors.Is(err, exercise.ErrOldFormat) {
+		return resumeResponse{}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	for id, work := range submission.Work {
+		variant := (&exercise.Exercise{ID: id}).Variant(submission.Class, submission.VariantName())
+		if work.Variant != variant.EmptyWork().Variant {
+			return nil, exercise.ErrWrongVariant
+		}
+	}
+	return resumeResponse{submission}, nil
+}
+
 func (a *API) submit(request submitRequest) (any, error) {
 	submission := exercise.NewSubmission(request.Student, request.Class, request.Assignment)
+	submission.OriginalName, submission.Attempts = request.OriginalName, request.Attempts
 	for _, entry := range request.Work {
-		work := entry.Exercise.Variant(request.Class, request.Student).EmptyWork()
+		work := entry.Exercise.Variant(request.Class, submission.VariantName()).EmptyWork()
 		maps.Copy(work.Parts, entry.Parts)
 		submission.Work[entry.Exercise.ID] = work
 	}
@@ -56,5 +103,5 @@ func (a *API) submit(request submitRequest) (any, error) {
 	if _, err := exercise.ParseSubmission(file); err != nil {
 		return nil, err
 	}
-	return submitResponse{string(file)}, nil
+	return submissionFile{string(file)}, nil
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,18 +20,20 @@ func TestExerciseAndSubmit(t *testing.T) {
 	require.NotContains(t, encode(e), "elect preferred", "solutions stay out of the browser")
 	model, err := e.Variant("fall", "Ada").Solve()
 	require.NoError(t, err)
-	for part, work := range model.Parts {
-		response := New().Call("exercise", encode(exerciseRequest{*e, "Ada", "fall", part, work, "en"}))
+	for part, attempts := range model.Parts {
+		request := exerciseRequest{partRequest{*e, "Ada", "fall", part}, attempts[0], "en"}
+		response := New().Call("exercise", encode(request))
 		screen, err := decode[exercise.Screen](response)
 		require.NoError(t, err, response)
 		assert.Equal(t, screen.MaxPoints, screen.Points, part)
 	}
 
 	work := encode(map[string]any{"exercise": e, "parts": model.Parts})
-	response, err := decode[submitResponse](New().Call("submit", `{"student":"Ada","class":"fall","work":[`+work+"]}"))
+	file := New().Call("submit", `{"student":"Ada L","originalName":"Ada","class":"fall","attempts":2,"work":[`+work+"]}")
+	resumed, err := decode[resumeResponse](New().Call("resume", file))
 	require.NoError(t, err)
-	submission, err := exercise.ParseSubmission([]byte(response.File))
-	require.NoError(t, err)
-	assert.Equal(t, encode(model), encode(submission.Work[e.ID]))
+	assert.Equal(t, encode(model), encode(resumed.Submission.Work[e.ID]))
+	assert.Equal(t, 2, resumed.Submission.Attempts)
+	assert.Contains(t, New().Call("resume", strings.Replace(file, "fall", "spring", 1)), "different variant")
 	assert.Contains(t, New().Call("submit", "{}"), "missing student name")
 }

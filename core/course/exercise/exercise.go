@@ -30,12 +30,13 @@ const (
 type Exercise struct {
 	// ID is the name of the exercise's folder.
 	ID string `yaml:"-" json:"id"`
-	// Version must be incremented by any change that could alter an existing submission's score.
-	Version int `yaml:"version" json:"version"`
 	// Variables are shared by all parts.
 	Variables []VariableGroup `yaml:"vary" json:"vary,omitempty"`
 	// Parts are solved and graded independently.
 	Parts []Part `yaml:"parts" json:"parts"`
+
+	// Withdrawn lists what no longer counts, as PART or PART/ID. See [Exercise.Withdraw].
+	Withdrawn []string `yaml:"-" json:"withdrawn,omitempty"`
 
 	Texts     map[string]*Text `yaml:"-" json:"texts"` // by language
 	Positions source.Positions `yaml:"-" json:"-"`
@@ -142,7 +143,7 @@ type Option struct {
 func (e *Exercise) Points() int {
 	sum := 0
 	for _, p := range e.Parts {
-		sum += p.points() + p.alternatives()[0].points()
+		sum += e.partPoints(p)
 	}
 	return sum
 }

@@ -16,6 +16,7 @@ import (
 type PartFeedback struct {
 	ID, Title, Problem string
 	Replay             scenario.Inputs
+	History            History
 	Items              []Feedback
 }
 
@@ -26,16 +27,17 @@ type Feedback struct {
 	Prompt, Got, Want, Explanation string
 }
 
-// Feedback explains a report that v.Grade returned.
-func (v *Variant) Feedback(report *Report, language string, catalog *locale.Catalog) []PartFeedback {
+// Feedback explains the parts of a report that v.Grade returned.
+func (v *Variant) Feedback(reports []PartReport, language string, catalog *locale.Catalog) []PartFeedback {
 	var parts []PartFeedback
-	for i, part := range report.Parts {
-		w := newWording(v.parts[i], v.exercise.Text(language), catalog)
+	for _, part := range reports {
+		w := newWording(part.instance, v.exercise.Text(language), catalog)
 		parts = append(parts, PartFeedback{
 			ID:      part.ID,
 			Title:   w.Title,
 			Problem: w.problem(part.Problem),
 			Replay:  part.Replay,
+			History: part.History,
 			Items:   transform(part.Results, w.feedback),
 		})
 	}

@@ -10,20 +10,27 @@ import (
 
 // This file scores a student's work by replaying it.
 
-// Grade returns these errors for work that answers different questions than the ones it would be
-// graded on. Any score would be misleading.
-var (
-	ErrWrongVariant = errors.New("submission was made for a different variant")
-	ErrWrongVersion = errors.New("submission was made for a different version of the exercise")
-)
+// ErrWrongVariant is the error for work that was done under another name or class code. It answers
+// different questions than the ones it would be graded on, so any score would be misleading.
+var ErrWrongVariant = errors.New("submission was made for a different variant")
 
 // Report is the outcome of grading an exercise.
 type Report struct {
 	Points, MaxPoints int
-	Parts             []PartReport
+	// Parts has the best attempt at each part, and FirstAttempts the first.
+	Parts, FirstAttempts []PartReport
 }
 
-// PartReport is the outcome of grading a part.
+// History sums up a student's attempts at a part.
+type History struct {
+	// Used is the number of attempts at the part as it is now. Scores has those within the limit.
+	Used   int
+	Scores []int
+	// Changed reports whether some of the work was done before the part changed.
+	Changed bool
+}
+
+// PartReport is the outcome of grading an attempt at a part.
 type PartReport struct {
 	ID                string
 	Points, MaxPoints int
@@ -34,6 +41,10 @@ type PartReport struct {
 	Results []Result
 	// Replay reproduces the trace that the results refer to.
 	Replay scenario.Inputs
+	// History is set only in Report.Parts.
+	History History
+
+	instance *instance
 }
 
 // Result is the score for one goal, question or move.
@@ -49,22 +60,19 @@ type Result struct {
 	answer string
 }
 
-// Grade replays and scores a student's work. Any error other than ErrWrongVariant and
-// ErrWrongVersion is a bug in the exercise.
-func (v *Variant) Grade(work Work) (*Report, error) {
-	switch {
-	case work.Version != v.exercise.Version:
-		return nil, ErrWrongVersion
-	case work.Variant != FormatSeed(v.seed):
+// Grade replays a student's work and scores the best attempt at each part. Only the first limit
+// attempts count. Any error other than ErrWrongVariant is a bug in the exercise.
+func (v *Variant) Grade(work Work, limit int) (*Report, error) {
+	if work.Variant != FormatSeed(v.seed) {
 		return nil, ErrWrongVariant
 	}
 	report := &Report{}
-	for _, p := range v.parts {
-		part, err := p.grade(work.Parts[p.id])
+	for i, p := range v.exercise.Parts {
+		part, first, err := v.gradePart(i, work.Parts[p.ID], limit)
 		if err != nil {
-			return nil, v.exercise.partError(p, err)
+			return nil, err
 		}
-		report.Parts = append(report.Parts, part)
+		report.Parts, report.FirstAttempts = append(report.Parts, part), append(report.FirstAttempts, first)
 		report.Points += part.Points
 		report.MaxPoints += part.MaxPoints
 	}
@@ -90,7 +98,8 @@ func (r *run) score(answers map[string]string) (PartReport, error) {
 	if err != nil {
 		return PartReport{}, err
 	}
-	report := PartReport{ID: r.id, MaxPoints: r.points(), Commands: r.counted, Problem: r.problem}
+	report := PartReport{ID: r.id, MaxPoints: r.maxPoints, Commands: r.counted, Problem: r.problem}
+	report.instance, report.Points = r.instance, r.maxPoints-r.points() // see partPoints
 	report.Replay = scenario.Inputs{Setup: r.Setup, Script: joinScripts(r.executed...), Seed: r.Seed}
 	for _, key := range keys {
 		result := Result{ID: key.id, MaxPoints: key.points, Event: key.event, key: key, answer: answers[key.id]}

@@ -119,16 +119,13 @@ func TestReplayLeadsToTheMoment(t *testing.T) {
 	assert.Contains(t, run.Trace().Events[report.Results[1].Event].Entity, "/partitions/0/state")
 }
 
-func TestWorkBelongsToOneVariantAndVersion(t *testing.T) {
+func TestWorkBelongsToOneVariant(t *testing.T) {
 	e := sample(t, "bounce")
 	work := e.Variant("Fall", "Ada Lovelace").EmptyWork()
-	_, err := e.Variant("fall ", " ada  LOVELACE").Grade(work)
+	_, err := e.Variant("fall ", " ada  LOVELACE").Grade(work, 1)
 	assert.NoError(t, err)
-	_, err = e.Variant("Spring", "Ada Lovelace").Grade(work)
+	_, err = e.Variant("Spring", "Ada Lovelace").Grade(work, 1)
 	assert.ErrorIs(t, err, exercise.ErrWrongVariant)
-	e.Version++
-	_, err = e.Variant("Fall", "Ada Lovelace").Grade(work)
-	assert.ErrorIs(t, err, exercise.ErrWrongVersion)
 }
 
 func TestConcurrentGrading(t *testing.T) {
@@ -138,7 +135,7 @@ func TestConcurrentGrading(t *testing.T) {
 	var graders sync.WaitGroup
 	for range 4 {
 		graders.Go(func() {
-			if report, err := variant.Grade(work); assert.NoError(t, err) {
+			if report, err := variant.Grade(work, 1); assert.NoError(t, err) {
 				assert.Equal(t, 2, report.Points)
 			}
 		})

@@ -48,8 +48,8 @@ func english(t *testing.T) *locale.Catalog {
 func grade(t *testing.T, part string, done exercise.PartWork) (exercise.PartReport, exercise.PartFeedback) {
 	variant := sample(t, part).Variant("", "Ada")
 	work := variant.EmptyWork()
-	work.Parts[part] = done
-	report, err := variant.Grade(work)
+	work.Parts[part] = []exercise.PartWork{done}
+	report, err := variant.Grade(work, 1)
 	require.NoError(t, err)
-	return report.Parts[0], variant.Feedback(report, "en", english(t))[0]
+	return report.Parts[0], variant.Feedback(report.Parts, "en", english(t))[0]
 }

@@ -1,7 +1,6 @@
 package exercise
 
 import (
-	"fmt"
 	"slices"
 
 	"controllerscope/core/locale"
@@ -9,13 +8,13 @@ import (
 
 // This file builds the Screen of a part.
 
-// Present replays a student's work on one part and describes the outcome.
+// Present replays a student's attempt at one part and describes the outcome.
 func (v *Variant) Present(partID string, work PartWork, language string, catalog *locale.Catalog) (*Screen, error) {
-	index := slices.IndexFunc(v.parts, func(p *instance) bool { return p.id == partID })
-	if index < 0 {
-		return nil, fmt.Errorf("exercise %s has no part %q", v.exercise.ID, partID)
+	index, err := v.partIndex(partID)
+	if err != nil {
+		return nil, err
 	}
-	r, err := v.parts[index].play(work.Commands)
+	r, err := v.draw(index, work.Draw).play(work.Commands)
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +29,7 @@ func (v *Variant) Present(partID string, work PartWork, language string, catalog
 func (r *run) screen(report PartReport, w wording) *Screen {
 	s := &Screen{
 		Kind: r.kind, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: r.Show,
-		Visible: report.Replay, Full: report.Replay, From: -1,
+		Visible: report.Replay, Full: report.Replay, From: -1, Items: []Item{},
 		Commands: r.Commands, Manual: r.Manual, Par: r.Par, Limit: r.Limit, Used: report.Commands,
 		Problem: w.problem(report.Problem), Points: report.Points, MaxPoints: report.MaxPoints,
 	}
@@ -43,6 +42,10 @@ func (r *run) screen(report PartReport, w wording) *Screen {
 	s.Ends = append([]int{r.begin}, r.entryEnds...)
 	for _, result := range report.Results {
 		s.Items = append(s.Items, r.item(w.feedback(result), w))
+		if result.key != nil {
+			s.HasQuestions = true
+			s.AnswerPoints += result.Points
+		}
 	}
 	if r.kind == Incident {
 		s.Console = r.console()
@@ -51,7 +54,8 @@ func (r *run) screen(report PartReport, w wording) *Screen {
 }
 
 func (r *run) item(f Feedback, w wording) Item {
-	item := Item{ID: f.ID, Prompt: f.Prompt, Met: f.Met, Want: f.Want, Explanation: f.Explanation, Event: f.Event}
+	item := Item{ID: f.ID, Prompt: f.Prompt, Met: f.Met, Explanation: f.Explanation, Event: f.Event}
+	item.Got, item.Want = f.Got, f.Want
 	goal := slices.IndexFunc(r.Goals, func(g Goal) bool { return g.ID == f.ID })
 	switch {
 	case f.key != nil:

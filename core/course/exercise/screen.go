@@ -37,6 +37,11 @@ type Screen struct {
 	Points    int      `json:"points"`
 	MaxPoints int      `json:"maxPoints"`
 	Console   *Console `json:"console,omitempty"`
+
+	// HasQuestions reports whether the results give answers away, so that checking ends an attempt.
+	HasQuestions bool `json:"hasQuestions"`
+	// AnswerPoints is the share of Points for questions and moves, which is secret until then.
+	AnswerPoints int `json:"answerPoints"`
 }
 
 // Item is a goal, question or move.
@@ -46,6 +51,7 @@ type Item struct {
 	Prompt      string  `json:"prompt"`
 	Options     []Label `json:"options,omitempty"`
 	Met         bool    `json:"met"`
+	Got         string  `json:"got"`
 	Want        string  `json:"want"`
 	Explanation string  `json:"explanation"`
 	Event       int     `json:"event"`

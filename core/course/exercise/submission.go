@@ -2,9 +2,12 @@ package exercise
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -16,32 +19,54 @@ import (
 
 // Submission is one student's work on a whole assignment.
 type Submission struct {
-	Format     int             `json:"format"`
-	Student    string          `json:"student"`
-	Class      string          `json:"class"`
-	Assignment string          `json:"assignment"`
-	Work       map[string]Work `json:"work"` // by exercise ID
+	Format  int    `json:"format"`
+	Student string `json:"student"`
+	// OriginalName is set if the student corrected their name after starting.
+	OriginalName string `json:"originalName,omitempty"`
+	Class        string `json:"class"`
+	Assignment   string `json:"assignment"`
+	// Attempts is the limit that the student's page had. The grader applies the instructor's.
+	Attempts int             `json:"attempts"`
+	Work     map[string]Work `json:"work"` // by exercise ID
 }
+
+// VariantName returns the name that selects the student's variants.
+func (s *Submission) VariantName() string { return cmp.Or(s.OriginalName, s.Student) }
 
 // Work is a student's work on one exercise.
 type Work struct {
-	Version int                 `json:"version"` // of the exercise
-	Variant string              `json:"variant"`
-	Parts   map[string]PartWork `json:"parts"`
+	Variant string `json:"variant"`
+	// Parts has the attempts, oldest first, by part ID. It lists the parts that the student has not
+	// started too, so that the grader can tell which were added later.
+	Parts map[string][]PartWork `json:"parts"`
 }
 
-// PartWork is a student's work on one part.
+// PartWork is one attempt at a part.
 type PartWork struct {
+	// Hash and Engine are the part's [Exercise.Hash] and the simulator's version at the time.
+	Hash   string `json:"hash,omitempty"`
+	Engine string `json:"engine,omitempty"`
+	// Draw selects the attempt's variant. It is 0 at first, and then comes from [Variant.NextDraw].
+	Draw int `json:"draw,omitempty"`
+	// Checked is set once the answers have been revealed. An attempt counts either way.
+	Checked bool `json:"checked,omitempty"`
+
 	Commands []string          `json:"commands,omitempty"`
 	Answers  map[string]string `json:"answers,omitempty"` // by question ID or move
+	Code     string            `json:"code,omitempty"`
 }
+
+// Started reports whether the student has entered anything.
+func (w PartWork) Started() bool { return len(w.Commands) > 0 || len(w.Answers) > 0 || w.Code != "" }
 
 // MaxSubmissionBytes is the size limit of a submission file.
 const MaxSubmissionBytes = 1 << 20
 
 const (
-	submissionFormat = 3
+	submissionFormat = 4
 	maxNameLength    = 80 // in runes
+	// maxSavedAttempts bounds the grader's work on a part, including attempts at earlier versions.
+	maxSavedAttempts = 3 * MaxAttempts
 )
 
 // ErrOldFormat is the error for a submission from an earlier release. Its commands and answers may
@@ -50,12 +75,19 @@ var ErrOldFormat = errors.New("this file is from an older release of Controllers
 
 // NewSubmission returns a submission without any work.
 func NewSubmission(student, class, assignment string) *Submission {
-	return &Submission{submissionFormat, student, class, assignment, map[string]Work{}}
+	return &Submission{
+		Format: submissionFormat, Student: student, Class: class, Assignment: assignment,
+		Attempts: DefaultAttempts, Work: map[string]Work{},
+	}
 }
 
 // EmptyWork returns the work of a student who has not started.
 func (v *Variant) EmptyWork() Work {
-	return Work{v.exercise.Version, FormatSeed(v.seed), map[string]PartWork{}}
+	work := Work{FormatSeed(v.seed), map[string][]PartWork{}}
+	for _, part := range v.exercise.Parts {
+		work.Parts[part.ID] = []PartWork{}
+	}
+	return work
 }
 
 // JSON encodes the submission as the contents of a file.
@@ -105,10 +137,17 @@ func (s *Submission) validate() error {
 	if strings.TrimSpace(s.Student) == "" {
 		return errors.New("missing student name or ID")
 	}
-	for _, name := range []string{s.Student, s.Class, s.Assignment} {
+	for _, name := range []string{s.Student, s.OriginalName, s.Class, s.Assignment} {
 		if utf8.RuneCountInString(name) > maxNameLength || strings.ContainsFunc(name, unicode.IsControl) {
 			return fmt.Errorf("%.20q is longer than %d characters or contains control characters", name, maxNameLength)
 		}
 	}
-	return nil
+	for _, id := range slices.Sorted(maps.Keys(s.Work)) {
+		for _, attempts := range s.Work[id].Parts {
+			if len(attempts) > maxSavedAttempts {
+				return fmt.Errorf("a part of %.80q has more than %d attempts", id, maxSavedAttempts)
+			}
+		}
+	}
+	return ValidateAttempts(s.Attempts)
 }

@@ -25,15 +25,17 @@ func TestSubmissionRoundTrip(t *testing.T) {
 func TestInvalidSubmissions(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{`{"schema":1,"exercise":"E10","who":"ada"}`, "older release"},
-		{`{"format":2,"student":"ada","class":"","assignment":"week-1","work":{}}`, "older release"},
+		{`{"format":3,"student":"ada","class":"","assignment":"week-1","work":{}}`, "older release"},
 		{"KCL1.e30", "older release"},
-		{`{"format":4}`, "newer release"},
+		{`{"format":5}`, "newer release"},
 		{"%PDF", "not a submission"},
 		{"null", "not a submission"},
-		{`{"format":3,"student":"a"} {}`, "not a submission"},
-		{`{"format":3,"student":" "}`, "missing student"},
-		{`{"format":3,"student":"a\u001b"}`, "control characters"},
-		{`{"format":3,"student":"a","points":9}`, "unknown field"},
+		{`{"format":4,"student":"a"} {}`, "not a submission"},
+		{`{"format":4,"student":" "}`, "missing student"},
+		{`{"format":4,"student":"a\u001b"}`, "control characters"},
+		{`{"format":4,"student":"a","points":9}`, "unknown field"},
+		{`{"format":4,"student":"a","attempts":0}`, "invalid number of attempts"},
+		{`{"format":4,"student":"a","work":{"e":{"parts":{"p":[{}` + strings.Repeat(",{}", 60) + `]}}}}`, "than 60"},
 		{strings.Repeat(" ", exercise.MaxSubmissionBytes+1), "larger than"},
 	} {
 		_, err := exercise.ParseSubmission([]byte(c.file))

@@ -91,8 +91,6 @@ func (s idSet) add(id string) error {
 // validateOutline checks what is needed to generate variants.
 func (e *Exercise) validateOutline() error {
 	switch {
-	case e.Version < 1:
-		return source.FieldErrorf("version", "must be 1 or more")
 	case len(e.Parts) == 0:
 		return source.FieldErrorf("parts", "add at least one part")
 	case len(e.Texts) == 0:

@@ -9,11 +9,11 @@ import (
 
 // This file derives each student's own version of an exercise.
 
-// Variant is an exercise with a case chosen for each part and a value for each variable.
+// Variant is one student's version of an exercise. It determines the case and the values of the
+// variables in each attempt at each part.
 type Variant struct {
 	exercise *Exercise
 	seed     uint64
-	parts    []*instance
 }
 
 // instance is a part, extended by one of its cases and with its placeholders filled in.
@@ -23,6 +23,7 @@ type instance struct {
 	field            string // YAML path of the case or else the part
 	values           Values
 	moveIDs          []string // the moves as written, which identifies them across variants
+	maxPoints        int
 }
 
 // NormalizeName removes the differences in case and spacing between spellings of a name.
@@ -32,19 +33,14 @@ func NormalizeName(name string) string {
 
 // Variant returns a student's variant. Variants discourage copying, but are not secret.
 func (e *Exercise) Variant(class, student string) *Variant {
-	v := &Variant{exercise: e, seed: Seed(NormalizeName(class), NormalizeName(student), e.ID)}
-	for i, p := range e.Parts {
-		choice := Seed(FormatSeed(v.seed), p.ID, "case") % uint64(len(p.alternatives()))
-		v.parts = append(v.parts, e.instantiate(i, int(choice), v.seed))
-	}
-	return v
+	return &Variant{exercise: e, seed: Seed(NormalizeName(class), NormalizeName(student), e.ID)}
 }
 
 func (e *Exercise) instantiate(partIndex, caseIndex int, seed uint64) *instance {
 	part := e.Parts[partIndex]
 	chosen := part.alternatives()[caseIndex]
-	task, shared := part.extend(chosen.Task), Draw(e.Variables, seed)
-	p := &instance{id: part.ID, kind: part.Kind, caseID: chosen.ID, moveIDs: task.Moves}
+	task, shared := e.task(part, chosen), Draw(e.Variables, seed)
+	p := &instance{id: part.ID, kind: part.Kind, caseID: chosen.ID, moveIDs: task.Moves, maxPoints: e.partPoints(part)}
 	p.field = fmt.Sprintf("parts[%d]", partIndex)
 	if len(part.Cases) > 0 {
 		p.field += fmt.Sprintf(".cases[%d]", caseIndex)
@@ -54,6 +50,9 @@ func (e *Exercise) instantiate(partIndex, caseIndex int, seed uint64) *instance 
 	p.Task = task.fill(p.values)
 	if len(p.Commands) == 0 && (p.kind == Repair || p.kind == Incident) {
 		p.Commands = operatorCommands
+	}
+	if len(p.Goals) == 0 && len(part.Goals)+len(chosen.Goals) > 0 { // all were withdrawn
+		p.Commands = nil
 	}
 	return p
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/course/source"
+	"controllerscope/core/scenario"
 )
 
 // This file tests an exercise on many variants: that it can be solved, that it gives nothing away,
@@ -17,16 +18,30 @@ import (
 // Solve returns the model solution with the correct answers.
 func (v *Variant) Solve() (Work, error) {
 	work := v.EmptyWork()
-	report, err := v.Grade(work)
-	if err != nil {
-		return work, err
-	}
-	for i, p := range v.parts {
-		if work.Parts[p.id], err = p.solve(report.Parts[i]); err != nil {
-			return work, v.exercise.partError(p, err)
+	for i, part := range v.exercise.Parts {
+		attempt, err := v.SolveDraw(part.ID, 0)
+		if err != nil {
+			return work, v.exercise.partError(v.draw(i, 0), err)
 		}
+		work.Parts[part.ID] = []PartWork{attempt}
 	}
 	return work, nil
+}
+
+// SolveDraw returns the model solution of one attempt at a part.
+func (v *Variant) SolveDraw(partID string, draw int) (PartWork, error) {
+	index, err := v.partIndex(partID)
+	if err != nil {
+		return PartWork{}, err
+	}
+	p := v.draw(index, draw)
+	report, err := p.grade(PartWork{})
+	if err != nil {
+		return PartWork{}, err
+	}
+	work, err := p.solve(report)
+	work.Hash, work.Engine, work.Draw = v.exercise.Hash(v.exercise.Parts[index]), scenario.Version, draw
+	return work, err
 }
 
 func (p *instance) solve(report PartReport) (PartWork, error) {
@@ -37,12 +52,15 @@ func (p *instance) solve(report PartReport) (PartWork, error) {
 		}
 	}
 	commands, err := splitCommands(p.Solution)
-	return PartWork{commands, answers}, err
+	return PartWork{Commands: commands, Answers: answers}, err
 }
 
 // Verify checks on a number of variants, and at least once per case, that the model solution gets
 // full marks within par, that doing nothing gets zero, and that each listed mistake loses points.
 func (e *Exercise) Verify(variants int) error {
+	// Without its withdrawn goals, a part's mistakes might no longer be mistakes.
+	e = new(*e)
+	e.Withdrawn = nil
 	for i, part := range e.Parts {
 		cases := len(part.alternatives())
 		for n := range max(variants, cases) {
@@ -77,7 +95,7 @@ func (p *instance) verify() error {
 		return err
 	}
 	return cmp.Or(p.verifySolution(model), each("mistakes", p.Mistakes, func(mistake string) error {
-		return p.verifyMistake(PartWork{[]string{mistake}, model.Answers})
+		return p.verifyMistake(PartWork{Commands: []string{mistake}, Answers: model.Answers})
 	}))
 }
 
@@ -150,7 +168,8 @@ type Copying struct {
 func (e *Exercise) Copying(students int) (Copying, error) {
 	keys := map[string][]*answerKey{} // of all students, by part and question
 	for n := range students {
-		for _, p := range e.Variant("class", "student "+strconv.Itoa(n)).parts {
+		for i := range e.Parts {
+			p := e.Variant("class", "student "+strconv.Itoa(n)).draw(i, 0)
 			if len(p.Questions)+len(p.Moves) == 0 {
 				continue
 			}

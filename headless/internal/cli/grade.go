@@ -39,8 +39,9 @@ func (a *app) gradeCommand() *cobra.Command {
 		Long: `Grade an assignment. Each PATH is a submission, a folder, or the zip file that
 Canvas, Moodle, Blackboard or Gradescope exports.
 
-Every submission is replayed on the student's own variant. With -o, the command
-also writes a gradebook, feedback for each student and an HTML class report.
+Every submission is replayed on the student's own variant, and the best attempt
+at each part counts. With -o, the command also writes a gradebook, feedback for
+each student and an HTML class report.
 
 Missing, late, duplicate, unreadable and mismatched submissions are listed and
 make the exit code 1. The rest of the class is still graded.`,
@@ -57,6 +58,9 @@ make the exit code 1. The rest of the class is still graded.`,
 			if outOf := g.options.OutOf; cmd.Flags().Changed("out-of") && !(0 < outOf && outOf < math.Inf(1)) {
 				return fmt.Errorf("invalid --out-of %v (want a positive number)", outOf)
 			}
+			if err := exercise.ValidateAttempts(g.options.Attempts); err != nil && cmd.Flags().Changed("attempts") {
+				return fmt.Errorf("--attempts: %w", err)
+			}
 			return g.run(args)
 		},
 	}
@@ -64,6 +68,8 @@ make the exit code 1. The rest of the class is still graded.`,
 	flags.StringVar(&g.courseDir, "course", "", "grade the course in `DIR` instead of the built-in one")
 	flags.StringVar(&g.options.Assignment, "assignment", "", "the assignment's `ID` (default: from the submissions)")
 	flags.StringVar(&g.class, "class", "", "the class `CODE` (default: from the course or the submissions)")
+	flags.IntVar(&g.options.Attempts, "attempts", 0, "count `N` attempts at each part (default: from the course)")
+	flags.StringArrayVar(&g.options.Withdraw, "withdraw", nil, "do not count `EXERCISE[/PART[/ID]]`; repeatable")
 	flags.StringVar(&g.rosterFile, "roster", "", "match submissions to the students in this CSV `FILE`")
 	flags.StringVar(&g.options.Column, "column", "", "the roster's column `NAME` for scores (default: the title)")
 	flags.Float64Var(&g.options.OutOf, "out-of", 0, "scale scores to `N` if the roster gives no maximum")

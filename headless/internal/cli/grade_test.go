@@ -32,6 +32,7 @@ func solvedSubmission(t *testing.T, student string) []byte {
 	c, err := lessons.OpenCourse(gradingCourse)
 	require.NoError(t, err)
 	s := exercise.NewSubmission(student, "fall", "week-1")
+	s.Work["failover"] = c.Exercise("failover").Variant(s.Class, student).EmptyWork()
 	s.Work["offline"], err = c.Exercise("offline").Variant(s.Class, student).Solve()
 	require.NoError(t, err)
 	return s.JSON()
@@ -50,11 +51,13 @@ func writeExampleSubmission(t *testing.T, dir, command string) {
 		c, err = lessons.OpenCourse(filepath.Join(dir, flag("--course")))
 	}
 	require.NoError(t, err)
-	s, e := exercise.NewSubmission("Ada", flag("--class"), flag("--assignment")), c.Exercises[0]
+	s, ids := exercise.NewSubmission("Ada", flag("--class"), flag("--assignment")), []string{c.Exercises[0].ID}
 	if assignment := c.Assignment(s.Assignment); assignment != nil {
-		s.Class, e = cmp.Or(s.Class, assignment.Class), c.Exercise(assignment.Exercises[0])
+		s.Class, ids = cmp.Or(s.Class, assignment.Class), assignment.Exercises
 	}
-	s.Work[e.ID] = e.Variant(s.Class, s.Student).EmptyWork()
+	for _, id := range ids {
+		s.Work[id] = c.Exercise(id).Variant(s.Class, s.Student).EmptyWork()
+	}
 	writeFile(t, dir, "submissions/ada.json", s.JSON())
 	writeFile(t, dir, "roster.csv", []byte("Name,ID\nAda,1\n"))
 }

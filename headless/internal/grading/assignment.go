@@ -1,6 +1,6 @@
 package grading
 
-// This file determines the assignment and the class code to grade against.
+// This file determines the assignment, the class code and the exercises to grade against.
 
 import (
 	"cmp"
@@ -22,10 +22,10 @@ func (r *Results) selectAssignment(uploads []*upload) error {
 	}
 	r.Assignment, r.Class = assignment.ID, assignment.Class
 	r.Title = cmp.Or(assignment.Title.In(r.options.Language), assignment.ID, r.text("exercises"))
-	for _, id := range assignment.Exercises {
-		e := r.options.Course.Exercise(id)
-		r.exercises = append(r.exercises, e)
-		r.MaxPoints += e.Points()
+	// Unlike the class code, the limit is never taken from the files, because students gain by raising it.
+	r.Attempts = cmp.Or(r.options.Attempts, assignment.Attempts, exercise.DefaultAttempts)
+	if err := r.selectExercises(assignment); err != nil {
+		return err
 	}
 	switch {
 	case r.options.Class != nil:
@@ -39,6 +39,46 @@ func (r *Results) selectAssignment(uploads []*upload) error {
 		})
 	}
 	return err
+}
+
+// selectExercises adds the assignment's exercises, without whatever has been withdrawn.
+func (r *Results) selectExercises(assignment *course.Assignment) error {
+	c := *r.options.Course
+	for _, path := range r.options.Withdraw {
+		if id, _, _ := strings.Cut(path, "/"); !slices.Contains(assignment.Exercises, id) {
+			return fmt.Errorf("--withdraw: the assignment has no exercise %q; want one of %q", id, assignment.Exercises)
+		}
+		if err := c.Withdraw(path); err != nil {
+			return fmt.Errorf("--withdraw: %w", err)
+		}
+	}
+	withdrawn := &Withdrawal{}
+	for _, id := range assignment.Exercises {
+		e := c.Exercise(id)
+		r.exercises = append(r.exercises, e)
+		r.MaxPoints += e.Points()
+		withdrawn.FormerMaxPoints += (&exercise.Exercise{Parts: e.Parts}).Points()
+		for _, path := range slices.Compact(slices.Sorted(slices.Values(e.Withdrawn))) {
+			withdrawn.Paths, r.Withdrawn = append(withdrawn.Paths, id+"/"+path), withdrawn
+		}
+	}
+	if r.Withdrawn != nil && r.MaxPoints == 0 {
+		return errors.New("everything in the assignment has been withdrawn")
+	}
+	return nil
+}
+
+// WithdrawalNote says what was withdrawn and what that did to the maximum. It is empty if nothing was.
+func (r *Results) WithdrawalNote() string {
+	if r.Withdrawn == nil {
+		return ""
+	}
+	key := "withdrawn"
+	if r.MaxPoints == r.Withdrawn.FormerMaxPoints {
+		key = "withdrawnInSomeVariants"
+	}
+	return r.text(key, "paths", strings.Join(r.Withdrawn.Paths, ", "),
+		"before", r.Withdrawn.FormerMaxPoints, "after", r.MaxPoints)
 }
 
 // onePerStudent returns each student's first submission, so that nobody can outvote the class.

@@ -20,6 +20,9 @@ func (r *Results) feedback(s *Student) []byte {
 	} else {
 		text = fmt.Appendln(text, r.text("notScored"))
 	}
+	if note := r.WithdrawalNote(); note != "" {
+		text = fmt.Appendln(text, note)
+	}
 	for _, message := range messagesForStudent(s.problems) {
 		text = fmt.Appendln(text, message)
 	}
@@ -49,6 +52,10 @@ func (r *Results) explain(score Score) string {
 	var parts []string
 	for _, part := range score.parts {
 		lines := []string{part.Title}
+		if scores := part.History.Scores; len(scores) > 1 {
+			list := strings.ReplaceAll(strings.Trim(fmt.Sprint(scores), "[]"), " ", ", ")
+			lines = append(lines, "  "+r.text("attemptScores", "scores", list))
+		}
 		for _, item := range part.Items {
 			lines = append(lines, r.explainItem(item))
 		}
@@ -117,6 +124,9 @@ func (r *Results) gradescope(s *Student, problems []Problem) []byte {
 	lines := []string{r.text("notScored")}
 	if s.Status == Graded {
 		results.Score, lines[0] = *s.Points, r.text("received")
+	}
+	if note := r.WithdrawalNote(); note != "" {
+		lines = append(lines, note)
 	}
 	results.Output = strings.Join(append(lines, messagesForStudent(problems)...), "\n")
 	for i, score := range s.Exercises {

@@ -23,8 +23,10 @@ import (
 type Options struct {
 	Course     *course.Course
 	Language   string
-	Assignment string  // by default, the one that most submissions name
-	Class      *string // by default the assignment's, or else the one that most submissions name
+	Assignment string   // by default, the one that most submissions name
+	Class      *string  // by default the assignment's, or else the one that most submissions name
+	Attempts   int      // at each part; by default the assignment's
+	Withdraw   []string // paths for course.Course.Withdraw
 	Roster     *lms.Roster
 	Column     string  // the roster's column for the scores; by default, the assignment's title
 	OutOf      float64 // the full score in that column, if the roster does not say
@@ -49,7 +51,6 @@ const (
 	Duplicate       Status = "duplicate" // if the files are identical, one is scored
 	WrongAssignment Status = "wrong-assignment"
 	WrongVariant    Status = "wrong-variant"
-	WrongVersion    Status = "wrong-version"
 	WrongStudent    Status = "wrong-student"
 	Failed          Status = "error" // a bug in the exercise or the simulator
 )
@@ -62,6 +63,10 @@ const (
 	Stopped     Status = "stopped" // some commands were not run
 	Late        Status = "late"
 	Excused     Status = "excused" // the gradebook keeps a mark such as EX instead of the score
+	Renamed     Status = "renamed"
+	Changed     Status = "changed" // the assignment or one of its parts, after the student worked on it
+	OtherEngine Status = "other-engine"
+	OtherLimit  Status = "attempts"
 )
 
 // UnknownScale means that raw points went into a column whose maximum the roster does not state.
@@ -94,7 +99,9 @@ type Score struct {
 	Points    int    `json:"points"`
 	MaxPoints int    `json:"maxPoints"`
 
-	parts []exercise.PartFeedback // nil if the student did not start the exercise
+	// The best and the first attempt at each part. Both are nil if the student did not start the exercise.
+	parts, firstAttempts []exercise.PartFeedback
+	firstPoints          int
 }
 
 // Results is a graded assignment.
@@ -102,7 +109,9 @@ type Results struct {
 	Assignment string      `json:"assignment"`
 	Title      string      `json:"title"`
 	Class      string      `json:"class"`
+	Attempts   int         `json:"attempts"`
 	MaxPoints  int         `json:"maxPoints"`
+	Withdrawn  *Withdrawal `json:"withdrawn,omitempty"`
 	Students   []*Student  `json:"students"` // the roster's first, then the rest in file order
 	Problems   []Problem   `json:"problems"`
 	Ignored    []string    `json:"ignored,omitempty"` // files that are not submissions
@@ -111,6 +120,13 @@ type Results struct {
 	options   Options
 	catalog   *locale.Catalog
 	exercises []*exercise.Exercise
+}
+
+// Withdrawal is what was taken out of grading.
+type Withdrawal struct {
+	Paths []string `json:"paths"`
+	// FormerMaxPoints is what Results.MaxPoints would be otherwise.
+	FormerMaxPoints int `json:"formerMaxPoints"`
 }
 
 // upload is a file and the submission in it, which is nil if Err is set.

@@ -24,14 +24,12 @@ func TestProblemsCostOnlyOneSubmission(t *testing.T) {
 	}{
 		"equal answers":    {func(*exercise.Submission) {}, "3"},
 		"skipped exercise": {skipOffline, "2"},
-		"no work":          {func(s *exercise.Submission) { s.Work = nil }, "0"},
+		"no work":          {func(s *exercise.Submission) { s.Work = nil }, "0 changed changed"},
 		"class in caps":    {func(s *exercise.Submission) { s.Class = "FALL " }, "3"},
 		"other class":      {func(s *exercise.Submission) { s.Class = "spring" }, "- wrong-variant"},
 		"edited name":      {func(s *exercise.Submission) { s.Student = "Eve." }, "- wrong-variant"},
 		"other assignment": {func(s *exercise.Submission) { s.Assignment = "x" }, "- wrong-assignment"},
 		"practice":         {func(s *exercise.Submission) { s.Assignment = "" }, "- wrong-assignment"},
-		"other version":    {func(s *exercise.Submission) { s.Work["failover"] = exercise.Work{} }, "- wrong-version"},
-		"other exercise":   {func(s *exercise.Submission) { s.Work["x"] = exercise.Work{} }, "- wrong-version"},
 		"newer format":     {func(s *exercise.Submission) { s.Format++ }, "- unreadable"},
 		"older format":     {func(s *exercise.Submission) { s.Format-- }, "- unreadable"},
 		"formula":          {func(s *exercise.Submission) { s.Student = "=1+1" }, "- unreadable"},
@@ -111,7 +109,10 @@ func TestAssignmentAndClassSelection(t *testing.T) {
 	_, err = Grade([]lms.File{ada, submit(t, "Bob")}, options)
 	assert.ErrorContains(t, err, "with --assignment")
 
-	practice := submit(t, "Ada", skipOffline, func(s *exercise.Submission) { s.Assignment = "" })
+	practice := submit(t, "Ada", func(s *exercise.Submission) {
+		s.Assignment = ""
+		delete(s.Work, "offline")
+	})
 	assert.Equal(t, 2, grade(t, options, practice).MaxPoints)
 
 	options.Autograder = true

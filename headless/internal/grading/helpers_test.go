@@ -51,17 +51,17 @@ func submit(t *testing.T, student string, edits ...edit) lms.File {
 }
 
 func commands(lines ...string) edit {
-	return func(s *exercise.Submission) { s.Work["offline"].Parts["offline"] = exercise.PartWork{Commands: lines} }
+	return func(s *exercise.Submission) { s.Work["offline"].Parts["offline"][0].Commands = lines }
 }
 
 // onlyLeader answers the first move and leaves the second blank.
 func onlyLeader(answer string) edit {
 	return func(s *exercise.Submission) {
-		s.Work["failover"].Parts["elect"] = exercise.PartWork{Answers: map[string]string{"leader orders-0": answer}}
+		s.Work["failover"].Parts["elect"][0].Answers = map[string]string{"leader orders-0": answer}
 	}
 }
 
-func skipOffline(s *exercise.Submission) { delete(s.Work, "offline") }
+func skipOffline(s *exercise.Submission) { s.Work["offline"].Parts["offline"] = nil }
 
 func uploadedBy(owner string, file lms.File) lms.File {
 	file.Path, file.Owner = owner+"/"+file.Path, &lms.Account{Person: lms.Person{Name: owner}, Key: "test:" + owner}

@@ -27,11 +27,12 @@ type registry struct {
 	known    lms.Directory // the roster and the owners of files
 	byKey    map[string]int
 	typedBy  map[string][]int // who submitted under each normalized name
+	usedBy   map[string][]int // the same, including names that were later corrected
 }
 
 // identify fills in r.Students and returns at most one job for each.
 func (r *Results) identify(uploads []*upload) []job {
-	g := registry{Results: r, byKey: map[string]int{}, typedBy: map[string][]int{}}
+	g := registry{Results: r, byKey: map[string]int{}, typedBy: map[string][]int{}, usedBy: map[string][]int{}}
 	if roster := r.options.Roster; roster != nil {
 		for i, person := range roster.Students {
 			g.addStudent(person)
@@ -84,9 +85,15 @@ func (g *registry) addUpload(u *upload) {
 	}
 	g.Students[index].uploads = append(g.Students[index].uploads, u)
 	if u.submission != nil {
-		if name := exercise.NormalizeName(u.submission.Student); !slices.Contains(g.typedBy[name], index) {
-			g.typedBy[name] = append(g.typedBy[name], index)
-		}
+		addUser(g.typedBy, u.submission.Student, index)
+		addUser(g.usedBy, u.submission.Student, index)
+		addUser(g.usedBy, u.submission.VariantName(), index)
+	}
+}
+
+func addUser(users map[string][]int, name string, index int) {
+	if name = exercise.NormalizeName(name); !slices.Contains(users[name], index) {
+		users[name] = append(users[name], index)
 	}
 }
 
@@ -138,7 +145,7 @@ func (g *registry) validUploads(index int) []*upload {
 			s.report(WrongAssignment, u.Path, g.text("wrongAssignment", "got", u.submission.Assignment))
 		case exercise.NormalizeName(u.submission.Class) != exercise.NormalizeName(g.Class):
 			s.report(WrongVariant, u.Path, g.wrongClassMessage(u.submission.Class))
-		case u.Owner == nil || g.checkName(index, u):
+		case (u.Owner == nil || g.checkName(index, u)) && g.checkOriginalName(index, u):
 			valid = append(valid, u)
 		}
 	}
@@ -157,7 +164,7 @@ func (r *Results) wrongClassMessage(got string) string {
 	return r.text("wrongClass", "got", got, "want", r.Class)
 }
 
-// checkName reports whether a file may count for its owner, given the name that selected its variant.
+// checkName reports whether a file may count for its owner, given the name in it.
 func (g *registry) checkName(index int, u *upload) bool {
 	s, name := g.Students[index], u.submission.Student
 	named := g.known.Find(name)
@@ -179,7 +186,29 @@ func (g *registry) checkName(index int, u *upload) bool {
 	return false
 }
 
-// choose returns the file to score, or nil. Which of several attempts counts is up to the instructor.
+// checkOriginalName reports whether a file may count although its name was corrected. Loading a
+// friend's file and "correcting" the name must not be a way to copy it.
+func (g *registry) checkOriginalName(index int, u *upload) bool {
+	s, name := g.Students[index], u.submission.OriginalName
+	if name == "" {
+		return true
+	}
+	named := g.known.Find(name)
+	switch {
+	case slices.Contains(named, index):
+	case len(named) > 0, len(g.usedBy[exercise.NormalizeName(name)]) > 1:
+		s.report(WrongStudent, u.Path, g.text("renamedFromOther", "name", name))
+		return false
+	case g.options.Autograder && !lms.IsShortName(name, s.Name):
+		// An autograder does not know the other students.
+		s.report(WrongStudent, u.Path, g.text("autograderRenamed", "name", name))
+		return false
+	}
+	s.report(Renamed, u.Path, g.text("renamed", "name", name, "corrected", u.submission.Student))
+	return true
+}
+
+// choose returns the file to score, or nil. Which of several files counts is up to the instructor.
 func (g *registry) choose(s *Student, valid []*upload) *upload {
 	if len(valid) == 0 {
 		return nil

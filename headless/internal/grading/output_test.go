@@ -73,8 +73,8 @@ func TestStatistics(t *testing.T) {
 	buckets := slices.DeleteFunc(histogram(results.graded()), func(b bucket) bool { return b.Count == 0 })
 	assert.Equal(t, []bucket{{0, 2, 100}, {30, 1, 50}, {90, 1, 50}}, buckets)
 	assert.Equal(t, []exerciseSummary{
-		{Number: 1, Title: "An offline partition", Started: 3, Perfect: 2, MaxPoints: 1, Mean: 0.5},
-		{Number: 2, Title: "Leader failover", Started: 4, Perfect: 1, MaxPoints: 2, Mean: 0.5},
+		{Number: 1, Title: "An offline partition", Started: 3, Perfect: 2, MaxPoints: 1, Mean: 0.5, FirstMean: 0.5},
+		{Number: 2, Title: "Leader failover", Started: 4, Perfect: 1, MaxPoints: 2, Mean: 0.5, FirstMean: 0.5},
 	}, results.summarizeExercises())
 	var missed []string
 	for _, q := range results.mostMissed() {

@@ -38,11 +38,12 @@ type exerciseSummary struct {
 	Number                      int
 	Title                       string
 	Started, Perfect, MaxPoints int
-	Mean                        float64 // over all graded students
+	Mean, FirstMean             float64 // over all graded students
 }
 
 type questionSummary struct {
 	Exercise, Part, Prompt string
+	Path                   string // for --withdraw
 	Missed, Asked          int
 }
 
@@ -91,10 +92,11 @@ func (r *Results) summarizeExercises() []exerciseSummary {
 	graded := r.graded()
 	for i, e := range r.exercises {
 		summary := exerciseSummary{Number: i + 1, Title: r.exerciseTitle(i), MaxPoints: e.Points()}
-		sum := 0
+		sum, firstSum := 0, 0
 		for _, s := range graded {
 			score := s.Exercises[i]
 			sum += score.Points
+			firstSum += score.firstPoints
 			if score.parts != nil {
 				summary.Started++
 			}
@@ -103,13 +105,14 @@ func (r *Results) summarizeExercises() []exerciseSummary {
 			}
 		}
 		summary.Mean = float64(sum) / float64(len(graded))
+		summary.FirstMean = float64(firstSum) / float64(len(graded))
 		summaries = append(summaries, summary)
 	}
 	return summaries
 }
 
-// mostMissed ranks goals, questions and moves by the number of students who missed them. A share
-// would favor the questions that only a few variants ask.
+// mostMissed ranks goals, questions and moves by the number of students who missed them in their
+// first attempt. A share would favor the questions that only a few variants ask.
 func (r *Results) mostMissed() []*questionSummary {
 	var questions []*questionSummary
 	for i := range r.exercises {
@@ -126,7 +129,7 @@ func (r *Results) summarizeQuestions(exercise int) []*questionSummary {
 	var questions []*questionSummary
 	byKey := map[string]*questionSummary{}
 	for _, s := range r.graded() {
-		for _, part := range s.Exercises[exercise].parts {
+		for _, part := range s.Exercises[exercise].firstAttempts {
 			for position, item := range part.Items {
 				key := part.ID + " " + item.ID
 				if kind, _, isMove := strings.Cut(item.ID, " "); isMove { // "leader orders-0" varies by student
@@ -135,6 +138,7 @@ func (r *Results) summarizeQuestions(exercise int) []*questionSummary {
 				q := byKey[key]
 				if q == nil {
 					q = &questionSummary{Exercise: r.exerciseTitle(exercise), Part: part.Title, Prompt: item.Prompt}
+					q.Path = r.exercises[exercise].ID + "/" + part.ID + "/" + item.ID
 					byKey[key], questions = q, append(questions, q)
 				}
 				if q.Asked++; !item.Met {

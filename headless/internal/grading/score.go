@@ -5,7 +5,6 @@ package grading
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"controllerscope/core/course/exercise"
@@ -36,12 +35,6 @@ func (r *Results) scoreAll(jobs []job) {
 
 // score grades all exercises or none, because a partial total would pass for a low score.
 func (r *Results) score(j job) {
-	for _, id := range slices.Sorted(maps.Keys(j.submission.Work)) {
-		if !slices.Contains(r.exercises, r.options.Course.Exercise(id)) {
-			j.student.report(WrongVersion, j.Path, r.text("unknownExercise", "exercise", id))
-			return
-		}
-	}
 	var scores []Score
 	total := 0
 	for _, e := range r.exercises {
@@ -56,9 +49,11 @@ func (r *Results) score(j job) {
 				j.student.report(Stopped, j.Path, message)
 			}
 		}
+		r.reportChanges(j, e, score)
 		scores = append(scores, score)
 		total += score.Points
 	}
+	r.reportDifferences(j)
 	j.student.Status, j.student.Points, j.student.Exercises = Graded, &total, scores
 }
 
@@ -73,20 +68,24 @@ func (r *Results) scoreExercise(e *exercise.Exercise, submission *exercise.Submi
 	if !submitted {
 		return score, nil
 	}
-	variant := e.Variant(r.Class, submission.Student)
-	report, err := variant.Grade(work)
+	variant := e.Variant(r.Class, submission.VariantName())
+	report, err := variant.Grade(work, r.Attempts)
 	if err != nil {
 		return score, err
 	}
 	if score.Points = report.Points; started(work) {
-		score.parts = variant.Feedback(report, r.options.Language, r.catalog)
+		score.parts = variant.Feedback(report.Parts, r.options.Language, r.catalog)
+		score.firstAttempts = variant.Feedback(report.FirstAttempts, r.options.Language, r.catalog)
+	}
+	for _, part := range report.FirstAttempts {
+		score.firstPoints += part.Points
 	}
 	return score, nil
 }
 
 func started(work exercise.Work) bool {
-	for _, part := range work.Parts {
-		if len(part.Commands) > 0 || len(part.Answers) > 0 {
+	for _, attempts := range work.Parts {
+		if slices.ContainsFunc(attempts, exercise.PartWork.Started) {
 			return true
 		}
 	}
@@ -94,13 +93,10 @@ func started(work exercise.Work) bool {
 }
 
 func (r *Results) reportError(j job, e *exercise.Exercise, err error) {
-	switch {
-	case errors.Is(err, exercise.ErrWrongVariant):
-		j.student.report(WrongVariant, j.Path, r.text("wrongVariant", "exercise", e.ID, "name", j.submission.Student))
-	case errors.Is(err, exercise.ErrWrongVersion):
-		got := j.submission.Work[e.ID].Version
-		j.student.report(WrongVersion, j.Path, r.text("wrongVersion", "exercise", e.ID, "got", got, "want", e.Version))
-	default:
+	if errors.Is(err, exercise.ErrWrongVariant) {
+		name := j.submission.VariantName()
+		j.student.report(WrongVariant, j.Path, r.text("wrongVariant", "exercise", e.ID, "name", name))
+	} else {
 		j.student.report(Failed, j.Path, r.text("failed", "exercise", e.ID, "error", err.Error()))
 	}
 }

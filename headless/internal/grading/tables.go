@@ -45,6 +45,10 @@ func (r *Results) Print(w io.Writer, style terminal.Style) {
 	if r.Class != "" {
 		fmt.Fprintln(w, r.text("class", "class", oneLine(r.Class)))
 	}
+	fmt.Fprintln(w, r.text("attempts", "limit", r.Attempts))
+	if note := r.WithdrawalNote(); note != "" {
+		fmt.Fprintln(w, note)
+	}
 	fmt.Fprintln(w)
 	for _, s := range r.Students {
 		if s.Status == Graded {

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schemas/exercise.json
 # An exercise is graded by simulation, so the answers follow each student's variant. Its text is in
 # the Markdown file of the same name. See ../EXERCISES.md.
-version: 1 # increase this if you change the exercise after students have started
 vary: # each student gets their own values for {a}, {b} and {c}, here and in the text
   - names: [a, b, c]
     of: ['1', '2', '3', '4', '5', '6']

@@ -1,4 +1,3 @@
-version: 1
 vary:
   - names: [a, b, c]
     of: [1, 2, 3]

@@ -34,6 +34,10 @@ export interface Screen {
   points: number;
   maxPoints: number;
   console?: Console;
+  /** `hasQuestions` reports whether the results give answers away, so that checking ends an attempt. */
+  hasQuestions: boolean;
+  /** `answerPoints` is the share of Points for questions and moves, which is secret until then. */
+  answerPoints: number;
 }
 
 /** Item is a goal, question or move. */
@@ -43,6 +47,7 @@ export interface Item {
   prompt: string;
   options?: Label[];
   met: boolean;
+  got: string;
   want: string;
   explanation: string;
   event: number;

@@ -1,4 +1,3 @@
-version: 1
 vary:
   - names: [a, b]
     of: [1, 2]

@@ -1,0 +1,55 @@
+package exercise
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"controllerscope/core/scenario"
+)
+
+// This file identifies a version of a part by what affects its grading.
+
+// Hash identifies everything that can affect the score for one of the exercise's parts. Work that
+// records another hash was done before the part changed.
+//
+// It covers the part's JSON, except for what is known to be harmless, so a new field is covered by
+// default. Such a field must be omitted when empty, or it would change the hash of every part.
+func (e *Exercise) Hash(part Part) string {
+	part.Task = part.gradedFields()
+	part.Cases = transform(part.Cases, func(c Case) Case { return Case{c.ID, c.gradedFields()} })
+	data, _ := json.Marshal([]any{append([]VariableGroup{}, e.Variables...), part}) // plain data cannot fail
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:8])
+}
+
+// gradedFields clears what cannot affect a score. Solution and Mistakes are never encoded.
+func (t Task) gradedFields() Task {
+	t.Show, t.Par = nil, 0
+	t.Setup, t.Script, t.Then = withoutComments(t.Setup), withoutComments(t.Script), withoutComments(t.Then)
+	return t
+}
+
+// withoutComments removes the comments and blank lines of a script that may have placeholders. Only
+// the parser can tell a comment from data, so a line that it rejects stays as it is.
+func withoutComments(text string) string {
+	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	parsable := strings.Split(placeholder.ReplaceAllString(text, "0"), "\n")
+	const dropped = "\n" // no line can equal this
+	for line, err := range scenario.Commands().Lines("script", strings.Join(parsable, "\n")) {
+		if err != nil {
+			continue
+		}
+		switch i := line.Number - 1; {
+		case line.Command == "":
+			lines[i] = dropped
+		case line.Comment != "" && strings.HasSuffix(strings.TrimSpace(parsable[i]), line.Comment):
+			for range strings.Count(line.Comment, "#") {
+				lines[i] = strings.TrimRight(lines[i][:strings.LastIndex(lines[i], "#")], " \t")
+			}
+		}
+	}
+	return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return line == dropped }), "\n")
+}
