@@ -1,6 +1,8 @@
 package scenario
 
 import (
+	"errors"
+
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
@@ -42,6 +44,20 @@ var replicaCommands = []command{
 		params:  []script.Param{brokerParam, epochParam},
 		help:    "Sends a ControlledShutdown request on behalf of broker N, which keeps running.",
 		request: controlledShutdownRequest,
+	},
+	{
+		name: "request leader-and-isr",
+		params: []script.Param{
+			one("TO", script.Broker),
+			partitionParam,
+			one("[ids]", script.List),
+			one("CONTROLLER-EPOCH", script.Int),
+			one("LEADER-EPOCH", script.Int),
+			epochParam,
+		},
+		help: "Sends broker TO a forged LeaderAndIsr request, in which the given replicas are all in sync " +
+			"and the first one leads.",
+		request: leaderAndIsrRequest,
 	},
 	{
 		name:   "logdir block",
@@ -93,6 +109,32 @@ func controlledShutdownRequest(s ClusterState, line *script.Line) (AdminRequest,
 		return AdminRequest{}, err
 	}
 	return toController(request.ControlledShutdown{BrokerID: id, BrokerEpoch: epoch}, "broker "+id.String())
+}
+
+func leaderAndIsrRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
+	to := kafka.BrokerID(line.Int("TO"))
+	epoch, err := epochOf(s, line, to)
+	if err != nil {
+		return AdminRequest{}, err
+	}
+	list, _ := line.Arg("[ids]")
+	arg, _ := line.Arg("T-P")
+	replicas, controllerEpoch := brokersOf(list), int32(line.Int("CONTROLLER-EPOCH"))
+	if len(replicas) == 0 {
+		return AdminRequest{}, errors.New("list at least one replica")
+	}
+	req := request.LeaderAndIsr{
+		Control: request.Control{ControllerID: kafka.NoBroker, ControllerEpoch: controllerEpoch, BrokerEpoch: epoch},
+		Partitions: []request.LeaderAndIsrPartition{{
+			TopicPartition:  partitionOf(arg),
+			ControllerEpoch: controllerEpoch,
+			LeaderAndIsr: kafka.LeaderAndIsr{
+				Leader: replicas[0], LeaderEpoch: int32(line.Int("LEADER-EPOCH")), ISR: replicas,
+			},
+			Assignment: kafka.ReplicaAssignment{Replicas: replicas},
+		}},
+	}
+	return toBroker(to, req, arg.Text)
 }
 
 // epochOf returns the broker epoch that the line specifies, as in "E3.1". It defaults to the epoch

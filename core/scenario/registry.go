@@ -28,6 +28,7 @@ var registry = slices.Concat(
 	timeCommands,
 	assertionCommands,
 	switchCommands,
+	decideCommands,
 )
 
 // command declares a script command. The first group of fields gives its syntax and help text, as

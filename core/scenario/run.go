@@ -13,6 +13,7 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -51,6 +52,9 @@ type Options struct {
 	// MaxActions limits the actions that one command may run. Zero means RecordedActionLimit while
 	// recording, and the simulation's default otherwise.
 	MaxActions int
+	// Rules, if set, replaces some of Kafka's decisions after the setup, which must not be empty.
+	// ChooseLeader must decide either all elections for a partition or none.
+	Rules *env.Rules
 }
 
 // RecordedActionLimit is the default number of actions that one command may run while recording,
@@ -73,6 +77,8 @@ type Run struct {
 	files        Files
 	producers    map[string]*script.Line // the latest "producer start", by name
 	justAdvanced bool                    // whether the latest command that affects the cluster was "until" or "clock"
+	decisions    decisions               // from "decide" commands
+	answers      strings.Builder         // of Options.Rules, as "decide" commands
 
 	until    *script.Expr   // condition that the current command is waiting for
 	reached  bool           // whether until has become true
@@ -117,6 +123,7 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 		inputs.Name = "script"
 	}
 	r := &Run{inputs: inputs, options: options, files: map[string]string{}, producers: map[string]*script.Line{}}
+	r.decisions.leaders = map[kafka.TopicPartition][]kafka.BrokerID{}
 	setup, errSetup := Parse(inputs.Name+" setup", inputs.Setup)
 	parsed, errScript := Parse(inputs.Name, inputs.Script)
 	if err := errors.Join(errSetup, errScript); err != nil {
@@ -127,11 +134,17 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 	if err == nil {
 		err = r.Finish()
 	}
+	if err == nil && options.Rules != nil && r.simulation == nil {
+		err = errors.New("custom rules need a setup")
+	}
 	if err != nil {
 		r.Close()
 		return nil, err
 	}
 	r.remaining, r.executed = parsed.Commands(), nil
+	if options.Rules != nil {
+		r.useRules(*options.Rules)
+	}
 	if options.Record {
 		r.startRecording()
 	}
@@ -294,8 +307,15 @@ func (r *Run) ExecutedLines() iter.Seq2[int, int] {
 	}
 }
 
-// Inputs returns the inputs that reproduce the run, including appended commands.
-func (r *Run) Inputs() Inputs { return r.inputs }
+// Inputs returns the inputs that reproduce the run, including appended commands. The answers of
+// Options.Rules are at the end of the setup, so the inputs reproduce the run without the rules.
+func (r *Run) Inputs() Inputs {
+	inputs := r.inputs
+	if r.answers.Len() > 0 {
+		inputs.Setup = strings.TrimSuffix(inputs.Setup, "\n") + "\n" + r.answers.String()
+	}
+	return inputs
+}
 
 // Simulation returns the underlying simulation, or nil before the first command has run.
 func (r *Run) Simulation() *sim.Simulation { return r.simulation }
@@ -323,7 +343,7 @@ func (r *Run) Trace() *trace.Trace {
 	}
 	return r.recorder.Trace(trace.Trace{
 		Version: Version,
-		Setup:   jsonString(r.inputs.Setup),
+		Setup:   jsonString(r.Inputs().Setup),
 		Seed:    int64(r.inputs.Seed),
 		Script:  r.inputs.Script,
 	})

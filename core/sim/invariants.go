@@ -38,7 +38,8 @@ func Invariants() []Invariant {
 		{
 			Name: "committed-records-kept",
 			Description: "No record acknowledged with acks=all is lost, unless there was an unclean election, " +
-				"lost storage, a topic deletion, a removed guard, a forged request or a hand-edited znode.",
+				"lost storage, a topic deletion, a removed guard, a custom rule, a forged request or a " +
+				"hand-edited znode.",
 		},
 		{
 			Name: "leader-role-applied",

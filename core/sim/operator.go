@@ -191,7 +191,8 @@ func firstError(r request.Response) string {
 // send sends an admin request. Each represents a separate client, so responses can arrive in any
 // order.
 func (o *operator) send(to kafka.BrokerID, r request.Request, done func(request.Response, error)) {
-	if api := r.Kind(); api == request.AlterIsrAPI || api == request.ControlledShutdownAPI {
+	switch r.Kind() {
+	case request.AlterIsrAPI, request.ControlledShutdownAPI, request.LeaderAndIsrAPI:
 		o.proc.sim.records.noteRisk("", events.ForgedRequestRisk)
 	}
 	o.requests++

@@ -130,6 +130,9 @@ func (p *process) Guard(name string) bool { return p.sim.GuardEnabled(name) }
 // Fix reports whether a bug fix is enabled.
 func (p *process) Fix(name string) bool { return p.sim.fixes[name] }
 
+// Rules returns the custom rules, which all processes share.
+func (p *process) Rules() env.Rules { return p.sim.rules }
+
 // terminate stops the process's threads and timers and fails the requests it was handling. The
 // caller is responsible for its ZooKeeper sessions.
 func (p *process) terminate() {

@@ -69,6 +69,7 @@ type Simulation struct {
 	held              map[string]bool
 	guards            map[string]bool     // enabled if absent
 	fixes             map[string]bool     // disabled if absent
+	rules             env.Rules           // see SetRules
 	repliesToLose     map[string][]string // paths passed to LoseReply, by process
 	operator          *operator
 	refusal           string                  // see Refusal

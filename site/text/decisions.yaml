@@ -10,6 +10,26 @@
 #
 # The build fails if an event, a function or a statement does not exist.
 
+# Custom rules, whose answers override the Kafka decisions that follow them
+
+- event: CustomBrokerChange
+  code: [{in: controller.Controller.compareBrokers, mark: ['if classify']}]
+- event: CustomEpochCheck
+  code: [{in: broker.Broker.handleWithRule, mark: ['accepted :=']}]
+- event: CustomPurgeCheck
+  code: [{in: dynconfig.listener.isObsolete, mark: ['if shouldPurge']}]
+- event: LeaderChosen
+  when: {strategy: custom}
+  code: &customLeader
+    - {in: controller.partitionStateMachine.chooseLeader, mark: ['if choose']}
+    - {in: election.Appoint}
+- event: UncleanLeaderChosen
+  when: {strategy: custom}
+  code: *customLeader
+- event: PartitionStateChangeFailed
+  when: {strategy: custom}
+  code: *customLeader
+
 # Fencing
 
 - event: ControllerMoved
@@ -283,7 +303,7 @@
     - {in: broker.diverges, mark: ['return']}
 - event: LeaderAndIsrRejected
   when: {error: STALE_CONTROLLER_EPOCH}
-  code: [{in: broker.Broker.validatePartitionState, mark: ['case x.LeaderEpoch']}]
+  code: [{in: broker.Broker.validatePartitionState, mark: ['case isStale']}, {in: broker.isLeaderEpochStale}]
 - event: LeaderAndIsrRejected
   code: [{in: broker.Broker.validatePartitionState, mark: ['switch {']}]
 - event: StopReplicaRejected
@@ -329,7 +349,7 @@
 - event: ControllerElectionSkipped
   code: [{in: controller.Controller.elect, mark: ['if id != kafka.NoBroker']}]
 - event: ControllerEpochRaised
-  code: [{in: broker.Broker.fenceStaleController, mark: ['if epoch >']}]
+  code: [{in: broker.Broker.recordControllerEpoch, mark: ['if epoch :=']}]
 - event: RequestSkipped
   code: [{in: controller.requestBatch.sendRequest, mark: ['if !live']}]
 - event: EventPreempted
@@ -338,7 +358,9 @@
 # Dynamic configs
 
 - event: NotificationPurged
-  code: [{in: dynconfig.listener.purge, mark: ['if !found', '_, err := l.zk.DeleteRecursive']}]
+  code:
+    - {in: dynconfig.listener.purge, mark: ['if !found', '_, err := l.zk.DeleteRecursive']}
+    - {in: dynconfig.listener.isObsolete, mark: ['return ageMS']}
 - event: NotificationSkipped
   code: [{in: dynconfig.listener.processNotification, mark: ['case !found']}]
 - event: NotificationFailed

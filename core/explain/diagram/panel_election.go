@@ -22,6 +22,7 @@ var electionRules = map[events.Strategy]string{
 	events.ReassignStrategy:           "reassign",
 	events.PreferredStrategy:          "preferred",
 	events.ControlledShutdownStrategy: "shutdown",
+	events.CustomStrategy:             "custom",
 }
 
 // electionResult returns the rule whose result an event reports, and the leader or kafka.NoLeader.
@@ -33,7 +34,7 @@ func electionResult(event *trace.Event) (rule string, leader kafka.BrokerID) {
 	case events.NoLiveReplica:
 		return "first", kafka.NoLeader
 	case events.UncleanLeaderChosen:
-		return "unclean", e.Leader
+		return pick(e.Strategy == events.CustomStrategy, "custom", "unclean"), e.Leader
 	case events.LeaderChosen:
 		return electionRules[e.Strategy], e.Leader
 	case events.PartitionStateChangeFailed:
@@ -167,6 +168,9 @@ func (b *panelBuilder) addVerdicts(e *Election, facts electionFacts, event *trac
 	for i, broker := range facts.replicas {
 		c := &e.Candidates[i]
 		switch {
+		case i == winner && rule == "custom":
+			c.Verdict, c.Reason = "elected", b.text.Format("panel.election.electedCustom")
+		case rule == "custom": // its reasons are unknown
 		case i == winner && rule == "unclean":
 			c.Verdict, c.Reason = "elected", b.text.Format("panel.election.electedUnclean")
 		case i == winner:

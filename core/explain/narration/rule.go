@@ -50,6 +50,11 @@ type rule struct {
 
 // ruleFor returns the rule for an event, given the state just after it.
 func (s snapshot) ruleFor(event *trace.Event) rule {
+	if r, isCustom := s.customRule(event); isCustom {
+		r.controller = process(event)
+		r.term = s.term(r.controller)
+		return r
+	}
 	for _, find := range []func(*trace.Event) rule{
 		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
 	} {

@@ -256,12 +256,6 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 
 // partitionRule covers leaders, ISRs and replication.
 func (s snapshot) partitionRule(event *trace.Event) rule {
-	election := func(key string, strategy events.Strategy, show diagram.Show) rule {
-		return rule{
-			key: key, variant: string(strategy), show: show,
-			awaits: is[events.LeadersStored], through: is[events.PartitionStateChanged],
-		}
-	}
 	isrRemoval := func(key string) rule {
 		return rule{key: key, awaits: is[events.IsrRemovalsStored], show: showStateWrite}
 	}
@@ -270,13 +264,13 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(e.To == kafka.OfflinePartition && e.From != e.To && !s.beingDeleted(event),
 			rule{key: "offline", note: s.leavingNote(event), show: showPartitionStates})
 	case events.FirstLeaderChosen:
-		return election("leader.first", "", showStateWrite)
+		return electionRule("leader.first", "", showStateWrite)
 	case events.LeaderChosen:
-		r := election("leader", e.Strategy, showLeaderElection)
+		r := electionRule("leader", e.Strategy, showLeaderElection)
 		r.note = s.emptyLogNote(e.Leader, event.Entity)
 		return r
 	case events.UncleanLeaderChosen:
-		r := election("leader.unclean", "", showLeaderElection)
+		r := electionRule("leader.unclean", "", showLeaderElection)
 		r.note = s.emptyLogNote(e.Leader, event.Entity)
 		return r
 	case events.NoLiveReplica:
@@ -330,6 +324,13 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(len(e.Partitions) > 0, rule{key: "isr.noticed", about: names(e.Partitions...), show: show})
 	}
 	return rule{}
+}
+
+func electionRule(key string, strategy events.Strategy, show diagram.Show) rule {
+	return rule{
+		key: key, variant: string(strategy), show: show,
+		awaits: is[events.LeadersStored], through: is[events.PartitionStateChanged],
+	}
 }
 
 // adminRule covers topics, reassignments, configs and what the operator gets back.

@@ -142,6 +142,15 @@ var (
 		Controller: list{"event", "broker-epochs"},
 		Messages:   list{"watch /brokers/ids", "read /brokers/ids/" + eachSubject + " response"},
 	}
+	showCustomBrokerChange = diagram.Show{
+		Znodes:     list{"/brokers/ids/*"},
+		Controller: list{"broker-epochs"},
+		Messages:   list{"watch /brokers/ids @" + eventBroker},
+	}
+	showEpochs = diagram.Show{
+		Brokers:  list{"epoch", "controller-epoch"},
+		Messages: list{"LeaderAndIsr request @" + eventBroker},
+	}
 	showShutdown        = diagram.Show{Controller: list{"shutting-down"}, Messages: list{"ControlledShutdown"}}
 	showPartitionStates = diagram.Show{Znodes: list{stateZnode}, Panels: list{"partition-states"}, Messages: list{}}
 	showLeaderElection  = diagram.Show{

@@ -19,13 +19,15 @@ import (
 // snapshot is the cluster at one event.
 type snapshot struct {
 	*trace.Document
-	writes       *writeWatcher
-	toolRunning  bool   // whether a Kafka command-line tool has started and not exited
-	reconnecting string // the broker that the last command lets reconnect to ZooKeeper
+	writes           *writeWatcher
+	toolRunning      bool         // whether a Kafka command-line tool has started and not exited
+	reconnecting     string       // the broker that the last command lets reconnect to ZooKeeper
+	previous, latest *trace.Event // the last two events applied, or nil
 }
 
 func (s *snapshot) apply(event *trace.Event) {
 	s.Apply(event)
+	s.previous, s.latest = s.latest, event
 	s.writes.apply(event, s.Document)
 	if event.IsCommand() && s.isLive() {
 		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end

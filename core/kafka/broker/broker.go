@@ -167,12 +167,17 @@ func (b *Broker) fenceStaleController(r request.ControlRequest) bool {
 		})
 		return true
 	}
-	if epoch > b.controllerEpoch {
+	b.recordControllerEpoch(r)
+	return false
+}
+
+// recordControllerEpoch remembers the controller epoch of a request if it is the highest so far.
+func (b *Broker) recordControllerEpoch(r request.ControlRequest) {
+	if epoch := r.Header().ControllerEpoch; epoch > b.controllerEpoch {
 		b.controllerEpoch = epoch
 		b.trace.Stage(b.path.ControllerEpoch().Set(epoch))
-		b.trace.Emit("broker "+b.id, events.ControllerEpochRaised{Epoch: epoch, Controller: controller})
+		b.trace.Emit("broker "+b.id, events.ControllerEpochRaised{Epoch: epoch, Controller: r.Header().ControllerID})
 	}
-	return false
 }
 
 // lock acquires the equivalent of ReplicaManager.replicaStateChangeLock. Only one thread runs at a

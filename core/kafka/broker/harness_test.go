@@ -99,6 +99,7 @@ func (n *testBroker) Go(string, func())                 { panic("unexpected call
 func (n *testBroker) Wait(reason string, _ func() bool) { panic("would wait for " + reason) }
 func (n *testBroker) Sleep(string, int64)               { panic("unexpected call to Sleep") }
 func (n *testBroker) Tracing() bool                     { return true }
+func (n *testBroker) Rules() env.Rules                  { return env.Rules{} }
 func (n *testBroker) Guard(name string) bool            { return !n.harness.disabledGuards[name] }
 func (n *testBroker) Fix(string) bool                   { return false }
 

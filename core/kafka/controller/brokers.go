@@ -26,22 +26,22 @@ func (c *Controller) processBrokerChange() error {
 
 	// Update the channels first, because the steps below send requests. A bounced broker gets a new
 	// channel, which discards requests queued for its previous incarnation.
-	for _, id := range change.new {
+	for _, id := range change.New {
 		if err := c.channelManager.addBroker(current[id].Broker); err != nil {
 			return err
 		}
 	}
-	for _, id := range change.bounced {
+	for _, id := range change.Bounced {
 		if err := c.channelManager.removeBroker(id); err != nil {
 			return err
 		}
 	}
-	for _, id := range change.bounced {
+	for _, id := range change.Bounced {
 		if err := c.channelManager.addBroker(current[id].Broker); err != nil {
 			return err
 		}
 	}
-	for _, id := range change.dead {
+	for _, id := range change.Dead {
 		if err := c.channelManager.removeBroker(id); err != nil {
 			return err
 		}
@@ -49,32 +49,29 @@ func (c *Controller) processBrokerChange() error {
 
 	// Dead brokers stay in the cache until the last step. An election in an earlier step can
 	// therefore choose one of them, and the last step then has to elect again.
-	if len(change.new) > 0 {
-		c.addLiveBrokers(change.new, current)
-		if err := c.onBrokerStartup(change.new); err != nil {
+	if len(change.New) > 0 {
+		c.addLiveBrokers(change.New, current)
+		if err := c.onBrokerStartup(change.New); err != nil {
 			return err
 		}
 	}
-	if len(change.bounced) > 0 {
+	if len(change.Bounced) > 0 {
 		// Replay the failure that the controller missed, then the startup.
-		c.removeLiveBrokers(change.bounced)
-		if err := c.onBrokerFailure(change.bounced); err != nil {
+		c.removeLiveBrokers(change.Bounced)
+		if err := c.onBrokerFailure(change.Bounced); err != nil {
 			return err
 		}
-		c.addLiveBrokers(change.bounced, current)
-		if err := c.onBrokerStartup(change.bounced); err != nil {
+		c.addLiveBrokers(change.Bounced, current)
+		if err := c.onBrokerStartup(change.Bounced); err != nil {
 			return err
 		}
 	}
-	if len(change.dead) > 0 {
-		c.removeLiveBrokers(change.dead)
-		return c.onBrokerFailure(change.dead)
+	if len(change.Dead) > 0 {
+		c.removeLiveBrokers(change.Dead)
+		return c.onBrokerFailure(change.Dead)
 	}
 	return nil
 }
-
-// brokerChange is the difference between /brokers/ids and the cache. Each list is sorted.
-type brokerChange struct{ new, dead, bounced []kafka.BrokerID }
 
 // compareBrokers classifies brokers as new, dead or bounced.
 //
@@ -83,22 +80,33 @@ type brokerChange struct{ new, dead, bounced []kafka.BrokerID }
 // and would wait indefinitely for a LeaderAndIsr request. KIP-380 solves this with the broker
 // epoch, the zxid that created the registration (czxid). Zxids only increase, so an epoch higher
 // than the cached one proves that the broker registered again.
-func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (change brokerChange) {
+func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (change env.BrokerChange) {
+	if classify := c.env.Rules().ClassifyBrokers; classify != nil {
+		return classify(c.ctx.liveBrokerEpochs, brokerEpochs(current))
+	}
 	for _, id := range sortedKeys(current) {
 		cached, known := c.ctx.liveBrokerEpochs[id]
 		switch {
 		case !known:
-			change.new = append(change.new, id)
+			change.New = append(change.New, id)
 		case current[id].epoch > cached && c.env.Guard(env.GuardBrokerEpoch):
-			change.bounced = append(change.bounced, id)
+			change.Bounced = append(change.Bounced, id)
 		}
 	}
 	for _, id := range c.ctx.liveOrShuttingDownBrokerIDs() {
 		if _, ok := current[id]; !ok {
-			change.dead = append(change.dead, id)
+			change.Dead = append(change.Dead, id)
 		}
 	}
 	return change
+}
+
+func brokerEpochs(brokers map[kafka.BrokerID]liveBroker) map[kafka.BrokerID]int64 {
+	epochs := make(map[kafka.BrokerID]int64, len(brokers))
+	for id, b := range brokers {
+		epochs[id] = b.epoch
+	}
+	return epochs
 }
 
 // onBrokerStartup brings brokers that have just registered into the cluster. It does not add them

@@ -107,6 +107,7 @@ func (p *testBroker) fireTimer(name string) {
 
 func (p *testBroker) Tracing() bool { return !p.cluster.tracingOff }
 
+func (p *testBroker) Rules() env.Rules       { return env.Rules{} }
 func (p *testBroker) Guard(name string) bool { return !p.disabledGuards[name] }
 
 func (p *testBroker) Fix(string) bool { return false }

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
@@ -23,6 +24,7 @@ import (
 // Only the transition to OnlinePartition writes to ZooKeeper and sends requests. The states
 // themselves exist only in the controller's memory.
 type partitionStateMachine struct {
+	env    env.Env
 	config *Config
 	ctx    *controllerContext
 	zk     *zkclient.Client
@@ -32,6 +34,7 @@ type partitionStateMachine struct {
 
 func newPartitionStateMachine(c *Controller) *partitionStateMachine {
 	return &partitionStateMachine{
+		env:    c.env,
 		config: &c.config,
 		ctx:    c.ctx,
 		zk:     c.zk,

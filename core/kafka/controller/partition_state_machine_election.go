@@ -3,6 +3,7 @@ package controller
 import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/election"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
@@ -96,11 +97,12 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		if err := m.ctx.assignment(c.tp).CheckReplicas(); err != nil {
 			return nil, err
 		}
-		chosen, ok := m.chooseLeader(s, c, unclean[c.tp])
-		if !ok {
-			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, s.kind, unclean[c.tp]}}
+		chosen, strategy := m.chooseLeader(s, c, unclean[c.tp])
+		if !chosen.Elected {
+			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, strategy, unclean[c.tp]}}
 			continue
 		}
+		m.trace.leaderChosen(m.ctx, strategy, c, chosen, unclean[c.tp])
 		recipients[c.tp] = chosen.Recipients
 		updates = append(updates, zkclient.PartitionLeaderAndIsr{
 			TopicPartition: c.tp,
@@ -150,13 +152,22 @@ func decodeState(tp kafka.TopicPartition, r zk.Result) (info kafka.Leadership, o
 	return info, false, &zkclient.Error{Code: r.Err, Path: zkdata.TopicPartitionStatePath(tp)}
 }
 
-// chooseLeader applies the strategy to one partition and reports whether it found a leader.
+// chooseLeader applies the strategy to one partition. It also returns the strategy that has decided,
+// which is s unless env.Rules replaces it.
 func (m *partitionStateMachine) chooseLeader(
 	s *electionStrategy, c storedState, unclean uncleanPermission,
-) (election.Result, bool) {
+) (election.Result, events.Strategy) {
 	ctx := m.ctx
 	online := func(b kafka.BrokerID) bool { return ctx.isReplicaOnline(b, c.tp) }
 	a := ctx.assignment(c.tp)
+	if choose := m.env.Rules().ChooseLeader; choose != nil && s.kind == events.OfflineStrategy {
+		leader, decided := choose(env.OfflinePartition{
+			TopicPartition: c.tp, Replicas: a.Replicas, ISR: c.state.ISR, Live: filter(a.Replicas, online),
+		})
+		if decided {
+			return election.Appoint(c.state, a.Replicas, online, leader), events.CustomStrategy
+		}
+	}
 	var r election.Result
 	switch s.kind {
 	case events.OfflineStrategy:
@@ -171,11 +182,7 @@ func (m *partitionStateMachine) chooseLeader(
 		}
 		r = election.ControlledShutdown(c.state, a.Replicas, reachable, ctx.shuttingDownBrokerIDs.has)
 	}
-	if !r.Elected {
-		return r, false
-	}
-	m.trace.leaderChosen(ctx, s, c, r, unclean)
-	return r, true
+	return r, s.kind
 }
 
 // storeElectedLeaders writes election results to ZooKeeper. Only successful writes reach the cache

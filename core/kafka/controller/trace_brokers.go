@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -11,7 +12,7 @@ import (
 // This file traces broker membership changes, broker responses and controlled shutdown.
 
 func (t *tracer) brokersChanged(
-	ctx *controllerContext, change brokerChange, current map[kafka.BrokerID]liveBroker,
+	ctx *controllerContext, change env.BrokerChange, current map[kafka.BrokerID]liveBroker,
 ) {
 	if !t.Enabled() {
 		return
@@ -26,7 +27,7 @@ func (t *tracer) brokersChanged(
 		t.Read(state.Znode(zkdata.BrokerIDPath(id)).Czxid().Path)
 	}
 	t.Emit(zkdata.BrokerIDsPath, events.BrokersChanged{
-		New: change.new, Dead: change.dead, Bounced: change.bounced, CachedEpochs: cached, StoredEpochs: stored,
+		New: change.New, Dead: change.Dead, Bounced: change.Bounced, CachedEpochs: cached, StoredEpochs: stored,
 	})
 }
 

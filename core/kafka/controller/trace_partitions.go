@@ -129,13 +129,13 @@ func (t *tracer) noLiveReplica(ctx *controllerContext, tp kafka.TopicPartition) 
 }
 
 func (t *tracer) leaderChosen(
-	ctx *controllerContext, s *electionStrategy, c storedState, r election.Result, unclean uncleanPermission,
+	ctx *controllerContext, strategy events.Strategy, c storedState, r election.Result, unclean uncleanPermission,
 ) {
 	if !t.Enabled() {
 		return
 	}
 	result := events.Election{
-		Strategy:     s.kind,
+		Strategy:     strategy,
 		Replicas:     ctx.assignment(c.tp).Replicas,
 		ISRBefore:    c.state.ISR,
 		LeaderBefore: c.state.Leader,

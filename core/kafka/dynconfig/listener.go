@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
+	"controllerscope/core/kafka/zkdata"
 )
 
 // This file implements the thread that processes and purges change notifications.
@@ -198,7 +199,7 @@ func (l *listener) purge(names []string) (purged int, err error) {
 		if err != nil {
 			return purged, err
 		}
-		if !found || data == nil || l.scanStart-stat.Ctime <= expirationMS {
+		if !found || data == nil || !l.isObsolete(name, l.scanStart-stat.Ctime) {
 			continue
 		}
 		l.trace(path, events.NotificationPurged{AgeMS: l.scanStart - stat.Ctime})
@@ -208,6 +209,17 @@ func (l *listener) purge(names []string) (purged int, err error) {
 		purged++
 	}
 	return purged, nil
+}
+
+// isObsolete reports whether a notification that this broker has processed should be purged.
+func (l *listener) isObsolete(name string, ageMS int64) bool {
+	if shouldPurge := l.env.Rules().ShouldPurge; shouldPurge != nil && l.root == zkdata.ConfigChangesPath {
+		number, _ := l.sequenceNumber(name) // an invalid name has already aborted the scan
+		return shouldPurge(env.Notification{
+			Path: l.root + "/" + name, Number: number, AgeMS: ageMS, LastProcessed: l.last,
+		})
+	}
+	return ageMS > expirationMS
 }
 
 // dump writes the listener's state to the state document.

@@ -10,7 +10,11 @@
 // ISR and the brokers to notify.
 package election
 
-import "controllerscope/core/kafka"
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+)
 
 // Result is the outcome of one election. It mirrors ElectionResult.
 type Result struct {
@@ -38,6 +42,22 @@ func Offline(
 	return Result{
 		Next:       newLeaderAndIsr(current, leader, isr),
 		Elected:    found,
+		Unclean:    unclean,
+		Recipients: filter(assignment, online),
+	}
+}
+
+// Appoint is like Offline for a leader that was chosen by other means; see env.Rules. The leader need
+// not be online. Nobody is elected if it is not a replica.
+func Appoint(current kafka.LeaderAndIsr, assignment []kafka.BrokerID, online Set, leader kafka.BrokerID) Result {
+	unclean := !slices.Contains(current.ISR, leader)
+	isr := filter(current.ISR, func(b kafka.BrokerID) bool { return online(b) || b == leader })
+	if unclean {
+		isr = []kafka.BrokerID{leader}
+	}
+	return Result{
+		Next:       newLeaderAndIsr(current, leader, isr),
+		Elected:    slices.Contains(assignment, leader),
 		Unclean:    unclean,
 		Recipients: filter(assignment, online),
 	}

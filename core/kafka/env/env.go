@@ -47,6 +47,8 @@ type Env interface {
 	Guard(name string) bool
 	// Fix reports whether one of [Fixes] is enabled. Fixes are disabled by default.
 	Fix(name string) bool
+	// Rules returns the replacements for Kafka's decisions. There are none by default.
+	Rules() Rules
 }
 
 // Timer describes a one-shot timer for [Env.After].

@@ -367,6 +367,8 @@ func Duration(e Event) int64 {
 		return e.MS
 	case StartProducer:
 		return e.EveryMS
+	case CustomPurgeCheck:
+		return e.AgeMS
 	case RecordsAcknowledged:
 		return e.WaitedMS
 	case RecordsFailed:

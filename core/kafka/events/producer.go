@@ -132,7 +132,7 @@ func NewWrite(batch kafka.Batch, acks kafka.Acks) Write {
 // It is not necessarily the cause of a particular loss.
 type Risk string
 
-// The risks. A forged request is an AlterIsr or ControlledShutdown that the script sent.
+// The risks. A forged request is an AlterIsr, ControlledShutdown or LeaderAndIsr that the script sent.
 const (
 	UncleanElectionRisk Risk = "unclean-election"
 	LostStorageRisk     Risk = "lost-storage"
@@ -140,10 +140,11 @@ const (
 	RemovedGuardRisk    Risk = "removed-guard"
 	ForgedRequestRisk   Risk = "forged-request"
 	EditedZnodeRisk     Risk = "edited-znode"
+	CustomRuleRisk      Risk = "custom-rule"
 )
 
 // Values implements state.Enum.
 func (Risk) Values() []string {
 	return state.Names(UncleanElectionRisk, LostStorageRisk, TopicDeletionRisk, RemovedGuardRisk, ForgedRequestRisk,
-		EditedZnodeRisk)
+		EditedZnodeRisk, CustomRuleRisk)
 }

@@ -352,11 +352,13 @@ const (
 	ReassignStrategy           Strategy = "ReassignPartitionLeaderElectionStrategy"
 	PreferredStrategy          Strategy = "PreferredReplicaPartitionLeaderElectionStrategy"
 	ControlledShutdownStrategy Strategy = "ControlledShutdownPartitionLeaderElectionStrategy"
+	// CustomStrategy is not Kafka's. It stands for a rule in env.Rules that replaces OfflineStrategy.
+	CustomStrategy Strategy = "custom"
 )
 
 // Values implements state.Enum.
 func (Strategy) Values() []string {
-	return state.Names(OfflineStrategy, ReassignStrategy, PreferredStrategy, ControlledShutdownStrategy)
+	return state.Names(OfflineStrategy, ReassignStrategy, PreferredStrategy, ControlledShutdownStrategy, CustomStrategy)
 }
 
 // Trigger mirrors Kafka's ElectionTrigger.

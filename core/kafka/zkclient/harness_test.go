@@ -73,6 +73,7 @@ func (h *harness) Go(name string, body func()) { h.events = append(h.events, bod
 func (h *harness) Sleep(string, int64)         { h.t.Fatal("unexpected Sleep") }
 func (h *harness) Tracing() bool               { return true }
 func (h *harness) Trace(n env.TraceEvent)      { h.traced = append(h.traced, n) }
+func (h *harness) Rules() env.Rules            { return env.Rules{} }
 func (h *harness) Guard(name string) bool      { return !h.disabledGuards[name] }
 func (h *harness) Fix(string) bool             { return false }
 

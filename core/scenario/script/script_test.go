@@ -65,6 +65,13 @@ alterisr 4 2 t-0 2 2 [2]
 alterisr 4 2 t-0 2 2 [2] E2.1
 request shutdown 3
 request shutdown 3 E3.1
+request leader-and-isr 1 t-0 [2,1] 1 4
+request leader-and-isr 1 t-0 [2,1] 1 4 E1.1
+decide leader t-0 2
+decide leader t-0
+decide brokers [3] [] [1,2]
+decide request accept
+decide notification keep
 logdir block 2 1 d-0
 logdir unblock 2 1 d-0
 logdir fail 2

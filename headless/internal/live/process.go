@@ -204,6 +204,9 @@ func (p *Process) observe(o *livetrace.Observation) {
 // Guard returns true: live brokers keep all of Kafka's safety checks.
 func (p *Process) Guard(string) bool { return true }
 
+// Rules implements env.Env. A live cluster always follows Kafka's rules.
+func (p *Process) Rules() env.Rules { return env.Rules{} }
+
 // Fix returns false: live brokers apply no fixes from after Kafka 2.8.2.
 func (p *Process) Fix(string) bool { return false }
 

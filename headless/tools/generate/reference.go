@@ -51,6 +51,7 @@ var sections = []struct{ file, title, note string }{
 	{"producer.go", "Producers and their records", "The entity is the partition, and the thread is `producer-NAME`."},
 	{"configs.go", "Configs and notifications",
 		"The entity is a config entity, such as `topics/orders`, or the path of a znode."},
+	{"rules.go", "Custom rules", "These report the answers of a programming task or a `decide` command."},
 	{"process.go", "The network, timers and processes",
 		"The thread of a request is its channel, such as `\"0>2\"`, and the entity is its API and ID."},
 	{"remote.go", "Other processes", "These occur only in the traces of a live cluster."},

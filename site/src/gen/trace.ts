@@ -114,6 +114,9 @@ export interface EventArgs {
   ControllerMoveSkipped: {controller: number};
   ControllerMoved: {event: string; id: string; error: string};
   CrashBroker: {broker: number};
+  CustomBrokerChange: {new: number[]; dead: number[]; bounced: number[]};
+  CustomEpochCheck: {accepted: boolean; brokerEpoch: number; ownBrokerEpoch: number; controllerEpoch: number; ownControllerEpoch: number; leaderEpoch: number; ownLeaderEpoch: number};
+  CustomPurgeCheck: {purge: boolean; ageMs: number};
   CutLink: {broker: number; peer: number};
   CutSession: {broker: number};
   DelayAction: {description: string; ms: number};

@@ -1,0 +1,38 @@
+package narration
+
+import (
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/trace"
+)
+
+// This file narrates the decisions of custom rules; see env.Rules. Their reasons are unknown, so the
+// steps give the inputs and the answer, and the steps that would give Kafka's reasons are left out.
+
+// customRule returns the rule for an event that reports or restates a custom rule's answer.
+func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
+	switch e := event.Data.(type) {
+	case events.LeaderChosen:
+		return electionRule("custom.leader", "", showLeaderElection), e.Strategy == events.CustomStrategy
+	case events.UncleanLeaderChosen:
+		return electionRule("custom.unclean", "", showLeaderElection), e.Strategy == events.CustomStrategy
+	case events.PartitionStateChangeFailed:
+		return rule{key: "custom.noLeader", show: showLeaderElection}, e.Strategy == events.CustomStrategy
+
+	case events.CustomBrokerChange:
+		key := pick(len(e.New)+len(e.Dead)+len(e.Bounced) == 0, "custom.unchanged", "custom.brokers")
+		return rule{key: key, through: liveSetUpdate, show: showCustomBrokerChange}, true
+	case events.CustomEpochCheck:
+		key := pick(e.Accepted, "custom.accepted", "custom.rejected")
+		isCurrent := e.BrokerEpoch >= e.OwnBrokerEpoch && e.ControllerEpoch >= e.OwnControllerEpoch &&
+			e.LeaderEpoch > e.OwnLeaderEpoch
+		// The usual case is told as "the replicas take up their roles".
+		return when(!e.Accepted || !isCurrent, rule{key: key, show: showEpochs}), true
+	case events.CustomPurgeCheck:
+		return when(e.Purge, rule{key: "custom.purged", through: is[events.ScanCompleted], show: showNotifications}), true
+	case events.BrokersChanged:
+		return rule{}, s.previous != nil && is[events.CustomBrokerChange](s.previous)
+	case events.NotificationPurged:
+		return rule{}, s.previous != nil && is[events.CustomPurgeCheck](s.previous)
+	}
+	return rule{}, false
+}
