@@ -1,0 +1,3 @@
+# ZkNodeChangeNotificationListener
+def should_purge(number, last_processed, age_ms):
+    return age_ms > 15 * 60 * 1000

@@ -1,0 +1,172 @@
+// Package program lets a function written in Starlark, a dialect of Python, make one of Kafka's
+// decisions. It adapts the function to env.Rules, and checks and records its answers.
+//
+// Starlark is deterministic and has no I/O, and this package limits the steps of a call. Nothing here
+// limits memory or the time spent in a built-in function, so untrusted code must run in a process or
+// worker that can be killed.
+package program
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.starlark.net/resolve"
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+)
+
+const (
+	// MaxBytes is the size limit of the source code.
+	MaxBytes = 16 << 10
+	// maxSteps limits each call. Kafka's rules need fewer than 200 steps.
+	maxSteps = 100_000
+	// maxTextLength limits each text that a program controls, such as its output, in runes.
+	maxTextLength = 300
+)
+
+// Program is a compiled function. It is not safe for concurrent use.
+type Program struct {
+	// OnCall, if set, is called after each valid answer.
+	OnCall func(Call)
+
+	name     string
+	function *starlark.Function
+	err      *Error
+	line     int32 // of the latest loop iteration or return statement
+}
+
+// Call is one answer of a program, formatted as Starlark.
+type Call struct {
+	Text   string `json:"text"` // such as choose_leader([0, 1], [0, 1], [1])
+	Result string `json:"result"`
+	Output string `json:"output,omitempty"` // of print
+}
+
+// Values of Error.Kind.
+const (
+	SyntaxError  = "syntax"
+	RuntimeError = "runtime"
+	TooLong      = "size"
+	NoFunction   = "function" // the function is missing or takes other arguments
+	TooManySteps = "steps"
+	InvalidValue = "value"
+)
+
+// Error is a mistake in a program that keeps it from answering.
+type Error struct {
+	Kind string `json:"kind"`
+	Line int    `json:"line,omitempty"` // from 1, or 0 if the error has no position
+	// Detail is Starlark's message, the invalid value, or the signature of the missing function.
+	Detail string `json:"detail,omitempty"`
+	Call   string `json:"call,omitempty"` // the call that failed, if any
+}
+
+func (e *Error) Error() string { return fmt.Sprintf("line %d: %s error: %s", e.Line, e.Kind, e.Detail) }
+
+// dialect allows what Python programmers expect. Without recursion, the stack cannot overflow.
+var dialect = &syntax.FileOptions{Set: true, While: true, TopLevelControl: true, GlobalReassign: true}
+
+// Compile runs the source, which must define the named function, one of [Functions]. Global variables are
+// frozen afterward, so an answer depends only on the arguments.
+func Compile(name, source string) (*Program, *Error) {
+	if len(source) > MaxBytes {
+		return nil, &Error{Kind: TooLong}
+	}
+	file, err := dialect.Parse(name, source, 0)
+	if err != nil {
+		return nil, syntaxError(err)
+	}
+	markLines(file)
+	p := &Program{name: name}
+	predeclared := starlark.StringDict{lineMarker: starlark.NewBuiltin(lineMarker, p.setLine)}
+	compiled, err := starlark.FileProgram(file, predeclared.Has)
+	if err != nil {
+		return nil, syntaxError(err)
+	}
+	thread := newThread(&strings.Builder{})
+	globals, err := compiled.Init(thread, predeclared)
+	if err != nil {
+		return nil, p.runtimeError(thread, err)
+	}
+	globals.Freeze()
+	p.function, _ = globals[name].(*starlark.Function)
+	if p.function == nil {
+		return nil, &Error{Kind: NoFunction, Detail: Signature(name)}
+	}
+	if p.function.NumParams() != len(functions[name].parameters) {
+		return nil, &Error{Kind: NoFunction, Line: int(p.function.Position().Line), Detail: Signature(name)}
+	}
+	return p, nil
+}
+
+// Err returns the first call that has failed, or nil. From then on, the function is no longer called, and
+// its rule does nothing.
+func (p *Program) Err() *Error { return p.err }
+
+func newThread(output *strings.Builder) *starlark.Thread {
+	thread := &starlark.Thread{Print: func(_ *starlark.Thread, text string) {
+		if output.Len() < maxTextLength {
+			output.WriteString(clip(text) + "\n")
+		}
+	}}
+	thread.SetMaxExecutionSteps(maxSteps)
+	return thread
+}
+
+// call calls the function and passes its result to convert, which reports whether that is valid.
+func (p *Program) call(convert func(starlark.Value) bool, args ...starlark.Value) {
+	if p.err != nil {
+		return
+	}
+	// The function may modify its arguments.
+	text := p.name + strings.ReplaceAll(starlark.Tuple(args).String(), "struct(", "(")
+	var output strings.Builder
+	thread := newThread(&output)
+	result, err := starlark.Call(thread, p.function, args, nil)
+	switch {
+	case err != nil:
+		p.err = p.runtimeError(thread, err)
+	case !convert(result):
+		p.err = &Error{Kind: InvalidValue, Line: int(p.line), Detail: clip(result.String())}
+	case p.OnCall != nil:
+		p.OnCall(Call{text, clip(result.String()), clip(strings.TrimSuffix(output.String(), "\n"))})
+	}
+	if p.err != nil {
+		p.err.Call = text
+	}
+}
+
+func syntaxError(err error) *Error {
+	if parsing, ok := errors.AsType[syntax.Error](err); ok {
+		line := int(parsing.Pos.Line)
+		// The position follows the unexpected token, so a missing colon would be blamed on the next line.
+		if strings.HasPrefix(parsing.Msg, "got newline") && parsing.Pos.Col == 1 {
+			line--
+		}
+		return &Error{Kind: SyntaxError, Line: line, Detail: clip(parsing.Msg)}
+	}
+	if list, ok := errors.AsType[resolve.ErrorList](err); ok {
+		return &Error{Kind: SyntaxError, Line: int(list[0].Pos.Line), Detail: clip(list[0].Msg)}
+	}
+	return &Error{Kind: SyntaxError, Detail: clip(err.Error())}
+}
+
+func (p *Program) runtimeError(thread *starlark.Thread, err error) *Error {
+	if thread.ExecutionSteps() >= maxSteps {
+		return &Error{Kind: TooManySteps, Line: int(p.line)}
+	}
+	e := &Error{Kind: RuntimeError, Line: int(p.line), Detail: clip(err.Error())}
+	if failure, ok := errors.AsType[*starlark.EvalError](err); ok {
+		for _, frame := range slices.Backward(failure.CallStack) {
+			if frame.Pos.Line > 0 { // built-in functions have no position
+				e.Line = int(frame.Pos.Line)
+				break
+			}
+		}
+	}
+	return e
+}
+
+func clip(text string) string { return fmt.Sprintf("%.*s", maxTextLength, text) }
