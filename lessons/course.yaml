@@ -44,3 +44,6 @@ assignments:
       - 16-purge
       - 17-lost-write
       - capstone
+  - id: programming
+    title: {en: 'Project: Write the controller', zh: 编程作业：动手写 Controller}
+    exercises: [write-controller]

@@ -122,12 +122,14 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int) (best, fi
 	counted := slices.Concat(current[:min(limit, len(current))], withinLimit(outdated, limit))
 	if len(counted) == 0 {
 		counted = []PartWork{{}}
+	} else if v.exercise.Parts[index].Kind == Program && len(counted) > 2 {
+		// The page saves one function for each version. Running one can take until its time limit.
+		counted = []PartWork{counted[0], counted[len(counted)-1]}
 	}
 	for i, attempt := range counted {
-		p := v.draw(index, attempt.Draw)
-		report, err := p.grade(attempt)
+		report, err := v.gradeAttempt(index, attempt)
 		if err != nil {
-			return best, first, v.exercise.partError(p, err)
+			return best, first, err
 		}
 		if i < min(limit, len(current)) {
 			history.Scores = append(history.Scores, report.Points)
@@ -141,6 +143,19 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int) (best, fi
 	}
 	best.History = history
 	return best, first, nil
+}
+
+func (v *Variant) gradeAttempt(index int, attempt PartWork) (report PartReport, err error) {
+	p := v.draw(index, attempt.Draw)
+	if p.kind == Program {
+		report, err = v.gradeCode(index, attempt.Code, graderRounds)
+	} else {
+		report, err = p.grade(attempt)
+	}
+	if err != nil {
+		return report, v.exercise.partError(p, err)
+	}
+	return report, nil
 }
 
 // withinLimit returns the first attempts at each version of a part.

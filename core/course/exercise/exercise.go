@@ -2,8 +2,8 @@
 // submissions. The format is described in lessons/EXERCISES.md.
 //
 // An exercise consists of parts, each with its own simulation, in which the student enters commands
-// to reach goals or answers questions. Correct answers are computed from the simulation, so they
-// follow the variant. A submission carries no score: [Variant.Grade] replays it.
+// to reach goals, answers questions or writes a function. Correct answers are computed from the
+// simulation, so they follow the variant. A submission carries no score: [Variant.Grade] replays it.
 //
 // Exercises and variants are never modified once created, so they are safe for concurrent use.
 package exercise
@@ -24,6 +24,7 @@ const (
 	Diagnose   = "diagnose"   // answer questions about what has happened
 	Controller = "controller" // make the controller's moves
 	Incident   = "incident"   // diagnose and repair, seeing only what an operator sees
+	Program    = "program"    // write a function that replaces one of Kafka's rules
 )
 
 // Exercise is the contents of exercise.yaml, together with its prose.
@@ -45,9 +46,9 @@ type Exercise struct {
 // Part is one simulation and what the student has to do with it.
 type Part struct {
 	ID   string `yaml:"id" json:"id"`
-	Kind string `yaml:"kind" json:"kind" enum:"goal,repair,predict,diagnose,controller,incident"`
+	Kind string `yaml:"kind" json:"kind" enum:"goal,repair,predict,diagnose,controller,incident,program"`
 	Task `yaml:",inline"`
-	// Cases are alternatives, of which each student gets one.
+	// Cases are alternatives, of which each student gets one. A programming task is tested on all of them.
 	Cases []Case `yaml:"cases" json:"cases,omitempty"`
 }
 
@@ -83,8 +84,15 @@ type Task struct {
 	Limit int `yaml:"limit" json:"limit,omitempty"`
 	// Solution is a script that meets all goals. It is never sent to the browser.
 	Solution string `yaml:"solution" json:"-"`
-	// Mistakes are scripts that must each miss a goal.
+	// Mistakes are scripts, or the functions of a programming task, that must each miss a goal.
 	Mistakes []string `yaml:"mistakes" json:"-"`
+
+	// Function names the rule that the student writes in a programming task; see package program.
+	Function string `yaml:"function" json:"function,omitempty"`
+	// Starter is the code that the student begins with. It must run, but miss a goal.
+	Starter string `yaml:"starter" json:"starter,omitempty"`
+	// Solutions are functions that must meet all goals, like Kafka's rule.
+	Solutions []string `yaml:"solutions" json:"-"`
 
 	Goals     []Goal     `yaml:"goals" json:"goals,omitempty"`
 	Questions []Question `yaml:"questions" json:"questions,omitempty"`

@@ -35,7 +35,7 @@ func (v *Variant) Feedback(reports []PartReport, language string, catalog *local
 		parts = append(parts, PartFeedback{
 			ID:      part.ID,
 			Title:   w.Title,
-			Problem: w.problem(part.Problem),
+			Problem: cmp.Or(w.problem(part.Problem), w.codeError(part.CodeError, part.instance.Function)),
 			Replay:  part.Replay,
 			History: part.History,
 			Items:   transform(part.Results, w.feedback),
@@ -47,6 +47,8 @@ func (v *Variant) Feedback(reports []PartReport, language string, catalog *local
 // wording combines the author's prose for one variant of a part with the built-in phrases.
 type wording struct {
 	PartText
+	text     *Text
+	kind     string   // of the part
 	commands []string // that the part allows
 	catalog  *locale.Catalog
 	escape   func(string) string // converts plain text to the format of the prose
@@ -56,7 +58,7 @@ type wording struct {
 var htmlEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&#34;", "'", "&#39;")
 
 func newWording(p *instance, text *Text, catalog *locale.Catalog) wording {
-	w := wording{commands: p.Commands, catalog: catalog, escape: verbatim}
+	w := wording{text: text, kind: p.kind, commands: p.Commands, catalog: catalog, escape: verbatim}
 	if text.IsHTML {
 		w.escape = htmlEscaper.Replace
 	}
@@ -106,6 +108,8 @@ func (w wording) feedback(result Result) Feedback {
 	}
 	switch {
 	case result.Points > 0:
+	case w.kind == Program:
+		f.Explanation = w.explainTest(result)
 	case result.Met:
 		f.Explanation = w.phrase("constraint")
 	default:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"controllerscope/core/course/program"
 	"controllerscope/core/scenario"
 )
 
@@ -37,6 +38,8 @@ type PartReport struct {
 	// Commands is the number of commands that count toward par.
 	Commands int
 	Problem  *Problem
+	// CodeError is what kept the function of a programming task from being tested.
+	CodeError *program.Error
 	// Results has the moves, the questions and the goals, in that order.
 	Results []Result
 	// Replay reproduces the trace that the results refer to.
@@ -45,6 +48,7 @@ type PartReport struct {
 	History History
 
 	instance *instance
+	trial    *trial // of a programming task: the shortest that fails, or else the first
 }
 
 // Result is the score for one goal, question or move.
@@ -58,6 +62,7 @@ type Result struct {
 
 	key    *answerKey // nil for a goal
 	answer string
+	trial  *trial // of a programming task: the shortest that misses the goal
 }
 
 // Grade replays a student's work and scores the best attempt at each part. Only the first limit

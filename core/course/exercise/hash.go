@@ -27,7 +27,7 @@ func (e *Exercise) Hash(part Part) string {
 
 // gradedFields clears what cannot affect a score. Solution and Mistakes are never encoded.
 func (t Task) gradedFields() Task {
-	t.Show, t.Par = nil, 0
+	t.Show, t.Par, t.Starter = nil, 0, ""
 	t.Setup, t.Script, t.Then = withoutComments(t.Setup), withoutComments(t.Script), withoutComments(t.Then)
 	return t
 }

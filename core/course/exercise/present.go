@@ -8,11 +8,15 @@ import (
 
 // This file builds the Screen of a part.
 
-// Present replays a student's attempt at one part and describes the outcome.
+// Present replays a student's attempt at one part and describes the outcome. It runs work.Code,
+// if there is any; see [Suite.Run].
 func (v *Variant) Present(partID string, work PartWork, language string, catalog *locale.Catalog) (*Screen, error) {
 	index, err := v.partIndex(partID)
 	if err != nil {
 		return nil, err
+	}
+	if v.exercise.Parts[index].Kind == Program {
+		return v.presentCode(index, work.Code, language, catalog)
 	}
 	r, err := v.draw(index, work.Draw).play(work.Commands)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 // Screen is a part of a variant, with the student's work so far. Its prose has the format of the
 // exercise's Text. The site decides when to reveal the results.
 type Screen struct {
-	Kind    string        `json:"kind" enum:"goal,repair,predict,diagnose,controller,incident"`
+	Kind    string        `json:"kind" enum:"goal,repair,predict,diagnose,controller,incident,program"`
 	Title   string        `json:"title"`
 	Task    string        `json:"task"`
 	Hints   []string      `json:"hints,omitempty"`
@@ -33,10 +33,11 @@ type Screen struct {
 	Ends    []int  `json:"ends"`
 	Problem string `json:"problem"`
 
-	Items     []Item   `json:"items"`
-	Points    int      `json:"points"`
-	MaxPoints int      `json:"maxPoints"`
-	Console   *Console `json:"console,omitempty"`
+	Items     []Item         `json:"items"`
+	Points    int            `json:"points"`
+	MaxPoints int            `json:"maxPoints"`
+	Console   *Console       `json:"console,omitempty"`
+	Program   *ProgramScreen `json:"program,omitempty"`
 
 	// HasQuestions reports whether the results give answers away, so that checking ends an attempt.
 	HasQuestions bool `json:"hasQuestions"`
@@ -57,6 +58,28 @@ type Item struct {
 	Event       int     `json:"event"`
 	// Recoverable marks a constraint that has to hold only after the last command.
 	Recoverable bool `json:"recoverable,omitempty"`
+	// Failure is the shortest scenario in which the function of a programming task misses this goal.
+	Failure *Playback `json:"failure,omitempty"`
+}
+
+// ProgramScreen is what only a programming task has. Screen.Problem has any error in the code.
+type ProgramScreen struct {
+	Starter   string `json:"starter"`
+	Scenarios int    `json:"scenarios"` // how many the tests run
+	ErrorLine int    `json:"errorLine,omitempty"`
+	// Example is the shortest scenario that fails, or else the first. It is nil unless the code has run.
+	Example *Playback `json:"example,omitempty"`
+	// KafkaRule is set once the tests pass.
+	KafkaRule string `json:"kafkaRule,omitempty"`
+}
+
+// Playback is a scenario, with the answers that the student's function gave in it.
+type Playback struct {
+	Story  string          `json:"story"`
+	Inputs scenario.Inputs `json:"inputs" ts:"{ setup: string; script: string; seed: number }"`
+	Show   *diagram.Show   `json:"show,omitempty" ts:"Show"`
+	Event  int             `json:"event"` // that decides the goal, or the last
+	Calls  []Call          `json:"calls,omitempty"`
 }
 
 // Label is an option as it is displayed.

@@ -102,8 +102,14 @@ func (e *Exercise) validateOutline() error {
 }
 
 func (p Part) validateOutline() error {
-	if kinds := []string{Reach, Repair, Predict, Diagnose, Controller, Incident}; !slices.Contains(kinds, p.Kind) {
+	kinds := []string{Reach, Repair, Predict, Diagnose, Controller, Incident, Program}
+	if !slices.Contains(kinds, p.Kind) {
 		return source.FieldErrorf("kind", "unknown kind %q; want one of %s", p.Kind, strings.Join(kinds, ", "))
+	}
+	if p.Kind == Program {
+		if err := p.validateProgram(); err != nil {
+			return err
+		}
 	}
 	ids := idSet{}
 	return cmp.Or(ValidateVariables(p.Variables), each("cases", p.Cases, func(c Case) error {
@@ -186,18 +192,23 @@ func (q Question) validate() error {
 // validate checks that the fields suit the part's kind.
 func (p *instance) validate() error {
 	acts := p.kind == Reach || p.kind == Repair || p.kind == Incident
+	writes := p.kind == Program
 	for _, f := range []struct {
 		name                      string
 		isSet, required, optional bool
 	}{
-		{"goals", len(p.Goals) > 0, acts, false},
+		{"goals", len(p.Goals) > 0, acts || writes, false},
 		{"commands", len(p.Commands) > 0, acts, false},
 		{"solution", p.Solution != "", acts, false},
 		{"par", p.Par > 0, acts, false},
-		{"script", p.Script != "", p.kind == Diagnose || p.kind == Incident, true},
+		{"function", p.Function != "", writes, false},
+		{"starter", p.Starter != "", writes, false},
+		{"solutions", len(p.Solutions) > 0, false, writes},
+		{"setup", p.Setup != "", writes, true},
+		{"script", p.Script != "", p.kind == Diagnose || p.kind == Incident || writes, true},
 		{"then", p.Then != "", p.kind == Predict || p.kind == Controller, false},
 		{"moves", len(p.Moves) > 0, p.kind == Controller, false},
-		{"questions", len(p.Questions) > 0, p.kind == Predict || p.kind == Diagnose, true},
+		{"questions", len(p.Questions) > 0, p.kind == Predict || p.kind == Diagnose, !writes},
 	} {
 		if f.required && !f.isSet {
 			return source.FieldErrorf(f.name, "required in a part of kind %s", p.kind)

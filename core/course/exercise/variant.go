@@ -14,6 +14,7 @@ import (
 type Variant struct {
 	exercise *Exercise
 	seed     uint64
+	test     Tester
 }
 
 // instance is a part, extended by one of its cases and with its placeholders filled in.
@@ -33,7 +34,7 @@ func NormalizeName(name string) string {
 
 // Variant returns a student's variant. Variants discourage copying, but are not secret.
 func (e *Exercise) Variant(class, student string) *Variant {
-	return &Variant{exercise: e, seed: Seed(NormalizeName(class), NormalizeName(student), e.ID)}
+	return &Variant{exercise: e, seed: Seed(NormalizeName(class), NormalizeName(student), e.ID), test: Suite.Run}
 }
 
 func (e *Exercise) instantiate(partIndex, caseIndex int, seed uint64) *instance {
@@ -71,6 +72,9 @@ func (t Task) extend(c Task) Task {
 		Limit:     cmp.Or(c.Limit, t.Limit),
 		Solution:  joinScripts(t.Solution, c.Solution),
 		Mistakes:  slices.Concat(t.Mistakes, c.Mistakes),
+		Function:  t.Function,
+		Starter:   t.Starter,
+		Solutions: t.Solutions,
 		Goals:     slices.Concat(t.Goals, c.Goals),
 		Questions: slices.Concat(t.Questions, c.Questions),
 		Moves:     slices.Concat(t.Moves, c.Moves),

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"controllerscope/core/course/program"
 	"controllerscope/core/course/source"
 	"controllerscope/core/scenario"
 )
@@ -35,7 +36,7 @@ func (v *Variant) SolveDraw(partID string, draw int) (PartWork, error) {
 		return PartWork{}, err
 	}
 	p := v.draw(index, draw)
-	report, err := p.grade(PartWork{})
+	report, err := v.gradeAttempt(index, PartWork{Draw: draw})
 	if err != nil {
 		return PartWork{}, err
 	}
@@ -45,6 +46,9 @@ func (v *Variant) SolveDraw(partID string, draw int) (PartWork, error) {
 }
 
 func (p *instance) solve(report PartReport) (PartWork, error) {
+	if p.kind == Program {
+		return PartWork{Code: program.KafkaRule(p.Function)}, nil
+	}
 	answers := map[string]string{}
 	for _, result := range report.Results {
 		if result.key != nil {
@@ -62,6 +66,12 @@ func (e *Exercise) Verify(variants int) error {
 	e = new(*e)
 	e.Withdrawn = nil
 	for i, part := range e.Parts {
+		if part.Kind == Program {
+			if err := e.verifyProgram(i, variants); err != nil {
+				return err
+			}
+			continue
+		}
 		cases := len(part.alternatives())
 		for n := range max(variants, cases) {
 			p := e.instantiate(i, n%cases, Seed("verify", strconv.Itoa(n), e.ID))

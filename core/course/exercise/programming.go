@@ -1,0 +1,241 @@
+package exercise
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/course/program"
+	"controllerscope/core/course/source"
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+)
+
+// This file grades, presents and verifies programming tasks. Unlike in other parts, every student gets
+// all of the cases, each of them several times with different values.
+
+// The number of variants of each case that a function is tested on. The grader's include the student's.
+const (
+	studentRounds = 2
+	graderRounds  = 4
+)
+
+// WithTester returns a copy of v whose Grade method leaves the running of code to test.
+func (v *Variant) WithTester(test Tester) *Variant {
+	isolated := *v
+	isolated.test = test
+	return &isolated
+}
+
+// scenarios returns variants of all cases of a part.
+func (v *Variant) scenarios(partIndex, rounds int) []*instance {
+	var scenarios []*instance
+	for round := range rounds {
+		for i, c := range v.exercise.Parts[partIndex].alternatives() {
+			seed := Seed(FormatSeed(v.seed), c.ID, strconv.Itoa(round))
+			scenarios = append(scenarios, v.exercise.instantiate(partIndex, i, seed))
+		}
+	}
+	return scenarios
+}
+
+func (p *instance) inputs() scenario.Inputs {
+	return scenario.Inputs{Setup: p.Setup, Script: p.Script, Seed: p.Seed}
+}
+
+// gradeCode tests a function. It earns points only if it meets all goals, because the starter code meets
+// some, and so does a function that does nothing. No code means the starter code, and is not tested.
+func (v *Variant) gradeCode(partIndex int, code string, rounds int) (PartReport, error) {
+	scenarios := v.scenarios(partIndex, rounds)
+	first := scenarios[0]
+	report := PartReport{ID: first.id, MaxPoints: first.maxPoints, Replay: first.inputs(), instance: first}
+	var outcome Outcome
+	if code != "" {
+		suite := Suite{Function: first.Function, Code: code}
+		for _, p := range scenarios {
+			suite.Scenarios = append(suite.Scenarios, Scenario{p.inputs(), p.Goals})
+		}
+		var err error
+		if outcome, err = v.test(suite); err != nil {
+			return report, err
+		}
+	}
+	tested := code != "" && outcome.Error == nil
+	report.CodeError = outcome.Error
+	if tested {
+		report.trial = &trial{outcome.Example, first}
+	}
+	passed := tested && len(outcome.Failures) == 0
+	isFirstFailure := true
+	for _, goal := range first.Goals {
+		failure, failed := outcome.Failures[goal.ID]
+		result := Result{ID: goal.ID, MaxPoints: cmp.Or(goal.Points, 1), Met: tested && !failed, Event: failure.Event}
+		if failed {
+			result.trial = &trial{failure, scenarios[failure.Scenario]}
+			if isFirstFailure || failure.Event < report.trial.Event {
+				report.trial, isFirstFailure = result.trial, false
+			}
+		} else if passed {
+			result.Points = result.MaxPoints
+		}
+		report.Results, report.Points = append(report.Results, result), report.Points+result.Points
+	}
+	if tested {
+		report.Replay = report.trial.Replay
+	}
+	return report, nil
+}
+
+// trial is a Trial together with its scenario, which provides the story.
+type trial struct {
+	Trial
+	scenario *instance
+}
+
+// presentCode tests a function, unless there is none, and describes the outcome.
+func (v *Variant) presentCode(partIndex int, code, language string, catalog *locale.Catalog) (*Screen, error) {
+	report, err := v.gradeCode(partIndex, code, studentRounds)
+	if err != nil {
+		return nil, err
+	}
+	p, w := report.instance, newWording(report.instance, v.exercise.Text(language), catalog)
+	s := &Screen{
+		Kind: Program, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: p.Show,
+		From: -1, Ends: []int{-1}, Items: []Item{}, Points: report.Points, MaxPoints: report.MaxPoints,
+		Problem: w.codeError(report.CodeError, p.Function),
+		Program: &ProgramScreen{
+			Starter:   p.Starter,
+			Scenarios: studentRounds * len(v.exercise.Parts[partIndex].alternatives()),
+			Example:   w.playback(report.trial),
+		},
+	}
+	// An empty trace would not tell the time, which the diagram needs.
+	s.Visible = scenario.Inputs{Setup: p.Setup, Script: "clock 0s\n", Seed: p.Seed}
+	s.Full = s.Visible
+	if report.CodeError != nil {
+		s.Program.ErrorLine = report.CodeError.Line
+	}
+	if code != "" && report.Points == report.MaxPoints {
+		s.Program.KafkaRule = program.KafkaRule(p.Function)
+	}
+	for _, result := range report.Results {
+		f := w.feedback(result)
+		item := Item{ID: f.ID, Control: "goal", Prompt: f.Prompt, Met: f.Met, Event: f.Event}
+		if result.trial != nil {
+			item.Explanation, item.Failure = w.forScenario(result.trial).item(result).Explanation, w.playback(result.trial)
+		}
+		s.Items = append(s.Items, item)
+	}
+	return s, nil
+}
+
+// forScenario returns the wording with the values of a trial's scenario.
+func (w wording) forScenario(t *trial) wording { return newWording(t.scenario, w.text, w.catalog) }
+
+func (w wording) playback(t *trial) *Playback {
+	if t == nil {
+		return nil
+	}
+	return &Playback{
+		Story: w.forScenario(t).Story, Inputs: t.Replay, Show: t.scenario.Show, Event: t.Event, Calls: t.Calls,
+	}
+}
+
+// explainTest explains a goal of a programming task that has earned no points.
+func (w wording) explainTest(result Result) string {
+	if result.Met {
+		return w.phrase("allTests")
+	}
+	if result.trial == nil { // the code has not run
+		return ""
+	}
+	w = w.forScenario(result.trial)
+	explanation := w.Story
+	if calls := result.trial.Calls; len(calls) > 0 {
+		last := calls[len(calls)-1]
+		explanation = joinParagraphs(explanation, w.phrase("lastCall", "call", last.Text, "result", last.Result))
+	}
+	return joinParagraphs(explanation, w.item(result).Explanation)
+}
+
+// codeError describes an error in plain text, or returns "" if there is none.
+func (w wording) codeError(e *program.Error, function string) string {
+	if e == nil {
+		return ""
+	}
+	text := w.catalog.Format("exercise.code."+e.Kind, "detail", e.Detail, "limit", program.MaxBytes>>10,
+		"want", w.catalog.Format("exercise.code.want."+function))
+	if e.Line > 0 {
+		text = w.catalog.Format("exercise.code.atLine", "line", e.Line, "message", text)
+	}
+	if e.Call != "" {
+		text = w.catalog.Format("exercise.code.inCall", "message", text, "call", e.Call)
+	}
+	return text
+}
+
+// validateProgram checks the fields of a programming task that other parts do not have.
+func (p Part) validateProgram() error {
+	if !slices.Contains(program.Functions(), p.Function) {
+		return source.FieldErrorf("function", "want one of %s", strings.Join(program.Functions(), ", "))
+	}
+	if len(p.Cases) == 0 {
+		return source.FieldErrorf("cases", "add at least one scenario")
+	}
+	return each("cases", p.Cases, func(c Case) error {
+		if countNonzero(len(c.Goals), len(c.Function), len(c.Starter), len(c.Solutions), len(c.Mistakes)) > 0 {
+			return errors.New("goals, function, starter, solutions and mistakes belong in the part, for all scenarios")
+		}
+		return nil
+	})
+}
+
+// verifyProgram checks that Kafka's rule and the listed solutions pass, and that the starter code and the
+// listed mistakes run, but fail the tests that the student can run.
+func (e *Exercise) verifyProgram(partIndex, variants int) error {
+	part := e.Parts[partIndex]
+	for n := range max(1, variants/graderRounds) {
+		v := e.Variant("verify", strconv.Itoa(n))
+		passes := func(code string) error { return v.verifyCode(partIndex, code, true) }
+		fails := func(code string) error { return v.verifyCode(partIndex, code, false) }
+		if err := passes(program.KafkaRule(part.Function)); err != nil {
+			return e.errorAt(fmt.Sprintf("parts[%d].goals", partIndex), fmt.Errorf("with Kafka's rule: %w", err))
+		}
+		if err := cmp.Or(source.InField("starter", fails(part.Starter)),
+			each("solutions", part.Solutions, passes), each("mistakes", part.Mistakes, fails)); err != nil {
+			return e.errorAt(fmt.Sprintf("parts[%d]", partIndex), err)
+		}
+	}
+	for _, p := range e.Variant("verify", "").scenarios(partIndex, 1) {
+		if err := p.verifyNames(); err != nil {
+			return e.partError(p, err)
+		}
+	}
+	return nil
+}
+
+func (v *Variant) verifyCode(partIndex int, code string, isCorrect bool) error {
+	rounds := studentRounds
+	if isCorrect {
+		rounds = graderRounds
+	}
+	report, err := v.gradeCode(partIndex, code, rounds)
+	switch {
+	case err != nil:
+		return err
+	case report.CodeError != nil:
+		return report.CodeError
+	case !isCorrect && report.Points > 0:
+		return errors.New("this code passes all tests")
+	}
+	for _, result := range report.Results {
+		if isCorrect && result.trial != nil {
+			return fmt.Errorf("goal %s is missed in case %s at event %d\n    variables: %s",
+				result.ID, result.trial.scenario.caseID, result.Event, result.trial.scenario.values)
+		}
+	}
+	return nil
+}

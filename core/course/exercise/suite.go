@@ -1,0 +1,125 @@
+package exercise
+
+import (
+	"slices"
+	"strings"
+
+	"controllerscope/core/course/program"
+	"controllerscope/core/course/query"
+	"controllerscope/core/scenario"
+	"controllerscope/core/zk/zkmem"
+)
+
+// This file runs a student's function through the scenarios of a programming task. A Suite and its
+// Outcome are plain data, so that another process can do this.
+
+// Suite is a function and the scenarios that test it.
+type Suite struct {
+	Function, Code string
+	Scenarios      []Scenario
+}
+
+// Scenario is one variant of a case, in which the function replaces Kafka's rule after the setup.
+type Scenario struct {
+	Inputs scenario.Inputs
+	Goals  []Goal
+}
+
+// Outcome is the result of running a Suite. It has either an Error, or Failures and an Example.
+type Outcome struct {
+	Error *program.Error
+	// Failures has the shortest scenario that misses each goal, by ID.
+	Failures map[string]Trial
+	// Example is the first scenario.
+	Example Trial
+}
+
+// Values of program.Error.Kind for failures that package program cannot detect.
+const (
+	Stuck       = "stuck"   // the function's answers make a scenario's script impossible or endless
+	OutOfMemory = "memory"  // reported by a Tester
+	OutOfTime   = "timeout" // reported by a Tester
+)
+
+// Tester runs a Suite in a process that it can kill. An error means that it could not be run at all.
+type Tester func(Suite) (Outcome, error)
+
+// Trial is the run of one scenario, up to the event that decides a goal.
+type Trial struct {
+	Scenario int // index in Suite.Scenarios
+	Event    int
+	// Replay has the function's answers in place of its code, so it is safe to run anywhere.
+	Replay scenario.Inputs
+	Calls  []Call // the last maxCalls
+}
+
+const maxCalls = 100
+
+// Call is an answer of the student's function, and the index of the next trace event at the time.
+type Call struct {
+	program.Call
+	Event int `json:"event"`
+}
+
+// Run runs the suite in this process, which untrusted code can exhaust; see package program. An error
+// is a bug in the exercise.
+func (s Suite) Run() (Outcome, error) {
+	function, mistake := program.Compile(s.Function, s.Code)
+	if mistake != nil {
+		return Outcome{Error: mistake}, nil
+	}
+	outcome := Outcome{Failures: map[string]Trial{}}
+	for i, test := range s.Scenarios {
+		r, calls, err := test.play(function)
+		switch {
+		case err != nil:
+			return Outcome{}, err
+		case function.Err() != nil:
+			return Outcome{Error: function.Err()}, nil
+		case r.problem != nil:
+			return Outcome{Error: &program.Error{Kind: Stuck, Detail: r.problem.Detail}}, nil
+		}
+		trial := func(event int) Trial {
+			made := slices.DeleteFunc(slices.Clone(calls), func(c Call) bool { return c.Event > event })
+			return Trial{i, event, r.simulation.Inputs(), made[max(0, len(made)-maxCalls):]}
+		}
+		if i == 0 {
+			outcome.Example = trial(r.query.Last())
+		}
+		for _, goal := range test.Goals {
+			event, met := r.checkGoal(goal)
+			if goal.Never == "" {
+				event = r.query.Last() // only then is it certain that the goal is missed
+			}
+			if shortest, failed := outcome.Failures[goal.ID]; !met && (!failed || event < shortest.Event) {
+				outcome.Failures[goal.ID] = trial(event)
+			}
+		}
+	}
+	return outcome, nil
+}
+
+// play runs the scenario to its end, and returns the closed run.
+func (s Scenario) play(function *program.Program) (r *run, calls []Call, err error) {
+	r = &run{begin: -1}
+	function.OnCall = func(call program.Call) {
+		// Every broker asks the same question about a notification.
+		if n := len(calls); n == 0 || calls[n-1].Call != call {
+			calls = append(calls, Call{call, r.simulation.EventCount()})
+		}
+	}
+	r.simulation, err = scenario.Start(s.Inputs, scenario.Options{
+		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
+		Rules: new(function.Rules()),
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	defer r.close()
+	if err := r.simulation.Finish(); err != nil {
+		message, _, _ := strings.Cut(err.Error(), "\n")
+		r.problem = &Problem{Kind: Stuck, Detail: scriptPosition.ReplaceAllString(message, "")}
+	}
+	r.query = query.New(r.simulation.Trace())
+	return r, calls, nil
+}
