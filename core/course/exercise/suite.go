@@ -39,6 +39,7 @@ const (
 	Stuck       = "stuck"   // the function's answers make a scenario's script impossible or endless
 	OutOfMemory = "memory"  // reported by a Tester
 	OutOfTime   = "timeout" // reported by a Tester
+	Crashed     = "crash"   // reported by a Tester
 )
 
 // Tester runs a Suite in a process that it can kill. An error means that it could not be run at all.

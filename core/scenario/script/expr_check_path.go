@@ -247,8 +247,10 @@ func checkKey(kind, key string) string {
 
 // checkNearMiss is checkKey for an open set of names, in which only a typo can be told from a new name.
 func checkNearMiss(noun, word string, names []string) string {
-	nearest, isClose := spelling.Nearest(word, names)
-	if isClose && isTypo(word, nearest) && !slices.Contains(names, word) {
+	if slices.Contains(names, word) { // the usual case, and much cheaper than comparing spellings
+		return ""
+	}
+	if nearest, isClose := spelling.Nearest(word, names); isClose && isTypo(word, nearest) {
 		return unknown(noun, word, names)
 	}
 	return ""

@@ -16,6 +16,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading"
+	"controllerscope/headless/internal/grading/isolate"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons"
@@ -82,8 +83,18 @@ make the exit code 1. The rest of the class is still graded.`,
 	return cmd
 }
 
+// testFunctionCommand is the child process in which the grader runs a student's code.
+func (a *app) testFunctionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:    isolate.Command,
+		Hidden: true,
+		RunE:   func(cmd *cobra.Command, _ []string) error { return isolate.Serve(cmd.InOrStdin(), a.stdout) },
+	}
+}
+
 func (g *grader) run(paths []string) error {
 	g.options.Autograder, g.options.Progress = g.gradescopeFile != "", g.showProgress
+	g.options.Tester = isolate.Tester(isolate.TimeLimit)
 	if err := g.checkFlags(); err != nil {
 		return err
 	}

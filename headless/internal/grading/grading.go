@@ -34,8 +34,10 @@ type Options struct {
 	// Autograder is set when one student is graded without an instructor to review problems. The
 	// class code must then come from Class or the course, and the submission be in its uploader's name.
 	Autograder bool
-	Jobs       int                   // how many submissions to replay at once
-	Progress   func(done, total int) // never called concurrently
+	// Tester runs the code in programming tasks. Without one, submissions must be trusted.
+	Tester   exercise.Tester
+	Jobs     int                   // how many submissions to replay at once
+	Progress func(done, total int) // never called concurrently
 }
 
 // Status is Graded, or a kind of problem.

@@ -43,9 +43,13 @@ func (r *Results) score(j job) {
 			r.reportError(j, e, err)
 			return
 		}
-		for _, part := range score.parts {
+		for i, part := range score.parts {
 			if part.Problem != "" {
-				message := r.text("stopped", "exercise", e.ID, "part", part.Title, "reason", part.Problem)
+				key := "stopped"
+				if e.Parts[i].Kind == exercise.Program {
+					key = "codeError"
+				}
+				message := r.text(key, "exercise", e.ID, "part", part.Title, "reason", part.Problem)
 				j.student.report(Stopped, j.Path, message)
 			}
 		}
@@ -69,6 +73,9 @@ func (r *Results) scoreExercise(e *exercise.Exercise, submission *exercise.Submi
 		return score, nil
 	}
 	variant := e.Variant(r.Class, submission.VariantName())
+	if r.options.Tester != nil {
+		variant = variant.WithTester(r.options.Tester)
+	}
 	report, err := variant.Grade(work, r.Attempts)
 	if err != nil {
 		return score, err

@@ -7,7 +7,7 @@ import type { Show } from './diagram.ts';
  * exercise's Text. The site decides when to reveal the results.
  */
 export interface Screen {
-  kind: 'goal' | 'repair' | 'predict' | 'diagnose' | 'controller' | 'incident';
+  kind: 'goal' | 'repair' | 'predict' | 'diagnose' | 'controller' | 'incident' | 'program';
   title: string;
   task: string;
   hints?: string[];
@@ -34,6 +34,7 @@ export interface Screen {
   points: number;
   maxPoints: number;
   console?: Console;
+  program?: ProgramScreen;
   /** `hasQuestions` reports whether the results give answers away, so that checking ends an attempt. */
   hasQuestions: boolean;
   /** `answerPoints` is the share of Points for questions and moves, which is secret until then. */
@@ -53,6 +54,30 @@ export interface Item {
   event: number;
   /** `recoverable` marks a constraint that has to hold only after the last command. */
   recoverable?: boolean;
+  /** `failure` is the shortest scenario in which the function of a programming task misses this goal. */
+  failure?: Playback;
+}
+
+/** ProgramScreen is what only a programming task has. Screen.Problem has any error in the code. */
+export interface ProgramScreen {
+  starter: string;
+  /** how many the tests run */
+  scenarios: number;
+  errorLine?: number;
+  /** `example` is the shortest scenario that fails, or else the first. It is nil unless the code has run. */
+  example?: Playback;
+  /** `kafkaRule` is set once the tests pass. */
+  kafkaRule?: string;
+}
+
+/** Playback is a scenario, with the answers that the student's function gave in it. */
+export interface Playback {
+  story: string;
+  inputs: { setup: string; script: string; seed: number };
+  show?: Show;
+  /** that decides the goal, or the last */
+  event: number;
+  calls?: Call[];
 }
 
 /** Label is an option as it is displayed. */
