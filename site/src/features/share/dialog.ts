@@ -11,7 +11,7 @@ import { currentRecording } from '../../state/player.ts';
 import { openDialog } from '../../ui/dialog.ts';
 import type { Content } from '../../ui/template.ts';
 import { toMarkdown } from './markdown.ts';
-import { savePNG, saveSVG } from './screenshot.ts';
+import { savePNG } from './screenshot.ts';
 
 export interface CopyAction {
   label: string;
@@ -38,16 +38,13 @@ async function copy(action: CopyAction): Promise<void> {
   }
 }
 
-function imageDownloads(name: string): Download[] {
-  const stage = document.getElementById('stage')!;
-  const saveBitmap = async (): Promise<void> => {
-    const saved = await savePNG(stage, name);
-    status.value = { message: t(saved ? 'share.saved' : 'share.savedAsSVG') };
-  };
-  return [
-    [t('share.png'), saveBitmap],
-    [t('share.svg'), () => saveSVG(stage, name)],
-  ];
+async function saveImage(name: string): Promise<void> {
+  try {
+    await savePNG(document.getElementById('stage')!, name);
+    status.value = { message: t('share.saved') };
+  } catch {
+    status.value = { message: t('share.imageFailed') };
+  }
 }
 
 function traceDownloads(name: string, { trace }: Recording): Download[] {
@@ -87,8 +84,8 @@ function manualCopyField(text: string | undefined): Content {
 
 function content(name: string, copies: CopyAction[], extraFiles: Download[]): TemplateResult {
   const recording = currentRecording.value;
-  const files = [
-    ...imageDownloads(name),
+  const files: Download[] = [
+    [t('share.png'), () => saveImage(name)],
     ...(recording ? traceDownloads(name, recording) : []),
     ...extraFiles,
   ];

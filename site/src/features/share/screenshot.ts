@@ -1,6 +1,7 @@
-// Exports the view as an image by copying its DOM and styles into an SVG foreignObject.
+// Exports the view as a PNG image, by having the browser draw a copy of its DOM and styles inside
+// an SVG foreignObject. That SVG is not offered, because only browsers can draw it.
 
-import { downloadBlob, downloadText } from '../../lib/download.ts';
+import { downloadBlob } from '../../lib/download.ts';
 
 const xhtmlNamespace = 'http://www.w3.org/1999/xhtml';
 const svgNamespace = 'http://www.w3.org/2000/svg';
@@ -65,32 +66,19 @@ async function toSVG(stage: HTMLElement): Promise<{ text: string; width: number;
   return { text: new XMLSerializer().serializeToString(root), width, height };
 }
 
-export async function saveSVG(stage: HTMLElement, name: string): Promise<void> {
-  downloadText(`${name}.svg`, (await toSVG(stage)).text);
-}
-
-/**
- * Saves a PNG at 2× resolution. If the browser cannot rasterize it, saves an SVG and returns
- * false.
- */
-export async function savePNG(stage: HTMLElement, name: string): Promise<boolean> {
+/** Saves a PNG at 2× resolution. It rejects if the browser cannot rasterize the view. */
+export async function savePNG(stage: HTMLElement, name: string): Promise<void> {
   const { text, width, height } = await toSVG(stage);
-  try {
-    const image = new Image();
-    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
-    await image.decode();
-    const canvas = document.createElement('canvas');
-    canvas.width = width * 2;
-    canvas.height = height * 2;
-    canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const blob = await new Promise<Blob | null>((resolve) => {
-      canvas.toBlob(resolve, 'image/png');
-    });
-    if (!blob) throw new Error('the canvas could not be encoded as PNG');
-    downloadBlob(`${name}.png`, blob);
-    return true;
-  } catch {
-    downloadText(`${name}.svg`, text);
-    return false;
-  }
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
+  await image.decode();
+  const canvas = document.createElement('canvas');
+  canvas.width = width * 2;
+  canvas.height = height * 2;
+  canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
+  const blob = await new Promise<Blob | null>((resolve) => {
+    canvas.toBlob(resolve, 'image/png');
+  });
+  if (!blob) throw new Error('the canvas could not be encoded as PNG');
+  downloadBlob(`${name}.png`, blob);
 }
