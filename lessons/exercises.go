@@ -29,7 +29,7 @@ func LoadExercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &exercise.Exercise{ID: id, Texts: map[string]*exercise.Text{}}
+	e := &exercise.Exercise{ID: id, Texts: map[string]*exercise.Text{}, Images: map[string][]byte{}}
 	if e.Positions, err = decodeYAML(id+"/exercise.yaml", data, e); err != nil {
 		return nil, err
 	}
@@ -40,6 +40,9 @@ func LoadExercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 		}
 		data, err := read(name)
 		if err := cmp.Or(err, prose.Check(id+"/"+name, string(data))); err != nil {
+			return nil, err
+		}
+		if err := prose.ReadImages(id+"/"+name, string(data), folder, e.Images); err != nil {
 			return nil, err
 		}
 		if e.Texts[language], err = exercise.ParseText(id+"/"+name, string(data)); err != nil {

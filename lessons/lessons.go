@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -51,11 +52,11 @@ func Load(fsys fs.FS, name string, languages []string) (*lesson.Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &lesson.Lesson{ID: name, Texts: map[string]*lesson.Text{}}
+	l := &lesson.Lesson{ID: name, Texts: map[string]*lesson.Text{}, Images: map[string][]byte{}}
 	l.Positions, err = decodeYAML(file, data, l)
 	problems := []error{err}
 	for _, lang := range languages {
-		l.Texts[lang], err = loadText(fsys, name+"/"+lang+".md")
+		l.Texts[lang], err = loadText(fsys, name+"/"+lang+".md", l.Images)
 		problems = append(problems, err)
 	}
 	if l.Positions != nil {
@@ -67,12 +68,17 @@ func Load(fsys fs.FS, name string, languages []string) (*lesson.Lesson, error) {
 	return l, nil
 }
 
-func loadText(fsys fs.FS, file string) (*lesson.Text, error) {
+// loadText also adds the images that the text includes to images.
+func loadText(fsys fs.FS, file string, images map[string][]byte) (*lesson.Text, error) {
 	data, err := readTextFile(fsys, file)
 	if err != nil {
 		return nil, err
 	}
 	if err := prose.Check(file, string(data)); err != nil {
+		return nil, err
+	}
+	folder, _ := fs.Sub(fsys, path.Dir(file)) // the path is valid, since the file was read
+	if err := prose.ReadImages(file, string(data), folder, images); err != nil {
 		return nil, err
 	}
 	return lesson.ParseText(file, string(data))

@@ -11,7 +11,7 @@ import (
 // This file renders Markdown as HTML.
 
 // Resolver returns the URL of a link whose scheme is "term", "lesson" or "page". An empty URL
-// leaves the text without a link.
+// leaves the text without a link. The scheme "image" asks for the URL of an image, given its path.
 type Resolver func(scheme, target string) (string, error)
 
 // HTML renders Markdown. It fails on anything that Check rejects, so the result is safe to insert
@@ -32,6 +32,9 @@ func (d document) html(resolve Resolver) (string, error) {
 		err := d.check(node)
 		if link, ok := node.(*ast.Link); ok && err == nil {
 			err = resolveLink(link, resolve)
+		}
+		if image, ok := node.(*ast.Image); ok && err == nil {
+			err = resolveImage(image, resolve)
 		}
 		if err != nil {
 			return "", err

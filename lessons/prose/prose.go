@@ -1,8 +1,9 @@
 // Package prose renders the Markdown of lessons, as HTML for the site and as text for the terminal.
 //
-// The dialect is CommonMark with tables, but without raw HTML or images. A link leads to an HTTPS
+// The dialect is CommonMark with tables, but without raw HTML. A link leads to an HTTPS
 // URL, a glossary term (term:ID), a lesson (lesson:ID or lesson:ID#STEP) or another page of the site
 // (page:PATH). A link to diagram:ID marks a phrase that stands for a part of the cluster diagram.
+// An image is a file in the same folder as the Markdown.
 package prose
 
 import (
@@ -127,7 +128,7 @@ func (d document) check(node ast.Node) error {
 	case *ast.RawHTML, *ast.HTMLBlock, *ast.AutoLink:
 		return errors.New("raw HTML is not supported; put text with <angle brackets> in backticks")
 	case *ast.Image:
-		return errors.New("images are not supported")
+		return d.checkImage(node)
 	case *ast.Link:
 		if !linkTarget.Match(node.Destination) && !phraseTarget.Match(node.Destination) {
 			return fmt.Errorf("invalid link %q (want https://…, term:ID, lesson:ID#STEP, page:PATH/ or diagram:ID)",

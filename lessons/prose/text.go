@@ -81,12 +81,20 @@ func (d document) inline(node ast.Node) string {
 		}
 		return d.value(leaf)
 	}
+	content := d.inlineContent(node)
+	if link, ok := node.(*ast.Link); ok && strings.HasPrefix(string(link.Destination), "https:") {
+		return fmt.Sprintf("%s (%s)", content, link.Destination)
+	}
+	if node.Kind() == ast.KindImage {
+		return "[" + content + "]"
+	}
+	return content
+}
+
+func (d document) inlineContent(node ast.Node) string {
 	var out strings.Builder
 	for _, child := range children(node) {
 		out.WriteString(d.inline(child))
-	}
-	if link, ok := node.(*ast.Link); ok && strings.HasPrefix(string(link.Destination), "https:") {
-		fmt.Fprintf(&out, " (%s)", link.Destination)
 	}
 	return out.String()
 }

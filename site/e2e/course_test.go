@@ -16,6 +16,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons"
+	"controllerscope/site/generator"
+	"controllerscope/site/serve"
 )
 
 // hostileMarkup goes wherever an author's text reaches the page. It must never become an element.
@@ -117,6 +121,27 @@ func buildReleaseBinary(t *testing.T) string {
 type instructor struct {
 	t           *testing.T
 	binary, dir string
+}
+
+// newCourse returns an instructor whose directory is a new course, for tests that need no binary.
+func newCourse(t *testing.T) instructor {
+	setUp(t)
+	i := instructor{t: t, dir: t.TempDir()}
+	require.NoError(t, lessons.CreateCourse(i.dir, "en"))
+	return i
+}
+
+// site builds the course of newCourse.
+func (i instructor) site() http.Handler {
+	c, err := lessons.OpenCourse(i.dir)
+	require.NoError(i.t, err)
+	assets, err := generator.ReadAssets(os.DirFS(shared.dir))
+	require.NoError(i.t, err)
+	files, err := generator.Generate(c, assets, generator.Options{})
+	require.NoError(i.t, err)
+	public := i.t.TempDir()
+	require.NoError(i.t, files.Publish(public))
+	return serve.Handler(os.DirFS(public))
 }
 
 func (i instructor) command(args ...string) *exec.Cmd {

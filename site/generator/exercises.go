@@ -42,11 +42,11 @@ type assignmentEntry struct {
 }
 
 func (b *builder) exercises(lang string) (exercisesData, error) {
-	const home = "../"
+	p := b.newPage("exercises/", lang)
 	data := exercisesData{Entries: []exerciseEntry{}, Assignments: []assignmentEntry{}, Route: b.route(lang)}
 	data.Engine, data.MaxAttempts = scenario.Version, exercise.MaxAttempts
 	for _, e := range b.course.Exercises {
-		text, err := renderExerciseText(e.Text(lang), b.resolver(home))
+		text, err := renderExerciseText(e.Text(lang), b.proseResolver(p, e.Images))
 		if err != nil {
 			return data, fmt.Errorf("%s/exercise.%s.md: %w", e.ID, lang, err)
 		}

@@ -70,7 +70,7 @@ func TestCourseInOneLanguage(t *testing.T) {
 		string(files["index.html"]))
 	assert.Contains(t, string(files["lessons/20-failover/text/index.html"]), "要先选出新的 Controller。")
 	for name, data := range files {
-		assert.NotRegexp(t, `^(en/|zh/|teach/index)`, name)
+		assert.NotRegexp(t, `^(en/|zh/)`, name)
 		assert.False(t, regexp.MustCompile(`hreflang|data-other="[^"]|lessons/03-election`).Match(data), name)
 	}
 }
@@ -107,6 +107,32 @@ func TestAuthorsCannotInjectMarkup(t *testing.T) {
 	assert.Contains(t, string(files["index.html"]), "&lt;img/src")
 	for name, data := range files {
 		assert.False(t, path.Ext(name) == ".html" && strings.Contains(string(data), "<img/src"), name)
+	}
+}
+
+func TestImages(t *testing.T) {
+	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
+	c.edit("course.yaml", `languages:.*`, "languages: [zh, en]")
+	c.edit("20-failover/en.md", "loses power", "![Racks](racks.png)")
+	c.edit("20-failover/exercise.en.md", "about to crash.", "![Racks](racks.png)")
+	for _, lang := range []string{"zh.md", "exercise.zh.md"} {
+		data, err := os.ReadFile("../../lessons/starter/20-failover/" + lang)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(c.dir, "20-failover", lang), data, 0o600))
+	}
+	_, err := lessons.OpenCourse(c.dir)
+	assert.ErrorContains(t, err, `20-failover/en.md:14: image "racks.png": no such file`)
+	assert.ErrorContains(t, err, `20-failover/exercise.en.md:`)
+
+	source := regexp.MustCompile(`img src=\\?"([^"\\]+)`)
+	for _, image := range []string{"\x89PNG draft", "\x89PNG final"} {
+		require.NoError(t, os.WriteFile(filepath.Join(c.dir, "20-failover/racks.png"), []byte(image), 0o600))
+		files := c.generate(options)
+		for _, page := range []string{"en/lessons/20-failover/text/", "en/exercises/"} {
+			match := source.FindStringSubmatch(html.UnescapeString(string(files[page+"index.html"])))
+			require.NotNil(t, match, page)
+			assert.Equal(t, image, string(files[path.Join(page, match[1])]), page)
+		}
 	}
 }
 

@@ -24,7 +24,7 @@ type lessonRenderer struct {
 }
 
 func (b *builder) newLessonRenderer(l *tracedLesson, p page) *lessonRenderer {
-	return &lessonRenderer{lesson: l, text: l.Texts[p.Lang], lang: p.Lang, resolve: b.resolver(p.Home)}
+	return &lessonRenderer{lesson: l, text: l.Texts[p.Lang], lang: p.Lang, resolve: b.proseResolver(p, l.Images)}
 }
 
 // step returns a step without its scene and practice questions.

@@ -5,6 +5,7 @@ package generator
 import (
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -54,6 +55,22 @@ func (b *builder) resolver(home string) prose.Resolver {
 		default:
 			return home + href, nil
 		}
+	}
+}
+
+// proseResolver is like resolver, and also adds the images that a lesson or exercise shows to the site.
+func (b *builder) proseResolver(p page, images map[string][]byte) prose.Resolver {
+	links := b.resolver(p.Home)
+	return func(scheme, target string) (string, error) {
+		if scheme != "image" {
+			return links(scheme, target)
+		}
+		data, found := images[target]
+		if !found { // it is only an image when a part of the file is parsed by itself
+			return "", fmt.Errorf("cannot include image %q here; do not indent it", target)
+		}
+		// The author's file name could give away an answer, or need escaping.
+		return p.Root + b.files.AddHashed("image"+strings.ToLower(path.Ext(target)), data), nil
 	}
 }
 

@@ -14,11 +14,13 @@ import (
 	"net/http"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing/fstest"
 	"time"
 
+	"controllerscope/lessons/prose"
 	"controllerscope/site/generator"
 	"controllerscope/site/serve"
 )
@@ -117,13 +119,27 @@ func withClient(files generator.Files, current status) fstest.MapFS {
 func fingerprint(dir string) string {
 	var out strings.Builder
 	sources := os.DirFS(dir)
+	add := func(name string) {
+		if info, err := fs.Stat(sources, name); err == nil {
+			fmt.Fprintln(&out, name, info.Size(), info.ModTime().UnixNano())
+		}
+	}
+	folders := map[string]bool{}
 	for _, pattern := range []string{"*.yaml", "*/*.yaml", "*/*.md"} {
 		names, _ := fs.Glob(sources, pattern) // fails only on a malformed pattern
 		for _, name := range names {
-			if info, err := fs.Stat(sources, name); err == nil {
-				fmt.Fprintln(&out, name, info.Size(), info.ModTime().UnixNano())
-			}
+			add(name)
+			folders[path.Dir(name)] = true
 		}
+	}
+	delete(folders, ".") // it may hold a Git repository or a built site
+	for _, folder := range slices.Sorted(maps.Keys(folders)) {
+		fs.WalkDir(sources, folder, func(name string, _ fs.DirEntry, _ error) error {
+			if prose.IsImage(name) {
+				add(name)
+			}
+			return nil
+		})
 	}
 	return out.String()
 }

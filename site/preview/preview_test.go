@@ -49,3 +49,12 @@ func TestServesLatestSuccessfulBuild(t *testing.T) {
 	require.NotEqual(t, first.Version, poll().Version)
 	require.Contains(t, get("/"), "second")
 }
+
+func TestSavingAnImageIsAChange(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, "20-racks/art"), 0o700))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "20-racks/en.md"), nil, 0o600))
+	before := fingerprint(dir)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "20-racks/art/racks.png"), nil, 0o600))
+	require.NotEqual(t, before, fingerprint(dir))
+}

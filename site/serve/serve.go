@@ -29,6 +29,10 @@ const Policy = "default-src 'none'; " +
 	"require-trusted-types-for 'script'; " +
 	"trusted-types lit-html simulator-worker service-worker"
 
+// svgPolicy allows what drawing programs put in an SVG file, and no scripts. Under Policy, a lesson's
+// image would lose its colors when the reader opens it in a tab.
+const svgPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox"
+
 // contentTypes overrides the system's MIME table, which varies between machines.
 var contentTypes = map[string]string{
 	".html":  "text/html; charset=utf-8",
@@ -37,6 +41,10 @@ var contentTypes = map[string]string{
 	".json":  "application/json",
 	".wasm":  "application/wasm",
 	".svg":   "image/svg+xml",
+	".png":   "image/png",
+	".jpg":   "image/jpeg",
+	".jpeg":  "image/jpeg",
+	".webp":  "image/webp",
 	".woff2": "font/woff2",
 	".txt":   "text/plain; charset=utf-8",
 }
@@ -82,6 +90,9 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 		contentType = mime.TypeByExtension(path.Ext(name))
 	}
 	header.Set("Content-Type", contentType)
+	if path.Ext(name) == ".svg" {
+		header.Set("Content-Security-Policy", svgPolicy)
+	}
 	if encoding != "" {
 		header.Set("Content-Encoding", encoding)
 	}

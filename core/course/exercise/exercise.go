@@ -39,8 +39,9 @@ type Exercise struct {
 	// Withdrawn lists what no longer counts, as PART or PART/ID. See [Exercise.Withdraw].
 	Withdrawn []string `yaml:"-" json:"withdrawn,omitempty"`
 
-	Texts     map[string]*Text `yaml:"-" json:"texts"` // by language
-	Positions source.Positions `yaml:"-" json:"-"`
+	Texts     map[string]*Text  `yaml:"-" json:"texts"` // by language
+	Images    map[string][]byte `yaml:"-" json:"-"`     // those in the prose, by path
+	Positions source.Positions  `yaml:"-" json:"-"`
 }
 
 // Part is one simulation and what the student has to do with it.

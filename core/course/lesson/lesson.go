@@ -34,6 +34,8 @@ type Lesson struct {
 
 	// Texts holds the prose by language code.
 	Texts map[string]*Text `yaml:"-"`
+	// Images holds the files that the prose includes, by their paths in the lesson's folder.
+	Images map[string][]byte `yaml:"-"`
 	// Positions maps field paths such as "runs[0].steps[2].at" to their location in lesson.yaml.
 	Positions source.Positions `yaml:"-"`
 }

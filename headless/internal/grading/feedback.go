@@ -78,8 +78,8 @@ func (r *Results) explainItem(item exercise.Feedback) string {
 }
 
 var (
-	// markup matches a code span, a link or bold text, and captures what to keep of it.
-	markup       = regexp.MustCompile("(`[^`]*`)" + `|\[([^\]]*)\]\([^)]*\)|\*\*([^*]+)\*\*`)
+	// markup matches a code span, a link, an image or bold text, and captures what to keep of it.
+	markup       = regexp.MustCompile("(`[^`]*`)" + `|!?\[([^\]]*)\]\([^)]*\)|\*\*([^*]+)\*\*`)
 	chineseBreak = regexp.MustCompile(`([\p{Han}，。；：、）])\n *(\p{Han})`)
 )
 
