@@ -50,7 +50,7 @@ var sitePages = []sitePage{
 	{Path: "lessons/", Name: "lessons", Nav: true, Data: loader((*builder).courseMap)},
 	{Path: "sandbox/", Name: "sandbox", Nav: true, Standalone: true, App: true, Data: loader((*builder).sandbox)},
 	{Path: "exercises/", Name: "exercises", Nav: true, App: true, Data: loader((*builder).exercises)},
-	{Path: "teach/", Name: "teach", Nav: true, Data: loader((*builder).classPlan)},
+	{Path: "teach/", Name: "teach", Nav: true, Data: loader((*builder).teach)},
 	{Path: "teach/notes/", Name: "notes", Data: loader((*builder).speakerNotes)},
 	{Path: "lab/", Name: "lab"},
 	{Path: "reference/", Name: "reference", Nav: true},
@@ -74,9 +74,6 @@ func isStandard(c *course.Course) bool {
 
 // omittedPages returns the paths of the pages that make no sense for a course.
 func omittedPages(c *course.Course) (paths []string) {
-	if !isStandard(c) {
-		paths = append(paths, "teach/")
-	}
 	if len(c.Exercises) == 0 {
 		paths = append(paths, "exercises/")
 	}
@@ -101,6 +98,7 @@ type page struct {
 	OtherPage string // URL of this page in the other language, if the course has one
 	Policy    string // Content Security Policy
 	Nav       []navItem
+	OwnCourse bool // an instructor's, rather than the standard course
 
 	// These paths are relative to Root.
 	Stylesheet   string
@@ -166,6 +164,7 @@ func (b *builder) newPage(path, lang string) page {
 		Root:         root,
 		Home:         home,
 		Policy:       serve.Policy,
+		OwnCourse:    !isStandard(b.course),
 		Stylesheet:   b.assets.StaticStyle,
 		Font:         b.assets.Font,
 		CatalogFile:  b.shared[lang].catalogFile,
@@ -182,6 +181,9 @@ func (b *builder) newPage(path, lang string) page {
 		}
 	}
 	for _, s := range b.pages {
+		if s.Name == "teach" && p.OwnCourse {
+			continue // its readers are students, so the link is in the footer
+		}
 		if s.Nav {
 			p.Nav = append(p.Nav, navItem{Name: s.Name, Path: s.Path, Text: p.Words["title."+s.Name]})
 		}
@@ -197,6 +199,9 @@ func (b *builder) writeSitePage(spec sitePage, lang string) error {
 	if spec.Path == "" {
 		p.Title = p.Words["appName"] + " · " + p.Words["title.home"]
 		p.Description = cmp.Or(b.course.Description.In(lang), p.Description)
+	}
+	if spec.Name == "teach" && p.OwnCourse {
+		p.Description = p.Words["about.teachOwnCourse"]
 	}
 	if script, ok := b.assets.Scripts[spec.Name]; ok {
 		p.Script = script

@@ -1,8 +1,49 @@
 package generator
 
-// This file builds the lecture and unit plans on the For instructors page from text/teach.yaml.
+// This file builds the For instructors page: the lecture and unit plans from text/teach.yaml, and the
+// choices of the form that makes assignment links.
 
-import "fmt"
+import (
+	"fmt"
+
+	"controllerscope/core/course/exercise"
+)
+
+// teachData is the template data of the page.
+type teachData struct {
+	classPlan
+	Assignments []linkAssignment
+	Languages   []linkLanguage
+	MaxAttempts int
+}
+
+// linkAssignment is an assignment with the settings that apply unless its link has others.
+type linkAssignment struct {
+	ID, Title, Class string
+	Attempts         int // 0 if students cannot check their work, and so have only one
+}
+
+type linkLanguage struct {
+	Code, Name string
+	Root       string // relative to the site root
+}
+
+func (b *builder) teach(lang string) (data teachData, err error) {
+	data.MaxAttempts = exercise.MaxAttempts
+	for _, a := range b.course.Assignments {
+		choice := linkAssignment{ID: a.ID, Title: a.Title.In(lang), Class: a.Class}
+		if a.Checking {
+			choice.Attempts = a.Attempts
+		}
+		data.Assignments = append(data.Assignments, choice)
+	}
+	for _, code := range b.course.Languages {
+		data.Languages = append(data.Languages,
+			linkLanguage{code, b.shared[code].words["languageName"], b.languageRoot(code)})
+	}
+	data.classPlan, err = b.classPlan(lang)
+	return data, err
+}
 
 // classPlanFile is the schema of text/teach.yaml.
 type classPlanFile struct {

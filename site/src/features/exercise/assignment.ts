@@ -2,6 +2,7 @@
 // Only an instructor's link has a code, so the site's own links continue with the one last used.
 
 import { type Assignment, assignments, entriesOf, practiceEntries } from './catalog.ts';
+import { practiceClass } from './link.ts';
 import {
   loadClassCode,
   loadStudent,
@@ -9,9 +10,6 @@ import {
   saveClassCode,
   savedIdentities,
 } from './storage.ts';
-
-/** Takes the place of a class code in practice. */
-export const practiceClass = 'practice';
 
 /** Returns the class codes, in lowercase, under which a student has saved work on an assignment. */
 export function codesWithWork(target: Assignment, student: string): string[] {

@@ -21,8 +21,9 @@ import {
   session,
   showSteps,
 } from '../sandbox/session.ts';
-import { assignment, checking, classCode, entries, practiceClass } from './assignment.ts';
+import { assignment, checking, classCode, entries } from './assignment.ts';
 import type { Entry } from './catalog.ts';
+import { practiceClass } from './link.ts';
 import { adaptNarration } from './narration.ts';
 import * as storage from './storage.ts';
 

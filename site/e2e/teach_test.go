@@ -1,0 +1,84 @@
+package e2e
+
+// These tests cover the form that makes assignment links.
+
+import (
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// setLinkField sets a field of the form, as typing or choosing would.
+func (p *page) setLinkField(name, value string) {
+	p.t.Helper()
+	p.execute(fmt.Sprintf(`const field = %s; field.value = %s;
+		field.dispatchEvent(new Event('input', {bubbles: true}))`,
+		query("[data-slot="+name+"]"), quote(value)))
+}
+
+func (p *page) copyLinkResult(name string) string {
+	p.t.Helper()
+	p.click("[data-copy=" + name + "]")
+	return eval[string](p, "e2e.clipboard")
+}
+
+func TestJourneyMakeAssignmentLink(t *testing.T) {
+	p := newPage(t, pageOptions{prefix: "/a/b/", script: "e2e.captureExports()"})
+	p.load("teach/")
+	p.waitFor(".link-builder:not([hidden])")
+	p.setLinkField("class", " fall ")
+	p.setLinkField("assignment", "week-2")
+	require.Equal(t, p.base+"exercises/?assignment=week-2&class=fall", p.copyLinkResult("link"))
+	require.Equal(t, "controllerscope grade submissions --assignment week-2 --class fall --attempts 3 "+
+		"--roster roster.csv -o grades", p.copyLinkResult("command"))
+
+	for _, invalid := range []string{"", "0", "2.5", "21"} {
+		p.setLinkField("attempts", invalid)
+		require.Contains(t, p.text("#link-problem"), "from 1 to 20")
+		require.True(t, p.exists("[data-slot=results][hidden]"))
+	}
+	p.setLinkField("attempts", "2")
+	p.setLinkField("class", "Practice")
+	require.Contains(t, p.text("#link-problem"), "reserved")
+
+	const code = "R&D's $(echo 秋) #1"
+	p.setLinkField("class", code)
+	p.setLinkField("language", "zh")
+	arguments, err := exec.Command("sh", "-c", "printf '%s|' "+p.copyLinkResult("command")).Output()
+	require.NoError(t, err)
+	require.Contains(t, string(arguments), "|--class|"+code+"|--attempts|2|--lang|zh|")
+
+	link := p.copyLinkResult("link")
+	require.Regexp(t, `/a/b/zh/exercises/\?assignment=week-2&class=[^&#]+&attempts=2$`, link)
+	p.load(strings.TrimPrefix(link, p.base))
+	p.waitForText("main", code)
+	p.requireNoErrors()
+}
+
+func TestAssignmentLinkInOwnCourse(t *testing.T) {
+	i := newCourse(t)
+	i.edit("course.yaml", "assignments:\n", "assignments:\n"+
+		"  - {id: quiz, title: Quiz, exercises: [20-failover], checking: false}\n"+
+		"  - {id: lab, title: Lab, exercises: [20-failover], class: spring, attempts: 5}\n")
+	p := newTab(t, serveAtNewOrigin(t, i.site())+"/", pageOptions{script: "delete Navigator.prototype.clipboard;"})
+	p.load("")
+	require.False(t, p.exists(`nav a[href$="teach/"]`))
+	p.click("footer a")
+	p.waitFor(".link-builder:not([hidden])")
+	require.NotContains(t, p.text("main"), "90-minute")
+	require.Equal(t, p.base+"exercises/?assignment=quiz&class=", p.text("[data-slot=link]"))
+	require.Contains(t, p.text("[data-slot=command]"), "--course my-course --assignment quiz --class '' --roster")
+
+	p.setLinkField("assignment", "lab")
+	require.Contains(t, p.text("[data-slot=command]"), "--class spring --attempts 5")
+	require.Equal(t, p.base+"exercises/?assignment=lab&class=spring", p.text("[data-slot=link]"))
+	p.setLinkField("attempts", "3")
+	p.click("[data-copy=link]")
+	p.waitForText("[data-slot=status]", "copy it yourself")
+	require.Equal(t, p.base+"exercises/?assignment=lab&class=spring&attempts=3",
+		eval[string](p, "getSelection().toString()"))
+	p.requireNoErrors()
+}

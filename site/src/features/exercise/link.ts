@@ -1,0 +1,40 @@
+// The link that gives students an assignment, and the command that grades their work on it.
+
+/** Takes the place of a class code in practice. */
+export const practiceClass = 'practice';
+
+export interface AssignmentSettings {
+  id: string;
+  classCode: string;
+  language: string;
+  /** Undefined if the assignment has checking turned off. */
+  attempts?: number;
+}
+
+/**
+ * Returns the link, relative to the language's home page. It always has a class code, even an empty
+ * one, because the page would otherwise continue with a code that the student has used before.
+ */
+export function studentLink(settings: AssignmentSettings, defaultAttempts: number): string {
+  const query = new URLSearchParams({ assignment: settings.id, class: settings.classCode });
+  if (settings.attempts && settings.attempts !== defaultAttempts) {
+    query.set('attempts', String(settings.attempts));
+  }
+  return `exercises/?${query}`;
+}
+
+/** Quotes an argument for a POSIX shell. */
+function quote(argument: string): string {
+  return /^[\w.-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;
+}
+
+/** `course` is the folder of an instructor's own course. */
+export function gradeCommand(settings: AssignmentSettings, course?: string): string {
+  const words = ['controllerscope', 'grade', 'submissions'];
+  if (course) words.push('--course', course);
+  words.push('--assignment', settings.id, '--class', settings.classCode);
+  if (settings.attempts) words.push('--attempts', String(settings.attempts));
+  if (settings.language !== 'en') words.push('--lang', settings.language);
+  words.push('--roster', 'roster.csv', '-o', 'grades');
+  return words.map(quote).join(' ');
+}
