@@ -312,11 +312,11 @@
   code: [{in: broker.Broker.makeFollower, mark: ['if _, alive']}]
 - event: BecameLeader
   code:
-    - {in: broker.Broker.HandleLeaderAndIsr, mark: ['case x.Leader == b.config.ID', 'codes[i] = b.makeLeader']}
+    - {in: broker.Broker.becomeLeaderOrFollower, mark: ['case x.Leader == b.config.ID', 'codes[i] = b.makeLeader']}
     - {in: broker.Broker.makeLeader, mark: ['p.role, p.leader']}
 - event: BecameFollower
   code:
-    - {in: broker.Broker.HandleLeaderAndIsr, mark: ['default:', 'codes[i] = b.makeFollower']}
+    - {in: broker.Broker.becomeLeaderOrFollower, mark: ['default:', 'codes[i] = b.makeFollower']}
     - {in: broker.Broker.makeFollower, mark: ['p.role, p.leader']}
 - event: ReplicaDeleted
   code:
