@@ -114,6 +114,15 @@ func takeAnswer[T any](r *Run, queue *[]T) (answer T) {
 	return answer
 }
 
+// DecideLeader returns the command that makes a broker, or kafka.NoLeader, win a partition's next
+// election to replace a failed leader.
+func DecideLeader(tp kafka.TopicPartition, leader kafka.BrokerID) string {
+	if leader == kafka.NoLeader {
+		return fmt.Sprintf("decide leader %s", tp)
+	}
+	return fmt.Sprintf("decide leader %s %d", tp, leader)
+}
+
 // useRules lets custom rules decide, and records each answer as a "decide" command; see Run.Inputs.
 func (r *Run) useRules(custom env.Rules) {
 	record := func(format string, args ...any) { fmt.Fprintf(&r.answers, "decide "+format+"\n", args...) }
@@ -122,10 +131,8 @@ func (r *Run) useRules(custom env.Rules) {
 	if custom.ChooseLeader != nil {
 		rules.ChooseLeader = func(p env.OfflinePartition) (kafka.BrokerID, bool) {
 			leader, decided := custom.ChooseLeader(p)
-			if decided && leader == kafka.NoLeader {
-				record("leader %s", p.TopicPartition)
-			} else if decided {
-				record("leader %s %d", p.TopicPartition, leader)
+			if decided {
+				fmt.Fprintln(&r.answers, DecideLeader(p.TopicPartition, leader))
 			}
 			return leader, decided
 		}

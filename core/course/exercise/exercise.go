@@ -70,7 +70,8 @@ type Task struct {
 	Setup string `yaml:"setup" json:"setup,omitempty"`
 	// Script is what has happened when the student begins.
 	Script string `yaml:"script" json:"script,omitempty"`
-	// Then is what the student has to predict. It is played once the answers are checked.
+	// Then is what the student has to predict. It is played once the answers are checked. In a part
+	// with goals, it holds the faults that follow the student's commands.
 	Then string `yaml:"then" json:"then,omitempty"`
 	// Show keeps the evidence in the diagram.
 	Show *diagram.Show `yaml:"show" json:"show,omitempty"`
@@ -106,7 +107,7 @@ type Goal struct {
 	ID string `yaml:"id" json:"id"`
 	// Points defaults to 1.
 	Points int `yaml:"points" json:"points,omitempty"`
-	// End must be true after the last command.
+	// End must be true after the last command, including those of Task.Then.
 	End string `yaml:"end" json:"end,omitempty"`
 	// Ever lists expressions that must become true in order.
 	Ever []string `yaml:"ever" json:"ever,omitempty"`

@@ -25,6 +25,8 @@ type PartFeedback struct {
 type Feedback struct {
 	Result
 	Prompt, Got, Want, Explanation string
+	// Effect says what happened when the student's answer replaced a failed leader.
+	Effect string
 }
 
 // Feedback explains the parts of a report that v.Grade returned.
@@ -105,6 +107,9 @@ func (w wording) feedback(result Result) Feedback {
 	f := Feedback{Result: result, Prompt: item.Prompt}
 	if key := result.key; key != nil {
 		f.Got, f.Want = w.answer(key, result.answer), w.answer(key, key.want)
+	}
+	if result.effect != nil {
+		f.Effect = w.effect(result)
 	}
 	switch {
 	case result.Points > 0:

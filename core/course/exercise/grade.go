@@ -62,7 +62,8 @@ type Result struct {
 
 	key    *answerKey // nil for a goal
 	answer string
-	trial  *trial // of a programming task: the shortest that misses the goal
+	effect *effect // of choosing a leader
+	trial  *trial  // of a programming task: the shortest that misses the goal
 }
 
 // Grade replays a student's work and scores the best attempt at each part. Only the first limit
@@ -95,7 +96,11 @@ func (p *instance) grade(work PartWork) (PartReport, error) {
 		return PartReport{}, err
 	}
 	defer r.close()
-	return r.score(work.Answers)
+	report, err := r.score(work.Answers)
+	if err == nil && report.Points < report.MaxPoints { // full marks get no feedback
+		_, err = r.tryChoices(report.Results)
+	}
+	return report, err
 }
 
 func (r *run) score(answers map[string]string) (PartReport, error) {
@@ -103,9 +108,10 @@ func (r *run) score(answers map[string]string) (PartReport, error) {
 	if err != nil {
 		return PartReport{}, err
 	}
-	report := PartReport{ID: r.id, MaxPoints: r.maxPoints, Commands: r.counted, Problem: r.problem}
+	report := PartReport{ID: r.id, MaxPoints: r.maxPoints, Commands: r.counted}
+	report.Problem = cmp.Or(r.problem, r.faultProblem)
 	report.instance, report.Points = r.instance, r.maxPoints-r.points() // see partPoints
-	report.Replay = scenario.Inputs{Setup: r.Setup, Script: joinScripts(r.executed...), Seed: r.Seed}
+	report.Replay = r.replay(r.executed...)
 	for _, key := range keys {
 		result := Result{ID: key.id, MaxPoints: key.points, Event: key.event, key: key, answer: answers[key.id]}
 		if result.Met = key.accepts(result.answer); result.Met {
@@ -140,7 +146,7 @@ func (r *run) scoreGoals() []Result {
 func (r *run) checkGoal(goal Goal) (event int, met bool) {
 	last := r.query.Last()
 	switch {
-	case r.problem != nil && r.problem.Kind == OverBudget:
+	case r.faultProblem != nil, r.problem != nil && r.problem.Kind == OverBudget:
 		return r.begin, false
 	case goal.Never != "":
 		if event, found := r.query.Find(goal.Never, r.begin); found {

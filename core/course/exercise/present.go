@@ -27,21 +27,25 @@ func (v *Variant) Present(partID string, work PartWork, language string, catalog
 	if err != nil {
 		return nil, err
 	}
-	return r.screen(report, newWording(r.instance, v.exercise.Text(language), catalog)), nil
+	chosen, err := r.tryChoices(report.Results)
+	if err != nil {
+		return nil, err
+	}
+	screen := r.screen(report, newWording(r.instance, v.exercise.Text(language), catalog))
+	screen.Chosen = chosen
+	return screen, nil
 }
 
 func (r *run) screen(report PartReport, w wording) *Screen {
 	s := &Screen{
 		Kind: r.kind, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: r.Show,
-		Visible: report.Replay, Full: report.Replay, From: -1, Items: []Item{},
+		Visible: r.replay(r.executed[:r.visible]...), Full: report.Replay, From: -1, Items: []Item{},
 		Commands: r.Commands, Manual: r.Manual, Par: r.Par, Limit: r.Limit, Used: report.Commands,
-		Problem: w.problem(report.Problem), Points: report.Points, MaxPoints: report.MaxPoints,
+		Problem: w.problem(r.problem), Points: report.Points, MaxPoints: report.MaxPoints,
+		HasFaults: r.takesCommands() && r.Then != "", FaultProblem: w.problem(r.faultProblem),
 	}
 	if r.Script == "" {
 		s.From = r.begin
-	}
-	if r.Then != "" {
-		s.Visible.Script = joinScripts(r.executed[0])
 	}
 	s.Ends = append([]int{r.begin}, r.entryEnds...)
 	for _, result := range report.Results {
@@ -59,7 +63,7 @@ func (r *run) screen(report PartReport, w wording) *Screen {
 
 func (r *run) item(f Feedback, w wording) Item {
 	item := Item{ID: f.ID, Prompt: f.Prompt, Met: f.Met, Explanation: f.Explanation, Event: f.Event}
-	item.Got, item.Want = f.Got, f.Want
+	item.Got, item.Want, item.Effect = f.Got, f.Want, f.Effect
 	goal := slices.IndexFunc(r.Goals, func(g Goal) bool { return g.ID == f.ID })
 	switch {
 	case f.key != nil:
@@ -68,6 +72,9 @@ func (r *run) item(f Feedback, w wording) Item {
 			ids = slices.Concat(ids, []string{none})
 		}
 		item.Options = transform(ids, func(id string) Label { return Label{id, w.label(f.key, id)} })
+		if f.key.move.kind == "leader" {
+			item.Partition = f.key.move.subject
+		}
 	case r.Goals[goal].isConstraint():
 		item.Control, item.Recoverable = "constraint", r.Goals[goal].Still != ""
 	default:

@@ -35,12 +35,13 @@ const (
 	Forbidden  = "forbidden" // the part does not allow the command
 	OverLimit  = "limit"     // the part's limit was already reached
 	OverBudget = "budget"    // the commands take too much work to simulate; no goal scores
+	Blocked    = "blocked"   // the commands keep the part's faults from running; no goal scores
 )
 
-// Problem says why a student's command and those after it were not run.
+// Problem says why a student's command and those after it were not run, or why the faults were not.
 type Problem struct {
 	Kind string
-	// Entry is the index in PartWork.Commands.
+	// Entry is the index in PartWork.Commands. For the faults, it is the number of entries that ran.
 	Entry  int
 	Detail string
 }
@@ -50,6 +51,7 @@ type run struct {
 	*instance
 	simulation *scenario.Run
 	executed   []string // the script that reproduces the trace
+	visible    int      // the number of its elements that precede Then
 	trace      *trace.Trace
 	query      *query.Evaluator
 
@@ -59,6 +61,7 @@ type run struct {
 	entryEnds        []int // the last event of each entry of PartWork.Commands
 	entered, counted int   // the student's commands, with and without the free ones
 	problem          *Problem
+	faultProblem     *Problem // why the faults did not run to their end
 }
 
 // play runs the part. An error is a bug in the exercise, never the student's fault.
@@ -67,12 +70,38 @@ func (p *instance) play(entries []string) (*run, error) {
 	if err := p.validateConditions(); err != nil {
 		return nil, err
 	}
+	then, err := splitCommands(p.Then)
+	if err != nil {
+		return nil, err
+	}
+	r, err := p.start()
+	if err != nil {
+		return nil, err
+	}
+	if len(p.Goals) > 0 {
+		r.playEntries(entries)
+	}
+	r.visible = len(r.executed)
+	if p.takesCommands() {
+		r.playFaults(then)
+	} else if len(then) > 0 {
+		if err := r.execute(then...); err != nil {
+			r.close()
+			return nil, err
+		}
+		r.from, r.to = r.begin, r.simulation.EventCount()-1
+	}
+	r.finish()
+	return r, nil
+}
+
+// start runs Setup and Script.
+func (p *instance) start() (*run, error) {
 	r := &run{instance: p, from: -1}
 	// An empty trace would not tell the time, which the diagram needs.
 	r.executed = []string{cmp.Or(p.Script, "clock 0s")}
-	inputs := scenario.Inputs{Setup: p.Setup, Script: joinScripts(r.executed...), Seed: p.Seed}
 	var err error
-	r.simulation, err = scenario.Start(inputs, scenario.Options{
+	r.simulation, err = scenario.Start(p.replay(r.executed...), scenario.Options{
 		Store:      zkmem.New(zkmem.Options{}),
 		Record:     true,
 		MaxEvents:  maxEvents,
@@ -81,36 +110,34 @@ func (p *instance) play(entries []string) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.playScripts(); err != nil {
+	if err := r.simulation.Finish(); err != nil {
 		r.close()
 		return nil, err
 	}
-	if len(p.Goals) > 0 {
-		r.playEntries(entries)
-	}
+	r.begin = r.simulation.EventCount() - 1
+	r.to = r.begin
+	return r, nil
+}
+
+// finish makes the trace available for queries.
+func (r *run) finish() {
 	r.trace = r.simulation.Trace()
 	r.query = query.New(r.trace)
-	return r, nil
+}
+
+// replay returns the inputs that run a script on the part's cluster.
+func (p *instance) replay(commands ...string) scenario.Inputs {
+	return scenario.Inputs{Setup: p.Setup, Script: joinScripts(commands...), Seed: p.Seed}
+}
+
+func (p *instance) takesCommands() bool {
+	return p.kind == Reach || p.kind == Repair || p.kind == Incident
 }
 
 func (r *run) close() { _ = r.simulation.Close() } // an in-memory store cannot fail
 
 func (p *instance) asksForStep() bool {
 	return slices.ContainsFunc(p.Questions, func(q Question) bool { return q.Step != "" })
-}
-
-func (r *run) playScripts() error {
-	then, err := splitCommands(r.Then)
-	if err := cmp.Or(err, r.simulation.Finish()); err != nil {
-		return err
-	}
-	r.begin = r.simulation.EventCount() - 1
-	if len(then) > 0 {
-		r.from = r.begin
-	}
-	err = r.execute(then...)
-	r.to = r.simulation.EventCount() - 1
-	return err
 }
 
 func (r *run) execute(commands ...string) error {
@@ -166,6 +193,19 @@ func (r *run) playCommand(line *script.Line) *Problem {
 		return r.diagnose(r.execute(line.String()))
 	}
 	return r.diagnose(r.execute(line.String(), "until idle"))
+}
+
+// playFaults runs the commands that follow the student's. One that has become impossible is not
+// skipped, or stopping a broker cleanly would be a way to escape its crash.
+func (r *run) playFaults(commands []string) {
+	for _, command := range commands {
+		if r.faultProblem = r.diagnose(r.execute(command)); r.faultProblem != nil {
+			if r.faultProblem.Entry = len(r.entryEnds); r.faultProblem.Kind != OverBudget {
+				r.faultProblem.Kind = Blocked
+			}
+			return
+		}
+	}
 }
 
 // scriptPosition matches a position in the combined script, which means nothing to the student.

@@ -17,9 +17,13 @@ type Screen struct {
 	Debrief string        `json:"debrief"`
 	Show    *diagram.Show `json:"show,omitempty" ts:"Show"`
 
-	// Visible is the run that the student works with, and Full also has what is to be predicted.
+	// Visible is the run that the student works with, and Full also has what is to be predicted, or
+	// the faults that follow the student's commands.
 	Visible scenario.Inputs `json:"visible" ts:"{ setup: string; script: string; seed: number }"`
 	Full    scenario.Inputs `json:"full" ts:"{ setup: string; script: string; seed: number }"`
+	// Chosen is the run in which the student's answers replace the failed leaders. It is nil if none
+	// of the answers is about such an election.
+	Chosen *scenario.Inputs `json:"chosen,omitempty" ts:"{ setup: string; script: string; seed: number }"`
 	// From is the last event that is not worth narrating.
 	From int `json:"from"`
 
@@ -32,6 +36,9 @@ type Screen struct {
 	// the next entry was rejected.
 	Ends    []int  `json:"ends"`
 	Problem string `json:"problem"`
+	// HasFaults reports whether faults follow the commands. FaultProblem says why they could not run.
+	HasFaults    bool   `json:"hasFaults,omitempty"`
+	FaultProblem string `json:"faultProblem,omitempty"`
 
 	Items     []Item         `json:"items"`
 	Points    int            `json:"points"`
@@ -58,6 +65,10 @@ type Item struct {
 	Event       int     `json:"event"`
 	// Recoverable marks a constraint that has to hold only after the last command.
 	Recoverable bool `json:"recoverable,omitempty"`
+	// Partition is set for every "leader" move, so it does not tell whether a leader fails.
+	Partition string `json:"partition,omitempty"`
+	// Effect says what the answer to such a move did in Screen.Chosen.
+	Effect string `json:"effect,omitempty"`
 	// Failure is the shortest scenario in which the function of a programming task misses this goal.
 	Failure *Playback `json:"failure,omitempty"`
 }

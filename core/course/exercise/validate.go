@@ -191,7 +191,7 @@ func (q Question) validate() error {
 
 // validate checks that the fields suit the part's kind.
 func (p *instance) validate() error {
-	acts := p.kind == Reach || p.kind == Repair || p.kind == Incident
+	acts := p.takesCommands()
 	writes := p.kind == Program
 	for _, f := range []struct {
 		name                      string
@@ -206,7 +206,7 @@ func (p *instance) validate() error {
 		{"solutions", len(p.Solutions) > 0, false, writes},
 		{"setup", p.Setup != "", writes, true},
 		{"script", p.Script != "", p.kind == Diagnose || p.kind == Incident || writes, true},
-		{"then", p.Then != "", p.kind == Predict || p.kind == Controller, false},
+		{"then", p.Then != "", p.kind == Predict || p.kind == Controller, p.kind == Reach || p.kind == Repair},
 		{"moves", len(p.Moves) > 0, p.kind == Controller, false},
 		{"questions", len(p.Questions) > 0, p.kind == Predict || p.kind == Diagnose, !writes},
 	} {

@@ -119,6 +119,8 @@ func (p *instance) verifySolution(model PartWork) error {
 	switch problem := report.Problem; {
 	case err != nil:
 		return err
+	case r.problem == nil && problem != nil:
+		return source.FieldErrorf("then", "cannot run after the solution (%s) %s", problem.Kind, problem.Detail)
 	case problem != nil:
 		return source.FieldErrorf("solution", "cannot run %q (%s) %s",
 			model.Commands[problem.Entry], problem.Kind, problem.Detail)

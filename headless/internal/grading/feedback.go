@@ -71,6 +71,9 @@ func (r *Results) explainItem(item exercise.Feedback) string {
 			r.text("yourAnswer", "answer", cmp.Or(oneLine(plainText(item.Got)), r.text("noAnswer"))),
 			r.text("correctAnswer", "answer", plainText(item.Want)))
 	}
+	if item.Effect != "" && !item.Met {
+		lines = append(lines, plainText(item.Effect))
+	}
 	if item.Explanation != "" {
 		lines = append(lines, plainText(item.Explanation))
 	}

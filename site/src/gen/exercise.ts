@@ -13,9 +13,17 @@ export interface Screen {
   hints?: string[];
   debrief: string;
   show?: Show;
-  /** `visible` is the run that the student works with, and Full also has what is to be predicted. */
+  /**
+   * `visible` is the run that the student works with, and Full also has what is to be predicted, or
+   * the faults that follow the student's commands.
+   */
   visible: { setup: string; script: string; seed: number };
   full: { setup: string; script: string; seed: number };
+  /**
+   * `chosen` is the run in which the student's answers replace the failed leaders. It is nil if none
+   * of the answers is about such an election.
+   */
+  chosen?: { setup: string; script: string; seed: number };
   /** `from` is the last event that is not worth narrating. */
   from: number;
   /** allowed prefixes */
@@ -30,6 +38,9 @@ export interface Screen {
    */
   ends: number[];
   problem: string;
+  /** `hasFaults` reports whether faults follow the commands. FaultProblem says why they could not run. */
+  hasFaults?: boolean;
+  faultProblem?: string;
   items: Item[];
   points: number;
   maxPoints: number;
@@ -54,6 +65,10 @@ export interface Item {
   event: number;
   /** `recoverable` marks a constraint that has to hold only after the last command. */
   recoverable?: boolean;
+  /** `partition` is set for every "leader" move, so it does not tell whether a leader fails. */
+  partition?: string;
+  /** `effect` says what the answer to such a move did in Screen.Chosen. */
+  effect?: string;
   /** `failure` is the shortest scenario in which the function of a programming task misses this goal. */
   failure?: Playback;
 }
