@@ -5,6 +5,9 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -14,6 +17,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/lessons"
 )
 
@@ -47,6 +51,32 @@ func TestExercises(t *testing.T) {
 				assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
 			})
 		})
+	}
+}
+
+// A wrong leader must have a cost that the student can watch, at least in some of the variants.
+func TestWrongLeadersLoseRecords(t *testing.T) {
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
+	for id, part := range map[string]string{
+		"05-failover": "takeover", "08-broker-dies": "leader",
+		"09-broker-joins": "return", "11-leader-election": "crash",
+	} {
+		e, err := lessons.LoadExercise(os.DirFS(id), id)
+		require.NoError(t, err)
+		losesRecords := func(draw int, broker string) bool {
+			work := exercise.PartWork{Draw: draw, Answers: map[string]string{"leader orders-0": broker}}
+			screen, err := e.Variant("", "Ada").Present(part, work, "en", catalog)
+			require.NoError(t, err)
+			return slices.ContainsFunc(screen.Items, func(item exercise.Item) bool {
+				return !item.Met && strings.Contains(item.Effect, "acknowledged records were lost")
+			})
+		}
+		found := false
+		for n := 0; n < 80 && !found; n++ {
+			found = losesRecords(n/4, strconv.Itoa(n%4))
+		}
+		assert.True(t, found, id)
 	}
 }
 

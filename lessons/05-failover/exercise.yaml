@@ -5,12 +5,15 @@ parts:
   - id: takeover
     kind: controller
     vary:
-      - names: [damaged]
-        of: ['{controller},{b},{c}', '{b},{controller},{a}', '{c},{controller},{a}', '{a},{b},{c}']
+      - rows:
+          - {damaged: '{controller},{a},{c}', fault: 'lag {a} orders-0'}
+          - {damaged: '{b},{c},{controller},{a}', fault: 'lag {c} orders-0'}
+          - {damaged: '{c},{controller},{a}', fault: ''}
+          - {damaged: '{a},{b},{c}', fault: ''}
       - names: [healthy]
         of: ['{a},{c}', '{c},{a}', '{c}']
     setup: |
-      cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false
+      cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false replica.lag.time.max.ms=2000
       broker start {controller}
       until idle
       broker start {a}
@@ -20,6 +23,10 @@ parts:
       topic create orders [{damaged}]
       topic create logs [{healthy}]
       until idle
+      producer start app orders-0 acks=all
+      clock +1500ms
+      {fault}
+      clock +4s
       hold {a}
       hold {c}
       hold {b}
@@ -29,6 +36,7 @@ parts:
     then: |
       release {a}
       until idle
+      play 2s
     show:
       znodes: [/brokers/ids, /brokers/topics/*/partitions/0/state]
       partitions: ['*']

@@ -12,7 +12,7 @@ parts:
           - {followers: '{second},{third},{fourth}', slow: '{third}'}
           - {followers: '{second},{third}', slow: '{second}'}
     setup: |
-      cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false
+      cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false replica.lag.time.max.ms=2000
       broker start {controller}
       until idle
       broker start {a}
@@ -21,12 +21,14 @@ parts:
       until idle
       topic create orders [{a},{followers}]
       until idle
+      producer start app orders-0 acks=all every=3s
+      clock +4s
       lag {slow} orders-0
-      produce orders-0
-      clock 50s
+      clock +9s
     then: |
       broker crash {a}
       until idle
+      play 2s
     show:
       znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
       partitions: [orders]
@@ -59,9 +61,12 @@ parts:
       until idle
       broker kill {a}
       until idle
+      producer start app payments-0 acks=all every=3s
+      clock +7s
     then: |
       broker crash {b}
       until idle
+      play 2s
     show:
       znodes: [/brokers/topics/payments, /brokers/topics/payments/partitions/0/state]
       partitions: [payments]

@@ -7,8 +7,9 @@ parts:
     vary:
       - names: [back]
         of: ['{a}', '{b}']
-      - names: [first, second]
-        of: ['{a},{b}', '{back},{c}']
+      - rows:
+          - {first: '{a},{b}', second: '{back},{c}', written: orders-0}
+          - {first: '{back},{c}', second: '{a},{b}', written: orders-1}
     setup: |
       cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false
       broker start {controller}
@@ -19,8 +20,10 @@ parts:
       until idle
       topic create orders [{first}] [{second}]
       until idle
+      producer start app {written} acks=all
+      clock +1500ms
       broker kill {a}
-      until idle
+      clock +3s
       broker kill {b}
       until idle
     then: |

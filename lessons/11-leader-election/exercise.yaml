@@ -20,12 +20,14 @@ parts:
       until idle
       broker start {restarted}
       until idle
+      producer start app orders-0 acks=all
+      clock +1500ms
       lag {slow} orders-0
-      produce orders-0 3
       clock +5s
     then: |
       broker kill {a}
       until idle
+      play 2s
     show: &evidence
       znodes: [/brokers/topics/orders/partitions/*/state]
       partitions: [orders]
@@ -72,7 +74,7 @@ parts:
       - names: [unclean, other]
         of: [orders, clicks]
       - names: [first, second, third]
-        of: [2, 3, 4, 5, 6, 7]
+        of: [1, 2, 3, 4, 5]
     setup: |
       cluster brokers=0,1,2 replica.lag.time.max.ms=2000
       broker start {c}
@@ -83,15 +85,16 @@ parts:
       topic create {unclean} [{a},{b},{c}] config unclean.leader.election.enable=true
       topic create {other} [{a},{c}]
       until idle
-      produce {unclean}-0 {first}
-      until idle
+      producer start app {unclean}-0 acks=all
+      clock +500ms
+      clock +{first}s
       lag {b} {unclean}-0
-      produce {unclean}-0 {second}
-      until idle
+      clock +{second}s
       lag {c} {unclean}-0
       lag {c} {other}-0
-      produce {unclean}-0 {third}
-      produce {other}-0 {third}
+      produce {other}-0 {third} acks=all
+      clock +{third}s
+      producer stop app
       clock +5s
     then: |
       broker kill {a}

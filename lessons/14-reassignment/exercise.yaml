@@ -105,3 +105,75 @@ parts:
         set: zk[/brokers/topics/orders/partitions/0/state].data.isr
       - id: leader
         value: zk[/brokers/topics/orders/partitions/0/state].data.leader
+
+  - id: racks
+    kind: repair
+    vary:
+      - {names: [a, b, c, d, e], of: [0, 1, 2, 3, 4]}
+      - {names: [first, second, third], of: [east, west, north]}
+      - names: [assignment]
+        of: ['{a},{b},{c}', '{a},{c},{b}', '{c},{b},{a}', '{e},{a},{b}']
+    setup: |
+      cluster brokers={a},{b},{c},{d},{e} racks={second},{second},{first},{first},{third} zookeeper.session.timeout.ms=6000
+      broker start {e}
+      until idle
+      broker start {a}
+      broker start {b}
+      broker start {c}
+      broker start {d}
+      until idle
+      topic create orders [{assignment}] config min.insync.replicas={minimum}
+      until idle
+      producer start app orders-0 acks=all every=2s
+      clock +5s
+    # Both racks with two brokers fail, so that it doesn't help to know which.
+    then: |
+      broker crash {c}
+      broker crash {d}
+      until idle
+      play 4s
+      broker start {c}
+      broker start {d}
+      until idle
+      play 4s
+      broker crash {a}
+      broker crash {b}
+      until idle
+      play 4s
+    show:
+      znodes: [/brokers/topics/orders/partitions/0/state, /config/topics/orders]
+      partitions: [orders]
+      hide: [leader-epoch]
+    commands: [kafka-reassign-partitions, kafka-configs, reassign, config set]
+    goals:
+      - id: writable
+        points: 2
+        end: writes[orders-0].ok and count(zk[/brokers/topics/orders/partitions/0/state].data.isr) >= 2
+      - id: outage
+        points: 2
+        never: writes[orders-0].reason = min-isr or writes[orders-0].reason = no-leader
+      - id: minimum
+        still: zk[/config/topics/orders].data.config[min.insync.replicas] >= 2
+      - id: size
+        still: count(zk[/brokers/topics/orders].data.partitions[0]) <= 3
+    solution: reassign orders-0 [{a},{c},{e}]
+    mistakes:
+      - | # survives only the second failure
+        reassign orders-0 [{a},{c},{d}]
+        config set topics/orders min.insync.replicas=2
+      - | # accepts writes with a single copy
+        reassign orders-0 [{a},{c},{e}]
+        config set topics/orders min.insync.replicas=1
+      - | # more replicas instead of better placed ones
+        reassign orders-0 [{a},{b},{c},{d}]
+        config set topics/orders min.insync.replicas=2
+    cases:
+      - id: placement
+        vary: [{rows: [{minimum: 2}]}]
+        par: 1
+      - id: strict
+        vary: [{rows: [{minimum: 3}]}]
+        par: 2
+        solution: config set topics/orders min.insync.replicas=2
+        mistakes:
+          - reassign orders-0 [{a},{c},{e}]
