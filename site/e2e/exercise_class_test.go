@@ -85,13 +85,13 @@ func TestAssignmentFindsClassCodeInSavedWork(t *testing.T) {
 			localStorage['controllerscope.exercise.' + attempt + '.leader.answers.x'] = '1';
 		}`)
 	p.load(week2)
-	p.waitForAssignment(`r&d "1"`, "1 of")
+	p.waitForAssignment(`r&d "1"`, "Changed since")
 	p.click(".other-work a")
-	p.waitForAssignment("No class code", "1 of")
+	p.waitForAssignment("No class code", "Changed since")
 	p.load(week2)
-	p.waitForAssignment("No class code", "1 of")
+	p.waitForAssignment("No class code", "Changed since")
 	p.click(".other-work a")
-	p.waitForAssignment(`r&d "1"`, "1 of")
+	p.waitForAssignment(`r&d "1"`, "Changed since")
 	p.requireNoErrors()
 }
 

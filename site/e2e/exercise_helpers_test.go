@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/scenario"
 	"controllerscope/lessons"
 	"controllerscope/site/generator"
 )
@@ -25,6 +26,8 @@ const (
 	checkButton    = "[data-action=check]"
 	submitButton   = "[data-action=submit]"
 	onwardLink     = "[data-action=onward]"
+	confirmButton  = ".modal[open] [data-action=confirm]"
+	attemptButton  = "[data-action=attempt]"
 	undoButton     = "[data-action=undo]"
 )
 
@@ -155,9 +158,33 @@ func (p *page) solvePart(work exercise.PartWork) {
 	for _, command := range work.Commands {
 		p.runCommand(command)
 	}
-	p.click(checkButton)
+	if p.exists(".exercise-attempts") {
+		p.endAttempt()
+	} else {
+		p.click(checkButton)
+	}
 	p.waitFor(".solved")
 	require.Empty(p.t, p.text(".notice"))
+}
+
+// endAttempt checks the answers to a part of an assignment.
+func (p *page) endAttempt() {
+	p.t.Helper()
+	p.click(checkButton)
+	p.click(confirmButton)
+	p.waitForText(".exercise-attempts", "Best:")
+}
+
+// seedCommands returns a script that gives Ada saved commands for the sample's first part.
+func seedCommands(t *testing.T, commands []string) string {
+	c, err := exerciseCourse()
+	require.NoError(t, err)
+	e := c.Exercise(sampleExercise)
+	save := func(field, value string) string {
+		return strings.Replace(savedCommands, "commands", field, 1) + " ??= " + quote(value) + ";"
+	}
+	return "if (location.host) {" + save("commands", mustJSON(t, commands)) + save("hash", e.Hash(e.Parts[0])) +
+		save("engine", scenario.Version) + "}"
 }
 
 // submission downloads the assignment and parses the file.

@@ -28,7 +28,7 @@ func TestExerciseSwitchKeepsCommands(t *testing.T) {
 
 func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
 	saved := []string{"hold 0", "broker kill 9", "release 0"}
-	script := "if (location.host) " + savedCommands + " = " + quote(mustJSON(t, saved))
+	script := seedCommands(t, saved)
 	p := openSample(t, "bounce", pageOptions{script: script})
 	p.waitForText(".restore-error", "no broker 9")
 	p.tryCommand("broker kill 1")
@@ -46,6 +46,7 @@ func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
 
 func TestExerciseStaleTabDoesNotOverwrite(t *testing.T) {
 	p := openSample(t, "bounce", pageOptions{})
+	p.runCommand("clock 1s")
 	// A tab gets no storage event for its own writes, so this is a change that it missed.
 	p.execute(savedCommands + ` = '["hold 0"]'`)
 	p.tryCommand("broker kill 1")

@@ -90,7 +90,7 @@ func TestExerciseIncidentIsHiddenUntilSolved(t *testing.T) {
 	p.runCommand("zk get /controller")
 	p.waitForText(".command-output", "brokerid")
 	p.answerQuestion("cause", "imbalance")
-	p.click(checkButton)
+	p.endAttempt()
 	p.waitFor(".mistake")
 	require.False(t, p.exists("#stage .cluster-diagram"))
 	require.False(t, p.exists("[data-view=details], [data-action=watch], [data-action=moment]"))

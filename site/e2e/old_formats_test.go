@@ -57,7 +57,7 @@ func TestOldExerciseCommandsAreKept(t *testing.T) {
 		"until step.msg = brokers.changed", "until ctl[0].isActive",
 	} {
 		saved := []string{"hold 0", old, "release 0"}
-		script := "if (location.host) " + savedCommands + " ??= " + quote(mustJSON(t, saved))
+		script := seedCommands(t, saved)
 		p := openSample(t, "bounce", pageOptions{script: script})
 		p.waitForText(".restore-error", "still saved")
 		p.tryCommand("broker kill 1")

@@ -226,7 +226,9 @@ type Method =
   | 'summarize'
   | 'diagnose'
   | 'exercise'
-  | 'submit';
+  | 'draw'
+  | 'submit'
+  | 'resume';
 
 /** Calls the simulator. Errors and panics in the response are thrown. */
 async function call<T>(op: Method, args: unknown): Promise<T> {
@@ -260,9 +262,25 @@ export function openRun(run: Inputs): Promise<Omit<RunResult, 'from'>> {
   });
 }
 
+/** One attempt at a part. core/course/exercise/submission.go describes the fields. */
 export interface PartWork {
+  hash: string;
+  engine: string;
+  draw: number;
+  checked: boolean;
   commands: string[];
   answers: Record<string, string>;
+  code: string;
+}
+
+export interface SubmissionHeader extends Identity {
+  originalName?: string;
+  assignment: string;
+  attempts: number;
+}
+
+export interface Submission extends SubmissionHeader {
+  work: Record<string, { parts: Record<string, Partial<PartWork>[] | null> | null }> | null;
 }
 
 /** A name and a class code, which select the variant of each exercise. */
@@ -311,13 +329,27 @@ export function presentPart(
   return call('exercise', { ...identity, exercise, part, work, language: pageLanguage() });
 }
 
+/** Chooses the variant for another attempt, given the draws whose answers have been revealed. */
+export async function nextDraw(
+  identity: Identity,
+  exercise: object,
+  part: string,
+  revealed: number[],
+): Promise<number> {
+  return (await call<{ draw: number }>('draw', { ...identity, exercise, part, revealed })).draw;
+}
+
 /** Returns the contents of the file that a student hands in. */
 export async function submissionFile(
-  identity: Identity,
-  assignment: string,
-  work: { exercise: object; parts: Record<string, PartWork> }[],
+  header: SubmissionHeader,
+  work: { exercise: object; parts: Record<string, PartWork[]> }[],
 ): Promise<string> {
-  return (await call<{ file: string }>('submit', { ...identity, assignment, work })).file;
+  return (await call<{ file: string }>('submit', { ...header, work })).file;
+}
+
+/** Parses such a file. Returns undefined if it is from an older release. */
+export async function readSubmission(file: string): Promise<Submission | undefined> {
+  return (await call<{ submission?: Submission }>('resume', { file })).submission;
 }
 
 /** Makes `run` the current run, without transferring its trace. */

@@ -131,8 +131,8 @@ export function exportProgress(): string {
   return JSON.stringify({ format, kept: saved });
 }
 
-/** Matches the keys of the student's name and class codes, which select the work that is shown. */
-const identityKey = /^exercise\.(who$|class:)/;
+/** Matches the keys of the student's name, class codes and attempt limits, which are not work. */
+const identityKey = /^exercise\.(who$|class:|attempts:|name:)/;
 
 /** Reports whether saving a value would replace different exercise work. */
 function replacesWork(key: string, value: string): boolean {

@@ -2,6 +2,7 @@
 
 import { effect } from '@preact/signals-core';
 import { html, render } from 'lit-html';
+import { t } from '../lib/i18n.ts';
 import { closeButton } from './controls.ts';
 import { openOverlays } from './overlays.ts';
 import type { Content } from './template.ts';
@@ -40,4 +41,26 @@ export function openDialog(title: string, content: () => Content): void {
   document.body.append(dialog);
   dialog.showModal();
   openOverlays.value++;
+}
+
+/** Asks before an action that cannot be undone. Closing the dialog in any other way declines. */
+export function confirmDialog(title: string, content: Content, action: string): Promise<boolean> {
+  const accept = (): void => dialog.close('confirmed');
+  openDialog(
+    title,
+    () =>
+      html`<div class="confirmation">
+        ${content}
+        <div class="button-row">
+          <button class="primary" data-action="confirm" @click=${accept}>${action}</button>
+          <button class="box" data-action="cancel" @click=${closeDialog}>
+            ${t('dialog.cancel')}
+          </button>
+        </div>
+      </div>`,
+  );
+  const dialog = document.querySelector<HTMLDialogElement>('.modal[open]')!;
+  return new Promise((resolve) =>
+    dialog.addEventListener('close', () => resolve(dialog.returnValue === 'confirmed')),
+  );
 }

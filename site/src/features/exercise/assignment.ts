@@ -1,12 +1,21 @@
 // The open assignment and its class code, which selects the student's variants and saved work.
 // Only an instructor's link has a code, so the site's own links continue with the one last used.
 
-import { type Assignment, assignments, entriesOf, practiceEntries } from './catalog.ts';
+import {
+  type Assignment,
+  assignments,
+  entriesOf,
+  maxAttempts,
+  practiceEntries,
+} from './catalog.ts';
 import { practiceClass } from './link.ts';
 import {
+  loadAttemptLimit,
   loadClassCode,
   loadStudent,
   normalizeName,
+  originalName,
+  saveAttemptLimit,
   saveClassCode,
   savedIdentities,
 } from './storage.ts';
@@ -14,7 +23,8 @@ import {
 /** Returns the class codes, in lowercase, under which a student has saved work on an assignment. */
 export function codesWithWork(target: Assignment, student: string): string[] {
   return savedIdentities(entriesOf(target))
-    .filter((saved) => saved.student === normalizeName(student) && saved.class !== practiceClass)
+    .filter((saved) => saved.student === normalizeName(originalName(target, saved.class, student)))
+    .filter((saved) => saved.class !== practiceClass)
     .map((saved) => saved.class);
 }
 
@@ -60,6 +70,19 @@ export const requestedAssignment = query.has('resume')
 export const assignment = assignments.find(({ id }) => id === requestedAssignment);
 export const classCode = assignment ? (query.get('class') ?? defaultClassCode(assignment)) : '';
 
+function parseLimit(text: string | null | undefined): number | undefined {
+  const limit = Number(text);
+  return Number.isInteger(limit) && limit >= 1 && limit <= maxAttempts ? limit : undefined;
+}
+
+/** The limit in the instructor's link, which is remembered like its class code. */
+const linkedLimit =
+  assignment &&
+  (parseLimit(query.get('attempts')) ?? parseLimit(loadAttemptLimit(assignment, classCode)));
+
+/** The number of attempts at each part with questions. The grader applies the instructor's own. */
+export const attemptLimit = linkedLimit ?? assignment?.attempts ?? Infinity;
+
 /** Whether an exercise leads to the next lesson, instead of the assignment's next exercise. */
 export const followsRoute = !assignment || query.has('resume');
 
@@ -68,7 +91,7 @@ export const checking = assignment?.checking ?? true;
 
 export const entries = assignment ? entriesOf(assignment) : practiceEntries;
 
-/** Remembers the class code, and puts it in the URL so that a bookmark leads to the same work. */
+/** Remembers the class code and the limit, and puts them in the URL so that a bookmark leads to the same work. */
 export function keepAssignment(): void {
   const url = new URL(location.href);
   url.searchParams.delete('resume');
@@ -77,6 +100,10 @@ export function keepAssignment(): void {
   if (assignment && (classCode || query.has('class'))) {
     url.searchParams.set('class', classCode);
     saveClassCode(assignment, classCode);
+  }
+  if (assignment && linkedLimit) {
+    url.searchParams.set('attempts', String(linkedLimit));
+    saveAttemptLimit(assignment, classCode, linkedLimit);
   }
   history.replaceState(null, '', url);
 }

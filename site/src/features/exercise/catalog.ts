@@ -12,7 +12,9 @@ export interface Entry {
   /** Whether it can be opened outside of an assignment. */
   practice: boolean;
   /** The definition. Only the simulator reads its other fields. */
-  exercise: { id: string; parts: { id: string; kind: Screen['kind'] }[] };
+  exercise: { id: string; parts: { id: string; kind: Screen['kind'] }[]; withdrawn?: string[] };
+  /** Identifies the current version of each part. */
+  hashes: Record<string, string>;
 }
 
 export interface Assignment {
@@ -21,11 +23,18 @@ export interface Assignment {
   class: string;
   exercises: string[];
   checking: boolean;
+  attempts: number;
 }
 
-const data = pageData<{ entries: Entry[]; assignments: Assignment[]; route: Route }>();
+const data = pageData<{
+  entries: Entry[];
+  assignments: Assignment[];
+  route: Route;
+  engine: string;
+  maxAttempts: number;
+}>();
 
-export const { assignments, route } = data;
+export const { assignments, route, engine: engineVersion, maxAttempts } = data;
 export const practiceEntries = data.entries.filter(({ practice }) => practice);
 
 export function entriesOf({ exercises }: Assignment): Entry[] {

@@ -41,9 +41,9 @@ export function exerciseLayout(): TemplateResult {
   const current = view.value;
   if (!current && opening.value) return loadingPage(opening.value);
   if (!current) return pageFrame({ title: t('exercise.title') }, exerciseList());
-  const { attempt, screen, revealed } = current;
+  const { variant, screen, revealed } = current;
   return playerLayout({
-    title: attempt.entry.title,
+    title: variant.entry.title,
     aside: exercisePanel(current),
     stage:
       screen.console && !revealed

@@ -6,6 +6,7 @@ import { type Content, inputValue } from '../../ui/template.ts';
 import {
   assignment,
   assignmentLink,
+  attemptLimit,
   checking,
   classCode,
   entries,
@@ -14,8 +15,9 @@ import {
 } from './assignment.ts';
 import { type Assignment, assignments, type Entry } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import { attemptAt, navigate, studentName } from './state.ts';
-import { normalizeName, savedIdentities } from './storage.ts';
+import { otherNames } from './names.ts';
+import { loadButton } from './resume.ts';
+import { navigate, studentName, variantOf } from './state.ts';
 import { progress, requireName, submitButton } from './submit.ts';
 
 function exerciseCard(entry: Entry): TemplateResult {
@@ -27,20 +29,10 @@ function exerciseCard(entry: Entry): TemplateResult {
       <span class="hint">${[...lesson, ...kinds].join(' · ')}</span>
       <b>${entry.title}</b> <span>${entry.description}</span>
       <span class="hint"
-        >${t('exercise.totalPoints', { n: entry.points })} · ${progress(attemptAt(entry))}</span
+        >${t('exercise.totalPoints', { n: entry.points })} · ${progress(variantOf(entry))}</span
       >
     </button>
   </li>`;
-}
-
-/** Without this, a student who spells their name differently would think that their work is lost. */
-function otherNames(): Content {
-  const current = normalizeName(studentName.value);
-  const names = savedIdentities(entries)
-    .filter((saved) => saved.class === normalizeName(classCode) && saved.student !== current)
-    .map(({ student }) => student);
-  if (names.length === 0) return nothing;
-  return html`<p class="other-names">${t('exercise.otherNames', { names: names.join(' / ') })}</p>`;
 }
 
 function assignmentIntroduction(target: Assignment): TemplateResult {
@@ -51,7 +43,10 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       <b>${classLabel(classCode)}</b>
       ${classCode ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
-    <p>${t('exercise.assignmentLead')} ${checking ? nothing : t('exercise.checkingOff')}</p>
+    <p>
+      ${t('exercise.assignmentLead')}
+      ${checking ? t('exercise.attemptsLead', { count: attemptLimit }) : t('exercise.checkingOff')}
+    </p>
     <div class="student-form">
       <label class="form-field">
         ${t('exercise.name')}
@@ -68,7 +63,10 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       ${submitButton(target)}
     </div>
     <p class="hint">${t('exercise.nameHint')}</p>
-    ${otherNames()} ${otherCodeLinks(studentName.value)}`;
+    ${otherNames(target)} ${otherCodeLinks(studentName.value)}
+    <p class="button-row">
+      ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>
+    </p>`;
 }
 
 function linkTo(target: Assignment): TemplateResult {

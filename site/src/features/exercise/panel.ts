@@ -4,7 +4,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
-import type { Identity } from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
 import { type MessageKey, t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
@@ -24,28 +23,33 @@ import {
   followsRoute,
   startedAssignmentWith,
 } from './assignment.ts';
+import { attemptStatus, changeNotices, earlierAttempts, newAttemptButton } from './attempts.ts';
 import { type Entry, route } from './catalog.ts';
 import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
 import { explanation, question } from './questions.ts';
 import {
-  answers,
-  check,
   checkedWork,
+  complete,
+  endAttempt,
   hasSecret,
   hintsShown,
   isChecked,
   isGoal,
+  isLimited,
+  locked,
   navigate,
   setRevealed,
   solved,
+  studentName,
+  unanswered,
   type View,
 } from './state.ts';
 import { advancePracticeVariant, saveFailed } from './storage.ts';
 import { submitButton } from './submit.ts';
 
-function partLinks({ attempt, part }: View): Content {
-  const { id, parts } = attempt.entry.exercise;
+function partLinks({ variant, part }: View): Content {
+  const { id, parts } = variant.entry.exercise;
   if (parts.length === 1) return nothing;
   const links = parts.map(
     (other, i) => html`<a href="#${id}/${other.id}" aria-current=${other.id === part}>${i + 1}</a>`,
@@ -53,7 +57,8 @@ function partLinks({ attempt, part }: View): Content {
   return html`<span class="part-links">${t('exercise.part')} ${links}</span>`;
 }
 
-function assignmentContext({ student }: Identity): TemplateResult {
+function assignmentContext(): TemplateResult {
+  const student = studentName.value.trim();
   const link = html`· <a href="#">${t('exercise.otherCodesLink')}</a>`;
   return html`${student} · ${classLabel(classCode)}
   ${otherCodes(student).length > 0 ? link : nothing}`;
@@ -77,13 +82,13 @@ function practiceContext(entry: Entry): TemplateResult {
 }
 
 function task(current: View): TemplateResult {
-  const { entry, identity } = current.attempt;
+  const { entry } = current.variant;
   return html`<nav class="exercise-navigation" aria-label=${t('exercise.parts')}>
       <a href="#">← ${t(assignment ? 'exercise.toAssignment' : 'exercise.toList')}</a>
       ${partLinks(current)}
     </nav>
     <p class="exercise-context hint">
-      ${assignment ? assignmentContext(identity) : practiceContext(entry)}
+      ${assignment ? assignmentContext() : practiceContext(entry)}
     </p>
     <section class="exercise-task" tabindex="0" aria-labelledby="task-title">
       <h2 id="task-title">${current.screen.title}</h2>
@@ -140,7 +145,7 @@ function hints({ hints = [] }: Screen): TemplateResult {
   </div>`;
 }
 
-function nextTarget({ attempt: { entry }, part }: View): [href: string, label: MessageKey] {
+function nextTarget({ variant: { entry }, part }: View): [href: string, label: MessageKey] {
   const { id, parts } = entry.exercise;
   const nextPart = parts[parts.findIndex((other) => other.id === part) + 1];
   if (nextPart) return [`#${id}/${nextPart.id}`, 'exercise.nextPart'];
@@ -164,9 +169,11 @@ function nextLink(current: View): TemplateResult {
   </a>`;
 }
 
-/** Practice also lets a student who is stuck watch, after an honest attempt. */
+/** A student who is stuck may watch too, once it cannot give an unchecked answer away. */
 function revealButton({ screen, revealed }: View): Content {
-  const earned = solved.value || (!assignment && screen.items.every(isChecked));
+  const earned = assignment
+    ? checking && locked.value && screen.items.every((item) => item.met || !isGoal(item))
+    : complete.value || screen.items.every(isChecked);
   if (!revealed && !(earned && hasSecret(screen))) return nothing;
   return html`<button class="box" data-action="watch" @click=${() => setRevealed(!revealed)}>
     ${t(revealed ? 'exercise.backToTask' : 'exercise.watch')}
@@ -174,29 +181,38 @@ function revealButton({ screen, revealed }: View): Content {
 }
 
 function conclusion(current: View): Content {
-  if (!solved.value) return revealButton(current);
+  if (!complete.value) return revealButton(current);
   const { used, par, debrief } = current.screen;
+  if (!solved.value) {
+    return html`<div class="result corrected">
+      <b>${t('exercise.corrected')}</b> ${newAttemptButton(t('exercise.solveAlone'))}
+      ${authoredText(debrief)} ${revealButton(current)}
+    </div>`;
+  }
   return html`<div class="result solved">
     <b>${used > par ? t('exercise.overPar', { n: par }) : t('exercise.solved')}</b>
     ${authoredText(debrief)} ${revealButton(current)}
   </div>`;
 }
 
-function summary({ items, points, maxPoints }: Screen): string {
+function summary({ screen, work }: View): string {
+  const { items, points, maxPoints } = screen;
   const score = t('exercise.points', { n: points, m: maxPoints });
   if (solved.value) return score;
-  if (!checkedWork.value) return '';
-  const n = items.filter((item) => !isGoal(item) && !answers.value[item.id]).length;
+  if (isLimited(screen)) return work.checked ? score : '';
+  if (!checkedWork.value || complete.value) return '';
+  const n = unanswered(screen);
   if (n > 0) return t('exercise.unanswered', { n });
   if (!checking) return t('exercise.checkingOff');
   return items.every(isChecked) ? score : '';
 }
 
 async function checkAndScroll(): Promise<void> {
-  await check();
+  if (!(await endAttempt())) return;
   requestAnimationFrame(() => {
     const first =
-      document.querySelector('.solved, .mistake') ?? document.querySelector('[data-unanswered]');
+      document.querySelector('.solved, .corrected, .mistake') ??
+      document.querySelector('[data-unanswered]');
     first?.scrollIntoView({ block: 'center' });
   });
 }
@@ -204,36 +220,37 @@ async function checkAndScroll(): Promise<void> {
 function work(current: View): TemplateResult {
   const { items } = current.screen;
   return html`<div class="exercise-work">
-    ${conclusion(current)}
+    ${changeNotices(current)} ${conclusion(current)}
     ${items.map((item, i) => (isGoal(item) ? missedGoal(current, item) : question(current, item, i)))}
-    ${commandHistory(current)} ${hints(current.screen)} ${scrollCue()}
+    ${commandHistory(current)} ${hints(current.screen)} ${earlierAttempts(current)} ${scrollCue()}
   </div>`;
 }
 
 export function exercisePanel(current: View): TemplateResult {
-  const { attempt, part, screen } = current;
+  const { variant, part, screen } = current;
   const failure = html`<p class="error" role="alert">${t('exercise.saveFailed')}</p>`;
   return html`<div
     class="exercise"
     ?data-still=${player.steps.value.length <= 1}
-    data-part="${attempt.entry.exercise.id}/${part}"
+    data-part="${variant.entry.exercise.id}/${part}"
   >
-    ${task(current)} ${keyed(attempt, work(current))}
+    ${task(current)} ${keyed(variant, keyed(current.work.draw, work(current)))}
     <div class="exercise-status">
       ${scrollCue()} ${saveFailed.value ? failure : nothing}
       <ul class="exercise-goals" aria-label=${t('exercise.goals')} aria-live="polite">
         ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
       </ul>
+      ${attemptStatus(current)}
       <div class="exercise-buttons">
         <button
-          class=${solved.value ? 'box' : 'primary'}
+          class=${solved.value || locked.value ? 'box' : 'primary'}
           data-action="check"
           @click=${checkAndScroll}
         >
           ${t('exercise.check')}
         </button>
         ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing}
-        <span role="status">${summary(screen)}</span>
+        <span role="status">${summary(current)}</span>
       </div>
     </div>
   </div>`;

@@ -9,9 +9,8 @@ import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { assignment } from './assignment.ts';
-import { answers, isChecked, showMoment, type View } from './state.ts';
-import { saveAnswer } from './storage.ts';
+import { answers, isChecked, locked, showMoment, syncWithStorage, type View } from './state.ts';
+import { loadWork, saveAnswer } from './storage.ts';
 
 interface Field {
   item: Item;
@@ -121,11 +120,11 @@ function control(field: Field, label: string): TemplateResult {
   }
 }
 
-/** An incident stays hidden until it is solved, and only practice spells out the answer. */
+/** An incident stays hidden until it is solved. */
 export function explanation({ screen }: View, item: Item): TemplateResult {
   if (screen.kind === 'incident') return authoredText(item.explanation);
   const want = html`<p>${t('exercise.want')} <b>${unsafeHTML(item.want)}</b></p>`;
-  return html`${item.want && !assignment ? want : nothing} ${authoredText(item.explanation)}
+  return html`${item.want ? want : nothing} ${authoredText(item.explanation)}
     <button class="text-button" data-action="moment" @click=${() => showMoment(item.event)}>
       ${t('exercise.event')}
     </button>`;
@@ -141,7 +140,13 @@ function verdict(current: View, item: Item): Content {
 
 export function question(current: View, item: Item, index: number): TemplateResult {
   const answer = answers.value[item.id] ?? '';
-  const save = (value: string): void => saveAnswer(current.attempt, current.part, item.id, value);
+  const { variant, part, work } = current;
+  const save = (value: string): void => {
+    // This tab may not have heard yet that another has ended the attempt.
+    syncWithStorage();
+    if (locked.value || loadWork(variant, part).draw !== work.draw) return;
+    saveAnswer(variant, part, item.id, value);
+  };
   const label = `question-${index}`;
   return html`<fieldset
     class="exercise-question"
@@ -150,7 +155,9 @@ export function question(current: View, item: Item, index: number): TemplateResu
     ?data-unanswered=${answer === ''}
   >
     <legend id=${label}>${unsafeHTML(item.prompt)}</legend>
-    ${control({ item, answer, chosen: answer ? answer.split(',') : [], save }, label)}
+    <fieldset role="none" ?disabled=${locked.value}>
+      ${control({ item, answer, chosen: answer ? answer.split(',') : [], save }, label)}
+    </fieldset>
     ${verdict(current, item)}
   </fieldset>`;
 }

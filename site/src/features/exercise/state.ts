@@ -3,6 +3,7 @@
 // Navigation shares the command queue, so a command finishes in the part where it was entered.
 
 import { batch, computed, signal } from '@preact/signals-core';
+import { html, nothing } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
@@ -10,6 +11,7 @@ import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { markPassed } from '../../state/progress.ts';
+import { confirmDialog } from '../../ui/dialog.ts';
 import { narratedSteps } from '../player/narrated.ts';
 import { rootEntry } from '../sandbox/history.ts';
 import type { Command } from '../sandbox/script.ts';
@@ -21,19 +23,25 @@ import {
   session,
   showSteps,
 } from '../sandbox/session.ts';
-import { assignment, checking, classCode, entries } from './assignment.ts';
+import { assignment, attemptLimit, checking, classCode, entries } from './assignment.ts';
 import type { Entry } from './catalog.ts';
 import { practiceClass } from './link.ts';
 import { adaptNarration } from './narration.ts';
 import * as storage from './storage.ts';
 
-/** The part on the screen. */
-export interface View {
-  attempt: storage.Attempt;
-  part: string;
+/** An attempt and its results. */
+export interface Graded {
   /** The work that `screen` was computed from. */
   work: engine.PartWork;
   screen: Screen;
+}
+
+/** The part on the screen, with the student's latest attempt. */
+export interface View extends Graded {
+  variant: storage.Variant;
+  part: string;
+  /** The attempts that have ended, oldest first. */
+  earlier: Graded[];
   /** Whether the player shows everything that happened, with its explanation. */
   revealed: boolean;
 }
@@ -54,7 +62,7 @@ export const undone = signal<string[][]>([]);
 export const checkedWork = signal<engine.PartWork | undefined>(undefined);
 
 export const answers = computed(() =>
-  view.value ? storage.loadWork(view.value.attempt, view.value.part).answers : {},
+  view.value ? storage.loadWork(view.value.variant, view.value.part).answers : {},
 );
 
 export function isGoal({ control }: Item): boolean {
@@ -65,10 +73,29 @@ function sameCommands(a: engine.PartWork, b: engine.PartWork): boolean {
   return JSON.stringify(a.commands) === JSON.stringify(b.commands);
 }
 
+function sameAttempt(a: engine.PartWork, b: engine.PartWork): boolean {
+  return a.draw === b.draw;
+}
+
+/** Reports whether checking a part uses up one of a limited number of attempts. */
+export function isLimited({ hasQuestions }: Screen): boolean {
+  return assignment !== undefined && checking && hasQuestions;
+}
+
+/** Whether the answers are final, because they have been checked in an assignment. */
+export const locked = computed(() => {
+  const current = view.value;
+  return !!assignment && !!current && storage.loadWork(current.variant, current.part).checked;
+});
+
 /** Reports whether the student has asked for an item's result and has not changed it since. */
 export function isChecked(item: Item): boolean {
-  const [checked, graded] = [checkedWork.value, view.value?.work];
-  if (!checking || !checked || !graded) return false;
+  const [checked, current] = [checkedWork.value, view.value];
+  if (!checking || !current) return false;
+  const graded = current.work;
+  // The feedback on a goal could give an answer away, so it also waits for the end of the attempt.
+  if (isLimited(current.screen) && !(graded.checked && isGoal(item))) return graded.checked;
+  if (!checked) return false;
   if (isGoal(item)) return sameCommands(checked, graded);
   const answer = answers.value[item.id];
   return (
@@ -76,34 +103,84 @@ export function isChecked(item: Item): boolean {
   );
 }
 
-export const solved = computed(
-  () =>
+/** Whether every goal is met and every answer has been found correct. */
+export const complete = computed(() => {
+  const items = view.value?.screen.items ?? [];
+  return (
     checking &&
-    view.value?.screen.items.every((item) => item.met && (isGoal(item) || isChecked(item))),
-);
+    items.length > 0 &&
+    items.every((item) => item.met && (isGoal(item) || isChecked(item)))
+  );
+});
 
-export function attemptAt(entry: Entry): storage.Attempt {
+/** Practice lets a student correct an answer after seeing it, but that does not solve the part. */
+function sawAnswers({ work }: Graded): boolean {
+  return !assignment && work.checked;
+}
+
+export const solved = computed(() => complete.value && !sawAnswers(view.value!));
+
+/** Returns the best score that the student may know. Unchecked answers would count on top of it. */
+export function bestPoints(attempts: Graded[]): number {
+  const known = (attempt: Graded): number => {
+    const { screen, work } = attempt;
+    const secret = isLimited(screen) && !work.checked;
+    return screen.points - (secret || sawAnswers(attempt) ? screen.answerPoints : 0);
+  };
+  return Math.max(...attempts.slice(0, attemptLimit).map(known));
+}
+
+export function variantOf(entry: Entry): storage.Variant {
   const identity = assignment
-    ? { student: studentName.value.trim(), class: classCode }
+    ? {
+        student: storage.originalName(assignment, classCode, studentName.value.trim()),
+        class: classCode,
+      }
     : { student: String(storage.practiceVariant(entry)), class: practiceClass };
   return { entry, identity };
 }
 
-async function evaluate(
-  attempt: storage.Attempt,
+async function grade(
+  { identity, entry }: storage.Variant,
   part: string,
-  work = storage.loadWork(attempt, part),
-): Promise<View> {
-  const screen = await engine.presentPart(attempt.identity, attempt.entry.exercise, part, work);
-  return { attempt, part, work, screen, revealed: false };
+  work: engine.PartWork,
+): Promise<Graded> {
+  return { work, screen: await engine.presentPart(identity, entry.exercise, part, work) };
+}
+
+async function evaluate(variant: storage.Variant, part: string): Promise<View> {
+  const attempts = storage.loadAttempts(variant, part);
+  // Practice has no limit on attempts, and no use for the earlier ones.
+  const relevant = assignment ? attempts : attempts.slice(-1);
+  const earlier = await Promise.all(relevant.map((work) => grade(variant, part, work)));
+  return { ...earlier.pop()!, variant, part, earlier, revealed: false };
 }
 
 /** Grades all saved work on an exercise, and records full marks in the reader's progress. */
-export async function gradeAttempt(attempt: storage.Attempt): Promise<View[]> {
-  const { id, parts } = attempt.entry.exercise;
-  const views = await Promise.all(parts.map((part) => evaluate(attempt, part.id)));
-  if (checking && views.every(({ screen }) => screen.points === screen.maxPoints)) markPassed(id);
+export async function gradeVariant(variant: storage.Variant): Promise<View[]> {
+  const { id, parts } = variant.entry.exercise;
+  const views = await Promise.all(parts.map((part) => evaluate(variant, part.id)));
+  const perfect = (part: View): boolean =>
+    bestPoints([...part.earlier, part]) === part.screen.maxPoints;
+  if (checking && views.every(perfect)) markPassed(id);
   return views;
+}
+
+/** Adds an attempt on a variant whose answers the student has not seen, as far as there is one. */
+async function addAttempt(variant: storage.Variant, part: string): Promise<void> {
+  const saved = (): engine.PartWork[] => storage.loadParts(variant)[part]!;
+  const before = saved();
+  const revealed = before.filter(({ checked }) => checked).map(({ draw }) => draw);
+  const draw = await engine.nextDraw(variant.identity, variant.entry.exercise, part, revealed);
+  // Another tab may have been faster.
+  if (saved().length === before.length) storage.addAttempt(variant, part, draw);
+}
+
+/** A changed part starts afresh, but not on a variant whose answers were revealed before. */
+async function skipRevealedVariants(variant: storage.Variant, part: string): Promise<void> {
+  const saved = storage.loadParts(variant)[part]!;
+  const isFresh = saved.every(({ hash }) => hash !== variant.entry.hashes[part]);
+  if (isFresh && saved.some(({ checked }) => checked)) await addAttempt(variant, part);
 }
 
 function enterPart({ screen }: View): void {
@@ -131,7 +208,14 @@ async function show(next: View, playFrom?: number): Promise<void> {
     (step) => engine.scene(run.inputs, step.from, step.to, step.show),
   );
   batch(() => {
-    if (view.value?.attempt !== next.attempt || view.value.part !== next.part) enterPart(next);
+    const last = view.value;
+    if (
+      last?.variant !== next.variant ||
+      last.part !== next.part ||
+      !sameAttempt(last.work, next.work)
+    ) {
+      enterPart(next);
+    }
     view.value = next;
     currentEntry.value = run;
     notice.value = '';
@@ -142,9 +226,9 @@ async function show(next: View, playFrom?: number): Promise<void> {
 }
 
 /** Returns the last part with saved work, or else the first. */
-function partToResume(attempt: storage.Attempt): string {
-  const { parts } = attempt.entry.exercise;
-  return (parts.findLast(({ id }) => storage.hasWork(attempt, id)) ?? parts[0]!).id;
+function partToResume(variant: storage.Variant): string {
+  const { parts } = variant.entry.exercise;
+  return (parts.findLast(({ id }) => storage.hasWork(variant, id)) ?? parts[0]!).id;
 }
 
 /**
@@ -154,9 +238,9 @@ function partToResume(attempt: storage.Attempt): string {
 export function openLocation(): void {
   const [id, partID] = location.hash.slice(1).split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
-  const attempt = entry && attemptAt(entry);
-  opening.value = attempt?.identity.student ? entry : undefined;
-  if (!attempt?.identity.student) {
+  const variant = entry && variantOf(entry);
+  opening.value = variant?.identity.student ? entry : undefined;
+  if (!variant?.identity.student) {
     void enqueue(async () => {
       view.value = undefined;
       closeSession();
@@ -164,12 +248,14 @@ export function openLocation(): void {
     });
     return;
   }
-  const { parts } = attempt.entry.exercise;
-  const part = parts.find((other) => other.id === partID)?.id ?? partToResume(attempt);
+  const { parts } = variant.entry.exercise;
+  const part = parts.find((other) => other.id === partID)?.id ?? partToResume(variant);
   replaceFragment(`#${id}/${part}`);
+  const name = studentName.value.trim();
   void enqueue(async () => {
-    if (assignment) storage.saveStudent(attempt.identity.student);
-    await show(await evaluate(attempt, part));
+    if (assignment) storage.saveStudent(name);
+    await skipRevealedVariants(variant, part);
+    await show(await evaluate(variant, part));
   }).then(() => {
     if (opening.value === entry) opening.value = undefined;
   });
@@ -182,21 +268,22 @@ export function navigate(fragment: string): void {
 
 /** Queues a task for the open part. It is dropped if the student has left by then. */
 function withView(task: (current: View) => Promise<void>): Promise<boolean> {
-  const attempt = view.value?.attempt;
+  const variant = view.value?.variant;
   return enqueue(async () => {
-    if (attempt && view.value?.attempt === attempt) await task(view.value);
+    if (variant && view.value?.variant === variant) await task(view.value);
   });
 }
 
-/** Reports whether another tab has changed the part's commands since they were loaded. */
-function isStale({ attempt, part, work }: View): boolean {
-  return !sameCommands(storage.loadWork(attempt, part), work);
+/** Reports whether another tab has changed the part's commands, or ended or started an attempt. */
+function isStale({ variant, part, work }: View): boolean {
+  const saved = storage.loadWork(variant, part);
+  return !sameAttempt(saved, work) || saved.checked !== work.checked || !sameCommands(saved, work);
 }
 
 async function reloadIfStale(current: View): Promise<void> {
   if (!isStale(current)) return;
   undone.value = [];
-  await show(await evaluate(current.attempt, current.part));
+  await show(await evaluate(current.variant, current.part));
 }
 
 /** Brings the screen up to date with the saved work. */
@@ -205,23 +292,28 @@ export function syncWithStorage(): void {
   if (view.value && isStale(view.value)) void withView(reloadIfStale);
 }
 
-function withCommands({ attempt, part }: View, commands: string[]): Promise<View> {
-  return evaluate(attempt, part, { commands, answers: answers.value });
+async function withCommands(current: View, commands: string[]): Promise<View> {
+  const { variant, part } = current;
+  const work = { ...storage.loadWork(variant, part), commands };
+  return { ...current, ...(await grade(variant, part, work)), revealed: false };
 }
 
 function acceptedCommands({ work, screen }: View): string[] {
   return work.commands.slice(0, screen.ends.length - 1);
 }
 
+async function requireFresh(current: View): Promise<void> {
+  if (!isStale(current)) return;
+  await reloadIfStale(current);
+  throw new Error(t('exercise.changedElsewhere'));
+}
+
 /** Saves and shows the commands of `next`, unless that would overwrite another tab's. */
 async function commit(current: View, next: View, playFrom?: number): Promise<void> {
-  if (isStale(current)) {
-    await reloadIfStale(current);
-    throw new Error(t('exercise.changedElsewhere'));
-  }
-  storage.saveCommands(next.attempt, next.part, next.work.commands);
+  await requireFresh(current);
+  storage.saveCommands(next.variant, next.part, next.work.commands);
   await show(next, playFrom);
-  if (solved.value) await gradeAttempt(next.attempt);
+  if (solved.value) await gradeVariant(next.variant);
 }
 
 /** Adds commands, up to the first that the grader would reject. */
@@ -268,18 +360,80 @@ export function discardUnrestored(): void {
   );
 }
 
-export function check(): Promise<boolean> {
+/** Copies the commands and code from before a part changed into the current attempt. */
+export function reuseWork({ commands, code }: engine.PartWork): void {
+  void withView(async (current) => {
+    if (code) storage.saveCode(current.variant, current.part, code);
+    await commit(current, await withCommands(current, commands));
+  });
+}
+
+export function unanswered({ items }: Screen): number {
+  return items.filter((item) => !isGoal(item) && !answers.value[item.id]).length;
+}
+
+function confirmEnd({ screen, earlier }: View): Promise<boolean> {
+  const [n, blank] = [earlier.length + 1, unanswered(screen)];
+  const content = html`<p>
+      ${t('exercise.endWarning')}
+      ${t(n < attemptLimit ? 'exercise.endWarningMore' : 'exercise.endWarningLast')}
+      ${screen.items.some(isGoal) ? t('exercise.endWarningGoals') : nothing}
+    </p>
+    ${blank > 0 ? html`<p><b>${t('exercise.unanswered', { n: blank })}</b></p>` : nothing}`;
+  const title = t('exercise.endTitle', { n, m: attemptLimit });
+  return confirmDialog(title, content, t('exercise.endAttempt'));
+}
+
+/** Reports whether checking in practice shows an answer that the student did not find. */
+function correctsAnAnswer({ screen, work }: View): boolean {
+  const wrong = (item: Item): boolean => !isGoal(item) && !item.met && item.id in work.answers;
+  return !assignment && screen.kind !== 'incident' && screen.items.some(wrong);
+}
+
+/**
+ * Checks the work on the screen. If that uses up an attempt, it asks first, and the answers become
+ * final. Whatever could tell the student whether an answer is right must call this first, and go on
+ * only if it resolves to true and `checking` is on.
+ */
+export async function endAttempt(): Promise<boolean> {
+  const asked = view.value;
+  if (!asked) return false;
   player.pause();
   notice.value = '';
+  const usesAttempt = isLimited(asked.screen) && !asked.work.checked;
+  if (usesAttempt && !(await confirmEnd(asked))) return false;
   // The verdict is about the final state, which the animation may not have reached.
-  if (view.value?.screen.commands && !player.atEnd.value) player.goTo(Infinity);
-  return withView(async (current) => {
-    const { work, screen } = await withCommands(current, current.work.commands);
+  if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
+  let ended = false;
+  await withView(async (current) => {
+    const { variant, part } = current;
+    await requireFresh(current);
+    // The student agreed to end only the attempt that was on the screen.
+    if (variant !== asked.variant || !sameAttempt(current.work, asked.work)) return;
+    if (usesAttempt) storage.saveChecked(variant, part);
+    const next = await withCommands(current, current.work.commands);
+    if (correctsAnAnswer(next)) {
+      storage.saveChecked(variant, part);
+      next.work.checked = true;
+    }
     batch(() => {
-      view.value = { ...current, work, screen };
-      checkedWork.value = work;
+      view.value = { ...next, revealed: current.revealed };
+      checkedWork.value = next.work;
     });
-    if (solved.value) await gradeAttempt(current.attempt);
+    ended = true;
+    if (solved.value) await gradeVariant(variant);
+  });
+  return ended;
+}
+
+/** Starts another attempt at the open part, once the latest has ended. */
+export function startAttempt(): Promise<boolean> {
+  return withView(async (current) => {
+    const { variant, part, work, earlier } = current;
+    await requireFresh(current);
+    if (!work.checked || earlier.length + 1 >= attemptLimit) return;
+    await addAttempt(variant, part);
+    await show(await evaluate(variant, part));
   });
 }
 

@@ -1,12 +1,13 @@
 // Saved exercise work. Each answer and each part's script has its own localStorage key, so a
 // tab writes only the field that the student changed and cannot undo another tab's other changes.
+// A part has a list of attempts that only grows. Each records the version of the part it was made on.
 
 import { signal } from '@preact/signals-core';
 import type { Identity, PartWork } from '../../engine/client.ts';
-import type { Assignment, Entry } from './catalog.ts';
+import { type Assignment, type Entry, engineVersion } from './catalog.ts';
 
 /** One student's variant of one exercise. */
-export interface Attempt {
+export interface Variant {
   entry: Entry;
   identity: Identity;
 }
@@ -58,9 +59,14 @@ export function normalizeName(name: string): string {
   return name.trim().replace(/\s+/g, ' ').toLowerCase();
 }
 
-function partKey({ entry, identity }: Attempt, part: string): string {
+function variantKey({ entry, identity }: Variant): string {
   const names = [identity.student, identity.class].map(normalizeName);
-  return `${prefix}${JSON.stringify([entry.exercise.id, ...names])}.${part}`;
+  return `${prefix}${JSON.stringify([entry.exercise.id, ...names])}.`;
+}
+
+/** Returns the start of an attempt's keys. The index also counts attempts at earlier versions. */
+function attemptKey(variant: Variant, part: string, index: number): string {
+  return `${variantKey(variant)}${part}${index > 0 ? `/${index}` : ''}.`;
 }
 
 /** Returns the identities, in lowercase, under which work on any of the exercises is saved. */
@@ -68,7 +74,7 @@ export function savedIdentities(entries: Entry[]): Identity[] {
   void revision.value;
   const identities = new Map<string, Identity>();
   for (const key of savedKeys().sort()) {
-    // The array of three JSON strings that partKey wrote. They may contain quotes and brackets.
+    // The array of three JSON strings that variantKey wrote. They may contain quotes and brackets.
     const fields = /^controllerscope\.exercise\.(\[(?:"(?:[^"\\]|\\.)*",?){3}\])/.exec(key)?.[1];
     const [id, student = '', code = ''] = decodeList(fields ?? '');
     if (entries.some(({ exercise }) => exercise.id === id)) {
@@ -78,12 +84,67 @@ export function savedIdentities(entries: Entry[]): Identity[] {
   return [...identities.values()];
 }
 
-export function saveCommands(attempt: Attempt, part: string, commands: string[]): void {
-  write(`${partKey(attempt, part)}.commands`, commands.length > 0 ? JSON.stringify(commands) : '');
+export const emptyWork: PartWork = {
+  hash: '',
+  engine: '',
+  draw: 0,
+  checked: false,
+  commands: [],
+  answers: {},
+  code: '',
+};
+
+/** Replaces an attempt, or adds one at the end. */
+export function saveAttempt(variant: Variant, part: string, index: number, work: PartWork): void {
+  const key = attemptKey(variant, part, index);
+  const ids = Object.keys({ ...loadAttempt(key).answers, ...work.answers });
+  write(`${key}hash`, work.hash);
+  write(`${key}engine`, work.engine);
+  write(`${key}draw`, work.draw === 0 ? '' : String(work.draw));
+  write(`${key}commands`, encodeList(work.commands));
+  write(`${key}code`, work.code);
+  for (const id of ids) write(`${key}answers.${id}`, work.answers[id] ?? '');
+  write(`${key}checked`, work.checked ? 'true' : '');
 }
 
-export function saveAnswer(attempt: Attempt, part: string, id: string, answer: string): void {
-  write(`${partKey(attempt, part)}.answers.${id}`, answer);
+/** Starts an attempt at the current version of a part, and returns its index. */
+export function addAttempt(variant: Variant, part: string, draw: number): number {
+  const index = loadParts(variant)[part]!.length;
+  const hash = variant.entry.hashes[part]!;
+  saveAttempt(variant, part, index, { ...emptyWork, hash, engine: engineVersion, draw });
+  return index;
+}
+
+/** Writes a field of the latest attempt. It never touches work on an earlier version of the part. */
+function saveField(variant: Variant, part: string, field: string, value: string): void {
+  const index = loadParts(variant)[part]!.findLastIndex(
+    ({ hash }) => hash === variant.entry.hashes[part],
+  );
+  const key = attemptKey(variant, part, index < 0 ? addAttempt(variant, part, 0) : index);
+  // Checked answers stay those that were given with the engine of that time.
+  if (!read(`${key}checked`)) write(`${key}engine`, engineVersion);
+  write(key + field, value);
+}
+
+export function saveCommands(variant: Variant, part: string, commands: string[]): void {
+  saveField(variant, part, 'commands', encodeList(commands));
+}
+
+export function saveCode(variant: Variant, part: string, code: string): void {
+  saveField(variant, part, 'code', code);
+}
+
+export function saveAnswer(variant: Variant, part: string, id: string, answer: string): void {
+  saveField(variant, part, `answers.${id}`, answer);
+}
+
+/** Records that the latest attempt's answers have been revealed. Nothing takes this back. */
+export function saveChecked(variant: Variant, part: string): void {
+  saveField(variant, part, 'checked', 'true');
+}
+
+function encodeList(items: string[]): string {
+  return items.length > 0 ? JSON.stringify(items) : '';
 }
 
 function decodeList(text: string): string[] {
@@ -94,18 +155,65 @@ function decodeList(text: string): string[] {
   }
 }
 
-export function loadWork(attempt: Attempt, part: string): PartWork {
-  const start = `${partKey(attempt, part)}.answers.`;
-  const keys = savedKeys().filter((key) => key.startsWith(start) && read(key) !== '');
+function loadAttempt(key: string, keys = savedKeys()): PartWork {
+  const start = `${key}answers.`;
+  const answered = keys.filter((other) => other.startsWith(start) && read(other) !== '');
   return {
-    commands: decodeList(read(`${partKey(attempt, part)}.commands`)),
-    answers: Object.fromEntries(keys.map((key) => [key.slice(start.length), read(key)])),
+    hash: read(`${key}hash`),
+    engine: read(`${key}engine`),
+    draw: Number(read(`${key}draw`)) || 0,
+    checked: read(`${key}checked`) !== '',
+    commands: decodeList(read(`${key}commands`)),
+    answers: Object.fromEntries(answered.map((other) => [other.slice(start.length), read(other)])),
+    code: read(`${key}code`),
   };
 }
 
-export function hasWork(attempt: Attempt, part: string): boolean {
-  const { commands, answers } = loadWork(attempt, part);
-  return commands.length + Object.keys(answers).length > 0;
+/** Returns all attempts by part, including those at earlier versions and at parts that are gone. */
+export function loadParts(variant: Variant): Record<string, PartWork[]> {
+  void revision.value;
+  const start = variantKey(variant);
+  const keys = savedKeys().filter((key) => key.startsWith(start));
+  const counts = new Map(variant.entry.exercise.parts.map(({ id }) => [id, 0]));
+  for (const key of keys) {
+    const [, part, index = 0] = /^([\w-]+)(?:\/(\d{1,3}))?\./.exec(key.slice(start.length)) ?? [];
+    if (part) counts.set(part, Math.max(counts.get(part) ?? 0, Number(index) + 1));
+  }
+  return Object.fromEntries(
+    [...counts].map(([part, length]) => [
+      part,
+      Array.from({ length }, (_, i) => loadAttempt(attemptKey(variant, part, i), keys)),
+    ]),
+  );
+}
+
+/** Returns the attempts at the current version of a part, oldest first. There is at least one. */
+export function loadAttempts(variant: Variant, part: string): PartWork[] {
+  const hash = variant.entry.hashes[part]!;
+  const attempts = loadParts(variant)[part]!.filter((work) => work.hash === hash);
+  return attempts.length > 0 ? attempts : [{ ...emptyWork, hash, engine: engineVersion }];
+}
+
+/** Returns the attempt that the student is working on. */
+export function loadWork(variant: Variant, part: string): PartWork {
+  return loadAttempts(variant, part).at(-1)!;
+}
+
+export function isStarted({ commands, answers, code }: PartWork): boolean {
+  return commands.length > 0 || Object.keys(answers).length > 0 || code !== '';
+}
+
+export function hasWork(variant: Variant, part: string): boolean {
+  return loadAttempts(variant, part).some((work) => isStarted(work) || work.checked);
+}
+
+/** Returns the work from before a part changed. A part that is gone may have been renamed to it. */
+export function outdatedWork(variant: Variant, part: string): PartWork[] {
+  const { hashes } = variant.entry;
+  return Object.entries(loadParts(variant))
+    .filter(([id]) => id === part || !Object.hasOwn(hashes, id))
+    .flatMap(([, attempts]) => attempts)
+    .filter((work) => work.hash !== hashes[part] && isStarted(work));
 }
 
 /** Returns the number that takes the place of a name in practice. */
@@ -156,4 +264,36 @@ export function saveClassCode(assignment: Assignment, code: string): void {
 
 export function loadClassCode(assignment: Assignment): string | undefined {
   return recall(classKey(assignment));
+}
+
+function limitKey(assignment: Assignment, code: string): string {
+  return `attempts:${JSON.stringify([assignment.id, normalizeName(code), assignment.attempts])}`;
+}
+
+export function saveAttemptLimit(assignment: Assignment, code: string, limit: number): void {
+  remember(limitKey(assignment, code), String(limit));
+}
+
+export function loadAttemptLimit(assignment: Assignment, code: string): string | undefined {
+  return recall(limitKey(assignment, code));
+}
+
+function nameKey({ id }: Assignment, code: string, name: string): string {
+  return `${prefix}name:${JSON.stringify([id, ...[code, name].map(normalizeName)])}`;
+}
+
+/** Makes a corrected name lead to the work that was started under the original one. */
+export function saveOriginalName(
+  assignment: Assignment,
+  code: string,
+  name: string,
+  original: string,
+): void {
+  const differs = normalizeName(original) !== normalizeName(name);
+  write(nameKey(assignment, code, name), differs ? original : '');
+}
+
+/** Returns the name that selects a student's variants, which is `name` unless that is a correction. */
+export function originalName(assignment: Assignment, code: string, name: string): string {
+  return read(nameKey(assignment, code, name)) || name;
 }

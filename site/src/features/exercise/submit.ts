@@ -7,47 +7,65 @@ import { downloadText } from '../../lib/download.ts';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { enqueue } from '../sandbox/session.ts';
-import { checking, classCode, entries } from './assignment.ts';
+import { attemptLimit, checking, classCode, entries } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import { attemptAt, gradeAttempt, isGoal } from './state.ts';
-import { type Attempt, hasWork, loadWork } from './storage.ts';
+import { bestPoints, gradeVariant, isGoal, studentName, variantOf } from './state.ts';
+import { hasWork, loadParts, outdatedWork, type Variant } from './storage.ts';
 
-function savedParts(attempt: Attempt): Record<string, engine.PartWork> {
-  return Object.fromEntries(
-    attempt.entry.exercise.parts.map(({ id }) => [id, loadWork(attempt, id)]),
+/** Sums up an exercise without saying anything about the results. */
+export function progress(variant: Variant): string {
+  const { parts } = variant.entry.exercise;
+  const n = parts.filter(({ id }) => hasWork(variant, id)).length;
+  const started = t('exercise.started', { n, m: parts.length });
+  if (needsRedoing(variant))
+    return n > 0 ? `${started} · ${t('exercise.changedShort')}` : t('exercise.changedShort');
+  return n > 0 ? started : t('exercise.notStarted');
+}
+
+/** Reports whether a part has changed and the student has not returned to it. */
+function needsRedoing(variant: Variant): boolean {
+  const { parts, withdrawn = [] } = variant.entry.exercise;
+  return parts.some(
+    ({ id }) =>
+      !withdrawn.includes(id) && !hasWork(variant, id) && outdatedWork(variant, id).length > 0,
   );
 }
 
-export function progress(attempt: Attempt): string {
-  const { parts } = attempt.entry.exercise;
-  const n = parts.filter(({ id }) => hasWork(attempt, id)).length;
-  return n === 0 ? t('exercise.notStarted') : t('exercise.started', { n, m: parts.length });
+/** The points leave out unchecked answers, or this dialog would be a way to check them for free. */
+async function outcome(variant: Variant): Promise<string> {
+  const parts = await gradeVariant(variant);
+  if (!checking) {
+    const n = parts.flatMap(({ screen, work }) =>
+      screen.items.filter((item) => !isGoal(item) && !work.answers[item.id]),
+    ).length;
+    return progress(variant) + (n > 0 ? ` · ${t('exercise.unanswered', { n })}` : '');
+  }
+  const points = parts.reduce((sum, part) => sum + bestPoints([...part.earlier, part]), 0);
+  const facts = [t('exercise.points', { n: points, m: variant.entry.points })];
+  if (parts.some(({ work }) => !work.checked && Object.keys(work.answers).length > 0)) {
+    facts.push(t('exercise.plusUnchecked'));
+  }
+  if (needsRedoing(variant)) facts.push(t('exercise.changedShort'));
+  return facts.join(' · ');
 }
 
-async function outcome(attempt: Attempt): Promise<string> {
-  const parts = await gradeAttempt(attempt);
-  const points = parts.reduce((sum, { screen }) => sum + screen.points, 0);
-  if (checking) return t('exercise.points', { n: points, m: attempt.entry.points });
-  const n = parts.flatMap(({ screen, work }) =>
-    screen.items.filter((item) => !isGoal(item) && !work.answers[item.id]),
-  ).length;
-  return progress(attempt) + (n > 0 ? ` · ${t('exercise.unanswered', { n })}` : '');
-}
-
-function submitForm(id: string, attempts: Attempt[]): TemplateResult {
-  const { identity } = attempts[0]!;
-  const file = `${identity.student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}-${id}.json`;
+function submitForm(id: string, variants: Variant[]): TemplateResult {
+  const { identity } = variants[0]!;
+  const student = studentName.value.trim();
+  const renamed = identity.student === student ? {} : { originalName: identity.student };
+  const header = { student, ...renamed, class: classCode, assignment: id, attempts: attemptLimit };
+  const file = `${student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}-${id}.json`;
   const download = async (): Promise<void> => {
     closeDialog();
-    const work = attempts.map((attempt) => ({
-      exercise: attempt.entry.exercise,
-      parts: savedParts(attempt),
+    const work = variants.map((variant) => ({
+      exercise: variant.entry.exercise,
+      parts: loadParts(variant),
     }));
-    downloadText(file, await engine.submissionFile(identity, id, work));
+    downloadText(file, await engine.submissionFile(header, work));
   };
-  return html`<p>${identity.student} · ${classLabel(classCode)}</p>
-    ${otherCodeLinks(identity.student)}
+  return html`<p>${student} · ${classLabel(classCode)}</p>
+    ${otherCodeLinks(student)}
     <p>${t('exercise.submissionContents')}</p>
     <button class="primary" data-action="download" @click=${() => enqueue(download)}>
       ${t('exercise.download', { file })}
@@ -61,21 +79,21 @@ export function requireName(): boolean {
 
 function showSubmission({ id, title }: Assignment): void {
   if (!requireName()) return;
-  const attempts = entries.map(attemptAt);
+  const variants = entries.map(variantOf);
   const outcomes = signal<string[]>([]);
   void enqueue(async () => {
-    for (const attempt of attempts) outcomes.value = [...outcomes.value, await outcome(attempt)];
+    for (const variant of variants) outcomes.value = [...outcomes.value, await outcome(variant)];
   });
-  const row = ({ entry }: Attempt, i: number): TemplateResult =>
+  const row = ({ entry }: Variant, i: number): TemplateResult =>
     html`<li><span>${entry.title}</span> <b>${outcomes.value[i] ?? nothing}</b></li>`;
   openDialog(
     title,
     () =>
       html`<div class="submission">
         <ul>
-          ${attempts.map(row)}
+          ${variants.map(row)}
         </ul>
-        ${submitForm(id, attempts)}
+        ${submitForm(id, variants)}
       </div>`,
   );
 }

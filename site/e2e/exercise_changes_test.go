@@ -1,0 +1,113 @@
+package e2e
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/exercise"
+	"controllerscope/lessons"
+	"controllerscope/site/generator"
+)
+
+// These tests check what a student sees when the course changes during the term.
+
+// editableCourse is the starter course, whose Exercises page is rebuilt after each edit.
+type editableCourse struct {
+	t     *testing.T
+	dir   string
+	files atomic.Pointer[generator.Files]
+}
+
+// edit replaces a text in one of the course's files, and returns the exercise as it is then.
+func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise {
+	file = filepath.Join(c.dir, file)
+	data, err := os.ReadFile(file)
+	require.NoError(c.t, err)
+	require.Contains(c.t, string(data), old)
+	require.NoError(c.t, os.WriteFile(file, []byte(strings.Replace(string(data), old, replacement, 1)), 0o600))
+	edited, err := lessons.OpenCourse(c.dir)
+	require.NoError(c.t, err)
+	assets, err := generator.ReadAssets(os.DirFS(shared.dir))
+	require.NoError(c.t, err)
+	files, err := generator.Generate(edited, assets, generator.Options{})
+	require.NoError(c.t, err)
+	c.files.Store(&files)
+	return edited.Exercise("20-failover")
+}
+
+func (c *editableCourse) serve(w http.ResponseWriter, r *http.Request) bool {
+	if r.URL.Path != "/exercises/" {
+		return false
+	}
+	_, _ = w.Write((*c.files.Load())["exercises/index.html"])
+	return true
+}
+
+func TestJourneyExerciseChangesDuringTheTerm(t *testing.T) {
+	const link, definition = "exercises/?assignment=homework-1", "20-failover/exercise.yaml"
+	setUp(t)
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
+	require.NoError(t, lessons.CreateCourse(c.dir, "en"))
+	e := c.edit(definition, "", "")
+	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
+	p.reduceMotion()
+	p.openAssignment(link, "Ada")
+	p.solveExercise(e, "my-class", "Ada")
+
+	c.edit("20-failover/exercise.en.md", "\n\n## predict", " Good luck.\n\n## predict")
+	c.edit(definition, "par: 2", "par: 3")
+	p.load(link)
+	p.waitForText(".card", "Good luck")
+	require.Equal(t, "3 of 3 points", p.submitDialog(), "rewording changes nothing")
+
+	e = c.edit(definition, "broker crash {a}", "broker crash {b}")
+	p.load(link)
+	p.waitForText(".card", "1 of 2 parts started · Changed since you worked on it")
+	require.Equal(t, "2 of 3 points · Changed since you worked on it", p.submitDialog())
+	p.openPart(e.ID, "predict")
+	p.click(".changed summary")
+	p.waitForText(".changed", "leader: ")
+	p.requireAccessible("a part that has changed")
+	require.Empty(t, eval[string](p, query(".exercise-question input")+".value"))
+	require.Equal(t, "Attempt 1 of 3", p.text(".exercise-attempts"))
+	work := p.submission().Work[e.ID]
+	require.NotZero(t, work.Parts["predict"][1].Draw, "the first variant's answer was revealed")
+	report, err := e.Variant("my-class", "Ada").Grade(work, 3)
+	require.NoError(t, err)
+	require.Equal(t, 2, report.Points)
+	require.Equal(t, []bool{true, false}, []bool{report.Parts[0].History.Changed, report.Parts[1].History.Changed})
+
+	c.edit(definition, "'6']", "'6', '7']")
+	c.edit("course.yaml", "assignments:", "withdrawn: [20-failover/predict/leader]\nassignments:")
+	p.load(link)
+	p.waitForText(".card", "Points: 2")
+	p.openPart(e.ID, "predict")
+	p.waitForText(".changed", "withdrawn")
+	p.openPart(e.ID, "move")
+	p.waitForCommands()
+	p.click(".changed summary")
+	p.click("[data-action=reuse]")
+	p.waitForCommands(work.Parts["move"][0].Commands...)
+	p.requireNoErrors()
+}
+
+func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
+	p := openSample(t, "bounce", pageOptions{script: "if (location.host) " + savedCommands + ` ??= '["hold 0"]'`})
+	p.waitForText(".changed", "changed after you worked on it")
+	p.runCommand("clock 1s")
+	attempts := p.submission().Work[sampleExercise].Parts["bounce"]
+	require.Equal(t, exercise.PartWork{Commands: []string{"hold 0"}}, attempts[0])
+	require.Equal(t, []string{"clock 1s"}, attempts[1].Commands)
+
+	p.execute(strings.Replace(savedCommands, ".commands", "/1.engine", 1) + " = '0.0.1'")
+	p.load("exercises/?assignment=only-" + sampleExercise + "#" + sampleExercise + "/bounce")
+	p.waitForText(".exercise-work", "simulator was updated")
+	require.Equal(t, "0.0.1", p.submission().Work[sampleExercise].Parts["bounce"][1].Engine)
+	p.requireNoErrors()
+}

@@ -1,0 +1,116 @@
+// Shows a student's attempts at a part: how many are left, the earlier ones, and work from before
+// the part changed.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
+import type { PartWork } from '../../engine/client.ts';
+import type { Item } from '../../gen/exercise.ts';
+import { t } from '../../lib/i18n.ts';
+import { icon } from '../../ui/icons.ts';
+import type { Content } from '../../ui/template.ts';
+import { assignment, attemptLimit, checking } from './assignment.ts';
+import { engineVersion } from './catalog.ts';
+import { bestPoints, isGoal, isLimited, reuseWork, startAttempt, type View } from './state.ts';
+import { isStarted, outdatedWork } from './storage.ts';
+
+export function newAttemptButton(label: string): TemplateResult {
+  const start = async (): Promise<void> => {
+    await startAttempt();
+    // The button is about to disappear, and the task may have changed.
+    document.querySelector<HTMLElement>('.exercise-task')?.focus();
+  };
+  return html`<button class="text-button" data-action="attempt" @click=${start}>${label}</button>`;
+}
+
+export function attemptStatus(current: View): Content {
+  const { screen, work, earlier } = current;
+  if (!isLimited(screen)) return nothing;
+  const [n, best] = [earlier.length + 1, bestPoints([...earlier, current])];
+  const facts = [t('exercise.attempt', { n, m: attemptLimit })];
+  if (n > 1 || work.checked) facts.push(t('exercise.best', { n: best, m: screen.maxPoints }));
+  if (n > attemptLimit) facts.push(t('exercise.attemptOverLimit'));
+  const canImprove = work.checked && best < screen.maxPoints;
+  if (canImprove && n >= attemptLimit) facts.push(t('exercise.noAttemptsLeft'));
+  return html`<p class="exercise-attempts">
+    <span aria-live="polite">${facts.join(' · ')}</span>
+    ${canImprove && n < attemptLimit ? newAttemptButton(t('exercise.newAttempt')) : nothing}
+  </p>`;
+}
+
+function outcome(item: Item): TemplateResult {
+  const answer = item.got ? unsafeHTML(item.got) : t('exercise.noAnswer');
+  const want = html`<span>${t('exercise.want')} ${unsafeHTML(item.want)}</span>`;
+  return html`<li>
+    <span>${unsafeHTML(item.prompt)}</span>
+    <b class=${item.met ? 'right' : 'wrong'}>
+      ${icon(item.met ? 'check' : 'cross')}
+      <span class="sr-only">${t(item.met ? 'exercise.correct' : 'exercise.incorrect')}</span>
+      ${isGoal(item) ? nothing : answer}
+    </b>
+    ${item.met || isGoal(item) ? nothing : want}
+  </li>`;
+}
+
+function script({ commands, code }: PartWork): Content {
+  const text = [...commands, code].join('\n').trim();
+  return text ? html`<pre>${text}</pre>` : nothing;
+}
+
+export function earlierAttempts({ earlier }: View): Content[] {
+  if (!checking) return [];
+  return earlier.map(
+    ({ screen, work }, i) =>
+      html`<details class="earlier-attempt">
+        <summary>
+          ${t('exercise.earlierAttempt', { number: i + 1, n: screen.points, m: screen.maxPoints })}
+        </summary>
+        <ul>
+          ${screen.items.map(outcome)}
+        </ul>
+        ${script(work)}
+      </details>`,
+  );
+}
+
+/** The questions may be gone, so old answers are listed under their IDs. */
+function outdatedAttempt(current: View, work: PartWork): TemplateResult {
+  const answers = Object.entries(work.answers).map(([id, answer]) => `${id}: ${answer}`);
+  const reusable = script(work) !== nothing && !isStarted(current.work);
+  const reuse = html`<button class="box" data-action="reuse" @click=${() => reuseWork(work)}>
+    ${t('exercise.reuse')}
+  </button>`;
+  return html`<details class="earlier-attempt">
+    <summary>${t('exercise.outdatedWork')}</summary>
+    ${answers.length > 0 ? html`<pre>${answers.sort().join('\n')}</pre>` : nothing} ${script(work)}
+    ${reusable ? reuse : nothing}
+  </details>`;
+}
+
+function warning(text: string, details: Content[] = []): TemplateResult {
+  return html`<div class="result changed">
+    <p>${text}</p>
+    ${details}
+  </div>`;
+}
+
+/** Tells the student what the instructor or a new release has changed since they worked on a part. */
+export function changeNotices(current: View): Content[] {
+  const { variant, part, screen, earlier } = current;
+  const notices: Content[] = [];
+  if (screen.maxPoints === 0) return [warning(t('exercise.partWithdrawn'))];
+  if (variant.entry.exercise.withdrawn?.some((path) => path.startsWith(`${part}/`))) {
+    notices.push(warning(t('exercise.itemWithdrawn')));
+  }
+  const outdated = outdatedWork(variant, part);
+  if (outdated.length > 0) {
+    const text = t(assignment ? 'exercise.changed' : 'exercise.changedInPractice');
+    const details = outdated.map((work) => outdatedAttempt(current, work));
+    notices.push(warning(text, details));
+  }
+  const olderEngine = ({ work }: Pick<View, 'work'>): boolean =>
+    isStarted(work) && work.engine !== engineVersion;
+  if (assignment && [...earlier, current].some(olderEngine)) {
+    notices.push(warning(t('exercise.otherEngine')));
+  }
+  return notices;
+}

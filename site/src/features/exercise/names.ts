@@ -1,0 +1,51 @@
+// Lets a student correct their name. The original one keeps selecting the variants and attempts,
+// and the submission records both.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { t } from '../../lib/i18n.ts';
+import type { Content } from '../../ui/template.ts';
+import { classCode, entries } from './assignment.ts';
+import type { Assignment } from './catalog.ts';
+import { studentName } from './state.ts';
+import {
+  normalizeName,
+  originalName,
+  savedIdentities,
+  saveOriginalName,
+  saveStudent,
+} from './storage.ts';
+import { requireName } from './submit.ts';
+
+function continueButton(target: Assignment, original: string, label: string): TemplateResult {
+  const correct = (): void => {
+    if (!requireName()) return;
+    const name = studentName.value.trim();
+    saveOriginalName(target, classCode, name, original);
+    saveStudent(name);
+    document.querySelector<HTMLElement>('#student')?.focus();
+  };
+  return html`<button class="text-button" data-action="rename" @click=${correct}>${label}</button>`;
+}
+
+/** Without this, a student who spells their name differently would think that their work is lost. */
+export function otherNames(target: Assignment): Content {
+  const name = studentName.value.trim();
+  const original = originalName(target, classCode, name);
+  if (original !== name) {
+    return html`<p class="other-work corrected-name">
+      ${t('exercise.renamed', { original })}
+      ${continueButton(target, name, t('exercise.undoRename'))}
+    </p>`;
+  }
+  const names = savedIdentities(entries)
+    .filter((saved) => saved.class === normalizeName(classCode))
+    .map(({ student }) => student)
+    .filter((student) => student !== normalizeName(name));
+  if (names.length === 0) return nothing;
+  const buttons = names.map((other) =>
+    continueButton(target, other, t('exercise.rename', { original: other, name })),
+  );
+  return html`<p class="other-work other-names">
+    ${t('exercise.otherNames', { names: names.join(' / ') })} ${name ? buttons : nothing}
+  </p>`;
+}
