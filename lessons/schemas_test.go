@@ -24,7 +24,7 @@ import (
 	"controllerscope/core/course/lesson"
 )
 
-var update = flag.Bool("update", false, "rewrite the JSON Schemas")
+var update = flag.Bool("update", false, "rewrite the JSON Schemas and other golden files")
 
 type schema = map[string]any
 

@@ -1,0 +1,134 @@
+package grading
+
+// These tests cover attempts, corrected names, and changes to the course after students have worked.
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/exercise"
+	"controllerscope/headless/internal/grading/lms"
+	"controllerscope/lessons"
+)
+
+// editedOptions returns options for a copy of the test course. In all of its files, each text is
+// replaced by the one after it.
+func editedOptions(t *testing.T, replacements ...string) Options {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/course")))
+	files, err := filepath.Glob(filepath.Join(dir, "*/exercise.*"))
+	require.NoError(t, err)
+	for _, file := range append(files, filepath.Join(dir, "course.yaml")) {
+		data, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(file, []byte(strings.NewReplacer(replacements...).Replace(string(data))), 0o600))
+	}
+	options := testOptions(t, "")
+	options.Course, err = lessons.OpenCourse(dir)
+	require.NoError(t, err)
+	return options
+}
+
+func TestCourseChangesAreNeverSilent(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit          []string
+		want, message string
+		maxPoints     int
+	}{
+		"reworded": {[]string{"Restore writes", "Fix it", "par: 1", "par: 2"}, "3", "", 3},
+		"renamed goal": {[]string{"id: online", "id: up", "goal online", "goal up"},
+			"3 changed", "offline/offline changed", 3},
+		"other answer": {[]string{"kill {a}", "kill {b}"}, "1 changed", "failover/elect changed", 3},
+		"renamed part": {[]string{"id: elect", "id: vote", "## elect", "## vote"},
+			"1 changed changed", "work on failover/elect", 3},
+		"removed exercise": {[]string{"fall, exercises: [offline, ", "fall, exercises: ["},
+			"2 changed", "offline, which is no longer", 2},
+		"withdrawn": {[]string{"assignments:", "withdrawn: [failover/elect/leader orders-0]\nassignments:"},
+			"2", "failover/elect/leader orders-0. This lowers the maximum from 3 to 2 points", 2},
+		"fewer attempts": {[]string{"class: fall", "class: fall, attempts: 1"}, "3 attempts", "--attempts 3", 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			results := grade(t, editedOptions(t, c.edit...), submit(t, "Ada"))
+			assert.Equal(t, map[string]string{"Ada": c.want}, outcomes(results))
+			assert.Equal(t, c.maxPoints, results.MaxPoints)
+			output := format(t, results)
+			for _, file := range []string{reportFile, "feedback/ada.txt", "gradescope/ada/results.json"} {
+				assert.Contains(t, string(output[file]), c.message, file)
+			}
+		})
+	}
+}
+
+func TestAddedExerciseAndOtherEngineAreReported(t *testing.T) {
+	results := grade(t, testOptions(t, ""),
+		submit(t, "Ada", func(s *exercise.Submission) { delete(s.Work, "offline") }),
+		submit(t, "Bob", func(s *exercise.Submission) { s.Work["offline"].Parts["offline"][0].Engine = "0.0.1" }))
+	assert.Equal(t, map[string]string{"Ada": "2 changed", "Bob": "3 other-engine"}, outcomes(results))
+}
+
+func TestWithdrawWhileGrading(t *testing.T) {
+	options := testOptions(t, "")
+	options.Withdraw = []string{"failover/elect"}
+	results := grade(t, options, submit(t, "Ada", func(s *exercise.Submission) {
+		s.Work["failover"].Parts["elect"][0].Hash = "earlier"
+	}))
+	assert.Equal(t, map[string]string{"Ada": "1"}, outcomes(results))
+	assert.Equal(t, &Withdrawal{[]string{"failover/elect"}, 3}, results.Withdrawn)
+	assert.Equal(t, 2, options.Course.Exercise("failover").Points(), "the caller's course is unchanged")
+
+	for paths, want := range map[string]string{
+		"failover/elekt":   `no part "elekt"; want one of ["elect"]`,
+		"capstone":         `the assignment has no exercise "capstone"`,
+		"failover,offline": "everything in the assignment has been withdrawn",
+	} {
+		options.Withdraw = strings.Split(paths, ",")
+		_, err := Grade([]lms.File{submit(t, "Ada")}, options)
+		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestAttempts(t *testing.T) {
+	options := testOptions(t, "")
+	secondTry := func(s *exercise.Submission) {
+		second, err := options.Course.Exercise("failover").Variant(s.Class, s.Student).SolveDraw("elect", 1)
+		require.NoError(t, err)
+		s.Work["failover"].Parts["elect"] = append(s.Work["failover"].Parts["elect"], second)
+	}
+	eve := submit(t, "Eve", onlyLeader("0"), secondTry)
+	results := grade(t, options, eve)
+	assert.Equal(t, map[string]string{"Eve": "3"}, outcomes(results))
+	assert.Len(t, results.mostMissed(), 2, "the report counts first attempts")
+	assert.Zero(t, results.summarizeExercises()[1].FirstMean)
+	assert.Contains(t, string(format(t, results)["feedback/eve.txt"]), "Points per attempt: 0, 2.")
+
+	// Eve has edited a link with attempts=1.
+	ada := submit(t, "Ada", func(s *exercise.Submission) { s.Attempts = 1 })
+	assert.Equal(t, map[string]string{"Ada": "3 attempts", "Eve": "3"}, outcomes(grade(t, options, ada, eve)),
+		"the honest files show that --attempts was forgotten")
+	options.Attempts = 1
+	assert.Equal(t, map[string]string{"Ada": "3", "Eve": "1 attempts attempts"}, outcomes(grade(t, options, ada, eve)))
+}
+
+func TestCorrectedNames(t *testing.T) {
+	renamed := func(original, name string) lms.File {
+		return submit(t, original, func(s *exercise.Submission) { s.OriginalName, s.Student = original, name })
+	}
+	files := []lms.File{renamed("Adda", "Ada"), submit(t, "Bob"), renamed("bob", "Eve"), renamed("Zoe", "Mallory")}
+	assert.Equal(t,
+		map[string]string{"Ada": "3 renamed", "Bob": "3", "Eve": "- wrong-student", "Mallory": "3 renamed"},
+		outcomes(grade(t, testOptions(t, ""), files...)))
+	assert.Equal(t, "- wrong-student",
+		outcomes(grade(t, testOptions(t, "Name\nAda\nBob\nEve\nMallory\nZoe\n"), files...))["Mallory"])
+
+	options := testOptions(t, "")
+	options.Autograder = true
+	for original, want := range map[string]string{"Hopper Grace": "3 renamed", "Bob": "- wrong-student"} {
+		file := uploadedBy("Grace Hopper", renamed(original, "Grace Hopper"))
+		assert.Equal(t, map[string]string{"Grace Hopper": want}, outcomes(grade(t, options, file)))
+	}
+}
