@@ -34,7 +34,7 @@ lessons: [03-election, 00-intro]
 exercises: [10-bounce]
 assignments:
   - {id: a, title: A, class: R&D 1, exercises: [10-bounce]}
-  - {id: b, title: B, checking: false, exercises: [03-election]}`)
+  - {id: b, title: B, checking: false, attempts: 1, exercises: [03-election]}`)
 	c, err := OpenCourse(dir)
 	require.NoError(t, err)
 	assert.Equal(t, "Replacing a failed leader", c.Lessons[0].Texts["en"].Title)
@@ -44,6 +44,15 @@ assignments:
 	assert.Equal(t, "exercises/?assignment=a&class=R%26D+1", c.Assignment("a").Link())
 	assert.True(t, c.Assignment("a").Checking)
 	assert.False(t, c.Assignment("b").Checking)
+	assert.Equal(t, []int{3, 1}, []int{c.Assignment("a").Attempts, c.Assignment("b").Attempts})
+
+	write(`title: Mixed
+lessons: [03-election]
+withdrawn: [03-election/predikt]
+assignments: [{id: a, title: A, attempts: 0, exercises: [03-election]}]`)
+	_, err = OpenCourse(dir)
+	assert.EqualError(t, err, `course.yaml:3: 03-election has no part "predikt"; want one of ["predict" "move"]
+course.yaml:4: invalid number of attempts 0 (want 1 to 20)`)
 
 	write("title: Mixed\nlessons: [00-intro, 00-draft]")
 	_, err = OpenCourse(dir)

@@ -20,26 +20,28 @@ import (
 // engineRecord is what one version of the engine made of the built-in exercises.
 type engineRecord struct {
 	Version string `json:"version"`
-	// Behavior has a digest for each part. The key includes the part's hash, so that editing an
-	// exercise is not mistaken for a change to the engine.
+	// Behavior has a digest for each part. The key covers the part and its solution, so that editing
+	// an exercise is not mistaken for a change to the engine.
 	Behavior map[string]string `json:"behavior"`
 }
 
-// behavior digests the correct answers of a few variants, and the events at which they are decided.
-func behavior(t *testing.T, e *exercise.Exercise, part string, catalog *locale.Catalog) string {
-	digest := sha256.New()
+// behavior runs the model solution on a few variants of a part. It digests what went in, and what
+// came out: the correct answers, and the events at which commands end and results are decided.
+func behavior(t *testing.T, e *exercise.Exercise, part string, catalog *locale.Catalog) (in, out string) {
+	inputs, outputs := sha256.New(), sha256.New()
 	for _, student := range []string{"Ada", "Grace", "Edsger"} {
 		variant := e.Variant("", student)
 		work, err := variant.SolveDraw(part, 0)
 		require.NoError(t, err)
-		screen, err := variant.Present(part, exercise.PartWork{}, "en", catalog)
+		screen, err := variant.Present(part, exercise.PartWork{Commands: work.Commands}, "en", catalog)
 		require.NoError(t, err)
-		fmt.Fprintln(digest, work.Answers, screen.Ends)
+		fmt.Fprintln(inputs, work.Hash, work.Commands)
+		fmt.Fprintln(outputs, work.Answers, screen.Ends)
 		for _, item := range screen.Items {
-			fmt.Fprintln(digest, item.Met, item.Event)
+			fmt.Fprintln(outputs, item.Met, item.Event)
 		}
 	}
-	return fmt.Sprintf("%.8x", digest.Sum(nil))
+	return fmt.Sprintf("%.8x", inputs.Sum(nil)), fmt.Sprintf("%.8x", outputs.Sum(nil))
 }
 
 func TestEngineVersion(t *testing.T) {
@@ -56,11 +58,12 @@ func TestEngineVersion(t *testing.T) {
 	current := engineRecord{scenario.Version, map[string]string{}}
 	for _, e := range c.Exercises {
 		for _, part := range e.Parts {
-			key := e.ID + "/" + part.ID + " " + e.Hash(part)
-			current.Behavior[key] = behavior(t, e, part.ID, catalog)
+			in, out := behavior(t, e, part.ID, catalog)
+			key := e.ID + "/" + part.ID + " " + in
+			current.Behavior[key] = out
 			// Not even -update accepts this.
 			if want, known := recorded.Behavior[key]; known && recorded.Version == current.Version {
-				require.Equal(t, want, current.Behavior[key], "%s runs differently now; raise scenario.Version", key)
+				require.Equal(t, want, out, "%s runs differently now; raise scenario.Version", key)
 			}
 		}
 	}

@@ -16,4 +16,5 @@ assignments:
     title: "Homework 1"
     class: my-class # with the student's name, selects the variant; change it every term
     exercises: [20-failover]
+    attempts: 3 # checking the answers ends an attempt; the best one counts
     checking: true # false hides whether answers are right and goals are met

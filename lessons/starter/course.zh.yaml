@@ -15,4 +15,5 @@ assignments:
     title: "第一次作业"
     class: my-class # 与学生姓名共同决定题目，建议每学期更换
     exercises: [20-failover]
+    attempts: 3 # 检查答案即结束一次尝试，成绩取最高的一次
     checking: true # 设为 false 后，不显示答案是否正确、目标是否达成

@@ -165,6 +165,7 @@ func TestCopyingARevealedAnswerDoesNotSolvePractice(t *testing.T) {
 	require.False(t, p.exists(".solved"))
 	p.click(attemptButton)
 	p.waitForCount("[data-unanswered]", 2)
+	p.waitForPart(sampleExercise, "forecast")
 	p.solvePart(modelAnswers(t, "practice", "0", "forecast", 0))
 	p.requireNoErrors()
 }

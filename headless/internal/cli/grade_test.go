@@ -80,6 +80,19 @@ func TestGradeCanvasExport(t *testing.T) {
 	assert.Equal(t, []struct{ Points int }{{1}, {1}}, results.Students)
 }
 
+func TestGradeWithAttemptsAndWithdrawals(t *testing.T) {
+	dir := t.TempDir()
+	writeFile(t, dir, "ada.json", solvedSubmission(t, "Ada"))
+	args := []string{"grade", dir, "--course", gradingCourse}
+	assert.Regexp(t, `from 3 to 1 points\.\s+1/1  Ada`, mustRun(t, append(args,
+		"--withdraw", "failover/elect/leader orders-0", "--withdraw", "failover/elect/replica orders-0 {a}")...))
+	code, stdout, _ := runCLI(append(args, "--attempts", "1")...)
+	assert.Equal(t, exitFailed, code)
+	assert.Contains(t, stdout, "attempts=3, but was graded with a limit of 1")
+	_, _, stderr := runCLI(append(args, "--attempts", "0")...)
+	assert.Contains(t, stderr, "--attempts: invalid number of attempts 0")
+}
+
 func TestGradeAsAutograder(t *testing.T) {
 	for wantOutput, test := range map[string]struct {
 		file  []byte
