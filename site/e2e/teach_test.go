@@ -31,7 +31,7 @@ func TestJourneyMakeAssignmentLink(t *testing.T) {
 	p.waitFor(".link-builder:not([hidden])")
 	p.setLinkField("class", " fall ")
 	p.setLinkField("assignment", "week-2")
-	require.Equal(t, p.base+"exercises/?assignment=week-2&class=fall", p.copyLinkResult("link"))
+	require.Equal(t, p.base+"exercises/?assignment=week-2&class=fall&attempts=3", p.copyLinkResult("link"))
 	require.Equal(t, "controllerscope grade submissions --assignment week-2 --class fall --attempts 3 "+
 		"--roster roster.csv -o grades", p.copyLinkResult("command"))
 
@@ -74,7 +74,7 @@ func TestAssignmentLinkInOwnCourse(t *testing.T) {
 
 	p.setLinkField("assignment", "lab")
 	require.Contains(t, p.text("[data-slot=command]"), "--class spring --attempts 5")
-	require.Equal(t, p.base+"exercises/?assignment=lab&class=spring", p.text("[data-slot=link]"))
+	require.Equal(t, p.base+"exercises/?assignment=lab&class=spring&attempts=5", p.text("[data-slot=link]"))
 	p.setLinkField("attempts", "3")
 	p.click("[data-copy=link]")
 	p.waitForText("[data-slot=status]", "copy it yourself")

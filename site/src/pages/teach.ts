@@ -30,8 +30,7 @@ function initLinkBuilder(form: HTMLFormElement): void {
     };
     let problem = attempts.checkValidity() ? '' : form.dataset.invalidAttempts!;
     if (settings.classCode.toLowerCase() === practiceClass) problem = form.dataset.reserved!;
-    const link =
-      language.selectedOptions[0]!.dataset.home + studentLink(settings, Number(defaults.attempts));
+    const link = language.selectedOptions[0]!.dataset.home + studentLink(settings);
     slot(form, 'link').textContent = new URL(link, location.href).href;
     slot(form, 'command').replaceChildren(...options(gradeCommand(settings, form.dataset.course)));
     slot(form, 'results').hidden = problem !== '';

@@ -13,13 +13,12 @@ export interface AssignmentSettings {
 
 /**
  * Returns the link, relative to the language's home page. It always has a class code, even an empty
- * one, because the page would otherwise continue with a code that the student has used before.
+ * one, and the number of attempts, because the page would otherwise continue with those of a link
+ * that the student has used before.
  */
-export function studentLink(settings: AssignmentSettings, defaultAttempts: number): string {
+export function studentLink(settings: AssignmentSettings): string {
   const query = new URLSearchParams({ assignment: settings.id, class: settings.classCode });
-  if (settings.attempts && settings.attempts !== defaultAttempts) {
-    query.set('attempts', String(settings.attempts));
-  }
+  if (settings.attempts) query.set('attempts', String(settings.attempts));
   return `exercises/?${query}`;
 }
 
