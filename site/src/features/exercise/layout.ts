@@ -12,15 +12,18 @@ import { engineStatus } from '../sandbox/slots.ts';
 import type { Entry } from './catalog.ts';
 import { terminal } from './commands.ts';
 import { operatorConsole } from './console.ts';
+import { choiceMarks, chooseOnDiagram, leaderBar } from './leaders.ts';
 import { exerciseList } from './list.ts';
 import { exercisePanel } from './panel.ts';
 import { opening, view } from './state.ts';
 
 /** Commands always go at the end of the run, so a message of the past cannot be intercepted. */
 function select(selection: Selection, anchor: SVGElement): void {
+  const current = view.value!;
+  if (chooseOnDiagram(current, selection)) return;
   if (selection.kind === 'item') {
     openMenu(selection, anchor);
-  } else if (selection.kind === 'node' && view.value?.screen.commands) {
+  } else if (selection.kind === 'node' && current.screen.commands && !current.revealed) {
     openMenu(selection, anchor);
     if (!player.atEnd.value) player.goTo(Infinity);
   }
@@ -49,7 +52,8 @@ export function exerciseLayout(): TemplateResult {
       screen.console && !revealed
         ? html`${operatorConsole(screen.console)}${scrollCue()}`
         : nothing,
-    belowStage: screen.commands && !revealed ? terminal() : nothing,
+    belowStage: screen.commands && !revealed ? terminal() : leaderBar(current),
+    diagramButtons: choiceMarks(current),
     onSelect: select,
   });
 }

@@ -27,6 +27,8 @@ import { attemptStatus, changeNotices, earlierAttempts, newAttemptButton } from 
 import { type Entry, route } from './catalog.ts';
 import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
+import { faultControls } from './faults.ts';
+import { leaderMoves } from './leaders.ts';
 import { explanation, question } from './questions.ts';
 import {
   checkedWork,
@@ -171,6 +173,7 @@ function nextLink(current: View): TemplateResult {
 
 /** A student who is stuck may watch too, once it cannot give an unchecked answer away. */
 function revealButton({ screen, revealed }: View): Content {
+  if (screen.hasFaults || leaderMoves(screen).length > 0) return nothing; // these have their own
   const earned = assignment
     ? checking && locked.value && screen.items.every((item) => item.met || !isGoal(item))
     : complete.value || screen.items.every(isChecked);
@@ -220,7 +223,7 @@ async function checkAndScroll(): Promise<void> {
 function work(current: View): TemplateResult {
   const { items } = current.screen;
   return html`<div class="exercise-work">
-    ${changeNotices(current)} ${conclusion(current)}
+    ${changeNotices(current)} ${conclusion(current)} ${faultControls(current)}
     ${items.map((item, i) => (isGoal(item) ? missedGoal(current, item) : question(current, item, i)))}
     ${commandHistory(current)} ${hints(current.screen)} ${earlierAttempts(current)} ${scrollCue()}
   </div>`;

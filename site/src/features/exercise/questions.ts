@@ -9,8 +9,8 @@ import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { answers, isChecked, locked, showMoment, syncWithStorage, type View } from './state.ts';
-import { loadWork, saveAnswer } from './storage.ts';
+import { choiceEffect } from './leaders.ts';
+import { answers, isChecked, locked, setAnswer, showMoment, type View } from './state.ts';
 
 interface Field {
   item: Item;
@@ -140,13 +140,7 @@ function verdict(current: View, item: Item): Content {
 
 export function question(current: View, item: Item, index: number): TemplateResult {
   const answer = answers.value[item.id] ?? '';
-  const { variant, part, work } = current;
-  const save = (value: string): void => {
-    // This tab may not have heard yet that another has ended the attempt.
-    syncWithStorage();
-    if (locked.value || loadWork(variant, part).draw !== work.draw) return;
-    saveAnswer(variant, part, item.id, value);
-  };
+  const save = (value: string): void => setAnswer(current, item.id, value);
   const label = `question-${index}`;
   return html`<fieldset
     class="exercise-question"
@@ -158,6 +152,6 @@ export function question(current: View, item: Item, index: number): TemplateResu
     <fieldset role="none" ?disabled=${locked.value}>
       ${control({ item, answer, chosen: answer ? answer.split(',') : [], save }, label)}
     </fieldset>
-    ${verdict(current, item)}
+    ${choiceEffect(current, item)} ${verdict(current, item)}
   </fieldset>`;
 }

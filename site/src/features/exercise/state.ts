@@ -44,6 +44,10 @@ export interface View extends Graded {
   earlier: Graded[];
   /** Whether the player shows everything that happened, with its explanation. */
   revealed: boolean;
+  /** The run that is revealed in place of `screen.full`. */
+  playback?: Screen['full'] | undefined;
+  /** Whether the student has watched the effect of their answers. */
+  watched?: boolean;
 }
 
 /** The name in the form. An open exercise has its own copy. */
@@ -199,8 +203,9 @@ function enterPart({ screen }: View): void {
 
 /** Prepares a view's simulation off screen, then shows both in one update. */
 async function show(next: View, playFrom?: number): Promise<void> {
-  const { screen, revealed } = next;
-  const run = rootEntry(await engine.openRun(revealed ? screen.full : screen.visible));
+  const { screen, revealed, playback } = next;
+  const inputs = revealed ? (playback ?? screen.full) : screen.visible;
+  const run = rootEntry(await engine.openRun(inputs));
   const narration = adaptNarration(screen, revealed, await engine.narrate(run.inputs, screen.from));
   const steps = narratedSteps(
     narration,
@@ -368,6 +373,19 @@ export function reuseWork({ commands, code }: engine.PartWork): void {
   });
 }
 
+/** Saves an answer, unless the attempt has ended. */
+export function setAnswer(current: View, id: string, value: string): void {
+  const { variant, part, work, screen, playback } = current;
+  // This tab may not have heard yet that another has ended the attempt.
+  syncWithStorage();
+  if (locked.value || storage.loadWork(variant, part).draw !== work.draw) return;
+  storage.saveAnswer(variant, part, id, value);
+  // The run on the screen would no longer be the one with the student's choice.
+  if (playback && screen.items.some((item) => item.id === id && item.partition)) {
+    void setRevealed(false);
+  }
+}
+
 export function unanswered({ items }: Screen): number {
   return items.filter((item) => !isGoal(item) && !answers.value[item.id]).length;
 }
@@ -440,20 +458,46 @@ export function startAttempt(): Promise<boolean> {
 /** Plays the step that contains an event, revealing whatever the part has kept hidden. */
 export function showMoment(event: number): void {
   void withView(async (current) => {
-    if (hasSecret(current.screen) && !current.revealed) await show({ ...current, revealed: true });
+    if (hasSecret(current.screen) && (!current.revealed || current.playback)) {
+      await show({ ...current, revealed: true, playback: undefined });
+    }
     player.goTo(player.steps.value.findIndex(({ to }) => to >= event));
     player.replay();
   });
 }
 
-export function hasSecret({ kind }: Screen): boolean {
-  return kind !== 'goal' && kind !== 'repair';
+export function hasSecret({ kind, hasFaults }: Screen): boolean {
+  return hasFaults || (kind !== 'goal' && kind !== 'repair');
 }
 
-export function setRevealed(revealed: boolean): void {
-  void withView((current) => {
-    const { visible, full, ends } = current.screen;
-    const firstHidden = visible.script === full.script ? 0 : ends[0]! + 1;
-    return show({ ...current, revealed }, revealed ? firstHidden : undefined);
+/** Plays what the part has kept hidden. On a phone, the diagram may have scrolled out of view. */
+async function reveal(next: View): Promise<void> {
+  const { visible, full, ends } = next.screen;
+  await show({ ...next, revealed: true }, visible.script === full.script ? 0 : ends.at(-1)! + 1);
+  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+}
+
+export function setRevealed(revealed: boolean): Promise<boolean> {
+  return withView((current) => {
+    const next = { ...current, revealed, playback: undefined };
+    return revealed ? reveal(next) : show(next);
+  });
+}
+
+/**
+ * Plays the run with the leaders that the student chose. It gives answers away, so in an assignment
+ * it ends the attempt. Practice shows no verdicts, so that the student can try another leader.
+ */
+export async function watchChoice(): Promise<void> {
+  if (!checking || (assignment && !(await endAttempt()))) return;
+  await withView(async (current) => {
+    await requireFresh(current);
+    const next = await withCommands(current, current.work.commands);
+    const { screen, work } = next;
+    if (!work.checked && !screen.items.every(({ met }) => met)) {
+      storage.saveChecked(next.variant, next.part);
+      work.checked = true;
+    }
+    await reveal({ ...next, playback: screen.chosen ?? screen.full, watched: true });
   });
 }
