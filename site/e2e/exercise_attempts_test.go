@@ -173,7 +173,7 @@ func TestCopyingARevealedAnswerDoesNotSolvePractice(t *testing.T) {
 func TestJourneyCorrectNameAndChangeComputers(t *testing.T) {
 	const link = "exercises/?assignment=pair&class=fall"
 	p := newExercisePage(t, pageOptions{})
-	p.openAssignment(link, "Adda")
+	p.openAssignment(link, "İda ΟΣ") // JavaScript and Go lowercase these letters differently
 	p.openPart(sampleExercise, "bounce")
 	p.runCommand("hold 0")
 	p.openPart(sampleExercise, "failover")
@@ -189,9 +189,9 @@ func TestJourneyCorrectNameAndChangeComputers(t *testing.T) {
 	p.click(".other-names button")
 	p.waitForText(".card", "2 of 6 parts started")
 	p.load(link)
-	p.waitForText(".corrected-name", "adda")
+	p.waitForText(".corrected-name", "ida οσ")
 	file := p.submission()
-	require.Equal(t, []string{"Ada", "adda"}, []string{file.Student, file.OriginalName})
+	require.Equal(t, []string{"Ada", "ida οσ"}, []string{file.Student, file.OriginalName})
 	require.Equal(t, beforeCheck.Work[sampleExercise].Variant, file.Work[sampleExercise].Variant)
 
 	// A new page has its own origin, and so none of the saved work.

@@ -1,12 +1,14 @@
 package e2e
 
 import (
+	"bytes"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -17,7 +19,7 @@ import (
 
 // These tests check what a student sees when the course changes during the term.
 
-// editableCourse is the starter course, whose Exercises page is rebuilt after each edit.
+// editableCourse is the starter course, whose site is rebuilt after each edit.
 type editableCourse struct {
 	t     *testing.T
 	dir   string
@@ -42,10 +44,15 @@ func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise 
 }
 
 func (c *editableCourse) serve(w http.ResponseWriter, r *http.Request) bool {
-	if r.URL.Path != "/exercises/" {
+	name := r.URL.Path[1:]
+	if strings.HasSuffix(name, "/") {
+		name += "index.html"
+	}
+	data, found := (*c.files.Load())[name]
+	if !found {
 		return false
 	}
-	_, _ = w.Write((*c.files.Load())["exercises/index.html"])
+	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(data))
 	return true
 }
 

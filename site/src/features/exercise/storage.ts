@@ -54,9 +54,13 @@ function savedKeys(): string[] {
   }
 }
 
-/** Spellings of a name that select the same variant share their work. */
+/**
+ * Spellings of a name that select the same variant share their work. A corrected name leads to the
+ * variants of this form, so it lowercases as Go does: letter by letter, and İ to a plain i.
+ */
 export function normalizeName(name: string): string {
-  return name.trim().replace(/\s+/g, ' ').toLowerCase();
+  const letters = [...name.trim().replace(/\s+/g, ' ').replaceAll('İ', 'i')];
+  return letters.map((letter) => letter.toLowerCase()).join('');
 }
 
 function variantKey({ entry, identity }: Variant): string {
