@@ -22,7 +22,8 @@ const (
 func gradeSample(t *testing.T, s *exercise.Submission) *exercise.Report {
 	c, err := exerciseCourse()
 	require.NoError(t, err)
-	report, err := c.Exercise(sampleExercise).Variant(s.Class, s.VariantName()).Grade(s.Work[sampleExercise], s.Attempts)
+	variant := c.Exercise(sampleExercise).Variant(s.Class, s.VariantName())
+	report, err := variant.Grade(s.Work[sampleExercise], s.Attempts)
 	require.NoError(t, err)
 	return report
 }

@@ -29,7 +29,8 @@ func TestExerciseAndSubmit(t *testing.T) {
 	}
 
 	work := encode(map[string]any{"exercise": e, "parts": model.Parts})
-	file := New().Call("submit", `{"student":"Ada L","originalName":"Ada","class":"fall","attempts":2,"work":[`+work+"]}")
+	const header = `"student":"Ada L","originalName":"Ada","class":"fall","attempts":2`
+	file := New().Call("submit", "{"+header+`,"work":[`+work+"]}")
 	resumed, err := decode[resumeResponse](New().Call("resume", file))
 	require.NoError(t, err)
 	assert.Equal(t, encode(model), encode(resumed.Submission.Work[e.ID]))

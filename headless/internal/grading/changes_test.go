@@ -26,7 +26,8 @@ func editedOptions(t *testing.T, replacements ...string) Options {
 	for _, file := range append(files, filepath.Join(dir, "course.yaml")) {
 		data, err := os.ReadFile(file)
 		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(file, []byte(strings.NewReplacer(replacements...).Replace(string(data))), 0o600))
+		edited := strings.NewReplacer(replacements...).Replace(string(data))
+		require.NoError(t, os.WriteFile(file, []byte(edited), 0o600))
 	}
 	options := testOptions(t, "")
 	options.Course, err = lessons.OpenCourse(dir)
