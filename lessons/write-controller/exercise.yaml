@@ -20,6 +20,7 @@ parts:
       broker start {b}
       until idle
     show:
+      znodes: [/brokers/topics/orders/partitions/0/state]
       partitions: [orders]
     goals:
       - id: resume
@@ -139,7 +140,9 @@ parts:
       producer start app orders-0 acks=all
       clock +2500ms
     show:
+      znodes: ['/brokers/ids/*']
       partitions: [orders, clicks]
+      controller: [broker-epochs]
     goals:
       - id: resume
         points: 2
@@ -269,6 +272,7 @@ parts:
       broker start {a}
       until idle
     show:
+      znodes: [/controller_epoch, /brokers/topics/orders/partitions/0/state]
       partitions: [orders]
       brokers: [epoch, controller-epoch]
     goals:
@@ -396,11 +400,10 @@ parts:
       until idle
       clock +30m
     show:
-      znodes: [/config/topics/orders]
+      znodes: [/config/topics/orders, /config/changes]
       partitions: []
       writes: []
       brokers: ['config:topics/orders:retention.ms']
-      panels: [notifications]
     goals:
       - id: delivered
         points: 3

@@ -152,6 +152,11 @@ func (p *page) solveExercise(e *exercise.Exercise, class, student string) {
 
 func (p *page) solvePart(work exercise.PartWork) {
 	p.t.Helper()
+	if work.Code != "" {
+		p.testCode(work.Code)
+		p.waitFor(".solved")
+		return
+	}
 	for id, answer := range work.Answers {
 		p.answerQuestion(id, answer)
 	}

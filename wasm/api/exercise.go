@@ -5,6 +5,7 @@ import (
 	"maps"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/course/program"
 	"controllerscope/core/locale"
 )
 
@@ -26,6 +27,8 @@ type exerciseRequest struct {
 	partRequest
 	Work     exercise.PartWork `json:"work"`
 	Language string            `json:"language"`
+	// Stopped says why the worker that ran Work.Code has failed. The code is then not run again.
+	Stopped *program.Error `json:"stopped"`
 }
 
 type drawRequest struct {
@@ -65,6 +68,11 @@ func (a *API) exercise(request exerciseRequest) (any, error) {
 		return nil, err
 	}
 	variant := request.Exercise.Variant(request.Class, request.Student)
+	if request.Stopped != nil {
+		variant = variant.WithTester(func(exercise.Suite) (exercise.Outcome, error) {
+			return exercise.Outcome{Error: request.Stopped}, nil
+		})
+	}
 	return variant.Present(request.Part, request.Work, request.Language, catalog)
 }
 

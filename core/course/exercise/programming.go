@@ -102,9 +102,17 @@ func (v *Variant) presentCode(partIndex int, code, language string, catalog *loc
 		return nil, err
 	}
 	p, w := report.instance, newWording(report.instance, v.exercise.Text(language), catalog)
+	// Until a scenario is played, the diagram shows the cluster after the first one's setup.
+	r, err := (&instance{Task: Task{Setup: p.Setup, Seed: p.Seed}}).play(nil)
+	if err != nil {
+		return nil, err
+	}
+	defer r.close()
+	start := scenario.Inputs{Setup: p.Setup, Script: joinScripts(r.executed...), Seed: p.Seed}
 	s := &Screen{
 		Kind: Program, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: p.Show,
-		From: -1, Ends: []int{-1}, Items: []Item{}, Points: report.Points, MaxPoints: report.MaxPoints,
+		Visible: start, Full: start, From: r.begin, Ends: []int{r.begin},
+		Items: []Item{}, Points: report.Points, MaxPoints: report.MaxPoints,
 		Problem: w.codeError(report.CodeError, p.Function),
 		Program: &ProgramScreen{
 			Starter:   p.Starter,
@@ -112,9 +120,6 @@ func (v *Variant) presentCode(partIndex int, code, language string, catalog *loc
 			Example:   w.playback(report.trial),
 		},
 	}
-	// An empty trace would not tell the time, which the diagram needs.
-	s.Visible = scenario.Inputs{Setup: p.Setup, Script: "clock 0s\n", Seed: p.Seed}
-	s.Full = s.Visible
 	if report.CodeError != nil {
 		s.Program.ErrorLine = report.CodeError.Line
 	}

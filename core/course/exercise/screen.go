@@ -75,9 +75,10 @@ type Item struct {
 
 // ProgramScreen is what only a programming task has. Screen.Problem has any error in the code.
 type ProgramScreen struct {
-	Starter   string `json:"starter"`
-	Scenarios int    `json:"scenarios"` // how many the tests run
-	ErrorLine int    `json:"errorLine,omitempty"`
+	Starter string `json:"starter"`
+	// Scenarios is the number of scenarios that the tests run.
+	Scenarios int `json:"scenarios"`
+	ErrorLine int `json:"errorLine,omitempty"`
 	// Example is the shortest scenario that fails, or else the first. It is nil unless the code has run.
 	Example *Playback `json:"example,omitempty"`
 	// KafkaRule is set once the tests pass.
@@ -89,8 +90,18 @@ type Playback struct {
 	Story  string          `json:"story"`
 	Inputs scenario.Inputs `json:"inputs" ts:"{ setup: string; script: string; seed: number }"`
 	Show   *diagram.Show   `json:"show,omitempty" ts:"Show"`
-	Event  int             `json:"event"` // that decides the goal, or the last
-	Calls  []Call          `json:"calls,omitempty"`
+	// Event is the event that decides the goal, or else the last one.
+	Event int    `json:"event"`
+	Calls []Call `json:"calls,omitempty"`
+}
+
+// Call is an answer of the student's function; see program.Call.
+type Call struct {
+	Text   string `json:"text"`
+	Result string `json:"result"`
+	Output string `json:"output,omitempty"`
+	// Event is the index of the next trace event at the time.
+	Event int `json:"event"`
 }
 
 // Label is an option as it is displayed.

@@ -54,13 +54,7 @@ type Trial struct {
 	Calls  []Call // the last maxCalls
 }
 
-const maxCalls = 100
-
-// Call is an answer of the student's function, and the index of the next trace event at the time.
-type Call struct {
-	program.Call
-	Event int `json:"event"`
-}
+const maxCalls = 200
 
 // Run runs the suite in this process, which untrusted code can exhaust; see package program. An error
 // is a bug in the exercise.
@@ -80,9 +74,11 @@ func (s Suite) Run() (Outcome, error) {
 		case r.problem != nil:
 			return Outcome{Error: &program.Error{Kind: Stuck, Detail: r.problem.Detail}}, nil
 		}
+		replay := test.Inputs
+		replay.Setup = r.simulation.Inputs().Setup // with the function's answers
 		trial := func(event int) Trial {
 			made := slices.DeleteFunc(slices.Clone(calls), func(c Call) bool { return c.Event > event })
-			return Trial{i, event, r.simulation.Inputs(), made[max(0, len(made)-maxCalls):]}
+			return Trial{i, event, replay, made[max(0, len(made)-maxCalls):]}
 		}
 		if i == 0 {
 			outcome.Example = trial(r.query.Last())
@@ -103,11 +99,12 @@ func (s Suite) Run() (Outcome, error) {
 // play runs the scenario to its end, and returns the closed run.
 func (s Scenario) play(function *program.Program) (r *run, calls []Call, err error) {
 	r = &run{begin: -1}
+	var previous program.Call
 	function.OnCall = func(call program.Call) {
-		// Every broker asks the same question about a notification.
-		if n := len(calls); n == 0 || calls[n-1].Call != call {
-			calls = append(calls, Call{call, r.simulation.EventCount()})
+		if call != previous { // every broker asks the same question about a notification
+			calls = append(calls, Call{call.Text, call.Result, call.Output, r.simulation.EventCount()})
 		}
+		previous = call
 	}
 	r.simulation, err = scenario.Start(s.Inputs, scenario.Options{
 		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,

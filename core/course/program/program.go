@@ -31,17 +31,18 @@ type Program struct {
 	// OnCall, if set, is called after each valid answer.
 	OnCall func(Call)
 
-	name     string
-	function *starlark.Function
-	err      *Error
-	line     int32 // of the latest loop iteration or return statement
+	name       string
+	parameters []string
+	function   *starlark.Function
+	err        *Error
+	line       int32 // of the latest loop iteration or return statement
 }
 
 // Call is one answer of a program, formatted as Starlark.
 type Call struct {
-	Text   string `json:"text"` // such as choose_leader([0, 1], [0, 1], [1])
-	Result string `json:"result"`
-	Output string `json:"output,omitempty"` // of print
+	Text   string // such as choose_leader(replicas=[0, 1], isr=[0, 1], live=[1])
+	Result string
+	Output string // of print
 }
 
 // Values of Error.Kind.
@@ -79,7 +80,7 @@ func Compile(name, source string) (*Program, *Error) {
 		return nil, syntaxError(err)
 	}
 	markLines(file)
-	p := &Program{name: name}
+	p := &Program{name: name, parameters: functions[name].parameters}
 	predeclared := starlark.StringDict{lineMarker: starlark.NewBuiltin(lineMarker, p.setLine)}
 	compiled, err := starlark.FileProgram(file, predeclared.Has)
 	if err != nil {
@@ -95,7 +96,7 @@ func Compile(name, source string) (*Program, *Error) {
 	if p.function == nil {
 		return nil, &Error{Kind: NoFunction, Detail: Signature(name)}
 	}
-	if p.function.NumParams() != len(functions[name].parameters) {
+	if p.function.NumParams() != len(p.parameters) {
 		return nil, &Error{Kind: NoFunction, Line: int(p.function.Position().Line), Detail: Signature(name)}
 	}
 	return p, nil
@@ -120,8 +121,7 @@ func (p *Program) call(convert func(starlark.Value) bool, args ...starlark.Value
 	if p.err != nil {
 		return
 	}
-	// The function may modify its arguments.
-	text := p.name + strings.ReplaceAll(starlark.Tuple(args).String(), "struct(", "(")
+	text := p.format(args) // now, because the function may modify its arguments
 	var output strings.Builder
 	thread := newThread(&output)
 	result, err := starlark.Call(thread, p.function, args, nil)
@@ -136,6 +136,17 @@ func (p *Program) call(convert func(starlark.Value) bool, args ...starlark.Value
 	if p.err != nil {
 		p.err.Call = text
 	}
+}
+
+var compactStructs = strings.NewReplacer("struct(", "(", " = ", "=")
+
+// format writes a call with keyword arguments.
+func (p *Program) format(args []starlark.Value) string {
+	named := make([]string, len(args))
+	for i, arg := range args {
+		named[i] = p.parameters[i] + "=" + compactStructs.Replace(arg.String())
+	}
+	return p.name + "(" + strings.Join(named, ", ") + ")"
 }
 
 func syntaxError(err error) *Error {

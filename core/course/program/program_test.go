@@ -35,21 +35,25 @@ func run(name, body string) (calls []program.Call, err *program.Error) {
 }
 
 func TestCalls(t *testing.T) {
+	const election = "choose_leader(replicas=[0, 1, 2], isr=[0, 2], live=[1, 2])"
 	for _, test := range []struct {
 		name, body string
 		want       program.Call
 	}{
 		{"choose_leader", "print('isr', isr)\nreturn isr.pop()",
-			program.Call{Text: "choose_leader([0, 1, 2], [0, 2], [1, 2])", Result: "2", Output: "isr [0, 2]"}},
-		{"choose_leader", "pass", program.Call{Text: "choose_leader([0, 1, 2], [0, 2], [1, 2])", Result: "None"}},
+			program.Call{Text: election, Result: "2", Output: "isr [0, 2]"}},
+		{"choose_leader", "pass", program.Call{Text: election, Result: "None"}},
 		{"classify_brokers", "return set(current) - set(cached), (0,), []",
-			program.Call{Text: "classify_brokers({0: 5, 1: 10}, {1: 20, 2: 30})", Result: "(set([2]), (0,), [])"}},
+			program.Call{
+				Text: "classify_brokers(cached={0: 5, 1: 10}, current={1: 20, 2: 30})", Result: "(set([2]), (0,), [])",
+			}},
 		{"accept_leader_and_isr", "return request.leader_epoch > own.leader_epoch", program.Call{
-			Text: "accept_leader_and_isr((broker_epoch = 1, controller_epoch = 2, leader_epoch = 3), " +
-				"(broker_epoch = 4, controller_epoch = 5, leader_epoch = -1))",
+			Text: "accept_leader_and_isr(request=(broker_epoch=1, controller_epoch=2, leader_epoch=3), " +
+				"own=(broker_epoch=4, controller_epoch=5, leader_epoch=-1))",
 			Result: "True",
 		}},
-		{"should_purge", "return age_ms > 5", program.Call{Text: "should_purge(3, 4, 5)", Result: "False"}},
+		{"should_purge", "return age_ms > 5",
+			program.Call{Text: "should_purge(number=3, last_processed=4, age_ms=5)", Result: "False"}},
 	} {
 		calls, err := run(test.name, test.body)
 		require.Nil(t, err, test.body)

@@ -203,7 +203,8 @@ func (n *Narrator) staleLeaders() (text []string) {
 			continue
 		case status.Reason == availability.NoLeader:
 			key += ".offline"
-		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader:
+		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader &&
+			n.cluster.hasOlderLeaderEpoch(status.StaleLeader, name): // otherwise a forged request made it the leader
 			key += ".replaced"
 		}
 		text = append(text, n.text.format(key, "partition", name,

@@ -9,6 +9,7 @@ import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
 import { scriptURLPolicy } from '../lib/trusted-types.ts';
 import type { StateDocument } from './document.ts';
+import { callOnce, type WorkerResponse } from './isolated.ts';
 
 /** Everything needed to reproduce a run. `tree` is a ZooKeeper dump to start from. */
 export interface Inputs {
@@ -126,12 +127,6 @@ export type Status =
 export const status = signal<Status>({ phase: 'off' });
 export const busy = signal(false);
 
-interface WorkerResponse {
-  id: number;
-  json?: string;
-  error?: string;
-}
-
 let worker: Worker | undefined;
 const trustWorkerURL = scriptURLPolicy('simulator-worker');
 let lastRequestID = 0;
@@ -141,6 +136,10 @@ const pendingRequests = new Map<
 >();
 let urls = { worker: '', wasm: '' };
 
+function newWorker(): Worker {
+  return new Worker(trustWorkerURL(urls.worker), { type: 'module' });
+}
+
 /**
  * Starts the worker and loads the simulator in the background. Progress is reported by `status`.
  */
@@ -148,7 +147,7 @@ export function start(workerURL: string, wasmURL: string): void {
   urls = { worker: workerURL, wasm: wasmURL };
   status.value = { phase: 'loading' };
   try {
-    worker = new Worker(trustWorkerURL(workerURL), { type: 'module' });
+    worker = newWorker();
   } catch (e) {
     status.value = { phase: 'failed', reason: (e as Error).message };
     return;
@@ -319,14 +318,30 @@ export function diagnose(
   return call('diagnose', { files, chroot, kafkaVersion, language: pageLanguage() });
 }
 
-/** Replays and grades a part of an exercise, without changing the current run. */
+/** Replays and grades a part of an exercise, without changing the current run. Code is left out. */
 export function presentPart(
   identity: Identity,
   exercise: object,
   part: string,
   work: PartWork,
 ): Promise<Screen> {
-  return call('exercise', { ...identity, exercise, part, work, language: pageLanguage() });
+  const language = pageLanguage();
+  return call('exercise', { ...identity, exercise, part, work: { ...work, code: '' }, language });
+}
+
+/** Is like presentPart for the code of a programming task, which it tests in a disposable worker. */
+export async function testCode(
+  identity: Identity,
+  exercise: object,
+  part: string,
+  code: string,
+): Promise<Screen> {
+  const request = { ...identity, exercise, part, work: { code }, language: pageLanguage() };
+  const result = await callOnce(newWorker(), urls.wasm, 'exercise', request);
+  if (typeof result !== 'string') return call('exercise', { ...request, stopped: result });
+  const screen = JSON.parse(result) as Screen & { error?: string };
+  if (screen.error !== undefined) throw new Error(screen.error);
+  return screen;
 }
 
 /** Chooses the variant for another attempt, given the draws whose answers have been revealed. */

@@ -3,6 +3,7 @@
 // `controllerscope` object; each takes and returns a JSON string.
 
 import 'wasm_exec';
+import { outOfMemory } from './isolated.ts';
 
 type Call = (json: string) => string;
 
@@ -28,9 +29,24 @@ async function instantiate(
   return (await WebAssembly.instantiate(await response.arrayBuffer(), imports)).instance;
 }
 
-async function init(url: string): Promise<void> {
+/**
+ * Makes the program fail once its memory exceeds a limit. Go reports each growth before it touches the
+ * new pages, so a huge allocation costs only address space.
+ */
+function limitMemory(imports: WebAssembly.Imports, size: () => number, limit: number): void {
+  const [runtime, name] = [imports.gojs!, 'runtime.resetMemoryDataView'];
+  const onGrowth = runtime[name] as (stackPointer: number) => void;
+  runtime[name] = (stackPointer: number): void => {
+    if (size() > limit) throw new Error(outOfMemory);
+    onGrowth(stackPointer);
+  };
+}
+
+async function init(options: { wasm: string; memoryLimit?: number }): Promise<void> {
   const go = new scope.Go();
-  const instance = await instantiate(url, go.importObject);
+  const size = (): number => (instance.exports.mem as WebAssembly.Memory).buffer.byteLength;
+  if (options.memoryLimit) limitMemory(go.importObject, size, options.memoryLimit);
+  const instance = await instantiate(options.wasm, go.importObject);
   void go.run(instance);
   if (!scope.controllerscope) {
     throw new Error('core.wasm: the controllerscope API was not registered');
@@ -43,7 +59,7 @@ let initialized: Promise<void> | undefined;
 scope.onmessage = async (e) => {
   const { id, op, args } = e.data;
   try {
-    if (op === 'init') initialized = init((JSON.parse(args) as { wasm: string }).wasm);
+    if (op === 'init') initialized = init(JSON.parse(args));
     await initialized;
     const call = op === 'init' ? () => '{}' : scope.controllerscope?.[op];
     if (!call) throw new Error(`core.wasm: unknown operation ${op}`);

@@ -76,7 +76,7 @@ export interface Item {
 /** ProgramScreen is what only a programming task has. Screen.Problem has any error in the code. */
 export interface ProgramScreen {
   starter: string;
-  /** how many the tests run */
+  /** `scenarios` is the number of scenarios that the tests run. */
   scenarios: number;
   errorLine?: number;
   /** `example` is the shortest scenario that fails, or else the first. It is nil unless the code has run. */
@@ -90,9 +90,18 @@ export interface Playback {
   story: string;
   inputs: { setup: string; script: string; seed: number };
   show?: Show;
-  /** that decides the goal, or the last */
+  /** `event` is the event that decides the goal, or else the last one. */
   event: number;
   calls?: Call[];
+}
+
+/** Call is an answer of the student's function; see program.Call. */
+export interface Call {
+  text: string;
+  result: string;
+  output?: string;
+  /** `event` is the index of the next trace event at the time. */
+  event: number;
 }
 
 /** Label is an option as it is displayed. */

@@ -33,9 +33,11 @@ function withoutExplanation(step: NarratedStep): NarratedStep {
 /** Ends the given steps with one that hands over to the student. */
 function withInvitation(screen: Screen, steps: NarratedStep[]): NarratedStep[] {
   const last = steps.at(-1)!;
-  const wording = screen.commands
-    ? { title: t('exercise.yourTurn'), text: [t('exercise.howTo.act')] }
-    : { title: t('exercise.question'), text: [t('exercise.howTo.predict')] };
+  const howTo = screen.program ? 'exercise.howTo.program' : 'exercise.howTo.act';
+  const wording =
+    screen.commands || screen.program
+      ? { title: t('exercise.yourTurn'), text: [t(howTo)] }
+      : { title: t('exercise.question'), text: [t('exercise.howTo.predict')] };
   return [...steps.slice(0, -1), { ...last, ...wording }];
 }
 

@@ -29,6 +29,7 @@ import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
 import { faultControls } from './faults.ts';
 import { leaderMoves } from './leaders.ts';
+import { isTested, programWork, runButton, testSummary } from './program.ts';
 import { explanation, question } from './questions.ts';
 import {
   checkedWork,
@@ -83,7 +84,7 @@ function practiceContext(entry: Entry): TemplateResult {
     </button>`;
 }
 
-function task(current: View): TemplateResult {
+function navigation(current: View): TemplateResult {
   const { entry } = current.variant;
   return html`<nav class="exercise-navigation" aria-label=${t('exercise.parts')}>
       <a href="#">← ${t(assignment ? 'exercise.toAssignment' : 'exercise.toList')}</a>
@@ -91,11 +92,14 @@ function task(current: View): TemplateResult {
     </nav>
     <p class="exercise-context hint">
       ${assignment ? assignmentContext() : practiceContext(entry)}
-    </p>
-    <section class="exercise-task" tabindex="0" aria-labelledby="task-title">
-      <h2 id="task-title">${current.screen.title}</h2>
-      ${authoredText(current.screen.task)} ${scrollCue()}
-    </section>`;
+    </p>`;
+}
+
+function task({ screen }: View): TemplateResult {
+  return html`<section class="exercise-task" tabindex="0" aria-labelledby="task-title">
+    <h2 id="task-title">${screen.title}</h2>
+    ${authoredText(screen.task)} ${screen.program ? nothing : scrollCue()}
+  </section>`;
 }
 
 function goalStatus(
@@ -229,31 +233,65 @@ function work(current: View): TemplateResult {
   </div>`;
 }
 
+/** What differs between a programming task and the other kinds. */
+interface Sections {
+  work: TemplateResult;
+  status: Content;
+  button: TemplateResult;
+  summary: string;
+}
+
+function sections(current: View): Sections {
+  const { screen } = current;
+  const goals = html`<ul
+    class="exercise-goals"
+    aria-label=${t('exercise.goals')}
+    aria-live="polite"
+  >
+    ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
+  </ul>`;
+  return {
+    work: html`${task(current)} ${keyed(current.work.draw, work(current))}`,
+    status: html`${goals} ${attemptStatus(current)}`,
+    button: html`<button
+      class=${solved.value || locked.value ? 'box' : 'primary'}
+      data-action="check"
+      @click=${checkAndScroll}
+    >
+      ${t('exercise.check')}
+    </button>`,
+    summary: summary(current),
+  };
+}
+
+function programSections(current: View): Sections {
+  return {
+    work: html`<div class="exercise-work">
+      ${task(current)} ${changeNotices(current)} ${programWork(current)} ${hints(current.screen)}
+      ${scrollCue()}
+    </div>`,
+    status: nothing,
+    button: runButton(!solved.value || !isTested(current)),
+    summary: testSummary(current),
+  };
+}
+
 export function exercisePanel(current: View): TemplateResult {
   const { variant, part, screen } = current;
+  const { work, status, button, summary } = (screen.program ? programSections : sections)(current);
   const failure = html`<p class="error" role="alert">${t('exercise.saveFailed')}</p>`;
   return html`<div
     class="exercise"
     ?data-still=${player.steps.value.length <= 1}
     data-part="${variant.entry.exercise.id}/${part}"
+    data-kind=${screen.kind}
   >
-    ${task(current)} ${keyed(variant, keyed(current.work.draw, work(current)))}
+    ${navigation(current)} ${keyed(variant, work)}
     <div class="exercise-status">
-      ${scrollCue()} ${saveFailed.value ? failure : nothing}
-      <ul class="exercise-goals" aria-label=${t('exercise.goals')} aria-live="polite">
-        ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
-      </ul>
-      ${attemptStatus(current)}
+      ${scrollCue()} ${saveFailed.value ? failure : nothing} ${status}
       <div class="exercise-buttons">
-        <button
-          class=${solved.value || locked.value ? 'box' : 'primary'}
-          data-action="check"
-          @click=${checkAndScroll}
-        >
-          ${t('exercise.check')}
-        </button>
-        ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing}
-        <span role="status">${summary(current)}</span>
+        ${button} ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing}
+        <span role="status">${summary}</span>
       </div>
     </div>
   </div>`;

@@ -5,10 +5,10 @@
 import { batch, computed, signal } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
 import * as engine from '../../engine/client.ts';
-import type { Item, Screen } from '../../gen/exercise.ts';
+import type { Item, Playback, Screen } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
-import { notice } from '../../state/notice.ts';
+import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { markPassed } from '../../state/progress.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
@@ -48,6 +48,8 @@ export interface View extends Graded {
   playback?: Screen['full'] | undefined;
   /** Whether the student has watched the effect of their answers. */
   watched?: boolean;
+  /** In a programming task, the code that `screen` has the results of. */
+  tested?: string;
 }
 
 /** The name in the form. An open exercise has its own copy. */
@@ -160,10 +162,26 @@ async function evaluate(variant: storage.Variant, part: string): Promise<View> {
   return { ...earlier.pop()!, variant, part, earlier, revealed: false };
 }
 
+/** The latest results by variant and part, which spare the Submit dialog from running the tests again. */
+const results = new Map<string, { code: string; screen: Screen }>();
+
+async function testResults(variant: storage.Variant, part: string, code: string): Promise<Screen> {
+  const { identity, entry } = variant;
+  const key = JSON.stringify([identity, entry.exercise.id, part]);
+  const known = results.get(key);
+  if (known?.code === code && !known.screen.problem) return known.screen;
+  const screen = await engine.testCode(identity, entry.exercise, part, code);
+  results.set(key, { code, screen });
+  return screen;
+}
+
 /** Grades all saved work on an exercise, and records full marks in the reader's progress. */
 export async function gradeVariant(variant: storage.Variant): Promise<View[]> {
   const { id, parts } = variant.entry.exercise;
   const views = await Promise.all(parts.map((part) => evaluate(variant, part.id)));
+  for (const graded of views.filter(({ screen, work }) => screen.program && work.code)) {
+    graded.screen = await testResults(variant, graded.part, graded.work.code);
+  }
   const perfect = (part: View): boolean =>
     bestPoints([...part.earlier, part]) === part.screen.maxPoints;
   if (checking && views.every(perfect)) markPassed(id);
@@ -466,8 +484,38 @@ export function showMoment(event: number): void {
   });
 }
 
+function showScenario(current: View, playback: Playback, playFrom: number): Promise<void> {
+  const screen = { ...current.screen, from: -1, ...(playback.show && { show: playback.show }) };
+  return show({ ...current, screen, playback: playback.inputs, revealed: true }, playFrom);
+}
+
+/** Plays a scenario from the step that contains an event. */
+export function playScenario(playback: Playback, event: number): void {
+  void withView(async (current) => {
+    await showScenario(current, playback, event);
+    document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+  });
+}
+
+/** Tests the code of a programming task. This can take long, so it does not hold up the queue. */
+export async function testCode({ variant, part }: View, code: string): Promise<void> {
+  player.pause();
+  const screen = await testResults(variant, part, code);
+  await withView(async (current) => {
+    if (current.variant !== variant || current.part !== part) return;
+    const next = { ...current, screen, tested: code, playback: undefined, revealed: false };
+    const example = checking && screen.program?.example;
+    // The steps that lead up to the function's first answer are on the timeline.
+    await (example ? showScenario(next, example, example.calls?.[0]?.event ?? 0) : show(next));
+  });
+  const isWritten = ({ id }: { id: string }): boolean => storage.hasWork(variant, id);
+  if (screen.program?.kafkaRule && variant.entry.exercise.parts.every(isWritten)) {
+    gradeVariant(variant).catch(showError);
+  }
+}
+
 export function hasSecret({ kind, hasFaults }: Screen): boolean {
-  return hasFaults || (kind !== 'goal' && kind !== 'repair');
+  return hasFaults || !['goal', 'repair', 'program'].includes(kind);
 }
 
 /** Plays what the part has kept hidden. On a phone, the diagram may have scrolled out of view. */

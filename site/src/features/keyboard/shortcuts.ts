@@ -30,6 +30,7 @@ function keyName({ key, shiftKey }: KeyboardEvent): string {
 /** Reports whether the focused element needs the key for itself. */
 function isForControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false;
+  if (target.shadowRoot) return true; // the code editor
   // Presentation remotes send Page Up and Page Down, which must work wherever the focus is.
   if (key.startsWith('Page')) return target.matches('textarea');
   if (target.matches('[type=range]')) return /^(Arrow|Home|End)/.test(key);

@@ -1,0 +1,179 @@
+package e2e
+
+// These tests work on the programming tasks in the browser.
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	programmingExercise = "write-controller"
+	testButton          = "[data-action=test]"
+	testStatus          = ".exercise-buttons [role=status]"
+	editorContent       = "document.querySelector('[data-editor]')?.shadowRoot?.querySelector('.cm-content')"
+
+	leaderHeader = "def choose_leader(replicas, isr, live):\n"
+	safeLeader   = leaderHeader + "    for b in isr:\n        if b in live:\n            return b\n"
+	memoryBomb   = "def should_purge(number, last_processed, age_ms):\n    return len([0] * (1 << 27)) > 0\n"
+)
+
+func (p *page) pressControl(key string) {
+	p.t.Helper()
+	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.KeyEvent(key, chromedp.KeyModifiers(kb.ModifierCtrl))))
+}
+
+func (p *page) editorCode() string {
+	p.t.Helper()
+	p.waitUntil("Boolean(" + editorContent + ")")
+	return eval[string](p, "[..."+editorContent+".children].map(line => line.textContent).join('\\n')")
+}
+
+// pasteCode replaces the text in the editor.
+func (p *page) pasteCode(code string) {
+	p.t.Helper()
+	p.waitUntil("Boolean(" + editorContent + ")")
+	p.execute(editorContent + ".focus()")
+	p.pressControl("a")
+	p.execute("const clipboardData = new DataTransfer(); clipboardData.setData('text/plain', " + quote(code) + ");" +
+		editorContent + ".dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}))")
+	p.poll("the pasted code", func() bool { return p.editorCode() == code })
+}
+
+func (p *page) runTests() {
+	p.t.Helper()
+	p.click(testButton)
+	p.waitForRender()
+	p.waitFor(testButton + "[aria-disabled=false]")
+	p.waitForRender()
+}
+
+func (p *page) testCode(code string) {
+	p.t.Helper()
+	p.pasteCode(code)
+	p.runTests()
+}
+
+// A student solves a task wrongly and then correctly, and hands it in. The instructor edits another
+// exercise of the course, and grades the file.
+func TestProgrammingFromEditorToGradebook(t *testing.T) {
+	setUp(t)
+	i := instructor{t: t, binary: releaseBinary(t), dir: t.TempDir()}
+	i.run("course", "new", "course")
+	i.edit("course/course.yaml", "exercises: [", "exercises: ["+programmingExercise+", ")
+	i.edit("course/course.yaml", "lessons:", "exercises: ["+programmingExercise+"]\nlessons:")
+	host := httptest.NewServer(http.FileServer(http.Dir(i.dir)))
+	t.Cleanup(host.Close)
+	base := host.URL + "/public/"
+	_, link, found := strings.Cut(i.run("course", "build", "course", "-o", "public", "--url", base), base)
+	require.True(t, found)
+
+	p := newTab(t, base, pageOptions{script: "e2e.captureExports();"})
+	p.reduceMotion()
+	p.openAssignment(strings.TrimSpace(link), "Ada Lovelace")
+	p.openPart("20-failover", "predict")
+	p.answerQuestion("leader", "99")
+	p.openPart(programmingExercise, "leader")
+	p.runTests()
+	require.Equal(t, "1 of 2 tests pass.", p.text(testStatus))
+	require.Contains(t, p.text(".mistake"), "No acknowledged record is lost.")
+	require.False(t, p.exists(".kafka-rule"))
+	p.testCode(safeLeader)
+	require.Contains(t, p.text(".solved"), "passes all 12 scenarios")
+	p.openPart(programmingExercise, "purge")
+	p.testCode(memoryBomb)
+	require.Contains(t, p.text(".code-error"), "too much memory")
+	p.click(submitButton)
+	p.waitForText(".submission li", "5 of 20 points")
+	p.click(`[data-action="download"]`)
+	p.waitUntil("e2e.downloads.length > 0")
+	i.write("ada.json", string(p.download("Ada-Lovelace-homework-1.json")))
+	p.requireNoErrors()
+
+	i.edit("course/20-failover/exercise.yaml", "points: 2", "points: 9")
+	grade := i.command("grade", "ada.json", "--course", "course", "--json", "-o", "grades")
+	output, _ := grade.Output()
+	require.Equal(t, 1, grade.ProcessState.ExitCode(), "there are problems to report")
+	var results struct {
+		Students []struct{ Points int }
+		Problems []struct{ Kind, Message string }
+	}
+	require.NoError(t, json.Unmarshal(output, &results))
+	require.Equal(t, 5, results.Students[0].Points)
+	require.Len(t, results.Problems, 2)
+	require.Contains(t, results.Problems[0].Message, "too much memory")
+	require.Equal(t, "changed", results.Problems[1].Kind)
+	require.Contains(t, results.Problems[1].Message, "20-failover")
+}
+
+func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
+	p := newExercisePage(t, pageOptions{})
+	p.load("exercises/#" + programmingExercise)
+	p.waitForPart(programmingExercise, "leader")
+	p.waitUntil("Boolean(" + editorContent + ")")
+
+	// Letters that are shortcuts elsewhere must reach the editor.
+	p.execute(editorContent + ".focus()")
+	p.pressControl(kb.End)
+	p.typeKeys("# dark mode?")
+	p.pressControl(kb.Enter)
+	p.waitFor(".program-calls")
+	require.True(t, strings.HasSuffix(p.editorCode(), "# dark mode?"))
+	require.False(t, p.exists("dialog[open], [data-theme]"))
+	require.Regexp(t, `^choose_leader\(replicas=\[.*\]\) → `, p.text(".program-calls button"))
+	p.click(".program-calls li:last-child button")
+	p.waitFor(".program-calls [aria-current=true]")
+	require.Contains(t, eval[string](p, "controllerscopePage.player.step.value.text"), "not in the ISR")
+	require.Contains(t, eval[[]string](p, "controllerscopePage.player.steps.value.map(s => s.title)"),
+		"Records are lost")
+
+	p.execute(editorContent + ".focus()")
+	p.typeKeys("!")
+	p.waitForText(testStatus, "changed since")
+	p.typeKeys(kb.Escape + kb.Tab)
+	require.False(t, eval[bool](p, "document.activeElement.matches('[data-editor]')"), "the editor traps the focus")
+
+	p.load("exercises/?again#" + programmingExercise)
+	p.waitForPart(programmingExercise, "leader")
+	require.True(t, strings.HasSuffix(p.editorCode(), "# dark mode?!"))
+	p.click("[data-action=starter]")
+	p.poll("the starter code", func() bool { return strings.HasSuffix(p.editorCode(), "return None\n") })
+	p.requireNoErrors()
+}
+
+func TestErrorsInCodeCostOnlyTheAnswer(t *testing.T) {
+	p := newExercisePage(t, pageOptions{})
+	p.openAssignment("exercises/?assignment=only-"+programmingExercise, "Ada")
+	p.openPart(programmingExercise, "leader")
+	markedLine := editorContent + ".querySelector('.cm-error')?.textContent.trim() ?? ''"
+	for _, test := range []struct{ body, message, line string }{
+		{"    if live\n        return 1", "Line 2: Syntax error", "if live"},
+		{"    x = 1\n    return '" + hostileMarkup + "'", "Line 3: The function returned", "return '" + hostileMarkup + "'"},
+		{"    x = 1\n    while True:\n        pass", "Line 3: The code took too many steps", "while True:"},
+		{"    s = 'x'\n    while True:\n        s += s", "too much memory", ""},
+		{"    return [0] * ((1 << 30) - 1)", "too much memory", ""},
+	} {
+		p.testCode(leaderHeader + test.body)
+		require.Contains(t, p.text(".code-error"), test.message)
+		require.Equal(t, test.line, eval[string](p, markedLine))
+		require.False(t, p.exists(".exercise img"))
+	}
+
+	// Saved code must not run by itself, and the page's own simulator has never seen it.
+	bomb := p.editorCode()
+	p.load("exercises/?assignment=only-" + programmingExercise + "&again#" + programmingExercise + "/leader")
+	p.waitForPart(programmingExercise, "leader")
+	require.Equal(t, bomb, p.editorCode())
+	require.False(t, p.exists(".code-error"))
+	p.testCode(safeLeader)
+	p.click(".kafka-rule summary")
+	p.waitUntil("document.querySelector('.kafka-rule .code-field').shadowRoot?.textContent.includes('broker in isr')")
+	require.Equal(t, safeLeader, p.submission().Work[programmingExercise].Parts["leader"][0].Code)
+}

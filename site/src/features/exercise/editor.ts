@@ -1,0 +1,113 @@
+// The code editor of programming tasks. It is large, so only those load this module.
+
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { pythonLanguage } from '@codemirror/lang-python';
+import {
+  bracketMatching,
+  HighlightStyle,
+  indentOnInput,
+  indentUnit,
+  syntaxHighlighting,
+} from '@codemirror/language';
+import { EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+
+export interface EditorOptions {
+  code: string;
+  label: string;
+  /** Without these, the code is read-only. */
+  actions?: { change: (code: string) => void; run: () => void };
+}
+
+export interface Editor {
+  /** Replaces the text, which Undo can take back. It does not report a change. */
+  setCode(code: string): void;
+  /** Marks a line, counted from 1, until the next edit. */
+  markError(line: number | undefined): void;
+  destroy(): void;
+}
+
+// The page's custom properties reach into the shadow root, so this follows its theme.
+const theme = EditorView.theme({
+  '&': { borderRadius: 'inherit', background: 'var(--surface)', color: 'var(--ink)' },
+  '&.cm-focused': { outline: '2px solid var(--accent)' },
+  '.cm-scroller': { borderRadius: 'inherit', fontFamily: 'var(--mono)', lineHeight: '1.55' },
+  '.cm-content': { padding: '8px 0', caretColor: 'var(--ink)', fontVariantLigatures: 'none' },
+  '.cm-gutters': { border: 'none', background: 'var(--sunk)', color: 'var(--muted)' },
+  '.cm-error': { background: 'var(--errT)', boxShadow: 'inset 3px 0 var(--err)' },
+});
+
+const colors = HighlightStyle.define([
+  { tag: tags.keyword, color: 'var(--changed)' },
+  { tag: tags.function(tags.definition(tags.variableName)), color: 'var(--accent)' },
+  { tag: [tags.literal, tags.null], color: 'var(--err)' },
+  { tag: tags.comment, color: 'var(--ok)' },
+]);
+
+const setErrorLine = StateEffect.define<number | undefined>();
+
+const errorLine = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { effects, docChanged, newDoc }) {
+    const effect = effects.find((other) => other.is(setErrorLine));
+    if (!effect) return docChanged ? Decoration.none : marks;
+    if (!effect.value) return Decoration.none;
+    const { from } = newDoc.line(Math.min(effect.value, newDoc.lines));
+    return Decoration.set(Decoration.line({ class: 'cm-error' }).range(from));
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+function editing({ change, run }: NonNullable<EditorOptions['actions']>): Extension {
+  const runKey = {
+    key: 'Mod-Enter',
+    run: (): boolean => {
+      run();
+      return true;
+    },
+  };
+  return [
+    history(),
+    indentOnInput(),
+    indentUnit.of('    '),
+    bracketMatching(),
+    errorLine,
+    keymap.of([runKey, indentWithTab, ...defaultKeymap, ...historyKeymap]),
+    EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+      const isOwn = transactions.some((transaction) => transaction.isUserEvent('external'));
+      if (docChanged && !isOwn) change(state.doc.toString());
+    }),
+  ];
+}
+
+/**
+ * Puts an editor into an element. It lives in a shadow root, where CodeMirror uses constructed style
+ * sheets instead of the style element that the Content Security Policy forbids.
+ */
+export function createEditor(host: Element, { code, label, actions }: EditorOptions): Editor {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  const view = new EditorView({
+    root,
+    parent: root,
+    doc: code,
+    extensions: [
+      theme,
+      lineNumbers(),
+      pythonLanguage,
+      syntaxHighlighting(colors),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': label }),
+      actions ? editing(actions) : EditorState.readOnly.of(true),
+    ],
+  });
+  return {
+    setCode(insert) {
+      const { doc } = view.state;
+      if (insert === doc.toString()) return;
+      view.dispatch({ changes: { from: 0, to: doc.length, insert }, userEvent: 'external' });
+    },
+    markError: (line) => view.dispatch({ effects: setErrorLine.of(line) }),
+    destroy: () => view.destroy(),
+  };
+}
