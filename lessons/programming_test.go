@@ -59,7 +59,8 @@ func simulate(t *testing.T, inputs scenario.Inputs, rules *env.Rules) (*trace.Tr
 func present(t *testing.T, part, code string) *exercise.Screen {
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
-	screen, err := programmingTasks(t).Variant("fall", "Ada").Present(part, exercise.PartWork{Code: code}, "en", catalog)
+	variant := programmingTasks(t).Variant("fall", "Ada")
+	screen, err := variant.Present(part, exercise.PartWork{Code: code}, "en", catalog)
 	require.NoError(t, err)
 	return screen
 }
@@ -179,13 +180,15 @@ func TestRandomAnswers(t *testing.T) {
 		"classify_brokers": {ClassifyBrokers: func(_, _ map[kafka.BrokerID]int64) env.BrokerChange {
 			return env.BrokerChange{New: some(), Dead: some(), Bounced: some()}
 		}},
-		"accept_leader_and_isr": {AcceptLeaderAndIsr: func(_ kafka.TopicPartition, _, _ env.Epochs) bool { return flip() }},
-		"should_purge":          {ShouldPurge: func(env.Notification) bool { return flip() }},
+		"accept_leader_and_isr": {
+			AcceptLeaderAndIsr: func(_ kafka.TopicPartition, _, _ env.Epochs) bool { return flip() },
+		},
+		"should_purge": {ShouldPurge: func(env.Notification) bool { return flip() }},
 	}
 	kafkasReasons := map[string][]string{
-		"choose_leader":         {"It picks the first", "It sees no in-sync", "so it waits"},
-		"classify_brokers":      {"with its cache and", "reads the list again and finds", "has risen for"},
-		"should_purge":          {"15 minutes"},
+		"choose_leader":    {"It picks the first", "It sees no in-sync", "so it waits"},
+		"classify_brokers": {"with its cache and", "reads the list again and finds", "has risen for"},
+		"should_purge":     {"15 minutes"},
 	}
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)

@@ -89,7 +89,9 @@ func (r *Run) applyDecisions() {
 		return leaders[0], true
 	}}
 	if len(d.changes) > 0 {
-		rules.ClassifyBrokers = func(_, _ map[kafka.BrokerID]int64) env.BrokerChange { return takeAnswer(r, &d.changes) }
+		rules.ClassifyBrokers = func(_, _ map[kafka.BrokerID]int64) env.BrokerChange {
+			return takeAnswer(r, &d.changes)
+		}
 	}
 	if len(d.accepts) > 0 {
 		rules.AcceptLeaderAndIsr = func(kafka.TopicPartition, env.Epochs, env.Epochs) bool {

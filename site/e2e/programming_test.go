@@ -97,7 +97,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	i.write("ada.json", string(p.download("Ada-Lovelace-homework-1.json")))
 	p.requireNoErrors()
 
-	i.edit("course/20-failover/exercise.yaml", "points: 2", "points: 9")
+	i.edit("course/20-failover/exercise.yaml", "parts:", "  - {names: [x], of: [1]}\nparts:")
 	grade := i.command("grade", "ada.json", "--course", "course", "--json", "-o", "grades")
 	output, _ := grade.Output()
 	require.Equal(t, 1, grade.ProcessState.ExitCode(), "there are problems to report")
@@ -152,10 +152,11 @@ func TestErrorsInCodeCostOnlyTheAnswer(t *testing.T) {
 	p := newExercisePage(t, pageOptions{})
 	p.openAssignment("exercises/?assignment=only-"+programmingExercise, "Ada")
 	p.openPart(programmingExercise, "leader")
+	const returnMarkup = "return '" + hostileMarkup + "'"
 	markedLine := editorContent + ".querySelector('.cm-error')?.textContent.trim() ?? ''"
 	for _, test := range []struct{ body, message, line string }{
 		{"    if live\n        return 1", "Line 2: Syntax error", "if live"},
-		{"    x = 1\n    return '" + hostileMarkup + "'", "Line 3: The function returned", "return '" + hostileMarkup + "'"},
+		{"    x = 1\n    " + returnMarkup, "Line 3: The function returned", returnMarkup},
 		{"    x = 1\n    while True:\n        pass", "Line 3: The code took too many steps", "while True:"},
 		{"    s = 'x'\n    while True:\n        s += s", "too much memory", ""},
 		{"    return [0] * ((1 << 30) - 1)", "too much memory", ""},

@@ -130,7 +130,8 @@ func (v *Variant) presentCode(partIndex int, code, language string, catalog *loc
 		f := w.feedback(result)
 		item := Item{ID: f.ID, Control: "goal", Prompt: f.Prompt, Met: f.Met, Event: f.Event}
 		if result.trial != nil {
-			item.Explanation, item.Failure = w.forScenario(result.trial).item(result).Explanation, w.playback(result.trial)
+			item.Explanation = w.forScenario(result.trial).item(result).Explanation
+			item.Failure = w.playback(result.trial)
 		}
 		s.Items = append(s.Items, item)
 	}

@@ -28,7 +28,8 @@ func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
 		// The usual case is told as "the replicas take up their roles".
 		return when(!e.Accepted || !isCurrent, rule{key: key, show: showEpochs}), true
 	case events.CustomPurgeCheck:
-		return when(e.Purge, rule{key: "custom.purged", through: is[events.ScanCompleted], show: showNotifications}), true
+		purged := rule{key: "custom.purged", through: is[events.ScanCompleted], show: showNotifications}
+		return when(e.Purge, purged), true
 	case events.BrokersChanged:
 		return rule{}, s.previous != nil && is[events.CustomBrokerChange](s.previous)
 	case events.NotificationPurged:

@@ -83,8 +83,8 @@ make the exit code 1. The rest of the class is still graded.`,
 	return cmd
 }
 
-// testFunctionCommand is the child process in which the grader runs a student's code.
-func (a *app) testFunctionCommand() *cobra.Command {
+// runCodeCommand is the child process in which the grader runs a student's code.
+func (a *app) runCodeCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:    isolate.Command,
 		Hidden: true,

@@ -93,7 +93,7 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 		a.clusterCommand(), a.zookeeperCommand(), a.dumpCommand(), a.diagnoseCommand(),
 		a.configCommand(), a.cleanCommand())
 	addGroup("Verify:", a.diffCommand(), a.fuzzCommand(), a.conformCommand())
-	root.AddCommand(a.versionCommand(), a.testFunctionCommand())
+	root.AddCommand(a.versionCommand(), a.runCodeCommand())
 	addHelp(root)
 	addCompletion(root)
 	return root

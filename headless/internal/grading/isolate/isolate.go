@@ -23,7 +23,7 @@ import (
 )
 
 // Command is the argument with which the running binary must call [Serve].
-const Command = "test-function"
+const Command = "run-code"
 
 // The tests of a correct function take about 30 MB and a fraction of a second.
 const (
