@@ -36,6 +36,12 @@ func behavior(t *testing.T, e *exercise.Exercise, part string, catalog *locale.C
 		screen, err := variant.Present(part, exercise.PartWork{Commands: work.Commands}, "en", catalog)
 		require.NoError(t, err)
 		fmt.Fprintln(inputs, work.Hash, work.Commands)
+		if screen.Program != nil { // a function that fails says more than one that passes
+			starter := screen.Program.Starter
+			screen, err = variant.Present(part, exercise.PartWork{Code: starter}, "en", catalog)
+			require.NoError(t, err)
+			fmt.Fprintln(inputs, starter)
+		}
 		fmt.Fprintln(outputs, work.Answers, screen.Ends)
 		for _, item := range screen.Items {
 			fmt.Fprintln(outputs, item.Met, item.Event)

@@ -21,7 +21,7 @@ func TestExerciseAndSubmit(t *testing.T) {
 	model, err := e.Variant("fall", "Ada").Solve()
 	require.NoError(t, err)
 	for part, attempts := range model.Parts {
-		request := exerciseRequest{partRequest{*e, "Ada", "fall", part}, attempts[0], "en"}
+		request := exerciseRequest{partRequest{*e, "Ada", "fall", part}, attempts[0], "en", nil}
 		response := New().Call("exercise", encode(request))
 		screen, err := decode[exercise.Screen](response)
 		require.NoError(t, err, response)
