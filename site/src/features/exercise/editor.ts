@@ -96,7 +96,6 @@ export function createEditor(host: Element, { code, label, actions }: EditorOpti
       lineNumbers(),
       pythonLanguage,
       syntaxHighlighting(colors),
-      EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': label }),
       actions ? editing(actions) : EditorState.readOnly.of(true),
     ],

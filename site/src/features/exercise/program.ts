@@ -33,9 +33,13 @@ async function runTests(): Promise<void> {
   testing.value = true;
   await testCode(view.value, currentCode(view.value)).catch(showError);
   testing.value = false;
-  requestAnimationFrame(() =>
-    document.querySelector('.test-results')?.scrollIntoView({ block: 'nearest' }),
-  );
+  requestAnimationFrame(showResults);
+}
+
+/** On a phone, the diagram is above the results, and each step that plays would scroll back to it. */
+function showResults(): void {
+  document.querySelector('.test-results')?.scrollIntoView({ block: 'nearest' });
+  if (document.querySelector('.player')!.scrollTop > 0) player.pause();
 }
 
 export function runButton(isPrimary: boolean): TemplateResult {
