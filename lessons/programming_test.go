@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -48,12 +49,18 @@ func gradeCode(t *testing.T, code func(exercise.Part) string) (report *exercise.
 
 func kafkaRule(part exercise.Part) string { return program.KafkaRule(part.Function) }
 
+// simulate runs a scenario with optional custom rules, and also returns the inputs that replay it.
 func simulate(t *testing.T, inputs scenario.Inputs, rules *env.Rules) (*trace.Trace, scenario.Inputs) {
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true, Rules: rules})
+	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer run.Close()
+	answers := func() string { return "" }
+	if rules != nil {
+		answers = run.UseRules(*rules)
+	}
 	require.NoError(t, run.Finish())
-	return run.Trace(), run.Inputs()
+	inputs.Setup += answers()
+	return run.Trace(), inputs
 }
 
 func present(t *testing.T, part, code string) *exercise.Screen {
@@ -75,12 +82,37 @@ func TestEveryTaskHasWrongAndRightSolutions(t *testing.T) {
 	require.ElementsMatch(t, program.Functions(), functions)
 }
 
+// An instructor's own scenarios can reach cases that the built-in ones do not.
+const (
+	threeBrokers = "broker start 2\nuntil idle\nbroker start 0\nbroker start 1\nuntil idle\n"
+
+	staleRequestForNewPartition = `hold net.2>1
+topic create t [1,0]
+until idle
+hold 2.controller
+broker kill 1
+broker start 1
+clock +500ms
+release net.2>1
+clock +1s
+release 2.controller
+until idle`
+
+	newControllerWithOldLeaderEpoch = `topic create t [0,1,2]
+until idle
+request leader-and-isr 1 t-0 [0,1,2] 3 0
+until idle
+request leader-and-isr 1 t-0 [1,0,2] 2 5
+until idle`
+)
+
 // The rule that students can read must do what the controller, which is checked against Kafka, does.
 func TestKafkaRuleMatchesTheController(t *testing.T) {
 	effects := func(run *trace.Trace) (list []string) {
 		for _, event := range run.Events {
 			switch event.Data.(type) {
-			case events.ZkRequest, events.BecameLeader, events.BecameFollower, events.RecordsAcknowledged:
+			case events.ZkRequest, events.BecameLeader, events.BecameFollower, events.RecordsAcknowledged,
+				events.ControllerEpochRaised, events.PartitionMarkedOffline:
 				list = append(list, fmt.Sprintf("%d %s %s %+v", event.TimeMS, event.Thread, event.Entity, event.Data))
 			}
 		}
@@ -90,6 +122,12 @@ func TestKafkaRuleMatchesTheController(t *testing.T) {
 	for _, suite := range suites {
 		function, err := program.Compile(suite.Function, suite.Code)
 		require.Nil(t, err)
+		if suite.Function == "accept_leader_and_isr" {
+			for _, script := range []string{staleRequestForNewPartition, newControllerWithOldLeaderEpoch} {
+				inputs := scenario.Inputs{Setup: threeBrokers, Script: script}
+				suite.Scenarios = append(suite.Scenarios, exercise.Scenario{Inputs: inputs})
+			}
+		}
 		for _, s := range suite.Scenarios {
 			want, _ := simulate(t, s.Inputs, nil)
 			got, replay := simulate(t, s.Inputs, new(function.Rules()))
@@ -163,9 +201,18 @@ func TestErrorNamesItsLineAndCall(t *testing.T) {
 // Whatever a function answers, the simulator must go on, the replay must be exact, and the narration
 // must not give Kafka's reasons for the function's decisions.
 func TestRandomAnswers(t *testing.T) {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	seeds := uint64(1)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 20
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { testRandomAnswers(t, rand.New(rand.NewPCG(seed, 0))) })
+	}
+}
+
+var placeholders = regexp.MustCompile(`\\\{\w+\\\}`) // after regexp.QuoteMeta
+
+func testRandomAnswers(t *testing.T, random *rand.Rand) {
 	flip := func() bool { return random.IntN(2) == 0 }
 	some := func() (ids []kafka.BrokerID) {
 		for range random.IntN(3) {
@@ -185,10 +232,10 @@ func TestRandomAnswers(t *testing.T) {
 		},
 		"should_purge": {ShouldPurge: func(env.Notification) bool { return flip() }},
 	}
-	kafkasReasons := map[string][]string{
-		"choose_leader":    {"It picks the first", "It sees no in-sync", "so it waits"},
-		"classify_brokers": {"with its cache and", "reads the list again and finds", "has risen for"},
-		"should_purge":     {"15 minutes"},
+	kafkasReasons := map[string][]string{ // keys of the narration
+		"choose_leader":    {"leader", "leader.unclean", "leader.outOfSync", "leader.awaitsIsr"},
+		"classify_brokers": {"brokers.new", "brokers.dead", "brokers.bounced", "brokers.mixed"},
+		"should_purge":     {"config.purged"},
 	}
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
@@ -197,12 +244,14 @@ func TestRandomAnswers(t *testing.T) {
 		for _, s := range suite.Scenarios {
 			run, inputs := simulate(t, s.Inputs, new(rules[suite.Function]))
 			replay, _ := simulate(t, inputs, nil)
-			require.Equal(t, run.JSON(), replay.JSON())
+			require.Equal(t, run.Hash(), replay.Hash())
 			for _, step := range narration.Narrate(run, -1, catalog) {
 				text := step.Title + strings.Join(step.Text, " ")
 				require.NotRegexp(t, `\{\w+\}|narration\.`, text)
-				for _, reason := range kafkasReasons[suite.Function] {
-					require.NotContains(t, text, reason)
+				for _, key := range kafkasReasons[suite.Function] {
+					require.True(t, catalog.Has("narration."+key+".text"), key)
+					reason := regexp.QuoteMeta(strings.TrimSpace(catalog.Format("narration." + key + ".text")))
+					require.NotRegexp(t, placeholders.ReplaceAllString(reason, ".+"), text)
 				}
 			}
 		}

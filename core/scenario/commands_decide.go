@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // This file implements the script commands that make Kafka's decisions in advance, and writes the
-// answers of Options.Rules as such commands, so that a run can be replayed without the rules' code.
+// answers of custom rules as such commands, so that a run can be replayed without the rules' code.
 
 var decideCommands = []command{
 	{
@@ -71,6 +72,9 @@ type decisions struct {
 
 func decide(add func(*decisions, *script.Line)) handler {
 	return func(r *Run, line *script.Line) error {
+		if r.answers != nil {
+			return errors.New("not allowed while a student's rule decides")
+		}
 		add(&r.decisions, line)
 		r.applyDecisions()
 		return nil
@@ -94,7 +98,10 @@ func (r *Run) applyDecisions() {
 		}
 	}
 	if len(d.accepts) > 0 {
-		rules.AcceptLeaderAndIsr = func(kafka.TopicPartition, env.Epochs, env.Epochs) bool {
+		rules.AcceptLeaderAndIsr = func(_ kafka.TopicPartition, request, own env.Epochs) bool {
+			if len(d.accepts) == 0 { // a request keeps the rule that it began with
+				return request.AreCurrent(own)
+			}
 			return takeAnswer(r, &d.accepts)
 		}
 	}
@@ -104,37 +111,32 @@ func (r *Run) applyDecisions() {
 	r.simulation.SetRules(rules)
 }
 
-// takeAnswer removes the first answer from a queue. A LeaderAndIsr request keeps the rule that it began
-// with, so if the answers run out halfway, its remaining partitions get the zero value and are ignored.
+// takeAnswer removes the first answer from a queue, which must not be empty.
 func takeAnswer[T any](r *Run, queue *[]T) (answer T) {
-	if len(*queue) > 0 {
-		answer, *queue = (*queue)[0], (*queue)[1:]
-	}
+	answer, *queue = (*queue)[0], (*queue)[1:]
 	if len(*queue) == 0 {
 		r.applyDecisions()
 	}
 	return answer
 }
 
-// DecideLeader returns the command that makes a broker, or kafka.NoLeader, win a partition's next
-// election to replace a failed leader.
-func DecideLeader(tp kafka.TopicPartition, leader kafka.BrokerID) string {
-	if leader == kafka.NoLeader {
-		return fmt.Sprintf("decide leader %s", tp)
-	}
-	return fmt.Sprintf("decide leader %s %d", tp, leader)
-}
-
-// useRules lets custom rules decide, and records each answer as a "decide" command; see Run.Inputs.
-func (r *Run) useRules(custom env.Rules) {
-	record := func(format string, args ...any) { fmt.Fprintf(&r.answers, "decide "+format+"\n", args...) }
+// UseRules lets custom rules decide from now on. The cluster must exist, and ChooseLeader must decide
+// either all elections for a partition or none.
+//
+// The returned function gives their answers so far, as "decide" commands. [Run.Inputs] does not reproduce
+// the run unless these are inserted at the point of this call.
+func (r *Run) UseRules(custom env.Rules) (answers func() string) {
+	r.answers = &strings.Builder{}
+	record := func(format string, args ...any) { fmt.Fprintf(r.answers, "decide "+format+"\n", args...) }
 	list := func(ids []kafka.BrokerID) string { return "[" + strings.Join(state.Names(ids...), ",") + "]" }
 	var rules env.Rules
 	if custom.ChooseLeader != nil {
 		rules.ChooseLeader = func(p env.OfflinePartition) (kafka.BrokerID, bool) {
 			leader, decided := custom.ChooseLeader(p)
-			if decided {
-				fmt.Fprintln(&r.answers, DecideLeader(p.TopicPartition, leader))
+			if decided && leader == kafka.NoLeader {
+				record("leader %s", p.TopicPartition)
+			} else if decided {
+				record("leader %s %d", p.TopicPartition, leader)
 			}
 			return leader, decided
 		}
@@ -161,4 +163,5 @@ func (r *Run) useRules(custom env.Rules) {
 		}
 	}
 	r.simulation.SetRules(rules)
+	return r.answers.String
 }

@@ -1,6 +1,13 @@
 package scenario_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario"
+)
 
 const decideCluster = `
 broker start 2
@@ -66,4 +73,19 @@ expect count(zk[/config/changes]) = 0
 config set topics/orders retention.ms=2000
 until idle
 expect count(zk[/config/changes]) = 1`)
+}
+
+func TestDecideRequestLeavesOtherPartitionsToKafka(t *testing.T) {
+	runScript(t, decideCluster+`
+decide request reject
+topic create t [0] [0]
+until idle
+expect not writes[t-0].ok and writes[t-1].ok`)
+}
+
+// Otherwise the command would silently take the place of the student's function.
+func TestDecideConflictsWithCustomRules(t *testing.T) {
+	run := start(t, scenario.Inputs{Setup: decideCluster, Script: "decide notification keep"}, scenario.Options{})
+	run.UseRules(env.Rules{})
+	require.ErrorContains(t, run.Finish(), "not allowed while a student's rule decides")
 }

@@ -30,7 +30,7 @@ func (r *Run) At(i int) (Inputs, error) {
 	if i < -1 || i >= r.EventCount() {
 		return Inputs{}, fmt.Errorf("no trace event %d; the run has %d", i, r.EventCount())
 	}
-	out := r.Inputs()
+	out := r.inputs
 	out.Script = r.scriptThrough(i)
 	return out, nil
 }

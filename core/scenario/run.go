@@ -13,7 +13,6 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -52,9 +51,6 @@ type Options struct {
 	// MaxActions limits the actions that one command may run. Zero means RecordedActionLimit while
 	// recording, and the simulation's default otherwise.
 	MaxActions int
-	// Rules, if set, replaces some of Kafka's decisions after the setup, which must not be empty.
-	// ChooseLeader must decide either all elections for a partition or none.
-	Rules *env.Rules
 }
 
 // RecordedActionLimit is the default number of actions that one command may run while recording,
@@ -78,7 +74,7 @@ type Run struct {
 	producers    map[string]*script.Line // the latest "producer start", by name
 	justAdvanced bool                    // whether the latest command that affects the cluster was "until" or "clock"
 	decisions    decisions               // from "decide" commands
-	answers      strings.Builder         // of Options.Rules, as "decide" commands
+	answers      *strings.Builder        // of custom rules, as "decide" commands; nil until UseRules
 
 	until    *script.Expr   // condition that the current command is waiting for
 	reached  bool           // whether until has become true
@@ -134,17 +130,11 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 	if err == nil {
 		err = r.Finish()
 	}
-	if err == nil && options.Rules != nil && r.simulation == nil {
-		err = errors.New("custom rules need a setup")
-	}
 	if err != nil {
 		r.Close()
 		return nil, err
 	}
 	r.remaining, r.executed = parsed.Commands(), nil
-	if options.Rules != nil {
-		r.useRules(*options.Rules)
-	}
 	if options.Record {
 		r.startRecording()
 	}
@@ -307,15 +297,8 @@ func (r *Run) ExecutedLines() iter.Seq2[int, int] {
 	}
 }
 
-// Inputs returns the inputs that reproduce the run, including appended commands. The answers of
-// Options.Rules are at the end of the setup, so the inputs reproduce the run without the rules.
-func (r *Run) Inputs() Inputs {
-	inputs := r.inputs
-	if r.answers.Len() > 0 {
-		inputs.Setup = strings.TrimSuffix(inputs.Setup, "\n") + "\n" + r.answers.String()
-	}
-	return inputs
-}
+// Inputs returns the inputs that reproduce the run, including appended commands.
+func (r *Run) Inputs() Inputs { return r.inputs }
 
 // Simulation returns the underlying simulation, or nil before the first command has run.
 func (r *Run) Simulation() *sim.Simulation { return r.simulation }
@@ -343,7 +326,7 @@ func (r *Run) Trace() *trace.Trace {
 	}
 	return r.recorder.Trace(trace.Trace{
 		Version: Version,
-		Setup:   jsonString(r.Inputs().Setup),
+		Setup:   jsonString(r.inputs.Setup),
 		Seed:    int64(r.inputs.Seed),
 		Script:  r.inputs.Script,
 	})

@@ -204,6 +204,28 @@ parts:
           clock +500ms
           release {c}.controller
           clock +3s
+      - id: two-bounces
+        script: |
+          hold {c}.controller
+          broker kill {a}
+          broker kill {b}
+          broker start {a}
+          broker start {b}
+          clock +500ms
+          release {c}.controller
+          clock +3s
+      - id: two-starts
+        setup: |
+          broker kill {a}
+          broker kill {b}
+          until idle
+        script: |
+          hold {c}.controller
+          broker start {a}
+          broker start {b}
+          clock +500ms
+          release {c}.controller
+          clock +3s
     solutions:
       - |
         def classify_brokers(cached, current):
@@ -240,6 +262,14 @@ parts:
             if len(cached) != len(current):
                 return set(current) - set(cached), set(cached) - set(current), []
             return [], [], [b for b in current if b in cached and current[b] > cached[b]]
+      - | # stops at the first bounced broker
+        def classify_brokers(cached, current):
+            old, now = set(cached), set(current)
+            return now - old, old - now, [b for b in old & now if current[b] > cached[b]][:1]
+      - | # stops at the first new broker
+        def classify_brokers(cached, current):
+            old, now = set(cached), set(current)
+            return list(now - old)[:1], old - now, [b for b in old & now if current[b] > cached[b]]
       - | # forgets new brokers
         def classify_brokers(cached, current):
             return [], set(cached) - set(current), [b for b in cached if current.get(b, 0) > cached[b]]

@@ -15,7 +15,7 @@
 - event: CustomBrokerChange
   code: [{in: controller.Controller.compareBrokers, mark: ['if classify']}]
 - event: CustomEpochCheck
-  code: [{in: broker.Broker.handleWithRule, mark: ['accepted :=']}]
+  code: [{in: broker.Broker.handleWithRule, mark: ['if accept(']}]
 - event: CustomPurgeCheck
   code: [{in: dynconfig.listener.isObsolete, mark: ['if shouldPurge']}]
 - event: LeaderChosen
@@ -303,7 +303,7 @@
     - {in: broker.diverges, mark: ['return']}
 - event: LeaderAndIsrRejected
   when: {error: STALE_CONTROLLER_EPOCH}
-  code: [{in: broker.Broker.validatePartitionState, mark: ['case isStale']}, {in: broker.isLeaderEpochStale}]
+  code: [{in: broker.Broker.validatePartitionState, mark: ['case x.LeaderEpoch']}]
 - event: LeaderAndIsrRejected
   code: [{in: broker.Broker.validatePartitionState, mark: ['switch {']}]
 - event: StopReplicaRejected

@@ -132,16 +132,11 @@ func (p *instance) playWithLeaders(commands []string, leaders map[string]kafka.B
 	if err != nil {
 		return nil, err
 	}
-	// scenario.Options.Rules would also decide the elections in Script.
-	var decisions []string
 	choose := func(offline env.OfflinePartition) (kafka.BrokerID, bool) {
 		leader, decided := leaders[offline.TopicPartition.String()]
-		if decided {
-			decisions = append(decisions, scenario.DecideLeader(offline.TopicPartition, leader))
-		}
 		return leader, decided
 	}
-	r.simulation.Simulation().SetRules(env.Rules{ChooseLeader: choose})
+	answers := r.simulation.UseRules(env.Rules{ChooseLeader: choose})
 	for i, command := range slices.Concat(commands, aftermath) {
 		if r.execute(command) == nil {
 			continue
@@ -152,7 +147,7 @@ func (p *instance) playWithLeaders(commands []string, leaders map[string]kafka.B
 		}
 		return p.playWithLeaders(commands[:i], leaders)
 	}
-	r.executed = slices.Insert(r.executed, 1, decisions...)
+	r.executed = slices.Insert(r.executed, 1, answers())
 	r.from, r.to = r.begin, r.simulation.EventCount()-1
 	r.finish()
 	return r, nil

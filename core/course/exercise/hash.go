@@ -12,7 +12,7 @@ import (
 
 // This file identifies a version of a part by what affects its grading.
 
-// Hash identifies everything that can affect the score for one of the exercise's parts. Work that
+// Hash identifies whatever in the definition of one of the exercise's parts can affect a score. Work that
 // records another hash was done before the part changed.
 //
 // It covers the part's JSON, except for what is known to be harmless, so a new field is covered by

@@ -11,7 +11,6 @@ import (
 	"controllerscope/core/course/program"
 	"controllerscope/core/course/source"
 	"controllerscope/core/locale"
-	"controllerscope/core/scenario"
 )
 
 // This file grades, presents and verifies programming tasks. Unlike in other parts, every student gets
@@ -42,21 +41,17 @@ func (v *Variant) scenarios(partIndex, rounds int) []*instance {
 	return scenarios
 }
 
-func (p *instance) inputs() scenario.Inputs {
-	return scenario.Inputs{Setup: p.Setup, Script: p.Script, Seed: p.Seed}
-}
-
 // gradeCode tests a function. It earns points only if it meets all goals, because the starter code meets
 // some, and so does a function that does nothing. No code means the starter code, and is not tested.
 func (v *Variant) gradeCode(partIndex int, code string, rounds int) (PartReport, error) {
 	scenarios := v.scenarios(partIndex, rounds)
 	first := scenarios[0]
-	report := PartReport{ID: first.id, MaxPoints: first.maxPoints, Replay: first.inputs(), instance: first}
+	report := PartReport{ID: first.id, MaxPoints: first.maxPoints, Replay: first.replay(first.Script), instance: first}
 	var outcome Outcome
 	if code != "" {
 		suite := Suite{Function: first.Function, Code: code}
 		for _, p := range scenarios {
-			suite.Scenarios = append(suite.Scenarios, Scenario{p.inputs(), p.Goals})
+			suite.Scenarios = append(suite.Scenarios, Scenario{p.replay(p.Script), p.Goals})
 		}
 		var err error
 		if outcome, err = v.test(suite); err != nil {
@@ -108,7 +103,7 @@ func (v *Variant) presentCode(partIndex int, code, language string, catalog *loc
 		return nil, err
 	}
 	defer r.close()
-	start := scenario.Inputs{Setup: p.Setup, Script: joinScripts(r.executed...), Seed: p.Seed}
+	start := r.replay(r.executed...)
 	s := &Screen{
 		Kind: Program, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: p.Show,
 		Visible: start, Full: start, From: r.begin, Ends: []int{r.begin},
@@ -123,7 +118,7 @@ func (v *Variant) presentCode(partIndex int, code, language string, catalog *loc
 	if report.CodeError != nil {
 		s.Program.ErrorLine = report.CodeError.Line
 	}
-	if code != "" && report.Points == report.MaxPoints {
+	if report.Points > 0 {
 		s.Program.KafkaRule = program.KafkaRule(p.Function)
 	}
 	for _, result := range report.Results {

@@ -28,7 +28,7 @@ type Scenario struct {
 // Outcome is the result of running a Suite. It has either an Error, or Failures and an Example.
 type Outcome struct {
 	Error *program.Error
-	// Failures has the shortest scenario that misses each goal, by ID.
+	// Failures has the shortest trial that misses each goal, by ID. Length is counted in trace events.
 	Failures map[string]Trial
 	// Example is the first scenario.
 	Example Trial
@@ -65,7 +65,7 @@ func (s Suite) Run() (Outcome, error) {
 	}
 	outcome := Outcome{Failures: map[string]Trial{}}
 	for i, test := range s.Scenarios {
-		r, calls, err := test.play(function)
+		r, replay, calls, err := test.play(function)
 		switch {
 		case err != nil:
 			return Outcome{}, err
@@ -74,8 +74,6 @@ func (s Suite) Run() (Outcome, error) {
 		case r.problem != nil:
 			return Outcome{Error: &program.Error{Kind: Stuck, Detail: r.problem.Detail}}, nil
 		}
-		replay := test.Inputs
-		replay.Setup = r.simulation.Inputs().Setup // with the function's answers
 		trial := func(event int) Trial {
 			made := slices.DeleteFunc(slices.Clone(calls), func(c Call) bool { return c.Event > event })
 			return Trial{i, event, replay, made[max(0, len(made)-maxCalls):]}
@@ -96,28 +94,30 @@ func (s Suite) Run() (Outcome, error) {
 	return outcome, nil
 }
 
-// play runs the scenario to its end, and returns the closed run.
-func (s Scenario) play(function *program.Program) (r *run, calls []Call, err error) {
+// play runs the scenario to its end. It returns the closed run, and the inputs that replay it.
+func (s Scenario) play(function *program.Program) (r *run, replay scenario.Inputs, calls []Call, err error) {
 	r = &run{begin: -1}
 	var previous program.Call
 	function.OnCall = func(call program.Call) {
-		if call != previous { // every broker asks the same question about a notification
+		if call != previous { // several brokers often ask the same question
 			calls = append(calls, Call{call.Text, call.Result, call.Output, r.simulation.EventCount()})
 		}
 		previous = call
 	}
 	r.simulation, err = scenario.Start(s.Inputs, scenario.Options{
 		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
-		Rules: new(function.Rules()),
 	})
 	if err != nil {
-		return nil, nil, err
+		return nil, replay, nil, err
 	}
 	defer r.close()
+	answers := r.simulation.UseRules(function.Rules())
 	if err := r.simulation.Finish(); err != nil {
 		message, _, _ := strings.Cut(err.Error(), "\n")
 		r.problem = &Problem{Kind: Stuck, Detail: scriptPosition.ReplaceAllString(message, "")}
 	}
 	r.query = query.New(r.simulation.Trace())
-	return r, calls, nil
+	replay = s.Inputs
+	replay.Setup = joinScripts(replay.Setup, answers())
+	return r, replay, calls, nil
 }

@@ -66,7 +66,7 @@ type Error struct {
 
 func (e *Error) Error() string { return fmt.Sprintf("line %d: %s error: %s", e.Line, e.Kind, e.Detail) }
 
-// dialect allows what Python programmers expect. Without recursion, the stack cannot overflow.
+// dialect allows what Python programmers expect, except for recursion, which no rule needs.
 var dialect = &syntax.FileOptions{Set: true, While: true, TopLevelControl: true, GlobalReassign: true}
 
 // Compile runs the source, which must define the named function, one of [Functions]. Global variables are

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
@@ -23,10 +24,10 @@ func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
 		return rule{key: key, through: liveSetUpdate, show: showCustomBrokerChange}, true
 	case events.CustomEpochCheck:
 		key := pick(e.Accepted, "custom.accepted", "custom.rejected")
-		isCurrent := e.BrokerEpoch >= e.OwnBrokerEpoch && e.ControllerEpoch >= e.OwnControllerEpoch &&
-			e.LeaderEpoch > e.OwnLeaderEpoch
+		sent := env.Epochs{Broker: e.BrokerEpoch, Controller: e.ControllerEpoch, Leader: e.LeaderEpoch}
+		own := env.Epochs{Broker: e.OwnBrokerEpoch, Controller: e.OwnControllerEpoch, Leader: e.OwnLeaderEpoch}
 		// The usual case is told as "the replicas take up their roles".
-		return when(!e.Accepted || !isCurrent, rule{key: key, show: showEpochs}), true
+		return when(!e.Accepted || !sent.AreCurrent(own), rule{key: key, show: showEpochs}), true
 	case events.CustomPurgeCheck:
 		purged := rule{key: "custom.purged", through: is[events.ScanCompleted], show: showNotifications}
 		return when(e.Purge, purged), true

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -28,39 +27,16 @@ func (b *Broker) HandleLeaderAndIsr(r request.LeaderAndIsr) request.ControlRespo
 	if b.fenceStaleController(r) {
 		return rejectAll(r, kafka.STALE_CONTROLLER_EPOCH)
 	}
-	return b.becomeLeaderOrFollower(r, isLeaderEpochStale)
+	return b.becomeLeaderOrFollower(r, true)
 }
 
-// staleCheck reports whether an entry of a LeaderAndIsr request is too old to apply to a partition.
-type staleCheck func(request.LeaderAndIsrPartition, *partition) bool
-
-func isLeaderEpochStale(x request.LeaderAndIsrPartition, p *partition) bool {
-	return x.LeaderEpoch <= p.leaderEpoch
-}
-
-// handleWithRule is like HandleLeaderAndIsr, with accept in place of all three epoch checks.
-func (b *Broker) handleWithRule(
-	r request.LeaderAndIsr, accept func(tp kafka.TopicPartition, request, own env.Epochs) bool,
-) request.ControlResponse {
-	b.lock()
-	defer b.unlock()
-	return b.becomeLeaderOrFollower(r, func(x request.LeaderAndIsrPartition, p *partition) bool {
-		accepted := accept(x.TopicPartition,
-			env.Epochs{Broker: r.BrokerEpoch, Controller: r.ControllerEpoch, Leader: x.LeaderEpoch},
-			env.Epochs{Broker: b.config.BrokerEpoch(), Controller: b.controllerEpoch, Leader: p.leaderEpoch})
-		if accepted {
-			b.recordControllerEpoch(r)
-		}
-		return !accepted
-	})
-}
-
-// becomeLeaderOrFollower applies the valid entries of a request. The caller must hold the lock.
-func (b *Broker) becomeLeaderOrFollower(r request.LeaderAndIsr, isStale staleCheck) request.ControlResponse {
+// becomeLeaderOrFollower applies the valid entries of a request. The caller must hold the lock, and
+// may skip the leader epoch check only if a custom rule has made it.
+func (b *Broker) becomeLeaderOrFollower(r request.LeaderAndIsr, checkLeaderEpoch bool) request.ControlResponse {
 	codes := make([]kafka.Error, len(r.Partitions))
 	var leaders, followers []int
 	for i, x := range r.Partitions {
-		codes[i] = b.validatePartitionState(x, isStale)
+		codes[i] = b.validatePartitionState(x, checkLeaderEpoch)
 		switch {
 		case codes[i] != kafka.NONE:
 		case x.Leader == b.config.ID:
@@ -97,7 +73,7 @@ func rejectAll(r request.LeaderAndIsr, err kafka.Error) request.ControlResponse 
 // validatePartitionState checks one entry of a LeaderAndIsr request. As in Kafka, an unknown
 // partition is created even if the entry is rejected, and a stale leader epoch is reported as
 // STALE_CONTROLLER_EPOCH.
-func (b *Broker) validatePartitionState(x request.LeaderAndIsrPartition, isStale staleCheck) kafka.Error {
+func (b *Broker) validatePartitionState(x request.LeaderAndIsrPartition, checkLeaderEpoch bool) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if p == nil {
 		p = newPartition(x.TopicPartition)
@@ -108,7 +84,7 @@ func (b *Broker) validatePartitionState(x request.LeaderAndIsrPartition, isStale
 		return b.traceRejection(x, p, kafka.KAFKA_STORAGE_ERROR)
 	case !p.checkOrSetTopicID(x.TopicID):
 		return b.traceRejection(x, p, kafka.INCONSISTENT_TOPIC_ID)
-	case isStale(x, p):
+	case x.LeaderEpoch <= p.leaderEpoch && checkLeaderEpoch:
 		return b.traceRejection(x, p, kafka.STALE_CONTROLLER_EPOCH)
 	case !slices.Contains(x.Assignment.Replicas, b.config.ID):
 		return b.traceRejection(x, p, kafka.UNKNOWN_TOPIC_OR_PARTITION)

@@ -211,7 +211,8 @@ func (l *listener) purge(names []string) (purged int, err error) {
 	return purged, nil
 }
 
-// isObsolete reports whether a notification that this broker has processed should be purged.
+// isObsolete reports whether a notification that this broker has processed should be purged. Kafka
+// goes by its age alone; env.Rules can replace that for config changes.
 func (l *listener) isObsolete(name string, ageMS int64) bool {
 	if shouldPurge := l.env.Rules().ShouldPurge; shouldPurge != nil && l.root == zkdata.ConfigChangesPath {
 		number, _ := l.sequenceNumber(name) // an invalid name has already aborted the scan

@@ -8,7 +8,7 @@ import "controllerscope/core/kafka"
 // so the zero value is Kafka 2.8.2. The functions must not block or modify their arguments.
 type Rules struct {
 	// ChooseLeader returns the replica that takes over an offline partition, or kafka.NoLeader to wait.
-	// If decided is false, Kafka chooses. It replaces
+	// If decided is false, Kafka chooses, so that a student can take over only some partitions. It replaces
 	// PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection.
 	ChooseLeader func(OfflinePartition) (leader kafka.BrokerID, decided bool)
 	// ClassifyBrokers compares the broker epochs in the controller's cache with those of the current
@@ -40,6 +40,11 @@ type Epochs struct {
 	Broker     int64
 	Controller int32
 	Leader     int32 // -1 if the broker has no role for the partition yet
+}
+
+// AreCurrent reports whether Kafka applies a request with these epochs on a broker that has own.
+func (e Epochs) AreCurrent(own Epochs) bool {
+	return e.Broker >= own.Broker && e.Controller >= own.Controller && e.Leader > own.Leader
 }
 
 // Notification is a child of /config/changes, as a broker sees it at the end of a scan.
