@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -149,7 +150,8 @@ func TestStarterCodeEarnsNothing(t *testing.T) {
 		}
 	}
 	require.Equal(t, []string{
-		"leader/durable", "brokers/resume", "epochs/registration", "epochs/controller", "purge/delivered",
+		"leader/durable", "brokers/resume", "brokers/rejoin", "epochs/registration", "epochs/controller",
+		"purge/delivered",
 	}, missed)
 
 	report, suites := gradeCode(t, func(exercise.Part) string { return "" })
@@ -168,6 +170,7 @@ func TestFailureShowsTheShortestScenario(t *testing.T) {
 	replay, _ := simulate(t, failure.Inputs, nil)
 	require.IsType(t, events.RecordsLost{}, replay.Events[failure.Event].Data)
 	last := failure.Calls[len(failure.Calls)-1]
+	require.True(t, last.IsSuspect)
 	chosen := replay.Events[last.Event].Data.(events.UncleanLeaderChosen)
 	require.Equal(t, chosen.Leader.String(), last.Result)
 
@@ -179,6 +182,45 @@ func TestFailureShowsTheShortestScenario(t *testing.T) {
 		for _, event := range run.Events[:min(failure.Event, len(run.Events))] {
 			require.False(t, events.Is[events.RecordsLost](event.Data), "a shorter failure: %s", s.Inputs.Script)
 		}
+	}
+}
+
+// The first answers purge notifications that really are old, and the last keep a new one.
+func TestSuspectIsTheHarmfulCall(t *testing.T) {
+	calls := present(t, "purge", "def should_purge(a, b, age): return age > 9 * 60000").Items[0].Failure.Calls
+	calls = slices.DeleteFunc(calls, func(call exercise.Call) bool { return !call.IsSuspect })
+	require.Len(t, calls, 1)
+	require.Regexp(t, `number=2, .*age_ms=59\d{4}\)`, calls[0].Text)
+}
+
+func TestDelayedRequestArrivesAfterTheRestart(t *testing.T) {
+	_, suites := gradeCode(t, kafkaRule)
+	for _, s := range suites[2].Scenarios {
+		if strings.Contains(s.Inputs.Script, "hold net.") {
+			run, _ := simulate(t, s.Inputs, nil)
+			require.True(t, slices.ContainsFunc(run.Events, func(event *trace.Event) bool {
+				stale, ok := event.Data.(events.StaleBrokerEpoch)
+				return ok && stale.API == "LeaderAndIsr"
+			}))
+		}
+	}
+}
+
+func TestCodeThatPassedEarlierCounts(t *testing.T) {
+	e := programmingTasks(t)
+	v, part := e.Variant("fall", "Ada"), e.Parts[0]
+	for _, attempt := range []exercise.PartWork{
+		{Code: "oops(", PassingCode: kafkaRule(part)},
+		{PassingCode: kafkaRule(part)},
+		{Code: kafkaRule(part), PassingCode: part.Starter}, // as if it had failed on the grader's variants
+	} {
+		work := v.EmptyWork()
+		attempt.Hash = e.Hash(part)
+		work.Parts[part.ID] = []exercise.PartWork{attempt}
+		report, err := v.Grade(work, 1)
+		require.NoError(t, err)
+		require.Equal(t, 5, report.Points)
+		require.Equal(t, kafkaRule(part), report.Parts[0].Code)
 	}
 }
 

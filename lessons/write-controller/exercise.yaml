@@ -55,11 +55,23 @@ parts:
         script: *behind
       - id: together
         setup: *orders
-        script: |
+        script: &together |
           hold {c}.controller
           broker kill {a}
           broker kill {b}
           release {c}.controller
+          clock +2s
+      - id: middle
+        setup: |
+          topic create orders [{a},{c},{b}]
+          until idle
+          producer start app orders-0 acks=all
+          clock +2500ms
+        script: *together
+      - id: healthy
+        setup: *orders
+        script: |
+          broker kill {a}
           clock +2s
       - id: alone
         setup: |
@@ -105,6 +117,11 @@ parts:
       - 'def choose_leader(replicas, isr, live): return live[-1] if live else None'
       - 'def choose_leader(replicas, isr, live): return isr[1] if len(isr) > 1 else isr[0]'
       - 'def choose_leader(replicas, isr, live): return replicas[0] if replicas[0] in live else None'
+      - 'def choose_leader(replicas, isr, live): return isr[-1] if isr[-1] in live else None'
+      - | # cannot choose between two
+        def choose_leader(replicas, isr, live):
+            candidates = [b for b in live if b in isr]
+            return candidates[0] if len(candidates) == 1 else None
       - | # falls back to an unclean election
         def choose_leader(replicas, isr, live):
             candidates = [b for b in live if b in isr] or live
@@ -150,7 +167,7 @@ parts:
       - id: rejoin
         end: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = count(zk[/brokers/ids])
       - id: durable
-        never: producer[app].lost > 0
+        end: producer[app].lost = 0
       - id: steady
         never: zk[/brokers/topics/clicks/partitions/0/state].data.leader != {c}
     cases:
@@ -214,6 +231,18 @@ parts:
           clock +500ms
           release {c}.controller
           clock +3s
+      - id: start-and-bounce
+        setup: |
+          broker kill {b}
+          until idle
+        script: |
+          hold {c}.controller
+          broker kill {a}
+          broker start {a}
+          broker start {b}
+          clock +500ms
+          release {c}.controller
+          clock +3s
       - id: two-starts
         setup: |
           broker kill {a}
@@ -270,6 +299,10 @@ parts:
         def classify_brokers(cached, current):
             old, now = set(cached), set(current)
             return list(now - old)[:1], old - now, [b for b in old & now if current[b] > cached[b]]
+      - | # looks for bounces only if no broker is new
+        def classify_brokers(cached, current):
+            old, now = set(cached), set(current)
+            return now - old, old - now, [b for b in old & now if current[b] > cached[b] and not now - old]
       - | # forgets new brokers
         def classify_brokers(cached, current):
             return [], set(cached) - set(current), [b for b in cached if current.get(b, 0) > cached[b]]
@@ -328,6 +361,8 @@ parts:
     cases:
       - id: failure
         script: |
+          topic create clicks [{a},{b}]
+          until idle
           broker kill {a}
           until idle
           broker start {a}
@@ -336,16 +371,22 @@ parts:
           until idle
       - id: delayed
         script: |
-          hold net.{c}>{b}
-          broker kill {a}
+          hold net.{c}>{b}/2 # the second connection, since broker {b} has restarted
+          topic create clicks [{b},{a}]
           until idle
           hold {c}.controller
           broker kill {b}
           broker start {b}
           clock +500ms
-          release net.{c}>{b}
+          release net.{c}>{b}/2
           clock +1s
           release {c}.controller
+          until idle
+      - id: unknown-partition
+        script: |
+          request leader-and-isr {b} clicks-0 [{b},{a}] 2 0 E{b}.1
+          until idle
+          request leader-and-isr {b} clicks-1 [{b},{a}] 1 0
           until idle
       - id: old-registration
         script: |
@@ -395,6 +436,14 @@ parts:
       - | # no leader epoch
         def accept_leader_and_isr(r, own):
             return r.broker_epoch >= own.broker_epoch and r.controller_epoch >= own.controller_epoch
+      - | # checks nothing for a partition that it does not know
+        def accept_leader_and_isr(r, own):
+            return own.leader_epoch == -1 or (r.broker_epoch >= own.broker_epoch and
+                    r.controller_epoch >= own.controller_epoch and r.leader_epoch > own.leader_epoch)
+      - | # rejects new partitions
+        def accept_leader_and_isr(r, own):
+            return (r.broker_epoch >= own.broker_epoch and r.controller_epoch >= own.controller_epoch and
+                    r.leader_epoch > max(own.leader_epoch, 0))
       - | # rejects a newer broker epoch
         def accept_leader_and_isr(r, own):
             return (r.broker_epoch == own.broker_epoch and r.controller_epoch >= own.controller_epoch and
@@ -414,7 +463,9 @@ parts:
     starter: |
       def should_purge(number, last_processed, age_ms):
           return number <= last_processed
-    # Notifications 0 and 1 are just over 30 minutes old. Single replicas keep the long waits quiet.
+    # Notifications 0 to {old} are just over 30 minutes old. Single replicas keep the long waits quiet.
+    vary:
+      - rows: [{old: 1}]
     setup: |
       cluster brokers=0,1,2 auto.leader.rebalance.enable=false
       broker start {c}
@@ -443,7 +494,7 @@ parts:
       - id: tidy
         points: 2
         end: >-
-          not zk[/config/changes/config_change_0000000000] and not zk[/config/changes/config_change_0000000001]
+          not zk[/config/changes/config_change_0000000000] and not zk[/config/changes/config_change_000000000{old}]
     cases:
       - id: slow
         script: |
@@ -453,6 +504,13 @@ parts:
           release {a}.config
           until idle
       - id: plain
+        vary:
+          - rows: [{old: 3}]
+        setup: |
+          config set topics/orders retention.ms=2000
+          config set topics/clicks retention.ms=2000
+          until idle
+          clock +30m
         script: |
           config set topics/orders retention.ms=5000
           until idle
@@ -460,7 +518,7 @@ parts:
         script: |
           zk cut {a}
           config set topics/orders retention.ms=5000
-          clock +9m55s
+          clock +9m59s
           config set topics/clicks retention.ms=2000
           until idle
           zk heal {a}
@@ -495,6 +553,7 @@ parts:
     mistakes:
       - 'def should_purge(number, last_processed, age_ms): return False'
       - 'def should_purge(number, last_processed, age_ms): return number < last_processed'
+      - 'def should_purge(number, last_processed, age_ms): return number < 2'
       - 'def should_purge(number, last_processed, age_ms): return age_ms > 15 * 60'
       - 'def should_purge(number, last_processed, age_ms): return age_ms > 9 * 60 * 1000'
       - 'def should_purge(number, last_processed, age_ms): return age_ms > 60 * 60 * 1000'

@@ -118,3 +118,21 @@ func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
 	require.Equal(t, "0.0.1", p.submission().Work[sampleExercise].Parts["bounce"][1].Engine)
 	p.requireNoErrors()
 }
+
+func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
+	const link = "exercises/?assignment=homework-1"
+	setUp(t)
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
+	require.NoError(t, lessons.CreateCourse(c.dir, "en"))
+	c.edit("course.yaml", "", "")
+	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
+	p.openAssignment(link, "Ada")
+	p.openPart("20-failover", "predict")
+	p.answerQuestion("leader", "4")
+
+	c.edit("course.yaml", "exercises: [20-failover]", "exercises: [03-election]")
+	p.load(link)
+	p.waitForText("[data-former]", "20-failover")
+	require.Equal(t, "4", p.submission().Work["20-failover"].Parts["predict"][0].Answers["leader"])
+	p.requireNoErrors()
+}

@@ -189,3 +189,19 @@ func TestJourneyPrepareForARackFailure(t *testing.T) {
 	require.Equal(t, 6, report.Points)
 	p.requireNoErrors()
 }
+
+// Both clicks happen before the page has changed, so the second is meant for the attempt that has ended.
+func TestLateClickDoesNotRevealTheNextAttempt(t *testing.T) {
+	p := newExercisePage(t, pageOptions{viewport: laptop})
+	p.openAssignment("exercises/?assignment=only-08-broker-dies", "Ada")
+	p.openPart("08-broker-dies", "leader")
+	p.answerQuestion(leaderMove, "-1")
+	p.endAttempt()
+	p.waitFor(attemptButton)
+	p.execute(query(attemptButton) + ".click();" + query(watchButton) + ".click();" +
+		query(watchChoiceButton) + ".click()")
+	p.waitForText(".exercise-attempts", "Attempt 2 of 3")
+	attempts := p.submission().Work["08-broker-dies"].Parts["leader"]
+	require.NotContains(t, p.inputs(), "broker crash")
+	require.False(t, attempts[1].Checked)
+}

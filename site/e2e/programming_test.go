@@ -84,14 +84,16 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	p.runTests()
 	require.Equal(t, "1 of 2 tests pass.", p.text(testStatus))
 	require.Contains(t, p.text(".mistake"), "No acknowledged record is lost.")
-	require.False(t, p.exists(".kafka-rule"))
+	require.False(t, p.exists(".kafka-rule, [data-view=code]"), "both would show Kafka's rule")
 	p.testCode(safeLeader)
-	require.Contains(t, p.text(".solved"), "passes all 12 scenarios")
+	require.Contains(t, p.text(".solved"), "passes all 16 scenarios")
+	p.pasteCode("oops(") // the version that passed still counts
+	p.waitFor(".passing-code [data-action=passing]")
 	p.openPart(programmingExercise, "purge")
 	p.testCode(memoryBomb)
 	require.Contains(t, p.text(".code-error"), "too much memory")
 	p.click(submitButton)
-	p.waitForText(".submission li", "5 of 20 points")
+	p.waitForText(".submission li", "5 of 20 points · not passed yet: Purge old notifications")
 	p.click(`[data-action="download"]`)
 	p.waitUntil("e2e.downloads.length > 0")
 	i.write("ada.json", string(p.download("Ada-Lovelace-homework-1.json")))
@@ -107,6 +109,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal(output, &results))
 	require.Equal(t, 5, results.Students[0].Points)
+	require.Contains(t, i.read("grades/feedback/Ada-Lovelace.txt"), "|     for b in isr:")
 	require.Len(t, results.Problems, 2)
 	require.Contains(t, results.Problems[0].Message, "too much memory")
 	require.Equal(t, "changed", results.Problems[1].Kind)
@@ -134,6 +137,8 @@ func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 	require.Contains(t, eval[[]string](p, "controllerscopePage.player.steps.value.map(s => s.title)"),
 		"Records are lost")
 
+	p.requireAccessible("a failing test")
+
 	p.execute(editorContent + ".focus()")
 	p.typeKeys("!")
 	p.waitForText(testStatus, "changed since")
@@ -144,6 +149,7 @@ func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 	p.waitForPart(programmingExercise, "leader")
 	require.True(t, strings.HasSuffix(p.editorCode(), "# dark mode?!"))
 	p.click("[data-action=starter]")
+	p.click("[data-action=confirm]")
 	p.poll("the starter code", func() bool { return strings.HasSuffix(p.editorCode(), "return None\n") })
 	p.requireNoErrors()
 }
@@ -177,4 +183,20 @@ func TestErrorsInCodeCostOnlyTheAnswer(t *testing.T) {
 	p.click(".kafka-rule summary")
 	p.waitUntil("document.querySelector('.kafka-rule .code-field').shadowRoot?.textContent.includes('broker in isr')")
 	require.Equal(t, safeLeader, p.submission().Work[programmingExercise].Parts["leader"][0].Code)
+}
+
+func TestSlowCodeBlocksNothingElse(t *testing.T) {
+	const slow = leaderHeader + "    while all(range(1, 1 << 30)):\n        pass"
+	p := newExercisePage(t, pageOptions{})
+	p.openAssignment("exercises/?assignment=only-"+programmingExercise, "Ada")
+	p.openPart(programmingExercise, "leader")
+	p.pasteCode(slow)
+	p.click(testButton)
+	p.waitForText(testStatus, "Running")
+	require.Equal(t, slow, p.submission().Work[programmingExercise].Parts["leader"][0].Code)
+	require.Contains(t, p.text(testStatus), "Running", "the download must not wait for the tests")
+	p.openPart(programmingExercise, "purge")
+	p.runTests()
+	require.Equal(t, "1 of 2 tests pass.", p.text(testStatus))
+	p.requireNoErrors()
 }

@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -148,7 +149,10 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int) (best, fi
 func (v *Variant) gradeAttempt(index int, attempt PartWork) (report PartReport, err error) {
 	p := v.draw(index, attempt.Draw)
 	if p.kind == Program {
-		report, err = v.gradeCode(index, attempt.Code, graderRounds)
+		report, err = v.gradeCode(index, cmp.Or(attempt.PassingCode, attempt.Code), graderRounds)
+		if err == nil && report.Points == 0 && report.Code != attempt.Code && attempt.Code != "" {
+			report, err = v.gradeCode(index, attempt.Code, graderRounds)
+		}
 	} else {
 		report, err = p.grade(attempt)
 	}

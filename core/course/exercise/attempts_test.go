@@ -114,6 +114,7 @@ func TestWithdraw(t *testing.T) {
 		{"forecast", "forecast/sequence", exercise.PartWork{Answers: map[string]string{"isr": "1,3"}}, 1, 1},
 		// The constraint no longer waits for the withdrawn goal.
 		{"restore", "restore/preferred", exercise.PartWork{Commands: []string{"broker start 2"}}, 1, 1},
+		{"restore", "restore/preferred", exercise.PartWork{}, 0, 1}, // but it is no gift for doing nothing
 		{"page", "page/fixed", exercise.PartWork{Answers: map[string]string{"cause": "imbalance"}}, 1, 1},
 		{"page", "", exercise.PartWork{Answers: map[string]string{"cause": "imbalance"}}, 0, 0},
 	} {

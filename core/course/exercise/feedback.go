@@ -15,6 +15,7 @@ import (
 // PartFeedback explains the results of a part. Title and Problem are plain text.
 type PartFeedback struct {
 	ID, Title, Problem string
+	Code               string // untrusted
 	Replay             scenario.Inputs
 	History            History
 	Items              []Feedback
@@ -40,6 +41,7 @@ func (v *Variant) Feedback(reports []PartReport, language string, catalog *local
 			Problem: cmp.Or(w.problem(part.Problem), w.codeError(part.CodeError, part.instance.Function)),
 			Replay:  part.Replay,
 			History: part.History,
+			Code:    part.Code,
 			Items:   transform(part.Results, w.feedback),
 		})
 	}

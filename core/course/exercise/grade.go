@@ -38,7 +38,8 @@ type PartReport struct {
 	// Commands is the number of commands that count toward par.
 	Commands int
 	Problem  *Problem
-	// CodeError is what kept the function of a programming task from being tested.
+	// Code is the function that was graded in a programming task, and CodeError what kept it from being tested.
+	Code      string
 	CodeError *program.Error
 	// Results has the moves, the questions and the goals, in that order.
 	Results []Result
@@ -129,7 +130,7 @@ func (r *run) score(answers map[string]string) (PartReport, error) {
 }
 
 func (r *run) scoreGoals() []Result {
-	results, reached := make([]Result, len(r.Goals)), true
+	results, reached := make([]Result, len(r.Goals)), r.entered > 0 // the other goals may be withdrawn
 	for i, goal := range r.Goals {
 		event, met := r.checkGoal(goal)
 		results[i] = Result{ID: goal.ID, MaxPoints: cmp.Or(goal.Points, 1), Met: met, Event: event}

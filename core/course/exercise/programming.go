@@ -59,7 +59,7 @@ func (v *Variant) gradeCode(partIndex int, code string, rounds int) (PartReport,
 		}
 	}
 	tested := code != "" && outcome.Error == nil
-	report.CodeError = outcome.Error
+	report.Code, report.CodeError = code, outcome.Error
 	if tested {
 		report.trial = &trial{outcome.Example, first}
 	}
@@ -155,9 +155,10 @@ func (w wording) explainTest(result Result) string {
 	}
 	w = w.forScenario(result.trial)
 	explanation := w.Story
-	if calls := result.trial.Calls; len(calls) > 0 {
-		last := calls[len(calls)-1]
-		explanation = joinParagraphs(explanation, w.phrase("lastCall", "call", last.Text, "result", last.Result))
+	for _, call := range result.trial.Calls {
+		if call.IsSuspect {
+			explanation = joinParagraphs(explanation, w.phrase("suspectCall", "call", call.Text, "result", call.Result))
+		}
 	}
 	return joinParagraphs(explanation, w.item(result).Explanation)
 }
@@ -174,6 +175,9 @@ func (w wording) codeError(e *program.Error, function string) string {
 	}
 	if e.Call != "" {
 		text = w.catalog.Format("exercise.code.inCall", "message", text, "call", e.Call)
+	}
+	if e.Output != "" {
+		text = w.catalog.Format("exercise.code.printed", "message", text, "output", e.Output)
 	}
 	return text
 }
@@ -197,22 +201,22 @@ func (p Part) validateProgram() error {
 // verifyProgram checks that Kafka's rule and the listed solutions pass, and that the starter code and the
 // listed mistakes run, but fail the tests that the student can run.
 func (e *Exercise) verifyProgram(partIndex, variants int) error {
+	for _, p := range e.Variant("verify", "").scenarios(partIndex, 1) {
+		if err := p.verifyNames(); err != nil {
+			return e.partError(p, err)
+		}
+	}
 	part := e.Parts[partIndex]
 	for n := range max(1, variants/graderRounds) {
 		v := e.Variant("verify", strconv.Itoa(n))
 		passes := func(code string) error { return v.verifyCode(partIndex, code, true) }
 		fails := func(code string) error { return v.verifyCode(partIndex, code, false) }
 		if err := passes(program.KafkaRule(part.Function)); err != nil {
-			return e.errorAt(fmt.Sprintf("parts[%d].goals", partIndex), fmt.Errorf("with Kafka's rule: %w", err))
+			return e.errorAt(fmt.Sprintf("parts[%d].goals", partIndex), fmt.Errorf("with Kafka's rule, %w", err))
 		}
 		if err := cmp.Or(source.InField("starter", fails(part.Starter)),
 			each("solutions", part.Solutions, passes), each("mistakes", part.Mistakes, fails)); err != nil {
 			return e.errorAt(fmt.Sprintf("parts[%d]", partIndex), err)
-		}
-	}
-	for _, p := range e.Variant("verify", "").scenarios(partIndex, 1) {
-		if err := p.verifyNames(); err != nil {
-			return e.partError(p, err)
 		}
 	}
 	return nil
@@ -224,13 +228,15 @@ func (v *Variant) verifyCode(partIndex int, code string, isCorrect bool) error {
 		rounds = graderRounds
 	}
 	report, err := v.gradeCode(partIndex, code, rounds)
+	catalog, catalogErr := locale.Load("en")
 	switch {
-	case err != nil:
-		return err
+	case err != nil || catalogErr != nil:
+		return cmp.Or(err, catalogErr)
 	case report.CodeError != nil:
-		return report.CodeError
+		return fmt.Errorf("this code cannot be tested\n    %s",
+			wording{catalog: catalog}.codeError(report.CodeError, report.instance.Function))
 	case !isCorrect && report.Points > 0:
-		return errors.New("this code passes all tests")
+		return errors.New("this code must miss a goal, but meets them all; add a case in which its answers do harm")
 	}
 	for _, result := range report.Results {
 		if isCorrect && result.trial != nil {

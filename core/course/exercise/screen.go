@@ -102,6 +102,8 @@ type Call struct {
 	Output string `json:"output,omitempty"`
 	// Event is the index of the next trace event at the time.
 	Event int `json:"event"`
+	// IsSuspect marks the likeliest cause of a failure among the answers that differ from Kafka's.
+	IsSuspect bool `json:"isSuspect,omitempty"`
 }
 
 // Label is an option as it is displayed.

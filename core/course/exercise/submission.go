@@ -54,10 +54,14 @@ type PartWork struct {
 	Commands []string          `json:"commands,omitempty"`
 	Answers  map[string]string `json:"answers,omitempty"` // by question ID or move
 	Code     string            `json:"code,omitempty"`
+	// PassingCode is the latest code that passed the student's tests, so that later edits cost nothing.
+	PassingCode string `json:"passingCode,omitempty"`
 }
 
 // Started reports whether the student has entered anything.
-func (w PartWork) Started() bool { return len(w.Commands) > 0 || len(w.Answers) > 0 || w.Code != "" }
+func (w PartWork) Started() bool {
+	return len(w.Commands) > 0 || len(w.Answers) > 0 || w.Code != "" || w.PassingCode != ""
+}
 
 // MaxSubmissionBytes is the size limit of a submission file.
 const MaxSubmissionBytes = 1 << 20

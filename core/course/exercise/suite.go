@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -51,10 +52,8 @@ type Trial struct {
 	Event    int
 	// Replay has the function's answers in place of its code, so it is safe to run anywhere.
 	Replay scenario.Inputs
-	Calls  []Call // the last maxCalls
+	Calls  []Call
 }
-
-const maxCalls = 200
 
 // Run runs the suite in this process, which untrusted code can exhaust; see package program. An error
 // is a bug in the exercise.
@@ -74,24 +73,42 @@ func (s Suite) Run() (Outcome, error) {
 		case r.problem != nil:
 			return Outcome{Error: &program.Error{Kind: Stuck, Detail: r.problem.Detail}}, nil
 		}
-		trial := func(event int) Trial {
-			made := slices.DeleteFunc(slices.Clone(calls), func(c Call) bool { return c.Event > event })
-			return Trial{i, event, replay, made[max(0, len(made)-maxCalls):]}
-		}
 		if i == 0 {
-			outcome.Example = trial(r.query.Last())
+			outcome.Example = Trial{i, r.query.Last(), replay, callsUpTo(calls, r.query.Last(), nil)}
 		}
 		for _, goal := range test.Goals {
 			event, met := r.checkGoal(goal)
+			// A forbidden event follows the answer that causes it. Otherwise, things go wrong at the first
+			// bad answer, although only the end shows it.
+			order := slices.Backward[[]Call]
 			if goal.Never == "" {
-				event = r.query.Last() // only then is it certain that the goal is missed
+				event, order = r.query.Last(), slices.All[[]Call]
 			}
 			if shortest, failed := outcome.Failures[goal.ID]; !met && (!failed || event < shortest.Event) {
-				outcome.Failures[goal.ID] = trial(event)
+				outcome.Failures[goal.ID] = Trial{i, event, replay, callsUpTo(calls, event, order)}
 			}
 		}
 	}
 	return outcome, nil
+}
+
+// callsUpTo returns the calls that precede an event. Of the suspects, it keeps the first in the given
+// order, or none if that is nil.
+func callsUpTo(all []Call, event int, order func([]Call) iter.Seq2[int, Call]) []Call {
+	calls := slices.DeleteFunc(slices.Clone(all), func(c Call) bool { return c.Event > event })
+	suspect := -1
+	if order != nil {
+		for i, c := range order(calls) {
+			if c.IsSuspect {
+				suspect = i
+				break
+			}
+		}
+	}
+	for i := range calls {
+		calls[i].IsSuspect = i == suspect
+	}
+	return calls
 }
 
 // play runs the scenario to its end. It returns the closed run, and the inputs that replay it.
@@ -100,7 +117,10 @@ func (s Scenario) play(function *program.Program) (r *run, replay scenario.Input
 	var previous program.Call
 	function.OnCall = func(call program.Call) {
 		if call != previous { // several brokers often ask the same question
-			calls = append(calls, Call{call.Text, call.Result, call.Output, r.simulation.EventCount()})
+			calls = append(calls, Call{
+				Text: call.Text, Result: call.Result, Output: call.Output, Event: r.simulation.EventCount(),
+				IsSuspect: call.DiffersFromKafka,
+			})
 		}
 		previous = call
 	}

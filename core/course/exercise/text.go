@@ -134,6 +134,9 @@ func (t *Text) validate(e *Exercise) error {
 func (t *Text) validatePart(p *instance, used map[int]bool) error {
 	text := t.forPart(p)
 	used[text.line], used[t.Parts[p.id+"/"+p.caseID].line] = true, true
+	if p.kind == Program && placeholder.MatchString(text.Task) {
+		return t.errorf(text.line, "the task of part %s covers all scenarios, so it cannot use variables", p.id)
+	}
 	if p.kind == Program && text.Story == "" {
 		return t.errorf(text.line, "add the heading ## %s/%s and say what happens in that scenario", p.id, p.caseID)
 	}

@@ -55,54 +55,59 @@ func KafkaRule(name string) string {
 	return string(source)
 }
 
+func kafkaFunction(name string) *starlark.Function {
+	globals, err := starlark.ExecFileOptions(dialect, &starlark.Thread{}, name, KafkaRule(name), nil)
+	if err != nil {
+		panic(err) // the source is embedded
+	}
+	return globals[name].(*starlark.Function)
+}
+
 // Rules returns the rules in which the program makes its function's decision.
 func (p *Program) Rules() env.Rules { return functions[p.name].rules(p) }
 
 func (p *Program) chooseLeader(partition env.OfflinePartition) (kafka.BrokerID, bool) {
-	leader := kafka.NoLeader
-	p.call(func(result starlark.Value) bool {
-		id, ok := toBroker(result)
-		if ok = ok && slices.Contains(partition.Replicas, id); ok {
-			leader = id
+	toLeader := func(result starlark.Value) (kafka.BrokerID, bool) {
+		if result == starlark.None {
+			return kafka.NoLeader, true
 		}
-		return ok || result == starlark.None
-	}, brokerList(partition.Replicas), brokerList(partition.ISR), brokerList(partition.Live))
-	return leader, true
+		id, ok := toBroker(result)
+		return id, ok && slices.Contains(partition.Replicas, id)
+	}
+	return call(p, kafka.NoLeader, toLeader,
+		brokerList(partition.Replicas), brokerList(partition.ISR), brokerList(partition.Live)), true
 }
 
-func (p *Program) classifyBrokers(cached, current map[kafka.BrokerID]int64) (change env.BrokerChange) {
-	p.call(func(result starlark.Value) bool {
+func (p *Program) classifyBrokers(cached, current map[kafka.BrokerID]int64) env.BrokerChange {
+	toChange := func(result starlark.Value) (env.BrokerChange, bool) {
 		lists, ok := result.(starlark.Indexable)
 		if !ok || lists.Len() != 3 {
-			return false
+			return env.BrokerChange{}, false
 		}
 		added, addedOK := toBrokers(lists.Index(0), current)
 		dead, deadOK := toBrokers(lists.Index(1), cached)
 		bounced, bouncedOK := toBrokers(lists.Index(2), current)
-		if ok = addedOK && deadOK && bouncedOK; ok {
-			change = env.BrokerChange{New: added, Dead: dead, Bounced: bounced}
-		}
-		return ok
-	}, epochDict(cached), epochDict(current))
-	return change
+		// What an overlap does would depend on the order in which the controller handles the lists.
+		all := slices.Sorted(slices.Values(slices.Concat(added, dead, bounced)))
+		isDisjoint := len(all) == len(slices.Compact(all))
+		return env.BrokerChange{New: added, Dead: dead, Bounced: bounced}, addedOK && deadOK && bouncedOK && isDisjoint
+	}
+	return call(p, env.BrokerChange{}, toChange, epochDict(cached), epochDict(current))
 }
 
 func (p *Program) acceptLeaderAndIsr(_ kafka.TopicPartition, request, own env.Epochs) bool {
-	return p.callPredicate(epochStruct(request), epochStruct(own))
+	return call(p, false, toBool, epochStruct(request), epochStruct(own))
 }
 
 func (p *Program) shouldPurge(n env.Notification) bool {
-	return p.callPredicate(
+	return call(p, false, toBool,
 		starlark.MakeInt64(n.Number), starlark.MakeInt64(n.LastProcessed), starlark.MakeInt64(n.AgeMS))
 }
 
-// callPredicate accepts only a Boolean, because None is usually a forgotten return statement.
-func (p *Program) callPredicate(args ...starlark.Value) (answer bool) {
-	p.call(func(result starlark.Value) bool {
-		answer = result == starlark.True
-		return answer || result == starlark.False
-	}, args...)
-	return answer
+// toBool accepts only a Boolean, because None is usually a forgotten return statement.
+func toBool(value starlark.Value) (bool, bool) {
+	answer, ok := value.(starlark.Bool)
+	return bool(answer), ok
 }
 
 func toBroker(value starlark.Value) (kafka.BrokerID, bool) {
@@ -111,7 +116,7 @@ func toBroker(value starlark.Value) (kafka.BrokerID, bool) {
 	return kafka.BrokerID(id), err == nil
 }
 
-// toBrokers converts a collection, such as a list or a set, of brokers that are all known.
+// toBrokers converts a collection, such as a list or a set, of brokers that are all known, and sorts it.
 func toBrokers(value starlark.Value, known map[kafka.BrokerID]int64) (ids []kafka.BrokerID, ok bool) {
 	collection, ok := value.(starlark.Iterable)
 	if !ok {
@@ -126,6 +131,7 @@ func toBrokers(value starlark.Value, known map[kafka.BrokerID]int64) (ids []kafk
 			ids = append(ids, id)
 		}
 	}
+	slices.Sort(ids)
 	return ids, true
 }
 

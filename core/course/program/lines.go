@@ -12,8 +12,16 @@ import (
 // name is not an identifier, so a program can neither call nor replace it.
 const lineMarker = "(line)"
 
-// markLines passes each return value and loop condition through lineMarker.
-func markLines(file *syntax.File) {
+// lineTracker follows the loops and return statements of a running program.
+type lineTracker struct {
+	latest     int
+	whileLoops []int       // their lines, in order
+	iterations map[int]int // by line, in the current call
+}
+
+// trackLines rewrites a file to pass each return value and loop condition through lineMarker.
+func trackLines(file *syntax.File) *lineTracker {
+	tracker := &lineTracker{iterations: map[int]int{}}
 	mark := func(at syntax.Position, value syntax.Expr) syntax.Expr {
 		if value == nil {
 			value = &syntax.Ident{NamePos: at, Name: "None"}
@@ -29,6 +37,7 @@ func markLines(file *syntax.File) {
 			n.Result = mark(n.Return, n.Result)
 		case *syntax.WhileStmt:
 			n.Cond = mark(n.While, n.Cond)
+			tracker.whileLoops = append(tracker.whileLoops, int(n.While.Line))
 		case *syntax.ForStmt:
 			n.Body = append([]syntax.Stmt{&syntax.ExprStmt{X: mark(n.For, nil)}}, n.Body...)
 		case *syntax.ForClause:
@@ -36,11 +45,25 @@ func markLines(file *syntax.File) {
 		}
 		return true
 	})
+	return tracker
 }
 
-func (p *Program) setLine(
+// mark implements lineMarker.
+func (t *lineTracker) mark(
 	thread *starlark.Thread, _ *starlark.Builtin, args starlark.Tuple, _ []starlark.Tuple,
 ) (starlark.Value, error) {
-	p.line = thread.CallFrame(1).Pos.Line
+	t.latest = int(thread.CallFrame(1).Pos.Line)
+	t.iterations[t.latest]++
 	return args[0], nil
+}
+
+// endlessLoop returns the line to blame for too many steps. The latest may be that of a short inner loop.
+func (t *lineTracker) endlessLoop() int {
+	const suspicious = 20 // iterations; the arguments have only a few elements
+	for _, line := range t.whileLoops {
+		if t.iterations[line] > suspicious {
+			return line
+		}
+	}
+	return t.latest
 }

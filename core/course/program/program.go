@@ -9,6 +9,7 @@ package program
 import (
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -34,8 +35,9 @@ type Program struct {
 	name       string
 	parameters []string
 	function   *starlark.Function
+	kafka      *starlark.Function // the same function, as Kafka has it
+	lines      *lineTracker
 	err        *Error
-	line       int32 // of the latest loop iteration or return statement
 }
 
 // Call is one answer of a program, formatted as Starlark.
@@ -43,6 +45,8 @@ type Call struct {
 	Text   string // such as choose_leader(replicas=[0, 1], isr=[0, 1], live=[1])
 	Result string
 	Output string // of print
+	// DiffersFromKafka does not make an answer wrong, but a failure must have such an answer.
+	DiffersFromKafka bool
 }
 
 // Values of Error.Kind.
@@ -61,10 +65,9 @@ type Error struct {
 	Line int    `json:"line,omitempty"` // from 1, or 0 if the error has no position
 	// Detail is Starlark's message, the invalid value, or the signature of the missing function.
 	Detail string `json:"detail,omitempty"`
-	Call   string `json:"call,omitempty"` // the call that failed, if any
+	Call   string `json:"call,omitempty"`   // the call that failed, if any
+	Output string `json:"output,omitempty"` // what that call had printed
 }
-
-func (e *Error) Error() string { return fmt.Sprintf("line %d: %s error: %s", e.Line, e.Kind, e.Detail) }
 
 // dialect allows what Python programmers expect, except for recursion, which no rule needs.
 var dialect = &syntax.FileOptions{Set: true, While: true, TopLevelControl: true, GlobalReassign: true}
@@ -79,9 +82,8 @@ func Compile(name, source string) (*Program, *Error) {
 	if err != nil {
 		return nil, syntaxError(err)
 	}
-	markLines(file)
-	p := &Program{name: name, parameters: functions[name].parameters}
-	predeclared := starlark.StringDict{lineMarker: starlark.NewBuiltin(lineMarker, p.setLine)}
+	p := &Program{name: name, parameters: functions[name].parameters, kafka: kafkaFunction(name), lines: trackLines(file)}
+	predeclared := starlark.StringDict{lineMarker: starlark.NewBuiltin(lineMarker, p.lines.mark)}
 	compiled, err := starlark.FileProgram(file, predeclared.Has)
 	if err != nil {
 		return nil, syntaxError(err)
@@ -116,26 +118,33 @@ func newThread(output *strings.Builder) *starlark.Thread {
 	return thread
 }
 
-// call calls the function and passes its result to convert, which reports whether that is valid.
-func (p *Program) call(convert func(starlark.Value) bool, args ...starlark.Value) {
+// call returns the program's answer, or fallback if it has failed. convert reports whether a result is valid.
+func call[T any](p *Program, fallback T, convert func(starlark.Value) (T, bool), args ...starlark.Value) T {
 	if p.err != nil {
-		return
+		return fallback
 	}
-	text := p.format(args) // now, because the function may modify its arguments
-	var output strings.Builder
-	thread := newThread(&output)
+	// These come first, because the function may modify its arguments. Kafka's rule cannot fail.
+	text := p.format(args)
+	expected, _ := starlark.Call(&starlark.Thread{}, p.kafka, args, nil)
+	kafkasAnswer, _ := convert(expected)
+
+	var printed strings.Builder
+	thread := newThread(&printed)
+	clear(p.lines.iterations)
 	result, err := starlark.Call(thread, p.function, args, nil)
-	switch {
-	case err != nil:
+	output := clip(strings.TrimSuffix(printed.String(), "\n"))
+	if err != nil {
 		p.err = p.runtimeError(thread, err)
-	case !convert(result):
-		p.err = &Error{Kind: InvalidValue, Line: int(p.line), Detail: clip(result.String())}
-	case p.OnCall != nil:
-		p.OnCall(Call{text, clip(result.String()), clip(strings.TrimSuffix(output.String(), "\n"))})
+	} else if answer, ok := convert(result); !ok {
+		p.err = &Error{Kind: InvalidValue, Line: p.lines.latest, Detail: clip(result.String())}
+	} else {
+		if p.OnCall != nil {
+			p.OnCall(Call{text, clip(result.String()), output, !reflect.DeepEqual(answer, kafkasAnswer)})
+		}
+		return answer
 	}
-	if p.err != nil {
-		p.err.Call = text
-	}
+	p.err.Call, p.err.Output = text, output
+	return fallback
 }
 
 var compactStructs = strings.NewReplacer("struct(", "(", " = ", "=")
@@ -166,9 +175,9 @@ func syntaxError(err error) *Error {
 
 func (p *Program) runtimeError(thread *starlark.Thread, err error) *Error {
 	if thread.ExecutionSteps() >= maxSteps {
-		return &Error{Kind: TooManySteps, Line: int(p.line)}
+		return &Error{Kind: TooManySteps, Line: p.lines.endlessLoop()}
 	}
-	e := &Error{Kind: RuntimeError, Line: int(p.line), Detail: clip(err.Error())}
+	e := &Error{Kind: RuntimeError, Line: p.lines.latest, Detail: clip(err.Error())}
 	if failure, ok := errors.AsType[*starlark.EvalError](err); ok {
 		for _, frame := range slices.Backward(failure.CallStack) {
 			if frame.Pos.Line > 0 { // built-in functions have no position

@@ -42,15 +42,16 @@ func TestCalls(t *testing.T) {
 	}{
 		{"choose_leader", "print('isr', isr)\nreturn isr.pop()",
 			program.Call{Text: election, Result: "2", Output: "isr [0, 2]"}},
-		{"choose_leader", "pass", program.Call{Text: election, Result: "None"}},
+		{"choose_leader", "pass", program.Call{Text: election, Result: "None", DiffersFromKafka: true}},
 		{"classify_brokers", "return set(current) - set(cached), (0,), []",
 			program.Call{
 				Text: "classify_brokers(cached={0: 5, 1: 10}, current={1: 20, 2: 30})", Result: "(set([2]), (0,), [])",
+				DiffersFromKafka: true, // broker 1 has bounced
 			}},
 		{"accept_leader_and_isr", "return request.leader_epoch > own.leader_epoch", program.Call{
 			Text: "accept_leader_and_isr(request=(broker_epoch=1, controller_epoch=2, leader_epoch=3), " +
 				"own=(broker_epoch=4, controller_epoch=5, leader_epoch=-1))",
-			Result: "True",
+			Result: "True", DiffersFromKafka: true,
 		}},
 		{"should_purge", "return age_ms > 5",
 			program.Call{Text: "should_purge(number=3, last_processed=4, age_ms=5)", Result: "False"}},
@@ -73,6 +74,7 @@ func TestErrorsHaveTheirLine(t *testing.T) {
 		{"choose_leader", "x = 1\nreturn min([])", program.RuntimeError, 3, "empty"},
 		{"choose_leader", "x = 1\nreturn choose_leader(replicas, isr, live)", program.RuntimeError, 1, "recursively"},
 		{"choose_leader", "x = 1\nwhile True:\n    pass", program.TooManySteps, 3, ""},
+		{"choose_leader", "x = 1\nwhile x:\n    for b in isr * 50:\n        pass", program.TooManySteps, 3, ""},
 		{"choose_leader", "x = 1\nfor i in range(1 << 30):\n    pass", program.TooManySteps, 3, ""},
 		{"choose_leader", "x = 1\nx = [0 for i in range(1 << 30)]", program.TooManySteps, 3, ""},
 		{"choose_leader", "if live:\n    return '1'\nreturn 1", program.InvalidValue, 3, `"1"`},
@@ -83,6 +85,7 @@ func TestErrorsHaveTheirLine(t *testing.T) {
 		{"classify_brokers", "return [], []", program.InvalidValue, 2, "([], [])"},
 		{"classify_brokers", "return [0], [], []", program.InvalidValue, 2, "[0]"},
 		{"classify_brokers", "return [], [2], []", program.InvalidValue, 2, "[2]"},
+		{"classify_brokers", "return [1, 2], [0, 1], []", program.InvalidValue, 2, "[0, 1]"},
 		{"classify_brokers", "return 'abc'", program.InvalidValue, 2, "abc"},
 		{"accept_leader_and_isr", "if False:\n    return True", program.InvalidValue, 3, "None"},
 		{"should_purge", "return 1", program.InvalidValue, 2, "1"},
@@ -120,4 +123,9 @@ func TestGlobalsAreFrozen(t *testing.T) {
 	require.False(t, p.Rules().ShouldPurge(env.Notification{}))
 	require.Equal(t, 3, p.Err().Line)
 	require.Contains(t, p.Err().Detail, "frozen")
+}
+
+func TestFailedCallKeepsItsOutput(t *testing.T) {
+	_, err := run("choose_leader", "print(len(live))\nreturn live[5]")
+	require.Equal(t, "2", err.Output)
 }

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
@@ -13,9 +14,9 @@ import (
 func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
 	switch e := event.Data.(type) {
 	case events.LeaderChosen:
-		return electionRule("custom.leader", "", showLeaderElection), e.Strategy == events.CustomStrategy
+		return s.customElection("custom.leader", event, e.Leader), e.Strategy == events.CustomStrategy
 	case events.UncleanLeaderChosen:
-		return electionRule("custom.unclean", "", showLeaderElection), e.Strategy == events.CustomStrategy
+		return s.customElection("custom.unclean", event, e.Leader), e.Strategy == events.CustomStrategy
 	case events.PartitionStateChangeFailed:
 		return rule{key: "custom.noLeader", show: showLeaderElection}, e.Strategy == events.CustomStrategy
 
@@ -37,4 +38,10 @@ func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
 		return rule{}, s.previous != nil && is[events.CustomPurgeCheck](s.previous)
 	}
 	return rule{}, false
+}
+
+func (s snapshot) customElection(key string, event *trace.Event, leader kafka.BrokerID) rule {
+	r := electionRule(key, "", showLeaderElection)
+	r.note = pick(s.isOnline(event.Process(), leader.String(), event.Entity), "", "custom.notOnline")
+	return r
 }

@@ -204,7 +204,7 @@ func (n *Narrator) staleLeaders() (text []string) {
 		case status.Reason == availability.NoLeader:
 			key += ".offline"
 		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader &&
-			n.cluster.hasOlderLeaderEpoch(status.StaleLeader, name): // otherwise a forged request made it the leader
+			!n.cluster.forgedRole:
 			key += ".replaced"
 		}
 		text = append(text, n.text.format(key, "partition", name,

@@ -201,15 +201,9 @@ func (s snapshot) emptyLogNote(leader kafka.BrokerID, partition string) string {
 
 // outdatedRoleNote points out that a broker has become the leader although ZooKeeper has moved on.
 func (s snapshot) outdatedRoleNote(event *trace.Event) string {
-	stored, _ := view.StoredState(s.Document, event.Entity)
-	isOutdated := s.hasOlderLeaderEpoch(event.Process(), event.Entity) && stored.Leader.String() != event.Process()
-	return pick(isOutdated, "roles.outdated", "")
-}
-
-// hasOlderLeaderEpoch reports whether ZooKeeper has a later state of a partition than a broker.
-func (s snapshot) hasOlderLeaderEpoch(broker, partition string) bool {
-	stored, ok := view.StoredState(s.Document, partition)
-	return ok && stored.LeaderEpoch > state.Broker(broker).Replica(partition).LeaderEpoch().Get(s)
+	stored, ok := view.StoredState(s.Document, event.Entity)
+	isNewer := stored.LeaderEpoch > state.Broker(event.Process()).Replica(event.Entity).LeaderEpoch().Get(s)
+	return pick(ok && isNewer && stored.Leader.String() != event.Process(), "roles.outdated", "")
 }
 
 // unreplicated returns the partitions that a broker leads and, as a controller knows, nobody follows.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -22,6 +23,7 @@ type snapshot struct {
 	writes           *writeWatcher
 	toolRunning      bool         // whether a Kafka command-line tool has started and not exited
 	reconnecting     string       // the broker that the last command lets reconnect to ZooKeeper
+	forgedRole       bool         // whether the script has sent LeaderAndIsr, so that a stale leader may never have led
 	previous, latest *trace.Event // the last two events applied, or nil
 }
 
@@ -33,6 +35,8 @@ func (s *snapshot) apply(event *trace.Event) {
 		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
 	}
 	switch e := event.Data.(type) {
+	case events.SendAdminRequest:
+		s.forgedRole = s.forgedRole || e.API == request.LeaderAndIsrAPI
 	case events.RunTool:
 		s.toolRunning = true
 	case events.ToolExited:

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/course/program"
+	"controllerscope/headless/internal/terminal"
 )
 
 func (r *Results) feedback(s *Student) []byte {
@@ -58,6 +60,12 @@ func (r *Results) explain(score Score) string {
 		}
 		for _, item := range part.Items {
 			lines = append(lines, r.explainItem(item))
+		}
+		if part.Code != "" {
+			lines = append(lines, "")
+			for line := range strings.Lines(strings.TrimSpace(fmt.Sprintf("%.*s", program.MaxBytes, part.Code))) {
+				lines = append(lines, "  | "+terminal.Escape(strings.TrimRight(line, "\r\n")))
+			}
 		}
 		parts = append(parts, strings.Join(lines, "\n"))
 	}

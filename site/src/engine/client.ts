@@ -270,6 +270,7 @@ export interface PartWork {
   commands: string[];
   answers: Record<string, string>;
   code: string;
+  passingCode: string;
 }
 
 export interface SubmissionHeader extends Identity {
@@ -329,7 +330,7 @@ export function presentPart(
   return call('exercise', { ...identity, exercise, part, work: { ...work, code: '' }, language });
 }
 
-/** Is like presentPart for the code of a programming task, which it tests in a disposable worker. */
+/** Like presentPart, but for the code of a programming task, which it tests in a disposable worker. */
 export async function testCode(
   identity: Identity,
   exercise: object,

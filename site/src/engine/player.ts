@@ -92,6 +92,8 @@ export class Player {
   readonly step = computed(() => this.steps.value[this.index.value]);
   readonly atEnd = computed(() => this.index.value >= this.steps.value.length - 1);
   readonly view = signal<View>('cluster');
+  /** Whether the Code view is withheld, because it would give a solution away. */
+  readonly codeHidden = signal(false);
   readonly speed = signal(1);
   /** Whether the player advances by itself. */
   readonly playing = signal(false);
@@ -232,6 +234,7 @@ export class Player {
   /** Switches views. A step without a trace has only the cluster view. */
   setView(view: View): void {
     const step = this.step.value;
+    if (view === 'code' && this.codeHidden.value) return;
     if (view === this.view.value || (view !== 'cluster' && step && !step.recording)) return;
     this.view.value = view;
     // Continuous playback may have gone on past the end of the step.

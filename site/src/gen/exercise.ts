@@ -102,6 +102,8 @@ export interface Call {
   output?: string;
   /** `event` is the index of the next trace event at the time. */
   event: number;
+  /** `isSuspect` marks the likeliest cause of a failure among the answers that differ from Kafka's. */
+  isSuspect?: boolean;
 }
 
 /** Label is an option as it is displayed. */

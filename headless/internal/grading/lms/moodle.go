@@ -28,7 +28,7 @@ var (
 	knownParticipant = regexp.MustCompile(`^(Participant|参与者) ?\d+$`)
 	lastModified     = regexp.MustCompile(`[(（]\D+[)）]$`)
 	decimalNumber    = regexp.MustCompile(`^[\d.,]+[.,]\d+$`)
-	lateStatus       = regexp.MustCompile(`\d.*( late\b|zu spät)`)
+	lateStatus       = regexp.MustCompile(`\d.*( late\b|zu spät)|(迟|遲)交`)
 )
 
 // findWorksheet returns nil unless the rows are those of a grading worksheet.
@@ -90,7 +90,7 @@ func (w *worksheet) comment(row []string, title, text string) {
 }
 
 // IsLate reports whether the roster says that a student submitted late. Only a Moodle worksheet in
-// English or German does.
+// English, German or Chinese does.
 func (r *Roster) IsLate(student int) bool {
 	return r.worksheet != nil && lateStatus.MatchString(r.cell(r.rows[student], statusHeadings...))
 }

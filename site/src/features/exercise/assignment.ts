@@ -10,6 +10,7 @@ import {
 } from './catalog.ts';
 import { practiceClass } from './link.ts';
 import {
+  exercisesSeen,
   loadAttemptLimit,
   loadClassCode,
   loadStudent,
@@ -88,6 +89,11 @@ export const followsRoute = !assignment || query.has('resume');
 
 /** Whether the student may see results. */
 export const checking = assignment?.checking ?? true;
+
+/** The exercises that the instructor has removed from the assignment or renamed. */
+export const formerExercises = assignment
+  ? exercisesSeen(assignment).filter((id) => !assignment.exercises.includes(id))
+  : [];
 
 export const entries = assignment ? entriesOf(assignment) : practiceEntries;
 

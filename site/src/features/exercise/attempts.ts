@@ -10,8 +10,10 @@ import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { assignment, attemptLimit, checking } from './assignment.ts';
 import { engineVersion } from './catalog.ts';
-import { bestPoints, isGoal, isLimited, reuseWork, startAttempt, type View } from './state.ts';
-import { isStarted, outdatedWork } from './storage.ts';
+import { startAttempt } from './checking.ts';
+import { bestPoints, isGoal, isLimited } from './scoring.ts';
+import { reuseWork, type View } from './state.ts';
+import { isStarted, loadWork, outdatedWork } from './storage.ts';
 
 export function newAttemptButton(label: string): TemplateResult {
   const start = async (): Promise<void> => {
@@ -75,7 +77,7 @@ export function earlierAttempts({ earlier }: View): Content[] {
 /** The questions may be gone, so old answers are listed under their IDs. */
 function outdatedAttempt(current: View, work: PartWork): TemplateResult {
   const answers = Object.entries(work.answers).map(([id, answer]) => `${id}: ${answer}`);
-  const reusable = script(work) !== nothing && !isStarted(current.work);
+  const reusable = script(work) !== nothing && !isStarted(loadWork(current.variant, current.part));
   const reuse = html`<button class="box" data-action="reuse" @click=${() => reuseWork(work)}>
     ${t('exercise.reuse')}
   </button>`;

@@ -17,7 +17,7 @@ export interface EditorOptions {
   code: string;
   label: string;
   /** Without these, the code is read-only. */
-  actions?: { change: (code: string) => void; run: () => void };
+  actions?: { change: (code: string) => void; run: () => void; rejectLong: () => void };
 }
 
 export interface Editor {
@@ -59,7 +59,10 @@ const errorLine = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-function editing({ change, run }: NonNullable<EditorOptions['actions']>): Extension {
+/** Far more than the tests accept, but little enough that it cannot fill a submission. */
+const maxLength = 50_000;
+
+function editing({ change, run, rejectLong }: NonNullable<EditorOptions['actions']>): Extension {
   const runKey = {
     key: 'Mod-Enter',
     run: (): boolean => {
@@ -73,6 +76,11 @@ function editing({ change, run }: NonNullable<EditorOptions['actions']>): Extens
     indentUnit.of('    '),
     bracketMatching(),
     errorLine,
+    EditorState.changeFilter.of(({ newDoc, startState }) => {
+      const isTooLong = newDoc.length > Math.max(maxLength, startState.doc.length);
+      if (isTooLong) rejectLong();
+      return !isTooLong;
+    }),
     keymap.of([runKey, indentWithTab, ...defaultKeymap, ...historyKeymap]),
     EditorView.updateListener.of(({ docChanged, transactions, state }) => {
       const isOwn = transactions.some((transaction) => transaction.isUserEvent('external'));

@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
-import { setRevealed, type View } from './state.ts';
+import { setRevealed } from './playback.ts';
+import type { View } from './state.ts';
 
 export function faultControls({ screen, revealed }: View): Content {
   if (!screen.hasFaults) return nothing;

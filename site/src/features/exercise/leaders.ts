@@ -12,15 +12,9 @@ import type { Content } from '../../ui/template.ts';
 import type { PartButton } from '../../views/cluster/annotations.ts';
 import type { Selection } from '../../views/cluster/diagram.ts';
 import { assignment, checking } from './assignment.ts';
-import {
-  answers,
-  isChecked,
-  locked,
-  setAnswer,
-  setRevealed,
-  type View,
-  watchChoice,
-} from './state.ts';
+import { setAnswer, watchChoice } from './checking.ts';
+import { setRevealed } from './playback.ts';
+import { answers, isChecked, locked, type View } from './state.ts';
 
 const NO_LEADER = '-1';
 

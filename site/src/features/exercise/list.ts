@@ -18,7 +18,7 @@ import { classLabel, otherCodeLinks } from './class-code.ts';
 import { otherNames } from './names.ts';
 import { loadButton } from './resume.ts';
 import { navigate, studentName, variantOf } from './state.ts';
-import { progress, requireName, submitButton } from './submit.ts';
+import { formerWorkNotice, progress, requireName, submitButton } from './submit.ts';
 
 function exerciseCard(entry: Entry): TemplateResult {
   const { id, parts } = entry.exercise;
@@ -35,6 +35,16 @@ function exerciseCard(entry: Entry): TemplateResult {
   </li>`;
 }
 
+function rules(): string {
+  const kinds = entries.flatMap(({ exercise }) => exercise.parts.map(({ kind }) => kind));
+  return [
+    kinds.some((kind) => kind !== 'program')
+      ? t('exercise.attemptsLead', { count: attemptLimit })
+      : '',
+    kinds.includes('program') ? t('exercise.program.scoring') : '',
+  ].join(' ');
+}
+
 function assignmentIntroduction(target: Assignment): TemplateResult {
   const edit = (e: Event): void => {
     studentName.value = inputValue(e);
@@ -43,10 +53,7 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       <b>${classLabel(classCode)}</b>
       ${classCode ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
-    <p>
-      ${t('exercise.assignmentLead')}
-      ${checking ? t('exercise.attemptsLead', { count: attemptLimit }) : t('exercise.checkingOff')}
-    </p>
+    <p>${t('exercise.assignmentLead')} ${checking ? rules() : t('exercise.checkingOff')}</p>
     <div class="student-form">
       <label class="form-field">
         ${t('exercise.name')}
@@ -63,7 +70,7 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       ${submitButton(target)}
     </div>
     <p class="hint">${t('exercise.nameHint')}</p>
-    ${otherNames(target)} ${otherCodeLinks(studentName.value)}
+    ${otherNames(target)} ${otherCodeLinks(studentName.value)} ${formerWorkNotice()}
     <p class="button-row">
       ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>
     </p>`;

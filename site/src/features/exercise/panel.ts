@@ -25,27 +25,24 @@ import {
 } from './assignment.ts';
 import { attemptStatus, changeNotices, earlierAttempts, newAttemptButton } from './attempts.ts';
 import { type Entry, route } from './catalog.ts';
+import { endAttempt, unanswered } from './checking.ts';
 import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
 import { faultControls } from './faults.ts';
 import { leaderMoves } from './leaders.ts';
+import { hasSecret, setRevealed } from './playback.ts';
 import { isTested, programWork, runButton, testSummary } from './program.ts';
 import { explanation, question } from './questions.ts';
+import { isGoal, isLimited } from './scoring.ts';
 import {
   checkedWork,
   complete,
-  endAttempt,
-  hasSecret,
   hintsShown,
   isChecked,
-  isGoal,
-  isLimited,
   locked,
   navigate,
-  setRevealed,
   solved,
   studentName,
-  unanswered,
   type View,
 } from './state.ts';
 import { advancePracticeVariant, saveFailed } from './storage.ts';
@@ -141,7 +138,12 @@ function showHint(): void {
   );
 }
 
-function hints({ hints = [] }: Screen): TemplateResult {
+function hints({ screen, work }: View): TemplateResult {
+  const { hints = [] } = screen;
+  // A hint on how to reach a goal can name the cause that a question asks for.
+  if (hints.length > 0 && isLimited(screen) && !work.checked && screen.items.some(isGoal)) {
+    return html`<p class="hint">${t('exercise.hintsLater')}</p>`;
+  }
   const shown = hintsShown.value;
   const button = html`<button class="text-button" data-action="hint" @click=${showHint}>
     ${t('exercise.hint', { n: shown + 1, m: hints.length })}
@@ -229,7 +231,7 @@ function work(current: View): TemplateResult {
   return html`<div class="exercise-work">
     ${changeNotices(current)} ${conclusion(current)} ${faultControls(current)}
     ${items.map((item, i) => (isGoal(item) ? missedGoal(current, item) : question(current, item, i)))}
-    ${commandHistory(current)} ${hints(current.screen)} ${earlierAttempts(current)} ${scrollCue()}
+    ${commandHistory(current)} ${hints(current)} ${earlierAttempts(current)} ${scrollCue()}
   </div>`;
 }
 
@@ -267,11 +269,11 @@ function sections(current: View): Sections {
 function programSections(current: View): Sections {
   return {
     work: html`<div class="exercise-work">
-      ${task(current)} ${changeNotices(current)} ${programWork(current)} ${hints(current.screen)}
+      ${task(current)} ${changeNotices(current)} ${programWork(current)} ${hints(current)}
       ${scrollCue()}
     </div>`,
     status: nothing,
-    button: runButton(!solved.value || !isTested(current)),
+    button: runButton(current, !solved.value || !isTested(current)),
     summary: testSummary(current),
   };
 }

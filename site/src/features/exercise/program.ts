@@ -4,19 +4,23 @@
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
+import * as engine from '../../engine/client.ts';
 import type { Call, Item, Playback } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
-import { showError } from '../../state/notice.ts';
+import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
+import { confirmDialog } from '../../ui/dialog.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
 import { checking } from './assignment.ts';
 import { codeField } from './code-field.ts';
-import { playScenario, testCode, type View, view } from './state.ts';
-import { loadWork, saveCode } from './storage.ts';
+import { gradeVariant } from './scoring.ts';
+import { show, type View, view, withView } from './state.ts';
+import { loadWork, saveCode, savePassingCode, type Variant } from './storage.ts';
 
-const testing = signal(false);
+/** The open parts whose tests are running. Each visit to a part has its own Variant. */
+const testing = signal<Variant[]>([]);
 
 /** The code in the editor. Nothing is saved until the student edits the starter code. */
 function currentCode({ variant, part, screen }: View): string {
@@ -28,25 +32,60 @@ export function isTested(current: View): boolean {
   return current.tested === currentCode(current);
 }
 
-async function runTests(): Promise<void> {
-  if (testing.value || !view.value?.screen.program) return;
-  testing.value = true;
-  await testCode(view.value, currentCode(view.value)).catch(showError);
-  testing.value = false;
-  requestAnimationFrame(showResults);
+function showScenario(current: View, playback: Playback, playFrom: number): Promise<void> {
+  const screen = { ...current.screen, from: -1, ...(playback.show && { show: playback.show }) };
+  return show({ ...current, screen, playback: playback.inputs, revealed: true }, playFrom);
+}
+
+/** Plays a scenario from the step that contains an event. */
+function playScenario(playback: Playback, event: number): void {
+  void withView(async (current) => {
+    await showScenario(current, playback, event);
+    document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+  });
 }
 
 /** On a phone, the diagram is above the results, and each step that plays would scroll back to it. */
-function showResults(): void {
-  document.querySelector('.test-results')?.scrollIntoView({ block: 'nearest' });
-  if (document.querySelector('.player')!.scrollTop > 0) player.pause();
+function scrollToResults(): void {
+  document
+    .querySelector('.test-results :is(.mistake, .solved)')
+    ?.scrollIntoView({ block: 'nearest' });
+  if (document.querySelector('.player')?.scrollTop) player.pause();
 }
 
-export function runButton(isPrimary: boolean): TemplateResult {
+/** The tests can take long, so only their results go through the queue. */
+async function test(asked: View): Promise<void> {
+  const { variant, part } = asked;
+  const code = currentCode(asked);
+  const screen = await engine.testCode(variant.identity, variant.entry.exercise, part, code);
+  const passed = checking && screen.points > 0;
+  if (passed) savePassingCode(variant, part, code);
+  await withView(async (current) => {
+    const next = { ...current, screen, tested: code, playback: undefined, revealed: false };
+    const example = checking && screen.program!.example;
+    // The steps that lead up to the answer are on the timeline.
+    const call =
+      example && (example.calls?.find(({ isSuspect }) => isSuspect) ?? example.calls?.[0]);
+    await (example ? showScenario(next, example, call ? call.event : 0) : show(next));
+    requestAnimationFrame(scrollToResults);
+    if (passed) await gradeVariant(variant);
+  }, asked);
+}
+
+async function runTests(): Promise<void> {
+  const asked = view.value!;
+  if (testing.value.includes(asked.variant)) return;
+  player.pause();
+  testing.value = [...testing.value, asked.variant];
+  await test(asked).catch(showError);
+  testing.value = testing.value.filter((other) => other !== asked.variant);
+}
+
+export function runButton({ variant }: View, isPrimary: boolean): TemplateResult {
   return html`<button
     class=${isPrimary ? 'primary' : 'box'}
     data-action="test"
-    aria-disabled=${testing.value}
+    aria-disabled=${testing.value.includes(variant)}
     @click=${runTests}
   >
     ${t('exercise.program.run')}
@@ -55,7 +94,7 @@ export function runButton(isPrimary: boolean): TemplateResult {
 
 export function testSummary(current: View): string {
   const { items, problem, points, maxPoints } = current.screen;
-  if (testing.value) return t('exercise.program.running');
+  if (testing.value.includes(current.variant)) return t('exercise.program.running');
   if (current.tested === undefined) return '';
   if (!isTested(current)) return t('exercise.program.edited');
   if (problem) return t('exercise.program.notTested');
@@ -63,6 +102,21 @@ export function testSummary(current: View): string {
   const n = items.filter(({ met }) => met).length;
   if (n < items.length) return t('exercise.program.passing', { n, m: items.length });
   return t('exercise.points', { n: points, m: maxPoints });
+}
+
+function restoreButton(
+  { variant, part }: View,
+  version: 'starter' | 'passing',
+  code: string,
+): Content {
+  const label = t(`exercise.program.restore.${version}`);
+  const restore = async (): Promise<void> => {
+    const warning = html`<p>${t('exercise.program.restoreWarning')}</p>`;
+    if (await confirmDialog(label, warning, label)) saveCode(variant, part, code);
+  };
+  return html`<button class="text-button" data-action=${version} @click=${restore}>
+    ${label}
+  </button>`;
 }
 
 function editor(current: View): TemplateResult {
@@ -76,25 +130,27 @@ function editor(current: View): TemplateResult {
   const field = codeField({
     code,
     label: t('exercise.program.editor'),
-    actions: { change, run: () => void runTests() },
+    actions: {
+      change,
+      run: () => void runTests(),
+      rejectLong: () => (notice.value = t('exercise.program.tooLong')),
+    },
     errorLine: isTested(current) ? errorLine : undefined,
   });
-  const reset = html`<button
-    class="text-button"
-    data-action="starter"
-    aria-disabled=${code === starter}
-    @click=${() => saveCode(variant, part, '')}
-  >
-    ${t('exercise.program.reset')}
-  </button>`;
+  const { passingCode } = loadWork(variant, part);
+  const kept = html`<p class="hint passing-code">
+    ${t('exercise.program.kept')}
+    ${code === passingCode ? nothing : restoreButton(current, 'passing', passingCode)}
+  </p>`;
   return html`<div class="program-editor">
     <div class="code-field" data-editor @focusin=${() => player.pause()} ${field}></div>
-    <details class="hint">
+    <details class="hint" ?open=${screen.problem !== ''}>
       <summary>${t('exercise.program.help')}</summary>
       <p>${t('exercise.program.language')}</p>
       <p>${t('exercise.program.keys')}</p>
     </details>
-    ${reset}
+    ${code === starter ? nothing : restoreButton(current, 'starter', '')}
+    ${passingCode && !(code === passingCode && isTested(current)) ? kept : nothing}
   </div>`;
 }
 
@@ -102,13 +158,17 @@ function editor(current: View): TemplateResult {
 function scenario({ playback }: View, own: Playback, explanation = ''): TemplateResult {
   const isShown = playback?.setup === own.inputs.setup && playback.script === own.inputs.script;
   const step = isShown && player.step.value;
-  const line = ({ text, result, output, event }: Call): TemplateResult =>
+  const calls = own.calls ?? [];
+  // The list starts out scrolled to its end, so the routine calls after a suspect are left out.
+  const relevant = calls.slice(0, calls.findIndex(({ isSuspect }) => isSuspect) + 1 || undefined);
+  const line = ({ text, result, output, event, isSuspect }: Call): TemplateResult =>
     html`<li>
       <button
         aria-current=${Boolean(step && step.from < event && event <= step.to)}
         @click=${() => playScenario(own, event)}
       >
         ${text} <b>→ ${result}</b>
+        ${isSuspect ? html`<em>${t('exercise.program.suspect')}</em>` : nothing}
       </button>
       ${output ? html`<samp>${output}</samp>` : nothing}
     </li>`;
@@ -116,7 +176,7 @@ function scenario({ playback }: View, own: Playback, explanation = ''): Template
     <p>${t(own.calls ? 'exercise.program.calls' : 'exercise.program.noCalls')}</p>
     <div class="program-calls">
       <ol>
-        ${own.calls?.map(line)}
+        ${relevant.map(line)}
       </ol>
     </div>
     ${explanation ? authoredText(explanation) : nothing}

@@ -9,8 +9,10 @@ import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
+import { setAnswer } from './checking.ts';
 import { choiceEffect } from './leaders.ts';
-import { answers, isChecked, locked, setAnswer, showMoment, type View } from './state.ts';
+import { showMoment } from './playback.ts';
+import { answers, isChecked, locked, type View } from './state.ts';
 
 interface Field {
   item: Item;

@@ -19,6 +19,8 @@ interface Merge {
   index: number;
   work: engine.PartWork;
   replacesWork: boolean;
+  /** Whether the file has answers that give way to ones that were checked here. */
+  skipsAnswers: boolean;
 }
 
 /** Answers that were checked here are final, so an older file cannot bring an attempt back. */
@@ -30,6 +32,7 @@ function combine(saved: engine.PartWork, loaded: engine.PartWork): engine.PartWo
     answers: saved.checked ? saved.answers : unchecked,
     commands: loaded.commands.length > 0 ? loaded.commands : saved.commands,
     code: loaded.code || saved.code,
+    passingCode: loaded.passingCode || saved.passingCode,
   };
 }
 
@@ -51,9 +54,27 @@ function mergePart(
   return attempts.map((fields) => {
     const loaded = { ...storage.emptyWork, ...fields };
     const index = saved.findIndex(({ hash, draw }) => hash === loaded.hash && draw === loaded.draw);
-    if (index < 0) return { variant, part, index: end++, work: loaded, replacesWork: false };
+    if (index < 0)
+      return {
+        variant,
+        part,
+        index: end++,
+        work: loaded,
+        replacesWork: false,
+        skipsAnswers: false,
+      };
     const work = combine(saved[index]!, loaded);
-    return { variant, part, index, work, replacesWork: replaces(saved[index]!, work) };
+    const skipsAnswers = Object.entries(loaded.answers).some(
+      ([id, answer]) => work.answers[id] !== answer,
+    );
+    return {
+      variant,
+      part,
+      index,
+      work,
+      replacesWork: replaces(saved[index]!, work),
+      skipsAnswers,
+    };
   });
 }
 
@@ -80,20 +101,26 @@ async function load(file: File, target: Assignment): Promise<void> {
         ([part, attempts]) => mergePart({ entry, identity }, part, attempts ?? []),
       ),
     );
-  const conflicts = plan().filter(({ replacesWork }) => replacesWork);
-  const titles = [...new Set(conflicts.map(({ variant }) => variant.entry.title))].join(' / ');
+  const titlesOf = (merges: Merge[]): string =>
+    [...new Set(merges.map(({ variant }) => variant.entry.title))].join(' / ');
+  const titles = titlesOf(plan().filter(({ replacesWork }) => replacesWork));
   const question = html`<p>${t('exercise.loadConflict', { titles })}</p>`;
   if (titles && !(await confirmDialog(t('exercise.load'), question, t('exercise.loadAnyway')))) {
     return;
   }
   // Another tab may have saved work while the dialog was open.
-  for (const { variant, part, index, work } of plan()) {
+  const merges = plan();
+  for (const { variant, part, index, work } of merges) {
     storage.saveAttempt(variant, part, index, work);
   }
   storage.saveOriginalName(target, submission.class, submission.student, identity.student);
   storage.saveStudent(submission.student);
   studentName.value = submission.student;
-  notice.value = t('exercise.loaded', { file: file.name });
+  const skipped = titlesOf(merges.filter(({ skipsAnswers }) => skipsAnswers));
+  notice.value = t(skipped ? 'exercise.loadedExcept' : 'exercise.loaded', {
+    file: file.name,
+    titles: skipped,
+  });
 }
 
 export function loadButton(target: Assignment): TemplateResult {

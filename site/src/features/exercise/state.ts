@@ -1,17 +1,14 @@
 // The open exercise. Saved work is the source of truth: the screen and the submission are derived
-// from it, and only a student's edit writes to it. Opening, restoring and leaving never change it.
+// from it, and only a student's edit changes it. Opening a part can at most add an empty attempt.
 // Navigation shares the command queue, so a command finishes in the part where it was entered.
 
 import { batch, computed, signal } from '@preact/signals-core';
-import { html, nothing } from 'lit-html';
 import * as engine from '../../engine/client.ts';
-import type { Item, Playback, Screen } from '../../gen/exercise.ts';
+import type { Item, Screen } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
-import { notice, showError } from '../../state/notice.ts';
+import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
-import { markPassed } from '../../state/progress.ts';
-import { confirmDialog } from '../../ui/dialog.ts';
 import { narratedSteps } from '../player/narrated.ts';
 import { rootEntry } from '../sandbox/history.ts';
 import type { Command } from '../sandbox/script.ts';
@@ -23,25 +20,23 @@ import {
   session,
   showSteps,
 } from '../sandbox/session.ts';
-import { assignment, attemptLimit, checking, classCode, entries } from './assignment.ts';
+import { assignment, checking, classCode, entries } from './assignment.ts';
 import type { Entry } from './catalog.ts';
 import { practiceClass } from './link.ts';
 import { adaptNarration } from './narration.ts';
+import {
+  type GradedPart,
+  grade,
+  gradePart,
+  gradeVariant,
+  isGoal,
+  isLimited,
+  sawAnswers,
+} from './scoring.ts';
 import * as storage from './storage.ts';
 
-/** An attempt and its results. */
-export interface Graded {
-  /** The work that `screen` was computed from. */
-  work: engine.PartWork;
-  screen: Screen;
-}
-
 /** The part on the screen, with the student's latest attempt. */
-export interface View extends Graded {
-  variant: storage.Variant;
-  part: string;
-  /** The attempts that have ended, oldest first. */
-  earlier: Graded[];
+export interface View extends GradedPart {
   /** Whether the player shows everything that happened, with its explanation. */
   revealed: boolean;
   /** The run that is revealed in place of `screen.full`. */
@@ -71,21 +66,12 @@ export const answers = computed(() =>
   view.value ? storage.loadWork(view.value.variant, view.value.part).answers : {},
 );
 
-export function isGoal({ control }: Item): boolean {
-  return control === 'goal' || control === 'constraint';
-}
-
 function sameCommands(a: engine.PartWork, b: engine.PartWork): boolean {
   return JSON.stringify(a.commands) === JSON.stringify(b.commands);
 }
 
 function sameAttempt(a: engine.PartWork, b: engine.PartWork): boolean {
   return a.draw === b.draw;
-}
-
-/** Reports whether checking a part uses up one of a limited number of attempts. */
-export function isLimited({ hasQuestions }: Screen): boolean {
-  return assignment !== undefined && checking && hasQuestions;
 }
 
 /** Whether the answers are final, because they have been checked in an assignment. */
@@ -119,22 +105,7 @@ export const complete = computed(() => {
   );
 });
 
-/** Practice lets a student correct an answer after seeing it, but that does not solve the part. */
-function sawAnswers({ work }: Graded): boolean {
-  return !assignment && work.checked;
-}
-
 export const solved = computed(() => complete.value && !sawAnswers(view.value!));
-
-/** Returns the best score that the student may know. Unchecked answers would count on top of it. */
-export function bestPoints(attempts: Graded[]): number {
-  const known = (attempt: Graded): number => {
-    const { screen, work } = attempt;
-    const secret = isLimited(screen) && !work.checked;
-    return screen.points - (secret || sawAnswers(attempt) ? screen.answerPoints : 0);
-  };
-  return Math.max(...attempts.slice(0, attemptLimit).map(known));
-}
 
 export function variantOf(entry: Entry): storage.Variant {
   const identity = assignment
@@ -146,50 +117,12 @@ export function variantOf(entry: Entry): storage.Variant {
   return { entry, identity };
 }
 
-async function grade(
-  { identity, entry }: storage.Variant,
-  part: string,
-  work: engine.PartWork,
-): Promise<Graded> {
-  return { work, screen: await engine.presentPart(identity, entry.exercise, part, work) };
-}
-
-async function evaluate(variant: storage.Variant, part: string): Promise<View> {
-  const attempts = storage.loadAttempts(variant, part);
-  // Practice has no limit on attempts, and no use for the earlier ones.
-  const relevant = assignment ? attempts : attempts.slice(-1);
-  const earlier = await Promise.all(relevant.map((work) => grade(variant, part, work)));
-  return { ...earlier.pop()!, variant, part, earlier, revealed: false };
-}
-
-/** The latest results by variant and part, which spare the Submit dialog from running the tests again. */
-const results = new Map<string, { code: string; screen: Screen }>();
-
-async function testResults(variant: storage.Variant, part: string, code: string): Promise<Screen> {
-  const { identity, entry } = variant;
-  const key = JSON.stringify([identity, entry.exercise.id, part]);
-  const known = results.get(key);
-  if (known?.code === code && !known.screen.problem) return known.screen;
-  const screen = await engine.testCode(identity, entry.exercise, part, code);
-  results.set(key, { code, screen });
-  return screen;
-}
-
-/** Grades all saved work on an exercise, and records full marks in the reader's progress. */
-export async function gradeVariant(variant: storage.Variant): Promise<View[]> {
-  const { id, parts } = variant.entry.exercise;
-  const views = await Promise.all(parts.map((part) => evaluate(variant, part.id)));
-  for (const graded of views.filter(({ screen, work }) => screen.program && work.code)) {
-    graded.screen = await testResults(variant, graded.part, graded.work.code);
-  }
-  const perfect = (part: View): boolean =>
-    bestPoints([...part.earlier, part]) === part.screen.maxPoints;
-  if (checking && views.every(perfect)) markPassed(id);
-  return views;
+export async function evaluate(variant: storage.Variant, part: string): Promise<View> {
+  return { ...(await gradePart(variant, part)), revealed: false };
 }
 
 /** Adds an attempt on a variant whose answers the student has not seen, as far as there is one. */
-async function addAttempt(variant: storage.Variant, part: string): Promise<void> {
+export async function addAttempt(variant: storage.Variant, part: string): Promise<void> {
   const saved = (): engine.PartWork[] => storage.loadParts(variant)[part]!;
   const before = saved();
   const revealed = before.filter(({ checked }) => checked).map(({ draw }) => draw);
@@ -220,7 +153,7 @@ function enterPart({ screen }: View): void {
 }
 
 /** Prepares a view's simulation off screen, then shows both in one update. */
-async function show(next: View, playFrom?: number): Promise<void> {
+export async function show(next: View, playFrom?: number): Promise<void> {
   const { screen, revealed, playback } = next;
   const inputs = revealed ? (playback ?? screen.full) : screen.visible;
   const run = rootEntry(await engine.openRun(inputs));
@@ -240,6 +173,8 @@ async function show(next: View, playFrom?: number): Promise<void> {
       enterPart(next);
     }
     view.value = next;
+    player.codeHidden.value =
+      !!screen.program && !storage.loadWork(next.variant, next.part).passingCode;
     currentEntry.value = run;
     notice.value = '';
     if (screen.kind === 'diagnose' && !revealed) player.load(steps);
@@ -289,11 +224,19 @@ export function navigate(fragment: string): void {
   else location.hash = fragment;
 }
 
-/** Queues a task for the open part. It is dropped if the student has left by then. */
-function withView(task: (current: View) => Promise<void>): Promise<boolean> {
-  const variant = view.value?.variant;
+/**
+ * Queues a task for an attempt, by default the one on the screen. It is dropped if the student has left
+ * that attempt by then, or a late click could reveal the answers of the next one.
+ */
+export function withView(
+  task: (current: View) => Promise<void>,
+  asked = view.value,
+): Promise<boolean> {
   return enqueue(async () => {
-    if (variant && view.value?.variant === variant) await task(view.value);
+    const current = view.value;
+    if (asked && current?.variant === asked.variant && sameAttempt(current.work, asked.work)) {
+      await task(current);
+    }
   });
 }
 
@@ -315,7 +258,7 @@ export function syncWithStorage(): void {
   if (view.value && isStale(view.value)) void withView(reloadIfStale);
 }
 
-async function withCommands(current: View, commands: string[]): Promise<View> {
+export async function withCommands(current: View, commands: string[]): Promise<View> {
   const { variant, part } = current;
   const work = { ...storage.loadWork(variant, part), commands };
   return { ...current, ...(await grade(variant, part, work)), revealed: false };
@@ -325,7 +268,7 @@ function acceptedCommands({ work, screen }: View): string[] {
   return work.commands.slice(0, screen.ends.length - 1);
 }
 
-async function requireFresh(current: View): Promise<void> {
+export async function requireFresh(current: View): Promise<void> {
   if (!isStale(current)) return;
   await reloadIfStale(current);
   throw new Error(t('exercise.changedElsewhere'));
@@ -388,164 +331,5 @@ export function reuseWork({ commands, code }: engine.PartWork): void {
   void withView(async (current) => {
     if (code) storage.saveCode(current.variant, current.part, code);
     await commit(current, await withCommands(current, commands));
-  });
-}
-
-/** Saves an answer, unless the attempt has ended. */
-export function setAnswer(current: View, id: string, value: string): void {
-  const { variant, part, work, screen, playback } = current;
-  // This tab may not have heard yet that another has ended the attempt.
-  syncWithStorage();
-  if (locked.value || storage.loadWork(variant, part).draw !== work.draw) return;
-  storage.saveAnswer(variant, part, id, value);
-  // The run on the screen would no longer be the one with the student's choice.
-  if (playback && screen.items.some((item) => item.id === id && item.partition)) {
-    void setRevealed(false);
-  }
-}
-
-export function unanswered({ items }: Screen): number {
-  return items.filter((item) => !isGoal(item) && !answers.value[item.id]).length;
-}
-
-function confirmEnd({ screen, earlier }: View): Promise<boolean> {
-  const [n, blank] = [earlier.length + 1, unanswered(screen)];
-  const content = html`<p>
-      ${t('exercise.endWarning')}
-      ${t(n < attemptLimit ? 'exercise.endWarningMore' : 'exercise.endWarningLast')}
-      ${screen.items.some(isGoal) ? t('exercise.endWarningGoals') : nothing}
-    </p>
-    ${blank > 0 ? html`<p><b>${t('exercise.unanswered', { n: blank })}</b></p>` : nothing}`;
-  const title = t('exercise.endTitle', { n, m: attemptLimit });
-  return confirmDialog(title, content, t('exercise.endAttempt'));
-}
-
-/** Reports whether checking in practice shows an answer that the student did not find. */
-function correctsAnAnswer({ screen, work }: View): boolean {
-  const wrong = (item: Item): boolean => !isGoal(item) && !item.met && item.id in work.answers;
-  return !assignment && screen.kind !== 'incident' && screen.items.some(wrong);
-}
-
-/**
- * Checks the work on the screen. If that uses up an attempt, it asks first, and the answers become
- * final. Whatever could tell the student whether an answer is right must call this first, and go on
- * only if it resolves to true and `checking` is on.
- */
-export async function endAttempt(): Promise<boolean> {
-  const asked = view.value;
-  if (!asked) return false;
-  player.pause();
-  notice.value = '';
-  const usesAttempt = isLimited(asked.screen) && !asked.work.checked;
-  if (usesAttempt && !(await confirmEnd(asked))) return false;
-  // The verdict is about the final state, which the animation may not have reached.
-  if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
-  let ended = false;
-  await withView(async (current) => {
-    const { variant, part } = current;
-    await requireFresh(current);
-    // The student agreed to end only the attempt that was on the screen.
-    if (variant !== asked.variant || !sameAttempt(current.work, asked.work)) return;
-    if (usesAttempt) storage.saveChecked(variant, part);
-    const next = await withCommands(current, current.work.commands);
-    if (correctsAnAnswer(next)) {
-      storage.saveChecked(variant, part);
-      next.work.checked = true;
-    }
-    batch(() => {
-      view.value = { ...next, revealed: current.revealed };
-      checkedWork.value = next.work;
-    });
-    ended = true;
-    if (solved.value) await gradeVariant(variant);
-  });
-  return ended;
-}
-
-/** Starts another attempt at the open part, once the latest has ended. */
-export function startAttempt(): Promise<boolean> {
-  return withView(async (current) => {
-    const { variant, part, work, earlier } = current;
-    await requireFresh(current);
-    if (!work.checked || earlier.length + 1 >= attemptLimit) return;
-    await addAttempt(variant, part);
-    await show(await evaluate(variant, part));
-  });
-}
-
-/** Plays the step that contains an event, revealing whatever the part has kept hidden. */
-export function showMoment(event: number): void {
-  void withView(async (current) => {
-    if (hasSecret(current.screen) && (!current.revealed || current.playback)) {
-      await show({ ...current, revealed: true, playback: undefined });
-    }
-    player.goTo(player.steps.value.findIndex(({ to }) => to >= event));
-    player.replay();
-  });
-}
-
-function showScenario(current: View, playback: Playback, playFrom: number): Promise<void> {
-  const screen = { ...current.screen, from: -1, ...(playback.show && { show: playback.show }) };
-  return show({ ...current, screen, playback: playback.inputs, revealed: true }, playFrom);
-}
-
-/** Plays a scenario from the step that contains an event. */
-export function playScenario(playback: Playback, event: number): void {
-  void withView(async (current) => {
-    await showScenario(current, playback, event);
-    document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
-  });
-}
-
-/** Tests the code of a programming task. This can take long, so it does not hold up the queue. */
-export async function testCode({ variant, part }: View, code: string): Promise<void> {
-  player.pause();
-  const screen = await testResults(variant, part, code);
-  await withView(async (current) => {
-    if (current.variant !== variant || current.part !== part) return;
-    const next = { ...current, screen, tested: code, playback: undefined, revealed: false };
-    const example = checking && screen.program?.example;
-    // The steps that lead up to the function's first answer are on the timeline.
-    await (example ? showScenario(next, example, example.calls?.[0]?.event ?? 0) : show(next));
-  });
-  const isWritten = ({ id }: { id: string }): boolean => storage.hasWork(variant, id);
-  if (screen.program?.kafkaRule && variant.entry.exercise.parts.every(isWritten)) {
-    gradeVariant(variant).catch(showError);
-  }
-}
-
-export function hasSecret({ kind, hasFaults }: Screen): boolean {
-  return hasFaults || !['goal', 'repair', 'program'].includes(kind);
-}
-
-/** Plays what the part has kept hidden. On a phone, the diagram may have scrolled out of view. */
-async function reveal(next: View): Promise<void> {
-  const { visible, full, ends } = next.screen;
-  await show({ ...next, revealed: true }, visible.script === full.script ? 0 : ends.at(-1)! + 1);
-  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
-}
-
-export function setRevealed(revealed: boolean): Promise<boolean> {
-  return withView((current) => {
-    const next = { ...current, revealed, playback: undefined };
-    return revealed ? reveal(next) : show(next);
-  });
-}
-
-/**
- * Plays the run with the leaders that the student chose. It gives answers away, so in an assignment
- * it ends the attempt. Practice shows no verdicts, so that the student can try another leader.
- */
-export async function watchChoice(): Promise<void> {
-  if (!checking || (assignment && !(await endAttempt()))) return;
-  await withView(async (current) => {
-    await requireFresh(current);
-    const next = await withCommands(current, current.work.commands);
-    const { screen, work } = next;
-    if (!work.checked && !screen.items.every(({ met }) => met)) {
-      storage.saveChecked(next.variant, next.part);
-      work.checked = true;
-    }
-    await reveal({ ...next, playback: screen.chosen ?? screen.full, watched: true });
   });
 }

@@ -59,7 +59,12 @@ function savedKeys(): string[] {
  * variants of this form, so it lowercases as Go does: letter by letter, and İ to a plain i.
  */
 export function normalizeName(name: string): string {
-  const letters = [...name.trim().replace(/\s+/g, ' ').replaceAll('İ', 'i')];
+  const letters = [
+    ...name
+      .replace(/\p{White_Space}+/gu, ' ')
+      .trim()
+      .replaceAll('İ', 'i'),
+  ];
   return letters.map((letter) => letter.toLowerCase()).join('');
 }
 
@@ -96,19 +101,21 @@ export const emptyWork: PartWork = {
   commands: [],
   answers: {},
   code: '',
+  passingCode: '',
 };
 
 /** Replaces an attempt, or adds one at the end. */
 export function saveAttempt(variant: Variant, part: string, index: number, work: PartWork): void {
   const key = attemptKey(variant, part, index);
   const ids = Object.keys({ ...loadAttempt(key).answers, ...work.answers });
-  write(`${key}hash`, work.hash);
   write(`${key}engine`, work.engine);
   write(`${key}draw`, work.draw === 0 ? '' : String(work.draw));
   write(`${key}commands`, encodeList(work.commands));
   write(`${key}code`, work.code);
+  write(`${key}passingCode`, work.passingCode);
   for (const id of ids) write(`${key}answers.${id}`, work.answers[id] ?? '');
   write(`${key}checked`, work.checked ? 'true' : '');
+  write(`${key}hash`, work.hash); // last, because this makes other tabs show the attempt
 }
 
 /** Starts an attempt at the current version of a part, and returns its index. */
@@ -136,6 +143,10 @@ export function saveCommands(variant: Variant, part: string, commands: string[])
 
 export function saveCode(variant: Variant, part: string, code: string): void {
   saveField(variant, part, 'code', code);
+}
+
+export function savePassingCode(variant: Variant, part: string, code: string): void {
+  saveField(variant, part, 'passingCode', code);
 }
 
 export function saveAnswer(variant: Variant, part: string, id: string, answer: string): void {
@@ -170,6 +181,7 @@ function loadAttempt(key: string, keys = savedKeys()): PartWork {
     commands: decodeList(read(`${key}commands`)),
     answers: Object.fromEntries(answered.map((other) => [other.slice(start.length), read(other)])),
     code: read(`${key}code`),
+    passingCode: read(`${key}passingCode`),
   };
 }
 
@@ -203,8 +215,8 @@ export function loadWork(variant: Variant, part: string): PartWork {
   return loadAttempts(variant, part).at(-1)!;
 }
 
-export function isStarted({ commands, answers, code }: PartWork): boolean {
-  return commands.length > 0 || Object.keys(answers).length > 0 || code !== '';
+export function isStarted({ commands, answers, code, passingCode }: PartWork): boolean {
+  return commands.length > 0 || Object.keys(answers).length > 0 || code + passingCode !== '';
 }
 
 export function hasWork(variant: Variant, part: string): boolean {
@@ -268,6 +280,15 @@ export function saveClassCode(assignment: Assignment, code: string): void {
 
 export function loadClassCode(assignment: Assignment): string | undefined {
   return recall(classKey(assignment));
+}
+
+/** Returns every exercise that an assignment has had in this browser, and remembers the current ones. */
+export function exercisesSeen({ id, exercises }: Assignment): string[] {
+  const key = `${prefix}exercises:${id}`;
+  const saved = decodeList(read(key));
+  const all = [...new Set([...saved, ...exercises])];
+  if (all.length > saved.length) write(key, encodeList(all));
+  return all;
 }
 
 function limitKey(assignment: Assignment, code: string): string {

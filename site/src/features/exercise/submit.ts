@@ -6,12 +6,14 @@ import * as engine from '../../engine/client.ts';
 import { downloadText } from '../../lib/download.ts';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
+import type { Content } from '../../ui/template.ts';
 import { enqueue } from '../sandbox/session.ts';
-import { attemptLimit, checking, classCode, entries } from './assignment.ts';
+import { attemptLimit, checking, classCode, entries, formerExercises } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import { bestPoints, gradeVariant, isGoal, studentName, variantOf } from './state.ts';
-import { hasWork, loadParts, outdatedWork, type Variant } from './storage.ts';
+import { bestPoints, gradeVariant, isGoal } from './scoring.ts';
+import { studentName, variantOf } from './state.ts';
+import { hasWork, isStarted, loadParts, outdatedWork, type Variant } from './storage.ts';
 
 /** Sums up an exercise without saying anything about the results. */
 export function progress(variant: Variant): string {
@@ -46,8 +48,29 @@ async function outcome(variant: Variant): Promise<string> {
   if (parts.some(({ work }) => !work.checked && Object.keys(work.answers).length > 0)) {
     facts.push(t('exercise.plusUnchecked'));
   }
+  const untested = parts.filter(({ work }) => work.code && !work.passingCode);
+  if (untested.length > 0) {
+    facts.push(
+      t('exercise.plusCode', { titles: untested.map(({ screen }) => screen.title).join(' / ') }),
+    );
+  }
   if (needsRedoing(variant)) facts.push(t('exercise.changedShort'));
   return facts.join(' · ');
+}
+
+/** Returns the student's work on exercises that are no longer in the assignment. It is handed in too. */
+function formerWork(): Variant[] {
+  return formerExercises
+    .map((id) => variantOf({ ...entries[0]!, hashes: {}, exercise: { id, parts: [] } }))
+    .filter((variant) => Object.values(loadParts(variant)).flat().some(isStarted));
+}
+
+export function formerWorkNotice(): Content {
+  const ids = formerWork().map(({ entry }) => entry.exercise.id);
+  if (ids.length === 0) return nothing;
+  return html`<p class="other-work" data-former>
+    ${t('exercise.formerWork', { ids: ids.join(' / ') })}
+  </p>`;
 }
 
 function submitForm(id: string, variants: Variant[]): TemplateResult {
@@ -58,14 +81,14 @@ function submitForm(id: string, variants: Variant[]): TemplateResult {
   const file = `${student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}-${id}.json`;
   const download = async (): Promise<void> => {
     closeDialog();
-    const work = variants.map((variant) => ({
+    const work = [...variants, ...formerWork()].map((variant) => ({
       exercise: variant.entry.exercise,
       parts: loadParts(variant),
     }));
     downloadText(file, await engine.submissionFile(header, work));
   };
   return html`<p>${student} · ${classLabel(classCode)}</p>
-    ${otherCodeLinks(student)}
+    ${otherCodeLinks(student)} ${formerWorkNotice()}
     <p>${t('exercise.submissionContents')}</p>
     <button class="primary" data-action="download" @click=${() => enqueue(download)}>
       ${t('exercise.download', { file })}

@@ -84,17 +84,21 @@ function viewSwitch(): Content {
       ${t(`player.${view}`)}
     </button>`;
   // Phones offer one other view by name and Code as a toggle, which leaves room for the title.
-  const compact = html`${button(current === 'cluster' ? 'details' : 'cluster')}
-    <button
-      data-view="code"
-      aria-label=${t('player.code')}
-      aria-pressed=${current === 'code'}
-      @click=${() => player.setView(current === 'code' ? 'cluster' : 'code')}
-    >
-      ${icon('code')}
-    </button>`;
+  const codeToggle = html`<button
+    data-view="code"
+    aria-label=${t('player.code')}
+    aria-pressed=${current === 'code'}
+    @click=${() => player.setView(current === 'code' ? 'cluster' : 'code')}
+  >
+    ${icon('code')}
+  </button>`;
+  const hasCode = !player.codeHidden.value;
+  const compact = [
+    button(current === 'cluster' ? 'details' : 'cluster'),
+    hasCode ? codeToggle : nothing,
+  ];
   return html`<div class="view-switch" role="group" aria-label=${t('player.view')}>
-    ${isPhone() ? compact : views.map(button)}
+    ${isPhone() ? compact : views.filter((view) => hasCode || view !== 'code').map(button)}
   </div>`;
 }
 

@@ -1,0 +1,133 @@
+// Answering and checking questions. Everything that starts or ends an attempt is here.
+
+import { batch } from '@preact/signals-core';
+import { html, nothing } from 'lit-html';
+import type { Item, Screen } from '../../gen/exercise.ts';
+import { t } from '../../lib/i18n.ts';
+import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
+import { confirmDialog } from '../../ui/dialog.ts';
+import { assignment, attemptLimit, checking } from './assignment.ts';
+import { reveal, setRevealed } from './playback.ts';
+import { gradeVariant, isGoal, isLimited } from './scoring.ts';
+import {
+  addAttempt,
+  answers,
+  checkedWork,
+  evaluate,
+  locked,
+  requireFresh,
+  show,
+  solved,
+  syncWithStorage,
+  type View,
+  view,
+  withCommands,
+  withView,
+} from './state.ts';
+import * as storage from './storage.ts';
+
+/** Saves an answer, unless the attempt has ended. */
+export function setAnswer(current: View, id: string, value: string): void {
+  const { variant, part, work, screen, playback } = current;
+  // This tab may not have heard yet that another has ended the attempt.
+  syncWithStorage();
+  if (locked.value || storage.loadWork(variant, part).draw !== work.draw) return;
+  storage.saveAnswer(variant, part, id, value);
+  // The run on the screen would no longer be the one with the student's choice.
+  if (playback && screen.items.some((item) => item.id === id && item.partition)) {
+    void setRevealed(false);
+  }
+}
+
+export function unanswered({ items }: Screen): number {
+  return items.filter((item) => !isGoal(item) && !answers.value[item.id]).length;
+}
+
+function confirmEnd({ screen, earlier }: View): Promise<boolean> {
+  const [n, blank] = [earlier.length + 1, unanswered(screen)];
+  const content = html`<p>
+      ${t('exercise.endWarning')}
+      ${t(n < attemptLimit ? 'exercise.endWarningMore' : 'exercise.endWarningLast')}
+      ${screen.items.some(isGoal) ? t('exercise.endWarningGoals') : nothing}
+    </p>
+    ${blank > 0 ? html`<p><b>${t('exercise.unanswered', { n: blank })}</b></p>` : nothing}`;
+  const title = t('exercise.endTitle', { n, m: attemptLimit });
+  return confirmDialog(title, content, t('exercise.endAttempt'));
+}
+
+/** Reports whether checking in practice shows an answer that the student did not find. */
+function correctsAnAnswer({ screen, work }: View): boolean {
+  const wrong = (item: Item): boolean => !isGoal(item) && !item.met && item.id in work.answers;
+  return !assignment && screen.kind !== 'incident' && screen.items.some(wrong);
+}
+
+/**
+ * Checks the work on the screen. If that uses up an attempt, it asks first, and the answers become
+ * final. Whatever could tell the student whether an answer is right must call this first, and go on
+ * only if it resolves to true and `checking` is on.
+ */
+export async function endAttempt(): Promise<boolean> {
+  const asked = view.value;
+  if (!asked) return false;
+  player.pause();
+  notice.value = '';
+  const usesAttempt = isLimited(asked.screen) && !asked.work.checked;
+  if (usesAttempt && !(await confirmEnd(asked))) return false;
+  // The verdict is about the final state, which the animation may not have reached.
+  if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
+  let ended = false;
+  await withView(async (current) => {
+    const { variant, part } = current;
+    await requireFresh(current);
+    if (usesAttempt) storage.saveChecked(variant, part);
+    const next = await withCommands(current, current.work.commands);
+    if (correctsAnAnswer(next)) {
+      storage.saveChecked(variant, part);
+      next.work.checked = true;
+    }
+    batch(() => {
+      view.value = { ...next, revealed: current.revealed };
+      checkedWork.value = next.work;
+    });
+    ended = true;
+    if (solved.value) await gradeVariant(variant);
+  }, asked);
+  return ended;
+}
+
+/** Starts another attempt at the open part, once the latest has ended. */
+export async function startAttempt(): Promise<void> {
+  const asked = view.value;
+  if (assignment && asked?.screen.items.some((item) => isGoal(item) && !item.met)) {
+    const warning = html`<p>${t('exercise.goalsLeft')}</p>`;
+    const action = t('exercise.newAttempt');
+    if (!(await confirmDialog(action, warning, action))) return;
+  }
+  await withView(async (current) => {
+    const { variant, part, work, earlier } = current;
+    await requireFresh(current);
+    if (!work.checked || earlier.length + 1 >= attemptLimit) return;
+    await addAttempt(variant, part);
+    await show(await evaluate(variant, part));
+  }, asked);
+}
+
+/**
+ * Plays the run with the leaders that the student chose. It gives answers away, so in an assignment
+ * it ends the attempt. Practice shows no verdicts, so that the student can try another leader.
+ */
+export async function watchChoice(): Promise<void> {
+  const asked = view.value;
+  if (!checking || (assignment && !(await endAttempt()))) return;
+  await withView(async (current) => {
+    await requireFresh(current);
+    const next = await withCommands(current, current.work.commands);
+    const { screen, work } = next;
+    if (!assignment && !screen.items.every(({ met }) => met)) {
+      storage.saveChecked(next.variant, next.part);
+      work.checked = true;
+    }
+    await reveal({ ...next, playback: screen.chosen ?? screen.full, watched: true });
+  }, asked);
+}

@@ -1,0 +1,34 @@
+// Plays what a part keeps hidden, and returns to its task.
+
+import type { Screen } from '../../gen/exercise.ts';
+import { player } from '../../state/player.ts';
+import { show, type View, withView } from './state.ts';
+
+export function hasSecret({ kind, hasFaults }: Screen): boolean {
+  return hasFaults || !['goal', 'repair', 'program'].includes(kind);
+}
+
+/** Plays what the part has kept hidden. On a phone, the diagram may have scrolled out of view. */
+export async function reveal(next: View): Promise<void> {
+  const { visible, full, ends } = next.screen;
+  await show({ ...next, revealed: true }, visible.script === full.script ? 0 : ends.at(-1)! + 1);
+  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+}
+
+export function setRevealed(revealed: boolean): Promise<boolean> {
+  return withView((current) => {
+    const next = { ...current, revealed, playback: undefined };
+    return revealed ? reveal(next) : show(next);
+  });
+}
+
+/** Plays the step that contains an event, revealing whatever the part has kept hidden. */
+export function showMoment(event: number): void {
+  void withView(async (current) => {
+    if (hasSecret(current.screen) && (!current.revealed || current.playback)) {
+      await show({ ...current, revealed: true, playback: undefined });
+    }
+    player.goTo(player.steps.value.findIndex(({ to }) => to >= event));
+    player.replay();
+  });
+}
