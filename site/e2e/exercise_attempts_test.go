@@ -139,6 +139,7 @@ func TestGoalsStayOpenAfterAnswersAreChecked(t *testing.T) {
 	p.waitFor("[data-status=open]")
 	p.endAttempt()
 	p.waitForText(".exercise-attempts", "Best: 0 of 2")
+	p.waitFor("[data-action=hint]")
 	p.click(attemptButton)
 	p.waitForText(".modal[open]", "You can still earn points")
 	p.click(".modal[open] [data-action=cancel]")

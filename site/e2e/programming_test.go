@@ -109,7 +109,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal(output, &results))
 	require.Equal(t, 5, results.Students[0].Points)
-	require.Contains(t, i.read("grades/feedback/Ada-Lovelace.txt"), "|     for b in isr:")
+	require.Contains(t, i.read("grades/feedback/ada-lovelace.txt"), "|     for b in isr:")
 	require.Len(t, results.Problems, 2)
 	require.Contains(t, results.Problems[0].Message, "too much memory")
 	require.Equal(t, "changed", results.Problems[1].Kind)

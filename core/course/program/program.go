@@ -82,7 +82,8 @@ func Compile(name, source string) (*Program, *Error) {
 	if err != nil {
 		return nil, syntaxError(err)
 	}
-	p := &Program{name: name, parameters: functions[name].parameters, kafka: kafkaFunction(name), lines: trackLines(file)}
+	p := &Program{name: name, parameters: functions[name].parameters, kafka: kafkaFunction(name)}
+	p.lines = trackLines(file)
 	predeclared := starlark.StringDict{lineMarker: starlark.NewBuiltin(lineMarker, p.lines.mark)}
 	compiled, err := starlark.FileProgram(file, predeclared.Has)
 	if err != nil {
