@@ -203,8 +203,9 @@ func (n *Narrator) staleLeaders() (text []string) {
 			continue
 		case status.Reason == availability.NoLeader:
 			key += ".offline"
-		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader &&
-			!n.cluster.forgedRole:
+		case n.cluster.forgedRole:
+			key += ".forged"
+		case strconv.Itoa(status.Broker) != status.StaleLeader && status.Reason != availability.StaleLeader:
 			key += ".replaced"
 		}
 		text = append(text, n.text.format(key, "partition", name,

@@ -6,6 +6,8 @@ import "controllerscope/core/kafka"
 // custom rule has chosen is reported like any other, with CustomStrategy.
 
 // CustomBrokerChange reports how a custom rule has classified the brokers. [BrokersChanged] follows.
+//
+// Kafka: KafkaController.processBrokerChange
 type CustomBrokerChange struct {
 	event
 	New     []kafka.BrokerID
@@ -15,6 +17,8 @@ type CustomBrokerChange struct {
 
 // CustomEpochCheck reports whether a custom rule lets a broker apply one partition of a LeaderAndIsr
 // request. The fields that start with Own are the broker's, and the others are the request's.
+//
+// Kafka: ReplicaManager.becomeLeaderOrFollower
 type CustomEpochCheck struct {
 	event
 	Accepted           bool
@@ -28,6 +32,8 @@ type CustomEpochCheck struct {
 
 // CustomPurgeCheck reports whether a custom rule purges a config change notification. If it does,
 // [NotificationPurged] follows.
+//
+// Kafka: ZkNodeChangeNotificationListener.purgeObsoleteNotifications
 type CustomPurgeCheck struct {
 	event
 	Purge bool
