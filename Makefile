@@ -18,7 +18,7 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site build site release generate kafka-lines check fmt test test-ci test-all \
-	setup bench fuzz fidelity record experiments screenshot ensemble zkcli
+	setup bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -28,12 +28,12 @@ run: quick-site ## build the site and serve it at http://127.0.0.1:8080/
 	@$(GO) build -o out/controllerscope ./headless
 	@out/controllerscope serve $(if $(PORT),--port $(PORT))
 
-lab: quick-site ## run a live cluster and watch it in a browser; takes ZK=ADDRESS and LAN=1
+lab: quick-site ## run a live cluster on real ZooKeeper and watch it in a browser; takes ZK=ADDRESS and LAN=1
 	@echo "Starting the cluster..."
 	@$(GO) build -o out/controllerscope ./headless
 	@exec out/controllerscope cluster --ui $(LAB_FLAGS)
 
-LAB_FLAGS = $(if $(ZK),--zk $(ZK)) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
+LAB_FLAGS = $(if $(ZK),--zk $(ZK),--ensemble 3) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
 
 quick-site: site/node_modules
 	@if [ -f site/dist/index.html ] && \
@@ -46,13 +46,6 @@ quick-site: site/node_modules
 
 build: ## build the command line tool, out/controllerscope
 	$(GO) build -o out/controllerscope ./headless
-
-ensemble: ## run a real three-server ZooKeeper ensemble until Ctrl+C (needs Java)
-	@$(GO) build -o out/ensemble ./headless/tools/ensemble
-	@exec out/ensemble
-
-zkcli: ## open ZooKeeper's own shell; ZK=ADDRESS defaults to 127.0.0.1:2181/lab
-	@$(GO) run ./headless/tools/ensemble zkcli $(or $(ZK),127.0.0.1:2181/lab)
 
 site: site/node_modules ## build site/dist, precompressed, for any static host
 	$(GO) run ./site/build $(if $(BASE),-base $(BASE))

@@ -22,7 +22,9 @@ type Operation struct {
 	Broker string `json:"broker,omitempty"` // the broker that it affects
 	// Producer is the steady producer that it affects.
 	Producer string `json:"producer,omitempty"`
-	Script   string `json:"script"` // one or more lines
+	// Server is the real ZooKeeper server that it affects.
+	Server string `json:"server,omitempty"`
+	Script string `json:"script"` // one or more lines
 	// Advanced marks an operation that has no everyday counterpart, but that an exercise may need.
 	Advanced bool `json:"advanced,omitempty"`
 	// Repair marks a suggestion that undoes a fault.

@@ -8,12 +8,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/headless/tools/zkensemble"
 )
 
 func TestLabOnRealEnsemble(t *testing.T) {
@@ -27,7 +27,9 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	// Find the controller.
 	instructor.runLive(guide.next("script"))
 	student.waitForLive("[data-id='replica:1:orders-1']", "leader")
-	require.Regexp(t, `(?s)\[0, 1, 2\].*"brokerid":0.*ephemeralOwner = 0x[1-9a-f].*\b1\n`, guide.runZkCli())
+	require.Regexp(t, `(?s)\[zk: .*\[0, 1, 2\].*"brokerid":0.*ephemeralOwner = 0x[1-9a-f].*\b1\n`, guide.runZkCli())
+	student.waitForServers("leader", "follower", "follower")
+	student.waitForSessions("0", "1", "2")
 
 	// Force an election. The student does nothing but watch.
 	student.execute("controllerscopePage.player.setSpeed(4)")
@@ -51,11 +53,71 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	student.waitForLive("[data-id='replica:1:orders-1']", "leader")
 	require.Regexp(t, `(?s)\[0, 1\].*"leader":1`, guide.runZkCli())
 
+	// Lose ZooKeeper's leader, with a click.
+	instructor.runLive("until idle")
+	stored := func() string { // with the zxids and the owner, so that any election would show
+		return strings.Join(znodeLine.FindAllString(guide.shell(guide.zkCli, "get -s /controller\n"+
+			"get -s /controller_epoch\nget -s /brokers/ids/0\nget -s /brokers/ids/1\n"+
+			"get -s /brokers/topics/orders/partitions/1/state\nquit\n"), -1), "\n")
+	}
+	before := stored()
+	require.Equal(t, 5, strings.Count(before, "mZxid"), before)
+	require.Equal(t, "zk stop leader", guide.next("script"))
+	instructor.waitForServers("leader", "follower", "follower")
+	instructor.clickInDiagram(eval[string](instructor, query("#stage [data-id^='server:'].is-leader")+".dataset.id"))
+	instructor.click("[data-item=stopServer]")
+	student.waitForServers("leader", "follower", "stopped")
+	student.waitForSessions("0", "1")
+	require.Contains(t, guide.runZkCli(), `"brokerid":`)
+	require.Equal(t, before, stored())
+
+	// Lose the quorum.
+	instructor.runLive(guide.next("script"))
+	student.waitForServers("not serving", "stopped", "stopped")
+	student.waitForLive("[data-id=zookeeper]", "no quorum")
+	instructor.runLive(guide.next("script"))
+	student.waitForLive("[data-id='broker:1']", "crashed")
+	instructor.runLive("clock +25s") // The claim is that nothing happens for longer than the timeout.
+	student.waitForLive("[data-id='replica:0:orders-1']", "follower")
+	student.waitForLive("[data-id='writes:orders-1']", "unavailable")
+	require.NotContains(t, student.texts("#stage")[0], "expires in")
+
+	instructor.runLive(guide.next("script"))
+	restarted := time.Now()
+	student.waitForSessions("0")
+	require.Equal(t, before, stored())
+	student.waitForServers("leader", "follower", "follower")
+	student.waitForLive("[data-id='replica:0:orders-1']", "leader")
+	require.Greater(t, time.Since(restarted), 18*time.Second)
+	require.Regexp(t, `(?s)\[0\].*"leader":0`, guide.runZkCli())
+
 	require.Empty(t, guide.blocks)
 	cluster.stop()
 	student.waitFor("[data-status=stopped]")
 	student.requireNoErrors()
 	instructor.requireNoErrors()
+}
+
+var znodeLine = regexp.MustCompile(`(mZxid|ephemeralOwner) = \w+`)
+
+// waitForServerCards skips the animations until a regular expression finds exactly the given
+// strings, in any order, in the cards of ZooKeeper's servers.
+func (p *page) waitForServerCards(pattern string, want []string) {
+	p.t.Helper()
+	p.waitUntil("document.querySelector('[data-action=live]')?.click(), controllerscopePage.diagram.finish(), true",
+		`[...document.querySelectorAll("#stage [data-id^='server:']")]`+
+			".flatMap((card) => card.textContent.match("+pattern+") ?? []).sort().join() === "+
+			quote(strings.Join(slices.Sorted(slices.Values(want)), ",")))
+}
+
+func (p *page) waitForServers(roles ...string) {
+	p.t.Helper()
+	p.waitForServerCards("/leader|follower|stopped|not serving/g", roles)
+}
+
+func (p *page) waitForSessions(brokers ...string) {
+	p.t.Helper()
+	p.waitForServerCards(`/(?<=broker.*)\d/gs`, brokers)
 }
 
 // labGuide runs the guide's code blocks in order.
@@ -80,17 +142,15 @@ func (g *labGuide) next(kind string) string {
 	return strings.TrimSuffix(text, "\n```")
 }
 
-// start sets up the three terminals. The first two commands would take well-known ports and build
-// into the checkout, so it asks make what they do, and does that on free ports.
+// start sets up both terminals. The guide's command would take well-known ports and build into the
+// checkout, so it asks make what that does, and does it on free ports.
 func (g *labGuide) start() liveCluster {
-	require.Contains(g.t, g.shell(g.next("sh")+" --dry-run", ""), "tools/ensemble")
-	ensemble := zkensemble.ForTest(g.t, zkensemble.Options{Servers: 3})
-	address := strings.NewReplacer("127.0.0.1:2181", ensemble.Connect())
-	recipe := g.shell(address.Replace(g.next("sh"))+" --dry-run", "")
+	recipe := g.shell(g.next("sh")+" --dry-run", "")
 	command := regexp.MustCompile(`controllerscope (cluster .*)`).FindStringSubmatch(recipe)
 	require.NotNil(g.t, command, recipe)
-	g.zkCli = address.Replace(g.next("sh"))
-	return startCluster(g.t, strings.Fields(command[1])...)
+	cluster := startCluster(g.t, append(strings.Fields(command[1]), "--zk-listen", "127.0.0.1:0")...)
+	g.zkCli = cluster.zkCli
+	return cluster
 }
 
 func (g *labGuide) runZkCli() string { return g.shell(g.zkCli, g.next("zkcli")+"\nquit\n") }

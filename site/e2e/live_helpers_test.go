@@ -20,11 +20,13 @@ type liveCluster struct {
 	cmd         *exec.Cmd
 	base, port  string
 	controlPath string // relative to base
+	zkCli       string // the shell command that the cluster suggests
 }
 
 var (
 	embeddedZooKeeper = []string{"cluster", "--ui", "--zk-listen", "127.0.0.1:0"}
 	controlURL        = regexp.MustCompile(`(http://127\.0\.0\.1:(\d+)/)(live/#token=\w+)`)
+	zkCliCommand      = regexp.MustCompile(`.* zkcli .*`)
 )
 
 // startCluster runs a cluster command, on a free port unless args name one, until the test ends.
@@ -32,16 +34,23 @@ func startCluster(t *testing.T, args ...string) liveCluster {
 	setUp(t)
 	args = slices.Concat(args[:1], []string{"--port", "0"}, args[1:])
 	cmd := instructor{t: t, binary: releaseBinary(t), dir: t.TempDir()}.command(args...)
+	if slices.Contains(args, "--ensemble") {
+		cmd.Env = append(os.Environ(), "ZOOKEEPER_HOME=") // for Java and the cached download
+	}
 	out, err := cmd.StdoutPipe()
 	require.NoError(t, err)
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { cmd.Wait() })
-	var match []string
-	for lines := bufio.NewScanner(out); match == nil; match = controlURL.FindStringSubmatch(lines.Text()) {
-		require.True(t, lines.Scan(), "the cluster printed no control URL")
+	var banner string
+	for lines := bufio.NewScanner(out); !zkCliCommand.MatchString(banner); banner += lines.Text() + "\n" {
+		require.True(t, lines.Scan(), "the cluster printed no banner: %s", banner)
 	}
 	go io.Copy(io.Discard, out)
-	return liveCluster{t: t, cmd: cmd, base: match[1], port: match[2], controlPath: match[3]}
+	match := controlURL.FindStringSubmatch(banner)
+	require.NotNil(t, match, banner)
+	return liveCluster{
+		t: t, cmd: cmd, base: match[1], port: match[2], controlPath: match[3], zkCli: zkCliCommand.FindString(banner),
+	}
 }
 
 func (c liveCluster) stop() {

@@ -36,6 +36,9 @@ func (b *Builder) describe(scene Scene) []string {
 	}
 	if zooKeeper := still.ZooKeeper; zooKeeper != nil {
 		say(b.title("zookeeper"), zooKeeper.Status)
+		for _, server := range zooKeeper.Servers {
+			say(server.Label, server.Value, server.Note)
+		}
 		for _, znode := range zooKeeper.Znodes {
 			say(b.format("describe.znode", "znode", znode.Label), znode.Value, znode.Note)
 		}

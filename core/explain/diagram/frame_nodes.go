@@ -138,11 +138,11 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 			return nil
 		}
 		return &Session{State: "ended", Text: s.format("session." + string(current))}
-	case expiring:
+	case expiring && !state.QuorumLost.Get(s.doc): // without a leader, no session expires
 		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
 		timeout := int(state.Session(id).TimeoutMS().Get(s.doc)+999) / 1000
 		return &Session{State: "silent", Text: s.format("session.expiring"), Seconds: seconds, Timeout: timeout}
-	case current != state.SessionConnected:
+	case expiring, current != state.SessionConnected:
 		return &Session{State: "silent", Text: s.format("status.disconnected")}
 	case !s.hasDetail("sessions"):
 		return &Session{State: "connected"}

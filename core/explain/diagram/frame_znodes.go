@@ -29,7 +29,7 @@ func (x *index) readZnode(znode string) znodeValue {
 }
 
 func (s *scope) zooKeeper() *ZooKeeper {
-	var zooKeeper ZooKeeper
+	zooKeeper := ZooKeeper{Servers: s.servers()}
 	if state.QuorumLost.Get(s.doc) {
 		zooKeeper.Status = s.format("status.noQuorum")
 	}

@@ -82,7 +82,9 @@ type Frame struct {
 // ZooKeeper is the ensemble and the znodes that the step shows. Its ID is "zookeeper".
 type ZooKeeper struct {
 	Status string `json:"status,omitempty"` // a problem, such as "no quorum"
-	Znodes []Item `json:"znodes,omitempty"`
+	// Servers holds the servers of a real ensemble. Their IDs are "server:NAME".
+	Servers []Item `json:"servers,omitempty"`
+	Znodes  []Item `json:"znodes,omitempty"`
 }
 
 // Item is a labeled value: a znode, a replica, or a field in a process's memory.

@@ -45,6 +45,7 @@ func (n *Narrator) zooKeeperProblems() []string {
 	if state.QuorumLost.Get(n.cluster) {
 		text = append(text, n.text.format("health.noQuorum"))
 	}
+	text = append(text, n.mention("health.server.stopped", n.cluster.serversThatAre(state.ServerStopped))...)
 	for _, id := range state.LaggingServers.Names(n.cluster) {
 		text = append(text, n.text.format("health.serverLags", "server", clip(id)))
 	}

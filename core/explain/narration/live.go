@@ -158,7 +158,8 @@ const expiryGraceMS = 30_000
 // startsWork reports whether an event is a command that does not show in the state until it has an effect.
 func startsWork(event *trace.Event) bool {
 	switch e := event.Data.(type) {
-	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession:
+	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession,
+		events.StopZkServer:
 		return true
 	case events.UseClient:
 		return e.Action != events.ClientRegister
@@ -167,7 +168,7 @@ func startsWork(event *trace.Event) bool {
 }
 
 // awaitsOutsideWorld reports whether a real-time cluster expects a session to expire, a broker to
-// reconnect, or a new controller in another process to get in touch.
+// reconnect, a ZooKeeper server to start, or a new controller in another process to get in touch.
 func (n *Narrator) awaitsOutsideWorld() bool {
 	c := n.cluster
 	witnesses, controller := remote.Witnesses(c.Document), remote.Controller(c.Document)
@@ -178,7 +179,7 @@ func (n *Narrator) awaitsOutsideWorld() bool {
 		cached, ok := state.Broker(broker).Metadata().Controller().Lookup(c)
 		return c.isRegistered(broker) && (!ok || cached.String() != controller)
 	}
-	return c.isDisconnected(c.reconnecting) ||
+	return c.isDisconnected(c.reconnecting) || len(c.serversThatAre(state.ServerStarting)) > 0 ||
 		len(witnesses) > 0 && slices.ContainsFunc(state.Sessions.Names(c), expiring) ||
 		controller != "" && slices.ContainsFunc(witnesses, uninformed)
 }

@@ -57,6 +57,7 @@ func (s snapshot) ruleFor(event *trace.Event) rule {
 	}
 	for _, find := range []func(*trace.Event) rule{
 		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
+		s.ensembleRule,
 	} {
 		if r := find(event); r.key != "" {
 			r.controller = cmp.Or(r.controller, process(event))

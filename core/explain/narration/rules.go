@@ -35,6 +35,9 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 	case events.KillBroker:
 		return onBroker(pick(s.holdsControl(e.Broker), "kill.controller", "kill"), e.Broker, processStops)
 	case events.CrashBroker:
+		if s.isLive() && state.QuorumLost.Get(s) {
+			return onBroker("ensemble.crash", e.Broker, processStops)
+		}
 		return onBroker(pick(s.holdsControl(e.Broker), "crash.controller", "crash"), e.Broker, processStops)
 	case events.PauseBroker:
 		return onBroker(pick(s.holdsControl(e.Broker), "pause.controller", "pause"), e.Broker, processStops)

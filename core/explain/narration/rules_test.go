@@ -34,7 +34,7 @@ func TestEveryCommandHasARule(t *testing.T) {
 // random scripts to reach them, so this test takes the keys of each case from the source.
 func TestRulesHaveTextThatFitsTheirEvents(t *testing.T) {
 	text, checked := phrases{load(t, "en")}, 0
-	for _, name := range []string{"rules.go", "live.go"} {
+	for _, name := range []string{"rules.go", "live.go", "ensemble.go"} {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 		require.NoError(t, err)
 		for node := range ast.Preorder(file) {

@@ -222,6 +222,23 @@ func RemoteBroker(broker string) Leaf[bool] {
 	return RemoteBrokers.At(broker)
 }
 
+// ZkServers holds the servers of a real ensemble, by number if the cluster started them, and otherwise
+// by address.
+var ZkServers = Map[ZkServerPath]{Node{Path{"zkServer"}}}
+
+// ZkServer is the path of one element of ZkServers.
+func ZkServer(zkServer string) ZkServerPath {
+	return ZkServers.At(zkServer)
+}
+
+// SessionServers holds the server of a real ensemble that last listed each broker's session.
+var SessionServers = Map[Leaf[string]]{Node{Path{"sessionServer"}}}
+
+// SessionServer is the path of one element of SessionServers.
+func SessionServer(broker string) Leaf[string] {
+	return SessionServers.At(broker)
+}
+
 // ZnodePath is the path of a subtree of type znode.
 type ZnodePath struct{ Node }
 
@@ -306,6 +323,19 @@ func (p SessionPath) ExpiresAtMS() Leaf[int64] {
 // Server is the follower that the client is connected to. It is absent for the leader.
 func (p SessionPath) Server() Leaf[int] {
 	return Leaf[int]{p.child("server")}
+}
+
+// ZkServerPath is the path of a subtree of type zkServer.
+type ZkServerPath struct{ Node }
+
+// Role is the path of "role".
+func (p ZkServerPath) Role() Leaf[ServerRole] {
+	return Leaf[ServerRole]{p.child("role")}
+}
+
+// ListsSessions reports whether the server responds to "cons".
+func (p ZkServerPath) ListsSessions() Leaf[bool] {
+	return Leaf[bool]{p.child("listsSessions")}
 }
 
 // ClientPath is the path of a subtree of type client.
@@ -794,6 +824,7 @@ var leafValues = []any{
 	*new(Record),
 	*new(RequestState),
 	*new(Role),
+	*new(ServerRole),
 	*new(SessionState),
 	*new([]RecordRange),
 	*new([]kafka.BrokerID),

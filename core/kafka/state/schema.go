@@ -80,6 +80,11 @@ type document struct {
 	Live bool `json:"live,omitempty"`
 	// RemoteBrokers is the set of brokers that a real-time cluster has seen in other processes.
 	RemoteBrokers map[string]bool `json:"remoteBroker,omitempty" key:"broker"`
+	// ZkServers holds the servers of a real ensemble, by number if the cluster started them, and otherwise
+	// by address.
+	ZkServers map[string]zkServer `json:"zkServer,omitempty" key:"zkServer"`
+	// SessionServers holds the server of a real ensemble that last listed each broker's session.
+	SessionServers map[string]string `json:"sessionServer,omitempty" key:"broker"`
 }
 
 // znode is the data and Stat of a ZooKeeper node.
@@ -110,6 +115,13 @@ type session struct {
 	ExpiresAtMS int64 `json:"expiresAtMs,omitempty"`
 	// Server is the follower that the client is connected to. It is absent for the leader.
 	Server int `json:"server,omitempty"`
+}
+
+// zkServer is a real ZooKeeper server, as its four-letter commands describe it.
+type zkServer struct {
+	Role ServerRole `json:"role,omitempty"`
+	// ListsSessions reports whether the server responds to "cons".
+	ListsSessions bool `json:"listsSessions,omitempty"`
 }
 
 // client is a standalone ZooKeeper client.
@@ -356,6 +368,27 @@ const (
 // Values implements [Enum].
 func (SessionState) Values() []string {
 	return Names(SessionConnected, SessionDisconnected, SessionExpired, SessionClosed)
+}
+
+// ServerRole is what a real ZooKeeper server is doing.
+type ServerRole string
+
+// The roles of a ZooKeeper server. The first four are the modes that "srvr" reports.
+const (
+	ServerLeader     ServerRole = "leader"
+	ServerFollower   ServerRole = "follower"
+	ServerObserver   ServerRole = "observer"
+	ServerStandalone ServerRole = "standalone"
+	ServerNotServing ServerRole = "notServing" // it is not part of a quorum
+	ServerStarting   ServerRole = "starting"   // known only of a server that the cluster started
+	ServerStopped    ServerRole = "stopped"    // likewise
+	ServerUnknown    ServerRole = "unknown"    // it is unreachable, or "srvr" is disabled
+)
+
+// Values implements [Enum].
+func (ServerRole) Values() []string {
+	return Names(ServerLeader, ServerFollower, ServerObserver, ServerStandalone, ServerNotServing,
+		ServerStarting, ServerStopped, ServerUnknown)
 }
 
 // Role is the role of a replica.

@@ -27,7 +27,7 @@ type clusterOptions struct {
 	ui                            uiFlags
 	brokers, recordFile, language string
 	zkListen, scriptFile          string
-	listenBase                    int
+	listenBase, ensemble          int
 	properties                    []string // see parseProps
 	controllerOnly                bool
 }
@@ -40,10 +40,13 @@ const (
 func (a *app) clusterCommand() *cobra.Command {
 	var opts clusterOptions
 	cmd := &cobra.Command{
-		Use:   "cluster [--brokers IDS] [--zk ADDRESS] [-f SCRIPT]",
+		Use:   "cluster [--brokers IDS] [--ensemble N | --zk ADDRESS] [-f SCRIPT]",
 		Short: "Run live brokers and control them from a prompt",
 		Long: `Run brokers in real time, over real connections, and narrate what they do.
-Without --zk they use an embedded ZooKeeper, which real clients can connect to.
+By default they use an embedded ZooKeeper, which real clients can connect to.
+"--ensemble 3" starts three real ZooKeeper servers instead, and stops them at
+the end. It needs Java, and downloads ZooKeeper unless $ZOOKEEPER_HOME is set.
+
 Processes that share a --zk address form one cluster. To use the
 server.properties of another machine, add --listen-base: it overrides their
 listeners.
@@ -69,10 +72,11 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run (default 0,1,2)")
+	flags.IntVar(&opts.ensemble, "ensemble", 0, "start `N` real ZooKeeper servers: 1, 3, 5 or 7")
 	opts.zk.register(flags, "use")
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
-	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
+	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper or --ensemble on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
 	opts.ui.register(flags)
 	flags.BoolVar(&opts.controllerOnly, "controller-only", false,
@@ -83,7 +87,7 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 }
 
 // runCluster runs the brokers until the user stops them.
-func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
+func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	ctx, shutDown := context.WithCancel(ctx)
 	defer shutDown()
 	console := a.useConsole(ctx, shutDown)
@@ -108,6 +112,12 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
 	context.AfterFunc(ctx, shutDown)
+	if opts.ensemble != 0 {
+		if err := a.startEnsemble(ctx, opts, &config); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, withExitCode(exitEnvironment, config.Ensemble.Stop())) }()
+	}
 	cluster, err := live.Open(config)
 	switch {
 	case errors.Is(err, zkreal.ErrUnavailable), zkconn.IsRejection(err), errors.Is(err, live.ErrListen):
@@ -149,13 +159,15 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	switch {
 	case o.listenBase < 0 || o.listenBase > maxListenBase:
 		err = fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
+	case o.ensemble != 0:
+		err = checkEnsembleFlags(o)
 	case o.zk.connect != "" && o.zkListen != "":
 		err = errors.New("--zk-listen is for the embedded ZooKeeper and cannot be combined with --zk")
 	case o.zk.connect != "":
 		config.ZK, err = o.zk.address()
 	}
 	if err == nil {
-		commands, err = a.loadClusterScript(o.scriptFile, &config)
+		commands, err = a.loadClusterScript(o, &config)
 	}
 	if err == nil {
 		err = a.applyBrokerFlags(o, &config)

@@ -4,13 +4,15 @@ package cli
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"controllerscope/headless/internal/live"
 )
 
-// clusterBanner takes the connect string, the bootstrap servers, a replication factor, a broker ID
-// and the lines for --ui.
+// clusterBanner takes the connect string, the bootstrap servers, a replication factor, a broker ID,
+// the lines for --ui, the commands for --ensemble and the name of this binary.
 const clusterBanner = `
 ZooKeeper:          %[1]s
 Bootstrap servers:  %[2]s
@@ -19,12 +21,11 @@ Try these commands here ("help" lists them all; "quit" or Ctrl+C stops the clust
   topic create orders 3x%[3]d
   broker kill %[4]d
   broker start %[4]d
-  status
+%[6]s  status
 
 Or these in another terminal:
   kcat -L -b %[2]s
-  zkCli.sh -server %[1]s delete /controller
-(Without zkCli.sh, run "make zkcli ZK=%[1]s" in the source tree.)
+  %[7]s zkcli %[1]s
 
 `
 
@@ -56,6 +57,22 @@ func (a *app) printBanner(cluster *live.Cluster, config live.Config, ui *cluster
 			id, otherID, ui.banner())
 		return
 	}
+	var serverCommands string
+	if config.Ensemble != nil && len(config.ZK.Servers) > 1 {
+		serverCommands = "  zk stop leader\n  zk start\n"
+	}
 	fmt.Fprintf(a.stdout, clusterBanner, cluster.ConnectString(), strings.Join(cluster.BootstrapServers(), ","),
-		min(3, len(config.Brokers)), config.Brokers[0], ui.banner())
+		min(3, len(config.Brokers)), config.Brokers[0], ui.banner(), serverCommands, binaryName())
+}
+
+// binaryName returns what to type in another terminal, in any directory, to run this binary.
+func binaryName() string {
+	name := os.Args[0]
+	if absolute, err := filepath.Abs(name); err == nil && name != filepath.Base(name) {
+		name = absolute
+	}
+	if strings.ContainsAny(name, " ()&'") {
+		return `"` + name + `"`
+	}
+	return name
 }

@@ -3,7 +3,6 @@ package cli
 // This file prepares the script that the cluster command runs with -f.
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,7 +15,8 @@ import (
 
 // loadClusterScript validates a script and returns its commands, except for a leading cluster
 // command, which it applies to config.
-func (a *app) loadClusterScript(file string, config *live.Config) ([]*script.Line, error) {
+func (a *app) loadClusterScript(o clusterOptions, config *live.Config) ([]*script.Line, error) {
+	file := o.scriptFile
 	if file == "" {
 		return nil, nil
 	}
@@ -28,15 +28,15 @@ func (a *app) loadClusterScript(file string, config *live.Config) ([]*script.Lin
 	if err != nil || len(lines) == 0 || lines[0].Command != "cluster" {
 		return lines, err
 	}
-	if err := a.applyClusterCommand(lines[0], config); err != nil {
+	if err := a.applyClusterCommand(lines[0], o, config); err != nil {
 		return nil, fmt.Errorf("%s:%d: cluster: %w", lines[0].File, lines[0].Number, err)
 	}
 	return lines[1:], nil
 }
 
-func (a *app) applyClusterCommand(line *script.Line, config *live.Config) error {
-	if servers, given := line.Option("servers"); given && servers != "1" && len(config.ZK.Servers) == 0 {
-		return errors.New(`the embedded ZooKeeper has one server; run "make ensemble" and pass --zk`)
+func (a *app) applyClusterCommand(line *script.Line, o clusterOptions, config *live.Config) error {
+	if servers, given := line.Option("servers"); given && servers != "1" && o.zk.connect == "" && o.ensemble == 0 {
+		return fmt.Errorf("the embedded ZooKeeper has one server; pass --ensemble %s or --zk", servers)
 	}
 	setup, err := scenario.ClusterSetup(line)
 	if err != nil {

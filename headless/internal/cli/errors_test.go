@@ -81,6 +81,10 @@ grade
 grade empty --roster missing
 grade empty --column Lab
 grade empty --gradescope results.json
+cluster --ensemble 2
+cluster --ensemble 3 --zk localhost
+cluster --ensemble 3 --zk-listen 0.0.0.0:2181
+zkcli
 cluster --brokers 1 --zk=
 cluster --brokers 1 --props broker.id=7
 cluster --brokers 1 --props num.io.threads=abc

@@ -16,13 +16,14 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/internal/zookeeper/zklocal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // The ports that ZooKeeper and Kafka use by default.
 const (
-	usualZooKeeperPort = 2181
+	UsualZooKeeperPort = 2181
 	usualBrokerPort    = 9092
 )
 
@@ -34,6 +35,10 @@ type Config struct {
 	UsualPorts bool              // when picking ports, try 2181 and 9092 onward first
 	ListenBase int               // by default, broker N listens on 127.0.0.1:ListenBase+N; 0 picks ports
 	Props      map[string]string // server.properties, shared by all brokers
+
+	// Ensemble, if set, runs the servers in ZK, so that commands can stop and start them. The caller
+	// stops it after the cluster.
+	Ensemble *zklocal.Ensemble
 
 	// ControllerOnly runs the only entry of Brokers as a controller for real Kafka brokers.
 	ControllerOnly bool
@@ -54,7 +59,8 @@ type Cluster struct {
 
 	config     Config
 	emulator   *zkserver.Server
-	usualPorts bool // the emulator has usualZooKeeperPort
+	servers    *serverMonitor // nil unless ZooKeeper is a real ensemble
+	usualPorts bool           // see claimsUsualPorts
 
 	adminRequests atomic.Int32                    // sent by commands
 	inShell       atomic.Bool                     // an interactive ZooKeeper shell has been started and not quit
@@ -91,6 +97,7 @@ func (c *Cluster) open() (err error) {
 	if err := zkreal.Prepare(c.ZooKeeper, nil); err != nil {
 		return err
 	}
+	c.usualPorts = c.claimsUsualPorts()
 	for _, m := range c.machines {
 		if err := c.bind(m); err != nil {
 			return err
@@ -98,6 +105,9 @@ func (c *Cluster) open() (err error) {
 	}
 	if c.config.Record != nil {
 		c.Recorder, err = c.config.Record()
+	}
+	if err == nil && (c.config.Ensemble != nil || len(c.ZooKeeper.Servers) > 1) {
+		c.servers = monitorServers(c)
 	}
 	return err
 }
@@ -110,7 +120,7 @@ func (c *Cluster) startEmulator() error {
 	}
 	var preferred int32
 	if c.config.UsualPorts {
-		preferred = usualZooKeeperPort
+		preferred = UsualZooKeeperPort
 	}
 	host, _, _ := net.SplitHostPort(address.String())
 	l, err := listen(host, int32(address.Port), preferred)
@@ -121,7 +131,6 @@ func (c *Cluster) startEmulator() error {
 		host = loopback
 	}
 	c.ZooKeeper = zkreal.Address{Servers: []string{hostPort(host, portOf(l))}}
-	c.usualPorts = portOf(l) == usualZooKeeperPort
 	c.emulator = zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
 	go c.emulator.Serve(l)
 	return nil
@@ -203,11 +212,15 @@ func (c *Cluster) Stop() error {
 	c.stopped = true
 	c.mu.Unlock()
 	c.releasePorts()
+	c.servers.close()
 
 	brokers, last := c.Brokers(), c.Controller()
 	for _, b := range brokers {
 		b.zk.setCut(false)
 		b.setPaused(false)
+		if c.servers.lacksMajority() && !b.hasExited() {
+			b.Kill() // a controlled shutdown needs ZooKeeper, whose data is about to be discarded
+		}
 	}
 	var all sync.WaitGroup
 	errs := make([]error, len(brokers)+1)

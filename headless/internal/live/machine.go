@@ -148,11 +148,27 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 	return m.process, nil
 }
 
-// bind opens a machine's listeners. Only the cluster that has ZooKeeper's usual port tries Kafka's.
-// Otherwise a second cluster could take the port of a stopped broker and receive its requests.
-// A controller-only node leaves them to the real brokers.
+// claimsUsualPorts reports whether the brokers should try Kafka's usual ports. A cluster takes them
+// only if all are free, because one free port may be that of another cluster's stopped broker, whose
+// requests would then arrive here. That check cannot protect a process with a single broker, so one
+// that joins an external ZooKeeper leaves them alone, as does a controller-only node.
+func (c *Cluster) claimsUsualPorts() bool {
+	const usualBrokers = 3
+	joins := c.emulator == nil && c.config.Ensemble == nil
+	if !c.config.UsualPorts || c.config.ControllerOnly || joins && len(c.machines) == 1 {
+		return false
+	}
+	for i := range int32(max(usualBrokers, len(c.machines))) {
+		if inUse(loopback, usualBrokerPort+i) {
+			return false
+		}
+	}
+	return true
+}
+
+// bind opens a machine's listeners.
 func (c *Cluster) bind(m *machine) error {
-	if c.usualPorts && !c.config.ControllerOnly && len(m.ports) == 0 {
+	if c.usualPorts && len(m.ports) == 0 {
 		m.ports["PLAINTEXT"] = usualBrokerPort + int32(slices.Index(c.machines, m))
 	}
 	return m.bind()

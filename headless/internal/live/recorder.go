@@ -227,6 +227,14 @@ func (r *Recorder) inspect(f func(*trace.Document)) bool {
 	if b != nil {
 		<-b.flushed
 	}
+	return r.peek(f)
+}
+
+// peek is like inspect, but shows the state after the previous burst instead of waiting.
+func (r *Recorder) peek(f func(*trace.Document)) bool {
+	if !r.tracing() {
+		return false
+	}
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
 	if r.assembler != nil {

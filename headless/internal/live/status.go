@@ -79,6 +79,7 @@ func (s BrokerStatus) String() string {
 func (in *invocation) status() error {
 	in.awaitIdle(settleTimeout)
 	in.printf("ZooKeeper:  %s", in.cluster.ConnectString())
+	in.printServers()
 	found := make(chan map[kafka.BrokerID]string, 1)
 	err := in.operate(func(o *operator) error {
 		brokers, invalid, err := o.registrations()
@@ -134,9 +135,10 @@ func (in *invocation) printBrokers(registrations map[kafka.BrokerID]string, unre
 	in.printf("%s", &text)
 }
 
-// Operations returns the everyday operations that apply now to the brokers of this process.
+// Operations returns the everyday operations that apply now to the brokers and ZooKeeper servers of
+// this process.
 func (c *Cluster) Operations() []scenario.Operation {
-	var operations []scenario.Operation
+	operations := c.servers.operations()
 	for _, b := range c.Status() {
 		operations = append(operations, scenario.BrokerOperations(b.ID, scenario.BrokerCondition{
 			Running:      b.Running,

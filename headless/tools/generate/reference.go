@@ -55,6 +55,7 @@ var sections = []struct{ file, title, note string }{
 	{"process.go", "The network, timers and processes",
 		"The thread of a request is its channel, such as `\"0>2\"`, and the entity is its API and ID."},
 	{"remote.go", "Other processes", "These occur only in the traces of a live cluster."},
+	{"ensemble.go", "Real ZooKeeper servers", "These also occur only in a live cluster."},
 }
 
 type referenceWriter struct {

@@ -15,9 +15,10 @@ import (
 func TestStandalone(t *testing.T) {
 	e := ForTest(t, Options{})
 	assert.Equal(t, "standalone", e.Mode(0))
-	assert.Equal(t, "imok", fourLetterWord(e.Addresses()[0], "ruok", time.Minute))
+	assert.True(t, e.Running(0))
 	require.NoError(t, e.Kill(0))
 	assert.Equal(t, "", e.Mode(0))
+	assert.False(t, e.Running(0))
 	require.NoError(t, e.Restart(0))
 	assert.Equal(t, "standalone", e.Mode(0))
 }
@@ -30,7 +31,7 @@ func TestLeaderFailover(t *testing.T) {
 	require.Eventually(t, func() bool {
 		l := e.Leader()
 		return l >= 0 && l != leader
-	}, startTimeout, 50*time.Millisecond)
+	}, time.Minute, 50*time.Millisecond)
 	require.NoError(t, e.Restart(leader))
 	assert.Equal(t, "follower", e.Mode(leader))
 }

@@ -28,17 +28,14 @@ func SecureForTest(t testing.TB, o Options, ca *Certificate, jaas string) *Ensem
 		"ssl.trustStore.location": ca.File,
 	}
 	maps.Copy(config, o.Config)
-	o.Config, o.tls = config, true
+	o.Config, o.TLS = config, true
 	o.Java = append([]string{"-Djava.security.auth.login.config=" + jaasFile}, o.Java...)
 	e := ForTest(t, o)
-	for i := range e.servers { // the TLS port opens after the plaintext one
+	for i := range e.Addresses() { // the TLS port opens after the plaintext one
 		require.Eventually(t, func() bool {
 			conn, err := net.Dial("tcp", fmt.Sprint("127.0.0.1:", e.TLSPort(i)))
 			return err == nil && conn.Close() == nil
-		}, startTimeout, 50*time.Millisecond)
+		}, time.Minute, 50*time.Millisecond)
 	}
 	return e
 }
-
-// TLSPort returns the secureClientPort of server i.
-func (e *Ensemble) TLSPort(i int) int { return e.servers[i].tlsPort }

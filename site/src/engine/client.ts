@@ -57,6 +57,8 @@ export interface CommandOption {
 export interface Operation {
   name: string;
   broker?: string;
+  /** The real ZooKeeper server that it affects. */
+  server?: string;
   producer?: string;
   script: string;
   advanced?: boolean;

@@ -91,6 +91,8 @@ export interface Frame {
 export interface ZooKeeper {
   /** a problem, such as "no quorum" */
   status?: string;
+  /** `servers` holds the servers of a real ensemble. Their IDs are "server:NAME". */
+  servers?: Item[];
   znodes?: Item[];
 }
 

@@ -71,6 +71,13 @@ export interface State {
   live?: boolean;
   /** `remoteBroker` is the set of brokers that a real-time cluster has seen in other processes. */
   remoteBroker?: Record<string, boolean>;
+  /**
+   * `zkServer` holds the servers of a real ensemble, by number if the cluster started them, and otherwise
+   * by address.
+   */
+  zkServer?: Record<string, ZkServer>;
+  /** `sessionServer` holds the server of a real ensemble that last listed each broker's session. */
+  sessionServer?: Record<string, string>;
 }
 
 /** Znode is the data and Stat of a ZooKeeper node. */
@@ -101,6 +108,13 @@ export interface Session {
   expiresAtMs?: number;
   /** `server` is the follower that the client is connected to. It is absent for the leader. */
   server?: number;
+}
+
+/** ZkServer is a real ZooKeeper server, as its four-letter commands describe it. */
+export interface ZkServer {
+  role?: ServerRole;
+  /** `listsSessions` reports whether the server responds to "cons". */
+  listsSessions?: boolean;
 }
 
 /** Client is a standalone ZooKeeper client. */
@@ -329,6 +343,9 @@ export interface ConfigValue {
 
 /** SessionState is the server's view of a ZooKeeper session. */
 export type SessionState = 'connected' | 'disconnected' | 'expired' | 'closed';
+
+/** ServerRole is what a real ZooKeeper server is doing. */
+export type ServerRole = 'leader' | 'follower' | 'observer' | 'standalone' | 'notServing' | 'starting' | 'stopped' | 'unknown';
 
 /** Role is the role of a replica. */
 export type Role = 'leader' | 'follower' | 'idle' | 'offline';

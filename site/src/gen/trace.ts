@@ -289,9 +289,11 @@ export interface EventArgs {
   StaleControllerEpoch: {api: string; controller: number; epoch: number; currentEpoch: number};
   StartBroker: {broker: number};
   StartProducer: {producer: string; acks: string; everyMs: number};
+  StartZkServer: {server: string};
   StopBroker: {broker: number};
   StopProducer: {producer: string};
   StopReplicaRejected: {leaderEpoch: number; currentEpoch: number; error: string};
+  StopZkServer: {server: string};
   TargetAssignmentCached: {replicas: number[]; adding: number[]; removing: number[]};
   TimerCanceled: {process: string; name: string; dueMs: number};
   TimerFired: {process: string; name: string; dueMs: number};
@@ -323,7 +325,12 @@ export interface EventArgs {
   ZkGetChildren: {client: string; path: string; code: string; children: string[]};
   ZkGetData: {client: string; path: string; code: string};
   ZkMulti: {client: string; path: string; code: string; ops: string[]};
+  ZkQuorumLost: {};
+  ZkQuorumRegained: {};
   ZkResponseLost: {client: string; path: string};
+  ZkServerObserved: {server: string; role: string};
+  ZkSessionLocated: {broker: number; server: string};
+  ZkSessionUnlisted: {broker: number};
   ZkSetData: {client: string; path: string; code: string};
   ZkSync: {client: string; path: string; code: string};
 }

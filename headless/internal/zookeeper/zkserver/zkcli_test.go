@@ -6,7 +6,9 @@ import (
 	"context"
 	"net"
 	"os/exec"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -71,6 +73,11 @@ func runZkCli(t *testing.T, address string) (lines, events []string) {
 	defer cancel()
 	classpath, err := zkensemble.Classpath()
 	require.NoError(t, err)
+	// With JLine, the output would have prompts, which name the port and race with notifications.
+	jars := slices.DeleteFunc(filepath.SplitList(classpath), func(jar string) bool {
+		return strings.HasPrefix(filepath.Base(jar), "jline")
+	})
+	classpath = strings.Join(jars, string(filepath.ListSeparator))
 	cmd := exec.CommandContext(ctx, "java", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
 		"-cp", classpath, "org.apache.zookeeper.ZooKeeperMain",
 		"-waitforconnection", "-server", address)

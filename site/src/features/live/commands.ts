@@ -1,4 +1,5 @@
-// The controls for a viewer who has the token: each broker's menu, and the command line.
+// The controls for a viewer who has the token: the menus of brokers and ZooKeeper servers, and the
+// command line.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -35,18 +36,23 @@ async function run(script: string): Promise<boolean> {
 
 const prompt = new Prompt({ run, complete: (prefix) => post('complete', prefix) });
 
-function brokerMenu(operations: Operation[]): TemplateResult {
-  if (operations.length === 0) return html`<p>${t('live.notOurs')}</p>`;
+function menu(operations: Operation[], ifEmpty: string): TemplateResult {
+  if (operations.length === 0) return html`<p>${ifEmpty}</p>`;
   return html`${player.atEnd.peek() ? nothing : html`<p>${t('live.appliesNow')}</p>`}
   ${operations.map(({ name, script }) => menuItem(name, () => void run(script)))}`;
 }
 
-function openBrokerMenu(broker: string, anchor: Element): void {
+function openOperations(
+  anchor: Element,
+  title: string,
+  applies: (operation: Operation) => boolean,
+  ifEmpty: string,
+): void {
   const content = signal<Content>(html`<p>${t('shell.loading')}</p>`);
-  openPopover(anchor, t('scene.title.broker', { name: broker }), () => content.value);
+  openPopover(anchor, title, () => content.value);
   post<Operation[]>('menu').then(
     (operations) => {
-      content.value = brokerMenu(operations.filter((operation) => operation.broker === broker));
+      content.value = menu(operations.filter(applies), ifEmpty);
     },
     (error) => {
       content.value = html`<p class="error">${errorMessage(error)}</p>`;
@@ -57,10 +63,21 @@ function openBrokerMenu(broker: string, anchor: Element): void {
 export function openMenu(selection: Selection, anchor: SVGElement): void {
   const broker = brokerOf(anchor.dataset.id ?? '');
   if (broker) {
-    openBrokerMenu(broker, anchor);
+    const name = t('scene.title.broker', { name: broker });
+    openOperations(anchor, name, (operation) => operation.broker === broker, t('live.notOurs'));
     return;
   }
   const title = selection.kind === 'item' ? selection.item.label : t('live.title');
+  const server = /^server:(.+)/.exec(anchor.dataset.id ?? '')?.[1];
+  if (server) {
+    openOperations(
+      anchor,
+      title,
+      (operation) => operation.server === server,
+      t('live.serverNotOurs'),
+    );
+    return;
+  }
   openPopover(
     anchor,
     title,

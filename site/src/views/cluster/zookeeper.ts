@@ -43,10 +43,10 @@ function fillRows(cards: Card[], width: number, gap: number): Card[][] {
   return rows;
 }
 
-function placeZnodes(znodes: Item[][], span: Span, top: number, metrics: Metrics) {
+function placeCards(items: Item[][], span: Span, top: number, metrics: Metrics) {
   const gap = metrics.padding;
   const cardsOf = (minWidth: number, widthOf = naturalWidth): Card[] =>
-    znodes.map((versions) => ({
+    items.map((versions) => ({
       versions,
       width: clamp(widthOf(versions, metrics), minWidth, span.width),
     }));
@@ -87,7 +87,7 @@ export interface ZooKeeperLayout {
   draw(zookeeper: ZooKeeper, options: DrawOptions): unknown;
 }
 
-/** Lays out ZooKeeper at y = 0, with room for the znodes of every frame. */
+/** Lays out ZooKeeper at y = 0, with room for the servers and znodes of every frame. */
 export function layoutZooKeeper(
   versions: ZooKeeper[],
   endpoints: Map<string, Endpoint>,
@@ -103,10 +103,17 @@ export function layoutZooKeeper(
   const znodes = versionsByID(versions.map((zookeeper) => zookeeper.znodes));
   const registrations = znodes.filter((znode) => ownerOf(znode, endpoints, metrics));
   const indent = beside ? ICON_ROOM + title.width + 3 * padding : padding;
-  const { slots, bottom } = placeZnodes(
-    znodes.filter((znode) => !registrations.includes(znode)),
-    { x: span.x + indent, width: span.width - indent - padding },
+  const inner = { x: span.x + indent, width: span.width - indent - padding };
+  const servers = placeCards(
+    versionsByID(versions.map((zookeeper) => zookeeper.servers)),
+    inner,
     beside ? padding : padding + headingHeight + metrics.gap,
+    metrics,
+  );
+  const { slots, bottom } = placeCards(
+    znodes.filter((znode) => !registrations.includes(znode)),
+    inner,
+    servers.bottom + metrics.gap,
     metrics,
   );
   const upper = Math.max(bottom, padding + headingHeight);
@@ -136,6 +143,7 @@ export function layoutZooKeeper(
         text(title, heading),
         text(wrapStatus(zookeeper), status, 'start', 'cluster-status'),
       ]),
+      drawItems(zookeeper.servers, servers.slots, metrics, options),
       drawItems(zookeeper.znodes, slots, metrics, options),
     ],
   };

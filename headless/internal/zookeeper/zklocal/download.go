@@ -1,36 +1,67 @@
-package zkensemble
+package zklocal
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"net/http"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"strings"
 	"time"
 )
 
-// This file downloads, verifies and caches the ZooKeeper jars that the tests run.
+// This file finds ZooKeeper's jars: in an installed copy, or in a cache of verified downloads.
 
-// Classpath returns the Java class path of ZooKeeper 3.8.1. It downloads any jar that is missing
-// from the user's cache directory, from Maven Central or the mirror in $MAVEN_REPOSITORY.
-func Classpath() (string, error) {
+// ErrNoJava indicates that Java is not installed.
+var ErrNoJava = errors.New(`ZooKeeper needs Java 8 or later, which is not on the PATH: install it with ` +
+	`"sudo apt-get install default-jre-headless" or "brew install --cask temurin", or from https://adoptium.net`)
+
+// Find returns the Java class path of the ZooKeeper in $ZOOKEEPER_HOME or, if that is not set, of
+// the one that Download provides. Without Java, it returns ErrNoJava and downloads nothing.
+func Find(ctx context.Context, progress io.Writer) (string, error) {
+	if _, err := exec.LookPath("java"); err != nil {
+		return "", ErrNoJava
+	}
+	home := os.Getenv("ZOOKEEPER_HOME")
+	if home == "" {
+		return Download(ctx, progress)
+	}
+	lib := filepath.Join(home, "lib")
+	if found, _ := fs.Glob(os.DirFS(lib), "zookeeper-*.jar"); len(found) == 0 {
+		return "", fmt.Errorf("ZOOKEEPER_HOME: no zookeeper-*.jar in %s "+
+			"(want a binary release of ZooKeeper 3.5 or later; unset it to download one)", lib)
+	}
+	// conf has the logging configuration.
+	return filepath.Join(home, "conf") + string(os.PathListSeparator) + filepath.Join(lib, "*"), nil
+}
+
+// Download returns the Java class path of ZooKeeper 3.8.1. It fetches any jar that is missing from
+// the user's cache directory, from Maven Central or the mirror in $MAVEN_REPOSITORY, and writes a
+// line to progress for each.
+func Download(ctx context.Context, progress io.Writer) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
 	}
 	repository := cmp.Or(os.Getenv("MAVEN_REPOSITORY"), "https://repo.maven.apache.org/maven2")
 	var files []string
-	for _, jar := range jars {
+	for i, jar := range jars {
 		file := filepath.Join(cache, "controllerscope", "zookeeper", path.Base(jar.path))
-		if err := fetch(repository+"/"+jar.path, jar.sha256, file); err != nil {
+		files = append(files, file)
+		if data, err := os.ReadFile(file); err == nil && checksum(data) == jar.sha256 {
+			continue
+		}
+		fmt.Fprintf(progress, "Downloading ZooKeeper, file %d of %d: %s\n", i+1, len(jars), path.Base(file))
+		if err := fetch(ctx, repository+"/"+jar.path, jar.sha256, file); err != nil {
 			return "", fmt.Errorf("download ZooKeeper: %w (set MAVEN_REPOSITORY to use a mirror)", err)
 		}
-		files = append(files, file)
 	}
 	return strings.Join(files, string(os.PathListSeparator)), nil
 }
@@ -72,6 +103,11 @@ var jars = []struct{ path, sha256 string }{
 		"commons-cli/commons-cli/1.4/commons-cli-1.4.jar",
 		"fd3c7c9545a9cdb2051d1f9155c4f76b1e4ac5a57304404a6eedb578ffba7328",
 	},
+	// Without JLine, the shell has no prompt.
+	{
+		"jline/jline/2.14.6/jline-2.14.6.jar",
+		"97d1acaac82409be42e622d7a54d3ae9d08517e8aefdea3d2ba9791150c2f02d",
+	},
 	// TLS needs Netty.
 	{
 		"io/netty/netty-handler/4.1.86.Final/netty-handler-4.1.86.Final.jar",
@@ -111,13 +147,14 @@ var jars = []struct{ path, sha256 string }{
 	},
 }
 
-// fetch downloads url to file, unless the file already has the wanted SHA-256 checksum.
-func fetch(url, want, file string) error {
-	if data, err := os.ReadFile(file); err == nil && checksum(data) == want {
-		return nil
+// fetch downloads url to file, provided that it has the wanted SHA-256 checksum.
+func fetch(ctx context.Context, url, want, file string) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
 	}
 	client := http.Client{Timeout: 10 * time.Minute}
-	response, err := client.Get(url)
+	response, err := client.Do(request)
 	if err != nil {
 		return err
 	}
@@ -139,7 +176,7 @@ func checksum(data []byte) string {
 	return fmt.Sprintf("%x", sha256.Sum256(data))
 }
 
-// writeAtomically keeps test packages that run in parallel from seeing a partly written jar.
+// writeAtomically keeps other processes from seeing a partly written jar.
 func writeAtomically(file string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err

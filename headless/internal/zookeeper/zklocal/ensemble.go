@@ -1,11 +1,11 @@
-// Package zkensemble runs real ZooKeeper servers on loopback ports for tests, either standalone or
-// as an ensemble. It needs Java and downloads ZooKeeper itself on first use.
-package zkensemble
+// Package zklocal runs real ZooKeeper servers on loopback ports, either standalone or as an
+// ensemble, and ZooKeeper's shell. It needs Java, and can download ZooKeeper itself.
+package zklocal
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -13,6 +13,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"controllerscope/headless/internal/zookeeper/zkconn"
 )
 
 // Options configures an ensemble. The zero value is one standalone server with default settings.
@@ -25,10 +27,12 @@ type Options struct {
 	// PreferredPort, if set, is the first of consecutive client ports to use if all are free.
 	PreferredPort int
 
-	tls bool // set by SecureForTest
+	// TLS gives each server a secureClientPort. Config must supply the certificates.
+	TLS bool
 }
 
-// Ensemble is a set of running servers.
+// Ensemble is a set of servers, which its methods number from 0. Calls for different servers may be
+// concurrent.
 type Ensemble struct {
 	dir       string
 	classpath string
@@ -42,40 +46,32 @@ type server struct {
 	address string // host:port for clients
 	peer    string // quorum and election ports, as zoo.cfg writes them
 	tlsPort int
-	cmd     *exec.Cmd
-	done    chan struct{} // closed when the process exits
+	process *process // nil before the first launch
 }
 
 // startTimeout is how long a server may take to start serving clients.
 const startTimeout = 3 * time.Minute
 
-// Start launches the servers and waits until all of them serve clients. It makes three attempts,
-// because another process can take a port between choosing and binding it.
-func Start(o Options) (*Ensemble, error) {
-	if _, err := exec.LookPath("java"); err != nil {
-		return nil, errors.New(`ZooKeeper needs Java, which is not on the PATH (run "make setup")`)
-	}
-	classpath, err := Classpath()
-	if err != nil {
-		return nil, err
-	}
+// Start launches the servers and waits until all of them serve clients. classpath comes from Find or
+// Download. It makes three attempts, because another process can take a port between choosing and
+// binding it.
+func Start(ctx context.Context, classpath string, o Options) (e *Ensemble, err error) {
 	for range 3 {
-		var e *Ensemble
-		if e, err = start(o, classpath); err == nil {
-			return e, nil
+		if e, err = start(ctx, classpath, o); err == nil || ctx.Err() != nil {
+			break
 		}
 	}
-	return nil, err
+	return e, err
 }
 
-func start(o Options, classpath string) (*Ensemble, error) {
+func start(ctx context.Context, classpath string, o Options) (*Ensemble, error) {
 	o.Servers, o.TickMS = max(o.Servers, 1), max(o.TickMS, 0)
 	if o.TickMS == 0 {
 		o.TickMS = 2000
 	}
 	dir, err := os.MkdirTemp("", "zookeeper-")
 	if err != nil {
-		return nil, fmt.Errorf("zkensemble: %w", err)
+		return nil, err
 	}
 	e := &Ensemble{dir: dir, options: o, classpath: classpath}
 	ports, err := freePorts(4 * o.Servers)
@@ -95,12 +91,12 @@ func start(o Options, classpath string) (*Ensemble, error) {
 		})
 	}
 	for i := range e.servers {
-		if err := e.launch(i); err != nil {
+		if err := e.Launch(i); err != nil {
 			return nil, errors.Join(err, e.Stop())
 		}
 	}
 	for i := range e.servers {
-		if err := e.Await(i); err != nil {
+		if err := e.await(ctx, i); err != nil {
 			return nil, errors.Join(err, e.Stop())
 		}
 	}
@@ -124,7 +120,7 @@ func freePorts(n int) ([]int, error) {
 	for i := range ports {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
-			return nil, fmt.Errorf("zkensemble: no free port: %w", err)
+			return nil, fmt.Errorf("no free port: %w", err)
 		}
 		defer l.Close() // hold every port until the end, so that they are distinct
 		ports[i] = l.Addr().(*net.TCPAddr).Port
@@ -139,9 +135,9 @@ func (e *Ensemble) config(s *server) string {
 	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\ndataDir=%s\nclientPortAddress=127.0.0.1\n"+
 		"clientPort=%s\n", e.options.TickMS, s.dir, port)
 	fmt.Fprintf(&b, "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
-	// Tests kill processes, never the machine, so there is no need to wait for the disk.
+	// The data does not outlive the ensemble, so there is no need to wait for the disk.
 	b.WriteString("forceSync=no\n")
-	if e.options.tls {
+	if e.options.TLS {
 		fmt.Fprintf(&b, "secureClientPortAddress=127.0.0.1\nsecureClientPort=%d\n", s.tlsPort)
 	}
 	if len(e.servers) > 1 {
@@ -155,11 +151,11 @@ func (e *Ensemble) config(s *server) string {
 	return b.String()
 }
 
-// launch starts the process of server i, keeping any existing data.
-func (e *Ensemble) launch(i int) error {
+// Launch starts the process of server i, which must not be running, with any data that it has.
+func (e *Ensemble) Launch(i int) error {
 	s := e.servers[i]
 	if err := os.MkdirAll(s.dir, 0o755); err != nil {
-		return fmt.Errorf("zkensemble: %w", err)
+		return err
 	}
 	config := filepath.Join(s.dir, "zoo.cfg")
 	log, err := os.OpenFile(filepath.Join(s.dir, "log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
@@ -169,27 +165,19 @@ func (e *Ensemble) launch(i int) error {
 			os.WriteFile(filepath.Join(s.dir, "myid"), []byte(fmt.Sprintln(i+1)), 0o644))
 	}
 	if err != nil {
-		return fmt.Errorf("zkensemble: %w", err)
+		return err
 	}
 	args := append([]string{"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"},
 		e.options.Java...)
-	s.cmd = exec.Command("java",
+	cmd := exec.Command("java",
 		append(args, "-cp", e.classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
-	s.cmd.Stdout, s.cmd.Stderr = log, log
-	KillWithParent(s.cmd)
-	if err := s.cmd.Start(); err != nil {
-		return fmt.Errorf("zkensemble: %w", err)
-	}
-	s.done = make(chan struct{})
-	go func(cmd *exec.Cmd, done chan struct{}) {
-		_ = cmd.Wait() // the reason for the exit is in the log
-		close(done)
-	}(s.cmd, s.done)
-	return nil
+	cmd.Stdout, cmd.Stderr = log, log
+	s.process, err = startProcess(cmd)
+	return err
 }
 
-// Await waits until server i serves clients.
-func (e *Ensemble) Await(i int) error {
+// await waits until server i serves clients.
+func (e *Ensemble) await(ctx context.Context, i int) error {
 	s := e.servers[i]
 	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
 		// A server that is still starting may accept a connection and never respond, so retry early.
@@ -197,12 +185,14 @@ func (e *Ensemble) Await(i int) error {
 			return nil
 		}
 		select {
-		case <-s.done:
-			return fmt.Errorf("zkensemble: server %d exited: %s", i+1, s.logTail())
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-s.process.done:
+			return fmt.Errorf("ZooKeeper server %d exited: %s", i+1, s.logTail())
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
-	return fmt.Errorf("zkensemble: server %d is not serving after %v: %s", i+1, startTimeout, s.logTail())
+	return fmt.Errorf("ZooKeeper server %d is not serving after %v: %s", i+1, startTimeout, s.logTail())
 }
 
 // logTail returns the end of the server's log, for error messages.
@@ -215,13 +205,15 @@ func (s *server) logTail() string {
 func (e *Ensemble) Mode(i int) string { return e.servers[i].mode(time.Minute) }
 
 func (s *server) mode(timeout time.Duration) string {
-	for _, line := range strings.Split(fourLetterWord(s.address, "srvr", timeout), "\n") {
-		if mode, ok := strings.CutPrefix(line, "Mode: "); ok {
-			return mode
-		}
-	}
-	return ""
+	mode, _ := zkconn.Security{}.Mode(s.address, timeout)
+	return mode
 }
+
+// Running reports whether server i has a process, which need not be serving clients.
+func (e *Ensemble) Running(i int) bool { return e.servers[i].process.running() }
+
+// TLSPort returns the secureClientPort of server i.
+func (e *Ensemble) TLSPort(i int) int { return e.servers[i].tlsPort }
 
 // Leader returns the index of the leader, or -1 if there is none.
 func (e *Ensemble) Leader() int { return e.first("leader") }
@@ -251,50 +243,22 @@ func (e *Ensemble) Addresses() []string {
 func (e *Ensemble) Connect() string { return strings.Join(e.Addresses(), ",") }
 
 // Kill crashes server i and waits for its process to exit. Its data is kept.
-func (e *Ensemble) Kill(i int) error {
-	s := e.servers[i]
-	if s.cmd == nil {
-		return nil
-	}
-	err := s.cmd.Process.Kill()
-	<-s.done
-	if errors.Is(err, os.ErrProcessDone) {
-		err = nil
-	}
-	return err
-}
+func (e *Ensemble) Kill(i int) error { return e.servers[i].process.kill() }
 
 // Restart starts server i after Kill and waits until it serves clients.
 func (e *Ensemble) Restart(i int) error {
-	if err := e.launch(i); err != nil {
+	if err := e.Launch(i); err != nil {
 		return err
 	}
-	return e.Await(i)
+	return e.await(context.Background(), i)
 }
 
 // Stop kills all servers and removes their data.
 func (e *Ensemble) Stop() error {
 	var wait sync.WaitGroup
-	for i, s := range e.servers {
-		if s.cmd != nil && s.cmd.Process != nil {
-			wait.Go(func() { _ = e.Kill(i) }) // the server may have exited already
-		}
+	for i := range e.servers {
+		wait.Go(func() { _ = e.Kill(i) }) // the server may have exited already
 	}
 	wait.Wait()
 	return os.RemoveAll(e.dir)
-}
-
-// fourLetterWord sends an admin command such as "srvr". It returns "" if the server is unreachable.
-func fourLetterWord(address, command string, timeout time.Duration) string {
-	conn, err := net.DialTimeout("tcp", address, timeout)
-	if err != nil {
-		return ""
-	}
-	defer conn.Close()
-	_ = conn.SetDeadline(time.Now().Add(timeout))
-	if _, err := io.WriteString(conn, command); err != nil {
-		return ""
-	}
-	response, _ := io.ReadAll(conn)
-	return string(response)
 }

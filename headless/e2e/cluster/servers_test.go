@@ -1,0 +1,106 @@
+package cluster
+
+// These tests cover "cluster --ensemble", and what a cluster says about real ZooKeeper servers.
+
+import (
+	"net"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/tools/zkensemble"
+)
+
+func (p *process) awaitOutput(text string) {
+	p.t.Helper()
+	eventually(p.t, text, func() bool { return strings.Contains(p.stdout(), text) })
+}
+
+// startEnsemble returns a running cluster and the addresses of the servers that it has started.
+func startEnsemble(t *testing.T, servers string) (*process, []string) {
+	if testing.Short() {
+		t.Skip("needs a real ZooKeeper")
+	}
+	t.Setenv("TMPDIR", t.TempDir())
+	p := startProcess(t, "cluster", "--ensemble", servers, "--zk-listen", "127.0.0.1:0")
+	p.awaitOutput(" zkcli ")
+	return p, strings.Split(regexp.MustCompile(` zkcli (\S+)`).FindStringSubmatch(p.stdout())[1], ",")
+}
+
+func isListening(address string) bool {
+	conn, err := net.Dial("tcp", address)
+	return err == nil && conn.Close() == nil
+}
+
+func TestOwnEnsembleStopsWithTheClusterEvenWithoutQuorum(t *testing.T) {
+	p, addresses := startEnsemble(t, "3")
+	require.Len(t, addresses, 3)
+	p.enter("zk stop 4\nzk stop 1\nzk stop 1\nzk stop 2")
+	p.awaitOutput("ZooKeeper loses its quorum")
+	p.awaitOutput("ZooKeeper server 3 is not serving requests")
+	require.False(t, isListening(addresses[0]))
+	p.enter("zk stop leader\nzk start 1")
+	p.awaitOutput("ZooKeeper regains its quorum")
+	require.False(t, isListening(addresses[1]))
+	p.enter("zk stop 1\nquit")
+
+	code, stderr := p.wait()
+	require.Zero(t, code, stderr)
+	for _, message := range []string{`invalid server "4"`, "server 1 is already stopped", "has no leader"} {
+		require.Contains(t, stderr, message)
+	}
+	require.False(t, isListening(addresses[2]))
+	data, err := filepath.Glob(filepath.Join(os.Getenv("TMPDIR"), "zookeeper-*"))
+	require.NoError(t, err)
+	require.Empty(t, data)
+}
+
+func TestInstalledZooKeeperDiesWithTheCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a real ZooKeeper")
+	}
+	classpath, err := zkensemble.Classpath()
+	require.NoError(t, err)
+	home := t.TempDir()
+	require.NoError(t, os.Symlink(filepath.Dir(filepath.SplitList(classpath)[0]), filepath.Join(home, "lib")))
+	t.Setenv("ZOOKEEPER_HOME", home)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("MAVEN_REPOSITORY", "http://127.0.0.1:1")
+
+	p, addresses := startEnsemble(t, "1")
+	require.True(t, isListening(addresses[0]))
+	p.signal(syscall.SIGKILL)
+	eventually(t, "the server exits", func() bool { return !isListening(addresses[0]) })
+}
+
+func TestEnsembleWithoutJava(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	code, stderr := startProcess(t, "cluster", "--ensemble", "3").wait()
+	require.Equal(t, 3, code)
+	require.Regexp(t, `(?s)needs Java.*apt-get install.*emulator`, stderr)
+}
+
+func TestOtherServersAreOnlyObserved(t *testing.T) {
+	e := zkensemble.ForTest(t, zkensemble.Options{
+		Servers: 3, TickMS: tickMS, Config: map[string]string{"4lw.commands.whitelist": "srvr"}, // the default
+	})
+	leader, follower := e.Leader(), e.Follower()
+	p := startProcess(t, "cluster", "--brokers", "0", "--zk", e.Connect()+"/observed")
+	p.awaitOutput("Server " + e.Addresses()[leader] + " leads the ZooKeeper ensemble")
+	p.enter("zk stop leader\nstatus")
+	p.awaitOutput("REGISTRATION")
+	require.Regexp(t, e.Addresses()[leader]+` +leader +unknown\n`, p.stdout())
+
+	require.NoError(t, e.Kill(follower))
+	p.awaitOutput("The role of ZooKeeper server " + e.Addresses()[follower] + " is unknown")
+	p.enter("until idle\nquit")
+	code, stderr := p.wait()
+	require.Zero(t, code, stderr)
+	requireOneLine(t, stderr, "only the servers that")
+	require.Equal(t, leader, e.Leader())
+}

@@ -1,0 +1,62 @@
+package cli
+
+// This file implements cluster --ensemble, which starts real ZooKeeper servers.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"controllerscope/headless/internal/live"
+	"controllerscope/headless/internal/zookeeper/zklocal"
+)
+
+func checkEnsembleFlags(o clusterOptions) error {
+	switch {
+	case !slices.Contains([]int{1, 3, 5, 7}, o.ensemble):
+		return fmt.Errorf("invalid --ensemble %d (want 1, 3, 5 or 7)", o.ensemble)
+	case o.zk.connect != "":
+		return errors.New("--ensemble starts its own ZooKeeper and cannot be combined with --zk")
+	}
+	_, err := firstEnsemblePort(o)
+	return err
+}
+
+// firstEnsemblePort returns the first of the servers' consecutive ports, or 0 for any free ones.
+func firstEnsemblePort(o clusterOptions) (int, error) {
+	if o.zkListen == "" {
+		return live.UsualZooKeeperPort, nil
+	}
+	address, err := netip.ParseAddrPort(o.zkListen)
+	if err != nil || address.Addr().String() != "127.0.0.1" {
+		return 0, fmt.Errorf("invalid --zk-listen %q (with --ensemble, want 127.0.0.1:PORT)", o.zkListen)
+	}
+	return int(address.Port()), nil
+}
+
+// startEnsemble starts the servers and points config at their root. If it succeeds, the caller must
+// stop config.Ensemble.
+func (a *app) startEnsemble(ctx context.Context, o clusterOptions, config *live.Config) error {
+	port, err := firstEnsemblePort(o)
+	if err != nil {
+		return err
+	}
+	classpath, err := zklocal.Find(ctx, a.stderr)
+	if err != nil {
+		return withExitCode(exitEnvironment,
+			fmt.Errorf("%w\nTo use the built-in ZooKeeper emulator instead, run: %s cluster --ui", err, binaryName()))
+	}
+	fmt.Fprintln(a.stderr, "Starting ZooKeeper...")
+	ensemble, err := zklocal.Start(ctx, classpath, zklocal.Options{Servers: o.ensemble, PreferredPort: port})
+	if err != nil {
+		return withExitCode(exitEnvironment, err)
+	}
+	if o.zkListen != "" && port != 0 && ensemble.Addresses()[0] != o.zkListen {
+		err := fmt.Errorf("ports %d to %d are not all free; choose another --zk-listen", port, port+o.ensemble-1)
+		return withExitCode(exitEnvironment, errors.Join(err, ensemble.Stop()))
+	}
+	config.Ensemble, config.ZK.Servers = ensemble, ensemble.Addresses()
+	return nil
+}

@@ -1,0 +1,47 @@
+package cli
+
+// This file implements the zkcli command, which runs ZooKeeper's own shell.
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+
+	"github.com/spf13/cobra"
+
+	"controllerscope/headless/internal/zookeeper/zklocal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+)
+
+func (a *app) zkcliCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "zkcli ADDRESS [COMMAND...]",
+		Short: "Open ZooKeeper's own shell, zkCli",
+		Long: `Run "zkCli.sh -server ADDRESS COMMAND". Without a command, it shows a prompt.
+It needs Java, and downloads ZooKeeper unless $ZOOKEEPER_HOME is set.`,
+		Example: `  controllerscope zkcli localhost:2181/kafka ls /brokers/ids`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return exactArgs("ADDRESS")(cmd, args)
+			}
+			if _, err := zkreal.ParseAddress(args[0]); err != nil {
+				return err
+			}
+			classpath, err := zklocal.Find(cmd.Context(), a.stderr)
+			if err != nil {
+				return withExitCode(exitEnvironment, err)
+			}
+			// JLine needs the terminal itself.
+			shell := zklocal.Shell(classpath, args[0], args[1:]...)
+			shell.Stdin, shell.Stdout, shell.Stderr = os.Stdin, os.Stdout, os.Stderr
+			err = shell.Run()
+			if _, exited := errors.AsType[*exec.ExitError](err); exited {
+				return withExitCode(exitFailed, fmt.Errorf("zkCli: %w", err))
+			}
+			return withExitCode(exitEnvironment, err)
+		},
+	}
+	cmd.Flags().SetInterspersed(false) // as in "get -s /controller"
+	return cmd
+}

@@ -1,0 +1,141 @@
+package live
+
+// This file implements the commands that stop, start and list ZooKeeper servers.
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/scenario"
+)
+
+// onOwnEnsemble returns a handler for a command that controls servers. It runs with the monitor
+// locked and up to date.
+func onOwnEnsemble(method func(*invocation, *serverMonitor) error) handler {
+	return func(in *invocation) error {
+		m := in.cluster.servers
+		if m == nil || m.own == nil {
+			return errors.New(`only the servers that "cluster --ensemble 3" starts can be stopped and started`)
+		}
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if m.closed {
+			return errors.New("the cluster is stopping")
+		}
+		m.poll()
+		return method(in, m)
+	}
+}
+
+// find returns the index of the server that a command names.
+func (m *serverMonitor) find(name string) (int, error) {
+	if i := slices.IndexFunc(m.servers, func(s zkServer) bool { return s.name == name }); i >= 0 {
+		return i, nil
+	}
+	switch {
+	case name != "leader":
+		return 0, fmt.Errorf(`invalid server %q (want 1 to %d, or "leader")`, name, len(m.servers))
+	case m.leader() < 0:
+		return 0, errors.New(`ZooKeeper has no leader at the moment (see "status")`)
+	}
+	return m.leader(), nil
+}
+
+func (in *invocation) stopServer(m *serverMonitor) error {
+	i, err := m.find(in.line.Text("SERVER"))
+	if err != nil {
+		return err
+	}
+	server := m.servers[i]
+	if server.role == state.ServerStopped {
+		return fmt.Errorf("server %s is already stopped", server.name)
+	}
+	// Recorded first, because the brokers notice before Kill returns.
+	server.role, server.listsSessions = state.ServerStopped, false
+	m.update(i, server, events.StopZkServer{Server: server.name})
+	err = m.own.Kill(i)
+	m.checkQuorum()
+	return err
+}
+
+// startServers does not wait for the servers to serve, which may take another command.
+func (in *invocation) startServers(m *serverMonitor) error {
+	name, started := in.line.Text("SERVER"), false
+	named, err := m.find(name)
+	if name != "" && err != nil {
+		return err
+	}
+	for i, server := range m.servers {
+		if server.role == state.ServerStopped && (name == "" || i == named) {
+			if err := m.own.Launch(i); err != nil {
+				return err
+			}
+			server.role, started = state.ServerStarting, true
+			m.update(i, server, events.StartZkServer{Server: server.name})
+		}
+	}
+	if !started {
+		in.printf("Already running.")
+	}
+	return nil
+}
+
+// operations returns the menu entry of each server that the cluster has started.
+func (m *serverMonitor) operations() (operations []scenario.Operation) {
+	if m == nil || m.own == nil {
+		return nil
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for i, server := range m.servers {
+		verb := "start"
+		if m.own.Running(i) {
+			verb = "stop"
+		}
+		operations = append(operations,
+			scenario.Operation{Name: verb + "Server", Server: server.name, Script: "zk " + verb + " " + server.name})
+	}
+	return operations
+}
+
+// printServers prints a table of the servers as they are now.
+func (in *invocation) printServers() {
+	m := in.cluster.servers
+	if m == nil {
+		return
+	}
+	var text strings.Builder
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	fmt.Fprint(table, "SERVER\tROLE\tBROKER SESSIONS")
+	m.mu.Lock()
+	m.poll()
+	for _, server := range m.servers {
+		role := strings.Replace(string(server.role), string(state.ServerNotServing), "not serving", 1)
+		fmt.Fprintf(table, "\n%s\t%s\t%s", server.name, role, m.sessionsOn(server))
+	}
+	m.mu.Unlock()
+	table.Flush()
+	in.printf("%s", &text)
+}
+
+func (m *serverMonitor) sessionsOn(server zkServer) string {
+	var brokers []string
+	for _, id := range slices.Sorted(maps.Keys(m.locations)) {
+		if m.locations[id] == server.name {
+			brokers = append(brokers, id.String())
+		}
+	}
+	switch {
+	case len(brokers) > 0:
+		return strings.Join(brokers, ",")
+	case server.listsSessions, server.role == state.ServerStopped:
+		return "none"
+	}
+	return "unknown"
+}

@@ -1,0 +1,73 @@
+package zkconn
+
+// This file asks a server about itself with ZooKeeper's admin commands, which need no session.
+
+import (
+	"fmt"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const (
+	notServing       = "not currently serving requests"
+	maxResponseBytes = 16 << 20 // "cons" takes about 250 bytes per connection
+)
+
+var (
+	modeLine  = regexp.MustCompile(`(?m)^Mode: (\S+)`)
+	sessionID = regexp.MustCompile(`\bsid=0x([0-9a-f]+)`)
+)
+
+// Mode returns the mode that "srvr" reports, such as "leader", or "" if the server says that it is
+// not serving requests. It fails if the server is unreachable or the command is disabled.
+func (s Security) Mode(server string, timeout time.Duration) (string, error) {
+	response, err := s.fourLetterWord(server, "srvr", timeout)
+	if err != nil || strings.Contains(response, notServing) {
+		return "", err
+	}
+	match := modeLine.FindStringSubmatch(response)
+	if match == nil {
+		return "", fmt.Errorf("%s: srvr reports no mode", server)
+	}
+	return match[1], nil
+}
+
+// Sessions returns the IDs of the sessions that "cons" lists as connected to a server. It fails if
+// the server is unreachable or the command is disabled, as it is by default.
+func (s Security) Sessions(server string, timeout time.Duration) ([]int64, error) {
+	response, err := s.fourLetterWord(server, "cons", timeout)
+	var ids []int64
+	for _, match := range sessionID.FindAllStringSubmatch(response, -1) {
+		// An ID starts with the server's number, which can set the sign bit.
+		if id, err := strconv.ParseUint(match[1], 16, 64); err == nil {
+			ids = append(ids, int64(id))
+		}
+	}
+	return ids, err
+}
+
+func (s Security) fourLetterWord(server, word string, timeout time.Duration) (string, error) {
+	conn, err := dialHost(nil, server, timeout)
+	if err == nil && s.TLS != nil {
+		conn, _, err = s.TLS.handshake(conn, server)
+	}
+	if err != nil {
+		return "", err
+	}
+	defer conn.Close()
+	conn.SetDeadline(time.Now().Add(timeout))
+	if _, err := io.WriteString(conn, word); err != nil {
+		return "", err
+	}
+	response, err := io.ReadAll(io.LimitReader(conn, maxResponseBytes))
+	switch {
+	case err != nil:
+		return "", err
+	case len(response) == 0, strings.HasPrefix(string(response), word+" is not executed"):
+		return "", fmt.Errorf("%s does not execute %s", server, word)
+	}
+	return string(response), nil
+}

@@ -1,0 +1,56 @@
+package zklocal
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A jar is cached only if its checksum matches, a damaged copy is replaced, and a good copy needs no
+// network.
+func TestDownload(t *testing.T) {
+	const sumOfABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad" // FIPS 180-2
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		io.WriteString(w, path.Dir(r.URL.Path)[1:])
+	}))
+	defer server.Close()
+	for _, name := range []string{"HOME", "XDG_CACHE_HOME", "LocalAppData"} {
+		t.Setenv(name, t.TempDir())
+	}
+	original := jars
+	defer func() { jars = original }()
+	jars = []struct{ path, sha256 string }{{"a.jar", sumOfABC}}
+	var progress strings.Builder
+	download := func(content string) (string, error) {
+		progress.Reset()
+		t.Setenv("MAVEN_REPOSITORY", server.URL+"/"+content)
+		return Download(t.Context(), &progress)
+	}
+
+	file, err := download("abc")
+	require.NoError(t, err)
+	require.Equal(t, "Downloading ZooKeeper, file 1 of 1: a.jar\n", progress.String())
+
+	require.NoError(t, os.Remove(file))
+	_, err = download("tampered")
+	require.ErrorContains(t, err, "checksum")
+	require.NoFileExists(t, file)
+
+	require.NoError(t, os.WriteFile(file, []byte("ab"), 0o644))
+	_, err = download("abc")
+	require.NoError(t, err)
+	data, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Equal(t, "abc", string(data))
+
+	server.Close()
+	_, err = download("abc")
+	require.NoError(t, err)
+	require.Empty(t, progress.String())
+}
