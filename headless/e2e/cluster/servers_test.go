@@ -3,8 +3,10 @@ package cluster
 // These tests cover "cluster --ensemble", and what a cluster says about real ZooKeeper servers.
 
 import (
+	"bufio"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -103,4 +105,22 @@ func TestOtherServersAreOnlyObserved(t *testing.T) {
 	require.Zero(t, code, stderr)
 	requireOneLine(t, stderr, "only the servers that")
 	require.Equal(t, leader, e.Leader())
+}
+
+// Ctrl+C signals the terminal's whole process group, but the brokers need ZooKeeper to shut down.
+func TestInterruptSparesTheServersUntilTheBrokersHaveStopped(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a real ZooKeeper")
+	}
+	cmd := exec.CommandContext(t.Context(), binary, "cluster", "--ensemble", "1", "--zk-listen", "127.0.0.1:0")
+	cmd.SysProcAttr, cmd.Stderr = &syscall.SysProcAttr{Setpgid: true}, t.Output()
+	out, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if strings.Contains(lines.Text(), " zkcli ") {
+			require.NoError(t, syscall.Kill(-cmd.Process.Pid, syscall.SIGINT))
+		}
+	}
+	require.NoError(t, cmd.Wait())
 }

@@ -114,6 +114,9 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	context.AfterFunc(ctx, shutDown)
 	if opts.ensemble != 0 {
 		if err := a.startEnsemble(ctx, opts, &config); err != nil {
+			if ctx.Err() != nil {
+				return &exitError{code: exitInterrupted}
+			}
 			return err
 		}
 		defer func() { err = errors.Join(err, withExitCode(exitEnvironment, config.Ensemble.Stop())) }()
