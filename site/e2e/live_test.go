@@ -51,6 +51,19 @@ func TestJourneyLiveControlAndPlayback(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestLivePageSaysHowFarBehindAndCatchesUp(t *testing.T) {
+	cluster := startCluster(t, embeddedZooKeeper...)
+	p := cluster.open(cluster.controlPath, pageOptions{})
+	p.execute("controllerscopePage.player.setSpeed(0.001)") // so that only a skip can catch up
+	p.runLive("zk delete /controller")
+	p.waitForText("[data-behind]", " s behind")
+	p.waitUntil("controllerscopePage.player.steps.value.at(-1).text.includes('(epoch 2)')")
+	p.execute("{ const now = performance.now.bind(performance); performance.now = () => now() + 60_000; }")
+	p.waitForText(".live-note", "steps to catch up")
+	p.waitForText("[data-status=following]", "Live")
+	p.requireNoErrors()
+}
+
 func TestLiveViewerResumes(t *testing.T) {
 	cluster := startCluster(t, embeddedZooKeeper...)
 	control := cluster.open(cluster.controlPath, pageOptions{})

@@ -12,6 +12,7 @@ import { playerLayout } from '../player/layout.ts';
 import { inControl } from './api.ts';
 import { commandLineButton, commandLinePanel, openMenu, runningCommand } from './commands.ts';
 import { connection, server, timeline } from './stream.ts';
+import { liveLagMs } from './timeline.ts';
 
 function instructions(): TemplateResult {
   return html`<main class="live-instructions" id="stage" tabindex="-1">
@@ -29,6 +30,18 @@ function playbackStatus(): 'connecting' | 'following' | 'replaying' | 'paused' {
   if (!player.step.value) return 'connecting';
   if (timeline.following.value) return 'following';
   return player.playing.value ? 'replaying' : 'paused';
+}
+
+function statusBadge(
+  status: ReturnType<typeof playbackStatus> | 'lost' | 'stopped' | 'full',
+): TemplateResult {
+  const behindMs = status === 'following' ? timeline.behindMs.value : 0;
+  const isBehind = behindMs >= liveLagMs;
+  // A screen reader must not announce every second.
+  const text = isBehind
+    ? html`<span aria-live="off">${t('live.behind', { n: Math.floor(behindMs / 1000) })}</span>`
+    : t(`live.status.${status}`);
+  return html`<b role="status" data-status=${status} ?data-behind=${isBehind}>${text}</b>`;
 }
 
 function returnButton(): Content {
@@ -63,10 +76,7 @@ export function liveLayout(): TemplateResult {
   const [title, state] = [t('live.title'), connection.value];
   if (state === 'absent') return pageFrame({ title }, instructions());
   const status = state === 'open' ? playbackStatus() : state;
-  const bar = html`<div class="live-bar">
-    <b role="status" data-status=${status}>${t(`live.status.${status}`)}</b>
-    ${returnButton()}
-  </div>`;
+  const bar = html`<div class="live-bar">${statusBadge(status)} ${returnButton()}</div>`;
   const note = historyNote();
   const controls = inControl.value && state !== 'stopped';
   return playerLayout({

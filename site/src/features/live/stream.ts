@@ -42,7 +42,15 @@ function greet(hello: Hello): void {
 function toPlayerStep({ sequence, time, title, text, scene }: Step): NumberedStep {
   const label = t('live.position', { n: sequence, time: timeFormat.format(time) });
   scene ??= { start: { caption: t('live.tooLarge') } };
-  return { ...narratedText(title, text ?? []), sequence, label, scene, from: -1, to: -1 };
+  return {
+    ...narratedText(title, text ?? []),
+    sequence,
+    timeMs: time,
+    label,
+    scene,
+    from: -1,
+    to: -1,
+  };
 }
 
 const handlers: Record<string, (data: string) => void> = {
@@ -90,6 +98,7 @@ function connect(): void {
 
 export function watchCluster(): void {
   connect();
+  setInterval(() => timeline.tick(), 1000);
   // A browser allows six connections to a server, so forgotten tabs must not hold on to theirs.
   document.addEventListener('visibilitychange', () => (document.hidden ? disconnect() : connect()));
 }

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { Player } from '../../engine/player.ts';
-import { maxHistory, type NumberedStep, skipBacklog, Timeline } from './timeline.ts';
+import { maxHistory, type NumberedStep, skipBacklog, skipLagMs, Timeline } from './timeline.ts';
 
-function steps(first: number, last: number): NumberedStep[] {
+function steps(first: number, last: number, timeMs = 0): NumberedStep[] {
   const common = { text: '', body: () => '', scene: { start: {} }, from: 0, to: 0 };
   return Array.from({ length: last - first + 1 }, (_, i) => ({
     ...common,
     sequence: first + i,
+    timeMs,
     title: String(first + i),
   }));
 }
@@ -24,13 +25,18 @@ function join(t: TestContext) {
     pending = undefined;
   });
   const player = new Player();
-  const timeline = new Timeline(player);
+  let nowMs = 3_600_000; // An hour ahead of the cluster's clock.
+  const timeline = new Timeline(player, () => nowMs);
   timeline.add(steps(1, 3));
   return {
     player,
     timeline,
     shown: () => Number(player.step.value?.title),
     elapse: () => pending?.(),
+    wait: (ms: number) => {
+      nowMs += ms;
+      timeline.tick();
+    },
   };
 }
 
@@ -55,6 +61,26 @@ test('a viewer who is following skips a long backlog', (t) => {
   assert.equal(shown(), 4 + skipBacklog);
   assert.equal(timeline.lastSkip.value?.count, skipBacklog);
   assert.ok(timeline.following.value);
+});
+
+test('a viewer who is following is told the lag, and catches up', (t) => {
+  const { timeline, shown, elapse, wait } = join(t);
+  wait(60_000);
+  assert.equal(timeline.behindMs.value, 0);
+  elapse();
+  timeline.add(steps(4, 9, 60_000));
+  wait(skipLagMs);
+  assert.deepEqual([shown(), timeline.behindMs.value], [4, skipLagMs]);
+  wait(1000);
+  assert.deepEqual([shown(), timeline.behindMs.value, timeline.lastSkip.value?.count], [9, 0, 4]);
+  assert.ok(timeline.following.value);
+});
+
+test('a viewer who has paused is left behind', (t) => {
+  const { player, shown, wait } = join(t);
+  player.goTo(0);
+  wait(2 * skipLagMs);
+  assert.equal(shown(), 1);
 });
 
 test('a viewer who is replaying skips nothing', (t) => {

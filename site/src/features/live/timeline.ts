@@ -7,11 +7,15 @@ import { type Player, type PlayerStep, readingTimeMs } from '../../engine/player
 export interface NumberedStep extends PlayerStep {
   /** Counts the steps since the cluster started, from 1. */
   sequence: number;
+  /** When it happened, in milliseconds on the cluster's clock. */
+  timeMs: number;
 }
 
 export const maxHistory = 500;
-/** With more steps than this waiting, playback hurries. */
-const hurryBacklog = 6;
+/** Less far behind than this, playback counts as live. Further behind, it hurries. */
+export const liveLagMs = 3000;
+/** Further behind than this, playback skips to the latest step. */
+export const skipLagMs = 20_000;
 /** With more steps than this waiting, playback skips to the latest. */
 export const skipBacklog = 20;
 const followingHoldMs = 3000;
@@ -24,16 +28,29 @@ export class Timeline {
   readonly unseen = computed(() => this.newest - this.furthest.value);
   /** The step that playback last skipped to, and how many it passed over. */
   readonly lastSkip = signal<{ to: PlayerStep; count: number } | undefined>(undefined);
+  /** How long ago the next step happened, or 0 if the current one is the latest. */
+  readonly behindMs = computed(() => {
+    const next = this.steps[this.player.index.value + 1];
+    return next ? Math.max(0, this.clusterTimeMs.value - next.timeMs) : 0;
+  });
 
   private readonly player: Player;
   private readonly furthest = signal(0);
+  private readonly now: () => number;
+  private readonly clusterTimeMs = signal(0);
+  /**
+   * The cluster's clock minus ours, which may be set differently. No step arrives before it has
+   * happened, so the largest difference seen is the best estimate.
+   */
+  private clockOffsetMs = -Infinity;
 
-  constructor(player: Player) {
+  constructor(player: Player, now = () => performance.now()) {
     this.player = player;
+    this.now = now;
     player.openEnded = true;
     player.holdMs = (step) => {
       if (!this.following.peek()) return readingTimeMs(step.text);
-      return this.unseen.peek() > hurryBacklog ? hurriedHoldMs : followingHoldMs;
+      return this.behindMs.peek() >= liveLagMs ? hurriedHoldMs : followingHoldMs;
     };
     effect(() => {
       this.following.value = player.playing.value && (player.atEnd.value || this.following.peek());
@@ -45,6 +62,8 @@ export class Timeline {
   add(received: readonly NumberedStep[]): void {
     const added = received.filter(({ sequence }) => sequence > this.newest);
     if (added.length === 0) return;
+    this.clockOffsetMs = Math.max(this.clockOffsetMs, added.at(-1)!.timeMs - this.now());
+    this.clusterTimeMs.value = this.now() + this.clockOffsetMs;
     const steps = [...this.steps, ...added].slice(-maxHistory);
     const current = this.steps[this.player.index.value];
     const backlog = added.at(-1)!.sequence - (current?.sequence ?? 0);
@@ -53,7 +72,20 @@ export class Timeline {
       this.player.update(steps.includes(current) ? steps : [current, ...steps]);
       return;
     }
-    this.lastSkip.value = current && { to: added.at(-1)!, count: backlog - 1 };
+    this.skipToLatest(steps);
+  }
+
+  /** Notes that time has passed, and catches up if playback has fallen too far behind. */
+  tick(): void {
+    if (this.steps.length === 0) return;
+    this.clusterTimeMs.value = this.now() + this.clockOffsetMs;
+    if (this.following.value && this.behindMs.value > skipLagMs) this.skipToLatest(this.steps);
+  }
+
+  private skipToLatest(steps: readonly NumberedStep[]): void {
+    const [current, to] = [this.sequenceAt(0), steps.at(-1)!];
+    const count = current === undefined ? 0 : to.sequence - current - 1;
+    this.lastSkip.value = count > 0 ? { to, count } : undefined;
     // A skip plays into the latest step, so that it stays long enough to be noticed.
     this.player.load(steps, steps.length - (current ? 2 : 1));
     this.player.play();
@@ -63,6 +95,7 @@ export class Timeline {
     batch(() => {
       this.player.load([]);
       this.furthest.value = 0;
+      this.clockOffsetMs = -Infinity;
     });
   }
 

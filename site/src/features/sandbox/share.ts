@@ -40,6 +40,7 @@ async function shareEntry(entry: HistoryEntry): Promise<void> {
     downloadText('sandbox.txt', entry.inputs.setup + entry.inputs.script);
   openShareDialog('sandbox', url ? [{ label: t('sandbox.copyLink'), text: () => url }] : [], {
     message: url === fullURL ? '' : t(url ? 'sandbox.branchOnly' : 'sandbox.tooLong'),
+    caution: t('share.secrets'),
     files: [[t('sandbox.saveScript'), saveScript]],
   });
 }

@@ -22,6 +22,8 @@ type Download = [label: string, save: () => void];
 
 export interface ShareOptions {
   message?: string;
+  /** What to consider before sharing. Unlike the message, it stays. */
+  caution?: string;
   files?: Download[];
 }
 
@@ -82,15 +84,16 @@ function manualCopyField(text: string | undefined): Content {
   ></textarea>`;
 }
 
-function content(name: string, copies: CopyAction[], extraFiles: Download[]): TemplateResult {
+function content(name: string, copies: CopyAction[], options: ShareOptions): TemplateResult {
   const recording = currentRecording.value;
   const files: Download[] = [
     [t('share.png'), () => saveImage(name)],
     ...(recording ? traceDownloads(name, recording) : []),
-    ...extraFiles,
+    ...(options.files ?? []),
   ];
   return html`<div class="share">
     <p class="button-row">${copies.map(copyButton)}</p>
+    ${options.caution ? html`<p>${options.caution}</p>` : nothing}
     <h3>${t('share.files')}</h3>
     <p class="button-row">
       ${files.map(([label, save]) => html`<button class="box" @click=${save}>${label}</button>`)}
@@ -107,5 +110,5 @@ export function openShareDialog(
   options: ShareOptions = {},
 ): void {
   status.value = { message: options.message ?? '' };
-  openDialog(t('share.title'), () => content(name, copies, options.files ?? []));
+  openDialog(t('share.title'), () => content(name, copies, options));
 }
