@@ -121,7 +121,11 @@ func (p phrases) examples(g *group, end int) []string {
 	if !p.has(key) {
 		return nil
 	}
-	limit := min(cmp.Or(g.rule.examples, maxExamples), countBefore(facts, end+1))
+	limit := cmp.Or(g.rule.examples, maxExamples)
+	if len(facts) == limit+1 {
+		limit++ // the last one takes little more room than saying that it is left out
+	}
+	limit = min(limit, countBefore(facts, end+1))
 	var sentences []string
 	for _, fact := range facts[:limit] {
 		sentences = append(sentences, p.format(key, p.arguments(fact)...))
