@@ -80,7 +80,7 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	instructor.runLive("clock +25s") // The claim is that nothing happens for longer than the timeout.
 	student.waitForLive("[data-id='replica:0:orders-1']", "follower")
 	student.waitForLive("[data-id='writes:orders-1']", "unavailable")
-	require.NotContains(t, student.texts("#stage")[0], "expires in")
+	require.NotContains(t, student.texts("#stage")[0], "expires within")
 
 	instructor.runLive(guide.next("script"))
 	restarted := time.Now()

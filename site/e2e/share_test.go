@@ -119,6 +119,7 @@ func (p *page) crashBrokerAndShare(label string) {
 	p.waitUntil("controllerscopePage.player.steps.value.length > 1", finalHash+" !== undefined")
 	hash := eval[string](p, finalHash)
 	url := p.copyFromShareDialog(label)
+	require.Contains(p.t, p.text(".share"), "including any passwords")
 	require.Less(p.t, len(url), 1800)
 	p.load(strings.TrimPrefix(url, p.base))
 	p.waitUntil(finalHash + " === " + quote(hash))

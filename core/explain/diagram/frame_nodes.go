@@ -141,7 +141,11 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 	case expiring && !state.QuorumLost.Get(s.doc): // without a leader, no session expires
 		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
 		timeout := int(state.Session(id).TimeoutMS().Get(s.doc)+999) / 1000
-		return &Session{State: "silent", Text: s.format("session.expiring"), Seconds: seconds, Timeout: timeout}
+		key := "session.expiring"
+		if state.Live.Exists(s.doc) {
+			key += ".live" // an upper bound: the last heartbeat is not traced, and the picture stays up
+		}
+		return &Session{State: "silent", Text: s.format(key), Seconds: seconds, Timeout: timeout}
 	case expiring, current != state.SessionConnected:
 		return &Session{State: "silent", Text: s.format("status.disconnected")}
 	case !s.hasDetail("sessions"):

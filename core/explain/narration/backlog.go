@@ -96,7 +96,19 @@ func (n *Narrator) pendingDeletions() []string {
 		key := pick(len(blockers[topic]) > 0, "health.deleting.blocked", "health.deleting")
 		deletions.add(topic, key, blockers[topic]...)
 	}
-	return deletions.describe(n.text)
+	return append(deletions.describe(n.text), n.mention("health.deleting.restart", c.needRestart(blockers))...)
+}
+
+// needRestart returns the running brokers that hold up the deletion of a topic with an offline replica.
+// Unlike a broker that is down, such a broker looks healthy, and the deletion would wait forever.
+func (s snapshot) needRestart(blockers map[string][]string) []string {
+	return s.where(state.Brokers.Node, func(id string) bool {
+		replicas := state.Broker(id).Replicas()
+		return s.isLive() && s.isUp(id) && slices.ContainsFunc(replicas.Names(s), func(partition string) bool {
+			topic, _ := kafka.SplitPartition(partition)
+			return slices.Contains(blockers[topic], id) && replicas.At(partition).Role().Get(s) == state.RoleOffline
+		})
+	})
 }
 
 // pendingReassignments describes the partitions that the active controller counts as being reassigned.

@@ -20,6 +20,9 @@ import (
 
 // problems describes what is wrong with the cluster now.
 func (n *Narrator) problems() []string {
+	if n.cluster.isUnverified() {
+		return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), list{n.text.format("health.unverified")})
+	}
 	if remote.IsOutdated(n.cluster.Document) {
 		return append(n.brokerProblems(), n.text.format("health.unknown"))
 	}
@@ -55,20 +58,21 @@ func (n *Narrator) zooKeeperProblems() []string {
 func (n *Narrator) brokerProblems() []string {
 	c, active := n.cluster, n.cluster.controller().broker
 	var text []string
-	if active == "" && state.Brokers.Exists(c) && !remote.IsOutdated(c.Document) {
+	known := !c.isUnverified() // what ZooKeeper holds
+	if known && active == "" && state.Brokers.Exists(c) && !remote.IsOutdated(c.Document) {
 		text = append(text, n.text.format("health.noController"))
 	}
 	for _, check := range []struct {
 		key     string
 		applies func(broker string) bool
 	}{
-		{"health.zombie", func(id string) bool { return c.isActive(id) && id != active }},
-		{"health.unelected", func(id string) bool { return id == active && c.isUnelected(id) }},
+		{"health.zombie", func(id string) bool { return known && c.isActive(id) && id != active }},
+		{"health.unelected", func(id string) bool { return known && id == active && c.isUnelected(id) }},
 		{"health.down", func(id string) bool { return !c.isUp(id) && !c.isRemote(id) }},
 		{"health.disconnected", c.isDisconnected},
 		{"health.paused", func(id string) bool { return c.isUp(id) && c.isPaused(id) }},
 		{"health.unregistered", func(id string) bool {
-			return c.isUp(id) && !c.isPaused(id) && !c.isRegistered(id)
+			return known && c.isUp(id) && !c.isPaused(id) && !c.isRegistered(id)
 		}},
 	} {
 		text = append(text, n.mention(check.key, c.where(state.Brokers.Node, check.applies))...)
@@ -144,6 +148,9 @@ func (n *Narrator) isWorking(broker string) bool {
 	c := n.cluster
 	hasEvents := state.QueuedEvents.Has(c, broker) || state.Controller(broker).CurrentEvent().Exists(c)
 	scanning := state.NotificationListener(broker, zkdata.ConfigChangesPath).ScanStartTime().Exists(c)
+	if c.isDisconnected(broker) { // its threads wait for ZooKeeper, perhaps forever
+		hasEvents, scanning = false, false
+	}
 	return !c.isPaused(broker) &&
 		(c.brokerState(broker) != server.Running || hasEvents && !c.isControllerHeld(broker) || scanning)
 }

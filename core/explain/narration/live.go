@@ -44,6 +44,9 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 	case events.RemoteBrokerListed:
 		return rule{key: "remote.listed", about: list{e.Broker}, through: requestArrives, show: showMetadata}
 	case events.RemoteEphemeralDeleted:
+		if s.isBroker(e.Broker) && !s.isRemote(e.Broker) {
+			return rule{key: "vanished", show: showQuiet}
+		}
 		if e.Path == zkdata.ControllerPath {
 			return rule{key: "remote.controllerGone", show: showQuiet}
 		}
@@ -133,6 +136,9 @@ func answersLeaderAndISR(event *trace.Event) bool {
 func (s snapshot) isStandby(name string) bool { return s.isLive() && !s.isRegistered(name) }
 
 func (s snapshot) isLive() bool { return remote.IsLive(s.Document) }
+
+// isUnverified reports whether a real-time cluster cannot check what its brokers last saw in ZooKeeper.
+func (s snapshot) isUnverified() bool { return state.Unverified.Get(s) }
 
 func (s snapshot) isRemote(broker string) bool { return remote.IsBroker(s.Document, broker) }
 

@@ -92,7 +92,7 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 	})
 	producers := n.producerProblems()
 	text := slices.Concat(opening, producers, n.problems())
-	if !impaired && len(n.neverLed()) == 0 && len(n.partitions) > 0 {
+	if !impaired && len(n.neverLed()) == 0 && len(n.partitions) > 0 && !n.cluster.isUnverified() {
 		mayMiss := !n.cluster.isLive() && len(producers)+len(n.staleLeaders()) > 0
 		key := pick(mayMiss, "health.writable.somewhere", n.wording("health.writable"))
 		text = append(text, n.text.about(key, n.partitions, "broker", n.history.At(n.partitions[0], n.position).Broker))

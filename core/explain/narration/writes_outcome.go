@@ -215,6 +215,9 @@ func (n *Narrator) partitionNews() []string {
 	var text, created, others []string
 	var examples int
 	for _, name := range n.partitions {
+		if n.cluster.isLive() && n.isBeingDeleted(name) {
+			continue // it seems to be new if a controller here takes over a deletion that another announced
+		}
 		since := n.history.LastDeletion(name, n.reported.event, n.position)
 		if !n.history.At(name, since).Exists {
 			created = append(created, name)

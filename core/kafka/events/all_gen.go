@@ -184,6 +184,7 @@ var all = []Event{
 	RemoteBrokerListed{},
 	RemotePartitionChanged{},
 	RemoteTopicDeleted{},
+	RemoteStateChecked{},
 	CustomBrokerChange{},
 	CustomEpochCheck{},
 	CustomPurgeCheck{},

@@ -58,3 +58,10 @@ type RemoteTopicDeleted struct {
 	event
 	Topic string
 }
+
+// RemoteStateChecked reports that an independent ZooKeeper client has found a difference from what the
+// brokers saw, or has lost or regained the means to check.
+type RemoteStateChecked struct {
+	event
+	OK bool `key:"ok"` // whether ZooKeeper could be read
+}

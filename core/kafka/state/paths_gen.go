@@ -214,6 +214,9 @@ func Fix(fix string) Leaf[bool] {
 // Live is set in the trace of a real-time cluster, which has only the znodes that it has seen.
 var Live = Leaf[bool]{Node{Path{"live"}}}
 
+// Unverified is set while a real-time cluster cannot check its znodes against ZooKeeper.
+var Unverified = Leaf[bool]{Node{Path{"unverified"}}}
+
 // RemoteBrokers is the set of brokers that a real-time cluster has seen in other processes.
 var RemoteBrokers = Map[Leaf[bool]]{Node{Path{"remoteBroker"}}}
 

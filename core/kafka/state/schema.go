@@ -78,6 +78,8 @@ type document struct {
 
 	// Live is set in the trace of a real-time cluster, which has only the znodes that it has seen.
 	Live bool `json:"live,omitempty"`
+	// Unverified is set while a real-time cluster cannot check its znodes against ZooKeeper.
+	Unverified bool `json:"unverified,omitempty"`
 	// RemoteBrokers is the set of brokers that a real-time cluster has seen in other processes.
 	RemoteBrokers map[string]bool `json:"remoteBroker,omitempty" key:"broker"`
 	// ZkServers holds the servers of a real ensemble, by number if the cluster started them, and otherwise

@@ -106,6 +106,9 @@ func (c *Cluster) open() (err error) {
 	if c.config.Record != nil {
 		c.Recorder, err = c.config.Record()
 	}
+	if err == nil && c.Recorder != nil {
+		c.Recorder.startObserver(c.ZooKeeper)
+	}
 	if err == nil && (c.config.Ensemble != nil || len(c.ZooKeeper.Servers) > 1) {
 		c.servers = monitorServers(c)
 	}
@@ -234,6 +237,7 @@ func (c *Cluster) Stop() error {
 		errs[len(brokers)] = last.stopAndWait()
 	}
 	c.Recorder.Flush()
+	c.Recorder.stopObserver()
 	return errors.Join(errors.Join(errs...), c.closeEmulator())
 }
 

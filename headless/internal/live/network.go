@@ -3,6 +3,7 @@ package live
 // This file sends and receives a real-time broker's Kafka requests and traces them.
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
@@ -231,11 +233,27 @@ func (x *incoming) reply(response request.Response) {
 			IDs:     correlation(x.wire.CorrelationID),
 			Changes: state.Changes{state.Request(x.entry.channel, x.entry.id).Unset()},
 		})
+		x.traceFailure(response)
 	}
 	if deniesAutoCreation(x.wire.Request, response) {
 		x.process.recorder.warn("missingTopic")
 	}
 	x.wire.Reply(response)
+}
+
+// traceFailure records the first error in the response to an outside client, as a command does for
+// its own request.
+func (x *incoming) traceFailure(response request.Response) {
+	failures := request.Failures(response)
+	if len(failures) == 0 || senderOf(x.wire.ClientID) != remote.Client {
+		return
+	}
+	first := failures[0]
+	subject := cmp.Or(first.Subject, x.wire.Request.Kind())
+	x.process.Trace(adminEvent(subject, events.AdminResponseReceived{Resource: subject, Error: first.Code.Error()}))
+	if first.Message != "" {
+		x.process.Trace(adminEvent(subject, events.AdminErrorExplained{Message: redact.Text(first.Message)}))
+	}
 }
 
 // deniesAutoCreation reports whether a client wanted a missing topic created, and the broker did not

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 const (
@@ -52,9 +53,11 @@ type Recorder struct {
 	size        clusterSize
 	notified    map[string]time.Time // recent notices
 	lastSummary string
+	activity    int // counts the ZooKeeper requests and other events that make a survey out of date
 
 	flushing  sync.Mutex           // acquired before mu
 	assembler *livetrace.Assembler // nil once tracing is off
+	observer  *observer            // nil unless a cluster is running and being traced
 	follower  Follower
 	out       *bufio.Writer // nil unless the trace is saved
 }
@@ -63,6 +66,8 @@ type Recorder struct {
 type burst struct {
 	observations []*livetrace.Observation
 	notices      []Notice
+	needsSurvey  bool
+	activity     int // the recorder's, when the burst ended
 	first, last  time.Time
 	flushed      chan struct{}
 }
@@ -122,6 +127,10 @@ func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
 	r.mu.Lock()
 	b := r.extendBurst()
 	o.TimeMS, b.observations = r.elapsedMS(b.last), append(b.observations, o)
+	if o.NeedsSurvey() {
+		b.needsSurvey = true
+		r.activity++
+	}
 	backlog := len(b.observations)
 	r.mu.Unlock()
 
@@ -172,11 +181,12 @@ func (r *Recorder) Flush() {
 	}
 	defer close(b.flushed)
 	if r.tracing() {
-		events := r.assembler.Assemble(b.observations, unanswered)
+		events := r.assembler.Assemble(b.observations, unanswered, r.survey(b))
 		r.write(events)
 		r.follower.Append(events)
 	} else if r.assembler != nil {
 		r.assembler = nil
+		r.closeObserver()
 		r.follower.End()
 	}
 	for _, notice := range b.notices {
@@ -190,8 +200,50 @@ func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
 	for batch := range r.unanswered {
 		unanswered = append(unanswered, *batch...)
 	}
-	b, r.pending = r.pending, nil
+	if b, r.pending = r.pending, nil; b != nil {
+		b.activity = r.activity
+	}
 	return b, unanswered
+}
+
+// startObserver has each burst checked against ZooKeeper, until stopObserver is called.
+func (r *Recorder) startObserver(address zkreal.Address) {
+	r.flushing.Lock()
+	defer r.flushing.Unlock()
+	r.observer = newObserver(address, func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.extendBurst().needsSurvey = true
+	})
+}
+
+func (r *Recorder) stopObserver() {
+	if r == nil {
+		return
+	}
+	r.flushing.Lock()
+	defer r.flushing.Unlock()
+	r.closeObserver()
+}
+
+// closeObserver is stopObserver for a caller that holds r.flushing.
+func (r *Recorder) closeObserver() {
+	if r.observer != nil {
+		r.observer.close()
+		r.observer = nil
+	}
+}
+
+// survey reads ZooKeeper after a burst, or returns nil if there is no need. The caller must hold
+// r.flushing.
+func (r *Recorder) survey(b *burst) *livetrace.Survey {
+	if r.observer == nil || !b.needsSurvey {
+		return nil
+	}
+	reads := r.observer.survey(r.assembler.PartitionStates())
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return &livetrace.Survey{Reads: reads, TimeMS: r.elapsedMS(b.last), Overtaken: r.activity != b.activity}
 }
 
 // write saves events. The buffer remembers the first error for Err.
@@ -248,6 +300,7 @@ func (r *Recorder) beginBatch(ops []zk.Op) (end func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.unanswered[&ops] = true
+	r.activity++
 	return func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()

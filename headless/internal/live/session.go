@@ -3,6 +3,7 @@ package live
 // This file manages and traces a real-time broker's ZooKeeper sessions.
 
 import (
+	"cmp"
 	"net"
 	"slices"
 	"sync"
@@ -174,7 +175,7 @@ type session struct {
 	process   *Process
 	inner     zk.Session
 	owner     zk.Owner
-	timeoutMS int32
+	timeoutMS int32                  // as requested, until the server has granted one
 	opened    bool                   // has connected at least once
 	watches   map[watchKey]int64     // watches known to be set on the server, and at which zxid
 	fired     map[watchKey]time.Time // watches that fired while a batch was in flight
@@ -272,7 +273,7 @@ func (s *session) StateChanged(next zk.State) {
 		}
 		switch client := s.process.name; {
 		case next == zk.Connected && !s.opened:
-			s.opened = true
+			s.opened, s.timeoutMS = true, cmp.Or(zkreal.GrantedTimeoutMS(s.inner), s.timeoutMS)
 			s.traceState(events.SessionOpened{Client: client, TimeoutMS: s.timeoutMS}, state.SessionConnected)
 		case next == zk.Connected:
 			s.traceState(events.SessionReconnected{Client: client}, state.SessionConnected)
@@ -291,8 +292,7 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 }
 
 // traceState records a change of the session's state or, if tracing is off, announces it in a notice
-// whose key is the event's name. The timeout is the requested one, which may differ from the
-// negotiated one.
+// whose key is the event's name.
 func (s *session) traceState(data events.Event, next state.SessionState) {
 	if client := s.process.name; s.process.Tracing() {
 		entry := state.Session(s.ids().Session)

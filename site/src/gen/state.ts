@@ -69,6 +69,8 @@ export interface State {
   fix?: Record<string, boolean>;
   /** `live` is set in the trace of a real-time cluster, which has only the znodes that it has seen. */
   live?: boolean;
+  /** `unverified` is set while a real-time cluster cannot check its znodes against ZooKeeper. */
+  unverified?: boolean;
   /** `remoteBroker` is the set of brokers that a real-time cluster has seen in other processes. */
   remoteBroker?: Record<string, boolean>;
   /**

@@ -243,6 +243,7 @@ export interface EventArgs {
   RemoteEphemeralDeleted: {path: string; broker: string};
   RemotePartitionChanged: {leader: number; isr: number[]};
   RemoteSetData: {path: string};
+  RemoteStateChecked: {ok: boolean};
   RemoteTopicDeleted: {topic: string};
   ReplicaDeleted: {leaderEpoch: number};
   ReplicaElectionStarted: {election: string; trigger: string; partitions: string[]};

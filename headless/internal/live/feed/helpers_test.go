@@ -69,10 +69,12 @@ type silentLogger struct{}
 
 func (silentLogger) Printf(string, ...any) {}
 
-func (l *lab) outsideClient() *gozk.Conn {
-	conn, _, err := gozk.Connect(l.ZooKeeper.Servers, time.Minute, gozk.WithLogger(silentLogger{}))
-	require.NoError(l.t, err)
-	l.t.Cleanup(conn.Close)
+func (l *lab) outsideClient() *gozk.Conn { return connect(l.t, l.ZooKeeper.Servers...) }
+
+func connect(t *testing.T, servers ...string) *gozk.Conn {
+	conn, _, err := gozk.Connect(servers, time.Minute, gozk.WithLogger(silentLogger{}))
+	require.NoError(t, err)
+	t.Cleanup(conn.Close)
 	return conn
 }
 

@@ -6,7 +6,8 @@
 // follows the notification. An Assembler therefore takes a whole burst of observations at once. By
 // looking ahead, it puts the writes in order (burst.go), rebuilds the znode tree (znodes.go), and
 // adds the events that nobody witnessed: other clients' writes (outside.go), session expirations
-// (sessions.go) and the decisions of a controller in another process (remote.go).
+// (sessions.go) and the decisions of a controller in another process (remote.go). Finally it
+// checks the result against what an independent client has read from ZooKeeper (survey.go).
 //
 // A burst is everything observed between two quiet moments; live.Recorder decides where it ends.
 // The methods named explainX record the unobserved event that X implies, just before X itself.
@@ -77,6 +78,8 @@ type Assembler struct {
 	current *Observation   // being added; events that are moved up or deduced take its time
 	events  []*trace.Event // of the current burst
 
+	terminated map[string]bool // the sessions that a command is ending
+
 	remoteEpoch int32 // the highest controller epoch in a request from another process
 	compactedAt int   // event index
 }
@@ -86,6 +89,7 @@ func New() *Assembler {
 	recorder := trace.NewRecorder()
 	recorder.Begin(state.Live.Set(true))
 	a := &Assembler{recorder: recorder, doc: recorder.Doc(), tree: newTree(recorder.Doc())}
+	a.terminated = map[string]bool{}
 	recorder.DiscardEvents = true
 	recorder.Deduce = func(event *trace.Event) []state.Change {
 		a.tree.index(event)
@@ -102,11 +106,14 @@ func (a *Assembler) Header(header trace.Trace) *trace.Trace { return a.recorder.
 func (a *Assembler) Doc() *trace.Document { return a.doc }
 
 // Assemble returns the trace events for the next observations. unanswered lists the brokers'
-// ZooKeeper requests that are still waiting for a response.
-func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op) []*trace.Event {
-	a.burst = newBurst(observations, unanswered)
+// ZooKeeper requests that are still waiting for a response. survey is nil if none was taken.
+func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op, survey *Survey) []*trace.Event {
+	a.burst = newBurst(observations, unanswered, survey)
 	for _, a.current = range observations {
 		a.add(a.current)
+	}
+	if survey != nil {
+		a.check(survey)
 	}
 	for _, o := range observations {
 		*o = Observation{recorded: true, index: o.index} // or the chain of causes would never be freed

@@ -3,6 +3,7 @@ package livetrace
 // These tests replay the orders in which real brokers can observe the same changes.
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -43,15 +44,25 @@ func withController() *Assembler {
 	a.Assemble(observed{{TraceEvent: env.TraceEvent{Data: events.SessionOpened{Client: "0"}, Changes: state.Changes{
 		state.Session(ownSession.Session).Client().Set("0"),
 		state.Session(ownSession.Session).State().Set(state.SessionConnected),
-	}}}, call(zk.Create, "/controller", zk.Result{Zxid: 1})}, nil)
+		state.Session(ownSession.Session).TimeoutMS().Set(18_000),
+	}}}, call(zk.Create, "/controller", zk.Result{Zxid: 1})}, nil, nil)
 	return a
 }
 
 func TestExplanations(t *testing.T) {
 	deleted := func() *Observation { return fire(zk.NodeDeleted, "/controller") }
+	disconnected := func() *Observation {
+		return &Observation{TraceEvent: env.TraceEvent{Data: events.SessionDisconnected{}, IDs: ownSession}}
+	}
+	finds := func(owner zk.SessionID) *Survey {
+		registration := call(zk.Get, "/brokers/ids/0", zk.Result{Zxid: 9, Stat: zk.Stat{EphemeralOwner: owner}})
+		return &Survey{Reads: []*Call{registration.Call}}
+	}
+	noController := []*Call{call(zk.Get, "/controller", zk.Result{Zxid: 9, Err: zk.NoNode}).Call}
 	for name, c := range map[string]struct {
 		burst      observed
 		unanswered []zk.Op
+		survey     *Survey
 		want       []events.Event
 	}{
 		"a late notification does not delete the successor": {
@@ -75,12 +86,34 @@ func TestExplanations(t *testing.T) {
 			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Err: zk.ConnectionLoss})},
 			want:  []events.Event{events.WatchFired{}, events.ZkDelete{}},
 		},
-		"the owner is disconnected afterward": {
-			burst: observed{
-				deleted(), {TraceEvent: env.TraceEvent{Data: events.SessionDisconnected{}, IDs: ownSession}},
-			},
+		"an outstanding create does not explain a deletion": {
+			burst: observed{deleted()}, unanswered: []zk.Op{{Kind: zk.Create, Path: "/controller"}},
+			want: []events.Event{events.RemoteDelete{}, events.WatchFired{}},
+		},
+		"the owner is disconnected, and owns nothing else": {
+			burst: observed{deleted(), disconnected()}, survey: finds(2),
 			want: []events.Event{events.SessionExpired{}, events.WatchFired{}, events.SessionDisconnected{}},
 		},
+		"the owner is disconnected, but still registered": {
+			burst: observed{deleted(), disconnected()}, survey: finds(1),
+			want: []events.Event{events.RemoteDelete{}, events.WatchFired{}, events.SessionDisconnected{}},
+		},
+		"the owner is disconnected, and ZooKeeper cannot be read": {
+			burst: observed{deleted(), disconnected()}, survey: &Survey{},
+			want: []events.Event{
+				events.RemoteEphemeralDeleted{}, events.WatchFired{}, events.SessionDisconnected{},
+				events.RemoteStateChecked{},
+			},
+		},
+		"the owner has been silent too briefly to time out": {
+			burst:  observed{{TraceEvent: env.TraceEvent{Data: events.PauseBroker{Broker: 0}}}, deleted()},
+			survey: finds(2),
+			want:   []events.Event{events.PauseBroker{}, events.RemoteEphemeralDeleted{}, events.WatchFired{}},
+		},
+		"only the survey sees a deletion": {
+			survey: &Survey{Reads: noController}, want: []events.Event{events.RemoteDelete{}},
+		},
+		"the brokers have overtaken the survey": {survey: &Survey{Reads: noController, Overtaken: true}},
 		"a broker in another process wins": {
 			burst: observed{deleted(), call(zk.Get, "/controller", zk.Result{
 				Zxid: 7, Data: zkdata.EncodeController(9, 0), Stat: zk.Stat{Czxid: 7, Mzxid: 7, EphemeralOwner: 2},
@@ -104,7 +137,7 @@ func TestExplanations(t *testing.T) {
 		for _, event := range c.want {
 			want = append(want, events.Name(event))
 		}
-		for _, event := range withController().Assemble(c.burst, c.unanswered) {
+		for _, event := range withController().Assemble(c.burst, c.unanswered, c.survey) {
 			got = append(got, event.Name())
 		}
 		assert.Equal(t, want, got, name)
@@ -120,12 +153,12 @@ func TestDeletedZnodeIsForgottenOnceNoReadCanReviveIt(t *testing.T) {
 	a := withController()
 	idle := func(unanswered ...zk.Op) {
 		for range 2 * compactInterval {
-			a.Assemble(observed{{TraceEvent: env.TraceEvent{Data: events.TimerFired{}}}}, unanswered)
+			a.Assemble(observed{{TraceEvent: env.TraceEvent{Data: events.TimerFired{}}}}, unanswered, nil)
 		}
 	}
-	a.Assemble(observed{call(zk.Delete, "/controller", zk.Result{Zxid: 2})}, nil)
+	a.Assemble(observed{call(zk.Delete, "/controller", zk.Result{Zxid: 2})}, nil, nil)
 	idle(zk.Op{Kind: zk.Get, Path: "/controller"})
-	a.Assemble(observed{call(zk.Get, "/controller", zk.Result{Zxid: 1})}, nil)
+	a.Assemble(observed{call(zk.Get, "/controller", zk.Result{Zxid: 1})}, nil, nil)
 	assert.False(t, state.Znodes.Exists(a.doc))
 
 	idle()
@@ -133,4 +166,14 @@ func TestDeletedZnodeIsForgottenOnceNoReadCanReviveIt(t *testing.T) {
 	assert.Empty(t, a.tree.children)
 	_, remembered := a.recorder.LastWriter(state.Znode("/controller").Path...)
 	assert.False(t, remembered)
+}
+
+func TestSurveyOfALargeClusterReadsNoPartitions(t *testing.T) {
+	a := withController()
+	for i := range maxSurveyedPartitions + 1 {
+		assert.Len(t, a.PartitionStates(), i)
+		znode := fmt.Sprintf("/brokers/topics/t%d/partitions/%d/state", i%2, i/2)
+		a.Assemble(observed{call(zk.Get, znode, zk.Result{Zxid: 2})}, nil, nil)
+	}
+	assert.Empty(t, a.PartitionStates())
 }

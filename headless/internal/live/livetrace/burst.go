@@ -12,7 +12,6 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
-	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
 
@@ -24,8 +23,10 @@ type burst struct {
 	reads        map[target][]*Observation // successful reads
 	losers       map[string][]*Observation // creates that found the znode there, by path
 	uncertain    map[string]bool           // the paths of writes whose outcome is unknown
+	deleting     map[string]bool           // those of the uncertain paths that may have been deleted
 	interrupted  map[string]bool           // the sessions that lose their connection
 	expired      map[string]bool           // the interrupted sessions that turn out to have expired
+	survey       *Survey                   // may be nil
 }
 
 // target is the data of a znode or its list of children.
@@ -37,13 +38,15 @@ type target struct {
 func dataOf(znode string) target     { return target{znode, zk.DataWatch} }
 func childrenOf(znode string) target { return target{znode, zk.ChildWatch} }
 
-func newBurst(observations []*Observation, unanswered []zk.Op) *burst {
+func newBurst(observations []*Observation, unanswered []zk.Op, survey *Survey) *burst {
 	b := &burst{
 		observations: observations,
 		triggers:     map[target][]*Observation{},
 		reads:        map[target][]*Observation{},
 		losers:       map[string][]*Observation{},
 		uncertain:    map[string]bool{},
+		deleting:     map[string]bool{},
+		survey:       survey,
 		interrupted:  map[string]bool{},
 		expired:      map[string]bool{},
 	}
@@ -93,6 +96,9 @@ func (b *burst) addUncertain(ops ...zk.Op) {
 		b.addUncertain(op.Ops...)
 		if op.Kind.IsWrite() {
 			b.uncertain[op.Path] = true
+		}
+		if op.Kind == zk.Delete {
+			b.deleting[op.Path] = true
 		}
 	}
 }
@@ -147,19 +153,19 @@ func (b *burst) overtakenWrite(o *Observation) int64 {
 // znode at a zxid.
 func (b *burst) mayHaveWritten(znode string, zxid int64) bool {
 	const sequenceDigits = 10
-	return b.uncertain[znode] || b.uncertain[znode[:max(1, len(znode)-sequenceDigits)]] ||
-		slices.ContainsFunc(b.triggers[dataOf(znode)], func(write *Observation) bool {
-			return !write.recorded && write.Call.Result.Zxid <= zxid
-		})
+	return b.uncertain[znode] || b.uncertain[znode[:max(1, len(znode)-sequenceDigits)]] || b.willRecord(znode, zxid)
 }
 
-// staysRegistered reports whether the next list of live brokers after o includes a broker.
-func (b *burst) staysRegistered(broker string, o *Observation) bool {
-	if read := nextCall(b.reads[childrenOf(zkdata.BrokerIDsPath)], o); read != nil {
-		return slices.Contains(read.Result.Children, broker)
-	}
-	update, _ := b.nextUpdate("", o)
-	return slices.Contains(brokerNames(update.LiveBrokers), broker)
+// mayHaveDeleted is like mayHaveWritten for a znode that is missing, which no create can account for.
+func (b *burst) mayHaveDeleted(znode string, zxid int64) bool {
+	return b.deleting[znode] || b.willRecord(znode, zxid)
+}
+
+// willRecord reports whether a successful write to a znode, up to a zxid, has yet to be recorded.
+func (b *burst) willRecord(znode string, zxid int64) bool {
+	return slices.ContainsFunc(b.triggers[dataOf(znode)], func(write *Observation) bool {
+		return !write.recorded && write.Call.Result.Zxid <= zxid
+	})
 }
 
 // nextUpdate returns the first UpdateMetadata after o from another process to a broker, or to any if

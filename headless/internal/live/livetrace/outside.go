@@ -77,22 +77,31 @@ func (a *Assembler) explainContent(znode string, read zk.Result) {
 }
 
 func (a *Assembler) explainRemoval(znode string, zxid int64) {
-	if a.acceptOutsideChange(znode, zxid) {
+	if !a.burst.mayHaveDeleted(znode, zxid) && a.tree.advance(znode, zxid) {
 		a.recordRemoval(znode)
 	}
 }
 
 // recordRemoval records why a znode is gone. An ephemeral znode was deleted by a client only if its
-// session is still alive, which is known only for the sessions of this process.
+// session is still alive, which can be known only for the sessions of this process.
 func (a *Assembler) recordRemoval(znode string) {
-	owner, broker := a.owner(znode), a.brokerAt(znode)
-	switch own := state.Sessions.Has(a.doc, owner); {
-	case own && a.hasExpired(owner, znode):
+	owner, broker, changes := a.owner(znode), a.brokerAt(znode), a.tree.removal(znode)
+	fate := sessionAlive // a persistent znode can only have been deleted
+	if state.Sessions.Has(a.doc, owner) {
+		fate = a.fateOf(owner)
+		if len(a.ephemeralsOf(owner)) == 1 {
+			changes.Add(countdown(owner).Unset()) // see startCountdown
+		}
+	} else if owner != "" || broker != "" && a.zxid(state.Znode(znode).Czxid()) == 0 {
+		fate = sessionUnknown
+	}
+	switch fate {
+	case sessionEnded:
 		a.recordExpiration(owner)
-	case !own && (owner != "" || broker != "" && a.zxid(state.Znode(znode).Czxid()) == 0):
-		a.recordOutside(znode, events.RemoteEphemeralDeleted{Path: znode, Broker: broker}, a.tree.removal(znode))
-	default:
-		a.recordOutside(znode, events.RemoteDelete{Path: znode}, a.tree.removal(znode))
+	case sessionUnknown:
+		a.recordOutside(znode, events.RemoteEphemeralDeleted{Path: znode, Broker: broker}, changes)
+	case sessionAlive:
+		a.recordOutside(znode, events.RemoteDelete{Path: znode}, changes)
 	}
 }
 

@@ -98,7 +98,7 @@ func (a *Assembler) learnBrokers(live []string) {
 	}
 	for _, znode := range missing {
 		// The controller may not have noticed a broker of this process yet.
-		if owner := a.owner(znode); !state.Sessions.Has(a.doc, owner) || a.hasExpired(owner, znode) {
+		if owner := a.owner(znode); !state.Sessions.Has(a.doc, owner) || a.fateOf(owner) == sessionEnded {
 			a.recordRemoval(znode)
 		}
 	}

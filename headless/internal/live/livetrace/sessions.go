@@ -1,7 +1,7 @@
 package livetrace
 
 // This file follows the brokers' sessions as ZooKeeper sees them. Nobody is told when a session
-// expires, so the expiration is recorded when one of its ephemeral znodes is found missing.
+// expires, so the question comes up when one of its ephemeral znodes is found missing.
 
 import (
 	"slices"
@@ -26,13 +26,17 @@ func (a *Assembler) followSessions(o *Observation) {
 		changes = a.startCountdown(e.Broker)
 	case events.CutSession:
 		changes = a.startCountdown(e.Broker)
+	case events.KillBroker:
+		a.noteTermination(e.Broker)
 	case events.ExpireSession:
+		a.noteTermination(e.Broker)
 		changes = a.startCountdown(e.Broker)
 	case events.ResumeBroker:
 		if session := a.owner(zkdata.BrokerIDPath(e.Broker)); a.isConnected(session) {
 			changes.Add(countdown(session).Unset())
 		}
 	case events.SessionReconnected:
+		delete(a.terminated, o.IDs.Session)
 		changes.Add(countdown(o.IDs.Session).Unset())
 	case events.SessionOpened:
 		changes = a.forgetSessions(e.Client)
@@ -85,25 +89,56 @@ func (a *Assembler) startCountdown(broker kafka.BrokerID) state.Changes {
 	return changes
 }
 
-// hasExpired reports whether the end of a session is why one of its ephemeral znodes is missing.
-func (a *Assembler) hasExpired(session, missing string) bool {
-	if a.isConnected(session) && !countdown(session).Exists(a.doc) {
-		return false // ZooKeeper would have closed the connection
+func (a *Assembler) noteTermination(broker kafka.BrokerID) {
+	for _, session := range a.sessionsOf(broker.String()) {
+		a.terminated[session] = true
 	}
-	// An operator may delete /controller to cut the wait short, which leaves the registration.
-	return missing != zkdata.ControllerPath || a.burst.expired[session] ||
-		!a.burst.staysRegistered(state.Session(session).Client().Get(a.doc), a.current)
 }
 
-// explainRegistration records that a broker's earlier session has expired, if a new session
-// registers the broker while no one else was there to notice.
+// sessionFate is what is known about a session that has lost an ephemeral znode.
+type sessionFate int
+
+const (
+	sessionUnknown sessionFate = iota
+	sessionAlive
+	sessionEnded
+)
+
+// fateOf tells whether a session of this process has ended. ZooKeeper has no request for that, but it
+// deletes all of a session's ephemeral znodes at once, so one that is left proves the session alive.
+// If none is left, a client may still have deleted the last, so the end also needs a cause.
+func (a *Assembler) fateOf(session string) sessionFate {
+	switch survey := a.burst.survey; {
+	case survey.findsOwner(session):
+		return sessionAlive
+	case a.isConnected(session) && !countdown(session).Exists(a.doc):
+		return sessionAlive // ZooKeeper would have closed the connection
+	case a.burst.expired[session]:
+		return sessionEnded // ZooKeeper has told the broker so
+	case survey.succeeded() && (a.terminated[session] || a.isOverdue(session)):
+		return sessionEnded
+	}
+	return sessionUnknown
+}
+
+// isOverdue reports whether a session has been silent for long enough to time out. The timeout runs
+// from the last heartbeat, which is up to a third of it before the countdown began, or a little more
+// on a busy machine. A broker that has lost its connection by itself has no countdown, because it may
+// have been silent for most of the timeout before it noticed.
+func (a *Assembler) isOverdue(session string) bool {
+	remainingMS := countdown(session).Get(a.doc) - a.current.TimeMS
+	return remainingMS <= int64(state.Session(session).TimeoutMS().Get(a.doc))/2
+}
+
+// explainRegistration records that the ephemeral znode of a silent session is gone, if another
+// session creates it anew before anyone has noticed.
 func (a *Assembler) explainRegistration(o *Observation) {
 	for op, result := range o.Call.operations() {
-		if op.Kind != zk.Create || result.Err != zk.OK {
-			continue
+		if op.Kind == zk.Delete {
+			return // a controller-only node replaces /controller in one transaction
 		}
-		if owner := a.owner(op.Path); countdown(owner).Exists(a.doc) {
-			a.recordExpiration(owner)
+		if op.Kind == zk.Create && result.Err == zk.OK && countdown(a.owner(op.Path)).Exists(a.doc) {
+			a.recordRemoval(op.Path)
 		}
 	}
 }
@@ -120,6 +155,7 @@ func (a *Assembler) recordExpiration(session string) {
 
 // endSession returns the changes that remove a session's countdown, ephemeral znodes and watches.
 func (a *Assembler) endSession(session string) state.Changes {
+	delete(a.terminated, session)
 	changes := state.Changes{countdown(session).Unset()}
 	for _, znode := range a.ephemeralsOf(session) {
 		changes.Add(state.Znode(znode).Unset())

@@ -213,3 +213,17 @@ func (s *liveSession) State() zk.State {
 	defer s.mu.Unlock()
 	return s.state
 }
+
+// GrantedTimeoutMS returns the timeout of a session that a Connector opened, which the server may have
+// changed from the requested one. It returns 0 before the first connection.
+func GrantedTimeoutMS(session zk.Session) int32 {
+	s := session.(*liveSession)
+	s.mu.Lock()
+	established := s.established
+	s.mu.Unlock()
+	if established == nil {
+		return 0
+	}
+	granted, _ := established.awaitHandshake(requestTimeout)
+	return granted.TimeoutMS
+}

@@ -1,0 +1,98 @@
+package livetrace
+
+// This file checks the state document against what an independent client reads from ZooKeeper.
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+// Survey is what an independent client read from ZooKeeper after the last observation of a burst:
+// the list of brokers, their registrations, /controller and Assembler.PartitionStates.
+type Survey struct {
+	Reads  []*Call // nil if ZooKeeper could not be read
+	TimeMS int64   // when the burst ended
+	// Overtaken is set if the brokers did more in the meantime. A difference may then be their own
+	// doing, so it is left to the next burst.
+	Overtaken bool
+}
+
+func (s *Survey) succeeded() bool { return s != nil && s.Reads != nil }
+
+// findsOwner reports whether a session owns an ephemeral znode, which proves that it has not ended.
+func (s *Survey) findsOwner(session string) bool {
+	return s != nil && slices.ContainsFunc(s.Reads, func(read *Call) bool {
+		return read.Result.Stat.EphemeralOwner != 0 && ownerOf(read.Result.Stat) == session
+	})
+}
+
+// NeedsSurvey reports whether an observation may go with a change in ZooKeeper, unlike the fetches
+// and timers of an idle cluster.
+func (o *Observation) NeedsSurvey() bool {
+	_, isCommand := o.Data.(events.Command)
+	return isCommand || o.Call != nil || o.Notification != nil || o.Request != nil || o.IDs.Session != ""
+}
+
+// maxSurveyedPartitions keeps the cost of a survey independent of the size of the cluster.
+const maxSurveyedPartitions = 100
+
+// PartitionStates returns the state znodes that a survey should read: all that are known, or none if
+// there are too many.
+func (a *Assembler) PartitionStates() (znodes []string) {
+	for topic := range a.tree.children[zkdata.TopicsPath] {
+		for partition := range a.tree.children[topic+"/partitions"] {
+			if znodes = append(znodes, partition+"/state"); len(znodes) > maxSurveyedPartitions {
+				return nil
+			}
+		}
+	}
+	slices.Sort(znodes)
+	return znodes
+}
+
+// check records whatever a survey shows that no broker has noticed, and whether there was an answer.
+func (a *Assembler) check(survey *Survey) {
+	a.current = &Observation{TimeMS: survey.TimeMS}
+	var changes state.Changes
+	if !survey.Overtaken {
+		for _, read := range survey.Reads {
+			if _, _, isState := zkdata.SplitStatePath(read.Op.Path); isState {
+				changes = append(changes, a.correctPartition(read)...)
+			} else {
+				a.checkEphemeral(read)
+			}
+		}
+	}
+	if failed := !survey.succeeded(); failed != state.Unverified.Get(a.doc) {
+		changes.Add(state.Unverified.SetIf(failed, true))
+	}
+	if len(changes) > 0 {
+		a.deduce(env.TraceEvent{Data: events.RemoteStateChecked{OK: survey.succeeded()}, Changes: changes})
+	}
+}
+
+func (a *Assembler) checkEphemeral(read *Call) {
+	znode, result := read.Op.Path, read.Result
+	if owner := a.owner(znode); owner != "" && result.Err == zk.OK && owner != ownerOf(result.Stat) {
+		a.explainRemoval(znode, result.Zxid)
+		a.explainContent(znode, result)
+	}
+	a.explainRead(read)
+}
+
+// correctPartition returns the changes that bring a partition's state up to date. It does not say who
+// wrote it, because that may have been a controller that crashed before it got the response. A
+// controller in another process is left to announce its own decisions.
+func (a *Assembler) correctPartition(read *Call) state.Changes {
+	znode := read.Op.Path
+	if !state.Sessions.Has(a.doc, a.owner(zkdata.ControllerPath)) || !a.tree.has(znode) ||
+		read.Result.Stat.Mzxid == a.zxid(state.Znode(znode).Mzxid()) || a.burst.uncertain[znode] {
+		return nil
+	}
+	return a.tree.callChanges(read, "")
+}
