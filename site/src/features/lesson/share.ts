@@ -40,5 +40,7 @@ function stepLinks(lesson: Lesson): CopyAction[] {
 
 export function shareLesson(lesson: Lesson): void {
   player.pause();
-  openShareDialog(lesson.id, lessonEntry.value ? stepLinks(lesson) : detourLinks());
+  const links = lessonEntry.value ? stepLinks(lesson) : detourLinks();
+  const hasCommands = !lessonEntry.value && links.length > 0;
+  openShareDialog(lesson.id, links, hasCommands ? { caution: t('share.secrets') } : {});
 }
