@@ -17,7 +17,7 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 	grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
-.PHONY: help run lab quick-site build site release generate kafka-lines check fmt test test-ci test-all \
+.PHONY: help run lab quick-site build install site release generate kafka-lines check fmt test test-ci test-all \
 	setup bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
@@ -50,8 +50,14 @@ build: ## build the command line tool, out/controllerscope
 site: site/node_modules ## build site/dist, precompressed, for any static host
 	$(GO) run ./site/build $(if $(BASE),-base $(BASE))
 
+RELEASE = $(GO) run ./headless/tools/release -version "$$(git describe --tags --always --dirty 2>/dev/null)"
+BINDIR ?= $(or $(shell $(GO) env GOBIN),$(firstword $(subst :, ,$(shell $(GO) env GOPATH)))/bin)
+
+install: site ## install the tool with the site inside, where "go install" would or in BINDIR
+	$(RELEASE) -install "$(BINDIR)"
+
 release: site ## build out/release: binaries with the site embedded, for six platforms
-	$(GO) run ./headless/tools/release -version "$$(git describe --tags --always --dirty)"
+	$(RELEASE)
 
 site/node_modules: site/package-lock.json
 	@command -v npm >/dev/null || \

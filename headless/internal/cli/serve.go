@@ -116,7 +116,7 @@ func openSite(dir string) (fs.FS, error) {
 			return site, err
 		}
 		dir = "site/dist"
-		advice = `this binary has none embedded; use a release binary, or run "make site" in a checkout`
+		advice = `this binary has none embedded; use a release binary, or run "make install" in a checkout`
 	}
 	if _, err := fs.Stat(serve.Dir(dir), "index.html"); err != nil {
 		return nil, fmt.Errorf("no built site in %s (%s)", dir, advice)

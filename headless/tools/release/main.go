@@ -1,6 +1,7 @@
 // Command release builds the release files in out/release: a binary for each platform with the site
 // embedded, the site as a zip file, the third-party license notices and SHA256SUMS. Run it through
-// "make release", which builds the site first.
+// "make release", which builds the site first. With -install, as in "make install", it builds only the
+// binary for this machine.
 package main
 
 import (
@@ -15,6 +16,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -28,21 +30,47 @@ func main() {
 	out := flag.String("out", "out/release", "`folder` to write")
 	only := flag.String("only", "", "only these `platforms`, such as linux/amd64, separated by commas")
 	version := flag.String("version", "", "the `version` that the binaries report")
+	installDir := flag.String("install", "", "write only this machine's binary to this `folder`")
 	flag.Parse()
 	if *only != "" {
 		platforms = strings.Split(*only, ",")
 	}
-	if err := release(os.DirFS(*site), *out, *version); err != nil {
+	build := release
+	if *installDir != "" {
+		build, out = install, installDir
+	}
+	if err := build(os.DirFS(*site), *out, *version); err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
 		os.Exit(1)
 	}
 }
 
+const noticesFile = "THIRD-PARTY-NOTICES.txt"
+
+// embeddedFile is where package embedded expects the site.
+var embeddedFile = filepath.Join("site", "embedded", "site.zip")
+
+// embed zips the site into embeddedFile, which the caller must remove, and returns the archive.
+func embed(site fs.FS) ([]byte, error) {
+	if _, err := fs.Stat(site, noticesFile); err != nil {
+		return nil, fmt.Errorf(`read the built site: %w (run "make site")`, err)
+	}
+	var archive bytes.Buffer
+	if err := writeZip(&archive, site); err != nil {
+		return nil, err
+	}
+	return archive.Bytes(), os.WriteFile(embeddedFile, archive.Bytes(), 0o644)
+}
+
 func release(site fs.FS, out, version string) error {
-	const noticesFile = "THIRD-PARTY-NOTICES.txt"
+	archive, err := embed(site)
+	if err != nil {
+		return err
+	}
+	defer os.Remove(embeddedFile)
 	notices, err := fs.ReadFile(site, noticesFile)
 	if err != nil {
-		return fmt.Errorf(`read the built site: %w (run "make site")`, err)
+		return err
 	}
 	if err := os.RemoveAll(out); err != nil {
 		return err
@@ -53,24 +81,39 @@ func release(site fs.FS, out, version string) error {
 	if err := os.WriteFile(filepath.Join(out, noticesFile), notices, 0o644); err != nil {
 		return err
 	}
-	var archive bytes.Buffer
-	if err := writeZip(&archive, site); err != nil {
+	if err := os.WriteFile(filepath.Join(out, "controllerscope-site.zip"), archive, 0o644); err != nil {
 		return err
 	}
-	embedded := filepath.Join("site", "embedded", "site.zip")
-	if err := os.WriteFile(embedded, archive.Bytes(), 0o644); err != nil {
-		return err
-	}
-	defer os.Remove(embedded)
-	if err := os.WriteFile(filepath.Join(out, "controllerscope-site.zip"), archive.Bytes(), 0o644); err != nil {
-		return err
-	}
-	for _, s := range platforms {
-		if err := compile(s, out, version); err != nil {
+	for _, platform := range platforms {
+		goos, goarch, ok := strings.Cut(platform, "/")
+		if !ok {
+			return fmt.Errorf("invalid platform %q (want GOOS/GOARCH, such as linux/amd64)", platform)
+		}
+		binary := filepath.Join(out, "controllerscope-"+goos+"-"+goarch)
+		if _, err := compile(binary, goos, goarch, version); err != nil {
 			return err
 		}
 	}
 	return writeChecksums(out)
+}
+
+// install writes this machine's binary to dir, and says so if the shell would not find it there.
+func install(site fs.FS, dir, version string) error {
+	if _, err := embed(site); err != nil {
+		return err
+	}
+	defer os.Remove(embeddedFile)
+	binary, err := compile(filepath.Join(dir, "controllerscope"), runtime.GOOS, runtime.GOARCH, version)
+	if err != nil {
+		return err
+	}
+	fmt.Println("Installed", binary)
+	found, _ := exec.LookPath("controllerscope")
+	onPath, _ := os.Stat(found)
+	if installed, err := os.Stat(binary); err == nil && !os.SameFile(onPath, installed) {
+		fmt.Printf("To run it by name, put %s at the start of your PATH.\n", dir)
+	}
+	return nil
 }
 
 // writeZip writes the site as a reproducible zip file, with sorted entries and fixed timestamps.
@@ -111,25 +154,19 @@ func writeZip(w io.Writer, site fs.FS) error {
 	return z.Close()
 }
 
-// compile builds the binary for one platform.
-func compile(platform, out, version string) error {
-	goos, goarch, ok := strings.Cut(platform, "/")
-	if !ok {
-		return fmt.Errorf("invalid platform %q (want GOOS/GOARCH, such as linux/amd64)", platform)
-	}
-	name := "controllerscope-" + goos + "-" + goarch
+// compile builds the binary for one platform, and returns its path with that platform's extension.
+func compile(binary, goos, goarch, version string) (string, error) {
 	if goos == "windows" {
-		name += ".exe"
+		binary += ".exe"
 	}
-	fmt.Println("Building", name)
+	fmt.Println("Building", filepath.Base(binary))
 	ldflags := "-ldflags=-s -w -X controllerscope/headless/internal/cli.version=" + version
-	cmd := exec.Command("go", "build", "-trimpath", ldflags, "-tags=withsite", "-o",
-		filepath.Join(out, name), "./headless")
+	cmd := exec.Command("go", "build", "-trimpath", ldflags, "-tags=withsite", "-o", binary, "./headless")
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0")
 	if text, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", platform, err, text)
+		return "", fmt.Errorf("%s/%s: %w\n%s", goos, goarch, err, text)
 	}
-	return nil
+	return binary, nil
 }
 
 // writeChecksums writes SHA256SUMS in the format that "sha256sum -c" reads.

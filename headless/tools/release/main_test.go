@@ -36,4 +36,5 @@ func TestSiteZipIsReproducible(t *testing.T) {
 
 func TestReleaseNeedsBuiltSite(t *testing.T) {
 	require.ErrorContains(t, release(fstest.MapFS{}, t.TempDir(), "v1.0.0"), "make site")
+	require.ErrorContains(t, install(fstest.MapFS{}, t.TempDir(), "v1.0.0"), "make site")
 }
