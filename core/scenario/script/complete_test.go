@@ -41,7 +41,7 @@ func TestComplete(t *testing.T) {
 		"guard.broker-epoch ":          {"off", "on"},
 		"until id":                     {"idle"},
 		"until context[0].epoch = 1 a": {"and"},
-		"expect not zk":                {"zk"},
+		"expect not zk":                {"zk", "zkServer"},
 		"config n":                     {"notify"},
 		"client p":                     {"pause"},
 		"client res":                   {"resume"},
