@@ -129,7 +129,7 @@ func TestLogStaysAboveTheTypedLine(t *testing.T) {
 // A background job that read from the terminal, or changed its settings, would be suspended.
 func TestBackgroundJob(t *testing.T) {
 	w := openWindow(t, `set -m; "$@" & read; jobs; fg`)
-	o := observe(t, w.press("", `(?ms)^ZooKeeper: +(\S+).*zkCli`)+"/")
+	o := observe(t, w.press("", `(?ms)^ZooKeeper: +(\S+).*zkcli`)+"/")
 	require.Equal(t, 3, o.brokerCount())
 	w.press("\r", `(?s)Running.*`+emptyPrompt)
 	w.press("quit\r", "")
@@ -140,7 +140,7 @@ func TestUnreadableInput(t *testing.T) {
 	for name, redirection := range map[string]string{"closed": "<&-", "nohup": "0>/dev/null"} {
 		t.Run(name, func(t *testing.T) {
 			w := openWindow(t, `exec "$@" `+redirection)
-			o := observe(t, w.press("", `(?ms)^ZooKeeper: +(\S+).*zkCli`)+"/")
+			o := observe(t, w.press("", `(?ms)^ZooKeeper: +(\S+).*zkcli`)+"/")
 			require.Equal(t, 3, o.brokerCount())
 			w.press(ctrlC, "")
 			w.requireCleanExit()
