@@ -95,18 +95,20 @@ func (p *instance) play(entries []string) (*run, error) {
 	return r, nil
 }
 
+// startSimulation starts a recorded run on an empty emulator, within the limits for students' work.
+func startSimulation(inputs scenario.Inputs) (*scenario.Run, error) {
+	return scenario.Start(inputs, scenario.Options{
+		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
+	})
+}
+
 // start runs Setup and Script.
 func (p *instance) start() (*run, error) {
 	r := &run{instance: p, from: -1}
 	// An empty trace would not tell the time, which the diagram needs.
 	r.executed = []string{cmp.Or(p.Script, "clock 0s")}
 	var err error
-	r.simulation, err = scenario.Start(p.replay(r.executed...), scenario.Options{
-		Store:      zkmem.New(zkmem.Options{}),
-		Record:     true,
-		MaxEvents:  maxEvents,
-		MaxActions: maxActions,
-	})
+	r.simulation, err = startSimulation(p.replay(r.executed...))
 	if err != nil {
 		return nil, err
 	}
@@ -211,6 +213,12 @@ func (r *run) playFaults(commands []string) {
 // scriptPosition matches a position in the combined script, which means nothing to the student.
 var scriptPosition = regexp.MustCompile(`^script:[\d:]+ `)
 
+// scriptErrorDetail returns the first line of an error, without its position.
+func scriptErrorDetail(err error) string {
+	message, _, _ := strings.Cut(err.Error(), "\n")
+	return scriptPosition.ReplaceAllString(message, "")
+}
+
 func (r *run) diagnose(err error) *Problem {
 	if err == nil {
 		return nil
@@ -221,8 +229,7 @@ func (r *run) diagnose(err error) *Problem {
 	if syntax, ok := errors.AsType[*script.Error](err); ok && syntax.UnknownCommand != "" {
 		return &Problem{Kind: Unknown, Detail: syntax.UnknownCommand}
 	}
-	message, _, _ := strings.Cut(err.Error(), "\n")
-	return &Problem{Kind: Invalid, Detail: scriptPosition.ReplaceAllString(message, "")}
+	return &Problem{Kind: Invalid, Detail: scriptErrorDetail(err)}
 }
 
 // events returns the events that the questions are about.

@@ -3,12 +3,10 @@ package exercise
 import (
 	"iter"
 	"slices"
-	"strings"
 
 	"controllerscope/core/course/program"
 	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // This file runs a student's function through the scenarios of a programming task. A Suite and its
@@ -124,17 +122,13 @@ func (s Scenario) play(function *program.Program) (r *run, replay scenario.Input
 		}
 		previous = call
 	}
-	r.simulation, err = scenario.Start(s.Inputs, scenario.Options{
-		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
-	})
-	if err != nil {
+	if r.simulation, err = startSimulation(s.Inputs); err != nil {
 		return nil, replay, nil, err
 	}
 	defer r.close()
 	answers := r.simulation.UseRules(function.Rules())
 	if err := r.simulation.Finish(); err != nil {
-		message, _, _ := strings.Cut(err.Error(), "\n")
-		r.problem = &Problem{Kind: Stuck, Detail: scriptPosition.ReplaceAllString(message, "")}
+		r.problem = &Problem{Kind: Stuck, Detail: scriptErrorDetail(err)}
 	}
 	r.query = query.New(r.simulation.Trace())
 	replay = s.Inputs
