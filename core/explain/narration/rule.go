@@ -50,18 +50,23 @@ type rule struct {
 
 // ruleFor returns the rule for an event, given the state just after it.
 func (s snapshot) ruleFor(event *trace.Event) rule {
-	if r, isCustom := s.customRule(event); isCustom {
-		r.controller = process(event)
-		r.term = s.term(r.controller)
-		return r
+	r, isCustom := s.customRule(event)
+	if !isCustom {
+		r = s.builtInRule(event)
 	}
+	if r.key != "" {
+		r.controller = cmp.Or(r.controller, process(event))
+		r.term = s.term(r.controller)
+	}
+	return r
+}
+
+func (s snapshot) builtInRule(event *trace.Event) rule {
 	for _, find := range []func(*trace.Event) rule{
 		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
 		s.ensembleRule,
 	} {
 		if r := find(event); r.key != "" {
-			r.controller = cmp.Or(r.controller, process(event))
-			r.term = s.term(r.controller)
 			return r
 		}
 	}
