@@ -27,7 +27,7 @@ var platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/a
 
 func main() {
 	site := flag.String("site", "site/dist", "the `folder` of the built site")
-	out := flag.String("out", "out/release", "`folder` to write")
+	out := flag.String("out", "out/release", "`folder` to replace")
 	only := flag.String("only", "", "only these `platforms`, such as linux/amd64, separated by commas")
 	version := flag.String("version", "", "the `version` that the binaries report")
 	installDir := flag.String("install", "", "write only this machine's binary to this `folder`")

@@ -20,18 +20,23 @@ import (
 // This file finds ZooKeeper's jars: in an installed copy, or in a cache of verified downloads.
 
 // ErrNoJava indicates that Java is not installed.
-var ErrNoJava = errors.New(`ZooKeeper needs Java 8 or later, which is not on the PATH: install it with ` +
+var ErrNoJava = errors.New(`ZooKeeper needs Java 8 or later, but "java -version" fails: install it with ` +
 	`"sudo apt-get install default-jre-headless" or "brew install --cask temurin", or from https://adoptium.net`)
 
 // Find returns the Java class path of the ZooKeeper in $ZOOKEEPER_HOME or, if that is not set, of
 // the one that Download provides. Without Java, it returns ErrNoJava and downloads nothing.
 func Find(ctx context.Context, progress io.Writer) (string, error) {
-	if _, err := exec.LookPath("java"); err != nil {
+	// macOS has a java command even without Java, so finding it is not enough.
+	if err := exec.Command("java", "-version").Run(); err != nil {
 		return "", ErrNoJava
 	}
 	home := os.Getenv("ZOOKEEPER_HOME")
 	if home == "" {
 		return Download(ctx, progress)
+	}
+	home, err := filepath.Abs(home) // the servers run in directories of their own
+	if err != nil {
+		return "", err
 	}
 	lib := filepath.Join(home, "lib")
 	if found, _ := fs.Glob(os.DirFS(lib), "zookeeper-*.jar"); len(found) == 0 {

@@ -3,6 +3,7 @@
 package zklocal
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -42,12 +44,16 @@ type Ensemble struct {
 
 // server is one ZooKeeper process.
 type server struct {
-	dir     string
+	id      int    // its myid
+	dir     string // the working directory
 	address string // host:port for clients
 	peer    string // quorum and election ports, as zoo.cfg writes them
 	tlsPort int
 	process *process // nil before the first launch
 }
+
+// dataDir is where a server keeps its data, within its working directory.
+const dataDir = "data"
 
 // startTimeout is how long a server may take to start serving clients.
 const startTimeout = 3 * time.Minute
@@ -65,11 +71,12 @@ func Start(ctx context.Context, classpath string, o Options) (e *Ensemble, err e
 }
 
 func start(ctx context.Context, classpath string, o Options) (*Ensemble, error) {
-	o.Servers, o.TickMS = max(o.Servers, 1), max(o.TickMS, 0)
-	if o.TickMS == 0 {
-		o.TickMS = 2000
+	o.Servers, o.TickMS = max(o.Servers, 1), cmp.Or(o.TickMS, 2000)
+	temp, err := filepath.Abs(os.TempDir())
+	if err != nil {
+		return nil, err
 	}
-	dir, err := os.MkdirTemp("", "zookeeper-")
+	dir, err := os.MkdirTemp(temp, "zookeeper-")
 	if err != nil {
 		return nil, err
 	}
@@ -84,6 +91,7 @@ func start(ctx context.Context, classpath string, o Options) (*Ensemble, error) 
 			ports[3*i] = o.PreferredPort + i
 		}
 		e.servers = append(e.servers, &server{
+			id:      i + 1,
 			dir:     filepath.Join(dir, fmt.Sprint(i+1)),
 			address: fmt.Sprintf("127.0.0.1:%d", ports[3*i]),
 			peer:    fmt.Sprintf("127.0.0.1:%d:%d", ports[3*i+1], ports[3*i+2]),
@@ -95,10 +103,8 @@ func start(ctx context.Context, classpath string, o Options) (*Ensemble, error) 
 			return nil, errors.Join(err, e.Stop())
 		}
 	}
-	for i := range e.servers {
-		if err := e.await(ctx, i); err != nil {
-			return nil, errors.Join(err, e.Stop())
-		}
+	if err := await(ctx, e.servers...); err != nil {
+		return nil, errors.Join(err, e.Stop())
 	}
 	return e, nil
 }
@@ -132,8 +138,10 @@ func freePorts(n int) ([]int, error) {
 func (e *Ensemble) config(s *server) string {
 	_, port, _ := net.SplitHostPort(s.address)
 	var b strings.Builder
-	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\ndataDir=%s\nclientPortAddress=127.0.0.1\n"+
-		"clientPort=%s\n", e.options.TickMS, s.dir, port)
+	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\nclientPortAddress=127.0.0.1\nclientPort=%s\n",
+		e.options.TickMS, port)
+	// Java reads this file as Latin-1 with backslash escapes, which would garble many absolute paths.
+	fmt.Fprintf(&b, "dataDir=./%s\n", dataDir)
 	fmt.Fprintf(&b, "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
 	// The data does not outlive the ensemble, so there is no need to wait for the disk.
 	b.WriteString("forceSync=no\n")
@@ -141,8 +149,8 @@ func (e *Ensemble) config(s *server) string {
 		fmt.Fprintf(&b, "secureClientPortAddress=127.0.0.1\nsecureClientPort=%d\n", s.tlsPort)
 	}
 	if len(e.servers) > 1 {
-		for i, peer := range e.servers {
-			fmt.Fprintf(&b, "server.%d=%s\n", i+1, peer.peer)
+		for _, peer := range e.servers {
+			fmt.Fprintf(&b, "server.%d=%s\n", peer.id, peer.peer)
 		}
 	}
 	for k, v := range e.options.Config {
@@ -154,7 +162,7 @@ func (e *Ensemble) config(s *server) string {
 // Launch starts the process of server i, which must not be running, with any data that it has.
 func (e *Ensemble) Launch(i int) error {
 	s := e.servers[i]
-	if err := os.MkdirAll(s.dir, 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(s.dir, dataDir), 0o755); err != nil {
 		return err
 	}
 	config := filepath.Join(s.dir, "zoo.cfg")
@@ -162,7 +170,7 @@ func (e *Ensemble) Launch(i int) error {
 	if err == nil {
 		defer log.Close()
 		err = errors.Join(os.WriteFile(config, []byte(e.config(s)), 0o644),
-			os.WriteFile(filepath.Join(s.dir, "myid"), []byte(fmt.Sprintln(i+1)), 0o644))
+			os.WriteFile(filepath.Join(s.dir, dataDir, "myid"), []byte(fmt.Sprintln(s.id)), 0o644))
 	}
 	if err != nil {
 		return err
@@ -171,28 +179,34 @@ func (e *Ensemble) Launch(i int) error {
 		e.options.Java...)
 	cmd := exec.Command("java",
 		append(args, "-cp", e.classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
-	cmd.Stdout, cmd.Stderr = log, log
-	s.process, err = startProcess(cmd)
+	cmd.Dir, cmd.Stdout, cmd.Stderr = s.dir, log, log
+	s.process, err = startProcess(cmd, e.dir)
 	return err
 }
 
-// await waits until server i serves clients.
-func (e *Ensemble) await(ctx context.Context, i int) error {
-	s := e.servers[i]
-	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
+// await waits until the servers serve clients. It fails as soon as any of them exits, because the
+// others may never reach a quorum without it.
+func await(ctx context.Context, servers ...*server) error {
+	for end := time.Now().Add(startTimeout); ; {
 		// A server that is still starting may accept a connection and never respond, so retry early.
-		if s.mode(2*time.Second) != "" {
+		waiting := slices.IndexFunc(servers, func(s *server) bool { return s.mode(2*time.Second) == "" })
+		for _, s := range servers {
+			if !s.process.running() {
+				return fmt.Errorf("ZooKeeper server %d exited: %s", s.id, s.logTail())
+			}
+		}
+		if waiting < 0 {
 			return nil
+		}
+		if s := servers[waiting]; time.Now().After(end) {
+			return fmt.Errorf("ZooKeeper server %d is not serving after %v: %s", s.id, startTimeout, s.logTail())
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-s.process.done:
-			return fmt.Errorf("ZooKeeper server %d exited: %s", i+1, s.logTail())
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
-	return fmt.Errorf("ZooKeeper server %d is not serving after %v: %s", i+1, startTimeout, s.logTail())
 }
 
 // logTail returns the end of the server's log, for error messages.
@@ -250,7 +264,7 @@ func (e *Ensemble) Restart(i int) error {
 	if err := e.Launch(i); err != nil {
 		return err
 	}
-	return e.await(context.Background(), i)
+	return await(context.Background(), e.servers[i])
 }
 
 // Stop kills all servers and removes their data.

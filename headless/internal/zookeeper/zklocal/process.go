@@ -12,8 +12,9 @@ type process struct {
 	done chan struct{} // closed when it has exited
 }
 
-func startProcess(cmd *exec.Cmd) (*process, error) {
-	release, err := isolate(cmd)
+// startProcess starts a server whose files are in tempDir; see isolate.
+func startProcess(cmd *exec.Cmd, tempDir string) (*process, error) {
+	release, err := isolate(cmd, tempDir)
 	if err != nil {
 		return nil, err
 	}
