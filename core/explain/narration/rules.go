@@ -162,6 +162,9 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 			return onClient("client.closed")
 		}
 	case events.SessionExpired:
+		if s.isLive() && !event.Changes(state.Znodes.Node) {
+			break // it happened at some earlier time, and the broker is only now learning of it
+		}
 		if s.isBroker(e.Client) {
 			heldController := event.Changes(state.Znode(zkdata.ControllerPath).Node) && s.term(e.Client) == ""
 			return onSession(pick(heldController, "session.expired.controller", "session.expired"))

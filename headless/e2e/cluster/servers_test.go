@@ -4,6 +4,7 @@ package cluster
 
 import (
 	"bufio"
+	"io/fs"
 	"net"
 	"os"
 	"os/exec"
@@ -12,7 +13,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
+	gozk "github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/tools/zkensemble"
@@ -28,7 +31,9 @@ func startEnsemble(t *testing.T, servers string) (*process, []string) {
 	if testing.Short() {
 		t.Skip("needs a real ZooKeeper")
 	}
-	t.Setenv("TMPDIR", t.TempDir())
+	temp := filepath.Join(t.TempDir(), `a\tmp é`) // as under a Windows user's folder
+	require.NoError(t, os.Mkdir(temp, 0o700))
+	t.Setenv("TMPDIR", temp)
 	p := startProcess(t, "cluster", "--ensemble", servers, "--zk-listen", "127.0.0.1:0")
 	p.awaitOutput(" zkcli ")
 	return p, strings.Split(regexp.MustCompile(` zkcli (\S+)`).FindStringSubmatch(p.stdout())[1], ",")
@@ -57,9 +62,13 @@ func TestOwnEnsembleStopsWithTheClusterEvenWithoutQuorum(t *testing.T) {
 		require.Contains(t, stderr, message)
 	}
 	require.False(t, isListening(addresses[2]))
-	data, err := filepath.Glob(filepath.Join(os.Getenv("TMPDIR"), "zookeeper-*"))
+	require.Empty(t, dataDirectories(t))
+}
+
+func dataDirectories(t *testing.T) []string {
+	found, err := fs.Glob(os.DirFS(os.Getenv("TMPDIR")), "zookeeper-*")
 	require.NoError(t, err)
-	require.Empty(t, data)
+	return found
 }
 
 func TestInstalledZooKeeperDiesWithTheCluster(t *testing.T) {
@@ -76,8 +85,10 @@ func TestInstalledZooKeeperDiesWithTheCluster(t *testing.T) {
 
 	p, addresses := startEnsemble(t, "1")
 	require.True(t, isListening(addresses[0]))
+	require.Len(t, dataDirectories(t), 1)
 	p.signal(syscall.SIGKILL)
 	eventually(t, "the server exits", func() bool { return !isListening(addresses[0]) })
+	require.Empty(t, dataDirectories(t))
 }
 
 func TestEnsembleWithoutJava(t *testing.T) {
@@ -105,6 +116,30 @@ func TestOtherServersAreOnlyObserved(t *testing.T) {
 	require.Zero(t, code, stderr)
 	requireOneLine(t, stderr, "only the servers that")
 	require.Equal(t, leader, e.Leader())
+}
+
+// A silent broker's registration can go in two ways, which only the list of sessions tells apart.
+func TestExpiryIsObservedOrUnknown(t *testing.T) {
+	for whitelist, want := range map[string][2]string{
+		"srvr,dump": {"Another ZooKeeper client deletes /brokers/ids/1", "Broker 2's session expires"},
+		"srvr":      {"/brokers/ids/1 disappears", "/brokers/ids/2 disappears"},
+	} {
+		t.Run(whitelist, func(t *testing.T) {
+			e := zkensemble.ForTest(t, zkensemble.Options{
+				Servers: 3, Config: map[string]string{"4lw.commands.whitelist": whitelist},
+			})
+			p := startProcess(t, "cluster", "--zk", e.Connect()+"/silent")
+			p.enter("until idle\nbroker pause 1\nbroker pause 2")
+			p.awaitOutput("Broker 2 is paused")
+			conn, _, err := gozk.Connect(e.Addresses(), time.Minute, gozk.WithLogInfo(false))
+			require.NoError(t, err)
+			defer conn.Close()
+			require.NoError(t, conn.Delete("/silent/brokers/ids/1", -1))
+			p.awaitOutput(want[0])
+			p.awaitOutput(want[1])
+			require.NotContains(t, p.stdout(), "Broker 1's session expires")
+		})
+	}
 }
 
 // Ctrl+C signals the terminal's whole process group, but the brokers need ZooKeeper to shut down.

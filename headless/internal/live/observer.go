@@ -1,8 +1,7 @@
 package live
 
 // This file implements the ZooKeeper client against which the recorder checks what the brokers saw.
-// It has a session of its own, only reads, and runs on the recorder's goroutine, so no broker waits
-// for it.
+// It has a session of its own, only reads, and runs on the recorder's goroutine, not on a broker's.
 
 import (
 	"context"
@@ -22,16 +21,17 @@ const reconnectWait = 5 * time.Second
 
 // observer surveys ZooKeeper. Calls to survey and close must not overlap.
 type observer struct {
+	address   zkreal.Address
 	connector *zkreal.Connector
 	changed   func() // called when another survey may have a different result
-	failed    bool   // the last survey
+	failed    bool   // the last survey got no answer, so the next does not wait for a connection
 
-	mu      sync.Mutex // see zkreal.LiveOptions
+	mu      sync.Mutex // the session releases it while it waits for a response; see zkreal.LiveOptions
 	session zk.Session
 }
 
 func newObserver(address zkreal.Address, changed func()) *observer {
-	o := &observer{changed: changed}
+	o := &observer{address: address, changed: changed}
 	address.OnRejection = nil // the brokers report it
 	o.connector = zkreal.NewConnector(zkreal.LiveOptions{Address: address, Lock: o.mu.Lock, Unlock: o.mu.Unlock})
 	o.connect()
@@ -96,6 +96,23 @@ func (o *observer) read(others []string) (reads []*livetrace.Call) {
 		return nil
 	}
 	return reads[1:]
+}
+
+// openSessions returns the sessions that each responding server lists as open.
+func (o *observer) openSessions() (lists [][]int64) {
+	var mu sync.Mutex
+	var all sync.WaitGroup
+	for _, server := range o.address.Servers {
+		all.Go(func() {
+			if ids, err := o.address.Security.OpenSessions(server, serverTimeout); err == nil {
+				mu.Lock()
+				defer mu.Unlock()
+				lists = append(lists, ids)
+			}
+		})
+	}
+	all.Wait()
+	return lists
 }
 
 func (o *observer) close() {

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -45,6 +46,8 @@ type Follower interface {
 type Recorder struct {
 	started time.Time
 	off     atomic.Bool // see stopTracing
+	// remoteSessions is a copy that can be read during a flush, which may wait seconds for ZooKeeper.
+	remoteSessions atomic.Pointer[map[string]kafka.BrokerID]
 
 	mu          sync.Mutex
 	pending     *burst                     // nil while the cluster is idle
@@ -182,6 +185,7 @@ func (r *Recorder) Flush() {
 	defer close(b.flushed)
 	if r.tracing() {
 		events := r.assembler.Assemble(b.observations, unanswered, r.survey(b))
+		r.remoteSessions.Store(new(r.assembler.RemoteSessions()))
 		r.write(events)
 		r.follower.Append(events)
 	} else if r.assembler != nil {
@@ -243,7 +247,10 @@ func (r *Recorder) survey(b *burst) *livetrace.Survey {
 	reads := r.observer.survey(r.assembler.PartitionStates())
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return &livetrace.Survey{Reads: reads, TimeMS: r.elapsedMS(b.last), Overtaken: r.activity != b.activity}
+	return &livetrace.Survey{
+		Reads: reads, TimeMS: r.elapsedMS(b.last), Overtaken: r.activity != b.activity,
+		OpenSessions: sync.OnceValue(r.observer.openSessions),
+	}
 }
 
 // write saves events. The buffer remembers the first error for Err.
@@ -278,14 +285,6 @@ func (r *Recorder) inspect(f func(*trace.Document)) bool {
 	r.mu.Unlock()
 	if b != nil {
 		<-b.flushed
-	}
-	return r.peek(f)
-}
-
-// peek is like inspect, but shows the state after the previous burst instead of waiting.
-func (r *Recorder) peek(f func(*trace.Document)) bool {
-	if !r.tracing() {
-		return false
 	}
 	r.flushing.Lock()
 	defer r.flushing.Unlock()

@@ -13,13 +13,11 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/kafka/zkdata"
-	"controllerscope/core/trace"
 	"controllerscope/headless/internal/zookeeper/zklocal"
 )
 
 const (
-	// A server logs every four-letter command, so those of other people are asked less often.
+	// A server logs every four-letter command, so servers that the cluster did not start are asked less often.
 	ownPollInterval     = 300 * time.Millisecond
 	foreignPollInterval = 2 * time.Second
 	serverTimeout       = 3 * time.Second
@@ -122,7 +120,7 @@ func (m *serverMonitor) ask(i int) (zkServer, []int64) {
 	case slices.Contains(server.role.Values(), mode):
 		server.role = state.ServerRole(mode)
 	}
-	sessions, err := security.Sessions(server.address, serverTimeout)
+	sessions, err := security.ConnectedSessions(server.address, serverTimeout)
 	server.listsSessions = err == nil
 	return server, sessions
 }
@@ -150,7 +148,7 @@ func (m *serverMonitor) checkQuorum() {
 	case !m.quorumLost && m.lacksMajority():
 		m.quorumLost = true
 		m.record(events.ZkQuorumLost{}, "quorum", state.QuorumLost.Set(true))
-	case m.quorumLost && !m.lacksMajority() && m.leader() >= 0:
+	case m.quorumLost && m.hasServingMajority():
 		m.quorumLost = false
 		m.record(events.ZkQuorumRegained{}, "quorum", state.QuorumLost.Unset())
 	}
@@ -169,6 +167,18 @@ func (m *serverMonitor) lacksMajority() bool {
 		}
 	}
 	return running <= len(m.servers)/2
+}
+
+// hasServingMajority reports whether a majority was serving at the last poll. A leader alone proves
+// nothing, because it takes up to a tick to notice that it has lost its followers.
+func (m *serverMonitor) hasServingMajority() bool {
+	followers := 0
+	for _, server := range m.servers {
+		if server.role == state.ServerFollower {
+			followers++
+		}
+	}
+	return m.leader() >= 0 && followers+1 > len(m.servers)/2 && !m.lacksMajority()
 }
 
 // leader returns the index of the server that orders the writes, or -1.
@@ -199,14 +209,11 @@ func (m *serverMonitor) locate(locations map[kafka.BrokerID]string) {
 // registration is in the trace.
 func (c *Cluster) sessionOwners() map[string]kafka.BrokerID {
 	owners := map[string]kafka.BrokerID{}
-	c.Recorder.peek(func(doc *trace.Document) {
-		for _, name := range state.RemoteBrokers.Names(doc) {
-			if id, err := strconv.Atoi(name); err == nil {
-				broker := kafka.BrokerID(id)
-				owners[state.Znode(zkdata.BrokerIDPath(broker)).EphemeralOwner().Get(doc)] = broker
-			}
+	if c.Recorder.tracing() {
+		if remote := c.Recorder.remoteSessions.Load(); remote != nil {
+			maps.Copy(owners, *remote)
 		}
-	})
+	}
 	for _, b := range c.Brokers() {
 		if session := b.zk.latest(); session != nil && session.ID() != 0 {
 			owners[session.ids().Session] = b.ID

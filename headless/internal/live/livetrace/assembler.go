@@ -144,7 +144,7 @@ func (a *Assembler) add(o *Observation) {
 	case o.isDelivery() && a.isAbandoned(o):
 		o.Changes = nil // no response would ever remove the request from the state document
 		a.record(o)
-	case electsLeader(o):
+	case a.electsLeader(o):
 		o.Changes = append(o.Changes, a.restartCountdowns()...)
 		a.record(o)
 	default:

@@ -54,9 +54,13 @@ func TestExplanations(t *testing.T) {
 	disconnected := func() *Observation {
 		return &Observation{TraceEvent: env.TraceEvent{Data: events.SessionDisconnected{}, IDs: ownSession}}
 	}
-	finds := func(owner zk.SessionID) *Survey {
+	paused := func() *Observation {
+		return &Observation{TraceEvent: env.TraceEvent{Data: events.PauseBroker{Broker: 0}}}
+	}
+	// The owner of /controller has session 1.
+	finds := func(owner zk.SessionID, openSessions ...[]int64) *Survey {
 		registration := call(zk.Get, "/brokers/ids/0", zk.Result{Zxid: 9, Stat: zk.Stat{EphemeralOwner: owner}})
-		return &Survey{Reads: []*Call{registration.Call}}
+		return &Survey{Reads: []*Call{registration.Call}, OpenSessions: func() [][]int64 { return openSessions }}
 	}
 	noController := []*Call{call(zk.Get, "/controller", zk.Result{Zxid: 9, Err: zk.NoNode}).Call}
 	for name, c := range map[string]struct {
@@ -90,8 +94,8 @@ func TestExplanations(t *testing.T) {
 			burst: observed{deleted()}, unanswered: []zk.Op{{Kind: zk.Create, Path: "/controller"}},
 			want: []events.Event{events.RemoteDelete{}, events.WatchFired{}},
 		},
-		"the owner is disconnected, and owns nothing else": {
-			burst: observed{deleted(), disconnected()}, survey: finds(2),
+		"the owner is disconnected, and only a lagging server lists its session": {
+			burst: observed{deleted(), disconnected()}, survey: finds(2, []int64{1, 2}, []int64{2}),
 			want: []events.Event{events.SessionExpired{}, events.WatchFired{}, events.SessionDisconnected{}},
 		},
 		"the owner is disconnected, but still registered": {
@@ -105,10 +109,13 @@ func TestExplanations(t *testing.T) {
 				events.RemoteStateChecked{},
 			},
 		},
-		"the owner has been silent too briefly to time out": {
-			burst:  observed{{TraceEvent: env.TraceEvent{Data: events.PauseBroker{Broker: 0}}}, deleted()},
-			survey: finds(2),
-			want:   []events.Event{events.PauseBroker{}, events.RemoteEphemeralDeleted{}, events.WatchFired{}},
+		"the owner is silent, and the servers list its session": {
+			burst: observed{paused(), at(17_000, deleted())}, survey: finds(2, []int64{1, 2}),
+			want: []events.Event{events.PauseBroker{}, events.RemoteDelete{}, events.WatchFired{}},
+		},
+		"the owner is silent, and no server lists the sessions": {
+			burst: observed{paused(), at(17_000, deleted())}, survey: finds(2),
+			want: []events.Event{events.PauseBroker{}, events.RemoteEphemeralDeleted{}, events.WatchFired{}},
 		},
 		"only the survey sees a deletion": {
 			survey: &Survey{Reads: noController}, want: []events.Event{events.RemoteDelete{}},
@@ -142,6 +149,11 @@ func TestExplanations(t *testing.T) {
 		}
 		assert.Equal(t, want, got, name)
 	}
+}
+
+func at(timeMS int64, o *Observation) *Observation {
+	o.TimeMS = timeMS
+	return o
 }
 
 func sentLater(o *Observation) *Observation {

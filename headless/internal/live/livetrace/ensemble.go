@@ -7,9 +7,11 @@ import (
 	"controllerscope/core/kafka/state"
 )
 
-func electsLeader(o *Observation) bool {
+// electsLeader reports whether o finds a server newly in charge of expiring sessions.
+func (a *Assembler) electsLeader(o *Observation) bool {
 	observed, ok := o.Data.(events.ZkServerObserved)
-	return ok && observed.Role == state.ServerLeader
+	return ok && (observed.Role == state.ServerLeader || observed.Role == state.ServerStandalone) &&
+		observed.Role != state.ZkServer(observed.Server).Role().Get(a.doc)
 }
 
 // restartCountdowns gives each silent session its whole timeout again, as a new leader does.

@@ -1,11 +1,12 @@
 package livetrace
 
-// This file follows the brokers' sessions as ZooKeeper sees them. Nobody is told when a session
-// expires, so the question comes up when one of its ephemeral znodes is found missing.
+// This file follows the brokers' sessions as ZooKeeper sees them. ZooKeeper does not announce that
+// a session has expired, and its broker finds out only on reconnecting. So the question comes up when
+// one of its ephemeral znodes is found missing.
 
 import (
 	"slices"
-	"strings"
+	"strconv"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
@@ -95,6 +96,18 @@ func (a *Assembler) noteTermination(broker kafka.BrokerID) {
 	}
 }
 
+// RemoteSessions maps the sessions that own the registrations of brokers in other processes to those
+// brokers. The IDs are tagged as by state.TagSession.
+func (a *Assembler) RemoteSessions() map[string]kafka.BrokerID {
+	owners := map[string]kafka.BrokerID{}
+	for _, name := range state.RemoteBrokers.Names(a.doc) {
+		if id, err := strconv.Atoi(name); err == nil {
+			owners[a.owner(zkdata.BrokerIDPath(kafka.BrokerID(id)))] = kafka.BrokerID(id)
+		}
+	}
+	return owners
+}
+
 // sessionFate is what is known about a session that has lost an ephemeral znode.
 type sessionFate int
 
@@ -104,30 +117,23 @@ const (
 	sessionEnded
 )
 
-// fateOf tells whether a session of this process has ended. ZooKeeper has no request for that, but it
-// deletes all of a session's ephemeral znodes at once, so one that is left proves the session alive.
-// If none is left, a client may still have deleted the last, so the end also needs a cause.
+// fateOf tells whether a session of this process has ended. Elapsed time is no evidence, because a
+// client can delete the znode of a session that is about to expire.
 func (a *Assembler) fateOf(session string) sessionFate {
 	switch survey := a.burst.survey; {
 	case survey.findsOwner(session):
-		return sessionAlive
+		return sessionAlive // ZooKeeper deletes all of a session's ephemeral znodes at once
 	case a.isConnected(session) && !countdown(session).Exists(a.doc):
 		return sessionAlive // ZooKeeper would have closed the connection
 	case a.burst.expired[session]:
 		return sessionEnded // ZooKeeper has told the broker so
-	case survey.succeeded() && (a.terminated[session] || a.isOverdue(session)):
+	case !survey.succeeded():
+		return sessionUnknown
+	case a.terminated[session]:
 		return sessionEnded
+	default:
+		return survey.listedFate(session)
 	}
-	return sessionUnknown
-}
-
-// isOverdue reports whether a session has been silent for long enough to time out. The timeout runs
-// from the last heartbeat, which is up to a third of it before the countdown began, or a little more
-// on a busy machine. A broker that has lost its connection by itself has no countdown, because it may
-// have been silent for most of the timeout before it noticed.
-func (a *Assembler) isOverdue(session string) bool {
-	remainingMS := countdown(session).Get(a.doc) - a.current.TimeMS
-	return remainingMS <= int64(state.Session(session).TimeoutMS().Get(a.doc))/2
 }
 
 // explainRegistration records that the ephemeral znode of a silent session is gone, if another
@@ -179,22 +185,4 @@ func (a *Assembler) forgetSessions(client string) state.Changes {
 		}
 	}
 	return changes
-}
-
-// abandonRequests removes the Kafka requests that only a broker that has exited kept track of.
-func (a *Assembler) abandonRequests(broker string) state.Changes {
-	var changes state.Changes
-	for _, channel := range state.Requests.Names(a.doc) {
-		from, to, _ := strings.Cut(channel, ">")
-		if from == broker || to == broker && !a.isUp(from) {
-			changes.Add(state.Requests.At(channel).Unset())
-		}
-	}
-	return changes
-}
-
-// isAbandoned reports whether the sender of a request exited just as the request was delivered.
-func (a *Assembler) isAbandoned(delivery *Observation) bool {
-	_, id, _ := strings.Cut(delivery.Entity, " ")
-	return len(delivery.Causes) > 0 && !state.Request(delivery.Thread, id).Exists(a.doc)
 }

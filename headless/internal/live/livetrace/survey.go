@@ -20,6 +20,9 @@ type Survey struct {
 	// Overtaken is set if the brokers did more in the meantime. A difference may then be their own
 	// doing, so it is left to the next burst.
 	Overtaken bool
+	// OpenSessions returns the IDs of the open sessions, in one list for each server that tells. It asks
+	// the servers, so it is called only when an ephemeral znode has gone and nothing else says why.
+	OpenSessions func() [][]int64
 }
 
 func (s *Survey) succeeded() bool { return s != nil && s.Reads != nil }
@@ -29,6 +32,18 @@ func (s *Survey) findsOwner(session string) bool {
 	return s != nil && slices.ContainsFunc(s.Reads, func(read *Call) bool {
 		return read.Result.Stat.EphemeralOwner != 0 && ownerOf(read.Result.Stat) == session
 	})
+}
+
+// listedFate looks a session up in the servers' lists. A follower may still list one that has ended.
+func (s *Survey) listedFate(session string) sessionFate {
+	fate := sessionUnknown
+	for _, ids := range s.OpenSessions() {
+		if !slices.ContainsFunc(ids, func(id int64) bool { return state.TagSession(id) == session }) {
+			return sessionEnded
+		}
+		fate = sessionAlive
+	}
+	return fate
 }
 
 // NeedsSurvey reports whether an observation may go with a change in ZooKeeper, unlike the fetches

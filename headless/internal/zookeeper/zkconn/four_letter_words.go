@@ -17,8 +17,10 @@ const (
 )
 
 var (
-	modeLine  = regexp.MustCompile(`(?m)^Mode: (\S+)`)
-	sessionID = regexp.MustCompile(`\bsid=0x([0-9a-f]+)`)
+	modeLine         = regexp.MustCompile(`(?m)^Mode: (\S+)`)
+	connectedSession = regexp.MustCompile(`\bsid=0x([0-9a-f]+)`)
+	// A leader indents the sessions under their expiry times. A follower lists them without.
+	trackedSession = regexp.MustCompile(`(?m)^\t?0x([0-9a-f]+)`)
 )
 
 // Mode returns the mode that "srvr" reports, such as "leader", or "" if the server says that it is
@@ -35,18 +37,32 @@ func (s Security) Mode(server string, timeout time.Duration) (string, error) {
 	return match[1], nil
 }
 
-// Sessions returns the IDs of the sessions that "cons" lists as connected to a server. It fails if
-// the server is unreachable or the command is disabled, as it is by default.
-func (s Security) Sessions(server string, timeout time.Duration) ([]int64, error) {
+// ConnectedSessions returns the IDs of the sessions that "cons" lists as connected to a server. It
+// fails if the server is unreachable or the command is disabled, as it is by default.
+func (s Security) ConnectedSessions(server string, timeout time.Duration) ([]int64, error) {
 	response, err := s.fourLetterWord(server, "cons", timeout)
-	var ids []int64
-	for _, match := range sessionID.FindAllStringSubmatch(response, -1) {
+	return findSessions(connectedSession, response), err
+}
+
+// OpenSessions returns the IDs of the ensemble's sessions that have not ended, connected or not, as
+// "dump" lists them. It fails if the server is unreachable or not serving, or if the command is
+// disabled, as it is by default.
+func (s Security) OpenSessions(server string, timeout time.Duration) ([]int64, error) {
+	response, err := s.fourLetterWord(server, "dump", timeout)
+	if err == nil && !strings.HasPrefix(response, "SessionTracker dump:") {
+		return nil, fmt.Errorf("%s: dump lists no sessions", server)
+	}
+	return findSessions(trackedSession, response), err
+}
+
+func findSessions(pattern *regexp.Regexp, response string) (ids []int64) {
+	for _, match := range pattern.FindAllStringSubmatch(response, -1) {
 		// An ID starts with the server's number, which can set the sign bit.
 		if id, err := strconv.ParseUint(match[1], 16, 64); err == nil {
 			ids = append(ids, int64(id))
 		}
 	}
-	return ids, err
+	return ids
 }
 
 func (s Security) fourLetterWord(server, word string, timeout time.Duration) (string, error) {
@@ -66,6 +82,8 @@ func (s Security) fourLetterWord(server, word string, timeout time.Duration) (st
 	switch {
 	case err != nil:
 		return "", err
+	case len(response) == maxResponseBytes:
+		return "", fmt.Errorf("%s: the response to %s is too long", server, word)
 	case len(response) == 0, strings.HasPrefix(string(response), word+" is not executed"):
 		return "", fmt.Errorf("%s does not execute %s", server, word)
 	}

@@ -2,6 +2,7 @@ package zkserver
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -68,7 +69,9 @@ func (s *Server) fourLetterWord(w string) (text string, ok bool) {
 	case "conf":
 		return fmt.Sprintf("tickTime=%d\nminSessionTimeout=%d\nmaxSessionTimeout=%d\n", s.options.TickMS,
 			s.options.MinSessionMS, s.options.MaxSessionMS), true
-	case "cons", "crst", "dirs", "dump", "envi", "gtmk", "hash", "lead", "srst", "stmk", "wchc", "wchp", "wchs":
+	case "dump":
+		return s.dump(), true
+	case "cons", "crst", "dirs", "envi", "gtmk", "hash", "lead", "srst", "stmk", "wchc", "wchp", "wchs":
 		return w + " is not executed because it is not in the whitelist.\n", true
 	}
 	return "", false
@@ -86,6 +89,17 @@ func (s *Server) clients() string {
 	}
 	slices.Sort(lines)
 	return strings.Join(lines, "")
+}
+
+// dump lists the open sessions as a follower does. It omits the ephemeral znodes and connections that
+// ZooKeeper lists after them.
+func (s *Server) dump() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "SessionTracker dump:\nGlobal Sessions(%d):\n", len(s.sessions))
+	for _, id := range slices.Sorted(maps.Keys(s.sessions)) {
+		fmt.Fprintf(&b, "0x%x\t%dms\n", uint64(id), s.sessions[id].timeoutMS)
+	}
+	return b.String()
 }
 
 // interestOps approximates the NIO interest set that stat prints: OP_READ (1) for a connection with

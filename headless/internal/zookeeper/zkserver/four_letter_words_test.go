@@ -32,7 +32,7 @@ func TestFourLetterWords(t *testing.T) {
 		assert.Equal(t, "imok", runCommand(t, s, "ruok"))
 		assert.Equal(t, "rw", runCommand(t, s, "isro"))
 		assert.Equal(t, "tickTime=100\nminSessionTimeout=200\nmaxSessionTimeout=2000\n", runCommand(t, s, "conf"))
-		assert.Equal(t, "dump is not executed because it is not in the whitelist.\n", runCommand(t, s, "dump"))
+		assert.Equal(t, "wchs is not executed because it is not in the whitelist.\n", runCommand(t, s, "wchs"))
 		c := dialRaw(t, s)
 		c.connect(jute.ConnectRequest{TimeoutMS: 2000})
 		c.roundTrip(jute.Request{
@@ -42,6 +42,7 @@ func TestFourLetterWords(t *testing.T) {
 		})
 		c.roundTrip(jute.Request{Xid: 2, Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/x", Watch: true}})
 
+		assert.Regexp(t, `^SessionTracker dump:\nGlobal Sessions\(1\):\n0x\w+\t2000ms\n$`, runCommand(t, s, "dump"))
 		stat := runCommand(t, s, "stat")
 		assert.True(t, strings.HasPrefix(stat, "Zookeeper version: "+Version+"\nClients:\n"), stat)
 		assert.Contains(t, stat, "(queued=0,recved=3,sent=3)\n")
