@@ -30,8 +30,11 @@ func (x *index) readZnode(znode string) znodeValue {
 
 func (s *scope) zooKeeper() *ZooKeeper {
 	zooKeeper := ZooKeeper{Servers: s.servers()}
-	if state.QuorumLost.Get(s.doc) {
+	switch {
+	case state.QuorumLost.Get(s.doc):
 		zooKeeper.Status = s.format("status.noQuorum")
+	case state.Unverified.Get(s.doc):
+		zooKeeper.Status = s.format("status.unverified")
 	}
 	for _, slot := range s.znodes {
 		zooKeeper.Znodes = append(zooKeeper.Znodes, s.znodeItem(slot))

@@ -191,7 +191,9 @@ func TestOutcomeCannotTellWithoutZooKeeper(t *testing.T) {
 	l.run("broker kill 1")
 	l.requireAgreement("Broker 1 is down.")
 	l.network.cut()
-	outcome := story{l.readUntil("cannot tell which brokers are registered").end()}.String()
+	last := l.readUntil("cannot tell which brokers are registered").end()
+	outcome := story{last}.String()
+	assert.Equal(t, "unreachable, as last seen", last.Scene.Still().ZooKeeper.Status)
 	assert.Contains(t, outcome, "Broker 1 is down.")
 	assert.NotContains(t, outcome, "orders-0")
 
