@@ -40,7 +40,6 @@ type Action struct {
 	cause      int   // index of the trace event that created it, or -1
 	releasedBy int   // 1 + index of the trace event that released it, or 0
 	proc       *process
-	thread     *thread
 	pipe       *pipe
 	exchange   *exchange         // set if it delivers a Kafka request
 	responseTo *exchange         // set if it delivers a Kafka response

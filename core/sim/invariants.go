@@ -20,7 +20,6 @@ import (
 type Invariant struct {
 	Name        string
 	Description string
-	Settled     bool // checked only once the simulation has settled, not after every trace event
 }
 
 // Invariants returns the properties verified by Checker and CheckSettled.
@@ -41,17 +40,13 @@ func Invariants() []Invariant {
 				"lost storage, a topic deletion, a removed guard, a custom rule, a forged request or a " +
 				"hand-edited znode.",
 		},
+		// The rest are checked only once the simulation has settled, not after every trace event.
 		{
 			Name: "leader-role-applied",
 			Description: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
 				"that broker is acting as its leader.",
-			Settled: true,
 		},
-		{
-			Name:        "context-equals-zookeeper",
-			Description: "The active controller's cache matches ZooKeeper.",
-			Settled:     true,
-		},
+		{Name: "context-equals-zookeeper", Description: "The active controller's cache matches ZooKeeper."},
 	}
 }
 

@@ -166,7 +166,6 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 	if code != zk.OK || len(ops) == 0 {
 		return results
 	}
-	s.sim.batches++
 	b := &batch{thread: s.sim.currentThread(), ops: ops, results: results, missing: len(ops)}
 	s.batches = append(s.batches, b)
 	for i := range ops {

@@ -62,7 +62,6 @@ type Simulation struct {
 	threadExited      bool                      // a process may need to be reaped
 	waiting           []*thread
 	threads           int // live coroutines
-	batches           int // ZooKeeper batches sent
 	exchanges         map[string]*exchange
 	connections       map[connectionKey]*connection
 	connectionCounts  map[string]int // connections opened so far, by name
@@ -155,9 +154,6 @@ func (sim *Simulation) Close() error {
 
 // Threads returns the number of live threads. It is zero after Close.
 func (sim *Simulation) Threads() int { return sim.threads }
-
-// Batches returns the number of pipelined request batches sent to ZooKeeper so far.
-func (sim *Simulation) Batches() int { return sim.batches }
 
 // blocked reports whether an action is held or cut off, or its process is paused.
 func (sim *Simulation) blocked(action *Action) bool {

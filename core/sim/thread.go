@@ -138,7 +138,6 @@ func (t *thread) scheduleWakeup() {
 		number:      t.wakes,
 		cause:       -1,
 		proc:        t.proc,
-		thread:      t,
 		run:         t.wakeUp,
 	})
 }
