@@ -80,9 +80,7 @@ func TestForkInsideTool(t *testing.T) {
 		if i%40 != 0 && !events.Is[events.RunTool](event.Data) && !events.Is[events.ToolExited](event.Data) {
 			continue
 		}
-		inputs, err := r.Fork(i, "broker kill 2")
-		require.NoError(t, err)
-		branch := runToEnd(t, inputs)
+		branch := runToEnd(t, forkAt(t, r, i, "broker kill 2"))
 		assert.Equal(t, eventJSON(event), eventJSON(branch.Trace().Events[i]))
 		assert.Equal(t, event.TimeMS, findEvents[events.KillBroker](branch)[0].TimeMS)
 	}

@@ -6,8 +6,8 @@
 // and [Run.Finish] then execute the script, and [Run.Append] extends it interactively.
 //
 // A run is a deterministic function of its inputs. Its state includes suspended coroutines, which
-// cannot be copied, so there are no snapshots. To branch from an earlier point, [Run.Fork] derives
-// a script that replays the run up to that point and then continues differently.
+// cannot be copied, so there are no snapshots. To branch from an earlier point, [Run.At] derives
+// a script that replays the run up to that point.
 //
 // Each script command is declared once, with its syntax, help text and handler, in one of the
 // commands_*.go files. Package script provides the parser and knows no specific commands.

@@ -7,25 +7,14 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// This file branches a simulation run: it builds a script that repeats the run up to a chosen event
-// and then continues with a different command.
+// This file branches a simulation run: it builds a script that repeats the run up to a chosen event.
+// Run.Append then continues it with a different command.
 
-// Fork returns the inputs of a branch that replays this run through trace event i and then executes
-// line. An index of -1 branches before the first event.
+// At returns the inputs of a run that replays this one through trace event i and stops there. An
+// index of -1 stops before the first event.
 //
-// Actions are atomic, so if the action that emitted event i emitted more events, the branch starts
+// Actions are atomic, so if the action that emitted event i emitted more events, the run stops
 // after the last of them.
-func (r *Run) Fork(i int, line string) (Inputs, error) {
-	parsed, err := r.parseCommand(line)
-	if err != nil {
-		return Inputs{}, err
-	}
-	out, err := r.At(i)
-	out.Script += parsed.String() + "\n"
-	return out, err
-}
-
-// At returns the inputs of a run that replays this one through trace event i and stops there.
 func (r *Run) At(i int) (Inputs, error) {
 	if i < -1 || i >= r.EventCount() {
 		return Inputs{}, fmt.Errorf("no trace event %d; the run has %d", i, r.EventCount())

@@ -14,6 +14,15 @@ import (
 	"controllerscope/core/trace"
 )
 
+// forkAt returns the inputs of a branch that replays r through trace event i and then executes line.
+func forkAt(t *testing.T, r *scenario.Run, i int, line string) scenario.Inputs {
+	t.Helper()
+	in, err := r.At(i)
+	require.NoError(t, err)
+	in.Script += line + "\n"
+	return in
+}
+
 // A branch must reproduce the events and the state document of the original run up to the branch
 // point. Cutting again at the branch's last event must not extend it.
 func TestForkReplaysPrefix(t *testing.T) {
@@ -87,8 +96,7 @@ func TestAppendEqualsFork(t *testing.T) {
 			line = "client open late"
 		}
 		for _, i := range []int{-1, whole.EventCount() / 3, whole.EventCount() / 2, whole.EventCount() - 1} {
-			forked, err := whole.Fork(i, line)
-			require.NoError(t, err)
+			forked := forkAt(t, whole, i, line)
 			executed := runToEnd(t, forked)
 
 			prefix, err := whole.At(i)
@@ -122,12 +130,11 @@ func TestForkWithBadInput(t *testing.T) {
 		"broker kill":        "expected a broker ID (such as 1); usage: broker kill N",
 		"clock +1s untill x": "expected until",
 	} {
-		_, err := r.Fork(3, line)
-		require.ErrorContains(t, err, want)
+		require.ErrorContains(t, r.Append(line), want)
 	}
-	_, err := r.Fork(100_000, "broker kill 0")
+	_, err := r.At(100_000)
 	require.ErrorContains(t, err, "no trace event 100000; the run has ")
-	_, err = r.Fork(-2, "broker kill 0")
+	_, err = r.At(-2)
 	require.ErrorContains(t, err, "no trace event -2; the run has ")
 }
 
@@ -140,8 +147,7 @@ func TestFailedRunCanBeForkedButNotContinued(t *testing.T) {
 	var failure *scenario.Failure
 	require.ErrorAs(t, r.Finish(), &failure)
 	require.ErrorAs(t, r.Append("broker kill 0"), &failure)
-	forked, err := r.Fork(r.EventCount()-1, "broker kill 0")
-	require.NoError(t, err)
+	forked := forkAt(t, r, r.EventCount()-1, "broker kill 0")
 	require.Equal(t, "broker start 0\nuntil idle\nbroker kill 0\n", forked.Script)
 	runToEnd(t, forked)
 
@@ -172,9 +178,7 @@ func TestForkDuringClockAdvance(t *testing.T) {
 	require.Equal(t, []int{before}, passed.Causes)
 	require.Equal(t, "admin", passed.Thread)
 
-	in, err := r.Fork(before, "skew 0 +1m")
-	require.NoError(t, err)
-	fork := runToEnd(t, in)
+	fork := runToEnd(t, forkAt(t, r, before, "skew 0 +1m"))
 	all = fork.Trace().Events
 	require.Len(t, all, before+2, "the branch starts before the clock advances")
 	require.IsType(t, events.SkewClock{}, all[before+1].Data)

@@ -82,7 +82,7 @@ type Run struct {
 	violated error          // the first of them that failed
 }
 
-// executedLine records where in the trace a script line ran, so that Fork can cut the script there.
+// executedLine records where in the trace a script line ran, so that At can cut the script there.
 type executedLine struct {
 	line       *script.Line
 	start      int            // event count before the line ran
@@ -193,7 +193,7 @@ func (r *Run) Advance() (more bool, err error) {
 }
 
 // Append finishes the script, then appends one command and executes it. The result is the same as
-// forking at the last trace event, but without the replay.
+// branching at the last trace event, but without the replay.
 //
 // A syntax error or a rejected command, such as starting a running broker, leaves the run unchanged
 // and usable. Any other error ends the run.
