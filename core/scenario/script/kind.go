@@ -124,7 +124,6 @@ var durationUnits = []struct {
 	ms   int64
 }{{"ms", 1}, {"h", 3_600_000}, {"m", 60_000}, {"s", 1000}}
 
-// parseDuration parses an optional sign followed by integers with the units h, m, s or ms.
 // ParseDuration returns the milliseconds in a duration such as 4s, +15m or 250ms.
 func ParseDuration(text string) (ms int64, ok bool) {
 	var a Arg
@@ -132,6 +131,7 @@ func ParseDuration(text string) (ms int64, ok bool) {
 	return a.Int, ok
 }
 
+// parseDuration parses an optional sign followed by integers with the units h, m, s or ms.
 func parseDuration(text string, a *Arg) bool {
 	sign := int64(1)
 	rest := strings.TrimPrefix(text, "+")
