@@ -108,20 +108,19 @@ func (v Vocabulary) partitions() (out []string) {
 // CommandForm describes a command so that a user interface can build an input form for it. See
 // script.Command for the fields.
 type CommandForm struct {
-	Name   string      `json:"words"`
-	Usage  string      `json:"usage"`
-	Help   string      `json:"about"`
-	Dotted bool        `json:"dotted,omitempty"`
-	Params []ParamForm `json:"slots,omitempty"`
+	Name   string
+	Usage  string
+	Help   string
+	Dotted bool
+	Params []ParamForm
 }
 
 // ParamForm describes one parameter of a CommandForm.
 type ParamForm struct {
-	Name     string   `json:"name"`
-	Keyword  string   `json:"lead,omitempty"`
-	Optional bool     `json:"optional,omitempty"`
-	Variadic bool     `json:"many,omitempty"`
-	Values   []string `json:"values,omitempty"` // suggested arguments
+	Name     string
+	Keyword  string
+	Optional bool
+	Values   []string // suggested arguments
 }
 
 // CommandForms returns a form for every command, with argument values suggested from the current
@@ -136,7 +135,6 @@ func (r *Run) CommandForms() []CommandForm {
 				Name:     param.Name,
 				Keyword:  param.Keyword,
 				Optional: param.Optional,
-				Variadic: param.Variadic,
 			}
 			for _, kind := range param.Kinds {
 				field.Values = append(field.Values, vocabulary.valuesOf(kind)...)

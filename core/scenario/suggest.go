@@ -28,7 +28,6 @@ type PendingAction struct {
 	Kind        sim.ActionKind `json:"kind"`
 	Description string         `json:"description"`
 	Process     string         `json:"process,omitempty"` // process that runs the action
-	Due         int64          `json:"due"`               // virtual time in milliseconds
 	Droppable   bool           `json:"droppable"`
 	Line        string         `json:"line"`        // command that runs the action now
 	Suggestions []Suggestion   `json:"suggestions"` // deliver, hold, delay, drop and duplicate
@@ -46,7 +45,6 @@ func (r *Run) PendingActions() []PendingAction {
 			Kind:        c.Kind,
 			Description: c.Description,
 			Process:     c.Process(),
-			Due:         c.Due,
 			Droppable:   c.Droppable(),
 		}
 		p.Suggestions = suggestionsFor(p)

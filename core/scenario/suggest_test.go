@@ -104,7 +104,6 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 		Kind:        "wake",
 		Description: "start",
 		Process:     "1",
-		Due:         first.Due,
 		Line:        "deliver 1.startup#1",
 		Suggestions: []scenario.Suggestion{
 			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},

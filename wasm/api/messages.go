@@ -92,7 +92,6 @@ type parameter struct {
 	Name        string   `json:"name"`
 	Keyword     string   `json:"keyword"` // text that precedes the value
 	Optional    bool     `json:"optional"`
-	Repeated    bool     `json:"repeated"`
 	Suggestions []string `json:"suggestions"`
 }
 

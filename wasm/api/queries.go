@@ -55,7 +55,6 @@ func describeCommands(run *scenario.Run) []commandSyntax {
 				Name:        param.Name,
 				Keyword:     param.Keyword,
 				Optional:    param.Optional,
-				Repeated:    param.Variadic,
 				Suggestions: orEmpty(param.Values),
 			})
 		}

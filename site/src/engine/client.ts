@@ -38,8 +38,6 @@ export interface PendingAction {
   kind: string;
   description: string;
   process?: string;
-  /** The virtual time in milliseconds at which the action is scheduled. */
-  due: number;
   droppable: boolean;
   line: string;
   /** The commands that deliver, hold, delay, drop or duplicate the action. */
@@ -94,7 +92,6 @@ export interface CommandParameter {
   /** Text that precedes the value, or an empty string. */
   keyword: string;
   optional: boolean;
-  repeated: boolean;
   suggestions: string[];
 }
 
