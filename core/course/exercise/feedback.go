@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"controllerscope/core/locale"
-	"controllerscope/core/scenario"
 )
 
 // This file puts a report into words.
@@ -16,7 +15,6 @@ import (
 type PartFeedback struct {
 	ID, Title, Problem string
 	Code               string // untrusted
-	Replay             scenario.Inputs
 	History            History
 	Items              []Feedback
 }
@@ -39,7 +37,6 @@ func (v *Variant) Feedback(reports []PartReport, language string, catalog *local
 			ID:      part.ID,
 			Title:   w.Title,
 			Problem: cmp.Or(w.problem(part.Problem), w.codeError(part.CodeError, part.instance.Function)),
-			Replay:  part.Replay,
 			History: part.History,
 			Code:    part.Code,
 			Items:   transform(part.Results, w.feedback),
