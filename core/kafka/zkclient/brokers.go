@@ -156,21 +156,3 @@ func (c *Client) GetBroker(id kafka.BrokerID) (info zkdata.BrokerInfo, found boo
 	info, err = zkdata.DecodeBroker(id, data)
 	return info, err == nil, err
 }
-
-// GenerateBrokerSequenceID returns a unique number for a broker without a configured ID. It uses
-// the data version of /brokers/seqid as an atomic counter.
-func (c *Client) GenerateBrokerSequenceID() (int32, error) {
-	path := zkdata.BrokerSequenceIDPath
-	for {
-		r, err := c.retry(setOp(path, []byte{}, zk.AnyVersion))
-		if err != nil {
-			return 0, err
-		}
-		if r.Err != zk.NoNode {
-			return r.Stat.Version, codeError(path, r.Err)
-		}
-		if err := c.CreateRecursive(path, []byte{}, false); err != nil {
-			return 0, err
-		}
-	}
-}

@@ -156,13 +156,3 @@ func TestVanishedBrokerIsSkipped(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []zkdata.BrokerInfo{broker(2, "h")}, infos)
 }
-
-func TestBrokerSequenceID(t *testing.T) {
-	h, c := fixture(t)
-	for want := int32(1); want <= 2; want++ {
-		n, err := c.GenerateBrokerSequenceID()
-		require.NoError(t, err)
-		require.Equal(t, want, n)
-	}
-	require.Equal(t, "1 set /brokers/seqid v-1 NONODE", h.takeLog()[0])
-}

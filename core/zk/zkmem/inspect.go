@@ -20,9 +20,6 @@ func (s *Store) Walk(visit func(path string, data []byte, stat zk.Stat)) {
 	}
 }
 
-// Len returns the number of znodes.
-func (s *Store) Len() int { return len(s.nodes) }
-
 // Node returns the data and Stat of the znode at path.
 func (s *Store) Node(path string) (data []byte, stat zk.Stat, found bool) {
 	n := s.lookup(path)

@@ -81,16 +81,6 @@ func (s *Server) Serve(l net.Listener) error {
 	}
 }
 
-// Addr returns the listener's address, or nil before Serve is called.
-func (s *Server) Addr() net.Addr {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.listener == nil {
-		return nil
-	}
-	return s.listener.Addr()
-}
-
 // Close closes the listener and all connections.
 func (s *Server) Close() {
 	s.mu.Lock()

@@ -160,13 +160,6 @@ func (s *Server) Close() error {
 	return errors.Join(s.storeErr, s.store.Shutdown())
 }
 
-// Err returns the store's first error, if any. After one, the server refuses all sessions.
-func (s *Server) Err() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.storeErr
-}
-
 // fail records a store error and disconnects all clients, because the store's state can no longer
 // be trusted. s.mu must be held.
 func (s *Server) fail(err error) {
