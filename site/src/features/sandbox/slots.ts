@@ -45,7 +45,7 @@ export function engineStatus(waiting: boolean): Content {
 }
 
 /** Shows the script that is about to run, or else the one that led to an event. */
-export function scriptEcho(event = cursor.value): Content {
+function scriptEcho(event = cursor.value): Content {
   const entry = currentEntry.value;
   const script = pendingScript.value || (entry && entryAt(entry, event).script);
   if (!script) return nothing;

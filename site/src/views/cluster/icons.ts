@@ -5,7 +5,7 @@ import type { IconNode } from 'lucide';
 import type { Point } from './geometry.ts';
 
 /** The width and height of an icon, in pixels. */
-export const ICON_SIZE = 18;
+const ICON_SIZE = 18;
 /** The room that an icon takes before a text. */
 export const ICON_ROOM = ICON_SIZE + 6;
 

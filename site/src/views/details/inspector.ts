@@ -85,7 +85,7 @@ function valueDetails(position: Position, path: Path): TemplateResult {
 }
 
 /** Lists the events that led to a value as of event `at`, newest first. */
-export function whyList(
+function whyList(
   recording: Recording,
   at: number,
   path: Path,
