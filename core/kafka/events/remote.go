@@ -30,8 +30,8 @@ type RemoteEphemeralCreated struct {
 	Broker string
 }
 
-// RemoteEphemeralDeleted reports that an ephemeral znode is gone, and that it is not known whether
-// its session ended or a client deleted it.
+// RemoteEphemeralDeleted reports that an ephemeral znode is gone. It is not known whether its session
+// ended or a client deleted it.
 type RemoteEphemeralDeleted struct {
 	event
 	Path   string
