@@ -22,7 +22,6 @@ type BrokerStatus struct {
 	Running    bool // it has a process, which may be starting, stopping or paused
 	Paused     bool
 	Cut        bool // from ZooKeeper, by "zk cut"
-	Controller bool // in its own opinion
 	State      server.State
 	ExitReason string
 }
@@ -46,12 +45,11 @@ func (b *Broker) status() BrokerStatus {
 		return BrokerStatus{ID: b.ID, ExitReason: b.exitReason}
 	}
 	return BrokerStatus{
-		ID:         b.ID,
-		Running:    true,
-		Paused:     b.paused,
-		Cut:        b.zk.isCut(),
-		Controller: b.server.Controller().IsActive(),
-		State:      b.server.State(),
+		ID:      b.ID,
+		Running: true,
+		Paused:  b.paused,
+		Cut:     b.zk.isCut(),
+		State:   b.server.State(),
 	}
 }
 
