@@ -71,7 +71,7 @@ func (r *Run) startProducer(line *script.Line) error {
 // time would fill the trace with records, so the running producers are stopped for its duration.
 func (r *Run) WithoutSteadyWrites(text string) []string {
 	line, err := r.parseCommand(text)
-	if err != nil || r.simulation == nil || !advancesTime(line) || line.Expr != nil ||
+	if err != nil || r.simulation == nil || !AdvancesTime(line) || line.Expr != nil ||
 		line.Int("TIME") <= maxProducingMS {
 		return []string{text}
 	}

@@ -60,8 +60,8 @@ var timeCommands = []command{
 	},
 }
 
-// advancesTime reports whether the command does nothing but run the simulation.
-func advancesTime(line *script.Line) bool {
+// AdvancesTime reports whether the command does nothing but run the simulation.
+func AdvancesTime(line *script.Line) bool {
 	return slices.Contains([]string{"until", "until idle", "run", "clock", "wait", "play"}, line.Command)
 }
 

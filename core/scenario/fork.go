@@ -75,5 +75,5 @@ func (e executedLine) interruptible(i int) bool {
 	if e.line.Command == "broker bounce" {
 		return i < e.resume
 	}
-	return advancesTime(e.line) || awaitsRead(e.line) || e.line.Shell != nil && !e.line.Shell.Background
+	return AdvancesTime(e.line) || awaitsRead(e.line) || e.line.Shell != nil && !e.line.Shell.Background
 }

@@ -254,7 +254,7 @@ func (r *Run) execute(line *script.Line) error {
 		return withPosition(line, err)
 	}
 	if !slices.Contains([]string{"expect", "never", "cat", "tee", "echo"}, line.Command) {
-		r.justAdvanced = advancesTime(line)
+		r.justAdvanced = AdvancesTime(line)
 	}
 	if err := r.simulation.Err(); err != nil { // the store can fail without the handler noticing
 		return withPosition(line, err)

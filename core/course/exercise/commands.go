@@ -43,14 +43,10 @@ func shellWrites(line *script.Line) []tools.ShellCommand {
 	return slices.DeleteFunc(invocation.ShellCommands(), func(c tools.ShellCommand) bool { return !c.Writes() })
 }
 
-func waits(line *script.Line) bool {
-	return slices.Contains([]string{"until", "until idle", "run", "clock", "wait"}, line.Command)
-}
-
 // isFree reports whether a command only waits, looks at the cluster or defines a file.
 func isFree(line *script.Line) bool {
 	if line.Shell == nil {
-		return waits(line) || scenario.ReadsZnode(line.Command)
+		return scenario.AdvancesTime(line) || scenario.ReadsZnode(line.Command)
 	}
 	if tools.IsZooKeeperShell(line.Command) {
 		return len(shellWrites(line)) == 0

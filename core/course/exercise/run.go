@@ -191,7 +191,7 @@ func (r *run) playCommand(line *script.Line) *Problem {
 	default:
 		r.counted++
 	}
-	if r.Manual || waits(line) {
+	if r.Manual || scenario.AdvancesTime(line) {
 		return r.diagnose(r.execute(line.String()))
 	}
 	return r.diagnose(r.execute(line.String(), "until idle"))
