@@ -116,6 +116,13 @@ func TestOutageRightAfterCreationIsReported(t *testing.T) {
 	assert.InDelta(t, 18_000, run.Events[steps[len(steps)-2].MainEvent].TimeMS, 500, "not at the end of the wait")
 }
 
+func TestOutcomeDescribesNewLeadersFirst(t *testing.T) {
+	run := simulate(t, threeBrokers+"; topic create a [0,1] [0,1]; topic create b [1,2]; until idle",
+		"broker crash 1; clock 20s")
+	steps := Narrate(run, -1, load(t, "en"))
+	assert.Subset(t, steps[len(steps)-1].Text, list{"b-0 moved from broker 1 to broker 2.", "a-1 was affected too."})
+}
+
 func TestSimulatorNotationIsHidden(t *testing.T) {
 	for script, want := range map[string]string{
 		"broker kill 1; run; elect preferred *; run":                                  "for all partitions",

@@ -212,8 +212,8 @@ func (n *Narrator) partitionNews() []string {
 	if n.reported.uninformed {
 		return n.mention("outcome.found", n.partitions)
 	}
-	var text, created, others []string
-	var examples int
+	var text, created, newLeaders, sameLeaders, others []string
+	changes := map[string][]string{}
 	for _, name := range n.partitions {
 		if n.cluster.isLive() && n.isBeingDeleted(name) {
 			continue // it seems to be new if a controller here takes over a deletion that another announced
@@ -227,12 +227,20 @@ func (n *Narrator) partitionNews() []string {
 				continue
 			}
 		}
-		switch changes := n.partitionChanges(name, since); {
-		case len(changes) == 0:
-		case examples == maxExamples:
-			others = append(others, name)
+		switch changes[name] = n.partitionChanges(name, since); {
+		case len(changes[name]) == 0:
+		case n.history.At(name, since).Broker != n.history.At(name, n.position).Broker:
+			newLeaders = append(newLeaders, name)
 		default:
-			text, examples = append(text, changes...), examples+1
+			sameLeaders = append(sameLeaders, name)
+		}
+	}
+	// A change of leader matters most, so those partitions are the first examples.
+	for i, name := range slices.Concat(newLeaders, sameLeaders) {
+		if i < maxExamples {
+			text = append(text, changes[name]...)
+		} else {
+			others = append(others, name)
 		}
 	}
 	return slices.Concat(n.mention("outcome.created", created), text, n.mention("outcome.others", others))
