@@ -231,19 +231,22 @@ func (m *partitionStateMachine) initializeLeaderAndIsrForPartitions(
 		}
 		return nil, nil
 	}
+	// The failures come first, so that their trace events do not fall between the changes below.
 	var created []kafka.TopicPartition
 	for i, tp := range toCreate {
 		if errs[i] != nil {
 			m.logFailedStateChange(tp, errs[i])
-			continue
+		} else {
+			created = append(created, tp)
 		}
+	}
+	for _, tp := range created {
 		if err := ctx.putLeadership(tp, states[tp]); err != nil {
 			return nil, err
 		}
 		if err := m.batch.addLeaderAndIsr(states[tp].ISR, tp, states[tp], ctx.assignment(tp), true); err != nil {
 			return nil, err
 		}
-		created = append(created, tp)
 	}
 	m.trace.leadershipStored(m.batch)
 	return created, nil
