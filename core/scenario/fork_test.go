@@ -3,6 +3,7 @@
 package scenario_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -75,14 +76,14 @@ until idle
 }
 
 // requirePrefix checks that part is a prefix of whole. It ignores the violations of the last event,
-// because "until idle" may add to them.
+// which "until idle" may add to, and whether it is idle, which actions without an event may change.
 func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
 	for n, e := range part {
 		want := *whole[n]
 		if n == len(part)-1 {
-			want.Violations = e.Violations
+			want.Violations, want.Idle = e.Violations, e.Idle
 		}
 		require.Equal(t, eventJSON(&want), eventJSON(e), "%s", script)
 	}
@@ -90,19 +91,17 @@ func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 
 func TestAppendEqualsFork(t *testing.T) {
 	for _, in := range lessonRuns(t) {
-		whole := runToEnd(t, in)
-		line := "broker crash 0"
-		if !strings.Contains(in.Setup+in.Script, "broker start 0") { // the lesson has no brokers
-			line = "client open late"
-		}
+		whole := runToEnd(t, withoutNever(in))
 		for _, i := range []int{-1, whole.EventCount() / 3, whole.EventCount() / 2, whole.EventCount() - 1} {
-			forked := forkAt(t, whole, i, line)
-			executed := runToEnd(t, forked)
-
 			prefix, err := whole.At(i)
 			require.NoError(t, err)
-			appended := start(t, prefix, scenario.Options{})
-			require.NoError(t, appended.Finish())
+			appended := runToEnd(t, prefix)
+			line := "broker crash 0"
+			if !slices.Contains(appended.Suggestions(), scenario.Suggestion{Line: line, Legal: true}) {
+				line = "client open late"
+			}
+			forked := forkAt(t, whole, i, line)
+			executed := runToEnd(t, forked)
 			require.NoError(t, appended.Append(strings.Replace(line, " ", "  ", 1)))
 			require.Equal(t, string(executed.Trace().JSON()), string(appended.Trace().JSON()))
 			require.Equal(t, forked, appended.Inputs())

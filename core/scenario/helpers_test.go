@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -41,6 +42,12 @@ func lessonRuns(t testing.TB) []scenario.Inputs {
 	}
 	require.NotEmpty(t, sampled)
 	return sampled
+}
+
+// withoutNever removes a script's "never" assertions, which need not hold in a branch.
+func withoutNever(in scenario.Inputs) scenario.Inputs {
+	in.Script = regexp.MustCompile(`(?m)^never .*`).ReplaceAllString(in.Script, "")
+	return in
 }
 
 // randomRun returns the inputs for the random script of a seed.

@@ -28,7 +28,7 @@ func TestSuggestionsMatchExecution(t *testing.T) {
 }
 
 func checkSuggestions(t *testing.T, in scenario.Inputs) {
-	whole := runToEnd(t, in)
+	whole := runToEnd(t, withoutNever(in))
 	stride := 97
 	if !exhaustive {
 		stride = 293

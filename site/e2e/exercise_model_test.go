@@ -39,7 +39,9 @@ func (m *exerciseModel) navigate(tab *exerciseTab) string {
 		tab.click(".exercise-navigation > a")
 		tab.waitFor("#student")
 		tab.typeInto("#student", 0, tab.student+m.pick("", " "))
-		tab.click(".card")
+		tab.click(".card") // which continues at the last part with any work
+		tab.waitFor(".exercise[data-part]")
+		tab.openPart(sampleExercise, "bounce")
 		return "enter a name"
 	case n == 1:
 		require.NoError(tab.t, chromedp.Do(tab.ctx, chromedp.Reload()))
