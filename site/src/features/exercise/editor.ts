@@ -104,7 +104,8 @@ export function createEditor(host: Element, { code, label, actions }: EditorOpti
       lineNumbers(),
       pythonLanguage,
       syntaxHighlighting(colors),
-      EditorView.contentAttributes.of({ 'aria-label': label }),
+      // Not all accessibility tools count editable content as focusable.
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
       actions ? editing(actions) : EditorState.readOnly.of(true),
     ],
   });
