@@ -82,6 +82,8 @@ type History struct {
 	events  []*trace.Event
 	changes map[string][]change // by partition, in event order
 	counts  []Counts            // initially and then after each event
+	// earlierMS holds how long each partition's interruption had lasted before the window; see Slide.
+	earlierMS map[string]int64
 }
 
 // Counts holds how many partitions exist, and how many of those are not writable or are delayed.
@@ -126,11 +128,15 @@ func (h *History) Extend(t *trace.Trace) {
 }
 
 // Slide continues in a trace.Window that has dropped its events, all of which have been measured.
-// Outages that are in progress keep their length.
+// Outages and other interruptions that are in progress keep their length.
 func (h *History) Slide(t *trace.Trace) {
-	next := Measure(t)
+	next, last := Measure(t), len(h.events)-1
+	next.earlierMS = map[string]int64{}
 	for partition, changes := range next.changes { // order is irrelevant
-		changes[0].Status = h.At(partition, len(h.events)-1)
+		changes[0].Status = h.At(partition, last)
+		if kind := changes[0].Interruption(); kind != "" {
+			next.earlierMS[partition] = h.Duration(partition, kind, last, last)
+		}
 	}
 	*h = *next
 }
@@ -190,8 +196,8 @@ func (h *History) Duration(partition string, kind Interruption, from, to int) (m
 		switch {
 		case c.Interruption() == kind:
 			ms += h.timeMS(end) - h.timeMS(c.event)
-			if c.event < 0 && c.down() {
-				ms += c.DownMS // from before the window
+			if c.event < 0 {
+				ms += h.earlierMS[partition]
 			}
 		case c.event <= from:
 			return ms

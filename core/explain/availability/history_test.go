@@ -95,3 +95,20 @@ func TestDowntimeOfGrowingTrace(t *testing.T) {
 	}
 	assert.EqualValues(t, 5000, history.Duration("orders-0", availability.Leaderless, -1, len(run.Events)-1))
 }
+
+func TestInterruptionKeepsItsLengthAcrossWindows(t *testing.T) {
+	for paused, kind := range map[string]availability.Interruption{
+		"1": availability.Leaderless, "2": availability.Waiting,
+	} {
+		run := record(t, "broker pause "+paused+"\nclock 2s\nclock 3s")
+		split := len(run.Events) - 2 // the last command has an event at its start and at its end
+		window := trace.Window{Trace: &trace.Trace{Initial: run.Initial}}
+		window.Append(run.Events[:split])
+		history := availability.Measure(window.Trace)
+		window.Slide()
+		history.Slide(window.Trace)
+		window.Append(run.Events[split:])
+		history.Extend(window.Trace)
+		assert.EqualValues(t, 5000, history.Duration("orders-0", kind, -1, len(window.Events)-1), kind)
+	}
+}
