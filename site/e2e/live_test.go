@@ -64,6 +64,16 @@ func TestLivePageSaysHowFarBehindAndCatchesUp(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestLiveSessionCountdownRuns(t *testing.T) {
+	cluster := startCluster(t, append(embeddedZooKeeper, "--props", "zookeeper.session.timeout.ms=40000")...)
+	p := cluster.open(cluster.controlPath, pageOptions{})
+	p.runLive("broker crash 1")
+	p.waitForLive("[data-id='session:broker:1']", "expires within")
+	p.execute("{ const now = performance.now.bind(performance); performance.now = () => now() + 60_000; }")
+	p.waitForText("[data-id='session:broker:1']", "expires within ~1 s")
+	p.requireNoErrors()
+}
+
 func TestLiveViewerResumes(t *testing.T) {
 	cluster := startCluster(t, embeddedZooKeeper...)
 	control := cluster.open(cluster.controlPath, pageOptions{})

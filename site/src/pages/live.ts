@@ -1,11 +1,13 @@
 // Entry point of the page that shows a running cluster, which `controllerscope cluster --ui` serves.
 
+import { effect } from '@preact/signals-core';
 import { startPage } from '../app/start.ts';
 import { addShortcuts } from '../features/keyboard/shortcuts.ts';
 import { checkToken, inControl, takeToken } from '../features/live/api.ts';
 import { showCommandLine } from '../features/live/commands.ts';
 import { liveLayout } from '../features/live/layout.ts';
 import { timeline, watchCluster } from '../features/live/stream.ts';
+import { diagram } from '../features/player/layout.ts';
 import { showError } from '../state/notice.ts';
 
 import '../features/live/layout.css';
@@ -26,6 +28,9 @@ async function main(): Promise<void> {
       when: () => inControl.value,
     },
   );
+  effect(() => {
+    diagram.ageSeconds = Math.floor(timeline.ageMs.value / 1000);
+  });
   watchCluster();
 }
 

@@ -33,6 +33,12 @@ export class Timeline {
     const next = this.steps[this.player.index.value + 1];
     return next ? Math.max(0, this.clusterTimeMs.value - next.timeMs) : 0;
   });
+  /** How long ago the current step happened, if it is the latest and the viewer is following, or 0. */
+  readonly ageMs = computed(() => {
+    const step = this.steps[this.player.index.value];
+    const isPresent = step && step === this.steps.at(-1) && this.following.value;
+    return isPresent ? Math.max(0, this.clusterTimeMs.value - step.timeMs) : 0;
+  });
 
   private readonly player: Player;
   private readonly furthest = signal(0);

@@ -47,6 +47,7 @@ export class Diagram {
   #shared: { room: Room; size: string; first: Scene | undefined } | undefined;
   /** The time in ms for which scenes have been playing. */
   #clock = 0;
+  #ageSeconds = 0;
   #timings: StageTiming[] = [];
   #scale = 1;
   /** The position in the animation, from 0 to 1. */
@@ -82,6 +83,13 @@ export class Diagram {
 
   set annotations(annotations: Annotations | undefined) {
     this.#annotations = annotations;
+    this.#draw();
+  }
+
+  /** The time since the scene, if it shows a cluster that keeps running. Countdowns continue by it. */
+  set ageSeconds(seconds: number) {
+    if (seconds === this.#ageSeconds) return;
+    this.#ageSeconds = seconds;
     this.#draw();
   }
 
@@ -220,6 +228,7 @@ export class Diagram {
     const nodesTop = from + (layout.nodesTop - from) * ease(time / LEAD_IN_MS);
     const { subjects = [], legend } = scene;
     const options = { subjects, legend, onSelect: this.#onSelect };
+    const times = { clock: this.#clock, ageSeconds: this.#ageSeconds };
     const picture = html`<svg
       role=${this.#onSelect ? 'group' : 'img'}
       aria-label=${scene.description?.join(' ') ?? ''}
@@ -227,7 +236,7 @@ export class Diagram {
       width=${layout.width * this.#scale}
       height=${layout.height * this.#scale}
     >
-      ${drawScene(scene, layout, momentAt(this.#timings, time), nodesTop, this.#clock, options)}
+      ${drawScene(scene, layout, momentAt(this.#timings, time), nodesTop, times, options)}
     </svg>`;
     render([picture, drawAnnotations(this.#annotations)], this.element);
     placeAnnotations(this.element);

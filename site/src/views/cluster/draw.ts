@@ -12,14 +12,15 @@ import type { Moment } from './timeline.ts';
 
 /**
  * `nodesTop` differs from the layout's while the brokers slide in from the previous scene. `clock`
- * drives the heartbeats, which continue from one scene to the next.
+ * drives the heartbeats, which continue from one scene to the next. `ageSeconds` is how far the
+ * countdowns of sessions have run beyond the scene.
  */
 export function drawScene(
   scene: Scene,
   layout: Layout,
   { stage, travel, change }: Moment,
   nodesTop: number,
-  clock: number,
+  { clock, ageSeconds }: { clock: number; ageSeconds: number },
   options: DrawOptions,
 ): SVGTemplateResult {
   const frames = framesOf(scene);
@@ -42,7 +43,9 @@ export function drawScene(
     const session = frame.nodes?.[i]?.session;
     if (!session) return [];
     const elapsed = travel * countdown(session, after.nodes?.[i]?.session);
-    const seconds = (session.seconds ?? 0) - elapsed;
+    const atStep = (session.seconds ?? 0) - elapsed;
+    // Only the next step can say that the time is up.
+    const seconds = Math.max(atStep - ageSeconds, Math.min(atStep, 1));
     return { placed: { ...placed, bottom: nodesTop }, session: { ...session, seconds } };
   });
 
