@@ -138,12 +138,13 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 			return nil
 		}
 		return &Session{State: "ended", Text: s.format("session." + string(current))}
-	case expiring && !state.QuorumLost.Get(s.doc): // without a leader, no session expires
+	// Without a leader no session expires, and an unreachable ZooKeeper may have none.
+	case expiring && !state.QuorumLost.Get(s.doc) && !state.Unverified.Get(s.doc):
 		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
 		timeout := int(state.Session(id).TimeoutMS().Get(s.doc)+999) / 1000
 		key := "session.expiring"
 		if state.Live.Exists(s.doc) {
-			key += ".live" // an upper bound: the last heartbeat is not traced, and the picture stays up
+			key += ".live" // an upper bound, because the last heartbeat is not traced
 		}
 		return &Session{State: "silent", Text: s.format(key), Seconds: seconds, Timeout: timeout}
 	case expiring, current != state.SessionConnected:

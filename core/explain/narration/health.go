@@ -24,7 +24,7 @@ func (n *Narrator) problems() []string {
 		return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), list{n.text.format("health.unverified")})
 	}
 	if remote.IsOutdated(n.cluster.Document) {
-		return append(n.brokerProblems(), n.text.format("health.unknown"))
+		return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), list{n.text.format("health.unknown")})
 	}
 	gone := n.cluster.where(state.RemoteBrokers.Node, func(id string) bool { return !n.cluster.isRegistered(id) })
 	return slices.Concat(n.zooKeeperProblems(), n.networkProblems(), n.brokerProblems(),

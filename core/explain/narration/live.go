@@ -185,7 +185,17 @@ func (n *Narrator) awaitsOutsideWorld() bool {
 		cached, ok := state.Broker(broker).Metadata().Controller().Lookup(c)
 		return c.isRegistered(broker) && (!ok || cached.String() != controller)
 	}
-	return c.isDisconnected(c.reconnecting) || len(c.serversThatAre(state.ServerStarting)) > 0 ||
+	// A broker that has lost its connection for no reason of its own finds a server if ZooKeeper has one.
+	changingServers := func(id string) bool {
+		session := state.Session(id)
+		broker := session.Client().Get(c)
+		return session.State().Get(c) == state.SessionDisconnected && !session.ExpiresAtMS().Exists(c) &&
+			c.isDisconnected(broker) && c.isRegistered(broker)
+	}
+	isServing := !c.isUnverified() && !state.QuorumLost.Get(c)
+	return c.isDisconnected(c.reconnecting) ||
+		isServing && slices.ContainsFunc(state.Sessions.Names(c), changingServers) ||
+		len(c.serversThatAre(state.ServerStarting)) > 0 ||
 		len(witnesses) > 0 && slices.ContainsFunc(state.Sessions.Names(c), expiring) ||
 		controller != "" && slices.ContainsFunc(witnesses, uninformed)
 }

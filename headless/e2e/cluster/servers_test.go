@@ -51,7 +51,7 @@ func TestOwnEnsembleStopsWithTheClusterEvenWithoutQuorum(t *testing.T) {
 	p.awaitOutput("ZooKeeper loses its quorum")
 	p.awaitOutput("ZooKeeper server 3 is not serving requests")
 	require.False(t, isListening(addresses[0]))
-	p.enter("zk stop leader\nzk start 1")
+	p.enter("zk stop leader\nbroker kill 2\nzk expire 0\nzk start 1")
 	p.awaitOutput("ZooKeeper regains its quorum")
 	require.False(t, isListening(addresses[1]))
 	p.enter("zk stop 1\nquit")
@@ -61,6 +61,8 @@ func TestOwnEnsembleStopsWithTheClusterEvenWithoutQuorum(t *testing.T) {
 	for _, message := range []string{`invalid server "4"`, "server 1 is already stopped", "has no leader"} {
 		require.Contains(t, stderr, message)
 	}
+	require.Equal(t, 2, strings.Count(stderr, "the session cannot be ended"), stderr)
+	require.NotRegexp(t, "is killed\n|forced to expire", p.stdout())
 	require.False(t, isListening(addresses[2]))
 	require.Empty(t, dataDirectories(t))
 }
@@ -69,6 +71,16 @@ func dataDirectories(t *testing.T) []string {
 	found, err := fs.Glob(os.DirFS(os.Getenv("TMPDIR")), "zookeeper-*")
 	require.NoError(t, err)
 	return found
+}
+
+func TestOutcomeWaitsForBrokersToChangeServers(t *testing.T) {
+	p, addresses := startEnsemble(t, "3")
+	startProcess(t, "cluster", "--brokers", "6", "--zk", strings.Join(addresses, ",")+"/")
+	p.awaitOutput("Broker 6 is registered from another process")
+	p.enter("zk stop leader")
+	serverIsDown := regexp.MustCompile(`ZooKeeper server \d is down`)
+	eventually(t, "an outcome", func() bool { return serverIsDown.MatchString(p.stdout()) })
+	require.NotContains(t, p.stdout(), "No broker in this process")
 }
 
 func TestInstalledZooKeeperDiesWithTheCluster(t *testing.T) {

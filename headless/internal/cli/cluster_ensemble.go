@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"net/netip"
 	"slices"
 
@@ -32,6 +33,9 @@ func firstEnsemblePort(o clusterOptions) (int, error) {
 	address, err := netip.ParseAddrPort(o.zkListen)
 	if err != nil || address.Addr().String() != "127.0.0.1" {
 		return 0, fmt.Errorf("invalid --zk-listen %q (with --ensemble, want 127.0.0.1:PORT)", o.zkListen)
+	}
+	if int(address.Port())+o.ensemble-1 > math.MaxUint16 {
+		return 0, fmt.Errorf("invalid --zk-listen %q (want room for %d consecutive ports)", o.zkListen, o.ensemble)
 	}
 	return int(address.Port()), nil
 }

@@ -129,6 +129,9 @@ func (in *invocation) restart() error {
 
 // kill terminates a broker and ends its session, so that the controller notices at once.
 func (in *invocation) kill(b *Broker) error {
+	if err := in.checkCanEndSession(b); err != nil {
+		return fmt.Errorf(`%w; "broker crash %d" leaves it to expire`, err, b.ID)
+	}
 	b.kill(in.recordForBroker(b.ID, events.KillBroker{Broker: b.ID}))
 	return in.endSession(b)
 }
@@ -198,8 +201,21 @@ func (in *invocation) expire() error {
 	if b == nil {
 		return in.notRunning()
 	}
+	if err := in.checkCanEndSession(b); err != nil {
+		return err
+	}
 	in.recordForBroker(b.ID, events.ExpireSession{Broker: b.ID})
 	return in.endSession(b)
+}
+
+// checkCanEndSession fails if ZooKeeper is known to be unavailable. A command is traced before it
+// runs, so the narration would otherwise describe an end that never comes.
+func (in *invocation) checkCanEndSession(b *Broker) error {
+	c := in.cluster
+	if c.servers.lacksMajority() || c.Recorder.tracing() && c.Recorder.unverified.Load() && !b.zk.connected() {
+		return fmt.Errorf("%w, so the session cannot be ended", zkreal.ErrUnavailable)
+	}
+	return nil
 }
 
 // endSession ends a broker's ZooKeeper session without waiting for the timeout.

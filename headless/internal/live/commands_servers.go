@@ -91,15 +91,13 @@ func (m *serverMonitor) operations() (operations []scenario.Operation) {
 	if m == nil || m.own == nil {
 		return nil
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for i, server := range m.servers {
-		verb := "start"
-		if m.own.Running(i) {
-			verb = "stop"
+	for i := range m.stopped {
+		verb, name := "stop", ownServerName(i)
+		if m.stopped[i].Load() {
+			verb = "start"
 		}
 		operations = append(operations,
-			scenario.Operation{Name: verb + "Server", Server: server.name, Script: "zk " + verb + " " + server.name})
+			scenario.Operation{Name: verb + "Server", Server: name, Script: "zk " + verb + " " + name})
 	}
 	return operations
 }

@@ -15,6 +15,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -46,8 +47,9 @@ type Follower interface {
 type Recorder struct {
 	started time.Time
 	off     atomic.Bool // see stopTracing
-	// remoteSessions is a copy that can be read during a flush, which may wait seconds for ZooKeeper.
+	// These copies can be read during a flush, which may wait seconds for ZooKeeper.
 	remoteSessions atomic.Pointer[map[string]kafka.BrokerID]
+	unverified     atomic.Bool // see state.Unverified
 
 	mu          sync.Mutex
 	pending     *burst                     // nil while the cluster is idle
@@ -186,6 +188,7 @@ func (r *Recorder) Flush() {
 	if r.tracing() {
 		events := r.assembler.Assemble(b.observations, unanswered, r.survey(b))
 		r.remoteSessions.Store(new(r.assembler.RemoteSessions()))
+		r.unverified.Store(state.Unverified.Get(r.assembler.Doc()))
 		r.write(events)
 		r.follower.Append(events)
 	} else if r.assembler != nil {

@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/zk"
 	"controllerscope/headless/internal/zookeeper/zklocal"
 )
 
@@ -34,6 +36,8 @@ type zkServer struct {
 type serverMonitor struct {
 	cluster *Cluster
 	own     *zklocal.Ensemble // nil if the servers are someone else's
+	// stopped can be read during a poll, which takes seconds if a server is frozen.
+	stopped []atomic.Bool
 
 	// mu is held for a whole poll or command, so that a response from before a command is never
 	// recorded after it. It is acquired before Cluster.mu.
@@ -45,12 +49,12 @@ type serverMonitor struct {
 }
 
 func monitorServers(c *Cluster) *serverMonitor {
-	m := &serverMonitor{cluster: c, own: c.config.Ensemble}
+	m := &serverMonitor{cluster: c, own: c.config.Ensemble, stopped: make([]atomic.Bool, len(c.ZooKeeper.Servers))}
 	interval := foreignPollInterval
 	for i, address := range c.ZooKeeper.Servers {
 		name := address // its position in the connection string need not be its myid
 		if m.own != nil {
-			name, interval = strconv.Itoa(i+1), ownPollInterval
+			name, interval = ownServerName(i), ownPollInterval
 		}
 		m.servers = append(m.servers, zkServer{name: name, address: address})
 	}
@@ -61,6 +65,9 @@ func monitorServers(c *Cluster) *serverMonitor {
 	}()
 	return m
 }
+
+// ownServerName returns the myid of a server that the cluster has started.
+func ownServerName(i int) string { return strconv.Itoa(i + 1) }
 
 func (m *serverMonitor) pollUnlessClosed() bool {
 	m.mu.Lock()
@@ -128,6 +135,7 @@ func (m *serverMonitor) ask(i int) (zkServer, []int64) {
 // update stores the state of server i, and records the event that changed it.
 func (m *serverMonitor) update(i int, server zkServer, event events.Event) {
 	m.servers[i] = server
+	m.stopped[i].Store(server.role == state.ServerStopped)
 	entry := state.ZkServer(server.name)
 	m.record(event, "server "+server.name,
 		entry.Role().Set(server.role), entry.ListsSessions().SetIf(server.listsSessions, true))
@@ -154,19 +162,18 @@ func (m *serverMonitor) checkQuorum() {
 	}
 }
 
-// lacksMajority reports whether the cluster has started the servers and too few are running. The
-// caller must hold m.mu or have closed the monitor.
+// lacksMajority reports whether the cluster has started the servers and too few are running.
 func (m *serverMonitor) lacksMajority() bool {
-	if m == nil || m.own == nil {
+	if m == nil {
 		return false
 	}
 	running := 0
-	for i := range m.servers {
-		if m.own.Running(i) {
+	for i := range m.stopped {
+		if !m.stopped[i].Load() {
 			running++
 		}
 	}
-	return running <= len(m.servers)/2
+	return running <= len(m.stopped)/2
 }
 
 // hasServingMajority reports whether a majority was serving at the last poll. A leader alone proves
@@ -205,8 +212,8 @@ func (m *serverMonitor) locate(locations map[kafka.BrokerID]string) {
 	m.locations = locations
 }
 
-// sessionOwners maps tagged session IDs to brokers: those of this process, and any other whose
-// registration is in the trace.
+// sessionOwners maps tagged session IDs to brokers: those of this process that are connected, and any
+// other whose registration is in the trace.
 func (c *Cluster) sessionOwners() map[string]kafka.BrokerID {
 	owners := map[string]kafka.BrokerID{}
 	if c.Recorder.tracing() {
@@ -215,7 +222,8 @@ func (c *Cluster) sessionOwners() map[string]kafka.BrokerID {
 		}
 	}
 	for _, b := range c.Brokers() {
-		if session := b.zk.latest(); session != nil && session.ID() != 0 {
+		// "cons" also lists a session while the server is still checking whether it has expired.
+		if session := b.zk.latest(); session != nil && session.State() == zk.Connected {
 			owners[session.ids().Session] = b.ID
 		}
 	}
