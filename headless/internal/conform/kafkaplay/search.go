@@ -147,10 +147,9 @@ func (o outcome) mutations() (out []mutation) {
 	// A leader may also have acted just before the first command.
 	out = append(out, o.commandDelays(o.commands[:first])...)
 	// An ISR change near the divergence may have been proposed well before it was written.
-	for n := min(len(o.progress.maxISRAdvance), o.isrChanges+3) - 1; n >= max(0, o.isrChanges-3); n-- {
-		for advance := 1; o.hints.isrAdvance[n] == 0 && advance <= o.progress.maxISRAdvance[n]; advance++ {
-			out = append(out, advanceISRChange(n, advance))
-		}
+	firstLater := min(len(o.progress.maxISRAdvance), o.isrChanges+3)
+	for n := firstLater - 1; n >= max(0, o.isrChanges-3); n-- {
+		out = append(out, o.isrAdvances(n)...)
 	}
 	// A recent action, or a round of responses, may have been slower in the real cluster.
 	near := slices.Clone(o.taken[max(0, len(o.taken)-actionLookback):])
@@ -168,6 +167,18 @@ func (o outcome) mutations() (out []mutation) {
 		for n := o.actionsBefore[step] - 1; n > 0 && o.commandDelay[step] == allActions; n-- {
 			out = append(out, delayCommand(step, n))
 		}
+	}
+	// The first divergence may be a harmless effect of a later one.
+	for n := firstLater; n < len(o.progress.maxISRAdvance); n++ {
+		out = append(out, o.isrAdvances(n)...)
+	}
+	return out
+}
+
+// isrAdvances returns a mutation for each amount by which ISR change n can be injected earlier.
+func (o outcome) isrAdvances(n int) (out []mutation) {
+	for advance := 1; o.hints.isrAdvance[n] == 0 && advance <= o.progress.maxISRAdvance[n]; advance++ {
+		out = append(out, advanceISRChange(n, advance))
 	}
 	return out
 }

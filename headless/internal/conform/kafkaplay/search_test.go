@@ -29,6 +29,18 @@ func TestSearchFindsTheRecordedOrder(t *testing.T) {
 	require.Empty(t, failedSteps(found))
 }
 
+// Real Kafka sometimes handles the last AlterIsr request of this scenario before the watch on the topic
+// that the other reassignment has fired. It then rereads the topic only once, at the end.
+func TestSearchAdvancesALateISRChange(t *testing.T) {
+	const reread, watchEvent = 30, 42 // the entries that are then missing
+	rec := readRecording(t, "23-reassign-full")
+	last := &rec.Steps[len(rec.Steps)-1]
+	last.Zk = slices.Concat(last.Zk[:reread], last.Zk[reread+1:watchEvent], last.Zk[watchEvent+1:])
+	report, err := Play(rec, Options{})
+	require.NoError(t, err)
+	require.Empty(t, failedSteps(report))
+}
+
 func TestSearchReportsProgress(t *testing.T) {
 	attempts := 0
 	_, err := Play(readRecording(t, racyRecording), Options{Progress: func(step, attempt int) {
