@@ -82,8 +82,6 @@ type History struct {
 	events  []*trace.Event
 	changes map[string][]change // by partition, in event order
 	counts  []Counts            // initially and then after each event
-	// earlierMS holds how long each partition's interruption had lasted before the window; see Slide.
-	earlierMS map[string]int64
 }
 
 // Counts holds how many partitions exist, and how many of those are not writable or are delayed.
@@ -104,7 +102,8 @@ func (c *Counts) add(s Status, n int) {
 // change is the status of a partition from one event on.
 type change struct {
 	Status
-	event int
+	event     int
+	earlierMS int64 // how long the interruption had lasted before the window; see Slide
 }
 
 // Measure returns the history of t. It takes time proportional to the size of the trace.
@@ -131,11 +130,10 @@ func (h *History) Extend(t *trace.Trace) {
 // Outages and other interruptions that are in progress keep their length.
 func (h *History) Slide(t *trace.Trace) {
 	next, last := Measure(t), len(h.events)-1
-	next.earlierMS = map[string]int64{}
 	for partition, changes := range next.changes { // order is irrelevant
 		changes[0].Status = h.At(partition, last)
 		if kind := changes[0].Interruption(); kind != "" {
-			next.earlierMS[partition] = h.Duration(partition, kind, last, last)
+			changes[0].earlierMS = h.Duration(partition, kind, last, last)
 		}
 	}
 	*h = *next
@@ -154,7 +152,7 @@ func (h *History) record(event int) {
 			status.Broker = previous.Broker
 		}
 		if status != previous.Status {
-			h.changes[partition] = append(h.changes[partition], change{status, event})
+			h.changes[partition] = append(h.changes[partition], change{Status: status, event: event})
 		}
 		count.add(previous.Status, -1)
 		count.add(status, 1)
@@ -195,10 +193,7 @@ func (h *History) Duration(partition string, kind Interruption, from, to int) (m
 		c := changes[i]
 		switch {
 		case c.Interruption() == kind:
-			ms += h.timeMS(end) - h.timeMS(c.event)
-			if c.event < 0 {
-				ms += h.earlierMS[partition]
-			}
+			ms += c.earlierMS + h.timeMS(end) - h.timeMS(c.event)
 		case c.event <= from:
 			return ms
 		}
