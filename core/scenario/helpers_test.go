@@ -44,7 +44,8 @@ func lessonRuns(t testing.TB) []scenario.Inputs {
 	return sampled
 }
 
-// withoutNever removes a script's "never" assertions, which need not hold in a branch.
+// withoutNever removes a script's "never" assertions, which need not hold in a branch. The site does
+// the same when a reader leaves a lesson's script; see site/src/features/sandbox/detour.ts.
 func withoutNever(in scenario.Inputs) scenario.Inputs {
 	in.Script = regexp.MustCompile(`(?m)^never .*`).ReplaceAllString(in.Script, "")
 	return in
