@@ -31,17 +31,26 @@ type exerciseModel struct {
 
 func (m *exerciseModel) pick(values ...string) string { return values[m.rng.IntN(len(values))] }
 
+// partToResume returns where the exercise's card leads: the last part with any work, or else the first.
+func (m *exerciseModel) partToResume(student string) string {
+	for _, part := range []string{"page", "forecast"} {
+		if work := m.saved[student][part]; len(work.Commands)+len(work.Answers) > 0 {
+			return part
+		}
+	}
+	return "bounce"
+}
+
 // navigate performs one random navigation and describes it.
 func (m *exerciseModel) navigate(tab *exerciseTab) string {
 	switch n := m.rng.IntN(5); {
 	case n == 0:
-		tab.student, tab.history = m.pick("Ada", "Bob"), []string{"bounce"}
+		tab.student = m.pick("Ada", "Bob")
+		tab.history = []string{m.partToResume(tab.student)}
 		tab.click(".exercise-navigation > a")
 		tab.waitFor("#student")
 		tab.typeInto("#student", 0, tab.student+m.pick("", " "))
-		tab.click(".card") // which continues at the last part with any work
-		tab.waitFor(".exercise[data-part]")
-		tab.openPart(sampleExercise, "bounce")
+		tab.click(".card")
 		return "enter a name"
 	case n == 1:
 		require.NoError(tab.t, chromedp.Do(tab.ctx, chromedp.Reload()))
