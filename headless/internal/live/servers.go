@@ -185,7 +185,7 @@ func (m *serverMonitor) hasServingMajority() bool {
 			followers++
 		}
 	}
-	return m.leader() >= 0 && followers+1 > len(m.servers)/2 && !m.lacksMajority()
+	return m.leader() >= 0 && followers+1 > len(m.servers)/2
 }
 
 // leader returns the index of the server that orders the writes, or -1.
