@@ -84,6 +84,7 @@ grade empty --gradescope results.json
 cluster --ensemble 2
 cluster --ensemble 3 --zk localhost
 cluster --ensemble 3 --zk-listen 0.0.0.0:2181
+cluster --ensemble 3 --zk-listen 127.0.0.1:65534
 zkcli
 cluster --brokers 1 --zk=
 cluster --brokers 1 --props broker.id=7
