@@ -46,7 +46,8 @@ func (s Security) ConnectedSessions(server string, timeout time.Duration) ([]int
 
 // OpenSessions returns the IDs of the ensemble's sessions that have not ended, connected or not, as
 // "dump" lists them. It fails if the server is unreachable or not serving, or if the command is
-// disabled, as it is by default.
+// disabled, as it is by default. A ZooKeeper 3.4 follower lists only the sessions that have created an
+// ephemeral znode.
 func (s Security) OpenSessions(server string, timeout time.Duration) ([]int64, error) {
 	response, err := s.fourLetterWord(server, "dump", timeout)
 	if err == nil && !strings.HasPrefix(response, "SessionTracker dump:") {
