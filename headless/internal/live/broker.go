@@ -163,19 +163,22 @@ func (b *Broker) Stop() {
 }
 
 // Kill terminates the broker immediately, like SIGKILL. Its ZooKeeper session is left to expire.
-func (b *Broker) Kill() { b.kill(nil) }
+func (b *Broker) Kill() { b.kill(killed, nil) }
 
-func (b *Broker) kill(causes causeList) {
+func (b *Broker) kill(reason string, causes causeList) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.exited {
-		b.exitReason, b.last = killed, causes
+		b.exitReason, b.last = reason, causes
 		b.terminate()
 	}
 }
 
-// killed is the exit reason after Kill.
-const killed = "killed"
+// The exit reasons of a broker that was terminated on purpose.
+const (
+	killed  = "killed"  // by Kill or "broker kill"
+	crashed = "crashed" // by "broker crash"
+)
 
 // setPaused freezes or resumes the broker's threads and ZooKeeper heartbeats, like SIGSTOP and
 // SIGCONT.

@@ -132,13 +132,13 @@ func (in *invocation) kill(b *Broker) error {
 	if err := in.checkCanEndSession(b); err != nil {
 		return fmt.Errorf(`%w; "broker crash %d" leaves it to expire`, err, b.ID)
 	}
-	b.kill(in.recordForBroker(b.ID, events.KillBroker{Broker: b.ID}))
+	b.kill(killed, in.recordForBroker(b.ID, events.KillBroker{Broker: b.ID}))
 	return in.endSession(b)
 }
 
 // crash terminates a broker but leaves it registered until its session times out.
 func (in *invocation) crash(b *Broker) error {
-	b.kill(in.recordForBroker(b.ID, events.CrashBroker{Broker: b.ID}))
+	b.kill(crashed, in.recordForBroker(b.ID, events.CrashBroker{Broker: b.ID}))
 	return nil
 }
 
@@ -226,7 +226,12 @@ func (in *invocation) endSession(b *Broker) error {
 	}
 	wasCut := b.zk.setCut(true) // or the broker could take its session back
 	defer b.zk.setCut(wasCut)
-	return zkreal.Expire(in.cluster.ZooKeeper, session.inner)
+	err := zkreal.Expire(in.cluster.ZooKeeper, session.inner)
+	if err != nil {
+		// The command's step says that the session ends, and only its sender sees the error.
+		in.cluster.Recorder.announce(Notice{Key: "sessionNotEnded", Args: []any{"broker", b.ID}, Warning: true})
+	}
+	return err
 }
 
 // cut starts a network partition between a broker and ZooKeeper, which lasts until heal.

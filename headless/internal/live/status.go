@@ -59,8 +59,8 @@ func (s BrokerStatus) silent() bool { return !s.Running || s.Paused || s.Cut }
 // String describes the broker's process in a few words.
 func (s BrokerStatus) String() string {
 	switch {
-	case s.ExitReason == killed:
-		return killed
+	case s.ExitReason == killed, s.ExitReason == crashed:
+		return s.ExitReason
 	case s.ExitReason != "":
 		return "failed"
 	case !s.Running:

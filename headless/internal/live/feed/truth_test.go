@@ -4,6 +4,7 @@ package feed
 
 import (
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net"
 	"os"
@@ -184,6 +185,27 @@ func TestPausedControllerIsDeposedWithoutAnExpiry(t *testing.T) {
 			assert.Zero(t, l.expiries)
 		})
 	}
+}
+
+// ZooKeeper seems available, because only the new connection that would end the session fails.
+func TestKillThatLeavesTheSessionOpenIsCorrected(t *testing.T) {
+	l := startDistantLab(t, startEmulator(t))
+	l.network.down.Store(true)
+	require.ErrorIs(t, l.Execute(t.Context(), "broker kill 1", io.Discard), zkreal.ErrUnavailable)
+	told := l.readUntil("may not have ended broker 1's session")
+	assert.NotContains(t, told.String(), "session expires")
+	assert.NotZero(t, l.owner(1))
+}
+
+func TestCountdownIsHiddenWithoutZooKeeper(t *testing.T) {
+	l := startDistantLab(t, startEmulator(t))
+	l.run("broker crash 1")
+	assert.Positive(t, l.readUntil("Broker 1 crashes").end().Scene.Still().Nodes[1].Session.Seconds)
+	assert.Equal(t, "crashed", l.Status()[1].String())
+	l.network.cut()
+	last := l.readUntil("cannot tell which brokers are registered").end()
+	assert.Zero(t, last.Scene.Still().Nodes[1].Session.Seconds)
+	l.network.down.Store(false)
 }
 
 func TestOutcomeCannotTellWithoutZooKeeper(t *testing.T) {
