@@ -37,6 +37,7 @@ func (p *page) tryCommand(text string) {
 	p.press("/")
 	p.submitText(commandInput, text)
 	p.waitUntil("controllerscopePage.ready()")
+	p.waitForRender() // the reply appears in the next frame
 }
 
 func (p *page) runCommand(text string) {
