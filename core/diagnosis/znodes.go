@@ -167,7 +167,7 @@ func (c *cluster) checkNotifications() {
 			}
 		}
 	}
-	check(zkdata.ConfigChangeSequencePath, dynconfig.ValidNotification)
+	check(zkdata.ConfigChangeSequencePath, func(data []byte) bool { return dynconfig.NotifiedEntity(data) != "" })
 	check(zkdata.IsrChangeSequencePath, func(data []byte) bool {
 		_, err := zkdata.DecodeIsrChange("", data)
 		return err == nil && json.Valid(data)

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/view"
 )
 
 // nodeFieldNames lists the valid entries of Show.Brokers, apart from configs.
@@ -106,16 +105,11 @@ func (s *scope) metadataSummary(broker string) []valuePart {
 		if cached, ok := metadata.Partition(partition).Lookup(s.doc); ok {
 			leader := s.brokerOrNone(cached.Leader)
 			parts = append(parts, valuePart{value: s.format("field.leaderOf", "name", partition, "value", leader)})
-		} else if len(live) > 0 && s.isMarkedForDeletion(partition) {
+		} else if len(live) > 0 && view.IsMarkedForDeletion(s.doc, partition) {
 			parts = append(parts, valuePart{value: s.format("field.removed", "name", partition)})
 		}
 	}
 	return s.limitParts(parts, 1+maxSummaryParts)
-}
-
-func (s *scope) isMarkedForDeletion(partition string) bool {
-	topic, _ := kafka.SplitPartition(partition)
-	return state.Znodes.Has(s.doc, zkdata.DeleteTopicsPath+"/"+topic)
 }
 
 // clientReads returns the znodes as a standalone client last read them.

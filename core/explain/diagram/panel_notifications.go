@@ -2,12 +2,12 @@ package diagram
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
@@ -20,10 +20,6 @@ const (
 	notificationParent     = "/config/changes"
 	notificationPathPrefix = notificationParent + "/config_change_"
 	maxNotificationRows    = 4
-
-	// changeExpirationMS is the age after which a notification may be purged. It mirrors
-	// ZkNodeChangeNotificationListener.changeExpirationMs.
-	changeExpirationMS = 15 * 60 * 1000
 )
 
 var (
@@ -57,8 +53,8 @@ func createdOrDeletedNotification(diff trace.Diff) string {
 func (b *panelBuilder) notifications() Panel {
 	n := &Notifications{
 		Rows:      b.notificationRows(),
-		LimitMS:   changeExpirationMS,
-		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(changeExpirationMS)),
+		LimitMS:   dynconfig.ExpirationMS,
+		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(dynconfig.ExpirationMS)),
 		Skews:     b.clockSkews(),
 	}
 	if hidden := len(n.Rows) - maxNotificationRows; hidden > 0 {
@@ -100,9 +96,10 @@ func (b *panelBuilder) notificationRows() []Notification {
 
 func (b *panelBuilder) notificationRow(doc state.Reader, path string, now int64) Notification {
 	created, _ := state.ParseTime(state.Znode(path).Ctime().Get(doc))
+	data := state.Znode(path).Data().Get(doc)
 	row := Notification{
 		Path:    path,
-		Label:   sequenceNumber(path) + " " + changedEntity(state.Znode(path).Data().Get(doc)),
+		Label:   sequenceNumber(path) + " " + cmp.Or(dynconfig.NotifiedEntity([]byte(data)), data),
 		AgeText: b.text.Format("panel.notifications.new"),
 	}
 	// Whole seconds keep the panel from changing with every message.
@@ -111,21 +108,6 @@ func (b *panelBuilder) notificationRow(doc state.Reader, path string, now int64)
 		row.AgeText = b.text.Duration(row.AgeMS)
 	}
 	return row
-}
-
-// changedEntity returns the entity that a notification names, such as "topics/orders", or else its
-// raw data. Version 2 has an entity path; version 1 has a separate type and name.
-func changedEntity(data string) string {
-	var entity struct {
-		Path string `json:"entity_path"`
-		Type string `json:"entity_type"`
-		Name string `json:"entity_name"`
-	}
-	_ = json.Unmarshal([]byte(data), &entity) // malformed data leaves the fields empty
-	if entity.Path == "" && entity.Type != "" && entity.Name != "" {
-		return entity.Type + "/" + entity.Name
-	}
-	return cmp.Or(entity.Path, data)
 }
 
 func (b *panelBuilder) deletionNote(client string) string {
@@ -168,7 +150,7 @@ func (b *panelBuilder) clockSkews() []ClockSkew {
 		}
 		skews = append(skews, ClockSkew{
 			Text:    b.text.Format(key, "broker", broker, "skew", b.text.Duration(max(skew, -skew))),
-			LimitMS: max(0, changeExpirationMS-skew),
+			LimitMS: max(0, dynconfig.ExpirationMS-skew),
 		})
 	}
 	return skews

@@ -4,10 +4,8 @@ package incident
 // if it can.
 
 import (
-	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
@@ -120,11 +118,8 @@ func (t *Tracker) whyReplicaFailed(r replica) Cause {
 // whyUndetected says that the session that owns a broker's znode has yet to expire, if that is so.
 func (t *Tracker) whyUndetected(broker, znode string) Cause {
 	session := state.Session(state.Znode(znode).EphemeralOwner().Get(t.doc))
-	// In real time, ending the session of a killed broker takes a moment, but not its timeout.
-	isKilled := t.isLive() && slices.ContainsFunc(t.past.stopped[broker].Commands(), func(l Link) bool {
-		return events.Is[events.KillBroker](l.Command.Data)
-	})
-	if session.ExpiresAtMS().Exists(t.doc) && !isKilled {
+	// In real time, a command takes a moment to end a session, but not its timeout.
+	if session.ExpiresAtMS().Exists(t.doc) && t.past.sessionEnded[broker] == nil {
 		timeoutMS := int64(session.TimeoutMS().Get(t.doc))
 		return join(t.held("expiry." + broker)).then(t.link(AwaitsExpiry, broker).withValue(timeoutMS))
 	}

@@ -12,6 +12,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -57,10 +58,7 @@ func (t *Tracker) bugAt(event *trace.Event) string {
 		if len(current.ISR) > 0 && len(kafka.Without(current.ISR, e.Replicas)) == len(current.ISR) {
 			return env.FixUncleanCancellation
 		}
-		// Only the completion of a reassignment elects a leader, and that needs the whole target in the ISR.
-		dropsLeader := current.Leader >= 0 && !slices.Contains(e.Replicas, current.Leader)
-		isReassigning := len(e.Adding)+len(e.Removing) > 0
-		if dropsLeader && isReassigning && len(kafka.Without(kafka.Without(e.Replicas, e.Removing), current.ISR)) > 0 {
+		if DropsLeader(t.doc, event) {
 			return env.FixRetargetKeepsLeader
 		}
 	case events.AlterIsrAnswered:
@@ -90,6 +88,24 @@ func (t *Tracker) bugAt(event *trace.Event) string {
 		}
 	}
 	return ""
+}
+
+// DropsLeader reports whether an event, which has just been applied, accepts a reassignment that removes the
+// partition's leader without electing another (KAFKA-14808). Only the completion of a reassignment elects a
+// leader, and that needs the whole target in the ISR.
+func DropsLeader(doc *trace.Document, event *trace.Event) bool {
+	e, ok := event.Data.(events.ReassignmentAccepted)
+	current := state.Context(event.Process()).Leadership(event.Entity).Get(doc)
+	missing := kafka.Without(kafka.Without(e.Replicas, e.Removing), current.ISR)
+	return ok && len(current.ISR) > 0 && current.Leader >= 0 && !slices.Contains(e.Replicas, current.Leader) &&
+		len(e.Adding)+len(e.Removing) > 0 && len(missing) > 0
+}
+
+// isViolated reports whether an invariant that applies to a settled cluster does not hold now.
+func (t *Tracker) isViolated(invariant string) bool {
+	return slices.ContainsFunc(sim.CheckSettled(t.doc), func(violation string) bool {
+		return strings.HasPrefix(violation, invariant+" ")
+	})
 }
 
 // missedOwnWrite reports whether a controller has not cached the partition state that it wrote.

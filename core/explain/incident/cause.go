@@ -24,17 +24,18 @@ const (
 	Error          Reason = "error"            // Name is an error code, or a message
 )
 
-// An InitialState or CannotTell link is about the whole incident, unless its Name is one of these. It is
-// then about this state of its Broker, to which commands may have added.
+// These names narrow an InitialState or CannotTell link to one fact. Without a name, the link covers
+// the whole incident.
 const (
-	Unregistered = "unregistered"
-	OutOfSync    = "out-of-sync"
+	Unregistered = "unregistered" // Broker is not registered
+	OutOfSync    = "out-of-sync"  // Broker is not in the ISR
+	Fault        = "fault"        // a fault, such as a cut link, is in effect
 )
 
 // The reasons that say how Kafka got from there to the incident.
 const (
 	AwaitsExpiry   Reason = "awaits-expiry"   // Broker counts as alive for its session timeout of Value ms
-	SessionExpired Reason = "session-expired" // that of Broker, after Value ms
+	SessionExpired Reason = "session-expired" // Broker's session has expired, after Value ms
 	OldSession     Reason = "old-session"     // Broker's previous process still holds its registration
 	NoQuorum       Reason = "no-quorum"       // ZooKeeper serves no requests
 	KeepsControl   Reason = "keeps-control"   // Broker holds /controller, but does not process events
@@ -73,7 +74,7 @@ const (
 	OnlyInSync     Reason = "only-in-sync"    // Broker was the whole ISR when it lost records
 	ElectedWithout Reason = "elected-without" // Broker was still in the ISR after losing records
 	NoCopyLeft     Reason = "no-copy-left"    // no disk holds the records
-	BeingDeleted   Reason = "being-deleted"   // the producer's topic is
+	BeingDeleted   Reason = "being-deleted"   // the producer's topic is marked for deletion
 	GaveUp         Reason = "gave-up"         // the producer has waited for as long as the config Name allows
 	Disconnected   Reason = "disconnected"    // its connection to Broker broke, and it does not retry
 	Retried        Reason = "retried"         // the producer sent records again that Broker had stored
@@ -114,7 +115,7 @@ func (l Link) IsRoot() bool {
 	return false
 }
 
-// isUnexplained reports whether the link stands in for the whole cause of an incident.
+// isUnexplained reports whether the link says that nothing at all is known of an incident's cause.
 func (l Link) isUnexplained() bool { return l.Reason == CannotTell && l.Name == "" }
 
 // repeats reports whether two links say the same.
@@ -142,7 +143,7 @@ func (c Cause) Commands() Cause {
 	return slices.DeleteFunc(slices.Clone(c), func(l Link) bool { return l.Reason != Command })
 }
 
-// join concatenates chains. Of two links that say the same, it keeps the first in the place of the second.
+// join concatenates chains. A repeated link appears once, in its last position but with its first moment.
 func join(chains ...Cause) (joined Cause) {
 	for _, chain := range chains {
 		for _, link := range chain {
@@ -167,7 +168,7 @@ func (c Cause) ifKnown(link Link) Cause {
 	return c.then(link)
 }
 
-// or returns the chain if it is known, and otherwise joins it to another, keeping its decisive link.
+// or returns the chain if it is known. Otherwise it puts another before it, so that its last link stays decisive.
 func (c Cause) or(other func() Cause) Cause {
 	if c.IsKnown() {
 		return c

@@ -44,6 +44,33 @@ func TestCauses(t *testing.T) {
 		"broker kill 2; config set topics/t unclean.leader.election.enable=true; until idle; produce t-0 acks=all; " +
 			"until idle; broker kill 1; broker start 2; clock 5s",
 		incident.LostRecords, []string{"broker 2", "topics/t", "broker 1"}, incident.UncleanEnabled,
+	}, {
+		"broker stop 2; clock 5s; net cut 1 2; broker start 2; clock 1m; broker kill 1; clock 20s",
+		incident.Outage, []string{"broker 2", "broker 1", "broker 1"}, incident.NoneInSync,
+	}, {
+		"broker kill 2; clock 2s; broker kill 1; clock 2s; broker start 2; clock 2s; broker pause 0; " +
+			"config set topics/t unclean.leader.election.enable=true broker=3; clock 10s",
+		incident.Outage, []string{"broker 2", "broker 1", "broker 0"}, incident.NeedsControl,
+	}, {
+		"broker kill 2; config set topics/t min.insync.replicas=1; clock 2s; " +
+			"config set brokers/<default> min.insync.replicas=2; clock 2s; " +
+			"config delete topics/t min.insync.replicas; clock 5s",
+		incident.RejectedWrites, []string{"broker 2", "brokers/<default>", "topics/t"}, incident.BelowMinISR,
+	}, {
+		"zk expire 2; clock 10s; broker crash 2; clock 30s",
+		incident.ReducedRedundancy, []string{"broker 2"}, incident.LeftISR,
+	}, {
+		"broker pause 1; clock 5s; broker kill 1; clock 5s",
+		incident.Outage, []string{"broker 1"}, incident.AwaitsExpiry,
+	}, {
+		"net cut 0 1; clock 1s; reassign t-0 [2,3]; clock 20s",
+		incident.StalledWrites, []string{"broker 0", "t-0"}, incident.AwaitsFollower,
+	}, {
+		"zk lose-quorum; topic create u [1]; clock 40s",
+		incident.BlockedRequest, []string{"ZooKeeper"}, incident.NoQuorum,
+	}, {
+		"broker isolate 0; topic create u [1]; clock 40s; broker reconnect 0; clock 5s",
+		incident.RefusedRequest, []string{"broker 0", "u"}, incident.Error,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }
@@ -69,4 +96,15 @@ clock 1m`}.run(t)
 	require.Len(t, r.incidents, 1)
 	commands := r.incidents[0].Cause.Commands()
 	assert.Contains(t, r.trace.Text(commands[len(commands)-1].Command), "create")
+}
+
+// A child of /brokers/ids that is not a number makes every BrokerChange event fail.
+func TestViolationContinuesWhileItHolds(t *testing.T) {
+	const script = "cluster brokers=0\nbroker start 0\nuntil idle\nzk create /brokers/ids/abc x\nuntil idle\nclock 1m\n"
+	for repair, continues := range map[string]bool{"": true, "zk delete /brokers/ids/abc\nclock 1s": false} {
+		incidents := plan{setup: script + repair}.run(t).incidents
+		require.Len(t, incidents, 1)
+		assert.Equal(t, incident.Malfunction, incidents[0].Kind)
+		assert.Equal(t, continues, incidents[0].Continuing, repair)
+	}
 }

@@ -52,6 +52,8 @@ const (
 	BlockedReassignment Kind = "blocked-reassignment"
 	// BlockedShutdown is a time in which the broker's controlled shutdown cannot go on. It has no subject.
 	BlockedShutdown Kind = "blocked-shutdown"
+	// BlockedRequest is a time in which the broker cannot respond to an admin client. The subject is the API.
+	BlockedRequest Kind = "blocked-request"
 	// FailedStart is the exit of the broker before it has registered. It has no subject.
 	FailedStart Kind = "failed-start"
 	// RefusedRequest is the refusal of what the operator asked for. The subject is what it was about.
@@ -65,7 +67,7 @@ func Kinds() []Kind {
 	return []Kind{
 		LostRecords, Outage, RejectedWrites, FailedWrites, StalledWrites, StaleLeader, Duplicates, NoController,
 		StaleController, Malfunction, MissedConfig, BlockedDeletion, BlockedReassignment, BlockedShutdown,
-		FailedStart, RefusedRequest, ReducedRedundancy,
+		BlockedRequest, FailedStart, RefusedRequest, ReducedRedundancy,
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -21,6 +22,7 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	if !existed { // replicas that are offline now start outside the ISR
 		old = kafka.LeaderAndIsr{Leader: kafka.NoLeader, ISR: p.assigned[partition].Replicas}
 	}
+	var changes Cause
 	for _, broker := range state.Names(kafka.Without(old.ISR, stored.ISR)...) {
 		r := replica{partition, broker}
 		cause := t.whyOffline(r).ifKnown(t.link(LeftISR, broker))
@@ -28,6 +30,8 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 			cause = t.whyNotFetching(r, oldLeader).ifKnown(t.link(FellBehind, broker))
 		}
 		p.leftISR[r] = cause.or(func() Cause { return t.whyWritten(r).ifKnown(t.link(LeftISR, broker)) })
+		changes = join(changes, p.leftISR[r])
+		delete(p.keptOut, r)
 	}
 	if old.Leader >= 0 && old.Leader != stored.Leader {
 		r := replica{partition, oldLeader}
@@ -42,7 +46,14 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 		default:
 			cause = cause.or(func() Cause { return t.whyWritten(r) })
 		}
-		p.deposed[r] = cause
+		p.deposed[r], p.lastLeader[partition], changes = cause, oldLeader, join(changes, cause)
+	}
+	if last := p.lastLeader[partition]; existed && old.Leader < 0 && stored.Leader >= 0 && last != "" && last != leader {
+		r := replica{partition, last}
+		p.deposed[r] = p.deposed[r].then(t.link(Elected, leader, last))
+	}
+	if stored.LeaderEpoch != old.LeaderEpoch {
+		p.newEpoch[partition] = changes.Commands().or(t.blame)
 	}
 	if existed && stored.Leader >= 0 && !slices.Contains(old.ISR, stored.Leader) {
 		p.unclean[partition] = t.whyUnclean(replica{partition, leader}, old.ISR, decision)
@@ -63,7 +74,7 @@ func (t *Tracker) whyWritten(r replica) Cause {
 
 // whyUnclean explains the election of a replica from outside the ISR.
 func (t *Tracker) whyUnclean(elected replica, isr []kafka.BrokerID, decision Reason) Cause {
-	cause := t.past.leftISR[elected]
+	cause := t.whyOutOfISR(elected)
 	for _, broker := range state.Names(isr...) {
 		cause = join(cause, t.whyOffline(replica{elected.partition, broker}))
 	}
@@ -76,22 +87,29 @@ func (t *Tracker) whyUnclean(elected replica, isr []kafka.BrokerID, decision Rea
 	if decision != UncleanEnabled {
 		return cause.then(t.link(Unclean, elected.broker))
 	}
-	setting := t.setting(elected, "unclean.leader.election.enable")
+	setting := t.setting(elected, dynconfig.UncleanLeaderElection)
 	return join(cause, setting).then(t.link(UncleanEnabled, elected.broker))
 }
 
-// setting returns the command that has set the dynamic config that applies to a replica, if there is one.
-func (t *Tracker) setting(r replica, key string) Cause {
+// setting returns the commands that decide which value of a config applies to a replica: the one that has
+// set it dynamically, and any that has since removed an override.
+func (t *Tracker) setting(r replica, key string) (removal Cause) {
 	for _, znode := range []string{
 		zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topicOf(r.partition)),
 		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, r.broker),
 		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, "<default>"),
 	} {
-		if cause, isSet := t.past.written[znode+" "+key]; isSet {
+		cause, isSet := t.past.written[znode+" "+key]
+		switch {
+		case isSet && removal.isLaterThan(cause):
+			return join(cause, removal)
+		case isSet:
 			return cause
+		case t.past.unset[znode+" "+key].isLaterThan(removal):
+			removal = t.past.unset[znode+" "+key]
 		}
 	}
-	return nil
+	return removal
 }
 
 // rememberDamage notes that a log has lost records, and whether any other replica can lead instead.

@@ -3,7 +3,6 @@ package incident
 // This file follows what the operator asks for: config changes, deletions, reassignments and shutdowns.
 
 import (
-	"encoding/json"
 	"maps"
 	"path"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
@@ -31,17 +31,11 @@ type notification struct {
 }
 
 func (t *Tracker) rememberNotification(znode, data string) {
-	var body struct {
-		Entity string `json:"entity_path"`
-	}
-	if json.Unmarshal([]byte(data), &body) == nil && body.Entity != "" {
-		delete(t.past.notifications, t.past.announced[body.Entity])
-		t.past.notifications[znode], t.past.announced[body.Entity] = notification{created: t.Now()}, znode
+	if entity := dynconfig.NotifiedEntity([]byte(data)); entity != "" {
+		delete(t.past.notifications, t.past.announced[entity])
+		t.past.notifications[znode], t.past.announced[entity] = notification{created: t.Now()}, znode
 	}
 }
-
-// notificationLifetimeMS is the age at which ZkNodeChangeNotificationListener purges a notification.
-const notificationLifetimeMS = 15 * 60 * 1000
 
 func (t *Tracker) rememberPurge(event *trace.Event, znode string, n notification) {
 	broker, _ := events.Client(event.Data)
@@ -49,7 +43,7 @@ func (t *Tracker) rememberPurge(event *trace.Event, znode string, n notification
 	switch {
 	case t.isByHand(event):
 		n.purge = t.blame()
-	case ageMS >= notificationLifetimeMS:
+	case ageMS > dynconfig.ExpirationMS:
 		n.purge = Cause{t.link(Purged, broker).withValue(ageMS)}
 	case skew != nil:
 		n.purge = skew.then(t.link(PurgedEarly, broker).withValue(ageMS))
@@ -121,7 +115,7 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 	controller, _ := view.CurrentController(t.doc)
 	cache, deleting := state.Context(controller), map[string][]string{}
 	for partition := range maps.Keys(t.past.assigned) { // the caller sorts
-		if t.isBeingDeleted(partition) {
+		if view.IsMarkedForDeletion(t.doc, partition) {
 			deleting[topicOf(partition)] = append(deleting[topicOf(partition)], partition)
 		} else if t.isMoving(partition) {
 			if cause := t.whyNotMoved(partition); cause != nil || !t.isCopying(partition) {
@@ -143,6 +137,13 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 		if t.stateOf(broker) == server.PendingControlledShutdown {
 			key := Key{Kind: BlockedShutdown, Broker: broker}
 			conditions = append(conditions, condition{key, t.whyNotShutDown(broker)})
+		}
+		channel := adminChannelPrefix + broker
+		for _, id := range state.Requests.At(channel).Names(t.doc) {
+			key := Key{Kind: BlockedRequest, Subject: state.Request(channel, id).API().Get(t.doc), Broker: broker}
+			if cause := t.whyNoZooKeeper(broker); cause.IsKnown() {
+				conditions = append(conditions, condition{key, cause})
+			}
 		}
 	}
 	return conditions
@@ -213,7 +214,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 	if cause = cause.or(func() Cause { return replicas }); cause == nil {
 		return nil
 	}
-	return join(t.past.written[deletionMarker(topicOf(partitions[0]))], cause)
+	return join(t.past.written[zkdata.DeleteTopicPath(topicOf(partitions[0]))], cause)
 }
 
 // whyNotShutDown explains why a broker's controlled shutdown has not succeeded.
@@ -314,10 +315,20 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 		for _, broker := range state.Brokers.Names(t.doc) {
 			cause = join(cause, t.whyUnregistered(broker).Commands())
 		}
+	case kafka.UNKNOWN_SERVER_ERROR.Error(): // an expiry fails the ZooKeeper calls that a broker was waiting for
+		for _, broker := range state.Brokers.Names(t.doc) {
+			if atMS, expired := t.past.expiredAtMS[broker]; expired && t.Now().TimeMS-atMS < view.StallMS {
+				cause = join(cause, t.past.unregistered[broker].Commands())
+			}
+		}
+	case kafka.TOPIC_ALREADY_EXISTS.Error():
+		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: subject}]; blocked != nil {
+			cause = blocked.Cause.Commands()
+		}
 	case kafka.TOPIC_DELETION_DISABLED.Error():
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
-		cause = join(t.past.written[deletionMarker(subject)], t.past.written[deletionMarker(topicOf(subject))]).
+		cause = join(t.past.written[zkdata.DeleteTopicPath(subject)], t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).
 			ifKnown(t.link(NoPartition, ""))
 	case kafka.NOT_CONTROLLER.Error(), kafka.REQUEST_TIMED_OUT.Error():
 		cause = t.whyNoControl().ifKnown(t.link(NeedsControl, ""))

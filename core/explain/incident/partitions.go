@@ -5,9 +5,11 @@ package incident
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
@@ -23,7 +25,7 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 	})
 	for _, partition := range slices.AppendSeq(partitions, maps.Keys(t.past.assigned)) { // the caller sorts
 		assignment := t.past.assigned[partition]
-		if t.isBeingDeleted(partition) {
+		if view.IsMarkedForDeletion(t.doc, partition) {
 			continue
 		}
 		if kind, cause := t.interruption(partition); kind != "" {
@@ -44,7 +46,9 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 		if isStored {
 			for _, broker := range kafka.Without(kafka.Without(assignment.Replicas, assignment.Adding), stored.ISR) {
 				key := Key{Kind: ReducedRedundancy, Subject: partition, Broker: broker.String()}
-				conditions = append(conditions, condition{key, t.whyNotInSync(replica{partition, key.Broker})})
+				r := replica{partition, key.Broker}
+				conditions = append(conditions, condition{key, t.whyNotInSync(r)})
+				t.rememberObstacle(r)
 			}
 		}
 	}
@@ -70,12 +74,6 @@ func (t *Tracker) learnFromMetadata() {
 		}
 	}
 }
-
-func (t *Tracker) isBeingDeleted(partition string) bool {
-	return state.Znodes.Has(t.doc, deletionMarker(topicOf(partition)))
-}
-
-func deletionMarker(topic string) string { return zkdata.DeleteTopicsPath + "/" + topic }
 
 func (t *Tracker) isAssigned(partition string) bool {
 	_, ok := t.past.assigned[partition]
@@ -143,18 +141,48 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	}
 	cause = join(t.whyOthersLeftISR(partition), cause)
 	isOnline := func(id kafka.BrokerID) bool { return t.whyOffline(replica{partition, id.String()}) == nil }
-	if slices.ContainsFunc(replicas, isOnline) {
-		return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
+	switch {
+	case !slices.ContainsFunc(replicas, isOnline):
+		return cause.then(t.link(NoReplica, ""))
+	case t.allowsUncleanElection(topicOf(partition)):
+		return join(cause, t.whyNoControl().ifKnown(t.link(NeedsControl, "")))
 	}
-	return cause.then(t.link(NoReplica, ""))
+	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
+}
+
+// allowsUncleanElection reports whether a topic's dynamic config, or else the default for all brokers, does.
+func (t *Tracker) allowsUncleanElection(topic string) bool {
+	for _, znode := range []string{
+		zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic),
+		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, "<default>"),
+	} {
+		config, _ := zkdata.DecodeConfig(znode, []byte(state.Znode(znode).Data().Get(t.doc)))
+		if value, isSet := config[dynconfig.UncleanLeaderElection]; isSet {
+			return strings.EqualFold(strings.TrimSpace(value), "true")
+		}
+	}
+	return false
 }
 
 // whyOthersLeftISR explains how the ISR has come to lack some of the replicas.
 func (t *Tracker) whyOthersLeftISR(partition string) (cause Cause) {
 	for _, broker := range kafka.Without(t.past.assigned[partition].Replicas, t.past.stored[partition].ISR) {
-		cause = join(cause, t.past.leftISR[replica{partition, broker.String()}])
+		cause = join(cause, t.whyOutOfISR(replica{partition, broker.String()}))
 	}
 	return cause
+}
+
+// whyOutOfISR explains why a replica has left the ISR, and has not rejoined it while there was a leader.
+func (t *Tracker) whyOutOfISR(r replica) Cause { return join(t.past.leftISR[r], t.past.keptOut[r]) }
+
+// rememberObstacle notes what keeps a running replica outside the ISR. Once the leader has failed, the
+// state no longer shows that.
+func (t *Tracker) rememberObstacle(r replica) {
+	if leader := t.leaderOf(r.partition); view.IsResponsive(t.doc, leader) && view.IsUp(t.doc, r.broker) {
+		if obstacle := t.whyNotFetching(r, leader).Commands(); len(obstacle) > 0 {
+			t.past.keptOut[r] = obstacle
+		}
+	}
 }
 
 // whyNotLeading explains why the leader that ZooKeeper names does not work, and has not been replaced.
@@ -246,7 +274,11 @@ func (t *Tracker) whyProposalBlocked(partition, leader string) Cause {
 
 // whyNotFetching explains why a follower does not copy a leader's records.
 func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
-	cause := join(t.whyUnresponsive(r.broker), t.whyUnreachable(r.broker, leader, ".fetch"), t.whyReplicaFailed(r))
+	cause := t.whyUnresponsive(r.broker)
+	if cause != nil && !view.IsUp(t.doc, r.broker) { // no other fault matters until it has restarted
+		return cause
+	}
+	cause = join(cause, t.whyUnreachable(r.broker, leader, ".fetch"), t.whyReplicaFailed(r))
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
 		cause = join(cause, t.past.lagging[r])
 	}
@@ -262,7 +294,11 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 		Get(t.doc) >= epoch && leader == t.leaderOf(r.partition) {
 		behind = r.broker
 	}
-	return join(t.whyRestarted(r.broker), t.whyUninformed(behind)).ifKnown(t.link(Fenced, behind))
+	restarted, uninformed := t.whyRestarted(r.broker), t.whyUninformed(behind)
+	if restarted == nil && uninformed.IsKnown() {
+		uninformed = join(t.past.newEpoch[r.partition], uninformed)
+	}
+	return join(restarted, uninformed).ifKnown(t.link(Fenced, behind))
 }
 
 // whyNotInSync explains why a replica has left the ISR and is not back.

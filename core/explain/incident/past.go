@@ -35,6 +35,7 @@ type past struct {
 	stopped      map[string]Cause // it has been told to stop, or has exited, and has not been started again
 	exited       map[string]Cause // the end of its previous process
 	disconnected map[string]Cause // from ZooKeeper, and not healed
+	sessionEnded map[string]Cause // a command has ended its session, and it has not registered since
 	unregistered map[string]Cause
 	lostControl  map[string]Cause // the key "" is for whichever broker lost /controller last
 	expiredAtMS  map[string]int64 // when it last learned that its session had expired
@@ -43,21 +44,25 @@ type past struct {
 
 	// By znode, the command that has written it. The key of one config in a znode is "ZNODE KEY".
 	written    map[string]Cause
+	unset      map[string]Cause  // the command that has removed a config
 	corrupted  map[string]bool   // a topic's znode that has no valid assignment
 	lastWriter map[string]string // the client, of a state znode
 
 	// By partition.
 	stored      map[string]kafka.LeaderAndIsr
 	assigned    map[string]kafka.ReplicaAssignment
+	lastLeader  map[string]string
 	decisions   map[string]Reason // the rule or the setting that is behind the next change of its state
 	unclean     map[string]Cause
 	interrupted map[string]Cause
 	reassigned  map[string]Cause
-	proposing   map[string]bool // its leader waits for the result of an ISR change
+	newEpoch    map[string]Cause // its leader epoch has gone up
+	proposing   map[string]bool  // its leader waits for the result of an ISR change
 
 	lagging map[replica]Cause
 	deposed map[replica]Cause
 	leftISR map[replica]Cause
+	keptOut map[replica]Cause // since then, it has been unable to fetch from a working leader
 	damaged map[replica]Cause // its log has lost records other than by following a leader
 
 	notifications    map[string]notification // by znode
@@ -80,13 +85,15 @@ func newPast() past {
 	return past{
 		requests: map[string]*trace.Event{}, corrupted: map[string]bool{},
 		faults: map[string]Cause{}, stopped: map[string]Cause{}, exited: map[string]Cause{},
-		disconnected: map[string]Cause{},
+		disconnected: map[string]Cause{}, sessionEnded: map[string]Cause{},
 		unregistered: map[string]Cause{}, lostControl: map[string]Cause{}, expiredAtMS: map[string]int64{},
 		shutdowns: map[string]events.ShutdownResult{}, written: map[string]Cause{}, lastWriter: map[string]string{},
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
 		decisions: map[string]Reason{}, unclean: map[string]Cause{}, interrupted: map[string]Cause{},
 		reassigned: map[string]Cause{}, proposing: map[string]bool{}, lagging: map[replica]Cause{},
 		deposed: map[replica]Cause{}, leftISR: map[replica]Cause{}, damaged: map[replica]Cause{},
+		keptOut: map[replica]Cause{}, newEpoch: map[string]Cause{}, unset: map[string]Cause{},
+		lastLeader:    map[string]string{},
 		notifications: map[string]notification{}, announced: map[string]string{}, purgedAgeMS: map[string]int64{},
 	}
 }
@@ -128,12 +135,13 @@ func (t *Tracker) prune() {
 		return !isAssigned && !state.Znodes.Has(t.doc, view.StateZnode(partition))
 	}
 	deleteKeys(p.stored, isDeleted)
+	deleteKeys(p.lastLeader, isDeleted)
 	deleteKeys(p.decisions, isDeleted)
 	deleteKeys(p.proposing, isDeleted)
-	for _, causes := range []map[string]Cause{p.unclean, p.interrupted, p.reassigned} {
+	for _, causes := range []map[string]Cause{p.unclean, p.interrupted, p.reassigned, p.newEpoch} {
 		deleteKeys(causes, isDeleted)
 	}
-	for _, causes := range []map[replica]Cause{p.lagging, p.deposed, p.leftISR, p.damaged} {
+	for _, causes := range []map[replica]Cause{p.lagging, p.deposed, p.leftISR, p.keptOut, p.damaged} {
 		deleteKeys(causes, func(r replica) bool { return isDeleted(r.partition) })
 	}
 
@@ -142,6 +150,7 @@ func (t *Tracker) prune() {
 		return !state.Znodes.Has(t.doc, znode) && znode != zkdata.ControllerEpochPath // its absence is a problem
 	}
 	deleteKeys(p.written, isGone)
+	deleteKeys(p.unset, isGone)
 	deleteKeys(p.lastWriter, isGone)
 	deleteKeys(p.faults, func(key string) bool {
 		path := strings.Fields(key)
@@ -170,7 +179,9 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 		p.stopped[e.Broker.String()] = t.blame()
 		delete(p.shutdowns, e.Broker.String())
 	case events.KillBroker:
-		p.stopped[e.Broker.String()] = t.blame()
+		p.stopped[e.Broker.String()], p.sessionEnded[e.Broker.String()] = t.blame(), t.blame()
+	case events.ExpireSession:
+		p.sessionEnded[e.Broker.String()] = t.blame()
 	case events.CrashBroker:
 		p.stopped[e.Broker.String()] = t.blame()
 	case events.LosePower:
@@ -295,6 +306,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 func (p *past) forgetProcess(broker string) {
 	delete(p.stopped, broker)
 	delete(p.exited, broker)
+	delete(p.sessionEnded, broker)
 	delete(p.unregistered, broker)
 }
 
@@ -312,7 +324,7 @@ var (
 )
 
 // initialState is the cause of what was already so when the trace began.
-var initialState = Cause{{Reason: InitialState, Moment: Moment{Event: -1}}}
+var initialState = Link{Reason: InitialState, Moment: Moment{Event: -1}}
 
 func faultKey(node state.Node) string { return strings.Join(node.Path, " ") }
 
@@ -323,7 +335,7 @@ func (t *Tracker) fault(node state.Node) Cause {
 	}
 	cause, wasSet := t.past.faults[faultKey(node)]
 	if !wasSet && t.isLoaded && !t.isLive() {
-		return initialState
+		return Cause{initialState.withName(Fault)}
 	}
 	return cause
 }
@@ -332,6 +344,10 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	switch path := diff.Path; {
 	case anyZnode.Czxid().Matches(path) && diff.After == nil:
 		t.rememberDeletion(event, anyZnode.Keys(path)[0])
+	case anyZnode.Czxid().Matches(path):
+		if broker, ok := strings.CutPrefix(anyZnode.Keys(path)[0], zkdata.BrokerIDsPath+"/"); ok {
+			delete(t.past.sessionEnded, broker)
+		}
 	case anyZnode.Data().Matches(path):
 		t.rememberData(event, anyZnode.Keys(path)[0], anyZnode.Data().Decode(diff.Before))
 	case anyZnode.Mzxid().Matches(path) && diff.After != nil:
@@ -376,9 +392,8 @@ func (t *Tracker) whySessionEnds(event *trace.Event, broker string) Cause {
 	if _, isCall := event.Data.(events.ZkRequest); isCall || t.isByHand(event) {
 		return t.blame()
 	}
-	command := t.past.commands[t.position]
-	if command != nil && (events.Is[events.KillBroker](command.Data) || events.Is[events.ExpireSession](command.Data)) {
-		return t.blame()
+	if cause := t.past.sessionEnded[broker]; cause != nil {
+		return cause
 	}
 	if !events.Is[events.SessionExpired](event.Data) {
 		return t.past.stopped[broker].or(t.blame)
@@ -414,6 +429,7 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		for key := range old { // order is irrelevant
 			if _, isKept := config[key]; !isKept {
 				delete(t.past.written, znode+" "+key)
+				t.past.unset[znode+" "+key] = t.blame()
 			}
 		}
 		for key, value := range config { // order is irrelevant

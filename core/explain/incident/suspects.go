@@ -64,7 +64,7 @@ func (t *Tracker) lastResort(key Key, cause Cause) Cause {
 	case interference.IsKnown():
 		return join(interference, cause)
 	case t.isLoaded:
-		return join(initialState, cause)
+		return join(Cause{initialState}, cause)
 	}
 	return cause
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sort"
+	"strings"
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka/events"
@@ -154,6 +155,11 @@ var routine = []state.Node{
 	anyReplica.LogEndOffset().Node, anyReplica.HighWatermark().Node,
 }
 
+var anyChannel = state.Requests.At(state.Any)
+
+// adminChannelPrefix is followed by a broker ID in the name of the channel for an admin client's requests.
+const adminChannelPrefix = "admin>"
+
 func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
@@ -161,6 +167,9 @@ func changesConditions(event *trace.Event) bool {
 		return true
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
+		if anyChannel.Matches(diff.Path) && strings.HasPrefix(anyChannel.Keys(diff.Path)[0], adminChannelPrefix) {
+			return true
+		}
 		return !slices.ContainsFunc(routine, func(node state.Node) bool { return node.Matches(diff.Path) })
 	})
 }
@@ -299,6 +308,13 @@ func (t *Tracker) close(r *record, end Moment) {
 	if r.isLasting {
 		r.replaceDecisive(end.TimeMS, Link{})
 		r.Decisive = r.lasting
+		// A command just before the end has not prolonged it. Killing a paused leader, for one, ends an outage.
+		earlier := slices.DeleteFunc(slices.Clone(r.Cause), func(l Link) bool {
+			return l.Reason == Command && l.TimeMS > r.Start.TimeMS && end.TimeMS-l.TimeMS < view.StallMS
+		})
+		if earlier.IsKnown() {
+			r.Cause = earlier
+		}
 	}
 	if r.Kind == NoController {
 		t.lastVacancy = r

@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -84,6 +85,9 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 		}
 	case events.ProduceRetried:
 		cause := t.whyNoResult(e.Producer, partition, e.Broker)
+		if stall := t.open[t.writer(e.Producer).stall]; stall != nil && e.Timeout == "" {
+			cause = join(stall.Cause.Commands(), cause) // the error has ended a wait, in which the records were stored
+		}
 		t.writer(e.Producer).retry = cause.then(t.link(Retried, e.Broker.String()))
 	case events.RecordsAcknowledged:
 		t.observeAcknowledgment(partition, e)
@@ -197,14 +201,14 @@ func (t *Tracker) whyBlocked(producer, partition string, to kafka.BrokerID) Caus
 	cause := t.held("net.producer-" + producer + ">" + broker + ".produce")
 	kind, interruption := t.interruption(partition)
 	switch {
-	case t.isBeingDeleted(partition):
+	case view.IsMarkedForDeletion(t.doc, partition):
 		blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]
-		if cause = join(cause, t.past.written[deletionMarker(topicOf(partition))]); blocked != nil {
+		if cause = join(cause, t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]); blocked != nil {
 			cause = join(cause, blocked.Cause)
 		}
 		cause = cause.then(t.link(BeingDeleted, ""))
 	case !t.isAssigned(partition):
-		cause = join(cause, t.whyEdited(partition), t.past.written[deletionMarker(topicOf(partition))]).
+		cause = join(cause, t.whyEdited(partition), t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]).
 			then(t.link(NoPartition, ""))
 	case to >= 0 && broker != leader && kind != Outage:
 		cause = join(cause, t.whyMisdirected(replica{partition, broker}))
@@ -379,6 +383,8 @@ func (t *Tracker) undo(key Key, records int64) {
 func (t *Tracker) mayRecur(r *record) bool {
 	producer := state.Producer(r.Producer)
 	switch {
+	case r.Kind == Malfunction:
+		return r.Subject != "" && t.isViolated(r.Subject)
 	case r.Producer == "" || !producer.Running().Get(t.doc):
 		return false
 	case r.Kind == FailedWrites:

@@ -53,7 +53,8 @@ func endOfSetup(t *trace.Trace) int {
 		if event.IsCommand() && i > 0 && t.Events[i-1].Idle {
 			end = i - 1
 		}
-		cluster.apply(event)
+		cluster.Apply(event)
+		cluster.note(event)
 		r := cluster.ruleFor(event)
 		createsTopic := r.key == "request" && r.variant == request.CreateTopics{}.Kind()
 		if len(event.Violations) > 0 || r.key != "" && !createsTopic && !slices.Contains(setupKeys, r.key) {

@@ -114,7 +114,7 @@ var inputs = []struct {
 		name: "duplicates-without-cause",
 		says: list{"times out", "Records are stored again", "has retried a write", "not idempotent"},
 		outcome: list{
-			"2 records from producer `till` are in pay-0 more than once",
+			"2 records from producer `till` were written to pay-0 more than once",
 			"not idempotent, so its retry stored records again",
 		},
 	},
@@ -200,7 +200,7 @@ var inputs = []struct {
 	},
 	{
 		name:    "min-isr-called-unavailable",
-		says:    list{"`min.insync.replicas`, which is 3", "2 records were written"},
+		says:    list{"`min.insync.replicas=3` requires", "2 records were written"},
 		outcome: list{"t-0 rejected writes with `acks=all` for 1 min"},
 		never:   list{"unavailable", "no working leader"},
 	},
@@ -306,7 +306,7 @@ var inputs = []struct {
 	{
 		name:    "outdated-role",
 		says:    list{"Broker 2 resumes", "already out of date"},
-		outcome: list{"A disk failed on broker 1. The error is `all log directories have failed`."},
+		outcome: list{"A disk failed on broker 1. Broker 1 failed with the error `all log directories have failed`."},
 		never:   list{"had not joined"},
 	},
 	{

@@ -180,7 +180,7 @@ func (n *Narrator) collect(end int) []*group {
 	for n.position < end {
 		n.position++
 		event := n.incidents.Next()
-		n.cluster.apply(event)
+		n.cluster.note(event)
 		n.reported.note(event)
 		if r := n.cluster.ruleFor(event); r.key != "" {
 			groups.add(r, event)

@@ -140,12 +140,14 @@ func (n *Narrator) outcome() Step {
 	case !isTroubled && state.RemoteBrokers.Exists(n.cluster): // a registration does not prove a broker healthy
 		text = append(text, n.text.format("remote.healthy"))
 	case !isTroubled && len(n.running()) > 0:
-		text = append(text, n.text.format(pick(len(incidents) > 0, "outcome.recovered", "outcome.healthy")))
+		text = append(text, n.text.format(pick(slices.ContainsFunc(incidents, wasHarmful), "outcome.recovered", "outcome.healthy")))
 	}
 	return n.summary("outcome", "outcome.title", incidents, text)
 }
 
 func continues(i incident.Incident) bool { return i.Continuing }
+
+func wasHarmful(i incident.Incident) bool { return i.Kind != incident.RefusedRequest }
 
 func (n *Narrator) summary(kind, title string, incidents []incident.Incident, text []string) Step {
 	return Step{
@@ -186,7 +188,7 @@ func (n *Narrator) newLeaders() []string {
 		before, now := n.history.At(name, n.reported.event), n.history.At(name, n.position)
 		stored, _ := view.StoredState(n.cluster.Document, name)
 		switch {
-		case n.cluster.isBeingDeleted(name):
+		case view.IsMarkedForDeletion(n.cluster.Document, name):
 		case !n.history.At(name, n.history.LastDeletion(name, n.reported.event, n.position)).Exists:
 			created = append(created, name)
 		case !now.Writable && now.Reason != availability.MinISR: // the outage says more

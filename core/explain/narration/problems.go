@@ -166,8 +166,9 @@ func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) boo
 func (s *story) accountsFor(wait incident.Incident) bool {
 	const slackMS = 5000 // for the producer to find the leader and send its backlog
 	isInterruption := s.Kind == incident.Outage || s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites
+	endsAlike := s.Continuing == wait.Continuing || s.Continuing && wait.Records == 0 // its records have failed
 	return isInterruption && s.Producer == "" && slices.Contains(s.subjects, wait.Subject) &&
-		s.Continuing == wait.Continuing && s.Start.TimeMS-slackMS <= wait.Start.TimeMS &&
+		endsAlike && s.Start.TimeMS-slackMS <= wait.Start.TimeMS &&
 		wait.Start.TimeMS <= s.End.TimeMS && wait.End.TimeMS <= s.End.TimeMS+slackMS
 }
 
@@ -355,10 +356,11 @@ func (p phrases) link(link incident.Link, brokers ...string) string {
 	case incident.Command:
 		return p.sentence(incident.Cause{link})
 	case incident.Error: // the sentence has its own period
-		return p.format("cause.error", "name", clip(strings.TrimSuffix(link.Name, ".")))
+		return p.format(pick(link.Broker == "", "cause.error", "cause.error.broker"),
+			"broker", link.Broker, "name", clip(strings.TrimSuffix(link.Name, ".")))
 	case incident.InitialState, incident.CannotTell:
-		if link.Name == incident.Unregistered || link.Name == incident.OutOfSync {
-			return capitalize(p.format("cause."+string(link.Reason)+"."+link.Name, args...))
+		if key := "cause." + string(link.Reason) + "." + link.Name; p.has(key) {
+			return capitalize(p.format(key, args...))
 		}
 	case incident.KnownBug:
 		args = append(args, "bug", p.format("bug."+link.Name), "title", p.format("bug."+link.Name+".entry"))

@@ -130,7 +130,8 @@ func TestRulesDeclareWhatTheirTextStates(t *testing.T) {
 	check := func(t *testing.T, run *trace.Trace) {
 		cluster := newSnapshot(trace.NewCursor(run).Doc())
 		for _, event := range run.Events {
-			cluster.apply(event)
+			cluster.Apply(event)
+			cluster.note(event)
 			r := cluster.ruleFor(event)
 			if r.key == "" || event.IsCommand() { // an episode has only one command
 				continue

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
+	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
@@ -28,8 +28,7 @@ type snapshot struct {
 
 	toolSilent bool   // whether the running tool has printed nothing yet
 	balancer   string // the controller whose latest election was started by the leader balance check
-	// deposed holds, by controller, the partitions whose live leader a reassignment has removed during its
-	// current event.
+	// deposed holds, by controller, the partitions whose leader a reassignment drops during its current event.
 	deposed map[string][]string
 }
 
@@ -37,8 +36,8 @@ func newSnapshot(doc *trace.Document) snapshot {
 	return snapshot{Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{}}
 }
 
-// apply takes note of an event that has just been applied to the document.
-func (s *snapshot) apply(event *trace.Event) {
+// note takes note of an event that has just been applied to the document.
+func (s *snapshot) note(event *trace.Event) {
 	s.previous, s.latest = s.latest, event
 	s.writes.apply(event, s.Document)
 	if event.IsCommand() && s.isLive() {
@@ -57,11 +56,8 @@ func (s *snapshot) apply(event *trace.Event) {
 		s.balancer = pick(e.Trigger == events.AutoTriggered, event.Process(), "")
 	case events.EventStarted:
 		delete(s.deposed, event.Process())
-	case events.IsrRemovalChosen:
-		stored, _ := view.StoredState(s.Document, event.Entity)
-		isMoving := s.beingReassigned(event) && !s.beingDeleted(event)
-		id := event.Process()
-		if isMoving && stored.Leader == e.Broker && s.isOnline(id, e.Broker.String(), event.Entity) {
+	case events.ReassignmentAccepted:
+		if id := event.Process(); incident.DropsLeader(s.Document, event) {
 			s.deposed[id] = append(s.deposed[id], event.Entity)
 		}
 	case events.ResumeBroker:
@@ -98,11 +94,6 @@ func (s snapshot) brokerState(broker string) server.State {
 func (s snapshot) isPaused(broker string) bool { return view.IsPaused(s.Document, broker) }
 
 func (s snapshot) isStarting(broker string) bool { return s.brokerState(broker) < server.Running }
-
-func (s snapshot) isBeingDeleted(partition string) bool {
-	topic, _ := kafka.SplitPartition(partition)
-	return state.Znodes.Has(s, zkdata.DeleteTopicsPath+"/"+topic)
-}
 
 // controller identifies a term of a controller. Its broker is "" if there is none.
 type controller struct {

@@ -94,8 +94,12 @@ func (n notification) checkPath() error {
 	return nil
 }
 
-// ValidNotification reports whether brokers act on a config change notification with this data.
-func ValidNotification(data []byte) bool {
+// NotifiedEntity returns the entity that the data of a config change notification names, such as
+// "topics/orders", or "" if brokers do not act on such data.
+func NotifiedEntity(data []byte) string {
 	n, ok, err := decodeNotification(data)
-	return err == nil && ok && n.checkPath() == nil
+	if err != nil || !ok || n.checkPath() != nil {
+		return ""
+	}
+	return n.entityType + "/" + n.entity
 }

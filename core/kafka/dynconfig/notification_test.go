@@ -69,3 +69,15 @@ func TestSequenceNumber(t *testing.T) {
 	_, err = l.sequenceNumber("config_change_x")
 	require.EqualError(t, err, `/config/changes/config_change_x: invalid sequence number "x"`)
 }
+
+func TestNotifiedEntity(t *testing.T) {
+	for data, want := range map[string]string{
+		`{"version":2,"entity_path":"users/alice/clients/app"}`:       "users/alice/clients/app",
+		`{"version":1,"entity_type":"topics","entity_name":"orders"}`: "topics/orders",
+		`{"version":1,"entity_type":"topics"}`:                        "",
+		`{"version":2,"entity_path":"topics/.."}`:                     "",
+		"not JSON": "",
+	} {
+		require.Equal(t, want, NotifiedEntity([]byte(data)), data)
+	}
+}

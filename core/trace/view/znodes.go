@@ -22,6 +22,12 @@ func StoredState(doc *trace.Document, partition string) (kafka.LeaderAndIsr, boo
 	return stored.LeaderAndIsr, ok && err == nil
 }
 
+// IsMarkedForDeletion reports whether ZooKeeper holds a request to delete a partition's topic.
+func IsMarkedForDeletion(doc *trace.Document, partition string) bool {
+	topic, _ := kafka.SplitPartition(partition)
+	return state.Znodes.Has(doc, zkdata.DeleteTopicPath(topic))
+}
+
 // DiscardsDeletion reports whether a request, which has just been applied, is a controller's removal of a
 // topic deletion request that it has not acted on.
 func DiscardsDeletion(doc *trace.Document, call events.ZkCall) bool {

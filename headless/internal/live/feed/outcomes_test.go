@@ -3,6 +3,7 @@ package feed
 // These tests cover outcomes that a real-time cluster can easily get wrong.
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -94,4 +95,14 @@ func TestCauseOutlivesItsEvents(t *testing.T) {
 	l.feed.slide()
 	l.run("topic delete orders")
 	assert.Regexp(t, "^Broker 2 was killed", l.readProblem("The deletion of topic orders is blocked"))
+}
+
+func TestKilledBrokerDoesNotWaitForItsTimeout(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	l.run("topic create solo [2]\nuntil idle\nbroker kill 2")
+	problems := l.readUntil("no working leader").end().Problems
+	require.NotEmpty(t, problems)
+	assert.Equal(t, "Broker 2 was killed.", problems[0].Why[0].Text)
+	assert.NotContains(t, fmt.Sprint(problems), "heartbeat")
 }
