@@ -80,6 +80,8 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.click(worstProblem + " summary")
 		p.click(worstProblem + " button.cause")
 		p.requireUncovered(currentCause)
+		p.typeKeys(kb.Escape)
+		p.waitForCount(".recall-label", 0)
 		p.requireNoErrors()
 	}
 }

@@ -79,6 +79,14 @@ function scrollToKeyParts(view: HTMLElement, height: number): void {
   view.scrollTop = Math.min(bottom + margin - height, top) - origin;
 }
 
+/** While a cause is replayed, its chain scrolls in a few lines, to leave room for the diagram. */
+function centerCurrentCause(narration: HTMLElement): void {
+  const cause = narration.querySelector<HTMLElement>('.cause[aria-current]');
+  const list = cause?.closest('.causes');
+  if (cause && list)
+    list.scrollTop = cause.offsetTop - (list.clientHeight - cause.offsetHeight) / 2;
+}
+
 /** An audience cannot scroll, so a long text gets smaller type. */
 function shrinkToFit(narration: HTMLElement): void {
   for (const scale of textScales) {
@@ -99,6 +107,7 @@ function fit(): void {
     if (presenterMode.value) shrinkToFit(narration);
     return;
   }
+  if (scrolledAt === undefined) centerCurrentCause(narration);
   const opening = pinOpening(narration);
   const height = diagram.element.offsetHeight;
   const isNew = height !== scrolledAt;

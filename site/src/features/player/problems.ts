@@ -36,6 +36,10 @@ function carryOn(e: Event): void {
   player.endRecall();
 }
 
+function handleKey(e: KeyboardEvent): void {
+  if (e.key === 'Escape' && player.recalled.value) carryOn(e);
+}
+
 function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
   if (links.length === 0) return nothing;
   const idOf = (position: number): string => `${rank}.${position}`;
@@ -56,7 +60,7 @@ function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
   const carryOnButton = html`<button class="text-button" data-action="carry-on" @click=${carryOn}>
     ${t('player.endRecall')}
   </button>`;
-  return html`<details @toggle=${handleToggle}>
+  return html`<details @toggle=${handleToggle} @keydown=${handleKey}>
     <summary>${t('sandbox.why')}</summary>
     <ol class="causes">
       ${links.map(item)}
