@@ -139,7 +139,6 @@ runs:
         source: Election.leaderForPreferredReplica
         articles: [preferred-election, preferred-is-first-assigned]
       - id: rebalance
-        from: event.name = IsrUpdated
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]

@@ -58,8 +58,7 @@ func TestElapsedTimeAgreesWithTheClock(t *testing.T) {
 		for i, s := range l.steps {
 			if !s.StartsRun && doc.Steps[i].Scene.Still().Caption != "" {
 				skippedMS := s.trace.TimeAt(s.From) - doc.Steps[i-1].Slot.TimeMS
-				// A step may skip a follower's backoff of one second, which no reader can notice on the clock.
-				assert.Less(t, skippedMS, int64(1500), "%s: %s skips time before its first event", l.ID, s.ID)
+				assert.Less(t, skippedMS, int64(1000), "%s: %s skips time before its first event", l.ID, s.ID)
 			}
 		}
 	}

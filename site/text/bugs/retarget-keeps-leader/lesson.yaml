@@ -14,17 +14,18 @@ runs:
       until idle
       topic create orders [1]
       until idle
+      fix.retarget-keeps-leader off
+    script: &script |
       broker crash 4
       reassign orders-0 [3,4]
       until idle
-      fix.retarget-keeps-leader off
-    script: &script |
       elect preferred orders-0
       until idle
       reassign orders-0 [2]
       until idle
     steps:
       - id: elected
+        from: event.name = SendAdminRequest and event.args.api = ElectLeaders
         at: broker[3].replica[orders-0].role = leader
         show:
           znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
@@ -62,9 +63,6 @@ runs:
       broker start 4
       until idle
       topic create orders [1]
-      until idle
-      broker crash 4
-      reassign orders-0 [3,4]
       until idle
       fix.retarget-keeps-leader on
     script: *script
