@@ -55,8 +55,10 @@ func isRequest(command *trace.Event) bool {
 }
 
 // commandBehind returns the command that the current event directly follows from, whatever its kind.
-func (t *Tracker) commandBehind() Cause {
-	command := t.past.commands[t.position]
+func (t *Tracker) commandBehind() Cause { return t.linkTo(t.past.commands[t.position]) }
+
+// linkTo returns a chain that consists of a command, or nothing for nil.
+func (t *Tracker) linkTo(command *trace.Event) Cause {
 	if command == nil {
 		return nil
 	}

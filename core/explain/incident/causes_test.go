@@ -57,6 +57,15 @@ func TestCauses(t *testing.T) {
 			"config delete topics/t min.insync.replicas; clock 5s",
 		incident.RejectedWrites, []string{"broker 2", "brokers/<default>", "topics/t"}, incident.BelowMinISR,
 	}, {
+		"broker stop 2; clock 2s; lag 2 t-0; broker start 2; clock 1m; catch-up 2; clock 5s",
+		incident.ReducedRedundancy, []string{"broker 2", "broker 2"}, incident.LeftISR,
+	}, {
+		"zk lose-quorum; broker crash 2; clock 10s; zk regain-quorum; clock 30s",
+		incident.StalledWrites, []string{"ZooKeeper", "broker 2"}, incident.AwaitsFollower,
+	}, {
+		"producer start p t-0 acks=0; clock 2s; zk lose-quorum; topic delete t; clock 20s; zk regain-quorum; clock 20s",
+		incident.LostRecords, []string{"t"}, incident.Unconfirmed,
+	}, {
 		"zk expire 2; clock 10s; broker crash 2; clock 30s",
 		incident.ReducedRedundancy, []string{"broker 2"}, incident.LeftISR,
 	}, {

@@ -48,7 +48,8 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 		}
 		p.deposed[r], p.lastLeader[partition], changes = cause, oldLeader, join(changes, cause)
 	}
-	if last := p.lastLeader[partition]; existed && old.Leader < 0 && stored.Leader >= 0 && last != "" && last != leader {
+	endsVacancy := existed && old.Leader < 0 && stored.Leader >= 0
+	if last := p.lastLeader[partition]; endsVacancy && last != "" && last != leader {
 		r := replica{partition, last}
 		p.deposed[r] = p.deposed[r].then(t.link(Elected, leader, last))
 	}

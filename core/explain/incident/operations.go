@@ -142,7 +142,9 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 		for _, id := range state.Requests.At(channel).Names(t.doc) {
 			key := Key{Kind: BlockedRequest, Subject: state.Request(channel, id).API().Get(t.doc), Broker: broker}
 			if cause := t.whyNoZooKeeper(broker); cause.IsKnown() {
-				conditions = append(conditions, condition{key, cause})
+				conditions = append(conditions, condition{key, join(t.past.sent[key.Subject], cause)})
+			} else if t.open[key] != nil { // a broker that has recovered may still never respond
+				conditions = append(conditions, condition{Key: key})
 			}
 		}
 	}
@@ -199,7 +201,8 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 				continue
 			}
 			offline := join(t.whyOffline(replica{partition, broker}), t.whyUnresponsive(broker),
-				t.whyUnreachable(controller, broker, ""))
+				t.whyUnreachable(controller, broker, "")).
+				or(func() Cause { return t.whyNoZooKeeper(broker) }) // an earlier request waits for a log's config
 			if offline != nil {
 				replicas, awaited = join(replicas, offline), append(awaited, broker)
 			}
@@ -328,8 +331,8 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 	case kafka.TOPIC_DELETION_DISABLED.Error():
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
-		cause = join(t.past.written[zkdata.DeleteTopicPath(subject)], t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).
-			ifKnown(t.link(NoPartition, ""))
+		cause = join(t.past.written[zkdata.DeleteTopicPath(subject)],
+			t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).ifKnown(t.link(NoPartition, ""))
 	case kafka.NOT_CONTROLLER.Error(), kafka.REQUEST_TIMED_OUT.Error():
 		cause = t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
 	default:

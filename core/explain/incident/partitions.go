@@ -5,6 +5,7 @@ package incident
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"controllerscope/core/explain/availability"
@@ -144,24 +145,24 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	switch {
 	case !slices.ContainsFunc(replicas, isOnline):
 		return cause.then(t.link(NoReplica, ""))
-	case t.allowsUncleanElection(topicOf(partition)):
+	case strings.EqualFold(t.storedConfig(topicOf(partition), dynconfig.UncleanLeaderElection), "true"):
 		return join(cause, t.whyNoControl().ifKnown(t.link(NeedsControl, "")))
 	}
 	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
 }
 
-// allowsUncleanElection reports whether a topic's dynamic config, or else the default for all brokers, does.
-func (t *Tracker) allowsUncleanElection(topic string) bool {
+// storedConfig returns the value that ZooKeeper holds for a topic, or else for all brokers, or "".
+func (t *Tracker) storedConfig(topic, key string) string {
 	for _, znode := range []string{
 		zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic),
 		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, "<default>"),
 	} {
 		config, _ := zkdata.DecodeConfig(znode, []byte(state.Znode(znode).Data().Get(t.doc)))
-		if value, isSet := config[dynconfig.UncleanLeaderElection]; isSet {
-			return strings.EqualFold(strings.TrimSpace(value), "true")
+		if value, isSet := config[key]; isSet {
+			return strings.TrimSpace(value)
 		}
 	}
-	return false
+	return ""
 }
 
 // whyOthersLeftISR explains how the ISR has come to lack some of the replicas.
@@ -259,7 +260,10 @@ func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 		awaited, cause = append(awaited, follower), join(cause, t.whyNotFetching(replica{partition, follower}, leader))
 		if !remote.IsRegistered(t.doc, follower) { // the controller should have removed it
 			cause = join(cause, t.whyUninformed(leader))
+		} else if t.whyReplicaFailed(replica{partition, follower}) != nil { // it reports that through ZooKeeper
+			cause = join(cause, t.whyNoZooKeeper(follower))
 		}
+		cause = join(cause, t.whyNoQuorum().Commands()) // no follower can be removed without one
 	}
 	slices.Sort(awaited)
 	return join(cause.then(t.link(AwaitsFollower, leader, awaited...)), t.whyProposalBlocked(partition, leader))
@@ -295,7 +299,8 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 		behind = r.broker
 	}
 	restarted, uninformed := t.whyRestarted(r.broker), t.whyUninformed(behind)
-	if restarted == nil && uninformed.IsKnown() {
+	isInSync := slices.Contains(state.Names(t.past.stored[r.partition].ISR...), r.broker)
+	if restarted == nil && uninformed.IsKnown() && isInSync { // it was fetching until then
 		uninformed = join(t.past.newEpoch[r.partition], uninformed)
 	}
 	return join(restarted, uninformed).ifKnown(t.link(Fenced, behind))
@@ -312,7 +317,10 @@ func (t *Tracker) whyNotInSync(r replica) Cause {
 	if !remote.IsRegistered(t.doc, r.broker) { // that alone keeps it out
 		return join(obstacle.Commands(), cause.or(func() Cause { return t.whyUnregistered(r.broker) }))
 	}
-	if len(obstacle) > 0 && obstacle[len(obstacle)-1].Reason == Command { // which does not say how it did harm
+	if len(obstacle) == 0 { // it is catching up
+		return join(t.past.keptOut[r], cause)
+	}
+	if obstacle[len(obstacle)-1].Reason == Command { // which does not say how it did harm
 		return join(obstacle, cause)
 	}
 	return join(cause, obstacle)
@@ -321,7 +329,11 @@ func (t *Tracker) whyNotInSync(r replica) Cause {
 // whyBelowMinISR explains why a leader rejects writes with acks=all.
 func (t *Tracker) whyBelowMinISR(partition, leader string) Cause {
 	minISR := availability.MinISRSize(t.doc, leader, topicOf(partition))
-	cause, replicas := t.setting(replica{partition, leader}, "min.insync.replicas"), t.past.assigned[partition].Replicas
+	const key = "min.insync.replicas"
+	cause, replicas := t.setting(replica{partition, leader}, key), t.past.assigned[partition].Replicas
+	if stored, err := strconv.Atoi(t.storedConfig(topicOf(partition), key)); err == nil && stored < minISR {
+		cause = join(cause, t.whyNoZooKeeper(leader).Commands()) // it has missed a change
+	}
 	if len(replicas) < minISR {
 		return join(cause, t.past.reassigned[partition]).then(t.link(TooFewReplicas, "").withValue(int64(minISR)))
 	}

@@ -27,6 +27,7 @@ type past struct {
 	// commands holds, for each event, the command that it directly follows from, or nil.
 	commands []*trace.Event
 	requests map[string]*trace.Event // the latest admin request by its entity, or direct one by its znode
+	sent     map[string]Cause        // the latest admin request, by API
 	faults   map[string]Cause        // by the path of their state; see faultKey
 	delays   []delay
 	suspects []suspect
@@ -51,7 +52,7 @@ type past struct {
 	// By partition.
 	stored      map[string]kafka.LeaderAndIsr
 	assigned    map[string]kafka.ReplicaAssignment
-	lastLeader  map[string]string
+	lastLeader  map[string]string // the one that was deposed last
 	decisions   map[string]Reason // the rule or the setting that is behind the next change of its state
 	unclean     map[string]Cause
 	interrupted map[string]Cause
@@ -83,18 +84,20 @@ type delay struct {
 
 func newPast() past {
 	return past{
-		requests: map[string]*trace.Event{}, corrupted: map[string]bool{},
-		faults: map[string]Cause{}, stopped: map[string]Cause{}, exited: map[string]Cause{},
-		disconnected: map[string]Cause{}, sessionEnded: map[string]Cause{},
-		unregistered: map[string]Cause{}, lostControl: map[string]Cause{}, expiredAtMS: map[string]int64{},
-		shutdowns: map[string]events.ShutdownResult{}, written: map[string]Cause{}, lastWriter: map[string]string{},
+		requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
+
+		stopped: map[string]Cause{}, exited: map[string]Cause{}, disconnected: map[string]Cause{},
+		sessionEnded: map[string]Cause{}, unregistered: map[string]Cause{}, lostControl: map[string]Cause{},
+		expiredAtMS: map[string]int64{}, shutdowns: map[string]events.ShutdownResult{}, purgedAgeMS: map[string]int64{},
+
+		written: map[string]Cause{}, unset: map[string]Cause{}, corrupted: map[string]bool{},
+		lastWriter: map[string]string{}, notifications: map[string]notification{}, announced: map[string]string{},
+
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
-		decisions: map[string]Reason{}, unclean: map[string]Cause{}, interrupted: map[string]Cause{},
-		reassigned: map[string]Cause{}, proposing: map[string]bool{}, lagging: map[replica]Cause{},
-		deposed: map[replica]Cause{}, leftISR: map[replica]Cause{}, damaged: map[replica]Cause{},
-		keptOut: map[replica]Cause{}, newEpoch: map[string]Cause{}, unset: map[string]Cause{},
-		lastLeader:    map[string]string{},
-		notifications: map[string]notification{}, announced: map[string]string{}, purgedAgeMS: map[string]int64{},
+		lastLeader: map[string]string{}, decisions: map[string]Reason{}, unclean: map[string]Cause{},
+		interrupted: map[string]Cause{}, reassigned: map[string]Cause{}, newEpoch: map[string]Cause{},
+		proposing: map[string]bool{}, lagging: map[replica]Cause{}, deposed: map[replica]Cause{},
+		leftISR: map[replica]Cause{}, keptOut: map[replica]Cause{}, damaged: map[replica]Cause{},
 	}
 }
 
@@ -211,7 +214,7 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 	case events.RunTool:
 		deleteKeys(p.requests, func(entity string) bool { return strings.HasPrefix(entity, "/") })
 	case events.SendAdminRequest:
-		p.requests[event.Entity] = event
+		p.requests[event.Entity], p.sent[e.API] = event, t.blame()
 		forged := []string{request.LeaderAndIsrAPI, request.AlterIsrAPI, request.ControlledShutdownAPI}
 		if slices.Contains(forged, e.API) {
 			t.suspect("", t.blame())
@@ -368,6 +371,12 @@ func (t *Tracker) rememberWrite(event *trace.Event, znode string) {
 	isInput := strings.HasPrefix(znode, zkdata.AdminPath+"/") || strings.HasPrefix(znode, zkdata.ConfigPath+"/")
 	if isInput && !strings.HasPrefix(znode, zkdata.ConfigChangesPath) || t.isByHand(event) {
 		t.past.written[znode] = t.blame()
+	}
+	// A deletion that has waited for ZooKeeper follows from whatever ended the wait, and not from its request.
+	topic, isMarker := strings.CutPrefix(znode, zkdata.DeleteTopicsPath+"/")
+	if command := t.past.requests[topic]; isMarker && command != nil && IsBlamable(command) &&
+		!isRequest(t.past.commands[t.position]) {
+		t.past.written[znode] = t.linkTo(command)
 	}
 	if t.isByHand(event) && !isInput {
 		t.suspectEdit(znode)

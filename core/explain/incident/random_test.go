@@ -255,8 +255,9 @@ func TestIncidentsAreComplete(t *testing.T) {
 }
 
 // roleChanges returns the faults before an incident that have moved the controller or a leader, or changed
-// an assignment. They set the stage: which broker it takes to bring a partition down depends on them. A
-// chain leaves them out, since it would otherwise go back through the whole run.
+// an assignment, and for a failed start, the one that stopped the broker. They set the stage: which broker
+// it takes to bring a partition down depends on them. A chain leaves them out, since it would otherwise go
+// back through the whole run.
 func (r result) roleChanges(i incident.Incident) (numbers []int) {
 	var active []int
 	for _, event := range r.trace.Events[:i.End.Event+1] {
@@ -264,6 +265,10 @@ func (r result) roleChanges(i incident.Incident) (numbers []int) {
 		case events.ControllerElected, events.LeaderChosen, events.UncleanLeaderChosen, events.ReassignmentAccepted,
 			events.TopicAutoCreated:
 			numbers = append(numbers, active...)
+		case events.StartBroker:
+			if i.Kind == incident.FailedStart {
+				numbers = append(numbers, r.faultAt[event.Index])
+			}
 		}
 		if number, ok := r.faultAt[event.Index]; ok {
 			active = append(active, number)

@@ -3,10 +3,12 @@ package incident
 // This file follows producers and their records.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"sort"
 
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
@@ -233,7 +235,8 @@ func (t *Tracker) whyNoResult(producer, partition string, to kafka.BrokerID) Cau
 		return t.past.interrupted[partition]
 	}
 	return cause.or(func() Cause { return t.whyLeaderUnknown(partition) }).or(func() Cause {
-		if r, w := t.lastVacancy, t.writer(producer); r != nil && w.isWaiting && r.End.TimeMS >= w.waitingSinceMS {
+		r, w := cmp.Or(t.open[Key{Kind: NoController}], t.lastVacancy), t.writer(producer)
+		if r != nil && w.isWaiting && (r.Continuing || r.End.TimeMS >= w.waitingSinceMS) {
 			return r.Cause.then(t.link(NeedsControl, "")) // the partition did not exist until there was a controller
 		}
 		return nil
@@ -244,7 +247,11 @@ func (t *Tracker) whyNoResult(producer, partition string, to kafka.BrokerID) Cau
 func (t *Tracker) whyMisdirected(r replica) Cause {
 	cause := join(t.past.deposed[r], t.whyUnresponsive(r.broker))
 	if t.isStaleLeader(r) {
-		cause = join(cause, t.whyStale(r))
+		stale := t.whyStale(r)
+		if open := t.open[Key{Kind: StaleLeader, Subject: r.partition, Broker: r.broker}]; open != nil {
+			stale = stale.or(open.Cause.Commands)
+		}
+		cause = join(cause, stale)
 	}
 	return cause.then(t.link(StaleMetadata, r.broker))
 }
@@ -269,16 +276,19 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 		t.unsettle()
 	}
 	a := acknowledgment{Write: e.Write, broker: e.Broker.String(), event: t.Now().Event}
-	switch r := (replica{partition, a.broker}); {
+	switch interruption := t.availability.At(partition, t.position).Interruption(); {
 	case e.Acks == kafka.AcksAll:
+	case !t.isAssigned(partition):
+		a.exposure = t.whyBlocked(e.Producer, partition, e.Broker)
 	case a.broker != t.leaderOf(partition):
-		a.exposure = t.whyMisdirected(r)
-	case t.availability.At(partition, t.position).Interruption() != "":
-		_, a.exposure = t.interruption(partition)
+		a.exposure = t.whyMisdirected(replica{partition, a.broker})
+	case interruption == availability.Waiting || interruption == availability.Rejecting:
 		// Such a producer does not wait for the followers, or depend on their number.
-		a.exposure = slices.DeleteFunc(a.exposure, func(l Link) bool {
-			return l.Reason == AwaitsFollower || l.Reason == BelowMinISR || l.Reason == ProposalBlocked
+		a.exposure = slices.DeleteFunc(t.whyUncommitted(partition, a.broker), func(l Link) bool {
+			return l.Reason == AwaitsFollower || l.Reason == ProposalBlocked
 		})
+	case interruption != "":
+		_, a.exposure = t.interruption(partition)
 	}
 	w.acknowledged = append(w.acknowledged, a)
 	if e.Producer == events.SingleWrites && e.WaitedMS >= view.StallMS {
@@ -353,7 +363,7 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	case damaged != nil:
 		return join(deposed, damaged)
 	case a.Acks == kafka.AcksNone:
-		return join(a.exposure, deposed).or(func() Cause { return t.past.interrupted[partition] }).
+		return join(a.exposure, deposed, t.blame()).or(func() Cause { return t.past.interrupted[partition] }).
 			then(t.link(Unconfirmed, ""))
 	case a.Acks == kafka.AcksLeader:
 		return join(a.exposure, deposed).then(t.link(Unreplicated, a.broker))

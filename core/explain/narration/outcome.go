@@ -140,7 +140,8 @@ func (n *Narrator) outcome() Step {
 	case !isTroubled && state.RemoteBrokers.Exists(n.cluster): // a registration does not prove a broker healthy
 		text = append(text, n.text.format("remote.healthy"))
 	case !isTroubled && len(n.running()) > 0:
-		text = append(text, n.text.format(pick(slices.ContainsFunc(incidents, wasHarmful), "outcome.recovered", "outcome.healthy")))
+		hasRecovered := slices.ContainsFunc(incidents, wasHarmful)
+		text = append(text, n.text.format(pick(hasRecovered, "outcome.recovered", "outcome.healthy")))
 	}
 	return n.summary("outcome", "outcome.title", incidents, text)
 }

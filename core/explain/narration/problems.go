@@ -15,8 +15,8 @@ import (
 	"controllerscope/core/trace"
 )
 
-// maxBlamed limits the commands that a problem's text names. Its chain has all of them.
-const maxBlamed = 4
+// maxClauses limits the commands that a problem's text names. Its chain has all of them.
+const maxClauses = 4
 
 // story holds the incidents that one problem tells of.
 type story struct {
@@ -229,7 +229,7 @@ func (p phrases) brokers(ids []string) string { return p.about("list.brokers", i
 func (p phrases) explanation(s *story, decisive string) string {
 	var text []string
 	if blamed := slices.DeleteFunc(s.Cause.Commands(), s.isOwnRequest); len(blamed) > 0 {
-		text = list{p.sentence(blamed[max(0, len(blamed)-maxBlamed):])}
+		text = list{p.sentence(blamed)}
 	}
 	for _, link := range s.Cause {
 		// A rebalance is the one thing that Kafka does unasked, so the commands alone would not explain it.
@@ -280,6 +280,9 @@ func (s *story) isOwnRequest(link incident.Link) bool {
 		isRequest := slices.Contains([]incident.Kind{
 			incident.RefusedRequest, incident.BlockedDeletion, incident.BlockedReassignment, incident.MissedConfig,
 		}, s.Kind)
+		if sent, ok := e.(events.SendAdminRequest); ok && s.Kind == incident.BlockedRequest {
+			return sent.API == s.Subject
+		}
 		isBypass := s.Decisive.Reason == incident.Unannounced || s.Decisive.Reason == incident.Command
 		subject := link.Command.Entity
 		return isRequest && !isBypass && (slices.Contains(s.subjects, subject) || s.Kind == incident.RefusedRequest &&
@@ -301,6 +304,7 @@ func (p phrases) sentence(commands incident.Cause) string {
 			clauses = append(clauses, p.clause(link, sortNames(brokers[kinds[i]])))
 		}
 	}
+	clauses = clauses[max(0, len(clauses)-maxClauses):]
 	text, last := clauses[0], len(clauses)-1
 	if last > 0 {
 		text = p.format(pick(last == 1, "cause.two", "cause.many"), "last", clauses[last],
