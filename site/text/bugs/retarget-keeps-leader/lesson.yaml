@@ -69,7 +69,7 @@ runs:
     steps:
       - id: outcome
         section: fixed
-        from: broker[3].replica[orders-0].role = leader
+        from: event.name = SendAdminRequest and broker[3].replica[orders-0].role = leader
         at: end
         show:
           messages: [AlterPartitionReassignments]
