@@ -119,7 +119,9 @@ func (g *grader) run(paths []string) error {
 	if err != nil {
 		return err
 	}
-	if len(results.Students) == 0 && len(results.Problems) == 0 && !g.options.Autograder {
+	// With a roster, there are students even without any file.
+	isEmpty := len(files) == 0 || len(results.Students) == 0 && len(results.Problems) == 0
+	if isEmpty && !g.options.Autograder {
 		return fmt.Errorf("no submissions in %s", strings.Join(paths, ", "))
 	}
 	if err := g.write(results); err != nil {

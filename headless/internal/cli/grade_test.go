@@ -201,3 +201,13 @@ func TestDocumentedAutograder(t *testing.T) {
 		assert.Regexp(t, "“"+s.Class+"”.*“typo”.*correct --class", text)
 	}
 }
+
+func TestGradeEmptyFolderWithRoster(t *testing.T) {
+	t.Parallel()
+	out := filepath.Join(t.TempDir(), "grades")
+	roster := tempFile(t, "roster.csv", "name\nAda Lovelace\n")
+	code, _, stderr := runCLI("grade", t.TempDir(), "--roster", roster, "-o", out)
+	assert.Equal(t, 2, code)
+	assert.Contains(t, stderr, "no submissions in")
+	assert.NoDirExists(t, out)
+}
