@@ -50,6 +50,11 @@ var inputs = []struct {
 		never:   list{"is blocked"},
 	},
 	{
+		name:    "paused-leader",
+		outcome: list{"27 acknowledged records from producer `app` are lost in t-0: Broker 2 was paused."},
+		why:     list{"session expired", "Broker 3 was elected as the leader in place of broker 2."},
+	},
+	{
 		name:    "can-lose-more",
 		says:    list{"Records are lost"},
 		outcome: list{"5 acknowledged records from producer `till` are lost in pay-0: "},
