@@ -31,13 +31,10 @@ function handleToggle(e: Event): void {
   else if (details.querySelector('[aria-current]')) player.endRecall();
 }
 
-function carryOn(e: Event): void {
-  (e.target as Element).closest('details')!.querySelector('summary')!.focus();
+/** Ends the replay of a cause, and returns the focus to its "Why?". */
+export function carryOn(): void {
+  document.querySelector<HTMLElement>('summary:has(~ .causes [aria-current])')?.focus();
   player.endRecall();
-}
-
-function handleKey(e: KeyboardEvent): void {
-  if (e.key === 'Escape' && player.recalled.value) carryOn(e);
 }
 
 function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
@@ -60,7 +57,7 @@ function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
   const carryOnButton = html`<button class="text-button" data-action="carry-on" @click=${carryOn}>
     ${t('player.endRecall')}
   </button>`;
-  return html`<details @toggle=${handleToggle} @keydown=${handleKey}>
+  return html`<details @toggle=${handleToggle}>
     <summary>${t('sandbox.why')}</summary>
     <ol class="causes">
       ${links.map(item)}

@@ -4,6 +4,7 @@ import { speeds } from '../../engine/player.ts';
 import { cursor, goToEvent, player } from '../../state/player.ts';
 import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { share } from '../share/action.ts';
+import { carryOn } from './problems.ts';
 
 function changeSpeed(offset: number): void {
   const speed = speeds[speeds.indexOf(player.speed.value) + offset];
@@ -40,6 +41,12 @@ const shortcuts: Shortcut[] = [
     description: 'shortcut.event',
     when: () => player.view.value === 'details',
     run: (key) => goToEvent(cursor.value + (key === 'Shift+ArrowLeft' ? -1 : 1)),
+  },
+  {
+    keys: ['Escape'],
+    description: 'player.endRecall',
+    when: () => player.recalled.value !== undefined,
+    run: carryOn,
   },
   { keys: ['s'], description: 'share.title', run: share },
 ];
