@@ -96,10 +96,9 @@ func (b *panelBuilder) notificationRows() []Notification {
 
 func (b *panelBuilder) notificationRow(doc state.Reader, path string, now int64) Notification {
 	created, _ := state.ParseTime(state.Znode(path).Ctime().Get(doc))
-	data := state.Znode(path).Data().Get(doc)
 	row := Notification{
 		Path:    path,
-		Label:   sequenceNumber(path) + " " + cmp.Or(dynconfig.NotifiedEntity([]byte(data)), data),
+		Label:   sequenceNumber(path) + " " + changedEntity(state.Znode(path).Data().Get(doc)),
 		AgeText: b.text.Format("panel.notifications.new"),
 	}
 	// Whole seconds keep the panel from changing with every message.
@@ -109,6 +108,9 @@ func (b *panelBuilder) notificationRow(doc state.Reader, path string, now int64)
 	}
 	return row
 }
+
+// changedEntity returns the entity that a notification names, such as "topics/orders", or else its raw data.
+func changedEntity(data string) string { return cmp.Or(dynconfig.NotifiedEntity([]byte(data)), data) }
 
 func (b *panelBuilder) deletionNote(client string) string {
 	if isBrokerID(client) {

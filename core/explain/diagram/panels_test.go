@@ -178,6 +178,17 @@ func TestPanelQueueCountsRuns(t *testing.T) {
 	assert.Equal(t, "Processing: idle. Waiting, oldest first: A ×2, B, A, 2 more events.", got)
 }
 
+func TestChangedEntity(t *testing.T) {
+	for data, want := range map[string]string{
+		`{"version":2,"entity_path":"users/alice/clients/app"}`:       "users/alice/clients/app",
+		`{"version":1,"entity_type":"topics","entity_name":"orders"}`: "topics/orders",
+		`{"version":1,"entity_type":"topics"}`:                        `{"version":1,"entity_type":"topics"}`,
+		"not JSON":                                                    "not JSON",
+	} {
+		assert.Equal(t, want, changedEntity(data))
+	}
+}
+
 func TestPanelsTolerateMalformedEvents(t *testing.T) {
 	recorded := &trace.Trace{}
 	for _, data := range []events.Event{
