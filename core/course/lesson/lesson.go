@@ -76,6 +76,7 @@ type Step struct {
 	Articles []string  `yaml:"articles"` // IDs of the entries in site/text/articles.yaml that it covers
 	Question *Question `yaml:"question"`
 	Action   *Action   `yaml:"action"`
+	Slider   *Slider   `yaml:"slider"`
 
 	// These fields are set by Lesson.Steps.
 	Number       int    `yaml:"-"` // position in the lesson, from 1

@@ -76,9 +76,12 @@ func (p *Practice) validate() error {
 
 // checkSyntax parses the scripts and expressions of an instantiated template.
 func (p *Practice) checkSyntax() error {
-	parse := func(field, text string) error {
-		_, err := scenario.Parse(field, text)
-		return source.InField(field, err)
-	}
-	return cmp.Or(parse("setup", p.Setup), parse("script", p.Script), parse("then", p.Then), p.AnswerKey.validate())
+	return cmp.Or(checkScript("setup", p.Setup), checkScript("script", p.Script), checkScript("then", p.Then),
+		p.AnswerKey.validate())
+}
+
+// checkScript parses the script in a field of a template, whose placeholders have been filled in.
+func checkScript(field, text string) error {
+	_, err := scenario.Parse(field, text)
+	return source.InField(field, err)
 }

@@ -34,6 +34,7 @@ type StepText struct {
 	Source             string // commentary on Step.Method
 	Question, Practice *QuestionText
 	Action             *ActionText
+	Slider             *SliderText
 }
 
 // ActionText is the label of an action's button, in plain text, and the instruction to the learner.
@@ -155,6 +156,10 @@ func (t *StepText) validate(s Step) error {
 		return errors.New(`a question needs both "### question" and an entry in lesson.yaml`)
 	case (t.Practice != nil) != (q != nil && q.Practice != nil):
 		return errors.New(`a practice question needs both "### practice" and an entry in lesson.yaml`)
+	case (t.Slider != nil) != (s.Slider != nil):
+		return errors.New(`a slider needs both "### slider · LABEL" and an entry in lesson.yaml`)
+	case s.Slider != nil:
+		return t.Slider.validate(s.Slider)
 	case q == nil:
 		return nil
 	}

@@ -73,6 +73,8 @@ func (p *textParser) addToStep(b source.Block) (err error) {
 		step.Notes = append(step.Notes, Note{Title: b.Title, Body: b.Body()})
 	case b.Heading == "### action" && b.Title != "" && step.Action == nil:
 		step.Action = &ActionText{Label: b.Title, Body: b.Body()}
+	case b.Heading == "### slider" && b.Title != "" && step.Slider == nil:
+		step.Slider, err = parseSlider(b.Title, b.Body())
 	case b.Heading == "### source" && step.Source == "":
 		step.Source = b.Body()
 	case b.Heading == "### question" && step.Question == nil:
@@ -81,7 +83,7 @@ func (p *textParser) addToStep(b source.Block) (err error) {
 		step.Practice, err = parseQuestion(b.Body())
 	default:
 		return errors.New("expected ### note · TITLE, " +
-			"or at most one each of ### action · BUTTON, source, question and practice")
+			"or at most one each of ### action · BUTTON, slider · LABEL, source, question and practice")
 	}
 	return err
 }
@@ -89,14 +91,22 @@ func (p *textParser) addToStep(b source.Block) (err error) {
 // optionItem matches an option after its leading "- **". Any of its spaces may be a line break.
 var optionItem = regexp.MustCompile(`(?s)^(.+?)\*\*\s+(.+?)\s+(?:—|--)\s+(.+)$`)
 
+// splitItems splits Markdown into its opening text and the list items that start with "- **", without that.
+func splitItems(body string) (opening string, items []string) {
+	for part := range strings.SplitSeq("\n"+body, "\n- **") {
+		items = append(items, strings.TrimSpace(part))
+	}
+	return items[0], items[1:]
+}
+
 func parseQuestion(body string) (*QuestionText, error) {
-	items := strings.Split("\n"+body, "\n- **")
-	q := &QuestionText{Text: strings.TrimSpace(items[0])}
+	text, items := splitItems(body)
+	q := &QuestionText{Text: text}
 	if q.Text == "" {
 		return nil, errors.New("missing question before the options")
 	}
-	for i, item := range items[1:] {
-		match := optionItem.FindStringSubmatch(strings.TrimSpace(item))
+	for i, item := range items {
+		match := optionItem.FindStringSubmatch(item)
 		if match == nil || strings.Contains(match[0], "\n\n") {
 			return nil, fmt.Errorf("option %d: expected one paragraph, - **ID** ANSWER — FEEDBACK", i+1)
 		}

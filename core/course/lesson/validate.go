@@ -91,7 +91,7 @@ func (l *Lesson) validateSteps() error {
 	var problems []error
 	ids, section := idSet{}, 0
 	for _, step := range l.Steps() {
-		err := cmp.Or(ids.add(step.ID), step.validate(section), l.validateAction(step))
+		err := cmp.Or(ids.add(step.ID), step.validate(section), l.validateAction(step), l.validateSlider(step))
 		problems = append(problems, l.StepError(step, "", err))
 		section = step.SectionIndex
 	}

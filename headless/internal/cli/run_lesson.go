@@ -79,12 +79,12 @@ func (p *lessonPlayer) play(ctx context.Context, run lesson.Run) error {
 	if p.json {
 		p.printEvents(tr)
 	} else if p.narrates() {
-		p.printSteps(tr, steps)
+		failure = supersede(failure, p.printSteps(tr, steps))
 	}
 	return supersede(failure, p.finish(tr))
 }
 
-func (p *lessonPlayer) printSteps(tr *trace.Trace, steps []lesson.ResolvedStep) {
+func (p *lessonPlayer) printSteps(tr *trace.Trace, steps []lesson.ResolvedStep) error {
 	scenes, printed := diagram.NewBuilder(tr, p.catalog), 0
 	for _, step := range steps {
 		if step.To >= len(tr.Events) {
@@ -94,12 +94,16 @@ func (p *lessonPlayer) printSteps(tr *trace.Trace, steps []lesson.ResolvedStep) 
 		p.printIfVerbose(tr.Events[printed : step.To+1])
 		printed = step.To + 1
 		p.printStep(step, scenes)
+		if err := p.printSlider(step.Step); err != nil {
+			return withExitCode(exitFailed, err)
+		}
 		if step.Number == p.lesson.MainPathLength() {
 			p.printSectionTitle(p.catalog.Format("lesson.summary"))
 			p.printMarkdown(p.text.Summary)
 		}
 	}
 	p.printIfVerbose(tr.Events[printed:])
+	return nil
 }
 
 func (p *lessonPlayer) printIfVerbose(events []*trace.Event) {
@@ -160,6 +164,42 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep, scenes *diagram.Build
 	if step.Action != nil {
 		p.printAction(text.Action.Body, p.lesson.Buttons(step.Step, p.language))
 	}
+}
+
+// printSlider runs the slider of a step, if it has one, and prints its regions as a table.
+func (p *lessonPlayer) printSlider(step lesson.Step) error {
+	chart, err := p.lesson.Chart(step)
+	if chart == nil {
+		return err
+	}
+	text := p.text.Steps[step.ID].Slider
+	p.printMarkdown(text.Prompt)
+	// An explanation is too long for a cell, so each follows the table.
+	var table, explanations []string
+	addRow := func(first, second string, rest []string) {
+		cells := slices.Concat([]string{first, second}, rest)
+		for i, cell := range cells {
+			cells[i] = strings.ReplaceAll(cell, "|", `\|`)
+		}
+		table = append(table, "| "+strings.Join(cells, " | ")+" |")
+	}
+	var headings []string
+	for _, quantity := range step.Slider.Quantities {
+		headings = append(headings, text.Labels[quantity.ID])
+	}
+	addRow(text.Label, p.catalog.Format("slider.result"), headings)
+	addRow("-", "-", slices.Repeat([]string{"-"}, len(headings)))
+	for _, row := range p.lesson.Table(step, chart, p.language) {
+		if row.Variant != "" {
+			row.Values += " (" + row.Variant + ")"
+		}
+		addRow(row.Values, row.Region, row.Measures)
+		if item := "- " + row.Region + " — " + row.Explanation; !slices.Contains(explanations, item) {
+			explanations = append(explanations, item)
+		}
+	}
+	p.printMarkdown(strings.Join(table, "\n") + "\n\n" + strings.Join(explanations, "\n"))
+	return nil
 }
 
 func (p *lessonPlayer) printAction(markdown string, buttons []lesson.Button) {

@@ -1,0 +1,190 @@
+package lesson
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"controllerscope/core/course/query"
+	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/incident"
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+)
+
+// This file runs a slider's script for every value, and measures the results.
+
+// Chart holds a slider's points, by variant and then by value.
+type Chart [][]Point
+
+// Point is one run of a slider.
+type Point struct {
+	Value    int
+	Inputs   scenario.Inputs
+	Measures []int                    // one for each quantity
+	Region   int                      // index into Slider.Regions
+	At       int                      // index of the decisive event
+	Scenes   map[string]diagram.Scene // the still picture at that event, by language
+}
+
+// Chart runs the slider of a step, or returns nil if it has none. It fails if a run is in no region, or
+// a region has no run.
+func (l *Lesson) Chart(step Step) (Chart, error) {
+	s := step.Slider
+	if s == nil {
+		return nil, nil
+	}
+	catalogs := map[string]*locale.Catalog{}
+	for _, lang := range l.Languages() {
+		catalog, err := locale.Load(lang)
+		if err != nil {
+			return nil, err
+		}
+		catalogs[lang] = catalog
+	}
+	show := s.Show.Inherit(step.Show)
+	chart, isUsed := make(Chart, len(s.VariantIDs())), map[int]bool{}
+	for variant, id := range s.VariantIDs() {
+		for _, value := range s.Values() {
+			point, t, err := s.run(variant, value)
+			if err != nil {
+				if id != "" {
+					err = fmt.Errorf("variant %s: %w", id, err)
+				}
+				return nil, l.StepError(step, "slider", fmt.Errorf("value %d: %w", value, err))
+			}
+			for _, lang := range l.Languages() {
+				scenes := diagram.NewBuilder(t, catalogs[lang])
+				if !isUsed[point.Region] {
+					if err := scenes.Check(point.At, point.At, show); err != nil {
+						return nil, l.StepError(step, "slider.show", err)
+					}
+				}
+				point.Scenes[lang] = scenes.Scene(point.At, point.At, show)
+			}
+			chart[variant], isUsed[point.Region] = append(chart[variant], point), true
+		}
+	}
+	for i, region := range s.Regions {
+		if !isUsed[i] {
+			err := fmt.Errorf("no run is in region %s; widen the range, or list the region earlier", region.ID)
+			return nil, l.StepError(step, fmt.Sprintf("slider.regions[%d]", i), err)
+		}
+	}
+	return chart, nil
+}
+
+func (s *Slider) run(variant, value int) (Point, *trace.Trace, error) {
+	point := Point{Value: value, Inputs: s.inputs(variant, value), Scenes: map[string]diagram.Scene{}}
+	run, err := scenario.Start(point.Inputs, RecordingOptions())
+	if err != nil {
+		return point, nil, err
+	}
+	defer run.Close()
+	if err := run.Finish(); err != nil {
+		return point, nil, err
+	}
+	t := run.Trace()
+	e := query.New(t)
+	if point.Region, point.At, err = s.classify(e); err != nil {
+		return point, nil, err
+	}
+	var incidents []incident.Incident
+	if slices.ContainsFunc(s.Quantities, func(q Quantity) bool { return q.Longest != "" }) {
+		incidents = incident.Find(t)
+	}
+	for i, quantity := range s.Quantities {
+		measure, err := quantity.measure(e, incidents)
+		if err != nil {
+			return point, nil, source.InField(fmt.Sprintf("quantities[%d]", i), err)
+		}
+		point.Measures = append(point.Measures, measure)
+	}
+	return point, t, nil
+}
+
+// classify returns the index of a run's region, and that of its decisive event.
+func (s *Slider) classify(e *query.Evaluator) (region, at int, err error) {
+	for i, r := range s.Regions {
+		met, found := e.Find(r.When, -1)
+		if !found {
+			continue
+		}
+		if at, found = e.Find(cmp.Or(r.At, r.When), met-1); !found {
+			return 0, 0, noMatch(e, fmt.Sprintf("regions[%d].at", i), r.At, met-1)
+		}
+		return i, at, nil
+	}
+	return 0, 0, source.FieldErrorf("regions", "the run meets none of their conditions")
+}
+
+func (q Quantity) measure(e *query.Evaluator, incidents []incident.Incident) (int, error) {
+	switch {
+	case q.Count != "":
+		return len(e.Matches(q.Count, -1, e.Last())), nil
+	case q.Value != "":
+		number, err := strconv.Atoi(e.Value(q.Value, e.Last()))
+		if err != nil || number < 0 {
+			return 0, source.FieldErrorf("value", "want a number from 0 up: %s", e.Explain(q.Value, e.Last()))
+		}
+		return number, nil
+	}
+	var longestMS int64
+	for _, i := range incidents {
+		if i.Kind == q.Longest && (q.Producer == "" || i.Producer == q.Producer) {
+			longestMS = max(longestMS, i.DurationMS())
+		}
+	}
+	return int((longestMS + 500) / 1000), nil
+}
+
+// Ranges splits the points of a variant wherever the region changes.
+func (c Chart) Ranges(variant int) (ranges [][]Point) {
+	points, start := c[variant], 0
+	for i := range points {
+		if i+1 == len(points) || points[i+1].Region != points[i].Region {
+			ranges, start = append(ranges, points[start:i+1]), i+1
+		}
+	}
+	return ranges
+}
+
+// SliderRow describes a range of values, for a reader without the chart. Only Explanation is Markdown.
+type SliderRow struct {
+	Variant, Values, Region, Explanation string
+	Measures                             []string // such as "0" or "20–41", one for each quantity
+}
+
+// Table returns a row for each range of each variant of a step's chart.
+func (l *Lesson) Table(step Step, chart Chart, lang string) (rows []SliderRow) {
+	s, text := step.Slider, l.Texts[lang].Steps[step.ID].Slider
+	for variant, id := range s.VariantIDs() {
+		for _, points := range chart.Ranges(variant) {
+			region := s.Regions[points[0].Region].ID
+			row := SliderRow{
+				Variant: text.Labels[id], Region: text.Labels[region], Explanation: text.Explanations[region],
+				Values: text.Format(span(points, func(p Point) int { return p.Value })),
+			}
+			for i := range s.Quantities {
+				row.Measures = append(row.Measures, span(points, func(p Point) int { return p.Measures[i] }))
+			}
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// span formats the least and the greatest of a number over some points.
+func span(points []Point, number func(Point) int) string {
+	least, greatest := number(points[0]), number(points[0])
+	for _, point := range points {
+		least, greatest = min(least, number(point)), max(greatest, number(point))
+	}
+	if least == greatest {
+		return strconv.Itoa(least)
+	}
+	return fmt.Sprintf("%d–%d", least, greatest)
+}
