@@ -49,6 +49,7 @@ func newHandout(r *lessonRenderer, interactive lessonData) handout {
 	bySection := make([][]handoutStep, len(doc.Sections))
 	for i, s := range l.steps {
 		step := handoutStep{Step: r.step(s.ResolvedStep), Number: s.Number, Description: doc.Steps[i].Scene.Description}
+		step.Slider = r.slider(s)
 		if s.Question != nil {
 			correct, wrong := l.Prompt(s.Step, r.lang).Solution()
 			step.Correct, step.Wrong = r.options(correct), r.options(wrong)

@@ -79,6 +79,9 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		if s.practice != nil {
 			step.Question.Practice = b.writePractice(r, s, catalog)
 		}
+		if step.Slider = r.slider(s); step.Slider != nil {
+			step.Slider.Runs = b.writeSliderRuns(s, r.lang)
+		}
 		doc.Steps = append(doc.Steps, step)
 	}
 	doc.Summary = lessonjson.Summary{Step: l.SummaryStep, HTML: r.html(r.text.Summary)}

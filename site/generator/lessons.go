@@ -51,9 +51,10 @@ func traceLesson(l *lesson.Lesson, out Files) (*tracedLesson, error) {
 		problems = append(problems, err)
 		for _, step := range steps {
 			practice, err := l.PracticeVariants(step.Step)
-			problems = append(problems, err)
+			chart, chartErr := l.Chart(step.Step)
+			problems = append(problems, err, chartErr)
 			traced.steps = append(traced.steps,
-				tracedStep{ResolvedStep: step, lesson: traced, trace: t, practice: practice})
+				tracedStep{ResolvedStep: step, lesson: traced, trace: t, practice: practice, chart: chart})
 		}
 		traced.traces[run.ID] = t
 		traced.traceFiles = append(traced.traceFiles, out.AddHashed(l.ID+"-"+run.ID+".json", t.Pack()))
@@ -92,6 +93,7 @@ type tracedStep struct {
 	lesson   *tracedLesson
 	trace    *trace.Trace
 	practice []lesson.PracticeVariant
+	chart    lesson.Chart
 }
 
 // stepLink is a link to a lesson step.

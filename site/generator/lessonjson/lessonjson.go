@@ -61,6 +61,8 @@ type Step struct {
 	Question *Question `json:"question,omitempty"`
 	// Action lets the learner cause what happens next.
 	Action *Action `json:"action,omitempty"`
+	// Slider lets the learner vary one number. Scene is shown until they have guessed.
+	Slider *Slider `json:"slider,omitempty"`
 	// Origin is set in an alternative, to the number of the step whose action offers it.
 	Origin int `json:"origin,omitempty"`
 }
@@ -79,7 +81,60 @@ type Button struct {
 	Next   int    `json:"next"`   // the number of the step that shows the result, from 1
 }
 
-// Note is a collapsible aside.
+// Slider is a chart in which every point is a run.
+type Slider struct {
+	Label      string          `json:"label"`            // names the number that varies
+	HTML       template.HTML   `json:"html" ts:"string"` // asks for a guess
+	Values     []SliderValue   `json:"values"`
+	Quantities []string        `json:"quantities"` // their labels
+	Regions    []Note          `json:"regions"`    // their HTML has only inline elements
+	Variants   []SliderVariant `json:"variants"`   // a slider without variants has one, with no ID or label
+	Rows       []SliderRow     `json:"rows"`
+	// Runs is the file with a SliderRun for each variant and value, as nested arrays.
+	Runs string `json:"runs"`
+}
+
+// SliderValue is a position of a slider.
+type SliderValue struct {
+	Number int    `json:"number"`
+	Text   string `json:"text"` // with its unit
+}
+
+// SliderVariant holds the results for one version of a slider's script.
+type SliderVariant struct {
+	ID       string        `json:"id"`
+	Label    string        `json:"label"`
+	Measures [][]int       `json:"measures"` // by value, and then by quantity
+	Ranges   []SliderRange `json:"ranges"`   // they cover all values, in order
+}
+
+// SliderRange is a sequence of values in the same region.
+type SliderRange struct {
+	Region int `json:"region"` // index into the slider's regions
+	Start  int `json:"start"`  // index into its values
+	Length int `json:"length"`
+}
+
+// SliderRow describes a range in words, for a reader without the chart.
+type SliderRow struct {
+	Variant  string        `json:"variant"`
+	Values   string        `json:"values"`
+	Region   string        `json:"region"`
+	HTML     template.HTML `json:"html" ts:"string"`
+	Measures []string      `json:"measures"`
+}
+
+// SliderRun is the run behind a point of a chart.
+type SliderRun struct {
+	Setup  string `json:"setup"`
+	Script string `json:"script"`
+	Seed   uint64 `json:"seed"`
+	// At is the index of the decisive event, and Scene is the still picture there.
+	At    int           `json:"at"`
+	Scene diagram.Scene `json:"scene" ts:"Scene"`
+}
+
+// Note is a titled piece of prose, such as a collapsible aside.
 type Note struct {
 	Title string        `json:"title"`
 	HTML  template.HTML `json:"html" ts:"string"`

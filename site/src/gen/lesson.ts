@@ -57,6 +57,8 @@ export interface Step {
   question?: Question;
   /** `action` lets the learner cause what happens next. */
   action?: Action;
+  /** `slider` lets the learner vary one number. Scene is shown until they have guessed. */
+  slider?: Slider;
   /** `origin` is set in an alternative, to the number of the step whose action offers it. */
   origin?: number;
 }
@@ -77,7 +79,70 @@ export interface Button {
   next: number;
 }
 
-/** Note is a collapsible aside. */
+/** Slider is a chart in which every point is a run. */
+export interface Slider {
+  /** names the number that varies */
+  label: string;
+  /** asks for a guess */
+  html: string;
+  values: SliderValue[];
+  /** their labels */
+  quantities: string[];
+  /** their HTML has only inline elements */
+  regions: Note[];
+  /** a slider without variants has one, with no ID or label */
+  variants: SliderVariant[];
+  rows: SliderRow[];
+  /** `runs` is the file with a SliderRun for each variant and value, as nested arrays. */
+  runs: string;
+}
+
+/** SliderValue is a position of a slider. */
+export interface SliderValue {
+  number: number;
+  /** with its unit */
+  text: string;
+}
+
+/** SliderVariant holds the results for one version of a slider's script. */
+export interface SliderVariant {
+  id: string;
+  label: string;
+  /** by value, and then by quantity */
+  measures: number[][];
+  /** they cover all values, in order */
+  ranges: SliderRange[];
+}
+
+/** SliderRange is a sequence of values in the same region. */
+export interface SliderRange {
+  /** index into the slider's regions */
+  region: number;
+  /** index into its values */
+  start: number;
+  length: number;
+}
+
+/** SliderRow describes a range in words, for a reader without the chart. */
+export interface SliderRow {
+  variant: string;
+  values: string;
+  region: string;
+  html: string;
+  measures: string[];
+}
+
+/** SliderRun is the run behind a point of a chart. */
+export interface SliderRun {
+  setup: string;
+  script: string;
+  seed: number;
+  /** `at` is the index of the decisive event, and Scene is the still picture there. */
+  at: number;
+  scene: Scene;
+}
+
+/** Note is a titled piece of prose, such as a collapsible aside. */
 export interface Note {
   title: string;
   html: string;

@@ -10,6 +10,7 @@ import { buildEntries } from '../features/lesson/entries.ts';
 import { lessonLayout } from '../features/lesson/layout.ts';
 import { syncLocation } from '../features/lesson/location.ts';
 import { shareLesson } from '../features/lesson/share.ts';
+import { initSliders } from '../features/lesson/slider.ts';
 import { trackProgress } from '../features/lesson/storage.ts';
 import { initSpeakerNotes } from '../features/presenter/notes.ts';
 import { initPolls } from '../features/presenter/poll.ts';
@@ -32,6 +33,7 @@ async function main(): Promise<void> {
   trackProgress(lesson);
   setShareHandler(() => shareLesson(lesson));
   initTaskCue();
+  initSliders();
   await mount(() => lessonLayout(lesson));
   if (isEmbedded) {
     initEmbedding();

@@ -3,7 +3,7 @@
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
 import type { PlayerStep } from '../engine/player.ts';
-import type { Lesson, Question, Step } from '../gen/lesson.ts';
+import type { Lesson, Question, Slider, Step } from '../gen/lesson.ts';
 import { player } from './player.ts';
 
 /** A step of the lesson, or its summary, as the player shows it. */
@@ -13,6 +13,7 @@ export interface LessonEntry extends PlayerStep {
   /** The authored step. For the summary, it is the step before. */
   step: Step;
   question?: Question;
+  slider?: Slider;
 }
 
 export const currentLesson = signal<Lesson | undefined>(undefined);

@@ -2,7 +2,7 @@
 // alternatives that its actions offer.
 
 import { parseRecording } from '../../engine/recording.ts';
-import type { Lesson, Run, Step } from '../../gen/lesson.ts';
+import type { Lesson, Run, Slider, Step } from '../../gen/lesson.ts';
 import { fetchText } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
 import { lessonAssetURL } from '../../lib/page-config.ts';
@@ -13,6 +13,7 @@ import { plainText } from '../player/authored.ts';
 import { stepWidth } from '../player/timeline.ts';
 import { revealOpenPoll } from '../presenter/poll.ts';
 import { offersAction, skipToAction } from './action.ts';
+import { stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
 import { summaryBody } from './summary.ts';
@@ -43,6 +44,21 @@ function stepEntry(step: Step, index: number): LessonEntry {
   };
 }
 
+/** A slider has runs of its own, so the lesson's trace and timeline do not apply to it. */
+function sliderEntry(entry: LessonEntry, slider: Slider): LessonEntry {
+  const state = stateOf(slider);
+  return {
+    ...entry,
+    slider,
+    text: `${entry.text} ${plainText(slider.html)}`,
+    nextLabel: () => (state.isRevealed.value ? undefined : t('slider.skip')),
+    reveal: () => state.reveal(false),
+    slot: undefined,
+    run: -Number(entry.anchor),
+    waitsForReader: () => true,
+  };
+}
+
 /** The summary shows the cluster as the `pictured` step left it. */
 function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
   const { start, stages, description } = pictured.step.scene;
@@ -55,6 +71,7 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     reveal: undefined,
     marker: undefined,
     question: undefined,
+    slider: undefined,
     label: t('lesson.complete'),
     title: t('lesson.summary'),
     text: plainText(lesson.summary.html),
@@ -67,10 +84,11 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
 
 export function buildEntries(lesson: Lesson): LessonEntry[] {
   const recordings = lesson.runs.map(lazyRecording);
-  const entries: LessonEntry[] = lesson.steps.map((step, i) => ({
-    ...stepEntry(step, i),
-    recording: recordings[step.run],
-  }));
+  const entries: LessonEntry[] = lesson.steps.map((step, i) =>
+    step.slider
+      ? sliderEntry(stepEntry(step, i), step.slider)
+      : { ...stepEntry(step, i), recording: recordings[step.run] },
+  );
   const main = entries.filter(({ step }) => !step.origin);
   const alternatives = entries.filter(({ step }) => step.origin);
   const optional = main.splice(mainPathLength(lesson));
@@ -86,6 +104,8 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
     entry.label = t('lesson.alternativePosition', { n: run.indexOf(entry) + 1, total: run.length });
     entry.marker = 'optional';
   }
-  const pictured = entries.find(({ step }) => step.id === lesson.summary.step);
+  const pictured =
+    entries.find(({ step }) => step.id === lesson.summary.step) ??
+    main.findLast(({ slider }) => !slider);
   return [...main, summaryEntry(lesson, main.at(-1)!, pictured), ...optional, ...alternatives];
 }

@@ -13,6 +13,8 @@ import { speakerNotesButton } from '../presenter/notes.ts';
 import { diagramButtons } from './action.ts';
 import { taskCue } from './cue.ts';
 import { outline } from './outline.ts';
+import { currentSlider } from './slider.ts';
+import { sliderChart } from './slider-chart.ts';
 import { onwardLinks } from './summary.ts';
 import { tryItSlots } from './try-it.ts';
 
@@ -43,6 +45,8 @@ export function lessonLayout(lesson: Lesson): TemplateResult {
     titleMenu: outline(lesson),
     menu: html`<a href="text/">${t('shell.asText')}</a>${speakerNotesButton()}`,
     diagramButtons,
+    belowStage: sliderChart(),
+    shrinksDiagram: currentSlider() !== undefined,
     ...stepSlots(lesson),
     ...tryItSlots(),
   });

@@ -7,6 +7,7 @@ import { t } from '../../lib/i18n.ts';
 import { goToAnchor, lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
+import { currentSlider } from './slider.ts';
 
 function fragmentParameter(name: string): string | null {
   return new URLSearchParams(location.hash.slice(1)).get(name);
@@ -17,13 +18,19 @@ export const linkHidesAnswers = fragmentParameter('h') === '1';
 
 export function stepFragment(hideAnswers = linkHidesAnswers): string {
   const view = player.view.value === 'cluster' ? '' : `&v=${player.view.value}`;
-  return `#s=${lessonEntry.value?.anchor}${view}${hideAnswers ? '&h=1' : ''}`;
+  const selection = currentSlider()?.fragment ?? '';
+  return `#s=${lessonEntry.value?.anchor}${selection}${view}${hideAnswers ? '&h=1' : ''}`;
 }
 
 function openFragment(): void {
   const anchor = fragmentParameter('s');
   player.setView(views.find((view) => view === fragmentParameter('v')) ?? 'cluster');
-  if (anchor !== null && goToAnchor(anchor)) return;
+  // Going to the step rewrites the fragment.
+  const [value, variant] = [fragmentParameter('value'), fragmentParameter('variant')];
+  if (anchor !== null && goToAnchor(anchor)) {
+    if (currentSlider()?.restore(value, variant) === false) notice.value = t('error.badLink');
+    return;
+  }
   if (anchor !== null) notice.value = t('error.badLink');
   returnToLesson();
 }

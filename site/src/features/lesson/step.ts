@@ -11,6 +11,7 @@ import { rejoinBox, yourTurn } from './action.ts';
 import { feedback } from './feedback.ts';
 import { practiceButton } from './practice.ts';
 import { askQuestion, questionCard } from './question.ts';
+import { sliderText } from './slider-text.ts';
 import { answers, setAnswer } from './storage.ts';
 
 /** Says how a run differs. An alternative starts from the cluster on screen, so it is not a new run. */
@@ -60,7 +61,8 @@ function questionContent(stepID: string, question: Question): TemplateResult {
 
 export function stepBody(step: Step): TemplateResult {
   const { command, question, notes, source } = step;
-  const text = authoredText(step.html);
+  const introduction = authoredText(step.html);
+  const text = step.slider ? sliderText(step.slider, introduction) : introduction;
   // An audience cannot scroll, so a poll takes the place of the text.
   const collapsed = question && presenterMode.value;
   return html`${newRunBanner(step)} ${collapsed ? note(t('player.narration'), text) : text}

@@ -113,6 +113,8 @@ function fit(): void {
   const isNew = height !== scrolledAt;
   scrolledAt = height;
   // A running clock must not take the scrolling away from the reader.
+  // Nor must a slider, which comes first on the page, move while it is being dragged.
+  if (document.getElementById('slider')) return;
   if (!isNew || !height || (player.beats && !player.recalled.value)) return;
   const view = narration.closest<HTMLElement>('.player')!;
   scrollToKeyParts(view, view.clientHeight - opening);

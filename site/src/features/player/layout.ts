@@ -43,6 +43,8 @@ export interface PlayerSlots {
   /** Replaces the diagram and the other views. */
   stage?: Content;
   belowStage?: Content;
+  /** Makes a diagram that is too tall shrink instead of scroll. */
+  shrinksDiagram?: boolean;
   /** Buttons at the end of the footer or, on narrow screens, after the narration. */
   actions?: Content;
   /** Popovers and other content that positions itself. */
@@ -124,7 +126,7 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
   if (player.view.value !== 'cluster') return traceView(player.view.value);
   if (player.phase.value === 'failed') return failureMessage(() => player.replay());
   if (isStacked()) diagram.sizing = 'content';
-  else diagram.sizing = presenterMode.value ? 'fit' : 'fill';
+  else diagram.sizing = presenterMode.value || slots.shrinksDiagram ? 'fit' : 'fill';
   // A menu would act on the present.
   diagram.onSelect = player.recalled.value ? undefined : slots.onSelect;
   diagram.annotations = { buttonsOf: slots.diagramButtons, highlight: highlightedPart.value };

@@ -3,12 +3,14 @@
 
 import { effect } from '@preact/signals-core';
 import { html } from 'lit-html';
+import type { Inputs } from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
+import type { SliderRun } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import type { PlayerSlots } from '../player/layout.ts';
-import { closeSession, openImmediately, session } from './session.ts';
+import { closeSession, openImmediately, playFromStart, session } from './session.ts';
 import { sandboxSlots } from './slots.ts';
 import { addToolShortcuts } from './tools.ts';
 
@@ -26,8 +28,18 @@ export function startDetour({ to, scene }: PlayerStep, recording: Recording): vo
   const hasHolds = holds.some((name) => name.includes('.') && !/^zk\.(quorum|server)/.test(name));
   // The lesson's assertions need not hold once the reader interferes. They emit no events.
   const script = trace.script.replace(/^\s*never .*$/gm, '');
+  open({ setup: String(trace.setup), seed: trace.seed, script }, to, scene, hasHolds);
+}
+
+/** Opens the run behind a point of a slider's chart at its decisive event, or else plays all of it. */
+export function startSliderDetour({ at, scene, ...inputs }: SliderRun, watch: boolean): void {
+  open(inputs, at, scene, false);
+  if (watch) playFromStart();
+}
+
+function open(inputs: Inputs, at: number, scene: PlayerStep['scene'], hasHolds: boolean): void {
   const opening = {
-    at: to,
+    at,
     scene,
     label: t('sandbox.title'),
     title: t('tryIt.start'),
@@ -35,7 +47,7 @@ export function startDetour({ to, scene }: PlayerStep, recording: Recording): vo
   };
   // With a history entry of its own, the browser's Back button returns to the step.
   history.pushState(null, '', `${location.hash}&try`);
-  openImmediately({ setup: String(trace.setup), seed: trace.seed, script }, { opening });
+  openImmediately(inputs, { opening });
 }
 
 export function detourSlots(): Partial<PlayerSlots> {

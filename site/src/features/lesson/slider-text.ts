@@ -1,0 +1,83 @@
+// The narration of a slider step: the request for a guess, and then what the selected run shows.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Slider, SliderRow } from '../../gen/lesson.ts';
+import { t } from '../../lib/i18n.ts';
+import type { Content } from '../../ui/template.ts';
+import { authoredText } from '../player/authored.ts';
+import { type SliderState, stateOf } from './slider.ts';
+import { watchButton } from './try-it.ts';
+
+function askForGuess(state: SliderState): TemplateResult {
+  const { html: prompt, values } = state.slider;
+  const reveal = (isGuess: boolean): void => {
+    state.reveal(isGuess);
+    document.getElementById('slider')?.focus({ preventScroll: true });
+  };
+  return html`<div class="step-action" role="group" aria-labelledby="your-turn" tabindex="-1">
+    <h2 id="your-turn">${t('slider.guessFirst')}</h2>
+    ${authoredText(prompt)}
+    <p class="step-buttons">
+      <button class="primary" data-action="guess" @click=${() => reveal(true)}>
+        ${t('slider.guess', { value: values[state.position.value]!.text })}
+      </button>
+      <button class="text-button" data-action="skip" @click=${() => reveal(false)}>
+        ${t('slider.skip')}
+      </button>
+    </p>
+  </div>`;
+}
+
+/** Compares the guess with the values at which the selected variant enters another region. */
+function guessResult({ guess, slider, variant }: SliderState): Content {
+  if (guess.value === undefined) return nothing;
+  const changes = variant.ranges.slice(1).map(({ start }) =>
+    t('slider.between', {
+      low: slider.values[start - 1]!.text,
+      high: slider.values[start]!.text,
+    }),
+  );
+  const list = new Intl.ListFormat(document.documentElement.lang).format(changes);
+  return html`<p class="slider-result">
+    ${t('slider.guessed', { value: slider.values[guess.value]!.text })}
+    ${changes.length > 0 ? t('slider.changes', { values: list }) : t('slider.noChange')}
+  </p>`;
+}
+
+function table({ label, quantities, variants, rows }: Slider): TemplateResult {
+  const hasVariants = variants.length > 1;
+  const row = ({ variant, values, region, html: text, measures }: SliderRow): TemplateResult =>
+    html`<tr>
+      ${hasVariants ? html`<td>${variant}</td>` : nothing}
+      <th scope="row">${values}</th>
+      <td>${region} ${authoredText(text)}</td>
+      ${measures.map((measure) => html`<td>${measure}</td>`)}
+    </tr>`;
+  const first = hasVariants ? [t('slider.variant')] : [];
+  const headings = [...first, label, t('slider.result'), ...quantities];
+  // A table ignores the size that hides an element, so it needs a wrapper.
+  return html`<div class="sr-only">
+    <table>
+      <tr>
+        ${headings.map((heading) => html`<th scope="col">${heading}</th>`)}
+      </tr>
+      ${rows.map(row)}
+    </table>
+  </div>`;
+}
+
+/** Renders a slider step's text. Once the chart is shown, the selected run comes first. */
+export function sliderText(slider: Slider, introduction: TemplateResult): TemplateResult {
+  const state = stateOf(slider);
+  if (!state.isRevealed.value) return html`${introduction} ${askForGuess(state)}`;
+  const region = slider.regions[state.range.region]!;
+  const { label } = state.variant;
+  const value = slider.values[state.position.value]!.text;
+  return html`<div class="step-action slider-readout">
+      <h2>
+        ${t(label ? 'slider.readoutVariant' : 'slider.readout', { value, label, region: region.title })}
+      </h2>
+      ${authoredText(`<p>${region.html}</p>`)} ${watchButton()}
+    </div>
+    ${guessResult(state)} ${introduction} ${table(slider)}`;
+}

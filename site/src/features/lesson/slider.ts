@@ -1,0 +1,96 @@
+// A slider step: the learner guesses where the behavior changes, and then drags through the runs.
+// The site's build has run and measured them all, so only playing a run needs the simulator.
+
+import { batch, effect, signal, untracked } from '@preact/signals-core';
+import type { Slider, SliderRange, SliderRun, SliderVariant } from '../../gen/lesson.ts';
+import { fetchJSON } from '../../lib/fetch.ts';
+import { lessonAssetURL } from '../../lib/page-config.ts';
+import { lazy } from '../../state/lazy.ts';
+import { lessonEntry } from '../../state/lesson.ts';
+import { player } from '../../state/player.ts';
+
+/** Where the learner is on one slider. Positions are indexes into its values. */
+export class SliderState {
+  readonly position = signal(0);
+  readonly variantIndex = signal(0);
+  readonly isRevealed = signal(false);
+  /** The learner's guess, unless they have skipped it. */
+  readonly guess = signal<number | undefined>(undefined);
+  readonly slider: Slider;
+  private readonly runs: () => SliderRun[][] | undefined;
+
+  constructor(slider: Slider) {
+    this.slider = slider;
+    this.runs = lazy(() => fetchJSON<SliderRun[][]>(lessonAssetURL(slider.runs)));
+  }
+
+  get variant(): SliderVariant {
+    return this.slider.variants[this.variantIndex.value]!;
+  }
+
+  get range(): SliderRange {
+    return this.variant.ranges.findLast(({ start }) => start <= this.position.value)!;
+  }
+
+  /** The selected run, once the chart is shown. Reading it starts the download in any case. */
+  get run(): SliderRun | undefined {
+    const run = this.runs()?.[this.variantIndex.value]?.[this.position.value];
+    return this.isRevealed.value ? run : undefined;
+  }
+
+  /** Shows the chart, with the current position as the guess or without one. Reports whether it was hidden. */
+  reveal(isGuess: boolean): boolean {
+    if (this.isRevealed.value) return false;
+    batch(() => {
+      if (isGuess) this.guess.value = this.position.value;
+      this.isRevealed.value = true;
+    });
+    return true;
+  }
+
+  /** The part of a link that restores the selection. */
+  get fragment(): string {
+    if (!this.isRevealed.value) return '';
+    const { id } = this.variant;
+    return `&value=${this.slider.values[this.position.value]!.number}${id && `&variant=${id}`}`;
+  }
+
+  /** Selects the run that a link names. Reports whether there is one, or the link names none. */
+  restore(value: string | null, variantID: string | null): boolean {
+    if (value === null) return true;
+    const { values, variants } = this.slider;
+    const position = values.findIndex(({ number }) => String(number) === value);
+    const variant = variantID === null ? 0 : variants.findIndex(({ id }) => id === variantID);
+    if (position < 0 || variant < 0) return false;
+    batch(() => {
+      this.position.value = position;
+      this.variantIndex.value = variant;
+      this.isRevealed.value = true;
+    });
+    return true;
+  }
+}
+
+const states = new WeakMap<Slider, SliderState>();
+
+export function stateOf(slider: Slider): SliderState {
+  if (!states.has(slider)) states.set(slider, new SliderState(slider));
+  return states.get(slider)!;
+}
+
+/** Returns the state of the slider on screen, if there is one. */
+export function currentSlider(): SliderState | undefined {
+  const slider = lessonEntry.value?.slider;
+  return slider && stateOf(slider);
+}
+
+/** Makes the diagram follow the slider. */
+export function initSliders(): void {
+  effect(() => {
+    const [entry, state] = [lessonEntry.value, currentSlider()];
+    const scene = state?.run?.scene;
+    if (!entry || !scene || entry.scene === scene) return;
+    entry.scene = scene;
+    untracked(() => player.goTo(player.index.value));
+  });
+}
