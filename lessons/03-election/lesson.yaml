@@ -245,6 +245,41 @@ runs:
           - controller[2].isActive and zk[/controller_epoch].data = 2
         source: KafkaController.processStartup
         articles: [brokers-read-first]
+      - id: timeout
+        slider:
+          from: 4
+          to: 30
+          step: 2
+          variants:
+            - {id: pause, fault: broker pause 0, then: broker resume 0}
+            - {id: crash, fault: broker crash 0, then: ''}
+          setup: |
+            cluster brokers=0,1,2 zookeeper.session.timeout.ms={value}000
+            broker start 0
+            until idle
+            broker start 1
+            broker start 2
+            until idle
+          script: |
+            {fault}
+            clock 9s
+            {then}
+            clock 25s
+          show:
+            znodes: [/controller, /controller_epoch]
+            partitions: []
+            writes: []
+            panels: []
+          quantities:
+            - {id: vacancy, longest: no-controller}
+            - {id: elections, count: event.name = ControllerElected}
+          regions:
+            - id: needless
+              when: event.name = ControllerElected and broker[0].up
+            - id: replaced
+              when: event.name = ControllerElected
+            - id: kept
+              when: event.name = ResumeBroker
       - id: forced
         section: special-cases
         at: not controller[2].isActive and controller[0].activeControllerId = -1

@@ -192,6 +192,33 @@ runs:
         claims:
           - broker[2].replica[orders-0].isr = [2,0]
           - producer[app].acknowledged = 7 and producer[app].pending = 0
+      - id: how-long
+        slider:
+          from: 1
+          to: 31
+          step: 2
+          setup: *cluster
+          script: |
+            producer start app orders-0 every=2s acks=all
+            clock +4s
+            broker pause 2
+            clock +{value}s
+            broker resume 2
+            clock +5s
+          show:
+            znodes: [/brokers/ids]
+            panels: []
+          quantities:
+            - {id: outage, longest: outage}
+            - {id: partitions, count: event.name = PartitionStateChanged}
+            - {id: replicas, count: event.name = ReplicaStateChanged}
+          regions:
+            - id: failover
+              when: event.name = SessionExpired
+              at: broker[1].replica[orders-0].role = leader
+            - id: unnoticed
+              when: event.name = PauseBroker
+              at: event.name = ClockAdvanced
   - id: lagging
     setup: |
       cluster brokers=0,1,2

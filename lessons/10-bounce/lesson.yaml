@@ -204,6 +204,50 @@ runs:
           - 2 in zk[/brokers/topics/orders/partitions/0/state].data.isr
           - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 8
           - producer[app].leader = 0 and producer[app].pending = 0 and producer[app].lost = 0
+      - id: how-long
+        slider:
+          from: 1
+          to: 25
+          step: 2
+          # A controller that hears of the change 10 s late acts like one that is busy for that long.
+          variants:
+            - id: stop
+              fault: |
+                broker stop 2
+                until not zk[/brokers/ids/2]
+                delay client.0#89 10s
+            - id: crash
+              fault: broker crash 2
+          setup: |
+            cluster brokers=0,1,2 controlled.shutdown.enable=false auto.leader.rebalance.enable=false
+            broker start 0
+            until idle
+            broker start 1
+            broker start 2
+            until idle
+            topic create orders [2,0,1]
+            until idle
+          script: |
+            {fault}
+            clock {value}s
+            broker start 2
+            clock 20s
+          show:
+            znodes: [/brokers/ids]
+            partitions: [orders]
+            controller: [broker-change]
+            panels: []
+          quantities:
+            - {id: changes, count: event.name = BrokersChanged and 2 in event.args.bounced}
+            - {id: outage, longest: outage}
+          regions:
+            - id: refused
+              when: event.name = StartBroker and zk[/brokers/ids/2]
+              at: not broker[2].up
+            - id: bounce
+              when: event.name = BrokersChanged and 2 in event.args.bounced
+            - id: twice
+              when: event.name = BrokersChanged and 2 in event.args.new
   - id: unguarded
     setup: *cluster
     script: |

@@ -261,6 +261,37 @@ runs:
         command: >-
           kafka-configs.sh --bootstrap-server localhost:9092 --alter
           --entity-type topics --entity-name orders --add-config retention.ms=604800000
+      - id: how-wrong
+        slider:
+          from: 0
+          to: 24
+          setup: |
+            cluster brokers=0,1,2
+            broker start 0
+            until idle
+            broker start 1
+            broker start 2
+            until idle
+            topic create orders [1,2,0] config retention.ms=86400000
+            until idle
+          script: |
+            skew 2 +{value}m
+            hold 1.config
+            config set topics/orders retention.ms=604800000 broker=0
+            clock 2s
+            release 1.config
+            clock 58s
+          show:
+            znodes: [/config/changes]
+            panels: ['compare:config:topics/orders:retention.ms']
+          quantities:
+            - {id: outdated, longest: missed-config}
+          regions:
+            - id: missed
+              when: event.name = NotificationPurged
+              at: end
+            - id: harmless
+              when: config[1].topics.orders[retention.ms] = 604800000
   - id: too-early
     script: |
       config set topics/clicks retention.ms=10800000 broker=0

@@ -170,6 +170,37 @@ runs:
           - event.name = ProduceRetried and event.args.timeout = "request.timeout.ms"
         source: Partition.checkEnoughReplicasReachOffset
         defines: [idempotent-producer]
+      - id: how-long
+        slider:
+          from: 1
+          to: 41
+          step: 2
+          variants:
+            - {id: one, acks: '1'}
+            - {id: all, acks: all}
+          setup: *cluster
+          script: |
+            producer start app orders-0 acks={acks}
+            clock +3500ms
+            broker isolate 1
+            clock +{value}s
+            broker reconnect 1
+            clock +5s
+          show:
+            panels: []
+          quantities:
+            - id: lost
+              value: producer[app].lost
+            - {id: wait, longest: stalled-writes, producer: app}
+          regions:
+            - id: losing
+              when: event.name = RecordsLost
+              at: event.name = ReconnectBroker
+            - id: waiting
+              when: event.name = SessionExpired
+              at: event.name = ReconnectBroker
+            - id: survives
+              when: event.name = ReconnectBroker
   - id: power
     setup: |
       cluster brokers=0,1,2
