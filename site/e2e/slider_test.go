@@ -59,7 +59,7 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 func TestTextVersionListsASlidersRegions(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
-	p.visit("lessons/16-purge/text/")
+	p.load("lessons/16-purge/text/")
 	require.Equal(t, []string{"0–14 min", "15–24 min"}, p.texts(".handout-slider th[scope=row]"))
 	require.Contains(t, p.texts(".handout-slider th[scope=col]"), "Result")
 }
