@@ -4,6 +4,8 @@ package e2e
 // It takes every command from the guide, and checks what the guide says that the class will see.
 
 import (
+	"io"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 )
 
@@ -56,13 +59,8 @@ func TestLabOnRealEnsemble(t *testing.T) {
 
 	// Lose ZooKeeper's leader, with a click.
 	instructor.runLive("until idle")
-	stored := func() string { // with the zxids and the owner, so that any election would show
-		return strings.Join(znodeLine.FindAllString(guide.shell(guide.zkCli, "get -s /controller\n"+
-			"get -s /controller_epoch\nget -s /brokers/ids/0\nget -s /brokers/ids/1\n"+
-			"get -s /brokers/topics/orders/partitions/1/state\nquit\n"), -1), "\n")
-	}
-	before := stored()
-	require.Equal(t, 5, strings.Count(before, "mZxid"), before)
+	before := guide.stats()
+	require.Len(t, before, 5)
 	require.Equal(t, "zk stop leader", guide.next("script"))
 	instructor.waitForServers("leader", "follower", "follower")
 	instructor.clickInDiagram(eval[string](instructor, query("#stage [data-id^='server:'].is-leader")+".dataset.id"))
@@ -70,7 +68,7 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	student.waitForServers("leader", "follower", "stopped")
 	student.waitForSessions("0", "1")
 	require.Contains(t, guide.runZkCli(), `"brokerid":`)
-	require.Equal(t, before, stored())
+	require.Equal(t, before, guide.stats())
 
 	// Lose the quorum.
 	instructor.runLive(guide.next("script"))
@@ -83,13 +81,20 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	student.waitForLive("[data-id='writes:orders-1']", "unavailable")
 	require.NotContains(t, student.texts("#stage")[0], "expires within")
 
-	instructor.runLive(guide.next("script"))
 	restarted := time.Now()
+	instructor.runLive(guide.next("script"))
 	student.waitForSessions("0")
-	require.Equal(t, before, stored())
 	student.waitForServers("leader", "follower", "follower")
 	student.waitForLive("[data-id='replica:0:orders-1']", "leader")
-	require.Greater(t, time.Since(restarted), 18*time.Second)
+	// Nothing changed for a whole session timeout. ZooKeeper's timestamps show that however slow this test is.
+	after := guide.stats()
+	require.Equal(t, before["/brokers/ids/0"], after["/brokers/ids/0"])
+	require.NotEqual(t, before[labPartitionState], after[labPartitionState])
+	for path, stat := range after {
+		if stat != before[path] {
+			require.Greater(t, time.UnixMilli(stat.Mtime).Sub(restarted), 18*time.Second, path)
+		}
+	}
 	require.Regexp(t, `(?s)\[0\].*"leader":0`, guide.runZkCli())
 
 	require.Empty(t, guide.blocks)
@@ -99,7 +104,7 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	instructor.requireNoErrors()
 }
 
-var znodeLine = regexp.MustCompile(`(mZxid|ephemeralOwner) = \w+`)
+const labPartitionState = "/brokers/topics/orders/partitions/1/state"
 
 // waitForServerCards skips the animations until a regular expression finds exactly the given
 // strings, in any order, in the cards of ZooKeeper's servers.
@@ -155,6 +160,27 @@ func (g *labGuide) start() liveCluster {
 }
 
 func (g *labGuide) runZkCli() string { return g.shell(g.zkCli, g.next("zkcli")+"\nquit\n") }
+
+// stats returns the metadata of the znodes that an election or an expired session would change.
+func (g *labGuide) stats() map[string]zk.Stat {
+	_, servers, _ := strings.Cut(g.zkCli, " zkcli ")
+	conn, _, err := zk.Connect(strings.Split(servers, ","), 30*time.Second, zk.WithLogger(log.New(io.Discard, "", 0)))
+	require.NoError(g.t, err)
+	defer conn.Close()
+	// The server that answers may be behind the leader.
+	require.Eventually(g.t, func() bool { _, err := conn.Sync("/"); return err == nil }, time.Minute, time.Millisecond)
+	stats := map[string]zk.Stat{}
+	for _, path := range []string{
+		"/controller", "/controller_epoch", "/brokers/ids/0", "/brokers/ids/1", labPartitionState,
+	} {
+		exists, stat, err := conn.Exists(path)
+		require.NoError(g.t, err, path)
+		if exists {
+			stats[path] = *stat
+		}
+	}
+	return stats
+}
 
 func (g *labGuide) shell(command, input string) string {
 	cmd := exec.CommandContext(g.t.Context(), "sh", "-c", command)
