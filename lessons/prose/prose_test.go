@@ -94,3 +94,8 @@ func TestText(t *testing.T) {
 		assert.Equal(t, want, Text(source, 12))
 	}
 }
+
+func TestTextWrapsTheWidestColumns(t *testing.T) {
+	const table = "| Away | Seconds without a working leader | Lost |\n|-|-|-|\n| 1 s | 10 | 0 |"
+	assert.Equal(t, "Away  Seconds without a   Lost\n      working leader\n1 s   10                  0", Text(table, 30))
+}

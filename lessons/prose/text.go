@@ -3,6 +3,7 @@ package prose
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -12,7 +13,7 @@ import (
 
 // This file renders Markdown as plain text for a terminal.
 
-// Text renders Markdown as plain text. It wraps paragraphs and lists at width columns.
+// Text renders Markdown as plain text. It wraps paragraphs, lists and tables at width columns.
 func Text(source string, width int) string {
 	d := parse(markdown.Parser(), source)
 	return d.block(d.root, width)
@@ -33,7 +34,7 @@ func (d document) block(node ast.Node, width int) string {
 	case *ast.List:
 		return d.list(node, width)
 	case *extensionast.Table:
-		return d.table(node)
+		return d.table(node, width)
 	}
 	var blocks []string
 	for _, child := range children(node) {
@@ -55,21 +56,31 @@ func (d document) list(list *ast.List, width int) string {
 }
 
 // table aligns the columns itself, because text/tabwriter assumes that all characters are as wide.
-func (d document) table(table *extensionast.Table) string {
-	widths := make([]int, len(table.Alignments))
-	for _, row := range children(table) {
-		for i, cell := range children(row) {
-			widths[i] = max(widths[i], columns(d.inline(cell)))
+func (d document) table(table *extensionast.Table, width int) string {
+	const gap, narrowest = 2, 12
+	widths, total := make([]int, len(table.Alignments)), -gap
+	for i := range widths {
+		for _, row := range children(table) {
+			widths[i] = max(widths[i], columns(d.inline(children(row)[i])))
 		}
+		total += widths[i] + gap
+	}
+	for ; total > width && slices.Max(widths) > narrowest; total-- {
+		widths[slices.Index(widths, slices.Max(widths))]--
 	}
 	var lines []string
 	for _, row := range children(table) {
-		line := ""
+		first, left := len(lines), 0
 		for i, cell := range children(row) {
-			text := d.inline(cell)
-			line += text + strings.Repeat(" ", widths[i]-columns(text)+2)
+			for j, text := range strings.Split(Wrap(d.inline(cell), widths[i]), "\n") {
+				if first+j == len(lines) {
+					lines = append(lines, "")
+				}
+				line := &lines[first+j]
+				*line += strings.Repeat(" ", max(left-columns(*line), min(i, 1))) + text
+			}
+			left += widths[i] + gap
 		}
-		lines = append(lines, strings.TrimRight(line, " "))
 	}
 	return strings.Join(lines, "\n")
 }
