@@ -1,11 +1,13 @@
-prerequisites: [08-broker-dies]
-minutes: 15
+prerequisites: [00-intro]
+minutes: 10
 sections:
   - id: committed
   - id: acks-1
   - id: acks-all
   - id: last-replica
+    optional: true
   - id: design
+    optional: true
 runs:
   - id: slow
     setup: &cluster |
