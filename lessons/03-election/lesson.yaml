@@ -248,7 +248,7 @@ runs:
       - id: timeout
         slider:
           from: 4
-          to: 30
+          to: 22
           step: 2
           variants:
             - {id: pause, fault: broker pause 0, then: broker resume 0}
@@ -264,7 +264,7 @@ runs:
             {fault}
             clock 9s
             {then}
-            clock 25s
+            clock 15s
           show:
             znodes: [/controller, /controller_epoch]
             partitions: []

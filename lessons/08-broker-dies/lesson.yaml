@@ -39,7 +39,6 @@ runs:
           target: broker:2
           line: broker crash 2
           alternatives:
-            - run: pause
             - run: stop
       - id: waiting
         at: producer[app].pending = 3
@@ -259,24 +258,6 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
           - context[0].partitionStates[orders-0] = OfflinePartition
-  - id: pause
-    script: |
-      broker pause 2
-      clock +10s
-      broker resume 2
-      clock +500ms
-    steps:
-      - id: paused
-        at: end
-        show:
-          znodes: [/brokers/ids]
-          messages: []
-          subjects: ['replica:2:orders-0']
-        claims:
-          - context[0].partitionStates[orders-0] = OnlinePartition
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 0 and producer[app].acknowledged = 5
-        happens:
-          - producer[app].pending = 2
   - id: stop
     script: |
       broker stop 2

@@ -209,7 +209,7 @@ runs:
           from: 1
           to: 25
           step: 2
-          # A controller that hears of the change 10 s late acts like one that is busy for that long.
+          # The delayed action is the watch notification. Unlike a hold, a delay can end before or after the start.
           variants:
             - id: stop
               fault: |

@@ -263,7 +263,7 @@ runs:
           --entity-type topics --entity-name orders --add-config retention.ms=604800000
       - id: how-wrong
         slider:
-          from: 0
+          from: 1
           to: 24
           setup: |
             cluster brokers=0,1,2
@@ -283,15 +283,16 @@ runs:
             clock 58s
           show:
             znodes: [/config/changes]
-            panels: ['compare:config:topics/orders:retention.ms']
+            partitions: []
+            panels: ['compare:config:topics/orders:retention.ms', notifications]
           quantities:
             - {id: outdated, longest: missed-config}
           regions:
             - id: missed
               when: event.name = NotificationPurged
-              at: end
+              at: event.name = NotificationsListed and event.thread = '1.config'
             - id: harmless
-              when: config[1].topics.orders[retention.ms] = 604800000
+              when: notificationListener[1][/config/changes].lastExecutedChange = 0
   - id: too-early
     script: |
       config set topics/clicks retention.ms=10800000 broker=0

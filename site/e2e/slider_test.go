@@ -29,7 +29,7 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 	require.Contains(t, p.text(".slider-result"), "between 17 s and 19 s")
 
 	p.typeKeys(strings.Repeat(kb.ArrowRight, 9))
-	p.waitForText(sliderReadout, "23 s, acks=1: Records are lost")
+	p.waitForText(sliderReadout, "Isolated for 23 s: Records are lost")
 	require.Equal(t, []string{"23", "0"}, p.texts(".slider-quantity b"))
 	p.waitForText("#stage", "23 of them lost")
 	p.requireAccessible("slider")
@@ -39,7 +39,7 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 	p.execute("controllerscopePage.player.goTo(Infinity)")
 	p.waitForText(worstProblem, "23 acknowledged records")
 	p.click("[data-action=leave]")
-	p.waitForText(sliderReadout, "23 s, acks=1")
+	p.waitForText(sliderReadout, "Isolated for 23 s")
 	require.Equal(t, "#s=10&value=23&variant=one", eval[string](p, "location.hash"))
 	p.requireNoErrors()
 }
@@ -48,7 +48,7 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})
 	p.visit(lostWriteSlider + "&value=31&variant=all")
-	p.waitForText(sliderReadout, "31 s, acks=all: The producer waits")
+	p.waitForText(sliderReadout, "31 s: The producer waits")
 	p.requireUncovered("#slider")
 	p.requireUncovered(sliderReadout)
 	p.click("[data-action=try]")
@@ -60,6 +60,6 @@ func TestTextVersionListsASlidersRegions(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.load("lessons/16-purge/text/")
-	require.Equal(t, []string{"0–14 min", "15–24 min"}, p.texts(".handout-slider th[scope=row]"))
+	require.Equal(t, []string{"1–14 min", "15–24 min"}, p.texts(".handout-slider th[scope=row]"))
 	require.Contains(t, p.texts(".handout-slider th[scope=col]"), "Result")
 }

@@ -93,7 +93,7 @@ type tracedStep struct {
 	lesson   *tracedLesson
 	trace    *trace.Trace
 	practice []lesson.PracticeVariant
-	chart    lesson.Chart
+	chart    *lesson.Chart
 }
 
 // stepLink is a link to a lesson step.

@@ -20,7 +20,8 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 	inline := func(markdown string) template.HTML { return r.collect(prose.InlineHTML(markdown, r.resolve)) }
 	slider := &lessonjson.Slider{Label: text.Label, HTML: r.html(text.Prompt)}
 	for _, value := range s.Values() {
-		slider.Values = append(slider.Values, lessonjson.SliderValue{Number: value, Text: text.Format(strconv.Itoa(value))})
+		label := text.Format(strconv.Itoa(value))
+		slider.Values = append(slider.Values, lessonjson.SliderValue{Number: value, Text: label})
 	}
 	for _, quantity := range s.Quantities {
 		slider.Quantities = append(slider.Quantities, text.Labels[quantity.ID])
@@ -51,8 +52,8 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 
 // writeSliderRuns writes the runs behind the points of a step's chart, and returns the file's name.
 func (b *builder) writeSliderRuns(step tracedStep, lang string) string {
-	runs := make([][]lessonjson.SliderRun, len(step.chart))
-	for variant, points := range step.chart {
+	runs := make([][]lessonjson.SliderRun, len(step.chart.Points))
+	for variant, points := range step.chart.Points {
 		for _, p := range points {
 			runs[variant] = append(runs[variant], lessonjson.SliderRun{
 				Setup: p.Inputs.Setup, Script: p.Inputs.Script, Seed: p.Inputs.Seed, At: p.At, Scene: p.Scenes[lang],

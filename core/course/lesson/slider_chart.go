@@ -17,8 +17,12 @@ import (
 
 // This file runs a slider's script for every value, and measures the results.
 
-// Chart holds a slider's points, by variant and then by value.
-type Chart [][]Point
+// Chart holds the results of a slider's runs.
+type Chart struct {
+	Points [][]Point // by variant, and then by value
+	// Start is the picture of the cluster before the first run, by language. It gives no result away.
+	Start map[string]diagram.Scene
+}
 
 // Point is one run of a slider.
 type Point struct {
@@ -32,7 +36,7 @@ type Point struct {
 
 // Chart runs the slider of a step, or returns nil if it has none. It fails if a run is in no region, or
 // a region has no run.
-func (l *Lesson) Chart(step Step) (Chart, error) {
+func (l *Lesson) Chart(step Step) (*Chart, error) {
 	s := step.Slider
 	if s == nil {
 		return nil, nil
@@ -46,7 +50,8 @@ func (l *Lesson) Chart(step Step) (Chart, error) {
 		catalogs[lang] = catalog
 	}
 	show := s.Show.Inherit(step.Show)
-	chart, isUsed := make(Chart, len(s.VariantIDs())), map[int]bool{}
+	chart := &Chart{Points: make([][]Point, len(s.VariantIDs())), Start: map[string]diagram.Scene{}}
+	isUsed := map[int]bool{}
 	for variant, id := range s.VariantIDs() {
 		for _, value := range s.Values() {
 			point, t, err := s.run(variant, value)
@@ -63,9 +68,12 @@ func (l *Lesson) Chart(step Step) (Chart, error) {
 						return nil, l.StepError(step, "slider.show", err)
 					}
 				}
+				if len(isUsed) == 0 {
+					chart.Start[lang] = scenes.Scene(-1, -1, show)
+				}
 				point.Scenes[lang] = scenes.Scene(point.At, point.At, show)
 			}
-			chart[variant], isUsed[point.Region] = append(chart[variant], point), true
+			chart.Points[variant], isUsed[point.Region] = append(chart.Points[variant], point), true
 		}
 	}
 	for i, region := range s.Regions {
@@ -142,8 +150,8 @@ func (q Quantity) measure(e *query.Evaluator, incidents []incident.Incident) (in
 }
 
 // Ranges splits the points of a variant wherever the region changes.
-func (c Chart) Ranges(variant int) (ranges [][]Point) {
-	points, start := c[variant], 0
+func (c *Chart) Ranges(variant int) (ranges [][]Point) {
+	points, start := c.Points[variant], 0
 	for i := range points {
 		if i+1 == len(points) || points[i+1].Region != points[i].Region {
 			ranges, start = append(ranges, points[start:i+1]), i+1
@@ -159,7 +167,7 @@ type SliderRow struct {
 }
 
 // Table returns a row for each range of each variant of a step's chart.
-func (l *Lesson) Table(step Step, chart Chart, lang string) (rows []SliderRow) {
+func (l *Lesson) Table(step Step, chart *Chart, lang string) (rows []SliderRow) {
 	s, text := step.Slider, l.Texts[lang].Steps[step.ID].Slider
 	for variant, id := range s.VariantIDs() {
 		for _, points := range chart.Ranges(variant) {

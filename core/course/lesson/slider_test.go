@@ -72,7 +72,7 @@ Done.
 `
 
 // chart returns the chart of the sample, after one replacement in its files.
-func chart(t *testing.T, old, replacement string) (*lesson.Lesson, lesson.Chart, error) {
+func chart(t *testing.T, old, replacement string) (*lesson.Lesson, *lesson.Chart, error) {
 	folder := filepath.Join(t.TempDir(), "30-slider")
 	require.NoError(t, os.Mkdir(folder, 0o700))
 	require.Contains(t, sliderYAML+sliderMarkdown, old)

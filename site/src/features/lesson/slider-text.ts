@@ -71,12 +71,9 @@ export function sliderText(slider: Slider, introduction: TemplateResult): Templa
   const state = stateOf(slider);
   if (!state.isRevealed.value) return html`${introduction} ${askForGuess(state)}`;
   const region = slider.regions[state.range.region]!;
-  const { label } = state.variant;
   const value = slider.values[state.position.value]!.text;
   return html`<div class="step-action slider-readout">
-      <h2>
-        ${t(label ? 'slider.readoutVariant' : 'slider.readout', { value, label, region: region.title })}
-      </h2>
+      <h2>${t('slider.readout', { label: slider.label, value, region: region.title })}</h2>
       ${authoredText(`<p>${region.html}</p>`)} ${watchButton()}
     </div>
     ${guessResult(state)} ${introduction} ${table(slider)}`;
