@@ -149,6 +149,10 @@ func TestLessonStateMatchesEngine(t *testing.T) {
 		p.visitStep(id, 1)
 		check := func(i int) {
 			p.execute(fmt.Sprintf("location.hash = 's=%d&v=details'", i+1))
+			if steps[i].Slider != nil { // it is not a position in the lesson's run, so it has no details
+				p.waitFor("[data-showing=cluster] #slider")
+				return
+			}
 			p.waitUntil(fmt.Sprintf("controllerscopePage.player.step.value.anchor === '%d'", i+1),
 				"controllerscopePage.length() > 0")
 			cursor := cursors[steps[i].Run]

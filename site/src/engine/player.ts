@@ -323,6 +323,7 @@ export class Player {
     this.overdue = false;
     batch(() => {
       this.index.value = Math.max(0, Math.min(index, this.steps.peek().length - 1));
+      if (!this.step.peek()?.recording) this.view.value = 'cluster';
       this.selectedEvent.value = undefined;
       this.beatTimeMs.value = undefined;
       void this.draw(animate);

@@ -24,15 +24,17 @@ export function stepFragment(hideAnswers = linkHidesAnswers): string {
 
 function openFragment(): void {
   const anchor = fragmentParameter('s');
-  player.setView(views.find((view) => view === fragmentParameter('v')) ?? 'cluster');
+  const view = views.find((view) => view === fragmentParameter('v')) ?? 'cluster';
   // Going to the step rewrites the fragment.
   const [value, variant] = [fragmentParameter('value'), fragmentParameter('variant')];
   if (anchor !== null && goToAnchor(anchor)) {
+    player.setView(view);
     if (currentSlider()?.restore(value, variant) === false) notice.value = t('error.badLink');
     return;
   }
   if (anchor !== null) notice.value = t('error.badLink');
   returnToLesson();
+  player.setView(view);
 }
 
 /** Opens the linked step. From then on, the URL follows the player without adding to the history. */
