@@ -260,6 +260,8 @@ runs:
             broker start 1
             broker start 2
             until idle
+            topic create orders [0,1,2] [0,2,1]
+            until idle
           script: |
             {fault}
             clock 9s
@@ -267,17 +269,19 @@ runs:
             clock 15s
           show:
             znodes: [/controller, /controller_epoch]
-            partitions: []
+            partitions: [orders]
             writes: []
             panels: []
           quantities:
             - {id: vacancy, longest: no-controller}
-            - {id: elections, count: event.name = ControllerElected}
+            - {id: moved, count: event.name = LeaderChosen and event.args.leader != 0}
           regions:
             - id: needless
               when: event.name = ControllerElected and broker[0].up
+              at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-1].role = leader
             - id: replaced
               when: event.name = ControllerElected
+              at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-1].role = leader
             - id: kept
               when: event.name = ResumeBroker
       - id: forced

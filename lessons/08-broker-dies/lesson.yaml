@@ -193,13 +193,13 @@ runs:
           - producer[app].acknowledged = 7 and producer[app].pending = 0
       - id: how-long
         slider:
-          from: 1
-          to: 31
+          from: 3
+          to: 27
           step: 2
           setup: *cluster
           script: |
-            producer start app orders-0 every=2s acks=all
-            clock +4s
+            producer start app orders-0 acks=all
+            clock +3900ms
             broker pause 2
             clock +{value}s
             broker resume 2
@@ -208,9 +208,9 @@ runs:
             znodes: [/brokers/ids]
             panels: []
           quantities:
-            - {id: outage, longest: outage}
-            - {id: partitions, count: event.name = PartitionStateChanged}
-            - {id: replicas, count: event.name = ReplicaStateChanged}
+            - {id: wait, longest: stalled-writes, producer: app}
+            - {id: partitions, count: event.name = PartitionStateChanged and event.args.to = OfflinePartition}
+            - {id: replicas, count: event.name = ReplicaStateChanged and event.args.to = OfflineReplica}
           regions:
             - id: failover
               when: event.name = SessionExpired

@@ -236,14 +236,14 @@ runs:
             znodes: [/brokers/ids]
             partitions: [orders]
             controller: [broker-change]
-            panels: []
+            panels: ['compare:broker-epoch:2']
           quantities:
             - {id: changes, count: event.name = BrokersChanged and 2 in event.args.bounced}
             - {id: outage, longest: outage}
           regions:
             - id: refused
               when: event.name = StartBroker and zk[/brokers/ids/2]
-              at: not broker[2].up
+              at: exists(broker[2].exitReason)
             - id: bounce
               when: event.name = BrokersChanged and 2 in event.args.bounced
             - id: twice

@@ -280,17 +280,17 @@ runs:
             config set topics/orders retention.ms=604800000 broker=0
             clock 2s
             release 1.config
-            clock 58s
+            until idle
           show:
             znodes: [/config/changes]
             partitions: []
             panels: ['compare:config:topics/orders:retention.ms', notifications]
           quantities:
-            - {id: outdated, longest: missed-config}
+            - id: outdated
+              count: event.name = NotificationsListed and event.thread = '1.config' and event.args.listed = 0
           regions:
             - id: missed
               when: event.name = NotificationPurged
-              at: event.name = NotificationsListed and event.thread = '1.config'
             - id: harmless
               when: notificationListener[1][/config/changes].lastExecutedChange = 0
   - id: too-early

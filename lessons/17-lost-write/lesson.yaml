@@ -174,8 +174,8 @@ runs:
         defines: [idempotent-producer]
       - id: how-long
         slider:
-          from: 1
-          to: 41
+          from: 3
+          to: 29
           step: 2
           variants:
             - {id: one, acks: '1'}
@@ -197,12 +197,13 @@ runs:
           regions:
             - id: losing
               when: event.name = RecordsLost
-              at: event.name = ReconnectBroker
+              at: event.name = ClockAdvanced
             - id: waiting
               when: event.name = SessionExpired
-              at: event.name = ReconnectBroker
+              at: event.name = ClockAdvanced
             - id: survives
-              when: event.name = ReconnectBroker
+              when: event.name = IsolateBroker
+              at: event.name = ClockAdvanced
   - id: power
     setup: |
       cluster brokers=0,1,2
