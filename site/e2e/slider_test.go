@@ -3,11 +3,14 @@ package e2e
 // These tests cover lesson steps with a slider.
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons"
 )
 
 const (
@@ -25,10 +28,10 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 	p.focus("#slider")
 	p.typeKeys(kb.ArrowRight + kb.ArrowRight)
 	p.click("[data-action=guess]")
-	p.waitForText(".slider-result", "You guessed 5 s.")
+	p.waitForText(".slider-result", "You guessed 7 s.")
 	require.Contains(t, p.text(".slider-result"), "between 17 s and 19 s")
 
-	p.typeKeys(strings.Repeat(kb.ArrowRight, 9))
+	p.typeKeys(strings.Repeat(kb.ArrowRight, 8))
 	p.waitForText(sliderReadout, "Isolated for 23 s: Records are lost")
 	require.Equal(t, []string{"23", "0"}, p.texts(".slider-quantity b"))
 	p.waitForText("#stage", "23 of them lost")
@@ -44,11 +47,35 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 	p.requireNoErrors()
 }
 
+// A point is measured on the native trace, so the browser must produce that trace.
+func TestSliderPointsAreTheirRunsInTheBrowser(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	for _, id := range lessons.Names() {
+		l := loadLesson(t, id)
+		for i, step := range l.Steps() {
+			chart, err := l.Chart(step)
+			require.NoError(t, err)
+			if chart == nil {
+				continue
+			}
+			point := chart.Ranges(0)[1][0] // just past the first cliff
+			p.visit(fmt.Sprintf("lessons/%s/#s=%d&value=%d", id, i+1, point.Value))
+			p.waitFor(sliderReadout)
+			require.Equal(t, fmt.Sprint(point.Measures), fmt.Sprint(p.texts(".slider-quantity b")), id)
+			p.click("[data-action=watch]")
+			p.waitUntil("controllerscopePage.player.steps.value.at(-1).kind === 'outcome'")
+			require.Equal(t, point.Inputs, p.requireMatchesNativeRun(), id)
+		}
+	}
+	p.requireNoErrors()
+}
+
 func TestSliderLinkOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})
-	p.visit(lostWriteSlider + "&value=31&variant=all")
-	p.waitForText(sliderReadout, "31 s: The producer waits")
+	p.visit(lostWriteSlider + "&value=25&variant=all")
+	p.waitForText(sliderReadout, "25 s: The producer waits")
 	p.requireUncovered("#slider")
 	p.requireUncovered(sliderReadout)
 	p.click("[data-action=try]")

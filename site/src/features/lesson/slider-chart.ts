@@ -66,11 +66,11 @@ function variantSwitch(state: SliderState): Content {
   </div>`;
 }
 
-function guessMark({ guess, slider }: SliderState): Content {
-  if (guess.value === undefined) return nothing;
+function guessMark({ shownGuess: guess, slider }: SliderState): Content {
+  if (guess === undefined) return nothing;
   return html`<span
     class="slider-guess"
-    ${cssVars({ '--x': (guess.value + 0.5) / slider.values.length })}
+    ${cssVars({ '--x': (guess + 0.5) / slider.values.length })}
   ></span>`;
 }
 
@@ -105,6 +105,17 @@ function plots(state: SliderState): Content {
   </div>`;
 }
 
+/** Labels the ends of the slider and, once the chart is shown, both sides of each boundary. */
+function axis({ isRevealed, slider: { values }, variant }: SliderState): TemplateResult {
+  const ranges = isRevealed.value ? variant.ranges : [{ start: 0, length: values.length }];
+  const ends = ({ start, length }: { start: number; length: number }): TemplateResult =>
+    html`<span ${cssVars({ '--length': length })}>
+      <span>${values[start]!.text}</span>
+      ${length > 1 ? html`<span>${values[start + length - 1]!.text}</span>` : nothing}
+    </span>`;
+  return html`<p class="slider-axis" aria-hidden="true">${ranges.map(ends)}</p>`;
+}
+
 export function sliderChart(): Content {
   const state = currentSlider();
   if (!state) return nothing;
@@ -125,8 +136,6 @@ export function sliderChart(): Content {
       .value=${live(String(position))}
       @input=${(e: Event) => (state.position.value = Number(inputValue(e)))}
     />
-    <p class="slider-ends" aria-hidden="true">
-      <span>${values[0]!.text}</span><span>${values.at(-1)!.text}</span>
-    </p>
+    ${axis(state)}
   </div>`;
 }

@@ -28,18 +28,16 @@ function askForGuess(state: SliderState): TemplateResult {
   </div>`;
 }
 
-/** Compares the guess with the values at which the selected variant enters another region. */
-function guessResult({ guess, slider, variant }: SliderState): Content {
-  if (guess.value === undefined) return nothing;
-  const changes = variant.ranges.slice(1).map(({ start }) =>
-    t('slider.between', {
-      low: slider.values[start - 1]!.text,
-      high: slider.values[start]!.text,
-    }),
-  );
+/** Compares the guess with the values at which the first variant enters another region. */
+function guessResult({ shownGuess: guess, slider, variant }: SliderState): Content {
+  if (guess === undefined) return nothing;
+  const starts = variant.ranges.slice(1).map(({ start }) => start);
+  const text = (position: number): string => slider.values[position]!.text;
+  const changes = starts.map((i) => t('slider.between', { low: text(i - 1), high: text(i) }));
   const list = new Intl.ListFormat(document.documentElement.lang).format(changes);
+  const isRight = starts.includes(guess);
   return html`<p class="slider-result">
-    ${t('slider.guessed', { value: slider.values[guess.value]!.text })}
+    ${t(isRight ? 'slider.guessedRight' : 'slider.guessed', { value: text(guess) })}
     ${changes.length > 0 ? t('slider.changes', { values: list }) : t('slider.noChange')}
   </p>`;
 }

@@ -14,8 +14,7 @@ export class SliderState {
   readonly position = signal(0);
   readonly variantIndex = signal(0);
   readonly isRevealed = signal(false);
-  /** The learner's guess, unless they have skipped it. */
-  readonly guess = signal<number | undefined>(undefined);
+  private readonly guess = signal<number | undefined>(undefined);
   readonly slider: Slider;
   private readonly runs: () => SliderRun[][] | undefined;
 
@@ -30,6 +29,11 @@ export class SliderState {
 
   get range(): SliderRange {
     return this.variant.ranges.findLast(({ start }) => start <= this.position.value)!;
+  }
+
+  /** The learner's guess, unless they have skipped it. It is about the first variant only. */
+  get shownGuess(): number | undefined {
+    return this.variantIndex.value === 0 ? this.guess.value : undefined;
   }
 
   /** The selected run, once the chart is shown. Reading it starts the download in any case. */

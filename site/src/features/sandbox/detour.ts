@@ -28,26 +28,26 @@ export function startDetour({ to, scene }: PlayerStep, recording: Recording): vo
   const hasHolds = holds.some((name) => name.includes('.') && !/^zk\.(quorum|server)/.test(name));
   // The lesson's assertions need not hold once the reader interferes. They emit no events.
   const script = trace.script.replace(/^\s*never .*$/gm, '');
-  open({ setup: String(trace.setup), seed: trace.seed, script }, to, scene, hasHolds);
+  const text = [t('tryIt.about'), ...(hasHolds ? [t('tryIt.held')] : []), t('sandbox.invitation')];
+  const inputs = { setup: String(trace.setup), seed: trace.seed, script };
+  open(inputs, { at: to, scene, title: t('tryIt.start'), text });
 }
 
 /** Opens the run behind a point of a slider's chart at its decisive event, or else plays all of it. */
 export function startSliderDetour({ at, scene, ...inputs }: SliderRun, watch: boolean): void {
-  open(inputs, at, scene, false);
+  const title = t(watch ? 'slider.watch' : 'tryIt.start');
+  const text = watch ? [t('slider.starting')] : [t('slider.stopped'), t('sandbox.invitation')];
+  open(inputs, { at, scene, title, text });
   if (watch) playFromStart();
 }
 
-function open(inputs: Inputs, at: number, scene: PlayerStep['scene'], hasHolds: boolean): void {
-  const opening = {
-    at,
-    scene,
-    label: t('sandbox.title'),
-    title: t('tryIt.start'),
-    text: [t('tryIt.about'), ...(hasHolds ? [t('tryIt.held')] : []), t('sandbox.invitation')],
-  };
+function open(
+  inputs: Inputs,
+  opening: { at: number; scene: PlayerStep['scene']; title: string; text: string[] },
+): void {
   // With a history entry of its own, the browser's Back button returns to the step.
   history.pushState(null, '', `${location.hash}&try`);
-  openImmediately(inputs, { opening });
+  openImmediately(inputs, { opening: { ...opening, label: t('sandbox.title') } });
 }
 
 export function detourSlots(): Partial<PlayerSlots> {
