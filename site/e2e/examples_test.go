@@ -47,33 +47,37 @@ func TestStateMachinesSelectTransitions(t *testing.T) {
 
 func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	t.Parallel()
+	const player = "[data-slot=player]"
 	p := newPage(t, pageOptions{viewport: laptop})
-	p.load("bugs/#retried-write")
-	p.waitForExample("retried-write")
-	require.Equal(t, 1, p.count(".bug[open]"))
-	require.Equal(t, "Without the fix", p.text("#retried-write [aria-pressed=true]"))
-	broken := p.text("#retried-write .step-title")
+	p.load("bugs/")
+	p.waitFor("#unclean-cancellation .bug-thumbnail svg")
+	require.Contains(t, p.text("#unclean-cancellation .bug-thumbnail"), "5 of them lost")
 
-	p.clickButton("#retried-write button", "With the fix")
-	p.waitForExample("retried-write")
-	require.NotEqual(t, broken, p.text("#retried-write .step-title"))
-	p.click("#retried-write [data-action=next]")
-	p.waitForText("#retried-write .step-position", "Step 2 of 2")
+	p.execute("location.hash = 'retried-write'") // a link from before each bug had a page
+	p.waitFor("figure .cluster-diagram .is-stale")
+	require.Equal(t, "The retry fails", p.text("figcaption .step-title"))
 
-	p.click("#leaderless-reassignment summary")
-	p.waitForExample("leaderless-reassignment")
-	require.Equal(t, "#leaderless-reassignment", eval[string](p, "location.hash"))
+	p.clickButton(".bug-views button", "Without the fix")
+	p.waitForText(player+" .step-title", "A response is lost")
+	require.True(t, p.exists("figure[hidden]"))
+	p.clickButton(".bug-views button", "With the fix")
+	p.waitForText(player+" .step-title", "The same lost response")
+	p.click(player + " [data-action=next]")
+	p.waitForText(player+" .step-position", "Step 2 of 2")
+
+	p.clickButton(".bug-views button", "What goes wrong")
+	require.True(t, p.exists(player+"[hidden] + figure:not([hidden])"))
 	p.requireNoErrors()
 }
 
 func TestExampleRecoversFromFailedDownload(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	p.load("bugs/")
+	p.load("bugs/retried-write/")
 	p.execute("e2e.realFetch = fetch; window.fetch = () => Promise.reject(new TypeError('offline'))")
-	p.click("#retried-write summary")
-	p.waitFor("#retried-write [role=alert]")
+	p.clickButton(".bug-views button", "Without the fix")
+	p.waitFor("#example [role=alert]")
 	p.execute("window.fetch = e2e.realFetch")
-	p.clickButton("#retried-write button", "Without the fix")
-	p.waitForExample("retried-write")
+	p.clickButton(".bug-views button", "Without the fix")
+	p.waitForExample("example")
 }

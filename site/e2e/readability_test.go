@@ -8,11 +8,13 @@ package e2e
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"controllerscope/core/kafka/env"
 	"controllerscope/lessons"
 )
 
@@ -56,21 +58,27 @@ func TestAStaleCopyIsInViewOnAPhone(t *testing.T) {
 
 func TestEveryExampleIsReadable(t *testing.T) {
 	t.Parallel()
+	var bugs []string
+	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
+		bugs = append(bugs, "bugs/"+name+"/")
+	}
 	for _, size := range []viewport{laptop, phone} {
-		for _, path := range []string{"state-machines/", "bugs/", "zh/state-machines/", "zh/bugs/"} {
-			t.Run(fmt.Sprintf("%s%dx%d", path, size.width, size.height), func(t *testing.T) {
+		for _, prefix := range []string{"", "zh/"} {
+			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				p := newPage(t, pageOptions{viewport: size})
-				p.load(path)
-				ids := eval[[]string](p, "e2e.all('[data-steps]').map(e => e.closest('[id]').id)")
-				assert.NotEmpty(t, ids)
-				for i, id := range ids {
-					source := fmt.Sprintf("e2e.all('[data-steps]')[%d]", i)
-					p.execute("location.hash = " + quote(id))
-					p.waitForExample(id)
-					p.execute(source + ".click()") // chooses one of a bug's runs
-					p.waitForExample(id)
-					assert.Empty(t, eval[[]string](p, "e2e.exampleProblems("+source+")"), "%s, example %d", id, i)
+				for _, path := range append([]string{"state-machines/"}, bugs...) {
+					p.load(prefix + path)
+					ids := eval[[]string](p, "e2e.all('[data-steps]').map(e => e.closest('[id]').id)")
+					assert.NotEmpty(t, ids)
+					for i, id := range ids {
+						source := fmt.Sprintf("e2e.all('[data-steps]')[%d]", i)
+						p.execute("location.hash = " + quote(id)) // chooses a transition
+						p.execute(source + ".click()")            // chooses one of a bug's runs
+						p.waitForExample(id)
+						problems := eval[[]string](p, "e2e.exampleProblems("+source+")")
+						assert.Empty(t, problems, "%s#%s, example %d", path, id, i)
+					}
 				}
 			})
 		}

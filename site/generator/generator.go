@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+	"sync"
 
 	"controllerscope/core/course"
 	"controllerscope/core/locale"
@@ -44,6 +45,7 @@ type language struct {
 	words    map[string]string
 	tooltips tooltips
 	terms    *termMatcher
+	bugs     func() ([]bug, error) // records the bug gallery on first use
 
 	catalogFile, messagesFile, tooltipsFile string
 }
@@ -111,6 +113,7 @@ func (b *builder) addLanguage(lang string) error {
 		words:        words,
 		tooltips:     tips,
 		terms:        newTermMatcher(tips.Terms),
+		bugs:         sync.OnceValues(func() ([]bug, error) { return b.recordBugs(lang) }),
 		catalogFile:  b.files.AddHashed("strings-"+lang+".json", toJSON(scriptStrings)),
 		tooltipsFile: b.files.AddHashed("tooltips-"+lang+".json", toJSON(tips)),
 		messagesFile: b.files.AddHashed("messages-"+lang+".json", toJSON(events.Templates())),
@@ -169,6 +172,9 @@ func (b *builder) writeSitePages() error {
 			if err != nil {
 				return err
 			}
+		}
+		if err := b.writeBugPages(lang); err != nil {
+			return err
 		}
 	}
 	return nil

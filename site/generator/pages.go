@@ -23,7 +23,7 @@ import (
 	"controllerscope/site/serve"
 )
 
-// sitePage declares a page other than a lesson.
+// sitePage declares a page other than a lesson or a bug.
 type sitePage struct {
 	Path      string // relative to the language root, with a trailing slash; "" is the home page
 	Name      string
@@ -50,6 +50,7 @@ var sitePages = []sitePage{
 	{Path: "lessons/", Name: "lessons", Nav: true, Data: loader((*builder).courseMap)},
 	{Path: "sandbox/", Name: "sandbox", Nav: true, Standalone: true, App: true, Data: loader((*builder).sandbox)},
 	{Path: "exercises/", Name: "exercises", Nav: true, App: true, Data: loader((*builder).exercises)},
+	{Path: "bugs/", Name: "bugs", Nav: true, Standalone: true, Data: loader((*builder).bugGallery)},
 	{Path: "teach/", Name: "teach", Nav: true, Data: loader((*builder).teach)},
 	{Path: "teach/notes/", Name: "notes", Data: loader((*builder).speakerNotes)},
 	{Path: "lab/", Name: "lab"},
@@ -58,12 +59,11 @@ var sitePages = []sitePage{
 	{Path: "names/", Name: "names", Reference: true, Data: loader((*builder).names)},
 	{Path: "state-machines/", Name: "state-machines", Reference: true, Standalone: true,
 		Data: loader((*builder).stateMachines)},
-	{Path: "bugs/", Name: "bugs", Reference: true, Standalone: true, Data: loader((*builder).bugGallery)},
 	{Path: "kraft/", Name: "kraft", Reference: true},
 	{Path: "articles/", Name: "articles", Reference: true, Data: loader((*builder).articles)},
 	{Path: "fidelity/", Name: "fidelity", Reference: true, Data: loader((*builder).readConformance)},
-	{Path: "trace/", Name: "trace", Reference: true, App: true, Data: loader((*builder).traceViewer)},
-	{Path: "live/", Name: "live", Reference: true, App: true},
+	{Path: "trace/", Name: "trace", App: true, Data: loader((*builder).traceViewer)},
+	{Path: "live/", Name: "live", App: true},
 	{Path: "about/", Name: "about", Reference: true},
 }
 

@@ -83,7 +83,8 @@ func (b *builder) findTarget(scheme, target string) (href string, found bool) {
 		_, found := b.shared[b.course.Languages[0]].tooltips.Terms[name]
 		return "glossary/#" + name, found
 	case "page":
-		if slices.ContainsFunc(b.pages, func(p sitePage) bool { return p.Path == name }) {
+		if slices.ContainsFunc(b.pages, func(p sitePage) bool { return p.Path == name }) ||
+			slices.ContainsFunc(bugNames(), func(id string) bool { return bugPath(id) == name }) {
 			return target, true
 		}
 		return "", slices.Contains(omittedPages(b.course), name)

@@ -39,12 +39,22 @@ func (b *builder) searchDocuments(lang string) ([]searchjson.Document, error) {
 	if err != nil {
 		return nil, err
 	}
+	bugs, err := b.shared[lang].bugs()
+	if err != nil {
+		return nil, err
+	}
 	var documents []searchjson.Document
 	for _, term := range glossary.terms() {
 		documents = append(documents, term.searchDocument(lang))
 	}
 	for _, l := range b.lessons {
 		documents = append(documents, b.lessonDocuments(l, lang)...)
+	}
+	for _, entry := range bugs {
+		documents = append(documents, searchjson.Document{
+			Kind: "page", Title: entry.Title, Context: b.shared[lang].words["title.bugs"], Href: entry.Path(),
+			Text: entry.Symptom + " " + plainText(entry.summary),
+		})
 	}
 	return slices.Concat(documents, b.nameDocuments(names, lang), b.pageDocuments(lang)), nil
 }

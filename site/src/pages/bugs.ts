@@ -1,32 +1,15 @@
-// Entry point of the bug gallery: plays an open entry with or without its fix.
+// Entry point of the bug gallery.
 
-import { embedPlayer } from '../features/player/embedded.ts';
-import { initStaticPage, slot } from '../ui/static-page.ts';
+import { drawBugPictures } from '../features/bugs/pictures.ts';
+import { initStaticPage } from '../ui/static-page.ts';
 
-function initEntry(entry: HTMLDetailsElement): void {
-  const buttons = [...entry.querySelectorAll<HTMLButtonElement>('.bug-runs button')];
-  const choose = (chosen: HTMLButtonElement): void => {
-    for (const button of buttons) button.setAttribute('aria-pressed', String(button === chosen));
-    void embedPlayer(slot(entry, 'player'), chosen.dataset.steps!);
-  };
-  for (const button of buttons) {
-    button.hidden = false;
-    button.addEventListener('click', () => choose(button));
-  }
-  entry.addEventListener('toggle', () => {
-    if (!entry.open) return;
-    history.replaceState(null, '', `#${entry.id}`);
-    choose(buttons[0]!);
-  });
-  if (entry.open) choose(buttons[0]!);
+/** Links of the form bugs/#ID date from when all bugs were on this page. */
+function openLinkedBug(): void {
+  const link = document.getElementById(location.hash.slice(1))?.querySelector(':scope > a');
+  if (link instanceof HTMLAnchorElement) location.replace(link.href);
 }
 
-function openLinkedEntry(): void {
-  const entry = document.getElementById(location.hash.slice(1));
-  if (entry instanceof HTMLDetailsElement) entry.open = true;
-}
-
+openLinkedBug();
+addEventListener('hashchange', openLinkedBug);
 initStaticPage();
-for (const entry of document.querySelectorAll<HTMLDetailsElement>('.bug')) initEntry(entry);
-openLinkedEntry();
-addEventListener('hashchange', openLinkedEntry);
+drawBugPictures();

@@ -21,13 +21,16 @@ export interface Annotations {
   highlight?: string | undefined;
 }
 
-type Sizing = 'fill' | 'fit' | 'content';
+type Sizing = 'fill' | 'fit' | 'content' | 'thumbnail';
 
 /** The size that scenes are written for. A larger area, such as a projector, magnifies them. */
 const DESIGN_SIZE: Size = { width: 976, height: 650 };
 
 /** The height to aim for when the diagram sets its own. */
 const CONTENT_HEIGHT = 470;
+
+/** The area that a thumbnail is laid out for. It is narrow, so that the text stays large. */
+const THUMBNAIL_SIZE: Size = { width: 720, height: 480 };
 
 /** On a phone, the window's height less this is available. The rest is for controls and text. */
 const CHROME_HEIGHT = 270;
@@ -83,7 +86,7 @@ export class Diagram {
 
   /**
    * "fill" takes the parent's height and scales up on large screens. "fit" also scales a scene down
-   * rather than scroll it. "content" sets its own height.
+   * rather than scroll it. "content" sets its own height. "thumbnail" scales the whole picture to the parent.
    */
   set sizing(sizing: Sizing) {
     if (sizing === this.#sizing) return;
@@ -213,6 +216,11 @@ export class Diagram {
     // measuring a whole run now would be wasted.
     if (!this.element.isConnected && this.run.length > 0) {
       this.#layout = undefined;
+      return;
+    }
+    if (this.#sizing === 'thumbnail') {
+      this.#layout = layoutScene(this.#forLayout(this.#scene), THUMBNAIL_SIZE);
+      this.#draw();
       return;
     }
     const width = this.element.clientWidth || DESIGN_SIZE.width;

@@ -30,6 +30,7 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders]
+          writes: [orders-0]
           controller: [epoch]
           messages: []
         claims:
@@ -44,6 +45,7 @@ runs:
         at: end
         show:
           messages: [write /controller request]
+          subjects: ['znode:/brokers/topics/orders/partitions/0/state', 'writes:orders-0']
         claims:
           - 2 in zk[/brokers/topics/orders/partitions/0/state].data.isr
           - controller[0].isActive

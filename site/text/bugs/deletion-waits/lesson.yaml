@@ -26,7 +26,7 @@ runs:
       - id: moving
         at: event.name = AdminResponseReceived
         show:
-          znodes: [/admin/delete_topics/orders]
+          znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
           partitions: [orders]
           controller: [reassignments, deletions]
           messages: []
@@ -42,6 +42,7 @@ runs:
         at: end
         show:
           messages: [StopReplica @2]
+          subjects: ['cache:0:reassignments']
         claims:
           - orders-0 in context[0].partitionsBeingReassigned
           - not zk[/brokers/topics/orders]

@@ -30,9 +30,9 @@ runs:
       - id: waiting
         at: event.name = FetchingSwitched
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
+          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders, logs]
-          controller: [reassignments]
+          controller: [reassignments, 'metric:PreferredReplicaImbalanceCount']
           messages: []
         claims:
           - 1 in zk[/brokers/topics/orders/partitions/0/state].data.isr
@@ -40,6 +40,7 @@ runs:
         at: end
         show:
           messages: []
+          subjects: ['replica:1:orders-0', 'cache:0:metric']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
           - metric[0].PreferredReplicaImbalanceCount > 0

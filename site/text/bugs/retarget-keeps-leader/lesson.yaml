@@ -30,6 +30,7 @@ runs:
         show:
           znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders]
+          writes: [orders-0]
           controller: [reassignments]
           messages: [LeaderAndIsr request @3]
         claims:
@@ -46,6 +47,7 @@ runs:
         at: end
         show:
           messages: [StopReplica request @3]
+          subjects: ['replica:1:orders-0', 'writes:orders-0']
         claims:
           - writes[orders-0].reason = no-leader
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]

@@ -20,20 +20,22 @@ runs:
     script: &script |
       broker crash 1
       until idle
-      produce orders-0 5 acks=all
+      producer start app orders-0 every=1s acks=all
+      clock +10s until producer[app].acknowledged = 5
+      producer stop app
       until idle
       reassign cancel orders-0
       until idle
     steps:
       - id: written
-        at: event.name = RecordsAcknowledged
+        from: broker[2].replica[orders-0].role = leader
+        at: producer[app].acknowledged = 5
         show:
           partitions: [orders]
-          brokers: [offsets]
           controller: [reassignments]
-          messages: [Produce request]
+          messages: []
         claims:
-          - producer[produce].acknowledged = 5 and broker[2].replica[orders-0].isr = [2]
+          - producer[app].acknowledged = 5 and broker[2].replica[orders-0].isr = [2]
           - not broker[1].up and not broker[3].up
       - id: canceled
         at: event.name = ReassignmentAccepted
@@ -44,9 +46,10 @@ runs:
       - id: lost
         at: end
         show:
-          messages: [StopReplica @2]
+          messages: [StopReplica request @2]
+          subjects: ['producer:app']
         claims:
-          - producer[produce].lost = 5
+          - producer[app].lost = 5
           - not exists(broker[2].log[orders-0])
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
           - writes[orders-0].reason = no-leader
@@ -74,7 +77,7 @@ runs:
         show:
           messages: [AlterPartitionReassignments]
         claims:
-          - not (producer[produce].lost = 5)
+          - not (producer[app].lost = 5)
           - broker[2].log[orders-0] = 5
           - orders-0 in context[0].partitionsBeingReassigned
         happens:
