@@ -445,6 +445,13 @@ func TestKnownDefectsNameTheirGalleryEntry(t *testing.T) {
 			assert.Contains(t, narrate(defect.Script), "“"+title+"”", defect.Name)
 			assert.NotContains(t, narrate(defect.WithFix(defect.Script)), title, defect.Name)
 		}
+		var linked []string
+		for _, step := range Narrate(record(t, scenario.Inputs{Script: defect.Script, Seed: 1}), -1, load(t, "en")) {
+			for _, problem := range step.Problems {
+				linked = append(linked, problem.Bug)
+			}
+		}
+		assert.Contains(t, linked, defect.Fix, defect.Name)
 	}
 }
 

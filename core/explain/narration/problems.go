@@ -50,6 +50,9 @@ func (p phrases) problems(incidents []incident.Incident, told map[int]incident.R
 		}
 		for _, link := range s.Cause {
 			problem.Why = append(problem.Why, Link{Text: p.link(link), Event: link.Event})
+			if link.Reason == incident.KnownBug && problem.Bug == "" {
+				problem.Bug = link.Name
+			}
 		}
 		problems = append(problems, problem)
 	}

@@ -37,6 +37,8 @@ type Problem struct {
 	Text string `json:"text"`
 	// Why is the whole chain of causes, in order.
 	Why []Link `json:"why,omitempty"`
+	// Bug is the ID in the bug gallery of the known bug among the causes, or of the first if there are several.
+	Bug string `json:"bug,omitempty"`
 }
 
 // Link is one sentence in a chain of causes.

@@ -557,6 +557,8 @@ export interface Problem {
   text: string;
   /** `why` is the whole chain of causes, in order. */
   why?: Link[];
+  /** `bug` is the ID in the bug gallery of the known bug among the causes, or of the first if there are several. */
+  bug?: string;
 }
 
 /** Link is one sentence in a chain of causes. */

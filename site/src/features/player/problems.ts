@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Moment } from '../../engine/player.ts';
 import type { Link, Problem } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
+import { pageConfig } from '../../lib/page-config.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
@@ -66,6 +67,16 @@ function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
   </details>`;
 }
 
+/** Links to a bug's page. It opens in a new tab, because not every page can restore its run. */
+function bugLink(id: string | undefined): Content {
+  if (!id) return nothing;
+  return html`<p class="problem-text">
+    <a href="${pageConfig.home}bugs/${id}/" target="_blank" rel="noopener"
+      >${t('player.openBug')}</a
+    >
+  </p>`;
+}
+
 /** Renders problems in the given order. `marked` is as in `withCode`. */
 export function problemCards(problems: Problem[], marked: Set<string>, sceneAt?: SceneAt): Content {
   if (problems.length === 0) return nothing;
@@ -78,7 +89,7 @@ export function problemCards(problems: Problem[], marked: Set<string>, sceneAt?:
         <b>${withCode(problem.title)}</b>
       </p>
       ${problem.text ? html`<p class="problem-text">${withCode(problem.text, marked)}</p>` : nothing}
-      ${chain(problem.why ?? [], rank, sceneAt)}
+      ${bugLink(problem.bug)} ${chain(problem.why ?? [], rank, sceneAt)}
     </li>`;
   return html`<ol class="problems">
     ${problems.map(card)}
