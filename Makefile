@@ -67,13 +67,13 @@ build: ## build the command line tool, out/controllerscope
 	@echo "Compiling the command line tool..."
 	@$(GO) build -o out/controllerscope ./headless
 
-site: site/node_modules ## build site/dist, precompressed, for any static host
-	$(GO) run ./site/build $(if $(BASE),-base $(BASE))
+site: site/node_modules ## build site/dist, precompressed, for any static host; SITE_URL is its public address
+	$(GO) run ./site/build $(if $(SITE_URL),-url "$(SITE_URL)")
 
 RELEASE = $(GO) run ./headless/tools/release -version "$$(git describe --tags --always --dirty 2>/dev/null)"
 BINDIR ?= $(or $(shell $(GO) env GOBIN),$(firstword $(subst :, ,$(shell $(GO) env GOPATH)))/bin)
 
-# An existing site/dist may have another BASE, or name another release.
+# An existing site/dist may have another SITE_URL, or name another release.
 install: site/node_modules ## install the tool with the site inside, where "go install" would or in BINDIR
 	$(GO) run ./site/build -fast
 	$(RELEASE) -install "$(BINDIR)"

@@ -32,7 +32,7 @@ jobs:
         uses: actions/configure-pages@v5
       - run: make site
         env:
-          BASE: ${{ steps.pages.outputs.base_path }}/
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v4
         with:
           path: site/dist

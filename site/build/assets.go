@@ -32,6 +32,9 @@ func buildAssets(o options) (*generator.Assets, error) {
 	if o.lessons != "" {
 		return assets, nil
 	}
+	if assets.Files[generator.PreviewFile], err = previewPicture(filepath.Join(o.site, previewSource)); err != nil {
+		return nil, err
+	}
 	assets.Release = describeRelease(o.site)
 	engine, err := readEngine(o.wasm)
 	if err != nil {

@@ -4,6 +4,7 @@
 //
 //	go run ./site/build                  build site/dist
 //	go run ./site/build -fast            precompress with gzip only, not Brotli
+//	go run ./site/build -url ADDRESS     add the sitemap and the picture of link previews
 //	go run ./site/build -lessons ID,ID   preview some lessons, without the engine or other pages
 //	go run ./site/build -types           only regenerate the TypeScript types
 //	go run ./site/build -kafka-lines     only regenerate the line numbers of Kafka's source (needs Maven)
@@ -29,7 +30,7 @@ func main() {
 	typesOnly := flag.Bool("types", false, "only write "+typesDir)
 	kafkaLinesOnly := flag.Bool("kafka-lines", false, "only write "+kafkaLinesFile)
 	fast := flag.Bool("fast", false, "skip Brotli compression, which takes over a minute")
-	base := flag.String("base", "/", "URL `path` of the site root (used only by the 404 page)")
+	address := flag.String("url", "", "the site's public `address`, for link previews, the sitemap and the 404 page")
 	testHooks := flag.Bool("test-hooks", false, "expose page state to the browser tests")
 	lessons := flag.String("lessons", "", "build only the lessons with these comma-separated `IDs`, for previewing")
 	flag.Parse()
@@ -41,7 +42,7 @@ func main() {
 		err = writeKafkaLines(*site)
 	} else if err = writeTypes(*site); err == nil && !*typesOnly {
 		err = build(options{
-			site: *site, out: *out, wasm: *wasm, base: *base, fast: *fast, testHooks: *testHooks,
+			site: *site, out: *out, wasm: *wasm, address: *address, fast: *fast, testHooks: *testHooks,
 			lessons: *lessons,
 		})
 	}
@@ -54,13 +55,17 @@ func main() {
 // options holds the command-line flags.
 type options struct {
 	site, out, wasm string
-	base            string // URL path of the site root, with leading and trailing slashes
+	address         string // the public URL of the site root, or empty
 	fast            bool
 	testHooks       bool
 	lessons         string // comma-separated IDs to preview, or empty for the whole site
 }
 
 func build(o options) error {
+	address, err := generator.ParseAddress(o.address)
+	if err != nil {
+		return fmt.Errorf("invalid -url: %w", err)
+	}
 	c, err := openCourse(filepath.Join(o.site, "..", "lessons"), o.lessons)
 	if err != nil {
 		return err
@@ -70,7 +75,7 @@ func build(o options) error {
 		return err
 	}
 	fmt.Println("Playing the lessons and writing the pages...")
-	files, err := generator.Generate(c, assets, generator.Options{Base: o.base, LessonsOnly: o.lessons != ""})
+	files, err := generator.Generate(c, assets, generator.Options{Address: address, LessonsOnly: o.lessons != ""})
 	if err != nil {
 		return err
 	}

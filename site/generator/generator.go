@@ -8,8 +8,8 @@ package generator
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
+	"net/url"
 	"strings"
 	"sync"
 
@@ -19,8 +19,9 @@ import (
 
 // Options adjusts how a site is generated.
 type Options struct {
-	// Base is the URL path of the site root, which only the 404 page needs. The default is "/".
-	Base string
+	// Address is the public URL of the site root, from [ParseAddress]. If it is nil, there is no sitemap,
+	// link previews have no picture, and the 404 page takes the site to be at "/".
+	Address *url.URL
 	// LessonsOnly leaves out all other pages, and tolerates broken links.
 	LessonsOnly bool
 	// Variants is the number of variants of each exercise to solve as a check.
@@ -52,10 +53,6 @@ type language struct {
 
 // Generate returns the site of a course. The error joins the problems of all lessons and exercises.
 func Generate(c *course.Course, assets *Assets, options Options) (Files, error) {
-	base := cmp.Or(options.Base, "/")
-	if !strings.HasPrefix(base, "/") || !strings.HasSuffix(base, "/") {
-		return nil, fmt.Errorf("invalid base path %q (want leading and trailing slashes, as in /kafka/)", base)
-	}
 	b, err := newBuilder(c, assets, options)
 	if err != nil {
 		return nil, err
@@ -70,7 +67,7 @@ func Generate(c *course.Course, assets *Assets, options Options) (Files, error) 
 	if options.LessonsOnly || len(b.lessons) == 0 {
 		return b.files, nil
 	}
-	if err := cmp.Or(b.writeSitePages(), b.writeSearchFiles(), b.writeNotFoundPage(base)); err != nil {
+	if err := cmp.Or(b.writeSitePages(), b.writeSearchFiles(), b.writeNotFoundPage(), b.writeSitemap()); err != nil {
 		return nil, err
 	}
 	b.files.addServiceWorker(assets.ServiceWorker)

@@ -82,6 +82,8 @@ func TestFirstLanguageIsAtTheRoot(t *testing.T) {
 	assertNoBrokenLinks(t, files)
 	assert.Contains(t, string(files["index.html"]), `href="en/" hreflang="en"`)
 	assert.Nil(t, files["exercises/index.html"])
+	assert.Nil(t, files[sitemapFile], "the site's address is unknown")
+	assert.NotRegexp(t, `og:image|canonical`, string(files["index.html"]))
 }
 
 func TestSolutionsAreNotPublished(t *testing.T) {

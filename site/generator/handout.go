@@ -3,6 +3,7 @@ package generator
 import (
 	"html/template"
 
+	"controllerscope/core/locale"
 	"controllerscope/site/generator/lessonjson"
 )
 
@@ -35,7 +36,7 @@ func (b *builder) writeHandout(l *tracedLesson, lang string, interactive lessonD
 	r := b.newLessonRenderer(l, p)
 	p.Name = "textpage"
 	p.Title = r.text.Title + " · " + p.Words["handoutTitle"] + " · " + p.Words["appName"]
-	p.Description = r.text.Description
+	p.Description = locale.Fill(p.Words["handoutDescription"], "description", r.text.Description)
 	p.Script = b.assets.Scripts["handout"]
 	if p.Data = newHandout(r, interactive); r.err != nil {
 		return r.err

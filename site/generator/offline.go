@@ -19,7 +19,8 @@ var shortLinkPath = regexp.MustCompile(`^(?:\w+/)?l/`)
 func (f Files) addServiceWorker(code string) {
 	var urls []string
 	for name := range f {
-		if shortLinkPath.MatchString(name) {
+		isForCrawlers := name == PreviewFile || name == sitemapFile
+		if shortLinkPath.MatchString(name) || isForCrawlers {
 			continue
 		}
 		if path.Base(name) == "index.html" {

@@ -100,6 +100,8 @@ type page struct {
 	Nav       []navItem
 	OwnCourse bool // an instructor's, rather than the standard course
 
+	Public *publicLinks // nil if the site's address is unknown
+
 	// These paths are relative to Root.
 	Stylesheet   string
 	CatalogFile  string
@@ -125,13 +127,18 @@ type navItem struct {
 }
 
 // writeNotFoundPage writes 404.html. Hosts serve it at arbitrary URLs, so unlike every other page
-// it needs absolute links, which start with base.
-func (b *builder) writeNotFoundPage(base string) error {
+// it needs absolute links.
+func (b *builder) writeNotFoundPage() error {
+	base := "/"
+	if b.options.Address != nil {
+		base = b.options.Address.EscapedPath()
+	}
 	p := b.newPage("", b.course.Languages[0])
 	p.file = "404.html"
 	p.Name = "missing"
 	p.Title = p.Words["missing"] + " · " + p.Words["appName"]
-	p.Root, p.Home = base, base
+	p.Description = p.Words["missingText"]
+	p.Root, p.Home, p.Public = base, base, nil
 	if p.OtherPage != "" {
 		p.OtherPage = base + p.OtherPage
 	}
@@ -162,6 +169,7 @@ func (b *builder) newPage(path, lang string) page {
 		Lang:         lang,
 		Root:         root,
 		Home:         home,
+		Public:       b.publicLinks(path, lang),
 		Policy:       serve.Policy,
 		OwnCourse:    !isStandard(b.course),
 		Stylesheet:   b.assets.StaticStyle,

@@ -7,9 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -100,7 +98,7 @@ It may be a Git checkout: dotfiles, CNAME, README.md and LICENSE are kept.`,
 		RunE: func(_ *cobra.Command, args []string) error { return a.buildCourse(args[0], out, address) },
 	}
 	cmd.Flags().StringVarP(&out, "output", "o", "", "write the site to the directory `OUT`")
-	cmd.Flags().StringVar(&address, "url", "", "the site's `URL`, for assignment links and the 404 page")
+	cmd.Flags().StringVar(&address, "url", "", "the site's `URL`, for assignment links, link previews and the sitemap")
 	return cmd
 }
 
@@ -108,14 +106,14 @@ func (a *app) buildCourse(dir, out, address string) error {
 	if out == "" {
 		return errors.New("missing -o OUT, the directory to write the site to")
 	}
-	options := generator.Options{Variants: checkedVariants}
-	if address != "" {
-		parsed, err := url.Parse(strings.TrimSuffix(address, "/") + "/")
-		if err != nil || parsed.Host == "" || strings.ContainsAny(address, "?#") {
-			return fmt.Errorf("invalid --url %q (want an address such as https://example.edu/kafka/)", address)
-		}
-		address, options.Base = parsed.String(), parsed.EscapedPath()
+	public, err := generator.ParseAddress(address)
+	if err != nil {
+		return fmt.Errorf("invalid --url: %w", err)
 	}
+	if public != nil {
+		address = public.String()
+	}
+	options := generator.Options{Variants: checkedVariants, Address: public}
 	assets, err := openAssets("")
 	if err != nil {
 		return err
