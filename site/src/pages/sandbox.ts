@@ -13,7 +13,7 @@ import { playerLayout } from '../features/player/layout.ts';
 import { watchReader } from '../features/sandbox/clock.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menu-item.ts';
-import { openLink, rememberRun } from '../features/sandbox/open-link.ts';
+import { openLink, playFromStartOffer, rememberRun } from '../features/sandbox/open-link.ts';
 import { shareSession } from '../features/sandbox/share.ts';
 import { sandboxSlots } from '../features/sandbox/slots.ts';
 import { addToolShortcuts } from '../features/sandbox/tools.ts';
@@ -26,7 +26,13 @@ function layout(): TemplateResult {
   const slots = sandboxSlots(
     html`${menuItem('cluster', showClusterDialog)} ${menuItem('diagnose', showDumpDialog)}`,
   );
-  return playerLayout({ title: t('sandbox.title'), ...slots, ...diagnosisSlots(showDumpDialog) });
+  return playerLayout({
+    title: t('sandbox.title'),
+    sharesFromHeader: true,
+    pinned: playFromStartOffer(),
+    ...slots,
+    ...diagnosisSlots(showDumpDialog),
+  });
 }
 
 async function openFragment(): Promise<void> {

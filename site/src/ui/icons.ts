@@ -20,6 +20,8 @@ const shapes = {
   chevron: svg`<path d="m3 6 5 5 5-5" fill="none" stroke="currentColor" stroke-width="1.6"/>`,
   search: svg`<path d="M12 7A5 5 0 1 1 2 7a5 5 0 0 1 10 0zm-1.4 3.6L15 15" fill="none"
     stroke="currentColor" stroke-width="1.6"/>`,
+  share: svg`<path d="M8 10.5v-9M4.8 4.5 8 1.3l3.2 3.2M2.5 8v6.2h11V8" fill="none"
+    stroke="currentColor" stroke-width="1.6"/>`,
   pointer: svg`<path d="M3 1.5v11l3.2-2.8 2 4.8 2.2-1-2-4.5h4.3z" fill="currentColor"/>`,
   code: svg`<path d="M4.5 4 1 8l3.5 4m7-8L15 8l-3.5 4M9.3 2.5l-2.6 11" fill="none"
     stroke="currentColor" stroke-width="1.5"/>`,

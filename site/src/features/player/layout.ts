@@ -17,7 +17,7 @@ import { scrollCue } from '../../ui/scroll-cue.ts';
 import { afterRender, type Content } from '../../ui/template.ts';
 import { type Annotations, Diagram } from '../../views/cluster/diagram.ts';
 import { presenterMenu, presenterOverlay } from '../presenter/mode.ts';
-import { shareButton } from '../share/action.ts';
+import { headerShareButton, shareButton } from '../share/action.ts';
 import { playButton, positionLabel, speedSelect, stepButtons } from './controls.ts';
 import { highlightedPart } from './phrases.ts';
 import { clockTime, timeline } from './timeline.ts';
@@ -31,6 +31,8 @@ export interface PlayerSlots {
   headerNote?: Content;
   /** Extra buttons or links for the main menu. */
   menu?: Content;
+  /** Puts Share in the header instead of the main menu. */
+  sharesFromHeader?: boolean;
   /** Content before and after the step in the narration column. */
   above?: Content;
   below?: Content;
@@ -190,14 +192,20 @@ function footer(slots: PlayerSlots): TemplateResult {
 
 function menu(slots: PlayerSlots): TemplateResult {
   const speed = html`<label>${t('player.speed')} ${speedSelect(player)}</label>`;
-  return html`${slots.menu} ${shareButton()} ${isPhone() ? speed : presenterMenu()}`;
+  const share = slots.sharesFromHeader ? nothing : shareButton();
+  return html`${slots.menu} ${share} ${isPhone() ? speed : presenterMenu()}`;
+}
+
+function headerControls(slots: PlayerSlots): TemplateResult {
+  const share = slots.sharesFromHeader ? headerShareButton() : nothing;
+  return html`${slots.headerNote}${viewSwitch()}${share}`;
 }
 
 /** Renders the whole page. */
 export function playerLayout(slots: PlayerSlots): TemplateResult {
   const { title, titleMenu } = slots;
   return pageFrame(
-    { title, titleMenu, controls: html`${slots.headerNote}${viewSwitch()}`, menu: menu(slots) },
+    { title, titleMenu, controls: headerControls(slots), menu: menu(slots) },
     html`<main class="player" data-showing=${player.view.value}>
         ${slots.aside ?? narration(slots)}
         <div class="player-visuals">

@@ -1,18 +1,24 @@
 // Opens the sandbox on the run in a shared link, or on the one that it showed before a reload.
 
-import { effect } from '@preact/signals-core';
+import { effect, signal } from '@preact/signals-core';
+import { html, nothing } from 'lit-html';
 import { currentFragment, rememberFragment, replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
+import { icon } from '../../ui/icons.ts';
+import type { Content } from '../../ui/template.ts';
 import { decodeRunLink, isOutdatedLink } from '../share/run-link.ts';
 import { loadRun, openDefaultCluster } from './clusters.ts';
-import { commandEntry, isClockEntry } from './history.ts';
+import { commandEntry, type HistoryEntry, isClockEntry } from './history.ts';
 import { currentEntry, enqueue, historyEntries, session, working } from './session.ts';
 import { finalHash, historyFragment } from './share.ts';
 
 /** Browsers limit how often a page may change its history entry. */
 const clockSaveMs = 900;
+
+/** The end of the run in a shared link, which is where the link opens. */
+const sharedEntry = signal<HistoryEntry | undefined>(undefined);
 
 async function replayLink(params: URLSearchParams): Promise<void> {
   if (isOutdatedLink(params)) {
@@ -20,9 +26,12 @@ async function replayLink(params: URLSearchParams): Promise<void> {
     replaceFragment(currentFragment());
     throw new Error(t('sandbox.outdatedLink'));
   }
+  // The reader's own work is in the history entry instead.
+  const isShared = currentFragment() === location.hash;
   const linked = await decodeRunLink(params);
   if (!linked) throw new Error(t('sandbox.badLink'));
   await loadRun(linked);
+  sharedEntry.value = isShared ? currentEntry.value : undefined;
   const expected = params.get('c');
   const actual = await finalHash(currentEntry.value!);
   if (expected && expected !== actual) notice.value = t('sandbox.differs');
@@ -33,6 +42,23 @@ export async function openLink(): Promise<void> {
   const params = new URLSearchParams(currentFragment().slice(1));
   if (params.has('k')) await enqueue(() => replayLink(params));
   if (!session.value) openDefaultCluster();
+}
+
+function playFromStart(): void {
+  sharedEntry.value = undefined;
+  player.goTo(0);
+  player.play();
+  // The offer is about to disappear, and would take the focus with it.
+  document.querySelector<HTMLElement>('[data-action="play"]')?.focus();
+}
+
+/** Offers to play a shared run from its start, until the reader has done so or has changed the run. */
+export function playFromStartOffer(): Content {
+  const isUnchanged = sharedEntry.value && sharedEntry.value === currentEntry.value;
+  if (!isUnchanged || player.playing.value || player.index.value === 0) return nothing;
+  return html`<button class="primary" data-action="play-from-start" @click=${playFromStart}>
+    ${icon('run')} ${t('sandbox.playFromStart')}
+  </button>`;
 }
 
 /** Keeps the reader's work across a reload, the browser's Back button and a change of language. */
