@@ -18,8 +18,8 @@ const previewSource = "../.github/images/failover.gif"
 // previewRatio is the aspect ratio to which Open Graph consumers crop a picture.
 const previewRatio = 1.91
 
-// previewPicture returns the end of the GIF in file as a PNG. It widens the picture to previewRatio by
-// repeating the outermost columns, so that nothing is cropped.
+// previewPicture returns the end of the GIF in file as a PNG. Margins in the color of its top left corner
+// widen it to previewRatio, so that nothing is cropped.
 func previewPicture(file string) ([]byte, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -32,15 +32,11 @@ func previewPicture(file string) ([]byte, error) {
 	width, height := animation.Config.Width, animation.Config.Height
 	margin := max(0, int(float64(height)*previewRatio)-width) / 2
 	picture := image.NewRGBA(image.Rect(-margin, 0, width+margin, height))
+	corner := image.NewUniform(animation.Image[0].At(0, 0))
+	draw.Draw(picture, picture.Rect, corner, image.Point{}, draw.Src)
 	// A frame holds only what has changed.
 	for _, frame := range animation.Image {
 		draw.Draw(picture, frame.Rect, frame, frame.Rect.Min, draw.Over)
-	}
-	for y := range height {
-		for x := range margin {
-			picture.SetRGBA(-1-x, y, picture.RGBAAt(0, y))
-			picture.SetRGBA(width+x, y, picture.RGBAAt(width-1, y))
-		}
 	}
 	var encoded bytes.Buffer
 	err = png.Encode(&encoded, picture)

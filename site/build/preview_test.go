@@ -28,7 +28,7 @@ func TestPreviewIsTheWidenedEndOfTheAnimation(t *testing.T) {
 	picture, err := png.Decode(bytes.NewReader(data))
 	require.NoError(t, err)
 	require.Equal(t, image.Rect(0, 0, 190, 100), picture.Bounds())
-	for x, want := range map[int]color.RGBA{0: red, 94: red, 95: blue, 189: blue} {
+	for x, want := range map[int]color.RGBA{0: red, 94: red, 95: blue, 144: blue, 145: red} {
 		require.Equal(t, want, picture.At(x, 99), "x = %d", x)
 	}
 }
