@@ -31,6 +31,7 @@ runs:
         from: broker[2].replica[orders-0].role = leader
         at: producer[app].acknowledged = 5
         show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           controller: [reassignments]
           messages: []
