@@ -11,13 +11,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// staticPages returns the paths of those pages. One lesson's handout represents all handouts.
+// staticPages returns the paths of those pages. One lesson's handout represents all handouts, and one
+// bug all bugs.
 func staticPages(t *testing.T) []string {
 	t.Helper()
 	var out []string
 	for path, text := range htmlPages(t) {
-		if strings.Contains(text, `class="static-page`) && (!strings.HasSuffix(path, "/text/") ||
-			strings.HasSuffix(path, "10-bounce/text/")) {
+		isOneOfMany := strings.HasSuffix(path, "/text/") || strings.Contains(text, `class="static-page bug"`)
+		represents := strings.HasSuffix(path, "10-bounce/text/") || strings.HasSuffix(path, "bugs/retried-write/")
+		if strings.Contains(text, `class="static-page`) && (!isOneOfMany || represents) {
 			out = append(out, path)
 		}
 	}
