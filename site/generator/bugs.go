@@ -11,7 +11,6 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
-	"controllerscope/core/explain/incident"
 	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/locale"
@@ -23,7 +22,7 @@ import (
 type bug struct {
 	ID, Title, Symptom string
 	Present            bool         // in Kafka 2.8.2, rather than fixed before it
-	Picture            embeddedStep // the step in which the bug does its harm
+	Picture            embeddedStep // the last step without the fix, which shows the symptom
 	Background         template.HTML
 	Runs               []bugRun // without the fix, then with it
 
@@ -33,9 +32,7 @@ type bug struct {
 type bugRun struct {
 	ID, Title, Script string
 
-	steps     []embeddedStep
-	resolved  []lesson.ResolvedStep
-	incidents []incident.Incident
+	steps []embeddedStep
 }
 
 // bugNames returns the IDs of the bugs, in the gallery's order.
@@ -126,34 +123,12 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 	}
 	entry := bug{
 		ID: name, Title: r.text.Title, Symptom: r.text.Description, Present: slices.Contains(env.Fixes(), name),
-		Picture:    broken.steps[harmfulStep(broken, fixed)],
+		Picture:    broken.steps[len(broken.steps)-1],
 		Background: r.html(r.text.Summary),
 		Runs:       []bugRun{broken, fixed},
 		summary:    r.text.Summary,
 	}
 	return entry, r.err
-}
-
-// harmfulStep returns the index of the step of the broken run that completes the harm: the one in which the
-// last incident starts that the fix prevents. The first would be too early, because the controller's mistake
-// shows only in its consequences. If the fix prevents no incident, the harm is that something never happens,
-// which the last step shows.
-func harmfulStep(broken, fixed bugRun) int {
-	var starts []int
-	for _, harm := range broken.incidents {
-		isSame := func(other incident.Incident) bool {
-			return other.Key == harm.Key && other.Continuing == harm.Continuing
-		}
-		if !slices.ContainsFunc(fixed.incidents, isSame) {
-			starts = append(starts, harm.Start.Event)
-		}
-	}
-	for i, step := range broken.resolved {
-		if len(starts) > 0 && step.To >= slices.Max(starts) {
-			return i
-		}
-	}
-	return len(broken.resolved) - 1
 }
 
 // recordBugRun records a run and checks its claims.
@@ -170,10 +145,7 @@ func (r *lessonRenderer) recordBugRun(run lesson.Run) (bugRun, error) {
 	if err != nil {
 		return bugRun{}, err
 	}
-	recorded := bugRun{
-		ID: run.ID, Title: r.text.Sections[run.ID], Script: run.Setup + run.Script,
-		resolved: resolved, incidents: incident.Find(t),
-	}
+	recorded := bugRun{ID: run.ID, Title: r.text.Sections[run.ID], Script: run.Setup + run.Script}
 	scenes, slots := diagram.NewBuilder(t, catalog), timeline.NewBuilder(t, catalog)
 	for _, s := range resolved {
 		step := r.step(s)

@@ -10,8 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/course/lesson"
-	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/env"
 	"controllerscope/lessons"
 	"controllerscope/site/generator/searchjson"
@@ -51,27 +49,6 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 		return strings.Contains(d.Text, "KAFKA-14808")
 	})
 	require.Equal(t, "bugs/retarget-keeps-leader/", documents[found].Href)
-}
-
-func TestHarmfulStep(t *testing.T) {
-	at := func(event int, kind incident.Kind, continuing bool) incident.Incident {
-		start := incident.Moment{Event: event}
-		return incident.Incident{Key: incident.Key{Kind: kind}, Start: start, Continuing: continuing}
-	}
-	type incidents = []incident.Incident
-	strike, outage := at(5, incident.Malfunction, false), at(20, incident.Outage, true)
-	for name, c := range map[string]struct {
-		broken, fixed incidents
-		want          int
-	}{
-		"the consequence, not the mistake": {incidents{strike, outage}, nil, 1},
-		"not what the fix leaves":          {incidents{strike, outage}, incidents{outage}, 0},
-		"an outage that the fix ends":      {incidents{strike, outage}, incidents{at(20, incident.Outage, false)}, 1},
-		"an omission":                      {incidents{outage}, incidents{outage}, 2},
-	} {
-		broken := bugRun{incidents: c.broken, resolved: []lesson.ResolvedStep{{To: 10}, {To: 20}, {To: 30}}}
-		require.Equal(t, c.want, harmfulStep(broken, bugRun{incidents: c.fixed}), name)
-	}
 }
 
 // The first claim of the broken run's last step is the symptom, and the fixed run must deny it.

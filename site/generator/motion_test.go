@@ -72,10 +72,12 @@ func TestBugStoriesShowCausesFirst(t *testing.T) {
 		for _, run := range l.Runs {
 			recorded, err := traceScenario(l.Inputs(run))
 			require.NoError(t, err)
+			resolved, err := l.Resolve(run, recorded)
+			require.NoError(t, err)
 			embedded, err := b.newLessonRenderer(&tracedLesson{Lesson: l}, page{Lang: "en"}).recordBugRun(run)
 			require.NoError(t, err)
 			var previous diagram.Scene
-			for i, s := range embedded.resolved {
+			for i, s := range resolved {
 				step := motiontest.Step{Scene: embedded.steps[i].Scene, From: s.From, To: s.To}
 				assertWatchable(t, recorded, name+": "+s.ID, previous, step)
 				previous = step.Scene
