@@ -26,7 +26,7 @@ type sandboxData struct {
 	LessonTitles map[string]string `json:"lessonTitles"`
 }
 
-// sandboxOpening describes the first preset after its last trace event, whose index is At.
+// sandboxOpening describes a preset after its last trace event, whose index is At.
 type sandboxOpening struct {
 	At    int           `json:"at"`
 	Scene diagram.Scene `json:"scene"`
@@ -75,13 +75,7 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 	}
 	for i := range presets {
 		p := &presets[i]
-		p.Title, p.About = p.TitleByLanguage[lang], p.AboutByLanguage[lang]
-		if p.Try != nil {
-			p.Try.Label = p.Try.LabelByLanguage[lang]
-		}
-		for _, topic := range p.Topics {
-			topic.Label = topic.LabelByLanguage[lang]
-		}
+		p.translate(lang)
 		if len(p.Topics) > 0 {
 			t, _, err := p.run()
 			if err != nil {
@@ -102,6 +96,17 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 	return sandboxData{Presets: presets, Opening: opening, ExampleDump: string(example), LessonTitles: titles}, err
 }
 
+// translate fills in the texts for a language.
+func (p *preset) translate(lang string) {
+	p.Title, p.About = p.TitleByLanguage[lang], p.AboutByLanguage[lang]
+	if p.Try != nil {
+		p.Try.Label = p.Try.LabelByLanguage[lang]
+	}
+	for _, topic := range p.Topics {
+		topic.Label = topic.LabelByLanguage[lang]
+	}
+}
+
 func (p preset) opening(lang string) (sandboxOpening, error) {
 	text, err := locale.Load(lang)
 	if err != nil {
@@ -113,6 +118,9 @@ func (p preset) opening(lang string) (sandboxOpening, error) {
 	}
 	last := len(t.Events) - 1
 	show := narration.Narrate(t, last, text)[0].Show
+	if p.Show != nil {
+		show = p.Show.Inherit(show)
+	}
 	return sandboxOpening{
 		At: last, Scene: diagram.NewBuilder(t, text).Scene(last, last, show),
 		Slot: timeline.NewBuilder(t, text).Slot(last, last), Menu: menu,

@@ -10,6 +10,7 @@ import (
 	"html/template"
 	"slices"
 
+	"controllerscope/core/course/query"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/events"
@@ -141,4 +142,16 @@ func (t transition) locate(run *trace.Trace) (from, to int, err error) {
 		to, err = nextMatch(run, to, t.Until)
 	}
 	return from, to, err
+}
+
+// nextMatch returns the index of the first event after from at which condition holds. As in a
+// lesson, "end" selects the last event.
+func nextMatch(t *trace.Trace, from int, condition string) (int, error) {
+	if err := query.CheckAnchor("until", condition); err != nil {
+		return 0, err
+	}
+	if index, found := query.New(t).Find(condition, from); found {
+		return index, nil
+	}
+	return 0, fmt.Errorf("no event matches %q", condition)
 }

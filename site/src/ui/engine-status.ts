@@ -1,8 +1,9 @@
 // Loading, failure and panic messages for the simulator.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../engine/client.ts';
 import { t } from '../lib/i18n.ts';
+import type { Content } from './template.ts';
 
 export function loadingStatus(message: string): TemplateResult {
   return html`<p class="hint">${message}</p>
@@ -10,7 +11,7 @@ export function loadingStatus(message: string): TemplateResult {
 }
 
 /** Renders the error with buttons to retry and to copy a bug report. */
-export function loadFailure(message: string, reason: string): TemplateResult {
+function loadFailure(message: string, reason: string): TemplateResult {
   const report = [
     `core: ${reason}`,
     navigator.userAgent,
@@ -25,6 +26,15 @@ export function loadFailure(message: string, reason: string): TemplateResult {
         ${t('engine.copyReport')}
       </button>
     </p>`;
+}
+
+/** Reports that the simulator failed to load or, if the reader is `waiting` for it, is loading. */
+export function engineStatus(waiting: boolean): Content {
+  const status = engine.status.value;
+  if (status.phase === 'failed') {
+    return loadFailure(t('engine.failed', { why: status.reason }), status.reason);
+  }
+  return waiting && status.phase === 'loading' ? loadingStatus(t('engine.loading')) : nothing;
 }
 
 /** Shows a simulator panic with the inputs that reproduce it. */

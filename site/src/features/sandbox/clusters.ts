@@ -25,10 +25,18 @@ export interface Preset {
   topicsAt?: number;
 }
 
+/** What the build has recorded at the end of a preset's script. */
+export interface RecordedOpening {
+  at: number;
+  scene: Scene;
+  slot: Slot;
+  menu: engine.Menu;
+}
+
 interface SandboxData {
   presets: Preset[];
   /** The end of the first preset. */
-  opening: { at: number; scene: Scene; slot: Slot; menu: engine.Menu };
+  opening: RecordedOpening;
 }
 
 const data = pageData<SandboxData>();

@@ -7,7 +7,7 @@ import * as engine from '../../engine/client.ts';
 import { compareNatural, countKeys } from '../../engine/document.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { currentSnapshot, cursor, player } from '../../state/player.ts';
-import { loadFailure, loadingStatus } from '../../ui/engine-status.ts';
+import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import type { PlayerSlots } from '../player/layout.ts';
@@ -37,15 +37,6 @@ import { toolButtons, toolPanel } from './tools.ts';
 
 /** The diagram draws every replica up to this size, and counts beyond it. */
 const drawnInFull = { brokers: 5, partitions: 6 };
-
-/** Reports that the simulator failed to load or, if the reader is `waiting` for it, is loading. */
-export function engineStatus(waiting: boolean): Content {
-  const status = engine.status.value;
-  if (status.phase === 'failed') {
-    return loadFailure(t('engine.failed', { why: status.reason }), status.reason);
-  }
-  return waiting && status.phase === 'loading' ? loadingStatus(t('engine.loading')) : nothing;
-}
 
 /** Reports that the run in the page's address is being replayed, which can take several seconds. */
 function replayStatus(): Content {

@@ -1,0 +1,88 @@
+// The home page's playable cluster: a sandbox session with a caption instead of the log, and one
+// button in each broker instead of the menus.
+
+import { effect, signal } from '@preact/signals-core';
+import { html, render, type TemplateResult } from 'lit-html';
+import { addCatalog, type Catalog, t } from '../../lib/i18n.ts';
+import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
+import { icon } from '../../ui/icons.ts';
+import { Diagram } from '../../views/cluster/diagram.ts';
+import { nextBeat, startClock, watchReader } from '../sandbox/clock.ts';
+import type { Preset, RecordedOpening } from '../sandbox/clusters.ts';
+import { commandEntry } from '../sandbox/history.ts';
+import { currentEntry, openImmediately } from '../sandbox/session.ts';
+import { encodeRunLink } from '../share/run-link.ts';
+import { brokerButtons } from './buttons.ts';
+import { announcement, caption, lingerOnExit, shorten } from './caption.ts';
+
+/** Mirrors homeCluster in site/generator. */
+interface ClusterData {
+  preset: Preset;
+  opening: RecordedOpening;
+  strings: Catalog;
+}
+
+/** A visitor wants the outcome sooner than a student does. */
+const speed = 1.5;
+
+const diagram = new Diagram();
+/** The fragment of a link that opens the run in the sandbox. */
+const runFragment = signal('');
+
+function open({ preset: { setup, script, show, title, about }, opening }: ClusterData): void {
+  notice.value = '';
+  openImmediately(
+    { setup, script, seed: 1 },
+    {
+      opening: { ...opening, show, label: '', title, text: [about] },
+      adapt: (steps) => steps.map(shorten),
+      beats: (wanted) => nextBeat(wanted).then((beat) => beat && lingerOnExit(beat)),
+    },
+  );
+  startClock();
+}
+
+function controls(data: ClusterData): TemplateResult {
+  const playing = player.playing.value;
+  return html`<button class="plain" data-action="play" @click=${() => player.togglePlayback()}>
+      ${icon(playing ? 'pause' : 'run')} ${t(playing ? 'home.pause' : 'home.play')}
+    </button>
+    <button class="plain" data-action="reset" @click=${() => open(data)}>
+      ${icon('replay')} ${t('home.reset')}
+    </button>
+    <a href="sandbox/${runFragment.value}">${t('home.sandbox')}</a>`;
+}
+
+/** Keeps the link up to date. Until the visitor acts, it leads to the sandbox's own cluster. */
+async function linkToRun(): Promise<void> {
+  const entry = currentEntry.value;
+  const hasActed = entry && commandEntry(entry).parent;
+  const fragment = hasActed ? await encodeRunLink({ run: entry.inputs }, '') : '';
+  if (entry === currentEntry.value) runFragment.value = fragment;
+}
+
+/** Draws the cluster in `parent`. It takes clicks at once, and runs them when the simulator is ready. */
+export function showCluster(parent: HTMLElement): void {
+  const data = JSON.parse(parent.dataset.cluster!) as ClusterData;
+  addCatalog(data.strings);
+  diagram.sizing = 'fit';
+  player.display = diagram;
+  player.setSpeed(speed);
+  effect(() => {
+    diagram.annotations = brokerButtons();
+  });
+  open(data);
+  effect(() => {
+    render(
+      html`<div class="demo-caption">${caption()}</div>
+        <div class="demo-stage">${diagram.element}</div>
+        <div class="demo-controls">${controls(data)}</div>
+        <p class="sr-only" role="status">${announcement.value}</p>`,
+      parent,
+    );
+  });
+  diagram.arrange();
+  effect(() => void linkToRun());
+  watchReader();
+}
