@@ -1,80 +1,58 @@
 package e2e
 
-// These tests cover the home page: its links and, on a frozen clock, its animation.
+// These tests cover the home page: its playable cluster and its links.
 
 import (
+	"net/http"
+	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-const homeCaption = ".demo li.current"
+const homeCaption, homeButton = ".demo-caption", ".demo .cluster-buttons button"
 
-// advanceHome runs the home page's animation for half a second.
-func (p *page) advanceHome() {
-	for range 2 { // One frame advances by at most 250 ms.
-		p.execute("e2e.now += 250")
-		p.waitForRender()
-	}
-}
-
-func (p *page) homePicture() string {
-	return eval[string](p, "document.querySelector('.demo-stage').innerHTML")
-}
-
-func TestHomeAnimationLoopsAtSteadyHeight(t *testing.T) {
+// With reduced motion, playback stops at each outcome, so the test cannot miss one.
+func TestJourneyHomeCluster(t *testing.T) {
 	t.Parallel()
-	for i, size := range []viewport{desktop, phone} {
-		for _, lang := range sample([]string{"", "zh/"}, 2, i) {
-			p := newPage(t, pageOptions{viewport: size, script: "e2e.freezeClock()"})
-			p.load(lang)
-			const pageHeight = "document.body.scrollHeight"
-			height := eval[int](p, pageHeight)
-			captions := p.texts(".demo li")
-			for _, caption := range append(captions, captions[0]) {
-				require.Equal(t, caption, p.visibleText(homeCaption))
-				require.Equal(t, height, eval[int](p, pageHeight), caption)
-				require.True(t, eval[bool](p, `e2e.all('.cluster-diagram')
-					.some(e => e.scrollHeight <= e.clientHeight)`), "clipped at %v: %s", size, caption)
-				for tick := 0; tick < 40 && p.visibleText(homeCaption) == caption; tick++ {
-					p.advanceHome()
-				}
-			}
-			p.requireNoErrors()
-		}
-	}
-}
-
-func TestHomeAnimationPauses(t *testing.T) {
-	t.Parallel()
-	p := newPage(t, pageOptions{script: "e2e.freezeClock()"})
-	p.load("")
-	p.click(".demo [aria-label=Pause]")
-	paused := p.homePicture()
-	for range 10 {
-		p.advanceHome()
-	}
-	require.Equal(t, paused, p.homePicture())
-	p.click(".demo [aria-label=Play]")
-	for range 10 {
-		p.advanceHome()
-	}
-	require.NotEqual(t, paused, p.homePicture())
-}
-
-func TestHomeAnimationRespectsReducedMotion(t *testing.T) {
-	t.Parallel()
-	p := newPage(t, pageOptions{script: "e2e.freezeClock()"})
+	p, release := newPageWithoutSimulator(t)
 	p.reduceMotion()
 	p.load("")
-	p.click(".demo [aria-label=Play]") // It must start paused.
-	captions, pictures := map[string]bool{}, map[string]bool{}
-	for range 24 {
-		p.advanceHome()
-		captions[p.visibleText(homeCaption)], pictures[p.homePicture()] = true, true
-	}
-	require.Greater(t, len(captions), 1)
-	require.Equal(t, len(captions), len(pictures), "each scene must be one still picture")
+	p.clickButton(homeButton, "Crash broker 0")
+	p.clickButton(homeButton, "Crashing…") // must not crash it twice
+	p.waitForText(homeCaption, "Loading the simulator")
+	height := p.bounds(".demo").Height
+
+	release()
+	p.waitForText(homeCaption, "orders-0 had no working leader for 18 s")
+	require.Equal(t, []string{"Restart broker 0", "Crash broker 1", "Crash broker 2"}, p.texts(homeButton))
+	require.Equal(t, height, p.bounds(".demo").Height)
+	p.clickButton(homeButton, "Restart broker 0")
+	p.waitForText(homeCaption, "The cluster is healthy.")
+
+	p.click(".demo-controls a")
+	p.waitForText(".log", "The controller, broker 0, crashes")
+	require.Equal(t, 1, strings.Count(p.inputs(), "broker crash 0"))
+	p.requireNoErrors()
+}
+
+func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
+	t.Parallel()
+	var online atomic.Bool
+	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+		fails := strings.Contains(r.URL.Path, ".wasm") && !online.Load()
+		if fails {
+			http.NotFound(w, r)
+		}
+		return fails
+	}})
+	p.load("")
+	p.clickButton(homeButton, "Crash broker 1")
+	p.waitForText(homeCaption, "The simulator could not start")
+	online.Store(true)
+	p.clickButton(".demo button", "Try again")
+	p.waitForText(`.demo [data-target="broker:1"]`, "Restart broker 1")
 }
 
 func TestHomeLinks(t *testing.T) {

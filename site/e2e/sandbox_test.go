@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// loadSandboxWithoutSimulator shows the sandbox, and holds back the WASM until release is called.
-func loadSandboxWithoutSimulator(t *testing.T) (p *page, release func()) {
+// newPageWithoutSimulator opens a blank tab, and holds back the WASM until release is called.
+func newPageWithoutSimulator(t *testing.T) (p *page, release func()) {
 	download := make(chan struct{})
 	p = newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, ".wasm") {
@@ -23,9 +23,14 @@ func loadSandboxWithoutSimulator(t *testing.T) (p *page, release func()) {
 		}
 		return false
 	}})
+	return p, func() { close(download) }
+}
+
+func loadSandboxWithoutSimulator(t *testing.T) (p *page, release func()) {
+	p, release = newPageWithoutSimulator(t)
 	p.load("sandbox/")
 	p.waitFor(`.timeline [data-label="broker 0"]`)
-	return p, func() { close(download) }
+	return p, release
 }
 
 func TestSandboxKeepsAScriptPastedBeforeTheSimulatorLoads(t *testing.T) {

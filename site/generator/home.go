@@ -5,6 +5,7 @@ package generator
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"strings"
 
@@ -18,12 +19,14 @@ type homeFile struct {
 		Lesson string
 		Text   localized
 	}
+	Bug string
 }
 
 type homeData struct {
 	Heading, Lead string
 	Cluster       homeCluster
 	Question      *homeCard // nil if the course lacks its lesson
+	Bug           bug
 	Paths         []coursePath
 	Route         []lessonjson.RouteItem
 	Assignments   []homeCard
@@ -62,12 +65,28 @@ func (b *builder) home(lang string) (data homeData, err error) {
 			data.Question = &homeCard{file.Question.Text[lang], l.Texts[lang].Title, l.path()}
 		}
 	}
+	if data.Bug, err = b.findBug(file.Bug, lang); err != nil {
+		return data, err
+	}
 	data.Lead = cmp.Or(b.course.Description.In(lang), words["homeLead"])
 	data.Heading = words["title.home"]
 	if !isStandard(b.course) {
 		data.Heading, data.Assignments = b.course.Title.In(lang), b.assignmentCards(lang)
 	}
 	return data, nil
+}
+
+func (b *builder) findBug(id, lang string) (bug, error) {
+	bugs, err := b.shared[lang].bugs()
+	if err != nil {
+		return bug{}, err
+	}
+	for _, entry := range bugs {
+		if entry.ID == id {
+			return entry, nil
+		}
+	}
+	return bug{}, fmt.Errorf("home.yaml: no bug %q in text/bugs", id)
 }
 
 // assignmentCards links to every assignment of an instructor's course.

@@ -1,6 +1,6 @@
 package generator
 
-// These tests cover the scenes of the home page's animation.
+// These tests cover the data of the home page.
 
 import (
 	"testing"
@@ -8,42 +8,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestHomeScenesMatchCaptions checks the end of each scene against what its caption claims.
-func TestHomeScenesMatchCaptions(t *testing.T) {
+func TestHomeClusterMatchesItsIntroduction(t *testing.T) {
 	data, err := testBuilder(t).home("en")
 	require.NoError(t, err)
-	type outcome struct {
-		controller, writesGoTo string
-		isWaiting, hasMessages bool
-	}
-	var outcomes []outcome
-	for _, captioned := range data.Scenes {
-		o, frame := outcome{hasMessages: len(captioned.Scene.Messages) > 0}, captioned.Scene.Still()
-		for _, node := range frame.Nodes {
-			if node.Controller != nil {
-				o.controller += node.ID
-			}
-		}
-		require.Len(t, frame.Producers, 1)
-		require.False(t, frame.Producers[0].HasLosses)
-		o.writesGoTo, o.isWaiting = frame.Producers[0].Node, frame.Producers[0].State == "waiting"
-		outcomes = append(outcomes, o)
-	}
-	require.Equal(t, []outcome{
-		{controller: "broker:0", writesGoTo: "broker:0"},
-		{writesGoTo: "broker:0"},
-		{writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
-		{writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
-		{controller: "broker:1", writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
-		{controller: "broker:1", writesGoTo: "broker:0", isWaiting: true, hasMessages: true},
-		{controller: "broker:1", writesGoTo: "broker:2"},
-	}, outcomes)
+	require.Contains(t, data.Cluster.Preset.About, "Broker 0 is the controller, and it also receives")
+	frame := data.Cluster.Opening.Scene.Still()
+	require.NotNil(t, frame.Nodes[0].Controller)
+	require.Equal(t, "broker:0", frame.Producers[0].Node)
 }
 
-func TestHomeSceneMustMatchAnEvent(t *testing.T) {
-	var file homeFile
-	require.NoError(t, readYAML("home.yaml", &file))
-	file.Scenes[1].Until = "controller[2].isActive"
-	_, err := file.record("en")
-	require.EqualError(t, err, `home.yaml: scene 2: no event matches "controller[2].isActive"`)
+func TestHomeAsksItsQuestionOnlyIfTheCourseAnswersIt(t *testing.T) {
+	b := testBuilder(t)
+	data, err := b.home("en")
+	require.NoError(t, err)
+	require.Equal(t, "lessons/17-lost-write/", data.Question.Href)
+
+	b.lessons = b.lessons[:1]
+	data, err = b.home("en")
+	require.NoError(t, err)
+	require.Nil(t, data.Question)
 }

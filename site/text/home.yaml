@@ -26,3 +26,6 @@ cluster:
 question:
   lesson: 17-lost-write
   text: {en: 'Can Kafka lose an acknowledged write?', zh: 已经确认的消息，Kafka 还会丢吗？}
+
+# The entry of the bug gallery to show.
+bug: unclean-cancellation

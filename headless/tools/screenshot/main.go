@@ -1,4 +1,4 @@
-// Command screenshot makes the README's pictures: the home page's animation and a diagnosis. Run it
+// Command screenshot makes the README's pictures: a failover on the home page and a diagnosis. Run it
 // through "make screenshot".
 package main
 
@@ -105,17 +105,17 @@ func open(tab context.Context, url string) error {
 	return chromedp.Do(tab, viewport, chromedp.Navigate(url))
 }
 
-// record captures one loop of the animation.
+// record captures a crash of the controller and the recovery.
 func record(tab context.Context) (*animation, error) {
 	type status struct {
 		Changed bool `json:"changed"`
-		Looped  bool `json:"looped"`
+		Ended   bool `json:"ended"`
 	}
 	advance := fmt.Sprintf("advanceAnimation(%d)", frameTime.Milliseconds())
 	recorded := &animation{}
 	for {
-		now, err := chromedp.Run(tab, chromedp.Evaluate[status](advance))
-		if err != nil || now.Looped {
+		now, err := chromedp.Run(tab, chromedp.Evaluate[status](advance, chromedp.EvalAwaitPromise))
+		if err != nil || now.Ended {
 			return recorded, err
 		}
 		if now.Changed {

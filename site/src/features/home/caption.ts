@@ -52,7 +52,8 @@ export function caption(): Content {
   const loading = engineStatus(hasPendingClick());
   if (loading !== nothing) return loading;
   if (notice.value) return html`<p class="error" role="alert">${notice.value}</p>`;
-  return html`<b>${step.title}</b> ${isPassing(step) ? nothing : step.body()}`;
+  return html`<b data-kind=${step.kind ?? nothing}>${step.title}</b>
+    ${isPassing(step) ? nothing : step.body()}`;
 }
 
 /** The caption for screen readers. It changes once per step, even if the step counts seconds. */
