@@ -4,6 +4,7 @@
 import { effect, signal } from '@preact/signals-core';
 import { html, render, type TemplateResult } from 'lit-html';
 import { addCatalog, type Catalog, t } from '../../lib/i18n.ts';
+import { appRoot, pageData } from '../../lib/page-config.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
@@ -62,9 +63,9 @@ async function linkToRun(): Promise<void> {
   if (entry === currentEntry.value) runFragment.value = fragment;
 }
 
-/** Draws the cluster in `parent`. It takes clicks at once, and runs them when the simulator is ready. */
-export function showCluster(parent: HTMLElement): void {
-  const data = JSON.parse(parent.dataset.cluster!) as ClusterData;
+/** Draws the cluster. It takes clicks at once, and runs them when the simulator is ready. */
+export function showCluster(): void {
+  const data = pageData<ClusterData>();
   addCatalog(data.strings);
   diagram.sizing = 'fit';
   player.display = diagram;
@@ -79,7 +80,7 @@ export function showCluster(parent: HTMLElement): void {
         <div class="demo-stage">${diagram.element}</div>
         <div class="demo-controls">${controls(data)}</div>
         <p class="sr-only" role="status">${announcement.value}</p>`,
-      parent,
+      appRoot,
     );
   });
   diagram.arrange();
