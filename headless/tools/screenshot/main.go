@@ -26,8 +26,9 @@ import (
 
 const (
 	width, height = 840, 580 // in CSS pixels, to fit a README on GitHub
-	pixelRatio    = 2
+	pixelRatio    = 1.5      // more would exceed maxBytes
 	frameTime     = 90 * time.Millisecond
+	endTime       = 3 * time.Second // for reading the outcome
 	maxBytes      = 1_500_000
 )
 
@@ -64,7 +65,7 @@ func run(site, output string) error {
 // saveDiagnosis captures the sandbox with the findings for the example dump.
 func saveDiagnosis(tab context.Context, url, output string) error {
 	err := chromedp.Do(tab,
-		chromedp.EmulateViewport(1200, 720, chromedp.EmulateScale(pixelRatio)),
+		chromedp.EmulateViewport(1200, 720, chromedp.EmulateScale(2)),
 		chromedp.Navigate(url+"/sandbox/#example-dump"),
 		chromedp.WaitVisible("main:has(.finding) #stage[aria-busy=false]"))
 	if err != nil {
@@ -115,8 +116,12 @@ func record(tab context.Context) (*animation, error) {
 	recorded := &animation{}
 	for {
 		now, err := chromedp.Run(tab, chromedp.Evaluate[status](advance, chromedp.EvalAwaitPromise))
-		if err != nil || now.Ended {
-			return recorded, err
+		if err != nil {
+			return nil, err
+		}
+		if now.Ended {
+			recorded.hold(endTime)
+			return recorded, nil
 		}
 		if now.Changed {
 			frame, err := capture(tab)

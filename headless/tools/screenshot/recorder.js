@@ -13,7 +13,7 @@ document.adoptedStyleSheets = [style];
 
 const crashAtMs = 2000;
 /** How long the recording goes on after the outcome has appeared. */
-const outcomeMs = 3000;
+const outcomeMs = 2000;
 
 const callbacks = new Map();
 let lastID = 0;
