@@ -97,5 +97,6 @@ func TestText(t *testing.T) {
 
 func TestTextWrapsTheWidestColumns(t *testing.T) {
 	const table = "| Away | Seconds without a working leader | Lost |\n|-|-|-|\n| 1 s | 10 | 0 |"
-	assert.Equal(t, "Away  Seconds without a   Lost\n      working leader\n1 s   10                  0", Text(table, 30))
+	const want = "Away  Seconds without a   Lost\n      working leader\n1 s   10                  0"
+	assert.Equal(t, want, Text(table, 30))
 }

@@ -174,7 +174,7 @@ func (q Quantity) validate() error {
 	case q.Count != "":
 		return query.Check("count", q.Count)
 	case !slices.Contains(incident.Kinds(), q.Longest):
-		return source.FieldErrorf("longest", "unknown kind of incident %q (want one of %v)", q.Longest, incident.Kinds())
+		return source.FieldErrorf("longest", "unknown incident %q (want one of %v)", q.Longest, incident.Kinds())
 	}
 	return nil
 }

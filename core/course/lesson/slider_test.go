@@ -107,7 +107,7 @@ func TestSliderMistakes(t *testing.T) {
 		{"to: 25", "to: 2005", `201 values`},
 		{"clock {value}s", "clock 5s", `uses \{value\}`},
 		{"clock {value}s", "clock {value}{unit}", `script`},
-		{"longest: outage", "longest: outages", `lesson.yaml:25: .*unknown kind of incident`},
+		{"longest: outage", "longest: outages", `lesson.yaml:25: .*unknown incident`},
 		{"data.leader'", "data.isr'", `value 5: .*want a number`},
 		{"id: kept", "id: outage", `duplicate id "outage"`},
 		{"- id: pause\n", "- id: pause\n        at: end\n", `cannot have at`},

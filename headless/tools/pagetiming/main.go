@@ -49,6 +49,7 @@ const lessonPath = "/lessons/10-bounce/"
 
 var measurements = []measurement{
 	{"first step (9 Mbit/s, 4x slower CPU)", "ms", lessonPath, "measure.firstStep", true},
+	{"home page (9 Mbit/s, 4x slower CPU)", "ms", "/", "measure.firstDiagram", true},
 	{"lesson playback", "fps", lessonPath, "measure.frameRate()", false},
 	{"running sandbox", "fps", "/sandbox/", "measure.sandboxFrameRate()", false},
 	{"running sandbox: open a menu", "ms", "/sandbox/", "measure.crashAt(5, 'menu')", false},

@@ -19,10 +19,13 @@ globalThis.measure = (() => {
     }
   }
 
-  /** Milliseconds from the start of the navigation until the first step is painted. */
-  const firstStep = waitFor(headline)
-    .then(nextPaint)
-    .then(() => performance.now());
+  /** Returns the milliseconds from the start of the navigation until something is painted. */
+  const paintTime = (isPresent) =>
+    waitFor(isPresent)
+      .then(nextPaint)
+      .then(() => performance.now());
+  const firstStep = paintTime(headline);
+  const firstDiagram = paintTime(() => text('.cluster-diagram svg'));
 
   /** Steps through a lesson's animations for ten seconds and returns the frames per second. */
   async function frameRate(advance = () => press('ArrowRight')) {
@@ -103,5 +106,13 @@ globalThis.measure = (() => {
     return frameRate(() => {});
   }
 
-  return { firstStep, frameRate, command, killAfterRestarts, crashAt, sandboxFrameRate };
+  return {
+    firstStep,
+    firstDiagram,
+    frameRate,
+    command,
+    killAfterRestarts,
+    crashAt,
+    sandboxFrameRate,
+  };
 })();
