@@ -129,12 +129,14 @@ func (s *Slider) validate() error {
 	switch span := s.To - s.From; {
 	case step < 0:
 		return source.FieldErrorf("step", "must be positive")
-	case s.To <= s.From || span <= 0 || span%step != 0:
+	case span <= 0 || span%step != 0:
 		return source.FieldErrorf("to", "must exceed from by a multiple of step")
 	case span/step >= maxSliderValues:
 		return source.FieldErrorf("step", "gives %d values (want at most %d)", span/step+1, maxSliderValues)
 	case len(s.Variants) == 1 || len(s.Variants) > 3:
 		return source.FieldErrorf("variants", "want two or three, or none")
+	case len(s.Variants) > 0 && slices.Contains(s.VariantIDs(), ""):
+		return source.FieldErrorf("variants", "each needs an id")
 	case len(s.Quantities) == 0 || len(s.Quantities) > maxQuantities:
 		return source.FieldErrorf("quantities", "want 1 to %d", maxQuantities)
 	case len(s.Regions) < 2:
@@ -157,6 +159,9 @@ func (s *Slider) validate() error {
 	}
 	for i, region := range s.Regions {
 		field := fmt.Sprintf("regions[%d].", i)
+		if region.When == "" {
+			return source.FieldErrorf(field+"when", "missing the condition that the region's runs meet")
+		}
 		errs = append(errs, query.Check(field+"when", region.When), query.CheckAnchor(field+"at", region.At))
 	}
 	return cmp.Or(errs...)

@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/course/source"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -89,11 +90,11 @@ func (s *Slider) run(variant, value int) (Point, *trace.Trace, error) {
 	point := Point{Value: value, Inputs: s.inputs(variant, value), Scenes: map[string]diagram.Scene{}}
 	run, err := scenario.Start(point.Inputs, RecordingOptions())
 	if err != nil {
-		return point, nil, err
+		return point, nil, source.InField("setup", err)
 	}
 	defer run.Close()
 	if err := run.Finish(); err != nil {
-		return point, nil, err
+		return point, nil, source.InField("script", err)
 	}
 	t := run.Trace()
 	e := query.New(t)
@@ -139,6 +140,8 @@ func (q Quantity) measure(e *query.Evaluator, incidents []incident.Incident) (in
 			return 0, source.FieldErrorf("value", "want a number from 0 up: %s", e.Explain(q.Value, e.Last()))
 		}
 		return number, nil
+	case q.Producer != "" && !state.Producer(q.Producer).Exists(e.State(e.Last())):
+		return 0, source.FieldErrorf("producer", "the run has no producer %q", q.Producer)
 	}
 	var longestMS int64
 	for _, i := range incidents {

@@ -39,6 +39,9 @@ func parseSlider(label, body string) (*SliderText, error) {
 			return nil, fmt.Errorf("item %d: expected one paragraph, - **ID** LABEL", i+1)
 		}
 		id := match[1]
+		if id != valueID && strings.Contains(item, "{"+valueID+"}") {
+			return nil, fmt.Errorf("item %s describes many runs, so it cannot use {%s}", id, valueID)
+		}
 		if t.Labels[id] != "" {
 			return nil, fmt.Errorf("duplicate item %s", id)
 		}
