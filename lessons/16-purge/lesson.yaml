@@ -291,6 +291,7 @@ runs:
           regions:
             - id: missed
               when: event.name = NotificationPurged
+              at: event.name = NotificationsListed and event.thread = '1.config'
             - id: harmless
               when: notificationListener[1][/config/changes].lastExecutedChange = 0
   - id: too-early
