@@ -5,6 +5,7 @@ import { html, nothing } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import type { Beat, PlayerStep } from '../../engine/player.ts';
 import type { Frame } from '../../gen/diagram.ts';
+import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { cursor, player } from '../../state/player.ts';
 import { engineStatus, panicCard } from '../../ui/engine-status.ts';
@@ -17,6 +18,9 @@ const lingerMs = 5000;
 
 /** The latest such step. */
 let explained: PlayerStep | undefined;
+
+/** The virtual time after which the caption says how old it is. */
+const datedAfterMs = 5000;
 
 /** Keeps one paragraph. An outcome tells of its worst problem, unless all of them have ended. */
 export function shorten({ problems = [], ...step }: engine.NarratedStep): engine.NarratedStep {
@@ -46,13 +50,25 @@ function isPassing(step: PlayerStep): boolean {
   return step.kind === 'event' && step !== explained && player.playing.value;
 }
 
+/** Dates a step that has been the latest for a while, because its numbers are those of its own time. */
+function age({ main }: PlayerStep): Content {
+  const ms = main ? (player.timeMs.value ?? 0) - main.timeMs : 0;
+  if (ms < datedAfterMs) return nothing;
+  const format = new Intl.RelativeTimeFormat(document.documentElement.lang);
+  const minutes = Math.floor(ms / 60_000);
+  const text = minutes
+    ? format.format(-minutes, 'minute')
+    : format.format(-Math.floor(ms / 1000), 'second');
+  return html`<span class="meta">${t('home.asOf', { time: text })}</span>`;
+}
+
 export function caption(): Content {
   const [status, step] = [engine.status.value, player.step.value!];
   if (status.phase === 'panic') return panicCard(status.panic);
   const loading = engineStatus(hasPendingClick());
   if (loading !== nothing) return loading;
   if (notice.value) return html`<p class="error" role="alert">${notice.value}</p>`;
-  return html`<b data-kind=${step.kind ?? nothing}>${step.title}</b>
+  return html`<b data-kind=${step.kind ?? nothing}>${step.title}</b> ${age(step)}
     ${isPassing(step) ? nothing : step.body()}`;
 }
 
