@@ -92,7 +92,7 @@ func generateTypes(site string) (map[string]string, error) {
 		"state.ts":     stateSource,
 		"trace.ts":     traceSource,
 		"diagram.ts":   diagramSource,
-		"lesson.ts":    generatedHeader + "import type { Scene, Slot } from './diagram.ts';\n" + lessonSource,
+		"lesson.ts":    generatedHeader + "import type { Scene, Show, Slot } from './diagram.ts';\n" + lessonSource,
 	}, nil
 }
 

@@ -71,6 +71,19 @@ func TestSliderPointsAreTheirRunsInTheBrowser(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.reduceMotion()
+	p.visit("lessons/03-election/#s=14")
+	p.focus("#slider")
+	p.typeKeys(strings.Repeat(kb.ArrowRight, 3))
+	p.clickButton("[data-action=next]", "Show the chart")
+	p.waitForText(".slider-result", "You guessed 10 s, which is right.")
+	p.clickButton(".slider-heading button", "Crash")
+	p.waitForCount(".slider-result", 0) // the question was about the pause
+}
+
 func TestSliderLinkOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})

@@ -57,6 +57,7 @@ func (b *builder) writeSliderRuns(step tracedStep, lang string) string {
 		for _, p := range points {
 			runs[variant] = append(runs[variant], lessonjson.SliderRun{
 				Setup: p.Inputs.Setup, Script: p.Inputs.Script, Seed: p.Inputs.Seed, At: p.At, Scene: p.Scenes[lang],
+				Show: step.Slider.Show,
 			})
 		}
 	}

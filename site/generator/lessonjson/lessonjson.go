@@ -132,6 +132,8 @@ type SliderRun struct {
 	// At is the index of the decisive event, and Scene is the still picture there.
 	At    int           `json:"at"`
 	Scene diagram.Scene `json:"scene" ts:"Scene"`
+	// Show is what the diagram keeps in view while the run plays.
+	Show diagram.Show `json:"show" ts:"Show"`
 }
 
 // Note is a titled piece of prose, such as a collapsible aside.

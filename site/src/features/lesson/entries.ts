@@ -52,7 +52,8 @@ function sliderEntry(entry: LessonEntry, slider: Slider): LessonEntry {
     slider,
     text: `${entry.text} ${plainText(slider.html)}`,
     nextLabel: () => (state.isRevealed.value ? undefined : t('slider.skip')),
-    reveal: () => state.reveal(false),
+    // A reader who has moved the slider has made a guess.
+    reveal: () => state.reveal(state.position.value > 0),
     slot: undefined,
     run: -Number(entry.anchor),
     waitsForReader: () => true,

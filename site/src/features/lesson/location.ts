@@ -29,7 +29,7 @@ function openFragment(): void {
   const [value, variant] = [fragmentParameter('value'), fragmentParameter('variant')];
   if (anchor !== null && goToAnchor(anchor)) {
     player.setView(view);
-    if (currentSlider()?.restore(value, variant) === false) notice.value = t('error.badLink');
+    if (currentSlider()?.restore(value, variant) === false) notice.value = t('slider.badLink');
     return;
   }
   if (anchor !== null) notice.value = t('error.badLink');

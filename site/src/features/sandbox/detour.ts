@@ -34,11 +34,11 @@ export function startDetour({ to, scene }: PlayerStep, recording: Recording): vo
 }
 
 /** Opens the run behind a point of a slider's chart at its decisive event, or else plays all of it. */
-export function startSliderDetour({ at, scene, ...inputs }: SliderRun, watch: boolean): void {
+export function startSliderDetour({ at, scene, show, ...inputs }: SliderRun, watch: boolean): void {
   const title = t(watch ? 'slider.watch' : 'tryIt.start');
   const text = watch ? [t('slider.starting')] : [t('slider.stopped'), t('sandbox.invitation')];
   open(inputs, { at, scene, title, text });
-  if (watch) playFromStart();
+  if (watch) playFromStart(show);
 }
 
 function open(

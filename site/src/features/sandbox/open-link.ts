@@ -44,7 +44,7 @@ export async function openLink(): Promise<void> {
   if (!session.value) openDefaultCluster();
 }
 
-function playFromStart(): void {
+function acceptOffer(): void {
   sharedEntry.value = undefined;
   player.goTo(0);
   player.play();
@@ -56,7 +56,7 @@ function playFromStart(): void {
 export function playFromStartOffer(): Content {
   const isUnchanged = sharedEntry.value && sharedEntry.value === currentEntry.value;
   if (!isUnchanged || player.playing.value || player.index.value === 0) return nothing;
-  return html`<button class="primary" data-action="play-from-start" @click=${playFromStart}>
+  return html`<button class="primary" data-action="play-from-start" @click=${acceptOffer}>
     ${icon('run')} ${t('sandbox.playFromStart')}
   </button>`;
 }

@@ -171,12 +171,13 @@ export function openImmediately(
   });
 }
 
-/** Drops the session's opening, and plays its whole run. */
-export function playFromStart(): void {
+/** Drops the session's opening, and plays its whole run with `show` pinned. */
+export function playFromStart(show: Show): void {
   const owner = session.value;
   void enqueue(async () => {
     if (!owner || session.value !== owner) return;
     session.value = { ...owner, opening: undefined };
+    pinnedShow.value = show;
     await present(0);
   });
 }
