@@ -283,7 +283,8 @@ runs:
               when: event.name = ControllerElected
               at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-1].role = leader
             - id: kept
-              when: event.name = ResumeBroker
+              when: event.name = PauseBroker
+              at: event.name = ClockAdvanced
       - id: forced
         section: special-cases
         at: not controller[2].isActive and controller[0].activeControllerId = -1

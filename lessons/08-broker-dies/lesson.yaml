@@ -214,7 +214,7 @@ runs:
           regions:
             - id: failover
               when: event.name = SessionExpired
-              at: broker[1].replica[orders-0].role = leader
+              at: event.name = ClockAdvanced
             - id: unnoticed
               when: event.name = PauseBroker
               at: event.name = ClockAdvanced

@@ -248,6 +248,7 @@ runs:
               when: event.name = BrokersChanged and 2 in event.args.bounced
             - id: twice
               when: event.name = BrokersChanged and 2 in event.args.new
+              at: broker[2].replica[orders-0].role = follower
   - id: unguarded
     setup: *cluster
     script: |
