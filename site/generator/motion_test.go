@@ -37,7 +37,7 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 		require.NoError(t, err)
 		for i, s := range l.steps {
 			var previous diagram.Scene
-			if !s.StartsRun {
+			if !s.StartsRun && s.Slider == nil { // a slider has runs of its own
 				previous = doc.Steps[i-1].Scene
 			} else if s.Origin > 0 { // an alternative continues the step that offers it
 				previous = doc.Steps[s.Origin-1].Scene

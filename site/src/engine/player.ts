@@ -323,7 +323,8 @@ export class Player {
     this.overdue = false;
     batch(() => {
       this.index.value = Math.max(0, Math.min(index, this.steps.peek().length - 1));
-      if (!this.step.peek()?.recording) this.view.value = 'cluster';
+      const step = this.step.peek();
+      if (step && !step.recording) this.view.value = 'cluster';
       this.selectedEvent.value = undefined;
       this.beatTimeMs.value = undefined;
       void this.draw(animate);
