@@ -67,6 +67,5 @@ export async function startPage(layout: () => TemplateResult): Promise<void> {
 export function startWorkers(): void {
   if (!pageConfig.wasm) return; // A lesson preview is built without them.
   enableOffline(pageConfig.siteRoot);
-  const absolute = (url: string): string => new URL(url, location.href).href;
-  engine.start(absolute(pageConfig.worker), absolute(pageConfig.wasm));
+  engine.start(pageConfig.worker, pageConfig.wasm);
 }

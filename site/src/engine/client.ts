@@ -38,7 +38,9 @@ function newWorker(): Worker {
  * Starts the worker and loads the simulator in the background. Progress is reported by `status`.
  */
 export function start(workerURL: string, wasmURL: string): void {
-  urls = { worker: workerURL, wasm: wasmURL };
+  // The URLs are relative to the page, but a worker would resolve them against its own.
+  const absolute = (url: string): string => new URL(url, location.href).href;
+  urls = { worker: absolute(workerURL), wasm: absolute(wasmURL) };
   status.value = { phase: 'loading' };
   try {
     worker = newWorker();
@@ -54,7 +56,7 @@ export function start(workerURL: string, wasmURL: string): void {
     if (e.data.error !== undefined) call?.reject(new Error(e.data.error));
     else call?.resolve(e.data.json ?? '{}');
   };
-  send('init', { wasm: wasmURL }).then(
+  send('init', { wasm: urls.wasm }).then(
     () => {
       if (status.value.phase === 'loading') status.value = { phase: 'ready' };
     },

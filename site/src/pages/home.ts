@@ -9,8 +9,7 @@ import { initStaticPage } from '../ui/static-page.ts';
 
 function startSimulator(): void {
   if (!pageConfig.wasm) return; // A lesson preview is built without it.
-  const absolute = (url: string): string => new URL(url, location.href).href;
-  engine.start(absolute(pageConfig.worker), absolute(pageConfig.wasm));
+  engine.start(pageConfig.worker, pageConfig.wasm);
 }
 
 initStaticPage();
