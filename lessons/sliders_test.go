@@ -26,7 +26,7 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 		"16-purge": {"1–14 min: Harmless [0]", "15–24 min: Purged before it is read [1]"},
 		"17-lost-write": {
 			"3–17 s: The session survives [0 0]", "19–29 s: Records are lost [19–29 0]",
-			"3–17 s: The session survives [0 3–17]", "19–29 s: The producer waits [0 19–29]",
+			"3–17 s: The session survives [0 3–17]", "19–29 s: Failover without loss [0 19–29]",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -88,7 +88,7 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})
 	p.visit(lostWriteSlider + "&value=25&variant=all")
-	p.waitForText(sliderReadout, "25 s: The producer waits")
+	p.waitForText(sliderReadout, "25 s: Failover without loss")
 	p.requireUncovered("#slider")
 	p.requireUncovered(sliderReadout)
 	p.click("[data-action=try]")

@@ -17,6 +17,7 @@ function askForGuess(state: SliderState): TemplateResult {
   return html`<div class="step-action" role="group" aria-labelledby="your-turn" tabindex="-1">
     <h2 id="your-turn">${t('slider.guessFirst')}</h2>
     ${authoredText(prompt)}
+    <p>${t('slider.move')}</p>
     <p class="step-buttons">
       <button class="primary" data-action="guess" @click=${() => reveal(true)}>
         ${t('slider.guess', { value: values[state.position.value]!.text })}
