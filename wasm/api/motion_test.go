@@ -6,6 +6,7 @@ package api
 import (
 	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -108,11 +109,12 @@ func TestExercisesShowCausesFirst(t *testing.T) {
 const producing = setup + "topic create orders [1,0,2] [2,0,1]\nuntil idle\n"
 
 func TestRandomRunsShowCausesFirst(t *testing.T) {
-	seeds := uint64(6)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 120
-	}
-	for seed := range seeds {
+	// With seed 72, a controller shuts down during a request to its own broker. Seed 84 pipelines writes.
+	sample := []uint64{0, 1, 2, 3, 72, 84}
+	for seed := range uint64(120) {
+		if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" && !slices.Contains(sample, seed) {
+			continue
+		}
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			producer := "producer start app orders-0 acks=" + []string{"all", "1"}[seed%2] + "\n"

@@ -63,12 +63,26 @@ func (s *scope) journeys(isDetailed bool) (flows []*flow, points []point) {
 		default:
 			if f := s.flowOf(event); f != nil && isFollowed {
 				flows, f.journey = append(flows, f), journey
-			} else if f != nil && f.Kind == "write" {
+			} else if f != nil && f.Kind == "write" && !s.joinPipeline(flows, f) {
 				points = append(points, point{position: where, repeat: event})
 			}
 		}
 	}
 	return flows, points
+}
+
+// joinPipeline adds a write to a followed one that left with it, and reports whether there is one. A
+// producer has several requests in flight, and the later ones must not seem to wait for the first.
+func (s *scope) joinPipeline(flows []*flow, write *flow) bool {
+	trip := write.Trips[0]
+	for _, f := range flows {
+		if f.From == write.From && f.To == write.To && f.Kind == "write" && f.Trips[0].Sent == trip.Sent {
+			f.Trips, f.movement.through = append(f.Trips, trip), trip.Arrives
+			s.addRecords(f, recordID{}, write.records)
+			return true
+		}
+	}
+	return false
 }
 
 // findJourneys numbers the events that belong to a journey, by index. A journey starts with a producer's

@@ -61,6 +61,11 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 	if a.kind == "response" {
 		fromController, toController = toController, fromController
 	}
+	// A message between a broker and its own controller has no other way to go, so once it has been drawn,
+	// it keeps its ends even if the controller's box disappears.
+	if s.isCarried(a.transfer) && slices.Equal(a.receivers, []string{a.from}) {
+		frames = nil
+	}
 	message.From = endpoint(a.from, fromController, frames)
 	for _, receiver := range a.receivers {
 		if id := endpoint(receiver, toController, frames); id != message.From {
