@@ -31,7 +31,9 @@ var (
 	// secretStart matches text that introduces a credential. A key that follows a slash is a znode
 	// or host name, as in "/brokers/topics/password: no data".
 	secretStart = regexp.MustCompile(`(?i)` + strings.Join([]string{
-		`(?:^|[^\w./-])[\w.-]*` + secretSuffix + `(?:\\*["']\s*:|\s*=|:\s|\s->|'?, value=)`,
+		`(?:^|[^\w./-])[\w.-]*` + secretSuffix + `(?:\\*["']\s*:|\s*=|:\s|\s->)`,
+		// A request or JSON with the name and the value in separate fields.
+		`name\W+[\w.-]*` + secretSuffix + `\b[^(){}]{1,40}?value\\*"?\s*[=:]`,
 		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder
 		`"config\\*"\s*:`,            // a config znode quoted in an error
 		`PRIVATE KEY-----`,
