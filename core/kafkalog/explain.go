@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -173,6 +174,7 @@ type tally struct {
 	Occurrences
 	brokers, partitions nameSet
 	exceptions          []string // their wordings
+	moreExceptions      int      // the occurrences of any others
 	brokerCues          []string
 }
 
@@ -199,18 +201,20 @@ func (t *tally) add(rec record, text, lower string) {
 // addException quotes an exception unless a similar one has been seen. One message can have many causes,
 // and the first need not be the worst.
 func (t *tally) addException(line string) {
-	if len(t.exceptions) > maxShownExceptions {
-		return
-	}
-	if key := wording(line); !slices.Contains(t.exceptions, key) {
-		if t.exceptions = append(t.exceptions, strings.Clone(key)); len(t.exceptions) > maxShownExceptions {
-			line = "…"
-		}
+	switch key := wording(line); {
+	case slices.Contains(t.exceptions, key):
+	case len(t.exceptions) == maxShownExceptions:
+		t.moreExceptions++
+	default:
+		t.exceptions = append(t.exceptions, strings.Clone(key))
 		t.Example += "\n" + quote(line)
 	}
 }
 
 func (t *tally) occurrences() Occurrences {
+	if t.moreExceptions > 0 {
+		t.Example += "\n… +" + strconv.Itoa(t.moreExceptions)
+	}
 	t.Brokers, t.Partitions = t.brokers.list(), t.partitions.list()
 	return t.Occurrences
 }

@@ -93,7 +93,10 @@ func TestExceptionBelongsToItsLine(t *testing.T) {
 		"Caused by: java.lang.IllegalStateException",
 	}
 	assert.Equal(t, "leader-move-failed", explain(t, trace[0]).only().ID)
-	for _, format := range []string{"%s", "kafka_1  | %s", "2026-03-02T09:00:00Z stdout F %s", `{"log":%q}`} {
+	for _, format := range []string{
+		"%s", "kafka_1  | %s", "2026-03-02T09:00:00Z stdout F %s", `{"log":%q}`, `{"severity":"INFO","textPayload":%q}`,
+		"kafka-0 kafka %s", `{"line":%q}`, `{"_source": {"message": %q}}`,
+	} {
 		var lines []string
 		for _, line := range trace {
 			lines = append(lines, fmt.Sprintf(format, line))
@@ -102,6 +105,13 @@ func TestExceptionBelongsToItsLine(t *testing.T) {
 		assert.Equal(t, "handover-failed", s.only().ID, format)
 		assert.Equal(t, [2]int{1, 1}, [2]int{s.only().Count, s.Warnings}, format)
 	}
+}
+
+func TestInterleavedContainers(t *testing.T) {
+	s := explain(t, "kafka-1 | ERROR Failed", "kafka-10 | "+offlineLine,
+		"kafka-1 | java.lang.NullPointerException", "kafka-10 | java.io.IOException")
+	assert.Equal(t, 2, s.Warnings)
+	assert.Equal(t, "Failed\njava.lang.NullPointerException", s.Unrecognized[0].Example)
 }
 
 // The expected figures were counted in the file with grep.
@@ -141,7 +151,15 @@ func TestNoErrorIsHidden(t *testing.T) {
 		`{"level":"ERROR","message":"` + failure + ` at kafka.Kafka.main(Kafka.scala:1)"}`,
 		`{"level":"ERROR","message":"Topic app.INFO","thrown":{"name":"` + failure + `"}}`,
 		`[{"level":"INFO","message":"Resigned"},{"level":"ERROR","message":"` + failure + `"}]`,
+		`{"severity":"INFO","textPayload":"` + failure + `"}`,
+		`{"severity":"INFO","textPayload":"Terminating due to ` + failure + `"}`,
+		strings.Repeat("java.io.IOException\n", 9) + failure,
+		strings.Repeat("Caused by: java.io.IOException\n", 9) + "Caused by: " + failure,
+		offlineLine + "\nException in thread \"main\" " + failure,
 		"Terminating due to " + failure,
+		"kafka-0 kafka " + failure,
+		`{"level":3,"short_message":"The broker has failed with a ` + failure + `"}`,
+		"INFO Resigned (kafka.con[2026-03-02 04:00:02,000] ERROR " + failure,
 		"ERROR Failed\njava.io.IOException: full\nERROR Failed\njava.io.IOException: " + failure,
 		"INFO [2026-03-02 04:00:02,000] ERROR " + failure,
 		"ERROR Failed\njava.io.IOException\nERROR Failed\n" + failure,
@@ -149,6 +167,16 @@ func TestNoErrorIsHidden(t *testing.T) {
 	} {
 		assert.Contains(t, fmt.Sprint(explain(t, "INFO Resigned", line).Unrecognized), failure, line)
 	}
+}
+
+func TestExceptionsAreCounted(t *testing.T) {
+	assert.Equal(t, 7, explain(t, strings.Repeat("java.io.IOException\n", 7)).Warnings)
+
+	var lines []string
+	for i := range maxShownExceptions + 3 {
+		lines = append(lines, offlineLine, fmt.Sprintf("java.io.IOException: %c", 'a'+i))
+	}
+	assert.Contains(t, explain(t, lines...).only().Example, "java.io.IOException: h\n… +3")
 }
 
 func TestListsAreCapped(t *testing.T) {
@@ -177,6 +205,9 @@ func TestSecretsAreRedacted(t *testing.T) {
 		`invalid token eyJhunter2.e30.x`,
 		`Map(ssl.key.password -> hunter2)`,
 		`AlterableConfig(name='ssl.keystore.password', value='hunter2')`,
+		`AlterableConfig(name='ssl.keystore.password', configOperation=0, value='hunter2')`,
+		`{config_name=ssl.key.password,config_value=hunter2}`,
+		`{"name":"ssl.key.password","value":"hunter2"}`,
 		`basic.auth.user.info=u:hunter2`,
 		`Invalid value hunter2 for configuration ssl.key.password: too short`,
 		`Invalid login module control flag 'hunter2' in JAAS config`,

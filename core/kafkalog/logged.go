@@ -55,10 +55,16 @@ func (r *Reference) Logged(t *trace.Trace, from, to int) (lines []LogLine) {
 
 // writerOf returns the broker that would log an event, unless it is that of a tool or a standalone client.
 func writerOf(event *trace.Event) (broker int, isBroker bool) {
-	if retry, ok := event.Data.(events.ProduceRetried); ok {
-		return int(retry.Broker), true // a Produce request has no event on the broker
-	}
 	process, _, _ := strings.Cut(event.Process(), ">") // the sender, if it is a channel
+	// These events are traced on the thread that causes them, which is not the broker's.
+	switch e := event.Data.(type) {
+	case events.ProduceRetried:
+		process = e.Broker.String()
+	case events.ZkClientDisconnected:
+		process = e.Client
+	case events.ZkClientExpired:
+		process = e.Client
+	}
 	broker, err := strconv.Atoi(process)
 	return broker, err == nil
 }

@@ -22,10 +22,10 @@ type Pattern struct {
 
 const gap = " … "
 
+var markup = strings.NewReplacer("{", "", "}", "", "$", "", "#", "N")
+
 // String returns the pattern as readers see it.
-func (p Pattern) String() string {
-	return strings.NewReplacer("{", "", "}", "", "$", "", "#", "N").Replace(p.Text)
-}
+func (p Pattern) String() string { return markup.Replace(p.Text) }
 
 // Matches reports whether a text has the pattern's fragments.
 func (p Pattern) Matches(text string) bool { return newMatcher(p, nil, 0).matches(lowercase(text)) }
@@ -39,7 +39,7 @@ type matcher struct {
 }
 
 func newMatcher(p Pattern, message *Message, rank int) matcher {
-	text := strings.NewReplacer("{", "", "}", "", "$", "", "#", "").Replace(p.Text)
+	text := markup.Replace(strings.TrimSuffix(p.Text, "#"))
 	return matcher{message, rank, strings.Split(lowercase(text), gap), p.Text[len(p.Text)-1]}
 }
 

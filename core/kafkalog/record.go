@@ -10,6 +10,7 @@ import (
 	"errors"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -26,20 +27,30 @@ type record struct {
 }
 
 const (
-	maxLineBytes  = 32 << 10 // of the start of a longer line, and at most of its end
-	maxExceptions = 4        // per record
+	maxLineBytes   = 32 << 10 // of the start of a longer line, and at most of its end
+	maxExceptions  = 4        // per record; a further one starts a new record
+	maxOpenRecords = 16
 )
+
+// What the JVM prints before the class of a cause, and of an exception that ends a thread.
+const (
+	causedBy = "Caused by: "
+	uncaught = "Exception in thread"
+)
+
+// ownsException reports whether the exception that follows a record is part of it, given the text before
+// the exception's class. A logged line has at most one exception, which may have causes.
+func (r record) ownsException(prefix string) bool {
+	if strings.Contains(prefix, causedBy) || strings.Contains(prefix, "Suppressed:") {
+		return len(r.lines) <= maxExceptions
+	}
+	return len(r.lines) == 1 && !r.orphan && !strings.Contains(prefix, uncaught)
+}
 
 // readRecords calls emit for each record of a log, and returns the number of lines. After an error, it
 // has emitted everything that it could read.
 func readRecords(log io.Reader, emit func(record)) (lineCount int, err error) {
-	var open record
-	flush := func() {
-		if len(open.lines) > 0 {
-			emit(open)
-		}
-	}
-	defer flush()
+	a := assembler{emit: emit}
 	reader := bufio.NewReaderSize(log, maxLineBytes)
 	for err == nil {
 		var raw string
@@ -48,36 +59,78 @@ func readRecords(log io.Reader, emit func(record)) (lineCount int, err error) {
 		}
 		text, outer := unwrap(clean(raw))
 		for line := range strings.Lines(text) {
-			line = strings.TrimSpace(line)
-			level, start := findLevel(line)
-			level = cmp.Or(level, outer.level)
-			if level == "" && isJVMFailure(line) {
-				level = "FATAL"
-			}
-			exception := -1
-			if level == "" {
-				exception = findException(line)
-			}
-			switch {
-			case line == "" || level == "" && isStackFrame(line):
-			case exception >= 0 && len(open.lines) > 0:
-				if len(open.lines) <= maxExceptions {
-					open.lines = append(open.lines, line[exception:])
-				}
-			default:
-				flush()
-				open = record{
-					level: level, time: cmp.Or(findTime(line[:start], start), outer.time, findTime(line, 0)),
-					lines: []string{line}, message: max(start, exception), orphan: exception >= 0,
-				}
+			if line = strings.TrimSpace(line); line != "" {
+				a.add(line, outer)
 				outer.level = "" // it does not describe the further lines of a message
 			}
 		}
+	}
+	for _, rec := range a.open {
+		emit(rec)
 	}
 	if errors.Is(err, io.EOF) {
 		err = nil
 	}
 	return lineCount, err
+}
+
+// assembler joins lines into records. It keeps the latest ones open, because another container's lines
+// can come between a line and its exception.
+type assembler struct {
+	open []record // oldest first
+	emit func(record)
+}
+
+// add takes a line, and the level and time of any JSON that was around it.
+func (a *assembler) add(line string, outer record) {
+	level, start := findLevel(line)
+	if next := findNextLine(line, start); level != "" && next >= 0 {
+		a.add(line[:next], outer)
+		a.add(line[next:], outer)
+		return
+	}
+	// A log shipper may label all of standard output as INFO, stack traces included.
+	if level == "" && outer.level != "" && (isWarning(outer.level) || !isJVMOutput(line)) {
+		level = outer.level
+	}
+	rec := record{level: level, lines: []string{line}, message: start}
+	switch {
+	case level != "":
+	case isJVMFailure(line):
+		rec.level = "FATAL"
+	case isStackFrame(line):
+		return
+	default:
+		if exception := findException(line); exception >= 0 {
+			if owner := a.latestWith(line[:exception]); owner != nil && owner.ownsException(line[:exception]) {
+				owner.lines = append(owner.lines, line[exception:])
+				return
+			}
+			rec.message, rec.orphan = exception, true
+		}
+	}
+	if rec.time = cmp.Or(findTime(line[:start], start), outer.time); rec.time == "" {
+		rec.time = findTime(line, 0)
+	}
+	if len(a.open) == maxOpenRecords {
+		a.emit(a.open[0])
+		a.open = slices.Delete(a.open, 0, 1)
+	}
+	a.open = append(a.open, rec)
+}
+
+// latestWith returns the latest record from the container that a prefix names, or else the latest of all,
+// or nil.
+func (a *assembler) latestWith(prefix string) *record {
+	container, _, _ := strings.Cut(strings.TrimPrefix(prefix, causedBy), " ")
+	for _, start := range []string{container + " ", ""} {
+		for i := range slices.Backward(a.open) {
+			if strings.HasPrefix(a.open[i].lines[0], start) {
+				return &a.open[i]
+			}
+		}
+	}
+	return nil
 }
 
 // readLine omits the middle of a line that overflows the buffer. Kafka logs whole requests, and the words
@@ -111,7 +164,10 @@ func clean(line string) string {
 // jsonLine has the fields of the common JSON layouts, container runtimes and log shippers.
 type jsonLine struct {
 	Message, Msg, Log, TextPayload string
-	Level, Severity                string
+	ShortMessage                   string `json:"short_message"`
+	FullMessage                    string `json:"full_message"`
+	Level                          jsonLevel
+	Severity                       string
 	DottedLevel                    string `json:"log.level"`
 	Time, Timestamp                string
 	AtTimestamp                    string `json:"@timestamp"`
@@ -119,6 +175,17 @@ type jsonLine struct {
 	DottedStackTrace               string `json:"error.stack_trace"`
 	Exception                      struct{ StackTrace string }
 	Thrown                         struct{ Name, Message string }
+}
+
+// jsonLevel is the name of a level. GELF has a syslog severity instead, from 0 to 7.
+type jsonLevel string
+
+func (l *jsonLevel) UnmarshalJSON(data []byte) error {
+	*l = jsonLevel(strings.Trim(string(data), `"`))
+	if len(data) == 1 && data[0] <= '7' {
+		*l = []jsonLevel{"FATAL", "FATAL", "FATAL", "ERROR", "WARN", "INFO", "INFO", "DEBUG"}[data[0]-'0']
+	}
+	return nil
 }
 
 // unwrap returns the text inside a line of JSON, with the level and time that the JSON gives for it. Any
@@ -136,11 +203,11 @@ func unwrap(line string) (text string, outer record) {
 	}
 	var j jsonLine
 	_ = json.Unmarshal([]byte(line[start:]), &j) // a field of another type does not affect the rest
-	text = cmp.Or(j.Message, j.Msg, j.Log, j.TextPayload)
+	text = cmp.Or(j.Message, j.Msg, j.Log, j.TextPayload, j.FullMessage, j.ShortMessage)
 	if text == "" {
 		return strings.NewReplacer(`\n`, "\n", `\t`, " ", `\/`, "/", "},{", "\n").Replace(line), outer
 	}
-	outer.level = levelNamed(strings.ToUpper(cmp.Or(j.Level, j.DottedLevel, j.Severity)))
+	outer.level = levelNamed(strings.ToUpper(cmp.Or(string(j.Level), j.DottedLevel, j.Severity)))
 	outer.time = findTime(cmp.Or(j.Timestamp, j.AtTimestamp, j.Time, line[:start]), 0)
 	text, inner := unwrap(clean(text)) // a container runtime may have wrapped a JSON layout
 	outer.level, outer.time = cmp.Or(inner.level, outer.level), cmp.Or(inner.time, outer.time)
@@ -162,7 +229,16 @@ func levelNamed(word string) string {
 
 func isWarning(level string) bool { return level == "WARN" || level == "ERROR" || level == "FATAL" }
 
-var defaultLayout = regexp.MustCompile(`^ \[[-\d :,]+\] (WARN|ERROR|FATAL|INFO) `)
+var defaultLayout = regexp.MustCompile(`^ ?\[[-\d :,]+\] (WARN|ERROR|FATAL|INFO) `)
+
+// findNextLine returns where another line in Kafka's default layout starts after an offset, or -1. That
+// happens when a crash or a full disk has cut off the end of a line.
+func findNextLine(line string, from int) int {
+	if i := strings.Index(line[from:], "[20"); i >= 0 && defaultLayout.MatchString(line[from+i:]) {
+		return from + i
+	}
+	return -1
+}
 
 // findLevel returns the first log level in a line, and the offset after it. In lowercase, a level is an
 // ordinary word unless it is marked, as in level=warn or [warn]. If a log shipper has put its own level
@@ -203,13 +279,13 @@ func findTime(line string, before int) (time string) {
 // or of a cause, after any prefix. Otherwise, it returns -1.
 func findException(line string) int {
 	start := 0
-	for field := range strings.SplitSeq(line, " ") {
+	for field := range strings.SplitSeq(strings.ReplaceAll(line, `"`, " "), " ") {
 		name := strings.TrimSuffix(field, ":")
-		isClass := strings.Contains(name, ".") && !strings.ContainsAny(name, `"=(`) &&
+		isClass := strings.Contains(name, ".") && !strings.ContainsAny(name, "=(") &&
 			(strings.HasSuffix(name, "Exception") || strings.HasSuffix(name, "Error"))
-		// Prefixes end in punctuation, a digit or a capital, as in "kafka_1 |" and "stdout F". A sentence
-		// that mentions a class does not.
-		if isClass && (start < 2 || line[start-2] < 'a' || line[start-2] > 'z') {
+		// Unlike a sentence that mentions a class, a prefix is short, as in "kafka-0 kafka", or ends in
+		// punctuation, a digit or a capital, as in "kafka_1 |" and "stdout F".
+		if isClass && (start < 2 || strings.Count(line[:start], " ") <= 3 || line[start-2] < 'a' || line[start-2] > 'z') {
 			return start
 		}
 		start += len(field) + 1
@@ -217,16 +293,24 @@ func findException(line string) int {
 	return -1
 }
 
+// isJVMOutput reports whether a line without a prefix is part of a stack trace or a JVM's last words.
+func isJVMOutput(line string) bool {
+	return findException(strings.TrimPrefix(line, causedBy)) == 0 || strings.HasPrefix(line, uncaught) ||
+		isStackFrame(line) || isJVMFailure(line)
+}
+
 // isJVMFailure recognizes the last words of a JVM, which bypass the logger.
 func isJVMFailure(line string) bool {
 	return strings.Contains(line, "Terminating due to java.") || strings.Contains(line, "# A fatal error has") ||
-		strings.Contains(line, "# There is insufficient memory")
+		strings.Contains(line, "# There is insufficient memory") || strings.Contains(line, "Error: Could not ")
 }
+
+var omittedFrames = regexp.MustCompile(`\.\.\. \d+ (more|common frames)`)
 
 // isStackFrame recognizes "at kafka.Kafka.main(Kafka.scala:109)" and "... 12 more", after any prefix.
 func isStackFrame(line string) bool {
 	rest, _ := cutAfter(line, "at ")
 	method, _, _ := strings.Cut(rest, "(")
 	isCall := method != rest && strings.Contains(method, ".") && !strings.Contains(method, " ")
-	return isCall || strings.Contains(line, "... ") && strings.HasSuffix(line, " more")
+	return isCall || omittedFrames.MatchString(line)
 }
