@@ -1,10 +1,10 @@
 prerequisites: [08-broker-dies]
-minutes: 7
+minutes: 8
+summary: resume
 sections:
   - id: outage
   - id: recovery
   - id: follower
-    optional: true
 runs:
   - id: leader
     setup: &cluster |
@@ -38,7 +38,7 @@ runs:
         action:
           line: zk lose-quorum
       - id: no-quorum
-        at: event.name = SessionDisconnected and event.args.client = '2'
+        at: event.name = ZkClientDisconnected and event.args.client = '2'
         show:
           messages: []
           hide: [leader-epoch, writes]
