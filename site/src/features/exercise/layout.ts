@@ -58,6 +58,7 @@ export function exerciseLayout(): TemplateResult {
         ? html`${operatorConsole(screen.console)}${scrollCue()}`
         : nothing,
     belowStage: screen.commands && !revealed ? terminal() : leaderBar(current),
+    shrinksDiagram: screen.kind === 'controller', // The leader bar takes some of its height.
     diagramButtons: () => marks,
     onSelect: select,
   });
