@@ -213,10 +213,16 @@ func TestFailureWithoutAScenario(t *testing.T) {
 }
 
 func TestEpochStarterLosesDataWithoutInjection(t *testing.T) {
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
 	for _, item := range present(t, "epochs", programmingTasks(t).Parts[2].Starter).Items[1:3] {
 		failure := item.Failure
 		require.NotContains(t, failure.Inputs.Setup+failure.Inputs.Script, "request leader-and-isr")
 		require.Equal(t, "Brokers 1 and 2 both act as the leader of orders-0. Acknowledged data is lost.", failure.Harm)
+
+		replay, _ := simulate(t, failure.Inputs, nil)
+		require.Contains(t, fmt.Sprint(narration.Narrate(replay, -1, catalog)),
+			catalog.Format("narration.cause.custom-rule"), "the narration blames the student's rule")
 	}
 }
 

@@ -57,6 +57,20 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	p.requireNoErrors()
 }
 
+// The limit on states must come before the one on memory, or the page would disagree with the grader.
+func TestLargestElectionSearchFitsInMemory(t *testing.T) {
+	if !exhaustive {
+		t.Skip("takes half a minute: set CONTROLLERSCOPE_TEST_ALL")
+	}
+	code, err := os.ReadFile("testdata/large-election.star")
+	require.NoError(t, err)
+	p := newExercisePage(t, pageOptions{})
+	p.load("exercises/#" + electionExercise + "/loss")
+	p.waitForPart(electionExercise, "loss")
+	p.testCode(string(code))
+	require.Equal(t, "5 of 5 points", p.text(testStatus))
+}
+
 func TestElectionCheckCanBeCanceled(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{})

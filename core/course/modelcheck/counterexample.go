@@ -24,7 +24,7 @@ type Step struct {
 	Code     zk.Code
 	Response string
 	Loss     Loss
-	// Stat has the fields of the znode that a read has returned, as far as the program uses them.
+	// Stat has the fields of the znode that a call has returned, as far as the program uses them.
 	Stat string
 	// Line and Source are those of the call or, without one, of a change of role. Line is 0 if there is neither.
 	Line   int
@@ -139,7 +139,7 @@ func (r *recorder) called(at *position, reply id) {
 	case op.Mode&zk.PersistentSequential != 0:
 		step.Response = result.path
 	}
-	if result.code == zk.OK && (op.Kind == zk.Get || op.Kind == zk.Exists) {
+	if result.code == zk.OK && (op.Kind == zk.Get || op.Kind == zk.Exists || op.Kind == zk.Set) {
 		step.Stat = fmt.Sprint("version=", result.version)
 		if r.code.kept.sessions {
 			step.Stat += fmt.Sprint(", owner=", result.owner)

@@ -11,7 +11,7 @@ import (
 // A search that exceeds one of these limits is inconclusive. They count work instead of time, so that a
 // phone and the grader reach the same verdict.
 const (
-	maxStates        = 2_000_000
+	maxStates        = 3_500_000
 	maxStarlarkSteps = 30_000_000
 	maxRequests      = 100_000 // distinct pairs of a tree and a request
 	maxTreeBytes     = 16 << 20
@@ -95,11 +95,21 @@ func (s *search) visit(successor state, from edge) (isNew bool) {
 	if !known {
 		number = int32(len(s.origins))
 		s.numbers[successor], s.origins = number, append(s.origins, from)
+		if number == maxStates/8 {
+			s.reserve()
+		}
 	}
 	if !from.move.isFault() {
 		s.edges = append(s.edges, edge{number, from.move})
 	}
 	return !known
+}
+
+// reserve makes room for the largest search. WebAssembly never returns memory, so the arrays that append
+// leaves behind would add up to several times as much.
+func (s *search) reserve() {
+	s.origins, s.firstEdge = slices.Grow(s.origins, maxStates), slices.Grow(s.firstEdge, maxStates)
+	s.edges = slices.Grow(s.edges, s.Brokers*maxStates)
 }
 
 func (s *search) isOverLimit() bool {

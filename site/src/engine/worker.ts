@@ -8,7 +8,11 @@ import { outOfMemory } from './isolated.ts';
 type Call = (json: string) => string;
 
 interface WorkerScope {
-  Go: new () => { importObject: WebAssembly.Imports; run(i: WebAssembly.Instance): Promise<void> };
+  Go: new () => {
+    env: Record<string, string>;
+    importObject: WebAssembly.Imports;
+    run(i: WebAssembly.Instance): Promise<void>;
+  };
   controllerscope?: Record<string, Call>;
   onmessage: ((e: MessageEvent<{ id: number; op: string; args: string }>) => void) | null;
   postMessage(message: unknown): void;
@@ -45,7 +49,10 @@ function limitMemory(imports: WebAssembly.Imports, size: () => number, limit: nu
 async function init(options: { wasm: string; memoryLimit?: number }): Promise<void> {
   const go = new scope.Go();
   const size = (): number => (instance.exports.mem as WebAssembly.Memory).buffer.byteLength;
-  if (options.memoryLimit) limitMemory(go.importObject, size, options.memoryLimit);
+  if (options.memoryLimit) {
+    limitMemory(go.importObject, size, options.memoryLimit);
+    go.env.GOMEMLIMIT = String(options.memoryLimit / 2); // As in the grader, garbage must not count.
+  }
   const instance = await instantiate(options.wasm, go.importObject);
   void go.run(instance);
   if (!scope.controllerscope) {

@@ -26,7 +26,7 @@ import (
 const Command = "run-code"
 
 // The tests of a correct function take about 30 MB and a fraction of a second. A search that reaches the
-// limits of package modelcheck takes about 300 MB and ten seconds.
+// limits of package modelcheck takes about 450 MB and 15 seconds.
 const (
 	// TimeLimit is generous, because a busy machine must not cost points.
 	TimeLimit   = 60 * time.Second
