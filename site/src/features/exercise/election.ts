@@ -29,7 +29,7 @@ zk.delete(path, version=-1)
 zk.multi([op.check(path, version), op.create(…), op.set(…), op.delete(…)])`;
 
 export function electionAPI(): TemplateResult {
-  const topics = ['results', 'watches', 'state', 'model'] as const;
+  const topics = ['results', 'watches', 'state', 'model', 'file'] as const;
   return html`<details class="election-api">
     <summary>${t('exercise.election.api')}</summary>
     <pre>${signatures}</pre>
