@@ -285,7 +285,8 @@ func findException(line string) int {
 			(strings.HasSuffix(name, "Exception") || strings.HasSuffix(name, "Error"))
 		// Unlike a sentence that mentions a class, a prefix is short, as in "kafka-0 kafka", or ends in
 		// punctuation, a digit or a capital, as in "kafka_1 |" and "stdout F".
-		if isClass && (start < 2 || strings.Count(line[:start], " ") <= 3 || line[start-2] < 'a' || line[start-2] > 'z') {
+		if isClass && (start < 2 || strings.Count(line[:start], " ") <= 3 ||
+			line[start-2] < 'a' || line[start-2] > 'z') {
 			return start
 		}
 		start += len(field) + 1
