@@ -110,7 +110,7 @@ const producing = setup + "topic create orders [1,0,2] [2,0,1]\nuntil idle\n"
 
 func TestRandomRunsShowCausesFirst(t *testing.T) {
 	// With seed 72, a controller shuts down during a request to its own broker. Seed 84 pipelines writes.
-	sample := []uint64{0, 1, 2, 3, 72, 84}
+	sample := []uint64{0, 1, 2, 3, 4, 5, 72, 84}
 	for seed := range uint64(120) {
 		if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" && !slices.Contains(sample, seed) {
 			continue

@@ -63,30 +63,26 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 	}
 	// A message between a broker and its own controller has no other way to go, so once it has been drawn,
 	// it keeps its ends even if the controller's box disappears.
-	if s.isCarried(a.transfer) && slices.Equal(a.receivers, []string{a.from}) {
-		frames = nil
+	keepsEnds := s.isCarried(a.transfer) && slices.Equal(a.receivers, []string{a.from})
+	endpoint := func(process string, isController bool) string {
+		if isController && (keepsEnds || hasControllerBox(process, frames)) {
+			return "controller:" + process
+		}
+		return processID(process)
 	}
-	message.From = endpoint(a.from, fromController, frames)
+	message.From = endpoint(a.from, fromController)
 	for _, receiver := range a.receivers {
-		if id := endpoint(receiver, toController, frames); id != message.From {
+		if id := endpoint(receiver, toController); id != message.From {
 			message.To = append(message.To, id)
 		}
 	}
 	return message
 }
 
-// endpoint returns the ID of a process or, if wanted and present in all frames, of its controller.
-func endpoint(process string, controller bool, frames []Frame) string {
-	id := processID(process)
-	for _, frame := range frames {
-		controller = controller && slices.ContainsFunc(frame.Nodes, func(node Node) bool {
-			return node.ID == id && node.Controller != nil
-		})
-	}
-	if controller {
-		return "controller:" + process
-	}
-	return id
+// hasControllerBox reports whether all frames draw a controller in a process.
+func hasControllerBox(process string, frames []Frame) bool {
+	hasBox := func(node Node) bool { return node.ID == processID(process) && node.Controller != nil }
+	return !slices.ContainsFunc(frames, func(frame Frame) bool { return !slices.ContainsFunc(frame.Nodes, hasBox) })
 }
 
 func processID(process string) string {
