@@ -80,6 +80,10 @@ func TestCauses(t *testing.T) {
 	}, {
 		"broker isolate 0; topic create u [1]; clock 40s; broker reconnect 0; clock 5s",
 		incident.RefusedRequest, []string{"broker 0", "u"}, incident.Error,
+	}, {
+		"hold 0; zk create /admin/delete_topics/u; clock 2s; zk lose-quorum; release 0; clock 2s; " +
+			"zk regain-quorum; clock 5s",
+		incident.RefusedRequest, []string{"/admin/delete_topics/u"}, incident.NoPartition,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }

@@ -78,7 +78,7 @@ func (t *Tracker) stateOf(broker string) server.State {
 // whyOutdated explains why a broker has not applied the config of an entity.
 func (t *Tracker) whyOutdated(entity, broker string) Cause {
 	change, znode := t.past.written[zkdata.ConfigPath+"/"+entity], t.past.announced[entity]
-	deaf := join(t.whyNoZooKeeper(broker), t.held(state.ConfigThread(broker)))
+	deaf := join(t.past.sessionEnded[broker], t.whyNoZooKeeper(broker), t.held(state.ConfigThread(broker)))
 	n, isAnnounced := t.past.notifications[znode]
 	number, _ := strconv.ParseInt(strings.TrimPrefix(znode, zkdata.ConfigChangeSequencePath), 10, 64)
 	processed := state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Get(t.doc)
@@ -118,7 +118,7 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 		if view.IsMarkedForDeletion(t.doc, partition) {
 			deleting[topicOf(partition)] = append(deleting[topicOf(partition)], partition)
 		} else if t.isMoving(partition) {
-			if cause := t.whyNotMoved(partition); cause != nil || !t.isCopying(partition) {
+			if cause := t.whyNotMoved(partition); cause != nil || !t.isUnderway(partition) {
 				conditions = append(conditions, condition{Key{Kind: BlockedReassignment, Subject: partition}, cause})
 			}
 		}
@@ -158,10 +158,16 @@ func (t *Tracker) missingTargets(partition string) []string {
 	return state.Names(kafka.Without(targets, t.past.stored[partition].ISR)...)
 }
 
-// isCopying reports whether a reassignment waits only for replicas that are fetching, which takes time.
-func (t *Tracker) isCopying(partition string) bool {
+// isUnderway reports whether a reassignment waits only for something that takes time: for replicas that are
+// fetching or, without AlterIsr, for the leader's next batch of ISR change notifications.
+func (t *Tracker) isUnderway(partition string) bool {
 	missing := t.missingTargets(partition)
-	return len(missing) > 0 && !slices.ContainsFunc(missing, func(broker string) bool {
+	if len(missing) == 0 {
+		return slices.ContainsFunc(state.Timers.At(t.leaderOf(partition)).Names(t.doc), func(timer string) bool {
+			return strings.HasPrefix(timer, "isr-change-propagation#")
+		})
+	}
+	return !slices.ContainsFunc(missing, func(broker string) bool {
 		return !availability.Fetches(t.doc, broker, t.leaderOf(partition), partition)
 	})
 }
@@ -232,6 +238,11 @@ func (t *Tracker) whyNotShutDown(broker string) Cause {
 		}
 		cause = cause.then(t.link(NoSuccessor, broker))
 	}
+	// After an attempt without a controller, it waits out its backoff even if there is one again.
+	if r := t.open[Key{Kind: NoController}]; cause == nil && r != nil &&
+		t.past.shutdowns[broker] == events.ShutdownFailed {
+		cause = r.Cause.ifKnown(t.link(Unanswered, broker))
+	}
 	if cause == nil {
 		return nil
 	}
@@ -297,7 +308,8 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 			if state.Context(call.Client).AllTopics().Has(t.doc, topic) {
 				reason = Cause{t.link(DeletionDisabled, "")}
 			}
-			refuse(topic, "", join(t.past.written[call.Path], reason))
+			// Whatever has led the controller to read the request is not why it discards it.
+			t.add(Key{Kind: RefusedRequest, Subject: topic}, join(t.past.written[call.Path], reason))
 		}
 	}
 }
