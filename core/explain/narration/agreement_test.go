@@ -86,10 +86,11 @@ func requireTold(t *testing.T, a account, step Step) {
 	active := strings.Join(subjects(said, `^Broker (\d+) is the controller`), "")
 	require.Equal(t, pick(a.defect == "", a.controller, ""), active, text)
 	if a.defect != "" && !strings.Contains(text, "Without a quorum") { // which leaves no controller working anyway
-		require.Equal(t, list{a.controller}, subjects(links, map[string]string{
+		// The chain also has any earlier controller that had the same defect.
+		require.Contains(t, subjects(links, map[string]string{
 			"outdated epoch": `^ZooKeeper rejects broker (\d+)'s writes because its epoch is outdated`,
 			"not elected":    `names broker (\d+), which never won an election`,
-		}[a.defect]), text)
+		}[a.defect]), a.controller, text)
 	}
 
 	// A fault is either listed, or blamed for a problem.

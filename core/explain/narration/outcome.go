@@ -234,14 +234,14 @@ func (n *Narrator) survivors(incidents []incident.Incident) (text []string) {
 	return text
 }
 
-// faults describes the faults that are still in effect, except those whose command a continuing incident
+// faults describes the faults that are still in effect, except those whose command a continuing problem
 // already blames.
 func (n *Narrator) faults(incidents []incident.Incident) []string {
 	c := n.cluster
 	var blamed []*trace.Event
-	for _, i := range incidents {
-		for _, link := range i.Cause.Commands() {
-			if i.Continuing {
+	for _, s := range stories(incidents) {
+		for _, link := range s.Cause.Commands() {
+			if s.Continuing {
 				blamed = append(blamed, link.Command)
 			}
 		}

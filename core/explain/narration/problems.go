@@ -38,7 +38,7 @@ func (p phrases) problems(incidents []incident.Incident, told map[int]incident.R
 		// A replica that is offline is out of the ISR as a matter of course.
 		isPlain := s.Decisive.Reason == incident.Command || s.Decisive.Reason == incident.LeftISR
 		isKnown := said[decisive] || told[s.ID] == s.Decisive.Reason && !s.IsCritical()
-		if said[decisive] = true; len(s.Cause.Commands()) > 0 && (isPlain || isKnown && !s.Decisive.IsRoot()) {
+		if said[decisive] = true; len(s.blamed()) > 0 && (isPlain || isKnown && !s.Decisive.IsRoot()) {
 			decisive = ""
 		}
 		problem := Problem{Severity: "ended", Title: p.title(s), Text: p.explanation(s, decisive)}
@@ -231,7 +231,7 @@ func (p phrases) brokers(ids []string) string { return p.about("list.brokers", i
 // explanation returns the text of a problem, given the sentence for its decisive link.
 func (p phrases) explanation(s *story, decisive string) string {
 	var text []string
-	if blamed := slices.DeleteFunc(s.Cause.Commands(), s.isOwnRequest); len(blamed) > 0 {
+	if blamed := s.blamed(); len(blamed) > 0 {
 		text = list{p.sentence(blamed)}
 	}
 	for _, link := range s.Cause {
@@ -273,6 +273,9 @@ func (s *story) brokersLike(link incident.Link) (brokers []string) {
 	}
 	return sortNames(brokers)
 }
+
+// blamed returns the commands that a story's text names.
+func (s *story) blamed() incident.Cause { return slices.DeleteFunc(s.Cause.Commands(), s.isOwnRequest) }
 
 // isOwnRequest reports whether a link is the request whose fate a story tells, which goes without saying.
 func (s *story) isOwnRequest(link incident.Link) bool {
@@ -343,6 +346,9 @@ func (p phrases) clause(link incident.Link, brokers []string) string {
 	key := "command." + link.Name
 	if e, ok := link.Command.Data.(events.SendAdminRequest); ok && p.has(key+"."+e.API) {
 		key += "." + e.API
+	}
+	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
+		key += ".leaderless"
 	}
 	args := append(p.arguments(link.Command, nil), "name", link.Name)
 	return p.about(pick(p.has(key), key, "command.other"), brokers, args...)

@@ -288,7 +288,7 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return when(slices.Contains(control, e.API) && !view.IsCutOff(s.Document, from, to),
 			rule{key: "requestLost", retried: true, show: showQuiet}.per("api", "to"))
 	case events.StaleBrokerEpoch:
-		return rule{key: "fenced.broker", show: showMessages(e.API)}.per("epoch", "currentEpoch")
+		return rule{key: "fenced.broker", show: showMessages(e.API)}.per("api", "epoch", "currentEpoch")
 
 	case events.BrokersChanged:
 		switch changes := len(e.New) + len(e.Dead) + len(e.Bounced); {

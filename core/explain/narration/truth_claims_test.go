@@ -20,6 +20,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
@@ -194,7 +195,9 @@ var claims = []*claim{
 			if topic, _ := kafka.SplitPartition(name); w.isBeingDeleted(name) {
 				return !w.lists(`^The deletion of topics? LIST is blocked`, topic)
 			}
-			return w.partition(name).isMoving() && !w.lists(`^The reassignment of LIST is blocked`, name)
+			// The simulation can be idle while a follower waits to retry a leader that has just come back.
+			isResuming := w.lists(`^The reassignment of LIST was blocked`, name) && w.isPending("fetch-backoff")
+			return w.partition(name).isMoving() && !isResuming && !w.lists(`^The reassignment of LIST is blocked`, name)
 		})
 	}},
 	{"ends the reassignment", `^(\S+) is now assigned to \[(.*)\]`, func(w *world, m []string) bool {
@@ -312,7 +315,15 @@ func (w *world) isShuttingDown(b kafka.BrokerID) bool {
 }
 
 func (w *world) claimsControl(b kafka.BrokerID) bool {
-	return w.server(b) != nil && w.server(b).Controller().IsActive()
+	s := w.server(b)
+	// KafkaController.shutdown resigns, but leaves isActive true.
+	return s != nil && s.Controller().IsActive() && (s.State() != server.ShuttingDown || s.Controller().Epoch() > 0)
+}
+
+func (w *world) isPending(timer string) bool {
+	return slices.ContainsFunc(w.run.Simulation().PendingActions(), func(action *sim.Action) bool {
+		return strings.Contains(action.ID(), timer)
+	})
 }
 
 func (w *world) isZombie(b kafka.BrokerID) bool { return w.claimsControl(b) && w.elected() != b }
