@@ -206,6 +206,7 @@ func TestSecretsAreRedacted(t *testing.T) {
 		`Map(ssl.key.password -> hunter2)`,
 		`AlterableConfig(name='ssl.keystore.password', value='hunter2')`,
 		`AlterableConfig(name='ssl.keystore.password', configOperation=0, value='hunter2')`,
+		`Entry(key=ssl.key.password, value=hunter2)`,
 		`{config_name=ssl.key.password,config_value=hunter2}`,
 		`{"name":"ssl.key.password","value":"hunter2"}`,
 		`basic.auth.user.info=u:hunter2`,

@@ -33,7 +33,7 @@ var (
 	secretStart = regexp.MustCompile(`(?i)` + strings.Join([]string{
 		`(?:^|[^\w./-])[\w.-]*` + secretSuffix + `(?:\\*["']\s*:|\s*=|:\s|\s->)`,
 		// A request or JSON with the name and the value in separate fields.
-		`name\W+[\w.-]*` + secretSuffix + `\b[^(){}]{1,40}?value\\*"?\s*[=:]`,
+		`(?:name|key)\W+[\w.-]*` + secretSuffix + `\b[^(){}]{1,40}?value\\*"?\s*[=:]`,
 		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder
 		`"config\\*"\s*:`,            // a config znode quoted in an error
 		`PRIVATE KEY-----`,
