@@ -248,7 +248,8 @@ func (s *randomStudent) press(button string) {
 }
 
 func (s *randomStudent) confirm() {
-	if s.settle(); s.tab.exists(confirmButton) {
+	s.tab.waitUntil("controllerscopePage.ready() || e2e.all('.modal[open]').length > 0") // a task may be asking
+	if s.tab.waitForRender(); s.tab.exists(confirmButton) {
 		s.tab.click(confirmButton)
 		s.tab.waitForCount(".modal[open]", 0)
 		s.settle()

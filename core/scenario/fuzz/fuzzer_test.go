@@ -58,7 +58,7 @@ func TestDefectReproducers(t *testing.T) {
 // Disabling one of Kafka's safeguards must produce a new finding. The table gives the first seed
 // that does; the full test also checks the seeds before it.
 func TestFuzzerDetectsDisabledGuards(t *testing.T) {
-	for guard, firstSeed := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 115} {
+	for guard, firstSeed := range map[string]uint64{"broker-epoch": 9, "controller-epoch": 115} {
 		line := "guard." + guard + " off"
 		generator := fuzz.Generator{Switches: []string{line}, ControllerOnly: true}
 		fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: emulator}

@@ -26,6 +26,9 @@ func differences(want, got *kafkaplay.Recording) (out []string) {
 	}
 	for i := range want.Steps {
 		a, b := summarize(&want.Steps[i]), summarize(&got.Steps[i])
+		if gauge := "UnderReplicatedPartitions"; a[gauge] == "" { // older recordings lack it
+			delete(b, gauge)
+		}
 		for _, k := range slices.Sorted(maps.Keys(a)) {
 			if _, ok := b[k]; !ok {
 				b[k] = "none"
@@ -48,8 +51,10 @@ func differences(want, got *kafkaplay.Recording) (out []string) {
 func summarize(s *kafkaplay.Step) map[string]string {
 	out := map[string]string{
 		"result": s.Result, "controller": fmt.Sprintf("%d in epoch %d", s.Controller, s.ControllerEpoch),
-		"metrics":        canonical(s.Metrics),
 		"deleted znodes": canonical(s.Znodes.Deleted),
+	}
+	for name, value := range s.Metrics {
+		out[name] = fmt.Sprint(value)
 	}
 	for path, n := range s.Znodes.Set {
 		out["znode "+path] = canonical(n)
@@ -168,6 +173,6 @@ func TestDifferences(t *testing.T) {
 	} {
 		assert.NotEmpty(t, differences(read(recording), read(strings.Replace(recording, from, to, 1))), from)
 	}
-	assert.Equal(t, []string{"step 1 (d), metrics:\n  want {\"GlobalTopicCount\":1}\n  got  {\"GlobalTopicCount\":2}"},
+	assert.Equal(t, []string{"step 1 (d), GlobalTopicCount:\n  want 1\n  got  2"},
 		differences(read(recording), read(strings.Replace(recording, `Count":1`, `Count":2`, 1))))
 }
