@@ -172,7 +172,8 @@ func (g *grader) loadEarlierCourses() error {
 			return fmt.Errorf("--earlier: %w", err)
 		}
 		if err != nil {
-			fmt.Fprintf(terminal.NewEscaper(g.stderr), "warning: part of %s cannot be used:\n%v\n", dir, err)
+			fmt.Fprintf(terminal.NewEscaper(g.stderr), "warning: part of %s cannot be used:\n%v\n"+
+				"Do not edit it. Grade any work that needs it with the release that it was written for.\n", dir, err)
 		}
 		g.options.Earlier = append(g.options.Earlier, c)
 	}
