@@ -43,7 +43,7 @@ everything could be read, whatever the logs say.`,
 			return a.explain(files, language, asJSON)
 		},
 	}
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object, which omits empty lists")
 	addLanguageFlag(cmd, &language)
 	return cmd
 }

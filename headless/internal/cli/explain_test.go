@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"archive/tar"
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
@@ -21,6 +22,17 @@ func TestExplain(t *testing.T) {
 	unknown := tempFile(t, "server.log", "[2026-12-27 20:31:00,000] WARN \x1b]0;title\a Plugin failed, password=x\n")
 	assertGolden(t, "explain", mustRun(t, "explain", exampleLog, unknown))
 	assert.Contains(t, mustRun(t, "explain", exampleLog, "--lang", "zh"), "1. 有问题 · 分区没有 Leader")
+}
+
+// The rotated logs in a support bundle are compressed, and would be skipped as junk.
+func TestExplainRejectsTar(t *testing.T) {
+	var archive bytes.Buffer
+	writer := gzip.NewWriter(&archive)
+	require.NoError(t, tar.NewWriter(writer).WriteHeader(&tar.Header{Name: "server.log.gz"}))
+	require.NoError(t, writer.Close())
+	code, _, stderr := runCLI("explain", tempFile(t, "logs.tgz", archive.String()))
+	assert.Equal(t, 2, code)
+	assert.Contains(t, stderr, "logs.tgz: unpack this tar archive first")
 }
 
 func TestExplainReadsGzip(t *testing.T) {

@@ -43,19 +43,37 @@ type reader struct {
 
 func (r *reader) Read(p []byte) (n int, err error) {
 	if r.contents == nil {
-		r.contents = r.source
-		start, _ := r.source.Peek(4)
-		if format := otherArchives[string(start)]; format != "" {
-			return 0, fmt.Errorf("%s: unpack this %s archive first", r.name, format)
-		}
-		if bytes.HasPrefix(start, gzipMagic) {
-			if r.contents, err = gzip.NewReader(r.source); err != nil {
-				return 0, fmt.Errorf("%s: %w", r.name, err)
-			}
-		}
+		r.contents, err = open(r.source)
 	}
-	if n, err = r.contents.Read(p); err != nil && err != io.EOF {
+	if err == nil {
+		n, err = r.contents.Read(p)
+	}
+	if err != nil && err != io.EOF {
 		err = fmt.Errorf("%s: %w", r.name, err)
 	}
 	return n, err
+}
+
+// open decompresses gzip, and rejects other archives.
+func open(source *bufio.Reader) (io.Reader, error) {
+	if start, _ := source.Peek(len(gzipMagic)); bytes.Equal(start, gzipMagic) {
+		contents, err := gzip.NewReader(source)
+		if err != nil {
+			return nil, err
+		}
+		source = bufio.NewReader(contents)
+	}
+	const tarMagic, tarMagicOffset = "ustar", 257
+	start, err := source.Peek(tarMagicOffset + len(tarMagic))
+	format := otherArchives[string(start[:min(len(start), 4)])]
+	if err == nil && string(start[tarMagicOffset:]) == tarMagic {
+		format = "tar"
+	}
+	if format != "" {
+		return nil, fmt.Errorf("unpack this %s archive first", format)
+	}
+	if err == io.EOF { // a terminal reports that only once
+		return bytes.NewReader(start), nil
+	}
+	return source, nil
 }
