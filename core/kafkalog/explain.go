@@ -56,6 +56,17 @@ type Occurrences struct {
 	Example string `json:"example"`
 }
 
+const outOfMemory = "java.lang.OutOfMemoryError"
+
+// gravity is higher for worse records. An exception without a level counts as an error.
+func (o Occurrences) gravity() int {
+	levels := []string{"WARN", "ERROR", "FATAL"}
+	if strings.Contains(o.Example, outOfMemory) {
+		return len(levels)
+	}
+	return slices.Index(levels, cmp.Or(o.Level, "ERROR"))
+}
+
 const (
 	maxShownUnrecognized   = 15
 	maxCountedUnrecognized = 200 // kinds for each level, so that warnings cannot crowd out errors
@@ -90,6 +101,9 @@ func (s *summarizer) add(rec record) {
 	text := strings.Join(rec.lines, "\n")
 	lower := lowercase(text)
 	message := s.reference.recognize(rec.level, lower)
+	if message != nil && message.Severity != Problem && strings.Contains(text, outOfMemory) {
+		message = nil // it can strike anywhere, and the usual advice would lead away from it
+	}
 	warns := isWarning(rec.level) || rec.orphan
 	if len(rec.lines) > 1 && !warns && (message == nil || message.isRoutine()) {
 		// The exception may be another thread's or another container's, and must not pass for routine.
@@ -157,9 +171,8 @@ func (s *summarizer) finish(language string) Summary {
 	for _, t := range s.unrecognized {
 		all = append(all, t.occurrences())
 	}
-	levels := []string{"WARN", "ERROR", "FATAL"}
 	slices.SortFunc(all, func(a, b Occurrences) int {
-		worse := slices.Index(levels, b.Level) - slices.Index(levels, a.Level)
+		worse := b.gravity() - a.gravity()
 		return cmp.Or(worse, b.Count-a.Count, cmp.Compare(a.Example, b.Example), cmp.Compare(a.First, b.First))
 	})
 	summary.Unrecognized = all[:min(len(all), maxShownUnrecognized)]
@@ -196,6 +209,9 @@ func (t *tally) add(rec record, text, lower string) {
 	}
 	findNames(text, lower, t.brokerCues, parseBroker, t.brokers.add)
 	findNames(text, lower, partitionCues, parsePartition, t.partitions.add)
+	if len(text) >= maxLineBytes && len(t.partitions.names) > maxShownNames { // readLine may have cut the list
+		t.partitions.overflowed = true
+	}
 }
 
 // addException quotes an exception unless a similar one has been seen. One message can have many causes,

@@ -179,6 +179,27 @@ func TestExceptionsAreCounted(t *testing.T) {
 	assert.Contains(t, explain(t, lines...).only().Example, "java.io.IOException: h\n… +3")
 }
 
+func TestWarningsDoNotCrowdOutExceptions(t *testing.T) {
+	lines := []string{"java.io.IOException", "WARN Error in response for fetch request", outOfMemory}
+	for i := range 2 * maxShownUnrecognized {
+		lines = append(lines, fmt.Sprintf("WARN Failure of group %c", 'a'+i/2))
+	}
+	s := explain(t, lines...)
+	assert.Empty(t, s.Findings, "the leader is not to blame")
+	assert.Contains(t, s.Unrecognized[0].Example, outOfMemory)
+	assert.Equal(t, "java.io.IOException", s.Unrecognized[1].Example)
+}
+
+func TestCountInCutLineIsALowerBound(t *testing.T) {
+	var partitions []string
+	for i := range 9000 {
+		partitions = append(partitions, fmt.Sprint("orders-", i))
+	}
+	line := "WARN Broker 2 stopped fetcher for partitions " + strings.Join(partitions, ",") +
+		" because they are in the failed log directory"
+	assert.True(t, explain(t, line).only().Partitions.AtLeast)
+}
+
 func TestListsAreCapped(t *testing.T) {
 	var lines []string
 	for i := range maxCountedNames + 5 {

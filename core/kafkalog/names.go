@@ -89,7 +89,7 @@ func parsePartition(text string) (name string, length int) {
 type Names struct {
 	Shown []string `json:"shown,omitempty"` // the first few, in order
 	More  int      `json:"more,omitempty"`  // how many others there are
-	// AtLeast is set if there were too many to tell apart, so that More is a lower bound.
+	// AtLeast is set if there were too many to count, so that More is a lower bound.
 	AtLeast bool `json:"atLeast,omitempty"`
 }
 

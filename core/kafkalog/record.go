@@ -28,7 +28,7 @@ type record struct {
 
 const (
 	maxLineBytes   = 32 << 10 // of the start of a longer line, and at most of its end
-	maxExceptions  = 4        // per record; a further one starts a new record
+	maxExceptions  = 8        // per record; a further one starts a new record
 	maxOpenRecords = 16
 )
 

@@ -63,7 +63,7 @@ export interface Names {
   shown?: string[];
   /** how many others there are */
   more?: number;
-  /** `atLeast` is set if there were too many to tell apart, so that More is a lower bound. */
+  /** `atLeast` is set if there were too many to count, so that More is a lower bound. */
   atLeast?: boolean;
 }
 
