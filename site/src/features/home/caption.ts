@@ -53,7 +53,7 @@ function isPassing(step: PlayerStep): boolean {
 /** Dates a step that has been the latest for a while, because its numbers are those of its own time. */
 function age({ main }: PlayerStep): Content {
   const ms = main ? (player.timeMs.value ?? 0) - main.timeMs : 0;
-  if (ms < datedAfterMs) return nothing;
+  if (ms < datedAfterMs || player.index.value === 0) return nothing; // The first is an invitation.
   const format = new Intl.RelativeTimeFormat(document.documentElement.lang);
   const minutes = Math.floor(ms / 60_000);
   const text = minutes
