@@ -18,6 +18,8 @@ type Step struct {
 	Broker int // its ID; unused for Delete
 	// Handler is the one that the step starts, with its arguments, or else empty.
 	Handler string
+	// IsUndefined is set if the program lacks that handler, so that nothing happens.
+	IsUndefined bool
 	// Op is the broker's call or the operator's deletion, if any. Code and Response are ZooKeeper's
 	// result, even if it is lost. Response is a short text, which is empty for a plain success.
 	Op       *zk.Op
@@ -121,6 +123,7 @@ func (r *recorder) handlerStarted(s *state, index id) {
 		args = append(args, arg.String())
 	}
 	r.step.Handler, r.step.Sending = e.handler+"("+strings.Join(args, ", ")+")", r.describe(s)
+	r.step.IsUndefined = r.code.module.Globals[e.handler] == nil
 }
 
 func (r *recorder) called(at *position, reply id) {

@@ -114,7 +114,9 @@ func (n narrator) text(s Step) string {
 			}
 		}
 	}
-	if s.Handler != "" {
+	if s.IsUndefined {
+		say("undefinedHandler", "handler", quote(s.Handler))
+	} else if s.Handler != "" {
 		say("handler", "handler", quote(s.Handler))
 	}
 	sayRoles(false)

@@ -27,7 +27,7 @@ func (a *app) checkCommand() *cobra.Command {
 		Long: `Run the tests of the site and the grader on a Starlark file. Without a PART, test
 the parts in order, up to the first that fails. The exit code is 1 if one does.
 The exercise's page has the task, the API and the starter code. To hand your
-code in, paste it there.`,
+code in, paste it into the last part that it passes, and run the tests there.`,
 		Example: `  controllerscope check write-election election.star
   controllerscope check write-election/crash election.star`,
 		Args: exactArgs("EXERCISE", "FILE"),
@@ -93,7 +93,7 @@ func findProgrammingTasks(c *course.Course, name string) (found *exercise.Exerci
 		}
 	}
 	if found == nil {
-		err = fmt.Errorf("no programming task %q; the course has %v", name, known)
+		err = fmt.Errorf("no programming task %q; the course has %s", name, strings.Join(known, ", "))
 	}
 	return found, parts, err
 }

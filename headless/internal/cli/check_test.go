@@ -19,6 +19,16 @@ func TestCheckStopsAtTheFirstStageThatFails(t *testing.T) {
 	mustRun(t, "check", "write-election/elect", electionFile("wrong-late-watch"))
 }
 
+func TestCheckNamesAMissingHandler(t *testing.T) {
+	file := tempFile(t, "election.star", `def on_session(me):
+    zk.exists("/controller", watch=True)
+    if not zk.create("/controller", "", ephemeral=True).error:
+        become_controller()
+`)
+	_, stdout, _ := runCLI("check", "write-election/crash", file)
+	assert.Regexp(t, "`on_watch[^`]*`"+`\s+would\s+start`, stdout)
+}
+
 func TestCheckReportsBadInput(t *testing.T) {
 	empty := tempFile(t, "empty.star", "")
 	code, stdout, _ := runCLI("check", "write-controller/purge", empty)
