@@ -197,7 +197,11 @@ func TestCountInCutLineIsALowerBound(t *testing.T) {
 	}
 	line := "WARN Broker 2 stopped fetcher for partitions " + strings.Join(partitions, ",") +
 		" because they are in the failed log directory"
-	assert.True(t, explain(t, line).only().Partitions.AtLeast)
+	for shift := range len("orders-1000,") {
+		names := explain(t, strings.Repeat("-", shift)+line).only().Partitions
+		assert.True(t, names.AtLeast)
+		assert.Equal(t, partitions[:maxShownNames], names.Shown)
+	}
 }
 
 func TestListsAreCapped(t *testing.T) {

@@ -137,10 +137,13 @@ func (a *assembler) latestWith(prefix string) *record {
 // that identify such a message are at its ends.
 func readLine(reader *bufio.Reader) (string, error) {
 	chunk, err := reader.ReadSlice('\n')
-	head, tail := string(chunk), ""
+	head, tail, isCut := string(chunk), "", false
 	for errors.Is(err, bufio.ErrBufferFull) {
 		chunk, err = reader.ReadSlice('\n')
-		tail = tail[max(0, len(tail)-200):] + string(chunk)
+		tail, isCut = tail[max(0, len(tail)-200):]+string(chunk), tail != ""
+	}
+	if isCut { // the halves of two names must not make a third
+		head += "_ "
 	}
 	return head + tail, err
 }
