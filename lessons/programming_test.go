@@ -252,6 +252,19 @@ func TestCodeThatPassedEarlierCounts(t *testing.T) {
 	}
 }
 
+func TestPassedStageEarnsTheEarlierOnes(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	e := c.Exercise("write-election")
+	v := e.Variant("fall", "Ada")
+	work := v.EmptyWork()
+	work.Parts["elect"] = []exercise.PartWork{{Hash: e.Hash(e.Parts[0]), Code: "oops("}}
+	work.Parts["zombie"] = []exercise.PartWork{{Hash: e.Hash(e.Parts[2]), Code: e.Parts[2].Solutions[0]}}
+	report, err := v.Grade(work, 1)
+	require.NoError(t, err)
+	require.Equal(t, 3+5+7, report.Points)
+}
+
 func TestKafkaRuleIsShownOnlyAfterPassing(t *testing.T) {
 	require.Empty(t, present(t, "purge", "").Program.KafkaRule)
 	screen := present(t, "purge", "def should_purge(a, b, age): return age > 1200000")

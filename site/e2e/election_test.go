@@ -5,6 +5,7 @@ package e2e
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -48,27 +49,36 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	p.waitFor(".test-results[data-outdated]")
 	p.runTests()
 	require.Contains(t, p.text(".mistake"), "Violation: no controller")
+	p.openPart(electionExercise, "zombie")
+	p.waitForText(testStatus, "Best: 7 of 7 points")
 
 	c, err := lessons.BuiltInCourse()
 	require.NoError(t, err)
 	report, err := c.Exercise(electionExercise).Variant("fall", "Ada").Grade(p.submission().Work[electionExercise], 1)
 	require.NoError(t, err)
-	require.Equal(t, 3+5, report.Points)
+	require.Equal(t, 20, report.Points, "the last stage also earns the two that were skipped")
 	p.requireNoErrors()
 }
 
 // The limit on states must come before the one on memory, or the page would disagree with the grader.
 func TestLargestElectionSearchFitsInMemory(t *testing.T) {
 	if !exhaustive {
-		t.Skip("takes half a minute: set CONTROLLERSCOPE_TEST_ALL")
+		t.Skip("takes two minutes: set CONTROLLERSCOPE_TEST_ALL")
 	}
 	code, err := os.ReadFile("testdata/large-election.star")
 	require.NoError(t, err)
 	p := newExercisePage(t, pageOptions{})
 	p.load("exercises/#" + electionExercise + "/loss")
 	p.waitForPart(electionExercise, "loss")
-	p.testCode(string(code))
-	require.Equal(t, "5 of 5 points", p.text(testStatus))
+	p.pasteCode(string(code))
+	p.click(testButton)
+	p.waitFor(".test-progress")
+	// On a busy machine, the search outlasts hangTimeout. It hangs only if it stops making progress.
+	progress := func() string { return strings.Join(p.texts(".test-progress"), "") }
+	for last := progress(); last != ""; last = progress() {
+		p.poll("progress", func() bool { return progress() != last })
+	}
+	p.waitForText(testStatus, "5 of 5 points")
 }
 
 func TestElectionCheckCanBeCanceled(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"controllerscope/core/course/program"
 	"controllerscope/core/scenario"
@@ -86,10 +87,37 @@ func (v *Variant) Grade(work Work, limit int, earlier ...*Exercise) (*Report, er
 			return nil, err
 		}
 		report.Parts, report.FirstAttempts = append(report.Parts, part), append(report.FirstAttempts, first)
+	}
+	if err := v.creditEarlierStages(report); err != nil {
+		return nil, err
+	}
+	for _, part := range report.Parts {
 		report.Points += part.Points
 		report.MaxPoints += part.MaxPoints
 	}
 	return report, nil
+}
+
+// creditEarlierStages grades the unsolved stages of the election with the program that has passed a later
+// one, whose checks include theirs. The page does that too, but only if the student runs the tests.
+func (v *Variant) creditEarlierStages(report *Report) error {
+	var passing string
+	for i, p := range slices.Backward(v.exercise.Parts) {
+		switch own := report.Parts[i]; {
+		case p.Stage == 0:
+		case own.Points > 0:
+			passing = own.Solution.Code
+		case passing != "":
+			credited, first, err := v.gradePart(i, []PartWork{{Hash: v.exercise.Hash(p), Code: passing}}, 1, nil)
+			if err != nil {
+				return err
+			}
+			if credited.Points > 0 {
+				report.Parts[i], report.FirstAttempts[i] = credited, first
+			}
+		}
+	}
+	return nil
 }
 
 // partError says where a failing part is defined and which values made it fail.

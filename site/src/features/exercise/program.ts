@@ -6,7 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import * as engine from '../../engine/client.ts';
 import type { Monitor } from '../../engine/isolated.ts';
-import type { Call, Item, Playback } from '../../gen/exercise.ts';
+import type { Call, Item, Playback, Screen } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
@@ -31,14 +31,22 @@ function runningTest({ variant }: View): (typeof testing.value)[number] | undefi
   return testing.value.find((other) => other.variant === variant);
 }
 
+function stageIDs({ entry }: Variant, below = Infinity): string[] {
+  return entry.exercise.parts.filter(({ stage }) => stage && stage < below).map(({ id }) => id);
+}
+
+/** Returns the stages of the election that precede a part. Any other kind of part has none. */
+function stagesBefore(variant: Variant, part: string): string[] {
+  return stageIDs(variant, variant.entry.exercise.parts.find(({ id }) => id === part)!.stage ?? 0);
+}
+
 /**
  * The code in the editor. Nothing is saved until the student edits the starter code. A stage of the election
  * starts with the program of the nearest earlier stage that has one, or else of a later one.
  */
 function currentCode({ variant, part, screen }: View): string {
-  const stages = variant.entry.exercise.parts.filter(({ stage }) => stage).map(({ id }) => id);
   const others = screen.program!.election
-    ? [...stages.slice(0, stages.indexOf(part)).reverse(), ...stages]
+    ? [...stagesBefore(variant, part).reverse(), ...stageIDs(variant)]
     : [];
   const saved = [part, ...others].map((id) => loadWork(variant, id).code);
   return saved.find(Boolean) ?? screen.program!.starter;
@@ -75,15 +83,18 @@ async function test(asked: View, monitor: Monitor): Promise<void> {
   const { variant, part } = asked;
   const code = currentCode(asked);
   if (code !== asked.screen.program!.starter) saveCode(variant, part, code); // It may be another stage's.
-  const work = { ...loadWork(variant, part), code };
-  const screen = await engine.testCode(
-    variant.identity,
-    variant.entry.exercise,
-    part,
-    work,
-    monitor,
-  );
-  keepPoints(variant, part, { work, screen });
+  const score = async (id: string): Promise<Screen> => {
+    const { identity, entry } = variant;
+    const work = { ...loadWork(variant, id), code };
+    const result = await engine.testCode(identity, entry.exercise, id, work, monitor);
+    keepPoints(variant, id, { work, screen: result });
+    return result;
+  };
+  const screen = await score(part);
+  // The stages share one program, so it also earns the points of the earlier ones that it passes.
+  for (const earlier of screen.problem ? [] : stagesBefore(variant, part)) {
+    if (loadWork(variant, earlier).kept.length === 0 && (await score(earlier)).points === 0) break;
+  }
   await withView(async (current) => {
     const next = { ...current, screen, tested: code, playback: undefined, revealed: false };
     const example = checking && screen.program!.example;
@@ -138,9 +149,11 @@ export function testProgress(current: View): Content {
 }
 
 export function testSummary(current: View): string {
-  const { items, problem, points, maxPoints } = current.screen;
+  const { items, problem, points, bestPoints, maxPoints } = current.screen;
   if (runningTest(current)) return t('exercise.program.running');
-  if (current.tested === undefined) return '';
+  if (current.tested === undefined) {
+    return checking && bestPoints > 0 ? t('exercise.best', { n: bestPoints, m: maxPoints }) : '';
+  }
   if (!isTested(current)) return t('exercise.program.edited');
   const { election } = current.screen.program!;
   if (checking && election?.summary && points === 0) return election.summary;
