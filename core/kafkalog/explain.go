@@ -101,10 +101,11 @@ func (s *summarizer) add(rec record) {
 	text := strings.Join(rec.lines, "\n")
 	lower := lowercase(text)
 	message := s.reference.recognize(rec.level, lower)
-	if message != nil && message.Severity != Problem && strings.Contains(text, outOfMemory) {
-		message = nil // it can strike anywhere, and the usual advice would lead away from it
-	}
 	warns := isWarning(rec.level) || rec.orphan
+	if strings.Contains(text, outOfMemory) && (message == nil || message.Severity != Problem) {
+		// It can strike anywhere, at any level, and the usual advice would lead away from it.
+		message, warns = nil, warns || len(rec.lines) == 1
+	}
 	if len(rec.lines) > 1 && !warns && (message == nil || message.isRoutine()) {
 		// The exception may be another thread's or another container's, and must not pass for routine.
 		exception := record{time: rec.time, lines: rec.lines[1:], orphan: true}

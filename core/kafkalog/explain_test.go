@@ -158,6 +158,7 @@ func TestNoErrorIsHidden(t *testing.T) {
 		offlineLine + "\nException in thread \"main\" " + failure,
 		"Terminating due to " + failure,
 		"kafka-0 kafka " + failure,
+		"INFO [ReplicaFetcher] Error sending fetch request to node 1: " + failure,
 		`{"level":3,"short_message":"The broker has failed with a ` + failure + `"}`,
 		"INFO Resigned (kafka.con[2026-03-02 04:00:02,000] ERROR " + failure,
 		"ERROR Failed\njava.io.IOException: full\nERROR Failed\njava.io.IOException: " + failure,
