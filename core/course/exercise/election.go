@@ -23,8 +23,10 @@ func (w wording) presentElection(s *Screen, report PartReport) {
 	if report.Points > 0 && report.instance.Stage == modelcheck.Stages {
 		s.Program.KafkaRule = modelcheck.KafkaElection
 	}
-	// The advice is about this stage's faults, so it would not fit a failure in an earlier stage.
-	if result.Error == nil && result.Violation != "" && result.Bounds.Stage == report.instance.Stage {
+	// After the first stage, the advice is about the stage's faults, so it fits only a failure that needs them.
+	stage := report.instance.Stage
+	fits := result.Bounds.Stage == stage && (stage == 1 || result.Bounds.Faults > 0)
+	if result.Error == nil && result.Violation != "" && fits {
 		for i, goal := range report.Results {
 			s.Items[i].Explanation = w.item(goal).Explanation
 		}
