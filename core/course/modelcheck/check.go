@@ -12,8 +12,8 @@
 //   - Between handlers, a broker is identified by the fields of `me`, not by its history.
 //   - Session IDs, czxids and sequence counters are left out until the program uses them; see [details].
 //
-// The model has no restarts, delayed responses, stale reads or long disconnections. It lists children in
-// sorted order, and its czxids have no gaps.
+// The model has no restarts, delayed responses, stale reads or long disconnections. Each broker gets
+// children in one order, and the czxids have no gaps.
 package modelcheck
 
 import (
@@ -31,7 +31,7 @@ var KafkaElection string
 const (
 	stageElect   = iota + 1
 	stageCrashes // a broker crashes
-	stageZombies // a session expires, or an operator deletes an ephemeral znode
+	stageZombies // a session expires, or an operator deletes ephemeral znodes
 	stageLosses  // a request or its response is lost
 
 	// Stages is the number of the last stage.

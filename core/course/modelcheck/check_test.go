@@ -25,23 +25,26 @@ var mistakes = map[string]struct {
 	violation Violation
 	steps     int
 }{
-	"check-then-create": {Bounds{1, 2, 0}, TwoControllers, 4},
-	"polling":           {Bounds{1, 2, 0}, Polling, 0},
-	"watch-loop":        {Bounds{1, 1, 0}, NeverIdle, 0},
-	"persistent":        {Bounds{2, 2, 1}, NoController, 5},
-	"late-watch":        {Bounds{2, 2, 1}, NoController, 4},
-	"kafka":             {Bounds{2, 2, 1}, NoController, 14},
-	"watch-once":        {Bounds{2, 3, 2}, NoController, 7},
-	"never-writes":      {Bounds{3, 2, 0}, LostDecision, 0},
-	"epoch-separate":    {Bounds{3, 2, 1}, OldEpoch, 11},
-	"epoch-no-version":  {Bounds{3, 2, 1}, SharedEpoch, 7},
-	"unfenced":          {Bounds{3, 2, 1}, StaleDecision, 11},
-	"check-then-write":  {Bounds{3, 2, 1}, StaleDecision, 13},
-	"no-resign":         {Bounds{3, 2, 1}, Zombie, 9},
-	"recipe-textbook":   {Bounds{3, 1, 1}, LostDecision, 0},
-	"exists-is-loss":    {Bounds{4, 2, 1}, NoController, 6},
-	"recipe-duplicate":  {Bounds{4, 2, 1}, NoController, 0},
-	"adopts-epoch":      {Bounds{4, 2, 2}, SharedEpoch, 10},
+	"check-then-create":     {Bounds{1, 2, 0}, TwoControllers, 4},
+	"polling":               {Bounds{1, 2, 0}, Polling, 0},
+	"watch-loop":            {Bounds{1, 1, 0}, NeverIdle, 0},
+	"persistent":            {Bounds{2, 2, 1}, NoController, 5},
+	"late-watch":            {Bounds{2, 2, 1}, NoController, 4},
+	"kafka":                 {Bounds{2, 2, 1}, NoController, 14},
+	"watch-once":            {Bounds{2, 3, 2}, NoController, 7},
+	"never-writes":          {Bounds{3, 2, 0}, LostDecision, 0},
+	"epoch-separate":        {Bounds{3, 2, 1}, OldEpoch, 11},
+	"epoch-no-version":      {Bounds{3, 2, 1}, SharedEpoch, 7},
+	"unfenced":              {Bounds{3, 2, 1}, StaleDecision, 11},
+	"check-then-write":      {Bounds{3, 2, 1}, StaleDecision, 13},
+	"no-resign":             {Bounds{3, 2, 1}, Zombie, 9},
+	"recipe-textbook":       {Bounds{3, 1, 1}, LostDecision, 0},
+	"exists-is-loss":        {Bounds{4, 2, 1}, NoController, 6},
+	"recipe-duplicate":      {Bounds{4, 2, 1}, NoController, 0},
+	"first-child":           {Bounds{1, 2, 0}, TwoControllers, 0},
+	"unfenced-three-znodes": {Bounds{3, 2, 1}, StaleDecision, 0},
+	"fenced-deletes":        {Bounds{3, 2, 1}, NeverIdle, 0},
+	"adopts-epoch":          {Bounds{4, 2, 2}, SharedEpoch, 10},
 }
 
 // programs returns the files in testdata with a prefix, "right" or "wrong", by the rest of their names.
@@ -65,7 +68,7 @@ func TestCorrectProgramsPass(t *testing.T) {
 		reported := 0
 		result := Check(source, Stages, func(states int) { reported = states })
 		assert.Equal(t, Result{Bounds: Bounds{4, 2, 2}, States: result.States}, result, name)
-		assert.InDelta(t, result.States, reported, progressInterval, name)
+		assert.InEpsilon(t, result.States, reported, 0.1, name)
 	}
 }
 
@@ -109,7 +112,8 @@ func checkPlayback(t *testing.T, result Result) {
 	require.NoError(t, err)
 	steps := result.Playback(catalog)
 	require.NotRegexp(t, `modelcheck\.|scene\.|\{[a-z]+\}`, fmt.Sprint(steps, result.Summary(catalog)))
-	var controllers, decisions []string // the epochs in the latest frame, and the history of /decision
+	var controllers []string // their epochs in the latest frame
+	var decisions []int64    // the history of /decision
 	var isIdle, isShared bool
 	holders, highest := map[string]string{}, ""
 	for i, step := range steps[1:] {
@@ -128,8 +132,8 @@ func checkPlayback(t *testing.T, result Result) {
 			}
 		}
 		for _, znode := range frame.ZooKeeper.Znodes {
-			if decision := decisionPattern.FindString(znode.Value); decision != "" {
-				decisions = append(decisions, decision)
+			if epoch := epochOfDecision([]byte(znode.Value)); epoch != noEpoch {
+				decisions = append(decisions, epoch)
 			}
 		}
 	}
@@ -183,6 +187,9 @@ func TestReductionsLoseNothing(t *testing.T) {
 			}
 			clusters[key] = true
 		}
+		if result.Violation == NeverIdle {
+			result.Steps = nil // a probe does not find the shortest
+		}
 		return []any{result.Violation, len(result.Steps)}, clusters, result.States
 	}
 	saved := 0
@@ -230,8 +237,8 @@ func TestTricksFail(t *testing.T) {
 }
 
 func TestCycleThatNoProbeEnters(t *testing.T) {
-	// Broker 1 keeps waking itself until broker 0 has won, which a probe always lets it do.
-	result := Check(`
+	// Broker 1 keeps waking itself until broker 0 has won.
+	code, err := loadHandlers(`
 def on_session(me):
     if me.id == 1: on_watch(me, "", "")
     elif zk.create("/c"): become_controller()
@@ -239,8 +246,42 @@ def on_watch(me, event, path):
     if not zk.exists("/c"):
         zk.exists("/x", watch=True)
         zk.multi([op.create("/x"), op.delete("/x")])
-`, 1, nil)
-	assert.Equal(t, []any{NeverIdle, 2}, []any{result.Violation, result.Bounds.Brokers})
+`, details{})
+	require.Nil(t, err)
+	s := newSearch(&checker{maxStates: maxStates}, newModel(code, Bounds{stageElect, 2, 0}))
+	s.probed[s.initial] = true
+	result := s.run()
+	require.Equal(t, NeverIdle, result.Violation)
+	checkAgainstEmulator(t, result)
+	assert.False(t, slices.ContainsFunc(result.Steps, func(s Step) bool { return s.Broker == 0 }))
+}
+
+// These loops never repeat a state, and go on only in some orders of events.
+func TestLivelocks(t *testing.T) {
+	deposes := programs(t, "wrong")["fenced-deletes"]
+	for name, source := range map[string]string{
+		"with counters": strings.NewReplacer("def on_session(me):", "def on_session(me):\n    me.n = 0",
+			"def elect(me):", "def elect(me):\n    me.n += 1").Replace(deposes),
+		"after each decision": strings.Replace(deposes, "    if r.error:", "    if True:", 1),
+	} {
+		assert.Equal(t, NeverIdle, Check(source, Stages, nil).Violation, name)
+	}
+}
+
+func TestOrderOfChildrenIsNotToBeTrusted(t *testing.T) {
+	recipe := programs(t, "right")["recipe"]
+	const sorted = `sorted(retry(zk.children, "/election").children, key=number)`
+	for _, changes := range [][]string{
+		{sorted, `retry(zk.children, "/election").children`},
+		{sorted, `retry(zk.children, "/election").children[::-1]`},
+		// The oldest wins, but the others watch their neighbor in the list.
+		{
+			sorted, `retry(zk.children, "/election").children`,
+			"if place == 0:", "if mine[0] == min(names, key=number):",
+		},
+	} {
+		assert.NotEmpty(t, Check(strings.NewReplacer(changes...).Replace(recipe), stageCrashes, nil).Violation, changes)
+	}
 }
 
 func TestErrors(t *testing.T) {

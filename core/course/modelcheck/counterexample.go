@@ -26,6 +26,8 @@ type Step struct {
 	Code     zk.Code
 	Response string
 	Loss     Loss
+	// IsUnsorted is set if the response lists children, and not in sorted order.
+	IsUnsorted bool
 	// Stat has the fields of the znode that a call has returned, as far as the program uses them.
 	Stat string
 	// Line and Source are those of the call or, without one, of a change of role. Line is 0 if there is neither.
@@ -139,6 +141,7 @@ func (r *recorder) called(at *position, reply id) {
 		step.Response = fmt.Sprintf("%q", result.data)
 	case op.Kind == zk.Children:
 		step.Response = "[" + strings.Join(result.children, ", ") + "]"
+		step.IsUnsorted = !slices.IsSorted(result.children)
 	case op.Mode&zk.PersistentSequential != 0:
 		step.Response = result.path
 	}

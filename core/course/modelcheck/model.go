@@ -45,7 +45,7 @@ const (
 	Decide                 // a controller starts on_decide
 	Crash                  // a broker stops for good, and its session ends
 	Expire                 // a broker's session ends, which aborts its handler
-	Delete                 // an operator deletes an ephemeral znode
+	Delete                 // an operator deletes an ephemeral znode, or all those of a broker
 )
 
 // Loss says which message of a call is lost. In either case, the program gets ConnectionLoss.

@@ -79,6 +79,8 @@ func (n narrator) title(s Step) string {
 		subject = n.label(*s.Op)
 	}
 	switch {
+	case s.Kind == Delete && s.Op.Kind == zk.Multi:
+		key, subject = "deleteAll", fmt.Sprint(*s.Sending.znode(s.Op.Ops[0].Path).Owner)
 	case s.Kind == Delete:
 		key, subject = "delete", s.Op.Path
 	case s.Kind >= Crash:
@@ -131,6 +133,9 @@ func (n narrator) text(s Step) string {
 		say(key, "call", quote(describe(*s.Op)), "response", quote(s.Response))
 		if s.Stat != "" {
 			say("stat", "stat", quote(s.Stat))
+		}
+		if s.IsUnsorted {
+			say("unsorted")
 		}
 		if s.Op.Watch && s.Code == zk.NoNode && s.Op.Kind != zk.Exists {
 			say("noWatch")

@@ -47,7 +47,7 @@ type notification struct {
 // tree is a state of ZooKeeper: its znodes, sessions and watches.
 type tree struct {
 	origin     request // unused in the first tree
-	deletions  []id    // an operation for each ephemeral znode
+	deletions  []id    // the operations that an operator can run
 	decision   int64   // the epoch of the decision in decisionPath, or noEpoch
 	spare      *server // an emulator in this state, or nil
 	keepsSpare bool
@@ -80,11 +80,12 @@ func (s *server) open() zk.SessionID {
 }
 
 type zooKeeper struct {
-	code     *handlers
-	brokers  int
-	trees    table[string, *tree]
-	outcomes map[uint64]*outcome
-	bytes    int // of the keys of all trees
+	code       *handlers
+	brokers    int
+	trees      table[string, *tree]
+	outcomes   map[uint64]*outcome
+	bytes      int // of the keys of all trees
+	executions int // of requests
 }
 
 func newZooKeeper(code *handlers, brokers int) *zooKeeper {
@@ -107,6 +108,7 @@ func (z *zooKeeper) apply(r request) *outcome {
 	o := &outcome{tree: z.intern(s, r), stored: noEpoch}
 	switch r.kind {
 	case Run:
+		shuffle(result.Children, r.broker)
 		o.reply = z.internResponse(z.response(s, result))
 	case Expire:
 		o.reply = z.sessionEvent(s, int(r.broker))
@@ -126,6 +128,19 @@ func (z *zooKeeper) apply(r request) *outcome {
 	return o
 }
 
+// shuffle puts the children of a znode in the order in which a broker gets them. ZooKeeper promises no order.
+// Trying every order in every call would multiply the states. Instead, each broker has an order of its own,
+// and the search lets each of them play every role.
+func shuffle(children []string, broker uint8) {
+	slices.Sort(children)
+	switch {
+	case broker == 1:
+		slices.Reverse(children)
+	case broker == 2 && len(children) > 1:
+		children[0], children[1] = children[1], children[0]
+	}
+}
+
 // rebuild returns a new emulator in the state of a tree.
 func (z *zooKeeper) rebuild(t id) *server {
 	if t == 0 {
@@ -138,6 +153,7 @@ func (z *zooKeeper) rebuild(t id) *server {
 }
 
 func (z *zooKeeper) execute(s *server, r request) (result zk.Result, effects zk.Effects) {
+	z.executions++
 	session := &s.sessions[r.broker]
 	switch r.kind {
 	case Run:
@@ -191,17 +207,34 @@ func (z *zooKeeper) intern(s *server, origin request) id {
 		data, _, _ := s.Node(decisionPath)
 		z.bytes += len(key)
 		t := &tree{origin: origin, keepsSpare: z.bytes < maxSpareBytes, decision: epochOfDecision(data)}
-		s.Walk(func(path string, _ []byte, stat zk.Stat) {
-			if op := (zk.Op{Kind: zk.Delete, Path: path, Version: zk.AnyVersion}); stat.EphemeralOwner != 0 {
-				t.deletions = append(t.deletions, z.code.operations.intern(describe(op), op))
-			}
-		})
+		for _, op := range s.deletions() {
+			t.deletions = append(t.deletions, z.code.operations.intern(describe(op), op))
+		}
 		index = z.trees.intern(key, t)
 	}
 	if t := z.trees.values[index]; t.keepsSpare {
 		t.spare = s
 	}
 	return index
+}
+
+// deletions returns an operation for each ephemeral znode, and one for all znodes of each broker that has
+// several. The latter looks like a crash to the other brokers, so a controller cannot do without fencing by
+// holding more znodes than there are faults.
+func (s *server) deletions() (ops []zk.Op) {
+	owned := map[zk.SessionID][]zk.Op{}
+	s.Walk(func(path string, _ []byte, stat zk.Stat) {
+		if owner := stat.EphemeralOwner; owner != 0 {
+			op := zk.Op{Kind: zk.Delete, Path: path, Version: zk.AnyVersion}
+			ops, owned[owner] = append(ops, op), append(owned[owner], op)
+		}
+	})
+	for _, session := range s.sessions {
+		if all := owned[session]; len(all) > 1 {
+			ops = append(ops, zk.Op{Kind: zk.Multi, Ops: all, Version: zk.AnyVersion})
+		}
+	}
+	return ops
 }
 
 // key encodes everything in an emulator that can affect what the program sees.
@@ -237,7 +270,7 @@ func (z *zooKeeper) response(s *server, result zk.Result) response {
 	}
 	r := response{
 		data: string(result.Data), path: result.Path, version: int(result.Stat.Version), czxid: s.czxid(result.Stat),
-		children: slices.Sorted(slices.Values(result.Children)),
+		children: result.Children,
 	}
 	if z.code.kept.sessions {
 		r.owner = s.sessionName(result.Stat.EphemeralOwner)
