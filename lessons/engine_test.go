@@ -57,7 +57,7 @@ func TestEngineVersion(t *testing.T) {
 	data, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(data, &recorded))
-	c, err := BuiltInCourse()
+	c, err := OpenCourse(".")
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
+	"maps"
+	"slices"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
@@ -33,6 +35,15 @@ func LoadExercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 	if e.Positions, err = decodeYAML(id+"/exercise.yaml", data, e); err != nil {
 		return nil, err
 	}
+	if exists(folder, solutionsFile) {
+		data, err := read(solutionsFile)
+		if err == nil {
+			err = addSolutions(e, data)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
 	for _, language := range lesson.Languages() {
 		name := "exercise." + language + ".md"
 		if !exists(folder, name) {
@@ -53,4 +64,30 @@ func LoadExercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 		return nil, err
 	}
 	return e, nil
+}
+
+// solutionsFile has the solutions and mistakes of the built-in programming tasks, by part. It is a file of its
+// own so that it can be left out of the binary, which students use too.
+const solutionsFile = "solutions.yaml"
+
+func addSolutions(e *exercise.Exercise, data []byte) error {
+	var parts map[string]struct {
+		Solutions []string `yaml:"solutions"`
+		Mistakes  []string `yaml:"mistakes"`
+	}
+	file := e.ID + "/" + solutionsFile
+	positions, err := decodeYAML(file, data, &parts)
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.Sorted(maps.Keys(parts)) {
+		i := slices.IndexFunc(e.Parts, func(p exercise.Part) bool { return p.ID == id })
+		if i < 0 {
+			return positions.ErrorAt(file, id, fmt.Errorf("exercise.yaml has no part %q", id))
+		}
+		part := &e.Parts[i]
+		part.Solutions = append(part.Solutions, parts[id].Solutions...)
+		part.Mistakes = append(part.Mistakes, parts[id].Mistakes...)
+	}
+	return nil
 }

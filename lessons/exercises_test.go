@@ -114,7 +114,7 @@ func TestExerciseExamples(t *testing.T) {
 // BenchmarkGrade grades model solutions. A class of 300 with 16 exercises each needs an average
 // under 25 ms to finish within a minute on two cores.
 func BenchmarkGrade(b *testing.B) {
-	course, err := lessons.BuiltInCourse()
+	course, err := lessons.OpenCourse(".")
 	require.NoError(b, err)
 	for _, e := range course.Exercises {
 		b.Run(e.ID, func(b *testing.B) {

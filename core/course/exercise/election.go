@@ -51,11 +51,8 @@ func (w wording) verdict(result modelcheck.Result) []string {
 }
 
 func (p Part) validateElection() error {
-	switch {
-	case p.Stage < 1 || p.Stage > modelcheck.Stages:
+	if p.Stage < 1 || p.Stage > modelcheck.Stages {
 		return source.FieldErrorf("stage", "want a number from 1 to %d", modelcheck.Stages)
-	case len(p.Solutions) == 0:
-		return source.FieldErrorf("solutions", "add a program that passes this stage")
 	}
 	return p.validateRequirements([]string{electionGoal})
 }

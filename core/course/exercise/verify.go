@@ -47,10 +47,12 @@ func (v *Variant) SolveDraw(partID string, draw int) (PartWork, error) {
 }
 
 func (p *instance) solve(report PartReport) (PartWork, error) {
-	if p.Stage != 0 {
+	switch {
+	case p.Stage != 0 && len(p.Solutions) == 0:
+		return PartWork{}, errors.New("the stage lists no solution")
+	case p.Stage != 0:
 		return PartWork{Code: p.Solutions[0]}, nil
-	}
-	if p.kind == Program {
+	case p.kind == Program:
 		return PartWork{Code: program.KafkaRule(p.Function)}, nil
 	}
 	answers := map[string]string{}
