@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/course/modelcheck"
 	"controllerscope/core/course/program"
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/kafka"
@@ -27,11 +28,14 @@ import (
 
 // These tests cover the programming tasks. TestExercises also runs their listed solutions and mistakes.
 
-func programmingTasks(t *testing.T) *exercise.Exercise {
-	e, err := lessons.LoadExercise(os.DirFS("write-controller"), "write-controller")
+// loadExercise reads an exercise from the checkout, which also has the solutions of programming tasks.
+func loadExercise(t *testing.T, id string) *exercise.Exercise {
+	e, err := lessons.LoadExercise(os.DirFS(id), id)
 	require.NoError(t, err)
 	return e
 }
+
+func programmingTasks(t *testing.T) *exercise.Exercise { return loadExercise(t, "write-controller") }
 
 // gradeCode grades a function for each part, and returns the suites that the grader ran.
 func gradeCode(t *testing.T, code func(exercise.Part) string) (report *exercise.Report, suites []exercise.Suite) {
@@ -252,17 +256,94 @@ func TestCodeThatPassedEarlierCounts(t *testing.T) {
 	}
 }
 
-func TestPassedStageEarnsTheEarlierOnes(t *testing.T) {
-	c, err := lessons.BuiltInCourse()
-	require.NoError(t, err)
-	e := c.Exercise("write-election")
-	v := e.Variant("fall", "Ada")
+// gradeElection grades attempts by part. The tests of a stage that is listed in failures end with that error.
+func gradeElection(t *testing.T, attempts map[string]exercise.PartWork, failures map[int]string) *exercise.Report {
+	e := loadExercise(t, "write-election")
+	v := e.Variant("fall", "Ada").WithTester(func(s exercise.Suite) (exercise.Outcome, error) {
+		if kind := failures[s.Stage]; kind != "" {
+			return exercise.Outcome{Error: &program.Error{Kind: kind}}, nil
+		}
+		return s.Run()
+	})
 	work := v.EmptyWork()
-	work.Parts["elect"] = []exercise.PartWork{{Hash: e.Hash(e.Parts[0]), Code: "oops("}}
-	work.Parts["zombie"] = []exercise.PartWork{{Hash: e.Hash(e.Parts[2]), Code: e.Parts[2].Solutions[0]}}
+	for _, part := range e.Parts {
+		attempt := attempts[part.ID]
+		attempt.Hash, attempt.Engine = e.Hash(part), scenario.Version
+		work.Parts[part.ID] = []exercise.PartWork{attempt}
+	}
 	report, err := v.Grade(work, 1)
 	require.NoError(t, err)
-	require.Equal(t, 3+5+7, report.Points)
+	return report
+}
+
+func TestProgramEarnsEachStageThatItPasses(t *testing.T) {
+	parts := loadExercise(t, "write-election").Parts
+	stage2, stage3 := parts[1].Solutions[0], parts[2].Solutions[0]
+	for _, c := range []struct {
+		attempts map[string]exercise.PartWork
+		failure  string // of stage 4
+		want     int
+	}{
+		{map[string]exercise.PartWork{"elect": {Code: "oops("}, "zombie": {Code: stage3}}, "", 3 + 5 + 7},
+		{map[string]exercise.PartWork{"loss": {Code: stage2}}, "", 3 + 5},
+		{map[string]exercise.PartWork{"loss": {Code: stage3}}, "", 3 + 5 + 7},
+		{map[string]exercise.PartWork{"loss": {Code: stage3}}, modelcheck.Inconclusive, 3 + 5 + 7},
+		{map[string]exercise.PartWork{"loss": {Code: stage3}}, exercise.OutOfMemory, 3 + 5 + 7},
+		{map[string]exercise.PartWork{"loss": {Code: stage3}}, exercise.OutOfTime, 3 + 5 + 7},
+	} {
+		report := gradeElection(t, c.attempts, map[int]string{4: c.failure})
+		require.Equal(t, c.want, report.Points, c)
+		for _, part := range report.Parts {
+			require.False(t, part.History.IsIncomplete(), c)
+		}
+	}
+}
+
+func TestOnlyTheMachinesFailuresLeaveAScoreOpen(t *testing.T) {
+	code := loadExercise(t, "write-election").Parts[1].Solutions[0]
+	passed := []exercise.Solution{{Code: code}}
+	for _, attempt := range []exercise.PartWork{
+		{Code: code, Kept: passed},
+		{Kept: passed},
+		{Code: code + "# edited", Kept: passed},
+		{Code: code, Shown: &exercise.ShownScore{Solution: 5, Max: 5}},
+	} {
+		for kind, want := range map[string]bool{
+			exercise.OutOfTime: true, exercise.Crashed: true,
+			exercise.OutOfMemory: false, modelcheck.Inconclusive: false,
+		} {
+			report := gradeElection(t, map[string]exercise.PartWork{"crash": attempt}, map[int]string{1: kind, 2: kind})
+			require.Zero(t, report.Points)
+			require.Equal(t, want, report.Parts[0].History.Interrupted, "stage 2 includes stage 1")
+			require.Equal(t, want, report.Parts[1].History.Interrupted, kind)
+		}
+	}
+}
+
+func TestCodeForAnUnknownVersionIsTried(t *testing.T) {
+	e := programmingTasks(t)
+	v, part := e.Variant("fall", "Ada"), e.Parts[0]
+	for code, want := range map[string]int{kafkaRule(part): 5, part.Starter: 0} {
+		work := v.EmptyWork()
+		work.Parts[part.ID] = []exercise.PartWork{{Hash: "earlier", Engine: "0.1.0", Code: code}}
+		report, err := v.Grade(work, 1)
+		require.NoError(t, err)
+		require.Equal(t, want, report.Points)
+		require.Equal(t, want == 0, report.Parts[0].History.IsIncomplete(), "the earlier tests may accept it")
+	}
+}
+
+func TestSolutionsAreNotEmbedded(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	for _, e := range c.Exercises {
+		for i, part := range e.Parts {
+			if part.Kind == exercise.Program {
+				require.Empty(t, slices.Concat(part.Solutions, part.Mistakes), part.ID)
+				require.NotEmpty(t, loadExercise(t, e.ID).Parts[i].Solutions, "TestExercises verifies these")
+			}
+		}
+	}
 }
 
 func TestKafkaRuleIsShownOnlyAfterPassing(t *testing.T) {

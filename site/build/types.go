@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"controllerscope/core/course/exercise"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/site/build/tsgen"
@@ -98,6 +99,7 @@ func generateTypes(site string) (map[string]string, error) {
 		"live.ts":      liveSource,
 		"diagnosis.ts": diagnosisSource,
 		"exercise.ts":  generatedHeader + "import type { Scene, Show } from './diagram.ts';\n" + exerciseSource,
+		"limits.ts":    generatedHeader + limits(),
 		"search.ts":    strings.TrimSuffix(generatedHeader, "\n") + searchSource,
 		"state.ts":     stateSource,
 		"trace.ts":     traceSource,
@@ -105,6 +107,17 @@ func generateTypes(site string) (map[string]string, error) {
 		"lesson.ts": generatedHeader + "import type { Scene, Show, Slot } from './diagram.ts';\n" +
 			importLogLine + lessonSource,
 	}, nil
+}
+
+// limits declares the limits on a student's code, so that the page has the same ones as the grader.
+func limits() string {
+	return fmt.Sprintf(`// See core/course/exercise/suite.go.
+export const stallLimitMs = %d;
+export const timeLimitMs = %d;
+export const memoryLimit = %d;
+export const softMemoryLimit = %d;
+`, exercise.StallLimit.Milliseconds(), exercise.TimeLimit.Milliseconds(),
+		exercise.MemoryLimit, exercise.SoftMemoryLimit)
 }
 
 // apiTypes translates the requests and responses of the WASM API, and the types of core in them.

@@ -63,22 +63,37 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 // The limit on states must come before the one on memory, or the page would disagree with the grader.
 func TestLargestElectionSearchFitsInMemory(t *testing.T) {
 	if !exhaustive {
-		t.Skip("takes two minutes: set CONTROLLERSCOPE_TEST_ALL")
+		t.Skip("takes a few minutes: set CONTROLLERSCOPE_TEST_ALL")
 	}
-	code, err := os.ReadFile("testdata/large-election.star")
-	require.NoError(t, err)
+	for name, want := range map[string][2]string{
+		"large-recipe":              {"5 of 5 points", "20 of 20 points"},
+		"large-members-and-pointer": {"The checker stopped after", "15 of 20 points"},
+	} {
+		p := newExercisePage(t, pageOptions{})
+		p.openAssignment("exercises/?assignment=election&class=fall", name)
+		p.openPart(electionExercise, "loss")
+		p.pasteCode(electionProgram(t, name))
+		p.click(testButton)
+		p.waitFor(".test-progress")
+		// On a busy machine, the search outlasts hangTimeout. It hangs only if it stops making progress.
+		progress := func() string { return strings.Join(p.texts(".test-progress"), "") }
+		for last := progress(); last != ""; last = progress() {
+			p.poll("progress", func() bool { return progress() != last })
+		}
+		p.waitForText(testStatus, want[0])
+		require.Equal(t, want[1], p.submitDialog())
+	}
+}
+
+func TestErrorInOneStageCostsNoOther(t *testing.T) {
+	t.Parallel()
 	p := newExercisePage(t, pageOptions{})
-	p.load("exercises/#" + electionExercise + "/loss")
-	p.waitForPart(electionExercise, "loss")
-	p.pasteCode(string(code))
-	p.click(testButton)
-	p.waitFor(".test-progress")
-	// On a busy machine, the search outlasts hangTimeout. It hangs only if it stops making progress.
-	progress := func() string { return strings.Join(p.texts(".test-progress"), "") }
-	for last := progress(); last != ""; last = progress() {
-		p.poll("progress", func() bool { return progress() != last })
-	}
-	p.waitForText(testStatus, "5 of 5 points")
+	p.openAssignment("exercises/?assignment=election&class=fall", "Ada")
+	p.openPart(electionExercise, "loss")
+	p.testCode(strings.Replace(electionProgram(t, "right-czxid"), "return r\n", "return r\n        [0] * (1 << 27)\n", 1))
+	require.Contains(t, p.text(".code-error"), "too much memory")
+	require.False(t, p.exists(".program-editor details[open]"), "help on the syntax would not help")
+	require.Equal(t, "15 of 20 points", p.submitDialog())
 }
 
 func TestElectionCheckCanBeCanceled(t *testing.T) {

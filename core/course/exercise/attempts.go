@@ -140,7 +140,9 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int, earlier [
 		}
 		report.IsEarlier = version != v
 		report.Points, report.MaxPoints = scale(report.Points, report.MaxPoints, maxPoints), maxPoints
-		if attempt.lostPointsWithEngine(report) {
+		if report.interrupted {
+			history.Interrupted = true
+		} else if attempt.lostPointsWithEngine(report) {
 			history.Ungraded = append(history.Ungraded, attempt)
 		}
 		reports, history.Scores = append(reports, report), append(history.Scores, report.Points)
@@ -155,7 +157,7 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int, earlier [
 	best = slices.MaxFunc(reports, func(a, b PartReport) int { return a.Points - b.Points })
 	best.History = history
 	if best.Points == maxPoints {
-		best.History.Ungraded = nil // they could add nothing
+		best.History.Ungraded, best.History.Interrupted = nil, false // they could add nothing
 	}
 	return best, reports[0], nil
 }
@@ -208,6 +210,7 @@ func (v *Variant) gradeAttempt(index int, attempt PartWork) (PartReport, error) 
 // points win, then the fewest commands, and then the latest report.
 func (v *Variant) bestSolution(index int, attempt PartWork, latest PartReport) (PartReport, error) {
 	best, kept := latest, attempt.Kept
+	interrupted := attempt.passedOnPage(latest.Solution) && isInterruption(latest.CodeError)
 	if v.exercise.Parts[index].Kind == Program {
 		if latest.Points == latest.MaxPoints {
 			return latest, nil // testing takes time
@@ -224,11 +227,21 @@ func (v *Variant) bestSolution(index int, attempt PartWork, latest PartReport) (
 		if err != nil {
 			return report, err
 		}
+		interrupted = interrupted || isInterruption(report.CodeError)
 		if cmp.Or(report.Points-best.Points, len(best.Solution.Commands)-len(solution.Commands)) > 0 {
 			best = report
 		}
 	}
+	best.interrupted = interrupted
 	return best, nil
+}
+
+// passedOnPage reports whether an attempt at a programming task says that a solution passed the tests.
+func (w PartWork) passedOnPage(solution Solution) bool {
+	if len(w.Kept) == 0 {
+		return w.Shown != nil && w.Shown.Solution > 0
+	}
+	return slices.ContainsFunc(w.Kept, func(kept Solution) bool { return kept.Code == solution.Code })
 }
 
 func (v *Variant) gradeSolution(index int, attempt PartWork, solution Solution) (report PartReport, err error) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"controllerscope/core/course/modelcheck"
 	"controllerscope/core/course/program"
 	"controllerscope/core/scenario"
 )
@@ -32,7 +33,13 @@ type History struct {
 	// Ungraded has the attempts that could raise the score, but need a version of the part or of the
 	// simulator that the grader does not have. If there are any, the part's points are only a minimum.
 	Ungraded []PartWork
+	// Interrupted is set if code that had passed on the page ran out of time here, or its process was killed.
+	// The part's points are then only a minimum too.
+	Interrupted bool
 }
+
+// IsIncomplete reports whether the part may deserve more points than it got.
+func (h History) IsIncomplete() bool { return len(h.Ungraded) > 0 || h.Interrupted }
 
 // PartReport is the outcome of grading an attempt at a part.
 type PartReport struct {
@@ -54,8 +61,9 @@ type PartReport struct {
 	// History is set only in Report.Parts.
 	History History
 
-	instance *instance
-	outcome  Outcome // of a programming task
+	instance    *instance
+	outcome     Outcome // of a programming task
+	interrupted bool    // see History.Interrupted
 }
 
 // Result is the score for one goal, question or move.
@@ -75,7 +83,8 @@ type Result struct {
 
 // Grade replays a student's work and scores the best attempt at each part. Only the first limit
 // attempts count. Work from before a part was edited is graded on one of the earlier versions of the
-// exercise, or else listed in History.Ungraded. Any error other than ErrWrongVariant is a bug in the exercise.
+// exercise, or else listed in History.Ungraded, unless it is code that passes the current tests. Any error other
+// than ErrWrongVariant is a bug in the exercise.
 func (v *Variant) Grade(work Work, limit int, earlier ...*Exercise) (*Report, error) {
 	if work.Variant != FormatSeed(v.seed) {
 		return nil, ErrWrongVariant
@@ -83,39 +92,45 @@ func (v *Variant) Grade(work Work, limit int, earlier ...*Exercise) (*Report, er
 	report := &Report{}
 	for i, p := range v.exercise.Parts {
 		part, first, err := v.gradePart(i, work.Parts[p.ID], limit, earlier)
+		if err == nil && p.Kind == Program && part.Points < part.MaxPoints {
+			err = v.tryOtherCode(i, work, &part, &first)
+		}
 		if err != nil {
 			return nil, err
 		}
 		report.Parts, report.FirstAttempts = append(report.Parts, part), append(report.FirstAttempts, first)
-	}
-	if err := v.creditEarlierStages(report); err != nil {
-		return nil, err
-	}
-	for _, part := range report.Parts {
 		report.Points += part.Points
 		report.MaxPoints += part.MaxPoints
 	}
 	return report, nil
 }
 
-// creditEarlierStages grades the unsolved stages of the election with the program that has passed a later
-// one, whose checks include theirs. The page does that too, but only if the student runs the tests.
-func (v *Variant) creditEarlierStages(report *Report) error {
-	var passing string
-	for i, p := range slices.Backward(v.exercise.Parts) {
-		switch own := report.Parts[i]; {
-		case p.Stage == 0:
-		case own.Points > 0:
-			passing = own.Solution.Code
-		case passing != "":
-			credited, first, err := v.gradePart(i, []PartWork{{Hash: v.exercise.Hash(p), Code: passing}}, 1, nil)
-			if err != nil {
-				return err
-			}
-			if credited.Points > 0 {
-				report.Parts[i], report.FirstAttempts[i] = credited, first
-			}
+// maxOtherAttempts limits what tryOtherCode tests. It is enough for two versions of every stage.
+const maxOtherAttempts = 2 * modelcheck.Stages
+
+// tryOtherCode gives a programming task that has earned nothing the points of code that was saved elsewhere:
+// on another version of the part, or in a later stage of the election, whose checks include its own.
+func (v *Variant) tryOtherCode(index int, work Work, best, first *PartReport) error {
+	part := v.exercise.Parts[index]
+	hash := v.exercise.Hash(part)
+	others := slices.DeleteFunc(slices.Clone(work.Parts[part.ID]), func(w PartWork) bool { return w.Hash == hash })
+	for _, later := range v.exercise.Parts {
+		if part.Stage != 0 && later.Stage > part.Stage {
+			others = append(others, work.Parts[later.ID]...)
 		}
+	}
+	others = slices.DeleteFunc(others, func(w PartWork) bool { return !w.Started() })
+	for _, attempt := range slices.Backward(others[max(0, len(others)-maxOtherAttempts):]) {
+		report, err := v.gradeAttempt(index, attempt)
+		if err != nil {
+			return err
+		}
+		if report.Points > 0 {
+			report.History = History{Used: best.History.Used, Scores: []int{report.Points}}
+			*best, *first = report, report
+			break
+		}
+		best.History.Interrupted = best.History.Interrupted || report.interrupted
 	}
 	return nil
 }

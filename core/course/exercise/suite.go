@@ -3,6 +3,7 @@ package exercise
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"controllerscope/core/course/modelcheck"
 	"controllerscope/core/course/program"
@@ -43,6 +44,26 @@ const (
 	OutOfTime   = "timeout" // reported by a Tester
 	Crashed     = "crash"   // reported by a Tester
 )
+
+// The limits of a Tester, which are the same on the page and on the command line. They only catch what the
+// counted limits of packages program and modelcheck cannot, such as a huge list or a slow built-in function.
+const (
+	// StallLimit is the time that a suite may run without calling Suite.Progress. Even a search that takes
+	// minutes on a busy machine calls it far more often.
+	StallLimit = 30 * time.Second
+	// TimeLimit is the time that a suite may run in all.
+	TimeLimit = 10 * time.Minute
+	// MemoryLimit is in bytes.
+	MemoryLimit = 768 << 20
+	// SoftMemoryLimit, in bytes, is where the garbage collector has to run, so that garbage does not count. It
+	// must be well above what the largest search needs, or the collector falls behind.
+	SoftMemoryLimit = 512 << 20
+)
+
+// isInterruption reports whether an error may be due to the machine instead of the code.
+func isInterruption(err *program.Error) bool {
+	return err != nil && (err.Kind == OutOfTime || err.Kind == Crashed)
+}
 
 // Tester runs a Suite in a process that it can kill. An error means that it could not be run at all.
 type Tester func(Suite) (Outcome, error)

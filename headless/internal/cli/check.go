@@ -57,7 +57,7 @@ func (a *app) check(courseDir, name, file, language string) error {
 	}
 	// Some editors write a byte order mark, and empty code would not be tested at all.
 	code := strings.TrimPrefix(string(data), "\ufeff") + "\n"
-	variant := e.Variant("", "").WithTester(isolate.Tester(isolate.TimeLimit))
+	variant := e.Variant("", "").WithTester(isolate.Test)
 	for _, id := range parts {
 		part, err := variant.TestCode(id, code, language, catalog)
 		if err != nil {

@@ -100,7 +100,7 @@ func (a *app) runCodeCommand() *cobra.Command {
 
 func (g *grader) run(paths []string) error {
 	g.options.Autograder, g.options.Progress = g.gradescopeFile != "", g.showProgress
-	g.options.Tester = isolate.Tester(isolate.TimeLimit)
+	g.options.Tester = isolate.Test
 	if err := g.checkFlags(); err != nil {
 		return err
 	}

@@ -14,10 +14,13 @@ import (
 	"controllerscope/lessons"
 )
 
-// reportUngraded says what is needed to grade some attempts at a part.
-func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part, attempts []exercise.PartWork) {
+// reportUngraded says what is needed to grade the rest of the work on a part.
+func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part, history exercise.History) {
 	var messages []string
-	for _, attempt := range attempts {
+	if history.Interrupted {
+		messages = append(messages, r.text("ungradedInterrupted", "path", e.ID+"/"+part.ID))
+	}
+	for _, attempt := range history.Ungraded {
 		key := "ungradedEngine"
 		if !slices.ContainsFunc(append(r.earlierVersions(e.ID), e), func(version *exercise.Exercise) bool {
 			return version.PartWithHash(part.ID, attempt.Hash) >= 0
@@ -99,7 +102,7 @@ func (r *Results) reportRenames(j job, scores []Score) bool {
 				}
 				old, err := r.scoreExercise(original, j.submission)
 				return points < old.MaxPoints &&
-					(err != nil || old.Points > points || len(old.parts[0].History.Ungraded) > 0)
+					(err != nil || old.Points > points || old.parts[0].History.IsIncomplete())
 			}
 			_, listed := j.submission.Work[e.ID].Parts[part.ID]
 			if !slices.Contains(e.Withdrawn, part.ID) && (!listed || slices.ContainsFunc(former, mayEarnMore)) {

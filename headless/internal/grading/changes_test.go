@@ -13,6 +13,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/course/program"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/lessons"
 )
@@ -151,6 +152,27 @@ func TestPointsLostToAnotherSimulatorAreUngraded(t *testing.T) {
 	}))
 	assert.Equal(t, map[string]string{"Ada": "- ungraded other-engine"}, outcomes(results))
 	assert.Contains(t, results.Problems[0].Message, "v0.9, whose simulator")
+}
+
+func TestTimeoutOnCodeThatPassedIsUngraded(t *testing.T) {
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	e := c.Exercise("write-controller")
+	file := func(student string, attempt exercise.PartWork) lms.File {
+		s := exercise.NewSubmission(student, "", "")
+		s.Work[e.ID], attempt.Hash = e.Variant("", student).EmptyWork(), e.Hash(e.Parts[0])
+		s.Work[e.ID].Parts["leader"] = []exercise.PartWork{attempt}
+		return lms.File{Path: student + ".json", Data: s.JSON()}
+	}
+	tooSlow := func(exercise.Suite) (exercise.Outcome, error) {
+		return exercise.Outcome{Error: &program.Error{Kind: exercise.OutOfTime}}, nil
+	}
+	results := grade(t, Options{Course: c, Language: "en", Tester: tooSlow},
+		file("Ada", exercise.PartWork{Kept: []exercise.Solution{{Code: "pass"}}}),
+		file("Bob", exercise.PartWork{Code: "pass"}))
+	assert.Equal(t, map[string]string{"Ada": "- ungraded", "Bob": "0 stopped"}, outcomes(results))
+	assert.Regexp(t, `write-controller/leader passed .* again with --jobs 1`, results.Problems[0].Message)
+	assert.NotContains(t, string(format(t, results)["gradescope/ada/results.json"]), `"score"`)
 }
 
 func TestAddedExerciseAndOtherEngineAreReported(t *testing.T) {

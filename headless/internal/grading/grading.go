@@ -55,7 +55,7 @@ const (
 	WrongAssignment Status = "wrong-assignment"
 	WrongVariant    Status = "wrong-variant"
 	WrongStudent    Status = "wrong-student"
-	Ungraded        Status = "ungraded" // only the instructor can supply what is missing, such as an earlier course
+	Ungraded        Status = "ungraded" // it needs something from the instructor, such as an earlier course
 	Failed          Status = "error"    // a bug in the exercise or the simulator
 )
 

@@ -51,11 +51,10 @@ func (r *Results) score(j job) {
 	for index, score := range scores {
 		e := r.exercises[index]
 		for i, part := range score.parts {
-			if len(part.History.Ungraded) > 0 {
-				r.reportUngraded(j, e, e.Parts[i], part.History.Ungraded)
+			if part.History.IsIncomplete() {
+				r.reportUngraded(j, e, e.Parts[i], part.History)
 				isComplete = false
-			}
-			if part.Problem != "" {
+			} else if part.Problem != "" {
 				key := "stopped"
 				if e.Parts[i].Kind == exercise.Program {
 					key = "codeError"

@@ -1,9 +1,7 @@
 // Runs a student's code in a worker of its own, which is discarded afterward. Code that exhausts
 // memory or time cannot harm the page or its simulator.
 
-/** How long code may run without progress. A slow phone must reach the same verdict as the grader. */
-const timeLimitMs = 30_000;
-const memoryLimit = 768 * 2 ** 20; // bytes
+import { stallLimitMs, timeLimitMs } from '../gen/limits.ts';
 
 /** Why the code was stopped. The kinds are those of a Tester in core/course/exercise. */
 export interface Stopped {
@@ -47,10 +45,12 @@ export function callOnce(
   monitor?: Monitor,
 ): Promise<string | Stopped> {
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let deadline = Infinity;
   return new Promise<string | Stopped>((resolve, reject) => {
     const restartTimer = (): void => {
       clearTimeout(timer);
-      timer = setTimeout(() => resolve({ kind: 'timeout' }), timeLimitMs);
+      const delay = Math.min(stallLimitMs, deadline - performance.now());
+      timer = setTimeout(() => resolve({ kind: 'timeout' }), delay);
     };
     monitor?.signal.addEventListener('abort', () => reject(monitor.signal.reason));
     worker.onerror = (e) => reject(new Error(e.message || 'worker'));
@@ -64,11 +64,12 @@ export function callOnce(
       } else if (error !== undefined) {
         reject(new Error(error));
       } else {
+        deadline = performance.now() + timeLimitMs;
         restartTimer();
         worker.postMessage({ id: 1, op, args: JSON.stringify(args) });
       }
     };
-    worker.postMessage({ id: 0, op: 'init', args: JSON.stringify({ wasm, memoryLimit }) });
+    worker.postMessage({ id: 0, op: 'init', args: JSON.stringify({ wasm, isLimited: true }) });
   }).finally(() => {
     clearTimeout(timer);
     worker.terminate();

@@ -3,6 +3,7 @@
 // `controllerscope` object; each takes and returns a JSON string. The model checker also sends {states}.
 
 import 'wasm_exec';
+import { memoryLimit, softMemoryLimit } from '../gen/limits.ts';
 import { outOfMemory } from './isolated.ts';
 
 type Call = (json: string) => string;
@@ -34,24 +35,24 @@ async function instantiate(
 }
 
 /**
- * Makes the program fail once its memory exceeds a limit. Go reports each growth before it touches the
+ * Makes the program fail once its memory exceeds the limit. Go reports each growth before it touches the
  * new pages, so a huge allocation costs only address space.
  */
-function limitMemory(imports: WebAssembly.Imports, size: () => number, limit: number): void {
+function limitMemory(imports: WebAssembly.Imports, size: () => number): void {
   const [runtime, name] = [imports.gojs!, 'runtime.resetMemoryDataView'];
   const onGrowth = runtime[name] as (stackPointer: number) => void;
   runtime[name] = (stackPointer: number): void => {
-    if (size() > limit) throw new Error(outOfMemory);
+    if (size() > memoryLimit) throw new Error(outOfMemory);
     onGrowth(stackPointer);
   };
 }
 
-async function init(options: { wasm: string; memoryLimit?: number }): Promise<void> {
+async function init(options: { wasm: string; isLimited?: boolean }): Promise<void> {
   const go = new scope.Go();
   const size = (): number => (instance.exports.mem as WebAssembly.Memory).buffer.byteLength;
-  if (options.memoryLimit) {
-    limitMemory(go.importObject, size, options.memoryLimit);
-    go.env.GOMEMLIMIT = String(options.memoryLimit / 2); // As in the grader, garbage must not count.
+  if (options.isLimited) {
+    limitMemory(go.importObject, size);
+    go.env.GOMEMLIMIT = String(softMemoryLimit);
   }
   const instance = await instantiate(options.wasm, go.importObject);
   void go.run(instance);

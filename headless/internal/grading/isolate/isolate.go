@@ -4,7 +4,6 @@
 package isolate
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -25,52 +24,69 @@ import (
 // Command is the argument with which the running binary must call [Serve].
 const Command = "run-code"
 
-// The tests of a correct function take about 30 MB and a fraction of a second. A search that reaches the
-// limits of package modelcheck takes about 450 MB and 15 seconds.
-const (
-	// TimeLimit is generous, because a busy machine must not cost points.
-	TimeLimit   = 60 * time.Second
-	memoryLimit = 768 << 20 // bytes
-)
-
-// response is what a child prints. Failure is a bug in the exercise.
+// response is what a child prints, after an empty line for each report of progress. Failure is a bug in
+// the exercise.
 type response struct {
 	Outcome exercise.Outcome
 	Failure string
 }
 
-// Tester returns a tester that starts the running binary for each suite, and kills it after timeLimit.
-func Tester(timeLimit time.Duration) exercise.Tester {
-	return func(suite exercise.Suite) (exercise.Outcome, error) {
-		binary, err := os.Executable()
-		if err != nil {
-			return exercise.Outcome{}, err
-		}
-		request, _ := json.Marshal(suite) // plain data cannot fail
-		ctx, cancel := context.WithTimeout(context.Background(), timeLimit)
-		defer cancel()
-		child := exec.CommandContext(ctx, binary, Command)
-		child.Args[0], child.Stdin = "controllerscope", bytes.NewReader(request)
-		output, err := child.Output()
-		if exit, crashed := errors.AsType[*exec.ExitError](err); crashed {
-			return exercise.Outcome{Error: explainExit(exit, ctx.Err() != nil)}, nil
-		}
-		var result response
-		if err == nil {
-			err = json.Unmarshal(output, &result)
-		}
-		if err == nil && result.Failure != "" {
-			err = errors.New(result.Failure)
-		}
-		return result.Outcome, err
-	}
+// Test is an exercise.Tester that starts the running binary for the suite, within the limits of that package.
+func Test(suite exercise.Suite) (exercise.Outcome, error) {
+	return test(suite, exercise.StallLimit, exercise.TimeLimit)
 }
 
-// exitOutOfMemory is the exit code of a child that has exceeded memoryLimit.
+func test(suite exercise.Suite, stallLimit, timeLimit time.Duration) (exercise.Outcome, error) {
+	binary, err := os.Executable()
+	if err != nil {
+		return exercise.Outcome{}, err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), timeLimit)
+	defer cancel()
+	output := &watchedOutput{stall: time.AfterFunc(stallLimit, cancel), limit: stallLimit}
+	defer output.stall.Stop()
+	var stderr strings.Builder
+	child := exec.CommandContext(ctx, binary, Command)
+	child.Args[0], child.Stdout, child.Stderr = "controllerscope", output, &stderr
+	stdin, err := child.StdinPipe() // it stays open for as long as this process waits
+	if err == nil {
+		err = child.Start()
+	}
+	if err != nil {
+		return exercise.Outcome{}, err
+	}
+	_ = json.NewEncoder(stdin).Encode(suite) // Wait reports a child that has died
+	err = child.Wait()
+	if exit, crashed := errors.AsType[*exec.ExitError](err); crashed {
+		return exercise.Outcome{Error: explainExit(exit, stderr.String(), ctx.Err() != nil)}, nil
+	}
+	var result response
+	if err == nil {
+		err = json.Unmarshal(output.data, &result)
+	}
+	if err == nil && result.Failure != "" {
+		err = errors.New(result.Failure)
+	}
+	return result.Outcome, err
+}
+
+// watchedOutput collects what a child prints, and restarts a timer at each write.
+type watchedOutput struct {
+	data  []byte
+	stall *time.Timer
+	limit time.Duration
+}
+
+func (w *watchedOutput) Write(data []byte) (int, error) {
+	w.stall.Reset(w.limit)
+	w.data = append(w.data, data...)
+	return len(data), nil
+}
+
+// exitOutOfMemory is the exit code of a child that has exceeded exercise.MemoryLimit.
 const exitOutOfMemory = 42
 
-func explainExit(exit *exec.ExitError, timedOut bool) *program.Error {
-	message := string(exit.Stderr)
+func explainExit(exit *exec.ExitError, message string, timedOut bool) *program.Error {
 	switch {
 	case timedOut:
 		return &program.Error{Kind: exercise.OutOfTime}
@@ -82,15 +98,21 @@ func explainExit(exit *exec.ExitError, timedOut bool) *program.Error {
 	return &program.Error{Kind: exercise.Crashed, Detail: strings.TrimSpace(exit.String() + " " + message)}
 }
 
-// Serve reads a suite, runs it and writes the outcome. It exits the process if that exceeds a limit.
+// Serve reads a suite, runs it and writes the outcome. It exits the process if that takes too much memory,
+// or if the input ends, because the parent has died.
 func Serve(in io.Reader, out io.Writer) error {
 	var suite exercise.Suite
 	if err := json.NewDecoder(in).Decode(&suite); err != nil {
 		return fmt.Errorf("read suite: %w", err)
 	}
-	debug.SetMaxStack(memoryLimit / 8)
-	debug.SetMemoryLimit(memoryLimit / 2) // so that garbage does not count
-	debug.SetGCPercent(400)               // the heap is small and short-lived
+	go func() {
+		_, _ = io.Copy(io.Discard, in)
+		os.Exit(1)
+	}()
+	suite.Progress = func(int) { fmt.Fprintln(out) }
+	debug.SetMaxStack(exercise.MemoryLimit / 8)
+	debug.SetMemoryLimit(exercise.SoftMemoryLimit)
+	debug.SetGCPercent(400) // the heap is small and short-lived
 	// During a huge allocation, the garbage collector's workers spin and anything that allocates has to
 	// wait for them. So the watchdog needs spare threads, and its first read, which allocates, comes now.
 	runtime.GOMAXPROCS(8)
@@ -106,12 +128,11 @@ func Serve(in io.Reader, out io.Writer) error {
 }
 
 // watch enforces the memory limit. Polling works on every platform, and the heap counts an allocation
-// before its pages are touched. It also ends a process whose parent has died.
+// before its pages are touched.
 func watch(heap []metrics.Sample) {
-	for start := time.Now(); time.Since(start) < 2*TimeLimit; time.Sleep(5 * time.Millisecond) {
-		if metrics.Read(heap); heap[0].Value.Uint64() > memoryLimit {
+	for ; ; time.Sleep(5 * time.Millisecond) {
+		if metrics.Read(heap); heap[0].Value.Uint64() > exercise.MemoryLimit {
 			os.Exit(exitOutOfMemory)
 		}
 	}
-	os.Exit(1)
 }

@@ -91,8 +91,8 @@ async function test(asked: View, monitor: Monitor): Promise<void> {
     return result;
   };
   const screen = await score(part);
-  // The stages share one program, so it also earns the points of the earlier ones that it passes.
-  for (const earlier of screen.problem ? [] : stagesBefore(variant, part)) {
+  // The stages share one program, so it earns the earlier ones that it passes, whatever happened in this one.
+  for (const earlier of stagesBefore(variant, part)) {
     if (loadWork(variant, earlier).kept.length === 0 && (await score(earlier)).points === 0) break;
   }
   await withView(async (current) => {
@@ -205,7 +205,7 @@ function editor(current: View): TemplateResult {
   </p>`;
   return html`<div class="program-editor">
     <div class="code-field" data-editor @focusin=${() => player.pause()} ${field}></div>
-    <details class="hint" ?open=${screen.problem !== ''}>
+    <details class="hint" ?open=${Boolean(errorLine)}>
       <summary>${t('exercise.program.help')}</summary>
       <p>${t('exercise.program.language')}</p>
       <p>${t('exercise.program.keys')}</p>
