@@ -3,10 +3,10 @@ package diagnosis
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 )
 
 // This file looks for brokers that have come back under a new ID.
@@ -110,8 +110,8 @@ func (c *cluster) findSuccessors() {
 // absent one advertises. That config is the only znode in which an address outlives a session.
 func (c *cluster) hasAddressOf(id, absent kafka.BrokerID) bool {
 	config := c.configs[brokerConfigPath(absent.String())]
-	for listener := range strings.SplitSeq(cmp.Or(config["advertised.listeners"], config["listeners"]), ",") {
-		_, address, _ := strings.Cut(strings.TrimSpace(listener), "://")
+	for _, listener := range configdef.List(cmp.Or(config["advertised.listeners"], config["listeners"])) {
+		_, address, _ := strings.Cut(listener, "://")
 		matches := func(e kafka.Endpoint) bool { return hasPlainHost(e) && e.HostPort() == address }
 		if slices.ContainsFunc(c.brokers[id].Endpoints, matches) {
 			return true
@@ -121,11 +121,11 @@ func (c *cluster) hasAddressOf(id, absent kafka.BrokerID) bool {
 }
 
 func (c *cluster) looksGenerated(id kafka.BrokerID) bool {
-	reserved, err := strconv.Atoi(c.props[reservedIDsKey])
-	if err != nil {
+	reserved, ok := configdef.Int(c.props[reservedIDsKey])
+	if !ok {
 		reserved = defaultReservedIDs
 	}
-	return int(id) > reserved
+	return int64(id) > reserved
 }
 
 // mayHaveReturned returns the brokers of an outage that may be running under a new ID, in the order in

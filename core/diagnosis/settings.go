@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/server"
@@ -64,7 +64,7 @@ func (c *cluster) inferSettings(options Options) (s settings, err error) {
 		if !given {
 			continue
 		}
-		s.props[key] = strings.TrimSpace(value)
+		s.props[key] = configdef.String(value)
 		if release, _ := kafka.ParseRelease(s.props[key]); key == protocolKey && release > kafka.SimulatedRelease {
 			continue // sim.Load replaces it
 		}
@@ -76,10 +76,11 @@ func (c *cluster) inferSettings(options Options) (s settings, err error) {
 		return s, nil
 	}
 	// If the two disagree, the file may have been edited and await a restart. Assume the worse value.
-	if value, _ := strconv.Atoi(c.describedDefault(options.Description, minISRKey, "1")); value > minISROf(s.props) {
-		s.props[minISRKey] = strconv.Itoa(value)
+	described := c.describedDefault(options.Description, minISRKey, "1")
+	if value, _ := configdef.Int(described); int(value) > minISROf(s.props) {
+		s.props[minISRKey] = described
 	}
-	if c.describedDefault(options.Description, dynconfig.UncleanLeaderElection, "false") == "true" {
+	if configdef.IsTrue(c.describedDefault(options.Description, dynconfig.UncleanLeaderElection, "false")) {
 		s.props[dynconfig.UncleanLeaderElection] = "true"
 	}
 	return s, nil
@@ -97,7 +98,7 @@ func (c *cluster) inferMinISRCap(options Options) (minISRCap, error) {
 		return capped, nil
 	}
 	// A broker is at least as new as its protocol version, but may be much newer.
-	if release, _ := kafka.ParseRelease(strings.TrimSpace(options.Props[protocolKey])); release >= firstToCapMinISR {
+	if release, _ := kafka.ParseRelease(configdef.String(options.Props[protocolKey])); release >= firstToCapMinISR {
 		return capped, nil
 	}
 	// Since 3.4, a controller writes the new format whatever its protocol version.
@@ -211,13 +212,13 @@ func (c *cluster) assumesMinISR(p *partition) bool {
 
 // minISROf returns the min.insync.replicas in a config, or 0 if it is missing or not a number.
 func minISROf(config map[string]string) int {
-	value, _ := strconv.Atoi(cmp.Or(strings.TrimSpace(config[minISRKey]), "0"))
-	return value
+	value, _ := configdef.Int(config[minISRKey])
+	return int(value)
 }
 
 // isBeingDeleted reports whether the controller will act on the topic's deletion marker.
 func (c *cluster) isBeingDeleted(p *partition) bool {
-	return p.deleting && !strings.EqualFold(c.props["delete.topic.enable"], "false")
+	return p.deleting && configdef.IsTrue(cmp.Or(c.props["delete.topic.enable"], "true"))
 }
 
 func topicConfigPath(topic string) string {

@@ -104,3 +104,15 @@ func BenchmarkWhatIf100000(b *testing.B) {
 		require.Len(b, p.Moves, 3334)
 	}
 }
+
+func TestUncleanElectionSettingInAnyCase(t *testing.T) {
+	const key = "unclean.leader.election.enable"
+	offline := func() *fixture { return brokers(1).add("t", ids{4, 5}, -1, 4) }
+	for _, f := range []*fixture{
+		offline().config("topics/t", key, "True"), offline().config("brokers/<default>", key, " TRUE"),
+		offline().prop(key, "True "),
+	} {
+		assert.Equal(t, "problems uncleanElection", outlinePrediction(f.predict(t, "broker start 5")))
+	}
+	assert.Equal(t, "ok", outlinePrediction(offline().prop(key, "False").predict(t, "broker start 5")))
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
@@ -79,8 +80,8 @@ func alterQuotasRequest(to kafka.BrokerID, entity string, ops []request.ConfigOp
 	for _, op := range ops {
 		quota := request.QuotaOp{Key: op.Key, Remove: op.Delete}
 		if !op.Delete {
-			var err error
-			if quota.Value, err = strconv.ParseFloat(op.Value, 64); err != nil {
+			var ok bool
+			if quota.Value, ok = configdef.Double(op.Value); !ok {
 				// The value may be a SCRAM credential, so the error does not quote it.
 				return AdminRequest{}, fmt.Errorf("the value of quota %s is not a number", op.Key)
 			}

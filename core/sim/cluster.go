@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
@@ -77,7 +78,7 @@ func (sim *Simulation) boot(m *machine) {
 	m.server = server.New(server.Config{
 		ID:        m.ID,
 		Endpoints: m.Endpoints,
-		Rack:      cmp.Or(m.Rack, props["broker.rack"]),
+		Rack:      cmp.Or(m.Rack, configdef.String(props["broker.rack"])),
 		Props:     props,
 		Disk:      m.disk,
 		Registered: func(epoch int64) {

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
 )
@@ -23,7 +24,8 @@ var protocolVersions = map[dump.Version]string{dump.Before27: "2.6", dump.Before
 // setup returns the brokers of the cluster. The given properties apply to all of them, except for
 // those that identify one broker, which come from its registration.
 func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
-	listener, err := c.chooseListener(cmp.Or(given[interBrokerListener], given["security.inter.broker.protocol"]))
+	name := cmp.Or(given[interBrokerListener], given["security.inter.broker.protocol"])
+	listener, err := c.chooseListener(configdef.String(name))
 	if err != nil {
 		return Setup{}, err
 	}
@@ -33,7 +35,7 @@ func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
 	}
 	maps.Copy(props, given)
 	for _, key := range []string{"inter.broker.protocol.version", "log.message.format.version"} {
-		if release, _ := kafka.ParseRelease(props[key]); release > kafka.SimulatedRelease {
+		if release, _ := kafka.ParseRelease(configdef.String(props[key])); release > kafka.SimulatedRelease {
 			props[key] = kafka.LatestAPIVersion().String() // the nearest that we simulate
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
@@ -270,8 +271,8 @@ func MinISRSize(doc *trace.Document, broker, topic string) int {
 		state.BrokerConfig(broker, minISRKey).Get(doc).Value,
 		state.Broker(broker).MinISR().Get(doc),
 	} {
-		if size, err := strconv.Atoi(strings.TrimSpace(value)); err == nil {
-			return size
+		if size, ok := configdef.Int(value); ok {
+			return int(size)
 		}
 	}
 	return 1

@@ -5,10 +5,10 @@ package diagram
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -59,10 +59,10 @@ func shortList(text *locale.Catalog, names []string) string {
 // configValue formats the value of a config. A duration or a size gets a unit, if it is exact in that unit.
 func configValue(text *locale.Catalog, key, value string) string {
 	const megabyte = 1_000_000
-	switch number, err := strconv.ParseInt(value, 10, 64); {
+	switch number, ok := configdef.Long(value); {
 	case dynconfig.IsSensitive(key):
 		return text.Format("scene.hidden")
-	case err != nil || number <= 0:
+	case !ok || number <= 0:
 	case strings.HasSuffix(key, ".ms") && number%1000 == 0:
 		return text.Duration(number)
 	case strings.HasSuffix(key, ".bytes") && number%megabyte == 0:

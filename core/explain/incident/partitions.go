@@ -5,11 +5,10 @@ package incident
 import (
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -145,7 +144,7 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	switch {
 	case !slices.ContainsFunc(replicas, isOnline):
 		return cause.then(t.link(NoReplica, ""))
-	case strings.EqualFold(t.storedConfig(topicOf(partition), dynconfig.UncleanLeaderElection), "true"):
+	case configdef.IsTrue(t.storedConfig(topicOf(partition), dynconfig.UncleanLeaderElection)):
 		return join(cause, t.whyNoControl().ifKnown(t.link(NeedsControl, "")))
 	}
 	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
@@ -159,7 +158,7 @@ func (t *Tracker) storedConfig(topic, key string) string {
 	} {
 		config, _ := zkdata.DecodeConfig(znode, []byte(state.Znode(znode).Data().Get(t.doc)))
 		if value, isSet := config[key]; isSet {
-			return strings.TrimSpace(value)
+			return value
 		}
 	}
 	return ""
@@ -334,7 +333,7 @@ func (t *Tracker) whyBelowMinISR(partition, leader string) Cause {
 	minISR := availability.MinISRSize(t.doc, leader, topicOf(partition))
 	const key = "min.insync.replicas"
 	cause, replicas := t.setting(replica{partition, leader}, key), t.past.assigned[partition].Replicas
-	if stored, err := strconv.Atoi(t.storedConfig(topicOf(partition), key)); err == nil && stored < minISR {
+	if stored, ok := configdef.Int(t.storedConfig(topicOf(partition), key)); ok && int(stored) < minISR {
 		cause = join(cause, t.whyNoZooKeeper(leader).Commands()) // it has missed a change
 	}
 	if len(replicas) < minISR {

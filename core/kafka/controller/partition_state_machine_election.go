@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/election"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
@@ -219,8 +220,6 @@ func (m *partitionStateMachine) storeElectedLeaders(
 	return written.PartitionsToRetry, nil
 }
 
-const uncleanLeaderElectionConfig = "unclean.leader.election.enable"
-
 // uncleanPermission records whether a leader may be chosen from outside the ISR.
 type uncleanPermission struct {
 	allowed bool
@@ -269,9 +268,13 @@ func (m *partitionStateMachine) collectUncleanLeaderElectionState(
 			results[c.tp] = electionOutcome{err: err}
 			continue
 		}
-		permissions[c.tp] = uncleanPermission{m.config.UncleanLeaderElection, "broker"}
-		if v, ok := configs[c.tp.Topic][uncleanLeaderElectionConfig]; ok {
-			permissions[c.tp] = uncleanPermission{v == "true", "topic"}
+		switch allowed, isSet, err := dynconfig.AllowsUncleanElection(configs[c.tp.Topic]); {
+		case err != nil: // KafkaZkClient.getLogConfigs throws, which fails the whole batch
+			return nil, err
+		case isSet:
+			permissions[c.tp] = uncleanPermission{allowed, "topic"}
+		default:
+			permissions[c.tp] = uncleanPermission{m.config.UncleanLeaderElection, "broker"}
 		}
 	}
 	return permissions, nil

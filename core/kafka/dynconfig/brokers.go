@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
+
+	"controllerscope/core/kafka/configdef"
 )
 
 // This file validates dynamic broker configs and merges them with server.properties.
@@ -45,7 +46,8 @@ func ValidateBrokerValue(key, value string) error {
 	baseKey, _ := cutListenerPrefix(key)
 	for _, defined := range []definitions{throttleRates, clusterConfigs} {
 		if def, found := defined[baseKey]; found {
-			return def.parse(key, value)
+			_, err := def.parse(key, value)
+			return err
 		}
 	}
 	return nil
@@ -143,7 +145,7 @@ func ValidateThreadCounts(current, updated map[string]string) error {
 
 // intValue returns config[key] as an integer, or fallback if it is missing or malformed.
 func intValue(config map[string]string, key string, fallback int64) int64 {
-	if n, err := strconv.ParseInt(strings.TrimSpace(config[key]), 10, 64); err == nil {
+	if n, ok := configdef.Long(config[key]); ok {
 		return n
 	}
 	return fallback

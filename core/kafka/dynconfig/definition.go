@@ -9,13 +9,15 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 )
 
 // This file provides the type and range checks for config values.
 
-// definition validates the type and range of a config value. It mirrors ConfigDef.ConfigKey.
+// definition is the type and range of a config. It mirrors ConfigDef.ConfigKey.
 type definition struct {
-	parse func(key, value string) error
+	// parse validates a value, and returns it as ConfigDef.convertToString would format it.
+	parse func(key, text string) (string, error)
 }
 
 // definitions maps config names to their definitions. It mirrors ConfigDef.
@@ -26,7 +28,7 @@ type definitions map[string]definition
 func (d definitions) validate(config map[string]string) error {
 	for _, key := range slices.Sorted(maps.Keys(config)) {
 		if def, found := d[key]; found {
-			if err := def.parse(key, config[key]); err != nil {
+			if _, err := def.parse(key, config[key]); err != nil {
 				return err
 			}
 		}
@@ -39,82 +41,98 @@ func invalid(key, value, reason string) error {
 	return fmt.Errorf("Invalid value %s for configuration %s: %s", value, key, reason)
 }
 
-// integerAtLeast defines a config of type INT (32 bits) or LONG (64 bits) with a lower bound.
-func integerAtLeast(bits int, minimum int64) definition {
-	kind := map[int]string{32: "INT", 64: "LONG"}[bits]
-	return definition{func(key, value string) error {
-		n, err := strconv.ParseInt(strings.TrimSpace(value), 10, bits)
-		switch {
-		case err != nil:
-			return invalid(key, value, "Not a number of type "+kind)
+// integerAtLeast defines a config of type INT or LONG with a lower bound.
+func integerAtLeast(typeName string, parse func(string) (int64, bool), minimum int64) definition {
+	return definition{func(key, text string) (string, error) {
+		n, ok := parse(text)
+		switch value := strconv.FormatInt(n, 10); {
+		case !ok:
+			return "", invalid(key, text, "Not a number of type "+typeName)
 		case n < minimum:
-			return invalid(key, value, fmt.Sprintf("Value must be at least %d", minimum))
+			return "", invalid(key, value, fmt.Sprintf("Value must be at least %d", minimum))
+		default:
+			return value, nil
 		}
-		return nil
 	}}
 }
 
 // noMinimum is the lower bound of a config that accepts any integer.
 const noMinimum = math.MinInt64
 
-func integer(minimum int64) definition { return integerAtLeast(32, minimum) }
-func long(minimum int64) definition    { return integerAtLeast(64, minimum) }
+func integer(minimum int64) definition { return integerAtLeast("INT", configdef.Int, minimum) }
+func long(minimum int64) definition    { return integerAtLeast("LONG", configdef.Long, minimum) }
 
+// double defines a config of type DOUBLE. As in ConfigDef.Range, NaN is within any bounds.
 func double(minimum, maximum float64) definition {
-	return definition{func(key, value string) error {
-		f, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
+	return definition{func(key, text string) (string, error) {
+		f, ok := configdef.Double(text)
 		switch {
-		case err != nil:
-			return invalid(key, value, "Not a number of type DOUBLE")
+		case !ok:
+			return "", invalid(key, text, "Not a number of type DOUBLE")
 		case f < minimum:
-			return invalid(key, JavaDouble(f), fmt.Sprintf("Value must be at least %g", minimum))
+			return "", invalid(key, JavaDouble(f), fmt.Sprintf("Value must be at least %g", minimum))
 		case f > maximum:
-			return invalid(key, JavaDouble(f), fmt.Sprintf("Value must be no more than %g", maximum))
+			return "", invalid(key, JavaDouble(f), fmt.Sprintf("Value must be no more than %g", maximum))
 		}
-		return nil
+		return JavaDouble(f), nil
 	}}
 }
 
-var boolean = definition{func(key, value string) error {
-	switch strings.ToLower(strings.TrimSpace(value)) {
-	case "true", "false":
-		return nil
+var anyDouble = double(math.Inf(-1), math.Inf(1))
+
+var boolean = definition{func(key, text string) (string, error) {
+	value, ok := configdef.Boolean(text)
+	if !ok {
+		return "", invalid(key, text, "Expected value to be either true or false")
 	}
-	return invalid(key, value, "Expected value to be either true or false")
+	return strconv.FormatBool(value), nil
 }}
 
-var anyString = definition{func(string, string) error { return nil }}
+var anyString = definition{func(_, text string) (string, error) { return configdef.String(text), nil }}
 
 // oneOf defines a config that accepts one of the allowed strings. It mirrors ValidString.in.
 func oneOf(allowed ...string) definition {
-	return definition{func(key, value string) error {
-		if slices.Contains(allowed, strings.TrimSpace(value)) {
-			return nil
-		}
-		return invalid(key, value, "String must be one of: "+strings.Join(allowed, ", "))
+	return definition{func(key, text string) (string, error) {
+		value := configdef.String(text)
+		return value, checkAllowed(key, allowed, value)
 	}}
 }
 
 // listOf defines a config that accepts a comma-separated list of the allowed strings. It mirrors
 // ValidList.in.
 func listOf(allowed ...string) definition {
-	one := oneOf(allowed...)
-	return definition{func(key, value string) error {
-		for _, item := range strings.Split(value, ",") {
-			if one.parse(key, item) != nil {
-				return invalid(key, value, "String must be one of: "+strings.Join(allowed, ", "))
-			}
-		}
-		return nil
+	return definition{func(key, text string) (string, error) {
+		items := configdef.List(text)
+		return strings.Join(items, ","), checkAllowed(key, allowed, items...)
 	}}
 }
 
-var apiVersion = definition{func(key, value string) error {
-	if _, err := kafka.ParseAPIVersion(value); err != nil {
-		return invalid(key, value, err.Error())
+func checkAllowed(key string, allowed []string, values ...string) error {
+	for _, value := range values {
+		if !slices.Contains(allowed, value) {
+			return invalid(key, value, "String must be one of: "+strings.Join(allowed, ", "))
+		}
 	}
 	return nil
+}
+
+var apiVersion = definition{func(key, text string) (string, error) {
+	value := configdef.String(text)
+	if _, err := kafka.ParseAPIVersion(value); err != nil {
+		return "", invalid(key, value, err.Error())
+	}
+	return value, nil
 }}
+
+// canonical returns a value as Kafka reports it after parsing, or unchanged if it is unknown or invalid.
+func (d definitions) canonical(key, text string) string {
+	if def, found := d[key]; found {
+		if value, err := def.parse(key, text); err == nil {
+			return value
+		}
+	}
+	return text
+}
 
 // listDefaults holds the defaults of the dynamic configs of type LIST.
 var listDefaults = map[string]string{

@@ -5,9 +5,9 @@ import (
 	"path"
 	"slices"
 	"strconv"
-	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/request"
 )
 
@@ -20,10 +20,10 @@ func DescribeTopic(topic map[string]string, levels Levels) (entries []request.De
 		layers := startingAt(topicSynonyms[key], inherited)
 		value, overridden := topic[key]
 		if overridden {
-			value = canonicalValue(key, value)
+			value = topicConfigs.canonical(key, value)
 			layers = slices.Insert(layers, 0, Layer{"DYNAMIC_TOPIC_CONFIG", key, value})
 		} else if len(inherited) > 0 {
-			value = inMilliseconds(inherited[0])
+			value = topicConfigs.canonical(key, inMilliseconds(inherited[0]))
 		}
 		entries = append(entries, describe(key, value, layers))
 	}
@@ -48,7 +48,7 @@ func DescribeBroker(levels Levels, perBroker bool) (entries []request.DescribedC
 		maps.Copy(values, level)
 	}
 	for _, key := range kafka.JavaMapOrder(kafka.HashOrderedKeys(values), brokerConfigBuckets) {
-		entry := describe(key, values[key], startingAt(key, ExplainBroker(key, levels)))
+		entry := describe(key, canonicalBrokerValue(key, values[key]), startingAt(key, ExplainBroker(key, levels)))
 		_, entry.ReadOnly = staticConfigs[key]
 		entries = append(entries, entry)
 	}
@@ -59,7 +59,7 @@ func DescribeBroker(levels Levels, perBroker bool) (entries []request.DescribedC
 func DescribeQuotas(config map[string]string) map[string]float64 {
 	quotas := map[string]float64{}
 	for key := range quotaBits {
-		if value, err := strconv.ParseFloat(config[key], 64); err == nil {
+		if value, ok := configdef.Double(config[key]); ok {
 			quotas[key] = value
 		}
 	}
@@ -95,20 +95,23 @@ func startingAt(key string, layers []Layer) []Layer {
 // inMilliseconds converts a value in hours or minutes, and returns any other value unchanged.
 func inMilliseconds(layer Layer) string {
 	unit := map[string]int64{".hours": 3_600_000, ".minutes": 60_000}[path.Ext(layer.Key)]
-	if n, err := strconv.ParseInt(layer.Value, 10, 32); err == nil && unit > 0 {
+	if n, ok := configdef.Int(layer.Value); ok && unit > 0 {
 		return strconv.FormatInt(max(-1, n*unit), 10)
 	}
 	return layer.Value
 }
 
-// canonicalValue returns a topic config as Kafka formats it after parsing.
-func canonicalValue(key, value string) string {
-	value = strings.ReplaceAll(value, " ", "")
-	if ratio, err := strconv.ParseFloat(value, 64); err == nil && key == "min.cleanable.dirty.ratio" {
-		return JavaDouble(ratio)
+// canonicalBrokerValue returns a broker config as Kafka reports it after parsing. The read-only configs are
+// defined as strings here, so their type is taken from their default.
+func canonicalBrokerValue(key, text string) string {
+	if _, readOnly := staticConfigs[key]; !readOnly {
+		return clusterConfigs.canonical(key, text)
 	}
-	if lower := strings.ToLower(value); lower == "true" || lower == "false" {
-		return lower
+	for _, def := range []definition{boolean, long(noMinimum)} {
+		_, defaultErr := def.parse(key, brokerDefaults[key])
+		if value, err := def.parse(key, text); err == nil && defaultErr == nil {
+			return value
+		}
 	}
-	return value
+	return configdef.String(text)
 }

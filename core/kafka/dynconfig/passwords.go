@@ -16,6 +16,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/env"
 )
 
@@ -84,12 +85,12 @@ func NewPasswordEncoder(properties map[string]string, secretName string, random 
 	}
 	property := func(key, fallback string) string {
 		if value, set := properties["password.encoder."+key]; set {
-			return value
+			return configdef.String(value)
 		}
 		return fallback
 	}
 	return &PasswordEncoder{
-		secret:     secret,
+		secret:     configdef.String(secret),
 		keyLength:  property("key.length", "128"),
 		iterations: property("iterations", "4096"),
 		keyFactory: property("keyfactory.algorithm", keyFactory),
@@ -172,15 +173,15 @@ func (p *PasswordEncoder) newCipher(
 	case algorithm != aesCBC:
 		return nil, fmt.Errorf("unsupported cipher %q (want %s)", algorithm, aesCBC)
 	}
-	n, err := strconv.Atoi(iterations)
-	if err != nil || n < 1 || n > 1_000_000 {
+	n, ok := configdef.ToInt(iterations)
+	if !ok || n < 1 || n > 1_000_000 {
 		return nil, fmt.Errorf("%q iterations: want 1 to 1000000", iterations)
 	}
-	bits, err := strconv.Atoi(length)
-	if err != nil || bits%64 != 0 || bits < 128 || bits > 256 {
+	bits, ok := configdef.ToInt(length)
+	if !ok || bits%64 != 0 || bits < 128 || bits > 256 {
 		return nil, fmt.Errorf("invalid key length %q (want 128, 192 or 256)", length)
 	}
-	key, err := pbkdf2.Key(sha512.New, p.secret, salt, n, bits/8)
+	key, err := pbkdf2.Key(sha512.New, p.secret, salt, int(n), int(bits/8))
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -18,8 +19,8 @@ import (
 var quotaConfigs = definitions{
 	"producer_byte_rate":       long(noMinimum),
 	"consumer_byte_rate":       long(noMinimum),
-	"request_percentage":       double(-1e308, 1e308),
-	"controller_mutation_rate": double(-1e308, 1e308),
+	"request_percentage":       anyDouble,
+	"controller_mutation_rate": anyDouble,
 }
 
 // ipConfigs defines the IP quotas. It mirrors DynamicConfig.Ip.
@@ -68,6 +69,14 @@ func FormatQuota(entityType, key string, value float64) (text string, known bool
 // JavaDouble formats f like Java's Double.toString: always with a fraction, and in scientific
 // notation if its magnitude is outside [1e-3, 1e7).
 func JavaDouble(f float64) string {
+	switch {
+	case math.IsNaN(f):
+		return "NaN"
+	case math.IsInf(f, 1):
+		return "Infinity"
+	case math.IsInf(f, -1):
+		return "-Infinity"
+	}
 	if size := math.Abs(f); size != 0 && (size < 1e-3 || size >= 1e7) {
 		mantissa, exponent, _ := strings.Cut(strconv.FormatFloat(f, 'e', -1, 64), "e")
 		if !strings.Contains(mantissa, ".") {
@@ -139,25 +148,33 @@ func quotaEntities(user, clientID string) []string {
 func (m *Manager) Quota(user, clientID, key string) (value float64, entity string, found bool) {
 	for _, entity := range quotaEntities(user, clientID) {
 		entityType, name, _ := strings.Cut(entity, "/")
-		if n, err := strconv.ParseFloat(m.applied[entityType][name][key], 64); err == nil {
+		if n, ok := appliedQuota(key, m.applied[entityType][name][key]); ok {
 			return n, entity, true
 		}
 	}
 	return 0, "", false
 }
 
+// appliedQuota parses a stored quota as QuotaConfigHandler.updateQuotaConfig does, without ConfigDef.
+func appliedQuota(key, text string) (value float64, ok bool) {
+	if quotaBits[key] == 0 {
+		return configdef.Double(text)
+	}
+	n, ok := configdef.ToLong(text)
+	return float64(n), ok
+}
+
 // ReplicationRate returns a replication throttle in bytes per second. found is false if there is no
 // limit. As in BrokerConfigHandler.processConfigChanges, the cluster-wide value is ignored.
 func (m *Manager) ReplicationRate(key string) (rate int64, found bool) {
-	n, err := strconv.ParseInt(m.applied[zkdata.ConfigTypeBrokers][m.id.String()][key], 10, 64)
-	return n, err == nil
+	return configdef.ToLong(m.applied[zkdata.ConfigTypeBrokers][m.id.String()][key])
 }
 
 // ConnectionRateForIP returns the connection rate quota of ip, falling back to the default entity.
 // It mirrors ConnectionQuotas.connectionRateForIp.
 func (m *Manager) ConnectionRateForIP(ip string) (rate int64, found bool) {
 	for _, entity := range []string{ip, zkdata.DefaultEntity} {
-		if n, err := strconv.ParseInt(m.applied[zkdata.ConfigTypeIPs][entity][ConnectionRate], 10, 32); err == nil {
+		if n, ok := configdef.ToInt(m.applied[zkdata.ConfigTypeIPs][entity][ConnectionRate]); ok {
 			return n, true
 		}
 	}

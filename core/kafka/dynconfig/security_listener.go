@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
@@ -31,7 +32,7 @@ func NewSecurityListeners(
 	e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[string]string,
 ) (out []*SecurityListener) {
 	for _, x := range securityNotifications {
-		if props[x.enabledBy] == "" {
+		if configdef.String(props[x.enabledBy]) == "" {
 			continue
 		}
 		i := strings.LastIndexByte(x.sequence, '/')

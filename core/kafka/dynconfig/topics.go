@@ -5,10 +5,10 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 )
 
 // This file defines and validates topic configs, including the throttled replica lists.
@@ -77,25 +77,32 @@ func ValidateTopicConfig(config map[string]string) error {
 	return nil
 }
 
+// AllowsUncleanElection returns a topic's unclean.leader.election.enable, and whether the topic overrides the
+// broker's. It mirrors LogConfig.uncleanLeaderElectionEnable.
+func AllowsUncleanElection(config map[string]string) (allowed, isSet bool, err error) {
+	text, isSet := config[UncleanLeaderElection]
+	if isSet {
+		_, err = boolean.parse(UncleanLeaderElection, text)
+	}
+	return configdef.IsTrue(text), isSet, err
+}
+
 // throttledReplicas accepts "*" or a list of partition:broker pairs. As in Kafka, it tolerates
 // spaces and empty items that ParseThrottle later rejects. It mirrors
 // ThrottledReplicaListValidator.
-var throttledReplicas = definition{func(key, value string) error {
-	if strings.TrimSpace(value) == "*" {
-		return nil
+var throttledReplicas = definition{func(key, text string) (string, error) {
+	items := configdef.List(text)
+	isMalformed := func(item string) bool {
+		item = configdef.String(item)
+		p, b, _ := strings.Cut(item, ":")
+		return item != "" && (!isDigits(p) || !isDigits(b))
 	}
-	for _, item := range strings.Split(value, ",") {
-		if item = strings.TrimSpace(item); item == "" {
-			continue
-		}
-		p, b, found := strings.Cut(item, ":")
-		if !found || !isDigits(p) || !isDigits(b) {
-			return invalid(key, value,
-				key+" must be the literal '*' or a list of replicas in the following format: "+
-					"[partitionId]:[brokerId],[partitionId]:[brokerId],...")
-		}
+	if configdef.String(strings.Join(items, "")) != "*" && slices.ContainsFunc(items, isMalformed) {
+		return "", invalid(key, "["+strings.Join(items, ", ")+"]",
+			key+" must be the literal '*' or a list of replicas in the following format: "+
+				"[partitionId]:[brokerId],[partitionId]:[brokerId],...")
 	}
-	return nil
+	return strings.Join(items, ","), nil
 }}
 
 func isDigits(s string) bool {
@@ -109,25 +116,28 @@ type Throttle struct {
 }
 
 // ParseThrottle returns broker id's part of the throttled replica list in config[key]. marked is
-// false if the list is missing or empty. It mirrors TopicConfigHandler.parseThrottledPartitions.
+// false if the list is missing or empty. It mirrors TopicConfigHandler.parseThrottledPartitions, which
+// splits the list itself and so does not trim its items.
 func ParseThrottle(config map[string]string, key string, id kafka.BrokerID) (t Throttle, marked bool, err error) {
-	value, found := config[key]
-	switch {
-	case !found || value == "":
+	if config[key] == "" {
 		return t, false, nil
-	case strings.TrimSpace(value) == "*":
-		return Throttle{All: true}, true, nil
 	}
-	for _, item := range strings.Split(strings.TrimSpace(value), ",") {
+	value := configdef.String(config[key])
+	if value == "*" || value == "" {
+		return Throttle{All: value == "*"}, true, nil
+	}
+	// Java's String.split drops empty items only at the end.
+	for item := range strings.SplitSeq(strings.TrimRight(value, ","), ",") {
 		p, b, _ := strings.Cut(item, ":")
-		if b != id.String() {
-			if _, err := strconv.ParseInt(b, 10, 32); err != nil {
-				return t, false, fmt.Errorf("%s: invalid replica %q", key, item)
-			}
+		broker, ok := configdef.ToInt(b)
+		if !ok {
+			return t, false, fmt.Errorf("%s: invalid replica %q", key, item)
+		}
+		if kafka.BrokerID(broker) != id {
 			continue
 		}
-		n, err := strconv.ParseInt(p, 10, 32)
-		if err != nil {
+		n, ok := configdef.ToInt(p)
+		if !ok {
 			return t, false, fmt.Errorf("%s: %q is not a partition number", key, p)
 		}
 		t.Partitions = append(t.Partitions, int32(n))

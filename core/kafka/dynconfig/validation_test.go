@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -43,7 +44,7 @@ func TestValidateTopicConfig(t *testing.T) {
 		},
 		{
 			config{"cleanup.policy": "compact,lost"},
-			"Invalid value compact,lost for configuration cleanup.policy: String must be one of: compact, delete",
+			"Invalid value lost for configuration cleanup.policy: String must be one of: compact, delete",
 			false,
 		},
 		{
@@ -222,4 +223,33 @@ func TestBrokerLevels(t *testing.T) {
 		"Dynamic thread count update validation failed for num.io.threads=3, value should be at "+
 			"least half the current value 8")
 	require.NoError(t, ValidateThreadCounts(config{}, config{"num.io.threads": "16"}))
+}
+
+// Kafka's validators see the parsed value, and so do their messages.
+func TestTopicValuesAreParsedBeforeValidation(t *testing.T) {
+	require.NoError(t, ValidateTopicConfig(config{
+		"cleanup.policy": "", "message.format.version": " 2.8 ", "min.cleanable.dirty.ratio": "0.5f",
+	}))
+	require.NoError(t, ValidateBrokerValue("log.cleaner.io.max.bytes.per.second", "1.7976931348623157E308"))
+	require.ErrorContains(t, ValidateTopicConfig(config{"retention.ms": " -02 "}), "Invalid value -2 for")
+	require.ErrorContains(t, ValidateTopicConfig(config{"min.cleanable.dirty.ratio": "1e999"}),
+		"Invalid value Infinity for")
+}
+
+func TestDescribedValuesAreParsed(t *testing.T) {
+	levels := Levels{Static: config{
+		UncleanLeaderElection: "True", "delete.topic.enable": "FALSE", "num.partitions": "03",
+	}}
+	topic := config{"min.insync.replicas": " +2", "cleanup.policy": "compact, delete"}
+	values := func(entries []request.DescribedConfig) config {
+		byKey := config{}
+		for _, entry := range entries {
+			byKey[entry.Key] = entry.Value
+		}
+		return byKey
+	}
+	require.Subset(t, values(DescribeTopic(topic, levels)),
+		config{UncleanLeaderElection: "true", "min.insync.replicas": "2", "cleanup.policy": "compact,delete"})
+	require.Subset(t, values(DescribeBroker(levels, true)),
+		config{UncleanLeaderElection: "true", "delete.topic.enable": "false", "num.partitions": "3"})
 }

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 )
 
 // The timeouts after which a record fails.
@@ -51,11 +51,12 @@ func ParseConfig(props map[string]string) (Config, error) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(props)) {
 		var err error
+		var ok bool
 		switch number, isNumber := numbers[key]; {
 		case key == "acks":
 			c.Acks, err = ParseAcks(props[key])
 		case isNumber:
-			if *number.value, err = strconv.ParseInt(props[key], 10, 32); err != nil || *number.value < number.minimum {
+			if *number.value, ok = configdef.Int(props[key]); !ok || *number.value < number.minimum {
 				err = fmt.Errorf("invalid %s %q (want %d to %d)", key, props[key], number.minimum, math.MaxInt32)
 			}
 		default:
@@ -76,7 +77,7 @@ func ParseConfig(props map[string]string) (Config, error) {
 
 // ParseAcks parses the value of acks, where -1 is another name for all.
 func ParseAcks(text string) (kafka.Acks, error) {
-	switch acks := kafka.Acks(text); acks {
+	switch acks := kafka.Acks(configdef.String(text)); acks {
 	case kafka.AcksNone, kafka.AcksLeader, kafka.AcksAll:
 		return acks, nil
 	case "-1":

@@ -3,9 +3,9 @@ package server
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/request"
 )
 
@@ -15,7 +15,7 @@ import (
 // operationsParser parses a comma-separated list of AclOperation names.
 func operationsParser(into *[]string) parser {
 	return func(value string) error {
-		for _, op := range strings.Split(value, ",") {
+		for _, op := range configdef.List(value) {
 			if op != "ALTER" && op != "DESCRIBE" {
 				return fmt.Errorf("invalid operation %q (want ALTER or DESCRIBE)", op)
 			}

@@ -2,9 +2,9 @@ package server
 
 import (
 	"fmt"
-	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
@@ -51,7 +51,8 @@ func (s *Server) topicConfigChanged(topic string, config map[string]string) erro
 	if err := dynconfig.ValidateThrottles(config, s.config.ID); err != nil {
 		return err
 	}
-	if strings.EqualFold(config[dynconfig.UncleanLeaderElection], "true") {
+	// Kafka does not trim here, so " true" allows the next unclean election but does not trigger one.
+	if enabled, _ := configdef.ToBoolean(config[dynconfig.UncleanLeaderElection]); enabled {
 		s.controller.EnableTopicUncleanLeaderElection(topic)
 	}
 	return nil
@@ -83,7 +84,7 @@ func (s *Server) brokerConfigChanged(entity string, config map[string]string) er
 	if err != nil {
 		return err
 	}
-	s.controller.SetUncleanLeaderElection(strings.EqualFold(after[dynconfig.UncleanLeaderElection], "true"))
+	s.controller.SetUncleanLeaderElection(configdef.IsTrue(after[dynconfig.UncleanLeaderElection]))
 	for _, key := range []string{dynconfig.Listeners, dynconfig.AdvertisedListeners, dynconfig.ProtocolMap} {
 		if before[key] != after[key] {
 			return s.updateRegistration(endpoints)
@@ -98,7 +99,7 @@ func (s *Server) initDynamicConfig(clusterWide, perBroker map[string]string) err
 	s.dynamic.perBroker, _ = dynconfig.DecodeBrokerConfig(perBroker, true, s.passwords)
 	s.dynamic.current = s.effective(s.dynamic)
 	s.traceLayers(s.id, nil)
-	s.controller.SetUncleanLeaderElection(strings.EqualFold(s.dynamic.current[dynconfig.UncleanLeaderElection], "true"))
+	s.controller.SetUncleanLeaderElection(configdef.IsTrue(s.dynamic.current[dynconfig.UncleanLeaderElection]))
 	endpoints, err := s.advertisedEndpoints(s.dynamic.current)
 	s.info.Endpoints = endpoints
 	return err

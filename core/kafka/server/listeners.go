@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 )
 
@@ -62,6 +63,11 @@ func hasListener(endpoints []kafka.Endpoint, name string) bool {
 	return slices.ContainsFunc(endpoints, func(e kafka.Endpoint) bool { return e.Listener == name })
 }
 
+// csvItems splits a config of type STRING that holds a list. It mirrors CoreUtils.parseCsvList.
+func csvItems(text string) []string {
+	return slices.DeleteFunc(configdef.List(text), func(item string) bool { return item == "" })
+}
+
 // parseProtocolMap parses listener.security.protocol.map, a list of NAME:PROTOCOL pairs. By
 // default, each protocol name maps to itself.
 func parseProtocolMap(text string) (map[string]string, error) {
@@ -69,18 +75,19 @@ func parseProtocolMap(text string) (map[string]string, error) {
 	for _, p := range []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"} {
 		protocols[p] = p
 	}
-	if text == "" {
+	if configdef.String(text) == "" {
 		return protocols, nil
 	}
 	known := maps.Clone(protocols)
 	clear(protocols)
-	for _, item := range strings.Split(text, ",") {
-		name, protocol, found := strings.Cut(strings.TrimSpace(item), ":")
+	for _, item := range csvItems(text) {
+		name, protocol, found := strings.Cut(strings.ToUpper(item), ":")
+		name, protocol = configdef.String(name), configdef.String(protocol)
 		if !found || known[protocol] == "" {
 			return nil, fmt.Errorf("Invalid value %s for configuration %s: expected LISTENER:PROTOCOL",
 				item, dynconfig.ProtocolMap)
 		}
-		protocols[strings.ToUpper(name)] = protocol
+		protocols[name] = protocol
 	}
 	return protocols, nil
 }
@@ -88,8 +95,8 @@ func parseProtocolMap(text string) (map[string]string, error) {
 // parseListeners parses a list of NAME://host:port entries. It mirrors
 // CoreUtils.listenerListToEndPoints.
 func parseListeners(text string, protocols map[string]string) (out []kafka.Endpoint, err error) {
-	for _, item := range strings.Split(text, ",") {
-		name, address, found := strings.Cut(strings.TrimSpace(item), "://")
+	for _, item := range csvItems(text) {
+		name, address, found := strings.Cut(item, "://")
 		colon := strings.LastIndexByte(address, ':')
 		if !found || colon < 0 {
 			return nil, fmt.Errorf("Unable to parse %s to a broker endpoint: expected LISTENER://HOST:PORT", item)

@@ -2,10 +2,9 @@ package server
 
 import (
 	"cmp"
-	"strconv"
-	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
@@ -130,6 +129,6 @@ func (s *Server) minISR(topic string) int {
 	const key = "min.insync.replicas"
 	overrides := s.configManager.Config(zkdata.ConfigTypeTopics, topic)
 	value := cmp.Or(overrides[key], s.dynamic.current[key], s.config.Props[key])
-	size, _ := strconv.Atoi(strings.TrimSpace(value))
-	return max(1, size)
+	size, _ := configdef.Int(value)
+	return max(1, int(size))
 }

@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
@@ -111,11 +110,14 @@ func (s *Server) alterIsr(r request.AlterIsr, reply func(request.Response)) {
 // logDirPath returns the configured path of a log directory, or makes one up. Nothing is stored
 // there.
 func (s *Server) logDirPath(index int) string {
-	paths := strings.Split(cmp.Or(s.config.Props["log.dirs"], s.config.Props["log.dir"], "/tmp/kafka-logs"), ",")
+	paths := csvItems(cmp.Or(s.config.Props["log.dirs"], s.config.Props["log.dir"]))
+	if len(paths) == 0 {
+		paths = []string{"/tmp/kafka-logs"}
+	}
 	if index >= len(paths) {
 		return paths[0] + "-" + strconv.Itoa(index)
 	}
-	return strings.TrimSpace(paths[index])
+	return paths[index]
 }
 
 // goHandler runs body on a new thread named api-N, using the lowest free N.

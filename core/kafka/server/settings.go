@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 )
 
@@ -49,9 +49,9 @@ func (s *settings) parsers() map[string]parser {
 		"zookeeper.max.in.flight.requests":        intParser(&s.maxInFlight, 1),
 		"controlled.shutdown.enable":              boolParser(&s.controlledShutdown),
 		"controlled.shutdown.max.retries":         intParser(&s.shutdownRetries, 0),
-		"controlled.shutdown.retry.backoff.ms":    intParser(&s.shutdownBackoffMS, 0),
+		"controlled.shutdown.retry.backoff.ms":    longParser(&s.shutdownBackoffMS, 0),
 		"controller.socket.timeout.ms":            intParser(&s.socketTimeoutMS, 1),
-		"replica.lag.time.max.ms":                 intParser(&s.lagTimeMaxMS, 1),
+		"replica.lag.time.max.ms":                 longParser(&s.lagTimeMaxMS, 1),
 		"replica.fetch.backoff.ms":                intParser(&s.fetchBackoffMS, 0),
 		"num.partitions":                          intParser(&s.numPartitions, 1),
 		"default.replication.factor":              intParser(&s.replicationFactor, 1),
@@ -61,15 +61,15 @@ func (s *settings) parsers() map[string]parser {
 		"delete.topic.enable":                     boolParser(&s.deleteTopic),
 		"auto.leader.rebalance.enable":            boolParser(&s.autoRebalance),
 		"leader.imbalance.per.broker.percentage":  intParser(&s.imbalancePercent, 0),
-		"leader.imbalance.check.interval.seconds": intParser(&s.imbalanceSeconds, 1),
+		"leader.imbalance.check.interval.seconds": longParser(&s.imbalanceSeconds, 1),
 		"scope.alterisr.auto":                     boolParser(&s.autoAlterIsr),
 		"scope.deny":                              operationsParser(&s.denied),
 		"scope.order": func(v string) (err error) {
-			s.order, err = kafka.ParseOrder(v)
+			s.order, err = kafka.ParseOrder(configdef.String(v))
 			return err
 		},
 		"inter.broker.protocol.version": func(v string) (err error) {
-			s.protocol, err = kafka.ParseAPIVersion(v)
+			s.protocol, err = kafka.ParseAPIVersion(configdef.String(v))
 			return err
 		},
 	}
@@ -124,10 +124,20 @@ func parseSettings(props map[string]string) (settings, error) {
 // parser parses a property value and stores the result.
 type parser func(value string) error
 
+// intParser parses a property of type INT.
 func intParser[N int | int16 | int32 | int64](into *N, minimum N) parser {
+	return numberParser(configdef.Int, into, minimum)
+}
+
+// longParser parses a property of type LONG.
+func longParser(into *int64, minimum int64) parser {
+	return numberParser(configdef.Long, into, minimum)
+}
+
+func numberParser[N int | int16 | int32 | int64](parse func(string) (int64, bool), into *N, minimum N) parser {
 	return func(value string) error {
-		n, err := strconv.ParseInt(value, 10, 64)
-		if err != nil || int64(N(n)) != n {
+		n, ok := parse(value)
+		if !ok || int64(N(n)) != n {
 			return fmt.Errorf("not an integer, or out of range")
 		}
 		if N(n) < minimum {
@@ -140,11 +150,10 @@ func intParser[N int | int16 | int32 | int64](into *N, minimum N) parser {
 
 func boolParser(into *bool) parser {
 	return func(value string) error {
-		switch value {
-		case "true", "false":
-			*into = value == "true"
-			return nil
+		var ok bool
+		if *into, ok = configdef.Boolean(value); !ok {
+			return fmt.Errorf("expected value to be either true or false")
 		}
-		return fmt.Errorf("expected value to be either true or false")
+		return nil
 	}
 }

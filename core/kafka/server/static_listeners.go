@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 )
 
@@ -21,15 +22,16 @@ func Listeners(props map[string]string) (bound, advertised []kafka.Endpoint, err
 	if err != nil {
 		return nil, nil, err
 	}
-	host, port := props["host.name"], cmp.Or(props["port"], "9092")
-	text := cmp.Or(props[dynconfig.Listeners], "PLAINTEXT://"+host+":"+port)
+	get := func(key string) string { return configdef.String(props[key]) }
+	host, port := get("host.name"), cmp.Or(get("port"), "9092")
+	text := cmp.Or(get(dynconfig.Listeners), "PLAINTEXT://"+host+":"+port)
 	if bound, err = parseListeners(text, protocols); err != nil {
 		return nil, nil, fmt.Errorf("listeners: %w", err)
 	}
-	if otherHost, otherPort := props["advertised.host.name"], props["advertised.port"]; otherHost+otherPort != "" {
+	if otherHost, otherPort := get("advertised.host.name"), get("advertised.port"); otherHost+otherPort != "" {
 		text = "PLAINTEXT://" + cmp.Or(otherHost, host) + ":" + cmp.Or(otherPort, port)
 	}
-	if advertised, err = parseListeners(cmp.Or(props[dynconfig.AdvertisedListeners], text), protocols); err != nil {
+	if advertised, err = parseListeners(cmp.Or(get(dynconfig.AdvertisedListeners), text), protocols); err != nil {
 		return nil, nil, fmt.Errorf("advertised.listeners: %w", err)
 	}
 	return bound, advertised, cmp.Or(
@@ -40,7 +42,7 @@ func Listeners(props map[string]string) (bound, advertised []kafka.Endpoint, err
 
 // InterBrokerListener returns the name of the listener on which brokers reach each other.
 func InterBrokerListener(props map[string]string) string {
-	return strings.ToUpper(cmp.Or(props["inter.broker.listener.name"], "PLAINTEXT"))
+	return strings.ToUpper(cmp.Or(configdef.String(props["inter.broker.listener.name"]), "PLAINTEXT"))
 }
 
 func checkPorts(bound, advertised []kafka.Endpoint) error {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/request"
 )
@@ -69,8 +69,8 @@ func (t clientConfigs) alterQuotas(change configChange) error {
 		return err
 	}
 	for _, op := range change.ops() {
-		value, err := strconv.ParseFloat(op.Value, 64)
-		if !op.Delete && (err != nil || math.IsNaN(value) || math.IsInf(value, 0)) {
+		value, ok := configdef.Double(op.Value)
+		if !op.Delete && (!ok || math.IsNaN(value) || math.IsInf(value, 0)) {
 			return throw(illegalArgument, "Cannot parse quota configuration value for %s: %s", op.Key, op.Value)
 		}
 		entry.Ops = append(entry.Ops, request.QuotaOp{Key: op.Key, Value: value, Remove: op.Delete})

@@ -2,10 +2,10 @@ package tools
 
 import (
 	"math"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -91,7 +91,8 @@ func summarizeConfig(entries []request.DescribedConfig) (overrides string, minIS
 			pairs = append(pairs, entry.Key+"="+entry.Value)
 		}
 		if entry.Key == "min.insync.replicas" {
-			minISR, _ = strconv.Atoi(entry.Value)
+			size, _ := configdef.Int(entry.Value)
+			minISR = int(size)
 		}
 	}
 	return strings.Join(pairs, ","), minISR

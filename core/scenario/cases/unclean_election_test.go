@@ -88,3 +88,41 @@ func TestInvalidUncleanElectionConfigIsRejected(t *testing.T) {
 		Config:     []request.ConfigEntry{{Key: "unclean.leader.election.enable", Value: "invalid"}},
 	}}}))
 }
+
+// ConfigDef trims a value and ignores the case of a boolean, at every level.
+func TestUncleanElectionConfigIsParsedByItsType(t *testing.T) {
+	const key = "unclean.leader.election.enable="
+	requireUncleanElection(loseLeaderWithStaleFollower(t, "config "+key+"True"))
+	requireUncleanElection(loseLeaderWithStaleFollower(t, `config "`+key+` TRUE "`))
+	requireUncleanElection(loseLeaderWithStaleFollower(t, "", `"`+key+` True"`))
+
+	c := loseLeaderWithStaleFollower(t, "", key+"False")
+	c.run(`config set brokers/<default> "` + key + `true "` + "\nuntil idle")
+	requireUncleanElection(c)
+
+	c = loseLeaderWithStaleFollower(t, "config "+key+"FALSE", key+"true")
+	c.run("expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1")
+}
+
+// TopicConfigHandler.processConfigChanges calls toBoolean, which ignores case but does not trim.
+func TestPaddedTopicConfigTriggersNoUncleanElection(t *testing.T) {
+	c := loseLeaderWithStaleFollower(t, "")
+	c.run(`
+		config set topics/t "unclean.leader.election.enable= true"
+		until idle
+		expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1
+		config set topics/t unclean.leader.election.enable=True
+		until idle`)
+	requireUncleanElection(c)
+}
+
+// KafkaZkClient.getLogConfigs throws rather than fall back to false, or to the broker's setting.
+func TestInvalidStoredConfigFailsUncleanElection(t *testing.T) {
+	c := loseLeaderWithStaleFollower(t, "")
+	c.run(`
+		zk set /config/topics/t {"version":1,"config":{"unclean.leader.election.enable":"yes"}}
+		until idle
+		config set brokers/<default> unclean.leader.election.enable=true
+		until idle
+		expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1`)
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/magiconair/properties"
 	"github.com/spf13/cobra"
 
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/scenario/spelling"
 )
@@ -64,7 +65,7 @@ func mergeProps(entries []string) (map[string]string, error) {
 		if !ok || key == "" || strings.ContainsAny(key, ": \t") {
 			return nil, fmt.Errorf("entry %d of --props is invalid (want KEY=VALUE or an existing file)", i+1)
 		}
-		props[key] = value
+		props[key] = configdef.String(value)
 	}
 	return props, nil
 }
@@ -117,7 +118,7 @@ func readProperties(file string) (map[string]string, error) {
 	}
 	values := parsed.Map()
 	for key, value := range values {
-		values[key] = strings.TrimSpace(value)
+		values[key] = configdef.String(value)
 	}
 	return values, nil
 }

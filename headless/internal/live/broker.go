@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
@@ -68,7 +69,7 @@ func StartBroker(c BrokerConfig) *Broker {
 	config := server.Config{
 		ID:                     c.ID,
 		Props:                  c.Props,
-		Rack:                   c.Props["broker.rack"],
+		Rack:                   configdef.String(c.Props["broker.rack"]),
 		Disk:                   c.Disk,
 		Endpoints:              c.Endpoints,
 		PruneDeletedPartitions: true,
