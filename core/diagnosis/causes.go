@@ -13,8 +13,10 @@ const (
 	underReplicated
 	stuckDeletion
 	stuckReassignment
+	invalidISR
 	unusableZnode
 	maybeBelowMinISR
+	maybeInvalidISR
 	disputed
 	undecidedZnode
 	reassigning
@@ -26,8 +28,8 @@ const (
 func (k kind) String() string {
 	return [...]string{
 		"noController", "offline", "belowMinISR", "underReplicated", "stuckDeletion", "stuckReassignment",
-		"unusableZnode", "maybeBelowMinISR", "disputed", "undecidedZnode", "reassigning", "notPreferred",
-		"copyDiffers", "unusualZnode",
+		"invalidISR", "unusableZnode", "maybeBelowMinISR", "maybeInvalidISR", "disputed", "undecidedZnode",
+		"reassigning", "notPreferred", "copyDiffers", "unusualZnode",
 	}[k]
 }
 
@@ -58,6 +60,8 @@ var (
 	notElected            = &cause{name: "notElected", lesson: "11-leader-election"}
 	noEligibleLeader      = &cause{name: "noEligibleLeader", lesson: "11-leader-election"}
 	assignmentEdited      = &cause{name: "assignmentEdited", lesson: "14-reassignment"}
+	leaderNotInISR        = &cause{name: "leaderNotInISR", lesson: "11-leader-election"}
+	nonReplicaInISR       = &cause{name: "nonReplicaInISR", lesson: "14-reassignment"}
 	followerLags          = &cause{name: "followerLags", lesson: "09-broker-joins"}
 	minISRTooHigh         = &cause{name: "minISRTooHigh", lesson: "15-config"}
 	minISRMayBeCapped     = &cause{name: "minISRMayBeCapped", lesson: "15-config"}

@@ -49,6 +49,7 @@ type cluster struct {
 	suspectBrokers map[kafka.BrokerID]obstacle    // see obstacles.go
 	reportedDisks  []kafka.BrokerID               // those whose log directory failure the controller has yet to process
 	successors     map[kafka.BrokerID][]successor // by absent broker; see brokerids.go
+	mayBeMidUpdate map[kafka.TopicPartition]bool  // see findUnfinishedUpdates
 	newlyThrottled map[string]bool                // the topics whose throttle only the description shows
 }
 
@@ -78,6 +79,7 @@ func newCluster(tree zktree.Tree) *cluster {
 		throttleLists:  map[throttleList]dynconfig.Throttle{},
 		suspectBrokers: map[kafka.BrokerID]obstacle{},
 		successors:     map[kafka.BrokerID][]successor{},
+		mayBeMidUpdate: map[kafka.TopicPartition]bool{},
 		newlyThrottled: map[string]bool{},
 	}
 	for i := range tree {

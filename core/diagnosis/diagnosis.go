@@ -4,9 +4,9 @@
 //
 //  1. Decode the znodes (cluster.go), noting those that Kafka cannot use (znodes.go), and work out
 //     what is known about the brokers' static configs (settings.go).
-//  2. List the symptoms, each with its root cause (symptoms.go), and group them (incident.go). The
-//     output of kafka-topics --describe adds more (brokerview.go), and once a KRaft controller has
-//     taken over, it is the only source (kraft.go).
+//  2. List the symptoms, each with its root cause (symptoms.go, invariants.go), and group them
+//     (incident.go). The output of kafka-topics --describe adds more (brokerview.go), and once a
+//     KRaft controller has taken over, it is the only source (kraft.go).
 //  3. Propose remedies for each group (remedies.go), and check them against the rest of the
 //     cluster (precautions.go).
 //  4. Try each remedy on a simulated copy, and look for the symptoms again (verify.go). A trial
@@ -84,6 +84,7 @@ func newDiagnoser(source dump.Dump, options Options) (*diagnoser, error) {
 	if c.migration.KRaftInControl() {
 		c = describedCluster(c, options.Description)
 	} else {
+		c.findUnfinishedUpdates(options.Description)
 		c.checkPartitions()
 		c.compareWith(options.Description)
 		c.findSuspectBrokers()

@@ -14,6 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/invariant"
 )
 
 // base returns brokers 1 to 3 with a topic that no report may mention.
@@ -361,5 +363,58 @@ func BenchmarkDiagnose100000(b *testing.B) {
 				require.Len(b, report.Risks, 1)
 			}
 		})
+	}
+}
+
+// canceling returns the state of t-0 just after a reassignment to broker 3 was canceled in the topic znode.
+func canceling(leader kafka.BrokerID) *fixture {
+	f := base().add("t", ids{1, 2}, leader)
+	f.set(state, fmt.Sprintf(`{"controller_epoch":1,"leader":%d,"leader_epoch":1,"isr":[1,2,3]}`, leader)).dump()
+	topic := f.nodes["/brokers/topics/t"]
+	topic.Version = 2
+	f.nodes[topic.Path] = topic
+	return f
+}
+
+func TestInvariants(t *testing.T) {
+	const (
+		lasting   = "nonReplicaInISR[3] invalidISR[t-0]: removeNonReplicas=worked"
+		undecided = "nonReplicaInISR[3] maybeInvalidISR[t-0]:"
+		healthy   = "Topic: healthy PartitionCount: 1 ReplicationFactor: 3 Configs: \n" +
+			"Topic: healthy Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3"
+	)
+	checkCases(t, []diagnosisCase{
+		{"never reassigned", base().add("t", ids{1, 2}, 1, 1, 2, 3), lasting},
+		{"dead non-replica",
+			canceling(1).set(state, `{"controller_epoch":1,"leader":1,"leader_epoch":1,"isr":[1,2,4]}`),
+			"nonReplicaInISR[4] invalidISR[t-0]: removeNonReplicas=worked"},
+		{"being canceled", canceling(1), undecided},
+		{"being canceled under an added leader", canceling(3), undecided},
+		{"outlived a controller", canceling(1).set("/controller_epoch", "2"), lasting},
+		{"described later", canceling(1).describe(healthy, topicT, partitionT+",3"), lasting},
+		{"repaired since", canceling(1).describe(healthy, topicT, partitionT),
+			undecided + "; viewsDiffer disputed[t-0]:"},
+		{"leader outside", base().add("t", ids{1, 2}, 1, 2), "leaderNotInISR invalidISR[t-0]: rewrite"},
+		{"leader of an empty ISR", base().add("t", ids{1}, 1), "leaderNotInISR invalidISR[t-0]: rewrite"},
+	})
+	assert.Equal(t, CannotTell, canceling(1).diagnose(t).Status)
+	for _, rule := range invariant.All() {
+		assert.Contains(t, invariantCauses, rule.Name)
+	}
+}
+
+func TestNonReplicaIsRemovedConditionally(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		report, err := Diagnose(readDump(t, "isr-has-non-replica"), Options{Language: language})
+		require.NoError(t, err)
+		assert.Equal(t, HasProblems, report.Status)
+		assert.NotRegexp(t, unformatted, fmt.Sprint(report))
+		remedy := remedyOf(t, report, "removeNonReplicas")
+		assert.Equal(t, Worked, remedy.Verdict)
+		assert.Equal(t, []string{
+			`zookeeper-shell.sh "$ZK" set -v 0 /brokers/topics/orders/partitions/0/state ` +
+				`'{"controller_epoch":4,"leader":1,"version":1,"leader_epoch":3,"isr":[1,2]}'`,
+			`zookeeper-shell.sh "$ZK" delete /controller`,
+		}, remedy.Commands)
 	}
 }

@@ -118,6 +118,14 @@ func (d *diagnoser) propose(in *incident) []proposal {
 		return []proposal{{"restoreReplicas", manualFailover}, {"electUnclean", d.elect("unclean", partitions)}}
 	case assignmentEdited:
 		return []proposal{{"restoreReplicas", manualFailover}}
+	case leaderNotInISR:
+		var describe []step
+		for _, topic := range topicsOf(partitions) {
+			describe = append(describe, d.describeTopic(topic)...)
+		}
+		return []proposal{{"rewrite", describe}}
+	case nonReplicaInISR:
+		return []proposal{{"removeNonReplicas", d.removeNonReplicas(c.affected(in, invalidISR))}}
 	case minISRTooHigh:
 		return []proposal{{"matchMinISR", d.lowerMinISR(in, (*partition).Origin)}}
 	case awaitingAddedReplicas:

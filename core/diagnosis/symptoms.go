@@ -58,6 +58,7 @@ func (c *cluster) checkPartitions() {
 		for _, p := range topic {
 			if !p.unknown {
 				c.checkLeader(p)
+				c.checkInvariants(p)
 				c.checkMinISR(p)
 				c.checkFollowers(p)
 				c.checkReassignment(p)
@@ -89,22 +90,31 @@ func (c *cluster) checkDeletion(topic []*partition) {
 func (c *cluster) checkLeader(p *partition) {
 	inSync, preferred := c.inSync(p), p.Replicas[0]
 	switch {
-	case c.isLive(p.Leader) && !slices.Contains(p.Replicas, p.Leader):
+	case c.hasEditedAssignment(p):
 		c.blame(p, stuckReassignment, assignmentEdited, kafka.NoBroker)
 	case c.isLive(p.Leader):
-		if p.Leader != preferred && slices.Contains(inSync, preferred) && !p.IsReassigning() {
+		if p.Leader != preferred && slices.Contains(inSync, preferred) && !p.IsReassigning() &&
+			!c.mayBeMidUpdate[p.id] {
 			c.blame(p, notPreferred, leaderImbalance, preferred)
 		}
 	case !p.hasState && len(c.live(p.Replicas)) > 0, len(inSync) > 0 && p.Leader != kafka.NoLeader:
 		c.blame(p, offline, controllerStalled, kafka.NoBroker)
 	case len(inSync) > 0:
 		c.blame(p, offline, notElected, inSync...)
-	case p.hasState && len(kafka.Without(p.ISR, p.Replicas)) == len(p.ISR):
+	case c.lacksEligibleLeader(p):
 		c.blame(p, offline, noEligibleLeader, kafka.NoBroker)
 	default:
 		c.blame(p, offline, brokerDown, c.dead(p.Origin())...)
 		c.blame(p, offline, brokerDown, kafka.Without(c.dead(p.ISR), p.Origin())...)
 	}
+}
+
+func (c *cluster) hasEditedAssignment(p *partition) bool {
+	return c.isLive(p.Leader) && !slices.Contains(p.Replicas, p.Leader) && !c.mayBeMidUpdate[p.id]
+}
+
+func (c *cluster) lacksEligibleLeader(p *partition) bool {
+	return p.hasState && !c.isLive(p.Leader) && !overlap(p.ISR, p.Replicas)
 }
 
 // checkMinISR looks for a min ISR that the partition's own replicas cannot satisfy.
@@ -135,7 +145,7 @@ func (c *cluster) checkFollowers(p *partition) {
 	}
 	if len(inSync) < len(expected) {
 		c.blame(p, kind, brokerDown, c.dead(expected)...)
-		c.blame(p, kind, followerLags, kafka.Without(c.live(expected), inSync)...)
+		c.blame(p, kind, followerLags, kafka.Without(c.live(expected), append(inSync, p.Leader))...)
 	}
 }
 

@@ -4,9 +4,11 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/invariant"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
@@ -14,7 +16,7 @@ import (
 )
 
 // This file defines the safety rules that a Kafka cluster must never break and checks them against
-// the recorded state of a simulation.
+// the recorded state of a simulation. Those that need only a partition's znodes are in package invariant.
 
 // Invariant describes a correctness property of the cluster.
 type Invariant struct {
@@ -23,11 +25,11 @@ type Invariant struct {
 }
 
 // Invariants returns the properties verified by Checker and CheckSettled.
-func Invariants() []Invariant {
-	return []Invariant{
-		{Name: "leader-in-isr", Description: "If a partition has a leader, the leader is in the ISR."},
-		{Name: "isr-in-assignment", Description: "Every ISR member is an assigned replica."},
-		{Name: "isr-not-empty", Description: "The ISR is never empty."},
+func Invariants() (all []Invariant) {
+	for _, rule := range invariant.All() {
+		all = append(all, Invariant{Name: rule.Name, Description: rule.Description})
+	}
+	return append(all, []Invariant{
 		{Name: "leader-epoch-monotonic", Description: "A partition's leader epoch never decreases."},
 		{
 			Name:        "controller-epoch-monotonic",
@@ -47,20 +49,24 @@ func Invariants() []Invariant {
 				"that broker is acting as its leader.",
 		},
 		{Name: "context-equals-zookeeper", Description: "The active controller's cache matches ZooKeeper."},
-	}
+	}...)
 }
 
 // ViolationNames returns the names that a violation can start with: those of the invariants and of the
 // properties that CheckLiveness verifies.
 func ViolationNames() (names []string) {
-	for _, invariant := range Invariants() {
-		names = append(names, invariant.Name)
+	for _, rule := range Invariants() {
+		names = append(names, rule.Name)
 	}
 	return append(names, "controller-elected", "live-isr-has-leader", "deletion-finishes", "reassignment-finishes")
 }
 
 // Checker verifies the invariants that must hold after every trace event.
-type Checker struct{ topics map[string]cachedTopic }
+type Checker struct {
+	topics map[string]cachedTopic
+	// unchecked holds the partitions whose znodes have changed since the controller was last between events.
+	unchecked map[kafka.TopicPartition]bool
+}
 
 // cachedTopic holds the data of a topic znode and its decoded assignment.
 type cachedTopic struct {
@@ -69,10 +75,13 @@ type cachedTopic struct {
 }
 
 // NewChecker returns a Checker for one trace.
-func NewChecker() *Checker { return &Checker{map[string]cachedTopic{}} }
+func NewChecker() *Checker {
+	return &Checker{map[string]cachedTopic{}, map[kafka.TopicPartition]bool{}}
+}
 
 // Check returns the sorted names of the invariants that an event violates. It examines only the
-// values that the event changed. Assign it to trace.Recorder.Check.
+// values that have changed. An invariant that spans znodes is checked once the controller has finished
+// its event, or has been lost. Assign it to trace.Recorder.Check.
 func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 	var violations []string
 	if lost, ok := event.Data.(events.RecordsLost); ok && lost.Acks == kafka.AcksAll && lost.Risk == "" {
@@ -85,6 +94,9 @@ func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 		case anyControllerEpoch.Matches(d.Path) && d.After != nil:
 			violations = append(violations, checkSingleController(d, doc)...)
 		}
+	}
+	if len(c.unchecked) > 0 && !view.IsControllerBusy(doc) {
+		violations = append(violations, c.checkAcrossZnodes(doc)...)
 	}
 	slices.Sort(violations)
 	return slices.Compact(violations)
@@ -104,6 +116,9 @@ func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
 			return []string{"controller-epoch-monotonic"}
 		}
 	}
+	if topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/"); ok && !strings.Contains(topic, "/") {
+		c.noteReassigned(doc, topic, before)
+	}
 	tp, ok := parseStatePath(path)
 	if !ok || after == "" {
 		return nil
@@ -113,19 +128,10 @@ func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
 		return nil
 	}
 	var violations []string
-	if current.Leader != kafka.NoLeader && !slices.Contains(current.ISR, current.Leader) {
-		violations = append(violations, "leader-in-isr")
+	for _, rule := range invariant.Violated(nil, current.LeaderAndIsr) { // those that need no assignment
+		violations = append(violations, rule.Name)
 	}
-	if len(current.ISR) == 0 {
-		violations = append(violations, "isr-not-empty")
-	}
-	if assigned := c.assignment(doc, tp.Topic)[tp.Partition].Replicas; assigned != nil {
-		for _, b := range current.ISR {
-			if !slices.Contains(assigned, b) {
-				violations = append(violations, "isr-in-assignment")
-			}
-		}
-	}
+	c.unchecked[tp] = true
 	if previous, ok := decodeState(tp, before); ok {
 		if current.LeaderEpoch < previous.LeaderEpoch {
 			violations = append(violations, "leader-epoch-monotonic")
@@ -134,6 +140,31 @@ func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
 			violations = append(violations, "controller-epoch-monotonic")
 		}
 	}
+	return violations
+}
+
+// noteReassigned notes the partitions whose replicas differ from those in the topic znode's earlier data.
+func (c *Checker) noteReassigned(doc *trace.Document, topic, before string) {
+	previous, _ := zkdata.DecodeTopic(topic, []byte(before))
+	for number, current := range c.assignment(doc, topic) { // order is irrelevant
+		if !slices.Equal(current.Replicas, previous.Partitions[number].Replicas) {
+			c.unchecked[kafka.TopicPartition{Topic: topic, Partition: number}] = true
+		}
+	}
+}
+
+// checkAcrossZnodes checks the invariants that checkNode has put off.
+func (c *Checker) checkAcrossZnodes(doc *trace.Document) (violations []string) {
+	for tp := range c.unchecked { // the caller sorts
+		if stored, ok := view.StoredState(doc, tp.String()); ok {
+			for _, rule := range invariant.Violated(c.assignment(doc, tp.Topic)[tp.Partition].Replicas, stored) {
+				if rule.SpansZnodes {
+					violations = append(violations, rule.Name)
+				}
+			}
+		}
+	}
+	clear(c.unchecked)
 	return violations
 }
 

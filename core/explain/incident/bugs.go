@@ -4,12 +4,14 @@ package incident
 // strike. A bug has the name of its fix, which is also that of its entry in the site's bug gallery.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/invariant"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -41,6 +43,29 @@ func (t *Tracker) observeMalfunctions(event *trace.Event) {
 			t.add(Key{Kind: Malfunction, Subject: name}, nil)
 		}
 	}
+}
+
+// invariantConditions returns a condition for each invariant that a partition's znodes violate. Unlike the
+// violations that a simulation records, they also cover a real-time cluster and a loaded dump.
+func (t *Tracker) invariantConditions() (conditions []condition) {
+	examples := map[string]string{} // the first partition that violates each
+	isBusy := view.IsControllerBusy(t.doc)
+	for partition, stored := range t.past.stored { // order is irrelevant
+		for _, rule := range invariant.Violated(t.past.assigned[partition].Replicas, stored) {
+			mayPass := rule.SpansZnodes && isBusy && t.open[Key{Kind: Malfunction, Subject: rule.Name}] == nil
+			if !mayPass && t.isAssigned(partition) && !view.IsMarkedForDeletion(t.doc, partition) {
+				examples[rule.Name] = min(cmp.Or(examples[rule.Name], partition), partition)
+			}
+		}
+	}
+	for name, partition := range examples { // the caller sorts
+		key, cause := Key{Kind: Malfunction, Subject: name}, Cause{t.link(InvalidState, "").withName(partition)}
+		if r := t.open[key]; r != nil {
+			cause = join(r.Cause, cause) // whatever has happened since is not to blame
+		}
+		conditions = append(conditions, condition{key, cause})
+	}
+	return conditions
 }
 
 // bugAt returns the bug that the current event shows, or "".

@@ -91,6 +91,8 @@ const (
 	NoSuccessor        Reason = "no-successor"        // no other replica can lead in Broker's place
 	Unanswered         Reason = "unanswered"          // Broker's ControlledShutdown request gets no response
 	DeletionDisabled   Reason = "deletion-disabled"   // delete.topic.enable is false
+
+	InvalidState Reason = "invalid-state" // the znodes of the partition Name violate an invariant
 )
 
 // Link is one step from a command to an incident.

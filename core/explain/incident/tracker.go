@@ -207,7 +207,8 @@ func (t *Tracker) settle() {
 	conditions := t.controllerConditions()
 	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	if isInformed {
-		conditions = slices.Concat(conditions, t.partitionConditions(), t.configConditions(), t.blockedWork())
+		conditions = slices.Concat(conditions, t.partitionConditions(), t.configConditions(), t.blockedWork(),
+			t.invariantConditions())
 	}
 	conditions = append(conditions, t.stallConditions()...)
 	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	problem "controllerscope/core/explain/incident"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 )
@@ -195,4 +196,59 @@ func TestProduceDuringReassignment(t *testing.T) {
 	c.requireReplicas("baz", 2, 3, 2, 1)
 	c.run("expect broker[3].replica[baz-2].leo = 160")
 	require.Empty(t, c.listReassignments())
+}
+
+// cancelTwoInSync requests the cancellation of a reassignment whose added replicas, 2 and 3, are in the ISR.
+const cancelTwoInSync = `
+	cluster brokers=0,1,2,3,4
+	broker start 0
+	until idle
+	broker start 1
+	broker start 2
+	broker start 3
+	until idle
+	topic create orders [1,4]
+	until idle
+	reassign orders-0 [2,3,4]
+	until idle
+	reassign cancel orders-0
+`
+
+// Kafka removes the added replicas from the ISR one at a time, after it has stored the assignment.
+func TestCancellationViolatesNoInvariant(t *testing.T) {
+	c := startScript(t, cancelTwoInSync+`
+		until zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3]
+		hold 0.controller
+		clock +5s
+		release 0.controller
+		until idle
+		expect zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]`)
+	for _, found := range problem.Find(c.Trace()) {
+		require.NotEqual(t, problem.Malfunction, found.Kind)
+	}
+}
+
+// The next controller does not know the dropped replicas, so one stays in the ISR.
+func TestInterruptedCancellationLeavesNonReplicaInISR(t *testing.T) {
+	c := startScript(t, cancelTwoInSync+`
+		until zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3]
+		broker kill 0
+		until idle
+		expect zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3]`)
+	c.allowedViolations = []string{invariant.ISRInAssignment}
+	require.Positive(t, c.countEvents("event.violations contains isr-in-assignment"))
+	require.True(t, slices.ContainsFunc(problem.Find(c.Trace()), func(found problem.Incident) bool {
+		return found.Subject == invariant.ISRInAssignment && found.Continuing
+	}))
+}
+
+func TestEditedAssignmentLeavesNonReplicaInISR(t *testing.T) {
+	c := startCluster(t, 2)
+	c.allowedViolations = []string{invariant.ISRInAssignment, "context-equals-zookeeper /brokers/topics/t"}
+	c.run(`
+		topic create t [0,1]
+		until idle
+		zk set /brokers/topics/t {"partitions":{"0":[0]}}
+		until idle`)
+	require.Equal(t, 1, c.countEvents("event.violations contains isr-in-assignment"))
 }

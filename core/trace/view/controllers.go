@@ -142,6 +142,12 @@ func PrimaryController(doc *trace.Document) string {
 	return primary
 }
 
+// IsControllerBusy reports whether the current controller is known to be in the middle of an event.
+func IsControllerBusy(doc *trace.Document) bool {
+	broker, _ := CurrentController(doc)
+	return ClaimsControl(doc, broker) && state.Controller(broker).CurrentEvent().Exists(doc)
+}
+
 // IsControllerHeld reports whether the script has suspended a broker's controller event thread.
 func IsControllerHeld(doc *trace.Document, broker string) bool {
 	return state.Holds.Has(doc, state.ControllerThread(broker))

@@ -17,5 +17,5 @@
 // A [Recorder] merges the trace events of all brokers in one OS process. Timestamps are elapsed
 // real time rather than simulated time. Package livetrace redacts secrets and deduces what happened
 // outside the process. The recorder checks the result with a ZooKeeper client of its own. Because its
-// view is partial, invariants are not checked.
+// view is partial, outcomes report only the invariants that need nothing but a partition's znodes.
 package live

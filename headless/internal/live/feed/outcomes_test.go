@@ -106,3 +106,11 @@ func TestKilledBrokerDoesNotWaitForItsTimeout(t *testing.T) {
 	assert.Equal(t, "Broker 2 was killed.", problems[0].Why[0].Text)
 	assert.NotContains(t, fmt.Sprint(problems), "heartbeat")
 }
+
+func TestNonReplicaInISRIsAProblem(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	l.run(`zk set /brokers/topics/orders/partitions/0/state ` +
+		`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0,7]}`)
+	assert.Contains(t, l.readProblem("`isr-in-assignment`"), "orders-0")
+}
