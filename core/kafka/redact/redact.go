@@ -21,9 +21,14 @@ import (
 // Placeholder replaces a secret.
 const Placeholder = "(redacted)"
 
-// secretSuffix matches the end of a key whose value is a credential.
-const secretSuffix = `(?:password|passwd|pwd|secret|token|hmac|credentials?|jaas\.config|scram-sha-\d+|user\.info|` +
-	`(?:stored|server|secret|master|private|keystore|api|access)[._-]?key)`
+// password matches the words for a password.
+const password = `(?:pass[._-]?(?:word|phrase|code)|passwd|pwd|(?:_|store|key)pass)`
+
+// secretSuffix matches the end of a key whose value is a credential, in a property or an environment
+// variable. The key may be plural or numbered.
+const secretSuffix = `(?:` + password + `|\bpass|secret|token|hmac|credential|jaas[._-]?config|` +
+	`scram[_-]sha[_-]\d+|user[._]info|` +
+	`(?:stored|server|secret|master|private|keystore|api|access|encryption|signing|shared)[._-]?key)s?(?:_?\d+)?`
 
 var (
 	secretKey = regexp.MustCompile(`(?i)` + secretSuffix + `$`)
@@ -37,7 +42,8 @@ var (
 		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder
 		`"config\\*"\s*:`,            // a config znode quoted in an error
 		`PRIVATE KEY-----`,
-		`\b(?:password|secret)\s+(?:is\s+)?["']|--password\s`,
+		`\b(?:` + password + `|secret)s?\s+(?:is\s+|are\s+)?["']`,
+		`(?:^|\s)--?[\w-]*` + password + `s?\s`,                 // a command's option
 		`\bBearer\s|\bAuthorization\\*["']?\s*[:=]|\b(?-i:eyJ)`, // HTTP credentials, a JSON web token
 		`LoginModule\s+(?:required|requisite|sufficient|optional)\s|\buser_\w+=`,
 		`Value not specified for key\s|module control flag\s`, // JaasConfig quotes the rest of an unquoted password

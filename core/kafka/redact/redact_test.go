@@ -63,6 +63,23 @@ func TestZnode(t *testing.T) {
 	}
 }
 
+func TestSecretKeys(t *testing.T) {
+	for _, key := range []string{
+		"KAFKA_CLIENT_PASSWORDS", "passphrase", "ssl.key.passphrases", "keyPassPhrase", "PASS_PHRASE", "passcode",
+		"pass", "DB_PASS", "storepass", "PASSWORD_2", "client.secrets", "AUTH_TOKENS", "API_KEYS", "credentials",
+		"KAFKA_SASL_JAAS_CONFIG", "BASIC_AUTH_USER_INFO", "encryption.key",
+	} {
+		assert.Equal(t, "Bad "+key+"="+Placeholder, Text("Bad "+key+"=a,b"))
+		assert.Equal(t, `{"`+key+`":"`+Placeholder+`"}`, string(Znode("/app", []byte(`{"`+key+`":"a"}`))))
+	}
+	for _, start := range []string{"keytool -storepass ", "gpg --passphrase ", "wrong passphrase '"} {
+		assert.Equal(t, start+Placeholder, Text(start+"a"))
+	}
+	for _, text := range []string{"bypass=true", `pass "-v"`, "Map(tokens-0 -> 1)", "/app/tokens: no data"} {
+		assert.Equal(t, text, Text(text))
+	}
+}
+
 func TestTraceEventDoesNotModifyItsArgument(t *testing.T) {
 	event := func(secret string) env.TraceEvent {
 		return env.TraceEvent{
