@@ -162,8 +162,8 @@ func (c *kafkaConformance) writeSides(report kafkaplay.Report) error {
 		}
 		name := filepath.Join(c.sidesDir, fmt.Sprintf("%s-step%d", filepath.Base(report.Recording), i+1))
 		want, got := name+"-want.json", name+"-got.json"
-		if err := errors.Join(os.WriteFile(want, step.Sides.Want.JSON(), publicMode),
-			os.WriteFile(got, step.Sides.Got.JSON(), publicMode)); err != nil {
+		if err := errors.Join(os.WriteFile(want, terminal.EscapeJSON(step.Sides.Want.JSON()), publicMode),
+			os.WriteFile(got, terminal.EscapeJSON(step.Sides.Got.JSON()), publicMode)); err != nil {
 			return err
 		}
 		if !c.json {

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -109,8 +108,6 @@ func formatDumpText(tree zktree.Tree, unreadable []string) []byte {
 
 func formatDumpJSON(tree zktree.Tree, unreadable []string) []byte {
 	var text bytes.Buffer
-	encoder := json.NewEncoder(&text) // cannot fail on strings and integers
-	encoder.SetEscapeHTML(false)
 	for _, node := range tree {
 		object := map[string]any{"path": node.Path, "version": node.Version, "creates": node.Creates}
 		if node.Owner != 0 {
@@ -121,10 +118,10 @@ func formatDumpJSON(tree zktree.Tree, unreadable []string) []byte {
 		} else if node.Data != nil {
 			object["data"] = string(node.Data)
 		}
-		_ = encoder.Encode(object)
+		_ = writeJSON(&text, object) // cannot fail on strings and integers
 	}
 	for _, path := range unreadable {
-		_ = encoder.Encode(map[string]string{"incomplete": dump.DescribeUnreadable(path)})
+		_ = writeJSON(&text, map[string]string{"incomplete": dump.DescribeUnreadable(path)})
 	}
 	return text.Bytes()
 }

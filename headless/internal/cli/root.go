@@ -6,6 +6,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -101,9 +102,19 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 
 // printJSON prints a value as one line of JSON.
 func (a *app) printJSON(value any) error {
-	encoder := json.NewEncoder(a.stdout)
+	return withExitCode(exitEnvironment, writeJSON(a.stdout, value))
+}
+
+// writeJSON writes a value as one line of JSON, with control characters escaped.
+func writeJSON(w io.Writer, value any) error {
+	var line bytes.Buffer
+	encoder := json.NewEncoder(&line)
 	encoder.SetEscapeHTML(false)
-	return withExitCode(exitEnvironment, encoder.Encode(value))
+	if err := encoder.Encode(value); err != nil {
+		return err
+	}
+	_, err := w.Write(terminal.EscapeJSON(line.Bytes()))
+	return err
 }
 
 // stickyWriter remembers the first write error and rejects all later writes, so that commands can

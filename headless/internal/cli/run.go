@@ -365,7 +365,7 @@ func (r *runner) finish(tr *trace.Trace) error {
 		}
 	}
 	if r.recordFile != "" {
-		return writeOutput("--record", r.recordFile, tr.JSON(), privateMode)
+		return writeOutput("--record", r.recordFile, terminal.EscapeJSON(tr.JSON()), privateMode)
 	}
 	return nil
 }

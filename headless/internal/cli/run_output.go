@@ -24,7 +24,7 @@ func (r *runner) printRun(tr *trace.Trace) {
 		r.printEvents(tr)
 		for _, found := range incident.Find(tr) {
 			line, _ := json.Marshal(map[string]incident.Incident{"incident": found}) // it has no value that could fail
-			fmt.Fprintf(r.stdout, "%s\n", line)
+			r.printEncoded(line)
 		}
 	}
 	if !r.narrates() || len(tr.Events) == 0 && !state.Znodes.Has(trace.NewCursor(tr).Doc(), "/brokers") {
@@ -48,6 +48,9 @@ func (r *runner) printRun(tr *trace.Trace) {
 		r.printNarratedStep(step, timeMS, toolOutput(tr, step))
 	}
 }
+
+// printEncoded prints a line that is already JSON.
+func (r *runner) printEncoded(line []byte) { fmt.Fprintf(r.stdout, "%s\n", terminal.EscapeJSON(line)) }
 
 // toolOutput returns the lines that Kafka's tools printed during a step.
 func toolOutput(tr *trace.Trace, step narration.Step) (lines []string) {
@@ -113,7 +116,7 @@ func stepHeading(style terminal.Style, kind, title string) string {
 func (r *runner) printEvents(tr *trace.Trace) {
 	for _, event := range tr.Events {
 		if r.json {
-			fmt.Fprintf(r.stdout, "%s\n", event.AppendJSON(nil))
+			r.printEncoded(event.AppendJSON(nil))
 		} else {
 			fmt.Fprintln(r.stdout, r.formatEvent(event))
 		}
@@ -144,7 +147,7 @@ func (r *runner) printState(tr *trace.Trace) {
 	cursor.Doc().Walk(func(path state.Path, value any) bool {
 		if r.json {
 			segments, _ := json.Marshal(path) // cannot fail on strings
-			fmt.Fprintf(r.stdout, `{"path":%s,"value":%s}`+"\n", segments, trace.ValueText(value))
+			r.printEncoded(fmt.Appendf(nil, `{"path":%s,"value":%s}`, segments, trace.ValueText(value)))
 		} else {
 			fmt.Fprintln(r.stdout, terminal.Escape(trace.PathText(path)+" = "+trace.ValueText(value)))
 		}

@@ -156,5 +156,5 @@ func (r *Results) gradescope(s *Student, problems []Problem) []byte {
 		})
 	}
 	data, _ := json.MarshalIndent(results, "", "  ") // strings and integers cannot fail
-	return append(data, '\n')
+	return append(terminal.EscapeJSON(data), '\n')
 }

@@ -20,6 +20,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
+	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
@@ -100,7 +101,7 @@ func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	}
 	header := r.assembler.Header(trace.Trace{Version: scenario.Version, Setup: text})
 	r.out = bufio.NewWriter(out)
-	_, err = out.Write(header.HeaderLine())
+	_, err = out.Write(terminal.EscapeJSON(header.HeaderLine()))
 	return r, err
 }
 
@@ -262,7 +263,7 @@ func (r *Recorder) write(events []*trace.Event) {
 		return
 	}
 	for _, event := range events {
-		r.out.Write(append(event.AppendJSON(r.out.AvailableBuffer()), '\n'))
+		r.out.Write(append(terminal.EscapeJSON(event.AppendJSON(nil)), '\n'))
 	}
 	r.out.Flush()
 }

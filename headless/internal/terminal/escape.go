@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 )
 
@@ -18,7 +19,7 @@ func Escape(text string) string {
 	var b strings.Builder
 	for i, r := range text {
 		invalid := r == utf8.RuneError && !strings.HasPrefix(text[i:], "\ufffd")
-		control := r != '\n' && r != '\t' && unicode.In(r, unicode.Cc, unicode.Cf)
+		control := r != '\n' && r != '\t' && isControl(r)
 		switch {
 		case invalid, control && r < utf8.RuneSelf:
 			fmt.Fprintf(&b, `\x%02x`, text[i])
@@ -30,6 +31,24 @@ func Escape(text string) string {
 	}
 	return b.String()
 }
+
+// EscapeJSON makes encoded JSON safe to print on a terminal, without changing what it decodes to. Package
+// json escapes only the control characters below U+0020. This escapes the others that [Escape] does.
+func EscapeJSON(data []byte) []byte {
+	escaped := make([]byte, 0, len(data))
+	for _, r := range string(data) {
+		if r < '\x7f' || !isControl(r) {
+			escaped = utf8.AppendRune(escaped, r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			escaped = fmt.Appendf(escaped, `\u%04x`, unit)
+		}
+	}
+	return escaped
+}
+
+func isControl(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf) }
 
 // NewEscaper returns a writer that applies Escape to each write and passes it on to w.
 func NewEscaper(w io.Writer) io.Writer { return escaper{w} }

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"os"
 	"testing"
@@ -28,6 +29,17 @@ func TestEscape(t *testing.T) {
 		assert.Equal(t, len(in), n)
 		assert.Equal(t, want, b.String())
 	}
+}
+
+func TestEscapeJSON(t *testing.T) {
+	const text = "名\x7f\u009b\\\u202e\U000e0041😀\n"
+	data, err := json.MarshalIndent([]string{text}, "", "\t")
+	require.NoError(t, err)
+	data = EscapeJSON(data)
+	assert.Equal(t, "[\n\t"+`"名\u007f\u009b\\\u202e\udb40\udc41😀\n"`+"\n]", string(data))
+	var decoded []string
+	require.NoError(t, json.Unmarshal(data, &decoded))
+	assert.Equal(t, []string{text}, decoded)
 }
 
 func TestProgressIsOnlyForTerminals(t *testing.T) {
