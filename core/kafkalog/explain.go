@@ -18,7 +18,9 @@ import (
 // incomplete, and a problem in it may be over.
 type Summary struct {
 	Lines int `json:"lines"`
-	// Findings has one element for each known message that occurs, worst and then most frequent first.
+	// Uneventful is set if the logs have known messages, and nothing that needs attention.
+	Uneventful bool `json:"uneventful,omitempty"`
+	// Findings has the known messages that occur, worst and then most frequent first.
 	Findings []Finding `json:"findings,omitempty"`
 	// Unrecognized has the other warnings and errors, grouped by their wording, worst and then most
 	// frequent first. MoreUnrecognized counts the records that do not fit in that list.
@@ -32,13 +34,25 @@ type Summary struct {
 
 // Finding is a [Message] in one language, with its occurrences.
 type Finding struct {
-	ID       string   `json:"id"`
+	ID string `json:"id"`
+	// Severity is that of the message in these logs, which can differ from that of a single line.
 	Severity Severity `json:"severity"`
-	Title    string   `json:"title"`
-	Meaning  string   `json:"meaning"`
-	Check    string   `json:"check"`
-	See      []string `json:"see"`
+	// Loop is set if repetition has raised the severity.
+	Loop *Loop `json:"loop,omitempty"`
+	// Brief is set if one line about the finding is enough, because others matter more.
+	Brief   bool     `json:"brief,omitempty"`
+	Title   string   `json:"title"`
+	Meaning string   `json:"meaning"`
+	Check   string   `json:"check"`
+	See     []string `json:"see"`
 	Occurrences
+}
+
+// Loop is the longest stretch in which a message kept repeating about the same subject.
+type Loop struct {
+	Count int    `json:"count"`
+	First string `json:"first,omitempty"`
+	Last  string `json:"last,omitempty"`
 }
 
 // Occurrences describes the records of one kind.
@@ -68,6 +82,7 @@ func (o Occurrences) gravity() int {
 }
 
 const (
+	maxExplained           = 3 // findings that are not brief, besides those about data loss
 	maxShownUnrecognized   = 15
 	maxCountedUnrecognized = 200 // kinds for each level, so that warnings cannot crowd out errors
 	maxShownExceptions     = 8
@@ -78,10 +93,11 @@ const (
 // bytes. If reading fails, it returns the errors with the summary of everything that it could read.
 func (r *Reference) Explain(language string, logs ...io.Reader) (Summary, error) {
 	s := summarizer{
-		reference: r, recognized: map[*Message]*tally{}, unrecognized: map[string]*tally{}, kinds: map[string]int{},
+		reference: r, recognized: map[string]*evidence{}, unrecognized: map[string]*tally{}, kinds: map[string]int{},
 	}
 	var problems []error
-	for _, log := range logs {
+	for i, log := range logs {
+		s.log, s.startup = i, newStartup()
 		lines, err := readRecords(log, s.add)
 		s.summary.Lines += lines
 		problems = append(problems, err)
@@ -92,15 +108,18 @@ func (r *Reference) Explain(language string, logs ...io.Reader) (Summary, error)
 type summarizer struct {
 	reference    *Reference
 	summary      Summary
-	recognized   map[*Message]*tally
-	unrecognized map[string]*tally // by level and wording
-	kinds        map[string]int    // the size of unrecognized, by level
+	log          int                  // the index of the log that is being read
+	startup      startup              // of that log
+	recognized   map[string]*evidence // by ID
+	unrecognized map[string]*tally    // by level and wording
+	kinds        map[string]int       // the size of unrecognized, by level
 }
 
 func (s *summarizer) add(rec record) {
 	text := strings.Join(rec.lines, "\n")
 	lower := lowercase(text)
-	message := s.reference.recognize(rec.level, lower)
+	match := s.reference.recognize(rec.level, lower)
+	message := match.message
 	warns := isWarning(rec.level) || rec.orphan
 	if strings.Contains(text, outOfMemory) && (message == nil || message.Severity != Problem) {
 		// It can strike anywhere, at any level, and the usual advice would lead away from it.
@@ -114,6 +133,7 @@ func (s *summarizer) add(rec record) {
 		s.add(exception)
 		return
 	}
+	s.startup.began = cmp.Or(s.startup.began, rec.time)
 	if warns {
 		s.summary.Warnings++
 	}
@@ -122,10 +142,17 @@ func (s *summarizer) add(rec record) {
 		if warns {
 			s.summary.RecognizedWarnings++
 		}
-		if s.recognized[message] == nil {
-			s.recognized[message] = newTally(rec, brokerCuesOf(message), maxCountedNames)
+		e := s.recognized[message.ID]
+		if e == nil {
+			e = newEvidence(message, rec)
+			s.recognized[message.ID] = e
 		}
-		s.recognized[message].add(rec, text, lower)
+		names := e.add(rec, text, lower)
+		if match.transient {
+			e.excused++
+		}
+		e.trackLoop(s.log, rec, names)
+		s.startup.add(e, rec.time, names)
 	case warns:
 		key := rec.level + wording(rec.lines[0][rec.message:])
 		if len(rec.lines) > 1 {
@@ -156,16 +183,25 @@ func wording(message string) string {
 
 func (s *summarizer) finish(language string) Summary {
 	summary := s.summary
-	for message, t := range s.recognized {
+	for id, e := range s.recognized {
+		if e.isPartOf(s.recognized) {
+			continue
+		}
+		severity, loop := e.weigh()
 		summary.Findings = append(summary.Findings, Finding{
-			ID: message.ID, Severity: message.Severity, See: message.See, Occurrences: t.occurrences(),
-			Title: message.Title[language], Meaning: message.Meaning[language], Check: message.Check[language],
+			ID: id, Severity: severity, Loop: loop, See: e.message.See, Occurrences: e.occurrences(),
+			Title: e.message.Title[language], Meaning: e.message.Meaning[language], Check: e.message.Check[language],
 		})
 	}
-	severities := []Severity{Problem, Check, Harmless}
+	// A problem that is one only by repetition is usually a symptom of the others, so it comes after them.
+	rank := func(f Finding) int {
+		if f.Severity == Problem && f.Loop != nil {
+			return 2*Problem.rank() + 1
+		}
+		return 2 * f.Severity.rank()
+	}
 	slices.SortFunc(summary.Findings, func(a, b Finding) int {
-		worse := slices.Index(severities, a.Severity) - slices.Index(severities, b.Severity)
-		return cmp.Or(worse, b.Count-a.Count, cmp.Compare(a.ID, b.ID))
+		return cmp.Or(rank(a)-rank(b), b.Count-a.Count, cmp.Compare(a.ID, b.ID))
 	})
 
 	var all []Occurrences
@@ -180,7 +216,23 @@ func (s *summarizer) finish(language string) Summary {
 	for _, omitted := range all[len(summary.Unrecognized):] {
 		summary.MoreUnrecognized += omitted.Count
 	}
+	summary.Uneventful = len(summary.Findings) > 0 && summary.Findings[0].Severity == Harmless && len(all) == 0
+	summary.abridge()
 	return summary
+}
+
+// abridge marks the findings that take one line. Data loss never does, and does not count against the others.
+func (s *Summary) abridge() {
+	if s.Uneventful && len(s.Findings) <= maxExplained {
+		return // these messages are what the user asks about
+	}
+	explained := 0
+	for i, f := range s.Findings {
+		if f.Severity != Loss {
+			explained++
+			s.Findings[i].Brief = explained > maxExplained || f.Severity == Harmless
+		}
+	}
 }
 
 // tally accumulates the Occurrences of one kind of record.
@@ -200,7 +252,8 @@ func newTally(first record, brokerCues []string, maxNames int) *tally {
 	}
 }
 
-func (t *tally) add(rec record, text, lower string) {
+// add counts a record, and returns the brokers and partitions that it names.
+func (t *tally) add(rec record, text, lower string) (names []string) {
 	t.Count++
 	for _, exception := range rec.lines[1:] {
 		t.addException(exception)
@@ -208,11 +261,14 @@ func (t *tally) add(rec record, text, lower string) {
 	if time := rec.time; time != "" {
 		t.First, t.Last = min(cmp.Or(t.First, time), time), max(t.Last, time)
 	}
-	findNames(text, lower, t.brokerCues, parseBroker, t.brokers.add)
-	findNames(text, lower, partitionCues, parsePartition, t.partitions.add)
+	brokers := findNames(text, lower, t.brokerCues, parseBroker)
+	partitions := findNames(text, lower, partitionCues, parsePartition)
+	t.brokers.add(brokers)
+	t.partitions.add(partitions)
 	if len(text) >= maxLineBytes && len(t.partitions.names) > maxShownNames { // readLine may have cut the list
 		t.partitions.overflowed = true
 	}
+	return append(brokers, partitions...)
 }
 
 // addException quotes an exception unless a similar one has been seen. One message can have many causes,

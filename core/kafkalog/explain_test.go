@@ -124,7 +124,7 @@ func TestRealLog(t *testing.T) {
 	worst, next := s.Findings[0], s.Findings[1]
 	assert.Equal(t, []any{"partition-offline", 3, "2026-12-27 20:30:39", "2026-12-27 20:30:49", []string{"t-0"}},
 		[]any{worst.ID, worst.Count, worst.First, worst.Last, worst.Partitions.Shown})
-	assert.Equal(t, []any{"broker-failed", []string{"2", "3", "4"}}, []any{next.ID, next.Brokers.Shown})
+	assert.Equal(t, []any{"broker-left", []string{"2", "3", "4"}}, []any{next.ID, next.Brokers.Shown})
 }
 
 func TestUnrecognizedWarningsAreListed(t *testing.T) {

@@ -18,6 +18,7 @@ var (
 		"new leader ", "leaderid=", "replicaid=",
 	}
 	partitionCues = []string{"partition ", "partition=", "partitions ", "callback for ", "truncating "}
+	topicCues     = []string{"topic ", "topics "}
 )
 
 // brokerCuesOf returns the cues for a message. One that is identified by a list of brokers is only about those.
@@ -28,9 +29,9 @@ func brokerCuesOf(message *Message) []string {
 	return brokerCues
 }
 
-// findNames calls add with each name in the lists that follow the cues. parse returns the name at the
+// findNames returns the names in the lists that follow the cues. parse returns the name at the
 // start of a text and its length there, or 0. lower is text in lowercase.
-func findNames(text, lower string, cues []string, parse func(string) (string, int), add func(string)) {
+func findNames(text, lower string, cues []string, parse func(string) (string, int)) (names []string) {
 	for _, cue := range cues {
 		for rest, found := cutAfter(lower, cue); found; rest, found = cutAfter(rest, cue) {
 			list := text[len(text)-len(rest):]
@@ -40,12 +41,13 @@ func findNames(text, lower string, cues []string, parse func(string) (string, in
 				if length == 0 {
 					break
 				}
-				add(name)
+				names = append(names, name)
 				list, more = strings.CutPrefix(list[length:], ",")
 				list = strings.TrimPrefix(list, " ")
 			}
 		}
 	}
+	return names
 }
 
 // leadingName returns the longest start of a text that could be a topic's name, without a final period.
@@ -65,6 +67,11 @@ func parseBroker(text string) (id string, length int) {
 		return "", 0
 	}
 	return id, len(id)
+}
+
+func parseTopic(text string) (name string, length int) {
+	name = leadingName(text)
+	return name, len(name)
 }
 
 // parsePartition accepts "orders-0", and the "[orders,0]" of versions before 1.0.
@@ -105,17 +112,24 @@ type nameSet struct {
 	overflowed bool
 }
 
-func (s *nameSet) add(name string) {
-	switch _, known := s.names[name]; {
-	case known:
-	case len(s.names) == s.limit:
-		s.overflowed = true
-	case s.names == nil:
-		s.names = map[string]struct{}{}
-		fallthrough
-	default:
-		s.names[strings.Clone(name)] = struct{}{} // a substring would retain its whole line
+func (s *nameSet) add(names []string) {
+	for _, name := range names {
+		switch _, known := s.names[name]; {
+		case known:
+		case len(s.names) == s.limit:
+			s.overflowed = true
+		case s.names == nil:
+			s.names = map[string]struct{}{}
+			fallthrough
+		default:
+			s.names[strings.Clone(name)] = struct{}{} // a substring would retain its whole line
+		}
 	}
+}
+
+func (s *nameSet) has(name string) bool {
+	_, found := s.names[name]
+	return found
 }
 
 // list sorts the names so that 2 comes before 10, and orders-2 before orders-10.

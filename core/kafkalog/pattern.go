@@ -18,6 +18,8 @@ type Pattern struct {
 	// Since and Until are the first and last versions of Kafka with this wording. They are set only
 	// if 2.8.2 or 3.9.1 lacks it.
 	Since, Until string
+	// Transient is set if this wording is harmless outside a loop, although the message's others are not.
+	Transient bool
 }
 
 const gap = " … "
@@ -36,11 +38,12 @@ type matcher struct {
 	rank      int      // the message's position in the reference
 	fragments []string // in lowercase
 	last      byte     // of the pattern's text
+	transient bool
 }
 
 func newMatcher(p Pattern, message *Message, rank int) matcher {
 	text := markup.Replace(strings.TrimSuffix(p.Text, "#"))
-	return matcher{message, rank, strings.Split(lowercase(text), gap), p.Text[len(p.Text)-1]}
+	return matcher{message, rank, strings.Split(lowercase(text), gap), p.Text[len(p.Text)-1], p.Transient}
 }
 
 // keyword returns the pattern's longest word. Only lines with that word have to be tried.
@@ -70,8 +73,9 @@ func (m matcher) matches(text string) bool {
 	return true
 }
 
-// recognize returns the message of a record, given its level and its text in lowercase, or nil.
-func (r *Reference) recognize(level, text string) *Message {
+// recognize returns the match for a record, given its level and its text in lowercase. Its message is nil
+// if there is none.
+func (r *Reference) recognize(level, text string) matcher {
 	best := matcher{rank: len(r.byID)}
 	var tried []string
 	for _, word := range words(text) {
@@ -88,7 +92,7 @@ func (r *Reference) recognize(level, text string) *Message {
 			}
 		}
 	}
-	return best.message
+	return best
 }
 
 // cutAfter returns what follows the first occurrence of fragment that does not split a word or number.

@@ -11,6 +11,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -276,6 +277,28 @@ func findTime(line string, before int) (time string) {
 		}
 	}
 	return strings.Replace(time, "T", " ", 1)
+}
+
+// between returns the seconds from one result of findTime to another, or 0 if either is empty.
+func between(from, to string) int {
+	if from == "" || to == "" {
+		return 0
+	}
+	return seconds(to) - seconds(from)
+}
+
+// seconds counts from an arbitrary day. Package time is not available in core, since it reads the clock.
+func seconds(time string) int {
+	field := func(start, end int) int {
+		n, _ := strconv.Atoi(time[start:end]) // findTime has checked the digits
+		return n
+	}
+	year, month := field(0, 4), field(5, 7)
+	if month <= 2 { // a year that starts in March ends with its leap day
+		year, month = year-1, month+12
+	}
+	days := 365*year + year/4 - year/100 + year/400 + (153*(month-3)+2)/5 + field(8, 10)
+	return ((days*24+field(11, 13))*60+field(14, 16))*60 + field(17, 19)
 }
 
 // findException returns the offset of the exception's class if a line is the start of a Java stack trace

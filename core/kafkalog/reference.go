@@ -7,6 +7,7 @@ package kafkalog
 import (
 	_ "embed"
 	"encoding/json"
+	"slices"
 	"strings"
 )
 
@@ -37,8 +38,15 @@ type Text map[string]string
 // Message is something that Kafka logs. If the values in a line change its meaning, each meaning is a
 // Message of its own.
 type Message struct {
-	ID       string
+	ID string
+	// Severity is that of a single line. The next three fields say how the rest of a log changes it.
 	Severity Severity
+	// Loop is set if the message is one step worse when it keeps repeating. It is a key of loopRules.
+	Loop string
+	// AtStart is set if the message is harmless during a start that succeeds. See startup.
+	AtStart bool
+	// PartOf has the messages that report the same event, and stand for this one when they occur with it.
+	PartOf []string
 	// Level and File are those of the first pattern, with Kafka's default log4j.properties.
 	Level, File string
 	// Patterns are the alternative ways to recognize the message: its own wording, that of its
@@ -62,10 +70,16 @@ type Severity string
 
 // The severities, worst first.
 const (
+	Loss     Severity = "loss"     // acknowledged records may have been deleted
 	Problem  Severity = "problem"  // something was unavailable, lost or stuck
 	Check    Severity = "check"    // expected in some situations, and a symptom in others
 	Harmless Severity = "harmless" // needs no action by itself
 )
+
+var severities = []Severity{Loss, Problem, Check, Harmless}
+
+// rank is lower for a worse severity.
+func (s Severity) rank() int { return slices.Index(severities, s) }
 
 // Metric is one of a broker's JMX metrics.
 type Metric struct {

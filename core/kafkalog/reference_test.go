@@ -32,7 +32,14 @@ func TestEntriesAreComplete(t *testing.T) {
 	}
 	for _, m := range reference.Messages() {
 		check(m.ID, m.See, m.Title, m.Meaning, m.Check)
-		assert.Contains(t, []Severity{Problem, Check, Harmless}, m.Severity, m.ID)
+		assert.Contains(t, severities, m.Severity, m.ID)
+		if m.Loop != "" {
+			assert.Contains(t, loopRules, m.Loop, m.ID)
+		}
+		for _, id := range m.PartOf {
+			assert.NotNil(t, reference.Message(id), m.ID)
+			assert.False(t, isWarning(m.Level), "%s: every warning must be listed", m.ID)
+		}
 		assert.NotEmpty(t, levelNamed(m.Level), m.ID)
 		assert.Contains(t, []string{"controller.log", "state-change.log", "server.log", "client"}, m.File, m.ID)
 	}

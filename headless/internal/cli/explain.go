@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -25,12 +27,13 @@ func (a *app) explainCommand() *cobra.Command {
 		Use:   "explain [LOG...]",
 		Short: "Explain the messages in a real cluster's logs",
 		Long: `Group the lines of controller.log, state-change.log and server.log by message,
-worst first, and say what each means and what to check. Warnings and errors that
-are not recognized are listed too.
+with possible data loss first. Say what the worst messages mean and what to check,
+and give the rest a line each (--json explains all). Warnings and errors that are
+not recognized are listed too.
 
 Logs may be text or one JSON object per line, and may be gzipped. With
-no LOG, or for "-", the command reads standard input. The exit code is 0 if
-everything could be read, whatever the logs say.`,
+no LOG, or for "-", the command reads standard input. Ctrl+C summarizes what has
+been read. The exit code is 0 if everything could be read, whatever the logs say.`,
 		Example: `  controllerscope explain controller.log* state-change.log*
   kubectl logs kafka-0 | controllerscope explain`,
 		RunE: func(cmd *cobra.Command, files []string) error {
@@ -40,7 +43,7 @@ everything could be read, whatever the logs say.`,
 				}
 				files = []string{"-"}
 			}
-			return a.explain(files, language, asJSON)
+			return a.explain(cmd.Context(), files, language, asJSON)
 		},
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object, which omits empty lists")
@@ -48,19 +51,24 @@ everything could be read, whatever the logs say.`,
 	return cmd
 }
 
-func (a *app) explain(files []string, language string, asJSON bool) error {
+func (a *app) explain(ctx context.Context, files []string, language string, asJSON bool) error {
 	catalog, err := locale.Load(language)
 	if err != nil {
 		return err
 	}
-	var logs []io.Reader
-	for _, name := range files {
+	logs := make([]io.Reader, len(files))
+	for i, name := range files {
 		file, err := openLog(name)
 		if err != nil {
 			return err
 		}
 		defer file.Close()
-		logs = append(logs, input.NewReader(scriptName(name), file))
+		logs[i] = file
+	}
+	ctx, stop := withInterrupt(ctx) // only now, because opening a named pipe can block
+	defer stop()
+	for i, name := range files {
+		logs[i] = input.NewReader(scriptName(name), untilDone(ctx, logs[i]))
 	}
 	// A damaged archive is reported after the summary, so that the rest of the logs is not lost.
 	summary, readErr := kafkalog.Load().Explain(language, logs...)
@@ -69,10 +77,24 @@ func (a *app) explain(files []string, language string, asJSON bool) error {
 	} else if err := a.printJSON(summary); err != nil {
 		return err
 	}
+	if ctx.Err() != nil {
+		return withExitCode(exitInterrupted, errors.New("interrupted; the summary has the lines read so far"))
+	}
 	if readErr != nil {
 		return fmt.Errorf("the summary is incomplete: %s", strings.ReplaceAll(readErr.Error(), "\n", "; "))
 	}
 	return nil
+}
+
+// untilDone returns a reader that ends when ctx does, even while a read of source is blocked.
+func untilDone(ctx context.Context, source io.Reader) io.Reader {
+	reader, writer := io.Pipe()
+	context.AfterFunc(ctx, func() { writer.Close() })
+	go func() {
+		_, err := io.Copy(writer, source)
+		writer.CloseWithError(err)
+	}()
+	return reader
 }
 
 func openLog(name string) (io.ReadCloser, error) {
@@ -104,24 +126,47 @@ func (l logLayout) summary(s kafkalog.Summary) []string {
 	} else if len(s.Findings) == 0 && s.Lines > 0 {
 		heading += " " + l.text("nothing")
 	}
-	var explained, unrecognized, harmless []string
+	if s.Uneventful {
+		heading += " " + l.text("uneventful")
+	}
+	lines, brief := paragraph("", heading), map[kafkalog.Severity][]string{}
 	for i, f := range s.Findings {
-		// Harmless messages take a line each, unless they are what the user asks about.
-		if f.Severity != kafkalog.Harmless || len(s.Findings) <= 3 && len(s.Unrecognized) == 0 {
-			explained = append(explained, l.finding(i+1, f)...)
+		if f.Brief {
+			brief[f.Severity] = append(brief[f.Severity], "   - "+f.Title+" · "+l.latest(f.Occurrences))
 		} else {
-			harmless = append(harmless, paragraph("   - ", f.Title+" · "+l.frequency(f.Occurrences))...)
+			lines = append(lines, l.finding(i+1, f)...)
 		}
 	}
-	for _, o := range s.Unrecognized {
-		unrecognized = slices.Concat(unrecognized, paragraph("   - ", strings.TrimSpace(o.Level+" "+l.frequency(o))),
-			l.names("     ", o), example("     ", o))
+	return slices.Concat(lines, l.section("otherProblems", brief[kafkalog.Problem]),
+		l.section("otherChecks", brief[kafkalog.Check]), l.section("unrecognized", l.unrecognized(s)),
+		l.section("severity.harmless", brief[kafkalog.Harmless]),
+		[]string{""}, painted(l.style.Dim, paragraph("", l.text("caveat"))))
+}
+
+// unrecognized quotes the worst few records in full, and gives the rest a line each.
+func (l logLayout) unrecognized(s kafkalog.Summary) (lines []string) {
+	const maxQuoted = 3
+	for i, o := range s.Unrecognized {
+		if i < maxQuoted {
+			lines = slices.Concat(lines, paragraph("   - ", strings.TrimSpace(o.Level+" "+l.frequency(o))),
+				l.names("     ", o), example("     ", o))
+		} else {
+			lines = append(lines, oneLine(o.Level+" "+l.text("times", "count", o.Count)+" · "+o.Example))
+		}
 	}
 	if s.MoreUnrecognized > 0 {
-		unrecognized = append(unrecognized, "   "+l.text("moreUnrecognized", "count", s.MoreUnrecognized))
+		lines = append(lines, "   "+l.text("moreUnrecognized", "count", s.MoreUnrecognized))
 	}
-	return slices.Concat(paragraph("", heading), explained, l.section("unrecognized", unrecognized),
-		l.section("severity.harmless", harmless), []string{""}, painted(l.style.Dim, paragraph("", l.text("caveat"))))
+	return lines
+}
+
+// oneLine returns a list item that is cut to the width of the screen.
+func oneLine(text string) string {
+	lines := paragraph("   - ", strings.Join(strings.Fields(text), " "))
+	if len(lines) > 1 {
+		lines[0] += "…"
+	}
+	return lines[0]
 }
 
 func (l logLayout) section(titleKey string, lines []string) []string {
@@ -133,11 +178,20 @@ func (l logLayout) section(titleKey string, lines []string) []string {
 
 func (l logLayout) finding(number int, f kafkalog.Finding) []string {
 	paint := map[kafkalog.Severity]func(string) string{
-		kafkalog.Problem: l.style.Red, kafkalog.Check: l.style.Yellow, kafkalog.Harmless: l.style.Bold,
+		kafkalog.Loss: l.style.Red, kafkalog.Problem: l.style.Red,
+		kafkalog.Check: l.style.Yellow, kafkalog.Harmless: l.style.Bold,
 	}[f.Severity]
 	title := strings.ToUpper(l.text("severity."+string(f.Severity))) + " · " + f.Title
+	var frequency []string
+	if f.Loop == nil || f.Loop.Count < f.Count {
+		frequency = paragraph("   ", l.frequency(f.Occurrences))
+	}
+	if loop := f.Loop; loop != nil {
+		streak := kafkalog.Occurrences{Count: loop.Count, First: loop.First, Last: loop.Last}
+		frequency = append(frequency, paragraph("   ", l.text("loop", "frequency", l.frequency(streak)))...)
+	}
 	lines := slices.Concat([]string{""}, painted(paint, paragraph(fmt.Sprintf("%d. ", number), title)),
-		paragraph("   ", l.frequency(f.Occurrences)), l.names("   ", f.Occurrences),
+		frequency, l.names("   ", f.Occurrences),
 		painted(l.style.Dim, example("   ", f.Occurrences)),
 		paragraph("   ", f.Meaning), paragraph("   ", l.text("check", "text", f.Check)))
 	if link, isLesson := strings.CutPrefix(f.See[0], "lesson:"); isLesson {
@@ -158,6 +212,14 @@ func (l logLayout) frequency(o kafkalog.Occurrences) string {
 		return text + " · " + o.First
 	}
 	return text + " · " + l.text("period", "first", o.First, "last", strings.TrimPrefix(o.Last, date+" "))
+}
+
+// latest returns the count and the last time, as in "3 times · last 2026-03-02 04:13:07".
+func (l logLayout) latest(o kafkalog.Occurrences) string {
+	if o.First == o.Last {
+		return l.frequency(o)
+	}
+	return l.text("times", "count", o.Count) + " · " + l.text("last", "time", o.Last)
 }
 
 func (l logLayout) names(indent string, o kafkalog.Occurrences) []string {

@@ -4,7 +4,9 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"encoding/json"
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -13,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafkalog"
+	"controllerscope/headless/internal/input"
 )
 
 // exampleLog has the controller.log and state-change.log of a real cluster whose replicas all failed.
@@ -22,6 +25,33 @@ func TestExplain(t *testing.T) {
 	unknown := tempFile(t, "server.log", "[2026-12-27 20:31:00,000] WARN \x1b]0;title\a Plugin failed, password=x\n")
 	assertGolden(t, "explain", mustRun(t, "explain", exampleLog, unknown))
 	assert.Contains(t, mustRun(t, "explain", exampleLog, "--lang", "zh"), "1. 有问题 · 分区没有 Leader")
+}
+
+func TestExplainShortensLongReports(t *testing.T) {
+	log := "ERROR Forcing the controller to resign\nERROR Exiting Kafka\nERROR Error processing event Startup\n" +
+		"ERROR Shutdown broker because all log dirs have failed\nINFO Shrinking ISR from 1,2 to 1\n" +
+		"ERROR One\nERROR Two\nERROR Three\nWARN Four\njava.io.IOException: " + strings.Repeat("long ", 30) + "\n" +
+		"WARN Truncating t-0 to offset 2 below high watermark 5\n"
+	assertGolden(t, "explain-long", mustRun(t, "explain", tempFile(t, "server.log", log)))
+}
+
+// A write to a pipe returns when it has been read, so the second one shows that the first was passed on.
+func TestInterruptEndsAnOpenPipe(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	source, writer := io.Pipe()
+	defer writer.Close()
+	go func() {
+		io.WriteString(writer, "INFO Resigned\n")
+		io.WriteString(writer, "")
+		interrupt()
+	}()
+	summary, err := kafkalog.Load().Explain("en", input.NewReader("-", untilDone(ctx, source)))
+	require.NoError(t, err)
+	require.Len(t, summary.Findings, 1)
+
+	code, stdout, _ := runCLIContext(ctx, "explain", "--json", exampleLog)
+	assert.Equal(t, exitInterrupted, code)
+	assert.True(t, json.Valid([]byte(stdout)), stdout)
 }
 
 // The rotated logs in a support bundle are compressed, and would be skipped as junk.

@@ -4,7 +4,7 @@
 export type Text = Record<string, string>;
 
 /** Severity says whether a message needs attention. It is often not what the log level suggests. */
-export type Severity = 'problem' | 'check' | 'harmless';
+export type Severity = 'loss' | 'problem' | 'check' | 'harmless';
 
 /**
  * Summary says which messages some logs contain. It is no verdict on the cluster: a log may be
@@ -12,7 +12,9 @@ export type Severity = 'problem' | 'check' | 'harmless';
  */
 export interface Summary {
   lines: number;
-  /** `findings` has one element for each known message that occurs, worst and then most frequent first. */
+  /** `uneventful` is set if the logs have known messages, and nothing that needs attention. */
+  uneventful?: boolean;
+  /** `findings` has the known messages that occur, worst and then most frequent first. */
   findings?: Finding[];
   /**
    * `unrecognized` has the other warnings and errors, grouped by their wording, worst and then most
@@ -31,11 +33,23 @@ export interface Summary {
 /** Finding is a [Message] in one language, with its occurrences. */
 export interface Finding extends Occurrences {
   id: string;
+  /** `severity` is that of the message in these logs, which can differ from that of a single line. */
   severity: Severity;
+  /** `loop` is set if repetition has raised the severity. */
+  loop?: Loop;
+  /** `brief` is set if one line about the finding is enough, because others matter more. */
+  brief?: boolean;
   title: string;
   meaning: string;
   check: string;
   see: string[];
+}
+
+/** Loop is the longest stretch in which a message kept repeating about the same subject. */
+export interface Loop {
+  count: number;
+  first?: string;
+  last?: string;
 }
 
 /** Occurrences describes the records of one kind. */

@@ -1,7 +1,7 @@
 // The entries of the result list: documents that match a query, or the messages in a pasted log.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Finding, Names, Occurrences, Summary } from '../../gen/logs.ts';
+import type { Finding, Loop, Names, Occurrences, Summary } from '../../gen/logs.ts';
 import type { Document } from '../../gen/search.ts';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
@@ -35,11 +35,15 @@ function nameList(label: 'logs.brokers' | 'logs.partitions', list: Names): strin
   return t(label, { names });
 }
 
-function occurrences(o: Occurrences): TemplateResult {
-  const { count, first = '', last = '' } = o;
+function frequency({ count, first = '', last = '' }: Loop): string {
+  const period = first === last ? first : t('logs.period', { first, last });
+  return [t('logs.times', { count }), period].filter(Boolean).join(' · ');
+}
+
+function occurrences(o: Occurrences, loop?: Loop): TemplateResult {
   const facts = [
-    t('logs.times', { count }),
-    first === last ? first : t('logs.period', { first, last }),
+    loop?.count !== o.count && frequency(o),
+    loop && t('logs.loop', { frequency: frequency(loop) }),
     nameList('logs.brokers', o.brokers),
     nameList('logs.partitions', o.partitions),
   ];
@@ -48,12 +52,13 @@ function occurrences(o: Occurrences): TemplateResult {
 }
 
 function findingResult(finding: Finding, details: Content): Result {
-  const { id, title, severity, meaning, check } = finding;
-  const content = html`<b>${title}</b>
-    <span class="log-severity" data-severity=${severity}>${t(`logs.severity.${severity}`)}</span>
-    <p class="search-answer">${withCode(meaning)}</p>
+  const { id, title, severity, brief, meaning, check } = finding;
+  const explanation = html`<p class="search-answer">${withCode(meaning)}</p>
     <p class="search-answer">${withCode(t('logs.check', { text: check }))}</p>
     ${details}`;
+  const content = html`<b>${title}</b>
+    <span class="log-severity" data-severity=${severity}>${t(`logs.severity.${severity}`)}</span>
+    ${brief ? html`<p>${frequency(finding)}</p>` : explanation}`;
   return { href: `logs/#${id}`, content };
 }
 
@@ -66,17 +71,19 @@ export function logResults(summary: Summary): Result[] {
       <span class="meta">${o.level}</span> ${occurrences(o)}
       ${count && i === unrecognized.length - 1 ? html`<p>${t('logs.moreUnrecognized', { count })}</p>` : nothing}`,
   }));
-  const known = findings.map((f) => findingResult(f, lines > 1 ? occurrences(f) : nothing));
+  const known = findings.map((f) => findingResult(f, lines > 1 ? occurrences(f, f.loop) : nothing));
   const serious = findings.filter(({ severity }) => severity !== 'harmless').length;
   return [...known.slice(0, serious), ...unknown, ...known.slice(serious)];
 }
 
 /** Says how much of a log was understood. */
-export function logStatus({ lines, warnings, recognizedWarnings, findings }: Summary): string {
+export function logStatus(summary: Summary): string {
+  const { lines, warnings, recognizedWarnings, findings, uneventful } = summary;
   return [
     t('logs.read', { count: lines }),
     warnings > 0 && t('logs.recognized', { recognized: recognizedWarnings, count: warnings }),
     warnings === 0 && !findings && t('logs.nothing'),
+    uneventful && t('logs.uneventful'),
     t('logs.caveat'),
   ]
     .filter(Boolean)
