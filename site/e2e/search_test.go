@@ -139,6 +139,12 @@ func TestJourneyFromLogLineToStepAndBack(t *testing.T) {
 	p.search(fmt.Sprintf(line, 0, "Online"))
 	require.True(t, p.exists(selectedResult+"[href$='#leader-move-failed']"))
 
+	p.typeInto(searchField, 0, "ERROR The plugin could not flush its leader cache to the broker")
+	p.waitForText(searchStatus, "not in the reference")
+	require.False(t, p.exists("#search-results a"))
+	p.typeInto(searchField, 0, "ERROR The plugin failed: org.apache.kafka.common.errors.NotLeaderOrFollowerException")
+	p.waitForText(selectedResult, "NOT_LEADER_OR_FOLLOWER")
+
 	log := fmt.Sprintf("WARN Plugin failed, password=hunter2\n"+line+"\n"+line, 0, "Offline", 1, "Offline")
 	eval[bool](p, fmt.Sprintf(`{
 		const clipboardData = new DataTransfer();

@@ -48,6 +48,22 @@ function searchSite(home: string, query: string): Promise<Answer> {
   return findDocuments(urls.chinese, query, 'zh').catch(() => findDocuments(home, query));
 }
 
+/**
+ * Looks up a line that is not in the reference. Documents that share only some of its words are
+ * unrelated, except those of the exceptions and error codes that it names.
+ */
+async function findUnknownLine(home: string, line: string): Promise<Answer> {
+  const index = await loadIndex(home);
+  const errors = line.match(/\b[A-Z]\w+Exception\b|\b[A-Z]+(_[A-Z]+)+\b/g) ?? [];
+  const results = [line, ...new Set(errors)].flatMap((query) => {
+    const { documents, pattern, isPartial } = index.search(query);
+    const related =
+      query === line ? documents : documents.filter(({ kind }) => kind === 'error').slice(0, 1);
+    return isPartial ? [] : related.map((found) => documentResult(found, pattern));
+  });
+  return { status: t('search.unknownLine'), results: results.slice(0, maxShown), home };
+}
+
 function explain(text: string): Promise<Summary> {
   const { phase } = engine.status.peek();
   if (phase === 'off') engine.start(urls.worker!, urls.wasm!);
@@ -71,6 +87,6 @@ export async function* answers(home: string, query: string): AsyncGenerator<Answ
     const status = hasLines || results.length > 1 ? logStatus(summary) : t('search.recognized');
     yield { status, results, home };
   } else if (isLog) {
-    yield { ...(await searchSite(home, query)), status: t('search.unknownLine') };
+    yield await findUnknownLine(home, query);
   }
 }
