@@ -64,3 +64,20 @@ func TestControlRequestsWithCurrentBrokerEpochAreAccepted(t *testing.T) {
 	})
 	c.run("expect not exists(broker[1].replica[new-topic-0])")
 }
+
+// Updating a registration changes its mzxid, which the controller must not mistake for a restart.
+func TestBrokerEpochSurvivesListenerChange(t *testing.T) {
+	startScript(t, `
+		broker start 0
+		until idle
+		broker start 1
+		until idle
+		topic create orders [1,0]
+		until idle
+		broker set-listener 1 newhost:9093
+		until idle
+		broker start 2
+		until idle
+		expect zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
+		expect context[0].liveBrokerEpochs[1] = broker[1].epoch`)
+}

@@ -5,12 +5,14 @@ package cases
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	problem "controllerscope/core/explain/incident"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/invariant"
 	"controllerscope/core/kafka/request"
 )
 
@@ -251,4 +253,22 @@ func TestEditedAssignmentLeavesNonReplicaInISR(t *testing.T) {
 		zk set /brokers/topics/t {"partitions":{"0":[0]}}
 		until idle`)
 	require.Equal(t, 1, c.countEvents("event.violations contains isr-in-assignment"))
+}
+
+// A leader that is shutting down is replaced, although it is one of the target replicas.
+func TestReassignmentReplacesLeaderThatIsNotOnline(t *testing.T) {
+	startScript(t, `
+		cluster brokers=0,1,2 auto.leader.rebalance.enable=false
+		broker start 0
+		until idle
+		broker start 1
+		broker start 2
+		until idle
+		topic create orders [1]
+		until idle
+		request shutdown 1
+		until idle
+		reassign orders-0 [1,2]
+		until idle
+		expect zk[/brokers/topics/orders/partitions/0/state].data.leader = 2`)
 }

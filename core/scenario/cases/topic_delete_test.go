@@ -115,3 +115,29 @@ func TestDisabledDeletionOnlyRemovesMarker(t *testing.T) {
 	c.requireLogOnAllBrokers("test-0")
 	c.requireState("test-0", "leader=0 leader_epoch=0 isr=[0, 1, 2] controller_epoch=1 version=0")
 }
+
+// A new controller finds both a deletion and a reassignment, and holds the deletion back until the move ends.
+func TestCompletedReassignmentResumesDeletion(t *testing.T) {
+	startScript(t, `
+		broker start 0
+		until idle
+		broker start 1
+		broker start 2
+		until idle
+		topic create orders [1,2]
+		until idle
+		lag 2 orders-0
+		produce orders-0 3
+		clock +60s
+		reassign orders-0 [2]
+		until idle
+		hold 0.controller
+		zk create /admin/delete_topics/orders
+		until idle
+		broker kill 0
+		until idle
+		expect zk[/brokers/topics/orders]
+		catch-up 2
+		clock +10s
+		expect not zk[/brokers/topics/orders]`)
+}
