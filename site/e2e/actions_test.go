@@ -120,14 +120,14 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 					if size == smallProjector {
 						p.press("p")
 					}
-					for i, step := range builtLesson(t, id, "en").Steps {
+					for _, step := range builtLesson(t, id, "en").Steps {
 						if step.Action == nil {
 							continue
 						}
-						if p.openAnchor(fmt.Sprint(i + 1)); step.Question != nil {
+						if p.openAnchor(step.ID); step.Question != nil {
 							p.press("PageDown")
 							p.openAnchor("summary") // A phone has scrolled to the text.
-							p.openAnchor(fmt.Sprint(i + 1))
+							p.openAnchor(step.ID)
 						}
 						p.waitForCount(diagramButton, len(step.Action.Buttons))
 						assert.Empty(t, eval[[]string](p, "e2e.buttonProblems()"), "%s, step %s", id, step.ID)
@@ -158,11 +158,11 @@ func TestEveryMarkedPhraseHasAHighlight(t *testing.T) {
 	p := newPage(t, pageOptions{viewport: phone}) // which leaves out the most
 	for _, name := range lessons.Names() {
 		p.visitStep(name, 1)
-		for i, step := range builtLesson(t, name, "en").Steps {
+		for _, step := range builtLesson(t, name, "en").Steps {
 			if !strings.Contains(string(step.HTML), `class="phrase"`) {
 				continue
 			}
-			p.openAnchor(fmt.Sprint(i + 1))
+			p.openAnchor(step.ID)
 			for n := range p.count(".step-text .phrase") {
 				p.execute(fmt.Sprintf("e2e.all('.step-text .phrase')[%d].focus()", n))
 				assert.Positive(t, p.bounds(".cluster-highlight").Width, "%s, step %s, phrase %d", name, step.ID, n+1)
@@ -200,11 +200,11 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 		p := newPage(t, pageOptions{viewport: size})
 		for _, name := range lessons.Names() {
 			p.visitStep(name, 1)
-			for i, step := range builtLesson(t, name, "en").Steps {
+			for _, step := range builtLesson(t, name, "en").Steps {
 				if step.Question == nil && step.Action == nil {
 					continue
 				}
-				p.openAnchor(fmt.Sprint(i + 1))
+				p.openAnchor(step.ID)
 				for _, task := range []string{".step-question :is(button, input:not([type=hidden]))", "#your-turn"} {
 					isVisible := fmt.Sprintf(onTop, query(task))
 					if !p.exists(task) || eval[bool](p, isVisible) {

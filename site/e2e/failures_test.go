@@ -187,9 +187,15 @@ func TestStaticPagesWorkWhenStorageIsDenied(t *testing.T) {
 func TestInvalidStepLinkIsReported(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	p.visit("lessons/10-bounce/#s=999")
-	p.waitForText(".notice", "a step that isn't in the lesson")
-	p.press("ArrowRight")
-	require.Equal(t, 1, p.stepIndex())
+	for link, notice := range map[string]string{
+		"lessons/10-bounce/#s=999":             "a step that isn't in the lesson",
+		"lessons/10-bounce/?embed=1#s=removed": "a step that isn't in the lesson",
+		"zh/lessons/10-bounce/#s=removed":      "步骤在本课中不存在",
+	} {
+		p.visit(link)
+		p.waitForText(".notice[role=alert]", notice)
+		p.press("ArrowRight")
+		require.Equal(t, 1, p.stepIndex())
+	}
 	p.requireNoErrors()
 }

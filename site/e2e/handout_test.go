@@ -3,7 +3,6 @@ package e2e
 // These tests read the text version of a lesson, with and without JavaScript.
 
 import (
-	"fmt"
 	"regexp"
 	"testing"
 
@@ -28,7 +27,7 @@ func TestLessonRedirectsToCompleteHandoutWithoutScripts(t *testing.T) {
 		p.load(root + "lessons/10-bounce/")
 		p.waitUntil("location.pathname.endsWith('/text/')", "document.readyState === 'complete'")
 		for _, step := range l.Steps() {
-			selector := fmt.Sprintf("#s%d", step.Number)
+			selector := "#step-" + step.ID
 			got := ignored.ReplaceAllString(eval[string](p, "document.querySelector('"+selector+"').textContent"), "")
 			for _, markdown := range stepPassages(l.Texts[lang].Steps[step.ID]) {
 				require.Contains(t, got, ignored.ReplaceAllString(prose.Text(markdown, 80), ""))

@@ -36,7 +36,7 @@ func TestSummaryFollowsTheMainPath(t *testing.T) {
 	require.Equal(t, "Correct answers: 1 of 1.", p.text(".lesson-score"))
 	p.click("[data-action=deeper]")
 	require.Equal(t, "Go deeper: step 1 of 1", p.text(".step-position"))
-	require.Equal(t, "#s=7", eval[string](p, "location.hash"))
+	require.Equal(t, "#s=step7", eval[string](p, "location.hash"))
 	p.click(".onward-links .primary")
 	p.waitFor(".exercise[data-part^='" + sampleLesson + "/']")
 	p.requireNoErrors()

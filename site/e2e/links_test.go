@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons"
+	"controllerscope/site/generator/lessonjson"
 )
 
 var (
@@ -66,19 +67,19 @@ func cleanURLPath(path string) string {
 	return out
 }
 
-var stepLinkPattern = regexp.MustCompile(`lessons/([^/"]+)/#s=(\d+)`)
+var stepLinkPattern = regexp.MustCompile(`lessons/([^/"]+)/#s=([\w-]+)`)
 
-func TestStepLinksPointToExistingSteps(t *testing.T) {
+func TestStepLinksNameExistingStepsByID(t *testing.T) {
 	t.Parallel()
-	steps := map[string]int{}
+	anchors := map[string][]string{}
 	for _, id := range lessons.Names() {
-		steps[id] = len(builtLesson(t, id, "en").Steps)
+		anchors[id] = lessonAnchors(builtLesson(t, id, "en"))
 	}
-	for path, text := range htmlPages(t) {
+	files := htmlPages(t)
+	files["search.json"] = readSiteFile(t, "search.json")
+	for path, text := range files {
 		for _, m := range stepLinkPattern.FindAllStringSubmatch(text, -1) {
-			number, err := strconv.Atoi(m[2])
-			require.NoError(t, err)
-			require.True(t, 1 <= number && number <= steps[m[1]], "%s links to %s", path, m[0])
+			require.Contains(t, anchors[m[1]], m[2], "%s links to %s", path, m[0])
 		}
 	}
 }
@@ -87,10 +88,12 @@ func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	steps := builtLesson(t, sampleLesson, "en").Steps
-	for _, link := range []string{"l/10/%d", sampleLessonPath + "?embed=1#s=%d"} {
-		for _, number := range []int{len(steps) / 2, len(steps)} {
-			p.visit(fmt.Sprintf(link, number))
-			require.Equal(t, steps[number-1].Title, p.text("#headline"))
+	last := steps[len(steps)-1]
+	for _, link := range []string{"l/10/", sampleLessonPath + "?embed=1#s="} {
+		for name, step := range map[string]lessonjson.Step{"3": steps[2], last.ID: last} {
+			p.visit(link + name)
+			require.Equal(t, step.Title, p.text("#headline"))
+			require.Equal(t, "#s="+step.ID, eval[string](p, "location.hash"))
 		}
 	}
 	p.visit(sampleLessonPath + "#s=summary")
@@ -101,11 +104,11 @@ func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	p.visit("zh/" + sampleLessonPath + "#s=3")
+	p.visit("zh/" + sampleLessonPath + "#s=bounced")
 	title := p.text("#headline")
 	p.press("p")
 	url := "http://" + p.text(".short-url b")
-	require.Equal(t, p.base+"zh/l/10/3", url)
+	require.Equal(t, p.base+"zh/l/10/bounced", url)
 	p.navigate(url)
 	p.waitForText("#headline", title)
 	p.requireNoErrors()
@@ -120,10 +123,12 @@ func TestEveryStepHasShortLink(t *testing.T) {
 		require.NoError(t, err)
 		number := strings.TrimPrefix(name[:2], "0")
 		for _, lang := range []string{"", "zh/"} {
-			for i := range l.Steps() {
-				path := fmt.Sprintf("%sl/%s/%d/", lang, number, i+1)
-				require.Contains(t, all[path],
-					fmt.Sprintf(`content="0; url=../../../lessons/%s/#s=%d"`, name, i+1), path)
+			for _, step := range l.Steps() {
+				redirect := fmt.Sprintf(`content="0; url=../../../lessons/%s/#s=%s"`, name, step.ID)
+				for _, anchor := range []string{step.ID, strconv.Itoa(step.Number)} {
+					path := fmt.Sprintf("%sl/%s/%s/", lang, number, anchor)
+					require.Contains(t, all[path], redirect, path)
+				}
 			}
 			require.NotContains(t, all, fmt.Sprintf("%sl/%s/%d/", lang, number, len(l.Steps())+1))
 		}

@@ -153,7 +153,7 @@ func TestLessonStateMatchesEngine(t *testing.T) {
 				p.waitFor("[data-showing=cluster] #slider")
 				return
 			}
-			p.waitUntil(fmt.Sprintf("controllerscopePage.player.step.value.anchor === '%d'", i+1),
+			p.waitUntil("controllerscopePage.player.step.value.anchor === "+quote(steps[i].ID),
 				"controllerscopePage.length() > 0")
 			cursor := cursors[steps[i].Run]
 			cursor.Seek(steps[i].To)

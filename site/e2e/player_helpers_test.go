@@ -66,8 +66,8 @@ func playerTitles(l lessonjson.Lesson) []string {
 // lessonAnchors returns what follows "#s=" in the links to a lesson's steps, alternatives and summary.
 func lessonAnchors(l lessonjson.Lesson) []string {
 	var anchors []string
-	for i := range l.Steps {
-		anchors = append(anchors, fmt.Sprint(i+1))
+	for _, step := range l.Steps {
+		anchors = append(anchors, step.ID)
 	}
 	return append(anchors, "summary")
 }

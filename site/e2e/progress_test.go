@@ -21,7 +21,25 @@ func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 	require.Equal(t, 1, p.count("[data-slot=progress]:not(:empty)"))
 	p.load("lessons/")
 	p.click("[data-slot=resume]")
-	p.waitUntil("location.pathname === '/lessons/10-bounce/'", "location.hash.startsWith('#s=3')")
+	p.waitUntil("location.pathname === '/lessons/10-bounce/'", "location.hash.startsWith('#s=step3')")
+	p.requireNoErrors()
+}
+
+func TestSavedPositionOpensItsStep(t *testing.T) {
+	t.Parallel()
+	p := openFixture(t, plainStep, pageOptions{})
+	for position, title := range map[string]string{
+		"{step: 'step4', n: 2, of: 6}": "Title 4", // the step has moved since
+		"{n: 2, of: 6}":                "Title 2", // saved by an earlier release
+	} {
+		p.load("lessons/")
+		p.execute("localStorage['controllerscope.places'] = " +
+			"JSON.stringify({last: '10-bounce', at: {'10-bounce': " + position + "}})")
+		p.load("lessons/")
+		p.click("[data-slot=resume]")
+		p.waitForText("#headline", title)
+	}
+	require.Contains(t, eval[string](p, "localStorage['controllerscope.places']"), `"step":"step`)
 	p.requireNoErrors()
 }
 

@@ -51,7 +51,7 @@ func TestAStaleCopyIsInViewOnAPhone(t *testing.T) {
 	p := newPage(t, pageOptions{viewport: phone})
 	p.visit("lessons/17-lost-write/")
 	for _, id := range []string{"two-leaders", "waiting"} {
-		p.openAnchor(fmt.Sprint(stepNumber(t, "17-lost-write", id)))
+		p.openAnchor(id)
 		assert.Less(t, p.bounds(".panel-copy.is-stale").Bottom, p.bounds(".narration-content").Top, id)
 	}
 }

@@ -56,15 +56,15 @@ func TestJourneySearchByKeyboard(t *testing.T) {
 		p.typeKeys(text)
 		p.waitFor(selectedResult)
 	}
+	steps := builtLesson(t, sampleLesson, "en").Steps
 	openStep := func(number int) {
-		link := fmt.Sprintf("[href$='%s#s=%d']", sampleLessonPath, number)
+		link := fmt.Sprintf("[href$='%s#s=%s']", sampleLessonPath, steps[number-1].ID)
 		require.True(t, p.exists("#search-results "+link))
 		for !p.exists(selectedResult + link) {
 			p.typeKeys(kb.ArrowDown)
 		}
 		p.typeKeys(kb.Enter)
 	}
-	steps := builtLesson(t, sampleLesson, "en").Steps
 	p.visit("")
 	require.Zero(t, downloads.Load(), "search must load only when it is opened")
 	find(steps[2].Title)

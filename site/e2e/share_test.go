@@ -50,7 +50,7 @@ func TestShareLinkOpensSameStepAndView(t *testing.T) {
 	p := openFixture(t, choiceStep, pageOptions{script: "e2e.captureExports()"})
 	p.showDetails()
 	shown := p.visibleText("main")
-	const link = sampleLessonPath + "#s=3&v=details"
+	const link = sampleLessonPath + "#s=step3&v=details"
 	require.Equal(t, p.base+link, p.copyFromShareDialog("Copy link"))
 	p.visit(link)
 	require.Equal(t, shown, p.visibleText("main"))
@@ -64,7 +64,7 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	p := openFixture(t, choiceStep, pageOptions{script: "e2e.captureExports()"})
 	p.click(".answer-option[value=b]")
 	p.visit(strings.TrimPrefix(p.copyFromShareDialog("Copy link with answers hidden"), p.base))
-	require.Equal(t, "#s=3&h=1", eval[string](p, "location.hash"))
+	require.Equal(t, "#s=step3&h=1", eval[string](p, "location.hash"))
 	require.False(t, p.exists(".answer-feedback"))
 	p.click(".answer-option[value=a]")
 	require.JSONEq(t, `{"step3":"b"}`, p.savedAnswers(sampleLesson))

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	lostWriteSlider = "lessons/17-lost-write/#s=10"
+	lostWriteSlider = "lessons/17-lost-write/#s=how-long"
 	sliderReadout   = ".slider-readout h2"
 )
 
@@ -43,7 +43,7 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 	p.waitForText(worstProblem, "23 acknowledged records")
 	p.click("[data-action=leave]")
 	p.waitForText(sliderReadout, "Isolated for 23 s")
-	require.Equal(t, "#s=10&value=23&variant=one", eval[string](p, "location.hash"))
+	require.Equal(t, "#s=how-long&value=23&variant=one", eval[string](p, "location.hash"))
 	p.requireNoErrors()
 }
 
@@ -53,14 +53,14 @@ func TestSliderPointsAreTheirRunsInTheBrowser(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	for _, id := range lessons.Names() {
 		l := loadLesson(t, id)
-		for i, step := range l.Steps() {
+		for _, step := range l.Steps() {
 			chart, err := l.Chart(step)
 			require.NoError(t, err)
 			if chart == nil {
 				continue
 			}
 			point := chart.Ranges(0)[1][0] // just past the first cliff
-			p.visit(fmt.Sprintf("lessons/%s/#s=%d&value=%d", id, i+1, point.Value))
+			p.visit(fmt.Sprintf("lessons/%s/#s=%s&value=%d", id, step.ID, point.Value))
 			p.waitFor(sliderReadout)
 			require.Equal(t, fmt.Sprint(point.Measures), fmt.Sprint(p.texts(".slider-quantity b")), id)
 			p.click("[data-action=watch]")
@@ -75,7 +75,7 @@ func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.reduceMotion()
-	p.visit("lessons/03-election/#s=14")
+	p.visit("lessons/03-election/#s=timeout")
 	p.focus("#slider")
 	p.typeKeys(strings.Repeat(kb.ArrowRight, 3))
 	p.clickButton("[data-action=next]", "Show the chart")

@@ -18,6 +18,9 @@ type handout struct {
 	Questions          []handoutStep // the steps in the answer key
 }
 
+// StepID returns the ID of the step with the given number, from 1.
+func (h handout) StepID(number int) string { return h.Lesson.Steps[number-1].ID }
+
 type handoutSection struct {
 	Title string
 	Steps []handoutStep

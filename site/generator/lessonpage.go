@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/timeline"
@@ -104,15 +105,17 @@ func (b *builder) writePractice(r *lessonRenderer, step tracedStep, catalog *loc
 	return path.Base(b.files.AddHashed(r.lesson.ID+"-practice-"+step.ID+"-"+r.lang+".json", toJSON(variants)))
 }
 
-// writeShortLinks writes a redirect page for each lesson step at a URL such as l/10/3/, which is
-// short enough to read aloud in class.
+// writeShortLinks writes a redirect page for each lesson step at a URL such as l/10/bounced/, which
+// is short enough to read aloud in class. As in any link, the step's number works too.
 func (b *builder) writeShortLinks(l *tracedLesson, lang string) error {
 	for _, step := range l.steps {
-		p := b.newPage(fmt.Sprintf("l/%d/%d/", l.number, step.Number), lang)
-		p.Title = fmt.Sprintf("%d · %s · %d", l.number, l.Texts[lang].Title, step.Number)
-		p.Data = fmt.Sprintf("%s%s#s=%d", p.Home, l.path(), step.Number)
-		if err := b.render("redirect", p); err != nil {
-			return err
+		for _, name := range []string{step.ID, strconv.Itoa(step.Number)} {
+			p := b.newPage(fmt.Sprintf("l/%d/%s/", l.number, name), lang)
+			p.Title = fmt.Sprintf("%d · %s · %d", l.number, l.Texts[lang].Title, step.Number)
+			p.Data = p.Home + stepPath(l.ID, step.ID)
+			if err := b.render("redirect", p); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -54,7 +54,7 @@ func TestLessonJSON(t *testing.T) {
 	assert.Len(t, healthy.Scene.Start.Nodes, 3)
 	assert.Empty(t, healthy.Scene.Stages)
 	assert.NotEmpty(t, crash.Scene.Stages)
-	assert.Contains(t, crash.HTML, `href="../../lessons/00-sample/#s=4"`)
+	assert.Contains(t, crash.HTML, `href="../../lessons/00-sample/#s=recovered"`)
 	assert.Equal(t, `kill -9 "$BROKER_PID"`, crash.Command)
 	assert.Contains(t, noticed.Source.URL, "/KafkaController.scala")
 	assert.Equal(t, lesson.Choice, noticed.Question.Kind)
@@ -79,11 +79,14 @@ func TestHandoutAndShortLinks(t *testing.T) {
 	handout := string(read("lessons/00-sample/text/index.html"))
 	assert.Contains(t, handout, `href="../../../glossary/#broker"`)
 	assert.Regexp(t, `(?s)0\. Leader failure.*id="s4".*id="summary".*Go deeper: A fast restart.*id="s5"`, handout)
-	assert.Regexp(t,
-		`(?s)Your turn.*Crash a follower →.*href="#s6".*Another choice at step 1: Crash a follower.*id="s6"`, handout)
+	assert.Regexp(t, `(?s)Your turn.*Crash a follower →.*href="#step-unaffected"`+
+		`.*Another choice at step 1: Crash a follower.*id="step-unaffected"`, handout)
+	assert.Contains(t, handout, `<a href="../#s=recovered">4. `)
 	assert.Contains(t, handout, "Question (put these in order)")
 	assert.Regexp(t, `✓ The session expires.*✓ The controller reads.*✓ Writes resume`, handout)
-	assert.Contains(t, string(read("zh/l/0/5/index.html")), "../../../lessons/00-sample/#s=5")
+	for _, name := range []string{"missed", "5"} {
+		assert.Contains(t, string(read("zh/l/0/"+name+"/index.html")), "../../../lessons/00-sample/#s=missed")
+	}
 }
 
 // The first step waits for the lesson's JSON, which holds the scenes of all steps.

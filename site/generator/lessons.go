@@ -104,7 +104,7 @@ type stepLink struct {
 
 func (s tracedStep) link(lang string) stepLink {
 	return stepLink{
-		Href:   stepPath(s.lesson.ID, s.Number),
+		Href:   stepPath(s.lesson.ID, s.ID),
 		Text:   s.lesson.Texts[lang].Steps[s.ID].Title,
 		Lesson: s.lesson.number,
 		Number: s.Number,

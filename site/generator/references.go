@@ -95,7 +95,7 @@ func (b *builder) findTarget(scheme, target string) (href string, found bool) {
 	}
 	for _, step := range l.Steps() {
 		if step.ID == fragment {
-			return stepPath(name, step.Number), true
+			return stepPath(name, step.ID), true
 		}
 	}
 	return lessonPath(name), fragment == ""
@@ -104,6 +104,4 @@ func (b *builder) findTarget(scheme, target string) (href string, found bool) {
 // lessonPath and stepPath return URLs that are relative to the language root.
 func lessonPath(id string) string { return "lessons/" + id + "/" }
 
-func stepPath(lessonID string, number int) string {
-	return fmt.Sprintf("%s#s=%d", lessonPath(lessonID), number)
-}
+func stepPath(lessonID, stepID string) string { return lessonPath(lessonID) + "#s=" + stepID }

@@ -35,7 +35,8 @@ func TestSearchHasStepTextButNoQuestions(t *testing.T) {
 	documents, err := b.searchDocuments("en")
 	require.NoError(t, err)
 	assert.Contains(t, documents, searchjson.Document{
-		Kind: "step", Title: "A race", Context: "Lesson 0: Intro", Href: "lessons/00-intro/#s=1",
+		Kind: "step", Title: "A race", Context: "Lesson 0: Intro",
+		Href: "lessons/00-intro/#s=" + b.lessons[0].steps[0].ID,
 		Text: "A broker sets a watch. It reads /controller. History An aside. KafkaController.elect",
 	})
 }

@@ -57,6 +57,9 @@ type Run struct {
 	Steps  []Step `yaml:"steps"`
 }
 
+// SummaryID names a lesson's summary in links, which otherwise name a step by its ID or its number.
+const SummaryID = "summary"
+
 // Step narrates a range of trace events.
 type Step struct {
 	ID      string `yaml:"id"`

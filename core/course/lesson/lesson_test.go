@@ -27,6 +27,8 @@ func TestInvalidStructure(t *testing.T) {
 		{"id: unguarded", "id: ../x", `HERE: invalid id "../x"`},
 		{"id: unguarded", "id: x\n  - id: y", `HERE: run x has no steps`},
 		{"id: missed", "id: crash", `HERE: step crash: duplicate id`},
+		{"id: missed", "id: summary", `HERE: step summary: id: a number or "summary" has another meaning`},
+		{"id: missed", "id: '03'", `HERE: step 03: id: a number or "summary" has another meaning`},
 		{"id: failure", "{id: failure, optional: true}", `HERE: a lesson must start with a section that is not`},
 		{"id: restart", "id: x\n  - id: restart", `HERE: section x has no steps`},
 		{"runs:", "  - id: x\nruns:", `HERE: section x must come before the optional`},

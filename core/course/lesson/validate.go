@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/course/source"
@@ -107,6 +108,8 @@ func (l *Lesson) validateSummary() error {
 
 func (s Step) validate(previousSection int) error {
 	switch {
+	case s.ID == SummaryID || strings.Trim(s.ID, "0123456789") == "":
+		return source.FieldErrorf("id", "a number or %q has another meaning in links; choose a name", SummaryID)
 	case s.SectionIndex < 0:
 		return source.FieldErrorf("section", "%q is not listed under sections", s.Section)
 	case s.SectionIndex < previousSection && s.Origin == 0:

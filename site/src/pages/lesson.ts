@@ -21,7 +21,7 @@ import type { Lesson } from '../gen/lesson.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
 import { openLesson } from '../state/lesson.ts';
-import { showError } from '../state/notice.ts';
+import { notice, showError } from '../state/notice.ts';
 import { restoreTheme } from '../ui/theme.ts';
 
 async function main(): Promise<void> {
@@ -29,12 +29,14 @@ async function main(): Promise<void> {
   followLinkedPath();
   const [lesson] = await Promise.all([fetchJSON<Lesson>(pageConfig.lesson), loadUIStrings()]);
   openLesson(lesson, buildEntries(lesson));
-  syncLocation();
+  const linkNotice = syncLocation();
   trackProgress(lesson);
   setShareHandler(() => shareLesson(lesson));
   initTaskCue();
   initSliders();
   await mount(() => lessonLayout(lesson));
+  // Screen readers announce changes to an alert, but not reliably the text that it starts with.
+  notice.value ||= linkNotice;
   if (isEmbedded) {
     initEmbedding();
     return;

@@ -8,7 +8,7 @@ import { player } from './player.ts';
 
 /** A step of the lesson, or its summary, as the player shows it. */
 export interface LessonEntry extends PlayerStep {
-  /** Names the entry in links: the step's number, from 1, or "summary". */
+  /** Names the entry in links and saved progress: the step's ID, or "summary". */
   anchor: string;
   /** The authored step. For the summary, it is the step before. */
   step: Step;
@@ -30,11 +30,17 @@ export const lessonStep = computed(() => lessonEntry.value?.step);
 let allEntries: readonly LessonEntry[] = [];
 let lastIndex = 0;
 
+/** Returns the ID of the step with the given number, from 1. */
+function stepID(number: number): string | undefined {
+  return currentLesson.peek()?.steps[number - 1]?.id;
+}
+
 /** Returns the lesson's entries. If `shown` is in an alternative, that follows its action. */
 function entriesAround(shown?: LessonEntry): LessonEntry[] {
   const entries = allEntries.filter(({ step }) => !step.origin);
   if (!shown?.step.origin) return entries;
-  const action = entries.findIndex(({ anchor }) => anchor === String(shown.step.origin));
+  const origin = stepID(shown.step.origin);
+  const action = entries.findIndex(({ anchor }) => anchor === origin);
   entries.splice(action + 1, 0, ...allEntries.filter(({ step }) => step.run === shown.step.run));
   return entries;
 }
@@ -57,8 +63,9 @@ export function openLesson(lesson: Lesson, entries: readonly LessonEntry[]): voi
   });
 }
 
-/** Shows the still frame of the entry with the given anchor. Reports whether there is one. */
-export function goToAnchor(anchor: string): boolean {
+/** Shows the still frame of the entry with the given anchor or step number. Reports whether there is one. */
+export function goToAnchor(name: string): boolean {
+  const anchor = /^\d+$/.test(name) ? stepID(Number(name)) : name;
   const entry = allEntries.find((candidate) => candidate.anchor === anchor);
   if (!entry) return false;
   batch(() => {

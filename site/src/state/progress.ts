@@ -4,6 +4,8 @@ const prefix = 'controllerscope.';
 
 /** The last step visited, or the end once it has been reached: number `n` on a main path of `of` steps. */
 export interface LessonPosition {
+  /** The ID of the last step visited, which outlasts a reordering. Earlier releases saved only `n`. */
+  step?: string | undefined;
   n: number;
   of: number;
 }
@@ -46,6 +48,7 @@ function savedPositions(): SavedPositions {
   )) {
     if (typeof position === 'object' && position !== null) {
       at[id] = {
+        step: typeof position.step === 'string' ? position.step : undefined,
         n: asCount(position.n),
         of: asCount(position.of),
       };

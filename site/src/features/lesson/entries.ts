@@ -22,13 +22,13 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
   return lazy(async () => parseRecording(await fetchText(lessonAssetURL(run.trace))));
 }
 
-function stepEntry(step: Step, index: number): LessonEntry {
+function stepEntry(step: Step): LessonEntry {
   const { title, scene, slot, run, from, to, question, action } = step;
   const markup = [step.html, (question ?? action)?.html].join(' ');
   return {
     step,
     question,
-    anchor: String(index + 1),
+    anchor: step.id,
     title,
     text: `${step.newRun ?? ''} ${plainText(markup)}`.trim(),
     body: () => stepBody(step),
@@ -46,7 +46,7 @@ function stepEntry(step: Step, index: number): LessonEntry {
 }
 
 /** A slider has runs of its own, so the lesson's trace and timeline do not apply to it. */
-function sliderEntry(entry: LessonEntry, slider: Slider): LessonEntry {
+function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonEntry {
   const state = stateOf(slider);
   return {
     ...entry,
@@ -57,7 +57,7 @@ function sliderEntry(entry: LessonEntry, slider: Slider): LessonEntry {
     reveal: () => state.reveal(state.position.value > 0),
     slot: undefined,
     log: undefined,
-    run: -Number(entry.anchor),
+    run: -1 - index,
     waitsForReader: () => true,
   };
 }
@@ -90,8 +90,8 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
   const recordings = lesson.runs.map(lazyRecording);
   const entries: LessonEntry[] = lesson.steps.map((step, i) =>
     step.slider
-      ? sliderEntry(stepEntry(step, i), step.slider)
-      : { ...stepEntry(step, i), recording: recordings[step.run] },
+      ? sliderEntry(stepEntry(step), step.slider, i)
+      : { ...stepEntry(step), recording: recordings[step.run] },
   );
   const main = entries.filter(({ step }) => !step.origin);
   const alternatives = entries.filter(({ step }) => step.origin);

@@ -1,4 +1,4 @@
-// Keeps the URL fragment (#s=5) and the current step in sync, so that a link reopens the same step.
+// Keeps the URL fragment (#s=ID) and the current step in sync, so that a link reopens the same step.
 
 import { effect } from '@preact/signals-core';
 import { views } from '../../engine/player.ts';
@@ -22,26 +22,30 @@ export function stepFragment(hideAnswers = linkHidesAnswers): string {
   return `#s=${lessonEntry.value?.anchor}${selection}${view}${hideAnswers ? '&h=1' : ''}`;
 }
 
-function openFragment(): void {
+/** Returns what to tell the reader about the link, or "" if it is valid. */
+function openFragment(): string {
   const anchor = fragmentParameter('s');
   const view = views.find((view) => view === fragmentParameter('v')) ?? 'cluster';
   // Going to the step rewrites the fragment.
   const [value, variant] = [fragmentParameter('value'), fragmentParameter('variant')];
   if (anchor !== null && goToAnchor(anchor)) {
     player.setView(view);
-    if (currentSlider()?.restore(value, variant) === false) notice.value = t('slider.badLink');
-    return;
+    return currentSlider()?.restore(value, variant) === false ? t('slider.badLink') : '';
   }
-  if (anchor !== null) notice.value = t('error.badLink');
   returnToLesson();
   player.setView(view);
+  return anchor === null ? '' : t('error.badLink');
 }
 
-/** Opens the linked step. From then on, the URL follows the player without adding to the history. */
-export function syncLocation(): void {
-  openFragment();
-  addEventListener('hashchange', openFragment);
+/**
+ * Opens the linked step, and returns any notice about that link. From then on, the URL follows the
+ * player without adding to the history.
+ */
+export function syncLocation(): string {
+  const linkNotice = openFragment();
+  addEventListener('hashchange', () => (notice.value = openFragment()));
   effect(() => {
     if (lessonEntry.value) replaceFragment(stepFragment());
   });
+  return linkNotice;
 }

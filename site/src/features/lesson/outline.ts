@@ -14,22 +14,23 @@ function sectionHeading({ sections }: Lesson, { step }: LessonEntry, index: numb
   return html`<h3>${optional ? t('lesson.optionalSection', { title }) : title}</h3>`;
 }
 
-function entryButton(entry: LessonEntry, index: number): TemplateResult {
+function entryButton(lesson: Lesson, entry: LessonEntry, index: number): TemplateResult {
   const current = entry === lessonEntry.value;
   const numbered = !entry.marker && entry.anchor !== 'summary';
+  const number = lesson.steps.indexOf(entry.step) + 1;
   return html`<button
     aria-current=${current ? 'step' : nothing}
     ?autofocus=${current}
     @click=${() => goToEntry(index)}
   >
-    <span class="outline-number">${numbered ? entry.anchor : nothing}</span> ${entry.title}
+    <span class="outline-number">${numbered ? number : nothing}</span> ${entry.title}
   </button>`;
 }
 
 export function outline(lesson: Lesson): TemplateResult {
   const steps = lessonEntries.value.map((entry, i) => [
     sectionHeading(lesson, entry, i),
-    entryButton(entry, i),
+    entryButton(lesson, entry, i),
   ]);
   const lessons = lesson.route
     .filter(({ kind }) => kind === 'lesson')

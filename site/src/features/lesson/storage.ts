@@ -50,6 +50,6 @@ export function trackProgress(lesson: Lesson): void {
   effect(() => {
     if (!lessonEntry.value || lessonEntry.value.step.origin) return;
     const reached = Math.min(player.index.value + 1, length);
-    savePosition(lesson.id, { n: reached, of: length });
+    savePosition(lesson.id, { step: lessonEntry.value.anchor, n: reached, of: length });
   });
 }
