@@ -57,9 +57,9 @@ transitions:
       zh: '`orders-0` 刚被分配到 Broker 1 和 2，需要先有 Leader 才能接收消息。'
     after:
       en: >-
-        Broker 1, the first live replica, becomes the leader. Both logs are empty, so both replicas
-        start in the ISR.
-      zh: 第一个存活副本 Broker 1 成为 Leader。两份日志都是空的，所以两个副本一开始都在 ISR 中。
+        Broker 1, the first live replica in the assignment, becomes the leader. Both logs are empty,
+        so both replicas start in the ISR.
+      zh: 副本列表中第一个存活的副本 Broker 1 成为 Leader。两份日志都是空的，所以两个副本一开始都在 ISR 中。
 
   - from: NewPartition
     to: OfflinePartition
