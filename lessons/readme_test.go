@@ -6,8 +6,22 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/explain/incident"
 )
+
+// An author's copy of the guide has no links to the code, so it must list the kinds itself.
+func TestReadmeListsIncidentKinds(t *testing.T) {
+	readme, err := os.ReadFile("README.md")
+	require.NoError(t, err)
+	_, list, _ := strings.Cut(string(readme), "The kinds for `longest`")
+	list, _, _ = strings.Cut(list, "\n\n")
+	for _, kind := range incident.Kinds() {
+		assert.Contains(t, list, "`"+string(kind)+"`")
+	}
+}
 
 // The minimal lesson in the author's guide must load, run and have correct answers.
 func TestReadmeExample(t *testing.T) {
