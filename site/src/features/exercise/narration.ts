@@ -1,7 +1,9 @@
 // Adapts the automatic narration to an exercise: it must show the evidence but not the answer.
+// Until a part is revealed, its steps are built from the fields that may be shown, and never copied
+// whole, so a field that the narration gains stays hidden.
 
 import type { NarratedStep } from '../../engine/client.ts';
-import type { Show } from '../../gen/diagram.ts';
+import type { Problem, Show } from '../../gen/diagram.ts';
 import type { Screen } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 
@@ -12,15 +14,33 @@ function withEvidence(step: NarratedStep, evidence: Show | undefined): NarratedS
   return { ...step, show: { ...automatic, ...evidence } };
 }
 
-/** Ends the given steps with one that hands over to the student. */
-function withInvitation(screen: Screen, steps: NarratedStep[]): NarratedStep[] {
-  const last = steps.at(-1)!;
+/** Returns a step's place in the run and its picture, without any words. */
+function picture(step: NarratedStep): Omit<NarratedStep, 'title' | 'text'> {
+  const { kind, from, to, mainEvent, timeMs, slot, show } = step;
+  return { kind, from, to, mainEvent, timeMs, slot, show };
+}
+
+/** Returns the step that hands over to the student. */
+function opening(screen: Screen, step: NarratedStep): NarratedStep {
   const howTo = screen.program ? 'exercise.howTo.program' : 'exercise.howTo.act';
-  const wording =
-    screen.commands || screen.program
-      ? { title: t('exercise.yourTurn'), text: [t(howTo)] }
-      : { title: t('exercise.question'), text: [t('exercise.howTo.predict')] };
-  return [...steps.slice(0, -1), { ...last, ...wording }];
+  return screen.commands || screen.program
+    ? { ...picture(step), title: t('exercise.yourTurn'), text: [t(howTo)] }
+    : { ...picture(step), title: t('exercise.question'), text: [t('exercise.howTo.predict')] };
+}
+
+/**
+ * Explains a problem only if all of its causes follow the event `handover`, which makes it the
+ * student's own doing. Any other is theirs to diagnose, so it has only its symptom.
+ */
+function visibleProblem({ severity, title, text, why = [] }: Problem, handover: number): Problem {
+  const isOwn = why.length > 0 && why.every(({ event }) => event > handover);
+  return isOwn ? { severity, title, text, why } : { severity, title, text: '' };
+}
+
+function visibleStep(step: NarratedStep, handover: number): NarratedStep {
+  const { title, text, log = [] } = step;
+  const problems = (step.problems ?? []).map((problem) => visibleProblem(problem, handover));
+  return { ...picture(step), title, text, log, problems };
 }
 
 export function adaptNarration(
@@ -31,5 +51,13 @@ export function adaptNarration(
   const steps = narration.map((step) => withEvidence(step, screen.show));
   if (revealed) return steps;
   if (screen.kind === 'incident') return [];
-  return screen.ends.length > 1 ? steps : withInvitation(screen, steps);
+  const handover = screen.ends[0]!;
+  // The student can still go back to the opening after a command.
+  const invitation =
+    screen.ends.length > 1
+      ? steps.find(({ from, to }) => from === handover && to === handover)
+      : steps.at(-1);
+  return steps.map((step) =>
+    step === invitation ? opening(screen, step) : visibleStep(step, handover),
+  );
 }
