@@ -17,6 +17,8 @@ export const BLOCK_PITCH = BLOCK_WIDTH + BLOCK_GAP;
 const ELLIPSIS_WIDTH = 14;
 const MAX_BLOCKS = 8;
 const MARGIN = 6;
+/** How far the high watermark's line extends above and below the blocks. */
+const WATERMARK_OVERHANG = 3;
 const LABEL_FONT = { size: 14, bold: true };
 
 /** Returns the width of a block that has room for any of the labels. */
@@ -117,13 +119,21 @@ export function logHeight(log: Log, width: number): number {
   return MARGIN + BLOCK_HEIGHT + MARGIN / 2 + summary(log, width).height;
 }
 
-/** Names the high watermark at the right end of a row, if there is room after `left`. */
-function drawWatermarkName(name: string, left: number, right: number, y: number): unknown {
+/**
+ * Names the high watermark, whose foot is at `mark`, if the name fits in the `free` end of its row.
+ * If uncommitted records lie in between, a thin line leads under them from the name to the mark.
+ */
+function drawWatermarkName(name: string, mark: Point, free: Span): unknown {
   const block = wrap(name, { size: 14 });
-  const x = right - block.width - MARGIN;
-  if (x < left + 2 * MARGIN) return nothing;
-  return svg`<path class="cluster-watermark" d="M${x} ${y + MARGIN}v${BLOCK_HEIGHT - 2 * MARGIN}" />
-    ${text(block, { x: x + MARGIN, y: y + (BLOCK_HEIGHT - block.height) / 2 }, 'start', 'cluster-secondary')}`;
+  const isApart = free.x - mark.x > BLOCK_GAP;
+  const x = free.x + (isApart ? 3 * MARGIN : MARGIN);
+  if (x + block.width > free.x + free.width) return nothing;
+  const middle = mark.y - WATERMARK_OVERHANG - BLOCK_HEIGHT / 2;
+  const pointer = `M${mark.x} ${mark.y}H${free.x}L${x - 3} ${middle}`;
+  return svg`<g class="cluster-watermark-name">
+    ${isApart ? svg`<path d=${pointer} />` : nothing}
+    ${text(block, { x, y: middle - block.height / 2 }, 'start')}
+  </g>`;
 }
 
 /** Draws a log below `top`, in the columns that it shares with `replicas`, the partition's logs. */
@@ -147,16 +157,22 @@ export function drawLog(
   });
   const rightOf = (offset: number): number => at(offset).x + width + BLOCK_GAP;
   const watermarkX = lefts.has(highWatermark) ? at(highWatermark).x : rightOf(highWatermark - 1);
-  const watermark = svg`<path class="cluster-watermark" d="M${watermarkX - 1.5} ${y - 3}v${BLOCK_HEIGHT + 6}" />`;
+  const mark = { x: watermarkX - BLOCK_GAP / 2, y: y + BLOCK_HEIGHT + WATERMARK_OVERHANG };
+  const watermark = svg`<path class="cluster-watermark" d="M${mark.x} ${mark.y}V${y - WATERMARK_OVERHANG}" />`;
   const hasWatermark =
     shown.length > 0 && (lefts.has(highWatermark) || lefts.has(highWatermark - 1));
-  const right = rightOf([...lefts.keys()].at(-1)!);
+  const right = Math.max(
+    watermarkX,
+    ...shown.map(({ offset }) => rightOf(offset)),
+    ...gaps.map((offset) => at(offset).x),
+  );
+  const free = { x: right, width: span.x + span.width - right };
   const below = { x: span.x + 4, y: y + BLOCK_HEIGHT + MARGIN / 2 };
   return svg`<g class="cluster-log" aria-hidden="true">
     ${gaps.map((offset) => drawEllipsis(at(offset)))}
     ${shown.map(({ offset, label, state }) => drawBlock(label, state, at(offset), width))}
     ${hasWatermark ? watermark : nothing}
-    ${hasWatermark && watermarkName ? drawWatermarkName(watermarkName, right, span.x + span.width, y) : nothing}
+    ${hasWatermark && watermarkName ? drawWatermarkName(watermarkName, mark, free) : nothing}
     ${text(summary(log, span.width), below, 'start', 'cluster-secondary')}
   </g>`;
 }
