@@ -162,6 +162,39 @@ func TestEveryStepFitsASmallProjector(t *testing.T) {
 	}
 }
 
+func TestEverySliderChartFitsASmallProjector(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: smallProjector})
+	for _, prefix := range []string{"", "zh/"} {
+		for _, id := range lessons.Names() {
+			for _, step := range builtLesson(t, id, "en").Steps {
+				if step.Slider == nil {
+					continue
+				}
+				for _, r := range step.Slider.Variants[0].Ranges {
+					link := fmt.Sprintf("%slessons/%s/#s=%s&value=%d",
+						prefix, id, step.ID, step.Slider.Values[r.Start].Number)
+					p.visit(link)
+					p.press("p")
+					p.waitForRender()
+					assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), link)
+				}
+			}
+		}
+	}
+}
+
+// The name follows the line, or is joined to it if the log goes on.
+func TestHighWatermarkIsNamedAtItsLine(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	for link, nearest := range map[string]string{"00-intro/": "text", "17-lost-write/#s=watermark": "path"} {
+		p.visit("lessons/" + link)
+		assert.Equal(t, 1, p.count(".cluster-watermark"), link)
+		assert.InDelta(t, p.bounds(".cluster-watermark").Left, p.bounds(".cluster-watermark-name "+nearest).Left, 12)
+	}
+}
+
 func TestReadabilityCheckFindsDefects(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})

@@ -84,6 +84,21 @@ func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
 	p.waitForCount(".slider-result", 0) // the question was about the pause
 }
 
+func TestPresentationRemoteStepsASliderAcrossItsThreshold(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: smallProjector})
+	p.reduceMotion()
+	p.visit(lostWriteSlider)
+	p.press("p")
+	for _, readout := range []string{"3 s: The session survives", "19 s: Records are lost"} {
+		p.press("PageDown")
+		p.waitForText(sliderReadout, readout)
+	}
+	p.press("PageDown")
+	p.waitForCount("#slider", 0)
+	p.requireNoErrors()
+}
+
 func TestSliderLinkOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})

@@ -53,8 +53,9 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
     slider,
     text: `${entry.text} ${plainText(slider.html)}`,
     nextLabel: () => (state.isRevealed.value ? undefined : t('slider.skip')),
-    // A reader who has moved the slider has made a guess.
-    reveal: () => state.reveal(state.position.value > 0),
+    // A reader who has moved the slider has made a guess. A presenter's remote cannot drag it.
+    reveal: () =>
+      state.reveal(state.position.value > 0) || (presenterMode.value && state.crossThreshold()),
     slot: undefined,
     log: undefined,
     run: -1 - index,

@@ -21,7 +21,8 @@ import { tryItSlots } from './try-it.ts';
 /** Shows an audience a URL for the current step that is short enough to type. */
 function shortURL(lesson: Lesson): Content {
   if (!presenterMode.value) return nothing;
-  const url = new URL(`${pageConfig.home}l/${lesson.number}/${lessonStep.value!.id}`, location.href);
+  const { id } = lessonStep.value!;
+  const url = new URL(`${pageConfig.home}l/${lesson.number}/${id}`, location.href);
   return html`<p class="short-url">
     ${t('presenter.shortURL')} <b>${url.host + url.pathname}</b>
   </p>`;

@@ -52,6 +52,13 @@ export class SliderState {
     return true;
   }
 
+  /** Moves just past the next value at which the behavior changes. Reports whether there is one. */
+  crossThreshold(): boolean {
+    const next = this.variant.ranges.find(({ start }) => start > this.position.value);
+    if (next) this.position.value = next.start;
+    return next !== undefined;
+  }
+
   /** The part of a link that restores the selection. */
   get fragment(): string {
     if (!this.isRevealed.value) return '';
