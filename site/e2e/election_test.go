@@ -90,7 +90,8 @@ func TestErrorInOneStageCostsNoOther(t *testing.T) {
 	p := newExercisePage(t, pageOptions{})
 	p.openAssignment("exercises/?assignment=election&class=fall", "Ada")
 	p.openPart(electionExercise, "loss")
-	p.testCode(strings.Replace(electionProgram(t, "right-czxid"), "return r\n", "return r\n        [0] * (1 << 27)\n", 1))
+	const tooLarge = "return r\n        [0] * (1 << 27)\n"
+	p.testCode(strings.Replace(electionProgram(t, "right-czxid"), "return r\n", tooLarge, 1))
 	require.Contains(t, p.text(".code-error"), "too much memory")
 	require.False(t, p.exists(".program-editor details[open]"), "help on the syntax would not help")
 	require.Equal(t, "15 of 20 points", p.submitDialog())

@@ -50,7 +50,8 @@ func narrateParts(t *testing.T) (parts []narratedPart) {
 				work := exercise.PartWork{Commands: commands}
 				screen, err := e.Variant("fall", "student 1").Present(part.ID, work, "en", catalog)
 				require.NoError(t, err)
-				if screen.Program != nil && screen.Program.Election != nil || commands != nil && len(screen.Ends) < 2 {
+				isSimulated := screen.Program == nil || screen.Program.Election == nil
+				if !isSimulated || commands != nil && len(screen.Ends) < 2 {
 					continue
 				}
 				simulator, run := api.New(), screen.Visible
