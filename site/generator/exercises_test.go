@@ -55,9 +55,10 @@ func narrateParts(t *testing.T) (parts []narratedPart) {
 					continue
 				}
 				simulator, run := api.New(), screen.Visible
-				simulator.Call("load",
-					string(toJSON(map[string]any{"setup": run.Setup, "script": run.Script, "seed": run.Seed})))
-				steps := simulator.Call("narrate", string(toJSON(map[string]any{"from": screen.From, "language": "en"})))
+				load := toJSON(map[string]any{"setup": run.Setup, "script": run.Script, "seed": run.Seed})
+				narrate := toJSON(map[string]any{"from": screen.From, "language": "en"})
+				simulator.Call("load", string(load))
+				steps := simulator.Call("narrate", string(narrate))
 				parts = append(parts, narratedPart{e.ID + "/" + part.ID, screen, json.RawMessage(steps)})
 			}
 		}
