@@ -18,7 +18,7 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 # "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once.
 # The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
 # runs all other packages, and of these only the tests that QUICK_TESTS matches.
-SLOW_PACKAGES := site/e2e site/generator wasm $(wildcard headless/e2e/*) headless/tools/zkensemble \
+SLOW_PACKAGES := site/e2e site/generator wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsMatchEmulator|BasicRecordings|Diagnose|Grade)
 # The lessons take longest, so they start first.
@@ -134,7 +134,7 @@ setup: ## check the requirements of the tests and download ZooKeeper
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
 	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons ./wasm \
 		$(addprefix ./headless/internal/,grading kafkawire zookeeper/zkserver)
-	$(GO) run ./headless/tools/pagetiming site/dist $(OLD)
+	$(GO) run ./site/tools/pagetiming site/dist $(OLD)
 
 fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 	$(GO) run ./headless fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
@@ -160,4 +160,4 @@ experiments: ## rerun the producer experiments on real Kafka and compare; EXPERI
 
 screenshot: site/node_modules ## regenerate the pictures in the README
 	$(GO) run ./site/build -fast
-	$(GO) run ./headless/tools/screenshot
+	$(GO) run ./site/tools/screenshot

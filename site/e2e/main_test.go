@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/tools/chrome"
+	"controllerscope/site/tools/chrome"
 )
 
 // siteDir is the site's source directory, relative to this package.

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // toolShell returns a function that runs one command of a transcript. All commands share a JVM.

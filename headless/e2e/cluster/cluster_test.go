@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests check how the cluster command handles crashes, pauses, outages and invalid flags.

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // This test runs broker processes through a sequence of faults on a real ZooKeeper ensemble.

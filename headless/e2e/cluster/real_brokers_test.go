@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/headless/tools/kafkatest"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 const shortSession = "--props=zookeeper.session.timeout.ms=6000"

@@ -18,8 +18,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/headless/internal/framing"
 	"controllerscope/headless/internal/zookeeper/jute"
-	"controllerscope/headless/tools/kafkatest"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 const winner, loser = 1, 2

@@ -16,7 +16,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/conform/kafkaplay"
 	"controllerscope/headless/internal/zookeeper/zkserver"
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // This test checks that real Kafka brokers behave the same on our ZooKeeper emulator as on a real

@@ -14,7 +14,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 	"controllerscope/lessons"
 )
 

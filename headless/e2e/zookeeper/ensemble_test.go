@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests confirm that a real ensemble shows the behavior that the simulation models: stale

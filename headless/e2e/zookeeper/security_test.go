@@ -11,7 +11,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/zookeeper/zkconn"
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // A real-time session authenticates on every connection. This server would close the session if

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // This file starts and stops the real ZooKeeper servers that the package's tests share.

@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest/storetest"
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover zkreal.Store, which runs a simulation's requests on a real ZooKeeper: normal

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests check the output and exit codes of "conform zookeeper".

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/diagnosis"
-	"controllerscope/headless/tools/kafkatest"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests stage incidents on real Kafka and run the printed remedies in a shell, with Kafka's

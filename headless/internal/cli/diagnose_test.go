@@ -21,7 +21,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/framing"
 	"controllerscope/headless/internal/zookeeper/jute"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover the output and exit codes of diagnose, and prove that it only reads.

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover run --zk and clean on a real ZooKeeper, including outages and interrupts.

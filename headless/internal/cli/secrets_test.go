@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests check that no command leaks secrets from a shared ZooKeeper or writes into another

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover the ZooKeeper security flags up to the point of connecting.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zookeeper/zkreal"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // TestSoak compares the emulator with a real ZooKeeper on random operations. It runs a small sample

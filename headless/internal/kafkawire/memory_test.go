@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/tools/memtest"
+	"controllerscope/headless/testkit/memtest"
 )
 
 // These tests check that a Kafka peer cannot force a large allocation by overstating the length of

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/trace"
-	"controllerscope/headless/tools/memtest"
+	"controllerscope/headless/testkit/memtest"
 )
 
 // These tests check that a real-time cluster and its trace recorder use bounded memory when topics

@@ -19,7 +19,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // This file sets up and tears down the real cluster that is recorded: it starts ZooKeeper, launches

@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"time"
 
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // This file runs experiments: scripts in which Kafka's Java producer writes while brokers fail.

@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // This file prepares what the recorder needs besides Kafka: a class archive and libfaketime.

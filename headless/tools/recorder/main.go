@@ -23,7 +23,7 @@ import (
 	"syscall"
 	"time"
 
-	"controllerscope/headless/tools/kafkatest"
+	"controllerscope/headless/testkit/kafkatest"
 )
 
 // options are the settings shared by all scenarios of a run.

@@ -15,9 +15,9 @@ import (
 	"runtime"
 	"strings"
 
-	"controllerscope/headless/tools/chrome"
-	"controllerscope/headless/tools/kafkatest"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/testkit/zkensemble"
+	"controllerscope/site/tools/chrome"
 )
 
 // A requirement is a program that the tests run.

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/zk/zktest"
 	"controllerscope/core/zk/zktest/rapidgen"
 	"controllerscope/headless/internal/zookeeper/zkserver"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // This file compares the emulator with a real ZooKeeper on random sequences of operations.

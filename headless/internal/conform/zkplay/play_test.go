@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/headless/internal/zookeeper/zkserver"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 	"controllerscope/site/fidelity"
 )
 

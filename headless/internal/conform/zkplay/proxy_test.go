@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk/zktest"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests check what a client sees when its connection is stalled and then cut.

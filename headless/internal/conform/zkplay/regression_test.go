@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/headless/internal/zookeeper/zkserver"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests guard against past differences between the emulator and real ZooKeeper, including

@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/live"
-	"controllerscope/headless/tools/memtest"
+	"controllerscope/headless/testkit/memtest"
 )
 
 func TestControllerDeletedFromOutside(t *testing.T) {

@@ -26,7 +26,7 @@ import (
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/internal/zookeeper/zkserver"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // BenchmarkPipelined compares the throughput of a real ZooKeeper server with that of the emulator

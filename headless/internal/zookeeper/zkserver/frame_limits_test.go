@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zookeeper/jute"
-	"controllerscope/headless/tools/memtest"
+	"controllerscope/headless/testkit/memtest"
 )
 
 // These tests check how the ZooKeeper emulator's server handles oversized requests and overstated

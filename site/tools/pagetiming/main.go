@@ -2,7 +2,7 @@
 // to a lesson's first step, playback frame rate, sandbox response time and the size of the WASM
 // download.
 //
-//	go run ./headless/tools/pagetiming [-only REGEXP] site/dist [OTHER_BUILD...]
+//	go run ./site/tools/pagetiming [-only REGEXP] site/dist [OTHER_BUILD...]
 //
 // Times vary a lot between machines, so compare builds by passing them to the same run. Use -only
 // to select the measurements that an older build supports.
@@ -30,8 +30,8 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"controllerscope/headless/tools/chrome"
 	"controllerscope/site/serve"
+	"controllerscope/site/tools/chrome"
 )
 
 //go:embed measure.js

@@ -20,8 +20,8 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"controllerscope/headless/tools/chrome"
 	"controllerscope/site/serve"
+	"controllerscope/site/tools/chrome"
 )
 
 const (

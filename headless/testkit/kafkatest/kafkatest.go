@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // The main classes behind kafka-topics.sh, kafka-configs.sh and so on.

@@ -2,7 +2,7 @@
 // about cause and effect. It needs a site that was built with test hooks:
 //
 //	make test-site
-//	go run ./headless/tools/framesheet 'lessons/08-broker-dies/#s=elected' lessons/03-election/
+//	go run ./site/tools/framesheet 'lessons/08-broker-dies/#s=elected' lessons/03-election/
 //
 // An argument is a link, relative to the site, to any page with a player. Without "#s=", all its steps
 // are drawn. The sheets have no narration. They go to out/frames.
@@ -23,8 +23,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"controllerscope/headless/tools/chrome"
 	"controllerscope/site/serve"
+	"controllerscope/site/tools/chrome"
 )
 
 //go:embed sheet.js
