@@ -18,7 +18,7 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 # "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once.
 # The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
 # runs all other packages, and of these only the tests that QUICK_TESTS matches.
-SLOW_PACKAGES := site/e2e site/generator wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
+SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsMatchEmulator|BasicRecordings|Diagnose|Grade)
 # The lessons take longest, so they start first.

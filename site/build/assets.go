@@ -10,11 +10,11 @@ import (
 	"path/filepath"
 	"strings"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 	"controllerscope/wasm/wasmbuild"
 )
 
-func buildAssets(o options) (*generator.Assets, error) {
+func buildAssets(o options) (*render.Assets, error) {
 	fmt.Println("Bundling the scripts and the code listings...")
 	assets, err := bundle(o.site, o.testHooks)
 	if err != nil {
@@ -32,7 +32,7 @@ func buildAssets(o options) (*generator.Assets, error) {
 	if o.lessons != "" {
 		return assets, nil
 	}
-	if assets.Files[generator.PreviewFile], err = previewPicture(filepath.Join(o.site, previewSource)); err != nil {
+	if assets.Files[render.PreviewFile], err = previewPicture(filepath.Join(o.site, previewSource)); err != nil {
 		return nil, err
 	}
 	assets.Release = describeRelease(o.site)

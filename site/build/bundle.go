@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 // These are the entry points other than the page scripts, src/pages/*.ts.
@@ -49,7 +49,7 @@ func (m metafile) appendImports(list []string, output string) []string {
 
 // bundle builds the scripts and style sheets. With testHooks, the entry points in
 // src/testing/pages replace those of the same name in src/pages.
-func bundle(site string, testHooks bool) (*generator.Assets, error) {
+func bundle(site string, testHooks bool) (*render.Assets, error) {
 	out, err := os.MkdirTemp("", "controllerscope-bundle-")
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func bundle(site string, testHooks bool) (*generator.Assets, error) {
 			return nil, err
 		}
 	}
-	a := &generator.Assets{Scripts: map[string]generator.Script{}, Files: generator.Files{}}
+	a := &render.Assets{Scripts: map[string]render.Script{}, Files: render.Files{}}
 	for file, output := range meta.Outputs {
 		name := assetName(file)
 		contents, err := os.ReadFile(filepath.Join(out, path.Base(file)))
@@ -88,7 +88,7 @@ func bundle(site string, testHooks bool) (*generator.Assets, error) {
 		case staticStyleEntry:
 			a.StaticStyle = name
 		default:
-			script := generator.Script{File: name, Imports: meta.appendImports(nil, file)}
+			script := render.Script{File: name, Imports: meta.appendImports(nil, file)}
 			if output.CSSBundle != "" {
 				script.Style = assetName(output.CSSBundle)
 			}

@@ -19,7 +19,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/site/build/codejson"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 const decisionsFile = "site/text/decisions.yaml"
@@ -36,7 +36,7 @@ type decisionEntry struct {
 }
 
 // addCode adds the data of the Code view, and the Go names of the name index.
-func addCode(assets *generator.Assets, repository fs.FS) error {
+func addCode(assets *render.Assets, repository fs.FS) error {
 	s, err := readSources(repository)
 	if err != nil {
 		return err
@@ -109,7 +109,7 @@ func (s *sources) describe(decisionsYAML []byte) (codejson.Code, error) {
 }
 
 func kafkaLink(name string) codejson.KafkaLink {
-	return codejson.KafkaLink{Name: name, URL: generator.KafkaURL(name)}
+	return codejson.KafkaLink{Name: name, URL: render.KafkaURL(name)}
 }
 
 // tracingStatement matches the statements that only record the trace, which Kafka does not have.

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/site/build/codejson"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 const exampleSource = `package controller
@@ -99,7 +99,7 @@ func TestListingsMatchTheRepository(t *testing.T) {
 }
 
 func TestNameIndexCoversGoCode(t *testing.T) {
-	assets := &generator.Assets{Files: generator.Files{}}
+	assets := &render.Assets{Files: render.Files{}}
 	require.NoError(t, addCode(assets, os.DirFS("../..")))
 	for kafkaName, goName := range map[string]string{
 		"KafkaController.onBrokerUpdate":            "controller.Controller.processBrokerModification",

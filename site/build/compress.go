@@ -11,7 +11,7 @@ import (
 	"slices"
 	"sync"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 	"controllerscope/site/serve"
 )
 
@@ -21,7 +21,7 @@ const minCompressedSize = 1024
 // addCompressedCopies adds a .gz copy of each file that is worth compressing and, unless fast is set,
 // a .br copy. Brotli takes about a hundred times as long, and browsers accept it only over HTTPS and
 // on localhost, so it pays only for a site that is published.
-func addCompressedCopies(files generator.Files, fast bool) {
+func addCompressedCopies(files render.Files, fast bool) {
 	originals := maps.Clone(files)
 	// The largest go first, so that the other files are done while one core works on the WASM.
 	names := slices.SortedFunc(maps.Keys(originals), func(a, b string) int {
@@ -33,7 +33,7 @@ func addCompressedCopies(files generator.Files, fast bool) {
 	for range runtime.GOMAXPROCS(0) {
 		workers.Go(func() {
 			for name := range queue {
-				copies := generator.Files{name + ".gz": gzipped(originals[name])}
+				copies := render.Files{name + ".gz": gzipped(originals[name])}
 				if !fast {
 					copies[name+".br"] = serve.Brotli(originals[name])
 				}

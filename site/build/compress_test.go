@@ -11,12 +11,12 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 func TestCompressedCopies(t *testing.T) {
 	page, script := bytes.Repeat([]byte("<p>leader</p>"), 200), bytes.Repeat([]byte("elect();"), 300)
-	site := generator.Files{"index.html": page, "a/app.js": script, "a/font.woff2": page, "robots.txt": page[:20]}
+	site := render.Files{"index.html": page, "a/app.js": script, "a/font.woff2": page, "robots.txt": page[:20]}
 
 	fast := maps.Clone(site)
 	addCompressedCopies(fast, true)

@@ -4,14 +4,14 @@ import (
 	"encoding/json"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 // addDetails adds the descriptions of the invariants, which the Details view loads on demand.
-func addDetails(assets *generator.Assets) error {
+func addDetails(assets *render.Assets) error {
 	assets.Details = map[string]string{}
 	for _, lang := range lesson.Languages() {
-		invariants, err := generator.DescribeInvariants(lang)
+		invariants, err := render.DescribeInvariants(lang)
 		if err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 func TestEveryKafkaReferenceResolves(t *testing.T) {
@@ -15,7 +15,7 @@ func TestEveryKafkaReferenceResolves(t *testing.T) {
 	// These come only from an event, a Go function and a lesson, respectively.
 	require.Subset(t, names, []string{"KafkaScheduler.schedule", "Sender.runOnce", "KafkaZkClient.createTopLevelPaths"})
 	for _, name := range names {
-		assert.Regexp(t, `\.(scala|java)#L\d+$`, generator.KafkaURL(name), `%s: run "make kafka-lines"`, name)
+		assert.Regexp(t, `\.(scala|java)#L\d+$`, render.KafkaURL(name), `%s: run "make kafka-lines"`, name)
 	}
 }
 

@@ -1,6 +1,6 @@
 // Command build builds the site of the built-in course. It does the work that needs a checkout:
 // bundling the TypeScript and CSS, compiling the engine to WASM and extracting Go source code.
-// Package generator then renders the pages. Any static host can serve the result.
+// Package render then renders the pages. Any static host can serve the result.
 //
 //	go run ./site/build                  build site/dist
 //	go run ./site/build -fast            precompress with gzip only, not Brotli
@@ -20,7 +20,7 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/lesson"
 	"controllerscope/lessons"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 func main() {
@@ -62,7 +62,7 @@ type options struct {
 }
 
 func build(o options) error {
-	address, err := generator.ParseAddress(o.address)
+	address, err := render.ParseAddress(o.address)
 	if err != nil {
 		return fmt.Errorf("invalid -url: %w", err)
 	}
@@ -75,7 +75,7 @@ func build(o options) error {
 		return err
 	}
 	fmt.Println("Playing the lessons and writing the pages...")
-	files, err := generator.Generate(c, assets, generator.Options{Address: address, LessonsOnly: o.lessons != ""})
+	files, err := render.Generate(c, assets, render.Options{Address: address, LessonsOnly: o.lessons != ""})
 	if err != nil {
 		return err
 	}

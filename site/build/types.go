@@ -54,11 +54,11 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	lessonSource, err := tsgen.Translate(filepath.Join(site, "generator", "lessonjson", "lessonjson.go"), nil)
+	lessonSource, err := tsgen.Translate(filepath.Join(site, "render", "lessonjson", "lessonjson.go"), nil)
 	if err != nil {
 		return nil, err
 	}
-	searchSource, err := tsgen.Translate(filepath.Join(site, "generator", "searchjson", "searchjson.go"), nil)
+	searchSource, err := tsgen.Translate(filepath.Join(site, "render", "searchjson", "searchjson.go"), nil)
 	if err != nil {
 		return nil, err
 	}

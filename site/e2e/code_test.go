@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator/lessonjson"
+	"controllerscope/site/render/lessonjson"
 )
 
 const (

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 	"controllerscope/site/serve"
 )
 
@@ -136,9 +136,9 @@ func newCourse(t *testing.T) instructor {
 func (i instructor) site() http.Handler {
 	c, err := lessons.OpenCourse(i.dir)
 	require.NoError(i.t, err)
-	assets, err := generator.ReadAssets(os.DirFS(shared.dir))
+	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(i.t, err)
-	files, err := generator.Generate(c, assets, generator.Options{})
+	files, err := render.Generate(c, assets, render.Options{})
 	require.NoError(i.t, err)
 	public := i.t.TempDir()
 	require.NoError(i.t, files.Publish(public))

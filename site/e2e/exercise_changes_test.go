@@ -15,7 +15,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/lessons"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 // These tests check what a student sees when the course changes during the term.
@@ -25,7 +25,7 @@ type editableCourse struct {
 	t        *testing.T
 	dir      string
 	exercise string // the one that edit returns; by default, the starter's
-	files    atomic.Pointer[generator.Files]
+	files    atomic.Pointer[render.Files]
 }
 
 // edit replaces a text in one of the course's files, and returns the exercise as it is then.
@@ -37,9 +37,9 @@ func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise 
 	require.NoError(c.t, os.WriteFile(file, []byte(strings.Replace(string(data), old, replacement, 1)), 0o600))
 	edited, err := lessons.OpenCourse(c.dir)
 	require.NoError(c.t, err)
-	assets, err := generator.ReadAssets(os.DirFS(shared.dir))
+	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(c.t, err)
-	files, err := generator.Generate(edited, assets, generator.Options{})
+	files, err := render.Generate(edited, assets, render.Options{})
 	require.NoError(c.t, err)
 	c.files.Store(&files)
 	return edited.Exercise(cmp.Or(c.exercise, "20-failover"))

@@ -16,7 +16,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
 	"controllerscope/lessons"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 // This file serves an Exercises page with test assignments, and works on exercises as a student does.
@@ -56,13 +56,13 @@ var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
 	return c, nil
 })
 
-var exerciseSite = sync.OnceValues(func() (generator.Files, error) {
+var exerciseSite = sync.OnceValues(func() (render.Files, error) {
 	c, courseErr := exerciseCourse()
-	assets, err := generator.ReadAssets(os.DirFS(shared.dir))
+	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	if err := errors.Join(courseErr, err); err != nil {
 		return nil, err
 	}
-	return generator.Generate(c, assets, generator.Options{})
+	return render.Generate(c, assets, render.Options{})
 })
 
 func newExercisePage(t *testing.T, options pageOptions) *page {

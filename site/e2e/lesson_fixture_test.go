@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator/lessonjson"
+	"controllerscope/site/render/lessonjson"
 )
 
 // These are the numbers of the fixture's steps. Step N has the ID "stepN" and the title "Title N".

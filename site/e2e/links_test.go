@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons"
-	"controllerscope/site/generator/lessonjson"
+	"controllerscope/site/render/lessonjson"
 )
 
 var (

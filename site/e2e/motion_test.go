@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator/lessonjson"
+	"controllerscope/site/render/lessonjson"
 )
 
 // steppedClock is a page script that makes each animation frame 40 ms later than the one before.

@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
-	"controllerscope/site/generator/lessonjson"
+	"controllerscope/site/render/lessonjson"
 )
 
 // sampleLesson is the lesson that tests open when any lesson would do.

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator/searchjson"
+	"controllerscope/site/render/searchjson"
 )
 
 const (

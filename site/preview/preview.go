@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"controllerscope/lessons/prose"
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 	"controllerscope/site/serve"
 )
 
@@ -43,9 +43,9 @@ const (
 // Server is an HTTP handler for the latest successful build of a course.
 type Server struct {
 	dir     string
-	build   func() (generator.Files, error)
+	build   func() (render.Files, error)
 	sources string // the fingerprint of dir before the latest build
-	files   generator.Files
+	files   render.Files
 	status  status
 	served  atomic.Pointer[fstest.MapFS]
 }
@@ -57,9 +57,9 @@ type status struct {
 }
 
 // New builds the course in dir for the first time. If that fails, every page shows the error.
-func New(dir string, build func() (generator.Files, error)) *Server {
+func New(dir string, build func() (render.Files, error)) *Server {
 	s := &Server{dir: dir, build: build}
-	s.files = generator.Files{"index.html": []byte(blankPage), "404.html": []byte(blankPage)}
+	s.files = render.Files{"index.html": []byte(blankPage), "404.html": []byte(blankPage)}
 	s.rebuild()
 	return s
 }
@@ -98,7 +98,7 @@ func (s *Server) rebuild() {
 }
 
 // withClient returns a site whose pages watch its status.
-func withClient(files generator.Files, current status) fstest.MapFS {
+func withClient(files render.Files, current status) fstest.MapFS {
 	files = maps.Clone(files)
 	// Neither encoding strings nor reading embedded files can fail.
 	files["preview.json"], _ = json.Marshal(current)

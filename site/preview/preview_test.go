@@ -11,15 +11,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/site/generator"
+	"controllerscope/site/render"
 )
 
 func TestServesLatestSuccessfulBuild(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "course.yaml")
-	s := New(dir, func() (generator.Files, error) {
+	s := New(dir, func() (render.Files, error) {
 		text, err := os.ReadFile(file)
-		return generator.Files{"index.html": append([]byte("</head>"), text...), "offline.js": nil}, err
+		return render.Files{"index.html": append([]byte("</head>"), text...), "offline.js": nil}, err
 	})
 	get := func(url string) string {
 		response := httptest.NewRecorder()

@@ -14,7 +14,7 @@ import (
 	"strings"
 )
 
-// Policy is the Content Security Policy of every page. site/generator also puts it in a meta tag for
+// Policy is the Content Security Policy of every page. site/render also puts it in a meta tag for
 // static hosts. It omits frame-ancestors, which works only in a header.
 const Policy = "default-src 'none'; " +
 	"script-src 'self' 'wasm-unsafe-eval'; " +

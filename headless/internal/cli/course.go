@@ -15,8 +15,8 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons"
-	"controllerscope/site/generator"
 	"controllerscope/site/preview"
+	"controllerscope/site/render"
 )
 
 // These are the numbers of variants of each exercise that are solved to check it.
@@ -74,7 +74,7 @@ To test one file of Starlark code, use "controllerscope check".`,
 		Example: "  controllerscope course new my-course\n  controllerscope course check my-course",
 		Args:    exactArgs("DIR"),
 		RunE: func(_ *cobra.Command, args []string) error {
-			c, _, err := generateCourse(args[0], &generator.Assets{}, generator.Options{Variants: checkedVariants})
+			c, _, err := generateCourse(args[0], &render.Assets{}, render.Options{Variants: checkedVariants})
 			if err != nil {
 				return a.reportProblems(err)
 			}
@@ -107,14 +107,14 @@ func (a *app) buildCourse(dir, out, address string) error {
 	if out == "" {
 		return errors.New("missing -o OUT, the directory to write the site to")
 	}
-	public, err := generator.ParseAddress(address)
+	public, err := render.ParseAddress(address)
 	if err != nil {
 		return fmt.Errorf("invalid --url: %w", err)
 	}
 	if public != nil {
 		address = public.String()
 	}
-	options := generator.Options{Variants: checkedVariants, Address: public}
+	options := render.Options{Variants: checkedVariants, Address: public}
 	assets, err := openAssets("")
 	if err != nil {
 		return err
@@ -143,8 +143,8 @@ func (a *app) previewCourse(dir, siteDir string) (*preview.Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := generator.Options{Variants: previewedVariants, Cache: generator.Cache{}}
-	return preview.New(dir, func() (generator.Files, error) {
+	options := render.Options{Variants: previewedVariants, Cache: render.Cache{}}
+	return preview.New(dir, func() (render.Files, error) {
 		start := time.Now()
 		_, files, err := generateCourse(dir, assets, options)
 		if err != nil {
@@ -159,23 +159,23 @@ func (a *app) previewCourse(dir, siteDir string) (*preview.Server, error) {
 // generateCourse returns the course in dir and its site. If only part of the course loads, it still
 // runs that part, to report as many problems as possible.
 func generateCourse(
-	dir string, assets *generator.Assets, options generator.Options,
-) (*course.Course, generator.Files, error) {
+	dir string, assets *render.Assets, options render.Options,
+) (*course.Course, render.Files, error) {
 	c, loadErr := lessons.OpenCourse(dir)
 	if c == nil {
 		return nil, nil, loadErr
 	}
-	files, err := generator.Generate(c, assets, options)
+	files, err := render.Generate(c, assets, options)
 	return c, files, errors.Join(loadErr, err)
 }
 
 // openAssets returns the scripts and the engine of the site that openSite finds.
-func openAssets(siteDir string) (*generator.Assets, error) {
+func openAssets(siteDir string) (*render.Assets, error) {
 	site, err := openSite(siteDir)
 	if err != nil {
 		return nil, withExitCode(exitEnvironment, err)
 	}
-	assets, err := generator.ReadAssets(site)
+	assets, err := render.ReadAssets(site)
 	if err != nil {
 		err = fmt.Errorf(`the built site is incomplete or outdated (run "make site"): %w`, err)
 	}

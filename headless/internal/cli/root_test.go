@@ -78,7 +78,7 @@ func TestBinaryLinksNoDevelopmentPackages(t *testing.T) {
 	require.Contains(t, string(out), "github.com/spf13/cobra")
 	for _, dependency := range lines(string(out)) {
 		// testing/fstest is allowed: it has the only in-memory file system in the standard library.
-		assert.NotRegexp(t, `chromedp|/pprof$|google/pprof|^testing$|^controllerscope/headless/tools/`, dependency)
+		assert.NotRegexp(t, `chromedp|/pprof$|google/pprof|^testing$|/(tools|testkit)/`, dependency)
 	}
 }
 

@@ -1,4 +1,4 @@
-// Tests for finding the chain of simulation events that caused an event. site/generator also compares
+// Tests for finding the chain of simulation events that caused an event. site/render also compares
 // the results with the Go implementation.
 
 import assert from 'node:assert/strict';

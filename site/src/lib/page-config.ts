@@ -1,4 +1,4 @@
-// Reads the URLs and data that site/generator passes to an interactive page as attributes of #app.
+// Reads the URLs and data that site/render passes to an interactive page as attributes of #app.
 
 interface NavLink {
   Name: string;

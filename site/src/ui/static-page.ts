@@ -1,4 +1,4 @@
-// Behavior shared by the pages that site/generator renders as complete HTML.
+// Behavior shared by the pages that site/render renders as complete HTML.
 
 import { onSearchShortcut, openSearch } from '../features/search/open.ts';
 import { fetchJSON } from '../lib/fetch.ts';

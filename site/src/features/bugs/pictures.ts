@@ -3,7 +3,7 @@
 import type { Scene } from '../../gen/diagram.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 
-/** Draws every picture that site/generator/templates/bugs.html has put in the page. */
+/** Draws every picture that site/render/templates/bugs.html has put in the page. */
 export function drawBugPictures(): void {
   for (const parent of document.querySelectorAll<HTMLElement>('[data-bug-picture]')) {
     const diagram = new Diagram();

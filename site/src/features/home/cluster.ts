@@ -17,7 +17,7 @@ import { encodeRunLink } from '../share/run-link.ts';
 import { brokerButtons } from './buttons.ts';
 import { announcement, caption, lingerOnExit, shorten } from './caption.ts';
 
-/** Mirrors homeCluster in site/generator. */
+/** Mirrors homeCluster in site/render. */
 interface ClusterData {
   preset: Preset;
   opening: RecordedOpening;

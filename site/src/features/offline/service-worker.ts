@@ -3,7 +3,7 @@
 // version gets its own cache, which reuses unchanged files and replaces the old cache once no page
 // uses it.
 
-/** A hash of the site's contents. site/generator prepends its definition. */
+/** A hash of the site's contents. site/render prepends its definition. */
 declare const version: string;
 
 interface ExtendableEvent extends Event {

@@ -1,4 +1,4 @@
-// Renders the HTML that site/generator generates from the authors' Markdown. Never pass it text from a
+// Renders the HTML that site/render generates from the authors' Markdown. Never pass it text from a
 // trace, a link or the reader.
 
 import { html, render, type TemplateResult } from 'lit-html';

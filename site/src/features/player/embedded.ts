@@ -14,7 +14,7 @@ import { positionLabel, stepButtons } from './controls.ts';
 import { logNote } from './notes.ts';
 import { timeline } from './timeline.ts';
 
-/** A step that site/generator has rendered. */
+/** A step that site/render has rendered. */
 interface PrebuiltStep {
   title: string;
   html: string;

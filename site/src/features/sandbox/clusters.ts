@@ -1,4 +1,4 @@
-// Opens the sandbox on a cluster: a preset from site/generator/sandbox.go, or one that the reader made.
+// Opens the sandbox on a cluster: a preset from site/render/sandbox.go, or one that the reader made.
 
 import * as engine from '../../engine/client.ts';
 import type { Scene, Show, Slot } from '../../gen/diagram.ts';

@@ -1,0 +1,37 @@
+package render
+
+// These tests check that the lessons cover what the other pages promise.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestEveryArticleEntryLeadsToStepOrNote(t *testing.T) {
+	data, err := testBuilder(t).articles("en")
+	require.NoError(t, err)
+	for _, entry := range data.entries() {
+		if entry.Lesson == nil {
+			assert.NotEmpty(t, entry.Note, "%s needs a lesson or a note", entry.ID)
+			continue
+		}
+		var citing []int
+		for _, step := range entry.Steps {
+			citing = append(citing, step.Lesson)
+		}
+		assert.Contains(t, citing, *entry.Lesson,
+			"no step of lesson %d lists %s under articles", *entry.Lesson, entry.ID)
+	}
+}
+
+func TestCourseIsComplete(t *testing.T) {
+	b := testBuilder(t)
+	for i, l := range b.lessons {
+		require.Equal(t, i, l.number, "lesson numbers must be consecutive")
+	}
+	course, err := b.courseMap("en")
+	require.NoError(t, err)
+	require.Equal(t, 45, course.ShortPath.Minutes)
+}

@@ -1,0 +1,90 @@
+package render
+
+import (
+	"errors"
+	"fmt"
+	"html/template"
+	"strings"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/lessons/prose"
+	"controllerscope/site/render/lessonjson"
+)
+
+// This file renders a lesson's prose as HTML.
+
+// lessonRenderer renders one lesson for one page. It collects errors in err, so that callers check
+// only once.
+type lessonRenderer struct {
+	lesson  *tracedLesson
+	text    *lesson.Text
+	lang    string
+	resolve prose.Resolver
+	err     error
+}
+
+func (b *builder) newLessonRenderer(l *tracedLesson, p page) *lessonRenderer {
+	return &lessonRenderer{lesson: l, text: l.Texts[p.Lang], lang: p.Lang, resolve: b.proseResolver(p, l.Images)}
+}
+
+// step returns a step without its scene and practice questions.
+func (r *lessonRenderer) step(s lesson.ResolvedStep) lessonjson.Step {
+	text := r.text.Steps[s.ID]
+	step := lessonjson.Step{
+		ID:      s.ID,
+		Run:     s.RunIndex,
+		Section: s.SectionIndex,
+		From:    s.From,
+		To:      s.To,
+		Origin:  s.Origin,
+		Title:   text.Title,
+		HTML:    r.html(text.Body),
+		Command: strings.TrimSpace(s.Command),
+	}
+	if s.StartsRun {
+		step.NewRun = r.text.Runs[r.lesson.Runs[s.RunIndex].ID]
+	}
+	for _, note := range text.Notes {
+		step.Notes = append(step.Notes, lessonjson.Note{Title: note.Title, HTML: r.html(note.Body)})
+	}
+	if url := stepSourceURL(s.Method); url != "" {
+		step.Source = &lessonjson.Source{Method: s.Method, URL: url, HTML: r.html(text.Source)}
+	}
+	if s.Question != nil {
+		step.Question = r.question(r.lesson.Prompt(s.Step, r.lang))
+	}
+	if s.Action != nil {
+		step.Action = &lessonjson.Action{HTML: r.html(text.Action.Body)}
+		for _, button := range r.lesson.Buttons(s.Step, r.lang) {
+			step.Action.Buttons = append(step.Action.Buttons, lessonjson.Button(button))
+		}
+	}
+	return step
+}
+
+func (r *lessonRenderer) question(p lesson.Prompt) *lessonjson.Question {
+	return &lessonjson.Question{Kind: p.Kind, HTML: r.html(p.Text), Options: r.options(p.Options), Correct: p.Correct}
+}
+
+func (r *lessonRenderer) options(texts []lesson.OptionText) []lessonjson.Option {
+	var options []lessonjson.Option
+	for _, text := range texts {
+		options = append(options, lessonjson.Option{
+			ID:       text.ID,
+			HTML:     r.collect(prose.InlineHTML(text.Text, r.resolve)),
+			Feedback: r.collect(prose.InlineHTML(text.Feedback, r.resolve)),
+		})
+	}
+	return options
+}
+
+func (r *lessonRenderer) html(markdown string) template.HTML {
+	return r.collect(prose.HTML(markdown, r.resolve))
+}
+
+func (r *lessonRenderer) collect(html template.HTML, err error) template.HTML {
+	if err != nil {
+		r.err = errors.Join(r.err, fmt.Errorf("%s/%s.md: %w", r.lesson.ID, r.lang, err))
+	}
+	return html
+}

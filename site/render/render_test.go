@@ -1,0 +1,158 @@
+package render
+
+// These tests generate the sites of instructors' courses.
+
+import (
+	"html"
+	"net/url"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons"
+)
+
+// testCourse is a new course on disk.
+type testCourse struct {
+	t   *testing.T
+	dir string
+}
+
+func newTestCourse(t *testing.T, lang string) testCourse {
+	c := testCourse{t, t.TempDir()}
+	require.NoError(t, lessons.CreateCourse(c.dir, lang))
+	return c
+}
+
+// edit replaces the matches of a regular expression in a file.
+func (c testCourse) edit(name, pattern, replacement string) {
+	file := filepath.Join(c.dir, name)
+	data, err := os.ReadFile(file)
+	require.NoError(c.t, err)
+	require.Regexp(c.t, pattern, string(data))
+	require.NoError(c.t, os.WriteFile(file, regexp.MustCompile(pattern).ReplaceAll(data, []byte(replacement)), 0o600))
+}
+
+func (c testCourse) generate(options Options) Files {
+	loaded, err := lessons.OpenCourse(c.dir)
+	require.NoError(c.t, err)
+	files, err := Generate(loaded, &Assets{}, options)
+	require.NoError(c.t, err)
+	return files
+}
+
+func assertNoBrokenLinks(t *testing.T, files Files) {
+	anchor := regexp.MustCompile(`<a [^>]*href="([^"]*)"`)
+	for name, data := range files {
+		for _, match := range anchor.FindAllSubmatch(data, -1) {
+			assert.NotEmpty(t, match[1], name)
+			target, err := (&url.URL{Path: "/" + name}).Parse(html.UnescapeString(string(match[1])))
+			require.NoError(t, err)
+			if target.Host == "" && strings.HasSuffix(target.Path, "/") {
+				assert.NotNil(t, files[target.Path[1:]+"index.html"], "%s links to %s", name, target)
+			}
+		}
+	}
+}
+
+func TestCourseInOneLanguage(t *testing.T) {
+	c := newTestCourse(t, "zh")
+	c.edit("course.yaml", "03-election", "10-bounce")
+	files := c.generate(Options{Variants: 2})
+	assertNoBrokenLinks(t, files)
+	assert.Regexp(t, `(?s)<html lang="zh">.*<h1>我的 Kafka 课程</h1>.*assignment=homework-1`,
+		string(files["index.html"]))
+	assert.Contains(t, string(files["lessons/20-failover/text/index.html"]), "要先选出新的 Controller。")
+	for name, data := range files {
+		assert.NotRegexp(t, `^(en/|zh/)`, name)
+		assert.False(t, regexp.MustCompile(`hreflang|data-other="[^"]|lessons/03-election`).Match(data), name)
+	}
+}
+
+func TestFirstLanguageIsAtTheRoot(t *testing.T) {
+	c := newTestCourse(t, "en")
+	c.edit("course.yaml", `(?s)languages:.*`, "languages: [zh, en]\nlessons: [00-intro]")
+	files := c.generate(Options{})
+	assertNoBrokenLinks(t, files)
+	assert.Contains(t, string(files["index.html"]), `href="en/" hreflang="en"`)
+	assert.Nil(t, files["exercises/index.html"])
+	assert.Nil(t, files[sitemapFile], "the site's address is unknown")
+	assert.NotRegexp(t, `og:image|canonical`, string(files["index.html"]))
+}
+
+func TestSolutionsAreNotPublished(t *testing.T) {
+	c := newTestCourse(t, "en")
+	c.edit("20-failover/exercise.yaml", `broker stop \{b\}`, "$0 # top-secret")
+	files := c.generate(Options{})
+	require.True(t, strings.Contains(string(files["exercises/index.html"]), "Move the leadership"))
+	for name, data := range files {
+		assert.False(t, strings.Contains(string(data), "top-secret"), name)
+	}
+}
+
+func TestAuthorsCannotInjectMarkup(t *testing.T) {
+	const attack = `"></title><img/src=x/onerror=alert(1)>`
+	c := newTestCourse(t, "en")
+	c.edit("course.yaml", `(title|description|class): .*`, "$1: '"+attack+"'")
+	c.edit("20-failover/lesson.yaml", `source: .*`, "source: KafkaController."+attack+"\n        command: x"+attack)
+	for _, name := range []string{"en.md", "exercise.en.md"} {
+		// Titles and descriptions lose their backticks, which gets the markup past the Markdown check.
+		c.edit("20-failover/"+name, `(?m)^# .*| · .*|[.?]$`, "$0 `"+attack+"`")
+	}
+	files := c.generate(Options{})
+	assert.Contains(t, string(files["index.html"]), "&lt;img/src")
+	for name, data := range files {
+		assert.False(t, path.Ext(name) == ".html" && strings.Contains(string(data), "<img/src"), name)
+	}
+}
+
+func TestImages(t *testing.T) {
+	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
+	c.edit("course.yaml", `languages:.*`, "languages: [zh, en]")
+	c.edit("20-failover/en.md", "loses power", "![Racks](racks.png)")
+	c.edit("20-failover/exercise.en.md", "about to crash.", "![Racks](racks.png)")
+	for _, lang := range []string{"zh.md", "exercise.zh.md"} {
+		data, err := os.ReadFile("../../lessons/starter/20-failover/" + lang)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(c.dir, "20-failover", lang), data, 0o600))
+	}
+	_, err := lessons.OpenCourse(c.dir)
+	assert.ErrorContains(t, err, `20-failover/en.md:14: image "racks.png": no such file`)
+	assert.ErrorContains(t, err, `20-failover/exercise.en.md:`)
+
+	source := regexp.MustCompile(`img src=\\?"([^"\\]+)`)
+	for _, image := range []string{"\x89PNG draft", "\x89PNG final"} {
+		require.NoError(t, os.WriteFile(filepath.Join(c.dir, "20-failover/racks.png"), []byte(image), 0o600))
+		files := c.generate(options)
+		for _, page := range []string{"en/lessons/20-failover/text/", "en/exercises/"} {
+			match := source.FindStringSubmatch(html.UnescapeString(string(files[page+"index.html"])))
+			require.NotNil(t, match, page)
+			assert.Equal(t, image, string(files[path.Join(page, match[1])]), page)
+		}
+	}
+}
+
+func TestCachedBuildEqualsFreshBuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: builds a course many times")
+	}
+	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
+	c.generate(options)
+	untouched := options.Cache["trace 00-intro"].result
+	for _, edit := range [][3]string{
+		{"20-failover/en.md", "loses power", "fails"},
+		{"20-failover/en.md", "# Replacing", "# Succeeding"},
+		{"20-failover/exercise.en.md", "# Choose", "# Pick"},
+		{"course.yaml", "- 03-election", ""},
+	} {
+		c.edit(edit[0], edit[1], edit[2])
+		assert.Equal(t, c.generate(Options{}).version(), c.generate(options).version(), edit)
+	}
+	assert.Same(t, untouched, options.Cache["trace 00-intro"].result)
+}

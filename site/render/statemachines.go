@@ -1,0 +1,160 @@
+package render
+
+// This file builds the State machines page from text/transitions.yaml, recording an example of each
+// transition.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"html/template"
+	"slices"
+
+	"controllerscope/core/course/query"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafkalog"
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+)
+
+// transitionsFile is the schema of text/transitions.yaml.
+type transitionsFile struct {
+	Cluster     string
+	Transitions []transition
+}
+
+type transition struct {
+	From, To                   string
+	Triggers, Writes, Requests localized
+	Setup, Script, Until       string
+	Messages                   []string
+	Before, After              localized
+}
+
+type stateMachine struct {
+	Panel       diagram.Panel
+	Transitions []recordedTransition
+}
+
+type recordedTransition struct {
+	transition
+	File string // the example's steps, relative to the site root
+}
+
+// embeddedStep is a step for the player in src/features/player/embedded.ts.
+type embeddedStep struct {
+	Title string             `json:"title"`
+	HTML  template.HTML      `json:"html"`
+	Scene diagram.Scene      `json:"scene"`
+	Slot  timeline.Slot      `json:"slot,omitzero"`
+	Log   []kafkalog.LogLine `json:"log,omitempty"`
+}
+
+// ID returns the transition's URL fragment.
+func (t transition) ID() string { return t.From + "-" + t.To }
+
+// Title returns the transition's name, which is the same in every language.
+func (t transition) Title() string { return t.From + " → " + t.To }
+
+func (t transition) edge() string { return t.From + ">" + t.To }
+
+func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
+	var file transitionsFile
+	if err := readYAML("transitions.yaml", &file); err != nil {
+		return nil, err
+	}
+	text, err := locale.Load(lang)
+	if err != nil {
+		return nil, err
+	}
+	machines := []stateMachine{{Panel: diagram.NewPartitionMachine(text)}, {Panel: diagram.NewReplicaMachine(text)}}
+	var errs []error
+	for _, t := range file.Transitions {
+		i := slices.IndexFunc(machines, func(m stateMachine) bool {
+			return slices.Contains(m.Panel.Machine.Edges, t.edge())
+		})
+		if i < 0 {
+			return nil, fmt.Errorf("transitions.yaml: illegal transition %s", t.Title())
+		}
+		t.Setup = file.Cluster + t.Setup
+		before, after, err := t.record(machines[i].Panel.Machine.Kind+"-states", text)
+		beforeHTML, beforeErr := markdown(t.Before[lang])
+		afterHTML, afterErr := markdown(t.After[lang])
+		if err := cmp.Or(err, beforeErr, afterErr); err != nil {
+			errs = append(errs, fmt.Errorf("transitions.yaml: %s: %w", t.Title(), err))
+		}
+		words := b.shared[lang].words
+		before.Title, before.HTML = words["transitionBefore"], beforeHTML
+		after.Title, after.HTML = words["transitionAfter"], afterHTML
+		steps := []embeddedStep{before, after}
+		machines[i].Transitions = append(machines[i].Transitions,
+			recordedTransition{t, b.files.AddHashed(t.ID()+"-"+lang+".json", toJSON(steps))})
+	}
+	return machines, errors.Join(errs...)
+}
+
+// record runs the example and returns a still picture from just before the transition, and the
+// animation of the transition.
+func (t transition) record(panel string, text *locale.Catalog) (before, after embeddedStep, err error) {
+	run, err := traceScenario(scenario.Inputs{Name: t.ID(), Setup: t.Setup, Script: t.Script, Seed: 1})
+	if err != nil {
+		return before, after, err
+	}
+	from, to, err := t.locate(run)
+	if err != nil {
+		return before, after, err
+	}
+	show := diagram.Show{
+		Znodes:     []string{"/brokers/topics/orders/partitions/0/state"},
+		Partitions: []string{"orders"},
+		Panels:     []string{panel},
+		Messages:   append([]string{}, t.Messages...), // nil would select the default messages
+	}
+	scenes := diagram.NewBuilder(run, text)
+	if len(t.Messages) > 0 {
+		err = scenes.Check(from, to, show)
+	}
+	before.Scene, after.Scene = scenes.Scene(from, from, show), scenes.Scene(from, to, show)
+	after.Log = logReference().Logged(run, from, to)
+	return before, after, err
+}
+
+// locate returns the events after from, up to and including to, that show the transition. They start
+// where the controller finished its previous work, because ZooKeeper writes precede the state change.
+func (t transition) locate(run *trace.Trace) (from, to int, err error) {
+	from, to = -1, -1
+	for i, event := range run.Events {
+		isMove := events.Is[events.PartitionStateChanged](event.Data) ||
+			events.Is[events.ReplicaStateChanged](event.Data)
+		if before, after := events.Transition(event.Data); isMove && before == t.From && after == t.To {
+			to = i
+		} else if isMove || events.Is[events.EventStarted](event.Data) {
+			if to >= 0 {
+				break
+			}
+			from = i
+		}
+	}
+	switch {
+	case to < 0:
+		err = errors.New("the script does not make this transition")
+	case t.Until != "":
+		to, err = nextMatch(run, to, t.Until)
+	}
+	return from, to, err
+}
+
+// nextMatch returns the index of the first event after from at which condition holds. As in a
+// lesson, "end" selects the last event.
+func nextMatch(t *trace.Trace, from int, condition string) (int, error) {
+	if err := query.CheckAnchor("until", condition); err != nil {
+		return 0, err
+	}
+	if index, found := query.New(t).Find(condition, from); found {
+		return index, nil
+	}
+	return 0, fmt.Errorf("no event matches %q", condition)
+}
