@@ -10,7 +10,6 @@ import {
 } from '../features/diagnosis/dialog.ts';
 import { diagnosisSlots } from '../features/diagnosis/findings.ts';
 import { playerLayout } from '../features/player/layout.ts';
-import { watchReader } from '../features/sandbox/clock.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menu-item.ts';
 import { openLink, playFromStartOffer, rememberRun } from '../features/sandbox/open-link.ts';
@@ -19,6 +18,7 @@ import { sandboxSlots } from '../features/sandbox/slots.ts';
 import { addToolShortcuts } from '../features/sandbox/tools.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
+import { watchReader } from '../session/clock.ts';
 import { showError } from '../state/notice.ts';
 import { onFileDrop } from '../ui/file-input.ts';
 

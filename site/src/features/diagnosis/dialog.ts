@@ -8,13 +8,13 @@ import * as engine from '../../engine/client.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
+import { enqueue } from '../../session/session.ts';
 import { errorMessage } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { engineStatus } from '../../ui/engine-status.ts';
 import { filePicker } from '../../ui/file-input.ts';
 import type { Content } from '../../ui/template.ts';
 import { openDefaultCluster } from '../sandbox/clusters.ts';
-import { enqueue } from '../sandbox/session.ts';
 import { plainReport } from './findings.ts';
 import { diagnosis, openDiagnosis } from './session.ts';
 

@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Finding, Remedy, Report } from '../../gen/diagnosis.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { pageConfig, pageData } from '../../lib/page-config.ts';
+import { working } from '../../session/session.ts';
 import { player } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
+import { withCode } from '../../views/narration/prose.ts';
 import type { PlayerSlots } from '../player/layout.ts';
-import { withCode } from '../player/prose.ts';
-import { working } from '../sandbox/session.ts';
 import { type Diagnosis, diagnosis, playRemedy, selectFinding } from './session.ts';
 
 const maxEvidence = 20;

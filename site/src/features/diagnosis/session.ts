@@ -4,11 +4,11 @@ import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
 import type { Playback, Remedy } from '../../gen/diagnosis.ts';
 import { t } from '../../lib/i18n.ts';
+import { type HistoryEntry, lastEvent, rootEntry } from '../../session/history.ts';
+import { untilIdle } from '../../session/script.ts';
+import { enqueue, historyEntries, openSession, runCommands } from '../../session/session.ts';
+import { stepsOf } from '../../session/steps.ts';
 import { openScript } from '../sandbox/clusters.ts';
-import { type HistoryEntry, lastEvent, rootEntry } from '../sandbox/history.ts';
-import { untilIdle } from '../sandbox/script.ts';
-import { enqueue, historyEntries, openSession, runCommands } from '../sandbox/session.ts';
-import { stepsOf } from '../sandbox/steps.ts';
 
 export interface Diagnosis extends Playback {
   /** The names of the inputs, starting with the dump. */

@@ -3,14 +3,14 @@
 import { computed } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { untilIdle } from '../../session/script.ts';
+import { currentEntry, runOperation } from '../../session/session.ts';
 import type { Content } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
 import { commandLine, printedLines, reply } from '../sandbox/command-line.ts';
 import { showOperationForm } from '../sandbox/operation-form.ts';
 import { focusCommandLine } from '../sandbox/prompt.ts';
 import { scheduler } from '../sandbox/scheduler.ts';
-import { untilIdle } from '../sandbox/script.ts';
-import { currentEntry, runOperation } from '../sandbox/session.ts';
 import {
   discardUnrestored,
   openLocation,

@@ -5,8 +5,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Election } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
-import { narratedText } from '../player/narrated.ts';
-import { withCode } from '../player/prose.ts';
+import { narratedText } from '../../views/narration/narrated.ts';
+import { withCode } from '../../views/narration/prose.ts';
 
 /** There is no trace, so each step counts as one event. */
 export function electionSteps({ steps }: Election): PlayerStep[] {

@@ -9,11 +9,8 @@ import type { PlayerStep } from '../../engine/player.ts';
 import type { Item, Screen, Solution } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
-import { notice } from '../../state/notice.ts';
-import { player } from '../../state/player.ts';
-import { narratedSteps } from '../player/narrated.ts';
-import { type HistoryEntry, rootEntry } from '../sandbox/history.ts';
-import type { Command } from '../sandbox/script.ts';
+import { type HistoryEntry, rootEntry } from '../../session/history.ts';
+import type { Command } from '../../session/script.ts';
 import {
   autoRun,
   closeSession,
@@ -21,7 +18,10 @@ import {
   enqueue,
   session,
   showSteps,
-} from '../sandbox/session.ts';
+} from '../../session/session.ts';
+import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
+import { narratedSteps } from '../../views/narration/narrated.ts';
 import { assignment, checking, classCode, entries } from './assignment.ts';
 import type { Entry } from './catalog.ts';
 import { electionSteps } from './election.ts';

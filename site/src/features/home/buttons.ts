@@ -4,9 +4,9 @@ import { effect, signal } from '@preact/signals-core';
 import { html } from 'lit-html';
 import type { Node, Scene } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
+import { runOperation, unshownCommand, working } from '../../session/session.ts';
 import type { Annotations } from '../../views/cluster/diagram.ts';
 import { momentAt } from '../../views/cluster/timeline.ts';
-import { runOperation, unshownCommand, working } from '../sandbox/session.ts';
 
 const actions = {
   crash: { command: 'broker crash', style: 'primary', label: 'home.crash', busy: 'home.crashing' },

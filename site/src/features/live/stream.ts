@@ -5,7 +5,7 @@ import type { Hello, Step } from '../../gen/live.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
-import { narratedText } from '../player/narrated.ts';
+import { narratedText } from '../../views/narration/narrated.ts';
 import { apiRoot, checkToken } from './api.ts';
 import { type NumberedStep, Timeline } from './timeline.ts';
 

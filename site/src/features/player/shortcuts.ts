@@ -2,9 +2,9 @@
 
 import { speeds } from '../../engine/player.ts';
 import { cursor, goToEvent, player } from '../../state/player.ts';
+import { carryOn } from '../../views/narration/problems.ts';
 import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { share } from '../share/action.ts';
-import { carryOn } from './problems.ts';
 
 function changeSpeed(offset: number): void {
   const speed = speeds[speeds.indexOf(player.speed.value) + offset];

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { commandEntry, type HistoryEntry, isClockEntry, lastEvent } from '../../session/history.ts';
+import { currentEntry, historyEntries, session, showEntry } from '../../session/session.ts';
+import { topicOf } from '../../session/steps.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { inputValue } from '../../ui/template.ts';
-import { commandEntry, type HistoryEntry, isClockEntry, lastEvent } from './history.ts';
-import { currentEntry, historyEntries, session, showEntry } from './session.ts';
-import { topicOf } from './steps.ts';
 
 function label(entry: HistoryEntry): string {
   const command =

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { untilIdle } from '../../session/script.ts';
+import { working } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { openCluster, openPreset, openScript, type Preset, presets } from './clusters.ts';
-import { untilIdle } from './script.ts';
-import { working } from './session.ts';
 
 const sizes = [
   { name: 'brokers', min: 1, max: 9, initial: 5 },

@@ -4,12 +4,12 @@ import * as engine from '../../engine/client.ts';
 import type { Scene, Show, Slot } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
+import { nextBeat, startClock } from '../../session/clock.ts';
+import { deserialize, lastEvent, rootEntry } from '../../session/history.ts';
+import { enqueue, openImmediately, openSession } from '../../session/session.ts';
+import { type Opening, type Suggestion, stepsOf } from '../../session/steps.ts';
 import { player } from '../../state/player.ts';
 import type { LinkedRun } from '../share/run-link.ts';
-import { nextBeat, startClock } from './clock.ts';
-import { deserialize, lastEvent, rootEntry } from './history.ts';
-import { enqueue, openImmediately, openSession } from './session.ts';
-import { type Opening, type Suggestion, stepsOf } from './steps.ts';
 
 export interface Preset {
   id: string;

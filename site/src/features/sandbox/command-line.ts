@@ -6,12 +6,8 @@ import { isEvent } from '../../engine/event.ts';
 import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatTags } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
-import { notice } from '../../state/notice.ts';
-import { player } from '../../state/player.ts';
-import type { Content } from '../../ui/template.ts';
-import { commandEntry, lastEvent } from './history.ts';
-import { Prompt, promptOutput } from './prompt.ts';
-import { startsWithWords } from './script.ts';
+import { commandEntry, lastEvent } from '../../session/history.ts';
+import { startsWithWords } from '../../session/script.ts';
 import {
   currentEntry,
   enqueue,
@@ -21,7 +17,11 @@ import {
   latestEntries,
   runScript,
   session,
-} from './session.ts';
+} from '../../session/session.ts';
+import { notice } from '../../state/notice.ts';
+import { player } from '../../state/player.ts';
+import type { Content } from '../../ui/template.ts';
+import { Prompt, promptOutput } from './prompt.ts';
 
 /** The prompt's own reply to the latest input: help, or an error. */
 export const reply = signal('');

@@ -8,9 +8,9 @@ import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { SliderRun } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
+import { closeSession, openImmediately, playFromStart, session } from '../../session/session.ts';
 import { lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import type { PlayerSlots } from '../player/layout.ts';
-import { closeSession, openImmediately, playFromStart, session } from './session.ts';
 import { sandboxSlots } from './slots.ts';
 import { addToolShortcuts } from './tools.ts';
 

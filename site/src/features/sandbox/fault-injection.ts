@@ -3,10 +3,10 @@
 import { html, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import { t } from '../../lib/i18n.ts';
-import { lastEvent } from './history.ts';
+import { lastEvent } from '../../session/history.ts';
+import { type Command, untilIdle } from '../../session/script.ts';
+import { currentEntry, insertionPoint, runCommands } from '../../session/session.ts';
 import { menuItem } from './menu-item.ts';
-import { type Command, untilIdle } from './script.ts';
-import { currentEntry, insertionPoint, runCommands } from './session.ts';
 
 /** The short waits make the next fault hit a recovery that is still in progress. */
 const followUps = ['wait 3ms', 'wait 3ms', untilIdle];

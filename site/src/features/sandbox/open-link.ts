@@ -4,14 +4,14 @@ import { effect, signal } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
 import { currentFragment, rememberFragment, replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
+import { commandEntry, type HistoryEntry, isClockEntry } from '../../session/history.ts';
+import { currentEntry, enqueue, historyEntries, session, working } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { decodeRunLink, isOutdatedLink } from '../share/run-link.ts';
 import { loadRun, openDefaultCluster } from './clusters.ts';
-import { commandEntry, type HistoryEntry, isClockEntry } from './history.ts';
-import { currentEntry, enqueue, historyEntries, session, working } from './session.ts';
 import { finalHash, historyFragment } from './share.ts';
 
 /** Browsers limit how often a page may change its history entry. */

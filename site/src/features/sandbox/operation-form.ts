@@ -5,11 +5,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { CommandParameter, CommandSyntax } from '../../engine/client.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
+import { availableActions } from '../../session/available.ts';
+import { isOffered, runScript, working } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
-import { availableActions } from './available.ts';
-import { isOffered, runScript, working } from './session.ts';
 
 const maxSuggestions = 200;
 

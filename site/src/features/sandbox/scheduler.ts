@@ -5,8 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PendingAction } from '../../engine/client.ts';
 import { sortedKeys } from '../../engine/document.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
-import type { Content } from '../../ui/template.ts';
-import { availableActions } from './available.ts';
+import { availableActions } from '../../session/available.ts';
 import {
   autoRun,
   currentEntry,
@@ -14,7 +13,8 @@ import {
   isAllowed,
   runOperation,
   working,
-} from './session.ts';
+} from '../../session/session.ts';
+import type { Content } from '../../ui/template.ts';
 
 const maxActions = 12;
 

@@ -3,10 +3,10 @@
 import { downloadText } from '../../lib/download.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
+import { type HistoryEntry, lastEvent, loadRecording, serialize } from '../../session/history.ts';
+import { currentEntry, enqueue, historyEntries } from '../../session/session.ts';
 import { openShareDialog } from '../share/dialog.ts';
 import { encodeRunLink } from '../share/run-link.ts';
-import { type HistoryEntry, lastEvent, loadRecording, serialize } from './history.ts';
-import { currentEntry, enqueue, historyEntries } from './session.ts';
 
 /** Longer links break in email and chat. */
 const maxURLLength = 1800;

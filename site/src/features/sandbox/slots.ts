@@ -6,19 +6,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import { compareNatural, countKeys } from '../../engine/document.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
-import { currentSnapshot, cursor, player } from '../../state/player.ts';
-import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
-import { scrollCue } from '../../ui/scroll-cue.ts';
-import { type Content, inputValue } from '../../ui/template.ts';
-import type { PlayerSlots } from '../player/layout.ts';
-import { brokerMenu } from './available.ts';
-import { leftAlone, startClock } from './clock.ts';
-import { commandLine } from './command-line.ts';
-import { commandEntry, entryAt, type HistoryEntry, lastEvent } from './history.ts';
-import { log } from './log.ts';
-import { openMenu } from './menus.ts';
-import { autoRunCheckbox } from './scheduler.ts';
-import { untilIdle } from './script.ts';
+import { brokerMenu } from '../../session/available.ts';
+import { leftAlone, startClock } from '../../session/clock.ts';
+import { commandEntry, entryAt, type HistoryEntry, lastEvent } from '../../session/history.ts';
+import { untilIdle } from '../../session/script.ts';
 import {
   autoRun,
   currentEntry,
@@ -31,8 +22,17 @@ import {
   runTopic,
   session,
   working,
-} from './session.ts';
-import { type Topic, topicOf } from './steps.ts';
+} from '../../session/session.ts';
+import { type Topic, topicOf } from '../../session/steps.ts';
+import { currentSnapshot, cursor, player } from '../../state/player.ts';
+import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
+import { scrollCue } from '../../ui/scroll-cue.ts';
+import { type Content, inputValue } from '../../ui/template.ts';
+import type { PlayerSlots } from '../player/layout.ts';
+import { commandLine } from './command-line.ts';
+import { log } from './log.ts';
+import { openMenu } from './menus.ts';
+import { autoRunCheckbox } from './scheduler.ts';
 import { toolButtons, toolPanel } from './tools.ts';
 
 /** The diagram draws every replica up to this size, and counts beyond it. */

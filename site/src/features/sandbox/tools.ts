@@ -3,18 +3,7 @@
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
-import { closeButton } from '../../ui/controls.ts';
-import { openPopover } from '../../ui/popover.ts';
-import type { Content } from '../../ui/template.ts';
-import { addShortcuts } from '../keyboard/shortcuts.ts';
-import { showBranches } from './branches.ts';
-import { commandLine, commandOutput } from './command-line.ts';
-import { faultMenu } from './fault-injection.ts';
-import { commandEntry } from './history.ts';
-import { menuItem } from './menu-item.ts';
-import { showOperationForm } from './operation-form.ts';
-import { focusCommandLine } from './prompt.ts';
-import { scheduler } from './scheduler.ts';
+import { commandEntry } from '../../session/history.ts';
 import {
   autoRun,
   currentEntry,
@@ -24,7 +13,18 @@ import {
   session,
   undo,
   undoneEntries,
-} from './session.ts';
+} from '../../session/session.ts';
+import { closeButton } from '../../ui/controls.ts';
+import { openPopover } from '../../ui/popover.ts';
+import type { Content } from '../../ui/template.ts';
+import { addShortcuts } from '../keyboard/shortcuts.ts';
+import { showBranches } from './branches.ts';
+import { commandLine, commandOutput } from './command-line.ts';
+import { faultMenu } from './fault-injection.ts';
+import { menuItem } from './menu-item.ts';
+import { showOperationForm } from './operation-form.ts';
+import { focusCommandLine } from './prompt.ts';
+import { scheduler } from './scheduler.ts';
 
 const openPanel = signal<'commandLine' | 'scheduler' | undefined>(undefined);
 

@@ -5,7 +5,7 @@ import type { Finding, Loop, Names, Occurrences, Summary } from '../../gen/logs.
 import type { Document } from '../../gen/search.ts';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
-import { withCode } from '../player/prose.ts';
+import { withCode } from '../../views/narration/prose.ts';
 import { excerpt } from './search-index.ts';
 
 export interface Result {

@@ -2,6 +2,7 @@
 // The data is in the URL fragment, which no server sees.
 
 import type * as engine from '../../engine/client.ts';
+import type { SerializedEntry } from '../../session/history.ts';
 
 /** Raise this when the payload, a command or the hash of a state changes its meaning. */
 const linkVersion = 4;
@@ -96,12 +97,3 @@ export async function decodeRunLink(params: URLSearchParams): Promise<LinkedRun 
     ? { run, history, current: current as number }
     : undefined;
 }
-
-/** A sandbox history entry. `parent` is an index into the list, or -1 for the root. */
-export type SerializedEntry = [
-  parent: number,
-  base: number,
-  line: string,
-  followUp: string,
-  name: string,
-];

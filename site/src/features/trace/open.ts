@@ -10,7 +10,7 @@ import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
 import { errorMessage, notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
-import { narratedSteps } from '../player/narrated.ts';
+import { narratedSteps } from '../../views/narration/narrated.ts';
 import { parseTraceFile } from './parse.ts';
 import { sampleName } from './samples.ts';
 

@@ -1,6 +1,6 @@
 // The exercises page with hooks for browser tests.
 
-import { currentEntry, working } from '../../features/sandbox/session.ts';
+import { currentEntry, working } from '../../session/session.ts';
 import { installHooks, isEngineIdle } from '../hooks.ts';
 
 import '../../pages/exercises.ts';

@@ -1,7 +1,7 @@
 // The sandbox page with hooks for browser tests.
 
-import { currentEntry, historyEntries, queueBusy } from '../../features/sandbox/session.ts';
 import { historyFragment } from '../../features/sandbox/share.ts';
+import { currentEntry, historyEntries, queueBusy } from '../../session/session.ts';
 import { installHooks, isEngineIdle } from '../hooks.ts';
 
 import '../../pages/sandbox.ts';

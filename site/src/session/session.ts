@@ -3,11 +3,11 @@
 // takes effect in order instead of being lost.
 
 import { batch, computed, signal } from '@preact/signals-core';
-import * as engine from '../../engine/client.ts';
-import type { Beat, BeatSource, PlayerStep } from '../../engine/player.ts';
-import type { Show } from '../../gen/diagram.ts';
-import { notice, showError } from '../../state/notice.ts';
-import { cursor, player } from '../../state/player.ts';
+import * as engine from '../engine/client.ts';
+import type { Beat, BeatSource, PlayerStep } from '../engine/player.ts';
+import type { Show } from '../gen/diagram.ts';
+import { notice, showError } from '../state/notice.ts';
+import { cursor, player } from '../state/player.ts';
 import {
   commandEntry,
   entryAt,

@@ -1,10 +1,10 @@
 // Turns a history entry into steps for the player, using the simulator's automatic narration.
 
-import * as engine from '../../engine/client.ts';
-import type { PlayerStep } from '../../engine/player.ts';
-import type { Recording } from '../../engine/recording.ts';
-import type { Scene, Show, Slot, Step } from '../../gen/diagram.ts';
-import { narratedSteps, narratedText } from '../player/narrated.ts';
+import * as engine from '../engine/client.ts';
+import type { PlayerStep } from '../engine/player.ts';
+import type { Recording } from '../engine/recording.ts';
+import type { Scene, Show, Slot, Step } from '../gen/diagram.ts';
+import { narratedSteps, narratedText } from '../views/narration/narrated.ts';
 import { ancestry, entryAt, type HistoryEntry, lastEvent } from './history.ts';
 
 /** Something to try. `show` overrides parts of its diagrams. */

@@ -2,8 +2,8 @@
 // the question is only asked when a view needs the answer.
 
 import { type Signal, signal } from '@preact/signals-core';
-import * as engine from '../../engine/client.ts';
-import { showError } from '../../state/notice.ts';
+import * as engine from '../engine/client.ts';
+import { showError } from '../state/notice.ts';
 import type { HistoryEntry } from './history.ts';
 import { currentEntry, insertionPoint, queueBusy, session } from './session.ts';
 

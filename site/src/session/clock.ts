@@ -2,11 +2,11 @@
 // the run, extends it a second at a time with ordinary script lines.
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
-import type { Beat } from '../../engine/player.ts';
-import { notice, showError } from '../../state/notice.ts';
-import { cursor, player } from '../../state/player.ts';
-import { openOverlays } from '../../ui/overlays.ts';
-import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+import type { Beat } from '../engine/player.ts';
+import { notice, showError } from '../state/notice.ts';
+import { cursor, player } from '../state/player.ts';
+import { openOverlays } from '../ui/overlays.ts';
+import { prefersReducedMotion } from '../ui/reduced-motion.ts';
 import {
   advanceClock,
   type HistoryEntry,

@@ -2,10 +2,9 @@
 // starts a new branch. Nothing here changes what is on the screen; see session.ts for that.
 
 import { type Signal, signal } from '@preact/signals-core';
-import * as engine from '../../engine/client.ts';
-import { Recording } from '../../engine/recording.ts';
-import { errorMessage } from '../../state/notice.ts';
-import type { SerializedEntry } from '../share/run-link.ts';
+import * as engine from '../engine/client.ts';
+import { Recording } from '../engine/recording.ts';
+import { errorMessage } from '../state/notice.ts';
 import { type Command, tick, untilIdle, withTick } from './script.ts';
 
 /**
@@ -131,6 +130,15 @@ export async function advanceClock(entry: HistoryEntry, merge: boolean): Promise
   const followUp = withTick(merge ? entry.followUp : '') + (end === ticked ? '' : `\n${untilIdle}`);
   return { ...(merge ? entry : ticked), inputs, eventCount, recording, failure, idle, followUp };
 }
+
+/** An entry in a link. `parent` is an index into the list, or -1 for the root. */
+export type SerializedEntry = [
+  parent: number,
+  base: number,
+  line: string,
+  followUp: string,
+  name: string,
+];
 
 export function serialize(entries: readonly HistoryEntry[]): SerializedEntry[] {
   const indexes = new Map(entries.map((entry, i) => [entry, i]));
