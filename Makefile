@@ -22,7 +22,7 @@ SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/t
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsMatchEmulator|BasicRecordings|Diagnose|Grade)
 # The lessons take longest, so they start first.
-QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons ./...))
+QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
 # The slow packages that have such a test. Linking the others would be wasted.
 MIXED_PACKAGES = $(sort $(dir $(shell grep -lE '^func $(QUICK_TESTS)' $(addsuffix /*_test.go,$(SLOW_PACKAGES)))))
 CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
@@ -132,7 +132,7 @@ setup: ## check the requirements of the tests and download ZooKeeper
 	@$(GO) run ./headless/tools/setup
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
-	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons ./wasm \
+	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons/load ./wasm \
 		$(addprefix ./headless/internal/,grading kafkawire zookeeper/zkserver)
 	$(GO) run ./site/tools/pagetiming site/dist $(OLD)
 

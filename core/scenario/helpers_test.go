@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // lessonRuns returns the inputs of the lessons' runs. Unless exhaustive is set, it returns about
@@ -25,8 +25,8 @@ import (
 func lessonRuns(t testing.TB) []scenario.Inputs {
 	t.Helper()
 	var out []scenario.Inputs
-	for _, name := range lessons.Names() {
-		l, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		l, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
 			out = append(out, l.Inputs(r))

@@ -19,7 +19,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render"
 )
 
@@ -89,12 +89,12 @@ func build(o options) error {
 // openCourse loads the course in dir, or only the lessons with the given comma-separated IDs.
 func openCourse(dir, ids string) (*course.Course, error) {
 	if ids == "" {
-		return lessons.OpenCourse(dir)
+		return load.Course(dir)
 	}
 	c := &course.Course{Title: course.Localized{"en": "Controllerscope"}, Languages: lesson.Languages()}
 	for id := range strings.SplitSeq(ids, ",") {
 		parent, name := filepath.Split(filepath.Join(dir, id))
-		l, err := lessons.Load(os.DirFS(parent), name, c.Languages)
+		l, err := load.Lesson(os.DirFS(parent), name, c.Languages)
 		if err != nil {
 			return nil, err
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -115,7 +115,7 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 		for _, prefix := range sample([]string{"", "zh/"}, 2, i) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
-				for _, id := range lessons.Names() {
+				for _, id := range load.LessonIDs() {
 					p.visit(prefix + "lessons/" + id + "/")
 					if size == smallProjector {
 						p.press("p")
@@ -156,7 +156,7 @@ func TestMarkedPhraseHighlightsItsPart(t *testing.T) {
 func TestEveryMarkedPhraseHasAHighlight(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone}) // which leaves out the most
-	for _, name := range lessons.Names() {
+	for _, name := range load.LessonIDs() {
 		p.visitStep(name, 1)
 		for _, step := range builtLesson(t, name, "en").Steps {
 			if !strings.Contains(string(step.HTML), `class="phrase"`) {
@@ -198,7 +198,7 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 	cues := 0
 	for _, size := range []viewport{laptop, phone} {
 		p := newPage(t, pageOptions{viewport: size})
-		for _, name := range lessons.Names() {
+		for _, name := range load.LessonIDs() {
 			p.visitStep(name, 1)
 			for _, step := range builtLesson(t, name, "en").Steps {
 				if step.Question == nil && step.Action == nil {

@@ -17,7 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render"
 	"controllerscope/site/serve"
 )
@@ -128,13 +128,13 @@ type instructor struct {
 func newCourse(t *testing.T) instructor {
 	setUp(t)
 	i := instructor{t: t, dir: t.TempDir()}
-	require.NoError(t, lessons.CreateCourse(i.dir, "en"))
+	require.NoError(t, load.CreateCourse(i.dir, "en"))
 	return i
 }
 
 // site builds the course of newCourse.
 func (i instructor) site() http.Handler {
-	c, err := lessons.OpenCourse(i.dir)
+	c, err := load.Course(i.dir)
 	require.NoError(i.t, err)
 	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(i.t, err)

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/modelcheck"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 const electionExercise = "write-election"
@@ -52,7 +52,7 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	p.openPart(electionExercise, "zombie")
 	p.waitForText(testStatus, "Best: 7 of 7 points")
 
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	report, err := c.Exercise(electionExercise).Variant("fall", "Ada").Grade(p.submission().Work[electionExercise], 1)
 	require.NoError(t, err)

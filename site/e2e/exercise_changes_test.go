@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render"
 )
 
@@ -35,7 +35,7 @@ func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise 
 	require.NoError(c.t, err)
 	require.Contains(c.t, string(data), old)
 	require.NoError(c.t, os.WriteFile(file, []byte(strings.Replace(string(data), old, replacement, 1)), 0o600))
-	edited, err := lessons.OpenCourse(c.dir)
+	edited, err := load.Course(c.dir)
 	require.NoError(c.t, err)
 	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(c.t, err)
@@ -63,7 +63,7 @@ func TestJourneyExerciseChangesDuringTheTerm(t *testing.T) {
 	const link, definition = "exercises/?assignment=homework-1", "20-failover/exercise.yaml"
 	setUp(t)
 	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
-	require.NoError(t, lessons.CreateCourse(c.dir, "en"))
+	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	e := c.edit(definition, "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
 	p.reduceMotion()
@@ -131,7 +131,7 @@ func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 	const link = "exercises/?assignment=homework-1"
 	setUp(t)
 	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
-	require.NoError(t, lessons.CreateCourse(c.dir, "en"))
+	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	c.edit("course.yaml", "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
 	p.openAssignment(link, "Ada")

@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render"
 )
 
@@ -34,8 +34,8 @@ const (
 // exerciseCourse is the built-in course plus the sample exercise. The assignment "only-ID" has one
 // exercise, "pair" has two, "unchecked" has checking off, and "with-class" has a class code.
 var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
-	c, courseErr := lessons.BuiltInCourse()
-	sample, err := lessons.LoadExercise(os.DirFS("../../lessons/testdata/"+sampleExercise), sampleExercise)
+	c, courseErr := load.BuiltInCourse()
+	sample, err := load.Exercise(os.DirFS("../../lessons/load/testdata/"+sampleExercise), sampleExercise)
 	if err := errors.Join(courseErr, err); err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests check that nothing a student does on the page lowers a score.
@@ -216,9 +216,9 @@ const sampleDefinition = sampleExercise + "/exercise.yaml"
 func newRandomStudent(t *testing.T, seed uint64) *randomStudent {
 	setUp(t)
 	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course"), exercise: sampleExercise}
-	require.NoError(t, lessons.CreateCourse(c.dir, "en"))
+	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	require.NoError(t,
-		os.CopyFS(filepath.Join(c.dir, sampleExercise), os.DirFS("../../lessons/testdata/"+sampleExercise)))
+		os.CopyFS(filepath.Join(c.dir, sampleExercise), os.DirFS("../../lessons/load/testdata/"+sampleExercise)))
 	c.edit("course.yaml", "lessons:", "exercises: ["+sampleExercise+"]\nlessons:")
 	e := c.edit("course.yaml", "exercises: [20-failover]", "exercises: ["+sampleExercise+"]")
 	options := pageOptions{script: "e2e.captureExports()", intercept: c.serve}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests solve exercises in the browser and check their feedback, layout and grading.
@@ -142,7 +142,7 @@ const uncuedPanes = `e2e.all('main, main *')
 
 func TestExercisesHideNothingWithoutACue(t *testing.T) {
 	t.Parallel()
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	for i, size := range []viewport{laptop, phone} {
 		p := newPage(t, pageOptions{viewport: size})
@@ -168,7 +168,7 @@ func TestExercisesHideNothingWithoutACue(t *testing.T) {
 // TestExerciseLayouts covers the first built-in part of each kind.
 func TestExerciseLayouts(t *testing.T) {
 	t.Parallel()
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	seen := map[string]bool{}
 	for _, e := range c.Exercises {

@@ -11,13 +11,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load"
+	"controllerscope/lessons/load/prose"
 )
 
 func TestLessonRedirectsToCompleteHandoutWithoutScripts(t *testing.T) {
 	t.Parallel()
-	l, err := lessons.Embedded("10-bounce")
+	l, err := load.BuiltInLesson("10-bounce")
 	require.NoError(t, err)
 	// Comparing only letters ignores the differences in spacing, list markers and link targets.
 	ignored := regexp.MustCompile(`\(https:\S+\)|\PL`)
@@ -36,7 +36,7 @@ func TestLessonRedirectsToCompleteHandoutWithoutScripts(t *testing.T) {
 		}
 		require.False(t, p.exists("details[open]"), "answers must start collapsed")
 		p.load(root + "lessons/")
-		require.Equal(t, len(lessons.Names()), p.count("[data-lesson]"))
+		require.Equal(t, len(load.LessonIDs()), p.count("[data-lesson]"))
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 func TestStepShowsBannerCommandAndNotes(t *testing.T) {
@@ -48,7 +48,7 @@ func TestOutlineMenuByKeyboard(t *testing.T) {
 	p.focus("[popovertarget=title-menu]")
 	p.typeKeys(kb.Enter)
 	require.Equal(t, []string{"Basics", "Edge cases (optional)"}, p.texts("#title-menu h3"))
-	require.Equal(t, len(lessons.Names()), p.count("#title-menu a"))
+	require.Equal(t, len(load.LessonIDs()), p.count("#title-menu a"))
 	p.typeKeys(kb.Tab + kb.Enter)
 	require.Equal(t, "Title 3", p.text("#headline"))
 	require.False(t, p.exists(":popover-open"))

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -72,7 +72,7 @@ var stepLinkPattern = regexp.MustCompile(`lessons/([^/"]+)/#s=([\w-]+)`)
 func TestStepLinksNameExistingStepsByID(t *testing.T) {
 	t.Parallel()
 	anchors := map[string][]string{}
-	for _, id := range lessons.Names() {
+	for _, id := range load.LessonIDs() {
 		anchors[id] = lessonAnchors(builtLesson(t, id, "en"))
 	}
 	files := htmlPages(t)
@@ -118,8 +118,8 @@ func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 func TestEveryStepHasShortLink(t *testing.T) {
 	t.Parallel()
 	all := htmlPages(t)
-	for _, name := range lessons.Names() {
-		l, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		l, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		number := strings.TrimPrefix(name[:2], "0")
 		for _, lang := range []string{"", "zh/"} {

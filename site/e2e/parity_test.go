@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // hashEveryState yields the SHA-256 of the state after each event, going forward and then back.
@@ -31,7 +31,7 @@ const hashEveryState = `(() => {
 func TestLessonEventsMatchEngine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	for _, id := range sample(lessons.Names(), 10, 1) {
+	for _, id := range sample(load.LessonIDs(), 10, 1) {
 		source, run := loadLesson(t, id), -1
 		for i, step := range builtLesson(t, id, "en").Steps {
 			if step.Run != run {

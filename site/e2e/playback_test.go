@@ -17,7 +17,7 @@ import (
 
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // holdAnimations is a page script that stops the animation clock, so that no animation ends by itself.
@@ -140,7 +140,7 @@ func TestDetailsShowsTheSameStep(t *testing.T) {
 func TestLessonStateMatchesEngine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	for _, id := range sample(lessons.Names(), 5, 2) {
+	for _, id := range sample(load.LessonIDs(), 5, 2) {
 		source, steps := loadLesson(t, id), builtLesson(t, id, "en").Steps
 		var cursors []*trace.Cursor
 		for _, run := range source.Runs {

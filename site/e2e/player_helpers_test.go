@@ -16,7 +16,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -28,7 +28,7 @@ const (
 
 func loadLesson(t *testing.T, name string) *lesson.Lesson {
 	t.Helper()
-	l, err := lessons.Embedded(name)
+	l, err := load.BuiltInLesson(name)
 	require.NoError(t, err)
 	return l
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 func TestEveryStepIsReadable(t *testing.T) {
@@ -25,7 +25,7 @@ func TestEveryStepIsReadable(t *testing.T) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				p := newPage(t, pageOptions{viewport: size})
-				for _, id := range lessons.Names() {
+				for _, id := range load.LessonIDs() {
 					p.visit(prefix + "lessons/" + id + "/")
 					brokerCorners := map[string]string{} // by run
 					for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
@@ -143,7 +143,7 @@ func TestEveryStepFitsASmallProjector(t *testing.T) {
 		t.Run(prefix+"lessons", func(t *testing.T) {
 			t.Parallel()
 			p := newPage(t, pageOptions{viewport: smallProjector})
-			for _, id := range lessons.Names() {
+			for _, id := range load.LessonIDs() {
 				p.visit(prefix + "lessons/" + id + "/")
 				p.press("p")
 				for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
@@ -166,7 +166,7 @@ func TestEverySliderChartFitsASmallProjector(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: smallProjector})
 	for _, prefix := range []string{"", "zh/"} {
-		for _, id := range lessons.Names() {
+		for _, id := range load.LessonIDs() {
 			for _, step := range builtLesson(t, id, "en").Steps {
 				if step.Slider == nil {
 					continue

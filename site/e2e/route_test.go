@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 const (
@@ -34,7 +34,7 @@ func (p *page) lessonsOnHomePage() []string {
 
 func TestJourneyAlongTheShortPath(t *testing.T) {
 	t.Parallel()
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	first, second, third := c.ShortPath[0], c.ShortPath[1], c.ShortPath[2]
 	p := newPage(t, pageOptions{prefix: "/a/b/"})
@@ -76,10 +76,10 @@ func TestJourneyAlongTheShortPath(t *testing.T) {
 
 func TestChosenPathIsRememberedAndCanBeChanged(t *testing.T) {
 	t.Parallel()
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	nextLesson := func(id string) string { return "Next lesson: " + c.Lesson(id).Texts["en"].Title }
-	all := lessons.Names()
+	all := load.LessonIDs()
 	p := newPage(t, pageOptions{})
 	p.visit("")
 	p.click(".path-choice [value=full]")

@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 const (
@@ -51,7 +51,7 @@ func TestJourneyGuessDragAndWatch(t *testing.T) {
 func TestSliderPointsAreTheirRunsInTheBrowser(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	for _, id := range lessons.Names() {
+	for _, id := range load.LessonIDs() {
 		l := loadLesson(t, id)
 		for _, step := range l.Steps() {
 			chart, err := l.Chart(step)

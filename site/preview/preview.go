@@ -20,7 +20,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render"
 	"controllerscope/site/serve"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 func TestParseAddress(t *testing.T) {
@@ -35,7 +35,7 @@ func TestParseAddress(t *testing.T) {
 
 func TestPublishedSiteDescribesEveryPage(t *testing.T) {
 	const root = "https://example.edu/a%20b/"
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	address, err := ParseAddress(root)
 	require.NoError(t, err)

@@ -14,7 +14,7 @@ import (
 	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/locale"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site"
 )
 
@@ -108,7 +108,7 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 	if err != nil {
 		return bug{}, err
 	}
-	l, err := lessons.Load(folders, name, []string{lang})
+	l, err := load.Lesson(folders, name, []string{lang})
 	if err == nil {
 		err = b.checkReferences(l)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/searchjson"
 )
 
@@ -56,7 +56,7 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 func TestOnlyTheSwitchRemovesTheSymptom(t *testing.T) {
 	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
 		t.Run(name, func(t *testing.T) {
-			l, err := lessons.Open("../text/bugs/" + name)
+			l, err := load.LessonFolder("../text/bugs/" + name)
 			require.NoError(t, err)
 			require.Len(t, l.Runs, 2)
 			broken, fixed := l.Runs[0], l.Runs[1]

@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
 

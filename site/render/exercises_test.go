@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/wasm/api"
 )
 
@@ -40,7 +40,7 @@ type narratedPart struct {
 // narrateParts narrates every built-in part that has a simulation: as it opens and, if it takes
 // commands, after one that only lets time pass.
 func narrateParts(t *testing.T) (parts []narratedPart) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
@@ -55,9 +55,9 @@ func narrateParts(t *testing.T) (parts []narratedPart) {
 					continue
 				}
 				simulator, run := api.New(), screen.Visible
-				load := toJSON(map[string]any{"setup": run.Setup, "script": run.Script, "seed": run.Seed})
+				inputs := toJSON(map[string]any{"setup": run.Setup, "script": run.Script, "seed": run.Seed})
 				narrate := toJSON(map[string]any{"from": screen.From, "language": "en"})
-				simulator.Call("load", string(load))
+				simulator.Call("load", string(inputs))
 				steps := simulator.Call("narrate", string(narrate))
 				parts = append(parts, narratedPart{e.ID + "/" + part.ID, screen, json.RawMessage(steps)})
 			}

@@ -6,14 +6,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // This file sets up the site builder that the tests in this package use.
 
 // sharedBuilder runs every built-in lesson once and shares the traces among all tests.
 var sharedBuilder = sync.OnceValues(func() (*builder, error) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	if err != nil {
 		return nil, err
 	}

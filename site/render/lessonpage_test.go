@@ -14,13 +14,13 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 	"controllerscope/site/serve"
 )
 
 func sampleCourse(t *testing.T) *course.Course {
-	l, err := lessons.Open("../../lessons/testdata/00-sample")
+	l, err := load.LessonFolder("../../lessons/load/testdata/00-sample")
 	require.NoError(t, err)
 	return &course.Course{Languages: l.Languages(), Lessons: []*lesson.Lesson{l}}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
 

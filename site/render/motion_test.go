@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/explain/diagram/motiontest"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // assertWatchable checks the rules of motion, and that a step is neither too long nor too quick.
@@ -67,7 +67,7 @@ func TestElapsedTimeAgreesWithTheClock(t *testing.T) {
 func TestBugStoriesShowCausesFirst(t *testing.T) {
 	b := testBuilder(t)
 	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
-		l, err := lessons.Open("../text/bugs/" + name)
+		l, err := load.LessonFolder("../text/bugs/" + name)
 		require.NoError(t, err)
 		for _, run := range l.Runs {
 			recorded, err := traceScenario(l.Inputs(run))

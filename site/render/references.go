@@ -11,7 +11,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // checkReferences does not need the lesson to run, so an author sees these problems with the others.

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // testCourse is a new course on disk.
@@ -26,7 +26,7 @@ type testCourse struct {
 
 func newTestCourse(t *testing.T, lang string) testCourse {
 	c := testCourse{t, t.TempDir()}
-	require.NoError(t, lessons.CreateCourse(c.dir, lang))
+	require.NoError(t, load.CreateCourse(c.dir, lang))
 	return c
 }
 
@@ -40,7 +40,7 @@ func (c testCourse) edit(name, pattern, replacement string) {
 }
 
 func (c testCourse) generate(options Options) Files {
-	loaded, err := lessons.OpenCourse(c.dir)
+	loaded, err := load.Course(c.dir)
 	require.NoError(c.t, err)
 	files, err := Generate(loaded, &Assets{}, options)
 	require.NoError(c.t, err)
@@ -122,7 +122,7 @@ func TestImages(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(c.dir, "20-failover", lang), data, 0o600))
 	}
-	_, err := lessons.OpenCourse(c.dir)
+	_, err := load.Course(c.dir)
 	assert.ErrorContains(t, err, `20-failover/en.md:14: image "racks.png": no such file`)
 	assert.ErrorContains(t, err, `20-failover/exercise.en.md:`)
 

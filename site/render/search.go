@@ -14,7 +14,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/searchjson"
 )
 

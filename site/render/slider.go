@@ -5,7 +5,7 @@ import (
 	"path"
 	"strconv"
 
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file renders Markdown as HTML with automatic links to the glossary.

@@ -9,13 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests check that an exercise survives the trip through JSON.
 
 func TestExerciseAndSubmit(t *testing.T) {
-	e, err := lessons.LoadExercise(os.DirFS("../../lessons/testdata/every-kind"), "every-kind")
+	e, err := load.Exercise(os.DirFS("../../lessons/load/testdata/every-kind"), "every-kind")
 	require.NoError(t, err)
 	require.NotContains(t, encode(e), "elect preferred", "solutions stay out of the browser")
 	model, err := e.Variant("fall", "Ada").Solve()

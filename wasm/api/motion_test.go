@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 var english = sourceRequest{Language: "en"}
@@ -65,7 +65,7 @@ func checkBeats(t *testing.T, a *API) (durationMS int) {
 	return durationMS
 }
 
-func load(t *testing.T, inputs scenario.Inputs) *API {
+func loadRun(t *testing.T, inputs scenario.Inputs) *API {
 	t.Helper()
 	a := New()
 	require.Empty(t, call(t, a, "load", inputs).Error)
@@ -73,7 +73,7 @@ func load(t *testing.T, inputs scenario.Inputs) *API {
 }
 
 func TestExercisesShowCausesFirst(t *testing.T) {
-	course, err := lessons.BuiltInCourse()
+	course, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
@@ -98,7 +98,7 @@ func TestExercisesShowCausesFirst(t *testing.T) {
 				}
 				for _, inputs := range playbacks {
 					if inputs != nil {
-						checkSteps(t, load(t, *inputs), screen.From, screen.Show)
+						checkSteps(t, loadRun(t, *inputs), screen.From, screen.Show)
 					}
 				}
 			}
@@ -118,7 +118,7 @@ func TestRandomRunsShowCausesFirst(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			producer := "producer start app orders-0 acks=" + []string{"all", "1"}[seed%2] + "\n"
-			a := load(t, scenario.Inputs{Setup: producing + producer, Seed: seed})
+			a := loadRun(t, scenario.Inputs{Setup: producing + producer, Seed: seed})
 			waits := []string{"until idle", "play 3ms", "play 2s"}
 			for i := range 8 {
 				for _, line := range []string{fuzz.RandomFault(a.current, "heavy"), waits[i%len(waits)]} {
@@ -136,7 +136,7 @@ func TestRandomRunsShowCausesFirst(t *testing.T) {
 }
 
 func TestControllerCrashPlaysInAboutTwentySeconds(t *testing.T) {
-	a := load(t, scenario.Inputs{
+	a := loadRun(t, scenario.Inputs{
 		Setup:  producing + "producer start app orders-0 acks=all\nclock +5s\n",
 		Script: "broker crash 0\nuntil idle\n",
 	})

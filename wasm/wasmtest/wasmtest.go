@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // ErrNoNode is the error that tests report when Node.js is not installed.
@@ -16,8 +16,8 @@ var ErrNoNode = errors.New("node not found in PATH (install Node.js 20 or later)
 // LessonRuns returns the inputs of every run of every built-in lesson.
 func LessonRuns() ([]scenario.Inputs, error) {
 	var inputs []scenario.Inputs
-	for _, name := range lessons.Names() {
-		lesson, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		lesson, err := load.BuiltInLesson(name)
 		if err != nil {
 			return nil, err
 		}

@@ -12,12 +12,12 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // This file loads the sample exercise. In Ada's variant, orders-0 has the replicas 2, 3 and 1.
 
-const sampleFolder = "../../../lessons/testdata/every-kind"
+const sampleFolder = "../../../lessons/load/testdata/every-kind"
 
 // loadEdited loads the sample after replacing the first occurrence of old in each file.
 func loadEdited(t *testing.T, old, replacement string) (*exercise.Exercise, error) {
@@ -27,7 +27,7 @@ func loadEdited(t *testing.T, old, replacement string) (*exercise.Exercise, erro
 		require.NoError(t, err)
 		folder[name] = &fstest.MapFile{Data: bytes.Replace(data, []byte(old), []byte(replacement), 1)}
 	}
-	return lessons.LoadExercise(folder, "every-kind")
+	return load.Exercise(folder, "every-kind")
 }
 
 // sample returns the sample exercise, reduced to one part.

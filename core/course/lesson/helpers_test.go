@@ -15,14 +15,14 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
-const sampleFolder = "../../../lessons/testdata/00-sample"
+const sampleFolder = "../../../lessons/load/testdata/00-sample"
 
 func sample(t *testing.T) *lesson.Lesson {
 	t.Helper()
-	l, err := lessons.Open(sampleFolder)
+	l, err := load.LessonFolder(sampleFolder)
 	require.NoError(t, err)
 	return l
 }
@@ -55,7 +55,7 @@ func checkMistakes(t *testing.T, name string, mistakes []mistake) {
 			before, after, found := strings.Cut(string(original), m.old)
 			require.True(t, found)
 			require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(before+m.replacement+after), 0o600))
-			l, err := lessons.Open(folder)
+			l, err := load.LessonFolder(folder)
 			if err == nil {
 				_, err = resolve(t, l)
 			}

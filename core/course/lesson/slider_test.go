@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 const sliderYAML = `sections: [{id: only}]
@@ -80,7 +80,7 @@ func chart(t *testing.T, old, replacement string) (*lesson.Lesson, *lesson.Chart
 		edited := strings.Replace(text, old, replacement, 1)
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(edited), 0o600))
 	}
-	l, err := lessons.Open(folder)
+	l, err := load.LessonFolder(folder)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -13,15 +13,15 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests check that the schema describes all the cluster state that simulations record, and
 // that every event survives a trace file.
 
 func TestStateDescribesLessons(t *testing.T) {
-	for _, name := range lessons.Names() {
-		lesson, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		lesson, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, run := range lesson.Runs {
 			t.Run(name+"/"+run.ID, func(t *testing.T) { checkRun(t, lesson.Inputs(run)) })

@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/testkit/zkensemble"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests run each scenario on the emulator and on real ZooKeeper and compare the traces.
@@ -84,8 +84,8 @@ func requireSameTrace(t *testing.T, chroot string, in scenario.Inputs) {
 }
 
 func TestLessonsMatchEmulator(t *testing.T) {
-	for _, name := range lessons.Names() {
-		l, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		l, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
 			t.Run(name+"/"+r.ID, func(t *testing.T) { requireSameTrace(t, "lessons", l.Inputs(r)) })

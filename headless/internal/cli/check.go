@@ -15,8 +15,8 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/isolate"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load"
+	"controllerscope/lessons/load/prose"
 )
 
 func (a *app) checkCommand() *cobra.Command {
@@ -73,9 +73,9 @@ func (a *app) check(courseDir, name, file, language string) error {
 
 func openCourseOrBuiltIn(dir string) (*course.Course, error) {
 	if dir == "" {
-		return lessons.BuiltInCourse()
+		return load.BuiltInCourse()
 	}
-	return lessons.OpenCourse(dir)
+	return load.Course(dir)
 }
 
 // findProgrammingTasks returns the IDs of the parts that EXERCISE or EXERCISE/PART names.

@@ -15,7 +15,7 @@ import (
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/live/feed"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 const (

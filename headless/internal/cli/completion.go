@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // This file sets up shell completion, including that of lesson names.
@@ -25,7 +25,7 @@ func completeLesson(_ *cobra.Command, args []string, prefix string) ([]string, c
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	var names []string
-	for _, name := range lessons.Names() {
+	for _, name := range load.LessonIDs() {
 		if strings.HasPrefix(name, prefix) {
 			names = append(names, name)
 		}

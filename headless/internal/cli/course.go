@@ -14,7 +14,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 	"controllerscope/site/preview"
 	"controllerscope/site/render"
 )
@@ -52,11 +52,11 @@ with the author's guide and with JSON Schemas for your editor.`,
 		Args:    exactArgs("DIR"),
 		RunE: func(_ *cobra.Command, args []string) error {
 			dir := args[0]
-			if err := lessons.CreateCourse(dir, language); err != nil {
+			if err := load.CreateCourse(dir, language); err != nil {
 				return writeError(err)
 			}
 			fmt.Fprintf(a.stdout, "Created %s. Preview the course while you edit it:\n\n"+
-				"  controllerscope serve --course %s\n", filepath.Join(dir, lessons.CourseFile), dir)
+				"  controllerscope serve --course %s\n", filepath.Join(dir, load.CourseFile), dir)
 			return nil
 		},
 	}
@@ -136,7 +136,7 @@ func (a *app) buildCourse(dir, out, address string) error {
 
 // previewCourse returns a server for the course in dir that reports each build on stderr.
 func (a *app) previewCourse(dir, siteDir string) (*preview.Server, error) {
-	if _, err := lessons.OpenCourse(dir); errors.Is(err, lessons.ErrNoCourse) {
+	if _, err := load.Course(dir); errors.Is(err, load.ErrNoCourse) {
 		return nil, err
 	}
 	assets, err := openAssets(siteDir)
@@ -161,7 +161,7 @@ func (a *app) previewCourse(dir, siteDir string) (*preview.Server, error) {
 func generateCourse(
 	dir string, assets *render.Assets, options render.Options,
 ) (*course.Course, render.Files, error) {
-	c, loadErr := lessons.OpenCourse(dir)
+	c, loadErr := load.Course(dir)
 	if c == nil {
 		return nil, nil, loadErr
 	}
@@ -184,7 +184,7 @@ func openAssets(siteDir string) (*render.Assets, error) {
 
 // reportProblems prints a course's problems without a prefix, in the form that editors recognize.
 func (a *app) reportProblems(err error) error {
-	if errors.Is(err, lessons.ErrNoCourse) {
+	if errors.Is(err, load.ErrNoCourse) {
 		return err
 	}
 	fmt.Fprintln(a.stderr, err)
@@ -204,7 +204,7 @@ func (a *app) printCourse(c *course.Course, address string) {
 	out := terminal.NewEscaper(a.stdout)
 	fmt.Fprintf(out, "Lessons: %d. Exercises: %d.\n", len(c.Lessons), len(c.Exercises))
 	for _, folder := range c.Unlisted {
-		fmt.Fprintf(out, "Skipped %s, which %s does not list.\n", folder, lessons.CourseFile)
+		fmt.Fprintf(out, "Skipped %s, which %s does not list.\n", folder, load.CourseFile)
 	}
 	for _, assignment := range c.Assignments {
 		points := 0

@@ -19,7 +19,7 @@ import (
 	"controllerscope/headless/internal/grading/isolate"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // grader holds the flags of the grade command.
@@ -167,7 +167,7 @@ func (g *grader) loadCourseAndRoster() (err error) {
 // Work that needs the rest is then reported as ungraded.
 func (g *grader) loadEarlierCourses() error {
 	for _, dir := range g.earlierDirs {
-		c, err := lessons.OpenCourse(dir)
+		c, err := load.Course(dir)
 		if c == nil {
 			return fmt.Errorf("--earlier: %w", err)
 		}

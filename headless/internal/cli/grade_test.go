@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 var gradingCourse = filepath.Join(packageDir, "../grading/testdata/course")
@@ -29,7 +29,7 @@ func autograderArgs(dir string) []string {
 
 // solvedSubmission returns a file that earns 1 of the 3 points of week 1.
 func solvedSubmission(t *testing.T, student string) []byte {
-	c, err := lessons.OpenCourse(gradingCourse)
+	c, err := load.Course(gradingCourse)
 	require.NoError(t, err)
 	s := exercise.NewSubmission(student, "fall", "week-1")
 	s.Work["failover"] = c.Exercise("failover").Variant(s.Class, student).EmptyWork()
@@ -46,9 +46,9 @@ func writeExampleSubmission(t *testing.T, dir, command string) {
 		}
 		return ""
 	}
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	if flag("--course") != "" {
-		c, err = lessons.OpenCourse(filepath.Join(dir, flag("--course")))
+		c, err = load.Course(filepath.Join(dir, flag("--course")))
 	}
 	require.NoError(t, err)
 	s, ids := exercise.NewSubmission("Ada", flag("--class"), flag("--assignment")), []string{c.Exercises[0].ID}
@@ -152,7 +152,7 @@ func TestDocumentedAutograder(t *testing.T) {
 	recipe := documented(t, "headless/TEACHING.md", "(?s)`run_autograder`:\\s+```bash\n(.*?)```")
 	link, err := url.ParseQuery(documented(t, "README.md", "`exercises/\\?(.*?)`"))
 	require.NoError(t, err)
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	s, fullScore := exercise.NewSubmission("Ada", link.Get("class"), link.Get("assignment")), 0
 	for _, id := range c.Assignment(s.Assignment).Exercises {

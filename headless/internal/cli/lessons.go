@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // This file implements the lessons command and looks up lessons for other commands.
@@ -43,8 +43,8 @@ type lessonSummary struct {
 
 func (a *app) listLessons(language string, asJSON bool) error {
 	var summaries []lessonSummary
-	for _, name := range lessons.Names() {
-		l, err := lessons.Embedded(name)
+	for _, name := range load.LessonIDs() {
+		l, err := load.BuiltInLesson(name)
 		if err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func runIDs(l *lesson.Lesson) []string {
 // prefix "lessons/" is optional, so the same command works inside and outside the repository.
 func openLesson(name string) (*lesson.Lesson, error) {
 	if _, err := os.Stat(filepath.Join(name, "lesson.yaml")); err == nil {
-		return lessons.Open(filepath.Clean(name))
+		return load.LessonFolder(filepath.Clean(name))
 	}
 	switch info, err := os.Stat(name); {
 	case err == nil && info.IsDir():
@@ -83,9 +83,9 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	}
 	id := strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), "/")
 	var suggestions []string
-	for _, candidate := range lessons.Names() {
+	for _, candidate := range load.LessonIDs() {
 		if candidate == id {
-			return lessons.Embedded(id)
+			return load.BuiltInLesson(id)
 		}
 		_, withoutNumber, _ := strings.Cut(candidate, "-")
 		if len(similar(id, []string{candidate, withoutNumber})) > 0 {

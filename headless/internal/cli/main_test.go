@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 const (
 	repositoryRoot = "../../.."
 	kafkaTreeFile  = repositoryRoot + "/core/scenario/testdata/kafka-2.8.2-tree.txt"
-	sampleLesson   = repositoryRoot + "/lessons/testdata/00-sample"
+	sampleLesson   = repositoryRoot + "/lessons/load/testdata/00-sample"
 	recordingsDir  = "../conform/kafkaplay/testdata"
 	startScript    = "cluster brokers=0,1\nbroker start 0\nuntil idle\n"
 	waitTimeout    = 5 * time.Minute

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests cover what all commands share: help, completion, version and output handling.
@@ -62,8 +62,8 @@ func TestLessonsAreListedAndCompleted(t *testing.T) {
 	var summaries []lessonSummary
 	require.NoError(t, json.Unmarshal([]byte(mustRun(t, "lessons", "--json")), &summaries))
 	table, completions := lines(mustRun(t, "lessons")), lines(mustRun(t, "__complete", "run", ""))
-	require.Len(t, summaries, len(lessons.Names()))
-	for i, name := range lessons.Names() {
+	require.Len(t, summaries, len(load.LessonIDs()))
+	for i, name := range load.LessonIDs() {
 		assert.Equal(t, name, summaries[i].ID)
 		assert.Regexp(t, "^"+name+".* "+regexp.QuoteMeta(summaries[i].Title)+"$", table[i])
 		assert.Contains(t, completions, name)

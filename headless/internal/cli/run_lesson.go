@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/trace"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file plays a lesson in the terminal.

@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file implements "run --load", which starts a script from the dump of a real cluster.

@@ -11,7 +11,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file formats the output of the run command: trace events, the simulated

@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests cover the run command on the emulator: lessons, scripts, --upto, --why and --json.
@@ -53,7 +53,7 @@ func TestOneCrashTakesAbout300Words(t *testing.T) {
 
 func TestRunFindsLessonByNameOrFolder(t *testing.T) {
 	t.Parallel()
-	name := lessons.Names()[0]
+	name := load.LessonIDs()[0]
 	out := mustRun(t, "run", name)
 	assert.Equal(t, out, mustRun(t, "run", "lessons/"+name))
 	assert.Equal(t, out, mustRun(t, "run", repositoryRoot+"/lessons/"+name+"/"))
@@ -93,7 +93,7 @@ func TestPrintedEventsWorkInUntil(t *testing.T) {
 
 func TestEventExpressionsMatchTheirEvents(t *testing.T) {
 	t.Parallel()
-	for _, name := range lessons.Names() {
+	for _, name := range load.LessonIDs() {
 		file := filepath.Join(t.TempDir(), "trace.json")
 		mustRun(t, "run", name, "--record", file)
 		tr, err := readTrace(file)
@@ -115,7 +115,7 @@ func TestRunPrintsScenes(t *testing.T) {
 
 func TestRunFillsEveryPlaceholder(t *testing.T) {
 	t.Parallel()
-	for _, name := range lessons.Names() {
+	for _, name := range load.LessonIDs() {
 		for _, language := range lesson.Languages() {
 			out := mustRun(t, "run", "-v", name, "--lang", language)
 			assert.Empty(t, regexp.MustCompile(`\{[a-zA-Z]\w*\}`).FindAllString(out, -1), "%s %s", name, language)

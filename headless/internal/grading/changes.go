@@ -11,7 +11,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // reportUngraded says what is needed to grade the rest of the work on a part.
@@ -25,7 +25,7 @@ func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part
 		if !slices.ContainsFunc(append(r.earlierVersions(e.ID), e), func(version *exercise.Exercise) bool {
 			return version.PartWithHash(part.ID, attempt.Hash) >= 0
 		}) {
-			if key = "ungradedPart"; lessons.HasExercise(e.ID) { // a release has no other exercises
+			if key = "ungradedPart"; load.HasExercise(e.ID) { // a release has no other exercises
 				key = "ungradedBuiltIn"
 			}
 		}

@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/program"
 	"controllerscope/headless/internal/grading/lms"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // editedOptions returns options for a copy of the test course. In all of its files, each text is
@@ -32,7 +32,7 @@ func editedOptions(t *testing.T, replacements ...string) Options {
 		require.NoError(t, os.WriteFile(file, []byte(edited), 0o600))
 	}
 	options := testOptions(t, "")
-	options.Course, err = lessons.OpenCourse(dir)
+	options.Course, err = load.Course(dir)
 	require.NoError(t, err)
 	return options
 }
@@ -92,7 +92,7 @@ func TestWorkOnAMissingVersionIsUngraded(t *testing.T) {
 }
 
 func TestMissingBuiltInVersionNamesItsRelease(t *testing.T) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	s := exercise.NewSubmission("Ada", "", "")
 	s.Work["15-config"] = c.Exercise("15-config").Variant("", "Ada").EmptyWork()
@@ -137,7 +137,7 @@ func TestRenamedWorkIsNeverZero(t *testing.T) {
 }
 
 func TestTryingARenamedExerciseForfeitsNothing(t *testing.T) {
-	old, err := lessons.LoadExercise(os.DirFS("testdata/course/failover"), "old-folder")
+	old, err := load.Exercise(os.DirFS("testdata/course/failover"), "old-folder")
 	require.NoError(t, err)
 	work, err := old.Variant("fall", "Ada").Solve()
 	require.NoError(t, err)
@@ -155,7 +155,7 @@ func TestPointsLostToAnotherSimulatorAreUngraded(t *testing.T) {
 }
 
 func TestTimeoutOnCodeThatPassedIsUngraded(t *testing.T) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	e := c.Exercise("write-controller")
 	file := func(student string, attempt exercise.PartWork) lms.File {

@@ -14,7 +14,7 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading/lms"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 func TestProblemsCostOnlyOneSubmission(t *testing.T) {
@@ -139,7 +139,7 @@ func TestProgress(t *testing.T) {
 // BenchmarkClass grades 300 students on every built-in exercise and writes the output, which should
 // take less than a minute on two cores. With -short, there are 30 students.
 func BenchmarkClass(b *testing.B) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(b, err)
 	all := course.Assignment{ID: "all"}
 	for _, e := range c.Exercises {

@@ -12,10 +12,10 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading/lms"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
-var loadTestCourse = sync.OnceValues(func() (*course.Course, error) { return lessons.OpenCourse("testdata/course") })
+var loadTestCourse = sync.OnceValues(func() (*course.Course, error) { return load.Course("testdata/course") })
 
 // testOptions returns options for the test course. The roster may be empty.
 func testOptions(t *testing.T, roster string) Options {

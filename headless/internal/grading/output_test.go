@@ -19,7 +19,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -120,7 +120,7 @@ func TestCoincidencesAreNotMistakenForVariables(t *testing.T) {
 }
 
 func TestAnswersGetOnlyVariablesOfTheCorrectAnswersKind(t *testing.T) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	variant := c.Exercise("15-config").Variant("fall", "Ada")
 	work, err := variant.SolveDraw("forecast", 0)

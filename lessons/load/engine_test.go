@@ -1,4 +1,4 @@
-package lessons
+package load
 
 // This test makes sure that the engine's version changes when the simulator's behavior does, which
 // is how the grader knows to warn about work from another release.
@@ -57,7 +57,7 @@ func TestEngineVersion(t *testing.T) {
 	data, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(data, &recorded))
-	c, err := OpenCourse(".")
+	c, err := Course("..")
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
@@ -80,5 +80,5 @@ func TestEngineVersion(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, append(data, '\n'), 0o644))
 		return
 	}
-	require.Equal(t, recorded, current, "run: go test ./lessons -run EngineVersion -update")
+	require.Equal(t, recorded, current, "run: go test ./lessons/load -run EngineVersion -update")
 }

@@ -1,4 +1,4 @@
-package lessons
+package load
 
 // This file loads a course: its course.yaml file and the lessons and exercises that it selects.
 
@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/course/source"
+	"controllerscope/lessons"
 )
 
 // CourseFile is the name of the file that makes a directory a course.
@@ -62,19 +63,19 @@ type assignmentSpec struct {
 var ErrNoCourse = errors.New(`no course.yaml; create a course with "controllerscope course new"`)
 
 // BuiltInCourse loads the embedded course.
-func BuiltInCourse() (*course.Course, error) { return loadCourse(files) }
+func BuiltInCourse() (*course.Course, error) { return loadCourse(lessons.Content) }
 
 // HasExercise reports whether the built-in course has an exercise with the given ID.
 func HasExercise(id string) bool {
-	_, err := fs.Stat(files, id+"/exercise.yaml")
+	_, err := fs.Stat(lessons.Content, id+"/exercise.yaml")
 	return err == nil
 }
 
-// OpenCourse loads the course in dir. It reads nothing outside dir, even through symbolic links.
+// Course loads the course in dir. It reads nothing outside dir, even through symbolic links.
 //
 // The error joins all the problems found. Unless course.yaml itself is unreadable, it comes with
 // the part of the course that did load, so that the caller can look for further problems.
-func OpenCourse(dir string) (*course.Course, error) {
+func Course(dir string) (*course.Course, error) {
 	if !exists(os.DirFS(dir), CourseFile) {
 		return nil, fmt.Errorf("%s: %w", dir, ErrNoCourse)
 	}
@@ -164,7 +165,7 @@ func (c *courseLoader) checkTitle(field string, title course.Localized) {
 
 // addContent loads the selected folders. Without a list of lessons, a course has all of its own.
 func (c *courseLoader) addContent() {
-	extra := c.checkList("exercises", "exercise", c.spec.Exercises, foldersWith("exercise.yaml", c.own, files))
+	extra := c.checkList("exercises", "exercise", c.spec.Exercises, foldersWith("exercise.yaml", c.own, lessons.Content))
 	if c.spec.Lessons == nil {
 		c.spec.Lessons = foldersWith("lesson.yaml", c.own)
 		extra = append(extra, foldersWith("exercise.yaml", c.own)...)
@@ -172,7 +173,7 @@ func (c *courseLoader) addContent() {
 	if len(c.spec.Lessons) == 0 {
 		c.reportf("lessons", "a course needs at least one lesson")
 	}
-	known := foldersWith("lesson.yaml", c.own, files)
+	known := foldersWith("lesson.yaml", c.own, lessons.Content)
 	ids := c.checkList("lessons", "lesson", c.spec.Lessons, known)
 	for _, id := range ids {
 		c.addLesson(id)
@@ -202,7 +203,7 @@ func (c *courseLoader) addLesson(id string) {
 		c.reportf(field, "invalid lesson folder %q (want a number and a name, as in 20-my-lesson)", id)
 		return
 	}
-	l, err := Load(c.source(id+"/lesson.yaml"), id, c.course.Languages)
+	l, err := Lesson(c.source(id+"/lesson.yaml"), id, c.course.Languages)
 	if err != nil {
 		c.problems = append(c.problems, err)
 		return
@@ -222,7 +223,7 @@ func (c *courseLoader) addExercise(id string) {
 		return
 	}
 	folder, _ := fs.Sub(c.source(id+"/exercise.yaml"), id) // id is the name of a folder
-	e, err := LoadExercise(folder, id)
+	e, err := Exercise(folder, id)
 	switch {
 	case err != nil:
 		c.problems = append(c.problems, err)
@@ -239,7 +240,7 @@ func (c *courseLoader) source(file string) fs.FS {
 	if exists(c.own, file) {
 		return c.own
 	}
-	return files
+	return lessons.Content
 }
 
 func (c *courseLoader) checkOutline() {

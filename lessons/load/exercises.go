@@ -1,4 +1,4 @@
-package lessons
+package load
 
 import (
 	"cmp"
@@ -9,14 +9,14 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file loads exercises. EXERCISES.md in this directory describes their format.
 
-// LoadExercise loads and validates the exercise in a folder named id. It returns nil if the folder
+// Exercise loads and validates the exercise in a folder named id. It returns nil if the folder
 // has no exercise.yaml.
-func LoadExercise(folder fs.FS, id string) (*exercise.Exercise, error) {
+func Exercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 	if !exists(folder, "exercise.yaml") {
 		return nil, nil
 	}

@@ -1,6 +1,6 @@
 // These tests check the Kafka command lines that lessons show.
 
-package lessons
+package load
 
 import (
 	"regexp"
@@ -15,8 +15,8 @@ import (
 )
 
 func TestStepCommandsAreValid(t *testing.T) {
-	for _, name := range Names() {
-		l, err := Embedded(name)
+	for _, name := range LessonIDs() {
+		l, err := BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, run := range l.Runs {
 			for _, step := range run.Steps {

@@ -1,12 +1,11 @@
-// Package lessons embeds and loads the course content.
+// Package load reads and validates lessons, exercises and courses, built in or from disk.
 //
 // A lesson is a folder NN-name containing lesson.yaml and one Markdown file per language. README.md
 // in this directory is the author's guide.
-package lessons
+package load
 
 import (
 	"bytes"
-	"embed"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -18,20 +17,20 @@ import (
 	"unicode/utf8"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/lessons/prose"
+	"controllerscope/lessons"
+	"controllerscope/lessons/load/prose"
 )
 
-//go:embed course.yaml */lesson.yaml */exercise.yaml */*.md
-var files embed.FS
+// LessonIDs returns the IDs of the embedded lessons in course order.
+func LessonIDs() []string { return foldersWith("lesson.yaml", lessons.Content) }
 
-// Names returns the IDs of the embedded lessons in course order.
-func Names() []string { return foldersWith("lesson.yaml", files) }
+// BuiltInLesson loads and validates the embedded lesson with the given ID.
+func BuiltInLesson(name string) (*lesson.Lesson, error) {
+	return Lesson(lessons.Content, name, lesson.Languages())
+}
 
-// Embedded loads and validates the embedded lesson with the given ID.
-func Embedded(name string) (*lesson.Lesson, error) { return Load(files, name, lesson.Languages()) }
-
-// Open loads and validates the lesson in a folder on disk, in the languages that it has.
-func Open(folder string) (*lesson.Lesson, error) {
+// LessonFolder loads and validates the lesson in a folder on disk, in the languages that it has.
+func LessonFolder(folder string) (*lesson.Lesson, error) {
 	fsys, name := os.DirFS(filepath.Dir(folder)), filepath.Base(folder)
 	languages := slices.DeleteFunc(lesson.Languages(), func(lang string) bool {
 		return !exists(fsys, name+"/"+lang+".md")
@@ -39,11 +38,11 @@ func Open(folder string) (*lesson.Lesson, error) {
 	if len(languages) == 0 {
 		languages = lesson.Languages()
 	}
-	return Load(fsys, name, languages)
+	return Lesson(fsys, name, languages)
 }
 
-// Load loads and validates the lesson in a top-level folder of fsys.
-func Load(fsys fs.FS, name string, languages []string) (*lesson.Lesson, error) {
+// Lesson loads and validates the lesson in a top-level folder of fsys.
+func Lesson(fsys fs.FS, name string, languages []string) (*lesson.Lesson, error) {
 	file := name + "/lesson.yaml"
 	if !exists(fsys, file) {
 		return nil, fmt.Errorf("open lesson %q: %s: %w", name, file, fs.ErrNotExist)
@@ -86,7 +85,7 @@ func loadText(fsys fs.FS, file string, images map[string][]byte) (*lesson.Text, 
 
 // checkPrerequisites checks that each prerequisite is embedded or in a sibling folder.
 func checkPrerequisites(l *lesson.Lesson, fsys fs.FS) error {
-	all := foldersWith("lesson.yaml", fsys, files)
+	all := foldersWith("lesson.yaml", fsys, lessons.Content)
 	for i, need := range l.Prerequisites {
 		if !slices.Contains(all, need) {
 			return l.ErrorAt(fmt.Sprintf("prerequisites[%d]", i),

@@ -1,8 +1,9 @@
 // These tests load every embedded lesson and check it against the simulation.
 
-package lessons
+package load
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,8 +32,8 @@ func recordRun(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 
 // forEachRun calls f in a subtest with the trace of each run of each lesson.
 func forEachRun(t *testing.T, f func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace)) {
-	for _, name := range Names() {
-		l, err := Embedded(name)
+	for _, name := range LessonIDs() {
+		l, err := BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
 			t.Run(name+"/"+r.ID, func(t *testing.T) { f(t, l, r, recordRun(t, l, r)) })
@@ -89,20 +90,20 @@ func TestEveryLessonAsksTheLearnerToAct(t *testing.T) {
 }
 
 func TestEveryLessonFolderIsEmbedded(t *testing.T) {
-	folders, err := filepath.Glob("[0-9]*-*")
+	folders, err := fs.Glob(os.DirFS(".."), "[0-9]*-*")
 	require.NoError(t, err)
 	require.NotEmpty(t, folders)
-	assert.Equal(t, folders, Names())
+	assert.Equal(t, folders, LessonIDs())
 
-	_, err = Embedded("99-nowhere")
+	_, err = BuiltInLesson("99-nowhere")
 	assert.ErrorIs(t, err, os.ErrNotExist)
 	assert.ErrorContains(t, err, `open lesson "99-nowhere"`)
 }
 
 func TestOpenMatchesEmbedded(t *testing.T) {
-	opened, err := Open("10-bounce")
+	opened, err := LessonFolder("../10-bounce")
 	require.NoError(t, err)
-	embedded, err := Embedded("10-bounce")
+	embedded, err := BuiltInLesson("10-bounce")
 	require.NoError(t, err)
 	assert.Equal(t, embedded, opened)
 }
@@ -110,7 +111,7 @@ func TestOpenMatchesEmbedded(t *testing.T) {
 // A UTF-8 byte order mark is ignored, and other encodings are rejected.
 func TestFileEncodings(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "10-bounce")
-	require.NoError(t, os.CopyFS(folder, os.DirFS("10-bounce")))
+	require.NoError(t, os.CopyFS(folder, os.DirFS("../10-bounce")))
 	file := filepath.Join(folder, "lesson.yaml")
 	rewrite := func(file string, change func([]byte) []byte) {
 		data, err := os.ReadFile(file)
@@ -121,13 +122,13 @@ func TestFileEncodings(t *testing.T) {
 	for _, name := range []string{"lesson.yaml", "en.md", "zh.md"} {
 		rewrite(filepath.Join(folder, name), addBOM)
 	}
-	opened, err := Open(folder)
+	opened, err := LessonFolder(folder)
 	require.NoError(t, err)
-	embedded, err := Embedded("10-bounce")
+	embedded, err := BuiltInLesson("10-bounce")
 	require.NoError(t, err)
 	assert.Equal(t, embedded, opened)
 
 	rewrite(file, func([]byte) []byte { return []byte("\xff\xfei\x00d\x00") })
-	_, err = Open(folder)
+	_, err = LessonFolder(folder)
 	assert.EqualError(t, err, "10-bounce/lesson.yaml is not valid UTF-8; save it with that encoding")
 }

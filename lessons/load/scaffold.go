@@ -1,9 +1,8 @@
-package lessons
+package load
 
 // This file creates a new course for an instructor to edit.
 
 import (
-	"embed"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,10 +10,8 @@ import (
 	"strings"
 
 	"controllerscope/core/scenario"
+	"controllerscope/lessons"
 )
-
-//go:embed starter schemas README.md EXERCISES.md
-var scaffolding embed.FS
 
 // CreateCourse writes a working course in one language to dir, which must be empty or not exist.
 func CreateCourse(dir, lang string) error {
@@ -53,7 +50,7 @@ func starterFiles(lang string) (map[string]string, error) {
 		"TRACE.md":   strings.ReplaceAll(scenario.TraceReference, "(README.md#", "(SCRIPTS.md#"),
 	}
 	for name, source := range sources {
-		data, err := scaffolding.ReadFile(source)
+		data, err := lessons.Content.ReadFile(source)
 		if err != nil {
 			return nil, err
 		}

@@ -1,4 +1,4 @@
-package lessons
+package load
 
 import (
 	"fmt"
@@ -30,7 +30,7 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l, err := Embedded(name)
+			l, err := BuiltInLesson(name)
 			require.NoError(t, err)
 			var got []string
 			for _, step := range l.Steps() {

@@ -1,4 +1,4 @@
-package lessons_test
+package load_test
 
 import (
 	"os"
@@ -13,13 +13,13 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // This test checks that the operator's console is enough to tell the capstone's incidents apart.
 
 func TestCapstoneEvidence(t *testing.T) {
-	e, err := lessons.LoadExercise(os.DirFS("capstone"), "capstone")
+	e, err := load.Exercise(os.DirFS("../capstone"), "capstone")
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)

@@ -1,6 +1,6 @@
 // This file tests that the display order of answer options does not give away the correct one.
 
-package lessons
+package load
 
 import (
 	"math"
@@ -15,8 +15,8 @@ import (
 // Always picking the same position must score about as well as guessing.
 func TestCorrectOptionHasNoFavoritePosition(t *testing.T) {
 	correct, expected, variance := map[int]float64{}, map[int]float64{}, map[int]float64{}
-	for _, name := range Names() {
-		l, err := Embedded(name)
+	for _, name := range LessonIDs() {
+		l, err := BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, step := range l.Steps() {
 			if step.Question == nil || l.Prompt(step, "en").Kind != lesson.Choice {

@@ -1,6 +1,6 @@
 // These tests check what lessons say would happen in situations that their own runs don't show.
 
-package lessons
+package load
 
 import (
 	"testing"

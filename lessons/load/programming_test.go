@@ -1,4 +1,4 @@
-package lessons_test
+package load_test
 
 import (
 	"fmt"
@@ -23,14 +23,14 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests cover the programming tasks. TestExercises also runs their listed solutions and mistakes.
 
 // loadExercise reads an exercise from the checkout, which also has the solutions of programming tasks.
 func loadExercise(t *testing.T, id string) *exercise.Exercise {
-	e, err := lessons.LoadExercise(os.DirFS(id), id)
+	e, err := load.Exercise(os.DirFS("../"+id), id)
 	require.NoError(t, err)
 	return e
 }
@@ -334,7 +334,7 @@ func TestCodeForAnUnknownVersionIsTried(t *testing.T) {
 }
 
 func TestSolutionsAreNotEmbedded(t *testing.T) {
-	c, err := lessons.BuiltInCourse()
+	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	for _, e := range c.Exercises {
 		for i, part := range e.Parts {

@@ -1,4 +1,4 @@
-package lessons
+package load
 
 // This file derives the JSON Schemas in schemas/ from the Go types that the YAML files decode into.
 // The comments on their fields become the descriptions that editors show.
@@ -40,13 +40,13 @@ func TestSchemasMatchGoTypes(t *testing.T) {
 		want, err := json.MarshalIndent(root, "", "  ")
 		require.NoError(t, err)
 
-		file := filepath.Join("schemas", name+".json")
+		file := filepath.Join("..", "schemas", name+".json")
 		if *update {
 			require.NoError(t, os.WriteFile(file, append(want, '\n'), 0o644))
 		}
 		got, err := os.ReadFile(file)
 		require.NoError(t, err)
-		require.JSONEq(t, string(want), string(got), "run: go test ./lessons -run Schemas -update")
+		require.JSONEq(t, string(want), string(got), "run: go test ./lessons/load -run Schemas -update")
 	}
 }
 
@@ -111,7 +111,7 @@ func (b schemaBuilder) properties(typ reflect.Type) schema {
 
 // fieldComments returns the comments on a struct's fields, by field name.
 func (b schemaBuilder) fieldComments(typ reflect.Type) map[string]string {
-	names, err := filepath.Glob(strings.Replace(typ.PkgPath(), "controllerscope", "..", 1) + "/*.go")
+	names, err := filepath.Glob(strings.Replace(typ.PkgPath(), "controllerscope", "../..", 1) + "/*.go")
 	require.NoError(b.t, err)
 	comments := map[string]string{}
 	for _, name := range names {

@@ -1,4 +1,4 @@
-package lessons
+package load
 
 import (
 	"os"
@@ -20,7 +20,7 @@ const sampleFolder = "testdata/00-sample"
 // makes one edit to a valid lesson.
 func TestYAMLErrors(t *testing.T) {
 	const wantInteger = "expected an integer from 0 to 2^63-1"
-	lessons := strings.Join(slices.Sorted(slices.Values(append(Names(), "00-sample"))), ", ")
+	lessons := strings.Join(slices.Sorted(slices.Values(append(LessonIDs(), "00-sample"))), ", ")
 	for _, c := range []struct{ old, replacement, want string }{
 		{"minutes: 3", "minutes: many", ":3: minutes: " + wantInteger},
 		{"minutes: 3", "minutes: 1.5", ":3: minutes: " + wantInteger},
@@ -79,7 +79,7 @@ func openEdited(t *testing.T, old, replacement string) error {
 		replacement = strings.Replace(string(data), old, replacement, 1)
 	}
 	require.NoError(t, os.WriteFile(file, []byte(replacement), 0o600))
-	_, err = Open(folder)
+	_, err = LessonFolder(folder)
 	return err
 }
 
@@ -93,6 +93,6 @@ func TestPrerequisiteInSiblingFolder(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t,
 		os.WriteFile(file, []byte(strings.Replace(string(data), "[03-election]", "[a-race]", 1)), 0o600))
-	_, err = Open(filepath.Join(dir, "00-sample"))
+	_, err = LessonFolder(filepath.Join(dir, "00-sample"))
 	assert.NoError(t, err)
 }

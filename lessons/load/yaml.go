@@ -1,4 +1,4 @@
-package lessons
+package load
 
 import (
 	"errors"

@@ -1,6 +1,6 @@
 // These tests check the sentences of trace events against the events that the simulation emits.
 
-package lessons
+package load
 
 import (
 	"maps"

@@ -1,4 +1,4 @@
-package lessons
+package load
 
 import (
 	"os"
@@ -14,7 +14,7 @@ import (
 
 // An author's copy of the guide has no links to the code, so it must list the kinds itself.
 func TestReadmeListsIncidentKinds(t *testing.T) {
-	readme, err := os.ReadFile("README.md")
+	readme, err := os.ReadFile("../README.md")
 	require.NoError(t, err)
 	_, list, _ := strings.Cut(string(readme), "The kinds for `longest`")
 	list, _, _ = strings.Cut(list, "\n\n")
@@ -25,14 +25,14 @@ func TestReadmeListsIncidentKinds(t *testing.T) {
 
 // The minimal lesson in the author's guide must load, run and have correct answers.
 func TestReadmeExample(t *testing.T) {
-	readme, err := os.ReadFile("README.md")
+	readme, err := os.ReadFile("../README.md")
 	require.NoError(t, err)
 	firstBlock := func(language string) *fstest.MapFile {
 		_, rest, _ := strings.Cut(string(readme), "```"+language+"\n")
 		block, _, _ := strings.Cut(rest, "```")
 		return &fstest.MapFile{Data: []byte(block)}
 	}
-	l, err := Load(fstest.MapFS{
+	l, err := Lesson(fstest.MapFS{
 		"20-example/lesson.yaml": firstBlock("yaml"),
 		"20-example/en.md":       firstBlock("markdown"),
 		"20-example/zh.md":       firstBlock("markdown"),

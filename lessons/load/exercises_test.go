@@ -1,4 +1,4 @@
-package lessons_test
+package load_test
 
 import (
 	"io/fs"
@@ -18,7 +18,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
-	"controllerscope/lessons"
+	"controllerscope/lessons/load"
 )
 
 // These tests verify every built-in exercise and the examples for authors.
@@ -28,13 +28,13 @@ func TestExercises(t *testing.T) {
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
 		variants = 100
 	}
-	files, err := filepath.Glob("*/exercise.yaml")
+	files, err := filepath.Glob("../*/exercise.yaml")
 	require.NoError(t, err)
 	for _, file := range files {
-		id := filepath.Dir(file)
+		id := filepath.Base(filepath.Dir(file))
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
-			e, err := lessons.LoadExercise(os.DirFS(id), id)
+			e, err := load.Exercise(os.DirFS("../"+id), id)
 			require.NoError(t, err)
 			assert.Len(t, e.Texts, len(lesson.Languages()))
 			require.NoError(t, e.Verify(variants))
@@ -62,7 +62,7 @@ func TestWrongLeadersLoseRecords(t *testing.T) {
 		"05-failover": "takeover", "08-broker-dies": "leader",
 		"09-broker-joins": "return", "11-leader-election": "crash",
 	} {
-		e, err := lessons.LoadExercise(os.DirFS(id), id)
+		e, err := load.Exercise(os.DirFS("../"+id), id)
 		require.NoError(t, err)
 		losesRecords := func(draw int, broker string) bool {
 			work := exercise.PartWork{Draw: draw, Answers: map[string]string{"leader orders-0": broker}}
@@ -95,7 +95,7 @@ func gradeSamples(t *testing.T, e *exercise.Exercise) {
 }
 
 func TestExerciseExamples(t *testing.T) {
-	guide, err := os.ReadFile("EXERCISES.md")
+	guide, err := os.ReadFile("../EXERCISES.md")
 	require.NoError(t, err)
 	block := func(language string) *fstest.MapFile {
 		return &fstest.MapFile{Data: regexp.MustCompile("(?s)```" + language + "\n(.*?)```").FindSubmatch(guide)[1]}
@@ -104,7 +104,7 @@ func TestExerciseExamples(t *testing.T) {
 		"minimal":    fstest.MapFS{"exercise.yaml": block("yaml"), "exercise.en.md": block("markdown")},
 		"every-kind": os.DirFS("testdata/every-kind"),
 	} {
-		e, err := lessons.LoadExercise(folder, id)
+		e, err := load.Exercise(folder, id)
 		require.NoError(t, err)
 		require.NoError(t, e.Verify(4))
 		gradeSamples(t, e)
@@ -114,7 +114,7 @@ func TestExerciseExamples(t *testing.T) {
 // BenchmarkGrade grades model solutions. A class of 300 with 16 exercises each needs an average
 // under 25 ms to finish within a minute on two cores.
 func BenchmarkGrade(b *testing.B) {
-	course, err := lessons.OpenCourse(".")
+	course, err := load.Course("..")
 	require.NoError(b, err)
 	for _, e := range course.Exercises {
 		b.Run(e.ID, func(b *testing.B) {
