@@ -1,5 +1,5 @@
 // Command controllerscope runs the Kafka controller outside the browser: it plays lessons and
-// scripts, runs live clusters, serves the site and grades exercises. See README.md in this folder.
+// scripts, runs live clusters, serves the site and grades exercises. The user guides are in docs.
 package main
 
 import (

@@ -1,6 +1,6 @@
 // Package scenario runs scripts against a simulated Kafka cluster and records their traces.
-// Lessons, exercises, the sandbox and the fuzzer all drive the simulation through it. README.md is
-// the reference for the script language.
+// Lessons, exercises, the sandbox and the fuzzer all drive the simulation through it.
+// headless/docs/scripts.md is the reference for the script language.
 //
 // [Start] creates a [Run] from [Inputs] and executes the setup, which is not traced. [Run.Advance]
 // and [Run.Finish] then execute the script, and [Run.Append] extends it interactively.

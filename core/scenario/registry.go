@@ -12,8 +12,8 @@ import (
 // This file lists all script commands, and parses script lines and dispatches them to those
 // commands.
 
-// registry lists every script command, in the order used by the help text and README.md. To add a
-// command, declare it in the matching commands_*.go file.
+// registry lists every script command, in the order used by the help text and the script reference.
+// To add a command, declare it in the matching commands_*.go file.
 var registry = slices.Concat(
 	clusterCommands,
 	brokerCommands,

@@ -60,13 +60,3 @@ course.yaml:4: invalid number of attempts 0 (want 1 to 20)`)
 	_, err = Course(dir)
 	assert.EqualError(t, err, "course.yaml:2: lessons 00-intro and 00-draft have the same number")
 }
-
-func TestNewCourseGuidesNeedNoCheckout(t *testing.T) {
-	contents, err := starterFiles("en")
-	require.NoError(t, err)
-	assert.Contains(t, contents["README.md"], "(SCRIPTS.md)")
-	assert.Contains(t, contents["README.md"], "(TRACE.md")
-	for _, name := range []string{"README.md", "EXERCISES.md", "SCRIPTS.md", "TRACE.md"} {
-		assert.NotRegexp(t, `\]\(\.\./|go (run|test) `, contents[name], name)
-	}
-}

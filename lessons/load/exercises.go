@@ -12,7 +12,7 @@ import (
 	"controllerscope/lessons/load/prose"
 )
 
-// This file loads exercises. EXERCISES.md in this directory describes their format.
+// This file loads exercises. lessons/docs/writing-exercises.md describes their format.
 
 // Exercise loads and validates the exercise in a folder named id. It returns nil if the folder
 // has no exercise.yaml.

@@ -95,7 +95,7 @@ func gradeSamples(t *testing.T, e *exercise.Exercise) {
 }
 
 func TestExerciseExamples(t *testing.T) {
-	guide, err := os.ReadFile("../EXERCISES.md")
+	guide, err := os.ReadFile("../docs/writing-exercises.md")
 	require.NoError(t, err)
 	block := func(language string) *fstest.MapFile {
 		return &fstest.MapFile{Data: regexp.MustCompile("(?s)```" + language + "\n(.*?)```").FindSubmatch(guide)[1]}

@@ -1,7 +1,7 @@
 // Package load reads and validates lessons, exercises and courses, built in or from disk.
 //
-// A lesson is a folder NN-name containing lesson.yaml and one Markdown file per language. README.md
-// in this directory is the author's guide.
+// A lesson is a folder NN-name containing lesson.yaml and one Markdown file per language.
+// lessons/docs/writing-lessons.md is the author's guide.
 package load
 
 import (

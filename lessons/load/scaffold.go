@@ -6,10 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
 
-	"controllerscope/core/scenario"
 	"controllerscope/lessons"
 )
 
@@ -40,15 +37,10 @@ func starterFiles(lang string) (map[string]string, error) {
 	for _, name := range []string{"lesson.yaml", lang + ".md", "exercise.yaml", "exercise." + lang + ".md"} {
 		sources["20-failover/"+name] = "starter/20-failover/" + name
 	}
-	for _, name := range []string{
-		"README.md", "EXERCISES.md", "schemas/course.json", "schemas/lesson.json", "schemas/exercise.json",
-	} {
+	for _, name := range []string{"schemas/course.json", "schemas/lesson.json", "schemas/exercise.json"} {
 		sources[name] = name
 	}
-	contents := map[string]string{
-		"SCRIPTS.md": scenario.Reference,
-		"TRACE.md":   strings.ReplaceAll(scenario.TraceReference, "(README.md#", "(SCRIPTS.md#"),
-	}
+	contents := map[string]string{}
 	for name, source := range sources {
 		data, err := lessons.Content.ReadFile(source)
 		if err != nil {
@@ -56,27 +48,5 @@ func starterFiles(lang string) (map[string]string, error) {
 		}
 		contents[name] = string(data)
 	}
-	for _, name := range []string{"README.md", "EXERCISES.md", "SCRIPTS.md"} {
-		contents[name] = adaptGuide(contents[name], contents)
-	}
 	return contents, nil
-}
-
-var (
-	contributorSections = regexp.MustCompile(`(?s)\n## (In this repository|Adding a command)\n.*`)
-	relativeLink        = regexp.MustCompile(`\[([^\]]+)\]\(([\w./-]+)(#[\w-]+)?\)`)
-)
-
-// adaptGuide removes the sections and links that need a checkout, given the files of the course.
-func adaptGuide(guide string, contents map[string]string) string {
-	guide = contributorSections.ReplaceAllString(guide, "")
-	guide = strings.ReplaceAll(guide, "../core/scenario/README.md", "SCRIPTS.md")
-	guide = strings.ReplaceAll(guide, "../core/scenario/TRACE.md", "TRACE.md")
-	guide = strings.ReplaceAll(guide, "go run ./headless ", "controllerscope ")
-	return relativeLink.ReplaceAllStringFunc(guide, func(link string) string {
-		if match := relativeLink.FindStringSubmatch(link); contents[match[2]] == "" {
-			return match[1]
-		}
-		return link
-	})
 }

@@ -1,7 +1,7 @@
 # The decisions that the Code view can show, from the most important to the least. A step opens on
 # the first one that occurs in it, unless its lesson names a Kafka method.
 #
-#   event    the trace event that reports the decision (see core/scenario/TRACE.md)
+#   event    the trace event that reports the decision (see headless/docs/events-and-state.md)
 #   when     the values that its arguments must have. An event belongs to the first entry that it matches.
 #   routine  set if it recurs whenever records flow. It is listed last.
 #   code     the functions to show, in this order

@@ -1,5 +1,5 @@
 // Package exercise defines graded exercises, generates a variant for each student and grades
-// submissions. The format is described in lessons/EXERCISES.md.
+// submissions. The format is described in lessons/docs/writing-exercises.md.
 //
 // An exercise consists of parts, each with its own simulation, in which the student enters commands
 // to reach goals, answers questions or writes a function. Correct answers are computed from the

@@ -6,7 +6,7 @@
 // events.
 //
 // [Lesson.Validate] checks the definition and its prose. [Lesson.Resolve] locates the steps in a
-// trace and verifies their claims and answers. See lessons/README.md for the file format.
+// trace and verifies their claims and answers. See lessons/docs/writing-lessons.md for the file format.
 package lesson
 
 import (

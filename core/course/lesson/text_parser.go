@@ -13,7 +13,7 @@ import (
 // between them, which keeps core free of a Markdown library.
 
 // ParseText parses a lesson's Markdown file, whose name is used only in errors. The format is
-// described in lessons/README.md.
+// described in lessons/docs/writing-lessons.md.
 func ParseText(file, markdown string) (*Text, error) {
 	t := &Text{Sections: map[string]string{}, Runs: map[string]string{}, Steps: map[string]*StepText{}}
 	t.Labels, t.Markdown = map[string]string{}, markdown

@@ -13,7 +13,7 @@ import (
 )
 
 // This file defines the functions that a program can implement, and converts their arguments and
-// results. lessons/EXERCISES.md describes them for authors.
+// results. lessons/docs/writing-exercises.md describes them for authors.
 
 var functions = map[string]struct {
 	parameters   []string

@@ -3,7 +3,7 @@
 //
 // The tree is declared once, by the structs in schema.go. Generated from them ("make generate") are
 // the path types of this package, the site's TypeScript types and the reference in
-// core/scenario/TRACE.md. Script expressions are checked against the same structs through [Schema].
+// headless/docs/events-and-state.md. Script expressions are checked against the same structs through [Schema].
 //
 // A path is built with method calls, and can then be read or written:
 //

@@ -1,5 +1,5 @@
 // Package script parses and formats scenario scripts, and evaluates their expressions. The language
-// is documented in core/scenario/README.md.
+// is documented in headless/docs/scripts.md.
 //
 // A script has one command per line:
 //

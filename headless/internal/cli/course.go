@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/course"
+	"controllerscope/headless/docs"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/load"
 	"controllerscope/site/preview"
@@ -53,6 +54,9 @@ with the author's guide and with JSON Schemas for your editor.`,
 		RunE: func(_ *cobra.Command, args []string) error {
 			dir := args[0]
 			if err := load.CreateCourse(dir, language); err != nil {
+				return writeError(err)
+			}
+			if err := docs.CopyToCourse(dir); err != nil {
 				return writeError(err)
 			}
 			fmt.Fprintf(a.stdout, "Created %s. Preview the course while you edit it:\n\n"+

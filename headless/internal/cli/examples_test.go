@@ -76,8 +76,8 @@ func TestReadmeExamples(t *testing.T) {
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
-		case "README.md", "README.zh.md", "CONTRIBUTING.md", "LIVE.md", "DIAGNOSE.md", "TEACHING.md",
-			"teach.en.md", "teach.zh.md":
+		case "README.md", "README.zh.md", "CONTRIBUTING.md", "command-line.md", "live-clusters.md", "diagnosis.md",
+			"scripts.md", "teaching.md", "writing-lessons.md", "teach.en.md", "teach.zh.md":
 			var commands []string
 			for _, block := range shellBlock.FindAllSubmatch(readFile(t, filepath.Join(repositoryRoot, file)), -1) {
 				commands = append(commands, parseExamples(string(block[1]))...)

@@ -149,7 +149,7 @@ func documented(t *testing.T, file, pattern string) string {
 // TestDocumentedAutograder runs the guide's run_autograder on work from the recommended link.
 func TestDocumentedAutograder(t *testing.T) {
 	t.Parallel()
-	recipe := documented(t, "headless/TEACHING.md", "(?s)`run_autograder`:\\s+```bash\n(.*?)```")
+	recipe := documented(t, "lessons/docs/teaching.md", "(?s)`run_autograder`:\\s+```bash\n(.*?)```")
 	link, err := url.ParseQuery(documented(t, "README.md", "`exercises/\\?(.*?)`"))
 	require.NoError(t, err)
 	c, err := load.BuiltInCourse()

@@ -2,7 +2,7 @@
 //
 // Each command has a file named after it and is registered in app.rootCommand. Commands write
 // results to standard output and progress to standard error. They return their errors instead of
-// printing them; exit.go maps errors to exit codes. The user guide is headless/README.md.
+// printing them; exit.go maps errors to exit codes. The user guide is headless/docs/command-line.md.
 package cli
 
 import (

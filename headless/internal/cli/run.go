@@ -62,7 +62,7 @@ language, see "controllerscope help script".
 
 -v adds every trace event with its name, as used in "until event.name = NAME".
 -vv also prints each event as an expression with all of its arguments, which you
-can paste into a script, a lesson or --upto. core/scenario/TRACE.md in the
+can paste into a script, a lesson or --upto. headless/docs/events-and-state.md in the
 repository lists all events and state paths.
 
 A lesson may have several runs. --record, --upto and --why use only the first,

@@ -1,6 +1,6 @@
 // Records the output of Kafka 2.8.2's command-line tools, which the simulated tools are tested
 // against. It starts ZooKeeper and three brokers in this JVM, runs each "$ " line of a transcript,
-// and replaces the lines in between with the real output. See core/scenario/README.md for usage.
+// and replaces the lines in between with the real output. See headless/docs/scripts.md for usage.
 //
 // Given the addresses of a broker and of ZooKeeper instead of a transcript, it runs each line of
 // standard input against that cluster and prints the output, followed by a NUL byte.

@@ -13,10 +13,10 @@ import (
 )
 
 // An author's copy of the guide has no links to the code, so it must list the kinds itself.
-func TestReadmeListsIncidentKinds(t *testing.T) {
-	readme, err := os.ReadFile("../README.md")
+func TestGuideListsIncidentKinds(t *testing.T) {
+	guide, err := os.ReadFile("../docs/writing-lessons.md")
 	require.NoError(t, err)
-	_, list, _ := strings.Cut(string(readme), "The kinds for `longest`")
+	_, list, _ := strings.Cut(string(guide), "The kinds for `longest`")
 	list, _, _ = strings.Cut(list, "\n\n")
 	for _, kind := range incident.Kinds() {
 		assert.Contains(t, list, "`"+string(kind)+"`")
@@ -24,11 +24,11 @@ func TestReadmeListsIncidentKinds(t *testing.T) {
 }
 
 // The minimal lesson in the author's guide must load, run and have correct answers.
-func TestReadmeExample(t *testing.T) {
-	readme, err := os.ReadFile("../README.md")
+func TestGuideExample(t *testing.T) {
+	guide, err := os.ReadFile("../docs/writing-lessons.md")
 	require.NoError(t, err)
 	firstBlock := func(language string) *fstest.MapFile {
-		_, rest, _ := strings.Cut(string(readme), "```"+language+"\n")
+		_, rest, _ := strings.Cut(string(guide), "```"+language+"\n")
 		block, _, _ := strings.Cut(rest, "```")
 		return &fstest.MapFile{Data: []byte(block)}
 	}

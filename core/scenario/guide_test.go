@@ -1,4 +1,4 @@
-// This file keeps the script reference in README.md in sync with the implementation.
+// This file keeps the script reference in sync with the implementation.
 
 package scenario_test
 
@@ -19,20 +19,22 @@ import (
 	"controllerscope/core/scenario"
 )
 
-var update = flag.Bool("update", false, "regenerate the command table in README.md")
+var update = flag.Bool("update", false, "regenerate the command table in the script reference")
 
-func readReadme(t *testing.T) string {
+const guideFile = "../../headless/docs/scripts.md"
+
+func readGuide(t *testing.T) string {
 	t.Helper()
-	data, err := os.ReadFile("README.md")
+	data, err := os.ReadFile(guideFile)
 	require.NoError(t, err)
 	return string(data)
 }
 
-func TestReadmeCommandTable(t *testing.T) {
+func TestGuideCommandTable(t *testing.T) {
 	const begin, end = "<!-- BEGIN GENERATED COMMANDS -->\n", "<!-- END GENERATED COMMANDS -->\n"
-	before, rest, _ := strings.Cut(readReadme(t), begin)
+	before, rest, _ := strings.Cut(readGuide(t), begin)
 	got, after, found := strings.Cut(rest, end)
-	require.True(t, found, "README.md lacks the markers around the command table")
+	require.True(t, found, "the script reference lacks the markers around the command table")
 
 	var table strings.Builder
 	table.WriteString("\n| Command | Description |\n| --- | --- |\n")
@@ -42,14 +44,14 @@ func TestReadmeCommandTable(t *testing.T) {
 	}
 	want := table.String() + "\n"
 	if *update {
-		require.NoError(t, os.WriteFile("README.md", []byte(before+begin+want+end+after), 0o644))
+		require.NoError(t, os.WriteFile(guideFile, []byte(before+begin+want+end+after), 0o644))
 		return
 	}
-	require.Equal(t, want, got, "run: go test ./core/scenario -run Readme -update")
+	require.Equal(t, want, got, "run: go test ./core/scenario -run Guide -update")
 }
 
-func TestReadmeExamples(t *testing.T) {
-	examples := regexp.MustCompile("(?s)```script\n(.*?)```").FindAllStringSubmatch(readReadme(t), -1)
+func TestGuideExamples(t *testing.T) {
+	examples := regexp.MustCompile("(?s)```script\n(.*?)```").FindAllStringSubmatch(readGuide(t), -1)
 	require.NotEmpty(t, examples)
 	for i, example := range examples {
 		t.Run(strconv.Itoa(i+1), func(t *testing.T) {
@@ -58,9 +60,9 @@ func TestReadmeExamples(t *testing.T) {
 	}
 }
 
-func TestReadmeListsGuardsAndFixes(t *testing.T) {
-	readme := readReadme(t)
+func TestGuideListsGuardsAndFixes(t *testing.T) {
+	guide := readGuide(t)
 	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
-		assert.True(t, strings.Contains(readme, "`"+name+"`"), "README.md does not mention %s", name)
+		assert.True(t, strings.Contains(guide, "`"+name+"`"), "the script reference does not mention %s", name)
 	}
 }
