@@ -116,7 +116,7 @@ export const stallLimitMs = %d;
 export const timeLimitMs = %d;
 export const memoryLimit = %d;
 export const softMemoryLimit = %d;
-`, exercise.StallLimit.Milliseconds(), exercise.TimeLimit.Milliseconds(),
+`, exercise.StallLimitMS, exercise.TimeLimitMS,
 		exercise.MemoryLimit, exercise.SoftMemoryLimit)
 }
 

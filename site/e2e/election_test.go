@@ -81,7 +81,7 @@ func TestLargestElectionSearchFitsInMemory(t *testing.T) {
 			p.poll("progress", func() bool { return progress() != last })
 		}
 		p.waitForText(testStatus, want[0])
-		require.Equal(t, want[1], p.submitDialog())
+		require.Contains(t, p.submitDialog(), want[1])
 	}
 }
 
@@ -94,7 +94,7 @@ func TestErrorInOneStageCostsNoOther(t *testing.T) {
 	p.testCode(strings.Replace(electionProgram(t, "right-czxid"), "return r\n", tooLarge, 1))
 	require.Contains(t, p.text(".code-error"), "too much memory")
 	require.False(t, p.exists(".program-editor details[open]"), "help on the syntax would not help")
-	require.Equal(t, "15 of 20 points", p.submitDialog())
+	require.Equal(t, "15 of 20 points · not passed yet: Stage 4: Survive a lost response", p.submitDialog())
 }
 
 func TestElectionCheckCanBeCanceled(t *testing.T) {

@@ -3,7 +3,6 @@ package exercise
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"controllerscope/core/course/modelcheck"
 	"controllerscope/core/course/program"
@@ -48,11 +47,11 @@ const (
 // The limits of a Tester, which are the same on the page and on the command line. They only catch what the
 // counted limits of packages program and modelcheck cannot, such as a huge list or a slow built-in function.
 const (
-	// StallLimit is the time that a suite may run without calling Suite.Progress. Even a search that takes
+	// StallLimitMS is the time that a suite may run without calling Suite.Progress. Even a search that takes
 	// minutes on a busy machine calls it far more often.
-	StallLimit = 30 * time.Second
-	// TimeLimit is the time that a suite may run in all.
-	TimeLimit = 10 * time.Minute
+	StallLimitMS = 30_000
+	// TimeLimitMS is the time that a suite may run in all.
+	TimeLimitMS = 10 * 60_000
 	// MemoryLimit is in bytes.
 	MemoryLimit = 768 << 20
 	// SoftMemoryLimit, in bytes, is where the garbage collector has to run, so that garbage does not count. It

@@ -73,16 +73,16 @@ func List(text string) []string {
 	return items
 }
 
-// ToBoolean mirrors Scala's StringOps.toBoolean.
+// ToBoolean is Scala's StringOps.toBoolean.
 func ToBoolean(text string) (value, ok bool) {
 	value = strings.EqualFold(text, "true")
 	return value, value || strings.EqualFold(text, "false")
 }
 
-// ToInt mirrors Scala's StringOps.toInt, which is Integer.parseInt.
+// ToInt is Scala's StringOps.toInt, which is Integer.parseInt.
 func ToInt(text string) (value int64, ok bool) { return parseInteger(text, 32) }
 
-// ToLong mirrors Scala's StringOps.toLong, which is Long.parseLong.
+// ToLong is Scala's StringOps.toLong, which is Long.parseLong.
 func ToLong(text string) (value int64, ok bool) { return parseInteger(text, 64) }
 
 func parseInteger(text string, bits int) (value int64, ok bool) {

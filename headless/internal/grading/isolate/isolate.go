@@ -33,7 +33,7 @@ type response struct {
 
 // Test is an exercise.Tester that starts the running binary for the suite, within the limits of that package.
 func Test(suite exercise.Suite) (exercise.Outcome, error) {
-	return test(suite, exercise.StallLimit, exercise.TimeLimit)
+	return test(suite, exercise.StallLimitMS*time.Millisecond, exercise.TimeLimitMS*time.Millisecond)
 }
 
 func test(suite exercise.Suite, stallLimit, timeLimit time.Duration) (exercise.Outcome, error) {
