@@ -34,6 +34,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -51,6 +52,7 @@ type API struct {
 	Progress func(states int)
 
 	newStore func() zk.Store
+	catalogs map[string]*locale.Catalog // by language
 	current  *scenario.Run
 
 	// replay, if not nil, is the current run executed again up to event replayIndex.
@@ -68,6 +70,21 @@ type API struct {
 // New returns an API with no run loaded.
 func New() *API {
 	return &API{newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+}
+
+// catalog returns the text of a language. Parsing it takes longer than most calls, so that is done once.
+func (a *API) catalog(language string) (*locale.Catalog, error) {
+	if a.catalogs[language] == nil {
+		catalog, err := locale.Load(language)
+		if err != nil {
+			return nil, err
+		}
+		if a.catalogs == nil {
+			a.catalogs = map[string]*locale.Catalog{}
+		}
+		a.catalogs[language] = catalog
+	}
+	return a.catalogs[language], nil
 }
 
 var handlers = map[string]func(*API, string) (any, error){

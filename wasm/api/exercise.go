@@ -6,7 +6,6 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/program"
-	"controllerscope/core/locale"
 )
 
 // This file implements the API methods that present an exercise ("exercise"), choose the variant of
@@ -65,7 +64,7 @@ type resumeResponse struct {
 }
 
 func (a *API) exercise(request exerciseRequest) (any, error) {
-	catalog, err := locale.Load(request.Language)
+	catalog, err := a.catalog(request.Language)
 	if err != nil {
 		return nil, err
 	}

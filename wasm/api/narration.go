@@ -6,7 +6,6 @@ import (
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/explain/timeline"
-	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
 
@@ -104,7 +103,7 @@ func (a *API) present(source sourceRequest, from, to int) (*presentation, error)
 }
 
 func (a *API) newPresentation(source sourceRequest) (*presentation, error) {
-	text, err := locale.Load(source.Language)
+	text, err := a.catalog(source.Language)
 	if err != nil {
 		return nil, err
 	}
