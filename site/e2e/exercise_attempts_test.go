@@ -223,7 +223,7 @@ func TestCopyingARevealedAnswerDoesNotSolvePractice(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestJourneyCorrectNameAndChangeComputers(t *testing.T) {
+func TestCorrectNameAndChangeComputers(t *testing.T) {
 	t.Parallel()
 	const link = "exercises/?assignment=pair&class=fall"
 	p := newExercisePage(t, pageOptions{})
@@ -237,8 +237,10 @@ func TestJourneyCorrectNameAndChangeComputers(t *testing.T) {
 
 	p.click(".exercise-navigation > a")
 	p.waitFor("#student")
+	require.False(t, p.exists(".other-names"))
 	p.typeInto("#student", 0, "Ada")
 	p.waitForText(".card", "Not started")
+	p.waitForText(".other-names", "another name: ida οσ.")
 	p.requireAccessible("work under another name")
 	p.click(".other-names button")
 	p.waitForText(".card", "2 of 6 parts started")
@@ -276,6 +278,7 @@ func TestJourneyCorrectNameAndChangeComputers(t *testing.T) {
 	p.upload(loadInput, "old.json", string(beforeCheck.JSON()))
 	p.click(confirmButton)
 	p.waitForText(".notice", "old.json")
+	require.Contains(t, p.text(".notice"), "answers were kept")
 	merged := p.submission()
 	require.Equal(t, []string{"Ada", "İda ΟΣ"}, []string{merged.Student, merged.OriginalName}, "the correction stays")
 	parts := merged.Work[sampleExercise].Parts

@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"bytes"
-	"cmp"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -22,10 +21,10 @@ import (
 
 // editableCourse is the starter course, whose site is rebuilt after each edit.
 type editableCourse struct {
-	t        *testing.T
-	dir      string
-	exercise string // the one that edit returns; by default, the starter's
-	files    atomic.Pointer[render.Files]
+	t     *testing.T
+	dir   string
+	cache render.Cache
+	files atomic.Pointer[render.Files]
 }
 
 // edit replaces a text in one of the course's files, and returns the exercise as it is then.
@@ -39,10 +38,10 @@ func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise 
 	require.NoError(c.t, err)
 	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(c.t, err)
-	files, err := render.Generate(edited, assets, render.Options{})
+	files, err := render.Generate(edited, assets, render.Options{Cache: c.cache})
 	require.NoError(c.t, err)
 	c.files.Store(&files)
-	return edited.Exercise(cmp.Or(c.exercise, "20-failover"))
+	return edited.Exercise("20-failover")
 }
 
 func (c *editableCourse) serve(w http.ResponseWriter, r *http.Request) bool {
@@ -58,11 +57,11 @@ func (c *editableCourse) serve(w http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
-func TestJourneyExerciseChangesDuringTheTerm(t *testing.T) {
+func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	t.Parallel()
 	const link, definition = "exercises/?assignment=homework-1", "20-failover/exercise.yaml"
 	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course"), cache: render.Cache{}}
 	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	e := c.edit(definition, "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
@@ -130,7 +129,7 @@ func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 	t.Parallel()
 	const link = "exercises/?assignment=homework-1"
 	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course"), cache: render.Cache{}}
 	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	c.edit("course.yaml", "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})

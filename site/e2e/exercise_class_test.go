@@ -22,7 +22,7 @@ func (p *page) waitForAssignment(class, progress string) {
 	p.waitForText(week2Card, progress)
 }
 
-func TestJourneyAssignmentKeepsClassCode(t *testing.T) {
+func TestAssignmentKeepsClassCode(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.openAssignment(week2+"&class=fall", "Ada")

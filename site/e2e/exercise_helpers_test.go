@@ -34,7 +34,7 @@ const (
 // exerciseCourse is the built-in course plus the sample exercise. The assignment "only-ID" has one
 // exercise, "pair" has two, "unchecked" has checking off, and "with-class" has a class code.
 var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
-	c, courseErr := load.BuiltInCourse()
+	c, courseErr := load.Course("../../lessons") // with the solutions of the programs
 	sample, err := load.Exercise(os.DirFS("../../lessons/load/testdata/"+sampleExercise), sampleExercise)
 	if err := errors.Join(courseErr, err); err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ var exerciseSite = sync.OnceValues(func() (render.Files, error) {
 	if err := errors.Join(courseErr, err); err != nil {
 		return nil, err
 	}
-	return render.Generate(c, assets, render.Options{})
+	return render.Page(c, assets, "exercises/")
 })
 
 func newExercisePage(t *testing.T, options pageOptions) *page {

@@ -55,7 +55,7 @@ func (p *page) skipToEnd(script string) {
 	p.execute("controllerscopePage.player.pause(); controllerscopePage.player.goTo(Infinity)")
 }
 
-func TestJourneyTryOneLeaderAfterAnother(t *testing.T) {
+func TestTryOneLeaderAfterAnother(t *testing.T) {
 	t.Parallel()
 	stale := leaderWithEffect(t, "practice", "0", "records were lost")
 	right := leaderWithEffect(t, "practice", "0", "same choice")
@@ -172,7 +172,7 @@ func TestLeaderCannotBeWatchedWithCheckingOff(t *testing.T) {
 	require.False(t, p.exists(".leader-effect, "+watchButton+", "+watchChoiceButton))
 }
 
-func TestJourneyPrepareForARackFailure(t *testing.T) {
+func TestPrepareForARackFailure(t *testing.T) {
 	t.Parallel()
 	c, err := exerciseCourse()
 	require.NoError(t, err)

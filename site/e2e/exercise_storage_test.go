@@ -3,6 +3,7 @@ package e2e
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -25,6 +26,38 @@ func TestExerciseSwitchKeepsCommands(t *testing.T) {
 	p.openPart(sampleExercise, "bounce")
 	p.waitFor("[data-status=met]")
 	p.requireNoErrors()
+}
+
+func TestExerciseNavigationInTwoTabs(t *testing.T) {
+	t.Parallel()
+	p := openSample(t, "bounce", pageOptions{})
+	other := newTab(t, p.base, pageOptions{})
+	other.load("exercises/?assignment=pair#" + sampleExercise + "/bounce")
+	p.runCommand("clock 1s")
+	other.waitForCommands("clock 1s")
+
+	// Switch parts while another is loading, reload, and go back.
+	p.execute(`addEventListener('hashchange', () => location.replace('#every-kind/page'), {once: true});
+		location.hash = 'every-kind/review'`)
+	p.waitForPart(sampleExercise, "page")
+	p.answerQuestion("cause", "deletion")
+	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+	p.waitFor(".exercise-question [value=deletion]:checked")
+	p.execute("history.back()")
+	p.waitForCommands("clock 1s")
+
+	// The card leads to the last part with work under the name.
+	for _, visit := range [][2]string{{"Bob", "bounce"}, {"Ada ", "page"}} {
+		p.click(".exercise-navigation > a")
+		p.waitFor("#student")
+		p.typeInto("#student", 0, visit[0])
+		p.click(".card")
+		p.waitForPart(sampleExercise, visit[1])
+		p.waitForCommands()
+		other.waitForCommands("clock 1s")
+	}
+	p.requireNoErrors()
+	other.requireNoErrors()
 }
 
 func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
@@ -82,15 +115,4 @@ func TestExerciseCommandAtEarlierStepDropsNothing(t *testing.T) {
 	p.waitForCommands("broker start 2", "elect preferred orders-0")
 	p.waitForText(".notice", "nonsense")
 	p.requireNoErrors()
-}
-
-func TestExerciseListPointsToWorkUnderAnotherName(t *testing.T) {
-	t.Parallel()
-	p := openSample(t, "bounce", pageOptions{})
-	p.runCommand("hold 0")
-	p.execute("location.hash = ''")
-	p.waitFor("#student")
-	require.False(t, p.exists(".other-names"))
-	p.typeInto("#student", 0, "Adda")
-	p.waitForText(".other-names", "another name: ada.")
 }

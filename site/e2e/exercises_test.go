@@ -32,7 +32,7 @@ func TestSolveEveryExercise(t *testing.T) {
 	}
 }
 
-func TestJourneyExerciseWithMenusHintsAndUndo(t *testing.T) {
+func TestExerciseWithMenusHintsAndUndo(t *testing.T) {
 	t.Parallel()
 	p := openSample(t, "bounce", pageOptions{})
 	p.click("[data-action=hint]")
@@ -112,6 +112,9 @@ func TestExerciseWithCheckingOff(t *testing.T) {
 	p.waitForText(".exercise-status", "turned checking off")
 	require.Contains(t, p.text(".exercise-goals"), "The alert has cleared.")
 	require.False(t, p.exists("[data-status], .result, [data-action=watch]"))
+	p.click(resetButton)
+	p.waitForCommands()
+	require.False(t, p.exists(".kept-solution"))
 	p.click(submitButton)
 	p.waitForText(".submission", "1 of 6 parts started")
 	require.NotContains(t, p.text(".submission"), "points")

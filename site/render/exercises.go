@@ -18,19 +18,24 @@ type exercisesData struct {
 	Entries     []exerciseEntry        `json:"entries"`
 	Assignments []assignmentEntry      `json:"assignments"`
 	Route       []lessonjson.RouteItem `json:"route"`
-	Engine      string                 `json:"engine"`
-	Release     string                 `json:"release"`
 	MaxAttempts int                    `json:"maxAttempts"`
 }
 
 type exerciseEntry struct {
-	Title       string            `json:"title"`
-	Description string            `json:"description"`
-	Lesson      *int              `json:"lesson,omitempty"`
-	Points      int               `json:"points"`
-	Practice    bool              `json:"practice"`
-	Exercise    exercise.Exercise `json:"exercise"` // with its prose in one language, as HTML
-	Hashes      map[string]string `json:"hashes"`   // by part
+	Title       string                 `json:"title"`
+	Description string                 `json:"description"`
+	Lesson      *int                   `json:"lesson,omitempty"`
+	Points      int                    `json:"points"`
+	Practice    bool                   `json:"practice"`
+	Exercise    exercise.Exercise      `json:"exercise"` // with its prose in one language, as HTML
+	Versions    map[string]partVersion `json:"versions"` // by part
+}
+
+// partVersion has the fields that an exercise.PartWork starts with.
+type partVersion struct {
+	Hash    string `json:"hash"`
+	Engine  string `json:"engine"`
+	Release string `json:"release"`
 }
 
 type assignmentEntry struct {
@@ -45,7 +50,7 @@ type assignmentEntry struct {
 func (b *builder) exercises(lang string) (exercisesData, error) {
 	p := b.newPage("exercises/", lang)
 	data := exercisesData{Entries: []exerciseEntry{}, Assignments: []assignmentEntry{}, Route: b.route(lang)}
-	data.Engine, data.Release, data.MaxAttempts = scenario.Version, b.assets.Release, exercise.MaxAttempts
+	data.MaxAttempts = exercise.MaxAttempts
 	for _, e := range b.course.Exercises {
 		text, err := renderExerciseText(e.Text(lang), b.proseResolver(p, e.Images))
 		if err != nil {
@@ -54,9 +59,9 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 		entry := exerciseEntry{Title: text.Title, Description: text.Description, Points: e.Points(), Exercise: *e}
 		entry.Exercise.Texts = map[string]*exercise.Text{lang: text}
 		entry.Practice = b.course.AllowsPractice(e.ID)
-		entry.Hashes = map[string]string{}
+		entry.Versions = map[string]partVersion{}
 		for _, part := range e.Parts {
-			entry.Hashes[part.ID] = e.Hash(part)
+			entry.Versions[part.ID] = partVersion{e.Hash(part), scenario.Version, b.assets.Release}
 		}
 		if l := b.course.Lesson(e.ID); l != nil {
 			entry.Lesson = new(l.Number())

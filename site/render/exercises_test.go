@@ -13,6 +13,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
+	"controllerscope/headless/testkit/need"
 	"controllerscope/lessons/load"
 	"controllerscope/wasm/api"
 )
@@ -67,9 +68,7 @@ func narrateParts(t *testing.T) (parts []narratedPart) {
 }
 
 func TestExercisesHideTheirSetupAndAnswers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("requires Node")
-	}
+	need.NodeModules(t, "..")
 	parts := narrateParts(t)
 	var inputs [][]byte
 	for _, part := range parts {

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"maps"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 
@@ -73,6 +74,22 @@ func Generate(c *course.Course, assets *Assets, options Options) (Files, error) 
 	b.files.addServiceWorker(assets.ServiceWorker)
 	b.files[manifestFile] = toJSON(manifest{*assets, assets.Files.names()})
 	return b.files, nil
+}
+
+// Page returns one of a course's pages in each language, for tests that need no others. The path is one of sitePages.
+func Page(c *course.Course, assets *Assets, path string) (Files, error) {
+	b, err := newBuilder(c, assets, Options{})
+	if err != nil {
+		return nil, err
+	}
+	if err := b.traceLessons(); err != nil {
+		return nil, err
+	}
+	spec := b.pages[slices.IndexFunc(b.pages, func(p sitePage) bool { return p.Path == path })]
+	for _, lang := range c.Languages {
+		err = errors.Join(err, b.writeSitePage(spec, lang))
+	}
+	return b.files, err
 }
 
 func newBuilder(c *course.Course, assets *Assets, options Options) (*builder, error) {

@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
+	"controllerscope/headless/testkit/need"
 )
 
 // decodeScript prints each input trace as the front end decodes it, or the error message.
@@ -45,20 +46,23 @@ for (const line of readFileSync(0, 'utf8').split('\n')) {
   console.log(JSON.stringify(queries.map(causes)));
 }`
 
-// runTypeScript bundles a script and runs it in Node. The script reads one input per line and must
-// print one line for each.
-func runTypeScript(t *testing.T, source string, inputs ...[]byte) []string {
+// bundleTypeScript returns the path of a program for Node.
+func bundleTypeScript(t *testing.T, source string) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("requires Node")
-	}
+	need.NodeModules(t, "..")
 	file := filepath.Join(t.TempDir(), "script.mjs")
 	bundle := exec.Command(filepath.Join("node_modules", ".bin", "esbuild"),
 		"--bundle", "--loader=ts", "--format=esm", "--target=es2022", "--platform=node", "--outfile="+file)
 	bundle.Dir, bundle.Stdin = "..", strings.NewReader(source)
 	text, err := bundle.CombinedOutput()
 	require.NoError(t, err, "%s", text)
-	cmd := exec.Command("node", file)
+	return file
+}
+
+// runTypeScript runs a script in Node. The script reads one input per line and must print one line for each.
+func runTypeScript(t *testing.T, source string, inputs ...[]byte) []string {
+	t.Helper()
+	cmd := exec.Command("node", bundleTypeScript(t, source))
 	cmd.Stdin = bytes.NewReader(bytes.Join(inputs, []byte("\n")))
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()

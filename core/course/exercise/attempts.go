@@ -182,7 +182,7 @@ func (v *Variant) findVersion(partID, hash string, earlier []*Exercise) (*Varian
 }
 
 // scale converts points to another maximum. It rounds up, so that nobody's share falls when a part is
-// edited. The page does the same in scoring.ts.
+// edited. The page does the same in rules/scoring.ts.
 func scale(points, from, to int) int {
 	if from <= 0 {
 		return 0

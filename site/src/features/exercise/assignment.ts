@@ -9,6 +9,7 @@ import {
   practiceEntries,
 } from './catalog.ts';
 import { practiceClass } from './link.ts';
+import type { Terms } from './rules/scoring.ts';
 import {
   exercisesSeen,
   loadAttemptLimit,
@@ -89,6 +90,8 @@ export const followsRoute = !assignment || query.has('resume');
 
 /** Whether the student may see results. */
 export const checking = assignment?.checking ?? true;
+
+export const terms: Terms = { isAssignment: assignment !== undefined, checking, attemptLimit };
 
 /** The exercises that the instructor has removed from the assignment or renamed. */
 export const formerExercises = assignment

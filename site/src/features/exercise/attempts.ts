@@ -8,12 +8,13 @@ import type { Item, Screen, Solution } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
-import { assignment, attemptLimit, checking } from './assignment.ts';
-import { engineVersion } from './catalog.ts';
+import { assignment, attemptLimit, checking, terms } from './assignment.ts';
 import { startAttempt } from './checking.ts';
-import { bestPoints, isGoal, isLimited, outdatedAttempts } from './scoring.ts';
+import { bestScore } from './grading.ts';
+import { isStarted } from './rules/record.ts';
+import { isGoal, isLimited, outdatedAttempts } from './rules/scoring.ts';
 import { restoreSolution, type View } from './state.ts';
-import { isStarted, loadWork, outdatedWork } from './storage.ts';
+import { loadRecord, loadWork, outdatedWork } from './storage.ts';
 
 export function newAttemptButton(label: string): TemplateResult {
   const start = async (): Promise<void> => {
@@ -26,8 +27,8 @@ export function newAttemptButton(label: string): TemplateResult {
 
 export function attemptStatus(current: View): Content {
   const { screen, work, earlier } = current;
-  if (!isLimited(screen)) return nothing;
-  const [n, best] = [earlier.length + 1, bestPoints(current)];
+  if (!isLimited(terms, screen)) return nothing;
+  const [n, best] = [earlier.length + 1, bestScore(current)];
   const facts = [t('exercise.attempt', { n, m: attemptLimit })];
   if (n > 1 || work.checked) facts.push(t('exercise.best', { n: best, m: screen.maxPoints }));
   if (n > attemptLimit) facts.push(t('exercise.attemptOverLimit'));
@@ -126,8 +127,9 @@ function warning(text: string, details: Content[] = []): TemplateResult {
 function changeText(current: View): string {
   if (!assignment) return t('exercise.changedInPractice');
   // The work is on another part, which is gone. It may have been renamed to this one.
-  if (outdatedAttempts(current).length === 0) return t('exercise.removedPart');
-  const n = bestPoints(current);
+  if (outdatedAttempts(terms, loadRecord(current.variant, current.part)).length === 0)
+    return t('exercise.removedPart');
+  const n = bestScore(current);
   const best =
     checking && n > 0 ? t('exercise.changedPoints', { n, m: current.screen.maxPoints }) : '';
   return `${t('exercise.changed')} ${best}`;
@@ -148,7 +150,7 @@ export function changeNotices(current: View): Content[] {
     notices.push(warning(text, details));
   }
   const olderEngine = ({ work }: Pick<View, 'work'>): boolean =>
-    isStarted(work) && work.engine !== engineVersion;
+    isStarted(work) && work.engine !== variant.entry.versions[part]!.engine;
   if (assignment && [...earlier, current].some(olderEngine)) {
     notices.push(warning(t('exercise.otherEngine')));
   }

@@ -3,6 +3,7 @@
 import type { Screen } from '../../gen/exercise.ts';
 import { pageData } from '../../lib/page-config.ts';
 import type { Route } from '../route/route.ts';
+import type { Version } from './rules/record.ts';
 
 export interface Entry {
   title: string;
@@ -17,8 +18,8 @@ export interface Entry {
     parts: { id: string; kind: Screen['kind']; stage?: number }[];
     withdrawn?: string[];
   };
-  /** Identifies the current version of each part. */
-  hashes: Record<string, string>;
+  /** The current version of each part. */
+  versions: Record<string, Version>;
 }
 
 export interface Assignment {
@@ -34,12 +35,10 @@ const data = pageData<{
   entries: Entry[];
   assignments: Assignment[];
   route: Route;
-  engine: string;
-  release: string;
   maxAttempts: number;
 }>();
 
-export const { assignments, route, engine: engineVersion, release, maxAttempts } = data;
+export const { assignments, route, maxAttempts } = data;
 export const practiceEntries = data.entries.filter(({ practice }) => practice);
 
 export function entriesOf({ exercises }: Assignment): Entry[] {

@@ -7,9 +7,10 @@ import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
-import { assignment, attemptLimit, checking } from './assignment.ts';
+import { assignment, attemptLimit, checking, terms } from './assignment.ts';
+import { gradeVariant } from './grading.ts';
 import { reveal, setRevealed } from './playback.ts';
-import { gradeVariant, isGoal, isLimited, wrongForms } from './scoring.ts';
+import { isGoal, isLimited, wrongForms } from './rules/scoring.ts';
 import {
   addAttempt,
   answers,
@@ -33,7 +34,7 @@ export function setAnswer(current: View, id: string, value: string): void {
   // This tab may not have heard yet that another has ended the attempt.
   syncWithStorage();
   if (locked.value || storage.loadWork(variant, part).draw !== work.draw) return;
-  storage.saveAnswer(variant, part, id, value);
+  storage.saveEdit(variant, part, { answers: { [id]: value } });
   // The run on the screen would no longer be the one with the student's choice.
   if (playback && screen.items.some((item) => item.id === id && item.partition)) {
     void setRevealed(false);
@@ -71,7 +72,7 @@ async function requireForms(asked: View): Promise<boolean> {
   await withView(async (current) => {
     await requireFresh(current);
     const next = await withCommands(current, current.work.commands);
-    wellFormed = wrongForms(next).length === 0;
+    wellFormed = wrongForms(terms, next).length === 0;
     if (wellFormed) return;
     view.value = { ...next, revealed: current.revealed };
     requestAnimationFrame(() =>
@@ -92,7 +93,7 @@ export async function endAttempt(): Promise<boolean> {
   player.pause();
   notice.value = '';
   if (!(await requireForms(asked))) return false;
-  const usesAttempt = isLimited(asked.screen) && !asked.work.checked;
+  const usesAttempt = isLimited(terms, asked.screen) && !asked.work.checked;
   if (usesAttempt && !(await confirmEnd(asked))) return false;
   // The verdict is about the final state, which the animation may not have reached.
   if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
@@ -100,10 +101,10 @@ export async function endAttempt(): Promise<boolean> {
   await withView(async (current) => {
     const { variant, part } = current;
     await requireFresh(current);
-    if (usesAttempt) storage.saveChecked(variant, part);
+    if (usesAttempt) storage.saveEdit(variant, part, { checked: true });
     const next = await withCommands(current, current.work.commands);
     if (correctsAnAnswer(next)) {
-      storage.saveChecked(variant, part);
+      storage.saveEdit(variant, part, { checked: true });
       next.work.checked = true;
     }
     batch(() => {
@@ -157,7 +158,7 @@ async function playChoice(): Promise<void> {
     const next = await withCommands(current, current.work.commands);
     const { screen, work } = next;
     if (!assignment && !screen.items.every(({ met }) => met)) {
-      storage.saveChecked(next.variant, next.part);
+      storage.saveEdit(next.variant, next.part, { checked: true });
       work.checked = true;
     }
     await reveal({ ...next, playback: screen.chosen ?? screen.full, watched: true });

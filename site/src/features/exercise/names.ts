@@ -7,9 +7,9 @@ import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { classCode, entries } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
+import { isUsed } from './rules/record.ts';
 import { studentName } from './state.ts';
 import {
-  isStarted,
   loadParts,
   normalizeName,
   originalName,
@@ -23,7 +23,7 @@ import { requireName } from './submit.ts';
 export function hasWorkUnder(identity: Identity): boolean {
   return entries
     .flatMap((entry) => Object.values(loadParts({ entry, identity })).flat())
-    .some((work) => isStarted(work) || work.checked);
+    .some(isUsed);
 }
 
 function continueButton(target: Assignment, original: string, label: string): TemplateResult {

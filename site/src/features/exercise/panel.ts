@@ -22,6 +22,7 @@ import {
   entries,
   followsRoute,
   startedAssignmentWith,
+  terms,
 } from './assignment.ts';
 import {
   attemptStatus,
@@ -39,7 +40,7 @@ import { leaderMoves } from './leaders.ts';
 import { hasSecret, setRevealed } from './playback.ts';
 import { isTested, programWork, runButton, testProgress, testSummary } from './program.ts';
 import { explanation, question } from './questions.ts';
-import { isGoal, isLimited } from './scoring.ts';
+import { isGoal, isLimited } from './rules/scoring.ts';
 import {
   checkedWork,
   complete,
@@ -147,7 +148,7 @@ function showHint(): void {
 function hints({ screen, work }: View): TemplateResult {
   const { hints = [] } = screen;
   // A hint on how to reach a goal can name the cause that a question asks for.
-  if (hints.length > 0 && isLimited(screen) && !work.checked && screen.items.some(isGoal)) {
+  if (hints.length > 0 && isLimited(terms, screen) && !work.checked && screen.items.some(isGoal)) {
     return html`<p class="hint">${t('exercise.hintsLater')}</p>`;
   }
   const shown = hintsShown.value;
@@ -214,7 +215,7 @@ function summary({ screen, work }: View): string {
   const { items, bestPoints, maxPoints } = screen;
   const score = t('exercise.points', { n: bestPoints, m: maxPoints });
   if (solved.value) return score;
-  if (isLimited(screen)) return work.checked ? score : '';
+  if (isLimited(terms, screen)) return work.checked ? score : '';
   if (!checkedWork.value || complete.value) return '';
   const n = unanswered(screen);
   if (n > 0) return t('exercise.unanswered', { n });

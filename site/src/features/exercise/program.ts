@@ -18,9 +18,9 @@ import { authoredText } from '../player/authored.ts';
 import { checking } from './assignment.ts';
 import { codeField } from './code-field.ts';
 import { electionAPI } from './election.ts';
-import { gradeVariant, keepPoints } from './scoring.ts';
+import { gradeVariant, keepPoints } from './grading.ts';
 import { show, type View, view, withView } from './state.ts';
-import { loadWork, saveCode, type Variant } from './storage.ts';
+import { loadWork, saveEdit, type Variant } from './storage.ts';
 
 /** The running tests, by the visit to a part, each of which has its own Variant. */
 const testing = signal<{ variant: Variant; canceler: AbortController; states: Signal<number> }[]>(
@@ -82,7 +82,7 @@ function scrollToResults(): void {
 async function test(asked: View, monitor: Monitor): Promise<void> {
   const { variant, part } = asked;
   const code = currentCode(asked);
-  if (code !== asked.screen.program!.starter) saveCode(variant, part, code); // It may be another stage's.
+  if (code !== asked.screen.program!.starter) saveEdit(variant, part, { code }); // It may be another stage's.
   const score = async (id: string): Promise<Screen> => {
     const { identity, entry } = variant;
     const work = { ...loadWork(variant, id), code };
@@ -172,7 +172,7 @@ function restoreButton(
   const label = t(`exercise.program.restore.${version}`);
   const restore = async (): Promise<void> => {
     const warning = html`<p>${t('exercise.program.restoreWarning')}</p>`;
-    if (await confirmDialog(label, warning, label)) saveCode(variant, part, code);
+    if (await confirmDialog(label, warning, label)) saveEdit(variant, part, { code });
   };
   return html`<button class="text-button" data-action=${version} @click=${restore}>
     ${label}
@@ -184,7 +184,7 @@ function editor(current: View): TemplateResult {
   const { starter, errorLine, election } = screen.program!;
   const change = (code: string): void => {
     player.pause(); // On a phone, each new step scrolls to the diagram.
-    saveCode(variant, part, code || '\n'); // An empty string would bring the starter code back.
+    saveEdit(variant, part, { code: code || '\n' }); // An empty string would bring the starter code back.
   };
   const code = currentCode(current);
   const field = codeField({

@@ -8,10 +8,11 @@ import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
+import { terms } from './assignment.ts';
 import { setAnswer } from './checking.ts';
 import { choiceEffect, isPlayingChoice } from './leaders.ts';
 import { showMoment } from './playback.ts';
-import { wrongForms } from './scoring.ts';
+import { wrongForms } from './rules/scoring.ts';
 import { answers, isChecked, locked, type View } from './state.ts';
 
 interface Field {
@@ -122,7 +123,7 @@ export function question(current: View, item: Item, index: number): TemplateResu
   const save = (value: string): void => setAnswer(current, item.id, value);
   const label = `question-${index}`;
   const isMalformed =
-    wrongForms(current).includes(item) && current.work.answers[item.id] === answer;
+    wrongForms(terms, current).includes(item) && current.work.answers[item.id] === answer;
   const wantedForm = isMalformed ? item.wantedForm! : '';
   return html`<fieldset
     class="exercise-question"

@@ -22,20 +22,14 @@ import {
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { narratedSteps } from '../../views/narration/narrated.ts';
-import { assignment, checking, classCode, entries } from './assignment.ts';
+import { assignment, checking, classCode, entries, terms } from './assignment.ts';
 import type { Entry } from './catalog.ts';
 import { electionSteps } from './election.ts';
+import { type GradedPart, grade, gradePart, gradeVariant } from './grading.ts';
 import { practiceClass } from './link.ts';
 import { adaptNarration } from './narration.ts';
-import {
-  type GradedPart,
-  grade,
-  gradePart,
-  gradeVariant,
-  isGoal,
-  isLimited,
-  sawAnswers,
-} from './scoring.ts';
+import { needsNewDraw, revealedDraws, startAttempt } from './rules/record.ts';
+import { isGoal, isLimited, sawAnswers } from './rules/scoring.ts';
 import * as storage from './storage.ts';
 
 /** The part on the screen, with the student's latest attempt. */
@@ -89,7 +83,7 @@ export function isChecked(item: Item): boolean {
   if (!checking || !current) return false;
   const graded = current.work;
   // The feedback on a goal could give an answer away, so it also waits for the end of the attempt.
-  if (isLimited(current.screen) && !(graded.checked && isGoal(item))) return graded.checked;
+  if (isLimited(terms, current.screen) && !(graded.checked && isGoal(item))) return graded.checked;
   if (!checked) return false;
   if (isGoal(item)) return sameCommands(checked, graded);
   const answer = answers.value[item.id];
@@ -108,7 +102,7 @@ export const complete = computed(() => {
   );
 });
 
-export const solved = computed(() => complete.value && !sawAnswers(view.value!));
+export const solved = computed(() => complete.value && !sawAnswers(terms, view.value!));
 
 export function variantOf(entry: Entry): storage.Variant {
   const identity = assignment
@@ -126,19 +120,15 @@ export async function evaluate(variant: storage.Variant, part: string): Promise<
 
 /** Adds an attempt on a variant whose answers the student has not seen, as far as there is one. */
 export async function addAttempt(variant: storage.Variant, part: string): Promise<void> {
-  const saved = (): engine.PartWork[] => storage.loadParts(variant)[part]!;
-  const before = saved();
-  const revealed = before.filter(({ checked }) => checked).map(({ draw }) => draw);
-  const draw = await engine.nextDraw(variant.identity, variant.entry.exercise, part, revealed);
+  const before = storage.loadRecord(variant, part);
+  const { identity, entry } = variant;
+  const draw = await engine.nextDraw(identity, entry.exercise, part, revealedDraws(before));
   // Another tab may have been faster.
-  if (saved().length === before.length) storage.addAttempt(variant, part, draw);
-}
-
-/** A changed part starts afresh, but not on a variant whose answers were revealed before. */
-async function skipRevealedVariants(variant: storage.Variant, part: string): Promise<void> {
-  const saved = storage.loadParts(variant)[part]!;
-  const isFresh = saved.every(({ hash }) => hash !== variant.entry.hashes[part]);
-  if (isFresh && saved.some(({ checked }) => checked)) await addAttempt(variant, part);
+  storage.update(variant, part, (record) =>
+    record.attempts.length === before.attempts.length
+      ? startAttempt(record, draw)
+      : record.attempts,
+  );
 }
 
 function enterPart({ screen }: View): void {
@@ -225,7 +215,7 @@ export function openLocation(): void {
   const name = studentName.value.trim();
   void enqueue(async () => {
     if (assignment) storage.saveStudent(name);
-    await skipRevealedVariants(variant, part);
+    if (needsNewDraw(storage.loadRecord(variant, part))) await addAttempt(variant, part);
     await show(await evaluate(variant, part));
   }).then(() => {
     if (opening.value === entry) opening.value = undefined;
@@ -290,7 +280,7 @@ export async function requireFresh(current: View): Promise<void> {
 /** Saves and shows the commands of `next`, unless that would overwrite another tab's. */
 async function commit(current: View, next: View, playFrom?: number): Promise<void> {
   await requireFresh(current);
-  storage.saveCommands(next.variant, next.part, next.work.commands);
+  storage.saveEdit(next.variant, next.part, { commands: next.work.commands });
   await show(next, playFrom);
   if (solved.value) await gradeVariant(next.variant);
 }
@@ -342,7 +332,7 @@ export function discardUnrestored(): void {
 /** Copies a kept solution, or one from before the part changed, into the current attempt. */
 export function restoreSolution({ commands = [], code }: Solution): void {
   void withView(async (current) => {
-    if (code) storage.saveCode(current.variant, current.part, code);
+    if (code) storage.saveEdit(current.variant, current.part, { code });
     await commit(current, await withCommands(current, commands));
     undone.value = [];
   });

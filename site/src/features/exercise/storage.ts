@@ -1,12 +1,20 @@
 // Saved exercise work. Each answer and each part's script has its own localStorage key, so a
 // tab writes only the field that the student changed and cannot undo another tab's other changes.
-// A part has a list of attempts that only grows. Each records the version of the part it was made on.
 
 import { signal } from '@preact/signals-core';
 import type { Identity, PartWork } from '../../engine/client.ts';
 import type { ShownScore } from '../../gen/api.ts';
 import type { Solution } from '../../gen/exercise.ts';
-import { type Assignment, type Entry, engineVersion, release } from './catalog.ts';
+import type { Assignment, Entry } from './catalog.ts';
+import {
+  applyEdit,
+  currentAttempts,
+  type Edit,
+  isStarted,
+  isUsed,
+  latestAttempt,
+  type PartRecord,
+} from './rules/record.ts';
 
 /** One student's variant of one exercise. */
 export interface Variant {
@@ -95,89 +103,49 @@ export function savedIdentities(entries: Entry[]): Identity[] {
   return [...identities.values()];
 }
 
-export const emptyWork: PartWork = {
-  hash: '',
-  engine: '',
-  release: '',
-  draw: 0,
-  checked: false,
-  commands: [],
-  answers: {},
-  code: '',
-  kept: [],
-};
+/** Returns the text that is saved for each field of an attempt, in the order of writing. */
+function encodeAttempt(work: PartWork, answerIDs: string[]): [string, string][] {
+  return [
+    ['kept', work.kept.length > 0 ? JSON.stringify(work.kept) : ''], // the rest may replace a solution
+    ['shown', work.shown ? JSON.stringify(work.shown) : ''],
+    ['engine', work.engine],
+    ['release', work.release],
+    ['draw', work.draw === 0 ? '' : String(work.draw)],
+    ['commands', encodeList(work.commands)],
+    ['code', work.code],
+    ...answerIDs.map((id): [string, string] => [`answers.${id}`, work.answers[id] ?? '']),
+    ['checked', work.checked ? 'true' : ''],
+    ['hash', work.hash], // this makes other tabs show the attempt
+  ];
+}
 
-/** Replaces an attempt, or adds one at the end. */
+/** Replaces an attempt, or adds one at the end. It writes only the fields that differ. */
 export function saveAttempt(variant: Variant, part: string, index: number, work: PartWork): void {
   const key = attemptKey(variant, part, index);
-  const ids = Object.keys({ ...loadAttempt(key).answers, ...work.answers });
-  writeKept(key, work.kept, work.shown); // first, because the rest may replace a solution
-  write(`${key}engine`, work.engine);
-  write(`${key}release`, work.release);
-  write(`${key}draw`, work.draw === 0 ? '' : String(work.draw));
-  write(`${key}commands`, encodeList(work.commands));
-  write(`${key}code`, work.code);
-  for (const id of ids) write(`${key}answers.${id}`, work.answers[id] ?? '');
-  write(`${key}checked`, work.checked ? 'true' : '');
-  write(`${key}hash`, work.hash); // last, because this makes other tabs show the attempt
-}
-
-/** Starts an attempt at the current version of a part, and returns its index. */
-export function addAttempt(variant: Variant, part: string, draw: number): number {
-  const index = loadParts(variant)[part]!.length;
-  const hash = variant.entry.hashes[part]!;
-  saveAttempt(variant, part, index, { ...emptyWork, hash, engine: engineVersion, release, draw });
-  return index;
-}
-
-/** Writes a field of the latest attempt. It never touches work on an earlier version of the part. */
-function saveField(variant: Variant, part: string, field: string, value: string): void {
-  const index = loadParts(variant)[part]!.findLastIndex(
-    ({ hash }) => hash === variant.entry.hashes[part],
-  );
-  const key = attemptKey(variant, part, index < 0 ? addAttempt(variant, part, 0) : index);
-  // Points stay those that were earned with the engine of that time.
-  if (!read(`${key}checked`) && loadKept(key).length === 0) {
-    write(`${key}engine`, engineVersion);
-    write(`${key}release`, release);
+  const saved = loadAttempt(key);
+  const answerIDs = Object.keys({ ...saved.answers, ...work.answers });
+  const before = new Map(encodeAttempt(saved, answerIDs));
+  for (const [field, text] of encodeAttempt(work, answerIDs)) {
+    if (text === before.get(field)) continue;
+    write(key + field, text);
+    if (field === 'kept') write(`${key}passingCode`, '');
   }
-  write(key + field, value);
 }
 
-export function saveCommands(variant: Variant, part: string, commands: string[]): void {
-  saveField(variant, part, 'commands', encodeList(commands));
-}
-
-export function saveCode(variant: Variant, part: string, code: string): void {
-  saveField(variant, part, 'code', code);
-}
-
-/** Changes what an attempt has earned, given the attempt as it is saved now. */
-export function updateKept(
+/** Applies a rule to a part's record, and saves the attempts that it has changed. */
+export function update(
   variant: Variant,
   part: string,
-  { hash, draw }: PartWork,
-  update: (saved: PartWork) => Pick<PartWork, 'kept' | 'shown'>,
+  rule: (record: PartRecord) => PartWork[],
 ): void {
-  const attempts = loadParts(variant)[part]!;
-  const index = attempts.findLastIndex((other) => other.hash === hash && other.draw === draw);
-  const saved = attempts[index] ?? emptyWork;
-  const { kept, shown } = update(saved);
-  if (JSON.stringify([kept, shown]) === JSON.stringify([saved.kept, saved.shown])) return;
-  writeKept(
-    attemptKey(variant, part, index < 0 ? addAttempt(variant, part, draw) : index),
-    kept,
-    shown,
-  );
+  const record = loadRecord(variant, part);
+  for (const [index, work] of rule(record).entries()) {
+    if (work !== record.attempts[index]) saveAttempt(variant, part, index, work);
+  }
 }
 
-export function saveAnswer(variant: Variant, part: string, id: string, answer: string): void {
-  saveField(variant, part, `answers.${id}`, answer);
-}
-
-/** Records that the latest attempt's answers have been revealed. Nothing takes this back. */
-export function saveChecked(variant: Variant, part: string): void {
-  saveField(variant, part, 'checked', 'true');
+export function saveEdit(variant: Variant, part: string, edit: Edit): void {
+  update(variant, part, (record) => applyEdit(record, edit));
 }
 
 function encodeList(items: string[]): string {
@@ -204,12 +172,6 @@ function loadKept(key: string): Solution[] {
   const code = read(`${key}passingCode`); // what earlier releases kept
   const kept = decode<Solution[]>(read(`${key}kept`));
   return [...(Array.isArray(kept) ? kept : []), ...(code ? [{ code }] : [])];
-}
-
-function writeKept(key: string, kept: Solution[], shown: ShownScore | undefined): void {
-  write(`${key}kept`, kept.length > 0 ? JSON.stringify(kept) : '');
-  write(`${key}passingCode`, '');
-  write(`${key}shown`, shown ? JSON.stringify(shown) : '');
 }
 
 function loadAttempt(key: string, keys = savedKeys()): PartWork {
@@ -247,33 +209,26 @@ export function loadParts(variant: Variant): Record<string, PartWork[]> {
   );
 }
 
-/** Returns the attempts at the current version of a part, oldest first. There is at least one. */
-export function loadAttempts(variant: Variant, part: string): PartWork[] {
-  const hash = variant.entry.hashes[part]!;
-  const attempts = loadParts(variant)[part]!.filter((work) => work.hash === hash);
-  return attempts.length > 0 ? attempts : [{ ...emptyWork, hash, engine: engineVersion }];
+export function loadRecord(variant: Variant, part: string): PartRecord {
+  return { version: variant.entry.versions[part]!, attempts: loadParts(variant)[part]! };
 }
 
 /** Returns the attempt that the student is working on. */
 export function loadWork(variant: Variant, part: string): PartWork {
-  return loadAttempts(variant, part).at(-1)!;
-}
-
-export function isStarted({ commands, answers, code, kept }: PartWork): boolean {
-  return commands.length + Object.keys(answers).length + code.length + kept.length > 0;
+  return latestAttempt(loadRecord(variant, part));
 }
 
 export function hasWork(variant: Variant, part: string): boolean {
-  return loadAttempts(variant, part).some((work) => isStarted(work) || work.checked);
+  return currentAttempts(loadRecord(variant, part)).some(isUsed);
 }
 
 /** Returns the work from before a part changed. A part that is gone may have been renamed to it. */
 export function outdatedWork(variant: Variant, part: string): PartWork[] {
-  const { hashes } = variant.entry;
+  const { versions } = variant.entry;
   return Object.entries(loadParts(variant))
-    .filter(([id]) => id === part || !Object.hasOwn(hashes, id))
+    .filter(([id]) => id === part || !Object.hasOwn(versions, id))
     .flatMap(([, attempts]) => attempts)
-    .filter((work) => work.hash !== hashes[part] && isStarted(work));
+    .filter((work) => work.hash !== versions[part]!.hash && isStarted(work));
 }
 
 /** Returns the number that takes the place of a name in practice. */

@@ -9,19 +9,21 @@ import { t } from '../../lib/i18n.ts';
 import { enqueue } from '../../session/session.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import type { Content } from '../../ui/template.ts';
-import { attemptLimit, checking, classCode, entries, formerExercises } from './assignment.ts';
+import {
+  attemptLimit,
+  checking,
+  classCode,
+  entries,
+  formerExercises,
+  terms,
+} from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import {
-  bestPoints,
-  type GradedPart,
-  gradeVariant,
-  isGoal,
-  outdatedAttempts,
-  wrongForms,
-} from './scoring.ts';
+import { bestScore, type GradedPart, gradeVariant } from './grading.ts';
+import { isStarted } from './rules/record.ts';
+import { isGoal, outdatedAttempts, wrongForms } from './rules/scoring.ts';
 import { studentName, variantOf } from './state.ts';
-import { hasWork, isStarted, loadParts, outdatedWork, type Variant } from './storage.ts';
+import { hasWork, loadParts, loadRecord, outdatedWork, type Variant } from './storage.ts';
 
 /** Sums up an exercise without saying anything about the results. */
 export function progress(variant: Variant): string {
@@ -50,10 +52,10 @@ function outcome(variant: Variant, parts: GradedPart[]): string {
     ).length;
     return n > 0 ? `${progress(variant)} · ${t('exercise.unanswered', { n })}` : progress(variant);
   }
-  const points = parts.reduce((sum, part) => sum + bestPoints(part), 0);
+  const points = parts.reduce((sum, part) => sum + bestScore(part), 0);
   const facts = [t('exercise.points', { n: points, m: variant.entry.points })];
-  const open = parts.filter((part) => bestPoints(part) < part.screen.maxPoints);
-  const outdated = open.flatMap(outdatedAttempts);
+  const open = parts.filter((part) => bestScore(part) < part.screen.maxPoints);
+  const outdated = open.flatMap(({ part }) => outdatedAttempts(terms, loadRecord(variant, part)));
   const attempts = [...open.map(({ work }) => work), ...outdated];
   if (attempts.some(({ checked, answers }) => !checked && Object.keys(answers).length > 0)) {
     facts.push(t('exercise.plusUnchecked'));
@@ -71,7 +73,7 @@ function outcome(variant: Variant, parts: GradedPart[]): string {
 
 function wrongFormNotice(parts: GradedPart[]): Content {
   const answers = parts.flatMap((part) =>
-    wrongForms(part).map(
+    wrongForms(terms, part).map(
       ({ id, prompt, wantedForm }) =>
         html`<p>
           ${part.variant.entry.title} · ${unsafeHTML(prompt)} <b>${part.work.answers[id]}</b><br />
@@ -89,7 +91,7 @@ function wrongFormNotice(parts: GradedPart[]): Content {
 /** Returns the student's work on exercises that are no longer in the assignment. It is handed in too. */
 function formerWork(): Variant[] {
   return formerExercises
-    .map((id) => variantOf({ ...entries[0]!, hashes: {}, exercise: { id, parts: [] } }))
+    .map((id) => variantOf({ ...entries[0]!, versions: {}, exercise: { id, parts: [] } }))
     .filter((variant) => Object.values(loadParts(variant)).flat().some(isStarted));
 }
 

@@ -1,10 +1,9 @@
 // Keeps what an attempt has earned. The simulator says which solution is the best.
 
-import type { PartWork } from '../../engine/client.ts';
-import type { ShownScore } from '../../gen/api.ts';
-import type { Screen, Solution } from '../../gen/exercise.ts';
-import { engineVersion } from './catalog.ts';
-import { updateKept, type Variant } from './storage.ts';
+import type { PartWork } from '../../../engine/client.ts';
+import type { ShownScore } from '../../../gen/api.ts';
+import type { Solution } from '../../../gen/exercise.ts';
+import { changeAttempt, type PartRecord } from './record.ts';
 
 export function sameSolution(a: Solution, b: Solution): boolean {
   const text = ({ commands = [], code = '' }: Solution): string => JSON.stringify([commands, code]);
@@ -29,21 +28,22 @@ export function higherScore(
 }
 
 /**
- * Saves `screen.best` and the score that the student may know. It drops only the solutions that were
- * compared with that one, so a solution that another tab has added in the meantime stays.
+ * Keeps the best solution that grading `work` has found, and the score that the student may know. It
+ * drops only the solutions that were compared, so one that another tab has added in the meantime stays.
  */
 export function keep(
-  variant: Variant,
-  part: string,
+  record: PartRecord,
   work: PartWork,
-  { best }: Screen,
+  best: Solution | undefined,
   shown: ShownScore | undefined,
-): void {
+): PartWork[] {
+  if (!best && !shown) return record.attempts;
   // If the attempt began on an earlier simulator, kept[0] was the best there. It stays, so that
   // the attempt can still be graded with that release.
-  const beaten = work.kept.slice(work.engine === engineVersion ? 0 : 1);
+  const beaten = work.kept.slice(work.engine === record.version.engine ? 0 : 1);
   const stays = (solution: Solution): boolean => !beaten.some((s) => sameSolution(s, solution));
-  updateKept(variant, part, work, (saved) => ({
+  return changeAttempt(record, work.draw, (saved) => ({
+    ...saved,
     kept: best ? distinct([...saved.kept.filter(stays), best]) : saved.kept,
     shown: higherScore(saved.shown, shown),
   }));

@@ -1,0 +1,119 @@
+package render
+
+// This test checks the page's rules for saving and scoring work against the grader. The student is
+// src/testing/student.ts.
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/exercise"
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+	"controllerscope/lessons/load"
+)
+
+// studentCall is a line of the student's output.
+type studentCall struct {
+	Method   string
+	Count    int
+	Edition  int // how often the instructor has edited the exercise
+	Part     string
+	Work     exercise.PartWork
+	Parts    map[string][]exercise.PartWork
+	Revealed []int
+}
+
+// sampleEditions returns three editions of the sample exercise, in which every part has another hash.
+func sampleEditions(t *testing.T) (editions []*exercise.Exercise) {
+	const folder = "../../lessons/load/testdata/every-kind/"
+	definition, err := os.ReadFile(folder + "exercise.yaml")
+	require.NoError(t, err)
+	prose, err := os.ReadFile(folder + "exercise.en.md")
+	require.NoError(t, err)
+	for _, brokers := range []string{"[1, 2, 3]", "[3, 1, 2]", "[2, 3, 1]"} {
+		e, err := load.Exercise(fstest.MapFS{
+			"exercise.yaml":  {Data: []byte(strings.Replace(string(definition), "[1, 2, 3]", brokers, 1))},
+			"exercise.en.md": {Data: prose},
+		}, "every-kind")
+		require.NoError(t, err)
+		editions = append(editions, e)
+	}
+	return editions
+}
+
+type studentServer struct {
+	rng      *rand.Rand
+	catalog  *locale.Catalog
+	editions []*exercise.Exercise // the instructor goes round in circles
+}
+
+func (s studentServer) respond(call studentCall) (any, error) {
+	e := s.editions[call.Edition%len(s.editions)]
+	variant := e.Variant("fall", "Ada")
+	switch call.Method {
+	case "random":
+		return s.rng.IntN(call.Count), nil
+	case "versions":
+		versions := map[string]partVersion{}
+		for _, part := range e.Parts {
+			versions[part.ID] = partVersion{Hash: e.Hash(part), Engine: scenario.Version}
+		}
+		return versions, nil
+	case "present":
+		return variant.Present(call.Part, call.Work, "en", s.catalog)
+	case "draw":
+		return variant.NextDraw(call.Part, call.Revealed)
+	case "solve":
+		return variant.SolveDraw(call.Part, call.Work.Draw)
+	case "grade":
+		work := exercise.Work{Variant: variant.EmptyWork().Variant, Parts: call.Parts}
+		report, err := variant.Grade(work, exercise.DefaultAttempts, s.editions...)
+		if err != nil {
+			return nil, err
+		}
+		return report.Points, nil
+	}
+	return nil, fmt.Errorf("unknown method %q", call.Method)
+}
+
+func TestPointsNeverFall(t *testing.T) {
+	program := bundleTypeScript(t, `import './src/testing/student.ts';`)
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
+	editions, seeds := sampleEditions(t), uint64(4)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 100
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+			const actions = "50"
+			student := exec.CommandContext(t.Context(), "node", program, actions)
+			student.Stderr = t.Output()
+			responses, err := student.StdinPipe()
+			require.NoError(t, err)
+			calls, err := student.StdoutPipe()
+			require.NoError(t, err)
+			require.NoError(t, student.Start())
+			server := studentServer{rand.New(rand.NewPCG(seed, 0)), catalog, editions}
+			for lines := bufio.NewScanner(calls); lines.Scan(); {
+				var call studentCall
+				require.NoError(t, json.Unmarshal(lines.Bytes(), &call))
+				response, err := server.respond(call)
+				require.NoError(t, err)
+				require.NoError(t, json.NewEncoder(responses).Encode(response))
+			}
+			require.NoError(t, student.Wait())
+		})
+	}
+}

@@ -1,0 +1,55 @@
+// Has the simulator grade saved work, and saves what that work has earned.
+
+import * as engine from '../../engine/client.ts';
+import { markPassed } from '../../state/progress.ts';
+import { assignment, checking, terms } from './assignment.ts';
+import { currentAttempts } from './rules/record.ts';
+import { bestPoints, type Graded, withPoints } from './rules/scoring.ts';
+import { loadRecord, update, type Variant } from './storage.ts';
+
+/** A part, with the student's latest attempt. */
+export interface GradedPart extends Graded {
+  variant: Variant;
+  part: string;
+  /** The attempts that have ended, oldest first. */
+  earlier: Graded[];
+}
+
+/** Returns the points that the page shows for a part. */
+export function bestScore(current: GradedPart): number {
+  const { variant, part, earlier } = current;
+  return bestPoints(terms, loadRecord(variant, part), [...earlier, current]);
+}
+
+export function keepPoints(variant: Variant, part: string, attempt: Graded): void {
+  update(variant, part, (record) => withPoints(terms, record, attempt));
+}
+
+/** Grades an attempt and saves what it has earned, so that no score that was shown can be lost. */
+export async function grade(
+  variant: Variant,
+  part: string,
+  work: engine.PartWork,
+): Promise<Graded> {
+  const { identity, entry } = variant;
+  const graded = { work, screen: await engine.presentPart(identity, entry.exercise, part, work) };
+  keepPoints(variant, part, graded);
+  return graded;
+}
+
+export async function gradePart(variant: Variant, part: string): Promise<GradedPart> {
+  const attempts = currentAttempts(loadRecord(variant, part));
+  // Practice has no limit on attempts, and no use for the earlier ones.
+  const relevant = assignment ? attempts : attempts.slice(-1);
+  const earlier = await Promise.all(relevant.map((work) => grade(variant, part, work)));
+  return { ...earlier.pop()!, variant, part, earlier };
+}
+
+/** Grades all saved work on an exercise, and records full marks in the reader's progress. */
+export async function gradeVariant(variant: Variant): Promise<GradedPart[]> {
+  const { id, parts } = variant.entry.exercise;
+  const graded = await Promise.all(parts.map((part) => gradePart(variant, part.id)));
+  const perfect = (part: GradedPart): boolean => bestScore(part) === part.screen.maxPoints;
+  if (checking && graded.every(perfect)) markPassed(id);
+  return graded;
+}
