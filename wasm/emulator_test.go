@@ -12,18 +12,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/wasm/wasmtest"
+	"controllerscope/headless/testkit/need"
 )
 
 // TestEmulatorAsWASM runs the ZooKeeper emulator's conformance and differential tests under Node.js,
 // because the site runs the emulator in the browser.
 func TestEmulatorAsWASM(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipping the WebAssembly build in short mode")
-	}
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Fatal(wasmtest.ErrNoNode)
-	}
+	need.Program(t, "node")
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	require.NoError(t, err)
 	wrapper := filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "go_js_wasm_exec")

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/need"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmbuild"
 	"controllerscope/wasm/wasmtest"
@@ -29,12 +30,7 @@ import (
 // TestWASMMatchesNative runs the production WebAssembly module under Node.js and checks that its
 // responses, including whole traces, are byte for byte those of the native build.
 func TestWASMMatchesNative(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs Node.js and a WebAssembly build")
-	}
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Fatal(wasmtest.ErrNoNode)
-	}
+	need.Program(t, "node")
 	module, err := wasmbuild.Build(t.Context(), t.TempDir())
 	require.NoError(t, err)
 	runs, err := wasmtest.LessonRuns()

@@ -39,17 +39,24 @@ func TestExercises(t *testing.T) {
 			assert.Len(t, e.Texts, len(lesson.Languages()))
 			require.NoError(t, e.Verify(variants))
 			gradeSamples(t, e)
+		})
+	}
+}
 
-			t.Run("copying", func(t *testing.T) {
-				if testing.Short() {
-					t.Skip("slow: generates 100 variants")
-				}
-				scores, err := e.Copying(100)
-				require.NoError(t, err)
-				t.Logf("over 100 names, copying scores %.0f%% and guessing %.0f%%",
-					100*scores.Copied, 100*scores.Guessed)
-				assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
-			})
+// TestCopyingDoesNotPay generates 100 variants of each exercise, so "make test" leaves it to CI.
+func TestCopyingDoesNotPay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: generates 100 variants")
+	}
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	for _, e := range c.Exercises {
+		t.Run(e.ID, func(t *testing.T) {
+			t.Parallel()
+			scores, err := e.Copying(100)
+			require.NoError(t, err)
+			t.Logf("over 100 names, copying scores %.0f%% and guessing %.0f%%", 100*scores.Copied, 100*scores.Guessed)
+			assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
 		})
 	}
 }

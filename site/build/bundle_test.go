@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/need"
 )
 
 // bundleContains bundles the front end and reports whether any output file contains text.
 func bundleContains(t *testing.T, testHooks bool, text string) bool {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("requires the npm packages")
-	}
+	need.NodeModules(t, "..")
 	assets, err := bundle("..", testHooks)
 	require.NoError(t, err)
 	for _, data := range assets.Files {

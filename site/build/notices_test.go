@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/need"
 )
 
 // These tests cover the generated third-party license notices, including the error for a dependency
@@ -12,9 +14,7 @@ import (
 // TestNoticesCoverShippedDependencies checks that the third-party license notices include each
 // kind of shipped dependency and leave out development tools.
 func TestNoticesCoverShippedDependencies(t *testing.T) {
-	if testing.Short() {
-		t.Skip("requires site/node_modules")
-	}
+	need.NodeModules(t, "..")
 	notices, err := thirdPartyNotices("..")
 	require.NoError(t, err)
 	for _, want := range []string{

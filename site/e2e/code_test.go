@@ -21,11 +21,10 @@ const (
 
 // stepCiting returns the link to the Code view of the first step of a lesson that cites a Kafka method.
 func stepCiting(t *testing.T, lessonID, method string) string {
-	i := slices.IndexFunc(builtLesson(t, lessonID, "en").Steps, func(s lessonjson.Step) bool {
-		return s.Source != nil && s.Source.Method == method
-	})
+	steps := builtLesson(t, lessonID, "en").Steps
+	i := slices.IndexFunc(steps, func(s lessonjson.Step) bool { return s.Source != nil && s.Source.Method == method })
 	require.GreaterOrEqual(t, i, 0, "no step of %s cites %s", lessonID, method)
-	return fmt.Sprintf("lessons/%s/#s=%d&v=code", lessonID, i+1)
+	return fmt.Sprintf("lessons/%s/#s=%s&v=code", lessonID, steps[i].ID)
 }
 
 // requireListing checks the first function on screen, its first marked line and its link.
@@ -39,7 +38,7 @@ func (p *page) requireListing(function, marked, link string) {
 	require.LessOrEqual(p.t, line.Top+line.Height, panel.Top+panel.Height, "the marked line is below the fold")
 }
 
-func TestJourneyCodeShowsTheDecisionOfALessonStep(t *testing.T) {
+func TestCodeShowsTheDecisionOfALessonStep(t *testing.T) {
 	t.Parallel()
 	link := stepCiting(t, "10-bounce", "KafkaController.processBrokerChange")
 	p := newPage(t, pageOptions{})

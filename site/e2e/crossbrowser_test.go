@@ -72,7 +72,7 @@ func runSmokeTest(t *testing.T, name string, command func(program, url string) *
 	}))
 	t.Cleanup(server.Close)
 	program, err := exec.LookPath(name)
-	require.NoError(t, err, "run: make setup")
+	require.NoError(t, err, "run: make test-all")
 	cmd := command(program, server.URL+"/lessons/10-bounce/")
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir(), "MOZ_DISABLE_CONTENT_SANDBOX=1")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Lets the cleanup kill its children too.

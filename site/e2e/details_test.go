@@ -72,7 +72,7 @@ func (p *page) inspectEvent(words string) {
 	p.typeInto(".details input[type=search]", 0, "")
 }
 
-func TestJourneyDetailsShowsStaleCacheAndItsCause(t *testing.T) {
+func TestDetailsShowsStaleCacheAndItsCause(t *testing.T) {
 	t.Parallel()
 	p := newDetailsPage(t, ordersSetup, unnoticedBounce)
 	require.Equal(t, 1, p.count(".details-warning"))

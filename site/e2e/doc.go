@@ -1,5 +1,5 @@
 // Package e2e tests the built site in a real browser. It needs "npm ci" in site/ and Chrome or
-// Chromium; set CHROME to choose the executable.
+// Chromium; set CHROME to choose the executable. Package need says how to turn the tests on.
 //
 // The site is built once and all tests share one browser. Each test opens its own tab on its own
 // server port, and so has its own localStorage. Screenshots go to out/screens.
@@ -8,8 +8,8 @@
 // and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
 // scripts in testdata/helpers run before every page and define the global e2e object.
 //
-// Each main feature has one test named TestJourney…, and "make test" runs only those. Keep them few
-// and quick. "make test-ci" runs the rest too.
+// About ten tests are named TestJourney…, and "make test" runs only those. "make test-ci" runs the rest.
+// A browser test is slow, so test a rule in a unit test, and only its wiring here.
 //
 // By default the tests sample their matrices of lessons, viewports, languages and themes. With
 // CONTROLLERSCOPE_TEST_ALL set, they run in full and also play a lesson in Firefox and WebKit.

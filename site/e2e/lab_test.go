@@ -17,9 +17,12 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 func TestLabOnRealEnsemble(t *testing.T) {
+	zkensemble.Need(t)
 	// It does not run in parallel, because zkCli has to start and finish within one session timeout.
 	setUp(t)
 	guide := &labGuide{t: t, blocks: labBlocks(t, "en")}

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestJourneyLiveControlAndPlayback(t *testing.T) {
+func TestLiveControlAndPlayback(t *testing.T) {
 	t.Parallel()
 	cluster := startCluster(t, embeddedZooKeeper...)
 	viewer := cluster.open("zh/live/", pageOptions{viewport: phone})

@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/headless/testkit/need"
 	"controllerscope/site/tools/chrome"
 )
 
@@ -46,9 +47,11 @@ func TestMain(m *testing.M) {
 // setUp builds the site and starts the browser on first use.
 func setUp(t *testing.T) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("requires a browser")
-	}
+	need.NodeModules(t, siteDir)
+	need.Tool(t, func() error {
+		_, err := chrome.Find()
+		return err
+	})
 	shared.Do(func() { shared.err = errors.Join(buildSite(), startBrowser()) })
 	require.NoError(t, shared.err)
 }
@@ -57,9 +60,6 @@ func setUp(t *testing.T) {
 func buildSite() error {
 	if shared.dir = os.Getenv("CONTROLLERSCOPE_TEST_SITE"); shared.dir != "" {
 		return nil
-	}
-	if _, err := os.Stat(filepath.Join(siteDir, "node_modules", "lit-html")); err != nil {
-		return errors.New("site/node_modules is missing; run: npm ci --prefix site")
 	}
 	dir, err := os.MkdirTemp("", "site")
 	if err != nil {

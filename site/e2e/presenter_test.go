@@ -33,7 +33,7 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestJourneyPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
+func TestPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{viewport: laptop})
 	p.click(".answer-option[value=a]") // The presenter's own answer must not show.

@@ -24,7 +24,7 @@ func (p *page) requireUncovered(selector string) {
 	})()`, query(selector)))
 }
 
-func TestJourneyWhyReplaysTheCausesOfAProblem(t *testing.T) {
+func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.openSandbox("sandbox/")

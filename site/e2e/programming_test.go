@@ -27,9 +27,14 @@ const (
 	memoryBomb   = "def should_purge(number, last_processed, age_ms):\n    return len([0] * (1 << 27)) > 0\n"
 )
 
-func (p *page) pressControl(key string) {
+// pressShortcut presses a key with the modifier of the editor's shortcuts: Cmd on a Mac, and Ctrl elsewhere.
+func (p *page) pressShortcut(key string) {
 	p.t.Helper()
-	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.KeyEvent(key, chromedp.KeyModifiers(kb.ModifierCtrl))))
+	modifier := kb.ModifierCtrl
+	if eval[bool](p, "navigator.platform.includes('Mac')") {
+		modifier = kb.ModifierMeta
+	}
+	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.KeyEvent(key, chromedp.KeyModifiers(modifier))))
 }
 
 func (p *page) editorCode() string {
@@ -43,7 +48,7 @@ func (p *page) pasteCode(code string) {
 	p.t.Helper()
 	p.waitUntil("Boolean(" + editorContent + ")")
 	p.execute(editorContent + ".focus()")
-	p.pressControl("a")
+	p.pressShortcut("a")
 	p.execute("const clipboardData = new DataTransfer(); clipboardData.setData('text/plain', " + quote(code) + ");" +
 		editorContent + ".dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}))")
 	p.poll("the pasted code", func() bool { return p.editorCode() == code })
@@ -128,9 +133,9 @@ func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 
 	// Letters that are shortcuts elsewhere must reach the editor.
 	p.execute(editorContent + ".focus()")
-	p.pressControl(kb.End)
+	p.pressShortcut(kb.End)
 	p.typeKeys("# dark mode?")
-	p.pressControl(kb.Enter)
+	p.pressShortcut(kb.Enter)
 	p.waitFor(".program-calls")
 	require.True(t, strings.HasSuffix(p.editorCode(), "# dark mode?"))
 	require.False(t, p.exists("dialog[open], [data-theme]"))

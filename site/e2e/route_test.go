@@ -32,7 +32,7 @@ func (p *page) lessonsOnHomePage() []string {
 	return eval[[]string](p, "e2e.all('[data-lesson]').filter(a => a.offsetParent).map(a => a.dataset.lesson)")
 }
 
-func TestJourneyAlongTheShortPath(t *testing.T) {
+func TestFollowingTheShortPath(t *testing.T) {
 	t.Parallel()
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)

@@ -102,7 +102,7 @@ func TestSandboxTakesZooKeeperDownAndRestoresIt(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestJourneySandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
+func TestSandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")

@@ -130,7 +130,7 @@ func TestSearchPutsTheBestAnswerFirst(t *testing.T) {
 	}
 }
 
-func TestJourneyFromLogLineToStepAndBack(t *testing.T) {
+func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	t.Parallel()
 	const line = "kafka_1  | [2026-03-02 04:12:42,920] ERROR [Controller id=7 epoch=9] Controller 7 epoch 9 failed " +
 		"to change state for partition events-%d from %sPartition to OnlinePartition (state.change.logger)"

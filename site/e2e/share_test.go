@@ -138,7 +138,7 @@ func TestShareTryItYourselfAsSandboxLink(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestJourneyShareFromSandbox(t *testing.T) {
+func TestShareFromSandbox(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.openSandbox("sandbox/")

@@ -19,7 +19,7 @@ const (
 )
 
 // The producer writes once a second, so 23 s of isolation lose 23 records.
-func TestJourneyGuessDragAndWatch(t *testing.T) {
+func TestSliderGuessDragAndWatch(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.visit(lostWriteSlider)

@@ -25,7 +25,7 @@ func (p *page) copyLinkResult(name string) string {
 	return eval[string](p, "e2e.clipboard")
 }
 
-func TestJourneyMakeAssignmentLink(t *testing.T) {
+func TestMakeAssignmentLink(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{prefix: "/a/b/", script: "e2e.captureExports()"})
 	p.load("teach/")

@@ -13,7 +13,7 @@ import (
 
 const traceFileInput = ".file-picker input"
 
-func TestJourneyTraceViewerNarratesFiles(t *testing.T) {
+func TestTraceViewerNarratesFiles(t *testing.T) {
 	t.Parallel()
 	traceJSON := recordTrace(t, ordersSetup, crashScript)
 	head, events, _ := strings.Cut(traceJSON, `"events":[`)

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-func TestJourneyTryItBranchesFromTheStepAndReturns(t *testing.T) {
+func TestTryItBranchesFromTheStepAndReturns(t *testing.T) {
 	t.Parallel()
 	step := builtLesson(t, sampleLesson, "en").Steps[2]
 	p := newPage(t, pageOptions{})

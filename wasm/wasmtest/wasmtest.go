@@ -3,15 +3,10 @@
 package wasmtest
 
 import (
-	"errors"
-
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons/load"
 )
-
-// ErrNoNode is the error that tests report when Node.js is not installed.
-var ErrNoNode = errors.New("node not found in PATH (install Node.js 20 or later)")
 
 // LessonRuns returns the inputs of every run of every built-in lesson.
 func LessonRuns() ([]scenario.Inputs, error) {

@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/need"
 )
 
 // kcat runs kcat with one record as its input, and returns its output and exit code.
 func (c *cluster) kcat(args string) (string, int) {
+	need.Program(c.t, "kcat")
 	cmd := exec.CommandContext(c.ctx, "kcat", strings.Fields("-m 30 -b "+c.bootstrap()+" "+args)...)
-	require.NoError(c.t, cmd.Err, `run "make setup"`)
 	cmd.Stdin = strings.NewReader("record\n")
 	output, _ := cmd.CombinedOutput() // The caller checks the exit code.
 	return string(output), cmd.ProcessState.ExitCode()

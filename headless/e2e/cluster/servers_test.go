@@ -28,9 +28,7 @@ func (p *process) awaitOutput(text string) {
 
 // startEnsemble returns a running cluster and the addresses of the servers that it has started.
 func startEnsemble(t *testing.T, servers string) (*process, []string) {
-	if testing.Short() {
-		t.Skip("needs a real ZooKeeper")
-	}
+	zkensemble.Need(t)
 	temp := filepath.Join(t.TempDir(), `a\tmp é`) // as under a Windows user's folder
 	require.NoError(t, os.Mkdir(temp, 0o700))
 	t.Setenv("TMPDIR", temp)
@@ -88,9 +86,7 @@ func TestOutcomeWaitsForBrokersToChangeServers(t *testing.T) {
 }
 
 func TestInstalledZooKeeperDiesWithTheCluster(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs a real ZooKeeper")
-	}
+	zkensemble.Need(t)
 	classpath, err := zkensemble.Classpath()
 	require.NoError(t, err)
 	home := t.TempDir()
@@ -163,9 +159,7 @@ func TestExpiryIsObservedOrUnknown(t *testing.T) {
 // Ctrl+C signals the terminal's whole process group, but the brokers need ZooKeeper to shut down.
 func TestInterruptSparesTheServersUntilTheBrokersHaveStopped(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("needs a real ZooKeeper")
-	}
+	zkensemble.Need(t)
 	cmd := exec.CommandContext(t.Context(), binary, "cluster", "--ensemble", "1", "--zk-listen", "127.0.0.1:0")
 	cmd.SysProcAttr, cmd.Stderr = &syscall.SysProcAttr{Setpgid: true}, t.Output()
 	out, err := cmd.StdoutPipe()

@@ -22,20 +22,17 @@ import (
 
 // deployment is a real ZooKeeper server or ensemble, started on first use and shared by the tests.
 type deployment struct {
-	name     string
 	options  zkensemble.Options
 	once     sync.Once
 	ensemble *zkensemble.Ensemble
 	err      error
 }
 
-var deployments = []*deployment{{name: "standalone"}, {name: "three servers", options: zkensemble.Options{Servers: 3}}}
+var standalone, ensemble = &deployment{}, &deployment{options: zkensemble.Options{Servers: 3}}
 
 func (target *deployment) connect(t *testing.T) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("needs real ZooKeeper servers; skipped with -short")
-	}
+	zkensemble.Need(t)
 	target.once.Do(func() { target.ensemble, target.err = zkensemble.Start(target.options) })
 	require.NoError(t, target.err)
 	return target.ensemble.Connect()
@@ -43,7 +40,7 @@ func (target *deployment) connect(t *testing.T) string {
 
 func TestMain(m *testing.M) {
 	code := m.Run()
-	for _, target := range deployments {
+	for _, target := range []*deployment{standalone, ensemble} {
 		if target.ensemble != nil && target.ensemble.Stop() != nil {
 			code = 1
 		}
@@ -62,36 +59,36 @@ func runScenario(t *testing.T, in scenario.Inputs, store zk.Store) *trace.Trace 
 	return r.Trace()
 }
 
-// requireSameTrace checks that every deployment produces the emulator's trace, apart from the
-// values of zxids and session IDs.
-func requireSameTrace(t *testing.T, chroot string, in scenario.Inputs) {
-	for _, target := range deployments {
-		t.Run(target.name, func(t *testing.T) {
-			address, err := zkreal.ParseAddress(target.connect(t) + "/" + chroot)
-			require.NoError(t, err)
-			store, err := zkreal.NewStore(address, nil)
-			require.NoError(t, err)
-			actual := runScenario(t, in, store)
-			emulated := runScenario(t, in, zkmem.New(zkmem.Options{}))
-			require.NotEmpty(t, actual.Events)
-			if d := trace.Compare(emulated, actual, trace.TotalOrder); d != nil {
-				require.Fail(t, "emulator (a) and real server (b) traces differ", "%s\n%s", d, in.Script)
-			}
-			require.Equal(t, trace.Normalize(emulated).Events[len(emulated.Events)-1].Hash,
-				trace.Normalize(actual).Events[len(actual.Events)-1].Hash)
-		})
+// requireSameTrace checks that the deployment produces the emulator's trace, apart from the values of
+// zxids and session IDs.
+func (target *deployment) requireSameTrace(t *testing.T, chroot string, in scenario.Inputs) {
+	address, err := zkreal.ParseAddress(target.connect(t) + "/" + chroot)
+	require.NoError(t, err)
+	store, err := zkreal.NewStore(address, nil)
+	require.NoError(t, err)
+	actual := runScenario(t, in, store)
+	emulated := runScenario(t, in, zkmem.New(zkmem.Options{}))
+	require.NotEmpty(t, actual.Events)
+	if d := trace.Compare(emulated, actual, trace.TotalOrder); d != nil {
+		require.Fail(t, "emulator (a) and real server (b) traces differ", "%s\n%s", d, in.Script)
 	}
+	require.Equal(t, trace.Normalize(emulated).Events[len(emulated.Events)-1].Hash,
+		trace.Normalize(actual).Events[len(actual.Events)-1].Hash)
 }
 
-func TestLessonsMatchEmulator(t *testing.T) {
+func (target *deployment) playLessons(t *testing.T) {
 	for _, name := range load.LessonIDs() {
 		l, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
-			t.Run(name+"/"+r.ID, func(t *testing.T) { requireSameTrace(t, "lessons", l.Inputs(r)) })
+			t.Run(name+"/"+r.ID, func(t *testing.T) { target.requireSameTrace(t, "lessons", l.Inputs(r)) })
 		}
 	}
 }
+
+func TestLessonsOnOneServer(t *testing.T) { standalone.playLessons(t) }
+
+func TestLessonsOnThreeServers(t *testing.T) { ensemble.playLessons(t) }
 
 func TestFuzzedScriptsMatchEmulator(t *testing.T) {
 	seeds := uint64(3)
@@ -102,8 +99,9 @@ func TestFuzzedScriptsMatchEmulator(t *testing.T) {
 		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			requireSameTrace(t, "random", scenario.Inputs{Name: fmt.Sprintf("random %d", seed),
-				Script: text, Seed: seed})
+			in := scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed}
+			standalone.requireSameTrace(t, "random", in)
+			ensemble.requireSameTrace(t, "random", in)
 		})
 	}
 }

@@ -24,9 +24,7 @@ type sharedEnsemble struct {
 
 func (s *sharedEnsemble) get(t *testing.T, o zkensemble.Options) *zkensemble.Ensemble {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("needs real ZooKeeper servers; skipped with -short")
-	}
+	zkensemble.Need(t)
 	s.once.Do(func() { s.ensemble, s.err = zkensemble.Start(o) })
 	require.NoError(t, s.err)
 	return s.ensemble

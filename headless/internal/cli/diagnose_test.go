@@ -292,7 +292,7 @@ func TestDiagnoseHostileDump(t *testing.T) {
 	assert.Equal(t, []string{"zk", "delete", znode}, lines(string(output)))
 }
 
-func TestDiagnoseSendsNoWrite(t *testing.T) {
+func TestDiagnosisOfARealServerSendsNoWrite(t *testing.T) {
 	t.Parallel()
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
 	incident, err := readDump(stuckMove)

@@ -4,10 +4,14 @@ package zkensemble
 
 import (
 	"context"
+	"fmt"
 	"io"
+	"os/exec"
+	"sync"
 	"testing"
 
 	"controllerscope/headless/internal/zookeeper/zklocal"
+	"controllerscope/headless/testkit/need"
 )
 
 type (
@@ -20,6 +24,28 @@ type (
 // Classpath returns the Java class path of ZooKeeper, which it downloads on first use.
 func Classpath() (string, error) { return zklocal.Download(context.Background(), io.Discard) }
 
+// FindJava checks that Java works. On a Mac, the program exists even if Java is not installed.
+func FindJava() error {
+	if err := exec.Command("java", "-version").Run(); err != nil {
+		return fmt.Errorf("cannot run Java: %w", err)
+	}
+	return nil
+}
+
+var find = sync.OnceValue(func() error {
+	if err := FindJava(); err != nil {
+		return err
+	}
+	_, err := Classpath()
+	return err
+})
+
+// Need is like [need.Tool] for Java and ZooKeeper.
+func Need(t testing.TB) {
+	t.Helper()
+	need.Tool(t, find)
+}
+
 // Start launches servers that several tests can share. The caller must stop them.
 func Start(o Options) (*Ensemble, error) {
 	classpath, err := Classpath()
@@ -29,13 +55,11 @@ func Start(o Options) (*Ensemble, error) {
 	return zklocal.Start(context.Background(), classpath, o)
 }
 
-// ForTest starts real ZooKeeper servers and stops them when the test ends. It skips the test under
-// -short and fails it if the servers cannot start.
+// ForTest starts real ZooKeeper servers and stops them when the test ends. It calls [Need], and
+// fails the test if the servers cannot start.
 func ForTest(t testing.TB, o Options) *Ensemble {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("needs a real ZooKeeper")
-	}
+	Need(t)
 	e, err := Start(o)
 	if err != nil {
 		t.Fatal(err)

@@ -112,7 +112,7 @@ func install(site fs.FS, dir, version string) error {
 	if runtime.GOOS == "windows" {
 		binary += ".exe"
 	}
-	// With Go's default flags, the packages that other builds have compiled are in its cache.
+	// With no flags of its own, the packages that other builds have compiled are in its cache.
 	if err := compile(binary, version, nil); err != nil {
 		return err
 	}

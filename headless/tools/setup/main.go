@@ -1,8 +1,10 @@
-// Command setup checks that the programs the tests need are installed, and downloads ZooKeeper
-// and, with -all, Kafka.
+// Command setup prepares the tools that a make target's tests need, and downloads ZooKeeper.
 //
-// It reports everything that is missing at once, with the command that installs it. When it runs
-// as root on a system with apt-get, such as a fresh CI container, it runs that command itself.
+//	setup TARGET           install what is missing, if it can
+//	setup -report TARGET   only say which tests were skipped
+//
+// It can install programs when it runs as root on a system with apt-get, such as a fresh CI container.
+// A missing tool is an error only if package need says that tools are required.
 package main
 
 import (
@@ -13,111 +15,118 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"strings"
+	"slices"
 
 	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/testkit/need"
 	"controllerscope/headless/testkit/zkensemble"
 	"controllerscope/site/tools/chrome"
 )
 
-// A requirement is a program that the tests run.
+// A requirement is a program that some tests run.
 type requirement struct {
-	name      string
-	installed func() bool
-	apt       string // Debian packages, separated by spaces
-	brew      string // Homebrew package, if there is one
+	name, tests string
+	find        func() error
+	apt         string // Debian packages, separated by spaces
+	brew        string // Homebrew package, if there is one
 }
 
-// testRequirements are needed by "make test".
-var testRequirements = []requirement{
-	{"Node.js", onPath("node", "npm"), "nodejs npm", "node"},
-	{"Java", onPath("java"), "default-jre-headless", "temurin"},
-	{"kcat", onPath("kcat"), "kcat", "kcat"},
-	{"Chrome or Chromium", hasChrome, "chromium fonts-wqy-microhei", "google-chrome"},
-}
+var (
+	java  = requirement{"Java", "the tests on real ZooKeeper", zkensemble.FindJava, "default-jre-headless", "temurin"}
+	quick = []requirement{java, {"Chrome or Chromium", "the browser tests", findChrome,
+		"chromium-headless-shell fonts-wqy-microhei", "google-chrome"}}
+	ci = append(slices.Clip(quick), requirement{"kcat", "the tests with kcat", need.OnPath("kcat"), "kcat", "kcat"})
+	// "make test-all" runs only on Linux.
+	all = append(slices.Clip(ci), []requirement{
+		{"Firefox", "the test in Firefox", need.OnPath("firefox-esr"), "firefox-esr", ""},
+		{"WebKitGTK", "the test in WebKit", findWebKit, "webkit2gtk-driver", ""},
+		{"Xvfb", "the test in WebKit", need.OnPath("xvfb-run", "xauth"), "xvfb xauth", ""},
+		{"a JDK and Maven", "the tests on real Kafka", need.OnPath("javac", "jar", "mvn"),
+			"default-jdk-headless maven", ""},
+	}...)
 
-// testAllRequirements are also needed by "make test-all", which runs only on Linux.
-var testAllRequirements = []requirement{
-	{"Firefox", onPath("firefox-esr"), "firefox-esr", ""},
-	{"WebKitGTK", hasWebKit, "webkit2gtk-driver", ""},
-	{"Xvfb", onPath("xvfb-run", "xauth"), "xvfb xauth", ""},
-	{"a JDK", onPath("javac", "jar"), "default-jdk-headless", ""},
-	{"Maven", onPath("mvn"), "maven", ""},
-}
+	targets = map[string][]requirement{"test": quick, "test-ci": ci, "test-all": all}
+)
 
 func main() {
-	all := flag.Bool("all", false, `also check the requirements of "make test-all"`)
+	report := flag.Bool("report", false, "install nothing, and list the tests that cannot run")
 	flag.Parse()
-	requirements := testRequirements
-	if *all {
-		requirements = append(requirements, testAllRequirements...)
-	}
-	err := setup(requirements)
-	if err == nil && *all {
-		_, err = kafkatest.Install()
-	}
-	if err != nil {
+	if err := run(flag.Arg(0), *report); err != nil {
 		fmt.Fprintln(os.Stderr, "setup:", err)
 		os.Exit(1)
 	}
 }
 
-func setup(requirements []requirement) error {
-	var names, apt, brew []string
-	for _, r := range requirements {
-		if !r.installed() {
-			names = append(names, r.name)
-			apt = append(apt, r.apt)
-			brew = append(brew, r.brew)
+func run(target string, report bool) error {
+	requirements, ok := targets[target]
+	if !ok {
+		return fmt.Errorf("unknown target %q (want test, test-ci or test-all)", target)
+	}
+	if !report {
+		install(requirements)
+	}
+	obstacles := findObstacles(requirements)
+	if len(obstacles) > 0 && need.IsRequired() {
+		return fmt.Errorf("cannot run %w", errors.Join(obstacles...))
+	}
+	if report {
+		for _, obstacle := range obstacles {
+			fmt.Println("Skipped", obstacle)
 		}
-	}
-	if len(names) > 0 {
-		fmt.Println("Missing:", strings.Join(names, ", "))
-		if err := install(strings.Join(apt, " "), strings.Join(brew, " ")); err != nil {
-			return err
-		}
-	}
-	fmt.Println("Checking ZooKeeper (downloaded once, into your cache directory)")
-	_, err := zkensemble.Classpath()
-	return err
-}
-
-// install installs the packages if it can, and otherwise returns an error that says how.
-func install(apt, brew string) error {
-	if runtime.GOOS == "darwin" {
-		return errors.New("install with: brew install " + brew)
-	}
-	command := "apt-get install -y --no-install-recommends " + apt
-	if os.Geteuid() != 0 || !onPath("apt-get")() {
-		return errors.New("on Debian, install with: sudo " + command)
-	}
-	fmt.Println("Running", command)
-	cmd := exec.Command("sh", "-c", "apt-get update && "+command)
-	cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
-	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-	if err := cmd.Run(); err != nil {
-		return fmt.Errorf("%s: %w", command, err)
+	} else if target == "test-all" {
+		_, err := kafkatest.Install()
+		return err
 	}
 	return nil
 }
 
-func onPath(programs ...string) func() bool {
-	return func() bool {
-		for _, program := range programs {
-			if _, err := exec.LookPath(program); err != nil {
-				return false
+// findObstacles says which tests cannot run, and what to do about it.
+func findObstacles(requirements []requirement) (obstacles []error) {
+	for _, r := range requirements {
+		if err := r.find(); err != nil {
+			command := "sudo apt-get install " + r.apt + " (on Debian)"
+			if runtime.GOOS == "darwin" {
+				command = "brew install " + r.brew
 			}
+			obstacles = append(obstacles, fmt.Errorf("%s, which need %s: %s", r.tests, r.name, command))
 		}
-		return true
+	}
+	if java.find() == nil {
+		if _, err := zkensemble.Classpath(); err != nil {
+			obstacles = append(obstacles, fmt.Errorf("%s: %w", java.tests, err))
+		}
+	}
+	return obstacles
+}
+
+// install installs the missing programs if it can. The caller checks the result.
+func install(requirements []requirement) {
+	packages := ""
+	for _, r := range requirements {
+		if r.find() != nil {
+			packages += " " + r.apt
+		}
+	}
+	if packages == "" || os.Geteuid() != 0 || need.OnPath("apt-get")() != nil {
+		return
+	}
+	command := "apt-get update -qq && apt-get install -y -qq --no-install-recommends" + packages
+	fmt.Println("Running", command)
+	cmd := exec.Command("sh", "-c", command)
+	cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		fmt.Fprintf(os.Stderr, "%s%v\n", out, err)
 	}
 }
 
-func hasChrome() bool {
+func findChrome() error {
 	_, err := chrome.Find()
-	return err == nil
+	return err
 }
 
-func hasWebKit() bool {
-	found, _ := filepath.Glob("/usr/lib/*/webkit2gtk-4.*/MiniBrowser")
-	return len(found) > 0
+func findWebKit() error {
+	if found, _ := filepath.Glob("/usr/lib/*/webkit2gtk-4.*/MiniBrowser"); len(found) == 0 {
+		return errors.New("cannot find WebKitGTK's MiniBrowser")
+	}
+	return nil
 }

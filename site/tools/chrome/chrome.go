@@ -14,6 +14,7 @@ import (
 
 // candidates lists command names and install locations in order of preference.
 var candidates = []string{
+	"chromium-headless-shell", // takes a quarter less CPU time than the whole browser
 	"chromium",
 	"chromium-browser",
 	"google-chrome",

@@ -48,10 +48,13 @@ func playRegressions(t *testing.T, target Target) {
 // deleted.
 func TestCompareUsesSameBasePath(t *testing.T) {
 	t.Parallel()
-	targets := map[string]Target{"emulator": pipeTarget(newEmulator(t, zkmem.Options{}))}
-	if !testing.Short() {
-		targets["real"] = tcpTarget(zkensemble.ForTest(t, zkensemble.Options{}).Connect())
-	}
+	t.Run("emulator", func(t *testing.T) { checkSameBasePath(t, pipeTarget(newEmulator(t, zkmem.Options{}))) })
+	t.Run("real", func(t *testing.T) {
+		checkSameBasePath(t, tcpTarget(zkensemble.ForTest(t, zkensemble.Options{}).Connect()))
+	})
+}
+
+func checkSameBasePath(t *testing.T, other Target) {
 	c := zktest.Case{Name: "ends", Steps: []zktest.Step{{Session: "A", Op: "open"}, {Session: "B", Op: "open"}}}
 	for _, name := range []string{"a", "b", "c", "d", "e", "f", "g"} {
 		path := zktest.Args{Path: "~/" + name, Flags: 1}
@@ -59,13 +62,11 @@ func TestCompareUsesSameBasePath(t *testing.T) {
 			zktest.Step{Session: "B", Op: "exists_w", Args: zktest.Args{Path: path.Path}})
 	}
 	c.Steps = append(c.Steps, zktest.Step{Session: "A", Op: "close"}, zktest.Step{Session: "B", Op: "events"})
-	for name, other := range targets {
-		_, err := Run(other, &zktest.File{Cases: []zktest.Case{{Name: "before", Steps: c.Steps[:1]}}}, nil)
-		require.NoError(t, err)
-		d, err := Compare(&c, other, pipeTarget(newEmulator(t, zkmem.Options{})))
-		require.NoError(t, err)
-		assert.Nil(t, d, name)
-	}
+	_, err := Run(other, &zktest.File{Cases: []zktest.Case{{Name: "before", Steps: c.Steps[:1]}}}, nil)
+	require.NoError(t, err)
+	d, err := Compare(&c, other, pipeTarget(newEmulator(t, zkmem.Options{})))
+	require.NoError(t, err)
+	assert.Nil(t, d)
 }
 
 // TestNoSessionOutlivesItsHistory checks that cleanup also closes disconnected sessions, which
