@@ -10,6 +10,21 @@ GO_FILES = $$($(FIND_SOURCES) -name '*.go' -print)
 STATICCHECK := $(GO) run honnef.co/go/tools/cmd/staticcheck@v0.8.2
 ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 
+# Without debug information, cgo and inlining of our packages, everything compiles a quarter faster.
+# These are environment variables, so that the builds inside tests share Go's cache. Releases and
+# measurements get full optimization.
+OWN_GOFLAGS := $(shell $(GO) env GOFLAGS)
+export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags=controllerscope/...=-dwarf=false -l'
+export CGO_ENABLED := 0
+release bench fuzz: GOFLAGS := $(OWN_GOFLAGS)
+
+# Collecting garbage less often saves the compiler and the tests about a sixth of their time.
+quick-site test-site build site install release check test test-slow test-race: export GOGC ?= 400
+
+# A test that lacks Java, kcat or a browser is skipped and reported. With STRICT=1, as in CI, it fails.
+export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter 1,$(STRICT)),required,optional)
+SETUP := $(GO) run ./headless/tools/setup
+
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine. Many tests mostly wait, so more of them run at once than a small machine has cores.
 # "make check" runs go vet.
@@ -17,65 +32,66 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 
 # "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once.
 # The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
-# runs all other packages, and of these only the tests that QUICK_TESTS matches.
+# runs only their QUICK_TESTS, and all tests of the other packages except the SLOW_TESTS.
 SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
-QUICK_TESTS := Test(Journey|LessonsMatchEmulator|BasicRecordings|Diagnose|Grade)
+QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
+SLOW_TESTS := Test(CopyingDoesNotPay|ZkCliMatchesRealServer|Soak)
+SLOW_TEST_PACKAGES := ./lessons/load ./headless/internal/zookeeper/zkserver ./headless/internal/conform
 # The lessons take longest, so they start first.
 QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
-# The slow packages that have such a test. Linking the others would be wasted.
+# The slow packages that have a quick test. Linking the others would be wasted.
 MIXED_PACKAGES = $(sort $(dir $(shell grep -lE '^func $(QUICK_TESTS)' $(addsuffix /*_test.go,$(SLOW_PACKAGES)))))
-CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
-	grading kafkawire live/... zookeeper/...)
-
-# Collecting garbage less often saves the compiler and the tests about a sixth of their time.
-quick-site test-site build site install release check test test-ci: export GOGC ?= 400
+CONCURRENT := ./site/serve $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
-.PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci test-all \
-	setup bench fuzz fidelity record experiments screenshot
+.PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \
+	test-slow test-race test-all bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
 
-run: quick-site build ## build the site and serve it at http://127.0.0.1:8080/
-	@out/controllerscope serve $(if $(PORT),--port $(PORT))
+run: quick-site ## build the site and serve it at http://127.0.0.1:8080/, or on PORT
+	@$(BUILD_SITE) -serve $(or $(PORT),8080)
 
 lab: quick-site build ## run a live cluster on real ZooKeeper and watch it in a browser; takes ZK=ADDRESS and LAN=1
 	@exec out/controllerscope cluster --ui $(LAB_FLAGS)
 
 LAB_FLAGS = $(if $(ZK),--zk $(ZK),--ensemble 3) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
 
-# build_site builds the site in the folder $(1) with the flags $(2), unless no source file is newer.
-build_site = if [ -f $(1)/$(NOTICES) ] && \
+# Unlike "go run", this lets signals reach the server.
+BUILD_SITE := $(GO) build -o out/build-site ./site/build && exec out/build-site
+
+# update_site builds the site in the folder $(1) with the flags $(2), unless no source file is newer.
+update_site = if [ -f $(1)/$(NOTICES) ] && \
 		[ -z "$$($(FIND_SOURCES) ! -path site ! -path site/embedded -newer $(1)/$(NOTICES) -print)" ]; then \
 		echo "The site is up to date."; \
 	else \
 		echo "Compiling the site builder (about a minute the first time)..."; \
-		$(GO) run ./site/build -fast -out $(1) $(2); \
+		$(BUILD_SITE) -fast -out $(1) $(2); \
 	fi
 # This file marks a complete build. A preview of some lessons omits it.
 NOTICES := THIRD-PARTY-NOTICES.txt
 
 quick-site: site/node_modules
-	@$(call build_site,site/dist)
+	@$(call update_site,site/dist)
 
 test-site: site/node_modules
-	@$(call build_site,out/test-site,-test-hooks)
+	@$(call update_site,out/test-site,-test-hooks)
 
 build: ## build the command line tool, out/controllerscope
 	@echo "Compiling the command line tool..."
 	@$(GO) build -o out/controllerscope ./headless
 
 site: site/node_modules ## build site/dist, precompressed, for any static host; SITE_URL is its public address
-	$(GO) run ./site/build $(if $(SITE_URL),-url "$(SITE_URL)")
+	$(BUILD_SITE) $(if $(SITE_URL),-url "$(SITE_URL)")
 
 RELEASE = $(GO) run ./headless/tools/release -version "$$(git describe --tags --always --dirty 2>/dev/null)"
 BINDIR ?= $(or $(shell $(GO) env GOBIN),$(firstword $(subst :, ,$(shell $(GO) env GOPATH)))/bin)
 
 # An existing site/dist may have another SITE_URL, or name another release.
 install: site/node_modules ## install the tool with the site inside, where "go install" would or in BINDIR
-	$(GO) run ./site/build -fast
+	$(BUILD_SITE) -fast
 	$(RELEASE) -install "$(BINDIR)"
 
 release: site ## build out/release: binaries with the site embedded, for six platforms
@@ -83,17 +99,17 @@ release: site ## build out/release: binaries with the site embedded, for six pla
 
 site/node_modules: site/package-lock.json
 	@command -v npm >/dev/null || \
-		{ echo "Missing: Node.js. On Debian: sudo apt-get install nodejs npm"; exit 1; }
+		{ echo "Missing: Node.js. On Debian: sudo apt-get install nodejs npm. On a Mac: brew install node"; exit 1; }
 	@echo "Installing the site's npm packages..."
 	@npm ci --prefix site --no-audit --no-fund
 	@touch $@
 
 generate: ## regenerate the typed paths, TypeScript types and reference from the Go declarations
 	$(GO) run ./headless/tools/generate
-	$(GO) run ./site/build -types
+	$(BUILD_SITE) -types
 
 kafka-lines: ## look up the cited classes and methods in Kafka's source, for the site's links (needs Maven)
-	$(GO) run ./site/build -kafka-lines
+	$(BUILD_SITE) -kafka-lines
 
 check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .
@@ -110,26 +126,32 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 	npm run --prefix site format
 
 # Go's test cache does not see the site's sources, so the browser tests run with -count=1.
-test test-ci: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
-test: setup test-site ## the quick check: unit tests, real ZooKeeper, and a browser journey per feature
+test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
+test: test-site ## the quick check: unit tests, real ZooKeeper, and ten browser journeys
+	@$(SETUP) test
 	@echo "[1/3] TypeScript unit tests"
 	@npm test --silent --prefix site
 	@echo "[2/3] Go unit tests, and every lesson and exercise"
-	@set -o pipefail; $(GO_TEST) $(QUICK_PACKAGES) | grep --line-buffered -v 'no test files'
+	@set -o pipefail; $(GO_TEST) -skip '^$(SLOW_TESTS)' $(QUICK_PACKAGES) | grep --line-buffered -v 'no test files'
 	@echo "[3/3] The basic Kafka recordings, the lessons on real ZooKeeper, and browser journeys"
 	@$(GO_TEST) -count=1 -run '^$(QUICK_TESTS)' $(addprefix ./,$(MIXED_PACKAGES))
+	@$(SETUP) -report test
 
-test-ci: setup test-site ## the tests that "make test" leaves out, and the race detector
-	@echo "The browser tests take longest, so they start first. Results follow in about ten minutes."
+test-ci: test-slow test-race ## the tests that "make test" leaves out, and the race detector
+
+test-slow: test-site
+	@$(SETUP) test-ci
+	@echo "The browser tests take longest, so they start first. Results follow in several minutes."
 	$(GO_TEST) -count=1 -skip '^$(QUICK_TESTS)' $(addprefix ./,$(SLOW_PACKAGES))
-	$(GO_TEST) -race -short $(CONCURRENT)
+	$(GO_TEST) -run '^$(SLOW_TESTS)' $(SLOW_TEST_PACKAGES)
+	@$(SETUP) -report test-ci
+
+test-race:
+	CGO_ENABLED=1 $(GO_TEST) -race -short $(CONCURRENT)
 
 test-all: site/node_modules ## everything: full matrices, soak tests, Firefox, WebKit and real Kafka
-	$(GO) run ./headless/tools/setup -all
-	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci GO_TEST="$(GO_TEST) -p 1"
-
-setup: ## check the requirements of the tests and download ZooKeeper
-	@$(GO) run ./headless/tools/setup
+	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
+	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci STRICT=1 GO_TEST="$(GO_TEST) -p 1"
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
 	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons/load ./wasm \
@@ -139,7 +161,8 @@ bench: site ## run the benchmarks and time the pages; OLD=DIR compares with anot
 fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 	$(GO) run ./headless fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
 
-fidelity: setup ## regenerate the conformance results on the Fidelity page
+fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
+fidelity: ## regenerate the conformance results on the Fidelity page
 	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$|^TestExperiments$$' \
 		$(addprefix ./headless/internal/conform/,kafkaplay zkplay producers) -update
 
@@ -159,5 +182,5 @@ experiments: ## rerun the producer experiments on real Kafka and compare; EXPERI
 	$(GO_TEST) ./$(PRODUCERS) -update
 
 screenshot: site/node_modules ## regenerate the pictures in the README
-	$(GO) run ./site/build -fast
+	$(BUILD_SITE) -fast
 	$(GO) run ./site/tools/screenshot

@@ -6,21 +6,27 @@
 //	go run ./site/build -fast            precompress with gzip only, not Brotli
 //	go run ./site/build -url ADDRESS     add the sitemap and the picture of link previews
 //	go run ./site/build -lessons ID,ID   preview some lessons, without the engine or other pages
+//	go run ./site/build -serve PORT      only serve the site that was built
 //	go run ./site/build -types           only regenerate the TypeScript types
 //	go run ./site/build -kafka-lines     only regenerate the line numbers of Kafka's source (needs Maven)
 package main
 
 import (
+	"context"
 	"flag"
 	"fmt"
+	"net/http"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"strings"
+	"syscall"
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/lesson"
 	"controllerscope/lessons/load"
 	"controllerscope/site/render"
+	"controllerscope/site/serve"
 )
 
 func main() {
@@ -33,12 +39,15 @@ func main() {
 	address := flag.String("url", "", "the site's public `address`, for link previews, the sitemap and the 404 page")
 	testHooks := flag.Bool("test-hooks", false, "expose page state to the browser tests")
 	lessons := flag.String("lessons", "", "build only the lessons with these comma-separated `IDs`, for previewing")
+	port := flag.Int("serve", -1, "only serve the output directory on `port`")
 	flag.Parse()
 	if *out == "" {
 		*out = filepath.Join(*site, "dist")
 	}
 	var err error
-	if *kafkaLinesOnly {
+	if *port >= 0 {
+		err = serveSite(*out, *port)
+	} else if *kafkaLinesOnly {
 		err = writeKafkaLines(*site)
 	} else if err = writeTypes(*site); err == nil && !*typesOnly {
 		err = build(options{
@@ -50,6 +59,26 @@ func main() {
 		fmt.Fprintln(os.Stderr, "site/build:", err)
 		os.Exit(1)
 	}
+}
+
+// serveSite serves dir until the process is interrupted. It spares "make run" compiling the command line tool.
+func serveSite(dir string, port int) error {
+	listener, warning, err := serve.Listen(port, false)
+	if err != nil {
+		return err
+	}
+	if warning != "" {
+		fmt.Fprintln(os.Stderr, warning)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	context.AfterFunc(ctx, func() { listener.Close() })
+	fmt.Println(serve.Addresses(listener, false)[0])
+	fmt.Fprintln(os.Stderr, "Press Ctrl+C to stop.")
+	if err := http.Serve(listener, serve.Handler(serve.Dir(dir))); ctx.Err() == nil {
+		return err
+	}
+	return nil
 }
 
 // options holds the command-line flags.
