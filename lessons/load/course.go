@@ -165,7 +165,8 @@ func (c *courseLoader) checkTitle(field string, title course.Localized) {
 
 // addContent loads the selected folders. Without a list of lessons, a course has all of its own.
 func (c *courseLoader) addContent() {
-	extra := c.checkList("exercises", "exercise", c.spec.Exercises, foldersWith("exercise.yaml", c.own, lessons.Content))
+	available := foldersWith("exercise.yaml", c.own, lessons.Content)
+	extra := c.checkList("exercises", "exercise", c.spec.Exercises, available)
 	if c.spec.Lessons == nil {
 		c.spec.Lessons = foldersWith("lesson.yaml", c.own)
 		extra = append(extra, foldersWith("exercise.yaml", c.own)...)
