@@ -80,6 +80,8 @@ type Op struct {
 	Watch   bool  // Exists, Get, Children
 	Ops     []Op  // Multi
 	Auth    Auth  // AddAuth
+	// Caller names the part of the client's process that makes the request. It is traced, but not sent.
+	Caller string
 }
 
 // PrimaryPath returns the path that best describes the request. For a multi this is the path of the

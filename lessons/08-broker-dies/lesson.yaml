@@ -3,11 +3,13 @@ minutes: 10
 sections:
   - id: leaders
   - id: followers
+  - id: many
   - id: no-candidate
     optional: true
 runs:
   - id: main
-    setup: &cluster |
+    # Restarting broker 1 puts it last in the ISR, so only the order of the assignment explains why it wins.
+    setup: |
       cluster brokers=0,1,2
       broker start 0
       until idle
@@ -16,6 +18,10 @@ runs:
       broker start 2
       until idle
       topic create orders [2,1,0]
+      until idle
+      broker stop 1
+      until idle
+      broker start 1
       until idle
     script: |
       producer start app orders-0 every=5s acks=all
@@ -29,7 +35,6 @@ runs:
         show:
           znodes: [/brokers/ids, /brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
-          panels: [partition-states]
           messages: []
           subjects: ['replica:2:orders-0']
         claims:
@@ -52,8 +57,8 @@ runs:
       - id: dead
         at: event.name = LiveBrokersRemoved
         show:
+          controller: [event-queue, cache]
           messages: [watch /brokers/ids, read /brokers/ids]
-          subjects: ['znode:/brokers/ids']
         source: KafkaController.processBrokerChange
         articles: [dead-brokers, broker-leaves]
         claims:
@@ -64,34 +69,36 @@ runs:
       - id: offline
         at: event.name = PartitionStateChanged
         show:
+          controller: [partition-states]
           messages: []
-          subjects: ['replica:2:orders-0']
         source: KafkaController.onBrokerFailure
         defines: [offline-partition]
         articles: [on-broker-failure, partition-states]
         claims:
           - context[0].partitionStates[orders-0] = OfflinePartition
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,1,0]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,0,1]
         question:
           correct: [either]
           options:
             - id: either
-              key: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
+              key: zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,1]
             - id: longest
             - id: vote
       - id: elected
         at: event.name = ZkMulti
         show:
-          messages: [write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
+          messages:
+            - read /brokers/topics/orders/partitions/0/state response
+            - write /brokers/topics/orders/partitions/0/state request
         source: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 2
           - not writes[orders-0].ok
       - id: online
         at: broker[1].replica[orders-0].role = leader and broker[0].replica[orders-0].leader = 1
         show:
+          controller: [partition-states, request-queues]
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
         source: ZkPartitionStateMachine.doElectLeaderForPartitions
@@ -109,6 +116,7 @@ runs:
       - id: metadata
         at: end
         show:
+          controller: []
           messages: [UpdateMetadata]
           subjects: ['producer:app']
         source: ReplicaManager.maybeUpdateMetadataCache
@@ -119,7 +127,16 @@ runs:
         happens:
           - event.name = ProducerMetadataUpdated and event.args.leader = 1
   - id: follower
-    setup: *cluster
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      until idle
+      broker start 2
+      until idle
+      topic create orders [2,1,0]
+      until idle
     script: |
       producer start app orders-0 every=5s acks=all
       clock +13s
@@ -132,7 +149,6 @@ runs:
         at: producer[app].pending = 3
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          panels: [replica-states]
           messages: []
           subjects: ['replica:1:orders-0', 'replica:2:orders-0']
         claims:
@@ -174,8 +190,8 @@ runs:
       - id: shrink
         at: event.name = ReplicaStateChanged
         show:
+          controller: [replica-states]
           messages: [watch /brokers/ids, write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         source: ZkReplicaStateMachine.removeReplicasFromIsr
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
@@ -185,39 +201,46 @@ runs:
       - id: recovered
         at: end
         show:
+          controller: []
           messages: [LeaderAndIsr request]
           subjects: ['replica:2:orders-0']
         defines: [under-replicated-partition]
         claims:
           - broker[2].replica[orders-0].isr = [2,0]
           - producer[app].acknowledged = 7 and producer[app].pending = 0
-      - id: how-long
-        slider:
-          from: 3
-          to: 27
-          step: 2
-          setup: *cluster
-          script: |
-            producer start app orders-0 acks=all
-            clock +3900ms
-            broker pause 2
-            clock +{value}s
-            broker resume 2
-            clock +5s
-          show:
-            znodes: [/brokers/ids]
-            panels: []
-          quantities:
-            - {id: wait, longest: stalled-writes, producer: app}
-            - {id: partitions, count: event.name = PartitionStateChanged and event.args.to = OfflinePartition}
-            - {id: replicas, count: event.name = ReplicaStateChanged and event.args.to = OfflineReplica}
-          regions:
-            - id: failover
-              when: event.name = SessionExpired
-              at: event.name = ClockAdvanced
-            - id: unnoticed
-              when: event.name = PauseBroker
-              at: event.name = ClockAdvanced
+  - id: many
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      until idle
+      broker start 2
+      until idle
+      topic create orders 60x3
+      until idle
+    script: |
+      broker kill 2
+      until idle
+    steps:
+      - id: many-leaders
+        section: many
+        from: event.name = LiveBrokersRemoved
+        at: event.name = RequestQueued
+        show:
+          znodes: [/brokers/ids, /brokers/topics/orders/partitions/*/state]
+          partitions: [orders]
+          controller: [partition-states]
+          messages: [write /brokers/topics/orders/partitions/*/state request]
+        claims:
+          - count(context[0].partitionStates) = 60 and context[0].offlinePartitionCount = 0
+      - id: many-isrs
+        at: event.name = EventFinished and event.entity = BrokerChange
+        show:
+          controller: [replica-states]
+          messages: [write /brokers/topics/orders/partitions/*/state request]
+        claims:
+          - count(context[0].replicaStates) = 180
   - id: lagging
     setup: |
       cluster brokers=0,1,2
@@ -242,15 +265,17 @@ runs:
         section: no-candidate
         at: event.name = PartitionStateChangeFailed
         show:
-          panels: [election]
-          messages: [watch /brokers/ids, read /brokers/topics/orders/partitions/0/state]
-          subjects: ['znode:/brokers/topics/orders/partitions/0/state']
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          partitions: [orders-0]
+          controller: [partition-states]
+          messages: [watch /brokers/ids, read /brokers/topics/orders/partitions/0/state response]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2] and producer[app].acknowledged = 5
           - broker[2].log[orders-0] = 5 and broker[0].log[orders-0] = 2 and broker[1].log[orders-0] = 2
       - id: stays-offline
         at: end
         show:
+          controller: [replica-states]
           messages: [write /brokers/topics/orders/partitions/0/state request, UpdateMetadata @1]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         source: ZkReplicaStateMachine.doRemoveReplicasFromIsr
@@ -267,6 +292,7 @@ runs:
         at: end
         show:
           znodes: []
+          controller: [partition-states]
           messages: [ControlledShutdown request, LeaderAndIsr @1]
           subjects: ['replica:1:orders-0']
         claims:

@@ -17,7 +17,7 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders [1,2,0] [2,0,1]
+      topic create orders [1,2,0] [2,1,0]
       until idle
       producer start app orders-1 every=3s acks=all
       clock +7s
@@ -41,7 +41,6 @@ runs:
           partitions: [orders-1]
           hide: [leader-epoch]
           details: [watches]
-          panels: ['compare:broker-epoch:2']
           subjects: ['replica:2:orders-1']
         defines: [bounce]
         claims:
@@ -50,7 +49,8 @@ runs:
       - id: busy
         at: event.name = Hold
         show:
-          controller: [brokers]
+          controller: [event-queue]
+          znodes: [/brokers/ids, /brokers/ids/2]
           subjects: ['znode:/brokers/ids']
         source: ControllerEventThread.doWork
         claims:
@@ -61,9 +61,7 @@ runs:
       - id: stopped
         at: broker[2].up = false and count(queue[0]) > 0
         show:
-          controller: []
           messages: [watch /brokers/ids]
-          subjects: ['znode:/brokers/ids']
         command: bin/kafka-server-stop.sh
         source: BrokerChangeHandler.handleChildChange
         claims:
@@ -89,7 +87,6 @@ runs:
         at: broker[2].state = 3
         show:
           messages: [write /brokers/ids/2 request]
-          subjects: ['panel:compare']
         command: bin/kafka-server-start.sh -daemon config/server.properties
         source: KafkaZkClient.registerBroker
         happens:
@@ -97,6 +94,7 @@ runs:
       - id: no-role
         at: event.name = ClockAdvanced
         show:
+          znodes: [/brokers/ids, /brokers/topics/orders/partitions/1/state]
           messages: []
           subjects: ['replica:2:orders-1', 'znode:/brokers/topics/orders/partitions/1/state']
         claims:
@@ -107,17 +105,17 @@ runs:
         section: recovery
         at: event.name = ZkGetData and event.entity = /brokers/ids/0
         show:
+          znodes: [/brokers/ids, /brokers/ids/2]
+          details: []
+          controller: [event-queue, cache, brokers]
           messages: [read /brokers/ids]
-          subjects: ['znode:/brokers/ids']
         claims:
           - count(context[0].liveBrokerEpochs) = 3 and exists(watch[/brokers/ids])
       - id: bounced
         at: event.name = BrokersChanged
         show:
-          controller: [broker-change]
-          details: []
+          controller: [cache, broker-epochs]
           messages: [read /brokers/ids/2]
-          subjects: ['panel:compare']
         source: KafkaController.processBrokerChange
         articles: [bounced-brokers]
         claims:
@@ -166,7 +164,7 @@ runs:
               release 0
               until idle
             when: event.name = BrokersChanged
-            show: {znodes: [/brokers/ids/*], partitions: [], controller: [broker-epochs], details: [], panels: []}
+            show: {znodes: [/brokers/ids/*], partitions: [], controller: [broker-epochs], details: []}
             options:
               - id: bounced
                 key: '{b} in event.args.bounced'
@@ -177,16 +175,27 @@ runs:
       - id: failure
         at: event.name = BecameFollower
         show:
+          znodes: [/brokers/topics/orders/partitions/1/state]
+          controller: [cache, broker-epochs, partition-states]
           messages: [write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
-          subjects: ['replica:0:orders-1']
+          subjects: ['replica:1:orders-1']
         source: KafkaController.onBrokerFailure
         claims:
           - not 2 in context[0].liveBrokerEpochs
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1]
-          - writes[orders-1].ok and writes[orders-1].broker = 0
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [1,0]
+          - writes[orders-1].ok and writes[orders-1].broker = 1
+      - id: replica-offline
+        at: event.name = ReplicaStateChanged and event.entity = 'orders-1@2'
+        show:
+          controller: [replica-states]
+          messages: []
+        source: ZkReplicaStateMachine.doHandleStateChanges
+        claims:
+          - event.args.to = OfflineReplica and broker[2].up
       - id: startup
         at: broker[2].replica[orders-1].role = follower
         show:
+          controller: [cache, broker-epochs, replica-states]
           messages: [UpdateMetadata @2, LeaderAndIsr @2]
           subjects: ['replica:2:orders-1']
         source: KafkaController.onBrokerStartup
@@ -200,10 +209,10 @@ runs:
           messages: [AlterIsr request, write /brokers/topics/orders/partitions/1/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state']
         claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1,2]
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [1,0,2]
           - 2 in zk[/brokers/topics/orders/partitions/0/state].data.isr
-          - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 8
-          - producer[app].leader = 0 and producer[app].pending = 0 and producer[app].lost = 0
+          - writes[orders-1].broker = 1 and writes[orders-1].downSeconds = 8
+          - producer[app].leader = 1 and producer[app].pending = 0 and producer[app].lost = 0
       - id: how-long
         slider:
           from: 1
@@ -235,8 +244,7 @@ runs:
           show:
             znodes: [/brokers/ids]
             partitions: [orders]
-            controller: [broker-change]
-            panels: ['compare:broker-epoch:2']
+            controller: [cache, broker-epochs]
           quantities:
             - {id: changes, count: event.name = BrokersChanged and 2 in event.args.bounced}
             - {id: outage, longest: outage}
@@ -266,12 +274,9 @@ runs:
         section: without-epochs
         at: event.name = EventFinished and event.entity = BrokerChange
         show:
-          panels: ['compare:leader:orders-1']
           znodes: [/brokers/ids]
-          controller: [broker-change]
-          details: [watches]
-          messages: [watch /brokers/ids, write /brokers/ids/2 request, read /brokers/ids @0]
-          subjects: ['znode:/brokers/ids']
+          controller: [cache, brokers]
+          messages: [watch /brokers/ids, read /brokers/ids @0]
         happens:
           - event.name = BrokersChanged and event.args.bounced = [] and event.args.dead = []
         question:
@@ -287,11 +292,12 @@ runs:
         at: end
         show:
           controller: []
+          panels: ['compare:leader:orders-1']
           messages: []
           subjects: ['replica:2:orders-1', 'panel:compare']
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,0,1]
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,1,0]
           - context[0].partitionStates[orders-1] = OnlinePartition
           - not exists(broker[2].replica) and writes[orders-1].reason = not-leader
           - producer[app].acknowledged = 3
@@ -355,15 +361,17 @@ runs:
       until idle
     steps:
       - id: seen-dead
-        at: writes[orders-1].ok and broker[1].replica[orders-1].leader = 0
+        at: writes[orders-1].ok and broker[0].replica[orders-1].leader = 1
         show:
+          znodes: [/brokers/ids, /brokers/topics/orders/partitions/1/state]
+          controller: [cache, brokers]
           messages: [read /brokers/ids, write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
-          subjects: ['replica:0:orders-1']
+          subjects: ['replica:1:orders-1']
         source: KafkaController.processBrokerChange
         happens:
           - event.name = BrokersChanged and event.args.dead = [2] and event.args.bounced = []
         claims:
-          - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 5
+          - writes[orders-1].broker = 1 and writes[orders-1].downSeconds = 5
           - exists(watch[/brokers/ids])
       - id: seen-new
         from: event.name = StartBroker

@@ -152,7 +152,8 @@ func apiTypes(root string) (string, error) {
 // diagramTypes translates the scenes of the cluster diagram and the narrated steps.
 func diagramTypes(explainDir string) (string, error) {
 	return translateFiles(strings.TrimSuffix(generatedHeader, "\n"),
-		explainDir, nil, "diagram/scene.go", "diagram/motion.go", "diagram/panel.go", "diagram/show.go",
+		explainDir, nil, "diagram/scene.go", "diagram/motion.go", "diagram/inside.go", "diagram/panel.go",
+		"diagram/show.go",
 		"narration/step.go", "timeline/slot.go")
 }
 

@@ -61,6 +61,10 @@ func (t transition) Title() string { return t.From + " → " + t.To }
 
 func (t transition) edge() string { return t.From + ">" + t.To }
 
+func machinePanel(m *diagram.Machine, text *locale.Catalog) diagram.Panel {
+	return diagram.Panel{ID: "panel:" + m.Kind + "-states", Title: text.Format("panel." + m.Kind + ".title"), Machine: m}
+}
+
 func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 	var file transitionsFile
 	if err := readYAML("transitions.yaml", &file); err != nil {
@@ -70,7 +74,10 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 	if err != nil {
 		return nil, err
 	}
-	machines := []stateMachine{{Panel: diagram.NewPartitionMachine(text)}, {Panel: diagram.NewReplicaMachine(text)}}
+	machines := []stateMachine{
+		{Panel: machinePanel(diagram.NewPartitionMachine(text), text)},
+		{Panel: machinePanel(diagram.NewReplicaMachine(text), text)},
+	}
 	var errs []error
 	for _, t := range file.Transitions {
 		i := slices.IndexFunc(machines, func(m stateMachine) bool {
@@ -98,7 +105,7 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 
 // record runs the example and returns a still picture from just before the transition, and the
 // animation of the transition.
-func (t transition) record(panel string, text *locale.Catalog) (before, after embeddedStep, err error) {
+func (t transition) record(part string, text *locale.Catalog) (before, after embeddedStep, err error) {
 	run, err := traceScenario(scenario.Inputs{Name: t.ID(), Setup: t.Setup, Script: t.Script, Seed: 1})
 	if err != nil {
 		return before, after, err
@@ -110,7 +117,7 @@ func (t transition) record(panel string, text *locale.Catalog) (before, after em
 	show := diagram.Show{
 		Znodes:     []string{"/brokers/topics/orders/partitions/0/state"},
 		Partitions: []string{"orders"},
-		Panels:     []string{panel},
+		Controller: []string{part},
 		Messages:   append([]string{}, t.Messages...), // nil would select the default messages
 	}
 	scenes := diagram.NewBuilder(run, text)

@@ -38,11 +38,13 @@ type batchKey struct {
 	kind, verb, from, to, variant, outcome, failure string
 	queuedMS                                        int64
 	isCarried                                       bool
+	part                                            string
 }
 
 func (s *scope) batchKey(t *transfer) batchKey {
 	key := batchKey{
 		kind: t.kind, verb: t.verb, from: t.from, to: t.to, outcome: s.outcome(t), isCarried: s.isCarried(t),
+		part: s.partOf(t),
 	}
 	if t.kind == "response" {
 		key.failure = t.failure

@@ -4,7 +4,8 @@
 // A Builder indexes a trace once, which recovers the messages that the processes exchanged
 // (index*.go). For each scene it then resolves what to show (scope.go), picks the messages and
 // merges them into arrows (select.go, arrows.go, flows.go), orders their departures and arrivals
-// (movements.go, stages.go), draws the state between them (frame*.go), and sets the times (schedule.go).
+// (movements.go, stages.go), draws the state between them (frame*.go, and part*.go for an open controller),
+// and sets the times (schedule.go).
 // Package motiontest checks the result against the trace.
 package diagram
 
@@ -65,7 +66,7 @@ func (s *scope) scene() (scene Scene) {
 	s.animate(&scene)
 	scene.Subjects = resolveSubjects(s.show.Subjects, scene.ids())
 	scene.Description = s.describe(scene)
-	if len(scene.Messages) == 0 {
+	if len(scene.Messages) == 0 && !s.isOpen() {
 		scene.Legend = &Legend{s.format("legend.heartbeat"), s.format("legend.highWatermark")}
 	}
 	return scene

@@ -77,7 +77,7 @@ func (b *Builder) isKnownZnode(pattern string) bool {
 }
 
 func (b *Builder) controllerFieldNames() []string {
-	names := append([]string{"epoch", "event", "broker-change", "channels"}, slices.Sorted(maps.Keys(cacheFields))...)
+	names := slices.Concat(Parts(), []string{deposed, "epoch"}, slices.Sorted(maps.Keys(cacheFields)))
 	for _, metric := range slices.Sorted(maps.Keys(b.metrics)) {
 		names = append(names, "metric:"+metric)
 	}

@@ -4,6 +4,7 @@ package diagram
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -14,6 +15,16 @@ func (s Scene) Still() Frame {
 		return s.Start
 	}
 	return s.Stages[len(s.Stages)-1].Frame
+}
+
+// lastView returns a part of the open controller as the last stage that expands it has it, or nil.
+func (s Scene) lastView(id string) *Part {
+	for _, stage := range slices.Backward(s.Stages) {
+		if stage.Frame.Inside.Expanded == id {
+			return new(stage.Frame.Inside.ExpandedPart())
+		}
+	}
+	return nil
 }
 
 func (b *Builder) describe(scene Scene) []string {
@@ -57,8 +68,21 @@ func (b *Builder) describe(scene Scene) []string {
 	for _, writes := range still.Writes {
 		say(writes.Label, writes.Text)
 	}
+	var phrases []string
+	if still.Inside != nil {
+		// The still frame expands only the last of the parts that have acted.
+		for _, part := range still.Inside.Parts {
+			if earlier := scene.lastView(part.ID); earlier != nil && part.ID != still.Inside.Expanded {
+				phrases = append(append(phrases, part.Title), earlier.describe(b.text)...)
+			}
+		}
+		phrases = append(phrases, still.Inside.describe(b.text)...)
+	}
 	for _, panel := range still.Panels {
-		sentences = append(sentences, panel.describe(b.text)...)
+		phrases = append(phrases, panel.describe(b.text)...)
+	}
+	for _, phrase := range phrases {
+		sentences = append(sentences, b.text.Format("panel.sentence", "text", phrase))
 	}
 	return sentences
 }

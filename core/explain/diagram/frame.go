@@ -37,15 +37,11 @@ func (s *scope) frame(event int, nowMS int64) Frame {
 	for _, name := range s.nodes {
 		frame.Nodes = append(frame.Nodes, s.node(name, nowMS))
 	}
-	frame.Panels = buildPanels(s.trace, s.cursor, s.from, nowMS, keep(s.nodes, isBrokerID), s.panelShow(), s.text)
+	frame.Panels = buildPanels(s.trace, s.cursor, s.from, nowMS, keep(s.nodes, isBrokerID), s.show, s.text)
+	if s.isOpen() {
+		frame.Inside = s.inside()
+	}
 	return frame
-}
-
-// panelShow returns the scene's Show with plain partition names.
-func (s *scope) panelShow() Show {
-	show := s.show
-	show.Partitions = s.focus()
-	return show
 }
 
 // withValue completes an item by comparing it with the first frame.

@@ -1,15 +1,12 @@
 package diagram
 
-// This file draws a controller and the parts of its cache that Show.Controller selects. A cached
+// This file draws a closed controller, and the cached values that Show.Controller selects. A cached
 // value is marked as stale only in a comparison panel: noticing that is often the reader's task.
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/view"
 )
@@ -30,7 +27,24 @@ func (s *scope) showsController(broker string) bool {
 	return !s.hides("controller") && view.ClaimsControl(s.doc, broker)
 }
 
+func isCacheField(entry string) bool {
+	return cacheFields[entry] != nil || strings.HasPrefix(entry, "metric:")
+}
+
+// controller returns a broker's controller, unless it has none or that is open.
 func (s *scope) controller(broker string) *Controller {
+	controller := s.badge(broker)
+	if controller == nil || s.isOpen() {
+		return pick(broker == s.host, nil, controller)
+	}
+	for _, name := range keep(s.show.Controller, isCacheField) {
+		controller.Fields = append(controller.Fields, s.cacheField(broker, name)...)
+	}
+	return controller
+}
+
+// badge returns a broker's controller without any cached values, or nil.
+func (s *scope) badge(broker string) *Controller {
 	if !s.showsController(broker) {
 		return nil
 	}
@@ -43,9 +57,6 @@ func (s *scope) controller(broker string) *Controller {
 	}
 	if slices.Contains(s.show.Controller, "epoch") {
 		controller.Epoch = s.format("value.epoch", "value", state.Context(broker).Epoch().Get(s.doc))
-	}
-	for _, name := range s.show.Controller {
-		controller.Fields = append(controller.Fields, s.cacheField(broker, name)...)
 	}
 	return controller
 }
@@ -60,19 +71,6 @@ func (s *scope) cacheField(broker, name string) []Item {
 	case isMetric:
 		gauge := state.Metric(broker, metric)
 		item.Label, item.Path, parts = metric, gauge.Path, []valuePart{{"plain", plain(gauge.Get(s.doc))}}
-	case name == "event":
-		// The name is unknown if the controller took the event before the trace began.
-		event := s.taken[state.ControllerThread(broker)].latest(s.cursor.Index()).Entity
-		item.Path = state.Controller(broker).CurrentEvent().Path
-		parts = literal(cmp.Or(event, s.format("status.busy")))
-		if !s.doc.Has(item.Path...) {
-			item.Style, parts = "absent", literal(s.format("cache.idle"))
-		}
-	case name == "broker-change":
-		return s.brokerChange(item, broker)
-	case name == "channels":
-		item.Path = state.Channels.At(broker).Path
-		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	case name == "broker-epochs":
 		parts = s.cachedEpochs(broker)
 	case name == "leaders", name == "assignments":
@@ -80,33 +78,13 @@ func (s *scope) cacheField(broker, name string) []Item {
 			return s.cachedPartitions(item, cache, name)
 		}
 		parts = literal(s.format("partitions", "count", s.doc.Count(item.Path...)))
-	case cacheFields[name] != nil:
-		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	default:
-		return nil
+		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	}
 	if blocked := s.sortedNames(cache.TopicsIneligibleForDeletion().Path); name == "deletions" && len(blocked) > 0 {
 		item.Note = s.format("cache.ineligible", "list", s.list(blocked))
 	}
 	return []Item{s.withValue(item, parts)}
-}
-
-// brokerChange splits the field "broker-change" into an item per kind of change that the controller found.
-func (s *scope) brokerChange(field Item, controller string) (items []Item) {
-	change, ok := s.brokerChanges[controller].latest(s.cursor.Index()).Data.(events.BrokersChanged)
-	add := func(kind string, brokers []kafka.BrokerID) {
-		if len(brokers) > 0 {
-			item := Item{ID: field.ID + ":" + kind, Label: s.format("change." + kind)}
-			items = append(items, s.withValue(item, []valuePart{{"broker", s.brokerList(brokers)}}))
-		}
-	}
-	add("new", change.New)
-	add("bounced", change.Bounced)
-	add("dead", change.Dead)
-	if ok && items == nil {
-		return []Item{s.withValue(field, literal(s.format("change.none")))}
-	}
-	return items
 }
 
 // cachedEpochs returns parts such as "broker 2: 63 → 89".

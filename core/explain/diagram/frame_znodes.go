@@ -45,6 +45,9 @@ func (s *scope) zooKeeper() *ZooKeeper {
 func (s *scope) znodeItem(slot znodeSlot) Item {
 	znode := slot.path
 	item := Item{ID: "znode:" + znode, Label: znode}
+	if slot.isAll {
+		return s.withValue(item, literal(s.matchSummary(slot)))
+	}
 	if slot.omitted > 0 {
 		return s.withValue(item, literal(s.format("more", "count", slot.omitted)))
 	}
@@ -84,6 +87,17 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 		parts = append(parts, s.zxidPart("czxid", stat.Czxid()), s.zxidPart("mzxid", stat.Mzxid()))
 	}
 	return s.withValue(item, parts)
+}
+
+// matchSummary counts the znodes that match a pattern, and those that the scene has written so far.
+func (s *scope) matchSummary(slot znodeSlot) string {
+	written := len(keep(s.allZnodes, func(znode string) bool {
+		return s.znodeWrites[znode].latest(s.cursor.Index()).Index > s.from && matchPath(slot.path, znode)
+	}))
+	if written == 0 {
+		return s.format("batch.znodes", "count", slot.omitted)
+	}
+	return s.format("znode.written", "written", written, "total", slot.omitted)
 }
 
 // zxidPart returns one of a znode's zxids in hexadecimal, as ZooKeeper's shell prints it.

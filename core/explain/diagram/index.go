@@ -80,6 +80,12 @@ func (t *transfer) client() string {
 	return t.to
 }
 
+// server returns the process that answers the request.
+func (t *transfer) server() string { return pick(t.kind == "request", t.to, t.from) }
+
+// queuedEvent identifies a controller event.
+type queuedEvent struct{ broker, id string }
+
 // eventLog holds events in trace order.
 type eventLog []*trace.Event
 
@@ -123,10 +129,14 @@ type index struct {
 
 	commands      eventLog            // the script's commands, other than waits
 	lifecycle     map[string]eventLog // starts and exits, by node
-	taken         map[string]eventLog // dequeued controller events, by thread
+	taken         map[string]eventLog // the starts and ends of controller events, by broker
 	brokerChanges map[string]eventLog // the results of BrokerChange events, by broker
 	znodeWrites   map[string]eventLog // by path
 	sessionEnds   map[string]int      // event index, by session ID
+
+	cacheReads            map[string][]*transfer // the replies that a controller compares with its cache, by broker
+	eventful              map[queuedEvent]bool   // the controller events that have found something wrong in a response
+	usesRareReplicaStates bool
 }
 
 // indexer holds the state that is needed only while indexing.
@@ -161,6 +171,8 @@ func newIndexer(t *trace.Trace) *indexer {
 			znodeWrites:   map[string]eventLog{},
 			sessionEnds:   map[string]int{},
 			metrics:       map[string]bool{},
+			cacheReads:    map[string][]*transfer{},
+			eventful:      map[queuedEvent]bool{},
 		},
 		partitionSet: map[string]bool{}, znodeSet: map[string]bool{},
 		fromZooKeeper: map[int]*transfer{},
@@ -227,8 +239,14 @@ func (x *indexer) addEvent(event *trace.Event) {
 		x.commands = append(x.commands, event)
 	}
 	switch e := event.Data.(type) {
-	case events.EventStarted:
-		x.taken[event.Thread] = append(x.taken[event.Thread], event)
+	case events.EventStarted, events.EventFinished:
+		x.taken[event.Process()] = append(x.taken[event.Process()], event)
+	case events.ErrorResponseReceived:
+		x.markEventful(event)
+	case events.ReplicaStateChanged:
+		x.markEventful(event)
+		x.usesRareReplicaStates = x.usesRareReplicaStates ||
+			isRareReplicaState(e.From.String()) || isRareReplicaState(e.To.String())
 	case events.BrokersChanged:
 		x.brokerChanges[event.Process()] = append(x.brokerChanges[event.Process()], event)
 	case events.SessionExpired, events.SessionClosed:
@@ -237,6 +255,13 @@ func (x *indexer) addEvent(event *trace.Event) {
 		if node := lifecycleNode(e); node != "" {
 			x.lifecycle[node] = append(x.lifecycle[node], event)
 		}
+	}
+}
+
+// markEventful notes that the controller event during which a trace event happens has had an effect.
+func (x *indexer) markEventful(event *trace.Event) {
+	if taken := x.processingAt(event.Process(), event.Index); taken != nil {
+		x.eventful[queuedEvent{event.Process(), taken.IDs.Event}] = true
 	}
 }
 

@@ -23,13 +23,15 @@ const epochCheckFailed = "epochCheck"
 
 // zooKeeperCall describes a ZooKeeper request or watch event.
 type zooKeeperCall struct {
-	operation string   // such as "create", "children" or "NodeDeleted"
-	znode     string   // the path of the main operation
-	prefix    string   // the requested path, if ZooKeeper appended a sequence number
-	paths     []string // every path that a selector can match
-	result    znodeValue
-	setsWatch bool
-	handled   bool // whether the client reacted
+	operation   string   // such as "create", "children" or "NodeDeleted"
+	znode       string   // the path of the main operation
+	prefix      string   // the requested path, if ZooKeeper appended a sequence number
+	paths       []string // every path that a selector can match
+	result      znodeValue
+	setsWatch   bool
+	handled     bool        // whether the client reacted
+	owner       state.Owner // the part of a controller that made the request, if any
+	queuesEvent bool        // whether a watch event reached a controller's queue
 }
 
 type clientZnode struct{ client, znode string }
@@ -90,7 +92,7 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 	if op.IsWrite() {
 		call.verb = "write"
 	}
-	call.operation, call.znode = op.String(), made.Path
+	call.operation, call.znode, call.owner = op.String(), made.Path, made.Owner
 	if create, ok := event.Data.(events.ZkCreate); ok && cmp.Or(create.Created, made.Path) != made.Path {
 		call.znode, call.prefix = create.Created, made.Path
 	}
@@ -125,6 +127,9 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 	x.addReply(event, "response", client, call)
 	if remote.IsLive(x.doc) {
 		x.retimeLiveCall(request, x.fromZooKeeper[event.Index])
+	}
+	if made.Owner == state.OwnedByController && (op == zk.Children || znodeFamily(call.znode) == "brokers") {
+		x.cacheReads[client] = append(x.cacheReads[client], x.fromZooKeeper[event.Index])
 	}
 	for _, znode := range call.paths {
 		x.lastResponses[clientZnode{client, znode}] = x.fromZooKeeper[event.Index]
@@ -180,7 +185,11 @@ func (x *indexer) addReply(event *trace.Event, kind, client string, call *exchan
 func (x *indexer) addReaction(event *trace.Event) {
 	for _, cause := range event.Causes {
 		reply := x.fromZooKeeper[cause]
-		if reply == nil || reply.handled || reply.to != event.Process() {
+		if reply == nil || reply.to != event.Process() {
+			continue
+		}
+		reply.queuesEvent = reply.queuesEvent || reply.kind == "watch" && events.Is[events.EventQueued](event.Data)
+		if reply.handled {
 			continue
 		}
 		// A write is also a cause of much later decisions that depend on the znode.

@@ -56,16 +56,23 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 		message.Znode = "znode:" + znode
 	}
 	fromController := a.isControl()
-	toController := a.client() != operatorProcess &&
-		(a.verb == request.AlterIsrAPI || a.verb == request.ControlledShutdownAPI)
+	toController := a.client() != operatorProcess && a.isForController()
 	if a.kind == "response" {
 		fromController, toController = toController, fromController
 	}
 	// A message between a broker and its own controller has no other way to go, so once it has been drawn,
 	// it keeps its ends even if the controller's box disappears.
 	keepsEnds := s.isCarried(a.transfer) && slices.Equal(a.receivers, []string{a.from})
+	if part := s.partOf(a.transfer); part != "" {
+		message.Part = "part:" + part
+		fromController = fromController || a.to == zooKeeperProcess
+		toController = toController || a.from == zooKeeperProcess
+		if a.client() == operatorProcess {
+			fromController, toController = a.kind == "response", a.kind == "request"
+		}
+	}
 	endpoint := func(process string, isController bool) string {
-		if isController && (keepsEnds || hasControllerBox(process, frames)) {
+		if isController && (keepsEnds || process == s.host || hasControllerBox(process, frames)) {
 			return "controller:" + process
 		}
 		return processID(process)
@@ -120,6 +127,11 @@ func (s *scope) addOperator(scene *Scene, arrows []*arrow) {
 
 // drawnZnode returns a znode if the scene draws it, or else its parent if that is drawn, or else "".
 func (s *scope) drawnZnode(znode string) string {
+	for _, slot := range s.znodes {
+		if slot.isAll && matchPath(slot.path, znode) {
+			return slot.path
+		}
+	}
 	for _, candidate := range []string{znode, path.Dir(znode)} {
 		if slices.Contains(s.znodes, znodeSlot{path: candidate}) {
 			return candidate

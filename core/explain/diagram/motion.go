@@ -55,6 +55,8 @@ type Message struct {
 	Text string   `json:"text"` // such as "create /controller" or "LeaderAndIsr: leader is 0"
 	// Znode is the ID of the znode that the message is about, if the scene shows it.
 	Znode string `json:"znode,omitempty"`
+	// Part is the ID of the part at which it starts or ends, if its sender or receiver is the open controller.
+	Part string `json:"part,omitempty"`
 	// Outcome is "ok" or "error" for a response that reports success or a rejection. A message is
 	// "lost" if it never arrives and "pending" if it is still on its way when the step ends.
 	Outcome string `json:"outcome,omitempty" enum:"ok,error,lost,pending"`

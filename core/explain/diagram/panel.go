@@ -7,8 +7,6 @@ type Panel struct {
 	ID            string         `json:"id"` // "panel:NAME", with the name from Show.Panels
 	Title         string         `json:"title"`
 	Machine       *Machine       `json:"machine,omitempty"`
-	Queue         *Queue         `json:"queue,omitempty"`
-	Election      *Election      `json:"election,omitempty"`
 	Notifications *Notifications `json:"notifications,omitempty"`
 	Comparison    *Comparison    `json:"comparison,omitempty"`
 }
@@ -35,8 +33,12 @@ type Copy struct {
 
 // Machine is a state machine and the partitions, replicas or brokers in it.
 type Machine struct {
-	Kind   string         `json:"kind" enum:"partition,replica,broker"`
+	Kind string `json:"kind" enum:"partition,replica,broker"`
+	// Title says what the tokens are, if their labels do not.
+	Title  string         `json:"title,omitempty"`
 	States []MachineState `json:"states"`
+	// Folded is a note that stands for the states that are left out, because the run never uses them.
+	Folded string `json:"folded,omitempty"`
 	// Edges lists the legal transitions as "FROM>TO", using state IDs.
 	Edges  []string `json:"edges"`
 	Tokens []Token  `json:"tokens,omitempty"`
@@ -69,52 +71,6 @@ type Transition struct {
 	To     string   `json:"to"`
 	Cause  string   `json:"cause"`  // such as "leader died"
 	Tokens []string `json:"tokens"` // IDs, in the order in which they moved
-}
-
-// Queue is a controller's event queue.
-type Queue struct {
-	// Processing holds the event that the controller thread is working on.
-	Processing QueueSection `json:"processing"`
-	// Waiting holds the queued events, oldest first, and then those dropped during the scene.
-	Waiting QueueSection `json:"waiting"`
-}
-
-// QueueSection is a labeled part of a Queue.
-type QueueSection struct {
-	Label   string       `json:"label"`
-	Entries []QueueEntry `json:"entries,omitempty"`
-	// EmptyText is shown if there are no entries.
-	EmptyText string `json:"emptyText"`
-}
-
-// QueueEntry is a controller event or a run of them.
-type QueueEntry struct {
-	ID   string `json:"id"`   // of the first event
-	Text string `json:"text"` // such as "BrokerChange" or "TopicChange ×3"
-	// Dropped is a note that is set if the events were preempted.
-	Dropped string `json:"dropped,omitempty"`
-}
-
-// Election is a partition's leader election or, until that happens, only its inputs.
-type Election struct {
-	Inputs []ElectionInput `json:"inputs,omitempty"`
-	// Candidates holds the replicas in assignment order or, before the election, by broker ID.
-	Candidates []Candidate `json:"candidates,omitempty"`
-	// Explanation states the rule that was applied, or why it found no leader.
-	Explanation string `json:"explanation,omitempty"`
-}
-
-// ElectionInput is a list of brokers that an election depends on.
-type ElectionInput struct {
-	Label string `json:"label"`
-	Value string `json:"value"`
-}
-
-// Candidate is a replica in an election. It has no verdict if it was not considered.
-type Candidate struct {
-	Label   string `json:"label"`
-	Verdict string `json:"verdict,omitempty" enum:"rejected,elected"`
-	Reason  string `json:"reason,omitempty"`
 }
 
 // Notifications is a chart of the ages of the config change notifications.

@@ -28,7 +28,7 @@ var (
 	anyPosition = state.NotificationListener(state.Any, notificationParent).LastExecutedChange()
 )
 
-func notificationPanelChange(event *trace.Event, _ Show) string {
+func notificationPanelChange(event *trace.Event) string {
 	for _, diff := range event.Diff {
 		switch {
 		case createdOrDeletedNotification(diff) != "":

@@ -3,29 +3,23 @@ package diagram
 import (
 	"slices"
 
-	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
 )
 
 // This file connects the panels to the scene builder and holds what they have in common.
 
 // panelNames lists the valid entries of Show.Panels, apart from comparisons.
-var panelNames = []string{"partition-states", "replica-states", "broker-states", "queue", "election", "notifications"}
+var panelNames = []string{"broker-states", "notifications"}
 
 // panelKinds holds the implementation of each panel, by name.
 var panelKinds = map[string]struct {
 	build  func(*panelBuilder) Panel
-	change func(*trace.Event, Show) string
+	change func(*trace.Event) string
 }{
-	"partition-states": {(*panelBuilder).partitionStates, partitionPanelChange},
-	"replica-states":   {(*panelBuilder).replicaStates, replicaPanelChange},
-	"broker-states":    {(*panelBuilder).brokerStates, brokerPanelChange},
-	"queue":            {(*panelBuilder).queue, queuePanelChange},
-	"election":         {(*panelBuilder).election, electionPanelChange},
-	"notifications":    {(*panelBuilder).notifications, notificationPanelChange},
+	"broker-states": {(*panelBuilder).brokerStates, brokerPanelChange},
+	"notifications": {(*panelBuilder).notifications, notificationPanelChange},
 }
 
 // panelBuilder builds the panels of one frame.
@@ -42,7 +36,7 @@ type panelBuilder struct {
 }
 
 // buildPanels returns the panels of a frame. The cursor is at the frame's event, and the scene
-// started after event from. show.Partitions holds plain partition names, sorted by compareNumbered.
+// started after event from.
 func buildPanels(
 	t *trace.Trace, cursor *trace.Cursor, from int, nowMS int64, brokers []string, show Show, text *locale.Catalog,
 ) []Panel {
@@ -72,7 +66,7 @@ func buildPanels(
 func panelChange(event *trace.Event, show Show) string {
 	for _, name := range show.Panels {
 		if kind, ok := panelKinds[name]; ok {
-			if change := kind.change(event, show); change != "" {
+			if change := kind.change(event); change != "" {
 				return name + " " + change
 			}
 		}
@@ -86,20 +80,12 @@ func (p Panel) describe(text *locale.Catalog) []string {
 	switch {
 	case p.Machine != nil:
 		phrases = p.Machine.describe(text)
-	case p.Queue != nil:
-		phrases = []string{p.Queue.Processing.describe(text), p.Queue.Waiting.describe(text)}
-	case p.Election != nil:
-		phrases = p.Election.describe(text)
 	case p.Notifications != nil:
 		phrases = p.Notifications.describe(text)
 	case p.Comparison != nil:
 		phrases = p.Comparison.describe(text)
 	}
-	sentences := append([]string{p.Title}, phrases...)
-	for i, phrase := range sentences {
-		sentences[i] = text.Format("panel.sentence", "text", phrase)
-	}
-	return sentences
+	return append([]string{p.Title}, phrases...)
 }
 
 // panelPhrase formats a label and its values for a text alternative, skipping empty values.
@@ -107,33 +93,7 @@ func panelPhrase(text *locale.Catalog, label string, values ...string) string {
 	return text.Format("panel.phrase", "label", label, "value", joinNonEmpty(", ", values...))
 }
 
-// controller returns the ID of the broker whose controller cache is shown, or "".
-func (b *panelBuilder) controller() string { return view.PrimaryController(b.doc) }
-
 // ids returns the children of a node in numeric order.
 func (b *panelBuilder) ids(node state.Node) []string {
 	return slices.SortedFunc(slices.Values(b.doc.Names(node.Path...)), compareNumbered)
-}
-
-// controllerEventAt returns the trace event in which a broker dequeued the controller event that it
-// is processing at the given index, or nil if it is idle.
-func (b *panelBuilder) controllerEventAt(broker string, index int) *trace.Event {
-	if broker == "" {
-		return nil
-	}
-	for _, event := range slices.Backward(b.trace.Events[:index+1]) {
-		if events.Is[events.EventStarted](event.Data) && event.Process() == broker {
-			return event
-		}
-		if events.Is[events.EventFinished](event.Data) && event.Process() == broker {
-			break
-		}
-	}
-	return nil
-}
-
-// hasPartition reports whether the panels show a partition.
-func (s Show) hasPartition(partition string) bool {
-	_, found := slices.BinarySearchFunc(s.Partitions, partition, compareNumbered)
-	return found
 }

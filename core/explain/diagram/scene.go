@@ -35,9 +35,11 @@ type Legend struct {
 // Stage is a change of the picture, because messages arrive, time has passed, or something happens
 // inside a process. Times are milliseconds from the start of the scene, at normal speed.
 type Stage struct {
-	// Sessions count down from StartMS until AtMS, when Frame appears. Its panels then change until EndMS.
+	// Sessions count down from StartMS until AtMS, when Frame appears. The contents of its panels and of
+	// its expanded part then change from MoveMS until EndMS.
 	StartMS int   `json:"startMs"`
 	AtMS    int   `json:"atMs"`
+	MoveMS  int   `json:"moveMs"`
 	EndMS   int   `json:"endMs"`
 	Frame   Frame `json:"frame"`
 	// Ticks holds the captions that take turns, at equal intervals, while sessions count down.
@@ -55,6 +57,8 @@ type Frame struct {
 	ZooKeeper *ZooKeeper `json:"zookeeper,omitempty"`
 	// Operator is the label of the admin client. It is set if the scene has a message from or to it.
 	Operator string `json:"operator,omitempty"`
+	// Inside is present if the controller is open.
+	Inside *Inside `json:"inside,omitempty"`
 	// Nodes is in display order and has the same members in every frame of a scene.
 	Nodes     []Node     `json:"nodes,omitempty"`
 	Producers []Producer `json:"producers,omitempty"`
@@ -150,7 +154,7 @@ type Node struct {
 	Replicas []Item `json:"replicas,omitempty"`
 	// Fields holds other local state and, in a large cluster, the counts of leaders and followers.
 	Fields []Item `json:"fields,omitempty"`
-	// Controller is present while the broker considers itself the active controller.
+	// Controller is present while the broker considers itself the active controller, unless that is open.
 	Controller *Controller `json:"controller,omitempty"`
 }
 
@@ -183,7 +187,7 @@ type Controller struct {
 	Status string `json:"status,omitempty"` // such as "busy" or "replaced"
 	// Stale reports whether the broker is a zombie, is fenced or was never elected. Status says which.
 	Stale bool `json:"stale,omitempty"`
-	// Fields holds the event being processed and the cached values that the step shows.
+	// Fields holds the cached values that the step shows.
 	Fields []Item `json:"fields,omitempty"`
 }
 

@@ -21,6 +21,8 @@ const (
 	restMS        = 420 // after an arrival or a change, for the eye to see what is new
 	routineRestMS = 160
 	panelMoveMS   = 900 // a state transition, a verdict in an election, or any other change in a panel
+	queueMoveMS   = 550
+	expandMS      = 500 // for the eye to take in a part that has just been expanded
 	waitMS        = 450
 	countdownMS   = 2000 // a whole session timeout
 	minTripMS     = 300  // at any pace
@@ -111,7 +113,9 @@ func (s *scope) newDraft(causes *causes, arrows []*arrow, isDetailed bool) *draf
 func (d *draft) drawFrames() {
 	clear(d.opening)
 	clear(d.logs)
-	d.start = d.frame(d.from, d.timeAt(d.from))
+	first, expanded := d.followWork(d.phases)
+	d.expanded = append(expanded, first)
+	d.start = d.frame(d.from, d.timeAt(d.from)).expanding(first)
 	previous, elapsedMS := d.start, int64(0)
 	for i, p := range d.phases {
 		// The time that a real-time cluster has spent idle before a step is not part of the story.
@@ -123,6 +127,7 @@ func (d *draft) drawFrames() {
 		if p.first <= p.last || p.waitedMS > 0 {
 			previous = d.frame(p.last, max(p.timeMS, d.timeAt(p.last)))
 		}
+		previous = previous.expanding(expanded[i])
 		if elapsedMS += p.waitedMS; elapsedMS > 0 {
 			previous.Caption = d.timeCaption(elapsedMS)
 		}
@@ -177,7 +182,11 @@ func (d *draft) schedule(scene *Scene, pace pace) int {
 		}
 		now = stage.AtMS + pace.scale(p.restTime(hasChanged))
 		if hasChanged {
-			now = max(now, stage.AtMS+pace.scale(panelTime(previous, frame)))
+			stage.MoveMS = stage.AtMS
+			if frame.Inside != nil && frame.Inside.Expanded != previous.Inside.Expanded {
+				stage.MoveMS += pace.scale(expandMS)
+			}
+			now = max(now, stage.MoveMS+pace.scale(moveTime(previous, frame)))
 			stage.EndMS, stage.Ticks, stage.Frame, previous = now, d.ticks[i], frame, frame
 			scene.Stages = append(scene.Stages, stage)
 		}
@@ -262,28 +271,37 @@ func (d *draft) waitTime(p *phase, before Frame, pace pace) int {
 	return pace.scale(ms)
 }
 
-// panelTime returns how long the panels take to change from one frame to the next, at full pace.
-func panelTime(before, after Frame) (ms int) {
+// moveTime returns how long the panels and the expanded part take to change from one frame to the next, at full pace.
+func moveTime(before, after Frame) int {
 	const maxMoves = 3 // more share the time
+	moves := 0
 	for i, panel := range after.Panels {
 		if panel.Comparison == nil && !reflect.DeepEqual(panel, before.Panels[i]) { // that one does not move
-			ms = max(ms, panelMoveMS*min(max(1, panel.movesSince(before.Panels[i])), maxMoves))
+			moves = max(moves, 1, panel.Machine.movesSince(before.Panels[i].Machine))
 		}
 	}
-	return ms
+	if in := after.Inside; in != nil {
+		part, earlier := in.ExpandedPart(), before.Inside.part(in.Expanded)
+		moves = max(moves, part.Machine.movesSince(earlier.Machine))
+		if part.Table != nil && !reflect.DeepEqual(part.Table, earlier.Table) {
+			moves = max(moves, 1, part.Table.Turns)
+		}
+		if !reflect.DeepEqual(part.Queue, earlier.Queue) || !reflect.DeepEqual(part.Channels, earlier.Channels) {
+			return max(moves*panelMoveMS, queueMoveMS)
+		}
+	}
+	return panelMoveMS * min(moves, maxMoves)
 }
 
-// movesSince counts the parts of a panel's change that are shown one after another.
-func (p Panel) movesSince(before Panel) (moves int) {
-	switch {
-	case p.Machine != nil:
-		for i, transition := range p.Machine.Transitions {
-			if known := before.Machine.Transitions; i >= len(known) || len(known[i].Tokens) < len(transition.Tokens) {
-				moves++
-			}
+// movesSince counts the transitions that have gained tokens, which are shown one after another. m may be nil.
+func (m *Machine) movesSince(before *Machine) (moves int) {
+	if m == nil {
+		return 0
+	}
+	for i, transition := range m.Transitions {
+		if known := before.Transitions; i >= len(known) || len(known[i].Tokens) < len(transition.Tokens) {
+			moves++
 		}
-	case p.Election != nil:
-		moves = len(keep(p.Election.Candidates, func(c Candidate) bool { return c.Verdict != "" }))
 	}
 	return moves
 }

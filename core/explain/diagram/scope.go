@@ -19,6 +19,9 @@ const (
 	maxWithDimmed = 3 // partitions, including the dimmed ones
 	maxWrites     = 3
 	maxMatches    = 6 // znodes per pattern
+	// Below an open controller, there is less room.
+	maxOpenBrokers    = 3
+	maxOpenPartitions = 2
 )
 
 // scope holds everything that is fixed for the frames of one scene.
@@ -40,6 +43,11 @@ type scope struct {
 	logged     string   // the one of their partitions whose logs are drawn
 	topRow     string   // that of the oldest, so that the rows keep their order when another is logged
 
+	host       string   // the broker whose controller is open, or ""
+	expanded   []string // the parts that some frame expands
+	cacheTable string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
+	cacheItems []string // those that it lists
+
 	opening map[string]openingItem // the items of the first frame, by ID
 	logs    map[string]Log         // the latest frame's, by replica ID
 }
@@ -48,6 +56,7 @@ type scope struct {
 type znodeSlot struct {
 	path    string
 	omitted int
+	isAll   bool // whether all of them are left out
 }
 
 func (b *Builder) newScope(from, to int, show Show) *scope {
@@ -64,8 +73,13 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 	if len(s.nodes) > maxBrokers || len(s.partitions) > maxPartitions {
 		s.drawn = namedOnly(s.partitions, show.Partitions, maxPartitions)
 	}
+	s.host = s.findHost()
 	s.findProducers()
 	s.rows = s.withDimmed(present)
+	if s.isOpen() {
+		s.makeRoom()
+		s.cacheTable, s.cacheItems = s.cacheEntries()
+	}
 	for _, partition := range s.focus() {
 		s.followed[partition] = true
 	}
@@ -77,6 +91,16 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 		}
 	}
 	return s
+}
+
+// makeRoom drops the details that do not fit below an open controller.
+func (s *scope) makeRoom() {
+	limit := pick(len(s.nodes) > maxOpenBrokers, 1, maxOpenPartitions)
+	if s.drawn = s.partitions; len(s.drawn) > limit {
+		s.drawn = namedOnly(s.partitions, s.show.Partitions, limit)
+	}
+	s.rows, s.logged, s.writes = s.drawn, "", nil
+	s.producers = s.producers[:min(len(s.producers), 1)]
 }
 
 // withDimmed returns the drawn partitions and, if there are few, those that earlier steps have shown.
@@ -154,6 +178,9 @@ func (s *scope) expand(pattern string) []znodeSlot {
 	}
 	matches := append(changed, unchanged...)
 	var slots, rest []znodeSlot
+	if s.isOpen() && len(matches) > maxOpenBrokers {
+		return []znodeSlot{{path: pattern, omitted: len(matches), isAll: true}}
+	}
 	if len(matches) > maxMatches {
 		rest = []znodeSlot{{path: pattern, omitted: len(matches) - (maxMatches - 1)}}
 		matches = matches[:maxMatches-1]

@@ -48,8 +48,18 @@ func (s selector) matches(t *transfer) bool {
 }
 
 // isControl reports whether the request is one that the controller sends to brokers.
-func (e *exchange) isControl() bool {
-	return e.verb == request.LeaderAndIsrAPI || e.verb == request.UpdateMetadataAPI || e.verb == request.StopReplicaAPI
+func (e *exchange) isControl() bool { return isControlAPI(e.verb) }
+
+func isControlAPI(api string) bool {
+	return api == request.LeaderAndIsrAPI || api == request.UpdateMetadataAPI || api == request.StopReplicaAPI
+}
+
+// isForController reports whether the request becomes an event in the controller's queue.
+func (e *exchange) isForController() bool {
+	return slices.Contains([]string{
+		request.AlterIsrAPI, request.ControlledShutdownAPI, request.ElectLeadersAPI,
+		request.AlterPartitionReassignmentsAPI,
+	}, e.verb)
 }
 
 // isAcknowledgment reports whether t only tells the controller that its request succeeded.
@@ -161,6 +171,8 @@ func (s *scope) isMainZooKeeper(t *transfer) bool {
 	switch {
 	case !isBrokerID(t.client()), t.failure == epochCheckFailed:
 		return true
+	case s.isOpen() && s.partOf(t) == "": // it would have to go around the controller
+		return false
 	case !slices.ContainsFunc(s.show.Znodes, t.concerns):
 		return false
 	case t.verb == "watch":

@@ -13,10 +13,11 @@ type Show struct {
 	Partitions []string `yaml:"partitions" json:"partitions,omitempty"`
 	// Writes lists the partitions whose availability to producers is shown, in the same way.
 	Writes []string `yaml:"writes" json:"writes,omitempty"`
-	// Controller lists the fields drawn inside the controller: "epoch", "event", "brokers",
-	// "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions",
-	// "reassignments", "channels" or "metric:NAME". "broker-change" says which brokers the latest
-	// BrokerChange event found to be new, bounced or dead.
+	// Controller lists what to draw of the controller. Any of its [Parts] opens it, and the expanded part
+	// follows the work among those that are listed. It stays closed while there are two controllers or none,
+	// unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values in the
+	// cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions" or
+	// "reassignments".
 	Controller []string `yaml:"controller" json:"controller,omitempty"`
 	// Brokers lists the fields drawn inside every node: "state", "epoch", "controller",
 	// "controller-epoch", "metadata", "offsets", "isr", "reads" or "config:TYPE/NAME:KEY".
@@ -29,10 +30,9 @@ type Show struct {
 	// them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
 	// "writes" empties that row of the timeline, for a question that it would answer.
 	Hide []string `yaml:"hide" json:"hide,omitempty"`
-	// Panels lists "partition-states", "replica-states", "broker-states", "queue", "election" or
-	// "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper, the controller cache and
-	// the brokers side by side. FACT is "controller", "controller-epoch", "brokers", "broker-epoch:BROKER",
-	// "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
+	// Panels lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,
+	// the controller cache and the brokers side by side. FACT is "controller", "controller-epoch", "brokers",
+	// "broker-epoch:BROKER", "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
 	Panels []string `yaml:"panels" json:"panels,omitempty"`
 
 	// Messages selects the messages to draw. An entry is "read PATH", "write PATH", "watch PATH" or a
@@ -47,6 +47,8 @@ type Show struct {
 	// Earlier lists the partitions that earlier steps have shown. Their replicas are dimmed rather than
 	// removed, which would look like a deletion. Inherit fills it in.
 	Earlier []string `yaml:"-" json:"earlier,omitempty"`
+	// EarlierParts lists the parts of the controller that earlier steps have shown, which keep their summary.
+	EarlierParts []string `yaml:"-" json:"earlierParts,omitempty"`
 	// InFlight is Scene.InFlight of the previous step. Those messages go on, whatever Messages selects.
 	InFlight []string `yaml:"-" json:"inFlight,omitempty"`
 }
@@ -68,6 +70,9 @@ func (s Show) Inherit(previous Show) Show {
 	inherit(&s.Panels, previous.Panels)
 	s.Earlier = keep(slices.Concat(previous.Earlier, previous.Partitions), func(pattern string) bool {
 		return !slices.Contains(s.Partitions, pattern)
+	})
+	s.EarlierParts = keep(Parts(), func(part string) bool {
+		return slices.Contains(previous.EarlierParts, part) || slices.Contains(previous.Controller, part)
 	})
 	return s
 }

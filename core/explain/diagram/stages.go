@@ -35,6 +35,7 @@ type point struct {
 // change is a kind of visible change that is not the arrival of a message.
 type change struct {
 	name      string
+	part      string // of the open controller, if the change is in it
 	isCommand bool
 	// isMinor marks a change that appears with the message that causes it at once, if that is drawn.
 	isMinor bool
@@ -114,7 +115,8 @@ func (p *planner) add(next point) {
 			current = p.begin(next.position)
 		}
 		current.batches = p.addToBatch(current.batches, next.repeat)
-	case !changesWith(next, nowMS, current) && (next.change.isCommand || !p.isBusy(nowMS)):
+	case next.change.part != "" && current.change.part != "" && next.change.part != current.change.part && next.event > current.through,
+		!changesWith(next, nowMS, current) && (next.change.isCommand || !p.isBusy(nowMS)):
 		current = p.begin(next.position)
 		current.change = next.change
 		p.localChanges++
@@ -191,7 +193,6 @@ func changesWith(next point, nowMS int64, current *phase) bool {
 
 // localChanges returns a point for each event that changes the picture without a message.
 func (s *scope) localChanges(withMinor bool) (points []point) {
-	panelShow := s.panelShow()
 	var compared []comparedFact
 	for _, name := range s.show.Panels {
 		if fact, ok := parseComparison(name); ok {
@@ -200,13 +201,15 @@ func (s *scope) localChanges(withMinor bool) (points []point) {
 	}
 	for _, event := range s.trace.Events[s.from+1 : s.to+1] {
 		var c change
-		switch {
+		switch part, kind := s.partChange(event); {
+		case part != "":
+			c = change{name: kind, part: part}
 		case isAction(event):
 			c = change{name: event.Name(), isCommand: true}
 		case events.Is[events.SessionExpired](event.Data), events.Is[events.SessionClosed](event.Data):
 			c.name = sessionEnd
 		default:
-			if c.name = panelChange(event, panelShow); c.name == "" && withMinor {
+			if c.name = panelChange(event, s.show); c.name == "" && withMinor {
 				c = change{name: s.minorChange(event, compared), isMinor: true}
 			}
 		}

@@ -3,6 +3,7 @@ package diagram
 // This file prints a scene as plain text, for golden files and lesson authors.
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -33,7 +34,7 @@ func (s Scene) Text() string {
 		entries = append(entries, entry{m.Legs[0].StartMS, text})
 	}
 	for _, m := range s.Messages {
-		add(m.Motion, ">", m.From, "->", strings.Join(m.To, ", "), strconv.Quote(m.Text), m.Outcome)
+		add(m.Motion, ">", m.From, "->", strings.Join(m.To, ", "), strconv.Quote(m.Text), m.Outcome, m.Part)
 	}
 	for _, flow := range s.Flows {
 		add(flow.Motion, "~", flow.From, "->", flow.To, flow.Kind, flow.Label)
@@ -101,6 +102,13 @@ func (f Frame) lines() []textLine {
 		add("zookeeper", f.ZooKeeper.Status)
 		addItems(f.ZooKeeper.Znodes)
 	}
+	if in := f.Inside; in != nil {
+		add(in.ID, "open", in.Status, in.Expanded)
+		for _, part := range in.Parts {
+			add(part.ID, part.Summary, pick(part.ID == in.Expanded, part.text(), ""))
+		}
+		addItems(in.ExpandedPart().Items)
+	}
 	for _, node := range f.Nodes {
 		session := node.Session.label()
 		if node.Session == nil && f.ZooKeeper != nil {
@@ -128,6 +136,42 @@ func (f Frame) lines() []textLine {
 		add(panel.ID, string(data))
 	}
 	return lines
+}
+
+// text returns the contents of a part, other than its items.
+func (p Part) text() string {
+	var facts []string
+	queues := p.Channels
+	if p.Queue != nil {
+		queues = []QueueSection{p.Queue.Processing, p.Queue.Waiting}
+	}
+	for _, queue := range queues {
+		var entries []string
+		for _, entry := range queue.Entries {
+			entries = append(entries, joinNonEmpty(" ", entry.Text, entry.Note))
+		}
+		facts = append(facts, queue.Label+": "+cmp.Or(strings.Join(entries, ", "), queue.EmptyText))
+	}
+	if m := p.Machine; m != nil {
+		for _, state := range m.States {
+			if tokens := keep(m.Tokens, func(t Token) bool { return t.State == state.ID }); len(tokens) > 0 {
+				facts = append(facts, fmt.Sprintf("%d %s", len(tokens), state.ID))
+			}
+		}
+		for _, t := range m.Transitions {
+			facts = append(facts, fmt.Sprintf("%s>%s (%s) %s", t.From, t.To, t.Cause, m.nameAll(t.Tokens)))
+		}
+	}
+	if p.Table != nil {
+		for _, column := range p.Table.Columns {
+			var cells []string
+			for _, cell := range column.Cells {
+				cells = append(cells, cell.Text)
+			}
+			facts = append(facts, column.Title+": "+joinNonEmpty(", ", append(cells, column.Verdict)...))
+		}
+	}
+	return strings.Join(facts, "; ")
 }
 
 // recordMarks follow the label of a record that is not committed.

@@ -50,7 +50,7 @@ func fitZnodes(paths []string) []string {
 // show fills in the template of g's rule for a step with the given events, and adds it to base.
 func (g *group) show(events []*trace.Event, base diagram.Show) diagram.Show {
 	show, subjects, event := g.rule.show, firstOf(g.subjects, maxZnodes), g.facts[0]
-	if len(show.Panels) > 0 { // a panel leaves room for only one partition
+	if len(show.Panels) > 0 || show.OpensController() { // either leaves room for only one partition
 		subjects, base = firstOf(subjects, 1), diagram.Show{}
 		if slices.Contains(show.Znodes, stateZnode) {
 			show.Partitions = subjects
@@ -140,8 +140,7 @@ var (
 	showBrokerChange = showWatch("/brokers/ids", "brokers")
 	showBounce       = diagram.Show{
 		Znodes:     list{"/brokers/ids/" + eachSubject},
-		Controller: list{"event"},
-		Panels:     list{"compare:broker-epoch:" + eachSubject},
+		Controller: list{diagram.Cache, "broker-epochs"},
 		Messages:   list{"watch /brokers/ids", "read /brokers/ids/" + eachSubject + " response"},
 	}
 	showCustomBrokerChange = diagram.Show{
@@ -154,11 +153,11 @@ var (
 		Messages: list{"LeaderAndIsr request @" + eventBroker},
 	}
 	showShutdown        = diagram.Show{Controller: list{"shutting-down"}, Messages: list{"ControlledShutdown"}}
-	showPartitionStates = diagram.Show{Znodes: list{stateZnode}, Panels: list{"partition-states"}, Messages: list{}}
+	showPartitionStates = diagram.Show{Znodes: list{stateZnode}, Controller: list{diagram.PartitionStates}, Messages: list{}}
 	showLeaderElection  = diagram.Show{
-		Znodes:   list{stateZnode},
-		Panels:   list{"election"},
-		Messages: list{"write " + stateZnode + " request"},
+		Znodes:     list{stateZnode},
+		Controller: list{diagram.PartitionStates},
+		Messages:   list{"write " + stateZnode + " request"},
 	}
 	showStateWrite = showPartition("write /brokers/topics/*/partitions/*/state request")
 	showProposal   = showPartition("AlterIsr request")
@@ -197,7 +196,7 @@ func showPartition(messages ...string) diagram.Show {
 func showWatch(path, cached string) diagram.Show {
 	return diagram.Show{
 		Znodes:     list{path},
-		Controller: list{"event", cached},
+		Controller: list{cached},
 		Messages:   list{"watch " + path + " @" + eventBroker, "read " + path + " response"},
 	}
 }

@@ -83,7 +83,7 @@ func New(config Config, e env.Env, zk *zkclient.Client, net request.Transport) *
 	c := &Controller{
 		config:             config,
 		env:                e,
-		zk:                 zk,
+		zk:                 zk.OwnedBy(state.OwnedByController),
 		trace:              trace,
 		ctx:                newContext(trace, config.Order),
 		eventManager:       &eventManager{trace: trace},
@@ -92,7 +92,7 @@ func New(config Config, e env.Env, zk *zkclient.Client, net request.Transport) *
 		brokerHandlers:     set[kafka.BrokerID]{},
 		topicHandlers:      set[string]{},
 	}
-	c.batch = newRequestBatch(state.ControllerBatch, c)
+	c.batch = newRequestBatch(state.OwnedByController, c)
 	c.partitionStateMachine = newPartitionStateMachine(c)
 	c.replicaStateMachine = newReplicaStateMachine(c)
 	c.deletionManager = newTopicDeletionManager(c)

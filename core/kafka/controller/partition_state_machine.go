@@ -37,9 +37,9 @@ func newPartitionStateMachine(c *Controller) *partitionStateMachine {
 		env:    c.env,
 		config: &c.config,
 		ctx:    c.ctx,
-		zk:     c.zk,
+		zk:     c.zk.OwnedBy(state.OwnedByPartitionStateMachine),
 		trace:  c.trace,
-		batch:  newRequestBatch(state.PartitionStateMachineBatch, c),
+		batch:  newRequestBatch(state.OwnedByPartitionStateMachine, c),
 	}
 }
 

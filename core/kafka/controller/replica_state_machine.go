@@ -34,9 +34,9 @@ type replicaStateMachine struct {
 func newReplicaStateMachine(c *Controller) *replicaStateMachine {
 	return &replicaStateMachine{
 		ctx:   c.ctx,
-		zk:    c.zk,
+		zk:    c.zk.OwnedBy(state.OwnedByReplicaStateMachine),
 		trace: c.trace,
-		batch: newRequestBatch(state.ReplicaStateMachineBatch, c),
+		batch: newRequestBatch(state.OwnedByReplicaStateMachine, c),
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 // A partition's state is captured when it is added. The live brokers and their epochs are looked up
 // when the batch is sent.
 type requestBatch struct {
-	owner          state.BatchOwner
+	owner          state.Owner
 	controllerID   kafka.BrokerID
 	protocol       kafka.APIVersion
 	ctx            *controllerContext
@@ -41,7 +41,7 @@ type (
 	updateMetadataMap = partitionMap[request.UpdateMetadataPartition]
 )
 
-func newRequestBatch(owner state.BatchOwner, c *Controller) *requestBatch {
+func newRequestBatch(owner state.Owner, c *Controller) *requestBatch {
 	b := &requestBatch{
 		owner:          owner,
 		controllerID:   c.config.BrokerID,

@@ -103,7 +103,7 @@ func TestTopicsAreDeletedInOneBatch(t *testing.T) {
 		require.Equal(t, []string{stop(" epoch=-2 delete=false"), stop(" epoch=-2 delete=true")}, stops)
 	}
 	metadata := filter(traced[events.RequestQueued](cluster), func(e events.RequestQueued) bool {
-		return e.Owner == state.ControllerBatch
+		return e.Owner == state.OwnedByController
 	})
 	require.Len(t, metadata, 3, "metadata is sent once, one request per broker")
 

@@ -307,7 +307,7 @@ type ControlledShutdownAnswered struct {
 // Kafka: AbstractControllerBrokerRequestBatch.addLeaderAndIsrRequestForBrokers
 type BatchUpdated struct {
 	event
-	Owner state.BatchOwner
+	Owner state.Owner
 }
 
 // RequestQueued reports that a request has moved from a batch to a broker's channel.
@@ -318,7 +318,7 @@ type RequestQueued struct {
 	Broker kafka.BrokerID
 	API    string `key:"api"`
 	ID     string
-	Owner  state.BatchOwner
+	Owner  state.Owner
 }
 
 // RequestSkipped reports that a request is not sent because its recipient is not live.
@@ -328,7 +328,7 @@ type RequestSkipped struct {
 	event
 	Broker kafka.BrokerID
 	API    string `key:"api"`
-	Owner  state.BatchOwner
+	Owner  state.Owner
 }
 
 // RequestHasNoChannel reports that a request is not sent because there is no channel to its recipient.
@@ -338,7 +338,7 @@ type RequestHasNoChannel struct {
 	event
 	Broker kafka.BrokerID
 	API    string `key:"api"`
-	Owner  state.BatchOwner
+	Owner  state.Owner
 }
 
 // ChannelOpened reports that the controller has opened a channel to a broker.

@@ -122,7 +122,7 @@ type LeaderElectionRetried struct {
 // Kafka: ControllerContext.putPartitionLeadershipInfo
 type LeadersStored struct {
 	event
-	Owner state.BatchOwner
+	Owner state.Owner
 }
 
 // ReplicaElectionStarted reports that the controller has started a preferred or unclean election.

@@ -3,6 +3,7 @@ package events
 import (
 	"slices"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -192,6 +193,7 @@ type ZkCall struct {
 	Client string // a broker ID, "admin" or the name of a standalone client
 	Path   string // for a multi, that of its main operation
 	Code   zk.Code
+	Owner  state.Owner `json:",omitempty"` // set if a controller made the request
 }
 
 // Call implements [ZkRequest].
@@ -234,7 +236,7 @@ func (ZkSync) Op() zk.Kind { return zk.Sync }
 // NewZkRequest returns the event for a request and its result. It returns nil for requests that are
 // not traced, which are those about ACLs and authentication.
 func NewZkRequest(client string, op zk.Op, result zk.Result) Event {
-	call := ZkCall{Client: client, Path: op.PrimaryPath(), Code: result.Err}
+	call := ZkCall{Client: client, Path: op.PrimaryPath(), Code: result.Err, Owner: state.Owner(op.Caller)}
 	switch op.Kind {
 	case zk.Create:
 		return ZkCreate{ZkCall: call, Created: result.Path}

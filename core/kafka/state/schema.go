@@ -422,17 +422,17 @@ const (
 // Values implements [Enum].
 func (RequestState) Values() []string { return Names(RequestQueued, RequestInFlight, RequestDelivered) }
 
-// BatchOwner is the part of a controller that a request batch belongs to.
-type BatchOwner string
+// Owner is the part of a controller that a request batch or a ZooKeeper call belongs to.
+type Owner string
 
-// The owners of request batches.
+// The owners.
 const (
-	ControllerBatch            BatchOwner = "KafkaController"
-	PartitionStateMachineBatch BatchOwner = "PartitionStateMachine"
-	ReplicaStateMachineBatch   BatchOwner = "ReplicaStateMachine"
+	OwnedByController            Owner = "KafkaController"
+	OwnedByPartitionStateMachine Owner = "PartitionStateMachine"
+	OwnedByReplicaStateMachine   Owner = "ReplicaStateMachine"
 )
 
 // Values implements [Enum].
-func (BatchOwner) Values() []string {
-	return Names(ControllerBatch, PartitionStateMachineBatch, ReplicaStateMachineBatch)
+func (Owner) Values() []string {
+	return Names(OwnedByController, OwnedByPartitionStateMachine, OwnedByReplicaStateMachine)
 }

@@ -47,6 +47,15 @@ type Options struct {
 // Client is a ZooKeeper client shared by all threads of a process. It opens a new session when the
 // current one expires. It implements zk.Owner.
 type Client struct {
+	*connection
+	owner state.Owner
+}
+
+// OwnedBy returns the same client, but the trace attributes its requests to a part of the controller.
+func (c *Client) OwnedBy(owner state.Owner) *Client { return &Client{c.connection, owner} }
+
+// connection is what all the owners of a Client share.
+type connection struct {
 	env       env.Env
 	connector zk.Connector
 	options   Options
@@ -84,13 +93,13 @@ func New(e env.Env, connector zk.Connector, options Options) *Client {
 	if options.ConnectionTimeoutMS == 0 {
 		options.ConnectionTimeoutMS = int64(options.TimeoutMS)
 	}
-	return &Client{
+	return &Client{connection: &connection{
 		env:            e,
 		connector:      connector,
 		options:        options,
 		changeHandlers: map[string]ZNodeChangeHandler{},
 		childHandlers:  map[string]func(){},
-	}
+	}}
 }
 
 // Connect opens a session and waits until it is connected, like the ZooKeeperClient constructor. On

@@ -91,11 +91,11 @@ func (c *Client) Interested(path string, kind zk.WatchKind) bool {
 	return found
 }
 
-// withWatches returns a copy of ops whose watch flags reflect the currently registered handlers.
-func (c *Client) withWatches(ops []zk.Op) []zk.Op {
+// prepare returns a copy of ops that name their caller, and whose watch flags reflect the registered handlers.
+func (c *Client) prepare(ops []zk.Op) []zk.Op {
 	ops = slices.Clone(ops)
 	for i := range ops {
-		ops[i].Watch = c.shouldWatch(&ops[i])
+		ops[i].Watch, ops[i].Caller = c.shouldWatch(&ops[i]), string(c.owner)
 	}
 	return ops
 }

@@ -52,7 +52,7 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 	if c.session == nil {
 		return nil, errNeverConnected
 	}
-	results := c.session.Do(c.withWatches(ops)...)
+	results := c.session.Do(c.prepare(ops)...)
 	for {
 		var lost []int
 		var retries []zk.Op
@@ -67,7 +67,7 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 		if err := c.waitUntilConnected(); err != nil {
 			return nil, err
 		}
-		for i, r := range c.session.Do(c.withWatches(retries)...) {
+		for i, r := range c.session.Do(c.prepare(retries)...) {
 			results[lost[i]] = r
 		}
 	}

@@ -70,7 +70,7 @@ var keySets = map[string]struct {
 	"metric":     {"metric", controller.MetricNames()},
 	"entityType": {"entity type", zkdata.ConfigTypes()},
 	"watchKind":  {"watch kind", state.Names(zk.DataWatch, zk.ChildWatch)},
-	"batchOwner": {"batch owner", state.ControllerBatch.Values()},
+	"batchOwner": {"batch owner", state.OwnedByController.Values()},
 	"controlAPI": {"request", []string{request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI}},
 
 	"api":             {"request", request.APIs()},

@@ -38,9 +38,13 @@ export interface Legend {
  * inside a process. Times are milliseconds from the start of the scene, at normal speed.
  */
 export interface Stage {
-  /** Sessions count down from StartMS until AtMS, when Frame appears. Its panels then change until EndMS. */
+  /**
+   * Sessions count down from StartMS until AtMS, when Frame appears. The contents of its panels and of
+   * its expanded part then change from MoveMS until EndMS.
+   */
   startMs: number;
   atMs: number;
+  moveMs: number;
   endMs: number;
   frame: Frame;
   /** `ticks` holds the captions that take turns, at equal intervals, while sessions count down. */
@@ -55,6 +59,8 @@ export interface Frame {
   zookeeper?: ZooKeeper;
   /** `operator` is the label of the admin client. It is set if the scene has a message from or to it. */
   operator?: string;
+  /** `inside` is present if the controller is open. */
+  inside?: Inside;
   /** `nodes` is in display order and has the same members in every frame of a scene. */
   nodes?: Node[];
   producers?: Producer[];
@@ -170,7 +176,7 @@ export interface Node {
   replicas?: Item[];
   /** `fields` holds other local state and, in a large cluster, the counts of leaders and followers. */
   fields?: Item[];
-  /** `controller` is present while the broker considers itself the active controller. */
+  /** `controller` is present while the broker considers itself the active controller, unless that is open. */
   controller?: Controller;
 }
 
@@ -212,7 +218,7 @@ export interface Controller {
   status?: string;
   /** `stale` reports whether the broker is a zombie, is fenced or was never elected. Status says which. */
   stale?: boolean;
-  /** `fields` holds the event being processed and the cached values that the step shows. */
+  /** `fields` holds the cached values that the step shows. */
   fields?: Item[];
 }
 
@@ -268,6 +274,8 @@ export interface Message extends Motion {
   text: string;
   /** `znode` is the ID of the znode that the message is about, if the scene shows it. */
   znode?: string;
+  /** `part` is the ID of the part at which it starts or ends, if its sender or receiver is the open controller. */
+  part?: string;
   /**
    * `outcome` is "ok" or "error" for a response that reports success or a rejection. A message is
    * "lost" if it never arrives and "pending" if it is still on its way when the step ends.
@@ -299,14 +307,108 @@ export interface Flow extends Motion {
   text?: string;
 }
 
+/** Inside is the controller when the diagram is zoomed in on it. A scene has it in all frames or in none. */
+export interface Inside {
+  /** "controller:0" */
+  id: string;
+  /** `node` is the ID of the broker that it runs in. */
+  node: string;
+  /** such as "Controller, inside broker 0" */
+  title: string;
+  /** `status` is an epoch, a word such as "busy", or both. Stale is as in a Controller. */
+  status?: string;
+  stale?: boolean;
+  /** `parts` always has the same five members, in the order of the usual route through them. */
+  parts: Part[];
+  /** `expanded` is the ID of the part whose contents are drawn. */
+  expanded: string;
+}
+
+/** Part is one of the five parts of a controller. It has contents only if some frame of the scene expands it. */
+export interface Part {
+  /** "part:NAME", with the name from Show.Controller */
+  id: string;
+  title: string;
+  shortTitle: string;
+  /** `about` says in one line what the part does. */
+  about: string;
+  /** `summary` is a few words about its state, such as "orders-0 Offline". */
+  summary?: string;
+  queue?: Queue;
+  /** `table` is the cache's comparison with what was just read, or the election beside a machine. */
+  table?: Table;
+  /** `items` holds the other cached values. */
+  items?: Item[];
+  machine?: Machine;
+  /** `channels` has the request queue for each broker. */
+  channels?: QueueSection[];
+}
+
+/** Queue is a controller's event queue. */
+export interface Queue {
+  /** `processing` holds the event that the controller thread is working on. */
+  processing: QueueSection;
+  /** `waiting` holds the queued events, oldest first, and then those dropped during the scene. */
+  waiting: QueueSection;
+}
+
+/** QueueSection is a labeled list of events or requests. */
+export interface QueueSection {
+  label: string;
+  entries?: QueueEntry[];
+  /** `emptyText` is shown if there are no entries. */
+  emptyText: string;
+  /** `closed` marks a broker that the controller has no queue for. */
+  closed?: boolean;
+}
+
+/** QueueEntry is a controller event or a request, or a run of them. */
+export interface QueueEntry {
+  /** of the first */
+  id: string;
+  /** such as "BrokerChange" or "TopicChange ×3" */
+  text: string;
+  /** `state` is "active" while an event is processed or a request awaits its response. Note says the same in words. */
+  state?: 'active' | 'dropped';
+  note?: string;
+}
+
+/** Table is a decision with its inputs: a column for each broker or topic, and a row for each fact about them. */
+export interface Table {
+  /** such as "Who should lead orders-0?" */
+  title: string;
+  /** `rows` has the labels of the row of names, and then of the rows of cells. */
+  rows: string[];
+  columns?: Column[];
+  /** `turns` is the number of columns, from the left, that are examined one after another. */
+  turns?: number;
+  /** `note` states the rule that was applied, or why it found no leader. */
+  note?: string;
+}
+
+/** Column holds the facts about one broker or topic, and what the controller concluded. */
+export interface Column {
+  /** such as "first" */
+  rank?: string;
+  title: string;
+  cells: Cell[];
+  verdict?: string;
+  /** `decisive` marks the elected replica, or a value that differs from the cache. */
+  decisive?: boolean;
+}
+
+/** Cell is a fact. If it answers its row's question, it is drawn as a mark, and Text is the word for that. */
+export interface Cell {
+  text: string;
+  answer?: 'yes' | 'no';
+}
+
 /** Panel shows one mechanism in detail. Exactly one of its optional fields is set. */
 export interface Panel {
   /** "panel:NAME", with the name from Show.Panels */
   id: string;
   title: string;
   machine?: Machine;
-  queue?: Queue;
-  election?: Election;
   notifications?: Notifications;
   comparison?: Comparison;
 }
@@ -338,7 +440,11 @@ export interface Copy {
 /** Machine is a state machine and the partitions, replicas or brokers in it. */
 export interface Machine {
   kind: 'partition' | 'replica' | 'broker';
+  /** `title` says what the tokens are, if their labels do not. */
+  title?: string;
   states: MachineState[];
+  /** `folded` is a note that stands for the states that are left out, because the run never uses them. */
+  folded?: string;
   /** `edges` lists the legal transitions as "FROM>TO", using state IDs. */
   edges: string[];
   tokens?: Token[];
@@ -378,54 +484,6 @@ export interface Transition {
   cause: string;
   /** IDs, in the order in which they moved */
   tokens: string[];
-}
-
-/** Queue is a controller's event queue. */
-export interface Queue {
-  /** `processing` holds the event that the controller thread is working on. */
-  processing: QueueSection;
-  /** `waiting` holds the queued events, oldest first, and then those dropped during the scene. */
-  waiting: QueueSection;
-}
-
-/** QueueSection is a labeled part of a Queue. */
-export interface QueueSection {
-  label: string;
-  entries?: QueueEntry[];
-  /** `emptyText` is shown if there are no entries. */
-  emptyText: string;
-}
-
-/** QueueEntry is a controller event or a run of them. */
-export interface QueueEntry {
-  /** of the first event */
-  id: string;
-  /** such as "BrokerChange" or "TopicChange ×3" */
-  text: string;
-  /** `dropped` is a note that is set if the events were preempted. */
-  dropped?: string;
-}
-
-/** Election is a partition's leader election or, until that happens, only its inputs. */
-export interface Election {
-  inputs?: ElectionInput[];
-  /** `candidates` holds the replicas in assignment order or, before the election, by broker ID. */
-  candidates?: Candidate[];
-  /** `explanation` states the rule that was applied, or why it found no leader. */
-  explanation?: string;
-}
-
-/** ElectionInput is a list of brokers that an election depends on. */
-export interface ElectionInput {
-  label: string;
-  value: string;
-}
-
-/** Candidate is a replica in an election. It has no verdict if it was not considered. */
-export interface Candidate {
-  label: string;
-  verdict?: 'rejected' | 'elected';
-  reason?: string;
 }
 
 /** Notifications is a chart of the ages of the config change notifications. */
@@ -471,10 +529,11 @@ export interface Show {
   /** `writes` lists the partitions whose availability to producers is shown, in the same way. */
   writes?: string[];
   /**
-   * `controller` lists the fields drawn inside the controller: "epoch", "event", "brokers",
-   * "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions",
-   * "reassignments", "channels" or "metric:NAME". "broker-change" says which brokers the latest
-   * BrokerChange event found to be new, bounced or dead.
+   * `controller` lists what to draw of the controller. Any of its [Parts] opens it, and the expanded part
+   * follows the work among those that are listed. It stays closed while there are two controllers or none,
+   * unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values in the
+   * cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions" or
+   * "reassignments".
    */
   controller?: string[];
   /**
@@ -495,10 +554,9 @@ export interface Show {
    */
   hide?: string[];
   /**
-   * `panels` lists "partition-states", "replica-states", "broker-states", "queue", "election" or
-   * "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper, the controller cache and
-   * the brokers side by side. FACT is "controller", "controller-epoch", "brokers", "broker-epoch:BROKER",
-   * "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
+   * `panels` lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,
+   * the controller cache and the brokers side by side. FACT is "controller", "controller-epoch", "brokers",
+   * "broker-epoch:BROKER", "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
    */
   panels?: string[];
   /**
@@ -516,6 +574,8 @@ export interface Show {
    * removed, which would look like a deletion. Inherit fills it in.
    */
   earlier?: string[];
+  /** `earlierParts` lists the parts of the controller that earlier steps have shown, which keep their summary. */
+  earlierParts?: string[];
   /** `inFlight` is Scene.InFlight of the previous step. Those messages go on, whatever Messages selects. */
   inFlight?: string[];
 }

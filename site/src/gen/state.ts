@@ -357,8 +357,8 @@ export type Role = 'leader' | 'follower' | 'idle' | 'offline';
 /** RequestState says where a request is. */
 export type RequestState = 'queued' | 'inFlight' | 'delivered';
 
-/** BatchOwner is the part of a controller that a request batch belongs to. */
-export type BatchOwner = 'KafkaController' | 'PartitionStateMachine' | 'ReplicaStateMachine';
+/** Owner is the part of a controller that a request batch or a ZooKeeper call belongs to. */
+export type Owner = 'KafkaController' | 'PartitionStateMachine' | 'ReplicaStateMachine';
 
 /** Summary holds the conclusions about one state that take Kafka's rules to reach. */
 export interface Summary {

@@ -8,6 +8,7 @@ import { diagram } from './layout.ts';
 
 /** The parts of a diagram that a step is about, most important first. */
 const keyParts = [
+  '.inside-card',
   '.is-subject',
   '.cluster-buttons',
   '.cluster-panel:has(.panel-copy.is-stale)',

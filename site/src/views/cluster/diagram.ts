@@ -7,9 +7,11 @@ import { drawButtons, type PartButton } from './buttons.ts';
 import { drawScene } from './draw.ts';
 import { clamp, ease, type Size } from './geometry.ts';
 import { drawHighlight, placeHighlight } from './highlight.ts';
-import { type Layout, layoutScene, type Room, roomFor, roomToGrow } from './layout.ts';
+import { layoutScene, roomFor, roomToGrow } from './layout.ts';
 import type { SelectHandler } from './part.ts';
+import { isOpen, type Layout, type Room } from './room.ts';
 import { forgetWidths } from './text.ts';
+import { lastMomentOf } from './timeline.ts';
 
 export type { Selection } from './part.ts';
 
@@ -19,6 +21,8 @@ export interface Annotations {
   buttonsOf?: ((scene: Scene) => PartButton[]) | undefined;
   /** The ID of the part to highlight. */
   highlight?: string | undefined;
+  /** Expands a part of the open controller. Without it, selecting a part goes to its moment or explains it. */
+  expand?: ((part: string) => void) | undefined;
 }
 
 type Sizing = 'fill' | 'fit' | 'content' | 'thumbnail';
@@ -44,6 +48,9 @@ const MAX_FRAME_MS = 250;
 /** The time in which the brokers slide to their place, if the previous scene had them elsewhere. */
 const SLIDE_MS = 350;
 
+/** The time before a scene in which the controller opens or closes. */
+const ZOOM_MS = 600;
+
 export class Diagram {
   /** Insert this into the page. It takes its parent's width. */
   readonly element = document.createElement('div');
@@ -63,6 +70,9 @@ export class Diagram {
   #layout: Layout | undefined;
   /** The positions that the next scene inherits, and what they were measured for. */
   #shared: { room: Room; size: string; first: Scene | undefined } | undefined;
+  /** The previous scene, while the controller opens or closes. */
+  #zoomingFrom: { scene: Scene; layout: Layout } | undefined;
+  #explainedPart: string | undefined;
   /** The time in ms for which scenes have been playing. */
   #clock = 0;
   #ageSeconds = 0;
@@ -163,7 +173,13 @@ export class Diagram {
       this.#draw();
       return;
     }
-    if (scene !== this.#scene) this.#previousNodesTop = this.#layout?.nodesTop;
+    if (scene !== this.#scene) {
+      const [previous, layout] = [this.#scene, this.#layout];
+      const zooms = previous && layout && isOpen(previous) !== isOpen(scene);
+      this.#zoomingFrom = zooms ? { scene: previous, layout } : undefined;
+      this.#previousNodesTop = layout?.nodesTop;
+      this.#explainedPart = undefined;
+    }
     this.#scene = scene;
     this.arrange();
   }
@@ -173,8 +189,9 @@ export class Diagram {
    * prefers reduced motion. Resolves to true at the end, or to false if another scene replaces it first.
    */
   play(scene: Scene, leadInMs = 0): Promise<boolean> {
-    const isStill = !scene.durationMs || prefersReducedMotion();
-    this.show(scene, isStill ? Infinity : -leadInMs);
+    const zooms = this.#scene !== undefined && isOpen(this.#scene) !== isOpen(scene);
+    const isStill = !(scene.durationMs || zooms) || prefersReducedMotion();
+    this.show(scene, isStill ? Infinity : -Math.max(leadInMs, zooms ? ZOOM_MS : 0));
     if (isStill) return Promise.resolve(true);
     this.element.toggleAttribute('data-playing', true);
     this.#requestFrame();
@@ -186,7 +203,7 @@ export class Diagram {
   /** Skips to the end of the animation. */
   finish(): void {
     this.#time = Infinity;
-    this.#previousNodesTop = undefined;
+    this.#previousNodesTop = this.#zoomingFrom = undefined;
     this.#stop(true);
     this.#draw();
   }
@@ -255,16 +272,20 @@ export class Diagram {
   #layOut(scene: Scene, available: Size, maxHeight: number): Layout {
     const current = this.#forLayout(scene);
     this.#buttons = current.buttons;
-    const size = `${available.width}x${available.height}`;
+    const size = `${available.width}x${available.height} ${isOpen(scene)}`;
     const first = this.run.includes(scene) ? this.run[0] : undefined;
     if (this.#shared?.size !== size || this.#shared.first !== first) {
-      const run = this.run.map((other) => this.#forLayout(other));
-      const room = first ? roomFor(run, available) : roomToGrow(current, available);
+      const run = this.run.filter((other) => isOpen(other) === isOpen(scene));
+      const room = first
+        ? roomFor(
+            run.map((other) => this.#forLayout(other)),
+            available,
+          )
+        : roomToGrow(current, available);
       this.#shared = { room, size, first };
     }
     const layout = layoutScene(current, available, this.#shared.room, maxHeight);
-    const { metrics, nodesTop, producersTop, comparisonTop } = layout;
-    if (!first) this.#shared.room = { metrics, nodesTop, producersTop, comparisonTop };
+    if (!first) this.#shared.room = layout;
     return layout;
   }
 
@@ -276,22 +297,48 @@ export class Diagram {
     this.element.scrollLeft += (subject.left + subject.right - view.left - view.right) / 2;
   }
 
+  readonly #selectPart = (id: string): void => {
+    if (this.#annotations.expand) {
+      this.#annotations.expand(id.replace('part:', ''));
+      return;
+    }
+    const moment = lastMomentOf(this.#scene!, id);
+    const isElsewhere =
+      moment !== undefined && (this.#resolvePlay !== undefined || moment !== this.#time);
+    this.#explainedPart = isElsewhere || this.#explainedPart === id ? undefined : id;
+    if (isElsewhere) this.show(this.#scene!, moment);
+    else this.#draw();
+  };
+
   #draw(): void {
-    const [scene, layout] = [this.#scene, this.#layout];
-    if (!scene || !layout) return;
-    const from = this.#previousNodesTop ?? layout.nodesTop;
-    const nodesTop = from + (layout.nodesTop - from) * ease(this.#time / SLIDE_MS);
+    if (!this.#scene || !this.#layout) return;
+    const zooming = this.#time < 0 ? this.#zoomingFrom : undefined;
+    const progress = ease(this.#zoomingFrom ? 1 + this.#time / ZOOM_MS : this.#time / SLIDE_MS);
+    const from = this.#previousNodesTop ?? this.#layout.nodesTop;
+    const nodesTop = from + (this.#layout.nodesTop - from) * progress;
+    // A controller closes in the last frame of the previous scene, less its messages.
+    const isClosing = zooming !== undefined && isOpen(zooming.scene);
+    const scene = isClosing ? zooming.scene : this.#scene;
+    const layout = isClosing ? { ...zooming.layout, upperMessages: [] } : this.#layout;
+    const zoom = isClosing ? 1 - progress : Math.max(progress, Number(!zooming));
     const { subjects = [], legend } = scene;
-    const options = { subjects, legend, onSelect: this.#onSelect };
-    const times = { clock: this.#clock, ageSeconds: this.#ageSeconds };
+    const onPart = isOpen(scene) && this.#sizing !== 'thumbnail' ? this.#selectPart : undefined;
+    const options = {
+      subjects,
+      legend,
+      onSelect: this.#onSelect,
+      onPart,
+      explainedPart: this.#explainedPart,
+    };
+    const times = { clock: this.#clock, ageSeconds: this.#ageSeconds, zoom };
     const picture = html`<svg
-      role=${this.#onSelect ? 'group' : 'img'}
+      role=${this.#onSelect || onPart ? 'group' : 'img'}
       aria-label=${scene.description?.join(' ') ?? ''}
       viewBox="0 0 ${layout.width} ${layout.height}"
       width=${layout.width * this.#scale}
       height=${layout.height * this.#scale}
     >
-      ${drawScene(scene, layout, this.#time, nodesTop, times, options)}
+      ${drawScene(scene, layout, isClosing ? Infinity : this.#time, nodesTop, times, options)}
     </svg>`;
     const buttons = drawButtons(layout.buttons, this.#buttons, nodesTop, this.#scale);
     render([picture, buttons, drawHighlight(this.#annotations.highlight)], this.element);

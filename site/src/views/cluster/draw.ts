@@ -5,23 +5,38 @@ import { nothing, type SVGTemplateResult, svg } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { Scene } from '../../gen/diagram.ts';
 import { drawFlows } from './flows.ts';
-import type { Layout } from './layout.ts';
+import { between } from './geometry.ts';
 import { drawArrows, drawLabel, type PlacedMessage } from './messages.ts';
 import { type DrawOptions, part } from './part.ts';
+import type { Layout } from './room.ts';
 import { countdown, drawHeartbeatName, drawSessionLabel, drawSessionLine } from './sessions.ts';
 import { momentAt, statusAt } from './timeline.ts';
+
+/** Returns the transform that shrinks an open controller toward the badge in its broker. */
+function zoomTransform(
+  { controller, host }: Layout,
+  nodesTop: number,
+  zoom: number,
+): string | typeof nothing {
+  if (!controller || !host || zoom >= 1) return nothing;
+  const smallest = host.width / controller.rect.width;
+  const scale = smallest + (1 - smallest) * zoom;
+  const at = between({ x: host.x, y: nodesTop + host.height / 4 }, controller.rect, zoom);
+  return `translate(${at.x} ${at.y}) scale(${scale}) translate(${-controller.rect.x} ${-controller.rect.y})`;
+}
 
 /**
  * `time` is in milliseconds from the start of the scene. `nodesTop` differs from the layout's while
  * the brokers slide in from the previous scene. `clock` drives the heartbeats, which continue from one
  * scene to the next. `ageSeconds` is how far the countdowns of sessions have run beyond the scene.
+ * `zoom` is how far an open controller has grown out of its broker, from 0 to 1.
  */
 export function drawScene(
   scene: Scene,
   layout: Layout,
   time: number,
   nodesTop: number,
-  { clock, ageSeconds }: { clock: number; ageSeconds: number },
+  { clock, ageSeconds, zoom }: { clock: number; ageSeconds: number; zoom: number },
   options: DrawOptions,
 ): SVGTemplateResult {
   const { frame, previous, change, next, waited, caption } = momentAt(scene, time);
@@ -56,12 +71,19 @@ export function drawScene(
     return part({ id, className: '' }, options, panel);
   });
 
+  const { controller, host } = layout;
+  const inside =
+    controller?.draw(previous.inside!, frame.inside!, change, { ...host!, y: nodesTop }, options) ??
+    nothing;
+  const labeled = sessions.filter(({ session }) => !controller || session.state === 'silent');
+  const sessionLines = controller ? [] : sessions;
+
   return svg`
     ${perFrame(() => layout.header.draw({ ...frame, caption }, options), caption)}
     <g transform="translate(0 ${layout.header.height})">
       ${perFrame(() => frame.zookeeper && layout.zookeeper.draw(frame.zookeeper, options))}
     </g>
-    ${sessions.map(({ placed, session }) => drawSessionLine(placed, session, clock, isCovered(placed.x)))}
+    ${sessionLines.map(({ placed, session }) => drawSessionLine(placed, session, clock, isCovered(placed.x)))}
     ${drawHeartbeatName(sessions, options.legend?.heartbeat)}
     <g transform="translate(0 ${nodesTop})">
       ${perFrame(() => layout.nodes.draw(frame.nodes ?? [], options))}
@@ -70,7 +92,8 @@ export function drawScene(
       ${panels} ${arrows(layout.brokerMessages)} ${labels(layout.brokerMessages)}
       ${drawFlows(flows, time, layout)} ${layout.flowList.draw()}
     </g>
+    <g class="cluster-zoom" transform=${zoomTransform(layout, nodesTop, zoom)}>${inside}</g>
     ${arrows(layout.upperMessages)}
-    ${sessions.map(({ placed, session }) => drawSessionLabel(placed, session, options))}
+    ${labeled.map(({ placed, session }) => drawSessionLabel(placed, session, options))}
     ${labels(layout.upperMessages)}`;
 }

@@ -97,6 +97,19 @@ export function layoutHeader(
   };
 }
 
+/** Lays out a header that takes no room above ZooKeeper, because its caption has a place elsewhere. */
+export function layoutCaptionAt(room: Rect, height: number): HeaderLayout {
+  return {
+    height,
+    route: () => [],
+    draw(frame, options) {
+      const block = wrap(frame.caption ?? '', { size: 14, bold: true }, 2 * room.width);
+      const at = { x: room.x + room.width, y: center(room).y - block.height / 2 };
+      return part({ id: 'caption', className: 'cluster-caption' }, options, text(block, at, 'end'));
+    },
+  };
+}
+
 /** Lays out the header of a scene without ZooKeeper. The operator, if any, spans all the nodes. */
 export function layoutHeaderAboveNodes(
   frames: Frame[],

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Frame, Message, Scene } from '../../gen/diagram.ts';
-import { layoutScene, type Room, roomFor } from './layout.ts';
+import { layoutScene, roomFor } from './layout.ts';
+import type { Room } from './room.ts';
 
 const laptop = { width: 976, height: 650 };
 const phone = { width: 390, height: 0 };

@@ -1,22 +1,23 @@
 // Arranges a scene from top to bottom: header, ZooKeeper, brokers, producers and panels. Every part
 // gets room for its contents in all frames, so nothing shifts during an animation. The scenes of a
 // run agree on a `Room`, so that the brokers, producers and comparisons stay put from step to step.
+// layout-open.ts has the arrangement around an open controller.
 
-import type { Frame, Message, Scene as Picture } from '../../gen/diagram.ts';
+import type { Frame, Message } from '../../gen/diagram.ts';
 import { routeBrokerLinks } from './broker-links.ts';
-import { type ButtonGroup, layoutButtons, type PartButton } from './buttons.ts';
-import { type FlowListLayout, layoutFlowList } from './flow-list.ts';
-import { center, type Point, type Size, type Span } from './geometry.ts';
-import { type HeaderLayout, layoutHeader, layoutHeaderAboveNodes } from './header.ts';
+import { layoutButtons } from './buttons.ts';
+import { layoutFlowList } from './flow-list.ts';
+import { center, clamp, type Size, type Span } from './geometry.ts';
+import { layoutHeader, layoutHeaderAboveNodes } from './header.ts';
 import { versionsByID } from './items.ts';
-import type { PlacedMessage } from './messages.ts';
+import { layoutOpen } from './layout-open.ts';
 import { compact, type Metrics, narrow, roomy, tight } from './metrics.ts';
 import { layoutNodes, type NodesLayout } from './nodes.ts';
-import { layoutPanel, type PanelLayout } from './panels/panel.ts';
-import { LINK_HEIGHT, layoutProducers, type ProducersLayout } from './producers.ts';
-import type { PlacedSession } from './sessions.ts';
-import { layoutWrites, type WritesLayout } from './writes.ts';
-import { layoutZooKeeper, type ZooKeeperLayout } from './zookeeper.ts';
+import { layoutPanel } from './panels/panel.ts';
+import { LINK_HEIGHT, layoutProducers } from './producers.ts';
+import { emptyRoom, framesOf, isOpen, type Layout, type Room, type Scene } from './room.ts';
+import { layoutWrites } from './writes.ts';
+import { layoutZooKeeper } from './zookeeper.ts';
 import { routeZooKeeperLinks } from './zookeeper-links.ts';
 
 /** With less than this per node, the diagram scrolls sideways. */
@@ -31,44 +32,11 @@ const NODES_TOP = 0.43;
 /** Room for a message from ZooKeeper, in case one of the scenes that are not known yet has one. */
 const SPARE_LINK_HEIGHT = 76;
 
+const MAX_EXTRA_GAP = 40;
+
 /** The share of the width that a producer takes beside a panel. */
 const PRODUCER_SHARE = 0.29;
 const MIN_WIDTH_BESIDE_PANEL = 840;
-
-/** A scene, the buttons that the page shows with it, and whether a list replaces its moving flows. */
-type Scene = Picture & { buttons?: PartButton[]; listsFlows?: boolean };
-
-/** The positions and the type size that consecutive scenes share. */
-export interface Room {
-  metrics: Metrics;
-  nodesTop: number;
-  /** Relative to `nodesTop`. */
-  producersTop: number;
-  /** Relative to `nodesTop`. It is 0 unless the first panel is a comparison. */
-  comparisonTop: number;
-}
-
-export interface Layout extends Size, Room {
-  /** The least `nodesTop` that the scene needs. */
-  minNodesTop: number;
-  header: HeaderLayout;
-  zookeeper: ZooKeeperLayout;
-  sessions: PlacedSession[];
-  /** The messages from and to ZooKeeper and the operator. */
-  upperMessages: PlacedMessage[];
-  /** This and the remaining fields are relative to `nodesTop`. */
-  nodes: NodesLayout;
-  brokerMessages: PlacedMessage[];
-  producers: ProducersLayout;
-  writes: WritesLayout;
-  panels: { id: string; at: Point; layout: PanelLayout }[];
-  flowList: FlowListLayout;
-  buttons: ButtonGroup[];
-}
-
-function framesOf(scene: Scene): Frame[] {
-  return [scene.start, ...(scene.stages ?? []).map((stage) => stage.frame)];
-}
 
 function linkOf({ from, to }: Message, hasZooKeeper: boolean) {
   const involves = (id: string): boolean => from === id || to.includes(id);
@@ -114,6 +82,7 @@ function layoutLower(frames: Frame[], nodes: NodesLayout, top: number, span: Spa
 
 /** Takes the room's positions as minimums. */
 function layoutWith(scene: Scene, width: number, room: Room): Layout {
+  if (isOpen(scene)) return layoutOpen(scene, width, room);
   const { metrics } = room;
   const { buttons = [] } = scene;
   const frames = framesOf(scene);
@@ -161,6 +130,7 @@ function layoutWith(scene: Scene, width: number, room: Room): Layout {
   );
   const placed = links.place(linksTop, nodesTop, znodes);
   return {
+    ...room,
     ...lower,
     width,
     height: nodesTop + flowList.bottom + (clusterButtons ? clusterButtons.height + metrics.gap : 0),
@@ -199,17 +169,34 @@ function widened(scene: Scene, available: Size): Size {
   return { ...available, width: Math.max(available.width, columnsOf(scene) * MIN_COLUMN_WIDTH) };
 }
 
-/** Returns the room that suits all of the scenes, with the largest type in which they fit. */
+/** Returns the room that suits scenes whose controller is open, given their layouts in an empty one. */
+function openRoom(layouts: Layout[], height: number, mustFit: boolean): Room | undefined {
+  const most = (of: (layout: Layout) => number): number => Math.max(...layouts.map(of));
+  const above = most(({ controllerTop }) => controllerTop);
+  const contentsHeight = most((layout) => layout.contentsHeight);
+  const between = most((layout) => layout.nodesTop - layout.controllerTop - layout.contentsHeight);
+  const spare =
+    height - above - contentsHeight - between - most((layout) => layout.height - layout.nodesTop);
+  if (mustFit && spare < 0) return undefined;
+  // Spare room lengthens the arrows above and below the controller.
+  const extra = clamp(Math.floor(spare / 3), 0, MAX_EXTRA_GAP);
+  const controllerTop = above + extra;
+  const nodesTop = controllerTop + contentsHeight + between + extra;
+  return { ...emptyRoom(layouts[0]!.metrics), controllerTop, contentsHeight, nodesTop };
+}
+
+/** Returns the room that suits scenes of the same zoom level, with the largest type in which they fit. */
 export function roomFor(scenes: Scene[], available: Size): Room {
   const size = widened(scenes[0]!, available);
   /** With `mustFit`, it gives up at the first scene that is too tall, since a long run takes a while. */
   const measure = (metrics: Metrics, mustFit = false): Room | undefined => {
-    const empty = { metrics, nodesTop: 0, producersTop: 0, comparisonTop: 0 };
+    const empty = emptyRoom(metrics);
     const layouts: Layout[] = [];
     for (const scene of scenes) {
       layouts.push(layoutWith(withoutDimmed(scene), size.width, empty));
       if (mustFit && layouts.at(-1)!.height > size.height) return undefined;
     }
+    if (isOpen(scenes[0]!)) return openRoom(layouts, size.height, mustFit);
     const most = (of: (layout: Layout) => number): number => Math.max(...layouts.map(of));
     const producersTop = most((layout) => layout.producersTop);
     const comparisonTop = most((layout) => layout.comparisonTop);
@@ -224,7 +211,7 @@ export function roomFor(scenes: Scene[], available: Size): Room {
       most(({ minNodesTop }) => minNodesTop),
     );
     if (mustFit && nodesTop + lower > size.height) return undefined;
-    return { metrics, nodesTop, producersTop, comparisonTop };
+    return { ...empty, nodesTop, producersTop, comparisonTop };
   };
   const columnWidth = size.width / columnsOf(scenes[0]!);
   if (columnWidth < NARROW_COLUMN_WIDTH) return measure(narrow)!;
@@ -236,6 +223,7 @@ export function roomToGrow(scene: Scene, available: Size): Room {
   const room = roomFor([scene], available);
   const { header, zookeeper } = layoutWith(scene, widened(scene, available).width, room);
   const wanted = header.height + zookeeper.height + SPARE_LINK_HEIGHT;
+  if (isOpen(scene)) return room;
   return { ...room, nodesTop: zookeeper.height ? Math.max(room.nodesTop, wanted) : room.nodesTop };
 }
 
@@ -263,6 +251,7 @@ export function layoutScene(
   const own = roomFor([scene], available);
   const layout = layoutWith(withoutDimmed(scene), size.width, own);
   if (!shared) return layout;
+  if (isOpen(scene)) return layout;
   // The brokers move no farther than they have to.
   const nodesTop = Math.min(shared.nodesTop, layout.nodesTop + maxHeight - layout.height);
   return layoutWith(withoutDimmed(scene), size.width, { ...own, nodesTop });

@@ -1,7 +1,7 @@
 // Wraps a part of the diagram, such as a broker or a znode, so that it can be found and selected.
 
 import { type SVGTemplateResult, svg } from 'lit-html';
-import type { Item, Legend, Message, Node, Producer, ZooKeeper } from '../../gen/diagram.ts';
+import type { Item, Legend, Message, Node, Part, Producer, ZooKeeper } from '../../gen/diagram.ts';
 
 /** A part of the diagram that the reader clicked or activated with the keyboard. */
 export type Selection =
@@ -11,6 +11,9 @@ export type Selection =
   | { kind: 'producer'; producer: Producer }
   | { kind: 'message'; message: Message };
 
+/** The diagram itself handles the selection of a part of the open controller. */
+type Selectable = Selection | { kind: 'part'; part: Part };
+
 export type SelectHandler = (selection: Selection, anchor: SVGElement) => void;
 
 export interface DrawOptions {
@@ -18,9 +21,13 @@ export interface DrawOptions {
   subjects: string[];
   legend?: Legend | undefined;
   onSelect?: SelectHandler | undefined;
+  /** Handles the selection of a part of the open controller. */
+  onPart?: ((id: string) => void) | undefined;
+  /** The ID of the part that says what it does. */
+  explainedPart?: string | undefined;
 }
 
-function accessibleName(selection: Selection): string {
+function accessibleName(selection: Selectable): string {
   switch (selection.kind) {
     case 'node': {
       const { title, status, rack, clock, controller } = selection.node;
@@ -36,6 +43,10 @@ function accessibleName(selection: Selection): string {
       const { title, acks, queue = [], status, counts } = selection.producer;
       return [title, acks, ...queue, status, counts].filter(Boolean).join(', ');
     }
+    case 'part': {
+      const { title, summary, about } = selection.part;
+      return [title, summary, about].filter(Boolean).join(', ');
+    }
     case 'message':
       return [selection.message.number, selection.message.text].filter(Boolean).join(' ');
   }
@@ -43,16 +54,17 @@ function accessibleName(selection: Selection): string {
 
 /** Groups the shapes of one part. It becomes a button if it has a selection and a handler. */
 export function part(
-  { id, className, selection }: { id: string; className: string; selection?: Selection },
-  { subjects, onSelect }: DrawOptions,
+  { id, className, selection }: { id: string; className: string; selection?: Selectable },
+  { subjects, onSelect, onPart }: DrawOptions,
   content: unknown,
 ): SVGTemplateResult {
   const classes = subjects.includes(id) ? `${className} is-subject` : className;
-  if (!selection || !onSelect) {
+  if (!selection || !(selection.kind === 'part' ? onPart : onSelect)) {
     // Screen readers get the scene's description instead of its scattered labels.
     return svg`<g data-id=${id} class=${classes} aria-hidden="true">${content}</g>`;
   }
-  const select = (event: Event): void => onSelect(selection, event.currentTarget as SVGElement);
+  const select = (event: Event): void =>
+    selection.kind === 'part' ? onPart!(id) : onSelect!(selection, event.currentTarget as SVGElement);
   const selectByKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();

@@ -30,11 +30,18 @@ export function momentAt({ start, stages = [] }: Scene, time: number): Moment {
   return {
     frame,
     previous: stages[index - 1]?.frame ?? start,
-    change: current ? share(time, current.atMs, current.endMs) : 1,
+    change: current ? share(time, current.moveMs, current.endMs) : 1,
     next: next?.frame ?? frame,
     waited,
     caption: captions[Math.round(waited * (captions.length - 1))],
   };
+}
+
+/** Returns the last moment at which a scene expands a part of the open controller, if it ever does. */
+export function lastMomentOf({ start, stages = [] }: Scene, part: string): number | undefined {
+  const frames = [start, ...stages.map(({ frame }) => frame)];
+  const index = frames.findLastIndex(({ inside }) => inside?.expanded === part);
+  return index < 0 ? undefined : (stages[index]?.atMs ?? Infinity) - 1;
 }
 
 export type Status = 'unsent' | 'moving' | 'waiting' | 'ended';

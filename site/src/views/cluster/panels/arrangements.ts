@@ -9,6 +9,8 @@ export interface Arrangement {
   height: number;
   states: Map<string, Rect>;
   edges: Map<string, Route>;
+  /** The place of the note about folded states. */
+  note?: Rect | undefined;
 }
 
 /** Points are written as in an SVG polyline. A state is given by two opposite corners. */
@@ -17,6 +19,7 @@ interface Drawing {
   height: number;
   states: Record<string, string>;
   edges: Record<string, string>;
+  note?: string;
 }
 
 const widePartition: Drawing = {
@@ -42,82 +45,109 @@ const widePartition: Drawing = {
 
 const narrowPartition: Drawing = {
   width: 374,
-  height: 190,
+  height: 156,
   states: {
-    NonExistentPartition: '8,8 136,54',
-    NewPartition: '238,8 366,54',
-    OfflinePartition: '8,92 136,162',
-    OnlinePartition: '238,92 366,162',
+    NewPartition: '8,6 140,50',
+    NonExistentPartition: '234,6 366,50',
+    OnlinePartition: '8,76 140,136',
+    OfflinePartition: '234,76 366,136',
   },
   edges: {
-    'NonExistentPartition>NewPartition': '136,28 238,28',
-    'NewPartition>OnlinePartition': '352,54 352,92',
-    'NewPartition>OfflinePartition': '238,44 170,44 170,68 110,68 110,92',
-    'OnlinePartition>OnlinePartition': '318,162 318,181 348,181 348,162',
-    'OnlinePartition>OfflinePartition': '238,118 136,118',
-    'OfflinePartition>OnlinePartition': '136,138 238,138',
-    'OfflinePartition>OfflinePartition': '26,162 26,181 56,181 56,162',
-    'OfflinePartition>NonExistentPartition': '26,92 26,54',
+    'NonExistentPartition>NewPartition': '234,26 140,26',
+    'NewPartition>OnlinePartition': '22,50 22,76',
+    'NewPartition>OfflinePartition': '140,40 216,40 216,61 256,61 256,76',
+    'OnlinePartition>OnlinePartition': '20,136 20,152 46,152 46,136',
+    'OnlinePartition>OfflinePartition': '140,102 234,102',
+    'OfflinePartition>OnlinePartition': '234,116 140,116',
+    'OfflinePartition>OfflinePartition': '328,136 328,152 354,152 354,136',
+    'OfflinePartition>NonExistentPartition': '352,76 352,50',
   },
+};
+
+/** The replica state machine without the states for creation and deletion. */
+const wideFoldedReplica: Drawing = {
+  width: 930,
+  height: 156,
+  states: { OnlineReplica: '12,26 340,134', OfflineReplica: '490,26 770,134' },
+  edges: {
+    'OnlineReplica>OnlineReplica': '30,134 30,151 64,151 64,134',
+    'OnlineReplica>OfflineReplica': '340,70 490,70',
+    'OfflineReplica>OnlineReplica': '490,92 340,92',
+    'OfflineReplica>OfflineReplica': '718,134 718,151 752,151 752,134',
+  },
+  note: '780,26 924,134',
+};
+
+const narrowFoldedReplica: Drawing = {
+  width: 374,
+  height: 170,
+  states: { OnlineReplica: '8,26 140,130', OfflineReplica: '234,26 366,130' },
+  edges: {
+    'OnlineReplica>OnlineReplica': '20,130 20,146 46,146 46,130',
+    'OnlineReplica>OfflineReplica': '140,70 234,70',
+    'OfflineReplica>OnlineReplica': '234,88 140,88',
+    'OfflineReplica>OfflineReplica': '328,130 328,146 354,146 354,130',
+  },
+  note: '8,149 366,169',
 };
 
 const wideReplica: Drawing = {
   width: 930,
-  height: 190,
+  height: 166,
   states: {
-    NonExistentReplica: '12,12 178,62',
-    NewReplica: '266,12 412,62',
-    OnlineReplica: '498,12 790,62',
-    ReplicaDeletionSuccessful: '12,108 178,158',
-    ReplicaDeletionStarted: '266,108 412,158',
-    OfflineReplica: '498,108 674,158',
-    ReplicaDeletionIneligible: '754,108 918,158',
+    NonExistentReplica: '12,24 178,68',
+    NewReplica: '266,24 412,68',
+    OnlineReplica: '498,24 790,68',
+    ReplicaDeletionSuccessful: '12,98 178,142',
+    ReplicaDeletionStarted: '266,98 412,142',
+    OfflineReplica: '498,98 674,142',
+    ReplicaDeletionIneligible: '754,98 918,142',
   },
   edges: {
-    'NonExistentReplica>NewReplica': '178,42 266,42',
-    'NewReplica>OnlineReplica': '412,42 498,42',
-    'NewReplica>OfflineReplica': '380,62 380,85 462,85 462,118 498,118',
-    'OnlineReplica>OnlineReplica': '690,12 690,-9 724,-9 724,12',
-    'OnlineReplica>OfflineReplica': '616,62 616,108',
-    'OfflineReplica>OnlineReplica': '636,108 636,62',
-    'OfflineReplica>OfflineReplica': '520,158 520,176 554,176 554,158',
-    'OfflineReplica>ReplicaDeletionStarted': '498,138 412,138',
-    'OfflineReplica>ReplicaDeletionIneligible': '674,124 754,124',
-    'ReplicaDeletionIneligible>OfflineReplica': '754,144 674,144',
-    'ReplicaDeletionIneligible>OnlineReplica': '850,108 850,37 790,37',
-    'ReplicaDeletionStarted>ReplicaDeletionSuccessful': '266,138 178,138',
-    'ReplicaDeletionStarted>ReplicaDeletionIneligible': '340,158 340,183 850,183 850,158',
-    'ReplicaDeletionSuccessful>NonExistentReplica': '60,108 60,62',
+    'NonExistentReplica>NewReplica': '178,52 266,52',
+    'NewReplica>OnlineReplica': '412,52 498,52',
+    'NewReplica>OfflineReplica': '380,68 380,81 462,81 462,104 498,104',
+    'OnlineReplica>OnlineReplica': '690,24 690,6 724,6 724,24',
+    'OnlineReplica>OfflineReplica': '616,68 616,98',
+    'OfflineReplica>OnlineReplica': '636,98 636,68',
+    'OfflineReplica>OfflineReplica': '520,142 520,157 554,157 554,142',
+    'OfflineReplica>ReplicaDeletionStarted': '498,132 412,132',
+    'OfflineReplica>ReplicaDeletionIneligible': '674,116 754,116',
+    'ReplicaDeletionIneligible>OfflineReplica': '754,130 674,130',
+    'ReplicaDeletionIneligible>OnlineReplica': '850,98 850,46 790,46',
+    'ReplicaDeletionStarted>ReplicaDeletionSuccessful': '266,132 178,132',
+    'ReplicaDeletionStarted>ReplicaDeletionIneligible': '340,142 340,162 850,162 850,142',
+    'ReplicaDeletionSuccessful>NonExistentReplica': '60,98 60,68',
   },
 };
 
 const narrowReplica: Drawing = {
   width: 374,
-  height: 192,
+  height: 210,
   states: {
-    NonExistentReplica: '8,6 106,50',
-    NewReplica: '126,6 222,50',
-    OnlineReplica: '242,6 366,50',
-    ReplicaDeletionSuccessful: '8,74 156,118',
-    OfflineReplica: '190,74 316,118',
-    ReplicaDeletionStarted: '8,142 156,186',
-    ReplicaDeletionIneligible: '222,142 366,186',
+    NonExistentReplica: '8,24 106,68',
+    NewReplica: '126,24 222,68',
+    OnlineReplica: '242,24 366,68',
+    ReplicaDeletionSuccessful: '8,92 156,136',
+    OfflineReplica: '190,92 316,136',
+    ReplicaDeletionStarted: '8,160 156,204',
+    ReplicaDeletionIneligible: '222,160 366,204',
   },
   edges: {
-    'NonExistentReplica>NewReplica': '106,32 126,32',
-    'NewReplica>OnlineReplica': '222,32 242,32',
-    'NewReplica>OfflineReplica': '206,50 206,74',
-    'OnlineReplica>OnlineReplica': '326,6 326,-13 352,-13 352,6',
-    'OnlineReplica>OfflineReplica': '266,50 266,74',
-    'OfflineReplica>OnlineReplica': '284,74 284,50',
-    'OfflineReplica>OfflineReplica': '316,85 335,85 335,107 316,107',
-    'OfflineReplica>ReplicaDeletionStarted': '204,118 204,153 156,153',
-    'OfflineReplica>ReplicaDeletionIneligible': '266,118 266,142',
-    'ReplicaDeletionIneligible>OfflineReplica': '284,142 284,118',
-    'ReplicaDeletionIneligible>OnlineReplica': '354,142 354,50',
-    'ReplicaDeletionStarted>ReplicaDeletionSuccessful': '28,142 28,118',
-    'ReplicaDeletionStarted>ReplicaDeletionIneligible': '156,174 222,174',
-    'ReplicaDeletionSuccessful>NonExistentReplica': '28,74 28,50',
+    'NonExistentReplica>NewReplica': '106,50 126,50',
+    'NewReplica>OnlineReplica': '222,50 242,50',
+    'NewReplica>OfflineReplica': '206,68 206,92',
+    'OnlineReplica>OnlineReplica': '326,24 326,5 352,5 352,24',
+    'OnlineReplica>OfflineReplica': '266,68 266,92',
+    'OfflineReplica>OnlineReplica': '284,92 284,68',
+    'OfflineReplica>OfflineReplica': '316,103 335,103 335,125 316,125',
+    'OfflineReplica>ReplicaDeletionStarted': '204,136 204,171 156,171',
+    'OfflineReplica>ReplicaDeletionIneligible': '266,136 266,160',
+    'ReplicaDeletionIneligible>OfflineReplica': '284,160 284,136',
+    'ReplicaDeletionIneligible>OnlineReplica': '354,160 354,68',
+    'ReplicaDeletionStarted>ReplicaDeletionSuccessful': '28,160 28,136',
+    'ReplicaDeletionStarted>ReplicaDeletionIneligible': '156,192 222,192',
+    'ReplicaDeletionSuccessful>NonExistentReplica': '28,92 28,68',
   },
 };
 
@@ -171,13 +201,14 @@ const narrowBroker: Drawing = {
 
 /** Below its breakpoint, the state names no longer fit a wide drawing. */
 const drawings = {
-  partition: { wide: widePartition, narrow: narrowPartition, breakpoint: 580 },
+  partition: { wide: widePartition, narrow: narrowPartition, breakpoint: 680 },
   replica: { wide: wideReplica, narrow: narrowReplica, breakpoint: 780 },
+  folded: { wide: wideFoldedReplica, narrow: narrowFoldedReplica, breakpoint: 600 },
   broker: { wide: wideBroker, narrow: narrowBroker, breakpoint: 760 },
 };
 
 /** Picks the drawing that suits a width, and stretches it horizontally to fill that width. */
-export function arrange(kind: Machine['kind'], width: number): Arrangement {
+export function arrange(kind: Machine['kind'] | 'folded', width: number): Arrangement {
   const { wide, narrow, breakpoint } = drawings[kind];
   const drawing = width < breakpoint ? narrow : wide;
   const route = (points: string): Route =>
@@ -189,6 +220,7 @@ export function arrange(kind: Machine['kind'], width: number): Arrangement {
   return {
     width,
     height: drawing.height,
+    note: drawing.note ? rect(drawing.note) : undefined,
     states: new Map(Object.entries(drawing.states).map(([id, corners]) => [id, rect(corners)])),
     edges: new Map(Object.entries(drawing.edges).map(([id, points]) => [id, route(points)])),
   };

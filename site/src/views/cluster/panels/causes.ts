@@ -15,19 +15,20 @@ export interface CauseLabel extends TextBlock, Rect {
 /** The distance between a label and its edge, which clears the arrowhead. */
 const OFFSET = 6;
 const MARGIN = 2;
-/** How far a label may reach into the title's row. */
-const HEADROOM = 16;
 
-export function placeCauses(transitions: Transition[], arrangement: Arrangement): CauseLabel[] {
+export function placeCauses(
+  transitions: Transition[],
+  arrangement: Arrangement,
+  taken: Rect[] = [],
+): CauseLabel[] {
   const { width, height, states, edges } = arrangement;
-  const title = { x: 0, y: -HEADROOM, width: Math.min(width, 480), height: HEADROOM - MARGIN };
-  const obstacles = [title, ...states.values(), ...[...edges.values()].flatMap(segments)];
+  const obstacles = [...taken, ...states.values(), ...[...edges.values()].flatMap(segments)];
   const labels: CauseLabel[] = [];
   const legend: (TextBlock & { index: number })[] = [];
   const isFree = (rect: Rect): boolean =>
     rect.x >= MARGIN &&
     rect.x + rect.width <= width - MARGIN &&
-    rect.y >= -HEADROOM &&
+    rect.y >= 0 &&
     rect.y + rect.height <= height - 4 &&
     ![...obstacles, ...labels].some((other) => touches(rect, other));
 

@@ -9,9 +9,10 @@ import { type Font, textWidth, wrap } from '../text.ts';
 import { type Arrangement, arrange, edgeId } from './arrangements.ts';
 import { BOLD, type Body, bottom, centeredText, REGULAR } from './body.ts';
 import { placeCauses } from './causes.ts';
-import { drawPill, fit, merge } from './tokens.ts';
+import { drawDots, drawPill, fit, merge } from './tokens.ts';
 
 const NAME_HEIGHT = 19;
+const TITLE_AT = { x: 12, y: 3 };
 
 /** A state machine at one instant of an animation. */
 export interface Moment {
@@ -24,8 +25,10 @@ export interface Moment {
 
 export function layoutMachine(versions: Machine[], width: number): Body<Machine> {
   const last = versions.at(-1)!;
-  const arrangement = arrange(last.kind, width);
-  const causes = placeCauses(last.transitions ?? [], arrangement);
+  const arrangement = arrange(last.folded ? 'folded' : last.kind, width);
+  const title = wrap(last.title ?? '', BOLD);
+  const { note } = arrangement;
+  const causes = placeCauses(last.transitions ?? [], arrangement, [{ ...title, ...TITLE_AT }]);
   const font = nameFont(last, arrangement);
   return {
     height: Math.max(arrangement.height, bottom(causes) + 4),
@@ -34,6 +37,8 @@ export function layoutMachine(versions: Machine[], width: number): Body<Machine>
       const taken = new Set(moment.taken.map(edgeId));
       const labels = causes.filter((label) => label.index < moment.taken.length);
       return svg`
+        ${text(title, TITLE_AT)}
+        ${note ? centeredText(wrap(after.folded!, REGULAR, note.width), note, 'panel-muted') : nothing}
         ${after.edges.map((id) => drawEdge(id, arrangement.edges.get(id)!, taken.has(id)))}
         ${after.states.map((state) => drawState(after, state, moment, arrangement, font))}
         ${labels.map((label) => centeredText(label, label, 'panel-cause'))}
@@ -115,11 +120,15 @@ function drawState(
   const rect = arrangement.states.get(state.id)!;
   const tokens = moment.resting.filter((token) => token.state === state.id);
   const moved = new Set(moment.taken.flatMap((transition) => transition.tokens));
-  const pills = fit(machine, tokens, moved, tokenArea(rect));
+  const area = tokenArea(rect);
+  const dots = drawDots(machine, tokens, moved, area);
+  const pills = dots ? [] : fit(machine, tokens, moved, area);
+  const name = dots ? `${state.label}: ${tokens.length}` : state.label;
   const style = tokens.length > 0 && state.style ? `panel-${state.style}` : '';
   return svg`<g data-state=${state.id}>
     ${box(rect, 9, `panel-box ${style}`)}
-    ${text(wrap(state.label, font), { x: center(rect).x, y: rect.y + nameInset(rect) }, 'middle')}
+    ${text(wrap(name, font), { x: center(rect).x, y: rect.y + nameInset(rect) }, 'middle')}
+    ${dots ?? nothing}
     ${pills.map((pill) =>
       drawPill(
         pill,

@@ -6,10 +6,8 @@ import { box, text } from '../shapes.ts';
 import { wrap } from '../text.ts';
 import { type Body, largest, PADDING } from './body.ts';
 import { layoutComparison } from './comparison.ts';
-import { layoutElection } from './election.ts';
 import { layoutMachine } from './machine.ts';
 import { layoutNotifications } from './notifications.ts';
-import { layoutQueue } from './queue.ts';
 
 export interface PanelLayout {
   height: number;
@@ -18,18 +16,14 @@ export interface PanelLayout {
 }
 
 const TITLE_TOP = 7;
-/** The corner that the title leaves free for a state machine's self-loop. */
-const LOOP_WIDTH = 44;
 
 /** Lays out a panel with room for its contents in every frame of a scene. */
 export function layoutPanel(versions: Panel[], width: number): PanelLayout {
-  const { machine, queue, election, comparison } = versions[0]!;
+  const { machine, comparison } = versions[0]!;
   if (comparison) {
     return layoutCard(versions, width, (panel) => panel.comparison!, layoutComparison);
   }
   if (machine) return layoutCard(versions, width, (panel) => panel.machine!, layoutMachine);
-  if (queue) return layoutCard(versions, width, (panel) => panel.queue!, layoutQueue);
-  if (election) return layoutCard(versions, width, (panel) => panel.election!, layoutElection);
   return layoutCard(versions, width, (panel) => panel.notifications!, layoutNotifications);
 }
 
@@ -40,8 +34,7 @@ function layoutCard<Model>(
   layoutBody: (versions: Model[], width: number) => Body<Model>,
 ): PanelLayout {
   const font = { size: width < 760 ? 14 : 16, bold: true };
-  const title = (panel: Panel) =>
-    wrap(panel.title, font, width - 2 * PADDING - (panel.machine ? LOOP_WIDTH : 0));
+  const title = (panel: Panel) => wrap(panel.title, font, width - 2 * PADDING);
   const top = TITLE_TOP + largest(versions.map((panel) => title(panel).height));
   const body = layoutBody(versions.map(model), width);
   const height = top + body.height;

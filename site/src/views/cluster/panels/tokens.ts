@@ -63,3 +63,34 @@ export function drawPill(pill: Pill & Rect, moved: boolean): SVGTemplateResult {
     ${box(pill, HEIGHT / 2)}${centeredText(pill.label, pill)}
   </g>`;
 }
+
+/** With more tokens than this, a machine draws them as dots. */
+const MAX_NAMED = 12;
+const DOT_PITCHES = [14, 12, 10, 8, 7, 6, 5];
+
+/** Draws a dot for each token in an area, unless the machine has few of them or they do not fit. */
+export function drawDots(
+  machine: Machine,
+  tokens: Token[],
+  moved: Set<string>,
+  area: Rect,
+): SVGTemplateResult | undefined {
+  if (tokens.length === 0 || machine.tokens!.length <= MAX_NAMED) return undefined;
+  const perRow = (pitch: number): number => Math.floor((area.width - GAP) / pitch);
+  const pitch = DOT_PITCHES.find((p) => perRow(p) * Math.floor(area.height / p) >= tokens.length);
+  if (!pitch) return undefined;
+  // Rows of ten are easier to count.
+  const rowLength = [Math.floor(perRow(pitch) / 10) * 10, perRow(pitch)].find(
+    (length) => length * Math.floor(area.height / pitch) >= tokens.length,
+  )!;
+  const left = area.x + (area.width - (Math.min(rowLength, tokens.length) - 1) * pitch) / 2;
+  const top = area.y + (area.height - (Math.ceil(tokens.length / rowLength) - 1) * pitch) / 2;
+  const dots = tokens.map(
+    (_, i) => `M${left + (i % rowLength) * pitch} ${top + Math.floor(i / rowLength) * pitch}h0`,
+  );
+  const resting = tokens.filter(({ id }) => !moved.has(id)).length;
+  return svg`<g stroke-width=${0.72 * pitch}>
+    <path class="panel-dots" d=${dots.slice(0, resting).join('')} />
+    <path class="panel-dots panel-moved" d=${dots.slice(resting).join('')} />
+  </g>`;
+}

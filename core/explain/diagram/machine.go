@@ -11,23 +11,23 @@ import (
 
 // This file builds the states and edges of the partition, replica and broker state machines.
 
-// NewPartitionMachine returns a panel with the partition state machine and no tokens.
-func NewPartitionMachine(text *locale.Catalog) Panel {
-	return newMachinePanel("partition", kafka.PartitionStates(), kafka.PartitionState.CanBecome, text)
+// NewPartitionMachine returns the partition state machine without tokens.
+func NewPartitionMachine(text *locale.Catalog) *Machine {
+	return newMachine("partition", kafka.PartitionStates(), kafka.PartitionState.CanBecome, text)
 }
 
-// NewReplicaMachine returns a panel with the replica state machine and no tokens.
-func NewReplicaMachine(text *locale.Catalog) Panel {
-	return newMachinePanel("replica", kafka.ReplicaStates(), kafka.ReplicaState.CanBecome, text)
+// NewReplicaMachine returns the replica state machine without tokens.
+func NewReplicaMachine(text *locale.Catalog) *Machine {
+	return newMachine("replica", kafka.ReplicaStates(), kafka.ReplicaState.CanBecome, text)
 }
 
-// NewBrokerMachine returns a panel with the broker life cycle and no tokens.
-func NewBrokerMachine(text *locale.Catalog) Panel {
+// NewBrokerMachine returns the broker life cycle without tokens.
+func NewBrokerMachine(text *locale.Catalog) *Machine {
 	states := []server.State{
 		server.NotRunning, server.Starting, server.Recovery,
 		server.Running, server.PendingControlledShutdown, server.ShuttingDown,
 	}
-	return newMachinePanel("broker", states, func(from, to server.State) bool {
+	return newMachine("broker", states, func(from, to server.State) bool {
 		return brokerEdgeCauses[[2]server.State{from, to}] != ""
 	}, text)
 }
@@ -55,12 +55,12 @@ var machineStateStyles = map[string]string{
 	kafka.ReplicaDeletionIneligible.String(): "problem",
 }
 
-// machineAffixes removes the part of a state's name that the panel's title already says.
+// machineAffixes removes the part of a state's name that its machine already says.
 var machineAffixes = strings.NewReplacer("Partition", "", "Replica", "")
 
-func newMachinePanel[State interface{ String() string }](
+func newMachine[State interface{ String() string }](
 	kind string, states []State, legal func(from, to State) bool, text *locale.Catalog,
-) Panel {
+) *Machine {
 	m := &Machine{Kind: kind, CountText: text.Format("panel." + kind + ".count")}
 	for _, from := range states {
 		id := from.String()
@@ -72,7 +72,15 @@ func newMachinePanel[State interface{ String() string }](
 			}
 		}
 	}
-	return Panel{ID: "panel:" + kind + "-states", Title: text.Format("panel." + kind + ".title"), Machine: m}
+	return m
+}
+
+// fold replaces some states and their edges with a note.
+func (m *Machine) fold(isFolded func(state string) bool, text *locale.Catalog) {
+	total := len(m.States)
+	m.States = keep(m.States, func(state MachineState) bool { return !isFolded(state.ID) })
+	m.Edges = keep(m.Edges, func(edge string) bool { return !slices.ContainsFunc(strings.Split(edge, ">"), isFolded) })
+	m.Folded = text.Format("part.folded", "count", total-len(m.States))
 }
 
 func (m *Machine) hasState(id string) bool {
@@ -106,12 +114,20 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 			moved = append(moved, labels[id])
 		}
 		change := text.Format("panel.transition", "from", t.From, "to", t.To, "cause", t.Cause)
-		phrases = append(phrases, panelPhrase(text, change, moved...))
+		phrases = append(phrases, panelPhrase(text, change, m.nameAll(moved)...))
 	}
 	for _, state := range m.States {
 		if len(members[state.ID]) > 0 {
-			phrases = append(phrases, panelPhrase(text, state.ID, members[state.ID]...))
+			phrases = append(phrases, panelPhrase(text, state.ID, m.nameAll(members[state.ID])...))
 		}
 	}
 	return phrases
+}
+
+// nameAll returns the labels of some tokens, or their number if they are too many to listen to.
+func (m *Machine) nameAll(labels []string) []string {
+	if len(labels) > maxPartitions {
+		return []string{strings.ReplaceAll(m.CountText, "{count}", plain(len(labels)))}
+	}
+	return labels
 }

@@ -1,0 +1,93 @@
+package diagram
+
+// This file defines the open controller. The site's TypeScript types are generated from it.
+
+// Inside is the controller when the diagram is zoomed in on it. A scene has it in all frames or in none.
+type Inside struct {
+	ID string `json:"id"` // "controller:0"
+	// Node is the ID of the broker that it runs in.
+	Node  string `json:"node"`
+	Title string `json:"title"` // such as "Controller, inside broker 0"
+	// Status is an epoch, a word such as "busy", or both. Stale is as in a Controller.
+	Status string `json:"status,omitempty"`
+	Stale  bool   `json:"stale,omitempty"`
+	// Parts always has the same five members, in the order of the usual route through them.
+	Parts []Part `json:"parts"`
+	// Expanded is the ID of the part whose contents are drawn.
+	Expanded string `json:"expanded"`
+}
+
+// Part is one of the five parts of a controller. It has contents only if some frame of the scene expands it.
+type Part struct {
+	ID         string `json:"id"` // "part:NAME", with the name from Show.Controller
+	Title      string `json:"title"`
+	ShortTitle string `json:"shortTitle"`
+	// About says in one line what the part does.
+	About string `json:"about"`
+	// Summary is a few words about its state, such as "orders-0 Offline".
+	Summary string `json:"summary,omitempty"`
+
+	Queue *Queue `json:"queue,omitempty"`
+	// Table is the cache's comparison with what was just read, or the election beside a machine.
+	Table *Table `json:"table,omitempty"`
+	// Items holds the other cached values.
+	Items   []Item   `json:"items,omitempty"`
+	Machine *Machine `json:"machine,omitempty"`
+	// Channels has the request queue for each broker.
+	Channels []QueueSection `json:"channels,omitempty"`
+}
+
+// Queue is a controller's event queue.
+type Queue struct {
+	// Processing holds the event that the controller thread is working on.
+	Processing QueueSection `json:"processing"`
+	// Waiting holds the queued events, oldest first, and then those dropped during the scene.
+	Waiting QueueSection `json:"waiting"`
+}
+
+// QueueSection is a labeled list of events or requests.
+type QueueSection struct {
+	Label   string       `json:"label"`
+	Entries []QueueEntry `json:"entries,omitempty"`
+	// EmptyText is shown if there are no entries.
+	EmptyText string `json:"emptyText"`
+	// Closed marks a broker that the controller has no queue for.
+	Closed bool `json:"closed,omitempty"`
+}
+
+// QueueEntry is a controller event or a request, or a run of them.
+type QueueEntry struct {
+	ID   string `json:"id"`   // of the first
+	Text string `json:"text"` // such as "BrokerChange" or "TopicChange ×3"
+	// State is "active" while an event is processed or a request awaits its response. Note says the same in words.
+	State string `json:"state,omitempty" enum:"active,dropped"`
+	Note  string `json:"note,omitempty"`
+}
+
+// Table is a decision with its inputs: a column for each broker or topic, and a row for each fact about them.
+type Table struct {
+	Title string `json:"title"` // such as "Who should lead orders-0?"
+	// Rows has the labels of the row of names, and then of the rows of cells.
+	Rows    []string `json:"rows"`
+	Columns []Column `json:"columns,omitempty"`
+	// Turns is the number of columns, from the left, that are examined one after another.
+	Turns int `json:"turns,omitempty"`
+	// Note states the rule that was applied, or why it found no leader.
+	Note string `json:"note,omitempty"`
+}
+
+// Column holds the facts about one broker or topic, and what the controller concluded.
+type Column struct {
+	Rank    string `json:"rank,omitempty"` // such as "first"
+	Title   string `json:"title"`
+	Cells   []Cell `json:"cells"`
+	Verdict string `json:"verdict,omitempty"`
+	// Decisive marks the elected replica, or a value that differs from the cache.
+	Decisive bool `json:"decisive,omitempty"`
+}
+
+// Cell is a fact. If it answers its row's question, it is drawn as a mark, and Text is the word for that.
+type Cell struct {
+	Text   string `json:"text"`
+	Answer string `json:"answer,omitempty" enum:"yes,no"`
+}

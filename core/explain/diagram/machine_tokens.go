@@ -1,0 +1,243 @@
+package diagram
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
+)
+
+// This file fills the state machines with tokens, and with the scene's transitions and their causes.
+
+// hasToken reports whether the machines show a partition and its replicas.
+func (s *scope) hasToken(partition string) bool {
+	_, found := slices.BinarySearchFunc(s.partitions, partition, compareNumbered)
+	return found
+}
+
+// partitionMove returns the state that an event puts a shown partition in, or "".
+func (s *scope) partitionMove(event *trace.Event) string {
+	if e, ok := event.Data.(events.PartitionStateChanged); ok && s.hasToken(event.Entity) {
+		return e.To.String()
+	}
+	return ""
+}
+
+// replicaMove is like partitionMove for a replica.
+func (s *scope) replicaMove(event *trace.Event) string {
+	partition, _ := kafka.SplitReplica(event.Entity)
+	if e, ok := event.Data.(events.ReplicaStateChanged); ok && s.hasToken(partition) {
+		return e.To.String()
+	}
+	return ""
+}
+
+func (s *scope) partitionChange(event *trace.Event) string {
+	if s.isElection(event) || events.Is[events.PartitionStatesInitialized](event.Data) {
+		return event.Name()
+	}
+	return s.partitionMove(event)
+}
+
+func (s *scope) replicaChange(event *trace.Event) string {
+	return pick(events.Is[events.ReplicaStatesInitialized](event.Data), event.Name(), s.replicaMove(event))
+}
+
+func brokerPanelChange(event *trace.Event) string {
+	if broker, _, to := brokerStateChange(event); broker != "" {
+		return to.String()
+	}
+	return ""
+}
+
+func (s *scope) partitionTokens() (tokens []Token) {
+	for _, partition := range s.partitions {
+		current := cachedState(s, state.Context(s.host).PartitionStates(), partition, kafka.NonExistentPartition)
+		tokens = append(tokens, Token{ID: partition, Label: partition, State: current})
+	}
+	return tokens
+}
+
+func (s *scope) fillPartitions(part *Part) {
+	part.Machine, part.Table = NewPartitionMachine(s.text), s.election()
+	part.Machine.Tokens = s.partitionTokens()
+	s.addTransitions(part.Machine, s.partitionMove, func(partition string) string { return partition })
+}
+
+// replicaTokenID shortens the name of a replica to its broker, if only one partition is shown.
+func (s *scope) replicaTokenID(replica string) string {
+	_, broker := kafka.SplitReplica(replica)
+	return pick(len(s.partitions) == 1, broker, replica)
+}
+
+// replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted.
+func (s *scope) replicaTokens() (tokens []Token) {
+	cache, replicas := state.Context(s.host), map[string]bool{}
+	for _, partition := range s.partitions {
+		for _, broker := range cache.Assignment(partition).Get(s.doc).Replicas {
+			replicas[kafka.ReplicaName(partition, broker.String())] = true
+		}
+	}
+	for _, event := range s.sceneEvents() {
+		if s.replicaMove(event) != "" {
+			replicas[event.Entity] = true
+		}
+	}
+	labelKey := pick(len(s.partitions) == 1, "panel.broker.token", "panel.replica.token")
+	for _, replica := range slices.SortedFunc(maps.Keys(replicas), compareNumbered) {
+		partition, broker := kafka.SplitReplica(replica)
+		tokens = append(tokens, Token{
+			ID: s.replicaTokenID(replica), Label: s.text.Format(labelKey, "partition", partition, "broker", broker),
+			State: cachedState(s, cache.ReplicaStates(), replica, kafka.NonExistentReplica),
+		})
+	}
+	return tokens
+}
+
+func (s *scope) fillReplicas(part *Part) {
+	m := NewReplicaMachine(s.text)
+	if m.Tokens = s.replicaTokens(); len(s.partitions) == 1 {
+		m.Title = s.text.Format("part.replicasOf", "name", s.partitions[0])
+		m.ListText = s.text.Format("panel.broker.list")
+	}
+	s.addTransitions(m, s.replicaMove, s.replicaTokenID)
+	if !s.usesRareReplicaStates && !slices.ContainsFunc(m.Tokens, func(t Token) bool { return isRareReplicaState(t.State) }) {
+		m.fold(isRareReplicaState, s.text)
+	}
+	part.Machine = m
+}
+
+// isRareReplicaState reports whether a replica has a state only while it is created or deleted.
+func isRareReplicaState(id string) bool {
+	return id != "" && id != kafka.OnlineReplica.String() && id != kafka.OfflineReplica.String()
+}
+
+func (s *scope) partitionSummary() string {
+	return s.tokenSummary(s.partitionTokens(), kafka.OnlinePartition.String(), kafka.NonExistentPartition.String())
+}
+
+func (s *scope) replicaSummary() string {
+	return s.tokenSummary(s.replicaTokens(), kafka.OnlineReplica.String(), kafka.NonExistentReplica.String())
+}
+
+// tokenSummary describes the tokens that are in the same state as the first that exists and is not online.
+func (s *scope) tokenSummary(tokens []Token, online, nonExistent string) string {
+	tokens = keep(tokens, func(t Token) bool { return t.State != "" && t.State != nonExistent })
+	if len(tokens) == 0 {
+		return ""
+	}
+	unusual := tokens[max(0, slices.IndexFunc(tokens, func(t Token) bool { return t.State != online }))]
+	subject := plain(len(keep(tokens, func(t Token) bool { return t.State == unusual.State })))
+	if subject == "1" && len(s.partitions) == 1 {
+		subject = unusual.Label
+	}
+	return s.text.Format("part.tokens", "subject", subject, "state", machineAffixes.Replace(unusual.State))
+}
+
+// cachedState returns a state from the controller cache, where no entry means the initial state.
+// States live only in that cache, so there are none until a new controller has derived them.
+func cachedState[S fmt.Stringer](s *scope, states state.Map[state.Leaf[S]], name string, initial S) string {
+	if current, ok := states.At(name).Lookup(s.doc); ok {
+		return current.String()
+	}
+	taken := s.processingAt(s.host, s.cursor.Index())
+	isFailingOver := taken != nil && transitionTriggers[taken.Entity] == "failover"
+	if !states.Exists(s.doc) && (isFailingOver || !view.ClaimsControl(s.doc, s.host)) {
+		return ""
+	}
+	return initial.String()
+}
+
+// addTransitions adds the scene's transitions of one of the controller's state machines to m.
+func (s *scope) addTransitions(m *Machine, move func(*trace.Event) string, tokenID func(entity string) string) {
+	defer s.cursor.Seek(s.cursor.Index())
+	for _, event := range s.sceneEvents() {
+		if event.Process() == s.host && move(event) != "" {
+			s.cursor.Seek(event.Index)
+			from, to := events.Transition(event.Data)
+			m.addTransition(tokenID(event.Entity), from, to, s.cause(event, to))
+		}
+	}
+}
+
+// transitionTriggers groups the controller events by the reason that they give a transition.
+var transitionTriggers = map[string]string{
+	"BrokerChange":                   "broker",
+	"ControlledShutdown":             "shutdown",
+	"Startup":                        "failover",
+	"Reelect":                        "failover",
+	"RegisterBrokerAndReelect":       "failover",
+	"TopicChange":                    "creation",
+	"PartitionModifications":         "creation",
+	"LogDirEventNotification":        "disk",
+	"LeaderAndIsrResponseReceived":   "disk",
+	"ApiPartitionReassignment":       "reassignment",
+	"ZkPartitionReassignment":        "reassignment",
+	"PartitionReassignmentIsrChange": "reassignment",
+	"AlterIsrReceived":               "reassignment",
+}
+
+// cause explains the transition at the cursor.
+func (s *scope) cause(move *trace.Event, to string) string {
+	key, taken := "panel.cause."+to, s.processingAt(s.host, move.Index)
+	partition, _ := kafka.SplitReplica(move.Entity)
+	topic, _ := kafka.SplitPartition(partition)
+	// Many kinds of event resume a deletion, so only the cache can tell that this is one.
+	deleting := state.Context(move.Process()).TopicsToBeDeleted().Has(s.doc, topic)
+	switch {
+	case deleting && s.text.Has(key+".deletion"):
+		key += ".deletion"
+	case s.isBouncing(move) && s.text.Has(key+".bounce"):
+		key += ".bounce"
+	case taken != nil && s.text.Has(key+"."+transitionTriggers[taken.Entity]):
+		key += "." + transitionTriggers[taken.Entity]
+	}
+	return s.text.Format(key)
+}
+
+// isBouncing reports whether a transition belongs to a BrokerChange event that has found only bounced brokers.
+func (s *scope) isBouncing(move *trace.Event) bool {
+	taken, compared := s.processingAt(s.host, move.Index), s.brokerChanges[s.host].latest(move.Index)
+	found, ok := compared.Data.(events.BrokersChanged)
+	return ok && taken != nil && taken.Index < compared.Index && len(found.New)+len(found.Dead) == 0
+}
+
+func (b *panelBuilder) brokerStates() Panel {
+	m := NewBrokerMachine(b.text)
+	m.ListText = b.text.Format("panel.broker.list")
+	for _, broker := range b.ids(state.Brokers.Node) {
+		current := server.State(state.Broker(broker).State().Get(b.doc))
+		label := b.text.Format("panel.broker.token", "broker", broker)
+		m.Tokens = append(m.Tokens, Token{ID: broker, Label: label, State: current.String()})
+	}
+	for _, event := range b.events {
+		if broker, from, to := brokerStateChange(event); broker != "" {
+			cause := cmp.Or(brokerEdgeCauses[[2]server.State{from, to}], "died")
+			m.addTransition(broker, from.String(), to.String(), b.text.Format("panel.cause."+cause))
+		}
+	}
+	return Panel{Title: b.text.Format("panel.broker.title"), Machine: m}
+}
+
+var anyBrokerState = state.Broker(state.Any).State()
+
+// brokerStateChange returns the change that event makes to a BrokerState. If there is none, broker
+// is empty.
+func brokerStateChange(event *trace.Event) (broker string, from, to server.State) {
+	for _, diff := range event.Diff {
+		if !anyBrokerState.Matches(diff.Path) {
+			continue
+		}
+		if before, after := anyBrokerState.Decode(diff.Before), anyBrokerState.Decode(diff.After); before != after {
+			return anyBrokerState.Keys(diff.Path)[0], server.State(before), server.State(after)
+		}
+	}
+	return "", 0, 0
+}

@@ -1,0 +1,138 @@
+package diagram
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
+)
+
+// This file draws a leader election. It never chooses a leader: the winner comes from the trace, and
+// the candidates are annotated with facts from the controller's cache.
+
+// electionRules maps Kafka's strategies to their names in the catalog.
+var electionRules = map[events.Strategy]string{
+	events.OfflineStrategy:            "offline",
+	events.ReassignStrategy:           "reassign",
+	events.PreferredStrategy:          "preferred",
+	events.ControlledShutdownStrategy: "shutdown",
+	events.CustomStrategy:             "custom",
+}
+
+// electionResult returns the rule whose result an event reports, and the leader or kafka.NoLeader.
+// The rule is "" if the event is not an election.
+func electionResult(event *trace.Event) (rule string, leader kafka.BrokerID) {
+	switch e := event.Data.(type) {
+	case events.FirstLeaderChosen:
+		return "first", e.Leader
+	case events.NoLiveReplica:
+		return "first", kafka.NoLeader
+	case events.UncleanLeaderChosen:
+		return pick(e.Strategy == events.CustomStrategy, "custom", "unclean"), e.Leader
+	case events.LeaderChosen:
+		return electionRules[e.Strategy], e.Leader
+	case events.PartitionStateChangeFailed:
+		return electionRules[e.Strategy], kafka.NoLeader
+	}
+	return "", kafka.NoLeader
+}
+
+func (s *scope) isElection(event *trace.Event) bool {
+	rule, _ := electionResult(event)
+	return rule != "" && event.Process() == s.host && s.hasToken(event.Entity)
+}
+
+// latestElection returns the election to show, or nil. Of a batch, that is the first.
+func (s *scope) latestElection() (election *trace.Event) {
+	isInBatch := false
+	for _, event := range s.currentWork() {
+		switch e, isMove := event.Data.(events.PartitionStateChanged); {
+		case s.isElection(event):
+			if !isInBatch || s.followed[event.Entity] && !s.followed[election.Entity] {
+				election, isInBatch = event, true
+			}
+		case isMove && election != nil && e.To == kafka.OfflinePartition && event.Entity == election.Entity:
+			election, isInBatch = nil, false // a new election is due
+		case events.Is[events.LeadersStored](event.Data), events.Is[events.EventFinished](event.Data):
+			isInBatch = false
+		}
+	}
+	return election
+}
+
+// criterion is a question that an election asks about each candidate.
+type criterion struct {
+	name   string
+	passes func(broker string) bool
+}
+
+// criteria returns the questions of an election, with the cursor at its event. Those about a rare condition
+// appear only if it applies to a candidate.
+func (s *scope) criteria(event *trace.Event, rule string, candidates []string) []criterion {
+	cache, partition := state.Context(s.host), event.Entity
+	stored, _ := view.StoredState(s.doc, partition)
+	isr := stored.ISR
+	switch e := event.Data.(type) { // the znode may have changed since the controller read it
+	case events.LeaderChosen:
+		isr = e.ISRBefore
+	case events.UncleanLeaderChosen:
+		isr = e.ISRBefore
+	}
+	criteria := []criterion{{"live", func(broker string) bool { return cache.LiveBrokerEpochs().Has(s.doc, broker) }}}
+	for _, rare := range []criterion{
+		{"staying", func(broker string) bool { return !cache.ShuttingDownBrokerIDs().Has(s.doc, broker) }},
+		{"disk", func(broker string) bool { return !cache.ReplicasOnOfflineDirs().At(broker).Has(s.doc, partition) }},
+	} {
+		if len(keep(candidates, rare.passes)) < len(candidates) {
+			criteria = append(criteria, rare)
+		}
+	}
+	if rule != "first" {
+		criteria = append(criteria, criterion{"isr", func(b string) bool { return slices.Contains(plainAll(isr), b) }})
+	}
+	return criteria
+}
+
+// election returns the table of the latest election, or nil if there is none.
+func (s *scope) election() *Table {
+	event := s.latestElection()
+	if event == nil {
+		return nil
+	}
+	defer s.cursor.Seek(s.cursor.Index())
+	s.cursor.Seek(event.Index)
+	rule, leader := electionResult(event)
+	assignment := state.Context(s.host).Assignment(event.Entity).Get(s.doc)
+	candidates := plainAll(pick(rule == "reassign", kafka.Without(assignment.Replicas, assignment.Removing), assignment.Replicas))
+	word := func(key string, args ...any) string { return s.text.Format("part.election."+key, args...) }
+	winner := slices.Index(candidates, leader.String())
+	table := &Table{
+		Title: word("title", "name", event.Entity), Rows: []string{word(pick(rule == "reassign", "target", "assignment"))},
+		Note: word(rule + pick(winner < 0, ".failed", "")), Turns: winner + 1,
+	}
+	switch {
+	case rule == "preferred" || rule == "custom":
+		table.Turns = 1
+	case winner < 0 || rule == "unclean": // it has been through them all, in search of a clean leader
+		table.Turns = len(candidates)
+	}
+	criteria := s.criteria(event, rule, candidates)
+	for _, c := range criteria {
+		table.Rows = append(table.Rows, word(c.name))
+	}
+	for i, broker := range candidates {
+		column := Column{Rank: word("rank", "number", i+1), Title: s.title(processID(broker)), Decisive: i == winner}
+		for _, c := range criteria {
+			answer := pick(c.passes(broker), "yes", "no")
+			column.Cells = append(column.Cells, Cell{Text: word(answer), Answer: answer})
+		}
+		if column.Decisive {
+			column.Verdict = word("chosen" + pick(rule == "unclean" || rule == "custom", "."+rule, ""))
+		}
+		table.Columns = append(table.Columns, column)
+	}
+	return table
+}

@@ -1,0 +1,173 @@
+package diagram
+
+// This file draws the open controller's two kinds of queue: the one for its events, and those for its requests.
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
+)
+
+// The numbers of entries that fit on a phone.
+const (
+	maxQueueEntries   = 4
+	maxChannelEntries = 3
+)
+
+// isRoutineResponse reports whether a controller event only takes note of a successful response. Every
+// request causes one, so they would hide the events that a step is about.
+func (s *scope) isRoutineResponse(name, id string) bool {
+	return (name == "LeaderAndIsrResponseReceived" || name == "UpdateMetadataResponseReceived") &&
+		!s.eventful[queuedEvent{s.host, id}]
+}
+
+// processingAt returns the trace event in which a broker dequeued the controller event that it is processing
+// after the given one. It returns nil if the controller is idle, or took that event before the trace began.
+func (x *index) processingAt(broker string, event int) *trace.Event {
+	if latest := x.taken[broker].latest(event); events.Is[events.EventStarted](latest.Data) {
+		return latest
+	}
+	return nil
+}
+
+func (s *scope) queueChange(event *trace.Event) string {
+	switch event.Data.(type) {
+	case events.EventQueued, events.EventStarted, events.EventFinished, events.EventPreempted:
+		if !s.isRoutineResponse(event.Entity, event.IDs.Event) {
+			return event.Name()
+		}
+	}
+	return ""
+}
+
+// currentEvent returns the event that is being processed, if it is worth showing.
+func (s *scope) currentEvent() []QueueEntry {
+	taken := s.processingAt(s.host, s.cursor.Index())
+	if taken == nil || !state.Controller(s.host).CurrentEvent().Exists(s.doc) ||
+		s.isRoutineResponse(taken.Entity, taken.IDs.Event) {
+		return nil
+	}
+	return []QueueEntry{{ID: taken.IDs.Event, Text: taken.Entity, State: "active"}}
+}
+
+func (s *scope) waitingEvents() (entries []QueueEntry) {
+	for _, id := range s.sortedNames(state.QueuedEvents.At(s.host).Path) {
+		if name := state.QueuedEvent(s.host, id).Get(s.doc).Name; !s.isRoutineResponse(name, id) {
+			entries = append(entries, QueueEntry{ID: id, Text: name})
+		}
+	}
+	return entries
+}
+
+func (s *scope) droppedEvents() (entries []QueueEntry) {
+	note := s.text.Format("part.queue.dropped")
+	for _, event := range s.sceneEvents() {
+		if events.Is[events.EventPreempted](event.Data) && event.Process() == s.host && s.queueChange(event) != "" {
+			entries = append(entries, QueueEntry{ID: event.IDs.Event, Text: event.Entity, State: "dropped", Note: note})
+		}
+	}
+	return entries
+}
+
+func (s *scope) fillQueue(part *Part) {
+	idle := pick(view.IsControllerHeld(s.doc, s.host), "part.queue.held", "part.queue.idle")
+	dropped := s.countRuns(s.droppedEvents(), maxQueueEntries/2)
+	part.Queue = &Queue{
+		Processing: QueueSection{
+			Label: s.text.Format("part.queue.processing"), EmptyText: s.text.Format(idle), Entries: s.currentEvent(),
+		},
+		Waiting: QueueSection{
+			Label: s.text.Format("part.queue.waiting"), EmptyText: s.text.Format("part.queue.empty"),
+			Entries: append(s.countRuns(s.waitingEvents(), maxQueueEntries-len(dropped)), dropped...),
+		},
+	}
+}
+
+func (s *scope) queueSummary() string {
+	if current := s.currentEvent(); current != nil {
+		return current[0].Text
+	}
+	return s.waitingSummary(len(s.waitingEvents()))
+}
+
+func (s *scope) waitingSummary(count int) string {
+	return pick(count > 0, s.text.Format("part.queue.count", "count", count), "")
+}
+
+func (s *scope) channelChange(event *trace.Event) string {
+	switch event.Data.(type) {
+	case events.RequestQueued, events.ChannelOpened, events.ChannelClosed:
+		return event.Name()
+	}
+	return ""
+}
+
+// requestsTo returns the requests in the channel to a broker. It sends the next only after a response.
+func (s *scope) requestsTo(broker string) (entries []QueueEntry) {
+	channel := s.host + ">" + broker
+	for _, id := range s.sortedNames(state.Requests.At(channel).Path) {
+		request := state.Request(channel, id)
+		entry := QueueEntry{ID: id, Text: request.API().Get(s.doc)}
+		if request.State().Get(s.doc) != state.RequestQueued {
+			entry.State, entry.Note = "active", s.text.Format("part.queue.sent")
+		}
+		if isControlAPI(entry.Text) { // the broker's own requests have the same ends
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+func (s *scope) fillChannels(part *Part) {
+	for _, broker := range keep(s.nodes, isBrokerID) {
+		channel := QueueSection{Label: s.text.Format("part.queue.to", "broker", broker)}
+		if channel.Closed = !state.Channels.At(s.host).Has(s.doc, broker); !channel.Closed {
+			channel.Entries = s.countRuns(s.requestsTo(broker), maxChannelEntries)
+		}
+		channel.EmptyText = s.text.Format(pick(channel.Closed, "part.queue.none", "part.queue.empty"))
+		part.Channels = append(part.Channels, channel)
+	}
+}
+
+func (s *scope) channelSummary() string {
+	count := 0
+	for _, broker := range state.Channels.At(s.host).Names(s.doc) {
+		count += len(keep(s.requestsTo(broker), func(entry QueueEntry) bool { return entry.State == "" }))
+	}
+	return s.waitingSummary(count)
+}
+
+// countRuns merges successive entries that look the same. If that leaves more than limit, the last one counts
+// all that remain.
+func (s *scope) countRuns(entries []QueueEntry, limit int) (runs []QueueEntry) {
+	for len(entries) > 0 {
+		run, key := entries[0], "part.queue.run"
+		count := slices.IndexFunc(entries, func(e QueueEntry) bool { return e.Text != run.Text || e.State != run.State })
+		if count < 0 {
+			count = len(entries)
+		} else if len(runs) == limit-1 {
+			count, key = len(entries), "part.queue.more"
+		}
+		run.Text = s.text.Format(key, "name", run.Text, "count", count)
+		runs, entries = append(runs, run), entries[count:]
+	}
+	return runs
+}
+
+func (q QueueSection) describe(text *locale.Catalog) string {
+	if len(q.Entries) == 0 {
+		return panelPhrase(text, q.Label, q.EmptyText)
+	}
+	var names []string
+	for _, entry := range q.Entries {
+		if entry.Note != "" {
+			entry.Text += " (" + entry.Note + ")"
+		}
+		names = append(names, entry.Text)
+	}
+	return panelPhrase(text, q.Label, names...)
+}

@@ -1,0 +1,97 @@
+// Routes the messages that reach or leave the brokers below an open controller. Each set of endpoints has a
+// horizontal lane between the controller and the brokers, which carries the labels.
+
+import type { Message } from '../../../gen/diagram.ts';
+import { center, clamp, type Point, type Rect, type Route, type Span, sum } from '../geometry.ts';
+import { messageLabel, type PlacedMessage } from '../messages.ts';
+import type { Metrics } from '../metrics.ts';
+
+const FIRST_LANE = 4;
+const LABEL_GAP = 3;
+const ARROW_ROOM = 14;
+const PORT_SPACING = 13;
+
+export interface Lanes {
+  /** The least distance from the controller to the brokers. */
+  height: number;
+  /** ZooKeeper ends at `zookeeper`, and the lanes lie between `top` and `bottom`, less `reserved` pixels. */
+  place(zookeeper: Point, top: number, bottom: number, reserved: number): PlacedMessage[];
+}
+
+/** `endOf` returns the column of the part or the broker at one end of a message, and nothing for ZooKeeper. */
+export function routeLanes(
+  messages: Message[],
+  endOf: (message: Message, id: string) => Rect | undefined,
+  avoid: Span,
+  span: Span,
+  metrics: Metrics,
+): Lanes {
+  const key = ({ from, to }: Message): string => `${from}>${to}`;
+  const groups = [...new Set(messages.map(key))].map((k) => messages.filter((m) => key(m) === k));
+  let y = FIRST_LANE;
+  const lanes = groups.map((group, i) => {
+    const first = group[0]!;
+    const offset = (i - (groups.length - 1) / 2) * PORT_SPACING;
+    const portOf = (id: string): number => {
+      const end = endOf(first, id);
+      if (!end) return span.x * 1.5 + span.width;
+      // The lower a lane is, the farther it reaches, so the lines of a fan do not cross.
+      const isPart = first.part && id.startsWith('controller:');
+      return center(end).x + clamp(isPart ? offset : offset + 6, -end.width / 3, end.width / 3);
+    };
+    const [from, to] = [portOf(first.from), first.to.map(portOf)];
+    const labels = group.map((message) => messageLabel(message, span.width, metrics));
+    const width = sum(labels.map((label) => label.width + LABEL_GAP));
+    const isRow = width <= 0.8 * span.width;
+    const blockWidth = isRow ? width : Math.max(...labels.map((label) => label.width));
+    // Labels go in the widest stretch between the lines that leave the lane, or else beside them.
+    const cuts = [from, ...to].sort((a, b) => a - b);
+    const stretches = cuts.slice(1).map((x, j) => ({ x: cuts[j]!, width: x - cuts[j]! }));
+    const fitting = stretches.filter((stretch) => stretch.width >= blockWidth + 16);
+    const middles = [
+      ...fitting
+        .map((stretch) => stretch.x + stretch.width / 2)
+        .sort((a, b) => Math.abs(a - from) - Math.abs(b - from)),
+      (cuts[0]! + cuts.at(-1)!) / 2,
+    ];
+    const lefts = middles.map((x) =>
+      clamp(x - blockWidth / 2, span.x, span.x + span.width - blockWidth),
+    );
+    let x =
+      lefts.find((left) => left > avoid.x + avoid.width || left + blockWidth < avoid.x) ??
+      lefts[0]!;
+    const line = y + labels[0]!.height / 2;
+    const placed = labels.map((label) => {
+      const rect = { ...label, x, y };
+      if (isRow) x += label.width + LABEL_GAP;
+      else y += label.height + LABEL_GAP;
+      return rect;
+    });
+    y = Math.max(...placed.map((label) => label.y + label.height)) + LABEL_GAP;
+    return { group, from, to, line, labels: placed };
+  });
+  const height = groups.length > 0 ? y + ARROW_ROOM : 0;
+
+  return {
+    height,
+    place: (zookeeper, top, bottom, reserved) =>
+      lanes.flatMap(({ group, from, to, line, labels }) => {
+        const shift = top + (bottom - reserved - top - height) / 2;
+        const first = group[0]!;
+        const leg = (id: string, x: number): Route => {
+          const start = { x, y: line + shift };
+          if (!endOf(first, id)) return [start, { x, y: zookeeper.y }, zookeeper];
+          return [start, { x, y: first.part && id.startsWith('controller:') ? top : bottom }];
+        };
+        const routes = first.to.map((id, i) => [
+          ...leg(first.from, from).reverse(),
+          ...leg(id, to[i]!),
+        ]);
+        return group.map((message, i) => {
+          const label = { ...labels[i]!, y: labels[i]!.y + shift };
+          const x = clamp(from, span.x + label.width / 2, span.x + span.width - label.width / 2);
+          return { message, routes, label, origin: { x, y: center(label).y } };
+        });
+      }),
+  };
+}

@@ -1,0 +1,173 @@
+// Arranges a scene whose controller is open, from top to bottom: ZooKeeper, the controller, and the brokers
+// with the producer beside them.
+
+import type { Frame, Message } from '../../gen/diagram.ts';
+import { layoutButtons } from './buttons.ts';
+import { layoutFlowList } from './flow-list.ts';
+import { center, type Span } from './geometry.ts';
+import { layoutCaptionAt, layoutHeader } from './header.ts';
+import { layoutController, neckIn } from './inside/controller.ts';
+import { routeLanes } from './inside/lanes.ts';
+import { layoutProducerBeside, PRODUCER_WIDTH } from './inside/producer.ts';
+import { versionsByID } from './items.ts';
+import { narrow, tight } from './metrics.ts';
+import { layoutNodes } from './nodes.ts';
+import { layoutPanel } from './panels/panel.ts';
+import { framesOf, type Layout, type Room, type Scene } from './room.ts';
+import { sessionLabel } from './sessions.ts';
+import { layoutZooKeeper } from './zookeeper.ts';
+import { routeZooKeeperLinks } from './zookeeper-links.ts';
+
+const TOP = 6;
+/** The least room above and below the controller. */
+const MIN_GAP = 26;
+const MIN_WIDTH_FOR_PRODUCER = 175;
+const MIN_WIDTH_FOR_CAPTION = 640;
+const MIN_WIDTH_FOR_LABELS = 170;
+const TIGHT_COLUMN_WIDTH = 94;
+
+/** A narrow broker with a single replica shows only its role. */
+function withoutLabels(frame: Frame): Frame {
+  const nodes = frame.nodes ?? [];
+  if (new Set(nodes.flatMap(({ replicas = [] }) => replicas.map(({ label }) => label))).size > 1)
+    return frame;
+  const unlabeled = nodes.map((node) => ({
+    ...node,
+    replicas: (node.replicas ?? []).map((replica) => ({ ...replica, label: '' })),
+  }));
+  return { ...frame, nodes: unlabeled };
+}
+
+function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
+  const count = scene.start.nodes!.length;
+  const producers = framesOf(scene).flatMap((frame) => frame.producers ?? []);
+  const hasProducer =
+    producers.length > 0 && (span.width - PRODUCER_WIDTH) / count >= MIN_WIDTH_FOR_PRODUCER;
+  const width = span.width - (hasProducer ? PRODUCER_WIDTH + 28 : 0);
+  const simplify = width / count < MIN_WIDTH_FOR_LABELS ? withoutLabels : (frame: Frame) => frame;
+  const versions = versionsByID(framesOf(scene).map((frame) => simplify(frame).nodes));
+  const nodeMetrics = width / count < TIGHT_COLUMN_WIDTH ? tight : metrics;
+  const full = layoutNodes(versions, { ...span, width }, nodeMetrics, scene.buttons ?? []);
+  const nodes: typeof full = {
+    ...full,
+    draw: (current, options) => full.draw(simplify({ nodes: current }).nodes!, options),
+  };
+  const beside = { x: span.x + span.width - PRODUCER_WIDTH, width: PRODUCER_WIDTH };
+  const none = { bottom: nodes.height, draw: () => [], link: () => undefined };
+  return {
+    versions,
+    nodes,
+    producers: hasProducer ? layoutProducerBeside(producers, nodes, beside, metrics) : none,
+  };
+}
+
+/** Takes the room's positions as minimums. */
+export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
+  const { metrics } = room;
+  const frames = framesOf(scene);
+  const messages = scene.messages ?? [];
+  const margin = metrics === narrow ? 8 : 24;
+  const span = { x: margin, width: width - 2 * margin };
+  const involves = ({ from, to }: Message, id: string): boolean => from === id || to.includes(id);
+  const ofOperator = messages.filter((m) => involves(m, 'operator'));
+  const upper = messages.filter((m) => m.part && involves(m, 'zookeeper'));
+  const lower = messages.filter((m) => !ofOperator.includes(m) && !upper.includes(m));
+
+  // No message comes from ZooKeeper to the last part, so the caption can go above it.
+  const hasCaption = frames.some(({ caption }) => caption);
+  const hasHeader = ofOperator.length > 0 || (hasCaption && span.width < MIN_WIDTH_FOR_CAPTION);
+  const above = hasHeader ? layoutHeader(frames, ofOperator, span, metrics) : undefined;
+  const zookeeperTop = above?.height ?? TOP;
+  const zookeeper = layoutZooKeeper(
+    frames.map((frame) => frame.zookeeper!),
+    new Map(),
+    span,
+    metrics,
+  );
+  const linksTop = zookeeperTop + zookeeper.height;
+
+  const insides = frames.map((frame) => frame.inside!);
+  const { columns } = layoutController(insides, span, 0, 0);
+  const parts = new Map([...columns].map(([id, node]) => [id, { node, bottom: 0 }]));
+  const toPart = (m: Message): Message =>
+    m.from === 'zookeeper' ? { ...m, to: [m.part!] } : { ...m, from: m.part! };
+  const links = routeZooKeeperLinks(upper.map(toPart), [], parts, span, metrics);
+  const minControllerTop = linksTop + Math.max(MIN_GAP, links.minHeight);
+  const controllerTop = Math.max(minControllerTop, room.controllerTop);
+  const controller = layoutController(insides, span, controllerTop, room.contentsHeight);
+  const controllerBottom = controllerTop + controller.rect.height;
+
+  const { versions, nodes, producers } = layoutBrokers(scene, span, room);
+  const host = nodes.endpoints.get(insides[0]!.node)!.node;
+  const endOf = (m: Message, id: string) =>
+    m.part && id.startsWith('controller:') ? columns.get(m.part) : nodes.endpoints.get(id)?.node;
+  const lanes = routeLanes(lower, endOf, neckIn(host), span, metrics);
+  const countdowns = versions.map((node) => {
+    const { width } = nodes.endpoints.get(node[0]!.id)!.node;
+    return node.flatMap(({ session }) =>
+      session?.state === 'silent' ? sessionLabel(session, width) : [],
+    );
+  });
+  const countdownHeight = Math.max(0, ...countdowns.flat().map(({ height }) => height + 6));
+  const minNodesTop = controllerBottom + Math.max(MIN_GAP, lanes.height + countdownHeight);
+  const nodesTop = Math.max(minNodesTop, room.nodesTop);
+  const sessions = countdowns.map((sizes, i) => {
+    const nodeID = versions[i]![0]!.id;
+    const { x } = center(nodes.endpoints.get(nodeID)!.node);
+    const size = { width: Math.max(...sizes.map((s) => s.width)), height: countdownHeight - 6 };
+    const label = sizes[0] && { ...size, x: x - size.width / 2, y: nodesTop - countdownHeight + 3 };
+    return { nodeID, x, top: nodesTop, bottom: nodesTop, label };
+  });
+
+  let y = producers.bottom + metrics.gap + 2;
+  const panels = versionsByID(frames.map((frame) => frame.panels)).map((panel) => {
+    const [layout, at] = [layoutPanel(panel, span.width), { x: span.x, y }];
+    y += layout.height + metrics.padding;
+    return { id: panel[0]!.id, at, layout };
+  });
+  const clusterButtons = layoutButtons(scene.buttons ?? [], { id: '', title: '' }, span, y);
+  const znodes = new Map(
+    [...zookeeper.slots].map(([id, slot]) => [id, { ...slot, y: slot.y + zookeeperTop }]),
+  );
+  const zookeeperSide = { x: span.x + span.width, y: zookeeperTop + zookeeper.height / 2 };
+  const captionRoom = {
+    ...[...columns.values()].at(-1)!,
+    y: linksTop,
+    height: controllerTop - linksTop,
+  };
+  const ends = new Map(
+    [...nodes.endpoints].concat([[insides[0]!.id, parts.get('part:event-queue')!]]),
+  );
+  const operatorMessages = ofOperator.map(
+    (m, i) => above!.route(ends, m.part ? controllerTop : nodesTop)[i]!,
+  );
+  return {
+    ...room,
+    width,
+    height: nodesTop + y + (clusterButtons ? clusterButtons.height + metrics.gap : 0),
+    header: above ?? layoutCaptionAt(captionRoom, TOP),
+    zookeeper,
+    controller,
+    host,
+    controllerTop,
+    minControllerTop,
+    contentsHeight: Math.max(controller.contentsHeight, room.contentsHeight),
+    nodesTop,
+    minNodesTop,
+    sessions,
+    upperMessages: [
+      ...operatorMessages,
+      ...links
+        .place(linksTop, controllerTop, znodes)
+        .messages.map((placed, i) => ({ ...placed, message: upper[i]! })),
+      ...lanes.place(zookeeperSide, controllerBottom, nodesTop, countdownHeight),
+    ],
+    nodes,
+    brokerMessages: [],
+    producers,
+    writes: { bottom: 0, draw: () => [] },
+    panels,
+    flowList: layoutFlowList([], scene.start, 0, span),
+    buttons: nodes.buttons.concat(clusterButtons ?? []),
+  };
+}

@@ -1,0 +1,73 @@
+// The result of laying out a scene, and the part of it that the scenes of a run share.
+
+import type { Frame, Scene as Picture } from '../../gen/diagram.ts';
+import type { ButtonGroup, PartButton } from './buttons.ts';
+import type { FlowListLayout } from './flow-list.ts';
+import type { Point, Rect, Size } from './geometry.ts';
+import type { HeaderLayout } from './header.ts';
+import type { ControllerLayout } from './inside/controller.ts';
+import type { PlacedMessage } from './messages.ts';
+import type { Metrics } from './metrics.ts';
+import type { NodesLayout } from './nodes.ts';
+import type { PanelLayout } from './panels/panel.ts';
+import type { ProducersLayout } from './producers.ts';
+import type { PlacedSession } from './sessions.ts';
+import type { WritesLayout } from './writes.ts';
+import type { ZooKeeperLayout } from './zookeeper.ts';
+
+/** A scene, the buttons that the page shows with it, and whether a list replaces its moving flows. */
+export type Scene = Picture & { buttons?: PartButton[]; listsFlows?: boolean };
+
+/** The positions and the type size that consecutive scenes share. */
+export interface Room {
+  metrics: Metrics;
+  nodesTop: number;
+  /** Relative to `nodesTop`. */
+  producersTop: number;
+  /** Relative to `nodesTop`. It is 0 unless the first panel is a comparison. */
+  comparisonTop: number;
+  /** These two are 0 unless the controller is open. */
+  controllerTop: number;
+  contentsHeight: number;
+}
+
+export interface Layout extends Size, Room {
+  /** The least `nodesTop` that the scene needs. */
+  minNodesTop: number;
+  header: HeaderLayout;
+  zookeeper: ZooKeeperLayout;
+  /** The open controller, the least `controllerTop` that the scene needs, and its broker relative to `nodesTop`. */
+  controller?: ControllerLayout;
+  minControllerTop?: number;
+  host?: Rect;
+  sessions: PlacedSession[];
+  /** The messages above the brokers. */
+  upperMessages: PlacedMessage[];
+  /** This and the remaining fields are relative to `nodesTop`. */
+  nodes: NodesLayout;
+  brokerMessages: PlacedMessage[];
+  producers: ProducersLayout;
+  writes: WritesLayout;
+  panels: { id: string; at: Point; layout: PanelLayout }[];
+  flowList: FlowListLayout;
+  buttons: ButtonGroup[];
+}
+
+export function framesOf(scene: Scene): Frame[] {
+  return [scene.start, ...(scene.stages ?? []).map((stage) => stage.frame)];
+}
+
+export function emptyRoom(metrics: Metrics): Room {
+  return {
+    metrics,
+    nodesTop: 0,
+    producersTop: 0,
+    comparisonTop: 0,
+    controllerTop: 0,
+    contentsHeight: 0,
+  };
+}
+
+export function isOpen({ start }: Picture): boolean {
+  return start.inside !== undefined;
+}
