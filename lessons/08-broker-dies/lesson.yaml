@@ -217,7 +217,7 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders 60x3
+      kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 60 --replication-factor 3
       until idle
     script: |
       broker kill 2
@@ -226,12 +226,12 @@ runs:
       - id: many-leaders
         section: many
         from: event.name = LiveBrokersRemoved
-        at: event.name = RequestQueued
+        at: event.name = RequestCompleted
         show:
           znodes: [/brokers/ids, /brokers/topics/orders/partitions/*/state]
           partitions: [orders]
           controller: [partition-states]
-          messages: [write /brokers/topics/orders/partitions/*/state request]
+          messages: [write /brokers/topics/orders/partitions/*/state request, LeaderAndIsr]
         claims:
           - count(context[0].partitionStates) = 60 and context[0].offlinePartitionCount = 0
       - id: many-isrs

@@ -105,7 +105,7 @@ runs:
         section: recovery
         at: event.name = ZkGetData and event.entity = /brokers/ids/0
         show:
-          znodes: [/brokers/ids, /brokers/ids/2]
+          znodes: [/brokers/ids]
           details: []
           controller: [event-queue, cache, brokers]
           messages: [read /brokers/ids]
@@ -114,8 +114,9 @@ runs:
       - id: bounced
         at: event.name = BrokersChanged
         show:
+          znodes: [/brokers/ids/*]
           controller: [cache, broker-epochs]
-          messages: [read /brokers/ids/2]
+          messages: [read /brokers/ids/*]
         source: KafkaController.processBrokerChange
         articles: [bounced-brokers]
         claims:
@@ -173,7 +174,7 @@ runs:
               - id: new
                 key: '{b} in event.args.new'
       - id: failure
-        at: event.name = BecameFollower
+        at: broker[1].replica[orders-1].role = leader and broker[0].replica[orders-1].leader = 1
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           controller: [cache, broker-epochs, partition-states]

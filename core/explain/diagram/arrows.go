@@ -95,7 +95,7 @@ func (s *scope) arrows(transfers []*transfer, causes *causes) []*arrow {
 		return cause != nil && cause.exchange != a.exchange && cause.arrives > a.sent
 	}
 	// A few rounds of writes are separate decisions. Many are better read as one count.
-	separate := s.stateWriteRounds(transfers) < maxZooKeeperLabels
+	separate := s.stateWriteRounds(transfers) < maxZooKeeperLabels && len(s.focus()) <= maxPartitions
 	// So are a few races, since one client's run of writes would be interrupted by the others'.
 	contested := contestedZnodes(transfers)
 	for _, t := range transfers {

@@ -20,7 +20,10 @@ func (s *scope) nodeFields(node string) []Item {
 	}
 	var items []Item
 	if len(s.drawn) < len(s.partitions) {
-		items = append(items, s.roleCount(node, state.RoleLeader), s.roleCount(node, state.RoleFollower))
+		items = append(items, s.roleCount(node, state.RoleLeader))
+		if !s.isOpen() {
+			items = append(items, s.roleCount(node, state.RoleFollower))
+		}
 	}
 	for _, name := range s.show.Brokers {
 		items = append(items, s.brokerField(node, name)...)

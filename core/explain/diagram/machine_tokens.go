@@ -134,11 +134,9 @@ func (s *scope) tokenSummary(tokens []Token, online, nonExistent string) string 
 		return ""
 	}
 	unusual := tokens[max(0, slices.IndexFunc(tokens, func(t Token) bool { return t.State != online }))]
-	subject := plain(len(keep(tokens, func(t Token) bool { return t.State == unusual.State })))
-	if subject == "1" && len(s.partitions) == 1 {
-		subject = unusual.Label
-	}
-	return s.text.Format("part.tokens", "subject", subject, "state", machineAffixes.Replace(unusual.State))
+	count := len(keep(tokens, func(t Token) bool { return t.State == unusual.State }))
+	key := pick(count == 1 && len(s.partitions) == 1, "part.token", "part.tokens")
+	return s.text.Format(key, "name", unusual.Label, "count", count, "state", machineAffixes.Replace(unusual.State))
 }
 
 // cachedState returns a state from the controller cache, where no entry means the initial state.

@@ -180,7 +180,7 @@ func (s *scope) comparisonWithRead(field string) *Table {
 		column := Column{Title: pick(field == "topics", name, s.title(processID(name))), Decisive: found[name] != ""}
 		inCache := cmp.Or(cached[name], absent)
 		if compared[name] != cached[name] {
-			inCache = changeText(cmp.Or(compared[name], absent), inCache)
+			inCache = changeText(cmp.Or(compared[name], absent), cmp.Or(cached[name], s.text.Format("part.cache.removed")))
 		}
 		value, isListed := read[name]
 		_, wasCached := compared[name]

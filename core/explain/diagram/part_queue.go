@@ -74,11 +74,14 @@ func (s *scope) droppedEvents() (entries []QueueEntry) {
 }
 
 func (s *scope) fillQueue(part *Part) {
-	idle := pick(view.IsControllerHeld(s.doc, s.host), "part.queue.held", "part.queue.idle")
+	current := s.currentEvent()
+	if current == nil && view.IsControllerHeld(s.doc, s.host) { // a hold stands for such an event
+		current = []QueueEntry{{ID: "hold", Text: s.text.Format("part.queue.held"), State: "active"}}
+	}
 	dropped := s.countRuns(s.droppedEvents(), maxQueueEntries/2)
 	part.Queue = &Queue{
 		Processing: QueueSection{
-			Label: s.text.Format("part.queue.processing"), EmptyText: s.text.Format(idle), Entries: s.currentEvent(),
+			Label: s.text.Format("part.queue.processing"), EmptyText: s.text.Format("part.queue.idle"), Entries: current,
 		},
 		Waiting: QueueSection{
 			Label: s.text.Format("part.queue.waiting"), EmptyText: s.text.Format("part.queue.empty"),

@@ -14,14 +14,14 @@ import { momentAt, statusAt } from './timeline.ts';
 
 /** Returns the transform that shrinks an open controller toward the badge in its broker. */
 function zoomTransform(
-  { controller, host }: Layout,
+  { controller, neck }: Layout,
   nodesTop: number,
   zoom: number,
 ): string | typeof nothing {
-  if (!controller || !host || zoom >= 1) return nothing;
-  const smallest = host.width / controller.rect.width;
+  if (!controller || !neck || zoom >= 1) return nothing;
+  const smallest = neck.width / controller.rect.width;
   const scale = smallest + (1 - smallest) * zoom;
-  const at = between({ x: host.x, y: nodesTop + host.height / 4 }, controller.rect, zoom);
+  const at = between({ x: neck.x, y: nodesTop }, controller.rect, zoom);
   return `translate(${at.x} ${at.y}) scale(${scale}) translate(${-controller.rect.x} ${-controller.rect.y})`;
 }
 
@@ -71,9 +71,9 @@ export function drawScene(
     return part({ id, className: '' }, options, panel);
   });
 
-  const { controller, host } = layout;
+  const { controller, neck } = layout;
   const inside =
-    controller?.draw(previous.inside!, frame.inside!, change, { ...host!, y: nodesTop }, options) ??
+    controller?.draw(previous.inside!, frame.inside!, change, { ...neck!, y: nodesTop }, options) ??
     nothing;
   const labeled = sessions.filter(({ session }) => !controller || session.state === 'silent');
   const sessionLines = controller ? [] : sessions;

@@ -4,7 +4,7 @@
 import type { Frame, Message } from '../../gen/diagram.ts';
 import { layoutButtons } from './buttons.ts';
 import { layoutFlowList } from './flow-list.ts';
-import { center, type Span } from './geometry.ts';
+import { center, clamp, type Span } from './geometry.ts';
 import { layoutCaptionAt, layoutHeader } from './header.ts';
 import { layoutController, neckIn } from './inside/controller.ts';
 import { routeLanes } from './inside/lanes.ts';
@@ -61,7 +61,7 @@ function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
   };
 }
 
-/** Takes the room's positions as minimums. */
+/** Takes the room's `nodesTop` as a minimum. */
 export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
   const { metrics } = room;
   const frames = framesOf(scene);
@@ -87,21 +87,20 @@ export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
   const linksTop = zookeeperTop + zookeeper.height;
 
   const insides = frames.map((frame) => frame.inside!);
-  const { columns } = layoutController(insides, span, 0, 0);
+  const { columns, ...smallest } = layoutController(insides, span, 0, 0);
   const parts = new Map([...columns].map(([id, node]) => [id, { node, bottom: 0 }]));
   const toPart = (m: Message): Message =>
     m.from === 'zookeeper' ? { ...m, to: [m.part!] } : { ...m, from: m.part! };
   const links = routeZooKeeperLinks(upper.map(toPart), [], parts, span, metrics);
   const minControllerTop = linksTop + Math.max(MIN_GAP, links.minHeight);
-  const controllerTop = Math.max(minControllerTop, room.controllerTop);
-  const controller = layoutController(insides, span, controllerTop, room.contentsHeight);
-  const controllerBottom = controllerTop + controller.rect.height;
 
   const { versions, nodes, producers } = layoutBrokers(scene, span, room);
-  const host = nodes.endpoints.get(insides[0]!.node)!.node;
+  const hostID = insides[0]!.node;
+  const hasStatus = versions.flat().some(({ id, status }) => id === hostID && status);
+  const neck = neckIn(nodes.endpoints.get(hostID)!.node, hasStatus);
   const endOf = (m: Message, id: string) =>
     m.part && id.startsWith('controller:') ? columns.get(m.part) : nodes.endpoints.get(id)?.node;
-  const lanes = routeLanes(lower, endOf, neckIn(host), span, metrics);
+  const lanes = routeLanes(lower, endOf, neck, span, metrics);
   const countdowns = versions.map((node) => {
     const { width } = nodes.endpoints.get(node[0]!.id)!.node;
     return node.flatMap(({ session }) =>
@@ -109,8 +108,14 @@ export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
     );
   });
   const countdownHeight = Math.max(0, ...countdowns.flat().map(({ height }) => height + 6));
-  const minNodesTop = controllerBottom + Math.max(MIN_GAP, lanes.height + countdownHeight);
+  const minNodesTop = minControllerTop + smallest.rect.height + Math.max(MIN_GAP, lanes.height + countdownHeight);
   const nodesTop = Math.max(minNodesTop, room.nodesTop);
+  // The brokers stay put, and the controller comes as close to its shared place and size as that allows.
+  const shift = clamp(room.controllerTop - minControllerTop, 0, nodesTop - minNodesTop);
+  const growth = clamp(room.contentsHeight - smallest.contentsHeight, 0, nodesTop - minNodesTop - shift);
+  const [controllerTop, contentsHeight] = [minControllerTop + shift, smallest.contentsHeight + growth];
+  const controller = layoutController(insides, span, controllerTop, contentsHeight);
+  const controllerBottom = controllerTop + controller.rect.height;
   const sessions = countdowns.map((sizes, i) => {
     const nodeID = versions[i]![0]!.id;
     const { x } = center(nodes.endpoints.get(nodeID)!.node);
@@ -148,10 +153,9 @@ export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
     header: above ?? layoutCaptionAt(captionRoom, TOP),
     zookeeper,
     controller,
-    host,
+    neck,
     controllerTop,
-    minControllerTop,
-    contentsHeight: Math.max(controller.contentsHeight, room.contentsHeight),
+    contentsHeight,
     nodesTop,
     minNodesTop,
     sessions,

@@ -175,13 +175,15 @@ function openRoom(layouts: Layout[], height: number, mustFit: boolean): Room | u
   const above = most(({ controllerTop }) => controllerTop);
   const contentsHeight = most((layout) => layout.contentsHeight);
   const between = most((layout) => layout.nodesTop - layout.controllerTop - layout.contentsHeight);
-  const spare =
-    height - above - contentsHeight - between - most((layout) => layout.height - layout.nodesTop);
+  const below = layouts.map((layout) => layout.height - layout.nodesTop).sort((a, b) => a - b);
+  const spare = height - above - contentsHeight - between - below.at(-1)!;
   if (mustFit && spare < 0) return undefined;
   // Spare room lengthens the arrows above and below the controller.
   const extra = clamp(Math.floor(spare / 3), 0, MAX_EXTRA_GAP);
   const controllerTop = above + extra;
-  const nodesTop = controllerTop + contentsHeight + between + extra;
+  // If they cannot all fit, the few with buttons in their brokers are those that move.
+  const lowest = height - below[Math.floor(below.length / 2)]!;
+  const nodesTop = Math.min(controllerTop + contentsHeight + between + extra, lowest);
   return { ...emptyRoom(layouts[0]!.metrics), controllerTop, contentsHeight, nodesTop };
 }
 

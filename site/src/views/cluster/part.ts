@@ -64,7 +64,9 @@ export function part(
     return svg`<g data-id=${id} class=${classes} aria-hidden="true">${content}</g>`;
   }
   const select = (event: Event): void =>
-    selection.kind === 'part' ? onPart!(id) : onSelect!(selection, event.currentTarget as SVGElement);
+    selection.kind === 'part'
+      ? onPart!(id)
+      : onSelect!(selection, event.currentTarget as SVGElement);
   const selectByKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();

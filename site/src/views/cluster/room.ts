@@ -36,10 +36,9 @@ export interface Layout extends Size, Room {
   minNodesTop: number;
   header: HeaderLayout;
   zookeeper: ZooKeeperLayout;
-  /** The open controller, the least `controllerTop` that the scene needs, and its broker relative to `nodesTop`. */
+  /** The open controller and the end of its neck, relative to `nodesTop`. */
   controller?: ControllerLayout;
-  minControllerTop?: number;
-  host?: Rect;
+  neck?: Rect;
   sessions: PlacedSession[];
   /** The messages above the brokers. */
   upperMessages: PlacedMessage[];

@@ -7,7 +7,10 @@ import { momentAt, progressAt, statusAt } from './timeline.ts';
 
 test('a frame appears at its time, after the wait and before its panels change', () => {
   const [start, frame] = [{ caption: 'start' }, { caption: 'later' }];
-  const scene: Scene = { start, stages: [{ startMs: 200, atMs: 1000, moveMs: 1000, endMs: 1400, frame }] };
+  const scene: Scene = {
+    start,
+    stages: [{ startMs: 200, atMs: 1000, moveMs: 1000, endMs: 1400, frame }],
+  };
   assert.deepEqual(momentAt(scene, 600), {
     frame: start,
     previous: start,
@@ -28,7 +31,14 @@ test('a frame appears at its time, after the wait and before its panels change',
 });
 
 test('the caption keeps up with a countdown', () => {
-  const stage = { startMs: 0, atMs: 900, moveMs: 900, endMs: 900, frame: {}, ticks: ['1 s', '2 s', '3 s'] };
+  const stage = {
+    startMs: 0,
+    atMs: 900,
+    moveMs: 900,
+    endMs: 900,
+    frame: {},
+    ticks: ['1 s', '2 s', '3 s'],
+  };
   const captions = [0, 300, 600, 899].map(
     (ms) => momentAt({ start: {}, stages: [stage] }, ms).caption,
   );

@@ -16,7 +16,7 @@ import { layoutContents } from './contents.ts';
 /** In a narrower controller, the parts have short names and no summaries. */
 const MIN_WIDTH_FOR_SUMMARIES = 640;
 const BAND_HEIGHT = 25;
-const NECK_WIDTH = 28;
+const NECK_WIDTH = 26;
 const NECK_DEPTH = 31;
 /** A narrower broker has no icon for the neck to cover. */
 const MIN_WIDTH_FOR_ICON = 160;
@@ -28,13 +28,14 @@ export interface ControllerLayout {
   contentsHeight: number;
   /** The column of each part, by ID. It is as tall as the controller. */
   columns: Map<string, Rect>;
-  /** `host` is the box of its broker. */
-  draw(before: Inside, after: Inside, progress: number, host: Rect, options: DrawOptions): unknown;
+  /** `neck` is the end of the neck, in its broker. */
+  draw(before: Inside, after: Inside, progress: number, neck: Rect, options: DrawOptions): unknown;
 }
 
 /** Returns the end of the neck, inside the broker, where it covers none of the text. */
-export function neckIn(host: Rect): Rect {
-  const x = host.width >= MIN_WIDTH_FOR_ICON ? host.x + 5 : host.x + host.width - NECK_WIDTH - 3;
+export function neckIn(host: Rect, hasStatus: boolean): Rect {
+  const isWide = host.width >= MIN_WIDTH_FOR_ICON;
+  const x = isWide && hasStatus ? host.x + 4 : host.x + host.width - NECK_WIDTH - (isWide ? 20 : 3);
   return {
     x,
     y: host.y,
@@ -137,20 +138,15 @@ export function layoutController(
       isWide && index > 0
         ? icon(ChevronRight, { x: columns.get(of.id)!.x - 9, y: top + 11 }, 'panel-muted')
         : nothing,
-      part(
-        { id: of.id, className, selection: { kind: 'part', part: of } },
-        options,
-        [
-          box(tab, 9),
-          text(name(of), { x: center(tab).x, y: top }, 'middle'),
-          text(summary, { x: center(tab).x, y: top + 20 }, 'middle', 'panel-muted'),
-        ],
-      ),
+      part({ id: of.id, className, selection: { kind: 'part', part: of } }, options, [
+        box(tab, 9),
+        text(name(of), { x: center(tab).x, y: top }, 'middle'),
+        text(summary, { x: center(tab).x, y: top + 20 }, 'middle', 'panel-muted'),
+      ]),
     ];
   };
 
-  const drawShell = (inside: Inside, host: Rect, options: DrawOptions) => {
-    const neck = neckIn(host);
+  const drawShell = (inside: Inside, neck: Rect, options: DrawOptions) => {
     const title = wrap(inside.title, { size: isWide ? 15 : 14, bold: true });
     const band = { x: inner.x + 4, y: card.y + card.height + BAND_HEIGHT / 2 };
     const status = wrap(inside.status ? `· ${inside.status}` : '', { size: 14, bold: true });
@@ -183,7 +179,7 @@ export function layoutController(
     rect,
     contentsHeight,
     columns,
-    draw(before, after, progress, host, options) {
+    draw(before, after, progress, neck, options) {
       const [from, to] = [before, after].map((inside) =>
         inside.parts.find(({ id }) => id === after.expanded)!,
       );
@@ -195,7 +191,7 @@ export function layoutController(
           : draw(still, still, 1, options);
       const about = after.parts.find(({ id }) => id === options.explainedPart)?.about;
       return svg`<g class="cluster-inside">
-        ${guard([after, host.y, rect, options.onPart], () => drawShell(after, host, options))}
+        ${guard([after, neck.y, rect, options.onPart], () => drawShell(after, neck, options))}
         <g class="inside-contents" aria-hidden=${options.onSelect && to!.items ? nothing : 'true'}
           transform="translate(${card.x} ${card.y + (card.height - height) / 2})">
           ${guard([to, rect, progress, options.onSelect], content)}

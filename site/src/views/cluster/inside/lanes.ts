@@ -52,6 +52,7 @@ export function routeLanes(
       ...fitting
         .map((stretch) => stretch.x + stretch.width / 2)
         .sort((a, b) => Math.abs(a - from) - Math.abs(b - from)),
+      ...(to.length === 1 && cuts[0]! - blockWidth - 6 >= span.x ? [cuts[0]! - blockWidth / 2 - 3] : []),
       (cuts[0]! + cuts.at(-1)!) / 2,
     ];
     const lefts = middles.map((x) =>

@@ -9,7 +9,7 @@ import { BOLD, type Body, largest, PADDING, REGULAR } from '../panels/body.ts';
 import { box, text } from '../shapes.ts';
 import { type Font, lineHeight, textWidth, wrap } from '../text.ts';
 
-const MAX_COLUMN_WIDTH = 190;
+const MAX_COLUMN_WIDTH = 240;
 const COLUMN_INSET = 3;
 const MARK_SIZE = 18;
 const TITLE: Font = { size: 15, bold: true };
