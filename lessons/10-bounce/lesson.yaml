@@ -17,7 +17,7 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders [1,2,0] [2,1,0]
+      topic create orders [1,2,0] [2,0,1]
       until idle
       producer start app orders-1 every=3s acks=all
       clock +7s
@@ -50,7 +50,6 @@ runs:
         at: event.name = Hold
         show:
           controller: [event-queue]
-          znodes: [/brokers/ids, /brokers/ids/2]
           subjects: ['znode:/brokers/ids']
         source: ControllerEventThread.doWork
         claims:
@@ -114,9 +113,9 @@ runs:
       - id: bounced
         at: event.name = BrokersChanged
         show:
-          znodes: [/brokers/ids/*]
+          znodes: [/brokers/ids, /brokers/ids/2]
           controller: [cache, broker-epochs]
-          messages: [read /brokers/ids/*]
+          messages: [read /brokers/ids/2]
         source: KafkaController.processBrokerChange
         articles: [bounced-brokers]
         claims:
@@ -174,17 +173,16 @@ runs:
               - id: new
                 key: '{b} in event.args.new'
       - id: failure
-        at: broker[1].replica[orders-1].role = leader and broker[0].replica[orders-1].leader = 1
+        at: event.name = BecameFollower
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           controller: [cache, broker-epochs, partition-states]
           messages: [write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
-          subjects: ['replica:1:orders-1']
         source: KafkaController.onBrokerFailure
         claims:
           - not 2 in context[0].liveBrokerEpochs
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [1,0]
-          - writes[orders-1].ok and writes[orders-1].broker = 1
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1]
+          - writes[orders-1].ok and writes[orders-1].broker = 0
       - id: replica-offline
         at: event.name = ReplicaStateChanged and event.entity = 'orders-1@2'
         show:
@@ -210,10 +208,10 @@ runs:
           messages: [AlterIsr request, write /brokers/topics/orders/partitions/1/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state']
         claims:
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [1,0,2]
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1,2]
           - 2 in zk[/brokers/topics/orders/partitions/0/state].data.isr
-          - writes[orders-1].broker = 1 and writes[orders-1].downSeconds = 8
-          - producer[app].leader = 1 and producer[app].pending = 0 and producer[app].lost = 0
+          - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 8
+          - producer[app].leader = 0 and producer[app].pending = 0 and producer[app].lost = 0
       - id: how-long
         slider:
           from: 1
@@ -298,7 +296,7 @@ runs:
           subjects: ['replica:2:orders-1', 'panel:compare']
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
-          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,1,0]
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,0,1]
           - context[0].partitionStates[orders-1] = OnlinePartition
           - not exists(broker[2].replica) and writes[orders-1].reason = not-leader
           - producer[app].acknowledged = 3
@@ -362,17 +360,17 @@ runs:
       until idle
     steps:
       - id: seen-dead
-        at: writes[orders-1].ok and broker[0].replica[orders-1].leader = 1
+        at: writes[orders-1].ok and broker[1].replica[orders-1].leader = 0
         show:
           znodes: [/brokers/ids, /brokers/topics/orders/partitions/1/state]
           controller: [cache, brokers]
           messages: [read /brokers/ids, write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
-          subjects: ['replica:1:orders-1']
+          subjects: ['replica:0:orders-1']
         source: KafkaController.processBrokerChange
         happens:
           - event.name = BrokersChanged and event.args.dead = [2] and event.args.bounced = []
         claims:
-          - writes[orders-1].broker = 1 and writes[orders-1].downSeconds = 5
+          - writes[orders-1].broker = 0 and writes[orders-1].downSeconds = 5
           - exists(watch[/brokers/ids])
       - id: seen-new
         from: event.name = StartBroker

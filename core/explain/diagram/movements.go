@@ -44,9 +44,10 @@ type movement struct {
 	origin int
 	// kind is equal for the movements that are the same message to or from different processes.
 	kind      string
-	part      string // of the open controller, if it starts or ends there
-	isRoutine bool   // it has no text to read, and can travel faster
-	isCarried bool   // the previous scene has left it midway
+	transfers []*transfer // those of an arrow
+	part      string      // of the open controller, if it starts or ends there
+	isRoutine bool        // it has no text to read, and can travel faster
+	isCarried bool        // the previous scene has left it midway
 	isLost    bool
 	isReply   bool // it comes from ZooKeeper, so its result is already decided
 }
@@ -87,7 +88,7 @@ func (c *causes) arrowMovement(a *arrow) *movement {
 	m := &movement{
 		Motion: &a.motion, arrives: c.arrival(a.transfer), kind: a.kind + " " + a.verb + " " + a.operation,
 		isCarried: c.isCarried(a.transfer), isLost: c.outcome(a.transfer) == "lost",
-		isReply: a.from == zooKeeperProcess, part: c.partOf(a.transfer),
+		isReply: a.from == zooKeeperProcess, part: c.partOf(a.transfer), transfers: a.batch,
 	}
 	sent := c.from
 	m.Trips = nil

@@ -122,7 +122,7 @@ func (s *scope) justRead(field string) (values map[string]string, arrived int) {
 	work := s.currentWork()
 	for _, reply := range s.cacheReads[s.host] {
 		switch isNew := len(work) > 0 && reply.sent >= work[0].Index; {
-		case !isNew || reply.lost || reply.arrives > s.cursor.Index():
+		case !isNew || reply.lost || reply.arrives > s.cursor.Index() || s.unarrived[reply]:
 		case reply.operation == "children" && reply.znode == comparedLists[field]:
 			values, arrived = map[string]string{}, reply.arrives
 			for _, child := range reply.result.children {
@@ -163,11 +163,14 @@ func (s *scope) findings(field string, since int) map[string]string {
 func (s *scope) comparisonWithRead(field string) *Table {
 	now, cached := s.cursor.Index(), s.cachedList(field)
 	read, arrived := s.justRead(field)
-	compared, found := cached, map[string]string{} // compared is the cache that the listing met
+	// compared is the cache that the listing met, and opening the same or, if later, that at the start of the scene.
+	compared, opening, found := cached, cached, map[string]string{}
 	if read != nil {
 		found = s.findings(field, arrived)
 		s.cursor.Seek(arrived - 1)
 		compared = s.cachedList(field)
+		s.cursor.Seek(max(s.from, arrived-1))
+		opening = s.cachedList(field)
 		s.cursor.Seek(now)
 	}
 	label := func(row string) string { return s.text.Format("part.cache." + field + "." + row) }
@@ -179,13 +182,15 @@ func (s *scope) comparisonWithRead(field string) *Table {
 	for _, name := range slices.Compact(names) {
 		column := Column{Title: pick(field == "topics", name, s.title(processID(name))), Decisive: found[name] != ""}
 		inCache := cmp.Or(cached[name], absent)
-		if compared[name] != cached[name] {
-			inCache = changeText(cmp.Or(compared[name], absent), cmp.Or(cached[name], s.text.Format("part.cache.removed")))
+		if old := pick(opening[name] != cached[name], opening[name], compared[name]); old != cached[name] {
+			inCache = changeText(cmp.Or(old, absent), cmp.Or(cached[name], s.text.Format("part.cache.removed")))
 		}
 		value, isListed := read[name]
 		_, wasCached := compared[name]
 		isSame := wasCached == isListed && (field != "broker-epochs" || value == compared[name])
 		switch {
+		case found[name] == "bounced" && cached[name] != compared[name]:
+			column.Verdict = s.text.Format("part.cache.bounced." + pick(cached[name] == "", "failure", "startup"))
 		case column.Decisive:
 			column.Verdict = s.text.Format("part.cache." + found[name])
 		case read != nil && isSame:

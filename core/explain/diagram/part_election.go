@@ -131,6 +131,8 @@ func (s *scope) election() *Table {
 		}
 		if column.Decisive {
 			column.Verdict = word("chosen" + pick(rule == "unclean" || rule == "custom", "."+rule, ""))
+		} else if i >= table.Turns && rule != "custom" {
+			column.Verdict = word("skipped")
 		}
 		table.Columns = append(table.Columns, column)
 	}

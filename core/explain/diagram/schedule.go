@@ -114,7 +114,10 @@ func (d *draft) drawFrames() {
 	clear(d.opening)
 	clear(d.logs)
 	first, expanded := d.followWork(d.phases)
-	d.expanded = append(expanded, first)
+	d.expanded, d.unarrived = append(expanded, first), map[*transfer]bool{}
+	for _, p := range d.phases {
+		d.markArrivals(p, false)
+	}
 	d.start = d.frame(d.from, d.timeAt(d.from)).expanding(first)
 	previous, elapsedMS := d.start, int64(0)
 	for i, p := range d.phases {
@@ -124,7 +127,8 @@ func (d *draft) drawFrames() {
 			p.waitedMS = 0
 		}
 		d.ticks = append(d.ticks, d.ticksOf(previous, elapsedMS, p.waitedMS))
-		if p.first <= p.last || p.waitedMS > 0 {
+		d.markArrivals(p, true)
+		if p.first <= p.last || p.waitedMS > 0 || d.isOpen() && len(p.arriving) > 0 {
 			previous = d.frame(p.last, max(p.timeMS, d.timeAt(p.last)))
 		}
 		previous = previous.expanding(expanded[i])
@@ -133,6 +137,16 @@ func (d *draft) drawFrames() {
 		}
 		p.batches = keep(p.batches, func(f *flow) bool { return f.records >= minBatch })
 		d.frames, d.flows = append(d.frames, previous), append(d.flows, p.batches...)
+	}
+}
+
+// markArrivals records whether a phase's messages have arrived. The events cannot tell, because a reply from
+// ZooKeeper has none of its own.
+func (d *draft) markArrivals(p *phase, haveArrived bool) {
+	for _, m := range p.arriving {
+		for _, t := range m.transfers {
+			d.unarrived[t] = !haveArrived
+		}
 	}
 }
 

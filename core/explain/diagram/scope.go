@@ -48,8 +48,9 @@ type scope struct {
 	cacheTable string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
 	cacheItems []string // those that it lists
 
-	opening map[string]openingItem // the items of the first frame, by ID
-	logs    map[string]Log         // the latest frame's, by replica ID
+	unarrived map[*transfer]bool     // the drawn transfers that arrive after the frame that is being drawn
+	opening   map[string]openingItem // the items of the first frame, by ID
+	logs      map[string]Log         // the latest frame's, by replica ID
 }
 
 // znodeSlot is a znode, or a pattern with the number of its matches that are left out.

@@ -108,12 +108,20 @@ export function layoutOpen(scene: Scene, width: number, room: Room): Layout {
     );
   });
   const countdownHeight = Math.max(0, ...countdowns.flat().map(({ height }) => height + 6));
-  const minNodesTop = minControllerTop + smallest.rect.height + Math.max(MIN_GAP, lanes.height + countdownHeight);
+  const minNodesTop =
+    minControllerTop + smallest.rect.height + Math.max(MIN_GAP, lanes.height + countdownHeight);
   const nodesTop = Math.max(minNodesTop, room.nodesTop);
   // The brokers stay put, and the controller comes as close to its shared place and size as that allows.
   const shift = clamp(room.controllerTop - minControllerTop, 0, nodesTop - minNodesTop);
-  const growth = clamp(room.contentsHeight - smallest.contentsHeight, 0, nodesTop - minNodesTop - shift);
-  const [controllerTop, contentsHeight] = [minControllerTop + shift, smallest.contentsHeight + growth];
+  const growth = clamp(
+    room.contentsHeight - smallest.contentsHeight,
+    0,
+    nodesTop - minNodesTop - shift,
+  );
+  const [controllerTop, contentsHeight] = [
+    minControllerTop + shift,
+    smallest.contentsHeight + growth,
+  ];
   const controller = layoutController(insides, span, controllerTop, contentsHeight);
   const controllerBottom = controllerTop + controller.rect.height;
   const sessions = countdowns.map((sizes, i) => {

@@ -42,9 +42,9 @@ export function routeLanes(
     const [from, to] = [portOf(first.from), first.to.map(portOf)];
     const labels = group.map((message) => messageLabel(message, span.width, metrics));
     const width = sum(labels.map((label) => label.width + LABEL_GAP));
-    const isRow = width <= 0.8 * span.width;
+    const isRow = width + 16 <= Math.max(from, ...to) - Math.min(from, ...to);
     const blockWidth = isRow ? width : Math.max(...labels.map((label) => label.width));
-    // Labels go in the widest stretch between the lines that leave the lane, or else beside them.
+    // Labels go in the widest stretch between the lines that leave the lane, or else across them.
     const cuts = [from, ...to].sort((a, b) => a - b);
     const stretches = cuts.slice(1).map((x, j) => ({ x: cuts[j]!, width: x - cuts[j]! }));
     const fitting = stretches.filter((stretch) => stretch.width >= blockWidth + 16);
@@ -52,7 +52,6 @@ export function routeLanes(
       ...fitting
         .map((stretch) => stretch.x + stretch.width / 2)
         .sort((a, b) => Math.abs(a - from) - Math.abs(b - from)),
-      ...(to.length === 1 && cuts[0]! - blockWidth - 6 >= span.x ? [cuts[0]! - blockWidth / 2 - 3] : []),
       (cuts[0]! + cuts.at(-1)!) / 2,
     ];
     const lefts = middles.map((x) =>
@@ -63,7 +62,7 @@ export function routeLanes(
       lefts[0]!;
     const line = y + labels[0]!.height / 2;
     const placed = labels.map((label) => {
-      const rect = { ...label, x, y };
+      const rect = { ...label, x: isRow ? x : x + (blockWidth - label.width) / 2, y };
       if (isRow) x += label.width + LABEL_GAP;
       else y += label.height + LABEL_GAP;
       return rect;

@@ -3,7 +3,7 @@
 import { nothing, svg } from 'lit-html';
 import { Check, X } from 'lucide';
 import type { Cell, Column, Table } from '../../../gen/diagram.ts';
-import { clamp, sum } from '../geometry.ts';
+import { clamp } from '../geometry.ts';
 import { icon } from '../icons.ts';
 import { BOLD, type Body, largest, PADDING, REGULAR } from '../panels/body.ts';
 import { box, text } from '../shapes.ts';
@@ -82,7 +82,7 @@ export function layoutTable(versions: Table[], width: number): Body<Table | unde
   };
 
   return {
-    height: sum([bottom, noteHeight, 4]),
+    height: bottom + noteHeight + 5,
     draw(before, after, progress) {
       if (!after) return svg``;
       const { rows, turns = 0, columns = [] } = after;
@@ -96,7 +96,7 @@ export function layoutTable(versions: Table[], width: number): Body<Table | unde
         ${text(title(after), { x: PADDING, y: 5 })}
         ${rows.map((row, i) => text(wrap(row, REGULAR), { x: PADDING, y: labelTop(i) }, 'start', 'panel-muted'))}
         ${columns.map((column, i) => drawColumn(column, i, turnOf(i), turns > 0 && i >= turns && position >= turns))}
-        ${position >= turns ? text(note(after), { x: PADDING, y: bottom + 1 }, 'start', 'panel-muted') : nothing}`;
+        ${position >= turns ? text(note(after), { x: PADDING, y: bottom + 3 }, 'start', 'panel-muted') : nothing}`;
     },
   };
 }
