@@ -80,9 +80,9 @@ runs:
       - id: channels
         at: event.name = ContextInitialized
         show:
-          controller: [channels]
           messages: []
           subjects: ['cache:1:channels']
+          controller: [request-queues]
         claims:
           - count(channel[1]) = 2
         source: ControllerChannelManager.startup

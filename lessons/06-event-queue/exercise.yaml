@@ -34,7 +34,8 @@ parts:
     show:
       znodes: [/brokers/ids, /brokers/topics]
       details: [watches]
-      panels: [queue]
+      panels: []
+      controller: [event-queue]
     questions:
       - id: length
         value: count(queue[{controller}])
@@ -59,9 +60,9 @@ parts:
       until idle
     show:
       znodes: [/brokers/ids, /brokers/topics/orders/partitions/*/state]
-      controller: [brokers]
-      panels: [queue]
+      panels: []
       hide: [leader-epoch]
+      controller: [event-queue, brokers]
     commands: ['hold {controller}', 'release {controller}', broker kill, topic create, kafka-topics]
     goals:
       - id: chosen

@@ -32,8 +32,9 @@ runs:
         show:
           znodes: [/brokers/topics]
           details: [watches]
-          panels: ['compare:topics', queue]
+          panels: []
           hide: [leader-epoch]
+          controller: [event-queue]
         claims:
           - count(queue[0]) = 0
         source: ControllerEventManager.put
@@ -91,9 +92,10 @@ runs:
         show:
           znodes: [/brokers/ids]
           details: []
-          panels: ['compare:brokers', queue]
+          panels: []
           messages: [watch /brokers/ids]
-          subjects: ['panel:queue']
+          subjects: ['part:event-queue']
+          controller: [event-queue]
         claims:
           - count(queue[0]) = 2 and writes[orders-0].downSeconds = 18
         command: kill -9 "$BROKER_PID"
@@ -117,18 +119,20 @@ runs:
         show:
           znodes: [/brokers/topics]
           details: [watches]
-          panels: ['compare:topics', queue]
+          panels: []
           messages: [read /brokers/topics]
           subjects: ['panel:compare']
+          controller: [event-queue]
         source: KafkaController.processTopicChange
       - id: finish
         at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr
         show:
           znodes: [/brokers/ids]
           details: []
-          panels: ['compare:brokers', queue]
+          panels: []
           messages: [write /brokers/topics/*/partitions/0/state request, LeaderAndIsr]
           subjects: ['panel:compare', 'znode:/brokers/ids']
+          controller: [event-queue]
         claims:
           - 2 in context[0].liveBrokerEpochs
         articles: [no-controller-lock]
@@ -143,9 +147,10 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           writes: [orders-0]
-          panels: [queue]
+          panels: []
           messages: [LeaderAndIsr @1, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['writes:orders-0']
+          controller: [event-queue]
         claims:
           - writes[orders-0].broker = 1 and writes[orders-0].downSeconds = 28
           - count(queue[0]) = 0

@@ -60,9 +60,9 @@ runs:
       - id: discover
         at: event.name = AssignmentsCached
         show:
-          controller: [event, assignments]
           messages: [watch /brokers/topics, read /brokers/topics]
           subjects: ['cache:0:assignments']
+          controller: [event-queue, assignments]
         claims:
           - context[0].partitionAssignments[orders-0].replicas = [1,2,0]
         source: KafkaController.processTopicChange
@@ -71,9 +71,9 @@ runs:
         section: leader
         at: event.name = PartitionStateChanged
         show:
-          controller: [assignments]
-          panels: [partition-states]
+          panels: []
           messages: []
+          controller: [partition-states, assignments]
         claims:
           - event.args.to = NewPartition and not zk[/brokers/topics/orders/partitions/0/state]
         source: KafkaController.onNewPartitionCreation
@@ -82,8 +82,9 @@ runs:
       - id: new-replicas
         at: event.name = FirstLeaderChosen
         show:
-          panels: [replica-states]
+          panels: []
           messages: []
+          controller: [replica-states]
         claims:
           - not broker[1].replica[orders-0]
         happens:
@@ -105,6 +106,7 @@ runs:
           panels: []
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
+          controller: []
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1 and zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 0
         source: ZkPartitionStateMachine.initializeLeaderAndIsrForPartitions
@@ -115,9 +117,9 @@ runs:
         show:
           hide: [writes]
           znodes: [/brokers/topics/orders/partitions/0/state]
-          controller: []
-          panels: [partition-states]
+          panels: []
           messages: [LeaderAndIsr]
+          controller: [partition-states]
         happens:
           - event.name = PartitionStateChanged and event.args.to = OnlinePartition
           - event.name = ReplicaStateChanged and event.args.to = OnlineReplica
@@ -134,9 +136,10 @@ runs:
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
           hide: []
-          panels: [replica-states]
+          panels: []
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
+          controller: [replica-states]
         claims:
           - broker[0].replica[orders-0].role = follower
         source: ReplicaManager.becomeLeaderOrFollower
@@ -147,6 +150,7 @@ runs:
           panels: []
           messages: [UpdateMetadata, CreateTopics response]
           subjects: ['field:0:metadata', 'field:1:metadata', 'field:2:metadata']
+          controller: []
         claims:
           - writes[orders-0].ok
         action:
@@ -221,9 +225,10 @@ runs:
         show:
           znodes: [/brokers/topics/audit, /brokers/topics/audit/partitions/0/state]
           partitions: [audit-0]
-          panels: [partition-states]
+          panels: []
           messages: [write /brokers/topics/audit request]
           subjects: ['znode:/brokers/topics/audit/partitions/0/state']
+          controller: [partition-states]
         claims:
           - not zk[/brokers/topics/audit/partitions/0/state]
         command: |-
@@ -249,6 +254,7 @@ runs:
           panels: []
           messages: [write /brokers/topics/orders request, watch /brokers/topics/orders, LeaderAndIsr]
           subjects: ['replica:2:orders-1']
+          controller: []
         claims:
           - writes[orders-1].broker = 2 and broker[2].log[orders-1] = 0
         source: KafkaController.processPartitionModifications
@@ -264,9 +270,10 @@ runs:
         at: context[0].partitionStates[orders-0] = OfflinePartition
         show:
           brokers: []
-          panels: [partition-states]
+          panels: []
           messages: []
           subjects: ['replica:1:orders-0']
+          controller: [partition-states]
         claims:
           - not writes[orders-0].ok and writes[orders-0].downSeconds = 18
         source: KafkaController.onReplicasBecomeOffline
@@ -280,9 +287,10 @@ runs:
       - id: leader-replica-offline
         at: end
         show:
-          panels: [replica-states]
+          panels: []
           messages: [LeaderAndIsr]
           subjects: ['replica:2:orders-0']
+          controller: [replica-states]
         claims:
           - context[0].replicaStates[orders-0@1] = OfflineReplica and writes[orders-0].ok
           - context[0].partitionStates[orders-0] = OnlinePartition
@@ -296,15 +304,17 @@ runs:
         at: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0] and context[0].replicaStates[orders-0@2] = OfflineReplica
         show:
           brokers: []
-          panels: [replica-states]
+          panels: []
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:2:orders-0']
+          controller: [replica-states]
         source: KafkaController.onReplicasBecomeOffline
       - id: partition-unmoved
         at: end
         show:
-          panels: [partition-states]
+          panels: []
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
+          controller: [partition-states]
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1

@@ -68,9 +68,9 @@ runs:
       - id: new
         at: event.name = LiveBrokersAdded
         show:
-          controller: [channels]
           messages: [read /brokers/ids]
           subjects: ['panel:compare']
+          controller: [request-queues]
         source: KafkaController.processBrokerChange
         articles: [new-brokers, broker-joins]
         happens:
@@ -90,12 +90,12 @@ runs:
         at: event.name = ReplicaStateChanged
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          controller: []
           brokers: []
-          panels: [replica-states]
+          panels: []
           writes: [orders-0]
           messages: []
           subjects: ['replica:2:orders-0']
+          controller: [replica-states]
         source: KafkaController.onBrokerStartup
         articles: [on-broker-startup]
         claims:
@@ -108,6 +108,7 @@ runs:
           panels: []
           messages: [UpdateMetadata]
           subjects: ['field:2:metadata']
+          controller: []
         source: KafkaController.sendUpdateMetadataRequest
         articles: [two-metadata-updates]
         happens:
@@ -166,12 +167,12 @@ runs:
         section: leadership
         at: end
         show:
-          panels: [election]
+          panels: []
           writes: []
           brokers: []
-          controller: []
           messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:2:orders-0']
+          controller: [partition-states]
         source: KafkaController.checkAndTriggerAutoLeaderRebalance
         defines: [preferred-replica]
         claims:
@@ -256,10 +257,10 @@ runs:
       - id: not-eligible
         at: event.name = PartitionStateChangeFailed
         show:
-          controller: []
-          panels: [election]
+          panels: []
           messages: [write /brokers/ids/1 request]
           subjects: ['replica:1:payments-0']
+          controller: [partition-states]
         source: PartitionStateMachine.triggerOnlinePartitionStateChange
         claims:
           - 1 in context[0].liveBrokerEpochs and context[0].partitionStates[payments-0] = OfflinePartition
@@ -294,10 +295,10 @@ runs:
           znodes: [/brokers/ids/2]
           partitions: []
           writes: []
-          controller: [event]
           panels: []
           messages: [write /brokers/ids/2 request, watch /brokers/ids/2]
           subjects: ['znode:/brokers/ids/2']
+          controller: [event-queue]
         command: >-
           bin/kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type brokers
           --entity-name 2 --add-config advertised.listeners=PLAINTEXT://new-host:9092
@@ -323,9 +324,10 @@ runs:
       - id: straight-back
         at: writes[payments-0].ok
         show:
-          panels: [partition-states]
+          panels: []
           messages: [LeaderAndIsr @2]
           subjects: ['replica:2:payments-0']
+          controller: [partition-states]
         claims:
           - context[0].partitionStates[payments-0] = OnlinePartition and not broker[1].up
           - zk[/brokers/topics/payments/partitions/0/state].data.isr = [2]

@@ -48,8 +48,9 @@ runs:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
           hide: [leader-epoch]
-          panels: [election]
+          panels: []
           subjects: ['replica:1:orders-0']
+          controller: [partition-states]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3,2]
         defines: [leader-election]

@@ -151,9 +151,10 @@ runs:
         at: event.name = ControlledShutdownAttempted
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          panels: [election]
+          panels: []
           messages: [ControlledShutdown]
           subjects: ['replica:1:orders-0']
+          controller: [partition-states]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and writes[orders-0].ok
           - broker[2].log[orders-0] = 2 and broker[1].replica[orders-0].hw = 5
@@ -304,9 +305,10 @@ runs:
         show:
           znodes: []
           writes: []
-          panels: [queue]
+          panels: []
           messages: [ControlledShutdown request]
           subjects: ['controller:0']
+          controller: [event-queue]
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1
         happens:

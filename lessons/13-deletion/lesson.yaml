@@ -67,8 +67,9 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           brokers: []
-          panels: [replica-states]
+          panels: []
           messages: [write /brokers/topics/orders/partitions/0/state request]
+          controller: [replica-states]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
         source: TopicDeletionManager.onPartitionDeletion
@@ -111,6 +112,7 @@ runs:
             - write /brokers/topics/orders request
             - write /config/topics/orders request
             - write /admin/delete_topics/orders request
+          controller: []
         source: TopicDeletionManager.completeDeleteTopic
   - id: broker-down
     setup: *cluster
@@ -181,9 +183,10 @@ runs:
         show:
           znodes: [/admin/delete_topics/orders]
           brokers: []
-          panels: [replica-states]
+          panels: []
           messages: [StopReplica]
           subjects: ['replica:2:orders-0']
+          controller: [replica-states]
         claims:
           - context[0].replicaStates[orders-0@2] = ReplicaDeletionIneligible
         source: TopicDeletionManager.markTopicIneligibleForDeletion

@@ -27,19 +27,14 @@
     - label: {en: Broker bounce, zh: Broker 快速重启}
       show:
         znodes: [/brokers/ids/*]
-        controller: []
-        panels: ['compare:broker-epoch:2']
+        controller: [cache, broker-epochs, partition-states, replica-states]
         partitions: [orders-1]
         writes: []
       script: broker bounce 2
     - label: {en: State machines, zh: 状态机}
       show:
-        panels: [partition-states, replica-states]
+        controller: [partition-states, replica-states]
         partitions: [orders-1]
-        writes: []
-        controller: []
-        messages: []
-        hide: [zookeeper]
       script: broker kill 1
     - label: {en: Notification purge, zh: 通知清理}
       show: {znodes: [/config/changes], panels: [notifications], partitions: [], writes: []}

@@ -17,14 +17,14 @@ func (s Scene) Still() Frame {
 	return s.Stages[len(s.Stages)-1].Frame
 }
 
-// lastView returns a part of the open controller as the last stage that expands it has it, or nil.
-func (s Scene) lastView(id string) *Part {
+// lastView returns a part of the still frame as the last stage that expands it has it, if any does.
+func (s Scene) lastView(part Part) Part {
 	for _, stage := range slices.Backward(s.Stages) {
-		if stage.Frame.Inside.Expanded == id {
-			return new(stage.Frame.Inside.ExpandedPart())
+		if stage.Frame.Inside.Expanded == part.ID {
+			return stage.Frame.Inside.ExpandedPart()
 		}
 	}
-	return nil
+	return part
 }
 
 func (b *Builder) describe(scene Scene) []string {
@@ -72,8 +72,8 @@ func (b *Builder) describe(scene Scene) []string {
 	if still.Inside != nil {
 		// The still frame expands only the last of the parts that have acted.
 		for _, part := range still.Inside.Parts {
-			if earlier := scene.lastView(part.ID); earlier != nil && part.ID != still.Inside.Expanded {
-				phrases = append(append(phrases, part.Title), earlier.describe(b.text)...)
+			if contents := scene.lastView(part).describe(b.text); contents != nil && part.ID != still.Inside.Expanded {
+				phrases = append(append(phrases, part.Title), contents...)
 			}
 		}
 		phrases = append(phrases, still.Inside.describe(b.text)...)

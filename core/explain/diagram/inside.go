@@ -17,7 +17,7 @@ type Inside struct {
 	Expanded string `json:"expanded"`
 }
 
-// Part is one of the five parts of a controller. It has contents only if some frame of the scene expands it.
+// Part is one of the five parts of a controller. It has contents only if the step lists it.
 type Part struct {
 	ID         string `json:"id"` // "part:NAME", with the name from Show.Controller
 	Title      string `json:"title"`

@@ -47,9 +47,13 @@ var partKinds = map[string]partKind{
 	RequestQueues:   {(*scope).fillChannels, (*scope).channelSummary, (*scope).channelChange},
 }
 
-// parts returns the parts that may be expanded, in the author's order.
+// parts returns the parts that may be expanded, in the author's order. Cached values imply the cache.
 func (s Show) parts() []string {
-	return keep(s.Controller, func(entry string) bool { return slices.Contains(Parts(), entry) })
+	parts := keep(s.Controller, func(entry string) bool { return slices.Contains(Parts(), entry) })
+	if len(parts) > 0 && !slices.Contains(parts, Cache) && slices.ContainsFunc(s.Controller, isCacheField) {
+		parts = append(parts, Cache)
+	}
+	return parts
 }
 
 // OpensController reports whether s asks for the open controller.
@@ -84,7 +88,7 @@ func (s *scope) partChange(event *trace.Event) (part, kind string) {
 	if !s.isOpen() || event.Process() != s.host {
 		return "", ""
 	}
-	for _, part := range s.show.parts() {
+	for _, part := range s.parts {
 		if kind := partKinds[part].change(s, event); kind != "" {
 			return part, kind
 		}
@@ -121,7 +125,7 @@ func (s *scope) followWork(phases []*phase) (first string, expanded []string) {
 	if !s.isOpen() {
 		return "", make([]string, len(phases))
 	}
-	shown, current := s.show.parts(), ""
+	shown, current := s.parts, ""
 	for _, p := range phases {
 		var acting []string
 		for _, event := range s.trace.Events[p.first : p.last+1] {
@@ -156,10 +160,10 @@ func (s *scope) inside() *Inside {
 	for _, name := range Parts() {
 		part := NewPart(name, s.text)
 		// A part that the reader has not been shown stays blank, so it cannot give an answer away.
-		if slices.Contains(s.show.Controller, name) || slices.Contains(s.show.EarlierParts, name) {
+		if slices.Contains(s.parts, name) || slices.Contains(s.show.EarlierParts, name) {
 			part.Summary = partKinds[name].summary(s)
 		}
-		if slices.Contains(s.expanded, name) {
+		if slices.Contains(s.filled, name) {
 			partKinds[name].fill(s, &part)
 		}
 		in.Parts = append(in.Parts, part)

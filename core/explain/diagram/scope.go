@@ -44,7 +44,8 @@ type scope struct {
 	topRow     string   // that of the oldest, so that the rows keep their order when another is logged
 
 	host       string   // the broker whose controller is open, or ""
-	expanded   []string // the parts that some frame expands
+	parts      []string // those that the Show lists
+	filled     []string // those that have contents
 	cacheTable string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
 	cacheItems []string // those that it lists
 
@@ -78,6 +79,7 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 	s.findProducers()
 	s.rows = s.withDimmed(present)
 	if s.isOpen() {
+		s.parts = show.parts()
 		s.makeRoom()
 		s.cacheTable, s.cacheItems = s.cacheEntries()
 	}

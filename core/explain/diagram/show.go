@@ -72,7 +72,7 @@ func (s Show) Inherit(previous Show) Show {
 		return !slices.Contains(s.Partitions, pattern)
 	})
 	s.EarlierParts = keep(Parts(), func(part string) bool {
-		return slices.Contains(previous.EarlierParts, part) || slices.Contains(previous.Controller, part)
+		return slices.Contains(previous.EarlierParts, part) || slices.Contains(previous.parts(), part)
 	})
 	return s
 }

@@ -107,7 +107,7 @@ func (f Frame) lines() []textLine {
 		for _, part := range in.Parts {
 			add(part.ID, part.Summary, pick(part.ID == in.Expanded, part.text(), ""))
 		}
-		addItems(in.ExpandedPart().Items)
+		addItems(in.part("part:" + Cache).Items)
 	}
 	for _, node := range f.Nodes {
 		session := node.Session.label()

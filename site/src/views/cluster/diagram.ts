@@ -72,7 +72,7 @@ export class Diagram {
   #shared: { room: Room; size: string; first: Scene | undefined } | undefined;
   /** The previous scene, while the controller opens or closes. */
   #zoomingFrom: { scene: Scene; layout: Layout } | undefined;
-  #explainedPart: string | undefined;
+  #selectedPart: string | undefined;
   /** The time in ms for which scenes have been playing. */
   #clock = 0;
   #ageSeconds = 0;
@@ -178,7 +178,7 @@ export class Diagram {
       const zooms = previous && layout && isOpen(previous) !== isOpen(scene);
       this.#zoomingFrom = zooms ? { scene: previous, layout } : undefined;
       this.#previousNodesTop = layout?.nodesTop;
-      this.#explainedPart = undefined;
+      this.#selectedPart = undefined;
     }
     this.#scene = scene;
     this.arrange();
@@ -303,9 +303,8 @@ export class Diagram {
       return;
     }
     const moment = lastMomentOf(this.#scene!, id);
-    const isElsewhere =
-      moment !== undefined && (this.#resolvePlay !== undefined || moment !== this.#time);
-    this.#explainedPart = isElsewhere || this.#explainedPart === id ? undefined : id;
+    const isElsewhere = moment !== undefined && moment !== this.#time;
+    this.#selectedPart = isElsewhere || this.#selectedPart === id ? undefined : id;
     if (isElsewhere) this.show(this.#scene!, moment);
     else this.#draw();
   };
@@ -328,7 +327,7 @@ export class Diagram {
       legend,
       onSelect: this.#onSelect,
       onPart,
-      explainedPart: this.#explainedPart,
+      selectedPart: this.#selectedPart,
     };
     const times = { clock: this.#clock, ageSeconds: this.#ageSeconds, zoom };
     const picture = html`<svg

@@ -23,8 +23,8 @@ export interface DrawOptions {
   onSelect?: SelectHandler | undefined;
   /** Handles the selection of a part of the open controller. */
   onPart?: ((id: string) => void) | undefined;
-  /** The ID of the part that says what it does. */
-  explainedPart?: string | undefined;
+  /** The ID of the part that the reader has selected. It expands if it can, and otherwise says what it does. */
+  selectedPart?: string | undefined;
 }
 
 function accessibleName(selection: Selectable): string {

@@ -76,6 +76,13 @@ function withTab({ x, y, width, height }: Rect, tab: Span, end: number): string 
   return `${roundedPath(points.map(([px, py]) => ({ x: px!, y: py! })))}Z`;
 }
 
+function hasContents(versions: Inside[], id: string): boolean {
+  return versions.some(({ parts, expanded }) => {
+    const { queue, table, items, machine, channels } = parts.find((other) => other.id === id)!;
+    return expanded === id || Boolean(queue ?? table ?? items ?? machine ?? channels);
+  });
+}
+
 function oneLine(content: string, maxWidth: number): TextBlock {
   let line = content;
   while (textWidth(line, REGULAR) > maxWidth) line = `${line.replace(/…$/, '').slice(0, -1)}…`;
@@ -94,10 +101,14 @@ export function layoutController(
   const inner = { x: span.x + margin, width: span.width - 2 * margin };
   const { parts } = versions[0]!;
   const contents = new Map(
-    [...new Set(versions.map(({ expanded }) => expanded))].map((id) => {
-      const partVersions = versions.map((inside) => inside.parts.find((other) => other.id === id)!);
-      return [id, layoutContents(partVersions, inner.width)];
-    }),
+    parts
+      .filter(({ id }) => hasContents(versions, id))
+      .map(({ id }) => {
+        const partVersions = versions.map((inside) =>
+          inside.parts.find((other) => other.id === id)!,
+        );
+        return [id, layoutContents(partVersions, inner.width)];
+      }),
   );
   const contentsHeight = largest([...contents.values()].map(({ height }) => height));
   const card = {
@@ -179,7 +190,9 @@ export function layoutController(
     rect,
     contentsHeight,
     columns,
-    draw(before, after, progress, neck, options) {
+    draw(before, current, progress, neck, options) {
+      const selected = options.selectedPart ?? '';
+      const after = contents.has(selected) ? { ...current, expanded: selected } : current;
       const [from, to] = [before, after].map((inside) =>
         inside.parts.find(({ id }) => id === after.expanded)!,
       );
@@ -189,9 +202,10 @@ export function layoutController(
         0 < progress && progress < 1
           ? draw(from!, to!, progress, options)
           : draw(still, still, 1, options);
-      const about = after.parts.find(({ id }) => id === options.explainedPart)?.about;
+      const isExplained = !contents.has(selected) || selected === current.expanded;
+      const about = isExplained && after.parts.find(({ id }) => id === selected)?.about;
       return svg`<g class="cluster-inside">
-        ${guard([after, neck.y, rect, options.onPart], () => drawShell(after, neck, options))}
+        ${guard([current, selected, neck.y, rect, options.onPart], () => drawShell(after, neck, options))}
         <g class="inside-contents" aria-hidden=${options.onSelect && to!.items ? nothing : 'true'}
           transform="translate(${card.x} ${card.y + (card.height - height) / 2})">
           ${guard([to, rect, progress, options.onSelect], content)}
