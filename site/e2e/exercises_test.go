@@ -12,11 +12,12 @@ import (
 
 // These tests solve exercises in the browser and check their feedback, layout and grading.
 
-func TestSolveEveryExercise(t *testing.T) {
+// Package load solves every exercise without a browser. The sample exercise, which is last, has every kind of control.
+func TestSolveExercises(t *testing.T) {
 	t.Parallel()
 	c, err := exerciseCourse()
 	require.NoError(t, err)
-	for _, e := range c.Exercises {
+	for _, e := range sample(c.Exercises, 6, len(c.Exercises)-1) {
 		t.Run(e.ID, func(t *testing.T) {
 			t.Parallel()
 			p := newExercisePage(t, pageOptions{})

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -40,6 +41,7 @@ var (
 		`(^|\| |&& )((?:\w+=\S+ )*)(?:(?:\./)?(?:out/)?controllerscope|go run \./headless) `)
 	createsFile     = regexp.MustCompile(`^cat > ?[\w.-]+ <<'EOF'`)
 	exitCodeComment = regexp.MustCompile(`#.*exit code (\d+)`)
+	trailingComment = regexp.MustCompile(` +# .*`)
 	localZooKeeper  = regexp.MustCompile(`(localhost|127\.0\.0\.1):2181`)
 	brokersFlag     = regexp.MustCompile(`--brokers[ =]\S+`)
 	serverCommand   = regexp.MustCompile(`^controllerscope (serve|zookeeper|cluster)\b[^#&]*`)
@@ -69,7 +71,7 @@ func TestReadmeExamples(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: runs every example")
 	}
-	documents := 0
+	seen := map[string]bool{} // a translation usually has the same commands
 	err := fs.WalkDir(os.DirFS(repositoryRoot), ".", func(file string, entry fs.DirEntry, err error) error {
 		switch filepath.Base(file) {
 		case ".git", "node_modules", "dist", "out":
@@ -82,15 +84,17 @@ func TestReadmeExamples(t *testing.T) {
 			for _, block := range shellBlock.FindAllSubmatch(readFile(t, filepath.Join(repositoryRoot, file)), -1) {
 				commands = append(commands, parseExamples(string(block[1]))...)
 			}
-			if len(commands) > 0 {
-				documents++
+			all := strings.Join(commands, "\n")
+			key := fmt.Sprint(trailingComment.ReplaceAllString(all, ""), exitCodeComment.FindAllString(all, -1))
+			if len(commands) > 0 && !seen[key] {
+				seen[key] = true
 				t.Run(file, func(t *testing.T) { runExamples(t, commands) })
 			}
 		}
 		return err
 	})
 	require.NoError(t, err)
-	require.NotZero(t, documents)
+	require.NotEmpty(t, seen)
 }
 
 // parseExamples returns the commands of a shell snippet that are to be run.
