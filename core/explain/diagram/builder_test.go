@@ -77,7 +77,7 @@ var goldenScenes = []struct {
 		stops:  "Release BrokersChanged",
 		show: Show{
 			Znodes: words("/brokers/ids/*"), Partitions: words("orders-1"), Writes: words("orders-1"),
-			Controller: words("event broker-epochs"), Details: words("sessions"),
+			Controller: words("event-queue broker-epochs replica-states"), Details: words("sessions"),
 		},
 	},
 	{
@@ -262,7 +262,8 @@ func TestCheckListsWhatIsAvailable(t *testing.T) {
 		"config:TYPE/NAME:KEY":         {Brokers: words("config:topics")},
 		"watches, owners":              {Details: words("watch")},
 		"zookeeper, controller":        {Hide: words("brokers")},
-		"partition-states":             {Panels: words("states")},
+		"broker-states":                {Panels: words("states")},
+		"controller: [event-queue]":    {Panels: words("queue")},
 		"LeaderAndIsr @1":              {Messages: words("StopReplica")},
 		"watch /brokers/ids @0":        {Messages: []string{"watch /brokers/ids sideways"}},
 		"broker:2, controller:0":       {Subjects: words("controller:1")},
@@ -309,13 +310,6 @@ func TestAPendingMessageHasNoNumber(t *testing.T) {
 		numbers = append(numbers, joinNonEmpty(" ", plain(m.Number), m.Kind, m.Outcome))
 	}
 	assert.Equal(t, []string{"1 watch", "2 request", "0 request pending"}, numbers)
-}
-
-func TestTheControllersFindingIsShown(t *testing.T) {
-	const bounce = "hold 0; broker kill 2; run; start 2; run; broker kill 1; run; release 0; run"
-	scene := wholeScene(t, withOrders, bounce, Show{Controller: words("broker-change")})
-	assert.Empty(t, scene.Start.Nodes[0].Controller.Fields)
-	assert.Contains(t, strings.Join(scene.Description, " "), "Bounced: broker 2; Left: broker 1")
 }
 
 func TestDeletionsAreCountedUnlessBrokersRace(t *testing.T) {

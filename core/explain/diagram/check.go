@@ -42,7 +42,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 			append(slices.Clone(nodeFieldNames), "config:TYPE/NAME:KEY", "config:KEY"), isConfig),
 		checkEntries("details", show.Details,
 			[]string{"watches", "owners", "addresses", "versions", "zxids", "sessions"}, nil),
-		checkEntries("panels", show.Panels, slices.Concat(panelNames, comparisonNames), b.isKnownComparison),
+		b.checkPanels(show.Panels),
 		checkEntries("hide", show.Hide, []string{"zookeeper", "controller", "leader-epoch", "producer", "writes"}, nil),
 		s.checkMessages(),
 		s.checkSubjects(),
@@ -67,6 +67,20 @@ func checkEntries(field string, entries, available []string, valid func(string) 
 	return fmt.Errorf("%s: nothing matches %q (available: %s)", field, invalid, choices)
 }
 
+// formerPanels maps the panels that instructors' older lessons may list to the part that replaces them.
+var formerPanels = map[string]string{
+	"queue": EventQueue, "election": PartitionStates, PartitionStates: PartitionStates, ReplicaStates: ReplicaStates,
+}
+
+func (b *Builder) checkPanels(panels []string) error {
+	for _, panel := range panels {
+		if part := formerPanels[panel]; part != "" {
+			return fmt.Errorf("panels: %q is drawn inside the controller (use \"controller: [%s]\")", panel, part)
+		}
+	}
+	return checkEntries("panels", panels, slices.Concat(panelNames, comparisonNames), b.isKnownComparison)
+}
+
 func (b *Builder) isKnownZnode(pattern string) bool {
 	matches := func(znode string) bool { return matchPath(pattern, znode) }
 	return slices.Contains(transientZnodes, pattern) || slices.ContainsFunc(b.allZnodes, matches) ||
@@ -77,7 +91,7 @@ func (b *Builder) isKnownZnode(pattern string) bool {
 }
 
 func (b *Builder) controllerFieldNames() []string {
-	names := slices.Concat(Parts(), []string{deposed, "epoch"}, slices.Sorted(maps.Keys(cacheFields)))
+	names := slices.Concat(Parts(), []string{AllParts, deposed, "epoch"}, slices.Sorted(maps.Keys(cacheFields)))
 	for _, metric := range slices.Sorted(maps.Keys(b.metrics)) {
 		names = append(names, "metric:"+metric)
 	}

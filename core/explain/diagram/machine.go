@@ -117,8 +117,10 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 		phrases = append(phrases, panelPhrase(text, change, m.nameAll(moved)...))
 	}
 	for _, state := range m.States {
-		if len(members[state.ID]) > 0 {
-			phrases = append(phrases, panelPhrase(text, state.ID, m.nameAll(members[state.ID])...))
+		if labels := members[state.ID]; state.Unlisted > 0 {
+			phrases = append(phrases, panelPhrase(text, state.ID, m.count(len(labels)+state.Unlisted)))
+		} else if len(labels) > 0 {
+			phrases = append(phrases, panelPhrase(text, state.ID, m.nameAll(labels)...))
 		}
 	}
 	return phrases
@@ -127,7 +129,11 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 // nameAll returns the labels of some tokens, or their number if they are too many to listen to.
 func (m *Machine) nameAll(labels []string) []string {
 	if len(labels) > maxPartitions {
-		return []string{strings.ReplaceAll(m.CountText, "{count}", plain(len(labels)))}
+		return []string{m.count(len(labels))}
 	}
 	return labels
+}
+
+func (m *Machine) count(tokens int) string {
+	return strings.ReplaceAll(m.CountText, "{count}", plain(tokens))
 }

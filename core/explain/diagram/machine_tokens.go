@@ -69,6 +69,7 @@ func (s *scope) fillPartitions(part *Part) {
 	part.Machine, part.Table = NewPartitionMachine(s.text), s.election()
 	part.Machine.Tokens = s.partitionTokens()
 	s.addTransitions(part.Machine, s.partitionMove, func(partition string) string { return partition })
+	s.unlistStillTokens(part.Machine, s.partitionMove)
 }
 
 // replicaTokenID shortens the name of a replica to its broker, if only one partition is shown.
@@ -108,10 +109,37 @@ func (s *scope) fillReplicas(part *Part) {
 		m.ListText = s.text.Format("panel.broker.list")
 	}
 	s.addTransitions(m, s.replicaMove, s.replicaTokenID)
-	if !s.usesRareReplicaStates && !slices.ContainsFunc(m.Tokens, func(t Token) bool { return isRareReplicaState(t.State) }) {
+	isRare := func(token Token) bool { return isRareReplicaState(token.State) }
+	if !s.usesRareReplicaStates && !slices.ContainsFunc(m.Tokens, isRare) {
 		m.fold(isRareReplicaState, s.text)
 	}
+	s.unlistStillTokens(m, s.replicaMove)
 	part.Machine = m
+}
+
+// maxListedTokens is the most tokens that a machine can draw by name.
+const maxListedTokens = 12
+
+// unlistStillTokens replaces the tokens that do not move in the scene with their number, if m has many.
+func (s *scope) unlistStillTokens(m *Machine, move func(*trace.Event) string) {
+	if len(m.Tokens) <= maxListedTokens || len(s.partitions) == 1 {
+		return
+	}
+	moves, still := map[string]bool{}, map[string]int{}
+	for _, event := range s.trace.Events[s.from+1 : s.to+1] {
+		if move(event) != "" {
+			moves[event.Entity] = true
+		}
+	}
+	m.Tokens = keep(m.Tokens, func(token Token) bool {
+		if !moves[token.ID] {
+			still[token.State]++
+		}
+		return moves[token.ID]
+	})
+	for i, state := range m.States {
+		m.States[i].Unlisted = still[state.ID]
+	}
 }
 
 // isRareReplicaState reports whether a replica has a state only while it is created or deleted.

@@ -55,6 +55,9 @@ type MachineState struct {
 	ID    string `json:"id"`    // Kafka's name, such as "OnlinePartition"
 	Label string `json:"label"` // such as "Online"
 	Style string `json:"style,omitempty" enum:"ok,problem"`
+	// Unlisted counts the tokens in this state that Machine.Tokens leaves out. A machine with many lists only
+	// those that move during the scene, because every frame repeats them.
+	Unlisted int `json:"unlisted,omitempty"`
 }
 
 // Token is a partition, replica or broker in a Machine.

@@ -106,7 +106,7 @@ func (s *scope) election() *Table {
 	s.cursor.Seek(event.Index)
 	rule, leader := electionResult(event)
 	assignment := state.Context(s.host).Assignment(event.Entity).Get(s.doc)
-	candidates := plainAll(pick(rule == "reassign", kafka.Without(assignment.Replicas, assignment.Removing), assignment.Replicas))
+	candidates := plainAll(kafka.Without(assignment.Replicas, pick(rule == "reassign", assignment.Removing, nil)))
 	word := func(key string, args ...any) string { return s.text.Format("part.election."+key, args...) }
 	winner := slices.Index(candidates, leader.String())
 	table := &Table{

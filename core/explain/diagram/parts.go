@@ -26,6 +26,9 @@ func Parts() []string {
 	return []string{EventQueue, Cache, PartitionStates, ReplicaStates, RequestQueues}
 }
 
+// AllParts is the entry of Show.Controller that stands for all of the [Parts].
+const AllParts = "*"
+
 // deposed is the entry of Show.Controller that keeps a controller open after another has replaced it.
 const deposed = "deposed"
 
@@ -49,6 +52,9 @@ var partKinds = map[string]partKind{
 
 // parts returns the parts that may be expanded, in the author's order. Cached values imply the cache.
 func (s Show) parts() []string {
+	if slices.Contains(s.Controller, AllParts) {
+		return Parts()
+	}
 	parts := keep(s.Controller, func(entry string) bool { return slices.Contains(Parts(), entry) })
 	if len(parts) > 0 && !slices.Contains(parts, Cache) && slices.ContainsFunc(s.Controller, isCacheField) {
 		parts = append(parts, Cache)
@@ -163,7 +169,7 @@ func (s *scope) inside() *Inside {
 		if slices.Contains(s.parts, name) || slices.Contains(s.show.EarlierParts, name) {
 			part.Summary = partKinds[name].summary(s)
 		}
-		if slices.Contains(s.filled, name) {
+		if slices.Contains(s.parts, name) {
 			partKinds[name].fill(s, &part)
 		}
 		in.Parts = append(in.Parts, part)

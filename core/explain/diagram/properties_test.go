@@ -24,16 +24,21 @@ var showEverything = Show{
 	Znodes:     words("/* /controller /brokers/*/* /admin/* /config/*/* " + stateZnodes),
 	Partitions: words("*"),
 	Writes:     words("*"),
-	Controller: append(words("epoch event channels metric:ActiveControllerCount"),
-		slices.Sorted(maps.Keys(cacheFields))...),
-	Brokers: append(words("config:topics/orders:retention.ms"), nodeFieldNames...),
-	Details: words("watches owners versions sessions"),
+	Controller: append(words("epoch metric:ActiveControllerCount"), slices.Sorted(maps.Keys(cacheFields))...),
+	Brokers:    append(words("config:topics/orders:retention.ms"), nodeFieldNames...),
+	Details:    words("watches owners versions sessions"),
 	Panels: words("compare:controller compare:controller-epoch compare:brokers compare:broker-epoch:1 " +
 		"compare:topics compare:leader:orders-0 compare:isr:orders-0 compare:config:topics/orders:retention.ms"),
 }
 
+// opened returns show with all parts of the controller.
+func opened(show Show) Show {
+	show.Controller = slices.Concat(show.Controller, []string{AllParts})
+	return show
+}
+
 // untranslated matches a catalog key or a placeholder.
-var untranslated = regexp.MustCompile(`scene\.[\w.]+|\{\w+\}`)
+var untranslated = regexp.MustCompile(`\b(scene|part|panel)\.[\w.]+|\{\w+\}`)
 
 func randomTrace(t *testing.T, seed uint64) *trace.Trace {
 	run := play(t, withOrders, "", seed)
@@ -56,10 +61,10 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 		recorded, random := randomTrace(t, seed), rand.New(rand.NewPCG(seed, 0))
 		language := []string{"en", "zh"}[seed%2]
 		b := builderFor(t, recorded, language)
-		for i := range 12 {
+		for i := range 24 {
 			from := random.IntN(len(recorded.Events)) - 1
-			to := min(from+1<<i, len(recorded.Events)-1)
-			show := showEverything
+			to := min(from+1<<(i/2), len(recorded.Events)-1)
+			show := pick(i%2 == 0, showEverything, opened(showEverything))
 			if i%3 == 0 {
 				show.Messages = words("read write watch Fetch LeaderAndIsr UpdateMetadata StopReplica AlterIsr")
 			}
@@ -68,6 +73,9 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 			require.Equal(t, builderFor(t, recorded, language).Scene(from, to, show), scene)
 			requireTranslated(t, scene)
 			requireDrawable(t, scene, show)
+			if scene.Start.Inside == nil { // otherwise a shorter scene could open the controller
+				show = showEverything
+			}
 			require.Equal(t, rolesIn(b.Scene(to, to, show).Start), rolesIn(scene.Still()))
 			for _, stage := range scene.Stages { // motiontest relies on this
 				require.Equal(t, rolesIn(b.Scene(stage.Last, stage.Last, show).Start), rolesIn(stage.Frame))
@@ -79,13 +87,15 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 func requireTranslated(t *testing.T, scene Scene) {
 	data, err := json.Marshal(scene)
 	require.NoError(t, err)
-	require.Empty(t, untranslated.FindAllString(strings.ReplaceAll(string(data), "{seconds}", ""), -1))
+	filledByPage := strings.NewReplacer("{seconds}", "", "{count}", "", "{ids}", "")
+	require.Empty(t, untranslated.FindAllString(filledByPage.Replace(string(data)), -1))
 }
 
 func requireDrawable(t *testing.T, scene Scene, show Show) {
 	labels := map[string]int{}
 	for _, stage := range scene.Stages {
 		require.Len(t, stage.Frame.Nodes, len(scene.Start.Nodes))
+		require.Equal(t, scene.Start.Inside == nil, stage.Frame.Inside == nil)
 	}
 	for _, message := range scene.Messages {
 		ends := append([]string{message.From}, message.To...)
@@ -144,6 +154,7 @@ func TestMalformedTracesDoNotPanic(t *testing.T) {
 		b := builderFor(t, recorded, "en")
 		for from := -5; from < len(recorded.Events); from += 50 {
 			require.NotPanics(t, func() { b.Scene(from, from+80, showEverything) })
+			require.NotPanics(t, func() { b.Scene(from, from+80, opened(showEverything)) })
 		}
 	}
 	require.Empty(t, builderFor(t, &trace.Trace{}, "en").Scene(-1, 3, showEverything).Stages)

@@ -114,8 +114,7 @@ func (d *draft) drawFrames() {
 	clear(d.opening)
 	clear(d.logs)
 	first, expanded := d.followWork(d.phases)
-	// A reader can expand any part of a step that stands still.
-	d.filled, d.unarrived = pick(d.isContinuous, append(expanded, first), d.parts), map[*transfer]bool{}
+	d.unarrived = map[*transfer]bool{}
 	for _, p := range d.phases {
 		d.markArrivals(p, false)
 	}

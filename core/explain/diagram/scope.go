@@ -44,8 +44,7 @@ type scope struct {
 	topRow     string   // that of the oldest, so that the rows keep their order when another is logged
 
 	host       string   // the broker whose controller is open, or ""
-	parts      []string // those that the Show lists
-	filled     []string // those that have contents
+	parts      []string // those that the Show lists, which have contents
 	cacheTable string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
 	cacheItems []string // those that it lists
 

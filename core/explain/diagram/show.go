@@ -14,10 +14,10 @@ type Show struct {
 	// Writes lists the partitions whose availability to producers is shown, in the same way.
 	Writes []string `yaml:"writes" json:"writes,omitempty"`
 	// Controller lists what to draw of the controller. Any of its [Parts] opens it, and the expanded part
-	// follows the work among those that are listed. It stays closed while there are two controllers or none,
-	// unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values in the
-	// cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions" or
-	// "reassignments".
+	// follows the work among those that are listed; "*" lists all. It stays closed while there are two controllers
+	// or none, unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values
+	// in the cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions"
+	// or "reassignments".
 	Controller []string `yaml:"controller" json:"controller,omitempty"`
 	// Brokers lists the fields drawn inside every node: "state", "epoch", "controller",
 	// "controller-epoch", "metadata", "offsets", "isr", "reads" or "config:TYPE/NAME:KEY".

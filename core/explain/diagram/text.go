@@ -154,8 +154,9 @@ func (p Part) text() string {
 	}
 	if m := p.Machine; m != nil {
 		for _, state := range m.States {
-			if tokens := keep(m.Tokens, func(t Token) bool { return t.State == state.ID }); len(tokens) > 0 {
-				facts = append(facts, fmt.Sprintf("%d %s", len(tokens), state.ID))
+			listed := keep(m.Tokens, func(t Token) bool { return t.State == state.ID })
+			if count := len(listed) + state.Unlisted; count > 0 {
+				facts = append(facts, fmt.Sprintf("%d %s", count, state.ID))
 			}
 		}
 		for _, t := range m.Transitions {

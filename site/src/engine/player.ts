@@ -227,6 +227,11 @@ export class Player {
     this.enter(this.index.value, true);
   }
 
+  /** Animates the current step again after its scene has changed. Automatic playback goes on. */
+  redraw(): void {
+    this.enter(this.index.value, true);
+  }
+
   /** Pauses, and animates an earlier moment. The position stays, so anything else goes on from there. */
   async recall(moment: Moment): Promise<void> {
     const generation = ++this.generation;

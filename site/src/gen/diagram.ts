@@ -324,7 +324,7 @@ export interface Inside {
   expanded: string;
 }
 
-/** Part is one of the five parts of a controller. It has contents only if some frame of the scene expands it. */
+/** Part is one of the five parts of a controller. It has contents only if the step lists it. */
 export interface Part {
   /** "part:NAME", with the name from Show.Controller */
   id: string;
@@ -463,6 +463,11 @@ export interface MachineState {
   /** such as "Online" */
   label: string;
   style?: 'ok' | 'problem';
+  /**
+   * `unlisted` counts the tokens in this state that Machine.Tokens leaves out. A machine with many lists only
+   * those that move during the scene, because every frame repeats them.
+   */
+  unlisted?: number;
 }
 
 /** Token is a partition, replica or broker in a Machine. */
@@ -530,10 +535,10 @@ export interface Show {
   writes?: string[];
   /**
    * `controller` lists what to draw of the controller. Any of its [Parts] opens it, and the expanded part
-   * follows the work among those that are listed. It stays closed while there are two controllers or none,
-   * unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values in the
-   * cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions" or
-   * "reassignments".
+   * follows the work among those that are listed; "*" lists all. It stays closed while there are two controllers
+   * or none, unless "deposed" keeps the older one open. The other entries are "epoch", "metric:NAME", and values
+   * in the cache: "brokers", "broker-epochs", "topics", "assignments", "leaders", "shutting-down", "deletions"
+   * or "reassignments".
    */
   controller?: string[];
   /**

@@ -38,7 +38,7 @@ export const historyEntries = signal<HistoryEntry[]>([]);
 export const currentEntry = signal<HistoryEntry | undefined>(undefined);
 export const undoneEntries = signal<HistoryEntry[]>([]);
 export const followedPartition = signal('');
-/** Panels that stay in view, and what makes room for them. */
+/** What stays in view, such as the open controller or the panel of a topic. */
 export const pinnedShow = signal<Show | undefined>(undefined);
 
 /** What the reader has chosen to see in every diagram, if anything. */

@@ -54,11 +54,20 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Problems: step.Problems, Text: step.Text}
 		if e.scenes != nil {
 			step.Show.InFlight = e.inFlight
-			entry.Scene = new(e.scenes.Scene(step.From, step.To, step.Show))
+			e.draw(&entry, step.From, step.To, step.Show)
 			entry.Log = logReference().Logged(t, step.From, step.To)
 			e.inFlight = entry.Scene.InFlight
 		}
 		e.history.add(entry)
+	}
+}
+
+// draw adds both scenes to an entry. Each viewer chooses between them, long after the events are gone.
+func (e *edition) draw(entry *Entry, from, to int, show diagram.Show) {
+	entry.Scene = new(e.scenes.Scene(from, to, show))
+	show.Controller, show.Panels = []string{diagram.AllParts}, nil
+	if open := e.scenes.Scene(from, to, show); open.Start.Inside != nil {
+		entry.OpenScene = &open
 	}
 }
 
@@ -91,7 +100,7 @@ func (e *edition) notify(notice live.Notice) {
 	}
 	if e.scenes != nil {
 		now := e.narrator.State()
-		entry.Scene = new(e.scenes.Scene(now.To, now.To, now.Show))
+		e.draw(&entry, now.To, now.To, now.Show)
 	}
 	e.history.add(entry)
 }

@@ -88,7 +88,7 @@ func TestBrokersInAnotherProcess(t *testing.T) {
 	t.Parallel()
 	first := startWithOrders(t, nil)
 	second := first.join(3)
-	first.readUntil("Broker 3 registers from another process")
+	registered := first.readUntil("Broker 3 registers from another process")
 	joined := second.readUntil(nothingVisible)
 	assert.Contains(t, joined.String(), "Broker 0, in another process, is the controller.")
 	assert.Contains(t, joined.String(), "Brokers 0, 1 and 2 are registered from other processes.")
@@ -96,6 +96,8 @@ func TestBrokersInAnotherProcess(t *testing.T) {
 	require.Len(t, nodes, 4)
 	assert.NotNil(t, nodes[0].Controller)
 	assert.Equal(t, "remote", nodes[1].State)
+	assert.Nil(t, joined.end().OpenScene, "the controller's work is in the other process")
+	assert.Equal(t, "controller:0", registered.end().OpenScene.Start.Inside.ID)
 	assert.Equal(t, "leader", nodes[1].Replicas[0].Value)
 
 	first.run("broker kill 1")

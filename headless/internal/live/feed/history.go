@@ -32,6 +32,9 @@ type Entry struct {
 	Text []string `json:"text"`
 	// Scene is nil unless Options.Scenes is set, and while the cluster is too large to trace.
 	Scene *diagram.Scene `json:"scene,omitempty"`
+	// OpenScene is the same step with the controller open. It is nil unless there is exactly one controller,
+	// and that runs in this process.
+	OpenScene *diagram.Scene `json:"openScene,omitempty"`
 	// Log holds the lines that Kafka would log. It is set along with Scene.
 	Log []kafkalog.LogLine `json:"log,omitempty"`
 }

@@ -33,7 +33,7 @@ func (s *stepEncoder) encode(e feed.Entry) []byte {
 	if slot.sequence != e.Sequence {
 		step := Step{
 			Sequence: e.Sequence, Time: e.Time.UnixMilli(), Title: e.Title, Problems: e.Problems, Text: e.Text,
-			Command: e.Kind == "command", Scene: e.Scene, Log: e.Log,
+			Command: e.Kind == "command", Scene: e.Scene, OpenScene: e.OpenScene, Log: e.Log,
 		}
 		slot.sequence = e.Sequence
 		slot.event = fmt.Appendf(nil, "id: %s-%d\n%s", s.run, e.Sequence, encodeEvent("step", step))

@@ -8,11 +8,12 @@ import { player } from '../../state/player.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
+import { controllerButton } from '../player/controls.ts';
 import { playerLayout } from '../player/layout.ts';
 import { inControl } from './api.ts';
 import { commandLineButton, commandLinePanel, openMenu, runningCommand } from './commands.ts';
-import { connection, server, timeline } from './stream.ts';
-import { liveLagMs } from './timeline.ts';
+import { connection, controllerOpen, server, timeline } from './stream.ts';
+import { liveLagMs, type NumberedStep } from './timeline.ts';
 
 function instructions(): TemplateResult {
   return html`<main class="live-instructions" id="stage" tabindex="-1">
@@ -67,6 +68,18 @@ function historyNote(): string | undefined {
   return t('live.skipped', { count: skip.count });
 }
 
+function setControllerOpen(open: boolean): void {
+  controllerOpen.value = open;
+  player.redraw();
+}
+
+function openButton(): Content {
+  const { canOpen } = (player.step.value ?? {}) as Partial<NumberedStep>;
+  return canOpen || controllerOpen.value
+    ? controllerButton(controllerOpen.value, setControllerOpen)
+    : nothing;
+}
+
 /** Tells the class where to follow along on their own devices. */
 function classroomAddress(): Content {
   const address = presenterMode.value && server.value?.classroom;
@@ -87,10 +100,8 @@ export function liveLayout(): TemplateResult {
     above: note ? html`<p class="live-note">${note}</p>` : nothing,
     below: runningCommand(),
     pinned: isStacked() ? nothing : bar,
-    ...(controls && {
-      belowStage: commandLinePanel(),
-      actions: commandLineButton(),
-      onSelect: openMenu,
-    }),
+    actions: html`${openButton()} ${controls ? commandLineButton() : nothing}`,
+    pinsParts: controllerOpen.value,
+    ...(controls && { belowStage: commandLinePanel(), onSelect: openMenu }),
   });
 }

@@ -20,6 +20,8 @@ export const connection = signal<'connecting' | 'open' | 'lost' | 'stopped' | 'f
   'connecting',
 );
 export const server = signal<Hello | undefined>(undefined);
+/** Whether the viewer has opened the controller. */
+export const controllerOpen = signal(false);
 export const timeline = new Timeline(player);
 
 let lastEventID = '';
@@ -49,7 +51,10 @@ function toPlayerStep(step: Step): NumberedStep {
     timeMs: time,
     isCommand: command ?? false,
     label,
-    scene,
+    canOpen: step.openScene !== undefined,
+    get scene() {
+      return (controllerOpen.peek() && step.openScene) || scene;
+    },
     log: step.log,
     from: -1,
     to: -1,

@@ -14,6 +14,8 @@ export interface NumberedStep extends PlayerStep {
   timeMs: number;
   /** Whether it tells what someone did to the cluster, as opposed to how the cluster reacted. */
   isCommand: boolean;
+  /** Whether the controller can be opened, which needs it to run in the server's process. */
+  canOpen?: boolean;
 }
 
 export const maxHistory = 500;

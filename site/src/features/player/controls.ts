@@ -40,6 +40,13 @@ export function stepButtons(player: Player): TemplateResult {
     ${player.beats ? nothing : replay}`;
 }
 
+/** Opens or closes the controller, on a page where the reader chooses. */
+export function controllerButton(isOpen: boolean, setOpen: (open: boolean) => void): TemplateResult {
+  return html`<button class="box" data-action="controller" @click=${() => setOpen(!isOpen)}>
+    ${t(isOpen ? 'player.closeController' : 'player.openController')}
+  </button>`;
+}
+
 export function playButton(player: Player): TemplateResult {
   const playing = player.playing.value;
   return html`<button

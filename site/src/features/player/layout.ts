@@ -55,6 +55,7 @@ export interface PlayerSlots {
   /** Makes the parts of the diagram clickable. */
   onSelect?: Diagram['onSelect'];
   diagramButtons?: Annotations['buttonsOf'];
+  pinsParts?: Annotations['pinsParts'];
 }
 
 export const diagram = new Diagram();
@@ -132,7 +133,11 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
   else diagram.sizing = presenterMode.value || slots.shrinksDiagram ? 'fit' : 'fill';
   // A menu would act on the present.
   diagram.onSelect = player.recalled.value ? undefined : slots.onSelect;
-  diagram.annotations = { buttonsOf: slots.diagramButtons, highlight: highlightedPart.value };
+  diagram.annotations = {
+    buttonsOf: slots.diagramButtons,
+    highlight: highlightedPart.value,
+    pinsParts: slots.pinsParts,
+  };
   return diagram.element;
 }
 

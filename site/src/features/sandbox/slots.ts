@@ -28,6 +28,7 @@ import { currentSnapshot, cursor, player } from '../../state/player.ts';
 import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
+import { controllerButton } from '../player/controls.ts';
 import type { PlayerSlots } from '../player/layout.ts';
 import { commandLine } from './command-line.ts';
 import { log } from './log.ts';
@@ -138,8 +139,15 @@ function topicButtons(): Content {
   </div>`;
 }
 
+/** Whether the reader, or the topic that they chose, has opened the controller. */
+const isControllerOpen = computed(() => Boolean(pinnedShow.value?.controller?.length));
+
+function setControllerOpen(open: boolean): void {
+  pinShow(open ? { controller: ['*'], panels: [] } : undefined);
+}
+
 function unpinButton(): Content {
-  if (!pinnedShow.value) return nothing;
+  if (!pinnedShow.value || isControllerOpen.value) return nothing;
   return html`<button class="text-button" data-action="unpin" @click=${() => pinShow(undefined)}>
     ${t('sandbox.usualView')}
   </button>`;
@@ -196,7 +204,9 @@ export function sandboxSlots(extraTools?: Content): Omit<PlayerSlots, 'title'> {
   return {
     ...(hasLog ? { narration: html`${log(echo)} ${topicButtons()} ${footer}` } : { below: guide }),
     belowStage: toolPanel(),
-    actions: toolButtons(extraTools),
+    actions: html`${hasLog ? controllerButton(isControllerOpen.value, setControllerOpen) : nothing}
+    ${toolButtons(extraTools)}`,
+    pinsParts: isControllerOpen.value,
     onSelect: openMenu,
   };
 }

@@ -7,7 +7,6 @@ import { commandEntry } from '../../session/history.ts';
 import {
   autoRun,
   currentEntry,
-  pinShow,
   redo,
   reset,
   session,
@@ -44,20 +43,10 @@ function showScheduler(): void {
   autoRun.value = false;
 }
 
-function showMachines(): void {
-  pinShow({
-    panels: ['partition-states', 'replica-states'],
-    writes: [],
-    controller: [],
-    messages: [],
-    hide: ['producer', 'zookeeper'],
-  });
-}
-
 function toolsMenu(anchor: Element, extraItems: Content): TemplateResult {
   const showFaults = (): void => openPopover(anchor, t('sandbox.menu.faults'), faultMenu);
   return html`${menuItem('operations', showOperationForm)} ${extraItems}
-  ${session.value?.beats ? menuItem('machines', showMachines) : menuItem('commandLine', showCommandLine)}
+  ${session.value?.beats ? nothing : menuItem('commandLine', showCommandLine)}
   ${menuItem('scheduler', showScheduler)} ${menuItem('faults', showFaults)}
   ${menuItem('branches', showBranches)}`;
 }

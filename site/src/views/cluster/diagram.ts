@@ -21,8 +21,11 @@ export interface Annotations {
   buttonsOf?: ((scene: Scene) => PartButton[]) | undefined;
   /** The ID of the part to highlight. */
   highlight?: string | undefined;
-  /** Expands a part of the open controller. Without it, selecting a part goes to its moment or explains it. */
-  expand?: ((part: string) => void) | undefined;
+  /**
+   * Makes a selected part of the open controller stay expanded, from scene to scene, until it is selected
+   * again. Otherwise selecting a part goes to its moment or explains it.
+   */
+  pinsParts?: boolean | undefined;
 }
 
 type Sizing = 'fill' | 'fit' | 'content' | 'thumbnail';
@@ -114,6 +117,7 @@ export class Diagram {
   set annotations(annotations: Annotations) {
     const labels = (): string => this.#buttons.map(({ target, label }) => target + label).join();
     const before = labels();
+    if (annotations.pinsParts !== this.#annotations.pinsParts) this.#selectedPart = undefined;
     this.#annotations = annotations;
     this.#buttons = this.#scene ? this.#forLayout(this.#scene).buttons : [];
     if (labels() === before) this.#draw();
@@ -178,7 +182,7 @@ export class Diagram {
       const zooms = previous && layout && isOpen(previous) !== isOpen(scene);
       this.#zoomingFrom = zooms ? { scene: previous, layout } : undefined;
       this.#previousNodesTop = layout?.nodesTop;
-      this.#selectedPart = undefined;
+      if (!this.#annotations.pinsParts) this.#selectedPart = undefined;
     }
     this.#scene = scene;
     this.arrange();
@@ -298,11 +302,7 @@ export class Diagram {
   }
 
   readonly #selectPart = (id: string): void => {
-    if (this.#annotations.expand) {
-      this.#annotations.expand(id.replace('part:', ''));
-      return;
-    }
-    const moment = lastMomentOf(this.#scene!, id);
+    const moment = this.#annotations.pinsParts ? undefined : lastMomentOf(this.#scene!, id);
     const isElsewhere = moment !== undefined && moment !== this.#time;
     this.#selectedPart = isElsewhere || this.#selectedPart === id ? undefined : id;
     if (isElsewhere) this.show(this.#scene!, moment);
@@ -328,6 +328,7 @@ export class Diagram {
       onSelect: this.#onSelect,
       onPart,
       selectedPart: this.#selectedPart,
+      pinsParts: this.#annotations.pinsParts,
     };
     const times = { clock: this.#clock, ageSeconds: this.#ageSeconds, zoom };
     const picture = html`<svg

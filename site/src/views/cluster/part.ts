@@ -1,6 +1,6 @@
 // Wraps a part of the diagram, such as a broker or a znode, so that it can be found and selected.
 
-import { type SVGTemplateResult, svg } from 'lit-html';
+import { nothing, type SVGTemplateResult, svg } from 'lit-html';
 import type { Item, Legend, Message, Node, Part, Producer, ZooKeeper } from '../../gen/diagram.ts';
 
 /** A part of the diagram that the reader clicked or activated with the keyboard. */
@@ -25,6 +25,8 @@ export interface DrawOptions {
   onPart?: ((id: string) => void) | undefined;
   /** The ID of the part that the reader has selected. It expands if it can, and otherwise says what it does. */
   selectedPart?: string | undefined;
+  /** Whether it stays selected in later scenes. */
+  pinsParts?: boolean | undefined;
 }
 
 function accessibleName(selection: Selectable): string {
@@ -55,7 +57,7 @@ function accessibleName(selection: Selectable): string {
 /** Groups the shapes of one part. It becomes a button if it has a selection and a handler. */
 export function part(
   { id, className, selection }: { id: string; className: string; selection?: Selectable },
-  { subjects, onSelect, onPart }: DrawOptions,
+  { subjects, onSelect, onPart, selectedPart }: DrawOptions,
   content: unknown,
 ): SVGTemplateResult {
   const classes = subjects.includes(id) ? `${className} is-subject` : className;
@@ -73,6 +75,7 @@ export function part(
     event.stopPropagation();
     select(event);
   };
-  return svg`<g data-id=${id} class=${classes} role="button" tabindex="0"
+  const pressed = selection.kind === 'part' ? id === selectedPart : nothing;
+  return svg`<g data-id=${id} class=${classes} role="button" tabindex="0" aria-pressed=${pressed}
     aria-label=${accessibleName(selection)} @click=${select} @keydown=${selectByKey}>${content}</g>`;
 }

@@ -6,6 +6,7 @@ import { drawItems, stackItems, versionsByID } from '../items.ts';
 import { compact } from '../metrics.ts';
 import { largest, PADDING } from '../panels/body.ts';
 import { layoutMachine } from '../panels/machine.ts';
+import { tokensOf } from '../panels/tokens.ts';
 import type { DrawOptions } from '../part.ts';
 import { layoutEventQueue, layoutRequestQueues } from './queues.ts';
 import { layoutTable } from './table.ts';
@@ -30,7 +31,7 @@ function shifted(x: number, y: number, content: unknown): unknown {
 function layoutStates(versions: Part[], width: number): Contents {
   const machines = versions.map((part) => part.machine!);
   const tables = versions.flatMap((part) => part.table ?? []);
-  const isFew = largest(machines.map(({ tokens = [] }) => tokens.length)) <= MAX_TOKENS_BESIDE;
+  const isFew = largest(machines.map((machine) => tokensOf(machine).length)) <= MAX_TOKENS_BESIDE;
   const isBeside = machines[0]!.kind === 'partition' && width >= MIN_WIDTH_SIDE_BY_SIDE && isFew;
   const machineWidth = isBeside ? width * MACHINE_SHARE : width;
   const machine = layoutMachine(machines, machineWidth);

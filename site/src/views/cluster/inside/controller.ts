@@ -3,7 +3,7 @@
 
 import { nothing, svg } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { ChevronRight, Crown } from 'lucide';
+import { ChevronRight, Crown, Pin } from 'lucide';
 import type { Inside, Part } from '../../../gen/diagram.ts';
 import { center, type Rect, type Span } from '../geometry.ts';
 import { ICON_ROOM, icon } from '../icons.ts';
@@ -145,6 +145,7 @@ export function layoutController(
     const summary = oneLine(isWide && of.id !== expanded ? (of.summary ?? '') : '', tab.width + 10);
     const top = tab.y + (isWide ? 2 : (stripHeight - name(of).height) / 2);
     const className = `inside-tab ${of.id === expanded ? 'is-expanded' : ''}`;
+    const isPinned = options.pinsParts && of.id === expanded && of.id === options.selectedPart;
     return [
       isWide && index > 0
         ? icon(ChevronRight, { x: columns.get(of.id)!.x - 9, y: top + 11 }, 'panel-muted')
@@ -153,6 +154,7 @@ export function layoutController(
         box(tab, 9),
         text(name(of), { x: center(tab).x, y: top }, 'middle'),
         text(summary, { x: center(tab).x, y: top + 20 }, 'middle', 'panel-muted'),
+        isWide && isPinned ? icon(Pin, { x: center(tab).x - 9, y: top + 31 }) : nothing,
       ]),
     ];
   };
@@ -203,7 +205,7 @@ export function layoutController(
           ? draw(from!, to!, progress, options)
           : draw(still, still, 1, options);
       const isExplained = !contents.has(selected) || selected === current.expanded;
-      const about = isExplained && after.parts.find(({ id }) => id === selected)?.about;
+      const about = isExplained && !options.pinsParts && after.parts.find(({ id }) => id === selected)?.about;
       return svg`<g class="cluster-inside">
         ${guard([current, selected, neck.y, rect, options.onPart], () => drawShell(after, neck, options))}
         <g class="inside-contents" aria-hidden=${options.onSelect && to!.items ? nothing : 'true'}

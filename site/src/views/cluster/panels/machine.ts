@@ -9,7 +9,7 @@ import { type Font, textWidth, wrap } from '../text.ts';
 import { type Arrangement, arrange, edgeId } from './arrangements.ts';
 import { BOLD, type Body, bottom, centeredText, REGULAR } from './body.ts';
 import { placeCauses } from './causes.ts';
-import { drawDots, drawPill, fit, merge } from './tokens.ts';
+import { drawDots, drawPill, fit, merge, tokensOf } from './tokens.ts';
 
 const NAME_HEIGHT = 19;
 const TITLE_AT = { x: 12, y: 3 };
@@ -66,7 +66,7 @@ function movesBetween(before: Machine, after: Machine): (Transition & { index: n
 
 /** Plays the moves between two versions one after another. */
 export function momentAt(before: Machine, after: Machine, progress: number): Moment {
-  const { tokens = [], transitions = [] } = after;
+  const [tokens, transitions] = [tokensOf(after), after.transitions ?? []];
   const moves = movesBetween(before, after);
   const position = progress * moves.length;
   const [current, ...later] = moves.slice(Math.floor(position));

@@ -16,6 +16,21 @@ export interface Pill extends Size {
 const HEIGHT = 20;
 const INSET = 6;
 const GAP = 4;
+/** With more tokens than this, a machine draws them as dots (maxListedTokens in package diagram). */
+const MAX_NAMED = 12;
+
+const everyToken = new WeakMap<Machine, Token[]>();
+
+/** Returns a machine's tokens, with a nameless one for each that is only counted. */
+export function tokensOf(machine: Machine): Token[] {
+  if (!everyToken.has(machine)) {
+    const unlisted = machine.states.flatMap(({ id, unlisted = 0 }) =>
+      Array<Token>(unlisted).fill({ id: '', label: '', state: id }),
+    );
+    everyToken.set(machine, [...unlisted, ...(machine.tokens ?? [])]);
+  }
+  return everyToken.get(machine)!;
+}
 
 /** Returns one pill for the tokens, with the most informative label that fits. */
 export function merge(machine: Machine, tokens: Token[], maxWidth: number): Pill {
@@ -46,7 +61,7 @@ export function fit(
     );
   };
   const groupings = [
-    tokens.map((token) => [token]),
+    ...(tokensOf(machine).length <= MAX_NAMED ? [tokens.map((token) => [token])] : []),
     [tokens.filter(({ id }) => moved.has(id)), tokens.filter(({ id }) => !moved.has(id))],
   ];
   const limit = area.y + area.height;
@@ -64,8 +79,6 @@ export function drawPill(pill: Pill & Rect, moved: boolean): SVGTemplateResult {
   </g>`;
 }
 
-/** With more tokens than this, a machine draws them as dots. */
-const MAX_NAMED = 12;
 const DOT_PITCHES = [14, 12, 10, 8, 7, 6, 5];
 
 /** Draws a dot for each token in an area, unless the machine has few of them or they do not fit. */
@@ -75,7 +88,7 @@ export function drawDots(
   moved: Set<string>,
   area: Rect,
 ): SVGTemplateResult | undefined {
-  if (tokens.length === 0 || machine.tokens!.length <= MAX_NAMED) return undefined;
+  if (tokens.length === 0 || tokensOf(machine).length <= MAX_NAMED) return undefined;
   const perRow = (pitch: number): number => Math.floor((area.width - GAP) / pitch);
   const pitch = DOT_PITCHES.find((p) => perRow(p) * Math.floor(area.height / p) >= tokens.length);
   if (!pitch) return undefined;

@@ -1,0 +1,233 @@
+package diagram
+
+// These tests open the controller in simulated runs, and compare its parts with values worked out by hand.
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/trace"
+)
+
+// openScene returns a scene about orders-0 with the given entries of Show.Controller.
+func openScene(t *testing.T, recorded *trace.Trace, entries string, from, to int) Scene {
+	t.Helper()
+	return builderFor(t, recorded, "en").Scene(from, to, Show{Controller: words(entries), Partitions: words("orders-0")})
+}
+
+// expandedText returns the English description of the part that a scene ends on.
+func expandedText(t *testing.T, scene Scene) string {
+	t.Helper()
+	require.NotNil(t, scene.Still().Inside)
+	return strings.Join(scene.Still().Inside.ExpandedPart().describe(builderFor(t, &trace.Trace{}, "en").text), ". ")
+}
+
+func is[T events.Event](event *trace.Event) bool { return events.Is[T](event.Data) }
+
+const loneISR = "topic create orders [2,1]; broker kill 1; broker kill 2;"
+
+func TestParts(t *testing.T) {
+	for _, c := range []struct{ entries, name, setup, script, want string }{
+		{EventQueue, "waiting", "hold 0", panelTopic + "broker kill 2", `
+			Being processed: a slow event. Waiting, oldest first: TopicChange, BrokerChange`},
+		{EventQueue, "runs", "hold 0", strings.Repeat("elect preferred orders-0;", 2) + panelTopic + "broker kill 2", `
+			Being processed: a slow event. Waiting, oldest first: ReplicaLeaderElection ×2, TopicChange, BrokerChange`},
+		{Cache, "all three findings", "hold 0; broker kill 2; start 2; broker kill 1", "release 0", `
+			Broker epochs. Broker 0: In the cache 25, Just read 25, same.
+			Broker 1: In the cache 46 → removed, Just read missing, has died.
+			Broker 2: In the cache 63 → 81, Just read 81, bounced: then a startup`},
+		{Cache, "join", "broker kill 2", "start 2", `
+			Which brokers are live?. Broker 0: In the cache live, Just read listed, same.
+			Broker 1: In the cache live, Just read listed, same.
+			Broker 2: In the cache none → live, Just read listed, has joined`},
+		{Cache, "topic", "topic create a [0]", panelTopic, `
+			Which topics exist?. a: In the cache known, Just read listed, same.
+			orders: In the cache none → known, Just read listed, new topic`},
+		{ReplicaStates, "failure and startup", panelTopic, "broker kill 2; start 2", `
+			From OnlineReplica to OfflineReplica (broker died): broker 2.
+			From OfflineReplica to OnlineReplica (broker joined): broker 2.
+			OnlineReplica: broker 0, broker 1, broker 2`},
+		{ReplicaStates, "resumed deletion", "topic create orders [2]; broker kill 2; topic delete orders", "start 2", `
+			From ReplicaDeletionIneligible to OnlineReplica (broker joined): broker 2.
+			From OnlineReplica to OfflineReplica (deleting topic): broker 2.
+			From OfflineReplica to ReplicaDeletionStarted (delete sent): broker 2.
+			From ReplicaDeletionStarted to ReplicaDeletionSuccessful (deleted): broker 2.
+			From ReplicaDeletionSuccessful to NonExistentReplica (removed): broker 2.
+			NonExistentReplica: broker 2`},
+		{RequestQueues, "slow and dead brokers", "broker kill 1; hold net.0>2", panelTopic, `
+			To broker 0: empty. To broker 1: no queue. To broker 2: LeaderAndIsr (sent), UpdateMetadata`},
+	} {
+		t.Run(c.entries+"/"+c.name, func(t *testing.T) {
+			recorded := panelTrace(t, c.setup, c.script)
+			got := expandedText(t, openScene(t, recorded, c.entries, -1, len(recorded.Events)-1))
+			assert.Equal(t, strings.Join(words(c.want), " "), got)
+		})
+	}
+}
+
+// electionLine writes an election as its candidates with their answers and verdict, the number that were
+// checked, and the rule.
+func electionLine(table *Table) string {
+	var candidates []string
+	for _, column := range table.Columns {
+		facts := []string{strings.TrimPrefix(column.Title, "Broker ")}
+		for _, cell := range column.Cells {
+			facts = append(facts, cell.Answer)
+		}
+		candidates = append(candidates, joinNonEmpty(" ", append(facts, column.Verdict)...))
+	}
+	return strings.Join(table.Rows[1:], " ") + " | " + strings.Join(candidates, ", ") + " | " + plain(table.Turns) +
+		" | " + table.Note
+}
+
+func TestElections(t *testing.T) {
+	for _, c := range []struct{ name, setup, script, want string }{
+		{"first leader", "broker kill 2", panelTopic,
+			"Live? | 2 no, 1 yes chosen, 0 yes not checked | 2 | The first live replica wins"},
+		{"offline", panelTopic + "lag 1 orders-0; produce orders-0; clock +1m", "broker kill 2",
+			"Live? In the ISR? | 2 no yes, 1 yes no, 0 yes yes chosen | 3 | The first that passes every check wins"},
+		{"no candidate", loneISR, "start 1",
+			"Live? In the ISR? | 2 no yes, 1 yes no | 2 | No leader: none passes every check"},
+		{"unclean", loneISR + "start 1", "elect unclean orders-0",
+			"Live? In the ISR? | 2 no yes, 1 yes no unclean choice | 2 | None passes, so the first live one wins"},
+		{"shutdown", panelTopic, "hold 2; broker stop 2",
+			"Live? Staying up? In the ISR? | 2 yes no yes, 1 yes yes yes chosen, 0 yes yes yes not checked | 2 | " +
+				"The first that passes every check wins"},
+		{"preferred", panelTopic + "broker kill 2", "elect preferred orders-0",
+			"Live? In the ISR? | 2 no no, 1 yes yes not checked, 0 yes yes not checked | 1 | " +
+				"No change: only the first replica may win"},
+		{"reassignment", panelTopic, "reassign orders-0 [0,1]",
+			"Live? In the ISR? | 0 yes yes chosen, 1 yes yes not checked | 1 | The first that passes every check wins"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			recorded := panelTrace(t, c.setup, c.script)
+			scene := openScene(t, recorded, PartitionStates, -1, len(recorded.Events)-1)
+			assert.Equal(t, c.want, electionLine(scene.Still().Inside.ExpandedPart().Table))
+		})
+	}
+}
+
+func TestElectionAppearsWithItsResult(t *testing.T) {
+	recorded := panelTrace(t, panelTopic, "broker kill 2")
+	chosen := slices.IndexFunc(recorded.Events, is[events.LeaderChosen])
+	before := openScene(t, recorded, PartitionStates, -1, chosen-1)
+	assert.Nil(t, before.Still().Inside.ExpandedPart().Table, "a question may ask who wins")
+	assert.Contains(t, expandedText(t, before), "OfflinePartition: orders-0")
+
+	next := openScene(t, recorded, PartitionStates, chosen, len(recorded.Events)-1)
+	assert.NotNil(t, next.Start.Inside.ExpandedPart().Table, "it stays while the result is stored")
+
+	assert.Equal(t, "Being processed: BrokerChange. Waiting, oldest first: empty",
+		expandedText(t, openScene(t, recorded, EventQueue, chosen, chosen)))
+}
+
+func TestExpandedPartFollowsTheWork(t *testing.T) {
+	recorded := panelTrace(t, panelTopic, "broker kill 2")
+	scene := builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, Show{
+		Controller: Parts(), Partitions: words("orders-0"), Znodes: words("/brokers/ids " + stateZnodes),
+	})
+	var route []string
+	for _, stage := range scene.Stages {
+		if part := strings.TrimPrefix(stage.Frame.Inside.Expanded, "part:"); !slices.Contains(route, part) {
+			route = append(route, part)
+		}
+	}
+	// KafkaController.processBrokerChange closes the dead broker's channel before it calls onBrokerFailure.
+	assert.Equal(t, []string{EventQueue, Cache, RequestQueues, PartitionStates, ReplicaStates}, route)
+}
+
+func TestMessagesEndAtThePartThatHandlesThem(t *testing.T) {
+	recorded := panelTrace(t, "topic create orders [2,1,0] [1,2,0]", "broker kill 2")
+	for selector, want := range map[string][]string{
+		"watch /brokers/ids": {EventQueue},
+		"read /brokers/ids":  {Cache},
+		"LeaderAndIsr":       {RequestQueues},
+		"write /brokers/topics/orders/partitions/0/state": {PartitionStates}, // broker 2 was the leader
+		"write /brokers/topics/orders/partitions/1/state": {ReplicaStates},   // and here only a follower
+	} {
+		show := Show{Controller: Parts(), Partitions: words("orders"), Messages: []string{selector}}
+		var parts []string
+		for _, m := range builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show).Messages {
+			parts = append(parts, strings.TrimPrefix(m.Part, "part:"))
+		}
+		assert.Equal(t, want, slices.Compact(parts), selector)
+	}
+}
+
+func TestControllerOpensOnlyWhileThereIsOne(t *testing.T) {
+	for _, c := range []struct{ setup, script, entries, want string }{
+		{"", "broker kill 2", EventQueue, "controller:0"},
+		{"", "broker kill 2", "epoch leaders", ""},
+		{"", "broker kill 0", EventQueue, ""},
+		{"hold 1; broker kill 0", "broker kill 1", EventQueue, "controller:2"},
+		{"hold 0; hold 1; zk delete /controller", panelTopic, EventQueue, ""},
+		{"hold 0; hold 1; zk delete /controller", panelTopic, "event-queue deposed", "controller:0"},
+	} {
+		recorded := panelTrace(t, c.setup, c.script)
+		got := ""
+		if inside := openScene(t, recorded, c.entries, -1, len(recorded.Events)-1).Start.Inside; inside != nil {
+			got = inside.ID
+		}
+		assert.Equal(t, c.want, got, "%+v", c)
+	}
+}
+
+func TestExpiryDropsQueuedEvents(t *testing.T) {
+	recorded := panelTrace(t, "hold 0;"+panelTopic, "zk expire 0")
+	assert.Equal(t, "Being processed: a slow event. Waiting, oldest first: Expire, TopicChange (dropped)",
+		expandedText(t, openScene(t, recorded, "event-queue deposed", -1, len(recorded.Events)-1)))
+}
+
+func TestPartsThatWereNeverShownHaveNoSummary(t *testing.T) {
+	recorded := panelTrace(t, panelTopic, "broker kill 2")
+	show := Show{Controller: words(ReplicaStates), Partitions: words("orders-0")}.Inherit(Show{Controller: words(Cache)})
+	var summaries []string
+	for _, part := range builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show).Still().Inside.Parts {
+		summaries = append(summaries, part.Summary)
+	}
+	assert.Equal(t, []string{"", "live brokers: 0, 1", "", "broker 2 Offline", ""}, summaries)
+}
+
+func TestTokensMoveOncePerStage(t *testing.T) {
+	recorded := panelTrace(t, "topic create orders 12x3", "broker kill 2")
+	show := Show{Controller: words(PartitionStates), Partitions: words("orders-11 orders-2")}
+	var counts []int
+	for _, stage := range builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show).Stages {
+		moves := 0
+		for _, transition := range stage.Frame.Inside.ExpandedPart().Machine.Transitions {
+			moves += len(transition.Tokens)
+		}
+		counts = append(counts, moves)
+	}
+	assert.Equal(t, []int{0, 2, 4}, slices.Compact(counts), "both go offline, then both come online")
+}
+
+func TestManyTokensAreCountedUnlessTheyMove(t *testing.T) {
+	recorded := panelTrace(t, "topic create orders 12x3", "broker kill 2")
+	show := Show{Controller: words(ReplicaStates), Partitions: words("*")}
+	scene := builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show)
+	assert.Len(t, scene.Start.Inside.ExpandedPart().Machine.Tokens, 12)
+	assert.Equal(t, "From OnlineReplica to OfflineReplica (broker died): 12 replicas. "+
+		"OnlineReplica: 24 replicas. OfflineReplica: 12 replicas", expandedText(t, scene))
+}
+
+func TestMachinesHaveKafkasEdges(t *testing.T) {
+	text := builderFor(t, &trace.Trace{}, "en").text
+	assert.Len(t, NewPartitionMachine(text).Edges, 8)
+	assert.Len(t, NewReplicaMachine(text).Edges, 14)
+	assert.Len(t, NewBrokerMachine(text).Edges, 9)
+}
+
+func TestQueueCountsRuns(t *testing.T) {
+	var entries []QueueEntry
+	for _, name := range words("A A B A C D") {
+		entries = append(entries, QueueEntry{Text: name})
+	}
+	s := builderFor(t, &trace.Trace{}, "en").newScope(-1, -1, Show{})
+	assert.Equal(t, []QueueEntry{{Text: "A ×2"}, {Text: "B"}, {Text: "A"}, {Text: "2 more"}}, s.countRuns(entries, 4))
+}

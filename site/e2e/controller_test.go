@@ -1,0 +1,86 @@
+package e2e
+
+// These tests cover what the reader can do with the open controller.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const controllerButton = "[data-action=controller]"
+
+func (p *page) waitForExpanded(part string) {
+	p.t.Helper()
+	p.waitFor(".inside-tab.is-expanded[data-id='part:" + part + "']")
+}
+
+func TestLessonTabsGoToTheirMomentOrExplain(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/10-bounce/#s=" + "STEP")
+	p.waitForExpanded("replica-states")
+
+	p.focus("[data-id='part:cache']")
+	p.press("Enter")
+	p.waitForExpanded("cache")
+	assert.Contains(t, p.text(".inside-contents"), "bounced")
+
+	p.clickInDiagram("part:request-queues") // which has no part in this step
+	p.waitForText(".inside-about", "One queue for each live broker")
+	p.requireAccessible("open controller")
+	p.requireNoErrors()
+}
+
+func TestSandboxOpensTheController(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.openSandbox("sandbox/")
+	p.click(controllerButton)
+	p.waitFor(".cluster-inside")
+	p.clickInDiagram("part:replica-states")
+
+	p.chooseFromMenu("broker:1", "crash")
+	p.waitForText("[data-state=OfflineReplica]", "1")
+	p.waitForExpanded("replica-states")
+	p.requireAccessible("open controller")
+
+	p.runCommand("broker start 1")
+	p.runCommand("broker crash 0")
+	opensIn := eval[string](p, `Promise.all(controllerscopePage.player.steps.value.slice(1).map((step) => step.scene([])))
+		.then((scenes) => scenes.map(({start}) => start.inside?.node ?? 'closed').join(' '))`)
+	assert.Regexp(t, `^(broker:0 )+(closed )+(broker:[12] ?)+$`, opensIn)
+
+	p.click(controllerButton)
+	p.waitForCount(".cluster-inside", 0)
+	p.requireNoErrors()
+}
+
+func TestOpenSandboxIsReadable(t *testing.T) {
+	t.Parallel()
+	for _, size := range []viewport{laptop, phone} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.openSandbox("sandbox/")
+		for _, preset := range []string{"race", "bounce", "admin", "large", "orders"} {
+			p.openPreset(preset)
+			p.click(controllerButton)
+			p.waitForText(controllerButton, "Close")
+			p.assertSuggestionIsReadable(preset, ".suggestion, .topics button")
+		}
+	}
+}
+
+func TestLivePageOpensTheController(t *testing.T) {
+	t.Parallel()
+	cluster := startCluster(t, embeddedZooKeeper...)
+	p := cluster.open(cluster.controlPath, pageOptions{viewport: laptop})
+	p.runLive("topic create orders [1,2]\nuntil idle")
+	p.click(controllerButton)
+	p.waitFor(".cluster-inside")
+	p.clickInDiagram("part:replica-states")
+	p.runLive("broker kill 1\nuntil idle")
+	p.waitForLive("[data-state=OfflineReplica]", "broker 1")
+	require.Empty(t, eval[[]string](p, "e2e.stepProblems()"))
+	p.requireNoErrors()
+}
