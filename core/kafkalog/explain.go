@@ -99,6 +99,7 @@ func (r *Reference) Explain(language string, logs ...io.Reader) (Summary, error)
 	for i, log := range logs {
 		s.log, s.startup = i, newStartup()
 		lines, err := readRecords(log, s.add)
+		s.startup.end()
 		s.summary.Lines += lines
 		problems = append(problems, err)
 	}
@@ -147,12 +148,10 @@ func (s *summarizer) add(rec record) {
 			e = newEvidence(message, rec)
 			s.recognized[message.ID] = e
 		}
+		e.noteWording(rec, match.severity)
 		names := e.add(rec, text, lower)
-		if match.transient {
-			e.excused++
-		}
 		e.trackLoop(s.log, rec, names)
-		s.startup.add(e, rec.time, names)
+		s.startup.add(e, rec, names)
 	case warns:
 		key := rec.level + wording(rec.lines[0][rec.message:])
 		if len(rec.lines) > 1 {
@@ -187,7 +186,7 @@ func (s *summarizer) finish(language string) Summary {
 		if e.isPartOf(s.recognized) {
 			continue
 		}
-		severity, loop := e.weigh()
+		severity, loop := e.weigh(s.recognized)
 		summary.Findings = append(summary.Findings, Finding{
 			ID: id, Severity: severity, Loop: loop, See: e.message.See, Occurrences: e.occurrences(),
 			Title: e.message.Title[language], Meaning: e.message.Meaning[language], Check: e.message.Check[language],
@@ -223,7 +222,9 @@ func (s *summarizer) finish(language string) Summary {
 
 // abridge marks the findings that take one line. Data loss never does, and does not count against the others.
 func (s *Summary) abridge() {
-	if s.Uneventful && len(s.Findings) <= maxExplained {
+	// The explanation of an empty directory is about losing data. Its title says when it is harmless.
+	isNew := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.ID == emptyLogDir })
+	if s.Uneventful && len(s.Findings) <= maxExplained && !isNew {
 		return // these messages are what the user asks about
 	}
 	explained := 0

@@ -17,8 +17,10 @@ var (
 		"added brokers: ", "deleted brokers: ", "bounced brokers: ", "(id: ", "node ", "replica ",
 		"new leader ", "leaderid=", "replicaid=",
 	}
-	partitionCues = []string{"partition ", "partition=", "partitions ", "callback for ", "truncating "}
-	topicCues     = []string{"topic ", "topics "}
+	partitionCues = []string{
+		"partition ", "partition=", "partitions ", "callback for ", "truncating ", "offset in ", "epochs for ",
+	}
+	topicCues = []string{"topic ", "topics "}
 )
 
 // brokerCuesOf returns the cues for a message. One that is identified by a list of brokers is only about those.

@@ -18,8 +18,9 @@ type Pattern struct {
 	// Since and Until are the first and last versions of Kafka with this wording. They are set only
 	// if 2.8.2 or 3.9.1 lacks it.
 	Since, Until string
-	// Transient is set if this wording is harmless outside a loop, although the message's others are not.
-	Transient bool
+	// Severity is Harmless or Loss if this wording is, although the message's others are not. Such a pattern
+	// takes precedence over them.
+	Severity Severity
 }
 
 const gap = " … "
@@ -38,12 +39,12 @@ type matcher struct {
 	rank      int      // the message's position in the reference
 	fragments []string // in lowercase
 	last      byte     // of the pattern's text
-	transient bool
+	severity  Severity
 }
 
 func newMatcher(p Pattern, message *Message, rank int) matcher {
 	text := markup.Replace(strings.TrimSuffix(p.Text, "#"))
-	return matcher{message, rank, strings.Split(lowercase(text), gap), p.Text[len(p.Text)-1], p.Transient}
+	return matcher{message, rank, strings.Split(lowercase(text), gap), p.Text[len(p.Text)-1], p.Severity}
 }
 
 // keyword returns the pattern's longest word. Only lines with that word have to be tried.
@@ -87,7 +88,8 @@ func (r *Reference) recognize(level, text string) matcher {
 		for _, m := range candidates {
 			// An error that merely quotes a routine message must not pass for harmless.
 			quoted := m.message.isRoutine() && isWarning(level)
-			if m.rank < best.rank && !quoted && m.matches(text) {
+			precedes := m.rank < best.rank || m.rank == best.rank && m.severity != ""
+			if precedes && !quoted && m.matches(text) {
 				best = m
 			}
 		}

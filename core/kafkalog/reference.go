@@ -39,12 +39,14 @@ type Text map[string]string
 // Message of its own.
 type Message struct {
 	ID string
-	// Severity is that of a single line. The next three fields say how the rest of a log changes it.
+	// Severity is that of a single line. The next four fields say how the rest of a log changes it.
 	Severity Severity
 	// Loop is set if the message is one step worse when it keeps repeating. It is a key of loopRules.
 	Loop string
 	// AtStart is set if the message is harmless during a start that succeeds. See startup.
 	AtStart bool
+	// FollowsLoss is set if the message is possible data loss when another one in the logs is.
+	FollowsLoss bool
 	// PartOf has the messages that report the same event, and stand for this one when they occur with it.
 	PartOf []string
 	// Level and File are those of the first pattern, with Kafka's default log4j.properties.

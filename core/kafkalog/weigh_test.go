@@ -55,6 +55,8 @@ func (s Summary) verdicts() string {
 func TestLoops(t *testing.T) {
 	const (
 		notRestored = "WARN Partition t-# failed to complete preferred replica leader election to 1. Leader is still 2"
+		reelected   = "INFO [Controller id=1] 1 successfully elected as the controller"
+		isrUpdated  = "INFO [Partition t-0 broker=1] ISR updated to 1,2 and version updated to [#]"
 		notCreated  = "WARN Received UNKNOWN_TOPIC_OR_PARTITION from the leader for partition t-0. " +
 			"This error may be returned transiently"
 	)
@@ -75,6 +77,14 @@ func TestLoops(t *testing.T) {
 		"routine":         {repeat(60, time.Second, "INFO Processing notification(s) to /config/changes"), ""},
 		"daily elections": {repeat(5, 24*time.Hour, elected), ""},
 		"flapping":        {repeat(3, time.Minute, elected), "check controller-elected"},
+		"rolling restart": {repeat(3, 4*time.Minute, elected), ""},
+		"slow flapping":   {repeat(5, 4*time.Minute, elected), "check controller-elected"},
+		"reelected":       {repeat(3, 4*time.Minute, reelected), "check controller-elected"},
+		"spinning":        {repeat(3000, 0, lookup), "check controller-recorded"},
+		"each controller": {repeat(10, 4*time.Second, lookup+" (id: # rack: null)"), "check controller-recorded"},
+		"many at once":    {repeat(3000, 0, "WARN leader replied with an unknown offset in t-#. The initial"), ""},
+		"ISR churn":       {repeat(60, 200*time.Second, isrUpdated), "check isr-updated"},
+		"ISR in restarts": {repeat(6, 200*time.Second, isrUpdated), ""},
 		"after a crash":   {repeat(180, 100*time.Millisecond, refused), "check broker-unreachable"},
 		"stuck":           {repeat(180, time.Second, refused), "problem broker-unreachable"},
 		"transient":       {repeat(2, time.Second, notCreated), ""},
@@ -111,7 +121,42 @@ func TestFirstStartIsUneventful(t *testing.T) {
 	assert.True(t, s.Uneventful)
 }
 
+func TestNewBrokerIsNotWarnedOfDataLoss(t *testing.T) {
+	s := explain(t, emptyDir, recovery, registered)
+	assert.True(t, s.Uneventful)
+	assert.False(t, slices.ContainsFunc(s.Findings, func(f Finding) bool { return !f.Brief }))
+}
+
+func TestTruncation(t *testing.T) {
+	const (
+		truncated = "INFO [Log partition=t-0, dir=/data] Truncating to offset "
+		reset     = "WARN Reset fetch offset for partition t-0 from 50 to current leader's "
+	)
+	for _, c := range []struct {
+		lines []string
+		want  string
+	}{
+		{[]string{truncated + "1042"}, "check truncated"},
+		{[]string{truncated + "1042", offlineLine}, "problem partition-offline, check truncated"},
+		{[]string{truncated + "0"}, "loss truncated"},
+		{[]string{truncated + "7", "INFO Starting replica leader election (UNCLEAN)"},
+			"loss truncated, loss unclean-election-requested"},
+		{[]string{registered, emptyDir, registered, truncated + "7"}, "loss empty-log-dir, loss truncated"},
+		{[]string{reset + "start offset 90"}, "check fetch-offset-reset"},
+		{[]string{reset + "latest offset 10"}, "loss fetch-offset-reset"},
+	} {
+		assert.Equal(t, c.want, explain(t, c.lines...).verdicts(), c.lines)
+	}
+	assert.Contains(t, explain(t, reset+"start offset 90", reset+"latest offset 10").only().Example, "latest")
+}
+
 func TestOtherStarts(t *testing.T) {
+	// later is the start of a broker with an empty directory, an hour after that of broker 1.
+	later := func(id string, between ...string) []string {
+		return slices.Concat([]string{at(0, emptyDir), at(0, registered)}, between, []string{
+			at(time.Hour, emptyDir), at(time.Hour, recovery), at(time.Hour, strings.ReplaceAll(registered, "1", id)),
+		})
+	}
 	for _, c := range []struct {
 		lines []string
 		want  string
@@ -123,6 +168,12 @@ func TestOtherStarts(t *testing.T) {
 		{[]string{registered, emptyDir, registered}, "loss empty-log-dir"},
 		{[]string{"INFO Controlled shutdown succeeded", emptyDir, registered}, "loss empty-log-dir"},
 		{[]string{at(0, registered), at(time.Hour, emptyDir)}, "loss empty-log-dir"},
+		{[]string{emptyDir, strings.Replace(recovery, "/data", "/data2", 1), registered}, "check unclean-start"},
+		{[]string{emptyDir, recovery, "WARN Found a corrupted index file", registered}, "check unclean-start"},
+		{later("2"), ""},
+		{later("1"), "loss empty-log-dir, check unclean-start"},
+		{later("1002"), "loss empty-log-dir, check unclean-start"},
+		{later("3", left), "loss empty-log-dir, check broker-left, check unclean-start"},
 		{[]string{"INFO Socket error occurred", registered}, ""},
 		{[]string{registered, "INFO Socket error occurred"}, "check zookeeper-disconnected"},
 	} {
