@@ -24,11 +24,16 @@ const Placeholder = "(redacted)"
 // password matches the words for a password.
 const password = `(?:pass[._-]?(?:word|phrase|code)|passwd|pwd|(?:_|store|key)pass)`
 
+// qualifiedPassword matches the end of a variable such as KAFKA_PASSWORD_ADMIN, but not of those for Kafka's
+// password.encoder configs, which go on with several words, the first of them starting with E.
+const qualifiedPassword = `PASS_?(?:WORD|PHRASE)S?_(?:[A-Z\d]+|[A-DF-Z\d]\w*)`
+
 // secretSuffix matches the end of a key whose value is a credential, in a property or an environment
 // variable. The key may be plural or numbered.
-const secretSuffix = `(?:` + password + `|\bpass|secret|token|hmac|credential|jaas[._-]?config|` +
-	`scram[_-]sha[_-]\d+|user[._]info|` +
-	`(?:stored|server|secret|master|private|keystore|api|access|encryption|signing|shared)[._-]?key)s?(?:_?\d+)?`
+const secretSuffix = `(?:` + password + `|(?-i:` + qualifiedPassword + `)|` +
+	`\bpass|secret|token|hmac|credential|jaas[._-]?config|scram[_-]sha[_-]\d+|user[._]info|` +
+	`(?:stored|server|secret|master|private|keystore|api|access|encryption|signing|shared)[._-]?key)` +
+	`s?(?:_?\d+|\[\d+\])?`
 
 var (
 	secretKey = regexp.MustCompile(`(?i)` + secretSuffix + `$`)
@@ -37,6 +42,10 @@ var (
 	// or host name, as in "/brokers/topics/password: no data".
 	secretStart = regexp.MustCompile(`(?i)` + strings.Join([]string{
 		`(?:^|[^\w./-])[\w.-]*` + secretSuffix + `(?:\\*["']\s*:|\s*=|:\s|\s->)`,
+		// These are ordinary text after words such as "token", but not after a word for a password.
+		`(?:^|[^\w./-])[\w.-]*` + password + `s?:`,
+		`(?:` + password + `s?|` + qualifiedPassword + `)=`,
+		`(?-i:PASS_?(?:WORD|PHRASE)S?)\s`,
 		// A request or JSON with the name and the value in separate fields.
 		`(?:name|key)\W+[\w.-]*` + secretSuffix + `\b[^(){}]{1,40}?value\\*"?\s*[=:]`,
 		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder

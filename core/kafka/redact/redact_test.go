@@ -67,15 +67,22 @@ func TestSecretKeys(t *testing.T) {
 	for _, key := range []string{
 		"KAFKA_CLIENT_PASSWORDS", "passphrase", "ssl.key.passphrases", "keyPassPhrase", "PASS_PHRASE", "passcode",
 		"pass", "DB_PASS", "storepass", "PASSWORD_2", "client.secrets", "AUTH_TOKENS", "API_KEYS", "credentials",
-		"KAFKA_SASL_JAAS_CONFIG", "BASIC_AUTH_USER_INFO", "encryption.key",
+		"KAFKA_SASL_JAAS_CONFIG", "BASIC_AUTH_USER_INFO", "encryption.key", "passwords[0]",
+		"KAFKA_CLIENT_PASSWORDS_LIST", "KAFKA_PASSWORD_ADMIN", "PASSWORD_ENV", "PASSWORD_ADMIN_USER",
 	} {
 		assert.Equal(t, "Bad "+key+"="+Placeholder, Text("Bad "+key+"=a,b"))
 		assert.Equal(t, `{"`+key+`":"`+Placeholder+`"}`, string(Znode("/app", []byte(`{"`+key+`":"a"}`))))
 	}
-	for _, start := range []string{"keytool -storepass ", "gpg --passphrase ", "wrong passphrase '"} {
+	for _, start := range []string{
+		"keytool -storepass ", "gpg --passphrase ", "wrong passphrase '", "passphrase:", "Bad PASSPHRASE ",
+		"password_admin=", "/opt/passphrase=",
+	} {
 		assert.Equal(t, start+Placeholder, Text(start+"a"))
 	}
-	for _, text := range []string{"bypass=true", `pass "-v"`, "Map(tokens-0 -> 1)", "/app/tokens: no data"} {
+	for _, text := range []string{
+		"bypass=true", `pass "-v"`, "Map(tokens-0 -> 1)", "/app/tokens: no data", "Map(password_resets -> 1)",
+		"password.encoder.iterations = 4096", "KAFKA_PASSWORD_ENCODER_ITERATIONS=4096", "the password is wrong",
+	} {
 		assert.Equal(t, text, Text(text))
 	}
 }
