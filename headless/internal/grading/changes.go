@@ -151,19 +151,19 @@ func (r *Results) reportChanges(j job, e *exercise.Exercise, score Score) {
 		}
 	}
 	for i, part := range e.Parts {
-		var history exercise.History
+		var best exercise.PartFeedback
 		if score.parts != nil {
-			history = score.parts[i].History
+			best = score.parts[i]
 		}
 		path := e.ID + "/" + part.ID
 		switch _, listed := work.Parts[part.ID]; {
 		case slices.Contains(e.Withdrawn, part.ID):
 			continue
-		case !listed:
+		case !listed && best.Points == 0: // the code of a later stage can earn its points
 			report(Changed, "added", path)
 		}
-		if history.Used > r.Attempts {
-			report(OtherLimit, "tooManyAttempts", path, "used", history.Used, "limit", r.Attempts)
+		if best.History.Used > r.Attempts {
+			report(OtherLimit, "tooManyAttempts", path, "used", best.History.Used, "limit", r.Attempts)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/program"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/lessons/load"
 )
@@ -248,4 +249,15 @@ func TestCorrectedNames(t *testing.T) {
 	assert.Equal(t, map[string]string{"Grace": "- ungraded wrong-student"}, outcomes(results))
 	assert.True(t, results.HasUngraded())
 	assert.NotContains(t, string(results.Gradescope()), `"score"`)
+}
+
+// The code of a stage also earns the points of the earlier ones, whether or not the file lists them.
+func TestMissingPartIsReportedOnlyIfItScoresNothing(t *testing.T) {
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
+	e := &exercise.Exercise{ID: "project", Parts: []exercise.Part{{ID: "earned"}, {ID: "missed"}}}
+	j := job{&Student{}, &upload{submission: &exercise.Submission{Work: map[string]exercise.Work{e.ID: {}}}}}
+	(&Results{catalog: catalog}).reportChanges(j, e, Score{parts: []exercise.PartFeedback{{Points: 5}, {}}})
+	require.Len(t, j.student.problems, 1)
+	assert.Contains(t, j.student.problems[0].Message, "project/missed is not in the file")
 }
