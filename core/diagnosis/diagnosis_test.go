@@ -127,7 +127,7 @@ func TestReplication(t *testing.T) {
 		{"empty ISR", base().add("t", ids{1, 2}, -1),
 			"noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
 		{"edited assignment", base().add("t", ids{2}, 1, 1),
-			"assignmentEdited stuckReassignment[t-0]: restoreReplicas"},
+			"assignmentEdited invalidISR[t-0]: restoreReplicas"},
 	})
 }
 

@@ -395,7 +395,7 @@ func (c *cluster) evidenceOf(s symptom) []string {
 			return []string{zkdata.ReassignPartitionsPath, topic, state}
 		}
 		return []string{topic, state}
-	case s.cause == awaitingAddedReplicas, s.cause == nonReplicaInISR:
+	case s.cause == awaitingAddedReplicas, s.cause == nonReplicaInISR, s.cause == assignmentEdited:
 		return []string{topic, state}
 	case s.kind == belowMinISR || s.kind == maybeBelowMinISR:
 		if _, config := c.configuredMinISR(c.partition(s.partition)); config != "" {

@@ -99,7 +99,7 @@ func TestLostTopicIDRulesOutFailoversAndRestarts(t *testing.T) {
 			"controllerPersistent: restoreIDFirst; " + lost},
 		{"epoch", withoutID(base().set("/controller_epoch", "x")), lost + "; badEpoch: restoreIDFirst"},
 		{"edited assignment", withoutID(base().add("t", ids{2}, 1, 1)),
-			"assignmentEdited stuckReassignment[t-0]: restoreIDFirst; " + lost},
+			"assignmentEdited invalidISR[t-0]: restoreIDFirst; " + lost},
 		{"topic removed by hand", withoutID(brokers(1).add("a", ids{1}, 1, 1)).config("topics/t", "retention.ms", "1").
 			describe(partitionT), lost + "; topicRemoved: restoreIDFirst; notDescribed:"},
 		{"dead broker", withoutID(base().add("t", ids{1, 4}, 1, 1)),

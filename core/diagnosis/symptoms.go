@@ -91,7 +91,7 @@ func (c *cluster) checkLeader(p *partition) {
 	inSync, preferred := c.inSync(p), p.Replicas[0]
 	switch {
 	case c.hasEditedAssignment(p):
-		c.blame(p, stuckReassignment, assignmentEdited, kafka.NoBroker)
+		c.blame(p, invalidISR, assignmentEdited, kafka.NoBroker)
 	case c.isLive(p.Leader):
 		if p.Leader != preferred && slices.Contains(inSync, preferred) && !p.IsReassigning() &&
 			!c.mayBeMidUpdate[p.id] {

@@ -302,6 +302,12 @@ func (d *diagnoser) predictionWarnings(h *history) (warnings []string) {
 		d.options.Description == nil {
 		warnings = append(warnings, d.text("whatIf.orphanConfig", "topics", d.abbreviate(orphans)))
 	}
+	for _, s := range c.symptoms {
+		if s.cause == badConfigValue {
+			keys := d.abbreviate(invalidKeys(c.configs[s.znode]))
+			warnings = append(warnings, d.text("whatIf.invalidConfig", "znode", d.fullPath(s.znode), "keys", keys))
+		}
+	}
 	return warnings
 }
 

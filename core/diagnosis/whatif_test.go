@@ -116,3 +116,9 @@ func TestUncleanElectionSettingInAnyCase(t *testing.T) {
 	}
 	assert.Equal(t, "ok", outlinePrediction(offline().prop(key, "False").predict(t, "broker start 5")))
 }
+
+func TestWhatIfWarnsOfAnInvalidConfig(t *testing.T) {
+	f := brokers(1, 2).add("t", ids{1, 2}, 1, 1, 2).config("topics/t", "unclean.leader.election.enable", "yes")
+	assert.Contains(t, fmt.Sprint(f.predict(t, "broker stop 2").Warnings),
+		"/config/topics/t has an invalid value for unclean.leader.election.enable")
+}
