@@ -81,7 +81,7 @@ runs:
         at: event.name = ContextInitialized
         show:
           messages: []
-          subjects: ['cache:1:channels']
+          subjects: ['part:request-queues']
           controller: [request-queues]
         claims:
           - count(channel[1]) = 2

@@ -77,7 +77,7 @@ runs:
         at: zk[/brokers/topics/clicks]
         show:
           messages: [write /brokers/topics/clicks request]
-          subjects: ['znode:/brokers/topics', 'panel:compare']
+          subjects: ['znode:/brokers/topics', 'part:cache']
         claims:
           - count(context[0].allTopics) = 1
         command: >-
@@ -121,7 +121,7 @@ runs:
           details: [watches]
           panels: []
           messages: [read /brokers/topics]
-          subjects: ['panel:compare']
+          subjects: ['part:cache']
           controller: [event-queue]
         source: KafkaController.processTopicChange
       - id: finish
@@ -131,7 +131,7 @@ runs:
           details: []
           panels: []
           messages: [write /brokers/topics/*/partitions/0/state request, LeaderAndIsr]
-          subjects: ['panel:compare', 'znode:/brokers/ids']
+          subjects: ['part:cache', 'znode:/brokers/ids']
           controller: [event-queue]
         claims:
           - 2 in context[0].liveBrokerEpochs
@@ -149,7 +149,7 @@ runs:
           writes: [orders-0]
           panels: []
           messages: [LeaderAndIsr @1, write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['writes:orders-0']
+          subjects: ['part:event-queue']
           controller: [event-queue]
         claims:
           - writes[orders-0].broker = 1 and writes[orders-0].downSeconds = 28
@@ -191,7 +191,7 @@ runs:
         at: event.name = EventQueued and event.entity = BrokerChange
         show:
           messages: [watch /brokers/ids]
-          subjects: ['writes:orders-0', 'znode:/controller']
+          subjects: ['znode:/controller']
         claims:
           - not writes[orders-0].ok and zk[/controller].data.brokerid = 0
       - id: expire
