@@ -19,7 +19,7 @@ func (p *page) waitForExpanded(part string) {
 func TestLessonTabsGoToTheirMomentOrExplain(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
-	p.visit("lessons/10-bounce/#s=" + "STEP")
+	p.visit("lessons/10-bounce/#s=startup")
 	p.waitForExpanded("replica-states")
 
 	p.focus("[data-id='part:cache']")

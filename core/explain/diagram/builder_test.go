@@ -345,8 +345,12 @@ func BenchmarkLargeScene(b *testing.B) {
 	recorded := play(b, largeCluster, "broker kill 3; run", 0).Trace()
 	builder := builderFor(b, recorded, "en")
 	show := Show{Znodes: words(stateZnodes), Partitions: words("*"), Writes: words("*")}
-	for b.Loop() {
-		builder.Scene(-1, len(recorded.Events)-1, show)
+	for name, show := range map[string]Show{"closed": show, "open": opened(show)} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				builder.Scene(-1, len(recorded.Events)-1, show)
+			}
+		})
 	}
 }
 

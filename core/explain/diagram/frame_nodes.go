@@ -191,7 +191,7 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 		return item, true
 	}
 	item.Note = s.replicaNote(broker, partition, role)
-	if partition == s.logged || s.logged == "" && slices.Contains(s.show.Brokers, "offsets") {
+	if partition == s.logged || s.logged == "" && !s.isOpen() && slices.Contains(s.show.Brokers, "offsets") {
 		item.Log = s.log(item.ID, broker, partition, role)
 	}
 	return s.withValue(item, literal(value)), true

@@ -3,7 +3,6 @@ package diagram
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -78,28 +77,35 @@ func (s *scope) replicaTokenID(replica string) string {
 	return pick(len(s.partitions) == 1, broker, replica)
 }
 
-// replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted.
+// replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted. They
+// have no labels yet, because a large cluster needs few of those.
 func (s *scope) replicaTokens() (tokens []Token) {
-	cache, replicas := state.Context(s.host), map[string]bool{}
-	for _, partition := range s.partitions {
-		for _, broker := range cache.Assignment(partition).Get(s.doc).Replicas {
-			replicas[kafka.ReplicaName(partition, broker.String())] = true
-		}
-	}
+	cache, moved := state.Context(s.host), map[string][]string{}
 	for _, event := range s.sceneEvents() {
 		if s.replicaMove(event) != "" {
-			replicas[event.Entity] = true
+			partition, broker := kafka.SplitReplica(event.Entity)
+			moved[partition] = append(moved[partition], broker)
 		}
 	}
-	labelKey := pick(len(s.partitions) == 1, "panel.broker.token", "panel.replica.token")
-	for _, replica := range slices.SortedFunc(maps.Keys(replicas), compareNumbered) {
-		partition, broker := kafka.SplitReplica(replica)
-		tokens = append(tokens, Token{
-			ID: s.replicaTokenID(replica), Label: s.text.Format(labelKey, "partition", partition, "broker", broker),
-			State: cachedState(s, cache.ReplicaStates(), replica, kafka.NonExistentReplica),
-		})
+	states := cache.ReplicaStates()
+	for _, partition := range s.partitions {
+		brokers := append(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), moved[partition]...)
+		slices.SortFunc(brokers, compareNumbered)
+		for _, broker := range slices.Compact(brokers) {
+			replica := kafka.ReplicaName(partition, broker)
+			current := cachedState(s, states, replica, kafka.NonExistentReplica)
+			tokens = append(tokens, Token{ID: s.replicaTokenID(replica), State: current})
+		}
 	}
 	return tokens
+}
+
+func (s *scope) replicaLabel(tokenID string) string {
+	if len(s.partitions) == 1 {
+		return s.text.Format("panel.broker.token", "broker", tokenID)
+	}
+	partition, broker := kafka.SplitReplica(tokenID)
+	return s.text.Format("panel.replica.token", "partition", partition, "broker", broker)
 }
 
 func (s *scope) fillReplicas(part *Part) {
@@ -114,6 +120,9 @@ func (s *scope) fillReplicas(part *Part) {
 		m.fold(isRareReplicaState, s.text)
 	}
 	s.unlistStillTokens(m, s.replicaMove)
+	for i, token := range m.Tokens {
+		m.Tokens[i].Label = s.replicaLabel(token.ID)
+	}
 	part.Machine = m
 }
 
@@ -148,23 +157,24 @@ func isRareReplicaState(id string) bool {
 }
 
 func (s *scope) partitionSummary() string {
-	return s.tokenSummary(s.partitionTokens(), kafka.OnlinePartition.String(), kafka.NonExistentPartition.String())
+	label := func(partition string) string { return partition }
+	return s.tokenSummary(s.partitionTokens(), label, kafka.OnlinePartition, kafka.NonExistentPartition)
 }
 
 func (s *scope) replicaSummary() string {
-	return s.tokenSummary(s.replicaTokens(), kafka.OnlineReplica.String(), kafka.NonExistentReplica.String())
+	return s.tokenSummary(s.replicaTokens(), s.replicaLabel, kafka.OnlineReplica, kafka.NonExistentReplica)
 }
 
 // tokenSummary describes the tokens that are in the same state as the first that exists and is not online.
-func (s *scope) tokenSummary(tokens []Token, online, nonExistent string) string {
-	tokens = keep(tokens, func(t Token) bool { return t.State != "" && t.State != nonExistent })
+func (s *scope) tokenSummary(tokens []Token, label func(id string) string, online, nonExistent fmt.Stringer) string {
+	tokens = keep(tokens, func(t Token) bool { return t.State != "" && t.State != nonExistent.String() })
 	if len(tokens) == 0 {
 		return ""
 	}
-	unusual := tokens[max(0, slices.IndexFunc(tokens, func(t Token) bool { return t.State != online }))]
+	unusual := tokens[max(0, slices.IndexFunc(tokens, func(t Token) bool { return t.State != online.String() }))]
 	count := len(keep(tokens, func(t Token) bool { return t.State == unusual.State }))
 	key := pick(count == 1 && len(s.partitions) == 1, "part.token", "part.tokens")
-	return s.text.Format(key, "name", unusual.Label, "count", count, "state", machineAffixes.Replace(unusual.State))
+	return s.text.Format(key, "name", label(unusual.ID), "count", count, "state", machineAffixes.Replace(unusual.State))
 }
 
 // cachedState returns a state from the controller cache, where no entry means the initial state.

@@ -53,7 +53,7 @@ func (g *group) show(events []*trace.Event, base diagram.Show) diagram.Show {
 	if len(show.Panels) > 0 || show.OpensController() { // either leaves room for only one partition
 		subjects, base = firstOf(subjects, 1), diagram.Show{}
 		if slices.Contains(show.Znodes, stateZnode) {
-			show.Partitions = subjects
+			show.Partitions = slices.Concat(subjects, pick(show.OpensController(), list{"*"}, nil))
 		}
 	}
 	// A sequential znode gets its name only when ZooKeeper creates it.
@@ -153,8 +153,10 @@ var (
 		Messages: list{"LeaderAndIsr request @" + eventBroker},
 	}
 	showShutdown        = diagram.Show{Controller: list{"shutting-down"}, Messages: list{"ControlledShutdown"}}
-	showPartitionStates = diagram.Show{Znodes: list{stateZnode}, Controller: list{diagram.PartitionStates}, Messages: list{}}
-	showLeaderElection  = diagram.Show{
+	showPartitionStates = diagram.Show{
+		Znodes: list{stateZnode}, Controller: list{diagram.PartitionStates}, Messages: list{},
+	}
+	showLeaderElection = diagram.Show{
 		Znodes:     list{stateZnode},
 		Controller: list{diagram.PartitionStates},
 		Messages:   list{"write " + stateZnode + " request"},

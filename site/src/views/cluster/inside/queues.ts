@@ -138,6 +138,7 @@ export function layoutEventQueue(versions: Queue[], width: number): Body<Queue> 
       ? { ...full, x: width - PADDING - slotWidth, width: slotWidth }
       : { ...full, y: bottom([line]) + HEADING_HEIGHT + GAP },
   );
+  if (isWide) line.height = slot.height = Math.max(line.height, slot.height);
   const middle = center(slot);
   const route = isWide
     ? [
