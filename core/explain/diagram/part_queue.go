@@ -4,8 +4,10 @@ package diagram
 
 import (
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
@@ -19,10 +21,15 @@ const (
 )
 
 // isRoutineResponse reports whether a controller event only takes note of a successful response. Every
-// request causes one, so they would hide the events that a step is about.
+// request causes one, so they would hide the events that a step is about, unless it asks for such responses.
 func (s *scope) isRoutineResponse(name, id string) bool {
-	return (name == "LeaderAndIsrResponseReceived" || name == "UpdateMetadataResponseReceived") &&
-		!s.eventful[queuedEvent{s.host, id}]
+	api, isResponse := strings.CutSuffix(name, "ResponseReceived")
+	asksForIt := func(entry string) bool {
+		parsed, _ := parseSelector(entry)
+		return parsed.verb == api && parsed.kind == "response"
+	}
+	return isResponse && (api == request.LeaderAndIsrAPI || api == request.UpdateMetadataAPI) &&
+		!s.eventful[queuedEvent{s.host, id}] && !slices.ContainsFunc(s.show.Messages, asksForIt)
 }
 
 // processingAt returns the trace event in which a broker dequeued the controller event that it is processing
