@@ -107,7 +107,6 @@ runs:
           hide: [leader-epoch]
           znodes: [/brokers/ids, /brokers/topics/orders/partitions/0/state]
           details: [watches]
-          panels: ['compare:leader:orders-0']
           subjects: ['controller:0', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
           - controller[0].isActive and count(watch[/brokers/ids].child) = 1

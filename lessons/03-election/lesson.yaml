@@ -57,7 +57,6 @@ runs:
       - id: no-controller
         show:
           znodes: [/controller]
-          panels: ['compare:controller']
           subjects: ['znode:/controller']
         claims:
           - not zk[/controller]
@@ -120,6 +119,7 @@ runs:
         at: controller[1].activeControllerId = 0 and controller[2].activeControllerId = 0
         show:
           details: [watches]
+          brokers: [controller]
           messages: [read /controller]
           subjects: ['znode:/controller']
         claims:
@@ -191,7 +191,7 @@ runs:
             - id: '3'
             - id: '1'
           practice:
-            show: {partitions: [], panels: []}
+            show: {partitions: [], brokers: []}
             vary:
               - names: [victim]
                 of: ['0', '1', '2']
@@ -240,7 +240,7 @@ runs:
         at: controller[0].activeControllerId = 2
         show:
           messages: [read /controller @0]
-          subjects: ['panel:compare']
+          subjects: ['field:0:controller']
         claims:
           - controller[2].isActive and zk[/controller_epoch].data = 2
         source: KafkaController.processStartup
@@ -271,7 +271,7 @@ runs:
             znodes: [/controller, /controller_epoch]
             partitions: [orders]
             writes: []
-            panels: []
+            brokers: []
           quantities:
             - {id: vacancy, longest: no-controller}
             - {id: moved, count: event.name = LeaderChosen and event.args.leader != 0}
@@ -365,8 +365,9 @@ runs:
       - id: latecomers
         at: controller[0].activeControllerId = 2 and controller[1].activeControllerId = 2
         show:
+          brokers: [controller]
           messages: [write /controller response]
-          subjects: ['znode:/controller', 'panel:compare']
+          subjects: ['znode:/controller']
         claims:
           - zk[/controller_epoch].data = 1
         happens:

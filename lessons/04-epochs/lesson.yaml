@@ -41,7 +41,6 @@ runs:
           writes: [orders-0]
           controller: [epoch]
           hide: [leader-epoch]
-          panels: ['compare:leader:orders-0']
         claims:
           - writes[orders-0].broker = 1 and context[0].epoch = 1
       - id: record
@@ -67,8 +66,9 @@ runs:
       - id: update-metadata
         at: broker[0].metadata.partition[orders-0].leader = 0 and broker[1].metadata.partition[orders-0].leader = 0
         show:
+          brokers: [metadata]
           messages: [UpdateMetadata]
-          subjects: ['panel:compare']
+          subjects: ['field:2:metadata']
         claims:
           - broker[2].metadata.partition[orders-0].leader = 1
         defines: [update-metadata]
@@ -81,7 +81,7 @@ runs:
         at: event.name = ControllerElected
         show:
           znodes: [/controller, /controller_epoch]
-          panels: ['compare:controller-epoch']
+          brokers: [controller-epoch]
           messages: [write /controller @1 request]
           subjects: ['controller:0', 'controller:1']
         claims:
@@ -127,7 +127,7 @@ runs:
             then: |
               release net.0>2
               until idle
-            show: {znodes: [/controller_epoch], partitions: [], brokers: [controller-epoch], panels: []}
+            show: {znodes: [/controller_epoch], partitions: []}
             when: event.name = RequestCompleted and event.thread = '0>2'
             options:
               - id: rejects
@@ -142,7 +142,7 @@ runs:
         at: event.name = RequestCompleted and event.args.error = STALE_CONTROLLER_EPOCH
         show:
           messages: [UpdateMetadata @0]
-          subjects: ['panel:compare']
+          subjects: ['field:2:controller-epoch']
         command: kill -CONT "$BROKER_PID"
         source: ReplicaManager.maybeUpdateMetadataCache
         defines: [fencing]
@@ -166,9 +166,9 @@ runs:
         at: event.name = Hold
         show:
           znodes: [/controller_epoch, /brokers/topics/orders/partitions/0/state]
-          partitions: []
           details: [versions]
-          panels: ['compare:controller']
+          partitions: []
+          brokers: []
           messages: [ElectLeaders request, read /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/controller_epoch']
         claims:
