@@ -8,6 +8,7 @@ sections:
     optional: true
 runs:
   - id: main
+    # Restarting broker 2 puts it last in the ISR, so only the order of the assignment explains why it wins.
     setup: |
       cluster brokers=0,1,2
       broker start 0
@@ -16,6 +17,10 @@ runs:
       broker start 2
       until idle
       topic create orders [0,2,1]
+      until idle
+      broker stop 2
+      until idle
+      broker start 2
       until idle
       hold 2                        # lets broker 1 win
     script: |
@@ -42,15 +47,19 @@ runs:
         action:
           target: broker:0
           line: broker crash 0
-      - id: empty
+      - id: elected
         at: event.name = ControllerElected
         show:
-          controller: [brokers, leaders]
           messages: [write /controller @1 request]
           subjects: ['controller:1']
         claims:
-          - context[1].epoch = 2 and count(context[1].liveBrokers) = 0
-          - writes[orders-0].reason = leader-down
+          - context[1].epoch = 2 and writes[orders-0].reason = leader-down
+      - id: empty
+        show:
+          writes: []
+          controller: [cache, brokers, leaders]
+        claims:
+          - count(context[1].liveBrokers) = 0
         defines: [controller-cache]
         question:
           correct: [zookeeper]
@@ -58,11 +67,9 @@ runs:
       - id: brokers
         at: event.name = BrokersLoaded
         show:
-          writes: []
           znodes: [/brokers/ids]
           details: [watches]
           messages: [read /brokers/ids @1]
-          subjects: ['cache:1:brokers', 'znode:/brokers/ids']
         claims:
           - event.args.brokers = [1,2]
         source: KafkaController.onControllerFailover
@@ -80,63 +87,64 @@ runs:
       - id: channels
         at: event.name = ContextInitialized
         show:
-          messages: []
-          subjects: ['part:request-queues']
           controller: [request-queues]
+          messages: []
         claims:
           - count(channel[1]) = 2
         source: ControllerChannelManager.startup
         defines: [channel]
       - id: announce
         section: repairing
-        at: count(broker[1].metadata.brokers) = 2 and count(broker[2].metadata.brokers) = 2
+        at: event.name = ControlRequestSent and event.args.to = 2
         show:
-          controller: []
-          partitions: []
-          brokers: [metadata]
-          messages: [UpdateMetadata]
-          subjects: ['field:2:metadata']
+          messages: [UpdateMetadata request]
         claims:
-          - broker[2].controllerEpoch = 2
+          - event.args.api = UpdateMetadata and event.args.controllerEpoch = 2
         articles: [metadata-is-sent-first]
       - id: resend
         at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr and event.args.to = 2
         show:
-          partitions: [orders]
-          brokers: []
-          panels: ['compare:leader:orders-0']
-          messages: [LeaderAndIsr]
-          subjects: ['panel:compare']
+          controller: [replica-states]
+          messages: []
         claims:
           - context[1].partitionLeadershipInfo[orders-0].leader = 0
+          - context[1].replicaStates[orders-0@0] = ReplicaDeletionIneligible
+        happens:
+          - event.name = ReplicaStatesInitialized
       - id: replicas
-        at: event.name = IsrRemovalsStored
+        at: event.name = ReplicaStateChanged
         show:
-          controller: [brokers]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,1]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
         source: ReplicaStateMachine.startup
+      - id: leaderless
+        at: event.name = PartitionStatesInitialized
+        show:
+          controller: [partition-states]
+          messages: []
+        claims:
+          - context[1].partitionStates[orders-0] = OfflinePartition
+        source: PartitionStateMachine.startup
       - id: elect
-        at: context[1].partitionLeadershipInfo[orders-0].leader = 2
+        at: event.name = PartitionStateChanged
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
-          - not writes[orders-0].ok
-        source: PartitionStateMachine.startup
+          - context[1].partitionLeadershipInfo[orders-0].leader = 2 and not writes[orders-0].ok
+        source: PartitionStateMachine.triggerOnlinePartitionStateChange
         question:
           correct: [resend]
           options: [{id: resend}, {id: watch}, {id: never}]
       - id: recovered
         at: writes[orders-0].ok and broker[1].replica[orders-0].leader = 2
         show:
-          controller: []
-          writes: [orders-0]
-          messages: [LeaderAndIsr]
-          subjects: ['replica:2:orders-0', 'writes:orders-0']
+          controller: [request-queues]
+          messages: [LeaderAndIsr request]
+          subjects: ['replica:2:orders-0']
         claims:
           - writes[orders-0].broker = 2 and writes[orders-0].downSeconds = 18
         articles: [failover, controller-components]
@@ -149,9 +157,8 @@ runs:
         at: event.name = ResignationCompleted
         show:
           znodes: [/controller]
-          panels: []
-          messages: [write /controller @operator request, watch /controller]
-          subjects: ['broker:1']
+          controller: [cache, brokers, leaders, deposed]
+          messages: [write /controller @operator request, watch /controller @1]
         claims:
           - count(channel[1]) = 0 and count(context[1].liveBrokers) = 0
         command: zookeeper-shell.sh localhost:2181 delete /controller
@@ -167,6 +174,7 @@ runs:
               key: zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch = 3
             - id: pause
           practice:
+            show: {controller: []}
             vary:
               - names: [a, b]
                 of: ['0', '1', '2']
@@ -188,6 +196,7 @@ runs:
       - id: unchanged
         at: end
         show:
+          writes: [orders-0]
           controller: [leaders]
           messages: [write /controller @2 request, LeaderAndIsr request]
           subjects: ['controller:2', 'writes:orders-0']
@@ -215,7 +224,6 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           controller: []
-          panels: ['compare:leader:orders-0']
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state', 'broker:2']
         claims:
