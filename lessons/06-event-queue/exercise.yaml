@@ -34,7 +34,6 @@ parts:
     show:
       znodes: [/brokers/ids, /brokers/topics]
       details: [watches]
-      panels: []
       controller: [event-queue]
     questions:
       - id: length
@@ -60,7 +59,6 @@ parts:
       until idle
     show:
       znodes: [/brokers/ids, /brokers/topics/orders/partitions/*/state]
-      panels: []
       hide: [leader-epoch]
       controller: [event-queue, brokers]
     commands: ['hold {controller}', 'release {controller}', broker kill, topic create, kafka-topics]

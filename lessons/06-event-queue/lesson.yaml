@@ -32,9 +32,9 @@ runs:
         show:
           znodes: [/brokers/topics]
           details: [watches]
-          panels: []
-          hide: [leader-epoch]
+          partitions: [orders]
           controller: [event-queue]
+          hide: [leader-epoch]
         claims:
           - count(queue[0]) = 0
         source: ControllerEventManager.put
@@ -76,8 +76,9 @@ runs:
         from: zk[/config/topics/clicks]
         at: zk[/brokers/topics/clicks]
         show:
+          controller: [cache, topics]
           messages: [write /brokers/topics/clicks request]
-          subjects: ['znode:/brokers/topics', 'part:cache']
+          subjects: ['znode:/brokers/topics']
         claims:
           - count(context[0].allTopics) = 1
         command: >-
@@ -92,10 +93,8 @@ runs:
         show:
           znodes: [/brokers/ids]
           details: []
-          panels: []
-          messages: [watch /brokers/ids]
-          subjects: ['part:event-queue']
           controller: [event-queue]
+          messages: [watch /brokers/ids]
         claims:
           - count(queue[0]) = 2 and writes[orders-0].downSeconds = 18
         command: kill -9 "$BROKER_PID"
@@ -119,38 +118,31 @@ runs:
         show:
           znodes: [/brokers/topics]
           details: [watches]
-          panels: []
+          controller: [event-queue, cache, topics]
           messages: [read /brokers/topics]
-          subjects: ['part:cache']
-          controller: [event-queue]
         source: KafkaController.processTopicChange
       - id: finish
         at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr
         show:
           znodes: [/brokers/ids]
           details: []
-          panels: []
-          messages: [write /brokers/topics/*/partitions/0/state request, LeaderAndIsr]
-          subjects: ['part:cache', 'znode:/brokers/ids']
           controller: [event-queue]
+          messages: [write /brokers/topics/*/partitions/0/state request, LeaderAndIsr request]
+          subjects: ['part:cache', 'znode:/brokers/ids']
         claims:
           - 2 in context[0].liveBrokerEpochs
         articles: [no-controller-lock]
       - id: responses
         at: event.name = EventQueued and event.entity = LeaderAndIsrResponseReceived
         show:
-          messages: [LeaderAndIsr response, read /brokers/ids response]
-          subjects: ['controller:0']
+          messages: [LeaderAndIsr response]
         source: RequestSendThread.doWork
       - id: recovered
         at: writes[orders-0].ok and count(queue[0]) = 0
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          writes: [orders-0]
-          panels: []
-          messages: [LeaderAndIsr @1, write /brokers/topics/orders/partitions/0/state request]
-          subjects: ['part:event-queue']
-          controller: [event-queue]
+          messages: [LeaderAndIsr @1 request, write /brokers/topics/orders/partitions/0/state request]
+          subjects: ['replica:1:orders-0']
         claims:
           - writes[orders-0].broker = 1 and writes[orders-0].downSeconds = 28
           - count(queue[0]) = 0
@@ -184,7 +176,6 @@ runs:
         at: count(queue[0]) = 3
         show:
           messages: [ControlledShutdown request]
-          subjects: ['controller:0']
         source: KafkaServer.controlledShutdown
         articles: [shutdown-waits-in-queue]
       - id: gives-up
@@ -198,9 +189,8 @@ runs:
         section: expiry
         at: end
         show:
-          writes: []
+          controller: [event-queue, deposed]
           messages: []
-          subjects: ['controller:0']
         happens:
           - event.name = EventPreempted and event.entity = BrokerChange
         claims:
