@@ -37,7 +37,6 @@ runs:
       - id: request
         show:
           znodes: [/brokers/topics/orders]
-          panels: ['compare:topics']
           subjects: ['broker:0']
         claims:
           - not zk[/brokers/topics/orders]
@@ -60,9 +59,8 @@ runs:
       - id: discover
         at: event.name = AssignmentsCached
         show:
+          controller: [event-queue, cache, topics]
           messages: [watch /brokers/topics, read /brokers/topics]
-          subjects: ['cache:0:assignments']
-          controller: [event-queue, assignments]
         claims:
           - context[0].partitionAssignments[orders-0].replicas = [1,2,0]
         source: KafkaController.processTopicChange
@@ -71,20 +69,18 @@ runs:
         section: leader
         at: event.name = PartitionStateChanged
         show:
-          panels: []
+          controller: [partition-states]
           messages: []
-          controller: [partition-states, assignments]
         claims:
           - event.args.to = NewPartition and not zk[/brokers/topics/orders/partitions/0/state]
         source: KafkaController.onNewPartitionCreation
         defines: [partition-state-machine]
         articles: [new-partition]
       - id: new-replicas
-        at: event.name = FirstLeaderChosen
+        at: event.name = ReplicaStateChanged and event.entity = 'orders-0@2'
         show:
-          panels: []
-          messages: []
           controller: [replica-states]
+          messages: []
         claims:
           - not broker[1].replica[orders-0]
         happens:
@@ -100,28 +96,25 @@ runs:
             - id: empty
               key: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 0
       - id: first-leader
-        at: zk[/brokers/topics/orders/partitions/0/state]
+        at: event.name = PartitionStateChanged
         show:
-          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
-          panels: []
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          controller: [partition-states]
+          hide: [writes]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
-          controller: []
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1 and zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 0
+          - event.args.to = OnlinePartition
         source: ZkPartitionStateMachine.initializeLeaderAndIsrForPartitions
         defines: [leader-epoch]
         articles: [first-leader]
       - id: online
         at: event.name = EventFinished
         show:
-          hide: [writes]
-          znodes: [/brokers/topics/orders/partitions/0/state]
-          panels: []
-          messages: [LeaderAndIsr]
-          controller: [partition-states]
+          controller: [replica-states]
+          messages: [LeaderAndIsr request]
         happens:
-          - event.name = PartitionStateChanged and event.args.to = OnlinePartition
           - event.name = ReplicaStateChanged and event.args.to = OnlineReplica
         claims:
           - not writes[orders-0].ok and not broker[1].replica[orders-0]
@@ -135,11 +128,10 @@ runs:
         section: brokers
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
+          controller: [request-queues]
           hide: []
-          panels: []
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
-          controller: [replica-states]
         claims:
           - broker[0].replica[orders-0].role = follower
         source: ReplicaManager.becomeLeaderOrFollower
@@ -147,7 +139,6 @@ runs:
         at: event.name = AdminResponseReceived
         show:
           brokers: [metadata]
-          panels: []
           messages: [UpdateMetadata, CreateTopics response]
           subjects: ['field:0:metadata', 'field:1:metadata', 'field:2:metadata']
           controller: []
@@ -214,7 +205,8 @@ runs:
       - id: live-replicas
         at: event.name = AdminResponseReceived
         show:
-          messages: [write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr]
+          controller: [partition-states]
+          messages: [write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr request]
           subjects: ['replica:1:payments-0']
         claims:
           - zk[/brokers/topics/payments/partitions/0/state].data.isr = [1,0]
@@ -225,10 +217,8 @@ runs:
         show:
           znodes: [/brokers/topics/audit, /brokers/topics/audit/partitions/0/state]
           partitions: [audit-0]
-          panels: []
-          messages: [write /brokers/topics/audit request]
+          messages: [watch /brokers/topics]
           subjects: ['znode:/brokers/topics/audit/partitions/0/state']
-          controller: [partition-states]
         claims:
           - not zk[/brokers/topics/audit/partitions/0/state]
         command: |-
@@ -251,7 +241,6 @@ runs:
           znodes: [/brokers/topics/orders]
           partitions: [orders]
           brokers: [offsets]
-          panels: []
           messages: [write /brokers/topics/orders request, watch /brokers/topics/orders, LeaderAndIsr]
           subjects: ['replica:2:orders-1']
           controller: []
@@ -270,7 +259,6 @@ runs:
         at: context[0].partitionStates[orders-0] = OfflinePartition
         show:
           brokers: []
-          panels: []
           messages: []
           subjects: ['replica:1:orders-0']
           controller: [partition-states]
@@ -287,10 +275,9 @@ runs:
       - id: leader-replica-offline
         at: end
         show:
-          panels: []
-          messages: [LeaderAndIsr]
-          subjects: ['replica:2:orders-0']
           controller: [replica-states]
+          messages: [LeaderAndIsr request]
+          subjects: ['replica:2:orders-0']
         claims:
           - context[0].replicaStates[orders-0@1] = OfflineReplica and writes[orders-0].ok
           - context[0].partitionStates[orders-0] = OnlinePartition
@@ -304,7 +291,6 @@ runs:
         at: zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0] and context[0].replicaStates[orders-0@2] = OfflineReplica
         show:
           brokers: []
-          panels: []
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:2:orders-0']
           controller: [replica-states]
@@ -312,9 +298,8 @@ runs:
       - id: partition-unmoved
         at: end
         show:
-          panels: []
-          messages: [LeaderAndIsr]
-          subjects: ['replica:1:orders-0']
           controller: [partition-states]
+          messages: [LeaderAndIsr request]
+          subjects: ['replica:1:orders-0']
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1
