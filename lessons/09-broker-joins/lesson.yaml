@@ -45,7 +45,6 @@ runs:
           writes: [orders-0]
           brokers: [offsets]
           details: [addresses]
-          panels: ['compare:brokers']
           subjects: ['replica:2:orders-0']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
@@ -66,16 +65,16 @@ runs:
         claims:
           - zk[/brokers/ids/2] and not exists(broker[2].replica)
       - id: new
-        at: event.name = LiveBrokersAdded
+        at: event.name = BrokersChanged
         show:
+          znodes: [/brokers/ids]
+          brokers: []
+          controller: [event-queue, cache]
           messages: [read /brokers/ids]
-          subjects: ['panel:compare']
-          controller: [request-queues]
         source: KafkaController.processBrokerChange
         articles: [new-brokers, broker-joins]
-        happens:
-          - event.name = BrokersChanged and event.args.new = [2]
-          - event.name = ChannelOpened and event.args.broker = 2
+        claims:
+          - event.args.new = [2]
         question:
           correct: [outside]
           when: event.name = BecameFollower
@@ -86,16 +85,21 @@ runs:
               key: 2 in broker[1].replica[orders-0].isr
             - id: leader
               key: broker[2].replica[orders-0].role = leader
+      - id: channel
+        at: event.name = LiveBrokersAdded
+        show:
+          controller: [request-queues]
+          messages: []
+        source: ControllerChannelManager.addBroker
+        happens:
+          - event.name = ChannelOpened and event.args.broker = 2
       - id: replica-online
         at: event.name = ReplicaStateChanged
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          brokers: []
-          panels: []
-          writes: [orders-0]
+          controller: [replica-states]
           messages: []
           subjects: ['replica:2:orders-0']
-          controller: [replica-states]
         source: KafkaController.onBrokerStartup
         articles: [on-broker-startup]
         claims:
@@ -105,10 +109,9 @@ runs:
         at: event.name = MetadataUpdated and event.entity = 'broker 2'
         show:
           brokers: [metadata]
-          panels: []
-          messages: [UpdateMetadata]
+          controller: [request-queues]
+          messages: [UpdateMetadata request]
           subjects: ['field:2:metadata']
-          controller: []
         source: KafkaController.sendUpdateMetadataRequest
         articles: [two-metadata-updates]
         happens:
@@ -117,7 +120,9 @@ runs:
       - id: follower
         at: event.name = BecameFollower
         show:
+          writes: [orders-0]
           brokers: [offsets]
+          controller: []
           messages: [LeaderAndIsr]
           subjects: ['replica:2:orders-0']
         source: ReplicaManager.makeFollowers
@@ -167,12 +172,11 @@ runs:
         section: leadership
         at: end
         show:
-          panels: []
           writes: []
           brokers: []
-          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
-          subjects: ['replica:2:orders-0']
           controller: [partition-states]
+          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr request]
+          subjects: ['replica:2:orders-0']
         source: KafkaController.checkAndTriggerAutoLeaderRebalance
         defines: [preferred-replica]
         claims:
@@ -203,7 +207,6 @@ runs:
       - id: leaderless
         from: event.name = ClockAdvanced
         show:
-          panels: []
           controller: [assignments]
           znodes: [/brokers/topics/payments/partitions/0/state]
           partitions: [payments]
@@ -257,10 +260,10 @@ runs:
       - id: not-eligible
         at: event.name = PartitionStateChangeFailed
         show:
-          panels: []
-          messages: [write /brokers/ids/1 request]
-          subjects: ['replica:1:payments-0']
+          writes: []
           controller: [partition-states]
+          messages: [watch /brokers/ids]
+          subjects: ['replica:1:payments-0']
         source: PartitionStateMachine.triggerOnlinePartitionStateChange
         claims:
           - 1 in context[0].liveBrokerEpochs and context[0].partitionStates[payments-0] = OfflinePartition
@@ -268,10 +271,7 @@ runs:
         from: event.name = StartBroker
         at: writes[payments-0].ok
         show:
-          messages:
-            - write /brokers/ids/2 request
-            - write /brokers/topics/payments/partitions/0/state request
-            - LeaderAndIsr @2
+          messages: [watch /brokers/ids, write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr @2]
           subjects: ['replica:2:payments-0']
         claims:
           - writes[payments-0].broker = 2
@@ -294,11 +294,9 @@ runs:
         show:
           znodes: [/brokers/ids/2]
           partitions: []
-          writes: []
-          panels: []
+          controller: [event-queue]
           messages: [write /brokers/ids/2 request, watch /brokers/ids/2]
           subjects: ['znode:/brokers/ids/2']
-          controller: [event-queue]
         command: >-
           bin/kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type brokers
           --entity-name 2 --add-config advertised.listeners=PLAINTEXT://new-host:9092
@@ -309,8 +307,8 @@ runs:
       - id: announced
         at: end
         show:
-          controller: []
-          messages: [read /brokers/ids/2 response, UpdateMetadata]
+          controller: [request-queues]
+          messages: [read /brokers/ids/2 response, UpdateMetadata request]
           subjects: ['znode:/brokers/ids/2']
         source: KafkaController.processBrokerModification
         articles: [features-are-compared]
@@ -324,10 +322,10 @@ runs:
       - id: straight-back
         at: writes[payments-0].ok
         show:
-          panels: []
-          messages: [LeaderAndIsr @2]
-          subjects: ['replica:2:payments-0']
+          writes: []
           controller: [partition-states]
+          messages: [write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr @2]
+          subjects: ['replica:2:payments-0']
         claims:
           - context[0].partitionStates[payments-0] = OnlinePartition and not broker[1].up
           - zk[/brokers/topics/payments/partitions/0/state].data.isr = [2]
