@@ -85,6 +85,12 @@ func (s *scope) replicaTokens() (tokens []Token) {
 			replicas[kafka.ReplicaName(partition, broker.String())] = true
 		}
 	}
+	// A reassignment drops a replica from the cached assignment before it stops it.
+	for _, replica := range cache.ReplicaStates().Names(s.doc) {
+		if partition, _ := kafka.SplitReplica(replica); s.hasToken(partition) {
+			replicas[replica] = true
+		}
+	}
 	for _, event := range s.sceneEvents() {
 		if s.replicaMove(event) != "" {
 			replicas[event.Entity] = true
