@@ -7,7 +7,8 @@ sections:
   - id: unclean
 runs:
   - id: clean
-    # Broker 2 leaves the ISR and rejoins, so that the ISR and the assignment differ in order.
+    # Broker 2 leaves the ISR and rejoins. Broker 0 is then the next in the ISR, the lowest ID and the controller,
+    # so only the order of the assignment explains why it never wins.
     setup: |
       cluster brokers=0,1,2,3
       broker start 0
@@ -16,7 +17,7 @@ runs:
       broker start 2
       broker start 3
       until idle
-      topic create orders [1,2,3]
+      topic create orders [1,2,0]
       until idle
       broker kill 2
       until idle
@@ -40,7 +41,7 @@ runs:
       clock +20ms
       release 1.shutdown
       until idle
-      reassign orders-0 [0,3]
+      reassign orders-0 [3,0]
       until idle
     steps:
       - id: candidates
@@ -48,20 +49,19 @@ runs:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders-0]
           hide: [leader-epoch]
-          panels: []
+          controller: [cache, brokers, assignments]
           subjects: ['replica:1:orders-0']
-          controller: [partition-states]
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,3,2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0,2]
         defines: [leader-election]
         articles: [election-strategies]
         action:
           target: broker:1
           line: broker crash 1
       - id: crash
-        at: event.name = PartitionStateChanged
+        at: event.name = LiveBrokersRemoved
         show:
-          messages: []
+          messages: [read /brokers/ids response]
           subjects: ['replica:1:orders-0']
         claims:
           - not writes[orders-0].ok
@@ -71,7 +71,7 @@ runs:
             - id: assignment
               key: zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
             - id: isr
-              key: zk[/brokers/topics/orders/partitions/0/state].data.leader = 3
+              key: zk[/brokers/topics/orders/partitions/0/state].data.leader = 0
             - id: longest
           practice:
             vary:
@@ -101,12 +101,13 @@ runs:
             kind: value
             value: zk[/brokers/topics/orders/partitions/0/state].data.leader
       - id: offline
-        at: broker[3].replica[orders-0].leader = 2 and writes[orders-0].ok
+        at: broker[0].replica[orders-0].leader = 2 and writes[orders-0].ok
         show:
+          controller: [partition-states]
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:2:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
         source: Election.leaderForOffline
         articles: [offline-election]
       - id: request
@@ -114,10 +115,11 @@ runs:
         from: event.name = SendAdminRequest
         at: event.name = ReplicaElectionStarted
         show:
+          controller: [cache, brokers, assignments]
           messages: [ElectLeaders request]
           subjects: ['replica:1:orders-0']
         claims:
-          - broker[1].up and zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2]
+          - broker[1].up and zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
         command: |-
           kafka-leader-election.sh --bootstrap-server localhost:9092 \
             --election-type preferred --topic orders --partition 0
@@ -133,6 +135,7 @@ runs:
       - id: preferred
         at: event.name = AdminResponseReceived
         show:
+          controller: [partition-states]
           messages: [ElectLeaders response]
           subjects: ['replica:2:orders-0']
         happens:
@@ -145,7 +148,7 @@ runs:
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:1:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2,1]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2,1]
         happens:
           - event.name = LeaderImbalanceChecked and event.args.notLed = 1 and event.args.preferred = 1
         source: KafkaController.checkAndTriggerAutoLeaderRebalance
@@ -154,13 +157,10 @@ runs:
         from: event.name = StopBroker
         at: broker[2].replica[orders-0].role = leader and broker[1].replica[orders-0].role = follower
         show:
-          messages:
-            - ControlledShutdown request
-            - LeaderAndIsr
-            - write /brokers/topics/orders/partitions/0/state request
+          messages: [ControlledShutdown request, LeaderAndIsr]
           subjects: ['replica:2:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
         command: kafka-server-stop.sh
         source: Election.leaderForControlledShutdown
         articles: [shutdown-election]
@@ -168,10 +168,10 @@ runs:
         from: event.name = TargetAssignmentCached
         at: broker[2].replica[orders-0].role != leader
         show:
-          messages: [LeaderAndIsr, StopReplica]
-          subjects: ['replica:0:orders-0']
+          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
+          subjects: ['replica:3:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 0
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 3
         source: Election.leaderForReassign
         articles: [reassignment-election]
         command: |-
@@ -207,6 +207,7 @@ runs:
         section: unclean
         at: event.name = ClockAdvanced
         show:
+          controller: []
           messages: []
           subjects: ['replica:1:orders-0', 'replica:2:orders-0']
         claims:
@@ -215,6 +216,7 @@ runs:
       - id: no-candidate
         at: event.name = ClockAdvanced
         show:
+          controller: [partition-states]
           messages: []
           subjects: ['producer:app']
         claims:
@@ -255,6 +257,7 @@ runs:
         from: event.name = BecameFollower and broker[1].up
         at: event.name = LogTruncated
         show:
+          controller: []
           messages: [Fetch @1 response]
           subjects: ['replica:1:orders-0']
         claims:
@@ -269,6 +272,7 @@ runs:
       - id: wait
         at: end
         show:
+          controller: []
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:1:orders-0']
         claims:
