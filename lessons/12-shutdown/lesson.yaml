@@ -10,6 +10,7 @@ sections:
     optional: true
 runs:
   - id: kill
+    # Restarting broker 2 puts it last in the ISR, so only the order of the assignment explains why it wins.
     # The next record is due just after the leader changes in the run "stop".
     setup: &cluster |
       cluster brokers=0,1,2
@@ -19,6 +20,10 @@ runs:
       broker start 2
       until idle
       topic create orders [1,2,0] [2,0,1]
+      until idle
+      broker stop 2
+      until idle
+      broker start 2
       until idle
       clock +10s
       producer start app orders-0 every=4s acks=all
@@ -61,7 +66,6 @@ runs:
       - id: sigterm
         section: handover
         show:
-          panels: ['compare:leader:orders-0']
           subjects: ['broker:1']
         claims:
           - writes[orders-0].broker = 1 and producer[app].acknowledged = 3
@@ -71,6 +75,8 @@ runs:
       - id: request
         at: event.name = ControlledShutdownStarted
         show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          controller: [event-queue, cache, shutting-down]
           messages: [ControlledShutdown request]
           subjects: ['broker:1']
         claims:
@@ -80,19 +86,24 @@ runs:
         defines: [controlled-shutdown]
         articles: [shutdown-request, any-broker-shuts-down]
       - id: elect
-        at: context[0].partitionLeadershipInfo[orders-0].leader = 2
+        at: event.name = PartitionStateChanged
         show:
+          partitions: [orders-0]
+          controller: [partition-states]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
-          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,0]
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
           - broker[1].replica[orders-0].role = leader
         source: KafkaController.doControlledShutdown
         articles: [shutdown-handling]
       - id: switch
         at: event.name = ProduceRetried
         show:
+          partitions: [orders]
+          znodes: [/brokers/topics/orders/partitions/*/state]
+          controller: []
           messages: [LeaderAndIsr]
           subjects: ['producer:app', 'replica:2:orders-0']
         claims:
@@ -102,24 +113,29 @@ runs:
           correct: [shrink]
           options:
             - id: shrink
-              key: zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,0]
+              key: zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,2]
             - id: nothing
               key: 1 in zk[/brokers/topics/orders/partitions/1/state].data.isr
             - id: replace
               key: not 1 in zk[/brokers/topics/orders].data.partitions[1]
       - id: follower
-        at: context[0].partitionLeadershipInfo[orders-1].isr = [2,0]
+        at: event.name = ReplicaStateChanged
         show:
-          panels: ['compare:isr:orders-1']
+          znodes: [/brokers/topics/orders/partitions/1/state]
+          partitions: [orders-1]
+          controller: [replica-states]
           messages: [write /brokers/topics/orders/partitions/1/state request, StopReplica request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state', 'replica:1:orders-1']
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
+          - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,2]
         defines: [stop-replica]
       - id: exit
         at: end
         show:
-          panels: []
+          znodes: [/brokers/topics/orders/partitions/*/state]
+          partitions: [orders]
+          controller: []
           messages: [ControlledShutdown response]
           subjects: ['broker:1', 'producer:app']
         claims:
@@ -151,16 +167,16 @@ runs:
         at: event.name = ControlledShutdownAttempted
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          panels: []
+          controller: [partition-states]
           messages: [ControlledShutdown]
           subjects: ['replica:1:orders-0']
-          controller: [partition-states]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and writes[orders-0].ok
           - broker[2].log[orders-0] = 2 and broker[1].replica[orders-0].hw = 5
       - id: retry
         at: event.name = ControlledShutdownAttempted and event.args.attempt = 2
         show:
+          controller: []
           messages: [ControlledShutdown]
           subjects: ['replica:2:orders-0']
         claims:
@@ -216,7 +232,6 @@ runs:
         show:
           znodes: [/controller, /brokers/topics/orders/partitions/0/state]
           controller: [epoch]
-          panels: []
           messages: [LeaderAndIsr request]
           subjects: ['replica:1:orders-0']
         claims:
@@ -305,10 +320,8 @@ runs:
         show:
           znodes: []
           writes: []
-          panels: []
-          messages: [ControlledShutdown request]
-          subjects: ['controller:0']
           controller: [event-queue]
+          messages: [ControlledShutdown request]
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1
         happens:
