@@ -46,30 +46,36 @@ runs:
       - id: queued
         at: event.name = DeletionQueued
         show:
-          controller: [deletions]
+          znodes: [/admin/delete_topics/orders]
+          controller: [event-queue, cache, deletions]
           messages: [watch /admin/delete_topics, read /admin/delete_topics response]
         source: KafkaController.processTopicDeletion
         articles: [topic-deletion]
-      - id: hidden
+      - id: partition-removed
         section: delete
+        at: context[0].partitionStates[orders-0] = NonExistentPartition
+        show:
+          controller: [partition-states]
+          messages: []
+        claims:
+          - broker[1].replica[orders-0].role = leader and writes[orders-0].ok
+        source: TopicDeletionManager.onTopicDeletion
+      - id: hidden
         at: not broker[0].metadata.partition and not broker[1].metadata.partition and not broker[2].metadata.partition
         show:
-          znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
-          controller: []
+          controller: [request-queues]
           brokers: [offsets, metadata]
           messages: [UpdateMetadata]
         claims:
-          - context[0].partitionStates[orders-0] = NonExistentPartition
           - broker[1].log[orders-0] = 3
         source: TopicDeletionManager.onTopicDeletion
       - id: stopped
         at: context[0].replicaStates[orders-0@0] = OfflineReplica and context[0].replicaStates[orders-0@1] = OfflineReplica and context[0].replicaStates[orders-0@2] = OfflineReplica
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          brokers: []
-          panels: []
-          messages: [write /brokers/topics/orders/partitions/0/state request]
           controller: [replica-states]
+          brokers: []
+          messages: [write /brokers/topics/orders/partitions/0/state request]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
         source: TopicDeletionManager.onPartitionDeletion
@@ -107,12 +113,11 @@ runs:
         at: not zk[/admin/delete_topics/orders]
         show:
           partitions: []
-          panels: []
+          controller: []
           messages:
             - write /brokers/topics/orders request
             - write /config/topics/orders request
             - write /admin/delete_topics/orders request
-          controller: []
         source: TopicDeletionManager.completeDeleteTopic
   - id: broker-down
     setup: *cluster
@@ -183,21 +188,26 @@ runs:
         show:
           znodes: [/admin/delete_topics/orders]
           brokers: []
-          panels: []
+          controller: [replica-states]
           messages: [StopReplica]
           subjects: ['replica:2:orders-0']
-          controller: [replica-states]
         claims:
           - context[0].replicaStates[orders-0@2] = ReplicaDeletionIneligible
         source: TopicDeletionManager.markTopicIneligibleForDeletion
+      - id: paused
+        at: event.name = ReplicaStateChanged and event.args.from = ReplicaDeletionIneligible
+        show:
+          messages: [StopReplica response]
+        claims:
+          - context[0].replicaStates[orders-0@2] = OfflineReplica
+          - context[0].replicaStates[orders-0@1] = ReplicaDeletionSuccessful
+        source: TopicDeletionManager.resumeDeletions
       - id: stuck
         from: event.name = AdvanceClock
         at: event.name = AdminResponseReceived and event.args.error contains TOPIC_ALREADY_EXISTS
         show:
           znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
-          controller: [deletions]
-          brokers: [offsets]
-          panels: []
+          controller: [cache, deletions]
           messages: [CreateTopics]
           subjects: ['znode:/brokers/topics/orders']
         claims:
@@ -213,7 +223,8 @@ runs:
       - id: resumed
         at: event.name = DeletionCompleted
         show:
-          messages: [StopReplica @2, write /admin/delete_topics/orders request]
+          controller: [replica-states]
+          messages: [StopReplica @2]
           subjects: ['broker:2']
         claims:
           - not exists(broker[2].log[orders-0])
