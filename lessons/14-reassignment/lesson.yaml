@@ -52,6 +52,8 @@ runs:
       - id: request
         at: event.name = EventStarted
         show:
+          znodes: [/brokers/topics/orders]
+          controller: [event-queue]
           messages: [AlterPartitionReassignments request]
           subjects: ['znode:/brokers/topics/orders']
         articles: [reassignment-api]
@@ -91,6 +93,7 @@ runs:
       - id: union
         at: event.name = ReassignmentStarted
         show:
+          controller: [cache, assignments, reassignments]
           messages: [write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
@@ -98,17 +101,28 @@ runs:
           - zk[/brokers/topics/orders].data.removing_replicas[0] = [1]
         source: KafkaController.onPartitionReassignment
         articles: [reassignment]
+      - id: new-replica
+        at: broker[3].replica[orders-0].role = follower
+        show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          controller: [replica-states]
+          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr @3]
+          subjects: ['replica:3:orders-0']
+        claims:
+          - context[0].replicaStates[orders-0@3] = NewReplica
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
+        happens:
+          - event.name = AdminResponseReceived
+        source: KafkaController.onPartitionReassignment
       - id: follower
         at: event.name = ClockAdvanced
         show:
-          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
+          controller: []
+          messages: []
           subjects: ['replica:3:orders-0']
         claims:
-          - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
           - broker[1].replica[orders-0].hw = 6 and producer[app].acknowledged = 6 and broker[3].log[orders-0] = 0
-        happens:
-          - event.name = AdminResponseReceived
         question:
           correct: [isr]
           options:
@@ -120,17 +134,26 @@ runs:
         from: event.name = RequestDelivered and event.thread = "3>1"
         at: event.name = ZkMulti
         show:
-          panels: ['compare:leader:orders-0']
           messages: [Fetch @3 response, AlterIsr request, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:3:orders-0', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2,3] and broker[3].log[orders-0] = 6
         source: KafkaController.maybeCompleteReassignment
-      - id: leader
+      - id: replica-online
         section: shrink
-        from: event.name = TargetAssignmentCached
+        from: event.name = ReassignmentChecked
+        at: event.name = TargetAssignmentCached
+        show:
+          controller: [replica-states]
+          messages: []
+          subjects: ['replica:3:orders-0']
+        claims:
+          - context[0].replicaStates[orders-0@3] = OnlineReplica
+        source: KafkaController.onPartitionReassignment
+      - id: leader
         at: event.name = Release
         show:
+          controller: [partition-states]
           messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:3:orders-0']
         claims:
@@ -140,6 +163,7 @@ runs:
       - id: remove
         at: event.name = Release
         show:
+          controller: [replica-states]
           messages: [write /brokers/topics/orders/partitions/0/state request, StopReplica]
           subjects: ['broker:1', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
@@ -150,6 +174,8 @@ runs:
       - id: finish
         at: end
         show:
+          znodes: [/brokers/topics/orders]
+          controller: []
           messages: [write /brokers/topics/orders request, UpdateMetadata]
           subjects: ['znode:/brokers/topics/orders', 'producer:app']
         claims:
@@ -189,7 +215,6 @@ runs:
         show:
           znodes: [/brokers/topics/orders]
           controller: [reassignments]
-          panels: []
           messages: []
           subjects: ['broker:0', 'znode:/brokers/topics/orders']
         question:
@@ -203,9 +228,11 @@ runs:
               key: zk[/brokers/topics/orders].data.partitions[0] = [3,2,1]
           when: end
       - id: resume
+        from: event.name = HandlerRegistered and controller[1].isActive
         at: event.name = LeaderEpochIncremented
         show:
-          messages: [read /brokers/topics/orders request]
+          controller: [cache, assignments, reassignments]
+          messages: [read /brokers/topics/orders response]
           subjects: ['znode:/brokers/topics/orders']
         claims:
           - zk[/controller_epoch].data = 2 and producer[app].acknowledged = 7 and producer[app].pending = 0
@@ -240,6 +267,7 @@ runs:
         at: event.name = ClockAdvanced
         show:
           writes: [orders-0]
+          controller: [reassignments]
           brokers: [offsets]
           messages: []
           subjects: ['broker:3', 'cache:0:reassignments']
@@ -259,6 +287,8 @@ runs:
         from: event.name = SendAdminRequest
         at: event.name = ReassignmentAccepted
         show:
+          controller: [cache, assignments, reassignments]
+          brokers: []
           messages: [AlterPartitionReassignments request, write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
@@ -269,7 +299,8 @@ runs:
       - id: stray
         at: end
         show:
-          messages: [StopReplica]
+          controller: [replica-states]
+          messages: [StopReplica response]
           subjects: ['replica:3:orders-0']
         claims:
           - broker[3].replica[orders-0]
