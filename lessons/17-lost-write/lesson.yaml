@@ -123,6 +123,7 @@ runs:
         from: event.name = SessionExpiryReceived
         at: event.name = LogTruncated
         show:
+          panels: []
           messages: [write /brokers/ids/1 request, watch /brokers/ids, LeaderAndIsr @1, Fetch @1]
           subjects: ['replica:1:orders-0']
         claims:
@@ -188,8 +189,6 @@ runs:
             clock +{value}s
             broker reconnect 1
             clock +5s
-          show:
-            panels: []
           quantities:
             - id: lost
               value: producer[app].lost
@@ -233,7 +232,6 @@ runs:
         at: event.name = ClockAdvanced
         show:
           messages: [ControlledShutdown request, write /brokers/topics/orders/partitions/0/state request]
-          panels: []
           subjects: ['producer:app']
         claims:
           - producer[app].acknowledged = 4 and producer[app].pending = 1
