@@ -23,14 +23,13 @@ runs:
       until idle
     steps:
       - id: fails
-        at: not zk[/brokers/ids/1]
+        at: event.name = EventQueued and event.entity = BrokerChange
         show:
           znodes: [/brokers/ids/1]
           partitions: [orders]
           writes: [orders-0]
-          controller: [brokers]
-          panels: ['compare:broker-epoch:1']
-          messages: []
+          controller: [event-queue]
+          messages: [watch /brokers/ids]
         claims:
           - 1 in context[0].liveBrokers
       - id: returns
@@ -42,6 +41,7 @@ runs:
       - id: missed
         at: end
         show:
+          controller: [cache, brokers]
           messages: [read /brokers/ids]
         claims:
           - writes[orders-0].ok = false
@@ -62,6 +62,8 @@ runs:
       - id: again
         section: fixed
         from: event.args.state = RUNNING
+        show:
+          controller: [cache, broker-epochs]
       - id: outcome
         at: end
         show:
