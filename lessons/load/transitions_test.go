@@ -1,0 +1,100 @@
+package load
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+)
+
+// tokenMoves counts how many tokens have taken each edge, as "FROM>TO", in the machines of the given parts.
+func tokenMoves(parts ...diagram.Part) map[string]int {
+	moves := map[string]int{}
+	for _, part := range parts {
+		if part.Machine == nil {
+			continue
+		}
+		for _, transition := range part.Machine.Transitions {
+			moves[transition.From+">"+transition.To] += len(transition.Tokens)
+		}
+	}
+	return moves
+}
+
+// drawnTransitions returns the edges along which a reader sees tokens move. A move counts only if its machine is
+// expanded in that stage.
+func drawnTransitions(scene diagram.Scene) (edges []string) {
+	if scene.Start.Inside == nil {
+		return nil
+	}
+	before := tokenMoves(scene.Start.Inside.Parts...)
+	for _, stage := range scene.Stages {
+		for edge, count := range tokenMoves(stage.Frame.Inside.ExpandedPart()) {
+			if count > before[edge] {
+				edges = append(edges, edge)
+			}
+		}
+		maps.Copy(before, tokenMoves(stage.Frame.Inside.Parts...))
+	}
+	return edges
+}
+
+func TestLessonsDrawTheirTransitions(t *testing.T) {
+	// Each story is a path through one of the machines.
+	stories := map[string][]string{
+		"07-topic": {
+			"NonExistentPartition NewPartition OnlinePartition",
+			"NonExistentReplica NewReplica OnlineReplica",
+		},
+		"08-broker-dies":  {"OnlinePartition OfflinePartition OnlinePartition", "OnlineReplica OfflineReplica"},
+		"09-broker-joins": {"OfflineReplica OnlineReplica"},
+		"10-bounce": {
+			"OnlinePartition OfflinePartition OnlinePartition",
+			"OnlineReplica OfflineReplica OnlineReplica",
+		},
+		"11-leader-election": {"OnlinePartition OfflinePartition OnlinePartition OnlinePartition"},
+		"12-shutdown":        {"OnlinePartition OnlinePartition", "OnlineReplica OfflineReplica"},
+		"13-deletion": {
+			"OnlinePartition OfflinePartition NonExistentPartition",
+			"OnlineReplica OfflineReplica ReplicaDeletionStarted ReplicaDeletionSuccessful NonExistentReplica",
+			"OfflineReplica ReplicaDeletionIneligible OfflineReplica",
+		},
+		"14-reassignment": {
+			"NonExistentReplica NewReplica OnlineReplica",
+			"OnlinePartition OnlinePartition",
+			"OnlineReplica OfflineReplica ReplicaDeletionStarted ReplicaDeletionSuccessful NonExistentReplica",
+		},
+	}
+	english, err := locale.Load("en")
+	require.NoError(t, err)
+	drawn := map[string][]string{} // by lesson
+	forEachRun(t, func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace) {
+		steps, err := l.Resolve(r, tr)
+		require.NoError(t, err)
+		scenes := diagram.NewBuilder(tr, english)
+		for _, step := range steps {
+			drawn[l.ID] = append(drawn[l.ID], drawnTransitions(scenes.Scene(step.From, step.To, step.Show))...)
+		}
+	})
+	for id, paths := range stories {
+		for _, path := range paths {
+			states := strings.Fields(path)
+			for i, to := range states[1:] {
+				assert.Contains(t, drawn[id], states[i]+">"+to, id)
+			}
+		}
+	}
+
+	all := slices.Concat(slices.Collect(maps.Values(drawn))...)
+	legal := slices.Concat(diagram.NewPartitionMachine(english).Edges, diagram.NewReplicaMachine(english).Edges)
+	missing := slices.DeleteFunc(slices.Clone(legal), func(edge string) bool { return slices.Contains(all, edge) })
+	t.Logf("the lessons draw %d of the %d legal transitions; not drawn: %v", len(legal)-len(missing), len(legal), missing)
+}
