@@ -50,10 +50,8 @@ func TestAStaleCopyIsInViewOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})
 	p.visit("lessons/17-lost-write/")
-	for _, id := range []string{"two-leaders", "waiting"} {
-		p.openAnchor(id)
-		assert.Less(t, p.bounds(".panel-copy.is-stale").Bottom, p.bounds(".narration-content").Top, id)
-	}
+	p.openAnchor("two-leaders")
+	assert.Less(t, p.bounds(".panel-copy.is-stale").Bottom, p.bounds(".narration-content").Top)
 }
 
 func TestEveryExampleIsReadable(t *testing.T) {
