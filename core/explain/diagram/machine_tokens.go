@@ -80,16 +80,22 @@ func (s *scope) replicaTokenID(replica string) string {
 // replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted. They
 // have no labels yet, because a large cluster needs few of those.
 func (s *scope) replicaTokens() (tokens []Token) {
-	cache, moved := state.Context(s.host), map[string][]string{}
+	cache := state.Context(s.host)
+	states := cache.ReplicaStates()
+	// A reassignment drops a replica from the cached assignment before it stops it.
+	replicas := states.Names(s.doc)
 	for _, event := range s.sceneEvents() {
 		if s.replicaMove(event) != "" {
-			partition, broker := kafka.SplitReplica(event.Entity)
-			moved[partition] = append(moved[partition], broker)
+			replicas = append(replicas, event.Entity)
 		}
 	}
-	states := cache.ReplicaStates()
+	tracked := map[string][]string{} // brokers, by partition
+	for _, replica := range replicas {
+		partition, broker := kafka.SplitReplica(replica)
+		tracked[partition] = append(tracked[partition], broker)
+	}
 	for _, partition := range s.partitions {
-		brokers := append(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), moved[partition]...)
+		brokers := append(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), tracked[partition]...)
 		slices.SortFunc(brokers, compareNumbered)
 		for _, broker := range slices.Compact(brokers) {
 			replica := kafka.ReplicaName(partition, broker)

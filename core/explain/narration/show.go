@@ -52,8 +52,8 @@ func (g *group) show(events []*trace.Event, base diagram.Show) diagram.Show {
 	show, subjects, event := g.rule.show, firstOf(g.subjects, maxZnodes), g.facts[0]
 	if len(show.Panels) > 0 || show.OpensController() { // either leaves room for only one partition
 		subjects, base = firstOf(subjects, 1), diagram.Show{}
-		if slices.Contains(show.Znodes, stateZnode) {
-			show.Partitions = slices.Concat(subjects, pick(show.OpensController(), list{"*"}, nil))
+		if slices.Contains(show.Znodes, stateZnode) { // the others are still tokens in the machines
+			show.Partitions = slices.Concat(subjects, list{"*"})
 		}
 	}
 	// A sequential znode gets its name only when ZooKeeper creates it.

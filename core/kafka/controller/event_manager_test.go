@@ -9,6 +9,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/zk"
 )
 
@@ -64,7 +65,7 @@ func TestClearAndPutPreemptsOldestFirst(t *testing.T) {
 }
 
 func TestPreemptedRequestsGetErrorResponses(t *testing.T) {
-	c := New(Config{BrokerID: 1}, &testBroker{cluster: newTestCluster(t), id: 1}, nil, nil)
+	c := New(Config{BrokerID: 1}, &testBroker{cluster: newTestCluster(t), id: 1}, &zkclient.Client{}, nil)
 	var shutdown kafka.Error
 	c.preempt(controlledShutdown{reply: func(r request.ControlledShutdownResponse) { shutdown = r.Error }})
 	require.Equal(t, kafka.STALE_CONTROLLER_EPOCH, shutdown)

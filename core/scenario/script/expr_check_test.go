@@ -48,14 +48,15 @@ func TestMistakesAreFound(t *testing.T) {
 		"event.args.dead and event.name = «zkcreate»": `unknown event "zkcreate"; did you mean ZkCreate?`,
 		"event.violations contains «'leader-in-irs'»": `unknown invariant "leader-in-irs"; did you mean leader-in-isr?`,
 		// arguments
-		"event.args.«bouncd»":                         `no event has the argument "bouncd"; did you mean bounced?`,
-		"event.name = ZkDelete and event.args.«dead»": `ZkDelete has no argument "dead"; expected client, code or path`,
+		"event.args.«bouncd»": `no event has the argument "bouncd"; did you mean bounced?`,
+		"event.name = ZkDelete and event.args.«dead»": `ZkDelete has no argument "dead"; ` +
+			`expected client, code, owner or path`,
 		"event.args.«pth» = /a and event.name in [ZkDelete, ZkCreate]": `ZkCreate or ZkDelete has no argument "pth"; ` +
 			"did you mean path?",
 		"(event.name = ZkDelete or event.name = ZkSync) and not event.args.«isr»": "ZkDelete or ZkSync has no " +
-			`argument "isr"; expected client, code or path`,
+			`argument "isr"; expected client, code, owner or path`,
 		"event.name = WatchSet and event.args.kind or event.name = ZkSync and event.args.«kind»": "ZkSync has no " +
-			`argument "kind"; expected client, code or path`,
+			`argument "kind"; expected client, code, owner or path`,
 		// enumerations
 		"broker[1].replica[t-0].role = «leeder»": `unknown value "leeder"; did you mean leader?`,
 		"broker[1].replica[t-0].role in [leader, «primary»]": `unknown value "primary"; ` +
