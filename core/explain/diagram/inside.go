@@ -53,6 +53,8 @@ type QueueSection struct {
 	EmptyText string `json:"emptyText"`
 	// Closed marks a broker that the controller has no queue for.
 	Closed bool `json:"closed,omitempty"`
+	// Changed marks a queue that was opened or closed during the scene.
+	Changed bool `json:"changed,omitempty"`
 }
 
 // QueueEntry is a controller event or a request, or a run of them.

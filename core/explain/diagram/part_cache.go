@@ -90,6 +90,12 @@ func (s *scope) cacheChange(event *trace.Event) string {
 func (s *scope) fillCache(part *Part) {
 	if s.cacheTable != "" {
 		part.Table = s.comparisonWithRead(s.cacheTable)
+		if !s.comparesRead {
+			part.Table.Rows = part.Table.Rows[:2]
+			for i, column := range part.Table.Columns {
+				part.Table.Columns[i].Cells = column.Cells[:1]
+			}
+		}
 	}
 	for _, field := range s.cacheItems {
 		part.Items = append(part.Items, s.cacheField(s.host, field)...)
@@ -133,6 +139,14 @@ func (s *scope) justRead(field string) (values map[string]string, arrived int) {
 		}
 	}
 	return values, arrived
+}
+
+// readsList reports whether the controller has read the list in the cache's table by the end of the scene.
+func (s *scope) readsList() bool {
+	defer s.cursor.Seek(s.cursor.Index())
+	s.cursor.Seek(s.to)
+	read, _ := s.justRead(s.cacheTable)
+	return read != nil
 }
 
 // findings returns what the controller has concluded about brokers or topics since an event.
@@ -201,6 +215,9 @@ func (s *scope) comparisonWithRead(field string) *Table {
 		}
 		column.Cells = []Cell{{Text: inCache}, {Text: value}}
 		table.Columns = append(table.Columns, column)
+	}
+	if len(table.Columns) == 0 {
+		table.Note = s.text.Format("part.cache.absent")
 	}
 	s.limitColumns(table, pick(field == "topics", maxTopicColumns, maxBrokerColumns))
 	return table

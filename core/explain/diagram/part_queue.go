@@ -133,8 +133,17 @@ func (s *scope) requestsTo(broker string) (entries []QueueEntry) {
 }
 
 func (s *scope) fillChannels(part *Part) {
+	changed := map[string]bool{}
+	for _, event := range keep(s.sceneEvents(), func(event *trace.Event) bool { return event.Process() == s.host }) {
+		switch e := event.Data.(type) {
+		case events.ChannelOpened:
+			changed[e.Broker.String()] = true
+		case events.ChannelClosed:
+			changed[e.Broker.String()] = true
+		}
+	}
 	for _, broker := range keep(s.nodes, isBrokerID) {
-		channel := QueueSection{Label: s.text.Format("part.queue.to", "broker", broker)}
+		channel := QueueSection{Label: s.text.Format("part.queue.to", "broker", broker), Changed: changed[broker]}
 		if channel.Closed = !state.Channels.At(s.host).Has(s.doc, broker); !channel.Closed {
 			channel.Entries = s.countRuns(s.requestsTo(broker), maxChannelEntries)
 		}

@@ -45,6 +45,8 @@ func TestParts(t *testing.T) {
 			Which brokers are live?. Broker 0: In the cache live, Just read listed, same.
 			Broker 1: In the cache live, Just read listed, same.
 			Broker 2: In the cache none → live, Just read listed, has joined`},
+		{Cache, "nothing read", "broker kill 2", "run", `
+			Which brokers are live?. Broker 0: In the cache live. Broker 1: In the cache live. Broker 2: In the cache none`},
 		{Cache, "topic", "topic create a [0]", panelTopic, `
 			Which topics exist?. a: In the cache known, Just read listed, same.
 			orders: In the cache none → known, Just read listed, new topic`},
@@ -175,6 +177,24 @@ func TestControllerOpensOnlyWhileThereIsOne(t *testing.T) {
 		}
 		assert.Equal(t, c.want, got, "%+v", c)
 	}
+}
+
+func TestSuccessfulResponsesAreEventsOnlyOnRequest(t *testing.T) {
+	recorded := panelTrace(t, "hold net.0>2;"+panelTopic, "hold 0; release net.0>2")
+	for selector, want := range map[string]string{"LeaderAndIsr": "", "LeaderAndIsr response": "1 waiting"} {
+		show := Show{Controller: words(EventQueue), Messages: []string{selector}}
+		scene := builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show)
+		assert.Equal(t, want, scene.Still().Inside.ExpandedPart().Summary, selector)
+	}
+}
+
+func TestReassignedReplicaKeepsItsTokenUntilItIsRemoved(t *testing.T) {
+	recorded := panelTrace(t, panelTopic, "reassign orders-0 [0,1]")
+	stopped := slices.IndexFunc(recorded.Events, func(event *trace.Event) bool {
+		return is[events.ReplicaStateChanged](event) && event.Entity == "orders-0@2"
+	})
+	assert.Equal(t, "OnlineReplica: broker 0, broker 1, broker 2",
+		expandedText(t, openScene(t, recorded, ReplicaStates, stopped-1, stopped-1)))
 }
 
 func TestExpiryDropsQueuedEvents(t *testing.T) {

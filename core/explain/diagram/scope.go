@@ -43,10 +43,11 @@ type scope struct {
 	logged     string   // the one of their partitions whose logs are drawn
 	topRow     string   // that of the oldest, so that the rows keep their order when another is logged
 
-	host       string   // the broker whose controller is open, or ""
-	parts      []string // those that the Show lists, which have contents
-	cacheTable string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
-	cacheItems []string // those that it lists
+	host         string   // the broker whose controller is open, or ""
+	parts        []string // those that the Show lists, which have contents
+	cacheTable   string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
+	cacheItems   []string // those that it lists
+	comparesRead bool     // whether the table has a row for what was just read
 
 	unarrived map[*transfer]bool     // the drawn transfers that arrive after the frame that is being drawn
 	opening   map[string]openingItem // the items of the first frame, by ID
@@ -81,6 +82,7 @@ func (b *Builder) newScope(from, to int, show Show) *scope {
 		s.parts = show.parts()
 		s.makeRoom()
 		s.cacheTable, s.cacheItems = s.cacheEntries()
+		s.comparesRead = s.readsList()
 	}
 	for _, partition := range s.focus() {
 		s.followed[partition] = true

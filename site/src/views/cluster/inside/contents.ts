@@ -49,12 +49,11 @@ function layoutStates(versions: Part[], width: number): Contents {
       );
       const election = after.table ? table?.draw(before.table, after.table, progress) : undefined;
       if (isBeside) return [states, shifted(machineWidth, 0, election ?? nothing)];
-      // There is room for only one. The election has it until a token moves.
-      return election &&
-        !after.machine!.transitions?.some(({ to }) => to === 'OnlinePartition') &&
-        !(hasMoved && progress < 1)
-        ? election
-        : states;
+      // There is room for only one. The machine has it while a token moves, and after the result has
+      // been applied, unless the election is this scene's point.
+      const isApplied = after.machine!.transitions?.some(({ to }) => to === 'OnlinePartition');
+      const isPoint = isFew && !versions[0]!.table;
+      return election && (isPoint || !isApplied) && !(hasMoved && progress < 1) ? election : states;
     },
   };
 }

@@ -53,6 +53,10 @@ export function routeLanes(
         .map((stretch) => stretch.x + stretch.width / 2)
         .sort((a, b) => Math.abs(a - from) - Math.abs(b - from)),
       (cuts[0]! + cuts.at(-1)!) / 2,
+      // Right beside the neck, if the lane passes there.
+      ...[avoid.x + avoid.width + LABEL_GAP, avoid.x - LABEL_GAP]
+        .filter((x) => cuts[0]! < x && x < cuts.at(-1)!)
+        .map((x) => x + (Math.sign(x - avoid.x) * blockWidth) / 2),
     ];
     const lefts = middles.map((x) =>
       clamp(x - blockWidth / 2, span.x, span.x + span.width - blockWidth),

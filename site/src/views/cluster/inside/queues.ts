@@ -98,7 +98,8 @@ function drawCards(before: Card[], after: Card[], progress: number, entrance: Po
 
 function drawTrack(before: QueueSection, after: QueueSection, rect: Rect, label: unknown) {
   const isEmpty = !before.entries && !after.entries;
-  return svg`<g class="panel-muted inside-track ${after.closed ? 'is-closed' : ''}">
+  const classes = `${after.closed ? 'is-closed' : ''} ${after.changed ? 'is-changed' : ''}`;
+  return svg`<g class="panel-muted inside-track ${classes}">
     ${label} ${box(rect, 9, 'panel-track')}
     ${isEmpty ? centeredText(wrap(after.emptyText, REGULAR, rect.width - GAP), rect) : nothing}
   </g>`;

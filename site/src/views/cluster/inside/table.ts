@@ -21,7 +21,7 @@ export function layoutTable(versions: Table[], width: number): Body<Table | unde
   const columns = versions.flatMap((table) => table.columns ?? []);
   const count = largest(versions.map((table) => table.columns?.length ?? 0));
   const labelWidth = largest(
-    versions.flatMap(({ rows }) => rows.map((row) => textWidth(row, REGULAR))),
+    versions.flatMap(({ rows }) => rows.map((row) => textWidth(row, REGULAR) + COLUMN_INSET)),
   );
   const pitch = Math.min(MAX_COLUMN_WIDTH, (inner - labelWidth) / count);
   const room = pitch - 2 * COLUMN_INSET;

@@ -37,11 +37,12 @@ export function placeCauses(
     const place = (blocks: TextBlock[]) =>
       blocks.flatMap((block) => positionsBeside(route, block)).find(isFree);
     const number = `${index + 1}`;
-    const cause = `${number}. ${transition.cause}`;
-    let label = place(wrappings(transitions.length > 1 ? cause : transition.cause));
+    const isAlone = transitions.length === 1;
+    const cause = isAlone ? transition.cause : `${number}. ${transition.cause}`;
+    let label = place(wrappings(cause));
     if (!label) {
       legend.push({ ...wrap(cause, BOLD, width - 2 * PADDING), index });
-      label = place([wrap(number, BOLD)]);
+      if (!isAlone) label = place([wrap(number, BOLD)]);
     }
     if (label) labels.push({ ...label, index });
   }
