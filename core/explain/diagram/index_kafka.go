@@ -154,7 +154,7 @@ func (x *indexer) addVerdict(event *trace.Event) {
 func (x *indexer) addRejection(event *trace.Event, sameEpoch bool, code kafka.Error) {
 	switch call := x.handling[event.Process()]; {
 	case call == nil:
-	case call.ignored != nil && sameEpoch:
+	case call.ignored != nil && sameEpoch && code == kafka.STALE_CONTROLLER_EPOCH:
 		call.ignored[event.Entity] = true
 	case call.ignored != nil, call.verb == request.StopReplicaAPI:
 		call.fail(code.Error())
