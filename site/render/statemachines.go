@@ -7,16 +7,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"html/template"
 	"slices"
 
-	"controllerscope/core/course/query"
 	"controllerscope/core/explain/diagram"
-	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/events"
-	"controllerscope/core/kafkalog"
 	"controllerscope/core/locale"
-	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
@@ -29,28 +24,15 @@ type transitionsFile struct {
 type transition struct {
 	From, To                   string
 	Triggers, Writes, Requests localized
-	Setup, Script, Until       string
+	Example                    example `yaml:",inline"`
+	Until                      string
 	Messages                   []string
 	Before, After              localized
 }
 
 type stateMachine struct {
 	Panel       diagram.Panel
-	Transitions []recordedTransition
-}
-
-type recordedTransition struct {
-	transition
-	File string // the example's steps, relative to the site root
-}
-
-// embeddedStep is a step for the player in src/features/player/embedded.ts.
-type embeddedStep struct {
-	Title string             `json:"title"`
-	HTML  template.HTML      `json:"html"`
-	Scene diagram.Scene      `json:"scene"`
-	Slot  timeline.Slot      `json:"slot,omitzero"`
-	Log   []kafkalog.LogLine `json:"log,omitempty"`
+	Transitions []transition
 }
 
 // ID returns the transition's URL fragment.
@@ -86,7 +68,7 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 		if i < 0 {
 			return nil, fmt.Errorf("transitions.yaml: illegal transition %s", t.Title())
 		}
-		t.Setup = file.Cluster + t.Setup
+		t.Example.Setup = file.Cluster + t.Example.Setup
 		before, after, err := t.record(machines[i].Panel.Machine.Kind+"-states", text)
 		beforeHTML, beforeErr := markdown(t.Before[lang])
 		afterHTML, afterErr := markdown(t.After[lang])
@@ -97,8 +79,8 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 		before.Title, before.HTML = words["transitionBefore"], beforeHTML
 		after.Title, after.HTML = words["transitionAfter"], afterHTML
 		steps := []embeddedStep{before, after}
-		machines[i].Transitions = append(machines[i].Transitions,
-			recordedTransition{t, b.files.AddHashed(t.ID()+"-"+lang+".json", toJSON(steps))})
+		t.Example.File = b.files.AddHashed(t.ID()+"-"+lang+".json", toJSON(steps))
+		machines[i].Transitions = append(machines[i].Transitions, t)
 	}
 	return machines, errors.Join(errs...)
 }
@@ -106,7 +88,7 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 // record runs the example and returns a still picture from just before the transition, and the
 // animation of the transition.
 func (t transition) record(part string, text *locale.Catalog) (before, after embeddedStep, err error) {
-	run, err := traceScenario(scenario.Inputs{Name: t.ID(), Setup: t.Setup, Script: t.Script, Seed: 1})
+	run, err := t.Example.run(t.ID())
 	if err != nil {
 		return before, after, err
 	}
@@ -152,16 +134,4 @@ func (t transition) locate(run *trace.Trace) (from, to int, err error) {
 		to, err = nextMatch(run, to, t.Until)
 	}
 	return from, to, err
-}
-
-// nextMatch returns the index of the first event after from at which condition holds. As in a
-// lesson, "end" selects the last event.
-func nextMatch(t *trace.Trace, from int, condition string) (int, error) {
-	if err := query.CheckAnchor("until", condition); err != nil {
-		return 0, err
-	}
-	if index, found := query.New(t).Find(condition, from); found {
-		return index, nil
-	}
-	return 0, fmt.Errorf("no event matches %q", condition)
 }

@@ -20,7 +20,7 @@ func TestEveryLegalTransitionHasAnExample(t *testing.T) {
 		for _, entry := range machine.Transitions {
 			edges = append(edges, entry.edge())
 			assert.NotEmpty(t, entry.Triggers, entry.ID())
-			assert.Equal(t, []string{entry.edge()}, animatedEdges(t, b.files[entry.File]))
+			assert.Equal(t, []string{entry.edge()}, animatedEdges(t, b.files[entry.Example.File]))
 		}
 		assert.ElementsMatch(t, machine.Panel.Machine.Edges, edges)
 	}
@@ -30,18 +30,18 @@ func TestEveryLegalTransitionHasAnExample(t *testing.T) {
 func animatedEdges(t *testing.T, data []byte) (edges []string) {
 	var steps []embeddedStep
 	require.NoError(t, json.Unmarshal(data, &steps))
-	for _, taken := range steps[len(steps)-1].Scene.Still().Panels[0].Machine.Transitions {
+	for _, taken := range steps[len(steps)-1].Scene.Still().Inside.ExpandedPart().Machine.Transitions {
 		edges = append(edges, taken.From+">"+taken.To)
 	}
 	return edges
 }
 
 func TestExampleMustMakeItsTransition(t *testing.T) {
-	example := transition{
-		From:   "OnlinePartition",
-		To:     "OfflinePartition",
-		Script: "broker start 0\nuntil idle\ntopic create orders [0]\nuntil idle",
+	entry := transition{
+		From:    "OnlinePartition",
+		To:      "OfflinePartition",
+		Example: example{Script: "broker start 0\nuntil idle\ntopic create orders [0]\nuntil idle"},
 	}
-	_, _, err := example.record("partition-states", nil)
+	_, _, err := entry.record("partition-states", nil)
 	require.ErrorContains(t, err, "does not make this transition")
 }

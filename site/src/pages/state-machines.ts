@@ -2,7 +2,7 @@
 // URL's fragment selects a transition. The menu also serves keyboards and screen readers.
 
 import { html, render } from 'lit-html';
-import { embedPlayer } from '../features/player/embedded.ts';
+import { embedExample } from '../features/player/embedded.ts';
 import type { Panel } from '../gen/diagram.ts';
 import { initStaticPage, slot } from '../ui/static-page.ts';
 import { layoutPanel } from '../views/cluster/panels/panel.ts';
@@ -50,7 +50,7 @@ function show(machine: HTMLElement, id: string): void {
   }
   for (const entry of machine.querySelectorAll<HTMLElement>('.transition')) {
     entry.hidden = entry.id !== id;
-    if (!entry.hidden) void embedPlayer(slot(entry, 'player'), entry.dataset.steps!);
+    if (!entry.hidden) void embedExample(entry);
   }
 }
 

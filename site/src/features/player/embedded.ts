@@ -97,3 +97,8 @@ export async function embedPlayer(parent: HTMLElement, url: string): Promise<voi
   render(embedding.element, parent);
   embedding.player.load(steps.map(toPlayerStep));
 }
+
+/** Shows the example in an element that has data-steps and contains the template "example". */
+export function embedExample(entry: HTMLElement): Promise<void> {
+  return embedPlayer(entry.querySelector('[data-slot="player"]')!, entry.dataset.steps!);
+}

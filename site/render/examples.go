@@ -1,0 +1,46 @@
+package render
+
+// This file has what the reference pages need to record an example for the embedded player.
+
+import (
+	"fmt"
+	"html/template"
+
+	"controllerscope/core/course/query"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/timeline"
+	"controllerscope/core/kafkalog"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+)
+
+// example is a short run. Only its script is traced.
+type example struct {
+	Setup, Script string
+	File          string `yaml:"-"` // its steps, relative to the site root
+}
+
+func (e example) run(name string) (*trace.Trace, error) {
+	return traceScenario(scenario.Inputs{Name: name, Setup: e.Setup, Script: e.Script, Seed: 1})
+}
+
+// embeddedStep is a step for the player in src/features/player/embedded.ts.
+type embeddedStep struct {
+	Title string             `json:"title"`
+	HTML  template.HTML      `json:"html"`
+	Scene diagram.Scene      `json:"scene"`
+	Slot  timeline.Slot      `json:"slot,omitzero"`
+	Log   []kafkalog.LogLine `json:"log,omitempty"`
+}
+
+// nextMatch returns the index of the first event after from at which condition holds. As in a
+// lesson, "end" selects the last event.
+func nextMatch(t *trace.Trace, from int, condition string) (int, error) {
+	if err := query.CheckAnchor("anchor", condition); err != nil {
+		return 0, err
+	}
+	if index, found := query.New(t).Find(condition, from); found {
+		return index, nil
+	}
+	return 0, fmt.Errorf("no event matches %q", condition)
+}
