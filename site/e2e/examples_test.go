@@ -1,12 +1,15 @@
 package e2e
 
-// These tests cover the reference pages with playable examples: the state machines and the bug
-// gallery.
+// These tests cover the reference pages with playable examples: the map of the controller, the state
+// machines and the bug gallery.
 
 import (
+	"bytes"
 	"fmt"
 	"testing"
 
+	cdpage "github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -80,4 +83,32 @@ func TestExampleRecoversFromFailedDownload(t *testing.T) {
 	p.execute("window.fetch = e2e.realFetch")
 	p.clickButton(".bug-views button", "Without the fix")
 	p.waitForExample("example")
+}
+
+func TestControllerMapPlaysEventsAndPrintsOnOneSheet(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/16-purge/?path=short#s=summary")
+	p.clickButton(".onward-links a", "Finish: The controller on one page")
+	p.waitForCount(".map-part", 5)
+	require.False(t, p.exists(".cluster-diagram"), "examples load on demand")
+
+	p.focus("#LogDirEventNotification summary")
+	p.typeKeys("\r")
+	p.waitForExample("LogDirEventNotification")
+	p.click("#LogDirEventNotification [data-action=next]")
+	p.waitForText("#LogDirEventNotification .step-position", "Step 2 of 3")
+	require.Equal(t, "#LogDirEventNotification", eval[string](p, "location.hash"))
+
+	for _, prefix := range []string{"", "zh/"} {
+		p.load(prefix + "controller/#IsrChangeNotification")
+		p.waitForExample("IsrChangeNotification")
+		for paper, inches := range map[string][2]float64{"Letter": {8.5, 11}, "A4": {8.27, 11.7}} {
+			pdf, err := chromedp.Call(p.ctx, cdpage.PrintToPDF,
+				cdpage.PrintToPDFParams{PaperWidth: inches[0], PaperHeight: inches[1]})
+			require.NoError(t, err)
+			require.Equal(t, 1, bytes.Count(pdf.Data, []byte("/Type /Page\n")), prefix+paper)
+		}
+	}
+	p.requireNoErrors()
 }

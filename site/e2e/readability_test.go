@@ -67,13 +67,13 @@ func TestEveryExampleIsReadable(t *testing.T) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				p := newPage(t, pageOptions{viewport: size})
-				for _, path := range append([]string{"state-machines/"}, bugs...) {
+				for _, path := range append([]string{"controller/", "state-machines/"}, bugs...) {
 					p.load(prefix + path)
 					ids := eval[[]string](p, "e2e.all('[data-steps]').map(e => e.closest('[id]').id)")
 					assert.NotEmpty(t, ids)
 					for i, id := range ids {
 						source := fmt.Sprintf("e2e.all('[data-steps]')[%d]", i)
-						p.execute("location.hash = " + quote(id)) // chooses a transition
+						p.execute("location.hash = " + quote(id)) // chooses an event or a transition
 						p.execute(source + ".click()")            // chooses one of a bug's runs
 						p.waitForExample(id)
 						problems := eval[[]string](p, "e2e.exampleProblems("+source+")")

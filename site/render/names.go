@@ -68,9 +68,13 @@ type indexEntry struct {
 	URL                string     `yaml:"-"` // of the declaration in Kafka 2.8.2
 	GoFunctions        []string   `yaml:"-"`
 	Steps              []stepLink `yaml:"-"`
+	Event              string     `yaml:"-"` // the controller event whose entry on the map shows it
 }
 
-// nameIndex lists obsolete names and the names that the Go code and the lessons cite, alphabetically.
+// member returns the name without its class.
+func (e indexEntry) member() string { return e.Name[strings.LastIndex(e.Name, ".")+1:] }
+
+// nameIndex lists obsolete names and the names that the Go code, the lessons and the map cite, alphabetically.
 func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 	var index []indexEntry
 	if err := readYAML("renamed.yaml", &index); err != nil {
@@ -88,13 +92,41 @@ func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 		}
 	}
 	delete(current, "") // steps without a counterpart in Kafka
+	eventOf, err := eventsByName()
+	if err != nil {
+		return nil, err
+	}
+	for name := range eventOf {
+		if _, isListed := current[name]; !isListed {
+			current[name] = indexEntry{}
+		}
+	}
+	obsolete := len(index)
 	for _, name := range slices.Sorted(maps.Keys(current)) {
 		entry := current[name]
-		entry.Name, entry.URL = name, stepSourceURL(name)
+		class, _, _ := strings.Cut(name, ".")
+		entry.Name, entry.URL, entry.Event = name, stepSourceURL(name), cmp.Or(eventOf[name], eventOf[class])
 		index = append(index, entry)
+		for i, old := range index[:obsolete] {
+			if old.Replacement == name || old.Replacement == entry.member() {
+				index[i].Steps, index[i].Event = entry.Steps, entry.Event
+			}
+		}
 	}
 	slices.SortStableFunc(index, func(a, b indexEntry) int {
 		return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 	})
 	return index, nil
+}
+
+// eventsByName maps each controller event, and the names that it lists, to that event.
+func eventsByName() (map[string]string, error) {
+	file, err := readEvents()
+	eventOf := map[string]string{}
+	for _, e := range file.events() {
+		for _, name := range append(e.Names, e.Name) {
+			eventOf[name] = e.Name
+		}
+	}
+	return eventOf, err
 }

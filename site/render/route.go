@@ -8,8 +8,8 @@ import (
 	"controllerscope/site/render/lessonjson"
 )
 
-// route lists each lesson followed by its exercise, and then the exercises that have no lesson. It
-// leaves out exercises that can be opened only in an assignment.
+// route lists each lesson followed by its exercise, and then the exercises that have no lesson. The
+// map of the controller ends both paths. It leaves out exercises that can be opened only in an assignment.
 func (b *builder) route(lang string) []lessonjson.RouteItem {
 	var route []lessonjson.RouteItem
 	addExercise := func(id string, short bool) {
@@ -31,7 +31,10 @@ func (b *builder) route(lang string) []lessonjson.RouteItem {
 			addExercise(e.ID, false)
 		}
 	}
-	return route
+	return append(route, lessonjson.RouteItem{
+		Kind: "page", ID: mapPath, Title: b.shared[lang].words["title.map"], Href: mapPath,
+		Short: len(b.course.ShortPath) > 0,
+	})
 }
 
 // exercisePath returns the URL, relative to the language root, that resumes work on an exercise.

@@ -12,6 +12,10 @@ import (
 func TestRoutePutsEachExerciseAfterItsLesson(t *testing.T) {
 	b := testBuilder(t)
 	route := b.route("en")
+	end := route[len(route)-1]
+	assert.Equal(t, mapPath, end.Href)
+	assert.True(t, end.Short, "the map ends both paths")
+	route = route[:len(route)-1]
 	require.Len(t, route, len(b.course.Lessons)+len(b.course.Exercises))
 	var shortLessons []string
 	for i, item := range route[:len(route)-3] {

@@ -46,7 +46,10 @@ func (b *builder) searchDocuments(lang string) ([]searchjson.Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	var documents []searchjson.Document
+	documents, err := b.mapDocuments(names.Index, lang)
+	if err != nil {
+		return nil, err
+	}
 	for _, term := range glossary.terms() {
 		documents = append(documents, term.searchDocument(lang))
 	}
@@ -120,6 +123,9 @@ func (b *builder) nameDocuments(names namesData, lang string) []searchjson.Docum
 		})
 	}
 	for _, entry := range names.Index {
+		if entry.Name == entry.Event {
+			continue // mapDocuments has it
+		}
 		var parts []string
 		if entry.Since != "" {
 			parts = append(parts, plainText(locale.Fill(b.shared[lang].words["namesReplaced"],

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"embed"
 	"html/template"
+	"strings"
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
@@ -18,12 +19,13 @@ import (
 var templateFiles embed.FS
 
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
-	"md":   markdown,
-	"fill": locale.Fill,
-	"json": func(v any) string { return string(toJSON(v)) },
-	"icon": inlineIcon,
-	"dict": dict,
-	"add":  func(a, b int) int { return a + b },
+	"md":       markdown,
+	"inlineMD": inlineMarkdown,
+	"fill":     locale.Fill,
+	"json":     func(v any) string { return string(toJSON(v)) },
+	"icon":     inlineIcon,
+	"dict":     dict,
+	"add":      func(a, b int) int { return a + b },
 }).ParseFS(templateFiles, "templates/*.html"))
 
 // dict builds a map from alternating keys and values, to pass several arguments to a template.
@@ -52,4 +54,10 @@ func markdown(text string) (template.HTML, error) {
 	var b bytes.Buffer
 	err := pageMarkdown.Convert([]byte(text), &b)
 	return template.HTML(b.String()), err
+}
+
+// inlineMarkdown renders one paragraph of Markdown as HTML, without the p element.
+func inlineMarkdown(text string) (template.HTML, error) {
+	html, err := markdown(text)
+	return template.HTML(strings.TrimSuffix(strings.TrimPrefix(string(html), "<p>"), "</p>\n")), err
 }

@@ -188,9 +188,9 @@ type Summary struct {
 	HTML template.HTML `json:"html" ts:"string"`
 }
 
-// RouteItem is a lesson or an exercise. A route lists them in the order in which to take them.
+// RouteItem is a lesson, an exercise or a page. A route lists them in the order in which to take them.
 type RouteItem struct {
-	Kind  string `json:"kind" enum:"lesson,exercise"`
+	Kind  string `json:"kind" enum:"lesson,exercise,page"`
 	ID    string `json:"id"` // a lesson and its exercise have the same one
 	Title string `json:"title"`
 	Href  string `json:"href"` // relative to the home page

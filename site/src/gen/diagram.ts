@@ -324,7 +324,7 @@ export interface Inside {
   expanded: string;
 }
 
-/** Part is one of the five parts of a controller. It has contents only if some frame of the scene expands it. */
+/** Part is one of the five parts of a controller. It has contents only if the step lists it. */
 export interface Part {
   /** "part:NAME", with the name from Show.Controller */
   id: string;

@@ -200,9 +200,9 @@ export interface Summary {
   html: string;
 }
 
-/** RouteItem is a lesson or an exercise. A route lists them in the order in which to take them. */
+/** RouteItem is a lesson, an exercise or a page. A route lists them in the order in which to take them. */
 export interface RouteItem {
-  kind: 'lesson' | 'exercise';
+  kind: 'lesson' | 'exercise' | 'page';
   /** a lesson and its exercise have the same one */
   id: string;
   title: string;

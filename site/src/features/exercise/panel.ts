@@ -172,8 +172,12 @@ function nextTarget({ variant: { entry }, part }: View): [href: string, label: M
   }
   const [next] = itemsAfter(route, chosenPath.value, 'exercise', id);
   if (!next) return [`${pageConfig.home}lessons/`, 'lesson.all'];
-  const label = next.kind === 'lesson' ? 'exercise.nextLesson' : 'exercise.nextExercise';
-  return [pageConfig.home + next.href, label];
+  const labels = {
+    lesson: 'exercise.nextLesson',
+    exercise: 'exercise.nextExercise',
+    page: 'exercise.nextPage',
+  } as const;
+  return [pageConfig.home + next.href, labels[next.kind]];
 }
 
 /** The link is always there, so that nobody is stuck. It stands out once the part is solved. */

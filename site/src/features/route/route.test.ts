@@ -23,6 +23,14 @@ test('a lesson leads to its exercise, and then along the path', () => {
   assert.deepEqual(after('full', 'exercise', 'unknown'), []);
 });
 
+test('a page can end both paths, and is never resumed', () => {
+  const ended = [...route, { ...item('page', 'map'), short: true }];
+  assert.equal(itemsAfter(ended, 'short', 'exercise', 'c')[0]?.id, 'map');
+  assert.equal(itemsAfter(ended, 'full', 'exercise', 'capstone')[0]?.id, 'map');
+  const progress = { last: 'c', at: { c: { n: 9, of: 9 } }, passed: ['c'] };
+  assert.equal(resumeItem(ended, 'short', progress)?.title, 'lesson a');
+});
+
 test('a remembered short path does not apply to a course without one', () => {
   const plain = route.map((other) => ({ ...other, short: false }));
   assert.equal(itemsAfter(plain, 'short', 'exercise', 'a')[0]?.title, 'lesson b');

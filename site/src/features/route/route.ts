@@ -22,7 +22,9 @@ export function itemsAfter(route: Route, path: Path, kind: RouteItem['kind'], id
   return route.slice(index + 1).filter((item) => item.id === id || onPath.includes(item));
 }
 
+/** A page has no progress to resume. */
 function isDone({ kind, id }: RouteItem, { at, passed }: Progress): boolean {
+  if (kind === 'page') return true;
   return kind === 'exercise' ? passed.includes(id) : isFinished(at[id]);
 }
 
