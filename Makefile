@@ -1,6 +1,9 @@
 # Run "make help" for the list of targets.
 GO ?= go
 SHELL := /bin/bash
+ifeq ($(shell command -v $(GO)),)
+$(error Missing: Go. See https://go.dev/doc/install)
+endif
 
 FOLDERS := core headless lessons site wasm
 # Source files and their folders. A folder's timestamp changes when a file in it is deleted.
@@ -22,8 +25,11 @@ release bench fuzz: GOFLAGS := $(OWN_GOFLAGS)
 quick-site test-site build site install release check test test-slow test-race: export GOGC ?= 400
 
 # A test that lacks Java, kcat or a browser is skipped and reported. With STRICT=1, as in CI, it fails.
-export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter 1,$(STRICT)),required,optional)
+export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter-out 0,$(STRICT)),required,optional)
 SETUP := $(GO) run ./headless/tools/setup
+
+# Unlike "go run", exec lets Ctrl+C reach the builder when it serves the site.
+BUILD_SITE := $(GO) build -o out/build-site ./site/build && exec out/build-site
 
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine. Many tests mostly wait, so more of them run at once than a small machine has cores.
@@ -37,19 +43,20 @@ SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/t
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
 SLOW_TESTS := Test(CopyingDoesNotPay|ZkCliMatchesRealServer|Soak)
-SLOW_TEST_PACKAGES := ./lessons/load ./headless/internal/zookeeper/zkserver ./headless/internal/conform
+PACKAGES_WITH_SLOW_TESTS := ./lessons/load ./headless/internal/zookeeper/zkserver ./headless/internal/conform
 # The lessons take longest, so they start first.
 QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
 # The slow packages that have a quick test. Linking the others would be wasted.
 MIXED_PACKAGES = $(sort $(dir $(shell grep -lE '^func $(QUICK_TESTS)' $(addsuffix /*_test.go,$(SLOW_PACKAGES)))))
-CONCURRENT := ./site/serve $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
+# The packages that have goroutines, for the race detector.
+RACE_PACKAGES := ./site/serve $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \
 	test-slow test-race test-all bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
+	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':[^#]*## ' '{ printf "%-14s%s\n", $$1, $$2 }'
 
 run: quick-site ## build the site and serve it at http://127.0.0.1:8080/, or on PORT
 	@$(BUILD_SITE) -serve $(or $(PORT),8080)
@@ -58,9 +65,6 @@ lab: quick-site build ## run a live cluster on real ZooKeeper and watch it in a 
 	@exec out/controllerscope cluster --ui $(LAB_FLAGS)
 
 LAB_FLAGS = $(if $(ZK),--zk $(ZK),--ensemble 3) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
-
-# Unlike "go run", this lets signals reach the server.
-BUILD_SITE := $(GO) build -o out/build-site ./site/build && exec out/build-site
 
 # update_site builds the site in the folder $(1) with the flags $(2), unless no source file is newer.
 update_site = if [ -f $(1)/$(NOTICES) ] && \
@@ -76,7 +80,7 @@ NOTICES := THIRD-PARTY-NOTICES.txt
 quick-site: site/node_modules
 	@$(call update_site,site/dist)
 
-test-site: site/node_modules
+test-site: site/node_modules ## build out/test-site, which the browser tests use
 	@$(call update_site,out/test-site,-test-hooks)
 
 build: ## build the command line tool, out/controllerscope
@@ -127,8 +131,9 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 
 # Go's test cache does not see the site's sources, so the browser tests run with -count=1.
 test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
-test: test-site ## the quick check: unit tests, real ZooKeeper, and ten browser journeys
+test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; with STRICT=1, none is skipped
 	@$(SETUP) test
+	@$(MAKE) --no-print-directory test-site
 	@echo "[1/3] TypeScript unit tests"
 	@npm test --silent --prefix site
 	@echo "[2/3] Go unit tests, and every lesson and exercise"
@@ -139,15 +144,15 @@ test: test-site ## the quick check: unit tests, real ZooKeeper, and ten browser 
 
 test-ci: test-slow test-race ## the tests that "make test" leaves out, and the race detector
 
-test-slow: test-site
+test-slow: test-site ## the first half of test-ci
 	@$(SETUP) test-ci
 	@echo "The browser tests take longest, so they start first. Results follow in several minutes."
 	$(GO_TEST) -count=1 -skip '^$(QUICK_TESTS)' $(addprefix ./,$(SLOW_PACKAGES))
-	$(GO_TEST) -run '^$(SLOW_TESTS)' $(SLOW_TEST_PACKAGES)
+	$(GO_TEST) -run '^$(SLOW_TESTS)' $(PACKAGES_WITH_SLOW_TESTS)
 	@$(SETUP) -report test-ci
 
-test-race:
-	CGO_ENABLED=1 $(GO_TEST) -race -short $(CONCURRENT)
+test-race: ## the second half of test-ci
+	CGO_ENABLED=1 $(GO_TEST) -race -short $(RACE_PACKAGES)
 
 test-all: site/node_modules ## everything: full matrices, soak tests, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -18,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests run the documented examples: those in the command help, and those in the "sh" code
@@ -112,6 +114,9 @@ func parseExamples(snippet string) []string {
 func runExamples(t *testing.T, commands []string) {
 	require.NotEmpty(t, commands)
 	t.Parallel()
+	if slices.ContainsFunc(commands, func(command string) bool { return strings.Contains(command, "scope zkcli ") }) {
+		zkensemble.Need(t)
+	}
 	dir, zookeeper := newExampleDir(t), newExampleZooKeeper(t)
 	for _, command := range commands {
 		if strings.HasPrefix(command, "controllerscope grade ") {

@@ -2,7 +2,7 @@
 //
 // The environment variable CONTROLLERSCOPE_TEST_TOOLS says what happens to them:
 //
-//	unset     They are skipped, so "go test ./..." is quick and works anywhere.
+//	unset     They are skipped, so "go test ./..." needs only Go.
 //	optional  They run if they can, and are skipped otherwise. This is what "make test" sets.
 //	required  They fail if they cannot run. This is what CI sets.
 //

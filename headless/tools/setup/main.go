@@ -67,7 +67,7 @@ func run(target string, report bool) error {
 	}
 	obstacles := findObstacles(requirements)
 	if len(obstacles) > 0 && need.IsRequired() {
-		return fmt.Errorf("cannot run %w", errors.Join(obstacles...))
+		return fmt.Errorf("these tests cannot run:\n%w", errors.Join(obstacles...))
 	}
 	if report {
 		for _, obstacle := range obstacles {
