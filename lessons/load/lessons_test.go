@@ -53,7 +53,7 @@ func TestEveryStepResolves(t *testing.T) {
 	})
 }
 
-// A difference means little to a reader who has not seen the copies agree.
+// A difference means little to a reader who has not seen copies agree, earlier or in the same picture.
 func TestComparisonsAgreeBeforeTheyDiverge(t *testing.T) {
 	english, err := locale.Load("en")
 	require.NoError(t, err)
@@ -68,9 +68,8 @@ func TestComparisonsAgreeBeforeTheyDiverge(t *testing.T) {
 					continue
 				}
 				assert.Zero(t, i, "step %s: only the first panel keeps its place", step.ID)
-				for _, c := range panel.Comparison.Copies {
-					assert.True(t, seen[l.ID+panel.ID] || c.State != "stale", "step %s: %s", step.ID, c.Label)
-				}
+				agrees := func(c diagram.Copy) bool { return c.Sign == "=" && c.State != "stale" }
+				assert.True(t, seen[l.ID+panel.ID] || slices.ContainsFunc(panel.Comparison.Copies, agrees), step.ID)
 				seen[l.ID+panel.ID] = true
 			}
 		}

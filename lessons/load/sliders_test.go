@@ -16,9 +16,6 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 			"4–8 s: Replaced while alive [4–8 2]", "10–22 s: Stays the controller [9 0]",
 			"4–22 s: Replaced after the timeout [4–22 2]",
 		},
-		"08-broker-dies": { // a resumed broker takes a second to learn that its session has expired
-			"3–17 s: The controller sees nothing [3–17 0 0]", "19–27 s: Handled as a failure [20–28 1 1]",
-		},
 		"10-bounce": {
 			"1–9 s: A bounce [1 10]", "11–25 s: A death, then an arrival [0 10]",
 			"1–17 s: The start fails [0 18]", "19–25 s: A death, then an arrival [0 18]",

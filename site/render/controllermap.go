@@ -4,6 +4,7 @@ package render
 
 import (
 	"slices"
+	"strings"
 
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/locale"
@@ -12,13 +13,13 @@ import (
 
 const mapPath = "controller/"
 
-// partClasses has the Kafka class of each of [diagram.Parts].
-var partClasses = map[string]string{
-	diagram.EventQueue:      "ControllerEventManager",
-	diagram.Cache:           "ControllerContext",
-	diagram.PartitionStates: "PartitionStateMachine",
-	diagram.ReplicaStates:   "ReplicaStateMachine",
-	diagram.RequestQueues:   "ControllerChannelManager",
+// partSources has the Kafka class of each of [diagram.Parts], and the lesson that explains it.
+var partSources = map[string]struct{ class, lesson string }{
+	diagram.EventQueue:      {"ControllerEventManager", "06-event-queue"},
+	diagram.Cache:           {"ControllerContext", "05-failover"},
+	diagram.PartitionStates: {"PartitionStateMachine", "07-topic"},
+	diagram.ReplicaStates:   {"ReplicaStateMachine", "08-broker-dies"},
+	diagram.RequestQueues:   {"ControllerChannelManager", "09-broker-joins"},
 }
 
 type controllerMap struct {
@@ -30,7 +31,7 @@ type controllerMap struct {
 type mapPart struct {
 	diagram.Part
 	Name, Class, ClassURL string
-	Step                  *stepLink // nil if no lesson of the course expands the part
+	Step                  *stepLink // nil if the course lacks the part's lesson
 }
 
 func (b *builder) controllerMap(lang string) (data controllerMap, err error) {
@@ -40,7 +41,7 @@ func (b *builder) controllerMap(lang string) (data controllerMap, err error) {
 	}
 	data.Title = text.Format("part.title", "broker", 0)
 	for _, name := range diagram.Parts() {
-		class := partClasses[name]
+		class := partSources[name].class
 		data.Parts = append(data.Parts,
 			mapPart{diagram.NewPart(name, text), name, class, KafkaURL(class), b.stepAbout(name, lang)})
 	}
@@ -50,23 +51,21 @@ func (b *builder) controllerMap(lang string) (data controllerMap, err error) {
 	return data, err
 }
 
-// stepAbout returns a step of the lesson that expands a part most often. Only steps with a source count,
-// because the map also links to their code. It picks the first of those that show the least besides.
+// stepAbout returns the step of a part's lesson that expands it and cites its class, or else any method, because
+// the map also links to the step's code.
 func (b *builder) stepAbout(part, lang string) *stepLink {
-	var most []tracedStep
-	for _, l := range b.lessons {
-		steps := slices.DeleteFunc(slices.Clone(l.steps), func(s tracedStep) bool {
-			return s.Method == "" || !slices.Contains(s.Show.Controller, part)
-		})
-		if len(steps) > len(most) {
-			most = steps
-		}
-	}
-	if most == nil {
+	i := slices.IndexFunc(b.lessons, func(l *tracedLesson) bool { return l.ID == partSources[part].lesson })
+	if i < 0 {
 		return nil
 	}
-	step := slices.MinFunc(most, func(a, b tracedStep) int { return len(a.Show.Controller) - len(b.Show.Controller) })
-	return new(step.link(lang))
+	for _, cited := range []string{partSources[part].class, "."} {
+		for _, step := range b.lessons[i].steps {
+			if strings.Contains(step.Method, cited) && slices.Contains(step.Show.Controller, part) {
+				return new(step.link(lang))
+			}
+		}
+	}
+	return nil
 }
 
 // mapDocuments returns the parts and the event types. An event is also found by the names that link to it.
@@ -81,7 +80,7 @@ func (b *builder) mapDocuments(index []indexEntry, lang string) ([]searchjson.Do
 		part := diagram.NewPart(name, text)
 		documents = append(documents, searchjson.Document{
 			Kind: "section", Title: part.Title, Context: context, Href: mapPath + "#" + name,
-			Text: part.About + " " + partClasses[name],
+			Text: part.About + " " + partSources[name].class,
 		})
 	}
 	file, err := readEvents()

@@ -88,7 +88,7 @@ func TestExampleMustShowItsEvent(t *testing.T) {
 func TestEveryPartLinksToKafkaAndToALesson(t *testing.T) {
 	b := testBuilder(t)
 	for _, part := range diagram.Parts() {
-		assert.NotEmpty(t, KafkaURL(partClasses[part]), part)
+		assert.NotEmpty(t, KafkaURL(partSources[part].class), part)
 		assert.NotNil(t, b.stepAbout(part, "en"), part)
 	}
 	b.lessons = b.lessons[:1]

@@ -13,8 +13,7 @@ import (
 
 // comparisonNames lists the forms of the entries of Show.Panels that select a comparison.
 var comparisonNames = []string{
-	"compare:controller", "compare:controller-epoch", "compare:brokers", "compare:broker-epoch:BROKER",
-	"compare:topics", "compare:leader:PARTITION", "compare:isr:PARTITION", "compare:config:TYPE/NAME:KEY",
+	"compare:brokers", "compare:broker-epoch:BROKER", "compare:leader:PARTITION", "compare:config:TYPE/NAME:KEY",
 }
 
 // comparedFact is a parsed entry of that kind.
@@ -29,20 +28,12 @@ func parseComparison(entry string) (fact comparedFact, ok bool) {
 	name, ok := strings.CutPrefix(entry, "compare:")
 	fact.kind, fact.subject, _ = strings.Cut(name, ":")
 	switch entityType, entity, key, isConfig := parseConfigField(name); {
-	case name == "controller":
-		fact.Fact = view.ControllerFact()
-	case name == "controller-epoch":
-		fact.Fact = view.ControllerEpochFact()
 	case name == "brokers":
 		fact.Fact = view.LiveBrokersFact()
-	case name == "topics":
-		fact.Fact = view.TopicsFact()
 	case fact.kind == "broker-epoch":
 		fact.Fact = view.BrokerEpochFact(fact.subject)
 	case fact.kind == "leader":
 		fact.Fact = view.LeaderFact(fact.subject)
-	case fact.kind == "isr":
-		fact.Fact = view.ISRFact(fact.subject)
 	case isConfig && entity != "":
 		fact.Fact, fact.subject, fact.key = view.ConfigFact(entityType, entity, key), entityType+"/"+entity, key
 	default:
@@ -57,7 +48,7 @@ func (b *Builder) isKnownComparison(entry string) bool {
 	switch fact.kind {
 	case "broker-epoch":
 		return ok && b.nodeSet[fact.subject]
-	case "leader", "isr":
+	case "leader":
 		return ok && slices.Contains(b.allPartitions, fact.subject)
 	case "config":
 		return ok && b.isKnownZnode(zkdata.ConfigPath+"/"+fact.subject)
@@ -127,8 +118,6 @@ func (f comparedFact) format(text *locale.Catalog, value []string) string {
 		return text.Format("scene.default")
 	case f.kind == "config":
 		return configValue(text, f.key, value[0])
-	case f.kind == "isr": // in Kafka's order, as in the state znode
-		return shortList(text, value)
 	}
 	return shortList(text, slices.SortedFunc(slices.Values(value), compareNumbered))
 }

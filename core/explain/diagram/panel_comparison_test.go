@@ -36,23 +36,12 @@ func TestComparisons(t *testing.T) {
 	const (
 		retention = "config:topics/orders:retention.ms"
 		oneDay    = "config set topics/orders retention.ms=86400000;"
-		zombie    = "hold 0; hold 2; zk delete /controller"
 	)
 	for _, c := range []struct{ fact, setup, script, want string }{
-		{"controller", "", "clock 1s", "0 = 0 = 0 = 0"},
-		{"controller", "", zombie, "1 (was 0) ≠ [0] ≠ 1 (was 0) ≠ [0]"},
-		{"controller", "hold 1; hold 2", "broker kill 0", "none (was 0) - [0] = [0]"},
-		{"controller-epoch", "", zombie, "2 (was 1) ≠ [1] ≠ 2 (was 1) = 2 (was 1)"},
 		{"brokers", "hold 0", "broker kill 1", "[0, 1, 2] ≠ 0, 2 (was 0, 1, 2) ≠ [0, 1, 2] - [0, 1, 2]"},
-		{"topics", "hold 0", panelTopic, "[none] ≠ orders"},
-		{"topics", "hold 1; hold 2;" + panelTopic, "broker kill 0", "- orders"},
 		{"leader:orders-0", panelTopic, "hold net.0>1; broker kill 2", "1 (was 2) = 1 (was 2) = 1 (was 2) ≠ [2] -"},
 		{"leader:orders-0", panelTopic + "hold 0", "broker kill 2; start 2", "2 = 2 = 2 = 2 ≠ [none]"},
 		{"leader:orders-0", "topic create orders [1]", "clock 1s", "1 = 1 = 1 = 1 = 1"},
-		{
-			"isr:orders-0", panelTopic + "hold net.0>2", "broker kill 1",
-			"2, 0 (was 2, 1, 0) = 2, 0 (was 2, 1, 0) - - [2, 1, 0]",
-		},
 		{retention, "topic create orders [0,1]; hold 1.config", oneDay, "1 day = 1 day ≠ [default] -"},
 		{
 			retention, panelTopic + oneDay + "hold 1.config", "config set topics/orders retention.ms=604800000",
@@ -101,7 +90,7 @@ func TestComparisonNeedsAFactOfTheRun(t *testing.T) {
 		assert.NoError(t, check(entry))
 	}
 	for _, entry := range words("compare compare: brokers compare:epoch compare:brokers:1 compare:broker-epoch:7 " +
-		"compare:leader compare:leader: compare:isr:orders-9 compare:config:retention.ms " +
+		"compare:leader compare:leader: compare:leader:orders-9 compare:config:retention.ms " +
 		"compare:config:topics/clicks:retention.ms") {
 		assert.ErrorContains(t, check(entry), "compare:leader:PARTITION", entry)
 	}

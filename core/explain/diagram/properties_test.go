@@ -27,8 +27,8 @@ var showEverything = Show{
 	Controller: append(words("epoch metric:ActiveControllerCount"), slices.Sorted(maps.Keys(cacheFields))...),
 	Brokers:    append(words("config:topics/orders:retention.ms"), nodeFieldNames...),
 	Details:    words("watches owners versions sessions"),
-	Panels: words("compare:controller compare:controller-epoch compare:brokers compare:broker-epoch:1 " +
-		"compare:topics compare:leader:orders-0 compare:isr:orders-0 compare:config:topics/orders:retention.ms"),
+	Panels: words("compare:brokers compare:broker-epoch:1 compare:leader:orders-0 " +
+		"compare:config:topics/orders:retention.ms"),
 }
 
 // opened returns show with all parts of the controller.

@@ -31,8 +31,8 @@ type Show struct {
 	// "writes" empties that row of the timeline, for a question that it would answer.
 	Hide []string `yaml:"hide" json:"hide,omitempty"`
 	// Panels lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,
-	// the controller cache and the brokers side by side. FACT is "controller", "controller-epoch", "brokers",
-	// "broker-epoch:BROKER", "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
+	// the controller cache and the brokers side by side. FACT is "brokers", "broker-epoch:BROKER",
+	// "leader:PARTITION" or "config:TYPE/NAME:KEY".
 	Panels []string `yaml:"panels" json:"panels,omitempty"`
 
 	// Messages selects the messages to draw. An entry is "read PATH", "write PATH", "watch PATH" or a

@@ -152,7 +152,7 @@ func TestScenesShowWhatTheStepsSay(t *testing.T) {
 	}
 	assert.Contains(t, scenes["The controller's session expires"], "18 s later")
 	assert.Contains(t, scenes["Broker 1 becomes the controller"], "NodeExists")
-	assert.Contains(t, scenes["The controller elects a new leader"], "write orders-1 state")
+	assert.Contains(t, scenes["The controller elects a new leader"], "leader none → 2")
 	assert.Contains(t, scenes["The replicas take up their roles"], "LeaderAndIsr: orders-1 leader is 2")
 }
 

@@ -18,16 +18,15 @@ type Holder string
 
 // The holders of a copy.
 const (
-	HolderZooKeeper  Holder = "zookeeper"
-	HolderCache      Holder = "cache"      // the cache of the primary controller
-	HolderBroker     Holder = "broker"     // a broker's own state
-	HolderController Holder = "controller" // a broker, in its role as a controller
+	HolderZooKeeper Holder = "zookeeper"
+	HolderCache     Holder = "cache"  // the cache of the primary controller
+	HolderBroker    Holder = "broker" // a broker's own state
 )
 
 // Copy is a fact as one holder knows it.
 type Copy struct {
 	Holder Holder
-	// Broker is the holder's ID, for HolderBroker and HolderController.
+	// Broker is the holder's ID, for HolderBroker.
 	Broker string
 	// Exists is false if the holder is not running or has no use for the fact.
 	Exists bool
@@ -89,36 +88,6 @@ func (f Fact) IsAffectedBy(event *trace.Event) bool {
 
 var anyBroker, anyCache = state.Broker(state.Any), state.Context(state.Any)
 
-// ControllerFact is the ID of the active controller. A broker's copy is KafkaController.activeControllerId.
-func ControllerFact() Fact {
-	return Fact{
-		stored: func(doc *trace.Document) []string { return brokerValue(namedController(doc), true) },
-		local: func(doc *trace.Document, broker string) Copy {
-			return brokerCopy(brokerValue(state.Controller(broker).ActiveControllerID().Lookup(doc)), true)
-		},
-		sources: []state.Node{
-			state.Znode(zkdata.ControllerPath).Node, state.Controller(state.Any).ActiveControllerID().Node,
-		},
-	}
-}
-
-// ControllerEpochFact is the controller epoch. A broker's copy is the epoch that it sends if it
-// considers itself the controller, and otherwise the highest one that it has received.
-func ControllerEpochFact() Fact {
-	znode := state.Znode(zkdata.ControllerEpochPath)
-	return Fact{
-		stored: func(doc *trace.Document) []string { return textValue(znode.Data().Get(doc)) },
-		local: func(doc *trace.Document, broker string) Copy {
-			if ClaimsControl(doc, broker) {
-				epoch := epochValue(state.Context(broker).Epoch().Lookup(doc))
-				return Copy{Holder: HolderController, Exists: true, Value: epoch}
-			}
-			return brokerCopy(epochValue(state.Broker(broker).ControllerEpoch().Lookup(doc)), true)
-		},
-		sources: []state.Node{znode.Node, anyCache.Epoch().Node, anyBroker.ControllerEpoch().Node},
-	}
-}
-
 // BrokerEpochFact is the epoch of one broker, in decimal.
 func BrokerEpochFact(broker string) Fact {
 	czxid, own := state.Znode(zkdata.BrokerIDsPath+"/"+broker).Czxid(), state.Broker(broker).Epoch()
@@ -149,18 +118,6 @@ func LiveBrokersFact() Fact {
 	}
 }
 
-// TopicsFact is the set of topics. Brokers are left out, because they are told to forget a topic before
-// it is deleted from ZooKeeper.
-func TopicsFact() Fact {
-	return Fact{
-		stored: func(doc *trace.Document) []string { return union(children(doc, zkdata.TopicsPath)) },
-		cached: func(doc *trace.Document, cache state.ControllerContextPath) []string {
-			return union(cache.AllTopics().Names(doc))
-		},
-		sources: []state.Node{state.Znode(zkdata.TopicsPath).Node, anyCache.AllTopics().Node},
-	}
-}
-
 // LeaderFact is the leader of a partition such as "orders-0". A broker's copy is the one that its
 // replica acts on or, if it has none, the one in its metadata cache.
 func LeaderFact(partition string) Fact {
@@ -184,27 +141,6 @@ func LeaderFact(partition string) Fact {
 		sources: []state.Node{
 			state.Znode(StateZnode(partition)).Node, anyCache.Leadership(partition).Node,
 			anyBroker.Replica(partition).Leader().Node, anyBroker.Metadata().Partition(partition).Node,
-		},
-	}
-}
-
-// ISRFact is the ISR of a partition. Only a broker that acts as its leader has a copy.
-func ISRFact(partition string) Fact {
-	return Fact{
-		stored: func(doc *trace.Document) []string {
-			stored, _ := StoredState(doc, partition)
-			return brokerValues(stored.ISR)
-		},
-		cached: func(doc *trace.Document, cache state.ControllerContextPath) []string {
-			return brokerValues(cache.Leadership(partition).Get(doc).ISR)
-		},
-		local: func(doc *trace.Document, broker string) Copy {
-			isr, isLeader := state.Broker(broker).Replica(partition).ISR().Lookup(doc)
-			return brokerCopy(brokerValues(isr), isLeader)
-		},
-		sources: []state.Node{
-			state.Znode(StateZnode(partition)).Node, anyCache.Leadership(partition).Node,
-			anyBroker.Replica(partition).ISR().Node,
 		},
 	}
 }
@@ -246,22 +182,6 @@ func brokerValue(id kafka.BrokerID, ok bool) []string {
 		return nil
 	}
 	return []string{id.String()}
-}
-
-// brokerValues returns the Copy.Value of a list of brokers.
-func brokerValues(ids []kafka.BrokerID) []string {
-	var values []string
-	for _, id := range ids {
-		values = append(values, id.String())
-	}
-	return values
-}
-
-func epochValue(epoch int32, ok bool) []string {
-	if !ok {
-		return nil
-	}
-	return []string{strconv.Itoa(int(epoch))}
 }
 
 // zxidValue returns the Copy.Value of a tagged zxid. It is empty until a broker has registered.

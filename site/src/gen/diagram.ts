@@ -360,6 +360,8 @@ export interface QueueSection {
   emptyText: string;
   /** `closed` marks a broker that the controller has no queue for. */
   closed?: boolean;
+  /** `changed` marks a queue that was opened or closed during the scene. */
+  changed?: boolean;
 }
 
 /** QueueEntry is a controller event or a request, or a run of them. */
@@ -560,8 +562,8 @@ export interface Show {
   hide?: string[];
   /**
    * `panels` lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,
-   * the controller cache and the brokers side by side. FACT is "controller", "controller-epoch", "brokers",
-   * "broker-epoch:BROKER", "topics", "leader:PARTITION", "isr:PARTITION" or "config:TYPE/NAME:KEY".
+   * the controller cache and the brokers side by side. FACT is "brokers", "broker-epoch:BROKER",
+   * "leader:PARTITION" or "config:TYPE/NAME:KEY".
    */
   panels?: string[];
   /**

@@ -1,4 +1,4 @@
-// Command screenshot makes the README's pictures: a failover on the home page and a diagnosis. Run it
+// Command screenshot makes the README's pictures: a lesson's leader failover and a diagnosis. Run it
 // through "make screenshot".
 package main
 
@@ -25,8 +25,8 @@ import (
 )
 
 const (
-	width, height = 840, 580 // in CSS pixels, to fit a README on GitHub
-	pixelRatio    = 1.5      // more would exceed maxBytes
+	width, height = 1000, 600 // in CSS pixels; a README on GitHub shrinks that a little
+	pixelRatio    = 1.25      // more would exceed maxBytes
 	frameTime     = 90 * time.Millisecond
 	endTime       = 3 * time.Second // for reading the outcome
 	maxBytes      = 1_500_000
@@ -59,7 +59,7 @@ func run(site, output string) error {
 	if err := saveDiagnosis(tab, server.URL, filepath.Join(output, "diagnosis.png")); err != nil {
 		return err
 	}
-	return saveAnimation(tab, server.URL, filepath.Join(output, "failover.gif"))
+	return saveAnimation(tab, server.URL+"/lessons/08-broker-dies/", filepath.Join(output, "failover.gif"))
 }
 
 // saveDiagnosis captures the sandbox with the findings for the example dump.
@@ -106,7 +106,7 @@ func open(tab context.Context, url string) error {
 	return chromedp.Do(tab, viewport, chromedp.Navigate(url))
 }
 
-// record captures a crash of the controller and the recovery.
+// record captures a crash of a leader and the controller's reaction.
 func record(tab context.Context) (*animation, error) {
 	type status struct {
 		Changed bool `json:"changed"`

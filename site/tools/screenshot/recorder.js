@@ -1,25 +1,24 @@
-// Runs before the home page's own script. It makes the cluster fill the window, crashes the controller
+// Runs before the lesson page's own script. It makes the diagram fill the window, goes through the first steps
 // and puts the animation on a virtual clock, so that the recording does not depend on the speed of the machine.
 
 const style = new CSSStyleSheet();
 style.replaceSync(`
   * { transition: none !important; animation: none !important; }
   :root { color-scheme: light; overflow: hidden; }
-  .demo { position: fixed; inset: 0; z-index: 9; margin: 0; border-radius: 0; background: var(--page); }
-  .demo { grid-template-rows: 92px minmax(0, 1fr); }
-  .demo-controls { display: none; }
+  #stage, #headline { position: fixed; z-index: 99; margin: 0; max-width: none; background: var(--page); }
+  #stage { inset: 56px 0 0; }
+  #headline { inset: 0 0 auto; height: 56px; padding: 14px 24px 0; outline: none; }
 `);
 document.adoptedStyleSheets = [style];
 
-const crashAtMs = 2000;
-/** How long the recording goes on after the outcome has appeared. */
-const outcomeMs = 2000;
+const lastStep = '#s=online';
+/** How long the still frame of a step stays. */
+const holdMs = 1300;
 
 const callbacks = new Map();
 let lastID = 0;
 let now = 0;
-let crashed = false;
-let endMs = Infinity;
+let stillSinceMs = 0;
 let previousMarkup;
 
 globalThis.requestAnimationFrame = (callback) => {
@@ -37,20 +36,21 @@ function drawFrame() {
 /** Draws the frame that comes `ms` after the previous one. */
 globalThis.advanceAnimation = async (ms) => {
   if (matchMedia('(prefers-reduced-motion)').matches) throw new Error('turn off reduced motion');
-  const demo = document.querySelector('.demo');
-  // The clock stands still while the simulator is working.
-  while (!demo.querySelector('[data-playing]') || demo.querySelector('[aria-disabled=true]')) {
+  while (!document.querySelector('.cluster-diagram svg')) {
     drawFrame();
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
   now += ms;
   drawFrame();
-  if (!crashed && now >= crashAtMs) {
-    demo.querySelector('[data-target="broker:0"] button').click();
-    crashed = true;
+  if (document.querySelector('[data-playing]')) stillSinceMs = now;
+  const isRead = now >= stillSinceMs + holdMs;
+  const ended = isRead && location.hash === lastStep;
+  if (isRead && !ended) {
+    document.querySelector('[data-target="broker:2"] button, [data-action=next]').click();
+    stillSinceMs = now;
   }
-  if (demo.querySelector('[data-kind="outcome"]')) endMs = Math.min(endMs, now + outcomeMs);
-  const status = { changed: demo.innerHTML !== previousMarkup, ended: now >= endMs };
-  previousMarkup = demo.innerHTML;
+  const markup = document.querySelector('main').innerHTML;
+  const status = { changed: markup !== previousMarkup, ended };
+  previousMarkup = markup;
   return status;
 };

@@ -41,7 +41,10 @@ export function stepButtons(player: Player): TemplateResult {
 }
 
 /** Opens or closes the controller, on a page where the reader chooses. */
-export function controllerButton(isOpen: boolean, setOpen: (open: boolean) => void): TemplateResult {
+export function controllerButton(
+  isOpen: boolean,
+  setOpen: (open: boolean) => void,
+): TemplateResult {
   return html`<button class="box" data-action="controller" @click=${() => setOpen(!isOpen)}>
     ${t(isOpen ? 'player.closeController' : 'player.openController')}
   </button>`;
