@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons/load"
 )
 
 const controllerButton = "[data-action=controller]"
@@ -31,6 +33,27 @@ func TestLessonTabsGoToTheirMomentOrExplain(t *testing.T) {
 	p.waitForText(".inside-about", "One queue for each live broker")
 	p.requireAccessible("open controller")
 	p.requireNoErrors()
+}
+
+// TestEveryStepFitsASmallProjector covers presenter mode.
+func TestOpenControllerFitsShortScreens(t *testing.T) {
+	t.Parallel()
+	for i, size := range []viewport{{1366, 650}, {390, 720}} {
+		for _, prefix := range sample([]string{"", "zh/"}, 2, i) {
+			p := newPage(t, pageOptions{viewport: size})
+			for _, id := range load.LessonIDs() {
+				p.visit(prefix + "lessons/" + id + "/")
+				for _, step := range builtLesson(t, id, "en").Steps {
+					if step.Scene.Start.Inside == nil || step.Slider != nil {
+						continue
+					}
+					p.openAnchor(step.ID)
+					assert.Empty(t, eval[[]string](p, "e2e.hiddenInside()"), "%v %s%s, %s", size, prefix, id, step.ID)
+					assert.Empty(t, eval[string](p, "e2e.hiddenOpening()"), "%v %s%s, %s", size, prefix, id, step.ID)
+				}
+			}
+		}
+	}
 }
 
 func TestSandboxOpensTheController(t *testing.T) {

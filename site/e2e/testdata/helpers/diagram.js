@@ -149,6 +149,14 @@ Object.assign(e2e, {
     return hidden;
   },
 
+  /** Returns the texts of the open controller that the reader cannot see without scrolling. */
+  hiddenInside: () =>
+    e2e
+      .all('.inside-tab text, .inside-contents text')
+      .filter((text) => text.textContent.trim())
+      .filter((text) => !isOnTop(text.closest('.cluster-diagram'), rectOf(text)))
+      .map(nameOf),
+
   /** Returns the panes that have more content than they show. */
   scrollingPanes: () =>
     e2e
