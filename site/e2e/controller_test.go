@@ -35,7 +35,7 @@ func TestLessonTabsGoToTheirMomentOrExplain(t *testing.T) {
 	p.requireNoErrors()
 }
 
-// TestEveryStepFitsASmallProjector covers presenter mode.
+// For presenter mode, see TestEveryStepFitsASmallProjector.
 func TestOpenControllerFitsShortScreens(t *testing.T) {
 	t.Parallel()
 	for i, size := range []viewport{{1366, 650}, {390, 720}} {

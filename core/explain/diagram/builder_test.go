@@ -184,8 +184,8 @@ func TestSelectedMessages(t *testing.T) {
 		script, selector string
 		want             []string
 	}{
-		{"broker kill 0; run", "write /controller @2", []string{"create /controller", "NodeExists error"}},
-		{"broker kill 0; run", "write /controller response", []string{"NodeExists error; created ok"}},
+		{"broker kill 0; run", "write /controller @2", []string{"create /controller", "NodeExists"}},
+		{"broker kill 0; run", "write /controller response", []string{"NodeExists; created ok"}},
 		{"broker kill 2; run", "read /brokers/ids", []string{"list /brokers/ids", "brokers: 0, 1"}},
 		{"broker kill 2; run", "LeaderAndIsr", []string{"LeaderAndIsr: leader is 0", "LeaderAndIsr: 2 partitions"}},
 		{"broker pause 0; broker kill 2; clock 1s", "watch /brokers/ids",

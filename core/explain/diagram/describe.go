@@ -69,20 +69,25 @@ func (b *Builder) describe(scene Scene) []string {
 		say(writes.Label, writes.Text)
 	}
 	var phrases []string
-	if still.Inside != nil {
+	if in := still.Inside; in != nil {
+		phrases = append(phrases, joinNonEmpty(", ", in.Title, in.Status))
 		// The still frame expands only the last of the parts that have acted.
-		for _, part := range still.Inside.Parts {
-			if contents := scene.lastView(part).describe(b.text); contents != nil && part.ID != still.Inside.Expanded {
+		for _, part := range in.Parts {
+			if contents := scene.lastView(part).describe(b.text); contents != nil {
 				phrases = append(append(phrases, part.Title), contents...)
+			} else if part.Summary != "" {
+				phrases = append(phrases, panelPhrase(b.text, part.Title, part.Summary))
 			}
 		}
-		phrases = append(phrases, still.Inside.describe(b.text)...)
 	}
 	for _, panel := range still.Panels {
 		phrases = append(phrases, panel.describe(b.text)...)
 	}
 	for _, phrase := range phrases {
-		sentences = append(sentences, b.text.Format("panel.sentence", "text", phrase))
+		if strings.TrimRight(phrase, "?？") == phrase {
+			phrase = b.text.Format("panel.sentence", "text", phrase)
+		}
+		sentences = append(sentences, phrase)
 	}
 	return sentences
 }

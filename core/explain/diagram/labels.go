@@ -29,7 +29,8 @@ func (s *scope) zooKeeperLabel(a *arrow) string {
 	// Above an open controller, the labels share one row, and the arrow names the znode.
 	isDrawn := func(t *transfer) bool { return s.drawnZnode(t.znode) == s.drawnZnode(a.znode) }
 	if s.partOf(a.transfer) != "" && s.drawnZnode(a.znode) != "" && len(keep(a.batch, isDrawn)) == len(a.batch) {
-		return s.text.Format("part.zk."+pick(a.verb == "watch" || a.verb == "read", a.verb, a.operation), "count", len(a.batch))
+		action := pick(a.verb == "watch" || a.verb == "read", a.verb, a.operation)
+		return s.text.Format("part.zk."+action, "count", len(a.batch))
 	}
 	target := s.znodeName(a.znode)
 	if a.prefix != "" && znodeFamily(a.znode) == "" {

@@ -114,7 +114,7 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 			moved = append(moved, labels[id])
 		}
 		change := text.Format("panel.transition", "from", t.From, "to", t.To, "cause", t.Cause)
-		phrases = append(phrases, panelPhrase(text, change, m.nameAll(moved)...))
+		phrases = append(phrases, panelPhrase(text, change, m.nameAll(slices.Compact(moved))...))
 	}
 	for _, state := range m.States {
 		if labels := members[state.ID]; state.Unlisted > 0 {

@@ -164,23 +164,28 @@ func isRareReplicaState(id string) bool {
 
 func (s *scope) partitionSummary() string {
 	label := func(partition string) string { return partition }
-	return s.tokenSummary(s.partitionTokens(), label, kafka.OnlinePartition, kafka.NonExistentPartition)
+	return s.tokenSummary("partition", s.partitionTokens(), label, kafka.OnlinePartition, kafka.NonExistentPartition)
 }
 
 func (s *scope) replicaSummary() string {
-	return s.tokenSummary(s.replicaTokens(), s.replicaLabel, kafka.OnlineReplica, kafka.NonExistentReplica)
+	return s.tokenSummary("replica", s.replicaTokens(), s.replicaLabel, kafka.OnlineReplica, kafka.NonExistentReplica)
 }
 
 // tokenSummary describes the tokens that are in the same state as the first that exists and is not online.
-func (s *scope) tokenSummary(tokens []Token, label func(id string) string, online, nonExistent fmt.Stringer) string {
+func (s *scope) tokenSummary(
+	kind string, tokens []Token, label func(id string) string, online, nonExistent fmt.Stringer,
+) string {
 	tokens = keep(tokens, func(t Token) bool { return t.State != "" && t.State != nonExistent.String() })
 	if len(tokens) == 0 {
 		return ""
 	}
 	unusual := tokens[max(0, slices.IndexFunc(tokens, func(t Token) bool { return t.State != online.String() }))]
 	count := len(keep(tokens, func(t Token) bool { return t.State == unusual.State }))
-	key := pick(count == 1 && len(s.partitions) == 1, "part.token", "part.tokens")
-	return s.text.Format(key, "name", label(unusual.ID), "count", count, "state", machineAffixes.Replace(unusual.State))
+	name := label(unusual.ID)
+	if count > 1 {
+		name = s.text.Format("panel."+kind+".count", "count", count)
+	}
+	return s.text.Format("part.token", "name", name, "state", machineAffixes.Replace(unusual.State))
 }
 
 // cachedState returns a state from the controller cache, where no entry means the initial state.
@@ -204,7 +209,7 @@ func (s *scope) addTransitions(m *Machine, move func(*trace.Event) string, token
 		if event.Process() == s.host && move(event) != "" {
 			s.cursor.Seek(event.Index)
 			from, to := events.Transition(event.Data)
-			m.addTransition(tokenID(event.Entity), from, to, s.cause(event, to))
+			m.addTransition(tokenID(event.Entity), from, to, s.cause(event, from, to))
 		}
 	}
 }
@@ -226,29 +231,38 @@ var transitionTriggers = map[string]string{
 	"AlterIsrReceived":               "reassignment",
 }
 
-// cause explains the transition at the cursor.
-func (s *scope) cause(move *trace.Event, to string) string {
-	key, taken := "panel.cause."+to, s.processingAt(s.host, move.Index)
-	partition, _ := kafka.SplitReplica(move.Entity)
+// cause explains the transition at the cursor. It takes the first reason that the catalog has for the new state.
+func (s *scope) cause(move *trace.Event, from, to string) string {
+	cache := state.Context(s.host)
+	partition, broker := kafka.SplitReplica(move.Entity)
 	topic, _ := kafka.SplitPartition(partition)
-	// Many kinds of event resume a deletion, so only the cache can tell that this is one.
-	deleting := state.Context(move.Process()).TopicsToBeDeleted().Has(s.doc, topic)
-	switch {
-	case deleting && s.text.Has(key+".deletion"):
-		key += ".deletion"
-	case s.isBouncing(move) && s.text.Has(key+".bounce"):
-		key += ".bounce"
-	case taken != nil && s.text.Has(key+"."+transitionTriggers[taken.Entity]):
-		key += "." + transitionTriggers[taken.Entity]
+	isUnassigned := broker != "" && !slices.Contains(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), broker)
+	if broker == "" {
+		broker = cache.Leadership(partition).Get(s.doc).Leader.String()
 	}
-	return s.text.Format(key)
+	reasons := []string{
+		// Many kinds of event resume a deletion or a reassignment, so only the cache can tell that this is one.
+		pick(cache.TopicsToBeDeleted().Has(s.doc, topic), "deletion", ""),
+		pick(isUnassigned, "reassignment", ""),
+		pick(from == to, "again", ""),
+		pick(s.hasBounced(broker, move), "bounce", ""),
+	}
+	if taken := s.processingAt(s.host, move.Index); taken != nil {
+		reasons = append(reasons, transitionTriggers[taken.Entity])
+	}
+	for _, reason := range reasons {
+		if key := "panel.cause." + to + "." + reason; s.text.Has(key) {
+			return s.text.Format(key)
+		}
+	}
+	return s.text.Format("panel.cause." + to)
 }
 
-// isBouncing reports whether a transition belongs to a BrokerChange event that has found only bounced brokers.
-func (s *scope) isBouncing(move *trace.Event) bool {
+// hasBounced reports whether a transition belongs to a BrokerChange event that has found a broker to have bounced.
+func (s *scope) hasBounced(broker string, move *trace.Event) bool {
 	taken, compared := s.processingAt(s.host, move.Index), s.brokerChanges[s.host].latest(move.Index)
 	found, ok := compared.Data.(events.BrokersChanged)
-	return ok && taken != nil && taken.Index < compared.Index && len(found.New)+len(found.Dead) == 0
+	return ok && taken != nil && taken.Index < compared.Index && slices.Contains(plainAll(found.Bounced), broker)
 }
 
 func (b *panelBuilder) brokerStates() Panel {

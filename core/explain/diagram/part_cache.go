@@ -131,10 +131,14 @@ func (s *scope) justRead(field string) (values map[string]string, arrived int) {
 		case !isNew || reply.lost || reply.arrives > s.cursor.Index() || s.unarrived[reply]:
 		case reply.operation == "children" && reply.znode == comparedLists[field]:
 			values, arrived = map[string]string{}, reply.arrives
-			for _, child := range reply.result.children {
+			children := reply.result.children
+			for _, child := range pick(field == "topics", children, keep(children, isBrokerID)) {
 				values[child] = pick(field == "broker-epochs", "", s.text.Format("part.cache.listed"))
 			}
-		case field == "broker-epochs" && values != nil && path.Dir(reply.znode) == zkdata.BrokerIDsPath:
+		case values == nil || field == "topics" || path.Dir(reply.znode) != zkdata.BrokerIDsPath:
+		case !reply.result.exists && reply.failure == "": // it has gone since the listing
+			delete(values, path.Base(reply.znode))
+		case field == "broker-epochs":
 			values[path.Base(reply.znode)] = reply.result.czxid
 		}
 	}
@@ -217,7 +221,7 @@ func (s *scope) comparisonWithRead(field string) *Table {
 		table.Columns = append(table.Columns, column)
 	}
 	if len(table.Columns) == 0 {
-		table.Note = s.text.Format("part.cache.absent")
+		table.Columns = []Column{{Cells: []Cell{{Text: absent}, {Text: pick(read != nil, absent, "")}}}}
 	}
 	s.limitColumns(table, pick(field == "topics", maxTopicColumns, maxBrokerColumns))
 	return table

@@ -132,7 +132,7 @@ func (s *scope) election() *Table {
 		if column.Decisive {
 			column.Verdict = word("chosen" + pick(rule == "unclean" || rule == "custom", "."+rule, ""))
 		} else if i >= table.Turns && rule != "custom" {
-			column.Verdict = word("skipped")
+			column.Verdict = word(pick(rule == "preferred", "notPreferred", "later"))
 		}
 		table.Columns = append(table.Columns, column)
 	}

@@ -52,6 +52,9 @@ var partKinds = map[string]partKind{
 
 // parts returns the parts that may be expanded, in the author's order. Cached values imply the cache.
 func (s Show) parts() []string {
+	if s.Closed {
+		return nil
+	}
 	if slices.Contains(s.Controller, AllParts) {
 		return Parts()
 	}
@@ -202,19 +205,7 @@ func (in *Inside) part(id string) Part {
 	return in.Parts[slices.IndexFunc(in.Parts, func(p Part) bool { return p.ID == id })]
 }
 
-// describe returns the text alternative of the summaries and of the expanded part.
-func (in *Inside) describe(text *locale.Catalog) []string {
-	phrases := []string{joinNonEmpty(", ", in.Title, in.Status)}
-	for _, part := range in.Parts {
-		if part.ID == in.Expanded {
-			phrases = append(append(phrases, part.Title), part.describe(text)...)
-		} else if part.Summary != "" {
-			phrases = append(phrases, panelPhrase(text, part.Title, part.Summary))
-		}
-	}
-	return phrases
-}
-
+// describe returns the text alternative of the contents.
 func (p Part) describe(text *locale.Catalog) (phrases []string) {
 	if p.Queue != nil {
 		phrases = []string{p.Queue.Processing.describe(text), p.Queue.Waiting.describe(text)}

@@ -24,7 +24,8 @@ func openScene(t *testing.T, recorded *trace.Trace, entries string, from, to int
 func expandedText(t *testing.T, scene Scene) string {
 	t.Helper()
 	require.NotNil(t, scene.Still().Inside)
-	return strings.Join(scene.Still().Inside.ExpandedPart().describe(builderFor(t, &trace.Trace{}, "en").text), ". ")
+	phrases := scene.Still().Inside.ExpandedPart().describe(builderFor(t, &trace.Trace{}, "en").text)
+	return strings.ReplaceAll(strings.Join(phrases, ". "), "?.", "?")
 }
 
 func is[T events.Event](event *trace.Event) bool { return events.Is[T](event.Data) }
@@ -34,21 +35,21 @@ const loneISR = "topic create orders [2,1]; broker kill 1; broker kill 2;"
 func TestParts(t *testing.T) {
 	for _, c := range []struct{ entries, name, setup, script, want string }{
 		{EventQueue, "waiting", "hold 0", panelTopic + "broker kill 2", `
-			Being processed: a slow event. Waiting, oldest first: TopicChange, BrokerChange`},
+			Being processed: a slow event. Waiting: TopicChange, BrokerChange`},
 		{EventQueue, "runs", "hold 0", strings.Repeat("elect preferred orders-0;", 2) + panelTopic + "broker kill 2", `
-			Being processed: a slow event. Waiting, oldest first: ReplicaLeaderElection ×2, TopicChange, BrokerChange`},
+			Being processed: a slow event. Waiting: ReplicaLeaderElection ×2, TopicChange, BrokerChange`},
 		{Cache, "all three findings", "hold 0; broker kill 2; start 2; broker kill 1", "release 0", `
 			Broker epochs. Broker 0: In the cache 25, Just read 25, same.
 			Broker 1: In the cache 46 → removed, Just read missing, has died.
 			Broker 2: In the cache 63 → 81, Just read 81, bounced: then a startup`},
 		{Cache, "join", "broker kill 2", "start 2", `
-			Which brokers are live?. Broker 0: In the cache live, Just read listed, same.
+			Which brokers are live? Broker 0: In the cache live, Just read listed, same.
 			Broker 1: In the cache live, Just read listed, same.
 			Broker 2: In the cache none → live, Just read listed, has joined`},
 		{Cache, "nothing read", "broker kill 2", "run", `
-			Which brokers are live?. Broker 0: In the cache live. Broker 1: In the cache live. Broker 2: In the cache none`},
+			Which brokers are live? Broker 0: In the cache live. Broker 1: In the cache live. Broker 2: In the cache none`},
 		{Cache, "topic", "topic create a [0]", panelTopic, `
-			Which topics exist?. a: In the cache known, Just read listed, same.
+			Which topics exist? a: In the cache known, Just read listed, same.
 			orders: In the cache none → known, Just read listed, new topic`},
 		{ReplicaStates, "failure and startup", panelTopic, "broker kill 2; start 2", `
 			From OnlineReplica to OfflineReplica (broker died): broker 2.
@@ -90,21 +91,21 @@ func electionLine(table *Table) string {
 func TestElections(t *testing.T) {
 	for _, c := range []struct{ name, setup, script, want string }{
 		{"first leader", "broker kill 2", panelTopic,
-			"Live? | 2 no, 1 yes chosen, 0 yes not checked | 2 | The first live replica wins"},
+			"Live? | 2 no, 1 yes chosen, 0 yes comes later | 2 | The first that passes every check wins"},
 		{"offline", panelTopic + "lag 1 orders-0; produce orders-0; clock +1m", "broker kill 2",
 			"Live? In the ISR? | 2 no yes, 1 yes no, 0 yes yes chosen | 3 | The first that passes every check wins"},
 		{"no candidate", loneISR, "start 1",
 			"Live? In the ISR? | 2 no yes, 1 yes no | 2 | No leader: none passes every check"},
 		{"unclean", loneISR + "start 1", "elect unclean orders-0",
-			"Live? In the ISR? | 2 no yes, 1 yes no unclean choice | 2 | None passes, so the first live one wins"},
+			"Live? In the ISR? | 2 no yes, 1 yes no unclean choice | 2 | None passes, so the ISR is ignored"},
 		{"shutdown", panelTopic, "hold 2; broker stop 2",
-			"Live? Staying up? In the ISR? | 2 yes no yes, 1 yes yes yes chosen, 0 yes yes yes not checked | 2 | " +
+			"Live? Staying up? In the ISR? | 2 yes no yes, 1 yes yes yes chosen, 0 yes yes yes comes later | 2 | " +
 				"The first that passes every check wins"},
 		{"preferred", panelTopic + "broker kill 2", "elect preferred orders-0",
-			"Live? In the ISR? | 2 no no, 1 yes yes not checked, 0 yes yes not checked | 1 | " +
+			"Live? In the ISR? | 2 no no, 1 yes yes not preferred, 0 yes yes not preferred | 1 | " +
 				"No change: only the first replica may win"},
 		{"reassignment", panelTopic, "reassign orders-0 [0,1]",
-			"Live? In the ISR? | 0 yes yes chosen, 1 yes yes not checked | 1 | The first that passes every check wins"},
+			"Live? In the ISR? | 0 yes yes chosen, 1 yes yes comes later | 1 | The first that passes every check wins"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			recorded := panelTrace(t, c.setup, c.script)
@@ -112,6 +113,35 @@ func TestElections(t *testing.T) {
 			assert.Equal(t, c.want, electionLine(scene.Still().Inside.ExpandedPart().Table))
 		})
 	}
+}
+
+func TestTransitionsHaveTheirOwnCause(t *testing.T) {
+	const orphan = "topic create orders [1]; broker kill 1"
+	for _, c := range []struct{ part, setup, script, want string }{
+		{PartitionStates, orphan, "broker kill 2", "still no leader"},
+		{PartitionStates, orphan, "broker bounce 2", "still no leader"},
+		{PartitionStates, "topic create orders [1,0]; hold 0; broker kill 1; start 1; broker kill 2", "release 0",
+			"leader bounced, leader elected"},
+		{ReplicaStates, panelTopic + "hold 0; broker kill 1; start 1; broker kill 2", "release 0",
+			"old process is gone, new process is up, broker died"},
+		{ReplicaStates, panelTopic, "reassign orders-0 [0,1]",
+			"reassigned, delete sent, assumed deleted, removed"},
+	} {
+		recorded := panelTrace(t, c.setup, c.script)
+		var causes []string
+		for _, move := range openScene(t, recorded, c.part, -1, len(recorded.Events)-1).Still().Inside.ExpandedPart().
+			Machine.Transitions {
+			causes = append(causes, move.Cause)
+		}
+		assert.Equal(t, c.want, strings.Join(causes, ", "), c.script)
+	}
+}
+
+func TestBrokerThatLeavesAfterTheListingIsMissing(t *testing.T) {
+	recorded := panelTrace(t, "hold 0; broker kill 2", "release 0\nuntil event.name = ZkGetChildren\nbroker kill 1")
+	compared := slices.IndexFunc(recorded.Events, is[events.BrokersChanged])
+	assert.Contains(t, expandedText(t, openScene(t, recorded, Cache, -1, compared)),
+		"Broker 1: In the cache live, Just read missing, has died")
 }
 
 func TestElectionAppearsWithItsResult(t *testing.T) {
@@ -124,7 +154,7 @@ func TestElectionAppearsWithItsResult(t *testing.T) {
 	next := openScene(t, recorded, PartitionStates, chosen, len(recorded.Events)-1)
 	assert.NotNil(t, next.Start.Inside.ExpandedPart().Table, "it stays while the result is stored")
 
-	assert.Equal(t, "Being processed: BrokerChange. Waiting, oldest first: empty",
+	assert.Equal(t, "Being processed: BrokerChange. Waiting: empty",
 		expandedText(t, openScene(t, recorded, EventQueue, chosen, chosen)))
 }
 
@@ -199,7 +229,7 @@ func TestReassignedReplicaKeepsItsTokenUntilItIsRemoved(t *testing.T) {
 
 func TestExpiryDropsQueuedEvents(t *testing.T) {
 	recorded := panelTrace(t, "hold 0;"+panelTopic, "zk expire 0")
-	assert.Equal(t, "Being processed: a slow event. Waiting, oldest first: Expire, TopicChange (dropped)",
+	assert.Equal(t, "Being processed: a slow event. Waiting: Expire, TopicChange (dropped)",
 		expandedText(t, openScene(t, recorded, "event-queue deposed", -1, len(recorded.Events)-1)))
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
 )
 
 // selector is a parsed entry of Show.Messages. Empty fields match anything.
@@ -269,6 +270,8 @@ func (s *scope) outcome(t *transfer) string {
 		return "pending"
 	case t.lost:
 		return "lost"
+	case t.failure == zk.NodeExists.Error() && t.znode == zkdata.ControllerPath:
+		return "" // all brokers but one lose a healthy election
 	case rejection:
 		return "error"
 	case t.kind == "response" && t.verb != "read" && t.remaining == 0 && t.truncatedTo == "" && !t.isDuplicate():

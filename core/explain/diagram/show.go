@@ -44,6 +44,8 @@ type Show struct {
 	// Subjects lists the IDs of the items to emphasize.
 	Subjects []string `yaml:"subjects" json:"subjects,omitempty"`
 
+	// Closed keeps the controller closed whatever Controller lists, on a page where the reader chooses.
+	Closed bool `yaml:"-" json:"closed,omitempty"`
 	// Earlier lists the partitions that earlier steps have shown. Their replicas are dimmed rather than
 	// removed, which would look like a deletion. Inherit fills it in.
 	Earlier []string `yaml:"-" json:"earlier,omitempty"`

@@ -576,6 +576,8 @@ export interface Show {
   messages?: string[];
   /** `subjects` lists the IDs of the items to emphasize. */
   subjects?: string[];
+  /** `closed` keeps the controller closed whatever Controller lists, on a page where the reader chooses. */
+  closed?: boolean;
   /**
    * `earlier` lists the partitions that earlier steps have shown. Their replicas are dimmed rather than
    * removed, which would look like a deletion. Inherit fills it in.

@@ -4,7 +4,7 @@
 
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../engine/client.ts';
-import type { Beat, BeatSource, PlayerStep } from '../engine/player.ts';
+import type { Beat, PlayerStep } from '../engine/player.ts';
 import type { Show } from '../gen/diagram.ts';
 import { notice, showError } from '../state/notice.ts';
 import { cursor, player } from '../state/player.ts';
@@ -27,8 +27,6 @@ export interface Session extends StepOptions {
   run?: (commands: Command[]) => Promise<void>;
   /** Runs a script that defines its own cluster, if the page permits that. */
   openScript?: (script: string) => Promise<unknown>;
-  /** Makes the clock run (see clock.ts), and replaces the narration with a log. */
-  beats?: BeatSource;
 }
 
 type Commands = Command[] | AsyncIterable<Command>;

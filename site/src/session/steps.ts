@@ -1,7 +1,7 @@
 // Turns a history entry into steps for the player, using the simulator's automatic narration.
 
 import * as engine from '../engine/client.ts';
-import type { PlayerStep } from '../engine/player.ts';
+import type { BeatSource, PlayerStep } from '../engine/player.ts';
 import type { Recording } from '../engine/recording.ts';
 import type { Scene, Show, Slot, Step } from '../gen/diagram.ts';
 import { narratedSteps, narratedText } from '../views/narration/narrated.ts';
@@ -38,6 +38,8 @@ export interface Opening {
 
 export interface StepOptions {
   opening?: Opening | undefined;
+  /** Makes the clock run (see clock.ts), and replaces the narration with a log. */
+  beats?: BeatSource;
   /** Edits the narration, for example to leave out the answer to a question. */
   adapt?: (steps: engine.NarratedStep[]) => engine.NarratedStep[];
 }
@@ -79,7 +81,7 @@ export function topicOf(entry: HistoryEntry, opening: Opening | undefined): Topi
 /** The fields of `overrides` replace those that each step's diagram would show. */
 export async function stepsOf(
   entry: HistoryEntry,
-  { opening, adapt }: StepOptions,
+  { opening, beats, adapt }: StepOptions,
   overrides?: Show,
 ): Promise<PlayerStep[]> {
   const start = narrationStart(entry, opening);
@@ -92,8 +94,10 @@ export async function stepsOf(
     (step) => !interruptsTopic(step),
   );
   if (opening?.show) narration[0]!.show = opening.show;
+  // Where a clock runs, only the reader or a topic opens the controller.
+  const closed = beats !== undefined && !overrides?.controller?.length;
   const fetchScene = ({ from, to, show }: Step): Promise<Scene> =>
-    engine.scene(entry.inputs, from, to, { ...show, ...overrides });
+    engine.scene(entry.inputs, from, to, { ...show, ...overrides, closed });
   const recording = (): Recording | undefined => entry.recording.value;
   const steps = narratedSteps(adapt?.(narration) ?? narration, recording, fetchScene);
   if (opening?.at !== start) return steps;

@@ -64,8 +64,9 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 
 // draw adds both scenes to an entry. Each viewer chooses between them, long after the events are gone.
 func (e *edition) draw(entry *Entry, from, to int, show diagram.Show) {
+	show.Closed = true
 	entry.Scene = new(e.scenes.Scene(from, to, show))
-	show.Controller, show.Panels = []string{diagram.AllParts}, nil
+	show.Closed, show.Controller, show.Panels = false, []string{diagram.AllParts}, nil
 	if open := e.scenes.Scene(from, to, show); open.Start.Inside != nil {
 		entry.OpenScene = &open
 	}

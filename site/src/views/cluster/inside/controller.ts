@@ -204,9 +204,9 @@ export function layoutController(
         0 < progress && progress < 1
           ? draw(from!, to!, progress, options)
           : draw(still, still, 1, options);
-      const isExplained = !contents.has(selected) || selected === current.expanded;
-      const about =
-        isExplained && !options.pinsParts && after.parts.find(({ id }) => id === selected)?.about;
+      const isExplained =
+        !contents.has(selected) || (selected === current.expanded && !options.pinsParts);
+      const about = isExplained && after.parts.find(({ id }) => id === selected)?.about;
       return svg`<g class="cluster-inside">
         ${guard([current, selected, neck.y, rect, options.onPart], () => drawShell(after, neck, options))}
         <g class="inside-contents" aria-hidden=${options.onSelect && to!.items ? nothing : 'true'}
