@@ -65,7 +65,7 @@ func TestSandboxOpensTheController(t *testing.T) {
 	p.clickInDiagram("part:replica-states")
 
 	p.chooseFromMenu("broker:1", "crash")
-	p.waitForText("[data-state=OfflineReplica]", "1")
+	p.waitFor("[data-state=OfflineReplica] .panel-token")
 	p.waitForExpanded("replica-states")
 	p.requireAccessible("open controller")
 

@@ -27,7 +27,7 @@ func TestEveryStepIsReadable(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
 				for _, id := range load.LessonIDs() {
 					p.visit(prefix + "lessons/" + id + "/")
-					brokerCorners := map[string]string{} // by run
+					brokerCorners := map[string]string{} // by run and zoom level
 					for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
 						p.openAnchor(anchor)
 						assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", id, anchor)
@@ -35,7 +35,8 @@ func TestEveryStepIsReadable(t *testing.T) {
 							assert.Empty(t, eval[string](p, "e2e.hiddenOpening()"), "%s, step %s", id, anchor)
 							continue
 						}
-						run := eval[string](p, "String(controllerscopePage.player.step.value.run)")
+						run := fmt.Sprint(eval[string](p, "String(controllerscopePage.player.step.value.run)"),
+							p.exists(".cluster-inside"))
 						corners := eval[string](p, "e2e.brokerCorners()")
 						brokerCorners[run] = cmp.Or(brokerCorners[run], corners)
 						assert.Equal(t, brokerCorners[run], corners, "the brokers move in %s, step %s", id, anchor)

@@ -8,7 +8,7 @@ import { center, clamp, type Span } from './geometry.ts';
 import { layoutCaptionAt, layoutHeader } from './header.ts';
 import { layoutController, neckIn } from './inside/controller.ts';
 import { routeLanes } from './inside/lanes.ts';
-import { layoutProducerBeside, PRODUCER_WIDTH } from './inside/producer.ts';
+import { layoutProducer, PRODUCER_WIDTH } from './inside/producer.ts';
 import { versionsByID } from './items.ts';
 import { narrow, tight } from './metrics.ts';
 import { layoutNodes } from './nodes.ts';
@@ -41,9 +41,9 @@ function withoutLabels(frame: Frame): Frame {
 function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
   const count = scene.start.nodes!.length;
   const producers = framesOf(scene).flatMap((frame) => frame.producers ?? []);
-  const hasProducer =
+  const isBeside =
     producers.length > 0 && (span.width - PRODUCER_WIDTH) / count >= MIN_WIDTH_FOR_PRODUCER;
-  const width = span.width - (hasProducer ? PRODUCER_WIDTH + 28 : 0);
+  const width = span.width - (isBeside ? PRODUCER_WIDTH + 28 : 0);
   const simplify = width / count < MIN_WIDTH_FOR_LABELS ? withoutLabels : (frame: Frame) => frame;
   const versions = versionsByID(framesOf(scene).map((frame) => simplify(frame).nodes));
   const nodeMetrics = width / count < TIGHT_COLUMN_WIDTH ? tight : metrics;
@@ -57,7 +57,10 @@ function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
   return {
     versions,
     nodes,
-    producers: hasProducer ? layoutProducerBeside(producers, nodes, beside, metrics) : none,
+    producers:
+      producers.length > 0
+        ? layoutProducer(producers, nodes, isBeside ? beside : span, isBeside, metrics)
+        : none,
   };
 }
 

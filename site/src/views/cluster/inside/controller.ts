@@ -118,8 +118,8 @@ export function layoutController(
   };
   const rect = { ...span, y, height: card.y + card.height + BAND_HEIGHT - y };
 
-  const name = (of: Part) =>
-    wrap(isWide ? of.title : of.shortTitle, { size: isWide ? 16 : 14, bold: true });
+  const titleOf = (of: Part): string => (isWide ? of.title : of.shortTitle);
+  const name = (of: Part) => wrap(titleOf(of), { size: isWide ? 16 : 14, bold: true });
   // On a phone, each name gets what it needs, and the rest is shared.
   const needed = parts.map((of) => (isWide ? 0 : name(of).width));
   const spare = (inner.width - needed.reduce((a, b) => a + b)) / parts.length;
@@ -150,12 +150,16 @@ export function layoutController(
       isWide && index > 0
         ? icon(ChevronRight, { x: columns.get(of.id)!.x - 9, y: top + 11 }, 'panel-muted')
         : nothing,
-      part({ id: of.id, className, selection: { kind: 'part', part: of } }, options, [
-        box(tab, 9),
-        text(name(of), { x: center(tab).x, y: top }, 'middle'),
-        text(summary, { x: center(tab).x, y: top + 20 }, 'middle', 'panel-muted'),
-        isWide && isPinned ? icon(Pin, { x: center(tab).x - 9, y: top + 31 }) : nothing,
-      ]),
+      part(
+        { id: of.id, className, selection: { kind: 'part', part: { ...of, title: titleOf(of) } } },
+        options,
+        [
+          box(tab, 9),
+          text(name(of), { x: center(tab).x, y: top }, 'middle'),
+          text(summary, { x: center(tab).x, y: top + 20 }, 'middle', 'panel-muted'),
+          isWide && isPinned ? icon(Pin, { x: center(tab).x - 9, y: top + 31 }) : nothing,
+        ],
+      ),
     ];
   };
 
