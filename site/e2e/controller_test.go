@@ -5,6 +5,7 @@ package e2e
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -25,7 +26,7 @@ func TestLessonTabsGoToTheirMomentOrExplain(t *testing.T) {
 	p.waitForExpanded("replica-states")
 
 	p.focus("[data-id='part:cache']")
-	p.press("Enter")
+	p.typeKeys(kb.Enter)
 	p.waitForExpanded("cache")
 	assert.Contains(t, p.text(".inside-contents"), "bounced")
 
