@@ -23,10 +23,19 @@ runs:
       broker start 2
       until idle
       hold 2                        # lets broker 1 win
+    # Holding zk.1 lets each round of requests arrive before the controller's next decision.
     script: |
       broker crash 0
       clock +20s until event.name = ControllerElected
       release 2
+      until event.name = ReplicaStatesInitialized
+      hold zk.1
+      clock +20ms
+      release zk.1
+      until event.name = PartitionStatesInitialized
+      hold zk.1
+      clock +20ms
+      release zk.1
       until idle
       zk delete /controller
       until event.name = ResignationCompleted
@@ -102,10 +111,10 @@ runs:
           - event.args.api = UpdateMetadata and event.args.controllerEpoch = 2
         articles: [metadata-is-sent-first]
       - id: resend
-        at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr and event.args.to = 2
+        at: event.name = Release
         show:
           controller: [replica-states]
-          messages: []
+          messages: [LeaderAndIsr request]
         claims:
           - context[1].partitionLeadershipInfo[orders-0].leader = 0
           - context[1].replicaStates[orders-0@0] = ReplicaDeletionIneligible
@@ -121,10 +130,10 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
         source: ReplicaStateMachine.startup
       - id: leaderless
-        at: event.name = PartitionStatesInitialized
+        at: event.name = Release
         show:
           controller: [partition-states]
-          messages: []
+          messages: [LeaderAndIsr request]
         claims:
           - context[1].partitionStates[orders-0] = OfflinePartition
         source: PartitionStateMachine.startup

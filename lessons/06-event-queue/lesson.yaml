@@ -141,7 +141,7 @@ runs:
         at: writes[orders-0].ok and count(queue[0]) = 0
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
-          messages: [LeaderAndIsr @1 request, write /brokers/topics/orders/partitions/0/state request]
+          messages: [LeaderAndIsr @1 request, LeaderAndIsr @1 response, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:1:orders-0']
         claims:
           - writes[orders-0].broker = 1 and writes[orders-0].downSeconds = 28

@@ -29,7 +29,10 @@ runs:
       until idle
       topic create audit [2]
       until idle
+      hold net.2>1.fetch/2          # keeps ISR changes out of the step in which broker 2 returns
       broker start 2
+      clock +1s
+      release net.2>1.fetch/2
       until idle
       topic add-partitions orders [2,0,1]
       until idle

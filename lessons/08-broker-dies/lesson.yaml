@@ -85,26 +85,25 @@ runs:
             - id: longest
             - id: vote
       - id: elected
-        at: event.name = ZkMulti
+        at: event.name = PartitionStateChanged
         show:
           messages:
             - read /brokers/topics/orders/partitions/0/state response
             - write /brokers/topics/orders/partitions/0/state request
         source: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection
+        articles: [partition-back-online]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 2
-          - not writes[orders-0].ok
+          - context[0].partitionStates[orders-0] = OnlinePartition and not writes[orders-0].ok
       - id: online
         at: broker[1].replica[orders-0].role = leader and broker[0].replica[orders-0].leader = 1
         show:
-          controller: [partition-states, request-queues]
+          controller: [request-queues]
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
         source: ZkPartitionStateMachine.doElectLeaderForPartitions
-        articles: [partition-back-online]
         claims:
-          - context[0].partitionStates[orders-0] = OnlinePartition
           - producer[app].leader = 2 and producer[app].pending = 4
         question:
           correct: [asks]
@@ -188,10 +187,11 @@ runs:
             kind: value
             value: zk[/brokers/topics/orders/partitions/0/state].data.leader
       - id: shrink
+        from: event.name = LiveBrokersRemoved
         at: event.name = ReplicaStateChanged
         show:
           controller: [replica-states]
-          messages: [watch /brokers/ids, write /brokers/topics/orders/partitions/0/state request]
+          messages: [write /brokers/topics/orders/partitions/0/state request]
         source: ZkReplicaStateMachine.removeReplicasFromIsr
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1

@@ -202,6 +202,10 @@ runs:
       broker start 1
       clock 10s
       broker start 2
+      until event.name = ReplicaStateChanged
+      hold zk.0                     # lets the recorded state reach broker 2 before the election
+      clock +20ms
+      release zk.0
       until idle
     steps:
       - id: leaderless
@@ -269,9 +273,9 @@ runs:
           - 1 in context[0].liveBrokerEpochs and context[0].partitionStates[payments-0] = OfflinePartition
       - id: back-online
         from: event.name = StartBroker
-        at: writes[payments-0].ok
+        at: writes[payments-0].ok and broker[1].replica[payments-0].role = follower
         show:
-          messages: [watch /brokers/ids, write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr @2]
+          messages: [watch /brokers/ids, write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:2:payments-0']
         claims:
           - writes[payments-0].broker = 2
@@ -317,6 +321,10 @@ runs:
   - id: last-first
     script: |
       broker start 2
+      until event.name = ReplicaStateChanged
+      hold zk.0                     # lets the recorded state reach broker 2 before the election
+      clock +20ms
+      release zk.0
       until idle
     steps:
       - id: straight-back

@@ -31,7 +31,7 @@ runs:
       hold net.1>2.fetch
       clock +1s
       elect preferred orders-0
-      clock +1s
+      clock +100ms
       release net.1>2.fetch
       until idle
       clock +5m
@@ -143,6 +143,7 @@ runs:
         source: Election.leaderForPreferredReplica
         articles: [preferred-election, preferred-is-first-assigned]
       - id: rebalance
+        from: broker[2].replica[orders-0].isr = [0,2,1]
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
@@ -157,6 +158,7 @@ runs:
         from: event.name = StopBroker
         at: broker[2].replica[orders-0].role = leader and broker[1].replica[orders-0].role = follower
         show:
+          znodes: []
           messages: [ControlledShutdown request, LeaderAndIsr]
           subjects: ['replica:2:orders-0']
         claims:
@@ -166,8 +168,9 @@ runs:
         articles: [shutdown-election]
       - id: reassign
         from: event.name = TargetAssignmentCached
-        at: broker[2].replica[orders-0].role != leader
+        at: broker[3].replica[orders-0].role = leader
         show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
           messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:3:orders-0']
         claims:
@@ -217,7 +220,7 @@ runs:
         at: event.name = ClockAdvanced
         show:
           controller: [partition-states]
-          messages: []
+          messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['producer:app']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]
@@ -245,6 +248,7 @@ runs:
           messages:
             - ElectLeaders request
             - write /brokers/topics/orders/partitions/0/state request
+            - LeaderAndIsr request
           subjects: ['replica:2:orders-0']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2] and broker[2].log[orders-0] = 5

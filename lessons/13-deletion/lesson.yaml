@@ -221,14 +221,23 @@ runs:
           target: broker:2
           line: broker start 2
       - id: resumed
-        at: event.name = DeletionCompleted
+        at: not exists(broker[2].log[orders-0])
         show:
           controller: [replica-states]
           messages: [StopReplica @2]
           subjects: ['broker:2']
         claims:
-          - not exists(broker[2].log[orders-0])
-          - not zk[/brokers/topics/orders]
+          - context[0].replicaStates[orders-0@2] = ReplicaDeletionStarted
         command: kafka-server-start.sh config/server.properties
         source: KafkaController.onBrokerStartup
         articles: [resume-deletion]
+      - id: finished
+        at: event.name = DeletionCompleted
+        show:
+          messages:
+            - StopReplica @2 response
+            - write /brokers/topics/orders request
+            - write /admin/delete_topics/orders request
+        claims:
+          - not zk[/brokers/topics/orders]
+        source: TopicDeletionManager.completeDeleteTopic

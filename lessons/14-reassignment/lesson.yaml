@@ -287,7 +287,7 @@ runs:
         from: event.name = SendAdminRequest
         at: event.name = ReassignmentAccepted
         show:
-          controller: [cache, assignments, reassignments]
+          controller: [cache, assignments]
           brokers: []
           messages: [AlterPartitionReassignments request, write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
@@ -299,8 +299,9 @@ runs:
       - id: stray
         at: end
         show:
+          znodes: []
           controller: [replica-states]
-          messages: [StopReplica response]
+          messages: [StopReplica]
           subjects: ['replica:3:orders-0']
         claims:
           - broker[3].replica[orders-0]
