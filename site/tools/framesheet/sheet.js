@@ -43,6 +43,9 @@ async function* sheets(isOneStep) {
     player.goTo(index);
     await settle();
     const { scene } = player.shown;
+    // Only the steps of a lesson have IDs.
+    const id = new URLSearchParams(location.hash.slice(1)).get('s');
+    const name = id ?? String(index + 1).padStart(2, '0');
     const frames = momentsOf(scene).map((ms) => capture(scene, ms));
     for (let number = 1; frames.length > 0; number++) {
       const sheet = document.body.appendChild(document.createElement('div'));
@@ -51,7 +54,7 @@ async function* sheets(isOneStep) {
         display: grid; grid-template-columns: repeat(${columns}, 1fr); gap: 6px`;
       sheet.append(...frames.splice(0, columns * rows));
       for (const animation of document.getAnimations()) animation.cancel();
-      yield `${String(index + 1).padStart(2, '0')}-${number}`;
+      yield `${name}-${number}`;
       sheet.remove();
     }
   }
