@@ -96,5 +96,6 @@ func TestLessonsDrawTheirTransitions(t *testing.T) {
 	all := slices.Concat(slices.Collect(maps.Values(drawn))...)
 	legal := slices.Concat(diagram.NewPartitionMachine(english).Edges, diagram.NewReplicaMachine(english).Edges)
 	missing := slices.DeleteFunc(slices.Clone(legal), func(edge string) bool { return slices.Contains(all, edge) })
-	t.Logf("the lessons draw %d of the %d legal transitions; not drawn: %v", len(legal)-len(missing), len(legal), missing)
+	t.Logf("the lessons draw %d of the %d legal transitions; not drawn: %v",
+		len(legal)-len(missing), len(legal), missing)
 }

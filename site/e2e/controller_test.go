@@ -72,7 +72,8 @@ func TestSandboxOpensTheController(t *testing.T) {
 
 	p.runCommand("broker start 1")
 	p.runCommand("broker crash 0")
-	opensIn := eval[string](p, `Promise.all(controllerscopePage.player.steps.value.slice(1).map((step) => step.scene([])))
+	opensIn := eval[string](p, `Promise.all(controllerscopePage.player.steps.value.slice(1)
+		.map((step) => step.scene([])))
 		.then((scenes) => scenes.map(({start}) => start.inside?.node ?? 'closed').join(' '))`)
 	assert.Regexp(t, `^(broker:0 )+(closed )+(broker:[12] ?)+$`, opensIn)
 

@@ -57,7 +57,8 @@ func TestEventExamplesAreWatchable(t *testing.T) {
 			assert.NotNil(t, previous.Still().Inside, "the controller is open in the end")
 			for _, name := range e.Names {
 				if strings.HasSuffix(name, "Strategy") {
-					assert.True(t, slices.ContainsFunc(run.Events[:steps[len(steps)-1].to], func(event *trace.Event) bool {
+					shown := run.Events[:steps[len(steps)-1].to]
+					assert.True(t, slices.ContainsFunc(shown, func(event *trace.Event) bool {
 						chosen, ok := event.Data.(events.LeaderChosen)
 						return ok && string(chosen.Strategy) == name
 					}), name)

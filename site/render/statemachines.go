@@ -44,7 +44,8 @@ func (t transition) Title() string { return t.From + " → " + t.To }
 func (t transition) edge() string { return t.From + ">" + t.To }
 
 func machinePanel(m *diagram.Machine, text *locale.Catalog) diagram.Panel {
-	return diagram.Panel{ID: "panel:" + m.Kind + "-states", Title: text.Format("panel." + m.Kind + ".title"), Machine: m}
+	title := text.Format("panel." + m.Kind + ".title")
+	return diagram.Panel{ID: "panel:" + m.Kind + "-states", Title: title, Machine: m}
 }
 
 func (b *builder) stateMachines(lang string) ([]stateMachine, error) {

@@ -50,11 +50,11 @@ func checkSteps(t *testing.T, a *API, from int, evidence *diagram.Show) {
 }
 
 // checkBeats plays the current run as the sandbox's clock does, and returns how long that takes in ms.
-func checkBeats(t *testing.T, a *API) (durationMS int) {
+func checkBeats(t *testing.T, a *API, controller ...string) (durationMS int) {
 	t.Helper()
 	previous := beatResponse{To: -1}
 	for previous.To < a.current.EventCount()-1 {
-		show := diagram.Show{InFlight: previous.Scene.InFlight}
+		show := diagram.Show{Controller: controller, InFlight: previous.Scene.InFlight}
 		response, err := a.beat(beatRequest{-1, previous.To, previous.TimeMS, show, "en"})
 		require.NoError(t, err)
 		beat := response.(beatResponse)
@@ -128,6 +128,7 @@ func TestRandomRunsShowCausesFirst(t *testing.T) {
 			}
 			checkSteps(t, a, -1, nil)
 			checkBeats(t, a)
+			checkBeats(t, a, diagram.AllParts)
 			if t.Failed() {
 				t.Log(a.current.Trace().Script)
 			}

@@ -110,8 +110,9 @@ func (s *scope) election() *Table {
 	word := func(key string, args ...any) string { return s.text.Format("part.election."+key, args...) }
 	winner := slices.Index(candidates, leader.String())
 	table := &Table{
-		Title: word("title", "name", event.Entity), Rows: []string{word(pick(rule == "reassign", "target", "assignment"))},
-		Note: word(rule + pick(winner < 0, ".failed", "")), Turns: winner + 1,
+		Title: word("title", "name", event.Entity),
+		Rows:  []string{word(pick(rule == "reassign", "target", "assignment"))},
+		Note:  word(rule + pick(winner < 0, ".failed", "")), Turns: winner + 1,
 	}
 	switch {
 	case rule == "preferred" || rule == "custom":

@@ -88,7 +88,8 @@ func (s *scope) fillQueue(part *Part) {
 	dropped := s.countRuns(s.droppedEvents(), maxQueueEntries/2)
 	part.Queue = &Queue{
 		Processing: QueueSection{
-			Label: s.text.Format("part.queue.processing"), EmptyText: s.text.Format("part.queue.idle"), Entries: current,
+			Label: s.text.Format("part.queue.processing"), EmptyText: s.text.Format("part.queue.idle"),
+			Entries: current,
 		},
 		Waiting: QueueSection{
 			Label: s.text.Format("part.queue.waiting"), EmptyText: s.text.Format("part.queue.empty"),
@@ -165,7 +166,8 @@ func (s *scope) channelSummary() string {
 func (s *scope) countRuns(entries []QueueEntry, limit int) (runs []QueueEntry) {
 	for len(entries) > 0 {
 		run, key := entries[0], "part.queue.run"
-		count := slices.IndexFunc(entries, func(e QueueEntry) bool { return e.Text != run.Text || e.State != run.State })
+		differs := func(e QueueEntry) bool { return e.Text != run.Text || e.State != run.State }
+		count := slices.IndexFunc(entries, differs)
 		if count < 0 {
 			count = len(entries)
 		} else if len(runs) == limit-1 {

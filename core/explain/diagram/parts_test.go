@@ -17,7 +17,8 @@ import (
 // openScene returns a scene about orders-0 with the given entries of Show.Controller.
 func openScene(t *testing.T, recorded *trace.Trace, entries string, from, to int) Scene {
 	t.Helper()
-	return builderFor(t, recorded, "en").Scene(from, to, Show{Controller: words(entries), Partitions: words("orders-0")})
+	show := Show{Controller: words(entries), Partitions: words("orders-0")}
+	return builderFor(t, recorded, "en").Scene(from, to, show)
 }
 
 // expandedText returns the English description of the part that a scene ends on.
@@ -47,7 +48,8 @@ func TestParts(t *testing.T) {
 			Broker 1: In the cache live, Just read listed, same.
 			Broker 2: In the cache none → live, Just read listed, has joined`},
 		{Cache, "nothing read", "broker kill 2", "run", `
-			Which brokers are live? Broker 0: In the cache live. Broker 1: In the cache live. Broker 2: In the cache none`},
+			Which brokers are live? Broker 0: In the cache live. Broker 1: In the cache live.
+			Broker 2: In the cache none`},
 		{Cache, "topic", "topic create a [0]", panelTopic, `
 			Which topics exist? a: In the cache known, Just read listed, same.
 			orders: In the cache none → known, Just read listed, new topic`},
@@ -235,7 +237,8 @@ func TestExpiryDropsQueuedEvents(t *testing.T) {
 
 func TestPartsThatWereNeverShownHaveNoSummary(t *testing.T) {
 	recorded := panelTrace(t, panelTopic, "broker kill 2")
-	show := Show{Controller: words(ReplicaStates), Partitions: words("orders-0")}.Inherit(Show{Controller: words(Cache)})
+	show := Show{Controller: words(ReplicaStates), Partitions: words("orders-0")}
+	show = show.Inherit(Show{Controller: words(Cache)})
 	var summaries []string
 	for _, part := range builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show).Still().Inside.Parts {
 		summaries = append(summaries, part.Summary)

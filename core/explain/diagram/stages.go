@@ -115,7 +115,8 @@ func (p *planner) add(next point) {
 			current = p.begin(next.position)
 		}
 		current.batches = p.addToBatch(current.batches, next.repeat)
-	case next.change.part != "" && current.change.part != "" && next.change.part != current.change.part && next.event > current.through,
+	case next.change.part != "" && current.change.part != "" && next.change.part != current.change.part &&
+		next.event > current.through,
 		!changesWith(next, nowMS, current) && (next.change.isCommand || !p.isBusy(nowMS)):
 		current = p.begin(next.position)
 		current.change = next.change
