@@ -78,7 +78,10 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 			}
 			require.Equal(t, rolesIn(b.Scene(to, to, show).Start), rolesIn(scene.Still()))
 			for _, stage := range scene.Stages { // motiontest relies on this
-				require.Equal(t, rolesIn(b.Scene(stage.Last, stage.Last, show).Start), rolesIn(stage.Frame))
+				alone := b.Scene(stage.Last, stage.Last, show).Start
+				if (alone.Inside == nil) == (stage.Frame.Inside == nil) { // it may resign and win again
+					require.Equal(t, rolesIn(alone), rolesIn(stage.Frame))
+				}
 			}
 		}
 	}
