@@ -142,7 +142,6 @@ runs:
         from: event.name = CrashBroker
         at: event.name = SessionDisconnected
         show:
-          hide: [writes]
           details: [owners]
           partitions: [orders-0]
           messages: []
@@ -161,7 +160,6 @@ runs:
       - id: gap
         at: producer[app].acknowledged = 3
         show:
-          hide: []
           messages: []
           subjects: ['producer:app']
         claims:

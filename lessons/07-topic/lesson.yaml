@@ -103,7 +103,6 @@ runs:
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           controller: [partition-states]
-          hide: [writes]
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
         claims:
@@ -132,7 +131,6 @@ runs:
         at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-0].role = follower
         show:
           controller: [request-queues]
-          hide: []
           messages: [LeaderAndIsr]
           subjects: ['replica:1:orders-0']
         claims:

@@ -41,7 +41,6 @@ runs:
         at: event.name = ZkClientDisconnected and event.args.client = '2'
         show:
           messages: []
-          hide: [leader-epoch, writes]
         claims:
           - quorumLost
         question:
@@ -57,7 +56,6 @@ runs:
         at: event.name = ClockAdvanced
         show:
           messages: []
-          hide: [leader-epoch]
           subjects: ['producer:app']
         claims:
           - producer[app].acknowledged = 3 and producer[app].pending = 0

@@ -58,7 +58,7 @@ func TestStepButtons(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestScrubber(t *testing.T) {
+func TestStepMarks(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, plainStep, pageOptions{})
 	const steps = optionalStep + 1 // with the summary
@@ -75,16 +75,36 @@ func TestScrubber(t *testing.T) {
 	p.waitForText("#live", "Step 2 of 6. Title 2. The cluster starts over. A watch fires.")
 }
 
-func TestTimelineShowsTheRunUpToTheStepWithoutTheSimulator(t *testing.T) {
+func TestDraggingThroughAStep(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
-		return strings.HasSuffix(r.URL.Path, ".wasm")
-	}})
-	p.visit("lessons/03-election/")
-	require.Equal(t, []string{"none"}, p.timelineRow("controller"))
-	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findLastIndex((s) => s.anchor === 'summary')"))
-	require.Equal(t, []string{"none", "broker 0"}, p.timelineRow("controller")[:2])
-	require.Contains(t, eval[string](p, query(".timeline input")+".ariaValueText"), "Controller: broker")
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/08-broker-dies/#s=elected")
+	require.Equal(t, []string{"Broker 1: chosen", "write", "Offline → Online"}, p.texts(".scrubber li"))
+	clickAt := func(share float64) {
+		bar := p.bounds(".scrubber-track")
+		require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(bar.Left+share*bar.Width, bar.Top+10)))
+		p.waitForRender()
+	}
+	const chosen, offline = ".inside-column.is-decisive", "[data-state=OfflinePartition] .panel-token"
+	clickAt(0.5)
+	require.True(t, p.exists(chosen) && p.exists(offline))
+	require.True(t, p.exists(".phrase.is-acting[data-part^=znode]"), "the write is on its way")
+	clickAt(0.05)
+	require.False(t, p.exists(chosen))
+
+	p.reduceMotion()
+	clickAt(0.4)
+	p.focus(".scrubber input")
+	p.typeKeys(kb.ArrowRight)
+	require.Equal(t, "write", eval[string](p, "document.activeElement.ariaValueText"))
+	p.click(".phrase[data-part='part:partition-states']")
+	p.waitForCount(offline, 0)
+	p.requireAccessible("a step in the middle")
+
+	clickAt(0.3)
+	p.typeKeys(kb.PageDown)
+	p.waitForText("#headline", "The replicas learn their roles")
+	p.requireNoErrors()
 }
 
 func TestPlayStopsAtQuestions(t *testing.T) {

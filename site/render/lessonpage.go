@@ -3,11 +3,9 @@ package render
 import (
 	"fmt"
 	"path"
-	"slices"
 	"strconv"
 
 	"controllerscope/core/explain/diagram"
-	"controllerscope/core/explain/timeline"
 	"controllerscope/core/locale"
 	"controllerscope/site/render/lessonjson"
 )
@@ -56,22 +54,14 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 		doc.Sections = append(doc.Sections, lessonjson.Section{Title: r.text.Sections[s.ID], Optional: s.Optional})
 	}
 	var scenes *diagram.Builder
-	var slots *timeline.Builder
 	for _, s := range l.steps {
 		if s.StartsRun {
-			scenes, slots = diagram.NewBuilder(s.trace, catalog), timeline.NewBuilder(s.trace, catalog)
+			scenes = diagram.NewBuilder(s.trace, catalog)
 			doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(l.traceFiles[s.RunIndex])})
 		}
 		step := r.step(s.ResolvedStep)
 		step.Scene = scenes.Scene(s.From, s.To, s.Show)
 		step.Log = logReference().Logged(s.trace, s.From, s.To)
-		step.Slot = slots.Slot(s.From, s.To)
-		if slices.Contains(s.Show.Hide, "controller") {
-			step.Slot.HideController()
-		}
-		if slices.Contains(s.Show.Hide, "writes") {
-			step.Slot.HideWrites()
-		}
 		if len(doc.Steps) == 0 {
 			step.Scene.OmitElapsedTime()
 		}

@@ -106,7 +106,7 @@ func TestEveryLessonRendersWithinBudget(t *testing.T) {
 	}
 }
 
-// Each pattern is something that would answer the step's question, if its picture or timeline had it.
+// Each pattern is something that would answer the step's question, if its picture had it.
 func TestPicturesDoNotAnswerTheirQuestions(t *testing.T) {
 	giveaways := map[string]string{
 		"03-election/crash":               `"writes"`,
@@ -121,7 +121,7 @@ func TestPicturesDoNotAnswerTheirQuestions(t *testing.T) {
 		for _, step := range doc.Steps {
 			name := l.ID + "/" + step.ID
 			if pattern, ok := giveaways[name]; ok && step.Question != nil {
-				assert.NotRegexp(t, pattern, string(toJSON([]any{step.Scene, step.Slot})), name)
+				assert.NotRegexp(t, pattern, string(toJSON(step.Scene)), name)
 				delete(giveaways, name)
 			}
 		}

@@ -48,8 +48,8 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 	}
 }
 
-// A caption such as "18 s later" counts the time that a step plays, and the clock also what it skips.
-func TestElapsedTimeAgreesWithTheClock(t *testing.T) {
+// A caption such as "18 s later" counts the time that a step plays, so it must not skip any.
+func TestElapsedTimeIsComplete(t *testing.T) {
 	b := testBuilder(t)
 	for _, l := range b.lessons {
 		doc, err := b.lessonDocument(b.newLessonRenderer(l, page{Lang: "en"}))
@@ -57,7 +57,7 @@ func TestElapsedTimeAgreesWithTheClock(t *testing.T) {
 		assert.Empty(t, doc.Steps[0].Scene.Still().Caption, "nothing precedes the first step of %s", l.ID)
 		for i, s := range l.steps {
 			if !s.StartsRun && doc.Steps[i].Scene.Still().Caption != "" {
-				skippedMS := s.trace.TimeAt(s.From) - doc.Steps[i-1].Slot.TimeMS
+				skippedMS := s.trace.TimeAt(s.From) - s.trace.TimeAt(l.steps[i-1].To)
 				assert.Less(t, skippedMS, int64(1000), "%s: %s skips time before its first event", l.ID, s.ID)
 			}
 		}

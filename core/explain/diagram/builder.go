@@ -66,6 +66,9 @@ func (s *scope) scene() (scene Scene) {
 	s.animate(&scene)
 	scene.Subjects = resolveSubjects(s.show.Subjects, scene.ids())
 	scene.Description = s.describe(scene)
+	if !s.isContinuous {
+		scene.Moments = s.moments(scene)
+	}
 	if len(scene.Messages) == 0 && !s.isOpen() {
 		scene.Legend = &Legend{s.format("legend.heartbeat"), s.format("legend.highWatermark")}
 	}

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace/view"
@@ -103,6 +104,8 @@ func processID(process string) string {
 	}
 	return "client:" + process
 }
+
+func isProducerID(id string) bool { return strings.HasPrefix(id, "producer") }
 
 // addOperator adds the operator to every frame if a message involves it. A client that only
 // produces records is called the producer.

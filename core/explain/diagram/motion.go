@@ -64,8 +64,8 @@ type Message struct {
 	Event int `json:"event"`
 }
 
-// Flow is a producer's traffic, or the replication of its records. It is drawn while it moves. With
-// reduced motion, the still frame lists the flows that have a number.
+// Flow is a producer's traffic, or the replication of its records. It is drawn while it moves. After that,
+// it is listed if it is kept or, with reduced motion, if it has a number.
 type Flow struct {
 	Motion
 	// Kind is "write" from a producer to a broker, "fetch" from a leader to a follower,
@@ -77,6 +77,9 @@ type Flow struct {
 	// Label is that of the record, a count such as "×12", an error, or a phrase such as "leader is 1". An
 	// acknowledgment has none.
 	Label string `json:"label,omitempty"`
-	// Text says what a flow with a number is, such as "write D" or "who leads?".
+	// Kept marks a flow that the step is about: a lookup, a rejection or, if the producer is one of the step's
+	// subjects, the way of its last record.
+	Kept bool `json:"kept,omitempty"`
+	// Text says what a listed flow is, such as "write D" or "who leads?".
 	Text string `json:"text,omitempty"`
 }

@@ -15,6 +15,8 @@ type Scene struct {
 	Flows    []Flow    `json:"flows,omitempty"`
 	// DurationMS is the length of the animation at normal speed. It is 0 if nothing moves or changes.
 	DurationMS int `json:"durationMs,omitempty"`
+	// Moments is in order of their ends. A beat of continuous playback has none.
+	Moments []Moment `json:"moments,omitempty"`
 	// InFlight identifies the messages that are still on their way. Pass it to the next scene of the
 	// run as Show.InFlight.
 	InFlight []string `json:"inFlight,omitempty"`
@@ -24,6 +26,17 @@ type Scene struct {
 	Description []string `json:"description,omitempty"`
 	// Legend is present only in a scene without messages, which has room for it.
 	Legend *Legend `json:"legend,omitempty"`
+}
+
+// Moment is one thing that happens in a scene, such as a message that arrives and the change that it causes.
+// Times are as in a Stage.
+type Moment struct {
+	StartMS int `json:"startMs"`
+	EndMS   int `json:"endMs"`
+	// Parts holds the IDs of the items that act or change.
+	Parts []string `json:"parts,omitempty"`
+	// Stop is a label, such as "Online → Offline", if this is one of the scene's few main moments.
+	Stop string `json:"stop,omitempty"`
 }
 
 // Legend names the marks that have no label of their own.

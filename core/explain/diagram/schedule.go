@@ -74,12 +74,14 @@ func (s *scope) animate(scene *Scene) {
 	scene.Start = d.start
 	s.addMessages(scene, arrows)
 	for _, f := range d.flows {
+		f.Kept = !s.isContinuous && (f.Kind == "metadata" || f.Kind == "rejection")
 		scene.Flows = append(scene.Flows, f.Flow)
 	}
 	numberArrivals(scene, d.flows)
+	isAboutProducer := slices.ContainsFunc(s.show.Subjects, isProducerID)
 	for i, f := range scene.Flows {
 		if f.Number > 0 {
-			scene.Flows[i].Text = s.flowText(f)
+			scene.Flows[i].Text, scene.Flows[i].Kept = s.flowText(f), f.Kept || isAboutProducer
 		}
 	}
 }
@@ -291,12 +293,12 @@ func moveTime(before, after Frame) int {
 	moves := 0
 	for i, panel := range after.Panels {
 		if panel.Comparison == nil && !reflect.DeepEqual(panel, before.Panels[i]) { // that one does not move
-			moves = max(moves, 1, panel.Machine.movesSince(before.Panels[i].Machine))
+			moves = max(moves, 1, len(panel.Machine.movesSince(before.Panels[i].Machine)))
 		}
 	}
 	if in := after.Inside; in != nil {
 		part, earlier := in.ExpandedPart(), before.Inside.part(in.Expanded)
-		moves = max(moves, part.Machine.movesSince(earlier.Machine))
+		moves = max(moves, len(part.Machine.movesSince(earlier.Machine)))
 		if part.Table != nil && !reflect.DeepEqual(part.Table, earlier.Table) {
 			moves = max(moves, 1, part.Table.Turns)
 		}
@@ -307,20 +309,21 @@ func moveTime(before, after Frame) int {
 	return panelMoveMS * min(moves, maxMoves)
 }
 
-// movesSince counts the transitions that have gained tokens, which are shown one after another. m may be nil.
-func (m *Machine) movesSince(before *Machine) (moves int) {
+// movesSince returns the transitions that have gained tokens, which are shown one after another. m may be nil.
+func (m *Machine) movesSince(before *Machine) (moves []Transition) {
 	if m == nil {
-		return 0
+		return nil
 	}
 	for i, transition := range m.Transitions {
 		if known := before.Transitions; i >= len(known) || len(known[i].Tokens) < len(transition.Tokens) {
-			moves++
+			moves = append(moves, transition)
 		}
 	}
 	return moves
 }
 
-// numberArrivals numbers the messages that arrive, and the flows of the last journey if that follows them all.
+// numberArrivals numbers the messages that arrive, the flows that are kept, and those of the last journey if
+// that follows all messages.
 func numberArrivals(scene *Scene, flows []*flow) {
 	var numbered []*Motion
 	var times []int
@@ -338,7 +341,7 @@ func numberArrivals(scene *Scene, flows []*flow) {
 		journey = max(journey, f.journey)
 	}
 	for i, f := range flows {
-		if m := &scene.Flows[i].Motion; f.journey == journey && journey > 0 && arrivalMS(m) >= latestMS {
+		if m := &scene.Flows[i].Motion; f.Kept || f.journey == journey && journey > 0 && arrivalMS(m) >= latestMS {
 			add(m, arrivalMS(m))
 		}
 	}

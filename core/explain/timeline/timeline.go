@@ -102,20 +102,6 @@ func (b *Builder) Slot(from, to int) Slot {
 	return slot
 }
 
-// HideController empties the controller row, for a reader who has not met the controller yet.
-func (s Slot) HideController() {
-	for i := range s.Spans {
-		s.Spans[i].Controller = Status{}
-	}
-}
-
-// HideWrites empties the writes row, for a question that it would answer.
-func (s Slot) HideWrites() {
-	for i := range s.Spans {
-		s.Spans[i].Writes = Status{}
-	}
-}
-
 func (b *Builder) status(key string, problem bool, args ...any) Status {
 	return Status{Text: b.text.Format("timeline."+key, args...), Problem: problem}
 }

@@ -9,7 +9,6 @@ import (
 	"html/template"
 
 	"controllerscope/core/explain/diagram"
-	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafkalog"
 )
 
@@ -57,7 +56,6 @@ type Step struct {
 	// NewRun is a plain-text sentence that introduces the run, on the first step of each later run.
 	NewRun string        `json:"newRun,omitempty"`
 	Scene  diagram.Scene `json:"scene" ts:"Scene"`
-	Slot   timeline.Slot `json:"slot" ts:"Slot"`
 	// Log holds the lines that Kafka would log.
 	Log []kafkalog.LogLine `json:"log,omitempty" ts:"LogLine[]"`
 	// Question follows the step's text. The next step reveals the answer.

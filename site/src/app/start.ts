@@ -7,6 +7,7 @@ import { showShortcutHelp } from '../features/keyboard/help.ts';
 import { addShortcuts, handleShortcut } from '../features/keyboard/shortcuts.ts';
 import { followSteps } from '../features/player/attention.ts';
 import { keepStepsInView } from '../features/player/fit.ts';
+import { diagram } from '../features/player/layout.ts';
 import { initPhrases } from '../features/player/phrases.ts';
 import { playerShortcuts } from '../features/player/shortcuts.ts';
 import { initPresenterMode } from '../features/presenter/mode.ts';
@@ -37,7 +38,7 @@ export async function mount(layout: () => TemplateResult): Promise<void> {
   initKeyboard();
   followSteps();
   keepStepsInView();
-  initPhrases();
+  initPhrases(diagram);
   if (!isEmbedded) initPresenterMode();
   // The page has preloaded the fonts. If one arrived later, the diagram would be laid out again.
   const style = getComputedStyle(document.body);

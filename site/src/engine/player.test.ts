@@ -26,6 +26,10 @@ class FakeDisplay implements Display {
     });
   }
 
+  playFrom(timeMs: number, untilMs: number): Promise<boolean> {
+    return this.play({ start: { caption: `from ${timeMs} until ${untilMs}` } });
+  }
+
   finish(): void {
     this.playing = false;
     this.resolve(true);
@@ -194,4 +198,34 @@ test('playback that a series of recalls has interrupted goes on afterward', asyn
   player.endRecall();
   assert.equal(player.playing.value, true);
   assert.deepEqual(display.calls.slice(1), ['play 1', 'play cause', 'show 1', 'play 2']);
+});
+
+test('one press freezes a single step, and the next resumes only that step', async () => {
+  const [player, display] = setUp({}, {}, {});
+  player.next();
+  assert.equal(player.moving.value, true);
+  player.togglePlayback();
+  assert.deepEqual([display.speed, player.moving.value], [0, false]);
+  player.togglePlayback();
+  assert.deepEqual([display.speed, player.moving.value, player.playing.value], [1, true, false]);
+  display.finish();
+  await settle();
+  assert.deepEqual([player.index.value, player.moving.value], [1, false]);
+});
+
+test('Next moves by a whole step from wherever the reader has dragged to', () => {
+  const [player, display] = setUp({}, {}, {});
+  void player.seek(300);
+  assert.deepEqual([display.calls.at(-1), display.speed], ['play from 300 until Infinity', 0]);
+  player.next();
+  assert.deepEqual([display.calls.at(-1), display.speed], ['play 1', 1]);
+});
+
+test('a replayed moment stays on the screen', async () => {
+  const [player, display] = setUp({});
+  void player.seek(900, 300);
+  assert.deepEqual([display.calls.at(-1), display.speed], ['play from 300 until 900', 1]);
+  display.finish();
+  await settle();
+  assert.deepEqual([display.calls.at(-1), display.speed], ['play from 900 until Infinity', 0]);
 });

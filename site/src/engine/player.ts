@@ -55,6 +55,8 @@ export interface Display {
   /** How far the animation has got, from 0 to 1. */
   readonly progress: number;
   play(scene: Scene, leadInMs?: number): Promise<boolean>;
+  /** Plays the current scene from one moment until another, at which the picture stays. */
+  playFrom(timeMs: number, untilMs: number): Promise<boolean>;
   finish(): void;
 }
 
@@ -115,6 +117,13 @@ export class Player {
   readonly playing = signal(false);
   /** What the diagram is doing with the current step's scene. */
   readonly phase = signal<'loading' | 'animating' | 'still' | 'failed'>('still');
+  /** Whether the reader has stopped the animation in the middle. */
+  private readonly frozen = signal(false);
+  /** Whether there is anything to pause. A beat that is running out is not worth it. */
+  readonly moving = computed(
+    () =>
+      this.playing.value || (this.phase.value === 'animating' && !this.frozen.value && !this.beats),
+  );
   /** The moment that the diagram shows instead of the player's position, if any. */
   readonly recalled = signal<Moment | undefined>(undefined);
 
@@ -147,6 +156,8 @@ export class Player {
   private beat: Beat | undefined;
   /** Whether a recall has interrupted automatic playback. */
   private playsAfterRecall = false;
+  /** Whether freezing the animation has. */
+  private playsAfterFreeze = false;
 
   /** Replaces the steps and shows the still frame of one of them. */
   load(steps: readonly PlayerStep[], index = 0): void {
@@ -208,11 +219,12 @@ export class Player {
     this.goTo(this.index.value - 1);
   }
 
-  /** Finishes the running animation, or else reveals the rest of the step, or else animates the next. */
+  /** Finishes a moving animation, or else reveals the rest of the step, or else animates the next. */
   next(): void {
     this.pause();
+    const wasMoving = this.display?.playing && (this.beats || !this.frozen.value);
     if (this.display?.playing) this.display.finish();
-    else if (!this.step.value?.reveal?.()) this.advance();
+    if (!wasMoving && !this.step.value?.reveal?.()) this.advance();
   }
 
   /** Animates the next step, even if the current one has not finished. */
@@ -268,7 +280,7 @@ export class Player {
     if (this.recalled.value) this.showPosition();
     this.playing.value = true;
     if (this.beats) this.view.value = 'cluster';
-    if (this.display && this.phase.value === 'animating') this.display.speed = this.speed.value;
+    if (this.phase.value === 'animating') this.setFrozen(false);
     else if (this.beats) void this.playBeats();
     else if (this.atEnd.value && !this.openEnded) this.enter(0, true);
     else this.advance();
@@ -280,14 +292,39 @@ export class Player {
     this.playing.value = false;
   }
 
-  /** Plays, or pauses and freezes the animation so that the reader can study it. */
+  /** Freezes whatever is moving, so that the reader can study it, or else goes on as before. */
   togglePlayback(): void {
-    if (!this.playing.value) {
+    if (this.moving.value) {
+      this.playsAfterFreeze = this.playing.value;
+      this.pause();
+      this.setFrozen(true);
+    } else if (this.phase.value === 'animating' && !this.playsAfterFreeze && !this.beats) {
+      this.setFrozen(false);
+    } else {
       this.play();
-      return;
     }
-    this.pause();
-    if (this.display) this.display.speed = 0;
+  }
+
+  /** Freezes the current step's animation at a moment, after playing up to it from an earlier one. */
+  async seek(timeMs: number, fromMs = timeMs): Promise<void> {
+    const generation = ++this.generation;
+    const isThere = fromMs === timeMs;
+    this.playsAfterFreeze = false;
+    batch(() => {
+      this.pause();
+      this.phase.value = 'animating';
+      this.setFrozen(isThere);
+    });
+    await this.display!.playFrom(fromMs, isThere ? Infinity : timeMs);
+    if (generation !== this.generation) return;
+    if (!isThere) return this.seek(timeMs);
+    this.phase.value = 'still';
+    this.scheduleAdvance();
+  }
+
+  private setFrozen(frozen: boolean): void {
+    this.frozen.value = frozen;
+    if (this.display) this.display.speed = frozen ? 0 : this.speed.peek();
   }
 
   setSpeed(speed: number): void {
@@ -412,7 +449,7 @@ export class Player {
         if (inFlight.length > 0) this.fetchedScenes.delete(step);
         const scene = this.loadedScene(step) ?? (await this.fetchScene(step, inFlight));
         if (!scene || generation !== this.generation) return;
-        display.speed = this.speed.peek();
+        this.setFrozen(false);
         display.run = this.prebuiltScenes(step);
         const continues = this.shown?.to === step.from;
         this.shown = { scene, to: step.to };

@@ -14,6 +14,8 @@ export interface Scene {
   flows?: Flow[];
   /** `durationMs` is the length of the animation at normal speed. It is 0 if nothing moves or changes. */
   durationMs?: number;
+  /** `moments` is in order of their ends. A beat of continuous playback has none. */
+  moments?: Moment[];
   /**
    * `inFlight` identifies the messages that are still on their way. Pass it to the next scene of the
    * run as Show.InFlight.
@@ -25,6 +27,19 @@ export interface Scene {
   description?: string[];
   /** `legend` is present only in a scene without messages, which has room for it. */
   legend?: Legend;
+}
+
+/**
+ * Moment is one thing that happens in a scene, such as a message that arrives and the change that it causes.
+ * Times are as in a Stage.
+ */
+export interface Moment {
+  startMs: number;
+  endMs: number;
+  /** `parts` holds the IDs of the items that act or change. */
+  parts?: string[];
+  /** `stop` is a label, such as "Online → Offline", if this is one of the scene's few main moments. */
+  stop?: string;
 }
 
 /** Legend names the marks that have no label of their own. */
@@ -286,8 +301,8 @@ export interface Message extends Motion {
 }
 
 /**
- * Flow is a producer's traffic, or the replication of its records. It is drawn while it moves. With
- * reduced motion, the still frame lists the flows that have a number.
+ * Flow is a producer's traffic, or the replication of its records. It is drawn while it moves. After that,
+ * it is listed if it is kept or, with reduced motion, if it has a number.
  */
 export interface Flow extends Motion {
   /**
@@ -303,7 +318,12 @@ export interface Flow extends Motion {
    * acknowledgment has none.
    */
   label?: string;
-  /** `text` says what a flow with a number is, such as "write D" or "who leads?". */
+  /**
+   * `kept` marks a flow that the step is about: a lookup, a rejection or, if the producer is one of the step's
+   * subjects, the way of its last record.
+   */
+  kept?: boolean;
+  /** `text` says what a listed flow is, such as "write D" or "who leads?". */
   text?: string;
 }
 
@@ -557,7 +577,6 @@ export interface Show {
   /**
    * `hide` omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
    * them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
-   * "writes" empties that row of the timeline, for a question that it would answer.
    */
   hide?: string[];
   /**

@@ -10,7 +10,6 @@ import { lazy } from '../../state/lazy.ts';
 import { type LessonEntry, mainPathLength } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { plainText } from '../player/authored.ts';
-import { stepWidth } from '../player/timeline.ts';
 import { revealOpenPoll } from '../presenter/poll.ts';
 import { offersAction, skipToAction } from './action.ts';
 import { stateOf } from './slider.ts';
@@ -23,7 +22,7 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
 }
 
 function stepEntry(step: Step): LessonEntry {
-  const { title, scene, slot, run, from, to, question, action } = step;
+  const { title, scene, run, from, to, question, action } = step;
   const markup = [step.html, (question ?? action)?.html].join(' ');
   return {
     step,
@@ -35,7 +34,6 @@ function stepEntry(step: Step): LessonEntry {
     nextLabel: () => (offersAction(step) ? t('lesson.doItForMe') : undefined),
     reveal: () => (presenterMode.value ? revealOpenPoll() : skipToAction(step)),
     scene,
-    slot,
     run,
     from,
     to,
@@ -45,7 +43,7 @@ function stepEntry(step: Step): LessonEntry {
   };
 }
 
-/** A slider has runs of its own, so the lesson's trace and timeline do not apply to it. */
+/** A slider has runs of its own, so the lesson's trace does not apply to it. */
 function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonEntry {
   const state = stateOf(slider);
   return {
@@ -56,7 +54,6 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
     // A reader who has moved the slider has made a guess. A presenter's remote cannot drag it.
     reveal: () =>
       state.reveal(state.position.value > 0) || (presenterMode.value && state.crossThreshold()),
-    slot: undefined,
     log: undefined,
     run: -1 - index,
     waitsForReader: () => true,
@@ -66,7 +63,6 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
 /** The summary shows the cluster as the `pictured` step left it. */
 function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
   const { start, stages, description } = pictured.step.scene;
-  const { timeMs, spans } = pictured.step.slot;
   return {
     ...pictured,
     step: previous.step,
@@ -82,7 +78,6 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     text: plainText(lesson.summary.html),
     body: () => summaryBody(lesson),
     scene: { start: { ...(stages?.at(-1)?.frame ?? start), caption: undefined }, description },
-    slot: { timeMs, spans: [{ ...spans.at(-1)!, width: stepWidth }] },
     waitsForReader: () => true,
   };
 }

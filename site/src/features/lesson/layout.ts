@@ -8,7 +8,8 @@ import { lessonStep } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
-import { type PlayerSlots, playerLayout } from '../player/layout.ts';
+import { diagram, type PlayerSlots, playerLayout } from '../player/layout.ts';
+import { newScrubber } from '../player/scrubber.ts';
 import { speakerNotesButton } from '../presenter/notes.ts';
 import { diagramButtons } from './action.ts';
 import { taskCue } from './cue.ts';
@@ -17,6 +18,8 @@ import { currentSlider } from './slider.ts';
 import { sliderChart } from './slider-chart.ts';
 import { onwardLinks } from './summary.ts';
 import { tryItSlots } from './try-it.ts';
+
+const scrubber = newScrubber(diagram);
 
 /** Shows an audience a URL for the current step that is short enough to type. */
 function shortURL(lesson: Lesson): Content {
@@ -35,8 +38,8 @@ function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   const links = onwardLinks(lesson);
   const headerNote = shortURL(lesson);
   // Below the diagram, the bottom of the screen belongs to the step's first sentence.
-  if (isStacked()) return { above: cue ?? nothing, pinned: links, headerNote };
-  return { pinned: cue ?? links, headerNote };
+  if (isStacked()) return { above: cue ?? nothing, pinned: links, headerNote, scrubber };
+  return { pinned: cue ?? links, headerNote, scrubber };
 }
 
 export function lessonLayout(lesson: Lesson): TemplateResult {

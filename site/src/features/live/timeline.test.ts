@@ -130,7 +130,16 @@ test('a step stays long enough to be read, however far behind and however short 
     wait(animationMs);
     return true;
   };
-  player.display = { speed: 1, run: [], playing: false, progress: 1, show() {}, finish() {}, play };
+  player.display = {
+    speed: 1,
+    run: [],
+    playing: false,
+    progress: 1,
+    show() {},
+    finish() {},
+    play,
+    playFrom: play,
+  };
   timeline.add(steps(4, 9).map((step) => ({ ...step, text: 'x'.repeat(200) })));
   await setImmediate();
   wait(60_000);

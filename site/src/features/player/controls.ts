@@ -51,7 +51,7 @@ export function controllerButton(
 }
 
 export function playButton(player: Player): TemplateResult {
-  const playing = player.playing.value;
+  const playing = player.moving.value;
   return html`<button
     class=${player.beats ? 'primary' : 'box'}
     data-action="play"

@@ -46,6 +46,8 @@ export interface PlayerSlots {
   /** Replaces the diagram and the other views. */
   stage?: Content;
   belowStage?: Content;
+  /** Takes the timeline's place below the diagram. The steps then move above their title. */
+  scrubber?: HTMLElement | undefined;
   /** Makes a diagram that is too tall shrink instead of scroll. */
   shrinksDiagram?: boolean;
   /** Buttons at the end of the footer or, on narrow screens, after the narration. */
@@ -156,7 +158,8 @@ function stepNarration(slots: PlayerSlots): TemplateResult {
   const hidden = narrationHidden.value;
   const log = presenterMode.value ? nothing : logNote(step.log); // A projector has no room for it.
   // The key keeps an open note or a half-entered answer from carrying over to another step.
-  return html`<p class="step-position">${positionLabel(player)}</p>
+  const position = html`<p class="step-position">${positionLabel(player)}</p>`;
+  return html`${slots.scrubber ? html`<div class="step-progress">${position} ${timeline(player)}</div>` : position}
     <h1 id="headline" class="step-title" tabindex="-1">
       ${hidden ? t('presenter.whatHappens') : step.title}
     </h1>
@@ -193,7 +196,7 @@ function footer(slots: PlayerSlots): TemplateResult {
     ?inert=${!player.step.value}
   >
     ${stepButtons(player)} ${playButton(player)} ${isPhone() ? nothing : speedSelect(player)}
-    ${timeline(player)} ${isStacked() ? nothing : actions(slots)}
+    ${slots.scrubber ?? timeline(player)} ${isStacked() ? nothing : actions(slots)}
   </nav>`;
 }
 

@@ -1,4 +1,4 @@
-// The timeline, which is also the scrubber: a mark for each step and, up to the playhead, who was the
+// The timeline, which also picks a step: a mark for each and, up to the playhead, who was the
 // controller and what happened to writes. The Go package core/explain/timeline supplies the contents.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -11,7 +11,7 @@ import { classNames, cssVars, inputValue } from '../../ui/template.ts';
 import { positionLabel } from './controls.ts';
 
 /** The width of a step that takes no time. */
-export const stepWidth = 100;
+const stepWidth = 100;
 /** The timeline of a run that keeps growing changes its scale only at multiples of this. */
 const growthWidth = 8 * stepWidth;
 

@@ -1,5 +1,6 @@
 // The animated cluster diagram. It draws the scenes that the Go package core/explain/diagram builds.
 
+import { signal } from '@preact/signals-core';
 import { html, render } from 'lit-html';
 import type { Scene } from '../../gen/diagram.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
@@ -64,6 +65,10 @@ export class Diagram {
    */
   run: readonly Scene[] = [];
 
+  /** The scene and the position in it that were drawn last, for controls that follow the animation. */
+  readonly shownScene = signal<Scene | undefined>(undefined);
+  readonly timeMs = signal(Infinity);
+
   #speed = 1;
   #sizing: Sizing = 'fill';
   #onSelect: SelectHandler | undefined;
@@ -82,6 +87,8 @@ export class Diagram {
   #scale = 1;
   /** The position in the animation, in ms. It is negative in a lead-in and infinite in a still frame. */
   #time = Infinity;
+  /** Where the animation that is playing stops. */
+  #untilMs = Infinity;
   #previousNodesTop: number | undefined;
   #frameRequest = 0;
   #resolvePlay: ((finished: boolean) => void) | undefined;
@@ -196,9 +203,21 @@ export class Diagram {
     const zooms = this.#scene !== undefined && isOpen(this.#scene) !== isOpen(scene);
     const isStill = !(scene.durationMs || zooms) || prefersReducedMotion();
     this.show(scene, isStill ? Infinity : -Math.max(leadInMs, zooms ? ZOOM_MS : 0));
-    if (isStill) return Promise.resolve(true);
+    return isStill ? Promise.resolve(true) : this.#start(Infinity);
+  }
+
+  /** Like `play`, for the current scene from one moment until another, at which the picture stays. */
+  playFrom(timeMs: number, untilMs: number): Promise<boolean> {
+    this.#previousNodesTop = this.#zoomingFrom = this.#selectedPart = undefined;
+    const isStill = timeMs >= this.duration;
+    this.show(this.#scene!, isStill ? Infinity : timeMs);
+    return isStill ? Promise.resolve(true) : this.#start(untilMs);
+  }
+
+  #start(untilMs: number): Promise<boolean> {
+    this.#untilMs = untilMs;
     this.element.toggleAttribute('data-playing', true);
-    this.#requestFrame();
+    if (this.speed > 0) this.#requestFrame();
     return new Promise((resolve) => {
       this.#resolvePlay = resolve;
     });
@@ -223,10 +242,12 @@ export class Diagram {
     this.#frameRequest = requestAnimationFrame((now) => {
       const elapsed = Math.min(now - (previous ?? now), MAX_FRAME_MS);
       this.#clock += elapsed * this.speed;
-      this.#time += elapsed * this.speed;
+      const next = prefersReducedMotion() ? Infinity : this.#time + elapsed * this.speed;
+      this.#time = Math.min(next, this.#untilMs);
       if (this.#time >= this.duration) return this.finish();
       this.#draw();
-      this.#requestFrame(now);
+      if (this.#time < this.#untilMs) this.#requestFrame(now);
+      else this.#stop(true);
     });
   }
 
@@ -343,5 +364,6 @@ export class Diagram {
     const buttons = drawButtons(layout.buttons, this.#buttons, nodesTop, this.#scale);
     render([picture, buttons, drawHighlight(this.#annotations.highlight)], this.element);
     placeHighlight(this.element);
+    [this.shownScene.value, this.timeMs.value] = [this.#scene, this.#time];
   }
 }

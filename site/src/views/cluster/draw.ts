@@ -90,7 +90,7 @@ export function drawScene(
       ${perFrame(() => layout.producers.draw(frame.producers ?? [], options))}
       ${perFrame(() => layout.writes.draw(frame.writes ?? [], options))}
       ${panels} ${arrows(layout.brokerMessages)} ${labels(layout.brokerMessages)}
-      ${drawFlows(flows, time, layout)} ${layout.flowList.draw()}
+      ${drawFlows(flows, time, layout)} ${layout.flowList.draw(time)}
     </g>
     <g class="cluster-zoom" transform=${zoomTransform(layout, nodesTop, zoom)}>${inside}</g>
     ${arrows(layout.upperMessages)}

@@ -1,5 +1,5 @@
-// Lists the numbered flows, for a reader who does not see them move. Most of them share the producer's
-// line, where arrows could not be told apart.
+// Lists the numbered flows that have arrived. Most of them share the producer's line, where arrows could
+// not be told apart.
 
 import { svg } from 'lit-html';
 import type { Flow, Frame } from '../../gen/diagram.ts';
@@ -8,13 +8,14 @@ import { drawNumber } from './messages.ts';
 import { bottom, flow as placeInRows, REGULAR } from './panels/body.ts';
 import { text } from './shapes.ts';
 import { lineHeight, wrap } from './text.ts';
+import { statusAt } from './timeline.ts';
 
 const NUMBER_ROOM = 24;
 const GAP = 18;
 
 export interface FlowListLayout {
   bottom: number;
-  draw(): unknown;
+  draw(time: number): unknown;
 }
 
 /** Returns entries such as "Broker 1 → Broker 0, Broker 2: copy B", in the order of arrival. */
@@ -26,7 +27,7 @@ function flowEntries(flows: Flow[], { nodes = [], producers = [] }: Frame) {
     const same = numbered.filter((f) => f.number === number && f.from === from && f.text === text);
     if (same[0] !== flow) return [];
     const receivers = same.map(({ to }) => titles.get(to)).join(', ');
-    return { number: number!, kind, line: `${titles.get(from)} → ${receivers}: ${text}` };
+    return { number: number!, kind, flow, line: `${titles.get(from)} → ${receivers}: ${text}` };
   });
 }
 
@@ -43,18 +44,20 @@ export function layoutFlowList(
   const placed = placeInRows(entries, { ...span, y: top }, GAP, 0);
   return {
     bottom: Math.max(top, bottom(placed)),
-    draw: () =>
-      placed.map(
-        ({
-          number,
-          kind,
-          block,
-          x,
-          y,
-        }) => svg`<g class="cluster-flow-entry is-${kind}" aria-hidden="true">
+    draw: (time) =>
+      placed
+        .filter(({ flow }) => statusAt(flow, time) === 'ended')
+        .map(
+          ({
+            number,
+            kind,
+            block,
+            x,
+            y,
+          }) => svg`<g class="cluster-flow-entry is-${kind}" aria-hidden="true">
           ${drawNumber(number, { x: x + 10, y: y + lineHeight(REGULAR) / 2 })}
           ${text(block, { x: x + NUMBER_ROOM, y })}
         </g>`,
-      ),
+        ),
   };
 }

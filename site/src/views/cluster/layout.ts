@@ -112,7 +112,7 @@ function layoutWith(scene: Scene, width: number, room: Room): Layout {
     metrics,
   );
   const lower = layoutLower(frames, nodes, brokerLinks.bottom, span, room);
-  const listed = (scene.listsFlows && scene.flows) || [];
+  const listed = scene.flows?.filter(({ kept }) => kept || scene.listsFlows) ?? [];
   const flowList = layoutFlowList(listed, scene.start, lower.height, span);
   const clusterButtons = layoutButtons(buttons, { id: '', title: '' }, span, flowList.bottom);
 

@@ -1,0 +1,167 @@
+package diagram
+
+// This file divides a finished scene into moments, so that a reader can go to the main ones, and the text can
+// point out what is acting.
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// maxStops is the number of labels that fit below a diagram.
+const maxStops = 5
+
+// The ranks of the labels of moments, from the most telling.
+const (
+	decisionRank = iota // an election, a comparison or a state transition
+	faultRank
+	messageRank
+	changeRank
+	routineRank
+	noRank
+)
+
+// rankedMoment is a moment with the best label found for it so far.
+type rankedMoment struct {
+	Moment
+	rank int
+}
+
+func (m *rankedMoment) suggest(rank int, label string) {
+	if rank < m.rank && label != "" {
+		m.rank, m.Stop = rank, label
+	}
+}
+
+// moments returns Scene.Moments. The things that arrive together share one with the change that they cause.
+func (s *scope) moments(scene Scene) []Moment {
+	byTime := map[int]*rankedMoment{}
+	var all []*rankedMoment
+	add := func(startMS, atMS, endMS int, parts ...string) *rankedMoment {
+		m := byTime[atMS]
+		if m == nil {
+			m = &rankedMoment{Moment{StartMS: startMS}, noRank}
+			byTime[atMS], all = m, append(all, m)
+		}
+		m.StartMS, m.EndMS = min(m.StartMS, startMS), max(m.EndMS, endMS)
+		isNew := func(id string) bool { return id != "" && !slices.Contains(m.Parts, id) }
+		m.Parts = append(m.Parts, keep(parts, isNew)...)
+		return m
+	}
+	// Only the last leg counts, because other things happen while a message waits.
+	arrival := func(motion Motion, parts ...string) *rankedMoment {
+		leg := motion.Legs[len(motion.Legs)-1]
+		return add(leg.StartMS, leg.EndMS, leg.EndMS, parts...)
+	}
+	for _, m := range scene.Messages {
+		arrival(m.Motion, m.Znode, m.Part).suggest(pick(m.Outcome == "ok", routineRank, messageRank), m.Text)
+	}
+	for _, f := range scene.Flows {
+		producer := pick(isProducerID(f.From), f.From, pick(isProducerID(f.To), f.To, ""))
+		arrival(f.Motion, producer).suggest(pick(f.Kept, messageRank, routineRank), s.flowText(f))
+	}
+	previous := scene.Start
+	for _, stage := range scene.Stages {
+		m := add(pick(byTime[stage.AtMS] == nil, stage.StartMS, stage.AtMS), stage.AtMS, stage.EndMS,
+			changedParts(previous, stage.Frame)...)
+		s.labelChange(m, previous, stage.Frame)
+		previous = stage.Frame
+	}
+	return chooseStops(keep(all, func(m *rankedMoment) bool { return m.EndMS > m.StartMS }))
+}
+
+// changedParts returns the IDs of the elements that differ. In an open controller, only the expanded part acts.
+func changedParts(before, after Frame) (ids []string) {
+	if in := after.Inside; in != nil && !reflect.DeepEqual(in, before.Inside) {
+		ids = append(ids, in.Expanded)
+	}
+	after.Caption = ""
+	old := before.lines()
+	for _, line := range after.lines() {
+		if !strings.HasPrefix(line.id, "part:") && !slices.Contains(old, line) {
+			ids = append(ids, line.id)
+		}
+	}
+	return ids
+}
+
+// labelChange suggests labels for what differs between two frames.
+func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
+	labeled := func(label, value string) string {
+		return pick(value == "", "", s.format("labeled", "label", label, "value", value))
+	}
+	if in := after.Inside; in != nil {
+		part, earlier := in.ExpandedPart(), before.Inside.part(in.Expanded)
+		m.suggest(decisionRank, part.Machine.latestMove(earlier.Machine))
+		if part.Table != nil {
+			for _, column := range part.Table.Columns {
+				isNew := earlier.Table == nil || !slices.ContainsFunc(earlier.Table.Columns, func(old Column) bool {
+					return old.Title == column.Title && old.Verdict == column.Verdict
+				})
+				if column.Decisive && isNew {
+					m.suggest(decisionRank, labeled(column.Title, column.Verdict))
+				}
+			}
+			m.suggest(decisionRank, pick(earlier.Table == nil && part.Table.Turns > 0, part.Table.Title, ""))
+		}
+		if part.Queue != nil && part.Summary != earlier.Summary {
+			m.suggest(changeRank, labeled(part.ShortTitle, part.Summary))
+		}
+		m.suggest(routineRank, pick(reflect.DeepEqual(part, earlier), "", part.Title))
+	}
+	for i, panel := range after.Panels {
+		m.suggest(decisionRank, panel.Machine.latestMove(before.Panels[i].Machine))
+		m.suggest(routineRank, pick(reflect.DeepEqual(panel, before.Panels[i]), "", panel.Title))
+	}
+	changed := func(owner string, old, items []Item) {
+		for _, item := range items {
+			if !slices.ContainsFunc(old, func(o Item) bool { return o.ID == item.ID && o.Value == item.Value }) {
+				m.suggest(changeRank, labeled(cmp.Or(owner, s.znodeName(item.Label)), item.Value))
+			}
+		}
+	}
+	for i, node := range after.Nodes {
+		old := before.Nodes[i]
+		if node.Status != old.Status {
+			m.suggest(faultRank, labeled(node.Title, node.Status))
+		}
+		if c := node.Controller; c != nil && (old.Controller == nil || c.Status != old.Controller.Status) {
+			m.suggest(changeRank, labeled(c.Title, cmp.Or(c.Status, node.Title)))
+		}
+		changed(node.Title, slices.Concat(old.Replicas, old.Fields), slices.Concat(node.Replicas, node.Fields))
+	}
+	if after.ZooKeeper != nil {
+		changed("", before.ZooKeeper.Znodes, after.ZooKeeper.Znodes)
+	}
+	m.suggest(routineRank, pick(after.Caption != before.Caption, after.Caption, ""))
+}
+
+// latestMove names the last transition that has gained tokens, as in "Online → Offline", or returns "". m may be nil.
+func (m *Machine) latestMove(before *Machine) string {
+	moves := m.movesSince(before)
+	if len(moves) == 0 {
+		return ""
+	}
+	return machineAffixes.Replace(changeText(moves[len(moves)-1].From, moves[len(moves)-1].To))
+}
+
+// chooseStops puts the moments in order, and keeps the labels of the most telling. Of equal ones, the later win.
+func chooseStops(all []*rankedMoment) (moments []Moment) {
+	slices.SortStableFunc(all, func(a, b *rankedMoment) int { return a.EndMS - b.EndMS })
+	ranked := slices.Clone(all)
+	slices.SortStableFunc(ranked, func(a, b *rankedMoment) int { return cmp.Or(a.rank-b.rank, b.EndMS-a.EndMS) })
+	labels, times := map[string]bool{"": true}, map[int]bool{}
+	for _, m := range ranked {
+		if labels[m.Stop] || times[m.EndMS] || len(times) == maxStops {
+			m.Stop = ""
+		} else {
+			labels[m.Stop], times[m.EndMS] = true, true
+		}
+	}
+	for _, m := range all {
+		moments = append(moments, m.Moment)
+	}
+	return moments
+}

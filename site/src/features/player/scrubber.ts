@@ -1,0 +1,76 @@
+// The bar that drags through the current step. It follows the diagram's clock by itself, because
+// rendering the whole page for every frame would be too slow.
+
+import { computed, effect } from '@preact/signals-core';
+import { html, nothing, render, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { t } from '../../lib/i18n.ts';
+import { player } from '../../state/player.ts';
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+import { classNames, cssVars, inputValue } from '../../ui/template.ts';
+import type { Diagram } from '../../views/cluster/diagram.ts';
+import { positionAt, type Stop, stopsOf, timeAt } from './stops.ts';
+
+/** The share of the way between two stops that an arrow key covers. */
+const keyStep = 0.25;
+/** A pointer this close to a stop, in pixels, lands on it. */
+const snapDistance = 5;
+
+function bar(stops: Stop[], position: number): TemplateResult {
+  const seek = (to: number): void =>
+    void player.seek(timeAt(stops, prefersReducedMotion() ? Math.round(to) : to));
+  const drag = (e: PointerEvent): void => {
+    const track = e.currentTarget as HTMLElement;
+    if (e.type === 'pointerdown' && e.button === 0) track.setPointerCapture(e.pointerId);
+    if (!track.hasPointerCapture(e.pointerId)) return;
+    const { left, width } = track.getBoundingClientRect();
+    const to = ((e.clientX - left) / width) * stops.length;
+    const isNearStop = (Math.abs(to - Math.round(to)) * width) / stops.length < snapDistance;
+    seek(isNearStop ? Math.round(to) : to);
+  };
+  const current = Math.max(0, Math.ceil(position) - 1);
+  const stop = ({ label }: Stop, i: number): TemplateResult =>
+    html`<li
+      class=${classNames({ reached: i + 1 <= position, current: i === current })}
+      title=${label}
+      ${cssVars({ '--index': i })}
+    >
+      <span>${label}</span>
+    </li>`;
+  // The pointer does not take the focus, so the arrow keys of a remote go on moving by steps.
+  return html`<div
+    class="scrubber-track"
+    ${cssVars({ '--position': position / stops.length, '--stops': stops.length })}
+    @pointerdown=${drag}
+    @pointermove=${drag}
+    @mousedown=${(e: Event) => e.preventDefault()}
+  >
+    <ol aria-hidden="true">
+      ${stops.map(stop)}
+    </ol>
+    <input
+      type="range"
+      max=${stops.length}
+      step=${prefersReducedMotion() ? 1 : keyStep}
+      .value=${live(String(position))}
+      aria-label=${t('player.scrubber')}
+      aria-valuetext=${position === 0 ? t('player.scrubber.start') : stops[current]!.label || nothing}
+      @input=${(e: Event) => seek(Number(inputValue(e)))}
+    />
+  </div>`;
+}
+
+/** Returns an element that keeps up with a diagram. It is empty while that has nothing to scrub. */
+export function newScrubber(diagram: Diagram): HTMLElement {
+  const element = document.createElement('div');
+  element.className = 'scrubber';
+  const stops = computed(() => (diagram.shownScene.value ? stopsOf(diagram.shownScene.value) : []));
+  effect(() => {
+    const isShown = stops.value.length > 0 && player.view.value === 'cluster';
+    render(
+      isShown ? bar(stops.value, positionAt(stops.value, diagram.timeMs.value)) : nothing,
+      element,
+    );
+  });
+  return element;
+}
