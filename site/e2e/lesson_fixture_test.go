@@ -44,7 +44,7 @@ func fixtureLesson(t *testing.T) lessonjson.Lesson {
 	l := builtLesson(t, sampleLesson, "en")
 	animated := slices.IndexFunc(l.Steps, func(s lessonjson.Step) bool { return len(s.Scene.Stages) > 0 })
 	require.GreaterOrEqual(t, animated, 0, "the sample lesson has no animation")
-	scene, slot := l.Steps[animated].Scene, l.Steps[animated].Slot
+	scene := l.Steps[animated].Scene
 	l.Title = "Fixture"
 	l.Sections = []lessonjson.Section{{Title: "Basics"}, {Title: "Edge cases", Optional: true}}
 	l.Summary = lessonjson.Summary{HTML: "<p>The main point.</p>"}
@@ -65,7 +65,7 @@ func fixtureLesson(t *testing.T) lessonjson.Lesson {
 	for i := range l.Steps {
 		step := &l.Steps[i]
 		step.ID, step.Title = fmt.Sprint("step", i+1), fmt.Sprint("Title ", i+1)
-		step.From, step.To, step.Scene, step.Slot = 2*i-1, 2*i+1, scene, slot
+		step.From, step.To, step.Scene = 2*i-1, 2*i+1, scene
 		step.HTML = `<p>A <a class="term" data-term="watch" href="../../glossary/#watch">watch</a> fires.</p>`
 	}
 	l.Steps[choiceStep-1].Question.Practice = "practice.json"
