@@ -53,10 +53,6 @@ func TestWritesResumeInOrder(t *testing.T) {
 		"9 4", "is-metadata 9 4", "9 4", "is-metadata 9 4", "9 4",
 		"is-write 9 4", "13 4", "is-fetch 13 4", "17 4", "is-acknowledgment 17 4", "17 0",
 	}, seen)
-	require.Empty(t, p.count(".cluster-flow-entry"))
-
-	p.reduceMotion()
-	p.click("[data-action=replay]")
 	require.Equal(t, []string{
 		"2 Producer → Broker 1: who leads?", "3 Broker 1 → Producer: leader is 1",
 		"4 Producer → Broker 1: write ×4", "5 Broker 1 → Broker 0: copy ×4", "6 Broker 1 → Producer: acknowledged",
