@@ -78,13 +78,27 @@ func (s *scope) cacheField(broker, name string) []Item {
 			return s.cachedPartitions(item, cache, name)
 		}
 		parts = literal(s.format("partitions", "count", s.doc.Count(item.Path...)))
+	case slices.Contains(workInProgress, name):
+		if blocked := s.sortedNames(cache.TopicsIneligibleForDeletion().Path); name == "deletions" && len(blocked) > 0 {
+			item.Note = s.format("cache.ineligible", "list", s.list(blocked))
+		}
+		return []Item{s.withPendingWork(item)}
 	default:
 		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	}
-	if blocked := s.sortedNames(cache.TopicsIneligibleForDeletion().Path); name == "deletions" && len(blocked) > 0 {
-		item.Note = s.format("cache.ineligible", "list", s.list(blocked))
-	}
 	return []Item{s.withValue(item, parts)}
+}
+
+// withPendingWork gives an item the names at its path. A change is put in words, because the arrow in
+// "orders-0 → none" would read as where the partition is going.
+func (s *scope) withPendingWork(item Item) Item {
+	list := s.list(s.sortedNames(item.Path))
+	item = s.withValue(item, literal(list))
+	before := s.opening[item.ID].parts
+	if len(before) > 0 && before[0].value != list && before[0].value != s.list(nil) {
+		item.Value = s.format("cache.was", "list", list, "before", before[0].value)
+	}
+	return item
 }
 
 // cachedEpochs returns parts such as "broker 2: 63 → 89".

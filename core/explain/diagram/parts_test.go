@@ -229,6 +229,15 @@ func TestReassignedReplicaKeepsItsTokenUntilItIsRemoved(t *testing.T) {
 		expandedText(t, openScene(t, recorded, ReplicaStates, stopped-1, stopped-1)))
 }
 
+func TestAFinishedReassignmentDoesNotReadAsADestination(t *testing.T) {
+	recorded := panelTrace(t, "topic create orders [1]", "reassign orders-0 [2]")
+	moving := slices.IndexFunc(recorded.Events, is[events.ReassignmentChecked])
+	assert.Equal(t, "Being moved: orders-0",
+		expandedText(t, openScene(t, recorded, "cache reassignments", -1, moving)))
+	assert.Equal(t, "Being moved: none (was orders-0)",
+		expandedText(t, openScene(t, recorded, "cache reassignments", moving, len(recorded.Events)-1)))
+}
+
 func TestExpiryDropsQueuedEvents(t *testing.T) {
 	recorded := panelTrace(t, "hold 0;"+panelTopic, "zk expire 0")
 	assert.Equal(t, "Being processed: a slow event. Waiting: Expire, TopicChange (dropped)",
