@@ -171,6 +171,7 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 		if _, existed := s.opening[item.ID]; !existed {
 			return Item{}, false
 		}
+		item.Log = s.deletedLog(item.ID, broker, partition)
 		return s.withValue(item, literal(s.format("deleted"))), true
 	case !s.isUp(broker):
 		role = state.RoleOffline

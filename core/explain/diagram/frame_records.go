@@ -172,6 +172,23 @@ func (s *scope) log(id, broker, partition string, role state.Role) *Log {
 	return &log
 }
 
+// deletedLog returns the records that were lost with a log that the scene has deleted, or nil if none were.
+func (s *scope) deletedLog(id, broker, partition string) *Log {
+	log := Log{HighWatermark: -1, Text: s.format("replica.lost")}
+	for _, record := range s.logs[id].Records {
+		if s.isLost(s.records.writtenAt(broker, partition, record.Offset, s.cursor.Index())) {
+			log.Records = append(log.Records, Record{record.Offset, record.Label, "lost"})
+		}
+	}
+	return pick(len(log.Records) > 0, &log, nil)
+}
+
+// isLost reports whether a record was acknowledged and has been lost since.
+func (s *scope) isLost(id recordID) bool {
+	return state.Producer(id.producer).Lost().Get(s.doc) > 0 &&
+		events.Is[events.RecordsLost](s.records.fates[id.producer].upTo(s.cursor.Index()).lastAbout(id))
+}
+
 // logEnd returns the log end offset of a broker's replica, or 0 if it has none.
 func (s *scope) logEnd(broker, partition string) int64 {
 	return state.Broker(broker).Log(partition).Get(s.doc)
@@ -236,8 +253,7 @@ func (s *scope) recordState(id recordID, offset int64, broker, partition string,
 		return offset < state.Broker(broker).Replica(partition).HighWatermark().Get(s.doc)
 	}
 	switch {
-	case state.Producer(id.producer).Lost().Get(s.doc) > 0 &&
-		events.Is[events.RecordsLost](s.records.fates[id.producer].upTo(s.cursor.Index()).lastAbout(id)):
+	case s.isLost(id):
 		return "lost"
 	case role != state.RoleLeader && role != state.RoleFollower:
 		return "stored"

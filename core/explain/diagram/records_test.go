@@ -250,6 +250,18 @@ func TestCountsTellSentAndDeletedRecordsApart(t *testing.T) {
 	assert.Equal(t, "3 acknowledged · none lost", still.Producers[0].Counts)
 }
 
+func TestRecordsThatAreLostWithADeletedLogStayInSight(t *testing.T) {
+	const onlyCopy = "reassign orders-0 [1]; run; broker crash 2; reassign orders-0 [0,2]; run; broker kill 1; run; " +
+		"producer start app orders-0 acks=all; clock +2500ms; producer stop app; run"
+	still := sceneOf(t, onlyCopy, "reassign cancel orders-0; run", showOrders).Still()
+	assert.Equal(t, "[A! B! C!] crossed out: lost", still.Nodes[0].Replicas[0].Log.text())
+
+	const copied = "producer start app orders-0 acks=all; clock +2500ms; producer stop app; run"
+	moved := sceneOf(t, copied, "reassign orders-0 [1,0]; run", showOrders).Still().Nodes[2].Replicas[0]
+	assert.Equal(t, "deleted", moved.Value)
+	assert.Nil(t, moved.Log)
+}
+
 func TestAPowerLossIsNotATruncation(t *testing.T) {
 	still := sceneOf(t, "producer start app orders-0; clock +2500ms", "broker power-loss 1 2", showOrders).Still()
 	assert.Equal(t, "[A B- C-] 1 record · 2 never flushed", logsIn(still)[1])
