@@ -57,32 +57,33 @@ func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	require.Contains(t, p.text("#unclean-cancellation .bug-thumbnail"), "5 of them lost")
 
 	p.execute("location.hash = 'retried-write'") // a link from before each bug had a page
-	p.waitFor("figure .cluster-diagram .is-stale")
-	require.Equal(t, "The retry fails", p.text("figcaption .step-title"))
+	p.waitForText(player+" .step-title", "A topic is created")
+	require.Equal(t, "Lesson 7: Topic creation", p.text(".bug-lesson a"))
+	for _, title := range []string{"A response is lost", "The retry fails", "The write is recognized"} {
+		p.waitFor(player + " .cluster-diagram:not([data-playing])")
+		p.click(player + " [data-action=next]")
+		p.waitForText(player+" .step-title", title)
+	}
 
-	p.clickButton(".bug-views button", "Without the fix")
-	p.waitForText(player+" .step-title", "A response is lost")
-	require.True(t, p.exists("figure[hidden]"))
-	p.clickButton(".bug-views button", "With the fix")
-	p.waitForText(player+" .step-title", "The same lost response")
-	p.click(player + " [data-action=next]")
-	p.waitForText(player+" .step-position", "Step 2 of 2")
-
-	p.clickButton(".bug-views button", "What goes wrong")
-	require.True(t, p.exists(player+"[hidden] + figure:not([hidden])"))
+	require.Equal(t, []string{"The retry fails", "The write is recognized"}, p.texts("figcaption .step-title"))
+	require.True(t, p.exists("figure:first-child .is-stale"))
+	require.False(t, p.exists("figure:last-child .is-stale"))
+	require.Equal(t, p.bounds("figure:first-child").Top, p.bounds("figure:last-child").Top)
 	p.requireNoErrors()
 }
 
 func TestExampleRecoversFromFailedDownload(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	p.load("bugs/retried-write/")
+	p.load("state-machines/#NewPartition-OnlinePartition")
+	p.waitForExample("NewPartition-OnlinePartition")
 	p.execute("e2e.realFetch = fetch; window.fetch = () => Promise.reject(new TypeError('offline'))")
-	p.clickButton(".bug-views button", "Without the fix")
-	p.waitFor("#example [role=alert]")
-	p.execute("window.fetch = e2e.realFetch")
-	p.clickButton(".bug-views button", "Without the fix")
-	p.waitForExample("example")
+	p.execute("location.hash = 'OfflinePartition-OnlinePartition'")
+	p.waitFor("#OfflinePartition-OnlinePartition [role=alert]")
+	p.execute("window.fetch = e2e.realFetch; location.hash = 'NewPartition-OnlinePartition'")
+	p.waitFor("#OfflinePartition-OnlinePartition[hidden]")
+	p.execute("location.hash = 'OfflinePartition-OnlinePartition'")
+	p.waitForExample("OfflinePartition-OnlinePartition")
 }
 
 func TestControllerMapPlaysEventsAndPrintsOnOneSheet(t *testing.T) {

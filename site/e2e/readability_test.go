@@ -73,7 +73,6 @@ func TestEveryExampleIsReadable(t *testing.T) {
 					for i, id := range ids {
 						source := fmt.Sprintf("e2e.all('[data-steps]')[%d]", i)
 						p.execute("location.hash = " + quote(id)) // chooses an event or a transition
-						p.execute(source + ".click()")            // chooses one of a bug's runs
 						p.waitForExample(id)
 						problems := eval[[]string](p, "e2e.exampleProblems("+source+")")
 						assert.Empty(t, problems, "%s#%s, example %d", path, id, i)

@@ -21,22 +21,32 @@ import (
 // bug is an entry of the gallery in one language. The links in its HTML are relative to its own page.
 type bug struct {
 	ID, Title, Symptom string
-	Present            bool         // in Kafka 2.8.2, rather than fixed before it
-	Picture            embeddedStep // the last step without the fix, which shows the symptom
+	Present            bool      // in Kafka 2.8.2, rather than fixed before it
+	Lesson             *stepLink // its prerequisite, or nil if the course lacks that
 	Background         template.HTML
-	Runs               []bugRun // without the fix, then with it
+	Broken, Fixed      bugRun
 
 	summary string // Background as Markdown
 }
 
 type bugRun struct {
-	ID, Title, Script string
+	Title, Script string
 
 	steps []embeddedStep
 }
 
-// bugNames returns the IDs of the bugs, in the gallery's order.
-func bugNames() []string { return slices.Concat(env.Fixes(), env.Guards()) }
+// Result returns the run's last step.
+func (r bugRun) Result() embeddedStep { return r.steps[len(r.steps)-1] }
+
+// bugNames returns the IDs of the bugs in the gallery's order: first those that a lesson teaches, and then
+// by how much the reader has to keep in mind.
+func bugNames() []string {
+	return []string{
+		env.GuardBrokerEpoch, env.GuardControllerEpoch, env.FixRetriedWrite, env.FixUncleanCancellation,
+		env.FixRebalanceDuringReassignment, env.FixMetadataNewOffline, env.FixDeletionWaits, env.FixLogConfig,
+		env.FixRetargetKeepsLeader, env.FixMissedElection, env.FixLeaderlessReassignment, env.FixClearBatchOnResign,
+	}
+}
 
 // bugPath returns the URL of a bug's page, relative to the language root.
 func bugPath(id string) string { return "bugs/" + id + "/" }
@@ -44,26 +54,13 @@ func bugPath(id string) string { return "bugs/" + id + "/" }
 // Path returns the URL of the bug's page, relative to the language root.
 func (e bug) Path() string { return bugPath(e.ID) }
 
-// bugGallery is the template data of the gallery.
-type bugGallery struct{ Present, Fixed []bug }
-
-func (b *builder) bugGallery(lang string) (gallery bugGallery, err error) {
-	bugs, err := b.shared[lang].bugs()
-	for _, entry := range bugs {
-		if entry.Present {
-			gallery.Present = append(gallery.Present, entry)
-		} else {
-			gallery.Fixed = append(gallery.Fixed, entry)
-		}
-	}
-	return gallery, err
-}
+func (b *builder) bugGallery(lang string) ([]bug, error) { return b.shared[lang].bugs() }
 
 // bugData is the template data of a bug's page.
 type bugData struct {
 	bug
-	Files []string // the steps of each run, relative to the site root
-	Next  bug
+	File string // the steps of both runs, relative to the site root
+	Next bug
 }
 
 func (b *builder) writeBugPages(lang string) error {
@@ -72,16 +69,14 @@ func (b *builder) writeBugPages(lang string) error {
 		return err
 	}
 	for i, entry := range bugs {
-		data := bugData{bug: entry, Next: bugs[(i+1)%len(bugs)]}
-		for _, run := range entry.Runs {
-			data.Files = append(data.Files, b.files.AddHashed(entry.ID+"-"+run.ID+"-"+lang+".json", toJSON(run.steps)))
-		}
+		steps := toJSON(slices.Concat(entry.Broken.steps, entry.Fixed.steps))
+		file := b.files.AddHashed(entry.ID+"-"+lang+".json", steps)
 		p := b.newPage(entry.Path(), lang)
 		p.Name = "bug"
 		p.Title = entry.Title + " · " + p.Words["title.bugs"] + " · " + p.Words["appName"]
 		p.Description = entry.Symptom
 		p.Script = b.assets.Scripts["bug"]
-		p.Data = data
+		p.Data = bugData{bug: entry, File: file, Next: bugs[(i+1)%len(bugs)]}
 		if err := b.render("bug", p); err != nil {
 			return err
 		}
@@ -123,10 +118,15 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 	}
 	entry := bug{
 		ID: name, Title: r.text.Title, Symptom: r.text.Description, Present: slices.Contains(env.Fixes(), name),
-		Picture:    broken.steps[len(broken.steps)-1],
 		Background: r.html(r.text.Summary),
-		Runs:       []bugRun{broken, fixed},
+		Broken:     broken,
+		Fixed:      fixed,
 		summary:    r.text.Summary,
+	}
+	for _, needed := range b.lessons {
+		if slices.Contains(l.Prerequisites, needed.ID) {
+			entry.Lesson = &stepLink{Href: lessonPath(needed.ID), Text: needed.Texts[lang].Title, Lesson: needed.number}
+		}
 	}
 	return entry, r.err
 }
@@ -145,7 +145,7 @@ func (r *lessonRenderer) recordBugRun(run lesson.Run) (bugRun, error) {
 	if err != nil {
 		return bugRun{}, err
 	}
-	recorded := bugRun{ID: run.ID, Title: r.text.Sections[run.ID], Script: run.Setup + run.Script}
+	recorded := bugRun{Title: r.text.Sections[run.ID], Script: run.Setup + run.Script}
 	scenes, slots := diagram.NewBuilder(t, catalog), timeline.NewBuilder(t, catalog)
 	for _, s := range resolved {
 		step := r.step(s)

@@ -23,6 +23,7 @@ func TestEverySwitchIsInTheBugGallery(t *testing.T) {
 		names = append(names, folder.Name())
 	}
 	require.ElementsMatch(t, slices.Concat(env.Guards(), env.Fixes()), names)
+	require.ElementsMatch(t, names, bugNames())
 }
 
 func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
@@ -31,7 +32,7 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 	documents, err := b.searchDocuments("en")
 	require.NoError(t, err)
 	for id, caption := range map[string]string{
-		"broker-epoch":                  "The controller sees no change",
+		"broker-epoch":                  "The leader rejects every write",
 		"clear-batch-on-resign":         "The old batch blocks new work",
 		"controller-epoch":              "The real controller fails",
 		"deletion-waits":                "The reassignment is left behind",
@@ -44,7 +45,9 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 		"retried-write":                 "The retry fails",
 		"unclean-cancellation":          "The records are deleted",
 	} {
-		require.Contains(t, string(b.files["bugs/"+id+"/index.html"]), `<p class="step-title">`+caption+"</p>")
+		page := string(b.files["bugs/"+id+"/index.html"])
+		require.Contains(t, page, `<p class="step-title">`+caption+"</p>")
+		require.Regexp(t, `Builds on\s+<a href="../../lessons/[^"]+/">Lesson \d+: `, page)
 	}
 	found := slices.IndexFunc(documents, func(d searchjson.Document) bool {
 		return strings.Contains(d.Text, "KAFKA-14808")
@@ -58,9 +61,11 @@ func TestOnlyTheSwitchRemovesTheSymptom(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l, err := load.LessonFolder("../text/bugs/" + name)
 			require.NoError(t, err)
+			require.Len(t, l.Prerequisites, 1)
 			require.Len(t, l.Runs, 2)
 			broken, fixed := l.Runs[0], l.Runs[1]
 			require.Equal(t, strings.Replace(broken.Setup, name+" off", name+" on", 1), fixed.Setup)
+			require.Equal(t, "setup", broken.Steps[0].ID)
 			require.Equal(t, broken.Script, fixed.Script)
 			require.Equal(t, broken.Seed, fixed.Seed)
 

@@ -1,3 +1,4 @@
+prerequisites: [10-bounce]
 sections:
   - id: broken
   - id: fixed
@@ -22,12 +23,16 @@ runs:
       release 0.controller
       until idle
     steps:
+      - id: setup
+        show:
+          znodes: [/brokers/ids/1, /brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+          writes: [orders-0]
+        claims:
+          - writes[orders-0].ok and broker[1].replica[orders-0].role = leader
       - id: fails
         at: event.name = EventQueued and event.entity = BrokerChange
         show:
-          znodes: [/brokers/ids/1]
-          partitions: [orders]
-          writes: [orders-0]
           controller: [event-queue]
           messages: [watch /brokers/ids]
         claims:
@@ -39,10 +44,16 @@ runs:
         claims:
           - zk[/brokers/ids/1]
       - id: missed
-        at: end
+        at: event.name = EventFinished and event.entity = BrokerChange
         show:
           controller: [cache, brokers]
           messages: [read /brokers/ids]
+      - id: leaderless
+        at: end
+        show:
+          controller: []
+          messages: []
+          subjects: ['replica:1:orders-0', 'writes:orders-0']
         claims:
           - writes[orders-0].ok = false
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
@@ -59,14 +70,17 @@ runs:
       guard.broker-epoch on
     script: *script
     steps:
-      - id: again
+      - id: detected
         section: fixed
-        from: event.args.state = RUNNING
+        from: event.name = Release
+        at: event.name = BrokersChanged
         show:
           controller: [cache, broker-epochs]
+          messages: [read /brokers/ids]
       - id: outcome
         at: end
         show:
+          controller: []
           messages: [LeaderAndIsr @2 request]
         claims:
           - not (writes[orders-0].ok = false)

@@ -1,3 +1,4 @@
+prerequisites: [04-epochs]
 sections:
   - id: broken
   - id: fixed
@@ -25,14 +26,18 @@ runs:
       broker kill 1
       until idle
     steps:
-      - id: replaced
-        at: event.name = ControllerElected
+      - id: setup
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
+          znodes: [/controller, /brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           writes: [orders-0]
           controller: [epoch]
-          messages: []
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
+      - id: replaced
+        at: event.name = ControllerElected
+        show:
+          messages: [write /controller @1 request]
         claims:
           - controller[0].isActive and not broker[2].up
       - id: fenced
@@ -64,10 +69,9 @@ runs:
       fix.clear-batch-on-resign on
     script: *script
     steps:
-      - id: again
+      - id: outcome
         section: fixed
         from: event.name = ResignationCompleted
-      - id: outcome
         at: end
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request]

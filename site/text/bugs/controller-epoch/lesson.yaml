@@ -1,3 +1,4 @@
+prerequisites: [04-epochs]
 sections:
   - id: broken
   - id: fixed
@@ -26,26 +27,33 @@ runs:
       release 2.controller
       until idle
     steps:
-      - id: replaced
-        from: event.name = Release
+      - id: setup
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
-          partitions: [orders]
-          writes: [orders-0]
+          znodes: [/controller, /controller_epoch]
           controller: [epoch]
-          panels: ['compare:leader:orders-0']
+        claims:
+          - controller[0].isActive
+      - id: replaced
+        at: context[1].partitionStates[orders-0] = NewPartition
+        show:
+          znodes: [/controller, /controller_epoch, /brokers/topics/orders]
+          messages: [write /controller @1 request]
         claims:
           - controller[0].isActive and controller[1].isActive
       - id: writes
+        from: event.name = Release
         at: event.name = LeadersStored
         show:
+          znodes: [/controller_epoch, /brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+          writes: [orders-0]
           messages: [write /brokers/topics/orders/partitions/0/state request]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch = 1
       - id: stuck
         at: end
         show:
-          messages: [write /brokers/topics/orders/partitions/0/state @1]
+          messages: [write /brokers/topics/orders/partitions/0/state @1, LeaderAndIsr @1]
         claims:
           - writes[orders-0].ok = false
         happens:
@@ -62,9 +70,14 @@ runs:
       guard.controller-epoch on
     script: *script
     steps:
-      - id: again
+      - id: fenced
         section: fixed
         from: event.name = Release
+        at: event.name = ResignationCompleted
+        show:
+          messages: [write /brokers/topics/orders/partitions @0]
+        happens:
+          - event.name = ControllerMoved
       - id: outcome
         at: end
         show:
@@ -72,5 +85,3 @@ runs:
         claims:
           - not (writes[orders-0].ok = false)
           - zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch = 2
-        happens:
-          - event.name = ControllerMoved

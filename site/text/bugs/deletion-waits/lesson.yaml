@@ -1,3 +1,4 @@
+prerequisites: [13-deletion]
 sections:
   - id: broken
   - id: fixed
@@ -23,12 +24,16 @@ runs:
       release net.0>2
       until idle
     steps:
-      - id: moving
-        at: event.name = AdminResponseReceived
+      - id: setup
         show:
           znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
           partitions: [orders]
-          controller: [reassignments, deletions]
+        claims:
+          - broker[1].replica[orders-0].role = leader
+      - id: moving
+        at: event.name = AdminResponseReceived
+        show:
+          controller: [cache, reassignments, deletions]
           messages: []
         claims:
           - orders-0 in context[0].partitionsBeingReassigned
@@ -59,7 +64,7 @@ runs:
       fix.deletion-waits on
     script: *script
     steps:
-      - id: again
+      - id: held
         section: fixed
         from: event.name = DeletionQueued
         claims:

@@ -1,3 +1,4 @@
+prerequisites: [14-reassignment]
 sections:
   - id: broken
   - id: fixed
@@ -10,12 +11,12 @@ runs:
       broker start 1
       broker start 2
       until idle
+      fix.leaderless-reassignment off
+    script: &script |
       broker kill 2
       until idle
       topic create orders [2]
       until idle
-      fix.leaderless-reassignment off
-    script: &script |
       reassign orders-0 [1]
       until idle
       broker kill 1
@@ -23,10 +24,15 @@ runs:
       zk delete /controller
       clock +1s until zk[/controller_epoch].data = 4 and not zk[/controller]
     steps:
+      - id: setup
+        from: event.name = SendAdminRequest and zk[/brokers/topics/orders]
+        show:
+          znodes: [/controller, /controller_epoch, /brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
+        claims:
+          - not zk[/brokers/topics/orders/partitions/0/state] and not broker[2].up
       - id: reassigned
         at: event.name = AdminResponseReceived
         show:
-          znodes: [/controller, /controller_epoch, /brokers/topics/orders]
           messages: [write /brokers/topics/orders request]
         claims:
           - not zk[/brokers/topics/orders/partitions/0/state]
@@ -56,16 +62,12 @@ runs:
       broker start 1
       broker start 2
       until idle
-      broker kill 2
-      until idle
-      topic create orders [2]
-      until idle
       fix.leaderless-reassignment on
     script: *script
     steps:
-      - id: again
+      - id: rejected
         section: fixed
-        from: event.name = AdminResponseReceived
+        from: event.name = ReassignmentFailed
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [2]
       - id: outcome

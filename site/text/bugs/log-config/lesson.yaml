@@ -1,3 +1,4 @@
+prerequisites: [07-topic]
 sections:
   - id: broken
   - id: fixed
@@ -18,13 +19,18 @@ runs:
       broker resume 1
       until idle
     steps:
+      - id: setup
+        from: event.name = PauseBroker
+        show:
+          znodes: [/brokers/ids/1]
+        claims:
+          - zk[/brokers/ids/1]
       - id: paused
         at: event.name = AdminResponseReceived
         show:
-          znodes: [/brokers/ids/1]
+          znodes: [/brokers/ids/1, /config/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           writes: [orders-0]
-          controller: [leaders]
           messages: []
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
@@ -34,6 +40,10 @@ runs:
           messages: [watch /brokers/ids]
         claims:
           - not zk[/brokers/ids/1]
+      - id: unread
+        at: event.name = PartitionMarkedOffline
+        show:
+          messages: [LeaderAndIsr @1 request]
       - id: offline
         at: end
         show:
@@ -42,7 +52,6 @@ runs:
           - writes[orders-0].ok = false
           - zk[/brokers/ids/1]
         happens:
-          - event.name = PartitionMarkedOffline
           - event.name = OfflineDirsUpdated
   - id: fixed
     setup: |
@@ -55,10 +64,9 @@ runs:
       fix.log-config on
     script: *script
     steps:
-      - id: again
-        section: fixed
-        from: event.name = IsrRemovalsStored
       - id: outcome
+        section: fixed
+        from: event.name = ResumeBroker
         at: end
         show:
           messages: [read /config/topics/orders request]

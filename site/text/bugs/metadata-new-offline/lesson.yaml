@@ -1,3 +1,4 @@
+prerequisites: [08-broker-dies]
 sections:
   - id: broken
   - id: fixed
@@ -19,13 +20,17 @@ runs:
       broker kill 2
       until idle
     steps:
-      - id: offline
+      - id: setup
         show:
           znodes: [/brokers/ids/*]
           partitions: [orders]
           panels: ['compare:brokers']
         claims:
           - context[0].partitionStates[orders-0] = OfflinePartition
+      - id: fails
+        at: not zk[/brokers/ids/2]
+        claims:
+          - not broker[2].up
       - id: stale
         at: end
         show:
@@ -48,9 +53,8 @@ runs:
       fix.metadata-new-offline on
     script: *script
     steps:
-      - id: again
-        section: fixed
       - id: outcome
+        section: fixed
         at: end
         show:
           messages: [watch /brokers/ids, UpdateMetadata]

@@ -1,3 +1,4 @@
+prerequisites: [03-election]
 sections:
   - id: broken
   - id: fixed
@@ -26,13 +27,18 @@ runs:
       until idle
       clock +1m
     steps:
-      - id: stalled
-        from: event.name = Release
+      - id: setup
         show:
           znodes: [/controller, /controller_epoch]
           details: [watches]
           partitions: [orders]
           writes: [orders-0]
+        claims:
+          - controller[0].isActive and writes[orders-0].ok
+      - id: stalled
+        at: event.name = Release
+        show:
+          messages: [watch /controller @2, read /controller_epoch @2 request]
         claims:
           - not zk[/controller]
       - id: won

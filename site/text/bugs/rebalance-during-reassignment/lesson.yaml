@@ -1,3 +1,4 @@
+prerequisites: [11-leader-election]
 sections:
   - id: broken
   - id: fixed
@@ -27,10 +28,15 @@ runs:
       until idle
       clock +5m
     steps:
+      - id: setup
+        show:
+          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
       - id: waiting
         at: event.name = FetchingSwitched
         show:
-          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders, logs]
           controller: [reassignments, 'metric:PreferredReplicaImbalanceCount']
           messages: []
@@ -66,10 +72,9 @@ runs:
       fix.rebalance-during-reassignment on
     script: *script
     steps:
-      - id: again
+      - id: outcome
         section: fixed
         from: event.name = FetchingSwitched
-      - id: outcome
         at: end
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request]

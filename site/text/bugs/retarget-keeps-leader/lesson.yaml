@@ -1,3 +1,4 @@
+prerequisites: [14-reassignment]
 sections:
   - id: broken
   - id: fixed
@@ -24,14 +25,23 @@ runs:
       reassign orders-0 [2]
       until idle
     steps:
-      - id: elected
-        from: event.name = SendAdminRequest and event.args.api = ElectLeaders
-        at: broker[3].replica[orders-0].role = leader
+      - id: setup
         show:
           znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           writes: [orders-0]
-          controller: [reassignments]
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1]
+      - id: moving
+        at: 3 in zk[/brokers/topics/orders/partitions/0/state].data.isr
+        show:
+          messages: [AlterPartitionReassignments request]
+        claims:
+          - not broker[4].up
+      - id: elected
+        from: event.name = SendAdminRequest and event.args.api = ElectLeaders
+        at: broker[3].replica[orders-0].role = leader
+        show:
           messages: [LeaderAndIsr request @3]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 3

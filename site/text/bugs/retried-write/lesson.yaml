@@ -1,3 +1,4 @@
+prerequisites: [07-topic]
 sections:
   - id: broken
   - id: fixed
@@ -16,10 +17,16 @@ runs:
       topic create orders [1,2]
       until idle
     steps:
+      - id: setup
+        at: zk[/brokers/topics/orders]
+        show:
+          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
+          messages: [write /brokers/topics/orders request]
+        claims:
+          - controller[0].isActive and not zk[/brokers/topics/orders/partitions/0/state]
       - id: lost
         at: event.name = ZkResponseLost
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           writes: [orders-0]
           panels: ['compare:leader:orders-0']
@@ -45,10 +52,9 @@ runs:
       fix.retried-write on
     script: *script
     steps:
-      - id: again
+      - id: outcome
         section: fixed
         from: event.name = ZkResponseLost
-      - id: outcome
         at: end
         show:
           messages: [read /brokers/topics/orders/partitions/0/state response, LeaderAndIsr]

@@ -1,3 +1,4 @@
+prerequisites: [14-reassignment]
 sections:
   - id: broken
   - id: fixed
@@ -13,11 +14,11 @@ runs:
       until idle
       topic create orders [1]
       until idle
+      fix.unclean-cancellation off
+    script: &script |
       broker crash 3
       reassign orders-0 [2,3]
       until idle
-      fix.unclean-cancellation off
-    script: &script |
       broker crash 1
       until idle
       producer start app orders-0 every=1s acks=all
@@ -27,13 +28,23 @@ runs:
       reassign cancel orders-0
       until idle
     steps:
+      - id: setup
+        from: not zk[/brokers/ids/3]
+        show:
+          znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2] and not broker[3].up
+      - id: crashed
+        at: broker[2].replica[orders-0].role = leader
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr request @2]
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2]
       - id: written
         from: broker[2].replica[orders-0].role = leader
         at: producer[app].acknowledged = 5
         show:
-          znodes: [/brokers/topics/orders/partitions/0/state]
-          partitions: [orders]
-          controller: [reassignments]
           messages: []
         claims:
           - producer[app].acknowledged = 5 and broker[2].replica[orders-0].isr = [2]
@@ -48,7 +59,7 @@ runs:
         at: end
         show:
           messages: [StopReplica request @2]
-          subjects: ['producer:app']
+          subjects: ['replica:2:orders-0', 'producer:app']
         claims:
           - producer[app].lost = 5
           - not exists(broker[2].log[orders-0])
@@ -65,15 +76,12 @@ runs:
       until idle
       topic create orders [1]
       until idle
-      broker crash 3
-      reassign orders-0 [2,3]
-      until idle
       fix.unclean-cancellation on
     script: *script
     steps:
       - id: outcome
         section: fixed
-        from: event.name = SendAdminRequest
+        from: event.name = SendAdminRequest and not broker[1].up
         at: end
         show:
           messages: [AlterPartitionReassignments]
