@@ -76,7 +76,8 @@ func (sim *Simulation) DropAction(id string) error {
 	if action.onDrop == nil {
 		return fmt.Errorf("cannot drop %s: only ZooKeeper responses and Kafka requests can be dropped", id)
 	}
-	sim.command(env.TraceEvent{Data: events.DropMessage{Description: action.Description}, Entity: id}, func() {
+	event := env.TraceEvent{Data: events.DropMessage{Description: action.Description}, Entity: action.ID()}
+	sim.command(event, func() {
 		action.done = true
 		if action.pipe != nil {
 			action.pipe.pop()
@@ -103,7 +104,7 @@ func (sim *Simulation) DelayAction(id string, ms int64) error {
 	action.Due = due
 	heap.Init(&sim.queue)
 	sim.command(env.TraceEvent{
-		Data: events.DelayAction{Description: action.Description, MS: ms}, Entity: id, Changes: changes,
+		Data: events.DelayAction{Description: action.Description, MS: ms}, Entity: action.ID(), Changes: changes,
 	}, func() {})
 	return nil
 }
@@ -117,7 +118,8 @@ func (sim *Simulation) DuplicateAction(id string) error {
 	if action.exchange == nil {
 		return fmt.Errorf("cannot duplicate %s: only Kafka requests can be duplicated", id)
 	}
-	sim.command(env.TraceEvent{Data: events.DuplicateRequest{Description: action.Description}, Entity: id}, func() {
+	event := env.TraceEvent{Data: events.DuplicateRequest{Description: action.Description}, Entity: action.ID()}
+	sim.command(event, func() {
 		x, copyID := action.exchange, action.exchange.id+"'"
 		for sim.exchanges[x.channel+"/"+copyID] != nil {
 			copyID += "'"

@@ -196,7 +196,7 @@ func TestDelay(t *testing.T) {
 	s.SendToController(late, "late")
 	action := runUntilPending(t, s, "net.0>2", "LeaderAndIsr")
 	due := action.Due
-	require.NoError(t, s.DelayAction(action.ID(), 500))
+	require.NoError(t, s.DelayAction("net.0>2", 500), "without a number, the ID means the oldest action")
 	require.ErrorContains(t, s.DelayAction(action.ID(), -1), "by a negative duration")
 	arrives := runUntilEvent(t, s, r, func(e *trace.Event) bool {
 		delivered, _ := e.Data.(events.ControlRequestDelivered)

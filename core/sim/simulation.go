@@ -255,9 +255,11 @@ func (sim *Simulation) PendingActions() []*Action {
 	return out
 }
 
-// findAction returns the pending action with the given ID, even if it is blocked.
+// findAction returns the pending action with the given ID, even if it is blocked. Without its number,
+// as in "net.0>2", an ID means the oldest action of that name.
 func (sim *Simulation) findAction(id string) (*Action, error) {
 	var known []string
+	var named []*Action
 	for _, list := range [][]*Action{sim.queue, sim.blockedActions} {
 		for _, action := range list {
 			if action.done {
@@ -266,8 +268,14 @@ func (sim *Simulation) findAction(id string) (*Action, error) {
 			if action.ID() == id {
 				return action, nil
 			}
+			if action.name == id {
+				named = append(named, action)
+			}
 			known = append(known, action.ID())
 		}
+	}
+	if len(named) > 0 {
+		return slices.MinFunc(named, func(a, b *Action) int { return a.number - b.number }), nil
 	}
 	if len(known) == 0 {
 		return nil, fmt.Errorf("unknown action %s; no actions are pending", id)
