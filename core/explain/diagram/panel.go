@@ -87,7 +87,7 @@ type Notifications struct {
 	Skews []ClockSkew `json:"skews,omitempty"`
 }
 
-// Notification is a znode under /config/changes that exists or was deleted during the scene.
+// Notification is a znode under /config/changes that exists or was deleted recently.
 type Notification struct {
 	Path  string `json:"path"`
 	Label string `json:"label"` // such as "#3 topics/orders"
@@ -101,6 +101,6 @@ type Notification struct {
 // ClockSkew describes a broker whose clock is wrong.
 type ClockSkew struct {
 	Text string `json:"text"`
-	// LimitMS is the true age after which this broker purges a notification.
-	LimitMS int64 `json:"limitMs"`
+	// OffsetMS is how much older every notification looks to this broker. It is negative for a slow clock.
+	OffsetMS int64 `json:"offsetMs"`
 }

@@ -55,8 +55,8 @@ func (b *panelBuilder) notifications() Panel {
 		Rows:      b.notificationRows(),
 		LimitMS:   dynconfig.ExpirationMS,
 		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(dynconfig.ExpirationMS)),
-		Skews:     b.clockSkews(),
 	}
+	n.Skews = b.clockSkews(n.Rows)
 	if hidden := len(n.Rows) - maxNotificationRows; hidden > 0 {
 		// The oldest are the next to be purged, and the newest are the next to be processed.
 		n.Rows = slices.Delete(n.Rows, maxNotificationRows/2, maxNotificationRows/2+hidden)
@@ -70,7 +70,8 @@ func (b *panelBuilder) notifications() Panel {
 	return Panel{Title: b.text.Format("panel.notifications.title"), Notifications: n}
 }
 
-// notificationRows returns the notifications that exist or that the scene deleted, oldest first.
+// notificationRows returns the notifications that exist or that the scene deleted, oldest first. Without
+// any, it returns the last one that was deleted, whose age explains why none is left.
 func (b *panelBuilder) notificationRows() []Notification {
 	start := b.wallClockStart()
 	var rows []Notification
@@ -79,7 +80,7 @@ func (b *panelBuilder) notificationRows() []Notification {
 			rows = append(rows, b.notificationRow(b.doc, path, start+b.nowMS))
 		}
 	}
-	for _, event := range b.events {
+	addDeleted := func(event *trace.Event) {
 		for _, diff := range event.Diff {
 			if path := createdOrDeletedNotification(diff); path != "" && diff.After == nil {
 				prior := trace.PriorState{Doc: b.doc, Event: event}
@@ -89,6 +90,12 @@ func (b *panelBuilder) notificationRows() []Notification {
 				rows = append(rows, row)
 			}
 		}
+	}
+	for _, event := range b.events {
+		addDeleted(event)
+	}
+	for i := b.from; i >= 0 && len(rows) == 0; i-- {
+		addDeleted(b.trace.Events[i])
 	}
 	slices.SortStableFunc(rows, func(x, y Notification) int { return cmp.Compare(x.Path, y.Path) })
 	return rows
@@ -142,7 +149,8 @@ func (b *panelBuilder) addPositions(n *Notifications) {
 	}
 }
 
-func (b *panelBuilder) clockSkews() []ClockSkew {
+// clockSkews describes each wrong clock, and how old the first of the rows looks by it.
+func (b *panelBuilder) clockSkews(rows []Notification) []ClockSkew {
 	var skews []ClockSkew
 	for _, broker := range b.ids(state.ClockSkews.Node) {
 		skew := state.ClockSkew(broker).Get(b.doc)
@@ -150,10 +158,12 @@ func (b *panelBuilder) clockSkews() []ClockSkew {
 		if skew < 0 {
 			key = "panel.notifications.slow"
 		}
-		skews = append(skews, ClockSkew{
-			Text:    b.text.Format(key, "broker", broker, "skew", b.text.Duration(max(skew, -skew))),
-			LimitMS: max(0, dynconfig.ExpirationMS-skew),
-		})
+		text := b.text.Format(key, "broker", broker, "skew", b.text.Duration(max(skew, -skew)))
+		if len(rows) > 0 && rows[0].AgeMS+skew > 0 {
+			text = b.text.Format("panel.notifications.looks", "clock", text,
+				"notification", sequenceNumber(rows[0].Path), "age", b.text.Duration(rows[0].AgeMS+skew))
+		}
+		skews = append(skews, ClockSkew{Text: text, OffsetMS: skew})
 	}
 	return skews
 }
@@ -181,7 +191,7 @@ func (n *Notifications) describe(text *locale.Catalog) []string {
 		phrases = append(phrases, panelPhrase(text, row.Label, row.AgeText, row.Note))
 	}
 	for _, skew := range n.Skews {
-		phrases = append(phrases, panelPhrase(text, skew.Text, text.Duration(skew.LimitMS)))
+		phrases = append(phrases, skew.Text)
 	}
 	return append(phrases, n.Notes...)
 }

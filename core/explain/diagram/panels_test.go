@@ -64,7 +64,7 @@ var panelCases = []struct{ panel, name, setup, script, want string }{
 		"clock +9m;" + panelConfig, `
 		#0 topics/orders: 10 min 10 s, purged by broker 1. #1 topics/orders: 9 min. #3 topics/orders: 9 min.
 		#4 topics/orders: just now, last read by brokers 0, 1, 2.
-		Expiry for broker 1 (clock 5 min fast): 10 min. 1 more not shown.`},
+		Broker 1's clock is 5 min fast, so #0 looks 15 min 10 s old to it. 1 more not shown.`},
 }
 
 func TestPanels(t *testing.T) {
@@ -75,6 +75,14 @@ func TestPanels(t *testing.T) {
 			assert.Equal(t, strings.Join(strings.Fields(c.want), " "), got)
 		})
 	}
+}
+
+func TestLastPurgedNotificationStaysInLaterScenes(t *testing.T) {
+	recorded := panelTrace(t, panelTopic+"skew 2 +20m", panelConfig+"clock +1m")
+	last := len(recorded.Events) - 1
+	_, got := panelAt(t, recorded, "notifications", last, last)
+	assert.Contains(t, got, "#0 topics/orders: just now, purged by broker 2. "+
+		"Broker 2's clock is 20 min fast, so #0 looks 20 min old to it.")
 }
 
 func TestChangedEntity(t *testing.T) {

@@ -504,7 +504,7 @@ export interface Notifications {
   skews?: ClockSkew[];
 }
 
-/** Notification is a znode under /config/changes that exists or was deleted during the scene. */
+/** Notification is a znode under /config/changes that exists or was deleted recently. */
 export interface Notification {
   path: string;
   /** such as "#3 topics/orders" */
@@ -520,8 +520,8 @@ export interface Notification {
 /** ClockSkew describes a broker whose clock is wrong. */
 export interface ClockSkew {
   text: string;
-  /** `limitMs` is the true age after which this broker purges a notification. */
-  limitMs: number;
+  /** `offsetMs` is how much older every notification looks to this broker. It is negative for a slow clock. */
+  offsetMs: number;
 }
 
 /** Show lists what a scene contains. The brokers are always drawn. */

@@ -63,10 +63,13 @@ function layoutColumns(versions: Notifications[], width: number): Columns {
   const track = inline
     ? { x: PADDING + labelWidth + GAP, y: 1, width: remaining, height: 16 }
     : { x: PADDING, y: textHeight + 4, width: inner - AGE_WIDTH, height: 10 };
-  const limits = versions.flatMap((chart) => [chart, ...(chart.skews ?? [])]);
+  const offsetMs = largest([
+    0,
+    ...versions.flatMap(({ skews = [] }) => skews.map((s) => s.offsetMs)),
+  ]);
   const maxAge = largest([
-    ...limits.map(({ limitMs }) => (limitMs * 4) / 3),
-    ...rows.map((row) => row.ageMs),
+    ...versions.map(({ limitMs }) => (limitMs * 5) / 3),
+    ...rows.map((row) => row.ageMs + offsetMs),
   ]);
   return {
     height: textHeight + (inline ? GAP : LINE_HEIGHT + 1),
@@ -128,18 +131,20 @@ function drawRow(
   </g>`;
 }
 
-/** Draws an age and the limits. A deletion drains the bar, and leaves its outline. */
+/** Draws an age, the limit, and the age by each wrong clock. A deletion drains the bar, and leaves its outline. */
 function drawBar(age: number, filled: number, chart: Notifications, { track, scale }: Columns) {
   const width = Math.max(4, scale(age));
   const limit = { x: track.x + scale(chart.limitMs) - 1, y: track.y - 4 };
   const middle = track.y + track.height / 2;
+  const skewed = (chart.skews ?? []).map(({ offsetMs }) => scale(Math.max(0, age + offsetMs)));
   return svg`
     ${box(track, 4, 'panel-track')}
+    ${skewed.map((length) => box({ ...track, width: length }, 4, 'panel-skew-age'))}
     ${filled < 1 ? box({ ...track, width }, 4, 'panel-outline') : nothing}
     ${box({ ...track, width: width * filled }, 4, 'panel-age')}
     ${box({ ...limit, width: 2, height: track.height + 8 }, 0, 'panel-limit-line')}
-    ${chart.skews?.map(
-      (skew) => svg`<polygon class="panel-skew-mark" points="0,-8 7,0 0,8 -7,0"
-        transform="translate(${track.x + scale(skew.limitMs)} ${middle})" />`,
+    ${skewed.map(
+      (length) => svg`<polygon class="panel-skew-mark" points="0,-8 7,0 0,8 -7,0"
+        transform="translate(${track.x + length} ${middle})" />`,
     )}`;
 }
