@@ -249,7 +249,6 @@ runs:
         slider:
           from: 4
           to: 22
-          step: 2
           variants:
             - {id: pause, fault: broker pause 0, then: broker resume 0}
             - {id: crash, fault: broker crash 0, then: ''}
@@ -274,17 +273,21 @@ runs:
             brokers: []
           quantities:
             - {id: vacancy, longest: no-controller}
-            - {id: moved, count: event.name = LeaderChosen and event.args.leader != 0}
           regions:
-            - id: needless
-              when: event.name = ControllerElected and broker[0].up
+            - {id: needless, when: 'event.name = ControllerElected and broker[0].up'}
+            - {id: replaced, when: event.name = ControllerElected}
+            - {id: kept, when: event.name = PauseBroker}
+          replay:
+            - {id: pauses, at: event.name = PauseBroker}
+            - {id: crashes, at: 'broker[0].up = false'}
+            - {id: expires, at: 'not zk[/controller]'}
+            - id: elected
+              at: event.name = ControllerElected
+              messages: [write /controller request]
+            - id: moved
               at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-1].role = leader
-            - id: replaced
-              when: event.name = ControllerElected
-              at: broker[1].replica[orders-0].role = leader and broker[2].replica[orders-1].role = leader
-            - id: kept
-              when: event.name = PauseBroker
-              at: event.name = ClockAdvanced
+              messages: [LeaderAndIsr]
+            - {id: resumes, at: 'event.name = ResumeBroker and zk[/controller_epoch].data = 1 and zk[/controller]'}
       - id: forced
         section: special-cases
         at: not controller[2].isActive and controller[0].activeControllerId = -1

@@ -216,14 +216,14 @@ runs:
         slider:
           from: 1
           to: 25
-          step: 2
-          # The delayed action is the watch notification. Unlike a hold, a delay can end before or after the start.
+          # Broker 0's next ZooKeeper message is the watch notification.
+          # Unlike a hold, a delay can end before or after the start.
           variants:
             - id: stop
               fault: |
                 broker stop 2
                 until not zk[/brokers/ids/2]
-                delay client.0#89 10s
+                delay client.0 10s
             - id: crash
               fault: broker crash 2
           setup: |
@@ -238,24 +238,30 @@ runs:
           script: |
             {fault}
             clock {value}s
+            clock 100ms # so that at 10 s and 18 s, the start doesn't race with the timer
             broker start 2
             clock 20s
           show:
             znodes: [/brokers/ids]
             partitions: [orders]
             controller: [cache, broker-epochs]
-          quantities:
-            - {id: changes, count: event.name = BrokersChanged and 2 in event.args.bounced}
-            - {id: outage, longest: outage}
           regions:
-            - id: refused
-              when: event.name = StartBroker and zk[/brokers/ids/2]
-              at: exists(broker[2].exitReason)
-            - id: bounce
-              when: event.name = BrokersChanged and 2 in event.args.bounced
-            - id: twice
-              when: event.name = BrokersChanged and 2 in event.args.new
-              at: broker[2].replica[orders-0].role = follower
+            - {id: refused, when: 'event.name = StartBroker and zk[/brokers/ids/2]'}
+            - {id: bounce, when: event.name = BrokersChanged and 2 in event.args.bounced}
+            - {id: twice, when: event.name = BrokersChanged and 2 in event.args.new}
+          replay:
+            - {id: leaves, at: 'broker[2].up = false', messages: []}
+            - id: seen-missing
+              at: event.name = BrokersChanged and 2 in event.args.dead and not exists(broker[2].exitReason)
+              messages: [watch /brokers/ids, read /brokers/ids]
+            - {id: registers, at: event.name = BrokerRegistered, messages: [write /brokers/ids/2 request]}
+            - {id: exits, at: 'exists(broker[2].exitReason)', messages: [write /brokers/ids/2]}
+            - id: seen-bounced
+              at: event.name = BrokersChanged and 2 in event.args.bounced
+              messages: [watch /brokers/ids, read /brokers/ids/2]
+            - id: seen-new
+              at: event.name = BrokersChanged and 2 in event.args.new
+              messages: [read /brokers/ids]
   - id: unguarded
     setup: *cluster
     script: |

@@ -285,15 +285,25 @@ runs:
             znodes: [/config/changes]
             partitions: []
             panels: ['compare:config:topics/orders:retention.ms', notifications]
-          quantities:
-            - id: outdated
-              count: event.name = NotificationsListed and event.thread = '1.config' and event.args.listed = 0
           regions:
-            - id: missed
-              when: event.name = NotificationPurged
-              at: event.name = NotificationsListed and event.thread = '1.config'
-            - id: harmless
-              when: notificationListener[1][/config/changes].lastExecutedChange = 0
+            - {id: missed, when: event.name = NotificationPurged}
+            - {id: harmless, when: 'notificationListener[1][/config/changes].lastExecutedChange = 0'}
+          replay:
+            - id: created
+              at: zk[/config/changes/config_change_0000000000]
+              messages: [write /config/changes/* request]
+            - id: purged
+              at: not zk[/config/changes/config_change_0000000000]
+              messages: [watch /config/changes @2, write /config/changes/* @2 request]
+            - id: kept
+              at: event.name = Release and zk[/config/changes/config_change_0000000000]
+              messages: [watch /config/changes @2]
+            - id: not-found
+              at: event.name = NotificationsListed and event.thread = '1.config' and event.args.listed = 0
+              messages: [read /config/changes @1]
+            - id: applied
+              at: notificationListener[1][/config/changes].lastExecutedChange = 0
+              messages: [read /config/changes @1, read /config/topics/orders @1]
   - id: too-early
     script: |
       config set topics/clicks retention.ms=10800000 broker=0

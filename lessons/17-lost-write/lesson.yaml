@@ -177,7 +177,6 @@ runs:
         slider:
           from: 3
           to: 29
-          step: 2
           variants:
             - {id: one, acks: '1'}
             - {id: all, acks: all}
@@ -187,6 +186,7 @@ runs:
             clock +3500ms
             broker isolate 1
             clock +{value}s
+            clock +100ms # so that at 18 s, the reconnection doesn't race with the failover
             broker reconnect 1
             clock +5s
           quantities:
@@ -194,15 +194,14 @@ runs:
               value: producer[app].lost
             - {id: wait, longest: stalled-writes, producer: app}
           regions:
-            - id: losing
-              when: event.name = RecordsLost
-              at: event.name = ClockAdvanced
-            - id: waiting
-              when: event.name = SessionExpired
-              at: event.name = ClockAdvanced
-            - id: survives
-              when: event.name = IsolateBroker
-              at: event.name = ClockAdvanced
+            - {id: losing, when: event.name = RecordsLost}
+            - {id: waiting, when: event.name = SessionExpired}
+            - {id: survives, when: event.name = IsolateBroker}
+          replay:
+            - {id: isolated, at: event.name = IsolateBroker, messages: []}
+            - {id: expires, at: 'not zk[/brokers/ids/1]', messages: []}
+            - {id: elected, at: 'broker[2].replica[orders-0].role = leader', messages: [LeaderAndIsr @2]}
+            - {id: reconnects, at: end, messages: []}
   - id: power
     setup: |
       cluster brokers=0,1,2

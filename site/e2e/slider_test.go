@@ -26,22 +26,26 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	p.waitFor("#slider")
 	require.False(t, p.exists(".slider-plots"), "the chart must not give the answer away")
 	p.focus("#slider")
-	p.typeKeys(kb.ArrowRight + kb.ArrowRight)
+	p.typeKeys(strings.Repeat(kb.ArrowRight, 4))
 	p.click("[data-action=guess]")
 	p.waitForText(".slider-result", "You guessed 7 s.")
-	require.Contains(t, p.text(".slider-result"), "between 17 s and 19 s")
+	require.Contains(t, p.text(".slider-result"), "between 17 s and 18 s")
 
-	p.typeKeys(strings.Repeat(kb.ArrowRight, 8))
+	p.typeKeys(strings.Repeat(kb.ArrowRight, 16))
 	p.waitForText(sliderReadout, "Isolated for 23 s: Records are lost")
 	require.Equal(t, []string{"23", "0"}, p.texts(".slider-quantity b"))
 	p.waitForText("#stage", "23 of them lost")
 	p.requireAccessible("slider")
 
 	p.click("[data-action=watch]")
-	p.waitUntil("controllerscopePage.player.steps.value.at(-1).kind === 'outcome'")
-	p.execute("controllerscopePage.player.goTo(Infinity)")
-	p.waitForText(worstProblem, "23 acknowledged records")
-	p.click("[data-action=leave]")
+	p.waitForText(".recall-label", "1 of 4: Broker 1 is cut off")
+	p.waitForText(".slider-replay [aria-current]", "Its session expires")
+	p.clickButton(".slider-replay button", "Broker 2 becomes the leader")
+	p.waitForText(".recall-label", "3 of 4")
+	p.requireAccessible("replay")
+	p.press("Escape")
+	p.waitForCount(".recall-label", 0)
+	p.waitForText("#stage", "23 of them lost")
 	p.waitForText(sliderReadout, "Isolated for 23 s")
 	require.Equal(t, "#s=how-long&value=23&variant=one", eval[string](p, "location.hash"))
 	p.requireNoErrors()
@@ -63,9 +67,14 @@ func TestSliderPointsAreTheirRunsInTheBrowser(t *testing.T) {
 			p.visit(fmt.Sprintf("lessons/%s/#s=%s&value=%d", id, step.ID, point.Value))
 			p.waitFor(sliderReadout)
 			require.Equal(t, fmt.Sprint(point.Measures), fmt.Sprint(p.texts(".slider-quantity b")), id)
-			p.click("[data-action=watch]")
-			p.waitUntil("controllerscopePage.player.steps.value.at(-1).kind === 'outcome'")
-			require.Equal(t, point.Inputs, p.requireMatchesNativeRun(), id)
+			last := point.Replay[len(point.Replay)-1]
+			p.click(".slider-replay li:last-child button")
+			p.waitForText(".recall-label", l.Texts["en"].Steps[step.ID].Slider.Labels[last.ID])
+			p.waitFor(".cluster-diagram[data-playing]")
+			p.click("[data-action=try]")
+			p.waitFor("[data-action=leave]")
+			p.waitUntil("controllerscopePage.length() > 0")
+			require.Equal(t, point.Inputs.Setup, p.requireMatchesNativeRun().Setup, id)
 		}
 	}
 	p.requireNoErrors()
@@ -77,9 +86,9 @@ func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
 	p.reduceMotion()
 	p.visit("lessons/03-election/#s=timeout")
 	p.focus("#slider")
-	p.typeKeys(strings.Repeat(kb.ArrowRight, 3))
-	p.clickButton("[data-action=next]", "Show the chart")
-	p.waitForText(".slider-result", "You guessed 10 s, which is right.")
+	p.typeKeys(strings.Repeat(kb.ArrowRight, 5))
+	p.clickButton("[data-action=next]", "Show the results")
+	p.waitForText(".slider-result", "You guessed 9 s, which is right")
 	p.clickButton(".slider-heading button", "Crash")
 	p.waitForCount(".slider-result", 0) // the question was about the pause
 }
@@ -90,7 +99,7 @@ func TestPresentationRemoteStepsASliderAcrossItsThreshold(t *testing.T) {
 	p.reduceMotion()
 	p.visit(lostWriteSlider)
 	p.press("p")
-	for _, readout := range []string{"3 s: The session survives", "19 s: Records are lost"} {
+	for _, readout := range []string{"3 s: The session survives", "18 s: Records are lost"} {
 		p.press("PageDown")
 		p.waitForText(sliderReadout, readout)
 	}
@@ -109,6 +118,16 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 	p.click("[data-action=try]")
 	p.waitFor("[data-action=leave]")
 	p.requireNoErrors()
+}
+
+func TestPurgeSliderKeepsTheAgeAndTheLimit(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/16-purge/#s=how-wrong&value=20")
+	p.waitForText("#stage", "looks 20 min old")
+	require.Contains(t, p.text("#stage"), "limit: 15 min")
+	require.True(t, p.exists(".panel-skew-age") && p.exists(".panel-limit-line"))
+	require.False(t, p.exists(".slider-plot"))
 }
 
 func TestTextVersionListsASlidersRegions(t *testing.T) {

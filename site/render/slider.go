@@ -18,7 +18,7 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 		return nil
 	}
 	inline := func(markdown string) template.HTML { return r.collect(prose.InlineHTML(markdown, r.resolve)) }
-	slider := &lessonjson.Slider{Label: text.Label, HTML: r.html(text.Prompt)}
+	slider := &lessonjson.Slider{Label: text.Label, HTML: r.html(text.Prompt), Quantities: []string{}}
 	for _, value := range s.Values() {
 		label := text.Format(strconv.Itoa(value))
 		slider.Values = append(slider.Values, lessonjson.SliderValue{Number: value, Text: label})
@@ -52,13 +52,18 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 
 // writeSliderRuns writes the runs behind the points of a step's chart, and returns the file's name.
 func (b *builder) writeSliderRuns(step tracedStep, lang string) string {
+	labels := step.lesson.Texts[lang].Steps[step.ID].Slider.Labels
 	runs := make([][]lessonjson.SliderRun, len(step.chart.Points))
 	for variant, points := range step.chart.Points {
 		for _, p := range points {
-			runs[variant] = append(runs[variant], lessonjson.SliderRun{
-				Setup: p.Inputs.Setup, Script: p.Inputs.Script, Seed: p.Inputs.Seed, At: p.At, Scene: p.Scenes[lang],
-				Show: step.Slider.Show,
-			})
+			run := lessonjson.SliderRun{
+				Setup: p.Inputs.Setup, Script: p.Inputs.Script, Seed: p.Inputs.Seed, Scene: p.Scenes[lang],
+			}
+			for _, clip := range p.Replay {
+				run.Replay = append(run.Replay,
+					lessonjson.ReplayStep{Title: labels[clip.ID], From: clip.From, To: clip.To, Show: clip.Show})
+			}
+			runs[variant] = append(runs[variant], run)
 		}
 	}
 	return path.Base(b.files.AddHashed(step.lesson.ID+"-slider-"+step.ID+"-"+lang+".json", toJSON(runs)))

@@ -26,13 +26,16 @@ type Slider struct {
 	Step int `yaml:"step"` // the default is 1
 	// Variants lists two or three versions of the script. Each has an "id" and the values of further
 	// placeholders.
-	Variants   []map[string]string `yaml:"variants"`
-	Setup      string              `yaml:"setup"` // runs before tracing starts
-	Script     string              `yaml:"script"`
-	Show       diagram.Show        `yaml:"show"` // for the decisive event; it inherits from the step
-	Quantities []Quantity          `yaml:"quantities"`
+	Variants []map[string]string `yaml:"variants"`
+	Setup    string              `yaml:"setup"` // runs before tracing starts
+	Script   string              `yaml:"script"`
+	Show     diagram.Show        `yaml:"show"` // inherits from the step
+	// Quantities are plotted. One that is only on or off says no more than the regions do.
+	Quantities []Quantity `yaml:"quantities"`
 	// Regions names the kinds of runs. A run belongs to the first region whose condition it meets.
 	Regions []Region `yaml:"regions"`
+	// Replay lists the decisive steps. A run has those that occur in it, and its picture is the end of the last.
+	Replay []ReplayStep `yaml:"replay"`
 }
 
 // Quantity is a number to plot for each run. It has exactly one of Value, Count and Longest.
@@ -53,9 +56,15 @@ type Region struct {
 	ID string `yaml:"id"`
 	// When is true at some event of each of the region's runs.
 	When string `yaml:"when"`
-	// At selects the decisive event, which the diagram shows. It is the first match from the event that
-	// meets When on. The default is that event.
+}
+
+// ReplayStep is a step in the replay of a slider's run. It starts where the previous one ended.
+type ReplayStep struct {
+	ID string `yaml:"id"`
+	// At selects the step's last event: the first match after the previous step. A run without one skips the step.
 	At string `yaml:"at"`
+	// Messages selects the messages to draw, as in a step's show.
+	Messages []string `yaml:"messages"`
 }
 
 const (
@@ -106,6 +115,9 @@ func (s *Slider) textIDs() []string {
 	for _, region := range s.Regions {
 		ids = append(ids, region.ID)
 	}
+	for _, step := range s.Replay {
+		ids = append(ids, step.ID)
+	}
 	return ids
 }
 
@@ -137,10 +149,12 @@ func (s *Slider) validate() error {
 		return source.FieldErrorf("variants", "want two or three, or none")
 	case len(s.Variants) > 0 && slices.Contains(s.VariantIDs(), ""):
 		return source.FieldErrorf("variants", "each needs an id")
-	case len(s.Quantities) == 0 || len(s.Quantities) > maxQuantities:
-		return source.FieldErrorf("quantities", "want 1 to %d", maxQuantities)
+	case len(s.Quantities) > maxQuantities:
+		return source.FieldErrorf("quantities", "want at most %d", maxQuantities)
 	case len(s.Regions) < 2:
 		return source.FieldErrorf("regions", "want at least 2")
+	case len(s.Replay) == 0:
+		return source.FieldErrorf("replay", "want at least 1 step")
 	}
 	var errs []error
 	ids := idSet{}
@@ -162,7 +176,14 @@ func (s *Slider) validate() error {
 		if region.When == "" {
 			return source.FieldErrorf(field+"when", "missing the condition that the region's runs meet")
 		}
-		errs = append(errs, query.Check(field+"when", region.When), query.CheckAnchor(field+"at", region.At))
+		errs = append(errs, query.Check(field+"when", region.When))
+	}
+	for i, step := range s.Replay {
+		field := fmt.Sprintf("replay[%d].at", i)
+		if step.At == "" {
+			return source.FieldErrorf(field, "missing the event at which the step ends")
+		}
+		errs = append(errs, query.CheckAnchor(field, step.At))
 	}
 	return cmp.Or(errs...)
 }

@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -31,12 +30,19 @@ type Point struct {
 	Inputs   scenario.Inputs
 	Measures []int                    // one for each quantity
 	Region   int                      // index into Slider.Regions
-	At       int                      // index of the decisive event
-	Scenes   map[string]diagram.Scene // the still picture at that event, by language
+	Replay   []Clip                   // at least one
+	Scenes   map[string]diagram.Scene // the still picture at the end of the replay, by language
 }
 
-// Chart runs the slider of a step, or returns nil if it has none. It fails if a run is in no region, or
-// a region has no run.
+// Clip is a step of the replay as it occurs in one run.
+type Clip struct {
+	ID       string
+	From, To int // it covers the events after From, up to and including To
+	Show     diagram.Show
+}
+
+// Chart runs the slider of a step, or returns nil if it has none. It fails if a run is in no region or
+// has nothing to replay, or if a region or a step of the replay has no run.
 func (l *Lesson) Chart(step Step) (*Chart, error) {
 	s := step.Slider
 	if s == nil {
@@ -52,42 +58,55 @@ func (l *Lesson) Chart(step Step) (*Chart, error) {
 	}
 	show := s.Show.Inherit(step.Show)
 	chart := &Chart{Points: make([][]Point, len(s.VariantIDs())), Start: map[string]diagram.Scene{}}
-	isUsed := map[int]bool{}
+	isUsed := map[string]bool{} // by the ID of a region or of a step of the replay
 	for variant, id := range s.VariantIDs() {
 		for _, value := range s.Values() {
-			point, t, err := s.run(variant, value)
+			point, t, err := s.run(variant, value, show)
 			if err != nil {
 				if id != "" {
 					err = fmt.Errorf("variant %s: %w", id, err)
 				}
 				return nil, l.StepError(step, "slider", fmt.Errorf("value %d: %w", value, err))
 			}
+			at := point.Replay[len(point.Replay)-1].To
 			for _, lang := range l.Languages() {
 				scenes := diagram.NewBuilder(t, catalogs[lang])
-				if !isUsed[point.Region] {
-					if err := scenes.Check(point.At, point.At, show); err != nil {
-						return nil, l.StepError(step, "slider.show", err)
-					}
-				}
-				if len(isUsed) == 0 {
+				if _, ok := chart.Start[lang]; !ok {
 					chart.Start[lang] = scenes.Scene(-1, -1, show)
 				}
-				point.Scenes[lang] = scenes.Scene(point.At, point.At, show)
+				for _, clip := range point.Replay {
+					if isUsed[clip.ID] {
+						continue
+					}
+					if err := scenes.Check(clip.From, clip.To, clip.Show); err != nil {
+						return nil, l.StepError(step, "slider.show", fmt.Errorf("replay step %s: %w", clip.ID, err))
+					}
+					isUsed[clip.ID] = true
+				}
+				point.Scenes[lang] = scenes.Scene(at, at, show)
 			}
-			chart.Points[variant], isUsed[point.Region] = append(chart.Points[variant], point), true
+			chart.Points[variant], isUsed[s.Regions[point.Region].ID] = append(chart.Points[variant], point), true
 		}
 	}
 	for i, region := range s.Regions {
-		if !isUsed[i] {
+		if !isUsed[region.ID] {
 			err := fmt.Errorf("no run is in region %s; widen the range, or list the region earlier", region.ID)
 			return nil, l.StepError(step, fmt.Sprintf("slider.regions[%d]", i), err)
+		}
+	}
+	for i, replayed := range s.Replay {
+		if !isUsed[replayed.ID] {
+			err := fmt.Errorf("no run has a match for step %s after the steps before it", replayed.ID)
+			return nil, l.StepError(step, fmt.Sprintf("slider.replay[%d]", i), err)
 		}
 	}
 	return chart, nil
 }
 
-func (s *Slider) run(variant, value int) (Point, *trace.Trace, error) {
-	point := Point{Value: value, Inputs: s.inputs(variant, value), Scenes: map[string]diagram.Scene{}}
+func (s *Slider) run(variant, value int, show diagram.Show) (Point, *trace.Trace, error) {
+	point := Point{
+		Value: value, Inputs: s.inputs(variant, value), Measures: []int{}, Scenes: map[string]diagram.Scene{},
+	}
 	run, err := scenario.Start(point.Inputs, RecordingOptions())
 	if err != nil {
 		return point, nil, source.InField("setup", err)
@@ -98,8 +117,15 @@ func (s *Slider) run(variant, value int) (Point, *trace.Trace, error) {
 	}
 	t := run.Trace()
 	e := query.New(t)
-	if point.Region, point.At, err = s.classify(e); err != nil {
-		return point, nil, err
+	point.Region = slices.IndexFunc(s.Regions, func(r Region) bool {
+		_, found := e.Find(r.When, -1)
+		return found
+	})
+	if point.Region < 0 {
+		return point, nil, source.FieldErrorf("regions", "the run meets none of their conditions")
+	}
+	if point.Replay = s.clips(e, show); len(point.Replay) == 0 {
+		return point, nil, source.FieldErrorf("replay", "the run has none of these steps")
 	}
 	var incidents []incident.Incident
 	if slices.ContainsFunc(s.Quantities, func(q Quantity) bool { return q.Longest != "" }) {
@@ -115,19 +141,16 @@ func (s *Slider) run(variant, value int) (Point, *trace.Trace, error) {
 	return point, t, nil
 }
 
-// classify returns the index of a run's region, and that of its decisive event.
-func (s *Slider) classify(e *query.Evaluator) (region, at int, err error) {
-	for i, r := range s.Regions {
-		met, found := e.Find(r.When, -1)
-		if !found {
-			continue
+// clips returns the steps of the replay that occur in a run.
+func (s *Slider) clips(e *query.Evaluator, show diagram.Show) (clips []Clip) {
+	from := -1
+	for _, step := range s.Replay {
+		if to, found := e.Find(step.At, from); found {
+			show.Messages = step.Messages
+			clips, from = append(clips, Clip{step.ID, from, to, show}), to
 		}
-		if at, found = e.Find(cmp.Or(r.At, r.When), met-1); !found {
-			return 0, 0, noMatch(e, fmt.Sprintf("regions[%d].at", i), r.At, met-1)
-		}
-		return i, at, nil
 	}
-	return 0, 0, source.FieldErrorf("regions", "the run meets none of their conditions")
+	return clips
 }
 
 func (q Quantity) measure(e *query.Evaluator, incidents []incident.Incident) (int, error) {
@@ -177,7 +200,7 @@ func (l *Lesson) Table(step Step, chart *Chart, lang string) (rows []SliderRow) 
 			region := s.Regions[points[0].Region].ID
 			row := SliderRow{
 				Variant: text.Labels[id], Region: text.Labels[region], Explanation: text.Explanations[region],
-				Values: text.Format(span(points, func(p Point) int { return p.Value })),
+				Values: text.Format(span(points, func(p Point) int { return p.Value })), Measures: []string{},
 			}
 			for i := range s.Quantities {
 				row.Measures = append(row.Measures, span(points, func(p Point) int { return p.Measures[i] }))

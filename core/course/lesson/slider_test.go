@@ -41,8 +41,12 @@ runs:
             - {id: expiries, count: event.name = SessionExpired}
             - {id: leader, value: 'zk[/brokers/topics/t/partitions/0/state].data.leader'}
           regions:
-            - {id: replaced, when: event.name = SessionExpired, at: event.name = BecameLeader}
+            - {id: replaced, when: event.name = SessionExpired}
             - {id: kept, when: event.name = ResumeBroker}
+          replay:
+            - {id: paused, at: event.name = PauseBroker}
+            - {id: elected, at: event.name = BecameLeader}
+            - {id: resumed, at: event.name = ResumeBroker}
 `
 
 const sliderMarkdown = `# Pauses
@@ -65,6 +69,9 @@ When is it replaced?
 - **leader** Leader
 - **replaced** Replaced — Its session expires.
 - **kept** Kept — Its session survives.
+- **paused** Broker 1 pauses
+- **elected** Broker 0 takes over
+- **resumed** Broker 1 resumes
 
 ## summary
 
@@ -98,11 +105,27 @@ func TestSliderMeasuresEachRun(t *testing.T) {
 	}, l.Table(l.Steps()[0], c, "en"))
 }
 
+func TestReplaySkipsTheStepsThatARunLacks(t *testing.T) {
+	_, c, err := chart(t, "", "")
+	require.NoError(t, err)
+	for i, want := range [][]string{{"paused", "resumed"}, {"paused", "resumed"}, {"paused", "elected", "resumed"}} {
+		var got []string
+		end := -1
+		for _, clip := range c.Points[0][i].Replay {
+			assert.Equal(t, end, clip.From, "the replay must have no gaps")
+			got, end = append(got, clip.ID), clip.To
+		}
+		assert.Equal(t, want, got)
+	}
+}
+
 func TestSliderMistakes(t *testing.T) {
 	for _, m := range []mistake{
 		{"to: 25", "to: 15", `lesson.yaml:29: .*no run is in region replaced`},
 		{"when: event.name = ResumeBroker", "when: event.name = CrashBroker", `value 5: .*meets none`},
-		{"at: event.name = BecameLeader", "at: event.name = CrashBroker", `value 25: .*no match`},
+		{"at: event.name = BecameLeader", "at: event.name = CrashBroker", `lesson.yaml:33: .*match for step elected`},
+		{", at: event.name = PauseBroker", "", `lesson.yaml:32: .*missing the event`},
+		{"at: event.name = PauseBroker", "at: event.name = PauseBroker, messages: [StopReplica]", `replay step paused`},
 		{"longest: outage", "longest: outage, producer: ap", `lesson.yaml:25: .*no producer "ap"`},
 		{"broker pause 1", "broker pause 7", `lesson.yaml:20: .*value 5`},
 		{"from: 5", "from: 5.5", `lesson.yaml:15: .*from`},

@@ -132,11 +132,17 @@ type SliderRun struct {
 	Setup  string `json:"setup"`
 	Script string `json:"script"`
 	Seed   uint64 `json:"seed"`
-	// At is the index of the decisive event, and Scene is the still picture there.
-	At    int           `json:"at"`
-	Scene diagram.Scene `json:"scene" ts:"Scene"`
-	// Show is what the diagram keeps in view while the run plays.
-	Show diagram.Show `json:"show" ts:"Show"`
+	// Scene is the still picture at the end of Replay.
+	Scene  diagram.Scene `json:"scene" ts:"Scene"`
+	Replay []ReplayStep  `json:"replay"`
+}
+
+// ReplayStep is one of the decisive steps of a slider's run. The simulator builds its scene on demand.
+type ReplayStep struct {
+	Title string       `json:"title"`
+	From  int          `json:"from"`
+	To    int          `json:"to"`
+	Show  diagram.Show `json:"show" ts:"Show"`
 }
 
 // Note is a titled piece of prose, such as a collapsible aside.

@@ -83,6 +83,8 @@ export interface Moment {
   id: string;
   /** The index of its trace event. */
   event: number;
+  /** Replaces "Replay" and the time above the diagram. */
+  label?: () => string;
   scene: () => Promise<Scene>;
 }
 
@@ -232,8 +234,11 @@ export class Player {
     this.enter(this.index.value, true);
   }
 
-  /** Pauses, and animates an earlier moment. The position stays, so anything else goes on from there. */
-  async recall(moment: Moment): Promise<void> {
+  /**
+   * Pauses, and animates an earlier moment. The position stays, so anything else goes on from there.
+   * Resolves to whether the animation reached its end.
+   */
+  async recall(moment: Moment): Promise<boolean> {
     const generation = ++this.generation;
     if (!this.recalled.value) this.playsAfterRecall = this.playing.value;
     batch(() => {
@@ -246,13 +251,14 @@ export class Player {
     });
     try {
       const scene = await moment.scene();
-      if (generation !== this.generation || !this.display) return;
+      if (generation !== this.generation || !this.display) return false;
       this.display.speed = this.speed.peek();
-      await this.display.play(scene, leadInMs);
+      return await this.display.play(scene, leadInMs);
     } catch (error) {
-      if (generation !== this.generation) return;
+      if (generation !== this.generation) return false;
       this.showPosition();
       this.onError?.(error);
+      return false;
     }
   }
 

@@ -140,10 +140,16 @@ export interface SliderRun {
   setup: string;
   script: string;
   seed: number;
-  /** `at` is the index of the decisive event, and Scene is the still picture there. */
-  at: number;
+  /** `scene` is the still picture at the end of Replay. */
   scene: Scene;
-  /** `show` is what the diagram keeps in view while the run plays. */
+  replay: ReplayStep[];
+}
+
+/** ReplayStep is one of the decisive steps of a slider's run. The simulator builds its scene on demand. */
+export interface ReplayStep {
+  title: string;
+  from: number;
+  to: number;
   show: Show;
 }
 

@@ -169,17 +169,6 @@ export function openImmediately(
   });
 }
 
-/** Drops the session's opening, and plays its whole run with `show` pinned. */
-export function playFromStart(show: Show): void {
-  const owner = session.value;
-  void enqueue(async () => {
-    if (!owner || session.value !== owner) return;
-    session.value = { ...owner, opening: undefined };
-    pinnedShow.value = show;
-    await present(0);
-  });
-}
-
 /** Shows the end of the current entry or, given an event, plays from the step that contains it. */
 async function present(playFrom = Infinity): Promise<void> {
   const [owner, entry] = [session.value, currentEntry.value];

@@ -119,10 +119,11 @@ function axis({ isRevealed, slider: { values }, variant }: SliderState): Templat
 export function sliderChart(): Content {
   const state = currentSlider();
   if (!state) return nothing;
-  const { label, values } = state.slider;
+  const { label, values, quantities } = state.slider;
   const position = state.position.value;
   const vars = { '--count': values.length, '--x': (position + 0.5) / values.length };
-  return html`<div class="slider-chart" ${cssVars(vars)}>
+  const classes = classNames({ 'slider-chart': true, 'has-plots': quantities.length > 0 });
+  return html`<div class=${classes} ${cssVars(vars)}>
     <div class="slider-heading">
       <label for="slider">${label} <b>${values[position]!.text}</b></label>
       ${variantSwitch(state)}

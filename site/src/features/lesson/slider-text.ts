@@ -6,7 +6,7 @@ import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
 import { type SliderState, stateOf } from './slider.ts';
-import { watchButton } from './try-it.ts';
+import { replayControls } from './slider-replay.ts';
 
 function askForGuess(state: SliderState): TemplateResult {
   const { html: prompt, values } = state.slider;
@@ -36,7 +36,8 @@ function guessResult({ shownGuess: guess, slider, variant }: SliderState): Conte
   const text = (position: number): string => slider.values[position]!.text;
   const changes = starts.map((i) => t('slider.between', { low: text(i - 1), high: text(i) }));
   const list = new Intl.ListFormat(document.documentElement.lang).format(changes);
-  const isRight = starts.includes(guess);
+  // The runs only show that a boundary is between two values, so both of them are right.
+  const isRight = starts.includes(guess) || starts.includes(guess + 1);
   return html`<p class="slider-result">
     ${t(isRight ? 'slider.guessedRight' : 'slider.guessed', { value: text(guess) })}
     ${changes.length > 0 ? t('slider.changes', { values: list }) : t('slider.noChange')}
@@ -73,7 +74,7 @@ export function sliderText(slider: Slider, introduction: TemplateResult): Templa
   const value = slider.values[state.position.value]!.text;
   return html`<div class="step-action slider-readout">
       <h2>${t('slider.readout', { label: slider.label, value, region: region.title })}</h2>
-      ${authoredText(`<p>${region.html}</p>`)} ${watchButton()}
+      ${authoredText(`<p>${region.html}</p>`)} ${replayControls(state.run)}
     </div>
     ${guessResult(state)} ${introduction} ${table(slider)}`;
 }

@@ -115,7 +115,7 @@ function fit(): void {
   scrolledAt = height;
   // A running clock must not take the scrolling away from the reader.
   // Nor must a slider, which comes first on the page, move while it is being dragged.
-  if (document.getElementById('slider')) return;
+  if (document.getElementById('slider') && !player.recalled.value) return;
   if (!isNew || !height || (player.beats && !player.recalled.value)) return;
   const view = narration.closest<HTMLElement>('.player')!;
   scrollToKeyParts(view, view.clientHeight - opening);

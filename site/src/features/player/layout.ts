@@ -146,7 +146,9 @@ function recallLabel(): Content {
   if (!moment) return nothing;
   const event = currentRecording.value?.event(moment.event);
   return html`<p class="recall-label" role="status">
-    <span>${t('player.recalled', { time: event ? clockTime(event.timeMs) : '' })}</span>
+    <span
+      >${moment.label?.() ?? t('player.recalled', { time: event ? clockTime(event.timeMs) : '' })}</span
+    >
   </p>`;
 }
 

@@ -8,7 +8,7 @@ import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { SliderRun } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
-import { closeSession, openImmediately, playFromStart, session } from '../../session/session.ts';
+import { closeSession, openImmediately, session } from '../../session/session.ts';
 import { lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import type { PlayerSlots } from '../player/layout.ts';
 import { sandboxSlots } from './slots.ts';
@@ -33,12 +33,10 @@ export function startDetour({ to, scene }: PlayerStep, recording: Recording): vo
   open(inputs, { at: to, scene, title: t('tryIt.start'), text });
 }
 
-/** Opens the run behind a point of a slider's chart at its decisive event, or else plays all of it. */
-export function startSliderDetour({ at, scene, show, ...inputs }: SliderRun, watch: boolean): void {
-  const title = t(watch ? 'slider.watch' : 'tryIt.start');
-  const text = watch ? [t('slider.starting')] : [t('slider.stopped'), t('sandbox.invitation')];
-  open(inputs, { at, scene, title, text });
-  if (watch) playFromStart(show);
+/** Opens the run behind a point of a slider's chart, at the moment that the diagram shows. */
+export function startSliderDetour({ replay, scene, ...inputs }: SliderRun): void {
+  const text = [t('slider.stopped'), t('sandbox.invitation')];
+  open(inputs, { at: replay.at(-1)!.to, scene, title: t('tryIt.start'), text });
 }
 
 function open(
