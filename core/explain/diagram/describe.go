@@ -113,7 +113,8 @@ func (b *Builder) describeMessage(message Message, operator string) string {
 func (b *Builder) describeItems(items []Item) string {
 	var facts []string
 	for _, item := range items {
-		facts = append(facts, b.format("labeled", "label", item.Label, "value", item.Value), item.Note)
+		labeled := b.format("labeled", "label", item.Label, "value", item.Value)
+		facts = append(facts, pick(item.Value == "", item.Label, labeled), item.Note)
 		if item.Log != nil {
 			facts = append(facts, item.Log.Text)
 		}

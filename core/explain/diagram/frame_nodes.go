@@ -186,6 +186,9 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 		role = "none"
 	}
 	value := s.format(cmp.Or(key, "role."+string(role)))
+	if s.hides("roles") {
+		item.Style, value = "", ""
+	}
 	if !slices.Contains(s.drawn, partition) {
 		item.Value, item.Dimmed = value, true
 		return item, true

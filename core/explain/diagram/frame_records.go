@@ -99,6 +99,9 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 	}
 	totals := view.Totals(s.doc, name)
 	p.Counts, p.HasLosses = s.counts(totals, path.Acks().Get(s.doc)), totals.Lost+totals.Failed > 0
+	if s.hides("acks") {
+		p.Acks, p.Counts = "", ""
+	}
 	return p
 }
 
@@ -141,7 +144,7 @@ func (s *scope) log(id, broker, partition string, role state.Role) *Log {
 		}
 	}
 	notes := []string{s.format("replica.records", "count", end)}
-	if role == state.RoleLeader {
+	if role == state.RoleLeader && !s.hides("high-watermark") {
 		log.HighWatermark = replica.HighWatermark().Get(s.doc)
 		notes = []string{s.format("replica.committed", "count", log.HighWatermark)}
 		if end > log.HighWatermark {

@@ -196,6 +196,18 @@ func TestHiddenProducer(t *testing.T) {
 	assert.Nil(t, still.Nodes[0].Replicas[0].Log)
 }
 
+func TestTermsCanBeHiddenUntilTheyAreIntroduced(t *testing.T) {
+	describe := func(hide ...string) string {
+		show := showOrders
+		show.Hide = hide
+		return strings.Join(sceneOf(t, "producer start app orders-0", "clock +2s", show).Description, " ")
+	}
+	for hide, term := range map[string]string{"roles": "follower", "acks": "ack", "high-watermark": "committed"} {
+		assert.Contains(t, describe(), term)
+		assert.NotContains(t, describe(hide), term)
+	}
+}
+
 func TestCutLinksAndRacks(t *testing.T) {
 	const restart = "broker stop 2; run; broker config 2 broker.rack=east; start 2; run"
 	still := sceneOf(t, restart, "net cut 0 2; broker kill 2; run", Show{}).Still()

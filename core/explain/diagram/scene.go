@@ -104,7 +104,7 @@ type Log struct {
 	// Records is in order, and includes the last one. The replicas of a partition have records for
 	// the same offsets, as far as their logs reach.
 	Records []Record `json:"records,omitempty"`
-	// HighWatermark is the offset of the first uncommitted record. It is -1 except on a leader.
+	// HighWatermark is the offset of the first uncommitted record. It is -1 on a follower, or if it is hidden.
 	HighWatermark int64  `json:"highWatermark"`
 	Text          string `json:"text"` // such as "6 committed · 2 uncommitted"
 }

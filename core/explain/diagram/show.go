@@ -26,8 +26,9 @@ type Show struct {
 	// Details adds "watches", "owners", "versions" or "zxids" to the znodes, or labels the "sessions".
 	// With "addresses", a broker's registration shows its address instead of its epoch.
 	Details []string `yaml:"details" json:"details,omitempty"`
-	// Hide omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
-	// them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
+	// Hide omits "zookeeper", "controller", "roles" (leader and follower), "acks", "high-watermark",
+	// "leader-epoch" or "producer", for a reader who has not met them yet. Otherwise a steady producer and
+	// the logs of its partition are drawn with that partition.
 	// "writes" empties that row of the timeline, for a question that it would answer.
 	Hide []string `yaml:"hide" json:"hide,omitempty"`
 	// Panels lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,

@@ -115,7 +115,7 @@ export interface Log {
    * the same offsets, as far as their logs reach.
    */
   records?: Record[];
-  /** `highWatermark` is the offset of the first uncommitted record. It is -1 except on a leader. */
+  /** `highWatermark` is the offset of the first uncommitted record. It is -1 on a follower, or if it is hidden. */
   highWatermark: number;
   /** such as "6 committed · 2 uncommitted" */
   text: string;
@@ -555,8 +555,9 @@ export interface Show {
    */
   details?: string[];
   /**
-   * `hide` omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
-   * them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
+   * `hide` omits "zookeeper", "controller", "roles" (leader and follower), "acks", "high-watermark",
+   * "leader-epoch" or "producer", for a reader who has not met them yet. Otherwise a steady producer and
+   * the logs of its partition are drawn with that partition.
    * "writes" empties that row of the timeline, for a question that it would answer.
    */
   hide?: string[];
