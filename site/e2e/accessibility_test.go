@@ -90,9 +90,15 @@ func TestJourneyLessonByKeyboardWithoutEngine(t *testing.T) {
 	p.visit(sampleLessonPath)
 	for _, title := range playerTitles(builtLesson(t, sampleLesson, "en")) {
 		require.Equal(t, title, p.text("#headline"))
-		p.typeKeys(kb.ArrowRight)
-		if p.text("#headline") == title && p.exists(".step-action") { // it was waiting for the step's question
+		switch {
+		case p.exists("[data-action=deeper]"):
+			p.focus("[data-action=deeper]")
+			p.typeKeys(kb.Enter)
+		case !p.exists(".onward-links"): // where Next would leave the lesson
 			p.typeKeys(kb.ArrowRight)
+			if p.text("#headline") == title && p.exists(".step-action") { // it was waiting for the step's question
+				p.typeKeys(kb.ArrowRight)
+			}
 		}
 	}
 	p.typeKeys(kb.Home)

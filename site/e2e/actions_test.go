@@ -178,14 +178,22 @@ func TestAutoplayPerformsActions(t *testing.T) {
 	p.waitForText("#headline", "Broker 2 stops")
 }
 
-func TestSummaryShowsTheRecoveredCluster(t *testing.T) {
+func TestSummaryShowsTheChosenPictures(t *testing.T) {
 	t.Parallel()
-	p := openSampleStep(t, "in-sync")
-	const picture = "document.querySelector('.cluster-diagram svg').ariaLabel"
-	recovered := eval[string](p, picture)
-	p.visit(sampleLessonPath + "#s=summary")
-	p.waitForText("#headline", "Summary")
-	require.Equal(t, recovered, eval[string](p, picture))
+	const pictures = "e2e.all('.cluster-diagram > svg').map((svg) => svg.ariaLabel)"
+	p := newPage(t, pageOptions{viewport: laptop})
+	for id, steps := range map[string][]string{sampleLesson: {"bounced"}, "12-shutdown": {"kill", "exit"}} {
+		p.visit("lessons/" + id + "/")
+		var want []string
+		for _, step := range steps {
+			p.openAnchor(step)
+			want = append(want, eval[[]string](p, pictures)...)
+		}
+		p.openAnchor("summary")
+		p.waitForCount(".cluster-diagram > svg", len(steps))
+		require.Equal(t, want, eval[[]string](p, pictures))
+	}
+	p.requireNoErrors()
 }
 
 // Every question and action is in view, or has a cue in view that leads to it.

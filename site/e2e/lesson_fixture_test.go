@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafkalog"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -55,6 +56,7 @@ func fixtureLesson(t *testing.T) lessonjson.Lesson {
 			Command: "kafka-server-stop.sh",
 			Notes:   []lessonjson.Note{{Title: "History", HTML: "<p>An aside.</p>"}},
 			Source:  &lessonjson.Source{Method: "KafkaController.elect", URL: "https://example.com/"},
+			Log:     []kafkalog.LogLine{{ID: "elected", Fragment: "successfully elected", Brokers: []int{0}}},
 		},
 		choiceStep:   {Question: fixtureQuestion("choice", "b")},
 		multiStep:    {Question: fixtureQuestion("multi", "c", "a")},

@@ -16,7 +16,7 @@ func TestStepShowsBannerCommandAndNotes(t *testing.T) {
 	p := openFixture(t, annotatedStep, pageOptions{})
 	require.Equal(t, "New run. The cluster starts over.", p.visibleText(".new-run"))
 	require.Equal(t, "kafka-server-stop.sh", p.text(".step-command pre"))
-	require.Equal(t, []string{"History", "In Kafka's source: KafkaController.elect"}, p.texts(".step-note summary"))
+	require.Equal(t, []string{"History", "In Kafka's source and logs"}, p.texts(".step-note summary"))
 	require.NotContains(t, p.visibleText(".narration"), "An aside.")
 	p.focus(".step-note summary")
 	p.typeKeys(" ")

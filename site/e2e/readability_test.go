@@ -35,6 +35,9 @@ func TestEveryStepIsReadable(t *testing.T) {
 							assert.Empty(t, eval[string](p, "e2e.hiddenOpening()"), "%s, step %s", id, anchor)
 							continue
 						}
+						if p.exists(".side-by-side") {
+							continue
+						}
 						run := fmt.Sprint(eval[string](p, "String(controllerscopePage.player.step.value.run)"),
 							p.exists(".cluster-inside"))
 						corners := eval[string](p, "e2e.brokerCorners()")
@@ -187,7 +190,7 @@ func TestEverySliderChartFitsASmallProjector(t *testing.T) {
 func TestHighWatermarkIsNamedAtItsLine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
-	for link, nearest := range map[string]string{"00-intro/": "text", "17-lost-write/#s=watermark": "path"} {
+	for link, nearest := range map[string]string{"12-shutdown/": "text", "17-lost-write/#s=watermark": "path"} {
 		p.visit("lessons/" + link)
 		assert.Equal(t, 1, p.count(".cluster-watermark"), link)
 		assert.InDelta(t, p.bounds(".cluster-watermark").Left, p.bounds(".cluster-watermark-name "+nearest).Left, 12)

@@ -3,6 +3,7 @@ package e2e
 // These tests follow a reader from the home page through lessons and exercises, on both paths.
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -43,22 +44,16 @@ func TestFollowingTheShortPath(t *testing.T) {
 	require.Equal(t, c.ShortPath, p.lessonsOnHomePage())
 	p.click(resumeLink)
 	p.finishLesson(first)
-	p.click(primaryOnward) // The introduction has no exercise.
-	p.finishLesson(second)
 	p.click(primaryOnward)
+	p.finishLesson(second)
+	p.clickButton(".onward-links a", "Optional exercise")
 
 	e := c.Exercise(second)
 	model, err := e.Variant("practice", "0").Solve()
 	require.NoError(t, err)
-	for i, part := range e.Parts {
+	for _, part := range e.Parts {
 		p.waitForPart(e.ID, part.ID)
 		p.solvePart(model.Parts[part.ID][0])
-		if i == 0 {
-			p.visit("")
-			require.Equal(t, "Continue with the exercise: "+e.Text("en").Title, p.text(resumeLink))
-			p.click(resumeLink)
-			p.waitForPart(e.ID, part.ID)
-		}
 		p.waitUntil("controllerscopePage.ready()")
 		p.click(onwardLink)
 	}
@@ -71,6 +66,23 @@ func TestFollowingTheShortPath(t *testing.T) {
 	p.click(resumeLink)
 	p.waitForLesson(third)
 	require.Equal(t, 2, p.stepIndex())
+	p.requireNoErrors()
+}
+
+func TestNextLeadsAlongTheShortPathToTheMap(t *testing.T) {
+	t.Parallel()
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	p := newPage(t, pageOptions{})
+	p.reduceMotion()
+	p.visit("lessons/" + c.ShortPath[0] + "/?path=short")
+	for i, id := range c.ShortPath {
+		p.finishLesson(id)
+		require.Equal(t, fmt.Sprintf("%d of 5 · %s", i+1, c.Lesson(id).Texts["en"].Title), p.text(".header-title"))
+		require.True(t, p.exists("[data-action=next][aria-disabled=false]"))
+		p.click("[data-action=next]")
+	}
+	p.waitForCount(".map-part", 5)
 	p.requireNoErrors()
 }
 

@@ -12,10 +12,10 @@ import (
 // map of the controller ends both paths. It leaves out exercises that can be opened only in an assignment.
 func (b *builder) route(lang string) []lessonjson.RouteItem {
 	var route []lessonjson.RouteItem
-	addExercise := func(id string, short bool) {
+	addExercise := func(id string) {
 		if e := b.course.Exercise(id); e != nil && b.course.AllowsPractice(id) {
 			route = append(route, lessonjson.RouteItem{
-				Kind: "exercise", ID: id, Title: e.Text(lang).Title, Href: exercisePath(id), Short: short,
+				Kind: "exercise", ID: id, Title: e.Text(lang).Title, Href: exercisePath(id),
 			})
 		}
 	}
@@ -24,11 +24,11 @@ func (b *builder) route(lang string) []lessonjson.RouteItem {
 		route = append(route, lessonjson.RouteItem{
 			Kind: "lesson", ID: l.ID, Title: l.Texts[lang].Title, Href: l.path(), Number: new(l.number), Short: short,
 		})
-		addExercise(l.ID, short)
+		addExercise(l.ID)
 	}
 	for _, e := range b.course.Exercises {
 		if b.course.Lesson(e.ID) == nil {
-			addExercise(e.ID, false)
+			addExercise(e.ID)
 		}
 	}
 	return append(route, lessonjson.RouteItem{

@@ -21,7 +21,7 @@ func TestRoutePutsEachExerciseAfterItsLesson(t *testing.T) {
 	for i, item := range route[:len(route)-3] {
 		if item.Kind == "exercise" {
 			assert.Equal(t, route[i-1].ID, item.ID)
-			assert.Equal(t, route[i-1].Short, item.Short, item.ID)
+			assert.False(t, item.Short, "the short path only offers exercise %s", item.ID)
 		} else if item.Short {
 			shortLessons = append(shortLessons, item.ID)
 		}

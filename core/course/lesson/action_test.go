@@ -57,6 +57,8 @@ func TestInvalidAction(t *testing.T) {
 		{"at: end", action + "\n        at: end", `HERE: step recovered: action: needs a next step`},
 		{"id: unaffected", "id: unaffected\n        " + action, `HERE: .* alternative cannot have an action`},
 		{"summary: recovered", "summary: x", `HERE: unknown step "x"`},
+		{"summary: recovered", "contrast: y", `HERE: unknown step "y"`},
+		{"summary: recovered", "contrast: recovered", "HERE: missing summary"},
 	})
 }
 

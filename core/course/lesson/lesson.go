@@ -31,6 +31,8 @@ type Lesson struct {
 	Runs          []Run     `yaml:"runs"`
 	// SummaryStep is the ID of the step whose picture the summary shows. The default is the step before it.
 	SummaryStep string `yaml:"summary"`
+	// ContrastStep is the ID of a step whose picture the summary shows to the left of that one, for comparison.
+	ContrastStep string `yaml:"contrast"`
 
 	// Texts holds the prose by language code.
 	Texts map[string]*Text `yaml:"-"`

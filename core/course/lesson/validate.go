@@ -100,8 +100,17 @@ func (l *Lesson) validateSteps() error {
 }
 
 func (l *Lesson) validateSummary() error {
-	if l.SummaryStep != "" && !slices.ContainsFunc(l.Steps(), func(s Step) bool { return s.ID == l.SummaryStep }) {
-		return l.ErrorAt("summary", fmt.Errorf("unknown step %q", l.SummaryStep))
+	check := func(field, id string) error {
+		if id != "" && !slices.ContainsFunc(l.Steps(), func(s Step) bool { return s.ID == id }) {
+			return l.ErrorAt(field, fmt.Errorf("unknown step %q", id))
+		}
+		return nil
+	}
+	if err := cmp.Or(check("summary", l.SummaryStep), check("contrast", l.ContrastStep)); err != nil {
+		return err
+	}
+	if l.ContrastStep != "" && l.SummaryStep == "" {
+		return l.ErrorAt("contrast", errors.New("missing summary; name the step to compare this one with"))
 	}
 	return nil
 }

@@ -37,7 +37,9 @@ try {
   report.headlines.push(headline());
   while (!player.atEnd.value) {
     const index = player.index.value;
-    await e2e.press('ArrowRight'); // on a step with a question, it first shows the action
+    // Next leaves the lesson from its summary. On a step with a question, it first shows the action.
+    if (player.step.value.leave) player.advance();
+    else await e2e.press('ArrowRight');
     diagram.finish();
     if (player.index.value !== index) report.headlines.push(headline());
   }

@@ -184,8 +184,10 @@ type PracticeVariant struct {
 // Summary is the closing text of a lesson.
 type Summary struct {
 	// Step is the ID of the step whose picture the summary shows, if not the step before it.
-	Step string        `json:"step,omitempty"`
-	HTML template.HTML `json:"html" ts:"string"`
+	Step string `json:"step,omitempty"`
+	// Contrast is the ID of a step whose picture goes to the left of that one.
+	Contrast string        `json:"contrast,omitempty"`
+	HTML     template.HTML `json:"html" ts:"string"`
 }
 
 // RouteItem is a lesson, an exercise or a page. A route lists them in the order in which to take them.
@@ -196,6 +198,6 @@ type RouteItem struct {
 	Href  string `json:"href"` // relative to the home page
 	// Number is the lesson's number. An exercise has none.
 	Number *int `json:"number,omitempty"`
-	// Short marks the items on the short path.
+	// Short marks the items on the short path, which has no exercises.
 	Short bool `json:"short,omitempty"`
 }

@@ -58,6 +58,15 @@ function captureTimeouts(t: TestContext): { run: () => void; delay: number }[] {
   return timeouts;
 }
 
+test('Next leaves from a step that leads elsewhere, even if more steps follow', () => {
+  let left = 0;
+  const [player] = setUp({ leave: () => left++ }, {});
+  player.next();
+  assert.deepEqual([player.index.value, left], [0, 1]);
+  player.advance();
+  assert.deepEqual([player.index.value, left], [1, 1]);
+});
+
 test('Next finishes an animation before it advances, and Back shows a still frame', () => {
   const [player, display] = setUp({}, {}, {});
   player.next();

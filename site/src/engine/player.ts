@@ -32,6 +32,8 @@ export interface PlayerStep {
   nextLabel?: (() => string | undefined) | undefined;
   /** Shows what the step still holds back, such as a poll's answer. Reports whether there was any. */
   reveal?: (() => boolean) | undefined;
+  /** Replaces the move to the following step when the reader presses Next. */
+  leave?: () => void;
   /** The step's part of the timeline. Without one, the timeline only marks the step. */
   slot?: Slot | undefined;
   /** The event that the title refers to, and its virtual time. A step without one is not logged. */
@@ -212,7 +214,9 @@ export class Player {
   next(): void {
     this.pause();
     if (this.display?.playing) this.display.finish();
-    else if (!this.step.value?.reveal?.()) this.advance();
+    else if (this.step.value?.reveal?.()) return;
+    else if (this.step.value?.leave) this.step.value.leave();
+    else this.advance();
   }
 
   /** Animates the next step, even if the current one has not finished. */

@@ -197,6 +197,8 @@ export interface PracticeVariant {
 export interface Summary {
   /** `step` is the ID of the step whose picture the summary shows, if not the step before it. */
   step?: string;
+  /** `contrast` is the ID of a step whose picture goes to the left of that one. */
+  contrast?: string;
   html: string;
 }
 
@@ -210,6 +212,6 @@ export interface RouteItem {
   href: string;
   /** `number` is the lesson's number. An exercise has none. */
   number?: number;
-  /** `short` marks the items on the short path. */
+  /** `short` marks the items on the short path, which has no exercises. */
   short?: boolean;
 }

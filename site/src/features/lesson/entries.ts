@@ -5,7 +5,7 @@ import { parseRecording } from '../../engine/recording.ts';
 import type { Lesson, Run, Slider, Step } from '../../gen/lesson.ts';
 import { fetchText } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
-import { lessonAssetURL } from '../../lib/page-config.ts';
+import { isEmbedded, lessonAssetURL } from '../../lib/page-config.ts';
 import { lazy } from '../../state/lazy.ts';
 import { type LessonEntry, mainPathLength } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
@@ -16,7 +16,7 @@ import { offersAction, skipToAction } from './action.ts';
 import { stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
-import { summaryBody } from './summary.ts';
+import { goOnward, stillScene, summaryBody } from './summary.ts';
 
 function lazyRecording(run: Run): LessonEntry['recording'] {
   return lazy(async () => parseRecording(await fetchText(lessonAssetURL(run.trace))));
@@ -39,7 +39,6 @@ function stepEntry(step: Step): LessonEntry {
     run,
     from,
     to,
-    log: step.log,
     kafkaMethod: step.source?.method,
     waitsForReader: () => Boolean(question) && (presenterMode.value || !answers.value[step.id]),
   };
@@ -57,15 +56,13 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
     reveal: () =>
       state.reveal(state.position.value > 0) || (presenterMode.value && state.crossThreshold()),
     slot: undefined,
-    log: undefined,
     run: -1 - index,
     waitsForReader: () => true,
   };
 }
 
-/** The summary shows the cluster as the `pictured` step left it. */
+/** The summary shows the still frame of the `pictured` step. */
 function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
-  const { start, stages, description } = pictured.step.scene;
   const { timeMs, spans } = pictured.step.slot;
   return {
     ...pictured,
@@ -74,14 +71,13 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     nextLabel: undefined,
     reveal: undefined,
     marker: undefined,
-    log: undefined,
     question: undefined,
     slider: undefined,
     label: t('lesson.complete'),
     title: t('lesson.summary'),
     text: plainText(lesson.summary.html),
     body: () => summaryBody(lesson),
-    scene: { start: { ...(stages?.at(-1)?.frame ?? start), caption: undefined }, description },
+    scene: stillScene(pictured.step),
     slot: { timeMs, spans: [{ ...spans.at(-1)!, width: stepWidth }] },
     waitsForReader: () => true,
   };
@@ -112,5 +108,8 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
   const pictured =
     entries.find(({ step }) => step.id === lesson.summary.step) ??
     main.findLast(({ slider }) => !slider);
-  return [...main, summaryEntry(lesson, main.at(-1)!, pictured), ...optional, ...alternatives];
+  const summary = summaryEntry(lesson, main.at(-1)!, pictured);
+  // A frame in another site has room for one lesson only.
+  if (!isEmbedded) summary.leave = (optional.at(-1) ?? summary).leave = () => goOnward(lesson);
+  return [...main, summary, ...optional, ...alternatives];
 }

@@ -3,19 +3,21 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
-import { pageConfig } from '../../lib/page-config.ts';
+import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
 import { lessonStep } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
 import { type PlayerSlots, playerLayout } from '../player/layout.ts';
 import { speakerNotesButton } from '../presenter/notes.ts';
+import { chosenPath } from '../route/path.ts';
+import { hasShortPath, positionOn } from '../route/route.ts';
 import { diagramButtons } from './action.ts';
 import { taskCue } from './cue.ts';
 import { outline } from './outline.ts';
 import { currentSlider } from './slider.ts';
 import { sliderChart } from './slider-chart.ts';
-import { onwardLinks } from './summary.ts';
+import { onwardLinks, summaryComparison } from './summary.ts';
 import { tryItSlots } from './try-it.ts';
 
 /** Shows an audience a URL for the current step that is short enough to type. */
@@ -39,10 +41,18 @@ function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   return { pinned: cue ?? links, headerNote };
 }
 
+/** The short path skips lessons, so it counts its own instead of showing their numbers. */
+function pageTitle({ route, id, number, title }: Lesson): string {
+  const isShort = chosenPath.value === 'short' && hasShortPath(route) && !isEmbedded;
+  const position = isShort && positionOn(route, 'short', id);
+  return position ? `${t('route.count', position)} · ${title}` : `${number}. ${title}`;
+}
+
 export function lessonLayout(lesson: Lesson): TemplateResult {
   return playerLayout({
-    title: `${lesson.number}. ${lesson.title}`,
+    title: pageTitle(lesson),
     titleMenu: outline(lesson),
+    stage: summaryComparison(lesson),
     menu: html`<a href="text/">${t('shell.asText')}</a>${speakerNotesButton()}`,
     diagramButtons,
     belowStage: sliderChart(),

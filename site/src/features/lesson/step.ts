@@ -1,12 +1,12 @@
 // The narration of a lesson step: its text, command, question, action and collapsible notes.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Question, Source, Step } from '../../gen/lesson.ts';
+import type { Question, Step } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { note } from '../player/notes.ts';
+import { logLines, logNote, note } from '../player/notes.ts';
 import { poll } from '../presenter/poll.ts';
 import { rejoinBox, yourTurn } from './action.ts';
 import { feedback } from './feedback.ts';
@@ -34,12 +34,15 @@ function realCommand(command: string): TemplateResult {
   </figure>`;
 }
 
-function sourceNote({ method, url, html: text }: Source): TemplateResult {
-  const parts = t('lesson.sourceLink', { method }).split(/(?=\.)/);
+/** Renders one note with the step's link to Kafka's source and the lines that Kafka would log. */
+function kafkaNote({ source, log = [] }: Step): Content {
+  const lines = presenterMode.value ? [] : log; // A projector has no room for them.
+  if (!source) return logNote(lines);
+  const method = source.method.split(/(?=\.)/).map((part) => html`<wbr />${part}`);
   return note(
-    html`${parts.map((part) => html`<wbr />${part}`)}`,
-    html`${authoredText(text)}
-      <a href=${url} target="_blank" rel="noopener">${t('lesson.openSource')}</a>`,
+    t(lines.length > 0 ? 'lesson.sourceNoteWithLogs' : 'lesson.sourceNote'),
+    html`<p><a href=${source.url} target="_blank" rel="noopener">${method}</a></p>
+      ${authoredText(source.html)} ${logLines(lines)}`,
   );
 }
 
@@ -54,7 +57,7 @@ function questionContent(stepID: string, question: Question): TemplateResult {
 }
 
 export function stepBody(step: Step): TemplateResult {
-  const { command, question, notes, source } = step;
+  const { command, question, notes } = step;
   const introduction = authoredText(step.html);
   const text = step.slider ? sliderText(step.slider, introduction) : introduction;
   // An audience cannot scroll, so a poll takes the place of the text.
@@ -63,6 +66,5 @@ export function stepBody(step: Step): TemplateResult {
   ${command && !collapsed ? realCommand(command) : nothing}
   ${question ? questionCard(question, questionContent(step.id, question)) : nothing}
   ${yourTurn(step)} ${rejoinBox(step)}
-  ${notes?.map((aside) => note(aside.title, authoredText(aside.html)))}
-  ${source ? sourceNote(source) : nothing}`;
+  ${notes?.map((aside) => note(aside.title, authoredText(aside.html)))} ${kafkaNote(step)}`;
 }

@@ -1,27 +1,52 @@
 // The summary at the end of a lesson's main path, and the links that lead on from it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Lesson } from '../../gen/lesson.ts';
+import type { Frame, Scene } from '../../gen/diagram.ts';
+import type { Lesson, Step } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
 import { lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
+import { type Picture, sideBySide } from '../../views/cluster/side-by-side.ts';
 import { authoredText } from '../player/authored.ts';
 import { choosePath, chosenPath } from '../route/path.ts';
-import { hasShortPath, itemsAfter, itemsOn } from '../route/route.ts';
+import { hasShortPath, itemsAfter, positionOn, type Route } from '../route/route.ts';
 import { score } from './storage.ts';
+
+/** Returns a step's scene with nothing to play, and without captions such as "18 s later". */
+export function stillScene({ scene }: Step): Scene {
+  const { start, stages, messages, subjects, description } = scene;
+  const plain = (frame: Frame): Frame => ({ ...frame, caption: undefined });
+  // The earlier frames stay, because they decide what a narrow picture has room for.
+  const later = stages?.map((stage) => ({ ...stage, frame: plain(stage.frame) }));
+  return { start: plain(start), stages: later, messages, subjects, description };
+}
+
+let comparison: HTMLElement | undefined;
+
+/** Renders the two pictures that take the diagram's place, while a summary with a contrast is shown. */
+export function summaryComparison({ steps, summary }: Lesson): Content {
+  const isShown = lessonEntry.value?.anchor === 'summary' && player.view.value === 'cluster';
+  if (!isShown || !summary.contrast) return nothing;
+  const picture = (id: string): Picture => {
+    const step = steps.find((candidate) => candidate.id === id)!;
+    // At half the width, the messages would hide the result.
+    return { scene: { ...stillScene(step), messages: [] }, caption: step.title };
+  };
+  comparison ??= sideBySide(picture(summary.contrast), picture(summary.step!));
+  return html`${comparison}`;
+}
 
 /** Tells the reader where they are on their path, and lets them change to the other one. */
 function pathPosition({ route, id }: Lesson): Content {
   if (isEmbedded || !hasShortPath(route)) return nothing;
   const path = chosenPath.value;
   const other = path === 'short' ? 'full' : 'short';
-  const lessons = itemsOn(route, path).filter(({ kind }) => kind === 'lesson');
-  const n = lessons.findIndex((item) => item.id === id) + 1;
-  const position = t('route.position', { path: t(`route.${path}`), n, of: lessons.length });
+  const position = positionOn(route, path, id);
+  const text = position && t('route.position', { path: t(`route.${path}`), ...position });
   return html`<p class="path-position">
-    <span>${n > 0 ? position : t('route.offPath')}</span>
+    <span>${text ?? t('route.offPath')}</span>
     <button class="text-button" data-action="path" @click=${() => choosePath(other)}>
       ${t(`route.switch.${other}`)}
     </button>
@@ -36,7 +61,9 @@ export function summaryBody(lesson: Lesson): TemplateResult {
     ${pathPosition(lesson)}`;
 }
 
-function link(style: 'primary' | 'text-button', href: string, text: string): TemplateResult {
+type LinkStyle = 'primary' | 'text-button';
+
+function link(style: LinkStyle, href: string, text: string): TemplateResult {
   const target = isEmbedded ? '_blank' : nothing;
   return html`<a class=${style} href=${pageConfig.home + href} target=${target}>${text}</a>`;
 }
@@ -47,22 +74,35 @@ function goDeeperButton(): TemplateResult {
   </button>`;
 }
 
+function itemsAhead({ route, id }: Lesson): Route {
+  return itemsAfter(route, chosenPath.value, 'lesson', id);
+}
+
+/** Opens the next item on the reader's path. */
+export function goOnward(lesson: Lesson): void {
+  location.assign(pageConfig.home + (itemsAhead(lesson)[0]?.href ?? 'lessons/'));
+}
+
 /**
  * Renders the ways to continue, at the summary and after the last optional step. The next item on
- * the route comes first. If that is the lesson's exercise, the reader can also skip it.
+ * the path comes first. That is the lesson's exercise in the full course, while the short path only offers it.
  */
 export function onwardLinks(lesson: Lesson): Content {
   const atEnd = player.atEnd.value;
   if (!atEnd && lessonEntry.value?.anchor !== 'summary') return nothing;
-  const after = itemsAfter(lesson.route, chosenPath.value, 'lesson', lesson.id);
-  const exercise = after.find(({ id }) => id === lesson.id);
-  const next = after.find(({ id }) => id !== lesson.id);
-  const style = exercise ? 'text-button' : 'primary';
-  const onward = next
-    ? link(style, next.href, t(`route.next.${next.kind}`, { title: next.title }))
-    : link(style, 'lessons/', t('lesson.all'));
-  return html`<div class="onward-links">
-    ${exercise ? link('primary', exercise.href, t('lesson.exercise')) : nothing} ${onward}
-    ${atEnd ? nothing : goDeeperButton()}
-  </div>`;
+  const ahead = itemsAhead(lesson);
+  const exercise = lesson.route.find(({ kind, id }) => kind === 'exercise' && id === lesson.id);
+  const next = ahead.find((item) => item !== exercise);
+  const onward = (style: LinkStyle): TemplateResult =>
+    next
+      ? link(style, next.href, t(`route.next.${next.kind}`, { title: next.title }))
+      : link(style, 'lessons/', t('lesson.all'));
+  const links =
+    exercise && exercise === ahead[0]
+      ? [link('primary', exercise.href, t('lesson.exercise')), onward('text-button')]
+      : [
+          onward('primary'),
+          exercise && link('text-button', exercise.href, t('lesson.optionalExercise')),
+        ];
+  return html`<div class="onward-links">${links} ${atEnd ? nothing : goDeeperButton()}</div>`;
 }

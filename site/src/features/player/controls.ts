@@ -18,6 +18,7 @@ export function positionLabel(player: Player): string {
 export function stepButtons(player: Player): TemplateResult {
   const nextLabel =
     player.phase.value === 'animating' ? undefined : player.step.value?.nextLabel?.();
+  const isLast = player.atEnd.value && !player.step.value?.leave;
   const replay = html`<button class="box" data-action="replay" @click=${() => player.replay()}>
     ${icon('replay')} ${t('player.replay')}
   </button>`;
@@ -32,7 +33,7 @@ export function stepButtons(player: Player): TemplateResult {
     <button
       class=${player.beats ? 'box' : 'primary'}
       data-action="next"
-      aria-disabled=${player.atEnd.value && player.phase.value !== 'animating'}
+      aria-disabled=${isLast && player.phase.value !== 'animating'}
       @click=${() => player.next()}
     >
       ${nextLabel ?? t('player.next')} ${icon('arrow')}

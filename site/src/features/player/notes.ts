@@ -19,12 +19,14 @@ export function note(title: string | TemplateResult, content: TemplateResult): T
   </details>`;
 }
 
-/** Lists the lines that Kafka would log during a step. */
-export function logNote(lines: LogLine[] = []): Content {
-  if (lines.length === 0) return nothing;
-  const items = lines.map((line) => {
+export function logLines(lines: LogLine[]): TemplateResult[] {
+  return lines.map((line) => {
     const { brokers } = line;
     return logLine(line, t('logs.writers', { count: brokers.length, ids: brokers.join(', ') }));
   });
-  return note(t('logs.inStep'), html`${items}`);
+}
+
+/** Lists the lines that Kafka would log during a step. */
+export function logNote(lines: LogLine[] = []): Content {
+  return lines.length > 0 ? note(t('logs.inStep'), html`${logLines(lines)}`) : nothing;
 }

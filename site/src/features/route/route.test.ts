@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { RouteItem } from '../../gen/lesson.ts';
 import type { Path } from '../../state/progress.ts';
-import { itemsAfter, resumeItem } from './route.ts';
+import { itemsAfter, positionOn, resumeItem } from './route.ts';
 
 function item(kind: RouteItem['kind'], id: string): RouteItem {
-  return { kind, id, title: `${kind} ${id}`, href: '', short: id === 'a' || id === 'c' };
+  const short = kind === 'lesson' && (id === 'a' || id === 'c');
+  return { kind, id, title: `${kind} ${id}`, href: '', short };
 }
 
 const route = [
@@ -13,14 +14,22 @@ const route = [
   item('exercise', 'capstone'),
 ];
 
-test('a lesson leads to its exercise, and then along the path', () => {
+test('only the full course leads through the exercises', () => {
   const after = (path: Path, kind: RouteItem['kind'], id: string): string[] =>
     itemsAfter(route, path, kind, id).map(({ title }) => title);
-  assert.deepEqual(after('short', 'lesson', 'a'), ['exercise a', 'lesson c', 'exercise c']);
-  assert.deepEqual(after('short', 'lesson', 'b'), ['exercise b', 'lesson c', 'exercise c']);
+  assert.deepEqual(after('short', 'lesson', 'a'), ['lesson c']);
+  assert.deepEqual(after('short', 'lesson', 'b'), ['lesson c']);
+  assert.deepEqual(after('short', 'exercise', 'a'), ['lesson c']);
+  assert.deepEqual(after('full', 'lesson', 'd'), ['exercise d', 'exercise capstone']);
   assert.deepEqual(after('short', 'exercise', 'c'), []);
   assert.deepEqual(after('full', 'exercise', 'c'), ['lesson d', 'exercise d', 'exercise capstone']);
   assert.deepEqual(after('full', 'exercise', 'unknown'), []);
+});
+
+test('a path counts only its own lessons', () => {
+  assert.deepEqual(positionOn(route, 'short', 'c'), { n: 2, of: 2 });
+  assert.deepEqual(positionOn(route, 'full', 'c'), { n: 3, of: 4 });
+  assert.equal(positionOn(route, 'short', 'b'), undefined);
 });
 
 test('a page can end both paths, and is never resumed', () => {
@@ -44,7 +53,8 @@ test('a reader resumes with the first thing that is not done', () => {
   };
   assert.equal(resume('short', '', '', ''), undefined);
   assert.equal(resume('short', 'b', '', ''), 'lesson b');
-  assert.equal(resume('short', 'a', 'a', ''), 'exercise a');
+  assert.equal(resume('short', 'a', 'a', ''), 'lesson c');
+  assert.equal(resume('full', 'a', 'a', ''), 'exercise a');
   assert.equal(resume('short', 'a', 'a', 'a'), 'lesson c');
   assert.equal(resume('full', 'a', 'a', 'a'), 'lesson b');
   assert.equal(resume('short', 'c', 'c', 'c'), 'lesson a');

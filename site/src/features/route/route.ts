@@ -1,4 +1,5 @@
-// Decides what a reader does next: a lesson, its exercise, then the next lesson on their path.
+// Decides what a reader does next. The full course leads from a lesson to its exercise, and the short
+// path from lesson to lesson.
 
 import type { RouteItem } from '../../gen/lesson.ts';
 import { isFinished, type Path, type Progress } from '../../state/progress.ts';
@@ -14,12 +15,23 @@ export function itemsOn(route: Route, path: Path): Route {
   return path === 'short' && hasShortPath(route) ? route.filter((item) => item.short) : route;
 }
 
-/** Returns the items that follow one. A lesson off the path still leads to its own exercise. */
+/** Returns a lesson's place among those on a path, from 1, or undefined if it is not on it. */
+export function positionOn(
+  route: Route,
+  path: Path,
+  id: string,
+): { n: number; of: number } | undefined {
+  const lessons = itemsOn(route, path).filter(({ kind }) => kind === 'lesson');
+  const n = lessons.findIndex((item) => item.id === id) + 1;
+  return n > 0 ? { n, of: lessons.length } : undefined;
+}
+
+/** Returns the items on a path that follow one, which need not be on it. */
 export function itemsAfter(route: Route, path: Path, kind: RouteItem['kind'], id: string): Route {
   const index = route.findIndex((item) => item.kind === kind && item.id === id);
   if (index < 0) return [];
   const onPath = itemsOn(route, path);
-  return route.slice(index + 1).filter((item) => item.id === id || onPath.includes(item));
+  return route.slice(index + 1).filter((item) => onPath.includes(item));
 }
 
 /** A page has no progress to resume. */
