@@ -1,5 +1,7 @@
 prerequisites: []
 minutes: 5
+summary: recover
+contrast: stuck
 sections:
   - id: cluster
   - id: without
@@ -26,8 +28,8 @@ runs:
       - id: brokers
         at: broker[0].replica[orders-0].hw = 1 and broker[2].replica[orders-0].hw = 1
         show:
-          hide: [zookeeper, controller]
-          partitions: [orders]
+          hide: [zookeeper, controller, roles, acks, high-watermark]
+          partitions: [orders-0]
           messages: []
           subjects: ['producer:app', 'broker:1']
         claims:
@@ -35,6 +37,8 @@ runs:
         defines: [broker, producer]
       - id: replicas
         show:
+          hide: [zookeeper, controller, acks, high-watermark]
+          partitions: [orders]
           subjects: ['replica:1:orders-0', 'replica:2:orders-1']
         claims:
           - broker[1].replica[orders-0].role = leader
@@ -46,6 +50,7 @@ runs:
       - id: replication
         at: event.name = ClockAdvanced
         show:
+          hide: [zookeeper, controller, high-watermark]
           brokers: [isr]
           messages: []
           subjects: ['replica:0:orders-0', 'replica:2:orders-0']
@@ -94,7 +99,7 @@ runs:
         section: with
         from: event.name = ClockAdvanced
         show:
-          hide: [controller, leader-epoch]
+          hide: [controller, high-watermark, leader-epoch]
           znodes: [/brokers/ids]
           partitions: [orders-0]
           brokers: []
@@ -104,7 +109,7 @@ runs:
         defines: [zookeeper]
       - id: controller
         show:
-          hide: [leader-epoch]
+          hide: [high-watermark, leader-epoch]
           znodes: [/brokers/ids, /brokers/topics/orders/partitions/0/state]
           details: [watches]
           subjects: ['controller:0', 'znode:/brokers/topics/orders/partitions/0/state']
@@ -120,6 +125,7 @@ runs:
       - id: detect
         at: event.name = EventStarted and event.entity = BrokerChange
         show:
+          details: []
           messages: [watch /brokers/ids]
           subjects: ['znode:/brokers/ids']
         claims:

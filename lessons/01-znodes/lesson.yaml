@@ -1,5 +1,6 @@
 prerequisites: [00-intro]
 minutes: 10
+summary: expiry
 sections:
   - id: membership
   - id: watches

@@ -1,5 +1,6 @@
 prerequisites: [01-znodes]
 minutes: 10
+summary: register
 sections:
   - id: starting
   - id: restarting

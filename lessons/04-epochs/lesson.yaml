@@ -1,5 +1,6 @@
 prerequisites: [03-election]
 minutes: 12
+summary: rejected
 sections:
   - id: decision
   - id: requests

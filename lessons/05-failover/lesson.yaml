@@ -1,5 +1,6 @@
 prerequisites: [04-epochs]
 minutes: 12
+summary: partitions
 sections:
   - id: loading
   - id: repairing

@@ -1,5 +1,6 @@
 prerequisites: [05-failover]
 minutes: 11
+summary: crash
 sections:
   - id: queueing
   - id: processing

@@ -1,5 +1,6 @@
 prerequisites: [04-epochs, 06-event-queue]
 minutes: 12
+summary: first-leader
 sections:
   - id: assignment
   - id: leader

@@ -1,5 +1,6 @@
 prerequisites: [00-intro]
 minutes: 10
+summary: elected
 sections:
   - id: leaders
   - id: followers

@@ -1,5 +1,6 @@
 prerequisites: [08-broker-dies]
 minutes: 12
+summary: in-sync
 sections:
   - id: joining
   - id: catching-up

@@ -1,6 +1,6 @@
 prerequisites: [00-intro]
 minutes: 10
-summary: in-sync
+summary: bounced
 sections:
   - id: restart
   - id: recovery

@@ -1,6 +1,6 @@
 prerequisites: [08-broker-dies, 09-broker-joins]
 minutes: 15
-summary: rebalance
+summary: offline
 sections:
   - id: failure
   - id: planned

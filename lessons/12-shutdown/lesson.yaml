@@ -1,6 +1,7 @@
 prerequisites: [06-event-queue, 11-leader-election]
 minutes: 15
 summary: exit
+contrast: kill
 sections:
   - id: crash
   - id: handover

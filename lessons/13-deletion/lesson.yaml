@@ -1,5 +1,6 @@
 prerequisites: [07-topic, 09-broker-joins]
 minutes: 12
+summary: paused
 sections:
   - id: request
   - id: delete

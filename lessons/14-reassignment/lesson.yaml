@@ -1,6 +1,6 @@
 prerequisites: [09-broker-joins, 11-leader-election, 12-shutdown]
 minutes: 12
-summary: finish
+summary: in-sync
 sections:
   - id: grow
   - id: shrink

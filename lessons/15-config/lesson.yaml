@@ -1,5 +1,6 @@
 prerequisites: [01-znodes]
 minutes: 12
+summary: notification
 sections:
   - id: publish
   - id: apply

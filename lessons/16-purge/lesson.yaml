@@ -1,5 +1,6 @@
 prerequisites: [00-intro]
 minutes: 10
+summary: early-purge
 sections:
   - id: notifications
   - id: purge
@@ -78,7 +79,12 @@ runs:
       - id: applied
         at: notificationListener[0][/config/changes].lastExecutedChange = 2 and notificationListener[1][/config/changes].lastExecutedChange = 2 and notificationListener[2][/config/changes].lastExecutedChange = 2
         show:
-          messages: [watch /config/changes, read /config/topics/orders]
+          messages:
+            - watch /config/changes @1
+            - read /config/changes @1
+            - read /config/changes/config_change_0000000002 @1
+            - read /config/topics/orders @1
+          subjects: ['broker:1']
         claims:
           - config[0].topics.orders[retention.ms] = 86400000
           - config[1].topics.orders[retention.ms] = 86400000

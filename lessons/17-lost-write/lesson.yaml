@@ -1,5 +1,7 @@
 prerequisites: [00-intro]
 minutes: 10
+summary: resent
+contrast: truncate
 sections:
   - id: committed
   - id: acks-1

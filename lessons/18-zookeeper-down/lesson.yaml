@@ -1,6 +1,7 @@
 prerequisites: [08-broker-dies]
 minutes: 8
-summary: resume
+summary: stuck
+contrast: writes-continue
 sections:
   - id: outage
   - id: recovery
