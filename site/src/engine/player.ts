@@ -32,6 +32,8 @@ export interface PlayerStep {
   nextLabel?: (() => string | undefined) | undefined;
   /** Shows what the step still holds back, such as a poll's answer. Reports whether there was any. */
   reveal?: (() => boolean) | undefined;
+  /** Replaces the move to the following step when the reader presses Next. */
+  leave?: () => void;
   /** The step's part of the timeline. Without one, the timeline only marks the step. */
   slot?: Slot | undefined;
   /** The event that the title refers to, and its virtual time. A step without one is not logged. */
@@ -226,7 +228,9 @@ export class Player {
     this.pause();
     const wasMoving = this.display?.playing && (this.beats || !this.frozen.value);
     if (this.display?.playing) this.display.finish();
-    if (!wasMoving && !this.step.value?.reveal?.()) this.advance();
+    if (wasMoving || this.step.value?.reveal?.()) return;
+    if (this.step.value?.leave) this.step.value.leave();
+    else this.advance();
   }
 
   /** Animates the next step, even if the current one has not finished. */

@@ -5,7 +5,7 @@ import { parseRecording } from '../../engine/recording.ts';
 import type { Lesson, Run, Slider, Step } from '../../gen/lesson.ts';
 import { fetchText } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
-import { lessonAssetURL } from '../../lib/page-config.ts';
+import { isEmbedded, lessonAssetURL } from '../../lib/page-config.ts';
 import { lazy } from '../../state/lazy.ts';
 import { type LessonEntry, mainPathLength } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
@@ -15,7 +15,7 @@ import { offersAction, skipToAction } from './action.ts';
 import { stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
-import { summaryBody } from './summary.ts';
+import { goOnward, stillScene, summaryBody } from './summary.ts';
 
 function lazyRecording(run: Run): LessonEntry['recording'] {
   return lazy(async () => parseRecording(await fetchText(lessonAssetURL(run.trace))));
@@ -37,7 +37,6 @@ function stepEntry(step: Step): LessonEntry {
     run,
     from,
     to,
-    log: step.log,
     kafkaMethod: step.source?.method,
     waitsForReader: () => Boolean(question) && (presenterMode.value || !answers.value[step.id]),
   };
@@ -54,15 +53,13 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
     // A reader who has moved the slider has made a guess. A presenter's remote cannot drag it.
     reveal: () =>
       state.reveal(state.position.value > 0) || (presenterMode.value && state.crossThreshold()),
-    log: undefined,
     run: -1 - index,
     waitsForReader: () => true,
   };
 }
 
-/** The summary shows the cluster as the `pictured` step left it. */
+/** The summary shows the still frame of the `pictured` step. */
 function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous): LessonEntry {
-  const { start, stages, description } = pictured.step.scene;
   return {
     ...pictured,
     step: previous.step,
@@ -70,14 +67,13 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     nextLabel: undefined,
     reveal: undefined,
     marker: undefined,
-    log: undefined,
     question: undefined,
     slider: undefined,
     label: t('lesson.complete'),
     title: t('lesson.summary'),
     text: plainText(lesson.summary.html),
     body: () => summaryBody(lesson),
-    scene: { start: { ...(stages?.at(-1)?.frame ?? start), caption: undefined }, description },
+    scene: stillScene(pictured.step),
     waitsForReader: () => true,
   };
 }
@@ -107,5 +103,8 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
   const pictured =
     entries.find(({ step }) => step.id === lesson.summary.step) ??
     main.findLast(({ slider }) => !slider);
-  return [...main, summaryEntry(lesson, main.at(-1)!, pictured), ...optional, ...alternatives];
+  const summary = summaryEntry(lesson, main.at(-1)!, pictured);
+  // A frame in another site has room for one lesson only.
+  if (!isEmbedded) summary.leave = (optional.at(-1) ?? summary).leave = () => goOnward(lesson);
+  return [...main, summary, ...optional, ...alternatives];
 }

@@ -65,7 +65,7 @@ export class Diagram {
    */
   run: readonly Scene[] = [];
 
-  /** The scene and the position in it that were drawn last, for controls that follow the animation. */
+  /** The scene and the position in it, for controls that follow the animation. */
   readonly shownScene = signal<Scene | undefined>(undefined);
   readonly timeMs = signal(Infinity);
 
@@ -191,7 +191,7 @@ export class Diagram {
       this.#previousNodesTop = layout?.nodesTop;
       if (!this.#annotations.pinsParts) this.#selectedPart = undefined;
     }
-    this.#scene = scene;
+    this.shownScene.value = this.#scene = scene;
     this.arrange();
   }
 
@@ -364,6 +364,6 @@ export class Diagram {
     const buttons = drawButtons(layout.buttons, this.#buttons, nodesTop, this.#scale);
     render([picture, buttons, drawHighlight(this.#annotations.highlight)], this.element);
     placeHighlight(this.element);
-    [this.shownScene.value, this.timeMs.value] = [this.#scene, this.#time];
+    this.timeMs.value = this.#time;
   }
 }
