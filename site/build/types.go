@@ -63,7 +63,7 @@ func generateTypes(site string) (map[string]string, error) {
 		return nil, err
 	}
 	exerciseSource, err := translateFiles("", filepath.Join(coreDir, "course"), nil,
-		"exercise/screen.go", "modelcheck/narration.go")
+		"exercise/screen.go", "modelcheck/rows.go")
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func generateTypes(site string) (map[string]string, error) {
 		"logs.ts":      logsSource,
 		"live.ts":      liveSource,
 		"diagnosis.ts": diagnosisSource,
-		"exercise.ts":  generatedHeader + "import type { Scene, Show } from './diagram.ts';\n" + exerciseSource,
+		"exercise.ts":  generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,
 		"limits.ts":    generatedHeader + limits(),
 		"search.ts":    strings.TrimSuffix(generatedHeader, "\n") + searchSource,
 		"state.ts":     stateSource,

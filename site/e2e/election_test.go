@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/modelcheck"
@@ -29,7 +30,8 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	p.openPart(electionExercise, "elect")
 	p.runTests()
 	require.Contains(t, p.text(".mistake"), "Violation: two controllers at once")
-	p.waitForText(".step-line", `zk.exists("/controller")`)
+	p.click("[data-action=play-rows]")
+	p.waitForText(".run-text", `exists("/controller")`)
 	p.waitUntil(editorContent + ".querySelector('.cm-step')?.textContent.includes('zk.create') ?? false")
 
 	code := electionProgram(t, "right-czxid")
@@ -57,6 +59,31 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	report, err := c.Exercise(electionExercise).Variant("fall", "Ada").Grade(p.submission().Work[electionExercise], 1)
 	require.NoError(t, err)
 	require.Equal(t, 20, report.Points, "the last stage also earns the two that were skipped")
+	p.requireNoErrors()
+}
+
+func TestCounterexampleRowsShowTheCluster(t *testing.T) {
+	t.Parallel()
+	p := newExercisePage(t, pageOptions{viewport: laptop})
+	p.load("exercises/#" + electionExercise + "/zombie")
+	p.waitForPart(electionExercise, "zombie")
+	p.testCode(electionProgram(t, "wrong-epoch-race"))
+	require.Equal(t, "Violation: no controller", p.text(".counterexample h2"))
+	require.Contains(t, p.text(".test-name"), "Violation: no controller")
+	require.True(t, eval[bool](p, "(e => e.scrollWidth <= e.clientWidth)("+editorContent+".parentElement)"))
+
+	p.click(".run-rows [data-kind=fault]")
+	p.waitForText(".run-znodes .is-changed", "/controller does not exist")
+	p.execute("document.querySelector('.run-rows').focus()")
+	p.typeKeys(kb.ArrowDown + kb.ArrowDown)
+	const labels = "[..." + editorContent + ".querySelectorAll('[data-label]')].map(line => line.dataset.label)"
+	require.Equal(t, []string{"Step 7", "Broker 0 is here · Broker 1 is here"}, eval[[]string](p, labels))
+	p.requireAccessible("a counterexample")
+
+	const slowStart = "def on_session(me):\n    zk.get('/decision')"
+	p.testCode(strings.Replace(electionProgram(t, "wrong-fenced-deletes"), "def on_session(me):", slowStart, 1))
+	require.Len(t, p.texts(".run-rows li"), 29+1)
+	require.False(t, p.exists(".counterexample [data-more]"), "a laptop shows all rows")
 	p.requireNoErrors()
 }
 

@@ -83,7 +83,7 @@ func TestExercisesShowCausesFirst(t *testing.T) {
 			variant := e.Variant("", "Ada")
 			for _, part := range e.Parts {
 				if part.Stage != 0 {
-					continue // it has no trace; package modelcheck checks its scenes
+					continue // it has no scenes
 				}
 				work, err := variant.SolveDraw(part.ID, 0)
 				require.NoError(t, err)

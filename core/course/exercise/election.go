@@ -19,11 +19,12 @@ func (s Suite) checkElection() Outcome {
 // presentElection adds the checker's verdict to a screen.
 func (w wording) presentElection(s *Screen, report PartReport) {
 	result := report.outcome.Election
-	s.Program.Election = &Election{result.Summary(w.catalog), result.Playback(w.catalog)}
+	s.Program.Election = &Election{result.Summary(w.catalog), result.Rows(w.catalog)}
 	if report.Points > 0 && report.instance.Stage == modelcheck.Stages {
 		s.Program.KafkaRule = modelcheck.KafkaElection
 	}
-	// After the first stage, the advice is about the stage's faults, so it fits only a failure that needs them.
+	// The checker advises on the violation. The author's feedback is about the stage's faults, so it fits only
+	// a failure that needs them.
 	stage := report.instance.Stage
 	fits := result.Bounds.Stage == stage && (stage == 1 || result.Bounds.Faults > 0)
 	if result.Error == nil && result.Violation != "" && fits {
@@ -39,9 +40,9 @@ func (w wording) verdict(result modelcheck.Result) []string {
 		return nil
 	}
 	lines := []string{result.Summary(w.catalog)}
-	for i, step := range result.Playback(w.catalog)[1:] {
+	for i, step := range result.Rows(w.catalog)[1:] {
 		key := "exercise.code.step"
-		if step.Source != "" {
+		if step.Line > 0 && step.Kind != "violation" {
 			key = "exercise.code.stepAtLine"
 		}
 		lines = append(lines,

@@ -111,8 +111,8 @@ type ProgramScreen struct {
 type Election struct {
 	// Summary says what was checked. It is empty unless the code has run.
 	Summary string `json:"summary"`
-	// Steps has the initial cluster, followed by any counterexample.
-	Steps []modelcheck.PlaybackStep `json:"steps" ts:"PlaybackStep[]"`
+	// Rows has the initial cluster, followed by any counterexample.
+	Rows []modelcheck.Row `json:"rows" ts:"Row[]"`
 }
 
 // Playback is a scenario, with the answers that the student's function gave in it.

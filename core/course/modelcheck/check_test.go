@@ -13,8 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/program"
-	"controllerscope/core/explain/diagram"
-	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
@@ -35,6 +33,7 @@ var mistakes = map[string]struct {
 	"never-writes":          {Bounds{3, 2, 0}, LostDecision, 0},
 	"epoch-separate":        {Bounds{3, 2, 1}, OldEpoch, 11},
 	"epoch-no-version":      {Bounds{3, 2, 1}, SharedEpoch, 7},
+	"epoch-race":            {Bounds{3, 2, 1}, NoController, 12},
 	"unfenced":              {Bounds{3, 2, 1}, StaleDecision, 11},
 	"check-then-write":      {Bounds{3, 2, 1}, StaleDecision, 13},
 	"no-resign":             {Bounds{3, 2, 1}, Zombie, 9},
@@ -81,7 +80,7 @@ func TestWrongProgramsFail(t *testing.T) {
 				assert.Equal(t, want.steps, len(result.Steps))
 			}
 			checkAgainstEmulator(t, result)
-			checkPlayback(t, result)
+			checkRows(t, source, result)
 		})
 	}
 }
@@ -103,64 +102,6 @@ func checkAgainstEmulator(t *testing.T, result Result) {
 			require.Len(t, step.Notifications, len(effects.Fired))
 		}
 		require.Equal(t, s.describe(result.Bounds), step.After.Znodes)
-	}
-}
-
-// checkPlayback finds the violation again, from the pictures alone.
-func checkPlayback(t *testing.T, result Result) {
-	catalog, err := locale.Load("en")
-	require.NoError(t, err)
-	steps := result.Playback(catalog)
-	require.NotRegexp(t, `modelcheck\.|scene\.|\{[a-z]+\}`, fmt.Sprint(steps, result.Summary(catalog)))
-	var controllers []string // their epochs in the latest frame
-	var decisions []int64    // the history of /decision
-	var isIdle, isShared bool
-	holders, highest := map[string]string{}, ""
-	for i, step := range steps[1:] {
-		if i < len(result.Steps) && result.Steps[i].Op != nil && result.Steps[i].Kind != Delete {
-			assert.Contains(t, step.Source, "zk."+result.Steps[i].Op.Kind.String(), "the line is not that of a helper")
-		}
-		checkCausalOrder(t, step.Scene)
-		frame := step.Scene.Start
-		controllers, isIdle = nil, true
-		for _, node := range frame.Nodes {
-			isIdle = isIdle && (node.State == "down" ||
-				node.Fields[0].Style == "absent" && node.Fields[1].Style == "absent")
-			if c := node.Controller; c != nil {
-				isShared = isShared || holders[c.Epoch] != "" && holders[c.Epoch] != node.ID
-				controllers, holders[c.Epoch], highest = append(controllers, c.Epoch), node.ID, max(highest, c.Epoch)
-			}
-		}
-		for _, znode := range frame.ZooKeeper.Znodes {
-			if epoch := epochOfDecision([]byte(znode.Value)); epoch != noEpoch {
-				decisions = append(decisions, epoch)
-			}
-		}
-	}
-	assert.True(t, map[Violation]bool{
-		TwoControllers: len(controllers) == 2,
-		NoController:   isIdle && len(controllers) == 0,
-		Zombie:         isIdle && len(controllers) == 2,
-		SharedEpoch:    isShared,
-		OldEpoch:       isIdle && len(controllers) == 1 && controllers[0] < highest,
-		StaleDecision:  !slices.IsSorted(decisions),
-		LostDecision:   isIdle && len(controllers) == 1 && decisions == nil,
-		Polling:        !isIdle,
-		NeverIdle:      !isIdle,
-	}[result.Violation])
-}
-
-// checkCausalOrder requires a znode to change after the request arrives, and before ZooKeeper sends anything.
-func checkCausalOrder(t *testing.T, scene diagram.Scene) {
-	changed := slices.IndexFunc(scene.Stages, func(s diagram.Stage) bool {
-		return slices.ContainsFunc(s.Frame.ZooKeeper.Znodes, func(z diagram.Item) bool { return z.Changed })
-	})
-	for _, m := range scene.Messages {
-		if changed >= 0 && m.Kind == "request" {
-			assert.LessOrEqual(t, m.Legs[0].EndMS, scene.Stages[changed].AtMS)
-		} else if changed >= 0 {
-			assert.Greater(t, m.Legs[0].StartMS, scene.Stages[changed].AtMS)
-		}
 	}
 }
 

@@ -28,17 +28,38 @@ type Step struct {
 	Loss     Loss
 	// IsUnsorted is set if the response lists children, and not in sorted order.
 	IsUnsorted bool
-	// Stat has the fields of the znode that a call has returned, as far as the program uses them.
-	Stat string
-	// Line and Source are those of the call or, without one, of a change of role. Line is 0 if there is neither.
-	Line   int
-	Source string
+	// Stat is set if the call has returned one.
+	Stat *Stat
+	// Line is that of the call or, without one, of a change of role. It is 0 if there is neither.
+	Line int
 	// Roles lists the calls that change the broker's role or epoch.
 	Roles         []Role
 	Notifications []Notification
 	Output        string // of print
-	// Sending is the cluster as the call leaves, and After the cluster at the end of the step.
-	Sending, After Cluster
+	// Before and After are the cluster at the start and the end of the step.
+	Before, After Cluster
+}
+
+// missesWatch reports whether a call has asked for a watch on a missing znode in vain.
+func (s Step) missesWatch() bool {
+	return s.Op.Watch && s.Code == zk.NoNode && s.Op.Kind != zk.Exists
+}
+
+// Stat has the fields of a znode that a call returns. Those that the program never uses are nil.
+type Stat struct {
+	Version      int
+	Owner, Czxid *int
+}
+
+func (s Stat) String() string {
+	text := fmt.Sprint("version=", s.Version)
+	if s.Owner != nil {
+		text += fmt.Sprint(", owner=", *s.Owner)
+	}
+	if s.Czxid != nil {
+		text += fmt.Sprint(", czxid=", *s.Czxid)
+	}
+	return text
 }
 
 // Role is a call of become_controller or resign.
@@ -77,8 +98,10 @@ type Broker struct {
 	IsController, Crashed, Expired bool
 	Epoch                          int64
 	Handler                        string   // the one that is running, if any
+	Line                           int      // of its next call, or of the one at which the run ends
+	Source                         string   // the text of that line
 	Queue                          []string // the types of its watch events, or "on_session"
-	Fields                         []string // those that the program uses in `me`, as "name = value"
+	Fields                         []string // those that the program uses in `me`, as "name=value"
 }
 
 // recorder fills in a step. Its methods do nothing on a nil recorder.
@@ -100,23 +123,26 @@ func (m *model) counterexample(violation Violation, path []move) Result {
 				break
 			}
 		}
-		r := &recorder{model: m, step: Step{Kind: next.kind, Loss: next.loss, Sending: before}}
+		r := &recorder{model: m, step: Step{Kind: next.kind, Loss: next.loss, Before: before}}
 		if next.kind == Delete {
 			r.step.Op = &m.code.operations.values[next.target]
 		} else {
 			r.step.Broker = m.brokerID(int(next.target))
 		}
 		m.recorder = r
-		if reached, _ := m.apply(&s, next); reached == CodeFailed {
+		reached, _ := m.apply(&s, next)
+		if r.step.After = m.describe(&s); reached == CodeFailed {
+			// A broker has no position for code that fails, so it would seem to be at its previous one.
+			b, started := &r.step.After.Brokers[next.target], strings.Split(r.step.Handler, "(")[0]
+			b.Handler, b.Line, b.Source = cmp.Or(b.Handler, started), r.err.Line, m.excerpt(r.err.Line)
 			result.Error = r.err
 		}
-		r.step.After, r.step.Source = m.describe(&s), shorten(m.code.sourceLine(r.step.Line), 120)
 		result.Steps, before = append(result.Steps, r.step), r.step.After
 	}
 	return result
 }
 
-func (r *recorder) handlerStarted(s *state, index id) {
+func (r *recorder) handlerStarted(index id) {
 	if r == nil {
 		return
 	}
@@ -124,7 +150,7 @@ func (r *recorder) handlerStarted(s *state, index id) {
 	for _, arg := range e.args() {
 		args = append(args, arg.String())
 	}
-	r.step.Handler, r.step.Sending = e.handler+"("+strings.Join(args, ", ")+")", r.describe(s)
+	r.step.Handler = e.handler + "(" + strings.Join(args, ", ") + ")"
 	r.step.IsUndefined = r.code.module.Globals[e.handler] == nil
 }
 
@@ -146,12 +172,12 @@ func (r *recorder) called(at *position, reply id) {
 		step.Response = result.path
 	}
 	if result.code == zk.OK && (op.Kind == zk.Get || op.Kind == zk.Exists || op.Kind == zk.Set) {
-		step.Stat = fmt.Sprint("version=", result.version)
+		step.Stat = &Stat{Version: result.version}
 		if r.code.kept.sessions {
-			step.Stat += fmt.Sprint(", owner=", result.owner)
+			step.Stat.Owner = new(result.owner)
 		}
 		if r.code.kept.czxids {
-			step.Stat += fmt.Sprint(", czxid=", result.czxid)
+			step.Stat.Czxid = new(result.czxid)
 		}
 	}
 }
@@ -193,6 +219,7 @@ func (m *model) describe(s *state) Cluster {
 		at := m.positionOf(&b)
 		if !at.isIdle() {
 			described.Handler = m.code.events.values[at.inputs[0]].handler
+			described.Line, described.Source = at.line, m.excerpt(at.line)
 		}
 		for b.queue != 0 {
 			e := m.code.events.values[m.takeEvent(&b, Run)]
@@ -200,13 +227,15 @@ func (m *model) describe(s *state) Cluster {
 		}
 		for _, name := range at.me.AttrNames() {
 			if name != "id" && (name != "session" || m.code.kept.sessions) {
-				described.Fields = append(described.Fields, shorten(name+" = "+at.me.fields[name].String(), 40))
+				described.Fields = append(described.Fields, shorten(name+"="+at.me.fields[name].String(), 40))
 			}
 		}
 		c.Brokers = append(c.Brokers, described)
 	}
 	return c
 }
+
+func (m *model) excerpt(line int) string { return shorten(m.code.sourceLine(line), 120) }
 
 func (s *server) describe(bounds Bounds) (znodes []Znode) {
 	s.Walk(func(path string, data []byte, stat zk.Stat) {

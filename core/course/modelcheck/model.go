@@ -172,7 +172,7 @@ func (m *model) step(s *state, next move) (violation Violation, possible bool) {
 	if m.positionOf(b).isIdle() {
 		e := m.takeEvent(b, next.kind)
 		violation = m.resume(s, i, e)
-		m.recorder.handlerStarted(s, e)
+		m.recorder.handlerStarted(e)
 		if violation != "" || m.positionOf(b).isIdle() {
 			return violation, next.loss == NoLoss
 		}

@@ -5,28 +5,19 @@ package modelcheck
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
-	"controllerscope/core/explain/diagram"
 	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
-// PlaybackStep is a step for the player. Its text is plain, with `code` in backticks.
-type PlaybackStep struct {
-	Title string `json:"title"`
-	Text  string `json:"text"`
-	// Line is the line of the program to highlight, from 1, and Source is its text.
-	Line   int           `json:"line,omitempty"`
-	Source string        `json:"source,omitempty"`
-	Scene  diagram.Scene `json:"scene" ts:"Scene"`
-}
-
-// narrator words and draws one result.
+// narrator words one result.
 type narrator struct {
 	Result
 	catalog *locale.Catalog
-	paths   []string // of the znodes to draw
+	initial Cluster
+	paths   []string // of the znodes that every row lists
 }
 
 func (n narrator) format(key string, args ...any) string {
@@ -52,22 +43,9 @@ func (r Result) Summary(catalog *locale.Catalog) string {
 		"faults", faults, "states", n.format("states", "count", r.States))
 }
 
-// Playback returns the initial cluster and then, if there is a counterexample, its steps and the broken
-// property. The zero Result shows the cluster of the first stage.
-func (r Result) Playback(catalog *locale.Catalog) []PlaybackStep {
-	if r.Bounds.Brokers == 0 {
-		r.Bounds.Brokers = maxBrokers
-	}
-	n, cluster := narrator{r, catalog, pathsOf(r.Steps)}, initialCluster(r.Bounds)
-	steps := []PlaybackStep{{Title: n.format("start.title"), Text: n.format("start.text"), Scene: n.still(cluster)}}
-	for _, s := range r.Steps {
-		steps = append(steps, PlaybackStep{n.title(s), n.text(s), s.Line, s.Source, n.scene(cluster, s)})
-		cluster = s.After
-	}
-	if r.Violation != "" {
-		steps = append(steps, n.conclusion(r.Steps[len(r.Steps)-1]))
-	}
-	return steps
+// Title names the violation for a heading.
+func (v Violation) Title(catalog *locale.Catalog) string {
+	return catalog.Format("modelcheck." + string(v) + ".title")
 }
 
 var faultNames = map[MoveKind]string{Crash: "crash", Expire: "expire", Delete: "delete"}
@@ -76,11 +54,11 @@ var faultNames = map[MoveKind]string{Crash: "crash", Expire: "expire", Delete: "
 func (n narrator) title(s Step) string {
 	key, subject := "call", ""
 	if s.Op != nil {
-		subject = n.label(*s.Op)
+		subject = strings.TrimSpace(s.Op.Kind.String() + " " + s.Op.Path)
 	}
 	switch {
 	case s.Kind == Delete && s.Op.Kind == zk.Multi:
-		key, subject = "deleteAll", fmt.Sprint(*s.Sending.znode(s.Op.Ops[0].Path).Owner)
+		key, subject = "deleteAll", fmt.Sprint(*s.Before.znode(s.Op.Ops[0].Path).Owner)
 	case s.Kind == Delete:
 		key, subject = "delete", s.Op.Path
 	case s.Kind >= Crash:
@@ -131,13 +109,13 @@ func (n narrator) text(s Step) string {
 			key += "Succeeded"
 		}
 		say(key, "call", quote(describe(*s.Op)), "response", quote(s.Response))
-		if s.Stat != "" {
-			say("stat", "stat", quote(s.Stat))
+		if s.Stat != nil {
+			say("stat", "stat", quote(s.Stat.String()))
 		}
 		if s.IsUnsorted {
 			say("unsorted")
 		}
-		if s.Op.Watch && s.Code == zk.NoNode && s.Op.Kind != zk.Exists {
+		if s.missesWatch() {
 			say("noWatch")
 		}
 	}
@@ -153,35 +131,39 @@ func (n narrator) text(s Step) string {
 
 func (n narrator) join(sentences []string) string { return strings.Join(sentences, n.format("space")) }
 
-// conclusion names the broken property, and the facts that break it.
-func (n narrator) conclusion(last Step) PlaybackStep {
-	c, scene := last.After, n.still(last.After)
+// conclusion states the broken property, and the facts that break it.
+func (n narrator) conclusion(last Step) string {
+	c := last.After
 	var controllers []string
 	var subject Broker
 	for _, b := range c.Brokers {
 		if b.IsController {
 			controllers = append(controllers, fmt.Sprint(b.ID))
-			scene.Subjects = append(scene.Subjects, nodeID(b.ID))
 		}
 		if isAboutIdle := n.Violation == OldEpoch || n.Violation == LostDecision; isAboutIdle && b.IsController ||
 			!isAboutIdle && b.ID == last.Broker {
 			subject = b
 		}
 	}
-	if n.Violation == StaleDecision || n.Violation == LostDecision {
-		scene.Subjects = []string{znodeID(decisionPath)}
-	}
-	step := PlaybackStep{Title: n.format(string(n.Violation) + ".title"), Scene: scene}
+	var line int
 	var detail string
 	if n.Error != nil {
-		step.Line, detail = n.Error.Line, cmp.Or(n.Error.Detail, n.format("tooManySteps"))
+		line, detail = n.Error.Line, cmp.Or(n.Error.Detail, n.format("tooManySteps"))
 	}
-	step.Text = n.format(string(n.Violation)+".text",
+	return n.format(string(n.Violation)+".text",
 		"broker", subject.ID, "epoch", subject.Epoch, "controllers", strings.Join(controllers, n.format("and")),
 		"highest", c.HighestEpoch, "stored", c.StoredEpoch,
 		"written", epochOfDecision([]byte(c.znode(decisionPath).Data)),
-		"calls", maxCalls, "steps", maxStepsToIdle, "line", step.Line, "detail", quote(detail))
-	return step
+		"calls", maxCalls, "steps", maxStepsToIdle, "line", line, "detail", quote(detail))
+}
+
+// advice says where to look for the cause of the violation, given the final state.
+func (n narrator) advice(c Cluster) string {
+	key := string(n.Violation) + ".advice"
+	if n.Violation == NoController && slices.ContainsFunc(c.Znodes, func(z Znode) bool { return z.Owner != nil }) {
+		key = "noController.ownerAdvice"
+	}
+	return n.format(key)
 }
 
 // quote marks a text that the program controls as code.

@@ -3,12 +3,10 @@
 import { nothing } from 'lit-html';
 import { AsyncDirective, directive, type ElementPart } from 'lit-html/async-directive.js';
 import { showError } from '../../state/notice.ts';
-import type { Editor, EditorOptions } from './editor.ts';
+import type { Editor, EditorOptions, LineMark } from './editor.ts';
 
 interface Props extends EditorOptions {
-  errorLine?: number | undefined;
-  /** The line that the step on the diagram is about. */
-  stepLine?: number | undefined;
+  marks?: LineMark[];
 }
 
 class CodeField extends AsyncDirective {
@@ -37,8 +35,7 @@ class CodeField extends AsyncDirective {
 
   private sync(editor: Editor): void {
     editor.setCode(this.props.code);
-    const { stepLine, errorLine } = this.props;
-    editor.mark(stepLine ?? errorLine, stepLine && stepLine !== errorLine ? 'step' : 'error');
+    editor.mark(this.props.marks ?? []);
   }
 
   protected override disconnected(): void {

@@ -21,11 +21,19 @@ export interface EditorOptions {
   actions?: { change: (code: string) => void; run: () => void; rejectLong: () => void };
 }
 
+export interface LineMark {
+  /** Counted from 1. */
+  line: number;
+  /** The editor scrolls to a step. A position has only its label. */
+  kind: 'error' | 'step' | 'position';
+  label?: string;
+}
+
 export interface Editor {
   /** Replaces the text, which Undo can take back. It does not report a change. */
   setCode(code: string): void;
-  /** Marks a line, counted from 1, until the next edit. */
-  mark(line: number | undefined, kind: 'error' | 'step'): void;
+  /** Marks lines until the next edit. */
+  mark(marks: LineMark[]): void;
   destroy(): void;
 }
 
@@ -36,6 +44,18 @@ const theme = EditorView.theme({
   '.cm-scroller': { borderRadius: 'inherit', fontFamily: 'var(--mono)', lineHeight: '1.55' },
   '.cm-content': { padding: '8px 0', caretColor: 'var(--ink)', fontVariantLigatures: 'none' },
   '.cm-gutters': { border: 'none', background: 'var(--sunk)', color: 'var(--muted)' },
+  '.cm-line': { paddingLeft: 'calc(var(--hang) + 6px)', textIndent: 'calc(-1 * var(--hang))' },
+  '.cm-line[data-label]::after': {
+    content: 'attr(data-label)',
+    display: 'inline-block',
+    marginLeft: '1ch',
+    padding: '0 6px',
+    borderRadius: '4px',
+    background: 'var(--ink)',
+    color: 'var(--surface)',
+    font: '600 13px/18px var(--ui)',
+    textIndent: '0',
+  },
   '.cm-step': { background: 'var(--accentT)', boxShadow: 'inset 3px 0 var(--accent)' },
   '.cm-error': { background: 'var(--errT)', boxShadow: 'inset 3px 0 var(--err)' },
 });
@@ -47,17 +67,32 @@ const colors = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--ok)' },
 ]);
 
-const setMark = StateEffect.define<{ line: number | undefined; kind: string }>();
+/** The rest of a wrapped line is indented by half a level more than its start, so it cannot pass for a block. */
+const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) => {
+  const maxColumns = 18;
+  const lines = Array.from({ length: doc.lines }, (_, i) => {
+    const { from, text } = doc.line(i + 1);
+    const columns = Math.min(text.search(/[^ ]|$/) + 2, maxColumns);
+    return Decoration.line({ attributes: { style: `--hang: ${columns}ch` } }).range(from);
+  });
+  return Decoration.set(lines);
+});
 
-const markedLine = StateField.define<DecorationSet>({
+const setMarks = StateEffect.define<LineMark[]>();
+
+const markedLines = StateField.define<DecorationSet>({
   create: () => Decoration.none,
-  update(marks, { effects, docChanged, newDoc }) {
-    const effect = effects.find((other) => other.is(setMark));
-    if (!effect) return docChanged ? Decoration.none : marks;
-    const { line, kind } = effect.value;
-    if (!line) return Decoration.none;
-    const { from } = newDoc.line(Math.min(line, newDoc.lines));
-    return Decoration.set(Decoration.line({ class: `cm-${kind}` }).range(from));
+  update(decorations, { effects, docChanged, newDoc }) {
+    const marks: LineMark[] | undefined = effects.find((other) => other.is(setMarks))?.value;
+    if (!marks) return docChanged ? Decoration.none : decorations;
+    const ranges = marks.map(({ line, kind }) => {
+      const labels = marks.flatMap((other) => (other.line === line && other.label) || []);
+      const attributes: Record<string, string> =
+        labels.length > 0 ? { 'data-label': labels.join(' · ') } : {};
+      const { from } = newDoc.line(Math.min(line, newDoc.lines));
+      return Decoration.line({ class: `cm-${kind}`, attributes }).range(from);
+    });
+    return Decoration.set(ranges, true);
   },
   provide: (field) => EditorView.decorations.from(field),
 });
@@ -78,7 +113,7 @@ function editing({ change, run, rejectLong }: NonNullable<EditorOptions['actions
     indentOnInput(),
     indentUnit.of('    '),
     bracketMatching(),
-    markedLine,
+    markedLines,
     EditorState.changeFilter.of(({ newDoc, startState }) => {
       const isTooLong = newDoc.length > Math.max(maxLength, startState.doc.length);
       if (isTooLong) rejectLong();
@@ -105,6 +140,8 @@ export function createEditor(host: Element, { code, label, actions }: EditorOpti
     extensions: [
       theme,
       lineNumbers(),
+      EditorView.lineWrapping,
+      hangingIndent,
       pythonLanguage,
       syntaxHighlighting(colors),
       // Not all accessibility tools count editable content as focusable.
@@ -119,10 +156,11 @@ export function createEditor(host: Element, { code, label, actions }: EditorOpti
       if (insert === doc.toString()) return;
       view.dispatch({ changes: { from: 0, to: doc.length, insert }, userEvent: 'external' });
     },
-    mark(line, kind) {
-      view.dispatch({ effects: setMark.of({ line, kind }) });
+    mark(marks) {
+      view.dispatch({ effects: setMarks.of(marks) });
+      const line = marks.find(({ kind }) => kind === 'step')?.line;
       // If the editor is below the diagram, scrolling to it would hide the step.
-      if (line && line !== marked && kind === 'step' && !isStacked()) {
+      if (line && line !== marked && !isStacked()) {
         const { from } = view.state.doc.line(Math.min(line, view.state.doc.lines));
         view.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 60 }) });
       }

@@ -1,24 +1,8 @@
-// What a stage of the election project has in place of scenarios: the steps of the checker's
-// counterexample, and a summary of the API.
+// A summary of the API of the election project.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PlayerStep } from '../../engine/player.ts';
-import type { Election } from '../../gen/exercise.ts';
+import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
-import { narratedText } from '../../views/narration/narrated.ts';
 import { withCode } from '../../views/narration/prose.ts';
-
-/** There is no trace, so each step counts as one event. */
-export function electionSteps({ steps }: Election): PlayerStep[] {
-  return steps.map(({ title, text, line, source, scene }, i) => {
-    const narrated = narratedText(title, [text]);
-    const code = html`<p class="step-line">
-      <span>${t('exercise.election.line', { n: line ?? 0 })}</span> <code>${source}</code>
-    </p>`;
-    const body = (): unknown => [source ? code : nothing, narrated.body()];
-    return { ...narrated, body, scene, from: i - 1, to: i };
-  });
-}
 
 const signatures = `zk.create(path, data, ephemeral=False, sequential=False)
 zk.get(path, watch=False)

@@ -6,16 +6,18 @@ import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
 import { engineStatus } from '../../ui/engine-status.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
+import type { Content } from '../../ui/template.ts';
 import type { Selection } from '../../views/cluster/diagram.ts';
 import { playerLayout } from '../player/layout.ts';
 import { openMenu } from '../sandbox/menus.ts';
 import type { Entry } from './catalog.ts';
 import { terminal } from './commands.ts';
 import { operatorConsole } from './console.ts';
+import { counterexample } from './counterexample.ts';
 import { choiceMarks, chooseOnDiagram, leaderBar } from './leaders.ts';
 import { exerciseList } from './list.ts';
 import { exercisePanel } from './panel.ts';
-import { opening, view } from './state.ts';
+import { opening, type View, view } from './state.ts';
 
 /** Commands always go at the end of the run, so a message of the past cannot be intercepted. */
 function select(selection: Selection, anchor: SVGElement): void {
@@ -44,6 +46,14 @@ function loadingPage({ title, description }: Entry): TemplateResult {
   );
 }
 
+/** Returns what takes the place of the cluster diagram, if anything. */
+function stage({ screen, revealed }: View): Content {
+  if (screen.program?.election) return counterexample();
+  return screen.console && !revealed
+    ? html`${operatorConsole(screen.console)}${scrollCue()}`
+    : nothing;
+}
+
 export function exerciseLayout(): TemplateResult {
   const current = view.value;
   if (!current && opening.value) return loadingPage(opening.value);
@@ -53,10 +63,7 @@ export function exerciseLayout(): TemplateResult {
   return playerLayout({
     title: variant.entry.title,
     aside: exercisePanel(current),
-    stage:
-      screen.console && !revealed
-        ? html`${operatorConsole(screen.console)}${scrollCue()}`
-        : nothing,
+    stage: stage(current),
     belowStage: screen.commands && !revealed ? terminal() : leaderBar(current),
     shrinksDiagram: screen.kind === 'controller', // The leader bar takes some of its height.
     diagramButtons: () => marks,

@@ -10,6 +10,7 @@ import type { Call, Item, Playback, Screen } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
+import { isStacked } from '../../state/viewport.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
@@ -17,6 +18,7 @@ import { withCode } from '../../views/narration/prose.ts';
 import { authoredText } from '../player/authored.ts';
 import { checking } from './assignment.ts';
 import { codeField } from './code-field.ts';
+import { pauseRows, playRows, rowMarks, violation } from './counterexample.ts';
 import { electionAPI } from './election.ts';
 import { gradeVariant, keepPoints } from './grading.ts';
 import { show, type View, view, withView } from './state.ts';
@@ -72,6 +74,12 @@ function playScenario(playback: Playback, event: number): void {
 
 /** On a phone, the diagram is above the results, and each step that plays would scroll back to it. */
 function scrollToResults(): void {
+  if (violation.value) {
+    // The counterexample explains itself, and is best read beside the code.
+    const target = isStacked() ? '#stage' : '.program-editor';
+    document.querySelector(target)?.scrollIntoView({ block: isStacked() ? 'start' : 'end' });
+    return;
+  }
   document
     .querySelector('.test-results :is(.mistake, .solved)')
     ?.scrollIntoView({ block: 'nearest' });
@@ -101,9 +109,7 @@ async function test(asked: View, monitor: Monitor): Promise<void> {
     // The steps that lead up to the answer are on the timeline.
     const call =
       example && (example.calls?.find(({ isSuspect }) => isSuspect) ?? example.calls?.[0]);
-    await (example
-      ? showScenario(next, example, call ? call.event : 0)
-      : show(next, screen.program!.election && 1));
+    await (example ? showScenario(next, example, call ? call.event : 0) : show(next));
     requestAnimationFrame(scrollToResults);
     if (screen.points > 0) await gradeVariant(variant);
   }, asked);
@@ -179,6 +185,11 @@ function restoreButton(
   </button>`;
 }
 
+function pause(): void {
+  player.pause();
+  pauseRows();
+}
+
 function editor(current: View): TemplateResult {
   const { variant, part, screen } = current;
   const { starter, errorLine, election } = screen.program!;
@@ -187,6 +198,7 @@ function editor(current: View): TemplateResult {
     saveEdit(variant, part, { code: code || '\n' }); // An empty string would bring the starter code back.
   };
   const code = currentCode(current);
+  const error = errorLine ? [{ line: errorLine, kind: 'error' as const }] : [];
   const field = codeField({
     code,
     label: t('exercise.program.editor'),
@@ -195,8 +207,7 @@ function editor(current: View): TemplateResult {
       run: () => void runTests(),
       rejectLong: () => (notice.value = t('exercise.program.tooLong')),
     },
-    errorLine: isTested(current) ? errorLine : undefined,
-    stepLine: isTested(current) ? election?.steps[player.index.value]?.line : undefined,
+    marks: isTested(current) ? [...error, ...rowMarks()] : [],
   });
   const passingCode = (checking && loadWork(variant, part).kept.at(-1)?.code) || '';
   const kept = html`<p class="hint passing-code">
@@ -204,7 +215,7 @@ function editor(current: View): TemplateResult {
     ${code === passingCode ? nothing : restoreButton(current, 'passing', passingCode)}
   </p>`;
   return html`<div class="program-editor">
-    <div class="code-field" data-editor @focusin=${() => player.pause()} ${field}></div>
+    <div class="code-field" data-editor @focusin=${pause} ${field}></div>
     <details class="hint" ?open=${Boolean(errorLine)}>
       <summary>${t('exercise.program.help')}</summary>
       <p>${t('exercise.program.language')}</p>
@@ -251,11 +262,16 @@ function smallestCall({ text, result, output }: Call): TemplateResult {
     </p>`;
 }
 
+function watchCounterexample(): void {
+  playRows(1);
+  requestAnimationFrame(scrollToResults);
+}
+
 function testResult(current: View, item: Item): TemplateResult {
   const { prompt, met, failingCall, failure, explanation } = item;
-  const name = html`<span>${unsafeHTML(prompt)}</span>`;
-  const violation = current.screen.program!.election?.steps.slice(1).at(-1);
-  if (!checking || (!met && !failingCall && !violation)) {
+  const broken = violation.value;
+  const name = html`<span>${broken?.title ?? unsafeHTML(prompt)}</span>`;
+  if (!checking || (!met && !failingCall && !broken)) {
     return html`<li data-status="open">
       <p class="test-name"><span>•</span>${name}</p>
     </li>`;
@@ -265,17 +281,12 @@ function testResult(current: View, item: Item): TemplateResult {
     <span class="sr-only">${t(met ? 'exercise.program.passed' : 'exercise.program.failed')}</span>
     ${name}
   </p>`;
-  if (violation) {
+  if (broken) {
     return html`<li class="result mistake" data-status="violated">
       ${title}
-      <p><b>${violation.title}</b></p>
-      <p>${withCode(violation.text)}</p>
+      <p>${withCode(broken.text)}</p>
       ${authoredText(explanation)}
-      <button
-        class="text-button"
-        data-action="scenario"
-        @click=${() => withView((shown) => show(shown, 1))}
-      >
+      <button class="text-button" data-action="scenario" @click=${watchCounterexample}>
         ${t('exercise.election.watch')}
       </button>
     </li>`;

@@ -24,7 +24,6 @@ import { player } from '../../state/player.ts';
 import { narratedSteps } from '../../views/narration/narrated.ts';
 import { assignment, checking, classCode, entries, terms } from './assignment.ts';
 import type { Entry } from './catalog.ts';
-import { electionSteps } from './election.ts';
 import { type GradedPart, grade, gradePart, gradeVariant } from './grading.ts';
 import { practiceClass } from './link.ts';
 import { adaptNarration } from './narration.ts';
@@ -151,8 +150,7 @@ async function prepare({
   revealed,
   playback,
 }: View): Promise<[PlayerStep[], HistoryEntry?]> {
-  const election = screen.program?.election;
-  if (election) return [electionSteps(election).slice(0, checking ? undefined : 1)];
+  if (screen.program?.election) return [[]];
   const inputs = revealed ? (playback ?? screen.full) : screen.visible;
   const run = rootEntry(await engine.openRun(inputs));
   const narration = adaptNarration(screen, revealed, await engine.narrate(run.inputs, screen.from));
