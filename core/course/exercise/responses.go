@@ -28,6 +28,8 @@ type Response struct {
 	// "Broker {a}" for "Broker 2". The student's answer gets only variables of the same kind as those in the
 	// correct one. Both are empty for a goal.
 	Literal, Symbolic Answer
+	// Violation names the property that an election has broken, if any.
+	Violation string
 }
 
 // Answer is what a student answered, which is untrusted, and the correct answer. Equal answers have the
@@ -45,6 +47,9 @@ func (r *Report) Responses(language string, catalog *locale.Catalog) []PartRespo
 			response := Response{ID: result.ID, Met: result.Met}
 			if result.key == nil {
 				response.Skipped = len(part.Solution.Commands) == 0 && part.Solution.Code == ""
+				if violation := part.outcome.Election.Violation; violation != "" {
+					response.Violation = violation.Title(catalog)
+				}
 			} else {
 				key := *result.key
 				if result.key = &key; key.move.kind != "" {

@@ -22,6 +22,8 @@ type questionSummary struct {
 	Path                     string // for --withdraw
 	Wrong, Answered, Skipped int
 	WrongAnswers             []wrongAnswer // the most common first
+	// HasViolations is set for a stage of the election, whose WrongAnswers are the broken properties.
+	HasViolations bool
 	// Task and File explain the variables in the answers. They are empty if there are none.
 	Task, File string
 
@@ -98,6 +100,9 @@ func (q *questionSummary) groupAnswers() {
 		answer := response.Literal
 		if useVariables {
 			answer = response.Symbolic
+		}
+		if response.Violation != "" {
+			answer.Got, q.HasViolations = response.Violation, true
 		}
 		if response.Skipped || response.Met || answer.Got == "" {
 			continue

@@ -17,6 +17,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/load"
@@ -86,6 +87,26 @@ func TestStatistics(t *testing.T) {
 	assert.Equal(t, []string{"Elect a leader 3/4, 0 skipped", "Restore writes 1/3, 1 skipped"}, missed)
 	assert.Equal(t, []partSummary{{"An offline partition", "Restore writes", 1, 4}}, results.skippedParts())
 	assert.Contains(t, string(format(t, results)[reportFile]), "<code>orders-0</code> accepts writes.")
+}
+
+func TestReportCountsElectionsByViolation(t *testing.T) {
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	e := c.Exercise("write-election")
+	var files []lms.File
+	for student, name := range map[string]string{"Ada": "epoch-race", "Bob": "unfenced", "Eve": "epoch-race"} {
+		code, err := os.ReadFile("../../../core/course/modelcheck/testdata/wrong-" + name + ".star")
+		require.NoError(t, err)
+		s, work := exercise.NewSubmission(student, "fall", "election"), e.Variant("fall", student).EmptyWork()
+		work.Parts["zombie"] = []exercise.PartWork{
+			{Hash: e.Hash(e.Parts[2]), Engine: scenario.Version, Code: string(code)},
+		}
+		s.Work[e.ID] = work
+		files = append(files, lms.File{Path: student + ".json", Data: s.JSON()})
+	}
+	results := grade(t, Options{Course: c, Language: "en", Jobs: 2}, files...)
+	assert.Regexp(t, `Result of the check.*\s*<tr><td>2</td><td>Violation: no controller</td></tr>\s*`+
+		`<tr><td>1</td><td>Violation: an old decision replaces`, string(format(t, results)[reportFile]))
 }
 
 func TestWrongAnswersAreGroupedAcrossVariants(t *testing.T) {
