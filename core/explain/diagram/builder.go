@@ -64,6 +64,9 @@ func (b *Builder) Beat(from, to int, show Show) Scene {
 
 func (s *scope) scene() (scene Scene) {
 	s.animate(&scene)
+	if s.hides("elapsed-time") {
+		scene.OmitElapsedTime()
+	}
 	scene.Subjects = resolveSubjects(s.show.Subjects, scene.ids())
 	scene.Description = s.describe(scene)
 	if len(scene.Messages) == 0 && !s.isOpen() {
@@ -90,7 +93,7 @@ func (b *Builder) MarkNewRun(scene *Scene, last int) {
 	}
 }
 
-// OmitElapsedTime removes captions such as "15 s later", for a scene that nothing precedes.
+// OmitElapsedTime removes captions such as "15 s later", which mean nothing if no scene precedes this one.
 func (s *Scene) OmitElapsedTime() {
 	for i := range s.Stages {
 		s.Stages[i].Frame.Caption, s.Stages[i].Ticks = "", nil

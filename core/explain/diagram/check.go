@@ -43,7 +43,8 @@ func (b *Builder) Check(from, to int, show Show) error {
 		checkEntries("details", show.Details,
 			[]string{"watches", "owners", "addresses", "versions", "zxids", "sessions"}, nil),
 		b.checkPanels(show.Panels),
-		checkEntries("hide", show.Hide, []string{"zookeeper", "controller", "leader-epoch", "producer", "writes"}, nil),
+		checkEntries("hide", show.Hide,
+			[]string{"zookeeper", "controller", "leader-epoch", "producer", "writes", "elapsed-time"}, nil),
 		s.checkMessages(),
 		s.checkSubjects(),
 	)

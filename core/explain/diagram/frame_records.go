@@ -92,7 +92,9 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 		if reason := s.stallReason(name); reason != "" {
 			p.State, p.Status = "waiting", reason
 		}
-		p.Status = s.format("producer.waiting", "time", s.text.Duration(waitedMS)) + separator + p.Status
+		if !s.hides("elapsed-time") {
+			p.Status = s.format("producer.waiting", "time", s.text.Duration(waitedMS)) + separator + p.Status
+		}
 	} else if !isUnreachable && !path.Running().Get(s.doc) {
 		p.State, p.Node = "stopped", ""
 		p.Status = s.format(pick(hasMetadata, "status.stopped", "status.notStarted"))

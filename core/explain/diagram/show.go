@@ -28,7 +28,8 @@ type Show struct {
 	Details []string `yaml:"details" json:"details,omitempty"`
 	// Hide omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
 	// them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
-	// "writes" empties that row of the timeline, for a question that it would answer.
+	// "writes" empties that row of the timeline, for a question that it would answer. "elapsed-time" omits
+	// captions such as "3 s later" and how long a producer has waited, so that sessions have the only clocks.
 	Hide []string `yaml:"hide" json:"hide,omitempty"`
 	// Panels lists "broker-states" or "notifications". "compare:FACT" puts the copies of a fact in ZooKeeper,
 	// the controller cache and the brokers side by side. FACT is "brokers", "broker-epoch:BROKER",

@@ -151,6 +151,7 @@ func (n *Narrator) episode(end int) []Step {
 		if g.facts[0].IsCommand() || g.rule.isOutsideAction() {
 			step.Kind = "command"
 		}
+		step.Milestone = slices.Contains(milestoneKeys, g.rule.key)
 		words := n.text.describe(g, step.To)
 		step.Title, step.Text = words.title, append(words.facts, n.unexplained(words.explanations)...)
 		if words.recap != "" {

@@ -23,6 +23,12 @@ import (
 
 // This file picks the events that deserve a step. Any other event is absorbed by a neighboring step.
 
+// milestoneKeys are the rules for a change of the controller, the live brokers or a leader.
+var milestoneKeys = list{
+	"elected", "exit", "exit.tooSoon", "brokers.new", "brokers.dead", "brokers.bounced", "brokers.mixed",
+	"leader", "leader.unclean",
+}
+
 // commandRule covers the script commands. Each of these events starts an episode.
 func (s snapshot) commandRule(event *trace.Event) rule {
 	onBroker := func(key string, broker kafka.BrokerID, through filter) rule {

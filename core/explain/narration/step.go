@@ -18,6 +18,8 @@ type Step struct {
 	// "outcome" for a summary.
 	Kind  string `json:"kind" enum:"state,command,event,outcome"`
 	Title string `json:"title"`
+	// Milestone marks one of the few events that a short account of the run would mention.
+	Milestone bool `json:"milestone,omitempty"`
 	// Problems lists the incidents of an outcome, the worst first. Text follows them.
 	Problems []Problem `json:"problems,omitempty"`
 	// Text holds paragraphs of plain text, with `code` in backticks.

@@ -557,7 +557,8 @@ export interface Show {
   /**
    * `hide` omits "zookeeper", "controller", "leader-epoch" or "producer", for a reader who has not met
    * them yet. Otherwise a steady producer and the logs of its partition are drawn with that partition.
-   * "writes" empties that row of the timeline, for a question that it would answer.
+   * "writes" empties that row of the timeline, for a question that it would answer. "elapsed-time" omits
+   * captions such as "3 s later" and how long a producer has waited, so that sessions have the only clocks.
    */
   hide?: string[];
   /**
@@ -607,6 +608,8 @@ export interface Step {
    */
   kind: 'state' | 'command' | 'event' | 'outcome';
   title: string;
+  /** `milestone` marks one of the few events that a short account of the run would mention. */
+  milestone?: boolean;
   /** `problems` lists the incidents of an outcome, the worst first. Text follows them. */
   problems?: Problem[];
   /** `text` holds paragraphs of plain text, with `code` in backticks. */
