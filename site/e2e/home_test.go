@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const homeCaption, homeButton = ".demo-caption", ".demo .cluster-buttons button"
+const homeCaption, homeButton = ".demo-caption", ".demo-buttons button"
 
 // With reduced motion, playback stops at each outcome, so the test cannot miss one.
 func TestJourneyHomeCluster(t *testing.T) {
@@ -22,11 +22,13 @@ func TestJourneyHomeCluster(t *testing.T) {
 	p.clickButton(homeButton, "Crash broker 0")
 	p.clickButton(homeButton, "Crashing…") // must not crash it twice
 	p.waitForText(homeCaption, "Loading the simulator")
-	height := p.bounds(".demo").Height
+	height, buttons := p.bounds(".demo").Height, p.bounds(homeButton)
 
 	release()
 	p.waitForText(homeCaption, "orders-0 had no working leader for 18 s")
 	require.Equal(t, []string{"Restart broker 0", "Crash broker 1", "Crash broker 2"}, p.texts(homeButton))
+	require.Contains(t, p.text(homeCaption), "Broker 1 is now the controller")
+	require.Equal(t, buttons, p.bounds(homeButton))
 	require.Equal(t, height, p.bounds(".demo").Height)
 	p.clickButton(homeButton, "Restart broker 0")
 	p.waitForText(homeCaption, "The cluster is healthy.")
@@ -52,7 +54,7 @@ func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
 	p.waitForText(homeCaption, "The simulator could not start")
 	online.Store(true)
 	p.clickButton(".demo button", "Try again")
-	p.waitForText(`.demo [data-target="broker:1"]`, "Restart broker 1")
+	p.waitForText(".demo-buttons", "Restart broker 1")
 }
 
 func TestHomeLinks(t *testing.T) {

@@ -130,10 +130,27 @@ func TestSandboxTopicPlaysToItsOutcomeAndPauses(t *testing.T) {
 	p.waitUntil("globalThis.controllerscopePage?.player.timeMs.value > 3000")
 	p.commitValue(".speed-select", "4")
 	p.clickButton(".topics button", "Controller election")
-	p.waitForText(".log .open #headline", "Broker 1 becomes the controller")
+	p.waitForText(".log .passing #headline", "Broker 1 becomes the controller")
 	p.waitForText("[data-action=play]", "Play")
 	require.True(t, p.exists(".log-outcome #headline"))
 	require.Regexp(t, `\nbroker kill 0\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
+	p.requireNoErrors()
+}
+
+func TestSandboxOpensAStepWherePlaybackPauses(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.runCommand("broker crash 0")
+	p.goTo(1)
+	require.Contains(t, p.text(".log .open"), "Only a controller can replace a failed leader")
+	p.execute(`Object.defineProperty(document, 'hidden', {value: true});
+		document.dispatchEvent(new Event('visibilitychange'))`) // holds the clock
+	p.click("[data-action=play]")
+	require.Contains(t, p.text(".log .passing"), "The controller, broker 0, crashes")
+	require.False(t, p.exists(".log .step-text"))
+	p.pauseClock()
+	require.True(t, p.exists(".log .open .step-text"))
 	p.requireNoErrors()
 }
 

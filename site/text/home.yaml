@@ -17,6 +17,7 @@ cluster:
   show:
     znodes: [/controller]
     partitions: [orders-0]
+    hide: [elapsed-time]
   title: {en: Crash a broker and see what happens, zh: 让一个 Broker 宕机，看看会发生什么}
   about:
     en: This cluster is a simulation that runs in your browser. Broker 0 is the controller, and it also receives the producer's writes.

@@ -2,7 +2,8 @@
 // the run, extends it a second at a time with ordinary script lines.
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
-import type { Beat } from '../engine/player.ts';
+import { Pace } from '../engine/pace.ts';
+import type { Beat, BeatSource, PlayerStep } from '../engine/player.ts';
 import { notice, showError } from '../state/notice.ts';
 import { cursor, player } from '../state/player.ts';
 import { openOverlays } from '../ui/overlays.ts';
@@ -113,8 +114,7 @@ async function fetchBeat(): Promise<Beat | undefined> {
   return beatAfter(currentEntry.value!, after);
 }
 
-/** The player's BeatSource. */
-export async function nextBeat(wanted: () => boolean): Promise<Beat | undefined> {
+async function nextBeat(wanted: () => boolean): Promise<Beat | undefined> {
   let result: { beat: Beat | undefined } | undefined;
   while (!result && wanted()) {
     await released();
@@ -130,4 +130,13 @@ export async function nextBeat(wanted: () => boolean): Promise<Beat | undefined>
     showError,
   );
   return result?.beat;
+}
+
+/** Returns the player's source of beats, which leave time to read `textOf` each step. */
+export function pacedBeats(textOf = (step: PlayerStep): string => step.title): BeatSource {
+  const pace = new Pace(textOf);
+  return async (wanted) => {
+    const beat = await nextBeat(wanted);
+    return beat && wanted() ? pace.apply(beat, cursor.value, player.steps.value) : undefined;
+  };
 }

@@ -1,11 +1,12 @@
-// The button in each broker of the home page's cluster, which crashes or restarts it.
+// The buttons that crash and restart the brokers of the home page's cluster. They are outside the
+// diagram, whose parts change their size during a failover.
 
 import { effect, signal } from '@preact/signals-core';
-import { html } from 'lit-html';
-import type { Node, Scene } from '../../gen/diagram.ts';
+import { html, type TemplateResult } from 'lit-html';
+import type { Node } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { runOperation, unshownCommand, working } from '../../session/session.ts';
-import type { Annotations } from '../../views/cluster/diagram.ts';
+import { cursor, player } from '../../state/player.ts';
 import { momentAt } from '../../views/cluster/timeline.ts';
 
 const actions = {
@@ -38,21 +39,22 @@ function run(broker: string, action: Action): void {
   void runOperation(`${action.command} ${broker}`);
 }
 
+function button({ id, state }: Node): TemplateResult {
+  const broker = id.slice('broker:'.length);
+  const action = state === 'down' ? actions.restart : actions.crash;
+  const waiting = pending.value[broker];
+  return html`<button
+    class=${action.style}
+    aria-disabled=${waiting !== undefined}
+    @click=${() => run(broker, action)}
+  >
+    ${waiting ? t(waiting.busy) : t(action.label, { broker })}
+  </button>`;
+}
+
 /** A click takes effect at the end of the beat that is playing, so that moment decides the button. */
-export function brokerButtons(): Annotations {
-  const clicked = pending.value;
-  const button = ({ id, state }: Node) => {
-    const broker = id.slice('broker:'.length);
-    const action = state === 'down' ? actions.restart : actions.crash;
-    const [label, waiting] = [t(action.label, { broker }), clicked[broker]];
-    const content = html`<button
-      class=${action.style}
-      aria-disabled=${waiting !== undefined}
-      @click=${() => run(broker, action)}
-    >
-      ${waiting ? t(waiting.busy) : label}
-    </button>`;
-    return { target: id, label, content };
-  };
-  return { buttonsOf: (scene: Scene) => momentAt(scene, Infinity).frame.nodes?.map(button) ?? [] };
+export function brokerButtons(): TemplateResult[] {
+  void cursor.value; // `player.shown` is not a signal, but changes with this one.
+  const { nodes = [] } = momentAt(player.shown!.scene, Infinity).frame;
+  return nodes.map(button);
 }

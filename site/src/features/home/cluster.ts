@@ -1,11 +1,11 @@
 // The home page's playable cluster: a sandbox session with a caption instead of the log, and one
-// button in each broker instead of the menus.
+// button for each broker instead of the menus.
 
 import { effect, signal } from '@preact/signals-core';
 import { html, render, type TemplateResult } from 'lit-html';
 import { addCatalog, type Catalog, t } from '../../lib/i18n.ts';
 import { appRoot, pageData } from '../../lib/page-config.ts';
-import { nextBeat, startClock, watchReader } from '../../session/clock.ts';
+import { pacedBeats, startClock, watchReader } from '../../session/clock.ts';
 import { commandEntry } from '../../session/history.ts';
 import { currentEntry, openImmediately } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
@@ -15,7 +15,8 @@ import { Diagram } from '../../views/cluster/diagram.ts';
 import type { Preset, RecordedOpening } from '../sandbox/clusters.ts';
 import { encodeRunLink } from '../share/run-link.ts';
 import { brokerButtons } from './buttons.ts';
-import { announcement, caption, lingerOnExit, shorten } from './caption.ts';
+import { announcement, caption, captionText } from './caption.ts';
+import { excerpt } from './excerpt.ts';
 
 /** Mirrors homeCluster in site/render. */
 interface ClusterData {
@@ -23,9 +24,6 @@ interface ClusterData {
   opening: RecordedOpening;
   strings: Catalog;
 }
-
-/** A visitor wants the outcome sooner than a student does. */
-const speed = 1.5;
 
 const diagram = new Diagram();
 /** The fragment of a link that opens the run in the sandbox. */
@@ -37,8 +35,8 @@ function open({ preset: { setup, script, show, title, about }, opening }: Cluste
     { setup, script, seed: 1 },
     {
       opening: { ...opening, show, label: '', title, text: [about] },
-      adapt: (steps) => steps.map(shorten),
-      beats: (wanted) => nextBeat(wanted).then((beat) => beat && lingerOnExit(beat)),
+      adapt: excerpt,
+      beats: pacedBeats(captionText),
     },
   );
   startClock();
@@ -69,14 +67,11 @@ export function showCluster(): void {
   addCatalog(data.strings);
   diagram.sizing = 'fit';
   player.display = diagram;
-  player.setSpeed(speed);
-  effect(() => {
-    diagram.annotations = brokerButtons();
-  });
   open(data);
   effect(() => {
     render(
-      html`<div class="demo-caption">${caption()}</div>
+      html`<div class="demo-buttons">${brokerButtons()}</div>
+        <div class="demo-caption">${caption()}</div>
         <div class="demo-stage">${diagram.element}</div>
         <div class="demo-controls">${controls(data)}</div>
         <p class="sr-only" role="status">${announcement.value}</p>`,

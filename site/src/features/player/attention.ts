@@ -2,6 +2,7 @@
 // and announces it to screen readers.
 
 import { effect, untracked } from '@preact/signals-core';
+import { isPassing } from '../../engine/pace.ts';
 import { player } from '../../state/player.ts';
 import { narrationHidden } from '../../state/presenter.ts';
 import { afterRender } from '../../ui/template.ts';
@@ -14,7 +15,8 @@ function announceStep(): (() => void) | undefined {
   const step = player.step.value;
   if (!step) return undefined;
   const narration = narrationHidden.value ? [] : [step.title, step.text];
-  const inPassing = player.beats && player.playing.peek() && step.kind === 'event';
+  const inPassing =
+    player.beats && player.playing.peek() && isPassing(player.steps.peek(), player.index.peek());
   // Only a new step is announced, and not a change in the number of steps.
   const position = untracked(() => positionLabel(player));
   const text = inPassing ? step.title : [position, ...narration].filter(Boolean).join('. ');

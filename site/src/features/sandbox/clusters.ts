@@ -4,7 +4,7 @@ import * as engine from '../../engine/client.ts';
 import type { Scene, Show, Slot } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
-import { nextBeat, startClock } from '../../session/clock.ts';
+import { pacedBeats, startClock } from '../../session/clock.ts';
 import { deserialize, lastEvent, rootEntry } from '../../session/history.ts';
 import { enqueue, openImmediately, openSession } from '../../session/session.ts';
 import { type Opening, type Suggestion, stepsOf } from '../../session/steps.ts';
@@ -62,7 +62,7 @@ function openingOf(preset: Preset, at: number): Opening {
 
 export function openDefaultCluster(): void {
   const opening = { ...openingOf(presets[0]!, data.opening.at), ...data.opening };
-  openImmediately(inputsOf(presets[0]!), { opening, openScript, beats: nextBeat });
+  openImmediately(inputsOf(presets[0]!), { opening, openScript, beats: pacedBeats() });
   startClock();
 }
 
@@ -76,7 +76,7 @@ export async function loadRun({ run, history = [], current = 0 }: LinkedRun): Pr
   const opened = {
     opening: preset && openingOf(preset, lastEvent(root)),
     openScript,
-    beats: nextBeat,
+    beats: pacedBeats(),
   };
   const shown = entries[current] ?? entries.at(-1)!;
   openSession(opened, entries, shown, await stepsOf(shown, opened));

@@ -1,10 +1,11 @@
-// The narration of a running sandbox: a list of the steps so far, with the current one in full.
-// Choosing an entry replays it, and Next goes on from there. The latest outcome stands below the
-// list, where later steps cannot push it out of view.
+// The narration of a running sandbox: a list of the steps so far. The current one is shown in full,
+// unless playback is only passing it. Choosing an entry replays it, and Next goes on from there.
+// The latest outcome stands below the list, where later steps cannot push it out of view.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { isPassing } from '../../engine/pace.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
@@ -24,15 +25,25 @@ function replay(index: number): void {
 /** The furthest step that the reader has reached. Going back does not take entries out of the log. */
 let furthest: PlayerStep | undefined;
 
+/** Whether a step will go by too quickly to read more than its title. */
+function passes(index: number): boolean {
+  return player.playing.value && isPassing(player.steps.value, index);
+}
+
 /**
  * Returns the outcome that still holds at a step: the latest one, unless a command has followed it.
  * The description of the cluster at the end of the run counts as one.
  */
 function standingOutcome(index: number): PlayerStep | undefined {
-  const step = player.steps.value.findLast(
-    ({ kind }, i) => 0 < i && i <= index && kind !== 'event',
-  );
-  return step?.kind === 'command' ? undefined : step;
+  const steps = player.steps.value;
+  const latest = steps.findLastIndex(({ kind }, i) => 0 < i && i <= index && kind !== 'event');
+  return steps[latest]?.kind === 'command' || passes(latest) ? undefined : steps[latest];
+}
+
+function titleButton(step: PlayerStep, index: number): TemplateResult {
+  return html`<button @click=${() => replay(index)}>
+    ${time(step)} <span>${step.title}</span>
+  </button>`;
 }
 
 function headline({ title }: PlayerStep): TemplateResult {
@@ -61,19 +72,22 @@ export function log(echo: (event: number) => Content): TemplateResult {
   const entry = (step: PlayerStep, i: number): unknown => {
     if (step === outcome && i === last) return nothing;
     if (i === index && step !== outcome) {
+      const command = step.kind === 'event' || outcome ? nothing : echo(step.to);
+      if (passes(i)) {
+        return html`<li class="passing" aria-current="step">
+          <h1 id="headline" tabindex="-1">${titleButton(step, i)}</h1>
+          ${command}
+        </li>`;
+      }
       return html`<li class="open" aria-current="step">
-        ${time(step)} ${headline(step)} ${step.body()} ${logNote(step.log)}
-        ${step.kind === 'event' || outcome ? nothing : echo(step.to)}
+        ${time(step)} ${headline(step)} ${step.body()} ${logNote(step.log)} ${command}
       </li>`;
     }
     if (!step.main) return nothing;
     const current = i === index ? 'step' : nothing;
     return guard(
       [step, current],
-      () =>
-        html`<li aria-current=${current}>
-          <button @click=${() => replay(i)}>${time(step)} <span>${step.title}</span></button>
-        </li>`,
+      () => html`<li aria-current=${current}>${titleButton(step, i)}</li>`,
     );
   };
   return html`<h2 class="log-title" id="log-title">${t('sandbox.log')}</h2>
