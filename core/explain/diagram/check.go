@@ -44,7 +44,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 			[]string{"watches", "owners", "addresses", "versions", "zxids", "sessions"}, nil),
 		b.checkPanels(show.Panels),
 		checkEntries("hide", show.Hide, []string{
-			"zookeeper", "controller", "roles", "acks", "high-watermark", "leader-epoch", "producer",
+			"zookeeper", "controller", "roles", "acks", "high-watermark", "leader-epoch", "producer", "elapsed-time",
 		}, nil),
 		s.checkMessages(),
 		s.checkSubjects(),

@@ -128,6 +128,9 @@ func (d *draft) drawFrames() {
 		if isIdle || d.isContinuous && p.waitedMS < minSilenceMS {
 			p.waitedMS = 0
 		}
+		if p.waitedMS > 0 && !d.isContinuous && !remote.IsLive(d.doc) { // the gaps too short to show add up
+			elapsedMS = max(elapsedMS, p.timeMS-p.waitedMS-d.timeAt(d.from))
+		}
 		d.ticks = append(d.ticks, d.ticksOf(previous, elapsedMS, p.waitedMS))
 		d.markArrivals(p, true)
 		if p.first <= p.last || p.waitedMS > 0 || d.isOpen() && len(p.arriving) > 0 {

@@ -627,6 +627,8 @@ export interface Step {
    */
   kind: 'state' | 'command' | 'event' | 'outcome';
   title: string;
+  /** `milestone` marks one of the few events that a short account of the run would mention. */
+  milestone?: boolean;
   /** `problems` lists the incidents of an outcome, the worst first. Text follows them. */
   problems?: Problem[];
   /** `text` holds paragraphs of plain text, with `code` in backticks. */

@@ -2,7 +2,10 @@
 
 import { signal } from '@preact/signals-core';
 
-export const presenterMode = signal(false);
+/** The query of a page that opens in presenter mode, so that a remote can go on to the next lesson. */
+export const presenterQuery = '?present=1';
+
+export const presenterMode = signal(globalThis.location?.search === presenterQuery);
 export const screenBlanked = signal(false);
 
 /** Whether the narration is hidden, so that an audience can explain the diagram first. */
