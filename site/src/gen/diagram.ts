@@ -577,7 +577,8 @@ export interface Show {
   /**
    * `hide` omits "zookeeper", "controller", "roles" (leader and follower), "acks", "high-watermark",
    * "leader-epoch" or "producer", for a reader who has not met them yet. Otherwise a steady producer and
-   * the logs of its partition are drawn with that partition.
+   * the logs of its partition are drawn with that partition. "elapsed-time" omits captions such as
+   * "3 s later" and how long a producer has waited, so that sessions have the only clocks.
    */
   hide?: string[];
   /**
