@@ -196,7 +196,7 @@ func (s *scope) addRecords(f *flow, last recordID, records int64) {
 
 // flowText returns the Text of a flow. A label that is a phrase already says everything.
 func (b *Builder) flowText(f Flow) string {
-	if key := "flow." + f.Kind; b.has(key) {
+	if key := "flow." + f.Kind; b.has(key) && f.Kind != "repeat" {
 		return b.format(key, "records", f.Label)
 	}
 	return f.Label

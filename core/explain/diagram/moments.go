@@ -10,16 +10,19 @@ import (
 	"strings"
 )
 
-// maxStops is the number of labels that fit below a diagram.
-const maxStops = 5
+const (
+	minStops = 2
+	maxStops = 5 // the number of labels that fit below a diagram
+)
 
 // The ranks of the labels of moments, from the most telling.
 const (
 	decisionRank = iota // an election, a comparison or a state transition
 	faultRank
 	messageRank
+	flowRank
 	changeRank
-	routineRank
+	routineRank // only for a scene that would otherwise have fewer than minStops
 	noRank
 )
 
@@ -56,11 +59,17 @@ func (s *scope) moments(scene Scene) []Moment {
 		return add(leg.StartMS, leg.EndMS, leg.EndMS, parts...)
 	}
 	for _, m := range scene.Messages {
-		arrival(m.Motion, m.Znode, m.Part).suggest(pick(m.Outcome == "ok", routineRank, messageRank), m.Text)
+		// A response means little without its request, unless it is a rejection.
+		rank, label := pick(m.Kind == "response" && m.Outcome != "error", routineRank, messageRank), m.Text
+		if znode := strings.TrimPrefix(m.Znode, "znode:"); m.Part != "" && znode != "" && m.Kind == "request" {
+			label += " " + s.znodeName(znode) // its arrow does that in the picture
+		}
+		arrival(m.Motion, m.Znode, m.Part).suggest(rank, label)
 	}
 	for _, f := range scene.Flows {
 		producer := pick(isProducerID(f.From), f.From, pick(isProducerID(f.To), f.To, ""))
-		arrival(f.Motion, producer).suggest(pick(f.Kept, messageRank, routineRank), s.flowText(f))
+		rank := pick(f.Kept, flowRank, pick(f.Kind == "repeat", routineRank, changeRank))
+		arrival(f.Motion, producer).suggest(rank, s.flowText(f))
 	}
 	previous := scene.Start
 	for _, stage := range scene.Stages {
@@ -101,7 +110,7 @@ func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
 					return old.Title == column.Title && old.Verdict == column.Verdict
 				})
 				if column.Decisive && isNew {
-					m.suggest(decisionRank, labeled(column.Title, column.Verdict))
+					m.suggest(decisionRank, column.Title+" "+column.Verdict)
 				}
 			}
 			m.suggest(decisionRank, pick(earlier.Table == nil && part.Table.Turns > 0, part.Table.Title, ""))
@@ -109,11 +118,14 @@ func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
 		if part.Queue != nil && part.Summary != earlier.Summary {
 			m.suggest(changeRank, labeled(part.ShortTitle, part.Summary))
 		}
-		m.suggest(routineRank, pick(reflect.DeepEqual(part, earlier), "", part.Title))
+		for i, queue := range part.Channels {
+			if len(queue.Entries) > len(earlier.Channels[i].Entries) {
+				m.suggest(changeRank, labeled(queue.Label, queue.Entries[len(queue.Entries)-1].Text))
+			}
+		}
 	}
 	for i, panel := range after.Panels {
 		m.suggest(decisionRank, panel.Machine.latestMove(before.Panels[i].Machine))
-		m.suggest(routineRank, pick(reflect.DeepEqual(panel, before.Panels[i]), "", panel.Title))
 	}
 	changed := func(owner string, old, items []Item) {
 		for _, item := range items {
@@ -130,7 +142,8 @@ func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
 		if c := node.Controller; c != nil && (old.Controller == nil || c.Status != old.Controller.Status) {
 			m.suggest(changeRank, labeled(c.Title, cmp.Or(c.Status, node.Title)))
 		}
-		changed(node.Title, slices.Concat(old.Replicas, old.Fields), slices.Concat(node.Replicas, node.Fields))
+		changed(node.Title, old.Replicas, node.Replicas)
+		changed("", old.Fields, node.Fields)
 	}
 	if after.ZooKeeper != nil {
 		changed("", before.ZooKeeper.Znodes, after.ZooKeeper.Znodes)
@@ -138,13 +151,19 @@ func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
 	m.suggest(routineRank, pick(after.Caption != before.Caption, after.Caption, ""))
 }
 
-// latestMove names the last transition that has gained tokens, as in "Online → Offline", or returns "". m may be nil.
+// latestMove names the last transition that has gained tokens, as in "orders-0 Offline", or returns "". m may be nil.
 func (m *Machine) latestMove(before *Machine) string {
 	moves := m.movesSince(before)
 	if len(moves) == 0 {
 		return ""
 	}
-	return machineAffixes.Replace(changeText(moves[len(moves)-1].From, moves[len(moves)-1].To))
+	move := moves[len(moves)-1]
+	name := m.count(len(move.Tokens))
+	i := slices.IndexFunc(m.Tokens, func(t Token) bool { return t.ID == move.Tokens[0] })
+	if len(move.Tokens) == 1 && i >= 0 {
+		name = m.Tokens[i].Label
+	}
+	return name + " " + machineAffixes.Replace(move.To)
 }
 
 // chooseStops puts the moments in order, and keeps the labels of the most telling. Of equal ones, the later win.
@@ -154,7 +173,7 @@ func chooseStops(all []*rankedMoment) (moments []Moment) {
 	slices.SortStableFunc(ranked, func(a, b *rankedMoment) int { return cmp.Or(a.rank-b.rank, b.EndMS-a.EndMS) })
 	labels, times := map[string]bool{"": true}, map[int]bool{}
 	for _, m := range ranked {
-		if labels[m.Stop] || times[m.EndMS] || len(times) == maxStops {
+		if labels[m.Stop] || times[m.EndMS] || len(times) >= pick(m.rank == routineRank, minStops, maxStops) {
 			m.Stop = ""
 		} else {
 			labels[m.Stop], times[m.EndMS] = true, true

@@ -22,7 +22,7 @@ func TestStopsAreTheMostTellingMoments(t *testing.T) {
 		Controller: words("cache partition-states"), Partitions: words("orders-0"), Znodes: words("/brokers/ids"),
 	}
 	assert.Equal(t, []string{
-		"Broker 1: crashed", "Broker 1: has died", "Online → Offline", "Broker 0: chosen", "Offline → Online",
+		"Broker 1: crashed", "Broker 1 has died", "orders-0 Offline", "Broker 0 chosen", "orders-0 Online",
 	}, stopsIn(wholeScene(t, withOrders, "broker kill 1; run", show)))
 
 	show = Show{Znodes: words("/brokers/ids"), Messages: []string{"watch /brokers/ids"}}

@@ -90,6 +90,7 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 func requireTranslated(t *testing.T, scene Scene) {
 	data, err := json.Marshal(scene)
 	require.NoError(t, err)
+	require.Empty(t, untranslated.FindAllString(strings.Join(stopsIn(scene), " "), -1))
 	filledByPage := strings.NewReplacer("{seconds}", "", "{count}", "", "{ids}", "")
 	require.Empty(t, untranslated.FindAllString(filledByPage.Replace(string(data)), -1))
 }

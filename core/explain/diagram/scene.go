@@ -35,7 +35,7 @@ type Moment struct {
 	EndMS   int `json:"endMs"`
 	// Parts holds the IDs of the items that act or change.
 	Parts []string `json:"parts,omitempty"`
-	// Stop is a label, such as "Online → Offline", if this is one of the scene's few main moments.
+	// Stop is a label, such as "orders-0 Offline", if this is one of the scene's few main moments.
 	Stop string `json:"stop,omitempty"`
 }
 

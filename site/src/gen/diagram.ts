@@ -38,7 +38,7 @@ export interface Moment {
   endMs: number;
   /** `parts` holds the IDs of the items that act or change. */
   parts?: string[];
-  /** `stop` is a label, such as "Online → Offline", if this is one of the scene's few main moments. */
+  /** `stop` is a label, such as "orders-0 Offline", if this is one of the scene's few main moments. */
   stop?: string;
 }
 
