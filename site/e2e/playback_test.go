@@ -78,7 +78,7 @@ func TestDraggingThroughAStep(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.visit("lessons/08-broker-dies/#s=elected")
-	require.Equal(t, []string{"Broker 1: chosen", "write", "Offline → Online"}, p.texts(".scrubber li"))
+	require.Equal(t, []string{"Broker 1 chosen", "write orders-0 state", "orders-0 Online"}, p.texts(".scrubber li"))
 	clickAt := func(share float64) {
 		bar := p.bounds(".scrubber-track")
 		require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(bar.Left+share*bar.Width, bar.Top+10)))
@@ -93,9 +93,8 @@ func TestDraggingThroughAStep(t *testing.T) {
 
 	p.reduceMotion()
 	clickAt(0.4)
-	p.focus(".scrubber input")
 	p.typeKeys(kb.ArrowRight)
-	require.Equal(t, "write", eval[string](p, "document.activeElement.ariaValueText"))
+	require.Equal(t, "write orders-0 state", eval[string](p, "document.activeElement.ariaValueText"))
 	p.click(".phrase[data-part='part:partition-states']")
 	p.waitForCount(offline, 0)
 	p.requireAccessible("a step in the middle")

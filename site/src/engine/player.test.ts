@@ -238,3 +238,13 @@ test('a replayed moment stays on the screen', async () => {
   await settle();
   assert.deepEqual([display.calls.at(-1), display.speed], ['play from 900 until Infinity', 0]);
 });
+
+test('a recalled moment can be paused and resumed without leaving the step', async () => {
+  const [player, display] = setUp({}, {});
+  void player.recall({ id: 'a', event: 3, scene: async () => ({ start: { caption: 'a' } }) });
+  await settle();
+  player.togglePlayback();
+  assert.equal(display.speed, 0);
+  player.togglePlayback();
+  assert.deepEqual([display.speed, player.index.value, player.recalled.value?.id], [1, 0, 'a']);
+});

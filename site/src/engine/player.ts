@@ -261,15 +261,18 @@ export class Player {
       this.pause();
       if (this.beat) this.reach(this.beat.to, this.beat.timeMs);
       this.beat = undefined;
-      this.phase.value = 'still';
+      // With a clock, Play returns to the present instead of resuming this.
+      this.phase.value = this.beats ? 'still' : 'animating';
+      this.setFrozen(false);
       this.view.value = 'cluster';
       this.recalled.value = moment;
     });
     try {
       const scene = await moment.scene();
       if (generation !== this.generation || !this.display) return false;
-      this.display.speed = this.speed.peek();
-      return await this.display.play(scene, leadInMs);
+      const hasEnded = await this.display.play(scene, leadInMs);
+      if (generation === this.generation) this.phase.value = 'still';
+      return hasEnded;
     } catch (error) {
       if (generation !== this.generation) return false;
       this.showPosition();
@@ -390,6 +393,7 @@ export class Player {
   private showPosition(): void {
     this.generation++;
     this.recalled.value = undefined;
+    this.phase.value = 'still';
     // Continuous playback may have gone on past the end of the step.
     if (this.shown?.to === this.cursor.value) this.display?.show(this.shown.scene);
     else void this.draw(false);

@@ -32,16 +32,20 @@ function momentOf(run: SliderRun, index: number): Moment {
     loadedRun.value === run
       ? t('slider.replayStep', { n: index + 1, total: run.replay.length, title })
       : t('engine.loading');
-  return { id: String(index), event: to, label, scene: () => sceneOf(run, index) };
+  // The time to read the title is part of the animation, so that Pause stops it too.
+  const scene = async (): Promise<Scene> => {
+    const built = await sceneOf(run, index);
+    return { ...built, durationMs: (built.durationMs ?? 0) + readingTimeMs(title) };
+  };
+  return { id: String(index), event: to, label, scene };
 }
 
 /** Plays the steps in turn, until the reader does something else. With reduced motion, the reader selects each. */
 async function watch(run: SliderRun): Promise<void> {
-  for (const [index, { title }] of run.replay.entries()) {
+  for (const index of run.replay.keys()) {
     const moment = momentOf(run, index);
-    if (!(await player.recall(moment)) || prefersReducedMotion()) return;
-    await new Promise((resolve) => setTimeout(resolve, readingTimeMs(title) / player.speed.value));
-    if (player.recalled.value !== moment) return;
+    const hasEnded = await player.recall(moment);
+    if (!hasEnded || prefersReducedMotion() || player.recalled.value !== moment) return;
   }
   player.endRecall();
 }

@@ -21,7 +21,10 @@ function bar(stops: Stop[], position: number): TemplateResult {
     void player.seek(timeAt(stops, prefersReducedMotion() ? Math.round(to) : to));
   const drag = (e: PointerEvent): void => {
     const track = e.currentTarget as HTMLElement;
-    if (e.type === 'pointerdown' && e.button === 0) track.setPointerCapture(e.pointerId);
+    if (e.type === 'pointerdown' && e.button === 0) {
+      track.setPointerCapture(e.pointerId);
+      track.querySelector('input')!.focus({ preventScroll: true });
+    }
     if (!track.hasPointerCapture(e.pointerId)) return;
     const { left, width } = track.getBoundingClientRect();
     const to = ((e.clientX - left) / width) * stops.length;
@@ -37,7 +40,7 @@ function bar(stops: Stop[], position: number): TemplateResult {
     >
       <span>${label}</span>
     </li>`;
-  // The pointer does not take the focus, so the arrow keys of a remote go on moving by steps.
+  // A hidden native slider serves the keyboard.
   return html`<div
     class="scrubber-track"
     ${cssVars({ '--position': position / stops.length, '--stops': stops.length })}
