@@ -110,7 +110,7 @@ function actions({ actor, notes, call, response }: Row): Content {
 }
 
 function rowOption(row: Row, index: number): TemplateResult {
-  const { kind, title, actor, call, outcome, brokers } = row;
+  const { kind, title, line, actor, call, outcome, brokers } = row;
   const lifeline = ({ state }: BrokerCell, i: number): TemplateResult =>
     html`<span class="run-lifeline" data-state=${state} ${place(i)}></span>`;
   const notified = ({ events }: BrokerCell, i: number): Content =>
@@ -127,6 +127,7 @@ function rowOption(row: Row, index: number): TemplateResult {
     ${brokers.map(lifeline)}
     <span class="run-lifeline run-zookeeper"></span>
     <span class="run-number">${index}</span>
+    ${line ? html`<span class="run-line">${t('exercise.election.line', { n: line })}</span>` : nothing}
     ${kind === 'step' ? screenReaderText(`${brokers[actor]!.name}:`) : html`<b class="run-banner">${title}</b>`}
     ${actions(row)} ${brokers.map(notified)}
   </li>`;

@@ -51,6 +51,7 @@ import {
   solved,
   studentName,
   type View,
+  view,
 } from './state.ts';
 import { advancePracticeVariant, saveFailed } from './storage.ts';
 import { submitButton } from './submit.ts';
@@ -61,7 +62,9 @@ function partLinks({ variant, part }: View): Content {
   const links = parts.map(
     (other, i) => html`<a href="#${id}/${other.id}" aria-current=${other.id === part}>${i + 1}</a>`,
   );
-  return html`<span class="part-links">${t('exercise.part')} ${links}</span>`;
+  const isStaged = view.value?.screen.program?.election !== undefined;
+  const label = t(isStaged ? 'exercise.election.stage' : 'exercise.part');
+  return html`<span class="part-links">${label} ${links}</span>`;
 }
 
 function assignmentContext(): TemplateResult {
