@@ -59,13 +59,15 @@ func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	p.execute("location.hash = 'retried-write'") // a link from before each bug had a page
 	p.waitForText(player+" .step-title", "A topic is created")
 	require.Equal(t, "Lesson 7: Topic creation", p.text(".bug-lesson a"))
-	for _, title := range []string{"A response is lost", "The retry fails", "The write is recognized"} {
+	for _, title := range []string{
+		"A response is lost", "The retry fails", "The leader is not told", "The write is recognized",
+	} {
 		p.waitFor(player + " .cluster-diagram:not([data-playing])")
 		p.click(player + " [data-action=next]")
 		p.waitForText(player+" .step-title", title)
 	}
 
-	require.Equal(t, []string{"The retry fails", "The write is recognized"}, p.texts("figcaption .step-title"))
+	require.Equal(t, []string{"The leader is not told", "The leader is told"}, p.texts("figcaption .step-title"))
 	require.True(t, p.exists("figure:first-child .is-stale"))
 	require.False(t, p.exists("figure:last-child .is-stale"))
 	require.Equal(t, p.bounds("figure:first-child").Top, p.bounds("figure:last-child").Top)

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"slices"
 
-	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/timeline"
 	"controllerscope/core/kafka/env"
@@ -111,8 +110,8 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 		return bug{}, err
 	}
 	r := b.newLessonRenderer(&tracedLesson{Lesson: l}, b.newPage(bugPath(name), lang))
-	broken, brokenErr := r.recordBugRun(l.Runs[0])
-	fixed, fixedErr := r.recordBugRun(l.Runs[1])
+	broken, brokenErr := r.recordBugRun(0)
+	fixed, fixedErr := r.recordBugRun(1)
 	if err := errors.Join(brokenErr, fixedErr); err != nil {
 		return bug{}, err
 	}
@@ -131,8 +130,9 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 	return entry, r.err
 }
 
-// recordBugRun records a run and checks its claims.
-func (r *lessonRenderer) recordBugRun(run lesson.Run) (bugRun, error) {
+// recordBugRun records the run with an index and checks its claims.
+func (r *lessonRenderer) recordBugRun(index int) (bugRun, error) {
+	run := r.lesson.Runs[index]
 	t, err := traceScenario(r.lesson.Inputs(run))
 	if err != nil {
 		return bugRun{}, r.lesson.LocateError(run, err)
@@ -151,8 +151,12 @@ func (r *lessonRenderer) recordBugRun(run lesson.Run) (bugRun, error) {
 		step := r.step(s)
 		html := r.html(step.NewRun) + step.HTML
 		scene := scenes.Scene(s.From, s.To, s.Show)
+		if step.NewRun != "" {
+			scenes.MarkNewRun(&scene, s.To)
+		}
 		recorded.steps = append(recorded.steps, embeddedStep{
-			step.Title, html, scene, slots.Slot(s.From, s.To), logReference().Logged(t, s.From, s.To),
+			Title: step.Title, HTML: html, Scene: scene, Run: index,
+			Slot: slots.Slot(s.From, s.To), Log: logReference().Logged(t, s.From, s.To),
 		})
 	}
 	return recorded, nil

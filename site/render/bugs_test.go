@@ -35,14 +35,14 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 		"broker-epoch":                  "The leader rejects every write",
 		"clear-batch-on-resign":         "The old batch blocks new work",
 		"controller-epoch":              "The real controller fails",
-		"deletion-waits":                "The reassignment is left behind",
+		"deletion-waits":                "Rebalancing is blocked",
 		"leaderless-reassignment":       "The elections repeat",
 		"log-config":                    "The replica stays offline",
 		"metadata-new-offline":          "The failure is not announced",
 		"missed-election":               "Nobody runs the election",
 		"rebalance-during-reassignment": "Five minutes later, nothing has moved",
 		"retarget-keeps-leader":         "Nobody is elected",
-		"retried-write":                 "The retry fails",
+		"retried-write":                 "The leader is not told",
 		"unclean-cancellation":          "The records are deleted",
 	} {
 		page := string(b.files["bugs/"+id+"/index.html"])
@@ -53,6 +53,17 @@ func TestEveryBugHasAPageThatShowsItsSymptom(t *testing.T) {
 		return strings.Contains(d.Text, "KAFKA-14808")
 	})
 	require.Equal(t, "bugs/retarget-keeps-leader/", documents[found].Href)
+}
+
+func TestFixedRunOfABugStartsOver(t *testing.T) {
+	bugs, err := testBuilder(t).bugGallery("en")
+	require.NoError(t, err)
+	for _, entry := range bugs {
+		first := entry.Fixed.steps[0]
+		require.NotEqual(t, entry.Broken.Result().Run, first.Run, entry.ID)
+		require.Contains(t, first.Scene.Start.Caption, "New run", entry.ID)
+		require.Equal(t, entry.Present, strings.Contains(entry.Fixed.Title, "simulator"), entry.ID)
+	}
 }
 
 // The first claim of the broken run's last step is the symptom, and the fixed run must deny it.

@@ -122,7 +122,8 @@ func (e *controllerEvent) record(lang string) (run *trace.Trace, steps []playedS
 		}
 		title, scene := cmp.Or(s.Title[lang], partTitles(show, text)), scenes.Scene(from, to, show)
 		steps = append(steps, playedStep{embeddedStep{
-			title, html, scene, slots.Slot(from, to), logReference().Logged(run, from, to),
+			Title: title, HTML: html, Scene: scene,
+			Slot: slots.Slot(from, to), Log: logReference().Logged(run, from, to),
 		}, from, to})
 		from, anchor, inFlight = to, "end", scene.InFlight
 	}

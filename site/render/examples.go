@@ -31,6 +31,7 @@ type embeddedStep struct {
 	Scene diagram.Scene      `json:"scene"`
 	Slot  timeline.Slot      `json:"slot,omitzero"`
 	Log   []kafkalog.LogLine `json:"log,omitempty"`
+	Run   int                `json:"run,omitempty"` // tells the runs of one player apart
 }
 
 // nextMatch returns the index of the first event after from at which condition holds. As in a

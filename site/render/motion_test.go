@@ -103,12 +103,12 @@ func TestBugStoriesShowCausesFirst(t *testing.T) {
 	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
 		l, err := load.LessonFolder("../text/bugs/" + name)
 		require.NoError(t, err)
-		for _, run := range l.Runs {
+		for index, run := range l.Runs {
 			recorded, err := traceScenario(l.Inputs(run))
 			require.NoError(t, err)
 			resolved, err := l.Resolve(run, recorded)
 			require.NoError(t, err)
-			embedded, err := b.newLessonRenderer(&tracedLesson{Lesson: l}, page{Lang: "en"}).recordBugRun(run)
+			embedded, err := b.newLessonRenderer(&tracedLesson{Lesson: l}, page{Lang: "en"}).recordBugRun(index)
 			require.NoError(t, err)
 			var previous diagram.Scene
 			for i, s := range resolved {

@@ -79,8 +79,8 @@ func (s *scope) cacheField(broker, name string) []Item {
 		}
 		parts = literal(s.format("partitions", "count", s.doc.Count(item.Path...)))
 	case slices.Contains(workInProgress, name):
-		if blocked := s.sortedNames(cache.TopicsIneligibleForDeletion().Path); name == "deletions" && len(blocked) > 0 {
-			item.Note = s.format("cache.ineligible", "list", s.list(blocked))
+		if name == "deletions" {
+			item.Note = s.deletionsOnHold(broker)
 		}
 		return []Item{s.withPendingWork(item)}
 	default:
@@ -136,4 +136,17 @@ func (s *scope) cachedPartitions(field Item, cache state.ControllerContextPath, 
 		items = append(items, s.withValue(item, parts))
 	}
 	return items
+}
+
+// deletionsOnHold names the topics whose deletion has to wait. While a deletion overlaps a reassignment, the
+// reader expects one, so it also says if there is none.
+func (s *scope) deletionsOnHold(broker string) string {
+	cache := state.Context(broker)
+	held := s.sortedNames(cache.TopicsIneligibleForDeletion().Path)
+	overlaps := s.doc.Count(cache.TopicsToBeDeleted().Path...) > 0 &&
+		s.doc.Count(cache.PartitionsBeingReassigned().Path...) > 0
+	if len(held) == 0 && !overlaps {
+		return ""
+	}
+	return s.format("cache.ineligible", "list", s.list(held))
 }

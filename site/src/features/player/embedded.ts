@@ -21,6 +21,7 @@ interface PrebuiltStep {
   scene: Scene;
   slot?: Slot;
   log?: LogLine[];
+  run?: number;
 }
 
 /** A player, and the URL of the steps that it was last asked to show. */
@@ -32,9 +33,9 @@ interface Embedding {
 
 const embeddings = new WeakMap<HTMLElement, Embedding>();
 
-function toPlayerStep({ title, html: markup, scene, slot, log }: PrebuiltStep): PlayerStep {
+function toPlayerStep({ title, html: markup, scene, slot, log, run }: PrebuiltStep): PlayerStep {
   const body = (): TemplateResult => authoredText(markup);
-  return { title, text: plainText(markup), body, scene, slot, log, from: -1, to: -1 };
+  return { title, text: plainText(markup), body, scene, slot, log, run, from: -1, to: -1 };
 }
 
 function handleArrowKey(player: Player, e: KeyboardEvent): void {

@@ -11,46 +11,69 @@ runs:
       broker start 1
       broker start 2
       until idle
+      topic create logs [2,1]
+      until idle
+      broker kill 2
+      until idle
+      broker start 2
+      until idle
       topic create orders [1]
+      until idle
+      produce orders-0 3
       until idle
       fix.deletion-waits off
     script: &script |
-      hold net.0>2
       reassign orders-0 [2]
-      until event.name = AdminResponseReceived
-      clock +1s
+      until broker[2].replica[orders-0].role = follower
+      lag 2 orders-0
+      until idle
       topic delete orders
       clock +1s
-      release net.0>2
+      catch-up 2 orders-0
       until idle
+      clock +5m
     steps:
       - id: setup
         show:
-          znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
+          znodes: [/brokers/topics/orders]
           partitions: [orders]
         claims:
           - broker[1].replica[orders-0].role = leader
       - id: moving
-        at: event.name = AdminResponseReceived
+        at: event.name = FetchingSwitched
         show:
-          controller: [cache, reassignments, deletions]
-          messages: []
+          controller: [reassignments, deletions]
+          messages: [LeaderAndIsr request @2]
         claims:
           - orders-0 in context[0].partitionsBeingReassigned
-      - id: deleted
-        at: event.name = ReplicaDeleted
+      - id: ignored
+        at: event.name = DeletionQueued
         show:
-          messages: [StopReplica @1]
+          messages: []
+          subjects: ['cache:0:deletions']
         claims:
-          - orders in context[0].topicsWithDeletionStarted
+          - orders in context[0].topicsToBeDeleted
+          - not orders in context[0].topicsIneligibleForDeletion
       - id: leaked
-        at: end
+        at: not zk[/brokers/topics/orders]
         show:
-          messages: [StopReplica @2]
+          messages: [StopReplica request]
           subjects: ['cache:0:reassignments']
         claims:
           - orders-0 in context[0].partitionsBeingReassigned
-          - not zk[/brokers/topics/orders]
+      - id: blocked
+        at: end
+        show:
+          znodes: [/brokers/topics/logs/partitions/0/state]
+          partitions: [logs]
+          controller: [reassignments]
+          messages: []
+          subjects: ['replica:2:logs-0', 'cache:0:reassignments']
+        claims:
+          - zk[/brokers/topics/logs/partitions/0/state].data.leader = 1
+          - orders-0 in context[0].partitionsBeingReassigned
+        happens:
+          - event.name = LeaderImbalanceChecked
   - id: fixed
     setup: |
       cluster brokers=0,1,2
@@ -59,7 +82,15 @@ runs:
       broker start 1
       broker start 2
       until idle
+      topic create logs [2,1]
+      until idle
+      broker kill 2
+      until idle
+      broker start 2
+      until idle
       topic create orders [1]
+      until idle
+      produce orders-0 3
       until idle
       fix.deletion-waits on
     script: *script
@@ -67,15 +98,30 @@ runs:
       - id: held
         section: fixed
         from: event.name = DeletionQueued
+        show:
+          znodes: [/brokers/topics/orders]
+          partitions: [orders]
+          controller: [reassignments, deletions]
+          subjects: ['cache:0:deletions']
         claims:
           - orders in context[0].topicsIneligibleForDeletion
           - not orders in context[0].topicsWithDeletionStarted
+      - id: finished
+        at: not zk[/brokers/topics/orders]
+        show:
+          messages: [AlterIsr request, StopReplica request @2]
+        claims:
+          - not (orders-0 in context[0].partitionsBeingReassigned)
+        happens:
+          - event.name = ReassignmentCompleted
       - id: outcome
         at: end
         show:
-          messages: [StopReplica @2]
+          znodes: [/brokers/topics/logs/partitions/0/state]
+          partitions: [logs]
+          controller: [reassignments]
+          messages: [LeaderAndIsr request @2]
+          subjects: ['replica:2:logs-0', 'cache:0:reassignments']
         claims:
-          - not (orders-0 in context[0].partitionsBeingReassigned)
-          - not zk[/brokers/topics/orders]
-        happens:
-          - event.name = ReassignmentCompleted
+          - not (zk[/brokers/topics/logs/partitions/0/state].data.leader = 1)
+          - broker[2].replica[logs-0].role = leader

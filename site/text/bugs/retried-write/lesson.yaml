@@ -25,22 +25,26 @@ runs:
         claims:
           - controller[0].isActive and not zk[/brokers/topics/orders/partitions/0/state]
       - id: lost
-        at: event.name = ZkResponseLost
+        at: event.name = ZkClientWaiting
         show:
           partitions: [orders]
           writes: [orders-0]
           panels: ['compare:leader:orders-0']
-          messages: [write /brokers/topics/orders/partitions/0/state request]
+          messages: [write /brokers/topics/orders/partitions/0/state]
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
       - id: retried
-        at: end
+        at: event.name = PartitionStateChangeFailed
         show:
           messages: [write /brokers/topics/orders/partitions/0/state]
-        claims:
-          - writes[orders-0].ok = false
         happens:
           - event.args.error contains 'NODEEXISTS'
+      - id: stuck
+        at: end
+        show:
+          messages: []
+        claims:
+          - writes[orders-0].ok = false
   - id: fixed
     setup: |
       cluster brokers=0,1,2
@@ -52,11 +56,17 @@ runs:
       fix.retried-write on
     script: *script
     steps:
-      - id: outcome
+      - id: conflict
         section: fixed
-        from: event.name = ZkResponseLost
+        from: event.name = ZkClientConnected
+        at: event.name = LeadersStored
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state, read /brokers/topics/orders/partitions/0/state]
+        happens:
+          - event.name = ZkGetData
+      - id: outcome
         at: end
         show:
-          messages: [read /brokers/topics/orders/partitions/0/state response, LeaderAndIsr]
+          messages: [LeaderAndIsr]
         claims:
           - not (writes[orders-0].ok = false)
