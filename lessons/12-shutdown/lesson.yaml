@@ -123,7 +123,6 @@ runs:
         at: event.name = ReplicaStateChanged
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
-          partitions: [orders-1]
           controller: [replica-states]
           messages: [write /brokers/topics/orders/partitions/1/state request, StopReplica request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state', 'replica:1:orders-1']

@@ -64,7 +64,7 @@ runs:
       - id: hidden
         at: not broker[0].metadata.partition and not broker[1].metadata.partition and not broker[2].metadata.partition
         show:
-          controller: [request-queues]
+          controller: []
           brokers: [offsets, metadata]
           messages: [UpdateMetadata]
         claims:
