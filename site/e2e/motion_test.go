@@ -72,7 +72,7 @@ func TestRaceGoesOnFromWhereItStopped(t *testing.T) {
 	seen := p.watchNextStep(tips + `.length + ' waiting, ' +
 		(document.querySelector('[data-id="znode:/controller"]').textContent.includes('broker 0')
 			? 'created' : 'missing') +
-		(document.querySelector('.cluster-message.is-error') ? ', rejected' : '') +
+		(e2e.all('.cluster-message').some((m) => m.textContent.includes('NodeExists')) ? ', rejected' : '') +
 		(document.querySelector('.cluster-controller') ? ', crowned' : '')`)
 	require.Equal(t, []string{
 		"3 waiting, missing", "2 waiting, missing", "2 waiting, created", "0 waiting, created",

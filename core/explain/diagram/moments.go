@@ -8,11 +8,14 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 const (
 	minStops = 2
 	maxStops = 5 // the number of labels that fit below a diagram
+	// barLength is about the number of characters that fit there on a laptop.
+	barLength = 90
 )
 
 // The ranks of the labels of moments, from the most telling.
@@ -116,7 +119,7 @@ func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
 			m.suggest(decisionRank, pick(earlier.Table == nil && part.Table.Turns > 0, part.Table.Title, ""))
 		}
 		if part.Queue != nil && part.Summary != earlier.Summary {
-			m.suggest(changeRank, labeled(part.ShortTitle, part.Summary))
+			m.suggest(changeRank, part.Summary)
 		}
 		for i, queue := range part.Channels {
 			if len(queue.Entries) > len(earlier.Channels[i].Entries) {
@@ -180,7 +183,16 @@ func chooseStops(all []*rankedMoment) (moments []Moment) {
 		}
 	}
 	for _, m := range all {
+		m.Stop = shorten(m.Stop, barLength/max(1, len(times)))
 		moments = append(moments, m.Moment)
 	}
 	return moments
+}
+
+// shorten drops the value of a label such as "LeaderAndIsr: leader is 2" if it is longer than length.
+func shorten(label string, length int) string {
+	if end := strings.IndexAny(label, ":："); end > 0 && utf8.RuneCountInString(label) > length {
+		return label[:end]
+	}
+	return label
 }

@@ -11,7 +11,8 @@ import { lastFrameOf, momentsOf } from './stops.ts';
 export const highlightedPart = signal<string | undefined>(undefined);
 
 function partOf(target: EventTarget | null): string | undefined {
-  return (target as Element | null)?.closest<HTMLElement>('.phrase')?.dataset.part;
+  if (!(target instanceof Element)) return undefined;
+  return target.closest<HTMLElement>('.phrase')?.dataset.part;
 }
 
 export function initPhrases(diagram: Diagram): void {

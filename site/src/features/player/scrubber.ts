@@ -68,12 +68,20 @@ export function newScrubber(diagram: Diagram): HTMLElement {
   const element = document.createElement('div');
   element.className = 'scrubber';
   const stops = computed(() => (diagram.shownScene.value ? stopsOf(diagram.shownScene.value) : []));
+  const fitLabels = (): void => {
+    element.classList.remove('is-crowded');
+    const labels = [...element.querySelectorAll('span')];
+    const isCrowded = labels.some((label) => label.scrollWidth > label.clientWidth);
+    element.classList.toggle('is-crowded', isCrowded);
+  };
+  let drawn: Stop[] | undefined;
   effect(() => {
-    const isShown = stops.value.length > 0 && player.view.value === 'cluster';
-    render(
-      isShown ? bar(stops.value, positionAt(stops.value, diagram.timeMs.value)) : nothing,
-      element,
-    );
+    const shown =
+      stops.value.length > 0 && player.view.value === 'cluster' ? stops.value : undefined;
+    render(shown ? bar(shown, positionAt(shown, diagram.timeMs.value)) : nothing, element);
+    if (shown !== drawn) fitLabels();
+    drawn = shown;
   });
+  new ResizeObserver(fitLabels).observe(element);
   return element;
 }
