@@ -140,6 +140,18 @@ func (l *Lesson) MainPathLength() int {
 	}))
 }
 
+// Position returns the place of a step on its path, from 1, and the length of that path. The optional
+// sections continue the count of the main path, and an alternative has its own.
+func (l *Lesson) Position(s Step) (n, total int) {
+	path := slices.DeleteFunc(l.Steps(), func(other Step) bool {
+		if s.Origin > 0 {
+			return other.RunIndex != s.RunIndex
+		}
+		return other.Origin > 0 || s.Number <= l.MainPathLength() && other.Number > l.MainPathLength()
+	})
+	return s.Number - path[0].Number + 1, len(path)
+}
+
 // endsPath reports whether a step is the last of the main path or of the optional sections.
 func (l *Lesson) endsPath(s Step) bool {
 	steps := l.Steps()

@@ -1,7 +1,10 @@
 package lesson
 
 import (
+	"regexp"
 	"slices"
+	"strings"
+	"unicode"
 
 	"controllerscope/core/course/exercise"
 )
@@ -29,6 +32,38 @@ func (l *Lesson) Prompt(s Step, lang string) Prompt {
 			return Prompt{Kind: q.kind(), Text: text.Text, Options: options, Correct: q.Correct}
 		}
 	}
+}
+
+var numbers = regexp.MustCompile(`-?\d+`)
+
+// Grade checks a typed answer: a value, or the letters of options, from A. An answer is not valid if it has
+// a letter that no option has, or too many or too few of them.
+func (p Prompt) Grade(typed string) (isCorrect, isValid bool) {
+	if p.Kind == Value {
+		return slices.ContainsFunc(p.Correct, func(want string) bool {
+			// "broker 1" is as good as "1", and "0 1" as "[0,1]".
+			values := numbers.FindAllString(want, -1)
+			return strings.EqualFold(typed, want) || values != nil && slices.Equal(numbers.FindAllString(typed, -1), values)
+		}), true
+	}
+	var chosen []string
+	for _, letter := range strings.ToUpper(typed) {
+		switch i := int(letter - 'A'); {
+		case unicode.IsSpace(letter), unicode.IsPunct(letter):
+		case i < 0, i >= len(p.Options), slices.Contains(chosen, p.Options[i].ID):
+			return false, false
+		default:
+			chosen = append(chosen, p.Options[i].ID)
+		}
+	}
+	isWrong := func(id string) bool { return !slices.Contains(p.Correct, id) }
+	switch p.Kind {
+	case Order:
+		return slices.Equal(chosen, p.Correct), len(chosen) == len(p.Options)
+	case Multi:
+		return len(chosen) == len(p.Correct) && !slices.ContainsFunc(chosen, isWrong), len(chosen) > 0
+	}
+	return len(chosen) == 1 && !isWrong(chosen[0]), len(chosen) == 1
 }
 
 // Solution returns the correct options, in the correct order if there is one, and the others.

@@ -1,9 +1,10 @@
 package lesson_test
 
-// This file tests the display order of answer options.
+// This file tests the display order of answer options, and typed answers.
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -34,5 +35,32 @@ func TestOptionOrdersAreUniform(t *testing.T) {
 		if kind == lesson.Order {
 			require.NotContains(t, counts, "expire notice resume", "the question starts out solved")
 		}
+	}
+}
+
+func TestGradeTypedAnswers(t *testing.T) {
+	options := []lesson.OptionText{{ID: "x"}, {ID: "y"}, {ID: "z"}}
+	for _, test := range []struct {
+		kind, correct, typed string
+		isCorrect, isValid   bool
+	}{
+		{lesson.Choice, "y", "b", true, true},
+		{lesson.Choice, "y", "A.", false, true},
+		{lesson.Choice, "y", "d", false, false},
+		{lesson.Choice, "y", "ab", false, false},
+		{lesson.Multi, "x z", "c, a", true, true},
+		{lesson.Multi, "x z", "a", false, true},
+		{lesson.Multi, "x z", "aa", false, false},
+		{lesson.Order, "z x y", "CAB", true, true},
+		{lesson.Order, "z x y", "ABC", false, true},
+		{lesson.Order, "z x y", "CA", false, false},
+		{lesson.Value, "1", "broker 1", true, true},
+		{lesson.Value, "1", "11", false, true},
+		{lesson.Value, "[0,1]", "0 1", true, true},
+		{lesson.Value, "none", "nobody", false, true},
+	} {
+		prompt := lesson.Prompt{Kind: test.kind, Options: options, Correct: strings.Fields(test.correct)}
+		isCorrect, isValid := prompt.Grade(test.typed)
+		require.Equal(t, []bool{test.isCorrect, test.isValid}, []bool{isCorrect, isValid}, "%+v", test)
 	}
 }

@@ -6,7 +6,7 @@
 // merges them into arrows (select.go, arrows.go, flows.go), orders their departures and arrivals
 // (movements.go, stages.go), draws the state between them (frame*.go, and part*.go for an open controller),
 // and sets the times (schedule.go).
-// Package motiontest checks the result against the trace.
+// For a terminal, changes.go lists the same events as text. Package motiontest checks the result against the trace.
 package diagram
 
 import (

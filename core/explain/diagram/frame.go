@@ -76,7 +76,7 @@ func (b *Builder) joinParts(parts, before []valuePart) string {
 func changeText(before, after string) string {
 	const digits = "0123456789"
 	hasNumbers := strings.ContainsAny(before, digits) && strings.ContainsAny(after, digits)
-	if hasNumbers && strings.ContainsAny(before+after, ",、") {
+	if hasNumbers && strings.ContainsAny(before+after, ",、") && !strings.HasPrefix(after, "[") {
 		return "[" + before + "] → [" + after + "]"
 	}
 	return before + " → " + after

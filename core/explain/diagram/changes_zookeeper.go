@@ -1,0 +1,165 @@
+package diagram
+
+// This file lists a scene's reads, writes and watches in the terms of ZooKeeper's shell.
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk"
+)
+
+// maxListedWrites is the number of znodes of one kind whose writes are listed before the rest are counted.
+const maxListedWrites = 2
+
+// callChanges lists the scene's ZooKeeper calls that leave no change behind: reads, and writes that fail or
+// are still on their way.
+func (s *scope) callChanges() (changes []Change) {
+	calls, listed := keep(s.selected(), (*transfer).usesZooKeeper), map[string]int{}
+	last := map[*exchange]*transfer{} // the response, if the scene has it, or else the request
+	for _, t := range calls {
+		last[t.exchange] = t
+	}
+	for _, t := range calls {
+		outcome, applied := s.outcome(t), pick(t.kind == "request", t.arrives, t.sent)
+		text := pick(t.operation == "children", "ls", t.operation) + " " + cmp.Or(t.prefix, t.znode) // as in zkCli
+		switch {
+		case t.verb == "watch", last[t.exchange] != t:
+			continue
+		case outcome == "lost":
+			text = s.text.Format("change.call.lost."+t.kind, "text", text)
+		case applied > s.to:
+			text = s.format("message.pending", "label", text)
+		case t.failure != "" && t.verb == "write":
+			text += " → " + s.responseLabel(&arrow{transfer: t})
+		case t.verb == "write":
+			continue
+		case t.kind == "response" && outcome != "pending":
+			text += " → " + s.readText(t)
+		}
+		kind := t.client() + t.operation + cmp.Or(znodeFamily(t.znode), t.znode)
+		if listed[kind]++; listed[kind] <= maxSubjects {
+			event := max(s.from, min(applied, s.to))
+			actor := s.actor(pick(t.owner != "", "controller:"+t.client(), processID(t.client())), event)
+			changes = append(changes, Change{Actor: actor, Text: text, event: event})
+		}
+	}
+	return changes
+}
+
+func (s *scope) readText(t *transfer) string {
+	if t.operation == "get" && t.result.exists && !t.result.unknown {
+		return withCommas(s.joinParts(s.storedParts(t.znode, t.result), nil))
+	}
+	return s.readResult(t)
+}
+
+// zooKeeperChanges lists the writes, and the watches on the znodes that the step shows.
+func (s *scope) zooKeeperChanges() (changes []Change) {
+	if s.hides("zookeeper") {
+		return nil
+	}
+	title := s.title("zookeeper")
+	watches, listed, omitted, lastOmitted := newTally(s.text), map[string]int{}, 0, 0
+	addWatch := func(event *trace.Event, key, client, znode string, args ...any) {
+		if s.isShown(znode) {
+			key += pick(isBrokerID(client), ".broker", ".client")
+			watches.add(event, key, client, append(args, "znode", znode)...)
+		}
+	}
+	for _, event := range s.events() {
+		switch e := event.Data.(type) {
+		case events.SessionExpired:
+			text := s.text.Format("change.expired", "client", s.title(processID(e.Client)))
+			changes = append(changes, Change{title, text, "", event.Index})
+		case events.WatchSet:
+			addWatch(event, "change.watchSet", e.Client, e.Path)
+		case events.WatchFired:
+			addWatch(event, "change.watchFired", e.Client, e.Path, "type", e.Type)
+		}
+		for _, write := range writesOf(event) {
+			kind, detail := "", "" // the writes that the step is not about are all of one kind
+			if s.isAbout(write.Path) {
+				kind = write.Kind.String() + cmp.Or(znodeFamily(write.Path), write.Path)
+			}
+			if listed[kind]++; listed[kind] > maxListedWrites {
+				omitted, lastOmitted = omitted+1, event.Index
+				continue
+			}
+			if kind != "" {
+				detail = s.writeDetail(event.Index, write)
+			}
+			changes = append(changes, Change{title, write.Kind.String() + " " + write.Path, detail, event.Index})
+		}
+	}
+	if omitted > 0 {
+		changes = append(changes, Change{title, s.text.Format("change.moreWrites", "count", omitted), "", lastOmitted})
+	}
+	return append(changes, watches.changes(func(*trace.Event) string { return title })...)
+}
+
+// isShown reports whether the step shows a znode.
+func (s *scope) isShown(znode string) bool {
+	matches := func(pattern string) bool { return matchPath(pattern, znode) }
+	return slices.ContainsFunc(s.show.Znodes, matches) || s.showsNotification(znode)
+}
+
+// isAbout reports whether the step shows a znode, its parent's children, or the partition whose state it holds.
+func (s *scope) isAbout(znode string) bool {
+	return s.isShown(znode) || s.isShown(path.Dir(znode)) || s.followed[statePartition(znode)]
+}
+
+// writesOf returns the kind and path of each change that an event makes to the data or existence of a znode.
+func writesOf(event *trace.Event) (writes []zk.Op) {
+	for _, diff := range event.Diff {
+		if state.Znode(state.Any).Mzxid().Matches(diff.Path) {
+			kind := pick(diff.Before == nil, zk.Create, pick(diff.After == nil, zk.Delete, zk.Set))
+			writes = append(writes, zk.Op{Kind: kind, Path: diff.Path[1]})
+		}
+	}
+	return writes
+}
+
+// writeDetail summarizes the data that a write has stored, with the earlier value of what it has changed.
+func (s *scope) writeDetail(event int, write zk.Op) string {
+	if write.Kind == zk.Delete {
+		return ""
+	}
+	var before []valuePart
+	if s.cursor.Seek(event - 1); write.Kind == zk.Set {
+		before = s.storedParts(write.Path, s.readZnode(write.Path))
+	}
+	s.cursor.Seek(event)
+	return withCommas(s.joinParts(s.storedParts(write.Path, s.readZnode(write.Path)), before))
+}
+
+// storedParts is like znodeSummary, but writes values as they are stored, since the reader may be looking
+// at the znode itself.
+func (s *scope) storedParts(znode string, value znodeValue) (parts []valuePart) {
+	config, _ := zkdata.DecodeConfig(znode, []byte(value.data))
+	if znodeFamily(znode) == "configs" && len(config) > 0 {
+		for _, key := range slices.Sorted(maps.Keys(config)) {
+			text := pick(dynconfig.IsSensitive(key), s.format("hidden"), config[key])
+			parts = append(parts, valuePart{value: key + "=" + text})
+		}
+		return s.limitParts(parts, maxSummaryParts)
+	}
+	stored, ok := decodeState([]byte(value.data))
+	if !ok || statePartition(znode) == "" {
+		return s.znodeSummary(znode, value)
+	}
+	parts = []valuePart{
+		{"leader", stored.Leader.String()},
+		{"isr", "[" + strings.Join(plainAll(stored.ISR), ",") + "]"},
+		{"leaderEpoch", plain(stored.LeaderEpoch)},
+	}
+	return parts[:pick(s.hides("leader-epoch"), 2, 3)]
+}

@@ -1,0 +1,81 @@
+package diagram
+
+// This file selects the znodes that are worth looking at in ZooKeeper's shell after a scene.
+
+import (
+	"path"
+	"slices"
+
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+)
+
+// maxLookups is the number of znodes that one step suggests.
+const maxLookups = 3
+
+// Lookup is a znode that exists at the end of a scene, and what to look at in it.
+type Lookup struct {
+	Path     string
+	Children bool // whether its children matter instead of its data
+	// These report whether the scene shows values that differ from one ZooKeeper to another: the czxid
+	// as a broker epoch, both zxids, or the time since the znode was created.
+	IsRegistration, Zxids, Age bool
+}
+
+// Lookups returns the few znodes that show best what the scene with the same arguments has done: those
+// that it writes or, if there are none, those that it emphasizes or shows.
+func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
+	s := b.newScope(from, to, show)
+	var written, emphasized, shown []string
+	for _, event := range s.events() {
+		for _, write := range writesOf(event) {
+			if s.isAbout(write.Path) {
+				written = append(written, write.Path)
+			}
+		}
+	}
+	for _, slot := range s.znodes {
+		if slot.omitted == 0 && slices.Contains(show.Subjects, "znode:"+slot.path) {
+			emphasized = append(emphasized, slot.path)
+		} else if slot.omitted == 0 {
+			shown = append(shown, slot.path)
+		}
+	}
+	candidates := slices.Concat(written, emphasized)
+	if len(candidates) == 0 {
+		candidates = shown
+	}
+	s.cursor.Seek(s.to)
+	for _, znode := range s.children[zkdata.ConfigChangesPath] {
+		if s.showsNotification(znode) && state.Znodes.Has(s.doc, znode) {
+			candidates = append(candidates, znode)
+		}
+	}
+	for _, znode := range candidates {
+		if lookup := s.lookup(znode); len(lookups) < maxLookups && !slices.Contains(lookups, lookup) {
+			lookups = append(lookups, lookup)
+		}
+	}
+	return lookups
+}
+
+// lookup returns what to look at in a znode. If it does not exist, the list of its siblings shows that.
+func (s *scope) lookup(znode string) Lookup {
+	value := s.readZnode(znode)
+	if !value.exists {
+		return Lookup{Path: s.lookup(path.Dir(znode)).Path, Children: true}
+	}
+	if value.data == "" && !state.Znode(znode).EphemeralOwner().Exists(s.doc) {
+		return Lookup{Path: znode, Children: true}
+	}
+	return Lookup{
+		Path: znode, IsRegistration: path.Dir(znode) == zkdata.BrokerIDsPath,
+		Zxids: s.hasDetail("zxids"), Age: s.showsNotification(znode),
+	}
+}
+
+// showsNotification reports whether the panel of config notifications, with their ages, shows a znode.
+func (s *scope) showsNotification(znode string) bool {
+	isNotification := znode == zkdata.ConfigChangesPath || path.Dir(znode) == zkdata.ConfigChangesPath
+	return isNotification && slices.Contains(s.show.Panels, "notifications")
+}
