@@ -180,7 +180,7 @@ func runHistory(t *testing.T, address string, seed uint64, steps int) {
 	for range steps {
 		h.step()
 	}
-	t.Logf("seed %d: %+v", seed, store.Counts())
+	t.Logf("seed %d: %d requests", seed, store.Requests())
 }
 
 func TestRandomHistories(t *testing.T) {

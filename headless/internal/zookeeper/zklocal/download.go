@@ -40,6 +40,11 @@ func Find(ctx context.Context, progress io.Writer) (string, error) {
 	}
 	lib := filepath.Join(home, "lib")
 	if found, _ := fs.Glob(os.DirFS(lib), "zookeeper-*.jar"); len(found) == 0 {
+		// Debian's /usr/share/zookeeper has only scripts. The jar is elsewhere, and names its own dependencies.
+		packaged := filepath.Join(home, "..", "java", "zookeeper.jar")
+		if _, err := os.Stat(packaged); err == nil {
+			return packaged, nil
+		}
 		return "", fmt.Errorf("ZOOKEEPER_HOME: no zookeeper-*.jar in %s "+
 			"(want a binary release of ZooKeeper 3.5 or later; unset it to download one)", lib)
 	}

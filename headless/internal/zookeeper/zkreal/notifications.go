@@ -50,7 +50,6 @@ func (s *Store) barrier(zxid int64) error {
 		}
 		waiting = append(waiting, sess)
 	}
-	s.counts.Barriers += len(waiting)
 	reached, errs := make([]int64, len(waiting)), make([]error, len(waiting))
 	var wg sync.WaitGroup
 	for i, sess := range waiting {

@@ -30,15 +30,9 @@ type Store struct {
 	applied     []int64    // highest zxid seen from each server
 	unreachable []bool     // whether a connection to each server has failed
 
-	err     error
-	counts  Counts
-	cleanUp func() error // calls removeRun once
-}
-
-// Counts measures the work that a Store has done.
-type Counts struct {
-	Requests int // simulated requests, including session operations
-	Barriers int // waits for notifications, summed over sessions
+	err      error
+	requests int
+	cleanUp  func() error // calls removeRun once
 }
 
 var _ zk.Store = (*Store)(nil)
@@ -77,8 +71,8 @@ func (s *Store) begin() error {
 // Root returns the server path of the run root.
 func (s *Store) Root() string { return s.root }
 
-// Counts returns the totals so far.
-func (s *Store) Counts() Counts { return s.counts }
+// Requests returns the number of the simulation's reads and writes that the server has answered.
+func (s *Store) Requests() int { return s.requests }
 
 // Shutdown calls Verify unless the run has failed, closes all sessions and removes the run root. If
 // the ensemble is unavailable, Clean can remove the run root later.
@@ -127,7 +121,6 @@ func (s *Store) guard(call func() error) error {
 		s.err = s.checkConnections()
 	}
 	if s.err == nil {
-		s.counts.Requests++
 		s.err = call()
 	}
 	return s.err

@@ -64,6 +64,7 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, effe
 			return err
 		}
 		if forwarded {
+			s.requests++
 			res, err = s.reconcile(request, op, actual, mirrorResult)
 		} else {
 			res, err = s.serverResult(mirrorResult)

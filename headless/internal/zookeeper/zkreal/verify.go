@@ -20,6 +20,25 @@ func (s *Store) Walk(visit func(path string, data []byte, stat zk.Stat)) {
 	})
 }
 
+// Stats returns the server's own Stat, timestamps included, of each of some znodes of the run. That of a
+// missing znode is zero. Like a request, it fails if any session has lost its connection.
+func (s *Store) Stats(paths []string) (stats []zk.Stat, err error) {
+	err = s.guard(func() error {
+		if err := s.catchUp(); err != nil {
+			return err
+		}
+		for _, path := range paths {
+			result, err := s.admin.execute(zk.Op{Kind: zk.Exists, Path: addRoot(s.root, path)}, zk.NoNode, zk.NoAuth)
+			if err != nil {
+				return err
+			}
+			stats = append(stats, result.Stat)
+		}
+		return s.checkConnections()
+	})
+	return stats, err
+}
+
 // Verify compares the data and Stat of every znode on the server with the mirror's.
 func (s *Store) Verify() error {
 	if err := s.catchUp(); err != nil {
