@@ -66,6 +66,9 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
   # Be the controller of real Kafka brokers (for labs, not production)
   controllerscope cluster --controller-only --zk localhost:2181/mixed`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 && len(opts.properties) == 0 {
+				return usageErrorf(cmd, `unexpected argument %q; pass a lesson to "run", or a script to -f`, args[0])
+			}
 			opts.properties = append(opts.properties, args...) // --props A=1 B=2
 			return a.runCluster(cmd.Context(), opts)
 		},
@@ -114,9 +117,6 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	context.AfterFunc(ctx, shutDown)
 	if opts.ensemble != 0 {
 		if err := a.startEnsemble(ctx, opts, &config); err != nil {
-			if ctx.Err() != nil {
-				return &exitError{code: exitInterrupted}
-			}
 			return err
 		}
 		defer func() { err = errors.Join(err, withExitCode(exitEnvironment, config.Ensemble.Stop())) }()

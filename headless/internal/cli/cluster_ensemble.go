@@ -1,8 +1,9 @@
 package cli
 
-// This file implements cluster --ensemble, which starts real ZooKeeper servers.
+// This file implements --ensemble, which starts real ZooKeeper servers.
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,15 +15,19 @@ import (
 	"controllerscope/headless/internal/zookeeper/zklocal"
 )
 
-func checkEnsembleFlags(o clusterOptions) error {
+func checkEnsembleSize(servers int, zk zkFlags) error {
 	switch {
-	case !slices.Contains([]int{1, 3, 5, 7}, o.ensemble):
-		return fmt.Errorf("invalid --ensemble %d (want 1, 3, 5 or 7)", o.ensemble)
-	case o.zk.connect != "":
+	case !slices.Contains([]int{1, 3, 5, 7}, servers):
+		return fmt.Errorf("invalid --ensemble %d (want 1, 3, 5 or 7)", servers)
+	case zk.connect != "":
 		return errors.New("--ensemble starts its own ZooKeeper and cannot be combined with --zk")
 	}
+	return nil
+}
+
+func checkEnsembleFlags(o clusterOptions) error {
 	_, err := firstEnsemblePort(o)
-	return err
+	return cmp.Or(checkEnsembleSize(o.ensemble, o.zk), err)
 }
 
 // firstEnsemblePort returns the first of the servers' consecutive ports, or 0 for any free ones.
@@ -47,15 +52,9 @@ func (a *app) startEnsemble(ctx context.Context, o clusterOptions, config *live.
 	if err != nil {
 		return err
 	}
-	classpath, err := zklocal.Find(ctx, a.stderr)
+	ensemble, err := a.startServers(ctx, o.ensemble, port, "cluster --ui")
 	if err != nil {
-		return withExitCode(exitEnvironment,
-			fmt.Errorf("%w\nTo use the built-in ZooKeeper emulator instead, run: %s cluster --ui", err, binaryName()))
-	}
-	fmt.Fprintln(a.stderr, "Starting ZooKeeper...")
-	ensemble, err := zklocal.Start(ctx, classpath, zklocal.Options{Servers: o.ensemble, PreferredPort: port})
-	if err != nil {
-		return withExitCode(exitEnvironment, err)
+		return err
 	}
 	if o.zkListen != "" && port != 0 && ensemble.Addresses()[0] != o.zkListen {
 		err := fmt.Errorf("ports %d to %d are not all free; choose another --zk-listen", port, port+o.ensemble-1)
@@ -63,4 +62,21 @@ func (a *app) startEnsemble(ctx context.Context, o clusterOptions, config *live.
 	}
 	config.Ensemble, config.ZK.Servers = ensemble, ensemble.Addresses()
 	return nil
+}
+
+// startServers starts real ZooKeeper servers, on consecutive ports from port if those are free. If Java or
+// ZooKeeper is missing, the error suggests the command emulated. The caller must stop the servers.
+func (a *app) startServers(ctx context.Context, servers, port int, emulated string) (*zklocal.Ensemble, error) {
+	var ensemble *zklocal.Ensemble
+	classpath, err := zklocal.Find(ctx, a.stderr)
+	if err != nil {
+		err = fmt.Errorf("%w\nTo use the built-in ZooKeeper emulator instead, run: %s %s", err, binaryName(), emulated)
+	} else {
+		fmt.Fprintln(a.stderr, "Starting ZooKeeper...")
+		ensemble, err = zklocal.Start(ctx, classpath, zklocal.Options{Servers: servers, PreferredPort: port})
+	}
+	if err != nil && ctx.Err() != nil {
+		return nil, &exitError{code: exitInterrupted}
+	}
+	return ensemble, withExitCode(exitEnvironment, err)
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"runtime/debug"
@@ -107,6 +108,9 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 	}
 	if wrongFile, ok := errors.AsType[*dump.FileError](err); ok {
 		return errors.New(wrongFile.Text(opts.language))
+	}
+	if errors.Is(err, fs.ErrNotExist) && len(args) > 0 && strings.Contains(args[0], ":") {
+		return fmt.Errorf("%w; to read from a ZooKeeper server, pass --zk %s", err, args[0])
 	}
 	if err != nil {
 		return err

@@ -19,6 +19,10 @@ const invalidCommands = `rnu
 rnu --zk x
 swarm --runs 1
 help nosuch
+cluster 03-election
+diagnose localhost:2181
+run bounce --ensemble 3 --zk localhost
+run -f script.txt --no-wait
 conform kakfa
 completion nosuch
 lessons extra

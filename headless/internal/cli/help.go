@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -10,10 +11,12 @@ import (
 
 // This file implements the help command and the errors for missing or unknown subcommands.
 
-// addHelp adds the help command and its topic "script". Unlike Cobra's default, the command fails
-// on an unknown topic.
+// addHelp adds the help command and its topics. Unlike Cobra's default, the command fails on an
+// unknown topic.
 func addHelp(root *cobra.Command) {
 	root.AddCommand(&cobra.Command{Use: "script", Short: "Commands of the script language", Long: scenario.Help()})
+	root.AddCommand(&cobra.Command{Use: "security", Short: "TLS and authentication for --zk", Long: securityHelp()})
+	root.AddCommand(&cobra.Command{Use: "verify", Short: "Commands that test Controllerscope", Long: verifyHelp(root)})
 	root.InitDefaultHelpCmd()
 	subcommand(root, "help").RunE = func(_ *cobra.Command, args []string) error {
 		cmd, rest, err := root.Find(args)
@@ -26,6 +29,20 @@ func addHelp(root *cobra.Command) {
 		cmd.InitDefaultHelpFlag()
 		return cmd.Help()
 	}
+}
+
+// verifyCommands have a help topic instead of a place on the first screen, because few users need them.
+var verifyCommands = []string{"diff", "fuzz", "conform"}
+
+// verifyHelp hides the verifyCommands, and returns their topic.
+func verifyHelp(root *cobra.Command) string {
+	text := "These commands test Controllerscope itself:\n"
+	for _, name := range verifyCommands {
+		cmd := subcommand(root, name)
+		cmd.Hidden = true
+		text += fmt.Sprintf("\n  %-9s%s", name, cmd.Short)
+	}
+	return text
 }
 
 // subcommand returns the child of parent with the given name, or nil.
@@ -42,13 +59,18 @@ func subcommand(parent *cobra.Command, name string) *cobra.Command {
 // subcommand is missing or unknown.
 func requireSubcommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		cmd.PrintErr(cmd.UsageString())
+		cmd.PrintErr(cmp.Or(cmd.Long, cmd.Short), "\n\n", cmd.UsageString())
 		return &exitError{code: exitUsage}
 	}
 	if args[0] == "help" {
 		return cmd.Help()
 	}
 	cmd.SuggestionsMinimumDistance = maxTypos
+	for _, name := range verifyCommands {
+		if unlisted := subcommand(cmd, name); unlisted != nil {
+			unlisted.Hidden = false // or Cobra would not suggest it
+		}
+	}
 	return usageErrorf(cmd, "unknown command %q%s", args[0], didYouMean(cmd.SuggestionsFor(args[0])))
 }
 

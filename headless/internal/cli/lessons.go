@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -69,8 +70,9 @@ func runIDs(l *lesson.Lesson) []string {
 	return ids
 }
 
-// openLesson loads the lesson in a directory or, if there is no such path, a built-in lesson. The
-// prefix "lessons/" is optional, so the same command works inside and outside the repository.
+// openLesson loads the lesson in a directory or, if there is no such path, a built-in lesson such as
+// "03-election", "election" or "3". The prefix "lessons/" is optional, so the same command works inside
+// and outside the repository.
 func openLesson(name string) (*lesson.Lesson, error) {
 	if _, err := os.Stat(filepath.Join(name, "lesson.yaml")); err == nil {
 		return load.LessonFolder(filepath.Clean(name))
@@ -84,10 +86,10 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	id := strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), "/")
 	var suggestions []string
 	for _, candidate := range load.LessonIDs() {
-		if candidate == id {
-			return load.BuiltInLesson(id)
+		number, withoutNumber, _ := strings.Cut(candidate, "-")
+		if slices.Contains([]string{candidate, withoutNumber, number, strings.TrimPrefix(number, "0")}, id) {
+			return load.BuiltInLesson(candidate)
 		}
-		_, withoutNumber, _ := strings.Cut(candidate, "-")
 		if len(similar(id, []string{candidate, withoutNumber})) > 0 {
 			suggestions = append(suggestions, candidate)
 		}

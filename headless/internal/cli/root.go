@@ -30,6 +30,8 @@ type app struct {
 	stdout io.Writer
 	stderr io.Writer      // escapes control characters, because errors quote untrusted input
 	style  terminal.Style // for stdout
+
+	isInteractive bool // whether stdin and stdout are terminals
 }
 
 // execute runs one command line and returns its exit code. Canceling ctx has the same effect as
@@ -37,6 +39,7 @@ type app struct {
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	output := &stickyWriter{writer: stdout}
 	a := &app{stdout: output, stderr: terminal.NewEscaper(stderr), style: terminal.StyleFor(stdout)}
+	a.isInteractive = terminal.IsInteractive(stdout)
 	root := a.rootCommand()
 	root.SetArgs(normalizeFlags(root, args))
 	err := root.ExecuteContext(ctx)
@@ -66,7 +69,8 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 3 a server, port or disk is unavailable, or a diagnosis cannot tell,
 130 interrupted.`,
 		Example: `  controllerscope lessons
-  controllerscope run 03-election
+  controllerscope run bounce
+  controllerscope run bounce --zk localhost:2181
   controllerscope serve`,
 		Version:           readBuildInfo().String(),
 		Args:              cobra.ArbitraryArgs,
@@ -93,8 +97,7 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 	addGroup("Run and Inspect Clusters:",
 		a.clusterCommand(), a.zookeeperCommand(), a.zkcliCommand(), a.dumpCommand(),
 		a.diagnoseCommand(), a.explainCommand(), a.cleanCommand())
-	addGroup("Verify:", a.diffCommand(), a.fuzzCommand(), a.conformCommand())
-	root.AddCommand(a.versionCommand(), a.runCodeCommand())
+	root.AddCommand(a.diffCommand(), a.fuzzCommand(), a.conformCommand(), a.versionCommand(), a.runCodeCommand())
 	addHelp(root)
 	addCompletion(root)
 	return root

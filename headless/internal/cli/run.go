@@ -33,12 +33,12 @@ type runner struct {
 	zk                                          zkFlags
 	load                                        loadFlags
 	language, upto, why, only                   string
-	json, full, scenes                          bool
+	json, full, scenes, noWait                  bool
 	seed                                        uint64
-	limit, verbose                              int
+	limit, verbose, ensemble                    int
 
 	// Derived from the flags by prepare.
-	address   *zkreal.Address // nil without --zk
+	address   *zkreal.Address // nil on the emulator
 	uptoExpr  *script.Expr    // nil without --upto
 	whyPath   []string
 	whyExpr   *script.Expr    // nil to explain the final value
@@ -46,6 +46,9 @@ type runner struct {
 	catalog   *locale.Catalog
 
 	cluster dump.Dump // read from --load
+
+	answered  int  // the requests that a real ZooKeeper has answered
+	wasEdited bool // whether another client has made one of its responses differ
 }
 
 func (a *app) runCommand() *cobra.Command {
@@ -53,12 +56,17 @@ func (a *app) runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "run {LESSON | -f SCRIPT | --load TREE | --trace FILE}",
 		SuggestFor: []string{"play"},
-		Short:      "Run a lesson or script, or print a recorded trace",
-		Long: `Run a lesson or script in the deterministic simulation, or print a recorded trace.
+		Short:      "Step through a lesson, or run a script, on the emulator or real ZooKeeper",
+		Long: `Step through a lesson, run a script, or print a recorded trace.
 
-LESSON is a name from "controllerscope lessons" or a lesson directory. A lesson
-prints its own steps; a script or trace is narrated automatically. For the script
-language, see "controllerscope help script".
+LESSON is a name or number from "controllerscope lessons", or a lesson directory.
+On a terminal, it plays one step for each Enter. With --zk or --ensemble, a real
+ZooKeeper is at that step while the lesson waits, so you can look at its znodes
+with zkCli. They are under the chroot, /controllerscope by default, and are
+removed at the end.
+
+A script or trace is narrated automatically. For the script language, see
+"controllerscope help script".
 
 -v adds every trace event with its name, as used in "until event.name = NAME".
 -vv also prints each event as an expression with all of its arguments, which you
@@ -66,9 +74,12 @@ can paste into a script, a lesson or --upto. headless/docs/events-and-state.md i
 repository lists all events and state paths.
 
 A lesson may have several runs. --record, --upto and --why use only the first,
-or the one selected with --only.`,
-		Example: `  controllerscope run 10-bounce
-  controllerscope run 03-election -v --lang zh
+or the one selected with --only, and never wait.`,
+		Example: `  controllerscope run bounce
+  controllerscope run 3 -v --lang zh
+
+  # Step through a lesson on your own ZooKeeper
+  controllerscope run bounce --zk localhost:2181
 
   # Show the expression that matches each event
   controllerscope run 10-bounce -vv
@@ -92,13 +103,17 @@ or the one selected with --only.`,
 			if err := r.prepare(); err != nil {
 				return err
 			}
-			switch {
-			case len(args) == 1:
-				return r.runLesson(cmd.Context(), args[0])
-			case r.traceFile != "":
+			if r.traceFile != "" {
 				return r.replayTrace()
 			}
-			return r.runScript(cmd.Context())
+			run, err := r.readInput(args)
+			switch {
+			case err != nil:
+				return err
+			case r.address == nil && r.ensemble == 0:
+				return run(cmd.Context()) // needs no cleanup, so Ctrl+C may simply kill the process
+			}
+			return r.withRealZooKeeper(cmd.Context(), run)
 		},
 	}
 	flags := cmd.Flags()
@@ -107,9 +122,11 @@ or the one selected with --only.`,
 	flags.StringVar(&r.treeFile, "load", "", "start from the running cluster that was dumped to `FILE`")
 	r.load.register(cmd)
 	r.zk.register(flags, "use")
+	flags.IntVar(&r.ensemble, "ensemble", 0, "start and use `N` real ZooKeeper servers: 1, 3, 5 or 7 (needs Java)")
+	flags.BoolVar(&r.noWait, "no-wait", false, "print the whole lesson at once, as when the output is piped")
 	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
 	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event, and then per incident")
-	flags.BoolVar(&r.full, "full", false, "narrate the setup too, and explain every step even if that repeats")
+	flags.BoolVar(&r.full, "full", false, "add a lesson's notes, or a script's setup and repeated explanations")
 	flags.CountVarP(&r.verbose, "verbose", "v", "also print every trace event; twice, with its arguments")
 	flags.BoolVar(&r.scenes, "scenes", false, "print the diagram of each lesson step as text")
 	flags.StringVar(&r.upto, "upto", "", "stop at the first event where `EXPR` is true and print the state")
@@ -123,20 +140,20 @@ or the one selected with --only.`,
 
 // checkCombination requires exactly one input and rejects flags that would have no effect on it.
 func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
-	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed", "full"}
+	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed"}
 	if r.scriptFile != "" || r.treeFile != "" {
 		inputs++
-		kind, inapplicable = "a script", []string{"scenes", "only"}
+		kind, inapplicable = "a script", []string{"scenes", "only", "no-wait"}
 	}
 	if r.traceFile != "" {
 		inputs++
-		kind, inapplicable = "a recorded trace", []string{"scenes", "only", "seed", "limit", "zk"}
+		kind, inapplicable = "a recorded trace", []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble"}
 	}
 	if inputs != 1 {
 		return usageErrorf(cmd, "specify one input: a lesson, a script (-f, --load) or --trace")
 	}
 	if r.treeFile != "" {
-		kind, inapplicable = "--load", append(inapplicable, "zk")
+		kind, inapplicable = "--load", append(inapplicable, "zk", "ensemble")
 	} else if r.load.chroot != "" {
 		return errors.New("--chroot requires --load")
 	} else if len(r.load.props) > 0 {
@@ -169,6 +186,11 @@ func (r *runner) prepare() (err error) {
 	}
 	if err = checkWritable("--record", r.recordFile); err != nil {
 		return err
+	}
+	if r.ensemble != 0 {
+		if err := checkEnsembleSize(r.ensemble, r.zk); err != nil {
+			return err
+		}
 	}
 	if r.zk.connect != "" {
 		address, err := r.zk.address()
@@ -228,12 +250,21 @@ func supersede(earlier, later error) error {
 	return withExitCode(exitCode(later), errors.Join(earlier, later))
 }
 
-func (r *runner) runScript(ctx context.Context) error {
-	inputs, err := r.scriptInputs()
-	if err != nil {
-		return err
+// readInput reads the lesson or script, and returns the function that runs it.
+func (r *runner) readInput(args []string) (run func(context.Context) error, err error) {
+	if len(args) == 0 {
+		inputs, err := r.scriptInputs()
+		return func(ctx context.Context) error { return r.runScript(ctx, inputs) }, err
 	}
-	tr, runErr := r.simulate(ctx, inputs, func(err error) error { return err })
+	l, err := openLesson(args[0])
+	if err == nil && l.Texts[r.language] == nil {
+		err = fmt.Errorf("%s has no %s.md; pass --lang %s", args[0], r.language, l.Languages()[0])
+	}
+	return func(ctx context.Context) error { return r.runLesson(ctx, l) }, err
+}
+
+func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err error) {
+	tr, runErr := r.simulate(ctx, inputs)
 	if tr == nil {
 		return runErr
 	}
@@ -282,26 +313,42 @@ func (r *runner) replayTrace() error {
 
 // simulate runs a script to its end. If a check or a command fails, it returns both the error and
 // the trace, which shows what led to the failure. The trace is nil if the script could not start or
-// ZooKeeper failed. The function locate adds a source position to errors.
-func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
+// ZooKeeper failed.
+func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs) (*trace.Trace, error) {
+	defer terminal.ClearProgress(r.stderr)
 	var tr *trace.Trace
-	err := r.withStore(ctx, r.address, func(store zk.Store) (err error) {
-		tr, err = r.simulateOn(store, inputs, locate)
+	err := r.withStore(ctx, func(store zk.Store) (err error) {
+		terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
+		tr, err = r.simulateOn(store, inputs, func(err error) error { return err }, nil)
 		return err
 	})
+	return usableTrace(tr, err)
+}
+
+// usableTrace drops the trace of a run that ZooKeeper or an interrupt has ended.
+func usableTrace(tr *trace.Trace, err error) (*trace.Trace, error) {
 	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage {
 		return nil, err
 	}
 	return tr, err
 }
 
-// simulateOn makes one attempt at a run.
-func (r *runner) simulateOn(store zk.Store, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
-	terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
-	defer terminal.ClearProgress(r.stderr)
-	run, err := scenario.Start(inputs, scenario.Options{Store: store, Record: true, MaxActions: r.limit})
+// simulateOn makes one attempt at a run. The function locate adds a source position to errors. If
+// observe is not nil, it is called after the setup and after each trace event.
+func (r *runner) simulateOn(
+	store zk.Store, inputs scenario.Inputs, locate func(error) error, observe func(*scenario.Run),
+) (*trace.Trace, error) {
+	var run *scenario.Run
+	options := scenario.Options{Store: store, Record: true, MaxActions: r.limit}
+	if observe != nil {
+		options.OnEvent = func(*trace.Event, *trace.Document) { observe(run) }
+	}
+	run, err := scenario.Start(inputs, options)
 	if err != nil {
 		return nil, simulationError(locate(err))
+	}
+	if observe != nil {
+		observe(run)
 	}
 	if err = run.Finish(); err != nil {
 		err = simulationError(locate(err))

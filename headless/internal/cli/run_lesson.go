@@ -1,6 +1,9 @@
 package cli
 
+// This file plays a lesson in the terminal: it runs the lesson's scripts and decides which step comes next.
+
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -10,248 +13,186 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/trace"
-	"controllerscope/lessons/load/prose"
+	"controllerscope/headless/internal/terminal"
 )
 
-// This file plays a lesson in the terminal.
-
-const (
-	lessonWidth = 80 // columns
-	stepIndent  = "    "
-)
-
-// lessonPlayer prints one lesson in one language.
+// lessonPlayer plays one lesson in one language.
 type lessonPlayer struct {
 	*runner
-	lesson  *lesson.Lesson
-	text    *lesson.Text
-	section string // ID of the section being printed; empty before the first step
+	lesson *lesson.Lesson
+	text   *lesson.Text
+	steps  []lesson.Step // of the selected runs
+	input  *bufio.Reader // nil if the player never waits
+
+	run     *playedRun // that of the latest step
+	section string     // ID of the latest step's section; empty before the first step
+	root    string     // the latest run root on a real ZooKeeper
 }
 
-func (r *runner) runLesson(ctx context.Context, name string) error {
-	l, err := openLesson(name)
-	if err != nil {
-		return err
-	}
-	if l.Texts[r.language] == nil {
-		return fmt.Errorf("%s has no %s.md; pass --lang %s", name, r.language, l.Languages()[0])
-	}
+// playedRun is one of a lesson's runs, whose steps have been resolved on the emulator.
+type playedRun struct {
+	index   int
+	trace   *trace.Trace
+	steps   []lesson.ResolvedStep
+	scenes  *diagram.Builder
+	real    *pausedRun // nil on the emulator
+	printed int        // the number of events that --verbose has printed
+	// The steps are printed despite these errors, because the author needs the output to correct them.
+	scriptErr, stepsErr error
+}
+
+func (r *runner) runLesson(ctx context.Context, l *lesson.Lesson) error {
 	runs, err := r.selectRuns(l)
 	if err != nil {
 		return err
 	}
-	player := &lessonPlayer{runner: r, lesson: l, text: l.Texts[r.language]}
-	for _, run := range runs {
-		if err := player.play(ctx, run); err != nil {
+	p := &lessonPlayer{runner: r, lesson: l, text: l.Texts[r.language]}
+	p.steps = slices.DeleteFunc(l.Steps(), func(s lesson.Step) bool { return !slices.Contains(runs, s.RunIndex) })
+	// The flags that ask about a whole trace want their answer at once.
+	if !r.noWait && !r.json && !r.needsOneTrace() && r.isInteractive {
+		p.input = terminal.NewReader(ctx)
+	}
+	err = p.play(ctx)
+	if errors.Is(err, errQuit) {
+		err = nil
+	}
+	return supersede(err, p.closeRun())
+}
+
+// needsOneTrace reports whether a flag refers to a single trace.
+func (r *runner) needsOneTrace() bool { return r.recordFile != "" || r.upto != "" || r.why != "" }
+
+// selectRuns returns the indexes of the runs to play.
+func (r *runner) selectRuns(l *lesson.Lesson) (runs []int, err error) {
+	switch i := slices.Index(runIDs(l), r.only); {
+	case i >= 0:
+		return []int{i}, nil
+	case r.only != "":
+		return nil, fmt.Errorf("lesson %s has no run %q (want one of %s)", l.ID, r.only, strings.Join(runIDs(l), ", "))
+	case r.needsOneTrace():
+		return []int{0}, nil
+	}
+	for i := range l.Runs {
+		runs = append(runs, i)
+	}
+	return runs, nil
+}
+
+// play shows the steps until none is left, the reader quits, or a step cannot be shown.
+func (p *lessonPlayer) play(ctx context.Context) error {
+	for number := p.steps[0].Number; p.hasStep(number); {
+		if err := p.openRun(ctx, p.step(number).RunIndex); err != nil {
+			return err
+		}
+		i := slices.IndexFunc(p.run.steps, func(s lesson.ResolvedStep) bool { return s.Number == number })
+		if i < 0 {
+			break // its anchor is wrong, or --upto has cut it off
+		}
+		step := p.run.steps[i]
+		if !p.narrates() {
+			number++
+			continue
+		}
+		err := p.printStep(step)
+		if err == nil && step.Question != nil {
+			err = p.ask(p.lesson.Prompt(step.Step, p.language))
+		}
+		if err == nil {
+			number, err = p.next(step.Step)
+		}
+		if err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *runner) selectRuns(l *lesson.Lesson) ([]lesson.Run, error) {
-	switch i := slices.Index(runIDs(l), r.only); {
-	case i >= 0:
-		return l.Runs[i : i+1], nil
-	case r.only != "":
-		return nil, fmt.Errorf("lesson %s has no run %q (want one of %s)", l.ID, r.only, strings.Join(runIDs(l), ", "))
-	case r.recordFile != "" || r.upto != "" || r.why != "":
-		return l.Runs[:1], nil // these flags refer to a single trace
-	}
-	return l.Runs, nil
+func (p *lessonPlayer) hasStep(number int) bool {
+	return p.steps[0].Number <= number && number < p.steps[0].Number+len(p.steps)
 }
 
-// play simulates and prints one run. It prints even if an anchor or claim is wrong, because the
-// author needs the output to correct it.
-func (p *lessonPlayer) play(ctx context.Context, run lesson.Run) error {
-	locate := func(err error) error { return p.lesson.LocateError(run, err) }
-	tr, failure := p.simulate(ctx, p.lesson.Inputs(run), locate)
-	if tr == nil || exitCode(failure) == exitUsage { // the steps of an invalid lesson cannot be resolved
-		return failure
+func (p *lessonPlayer) step(number int) lesson.Step { return p.steps[number-p.steps[0].Number] }
+
+// next waits for the reader and returns the number of the step after s, or 0 at the end. Without a reader,
+// the alternatives follow the other steps.
+func (p *lessonPlayer) next(s lesson.Step) (int, error) {
+	n, total := p.lesson.Position(s)
+	following, prompt := s.Number+1, "terminal.next"
+	switch {
+	case s.Action != nil:
+		return p.choose(s)
+	case s.Origin > 0 && n == total && p.input != nil && p.hasStep(s.Origin):
+		p.printSectionTitle(p.catalog.Format("terminal.back", "n", s.Origin))
+		p.section = s.Section
+		return p.choose(p.step(s.Origin))
+	case s.Number == p.lesson.MainPathLength():
+		if err := p.wait(prompt); err != nil {
+			return 0, err
+		}
+		p.printSectionTitle(p.catalog.Format("lesson.summary"))
+		p.printMarkdown(p.text.Summary)
+		prompt = "terminal.deeper"
 	}
-	steps, err := p.lesson.Resolve(run, tr)
-	if err != nil {
-		failure = withExitCode(exitFailed, errors.Join(failure, err))
+	switch {
+	case p.hasStep(following) && (p.input == nil || n < total || p.step(following).Origin == 0):
+		return following, p.wait(prompt)
+	case p.run.real != nil:
+		return 0, p.wait("terminal.finish")
 	}
-	if tr, err = p.applyUpto(tr); err != nil {
-		return supersede(failure, err)
+	return 0, nil
+}
+
+// openRun switches to the run with an index, unless that is the current one.
+func (p *lessonPlayer) openRun(ctx context.Context, index int) error {
+	if p.run != nil && p.run.index == index {
+		return nil
+	}
+	if err := p.closeRun(); err != nil {
+		return err
+	}
+	definition := p.lesson.Runs[index]
+	inputs := p.lesson.Inputs(definition)
+	locate := func(err error) error { return p.lesson.LocateError(definition, err) }
+	tr, scriptErr := p.simulateOn(newEmulator(), inputs, locate, nil)
+	if tr == nil || exitCode(scriptErr) == exitUsage { // the steps of an invalid lesson cannot be resolved
+		return scriptErr
+	}
+	steps, stepsErr := p.lesson.Resolve(definition, tr)
+	run := &playedRun{index: index, scriptErr: scriptErr, stepsErr: withExitCode(exitFailed, stepsErr)}
+	var err error
+	if run.trace, err = p.applyUpto(tr); err != nil {
+		return supersede(supersede(run.scriptErr, run.stepsErr), err)
+	}
+	run.steps = slices.DeleteFunc(steps, func(s lesson.ResolvedStep) bool { return s.To >= len(run.trace.Events) })
+	run.scenes = diagram.NewBuilder(run.trace, p.catalog)
+	if p.address != nil {
+		run.real = p.newPausedRun(ctx, inputs, locate)
+	}
+	p.run = run
+	return nil
+}
+
+// closeRun ends the current run, if there is one, and produces the output that follows its steps.
+func (p *lessonPlayer) closeRun() error {
+	run := p.run
+	if p.run = nil; run == nil {
+		return nil
+	}
+	tr := run.trace
+	switch {
+	case run.real != nil && p.input != nil:
+		// The reader has seen what they wanted to see, and may have edited znodes.
+		return supersede(supersede(run.scriptErr, run.stepsErr), run.real.abandon())
+	case run.real != nil:
+		if tr, run.scriptErr = run.real.finish(); tr == nil {
+			return run.scriptErr
+		}
+		tr.Events = tr.Events[:min(len(tr.Events), len(run.trace.Events))] // as --upto has cut it
 	}
 	if p.json {
 		p.printEvents(tr)
-	} else if p.narrates() {
-		failure = supersede(failure, p.printSteps(tr, steps))
+	} else if p.input == nil {
+		p.printIfVerbose(tr.Events[min(run.printed, len(tr.Events)):])
 	}
-	return supersede(failure, p.finish(tr))
-}
-
-func (p *lessonPlayer) printSteps(tr *trace.Trace, steps []lesson.ResolvedStep) error {
-	scenes, printed := diagram.NewBuilder(tr, p.catalog), 0
-	for _, step := range steps {
-		if step.To >= len(tr.Events) {
-			break // cut off by --upto
-		}
-		p.printHeadings(step.Step)
-		p.printIfVerbose(tr.Events[printed : step.To+1])
-		printed = step.To + 1
-		p.printStep(step, scenes)
-		if err := p.printSlider(step.Step); err != nil {
-			return withExitCode(exitFailed, err)
-		}
-		if step.Number == p.lesson.MainPathLength() {
-			p.printSectionTitle(p.catalog.Format("lesson.summary"))
-			p.printMarkdown(p.text.Summary)
-		}
-	}
-	p.printIfVerbose(tr.Events[printed:])
-	return nil
-}
-
-func (p *lessonPlayer) printIfVerbose(events []*trace.Event) {
-	if p.verbose == 0 || len(events) == 0 {
-		return
-	}
-	for _, event := range events {
-		fmt.Fprintln(p.stdout, p.formatEvent(event))
-	}
-	fmt.Fprintln(p.stdout)
-}
-
-// printHeadings introduces the lesson, the section and the run, if they begin with this step.
-func (p *lessonPlayer) printHeadings(step lesson.Step) {
-	if p.section == "" {
-		p.printBlock("", p.style.Bold(p.text.Title))
-		p.printBlock("", prose.Wrap(p.text.Description, lessonWidth))
-	}
-	if step.Origin > 0 && step.StartsRun {
-		p.section = step.Section
-		label := p.text.Labels[p.lesson.Runs[step.RunIndex].ID]
-		p.printSectionTitle(p.catalog.Format("lesson.alternative", "n", step.Origin, "label", label))
-	} else if step.Section != p.section {
-		p.section = step.Section
-		title := p.text.Sections[step.Section]
-		if p.lesson.Sections[step.SectionIndex].Optional {
-			title = p.catalog.Format("lesson.optional", "title", title)
-		}
-		p.printSectionTitle(title)
-	}
-	if step.StartsRun && step.RunIndex > 0 {
-		p.printBlock("", prose.Wrap(p.text.Runs[p.lesson.Runs[step.RunIndex].ID], lessonWidth))
-	}
-}
-
-func (p *lessonPlayer) printStep(step lesson.ResolvedStep, scenes *diagram.Builder) {
-	text := p.text.Steps[step.ID]
-	p.printBlock(fmt.Sprintf("%2d. ", step.Number), p.style.Bold(text.Title))
-	p.printMarkdown(text.Body)
-	if step.Command != "" {
-		p.printBlock(stepIndent+"$ ", step.Command)
-	}
-	if p.scenes {
-		p.printLabel(fmt.Sprintf("[%s: after event %d, through event %d]", step.ID, step.From, step.To))
-		p.printBlock(stepIndent, scenes.Scene(step.From, step.To, step.Show).Text())
-	}
-	for _, note := range text.Notes {
-		p.printLabel(p.catalog.Format("lesson.note", "title", note.Title))
-		p.printMarkdown(note.Body)
-	}
-	if step.Method != "" {
-		p.printLabel(p.catalog.Format("lesson.source", "method", step.Method))
-		p.printMarkdown(text.Source)
-	}
-	if step.Question != nil {
-		p.printQuestion(p.lesson.Prompt(step.Step, p.language))
-	}
-	if step.Action != nil {
-		p.printAction(text.Action.Body, p.lesson.Buttons(step.Step, p.language))
-	}
-}
-
-// printSlider runs the slider of a step, if it has one, and prints its regions as a table.
-func (p *lessonPlayer) printSlider(step lesson.Step) error {
-	chart, err := p.lesson.Chart(step)
-	if chart == nil {
-		return err
-	}
-	text := p.text.Steps[step.ID].Slider
-	p.printMarkdown(text.Prompt)
-	// An explanation is too long for a cell, so each follows the table.
-	var table, explanations []string
-	addRow := func(first, second string, rest []string) {
-		cells := slices.Concat([]string{first, second}, rest)
-		for i, cell := range cells {
-			cells[i] = strings.ReplaceAll(cell, "|", `\|`)
-		}
-		table = append(table, "| "+strings.Join(cells, " | ")+" |")
-	}
-	var headings []string
-	for _, quantity := range step.Slider.Quantities {
-		headings = append(headings, text.Labels[quantity.ID])
-	}
-	addRow(text.Label, p.catalog.Format("slider.result"), headings)
-	addRow("-", "-", slices.Repeat([]string{"-"}, len(headings)))
-	for _, row := range p.lesson.Table(step, chart, p.language) {
-		if row.Variant != "" {
-			row.Values += " (" + row.Variant + ")"
-		}
-		addRow(row.Values, row.Region, row.Measures)
-		if item := "- " + row.Region + " — " + row.Explanation; !slices.Contains(explanations, item) {
-			explanations = append(explanations, item)
-		}
-	}
-	p.printMarkdown(strings.Join(table, "\n") + "\n\n" + strings.Join(explanations, "\n"))
-	return nil
-}
-
-func (p *lessonPlayer) printAction(markdown string, buttons []lesson.Button) {
-	fmt.Fprintln(p.stdout, stepIndent+p.style.Yellow(p.catalog.Format("lesson.yourTurn")))
-	p.printMarkdown(markdown)
-	for _, b := range buttons {
-		p.printItem("- ", b.Label+" → "+p.catalog.Format("lesson.step", "n", b.Next))
-	}
-	fmt.Fprintln(p.stdout)
-}
-
-func (p *lessonPlayer) printQuestion(prompt lesson.Prompt) {
-	fmt.Fprintln(p.stdout, stepIndent+p.style.Yellow(p.catalog.Format("lesson.question."+prompt.Kind)))
-	p.printMarkdown(prompt.Text)
-	if prompt.Kind != lesson.Value {
-		for i, option := range prompt.Options {
-			p.printItem(fmt.Sprintf("%c. ", 'A'+i), option.Text)
-		}
-		fmt.Fprintln(p.stdout)
-	}
-	p.printLabel(p.catalog.Format("lesson.answer"))
-	correct, wrong := prompt.Solution()
-	for _, option := range correct {
-		p.printItem("✓ ", option.Text+" — "+option.Feedback)
-	}
-	for _, option := range wrong {
-		p.printItem("✗ ", option.Text+" — "+option.Feedback)
-	}
-	fmt.Fprintln(p.stdout)
-}
-
-func (p *lessonPlayer) printSectionTitle(title string) {
-	p.printBlock("", p.style.Cyan("=== "+title+" ==="))
-}
-
-func (p *lessonPlayer) printLabel(label string) {
-	fmt.Fprintln(p.stdout, stepIndent+p.style.Dim(label))
-}
-
-func (p *lessonPlayer) printItem(marker, markdown string) {
-	marker = stepIndent + marker
-	fmt.Fprintln(p.stdout, prose.Indent(marker, prose.Wrap(prose.InlineText(markdown), lessonWidth-len(marker))))
-}
-
-func (p *lessonPlayer) printMarkdown(markdown string) {
-	p.printBlock(stepIndent, prose.Text(markdown, lessonWidth-len(stepIndent)))
-}
-
-// printBlock prints text, if there is any, followed by a blank line.
-func (p *lessonPlayer) printBlock(marker, text string) {
-	if text != "" {
-		fmt.Fprintln(p.stdout, prose.Indent(marker, strings.TrimRight(text, "\n")))
-	}
-	fmt.Fprintln(p.stdout)
+	return supersede(supersede(run.scriptErr, run.stepsErr), p.finish(tr))
 }

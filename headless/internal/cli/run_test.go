@@ -25,7 +25,7 @@ import (
 func TestRunNarratesLesson(t *testing.T) {
 	t.Parallel()
 	for _, language := range lesson.Languages() {
-		code, out, stderr := runCLI("run", sampleLesson, "--lang", language)
+		code, out, stderr := runCLI("run", sampleLesson, "--full", "--lang", language)
 		assert.Equal(t, exitOK, code)
 		assert.Empty(t, stderr)
 		assertGolden(t, "lesson-"+language, out)
@@ -55,7 +55,9 @@ func TestRunFindsLessonByNameOrFolder(t *testing.T) {
 	t.Parallel()
 	name := load.LessonIDs()[0]
 	out := mustRun(t, "run", name)
-	assert.Equal(t, out, mustRun(t, "run", "lessons/"+name))
+	for _, short := range []string{"lessons/" + name, "intro", "0", "00"} {
+		assert.Equal(t, out, mustRun(t, "run", short))
+	}
 	assert.Equal(t, out, mustRun(t, "run", repositoryRoot+"/lessons/"+name+"/"))
 }
 
@@ -70,7 +72,7 @@ func TestRunVerbosePrintsEvents(t *testing.T) {
 	t.Parallel()
 	out := mustRun(t, "run", "-v", "--only", "unguarded", sampleLesson)
 	assertGolden(t, "lesson-verbose", out)
-	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n 5\. `, out)
+	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n5/5  `, out)
 }
 
 // What -v and -vv print must work in a script: a rerun can wait for any printed event.
@@ -226,7 +228,7 @@ func TestUpto(t *testing.T) {
 	t.Parallel()
 	code, out, stderr := runCLI("run", sampleLesson, "--upto", "event.name = BrokersChanged")
 	require.Equal(t, exitOK, code, stderr)
-	assert.Contains(t, out, "\n 3. The controller notices\n")
+	assert.Contains(t, out, "\n3/4  The controller notices\n")
 	assert.NotContains(t, out, "Broker 1 takes over") // a later step
 	// At this point broker 2 is gone from ZooKeeper, but still in the controller's cache.
 	assert.Contains(t, out, "\ncontext[0].liveBrokerEpochs[2] = ")

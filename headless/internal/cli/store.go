@@ -4,31 +4,38 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os/signal"
+	"syscall"
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/lessons/load/prose"
 )
 
-// This file opens the emulated or real ZooKeeper for a command, and makes a run on a real one
-// interruptible.
+// This file opens the emulated or real ZooKeeper for a run, and makes a run on a real one interruptible.
 
-// withStore calls run with the ZooKeeper for a simulation: the emulator if address is nil, or else
-// a real ensemble, on which run starts over if a server fails.
-func (a *app) withStore(ctx context.Context, address *zkreal.Address, run func(zk.Store) error) error {
-	if address == nil {
-		return run(newEmulator()) // needs no cleanup, so Ctrl+C may simply kill the process
+// withStore calls run with the ZooKeeper for a simulation: the emulator if there is no address, or
+// else a real ensemble.
+func (r *runner) withStore(ctx context.Context, run func(zk.Store) error) error {
+	if r.address == nil {
+		return run(newEmulator())
 	}
-	ctx, stop := withInterrupt(ctx)
-	defer stop()
 	warn := func(cause error) {
-		terminal.ClearProgress(a.stderr)
-		fmt.Fprintf(a.stderr, "warning: %v; restarting the run\n", cause)
+		terminal.ClearProgress(r.stderr)
+		fmt.Fprintf(r.stderr, "warning: %v; restarting the run\n", cause)
 	}
+	return r.withEnsemble(ctx, warn, func(store interruptibleStore) error { return run(store) })
+}
+
+// withEnsemble calls run with a real ZooKeeper. If a server fails, it calls onRestart and starts over.
+func (r *runner) withEnsemble(ctx context.Context, onRestart func(error), run func(interruptibleStore) error) error {
 	var runErr error
-	err := zkreal.WithStore(*address, nil, warn, func(store *zkreal.Store) {
+	err := zkreal.WithStore(*r.address, nil, onRestart, func(store *zkreal.Store) {
 		runErr = run(interruptibleStore{Store: store, ctx: ctx})
+		r.answered += store.Requests()
 	})
 	switch {
 	case err != nil:
@@ -37,6 +44,34 @@ func (a *app) withStore(ctx context.Context, address *zkreal.Address, run func(z
 		return &exitError{code: exitInterrupted}
 	}
 	return runErr
+}
+
+// withRealZooKeeper calls run, after starting the servers of --ensemble, and reports how many requests were
+// answered. The context of run ends at Ctrl+C or when the terminal closes, so that it can clean up.
+func (r *runner) withRealZooKeeper(ctx context.Context, run func(context.Context) error) (err error) {
+	ctx, stop := withInterrupt(ctx)
+	defer stop()
+	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
+		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer stop()
+	}
+	signal.Ignore(syscall.SIGPIPE) // "| head" would leave the znodes behind
+	if r.ensemble != 0 {
+		ensemble, startErr := r.startServers(ctx, r.ensemble, live.UsualZooKeeperPort, "run LESSON")
+		if startErr != nil {
+			return startErr
+		}
+		defer func() { err = supersede(err, withExitCode(exitEnvironment, ensemble.Stop())) }()
+		r.address = &zkreal.Address{Servers: ensemble.Addresses(), Chroot: zkreal.DefaultChroot}
+	}
+	if err = run(ctx); err == nil && r.narrates() {
+		key := "terminal.matched"
+		if r.wasEdited {
+			key += ".edited"
+		}
+		fmt.Fprintln(r.stdout, prose.Wrap(r.catalog.Format(key, "count", r.answered), lessonWidth))
+	}
+	return err
 }
 
 func newEmulator() zk.Store { return zkmem.New(zkmem.Options{}) }

@@ -33,8 +33,20 @@ type zkFlags struct {
 
 // register adds the flags to a command. purpose begins the help text of --zk, as in "read from".
 func (z *zkFlags) register(flags *pflag.FlagSet, purpose string) {
-	flags.StringVar(&z.connect, "zk", "", purpose+" the ZooKeeper at `ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT])")
-	flags.AddFlagSet(z.securityFlags())
+	flags.StringVar(&z.connect, "zk", "", purpose+" the ZooKeeper at `ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT]);\n"+
+		`for TLS and authentication, see "controllerscope help security"`)
+	z.securityFlags().VisitAll(func(flag *pflag.Flag) {
+		flag.Hidden = true
+		flags.AddFlag(flag)
+	})
+}
+
+// securityHelp returns the help topic that describes the flags for all commands.
+func securityHelp() string {
+	return `These flags go with --zk, in any combination. No flag takes a password, because
+other users can read a process's arguments. Kerberos is not supported.
+
+` + new(zkFlags).securityFlags().FlagUsages()
 }
 
 func (z *zkFlags) securityFlags() *pflag.FlagSet {

@@ -17,7 +17,7 @@ import (
 func TestEveryZooKeeperCommandHasSecurityFlags(t *testing.T) {
 	t.Parallel()
 	for _, cmd := range allCommands() {
-		if lookupFlag(cmd, "zk") == nil || cmd.HasSubCommands() {
+		if lookupFlag(cmd, "zk") == nil || cmd.HasSubCommands() || cmd.Name() == "zkcli" { // which Java connects
 			continue
 		}
 		name := strings.TrimPrefix(cmd.CommandPath(), "controllerscope ")

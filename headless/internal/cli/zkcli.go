@@ -15,13 +15,17 @@ import (
 )
 
 func (a *app) zkcliCommand() *cobra.Command {
+	var address string
 	cmd := &cobra.Command{
-		Use:   "zkcli ADDRESS [COMMAND...]",
+		Use:   "zkcli [--zk] ADDRESS [COMMAND...]",
 		Short: "Open ZooKeeper's own shell, zkCli",
 		Long: `Run "zkCli.sh -server ADDRESS COMMAND". Without a command, it shows a prompt.
 It needs Java, and downloads ZooKeeper unless $ZOOKEEPER_HOME is set.`,
 		Example: `  controllerscope zkcli localhost:2181/kafka ls /brokers/ids`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if address != "" {
+				args = append([]string{address}, args...)
+			}
 			if len(args) == 0 {
 				return exactArgs("ADDRESS")(cmd, args)
 			}
@@ -42,6 +46,7 @@ It needs Java, and downloads ZooKeeper unless $ZOOKEEPER_HOME is set.`,
 			return withExitCode(exitEnvironment, err)
 		},
 	}
+	cmd.Flags().StringVar(&address, "zk", "", "connect to `ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT])")
 	cmd.Flags().SetInterspersed(false) // as in "get -s /controller"
 	return cmd
 }

@@ -34,6 +34,12 @@ func (c *Console) Wrap(w io.Writer, file *os.File) io.Writer {
 	return &consoleWriter{console: c, writer: w, onTerminal: isTTY(file)}
 }
 
+// IsInteractive reports whether someone types standard input and watches w.
+func IsInteractive(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	return ok && isTTY(file) && isTTY(os.Stdin)
+}
+
 func isTTY(file *os.File) bool { return term.IsTerminal(int(file.Fd())) }
 
 type consoleWriter struct {

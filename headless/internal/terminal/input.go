@@ -4,6 +4,7 @@ package terminal
 // noticed while a command runs.
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"io"
@@ -24,6 +25,9 @@ type input struct {
 	bytes     chan byte
 	interrupt atomic.Pointer[context.CancelFunc] // if set, it handles Ctrl+C
 }
+
+// NewReader returns standard input as a reader that fails once ctx ends. The terminal keeps its own line editing.
+func NewReader(ctx context.Context) *bufio.Reader { return bufio.NewReader(newInput(ctx)) }
 
 func newInput(ctx context.Context) *input {
 	in := &input{ctx: ctx, bytes: make(chan byte, readAhead)}

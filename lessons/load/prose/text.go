@@ -61,7 +61,7 @@ func (d document) table(table *extensionast.Table, width int) string {
 	widths, total := make([]int, len(table.Alignments)), -gap
 	for i := range widths {
 		for _, row := range children(table) {
-			widths[i] = max(widths[i], columns(d.inline(children(row)[i])))
+			widths[i] = max(widths[i], Columns(d.inline(children(row)[i])))
 		}
 		total += widths[i] + gap
 	}
@@ -77,7 +77,7 @@ func (d document) table(table *extensionast.Table, width int) string {
 					lines = append(lines, "")
 				}
 				line := &lines[first+j]
-				*line += strings.Repeat(" ", max(left-columns(*line), min(i, 1))) + text
+				*line += strings.Repeat(" ", max(left-Columns(*line), min(i, 1))) + text
 			}
 			left += widths[i] + gap
 		}
@@ -116,8 +116,8 @@ var (
 	wideCharacter = regexp.MustCompile(`[\p{Han}\x{3000}-\x{303f}\x{ff01}-\x{ff60}]`)
 )
 
-// columns returns the width of text in a terminal.
-func columns(text string) int {
+// Columns returns the width of text in a terminal.
+func Columns(text string) int {
 	return utf8.RuneCountInString(text) + len(wideCharacter.FindAllStringIndex(text, -1))
 }
 
@@ -126,12 +126,12 @@ func Wrap(text string, width int) string {
 	var out strings.Builder
 	used := 0
 	for _, word := range unbreakable.FindAllString(text, -1) {
-		if used > 0 && used+columns(word) > width {
+		if used > 0 && used+Columns(word) > width {
 			out.WriteByte('\n')
 			word, used = strings.TrimLeft(word, " "), 0
 		}
 		out.WriteString(word)
-		used += columns(word)
+		used += Columns(word)
 	}
 	return out.String()
 }
@@ -141,7 +141,7 @@ func Indent(marker, text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		if i > 0 && line != "" {
-			lines[i] = strings.Repeat(" ", columns(marker)) + line
+			lines[i] = strings.Repeat(" ", Columns(marker)) + line
 		}
 	}
 	return marker + strings.Join(lines, "\n")

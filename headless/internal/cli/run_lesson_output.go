@@ -1,0 +1,203 @@
+package cli
+
+// This file prints the steps of a lesson.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/trace"
+	"controllerscope/headless/internal/terminal"
+	"controllerscope/lessons/load/prose"
+)
+
+const (
+	lessonWidth = 80 // columns
+	stepIndent  = "  "
+	labelWidth  = 12 // of the first column of a table, such as "Controller  "
+)
+
+// printStep prints a step up to its question, once a real ZooKeeper has reached its end.
+func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
+	run, text := p.run, p.text.Steps[step.ID]
+	now := pause{events: run.trace.Events}
+	if run.real != nil {
+		var err error
+		if now, err = run.real.advance(step.To, run.scenes.Lookups(step.From, step.To, step.Show)); err != nil {
+			p.run = nil // it has ended
+			return err
+		}
+	}
+	p.printHeadings(step.Step)
+	p.printRoot(now)
+	p.printIfVerbose(now.events[run.printed : step.To+1])
+	run.printed = step.To + 1
+	n, total := p.lesson.Position(step.Step)
+	number := fmt.Sprintf("%d/%d  ", n, total)
+	p.printBlock(number, p.style.Bold(prose.Wrap(text.Title, lessonWidth-len(number))))
+	p.printMarkdown(text.Body)
+	if step.Command != "" {
+		p.printBlock(stepIndent+"$ ", step.Command)
+	}
+	p.printTable(slices.Concat(changeRows(run.scenes.Changes(step.From, step.To, step.Show)), p.shellRows(step, now)))
+	if p.scenes {
+		p.printLabel(fmt.Sprintf("[%s: after event %d, through event %d]", step.ID, step.From, step.To))
+		p.printBlock(stepIndent, run.scenes.Scene(step.From, step.To, step.Show).Text())
+	}
+	if p.full {
+		p.printNotes(step.Step)
+	}
+	return withExitCode(exitFailed, p.printSlider(step.Step))
+}
+
+func (p *lessonPlayer) printNotes(step lesson.Step) {
+	text := p.text.Steps[step.ID]
+	for _, note := range text.Notes {
+		p.printLabel(p.catalog.Format("lesson.note", "title", note.Title))
+		p.printMarkdown(note.Body)
+	}
+	if step.Method != "" {
+		p.printLabel(p.catalog.Format("lesson.source", "method", step.Method))
+		p.printMarkdown(text.Source)
+	}
+}
+
+// row is a line of a table with two columns.
+type row struct {
+	label, text string
+	isCommand   bool // whether it must stay on one line, so that it can be pasted
+}
+
+func changeRows(changes []diagram.Change) (rows []row) {
+	for _, change := range changes {
+		rows = append(rows, row{label: change.Actor, text: change.Text})
+		if change.Detail != "" {
+			rows = append(rows, row{label: change.Actor, text: "  " + change.Detail})
+		}
+	}
+	return rows
+}
+
+// printTable prints rows, if there are any, and omits a label that repeats the one above.
+func (p *lessonPlayer) printTable(rows []row) {
+	width := labelWidth
+	for _, row := range rows {
+		width = max(width, prose.Columns(row.label)+2)
+	}
+	for i, row := range rows {
+		label, text := terminal.Escape(row.label), terminal.Escape(row.text)
+		if i > 0 && rows[i-1].label == row.label {
+			label = ""
+		}
+		if !row.isCommand {
+			const hanging = "  "
+			text = prose.Wrap(text, lessonWidth-len(stepIndent)-width-len(hanging))
+			text = strings.ReplaceAll(text, "\n", "\n"+stepIndent+strings.Repeat(" ", width)+hanging)
+		}
+		fmt.Fprintln(p.stdout, stepIndent+p.style.Cyan(label)+strings.Repeat(" ", width-prose.Columns(label))+text)
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(p.stdout)
+	}
+}
+
+func (p *lessonPlayer) printIfVerbose(events []*trace.Event) {
+	if p.verbose == 0 || len(events) == 0 {
+		return
+	}
+	for _, event := range events {
+		fmt.Fprintln(p.stdout, p.formatEvent(event))
+	}
+	fmt.Fprintln(p.stdout)
+}
+
+// printHeadings introduces the lesson, the section and the run, if they begin with this step.
+func (p *lessonPlayer) printHeadings(step lesson.Step) {
+	if p.section == "" {
+		p.printBlock("", p.style.Bold(p.text.Title))
+		p.printBlock("", prose.Wrap(p.text.Description, lessonWidth))
+		if !p.full {
+			p.printBlock("", p.style.Dim(p.catalog.Format("terminal.full")))
+		}
+		p.printEnsemble()
+	}
+	if step.Origin > 0 && step.StartsRun {
+		p.section = step.Section
+		label := p.text.Labels[p.lesson.Runs[step.RunIndex].ID]
+		p.printSectionTitle(p.catalog.Format("lesson.alternative", "n", step.Origin, "label", label))
+	} else if step.Section != p.section {
+		p.section = step.Section
+		title := p.text.Sections[step.Section]
+		if p.lesson.Sections[step.SectionIndex].Optional {
+			title = p.catalog.Format("lesson.optional", "title", title)
+		}
+		p.printSectionTitle(title)
+	}
+	if step.StartsRun && step.RunIndex > 0 {
+		p.printBlock("", prose.Wrap(p.text.Runs[p.lesson.Runs[step.RunIndex].ID], lessonWidth))
+	}
+}
+
+// printSlider runs the slider of a step, if it has one, and prints its regions as a table.
+func (p *lessonPlayer) printSlider(step lesson.Step) error {
+	chart, err := p.lesson.Chart(step)
+	if chart == nil {
+		return err
+	}
+	text := p.text.Steps[step.ID].Slider
+	p.printMarkdown(text.Prompt)
+	// An explanation is too long for a cell, so each follows the table.
+	var table, explanations []string
+	addRow := func(first, second string, rest []string) {
+		cells := slices.Concat([]string{first, second}, rest)
+		for i, cell := range cells {
+			cells[i] = strings.ReplaceAll(cell, "|", `\|`)
+		}
+		table = append(table, "| "+strings.Join(cells, " | ")+" |")
+	}
+	var headings []string
+	for _, quantity := range step.Slider.Quantities {
+		headings = append(headings, text.Labels[quantity.ID])
+	}
+	addRow(text.Label, p.catalog.Format("slider.result"), headings)
+	addRow("-", "-", slices.Repeat([]string{"-"}, len(headings)))
+	for _, row := range p.lesson.Table(step, chart, p.language) {
+		if row.Variant != "" {
+			row.Values += " (" + row.Variant + ")"
+		}
+		addRow(row.Values, row.Region, row.Measures)
+		if item := "- " + row.Region + " — " + row.Explanation; !slices.Contains(explanations, item) {
+			explanations = append(explanations, item)
+		}
+	}
+	p.printMarkdown(strings.Join(table, "\n") + "\n\n" + strings.Join(explanations, "\n"))
+	return nil
+}
+
+func (p *lessonPlayer) printSectionTitle(title string) {
+	p.printBlock("", p.style.Cyan("=== "+title+" ==="))
+}
+
+func (p *lessonPlayer) printLabel(label string) {
+	fmt.Fprintln(p.stdout, stepIndent+p.style.Dim(label))
+}
+
+func (p *lessonPlayer) printItem(marker, markdown string) {
+	marker = stepIndent + marker
+	fmt.Fprintln(p.stdout, prose.Indent(marker, prose.Wrap(prose.InlineText(markdown), lessonWidth-prose.Columns(marker))))
+}
+
+func (p *lessonPlayer) printMarkdown(markdown string) {
+	p.printBlock(stepIndent, prose.Text(markdown, lessonWidth-len(stepIndent)))
+}
+
+// printBlock prints text, if there is any, followed by a blank line.
+func (p *lessonPlayer) printBlock(marker, text string) {
+	if text != "" {
+		fmt.Fprintln(p.stdout, prose.Indent(marker, strings.TrimRight(text, "\n")))
+	}
+	fmt.Fprintln(p.stdout)
+}

@@ -1,0 +1,308 @@
+package cli
+
+// These tests step through lessons on a pseudoterminal, while a client of their own reads the real ZooKeeper.
+
+import (
+	"bufio"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/creack/pty"
+	gozk "github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/testkit/zkensemble"
+	"controllerscope/lessons/load"
+	"controllerscope/lessons/load/prose"
+)
+
+// reader is someone at a terminal that plays a lesson.
+type reader struct {
+	t      *testing.T
+	cmd    *exec.Cmd
+	pty    *os.File
+	output *bufio.Reader
+	screen string // what has been printed since the last key
+	root   string // the latest run root that has been printed
+	ended  bool
+}
+
+var (
+	promptPattern = regexp.MustCompile(`(q: quit|and exit) $`)
+	rootPattern   = regexp.MustCompile(`/run-\d{10}`)
+	titlePattern  = regexp.MustCompile(`(?m)^\d+/\d+  (.*)$`)
+)
+
+func startReader(t *testing.T, args ...string) *reader {
+	r := &reader{t: t, cmd: exec.Command(filepath.Join(newExampleDir(t), "controllerscope"), args...)}
+	r.cmd.Env = append(os.Environ(), "TERM=dumb")
+	var err error
+	r.pty, err = pty.Start(r.cmd)
+	require.NoError(t, err)
+	deadline := time.AfterFunc(waitTimeout, func() { _ = r.cmd.Process.Kill() })
+	t.Cleanup(func() {
+		deadline.Stop()
+		r.pty.Close()
+	})
+	r.output = bufio.NewReader(r.pty)
+	r.press("")
+	return r
+}
+
+// press types keys, and returns the output up to the next prompt or the exit.
+func (r *reader) press(keys string) string {
+	_, err := r.pty.WriteString(keys)
+	require.NoError(r.t, err)
+	for r.screen = ""; !r.ended && !promptPattern.MatchString(r.screen[max(0, len(r.screen)-10):]); {
+		text, err := r.output.ReadString(' ')
+		r.screen, r.ended = r.screen+strings.ReplaceAll(text, "\r", ""), err != nil
+	}
+	if root := rootPattern.FindString(r.screen); root != "" {
+		r.root = root
+	}
+	return r.screen
+}
+
+// skipTo presses Enter until some text appears.
+func (r *reader) skipTo(text string) {
+	for !strings.Contains(r.screen, text) {
+		require.False(r.t, r.ended, "no %q before the end:\n%s", text, r.screen)
+		r.press("\n")
+	}
+}
+
+func (r *reader) requireExit(code int) {
+	require.True(r.t, r.ended, r.screen)
+	_ = r.cmd.Wait()
+	require.Equal(r.t, code, r.cmd.ProcessState.ExitCode(), r.screen)
+}
+
+// unwrapped returns the screen as one line.
+func (r *reader) unwrapped() string { return strings.Join(strings.Fields(r.screen), " ") }
+
+// readTree describes each znode below path by its data, its version and whether it is ephemeral.
+func readTree(t *testing.T, conn *gozk.Conn, root, path string, tree map[string]string) map[string]string {
+	names, _, err := conn.Children(root + path)
+	require.NoError(t, err)
+	for _, name := range names {
+		data, stat, err := conn.Get(root + path + "/" + name)
+		require.NoError(t, err)
+		tree[path+"/"+name] = fmt.Sprintln(string(data), stat.Version, stat.EphemeralOwner != 0)
+		readTree(t, conn, root, path+"/"+name, tree)
+	}
+	return tree
+}
+
+// emulatedTrees returns the znodes at the end of each step of a lesson, by the step's title, as readTree would.
+func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string]map[string]string {
+	trees := map[string]map[string]string{}
+	for _, definition := range l.Runs {
+		run, err := scenario.Start(l.Inputs(definition), lesson.RecordingOptions())
+		require.NoError(t, err)
+		require.NoError(t, run.Finish())
+		require.NoError(t, run.Close())
+		steps, err := l.Resolve(definition, run.Trace())
+		require.NoError(t, err)
+		cursor := trace.NewCursor(run.Trace())
+		for _, step := range steps {
+			cursor.Seek(step.To)
+			tree, doc := map[string]string{}, cursor.Doc()
+			for _, path := range state.Znodes.Names(doc) {
+				znode := state.Znode(path)
+				tree[path] = fmt.Sprintln(znode.Data().Get(doc), znode.Version().Get(doc), znode.EphemeralOwner().Exists(doc))
+			}
+			trees[l.Texts["en"].Steps[step.ID].Title] = tree
+		}
+	}
+	return trees
+}
+
+var shellPattern = regexp.MustCompile(`(?m)(?:get -s|get|ls) (/run-\S+)$((?:\n +\w+ = .*)*)`)
+
+// requireShellLines checks that the znodes of the zkCli commands on a screen have the fields printed below them.
+func requireShellLines(t *testing.T, conn *gozk.Conn, chroot, screen string) (fields int) {
+	for _, command := range shellPattern.FindAllStringSubmatch(screen, -1) {
+		_, stat, err := conn.Get(chroot + command[1])
+		require.NoError(t, err, command[0])
+		want := map[string]string{
+			"cZxid":          fmt.Sprintf("0x%x: broker epoch %[1]d (", stat.Czxid),
+			"ctime":          time.UnixMilli(stat.Ctime).Format("Mon Jan 02 15:04:05 MST 2006"),
+			"ephemeralOwner": fmt.Sprintf("0x%x", uint64(stat.EphemeralOwner)),
+		}
+		for _, line := range strings.Split(command[2], "\n")[1:] {
+			name, _, _ := strings.Cut(strings.TrimSpace(line), " = ")
+			require.Contains(t, want, name)
+			require.Contains(t, line, name+" = "+want[name])
+			fields++
+		}
+	}
+	return fields
+}
+
+func TestRealZooKeeperIsAtEachStep(t *testing.T) {
+	t.Parallel()
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	const orders0, orders1 = "/brokers/topics/orders/partitions/0/state", "/brokers/topics/orders/partitions/1/state"
+	// A znode must contain the text at a step, or else be missing.
+	type fact struct{ title, znode, text string }
+	for name, facts := range map[string][]fact{
+		"election": {
+			{"Three brokers race", "/controller", ""},
+			{"Broker 0 gets there first", "/controller", `"brokerid":0`},
+			{"The controller crashes", "/controller", `"brokerid":0`},
+			{"The session expires", "/controller", ""},
+			{"Broker 2 takes over", "/controller_epoch", "2"},
+		},
+		"broker-dies": {
+			{"Down, but still registered", "/brokers/ids/2", "endpoints"},
+			{"orders-0 goes offline", orders0, `"leader":2`},
+			{"The controller picks broker 1", orders0, `"leader":1`},
+		},
+		"bounce": {
+			{"Broker 2 stops", "/brokers/ids/2", ""},
+			{"The broker epoch reveals the restart", orders1, `"leader":2`},
+			{"First, handle the failure", orders1, `"isr":[0,1]`},
+		},
+		"16": {
+			{"The next change wakes the brokers", "/config/changes/config_change_0000000000", "entity_path"},
+			{"The purge deletes #0 and #1", "/config/changes/config_change_0000000001", ""},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l, err := openLesson(name)
+			require.NoError(t, err)
+			conn, chroot, emulated := connect(t, server), "/"+name, emulatedTrees(t, l)
+			seen, fields := map[string]map[string]string{}, 0
+			r := startReader(t, "run", name, "--zk", server+chroot)
+			require.Contains(t, r.screen, "zkCli.sh -server "+server+chroot+"\n")
+			for title := ""; !r.ended; r.press("\n") {
+				if titles := titlePattern.FindAllStringSubmatch(r.screen, -1); titles != nil {
+					require.Len(t, titles, 1, "one step for each Enter")
+					title = titles[0][1]
+				}
+				require.ElementsMatch(t, []string{zkreal.MarkerNode, r.root[1:]}, children(t, server, chroot))
+				seen[title] = readTree(t, conn, chroot+r.root, "", map[string]string{})
+				require.Equal(t, emulated[title], seen[title], title)
+				fields += requireShellLines(t, conn, chroot, r.screen)
+			}
+			r.requireExit(exitOK)
+			assert.Regexp(t, `answered \d{3,} requests, and every response matched`, r.screen)
+			assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, chroot))
+			assert.GreaterOrEqual(t, len(seen), l.MainPathLength())
+			assert.True(t, fields > 0 || name == "broker-dies")
+			for _, f := range facts {
+				require.Contains(t, seen, f.title)
+				data, exists := seen[f.title][f.znode]
+				assert.True(t, exists == (f.text != "") && strings.Contains(data, f.text), "%v: %s", f, data)
+			}
+		})
+	}
+}
+
+func TestReaderAnswersAndChooses(t *testing.T) {
+	t.Parallel()
+	r := startReader(t, "run", "bounce")
+	r.skipTo("what will ZooKeeper report?")
+	assert.NotContains(t, r.screen, "✓")
+	assert.NotContains(t, r.press("z\n"), "✓", "no option has that letter")
+	assert.Contains(t, r.press("a\n"), "Not quite.\n  ✓ C. Nothing about this change")
+	assert.Contains(t, r.press("2\n"), "1/2  The controller sees the gap")
+	r.press("\n")
+	assert.Contains(t, r.screen, "Back to your choice at step 3")
+	assert.Contains(t, r.press("1\n"), "4/14  Broker 2 returns unnoticed")
+	r.skipTo("What does it do about")
+	assert.Contains(t, r.press("C\n"), "Correct.")
+	r.press("q\n")
+	r.requireExit(exitOK)
+
+	r = startReader(t, "run", "bounce", "--no-wait")
+	r.requireExit(exitOK)
+	assert.Equal(t, mustRun(t, "run", "bounce"), r.screen)
+}
+
+func TestLeavingALessonCleansUp(t *testing.T) {
+	t.Parallel()
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	for keys, code := range map[string]int{"q\n": exitOK, "\x04": exitOK, "\x03": exitInterrupted, "": exitInterrupted} {
+		r := startReader(t, "run", "bounce", "--zk", server+"/lab")
+		require.Len(t, children(t, server, "/lab"+r.root+"/brokers/ids"), 3)
+		if keys == "" {
+			require.NoError(t, r.cmd.Process.Signal(syscall.SIGHUP))
+		}
+		r.press(keys)
+		r.requireExit(code)
+		assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"), "%q", keys)
+	}
+}
+
+func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
+	t.Parallel()
+	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
+	server := ensemble.Connect()
+	r := startReader(t, "run", "broker-dies", "--zk", server+"/lab")
+	r.skipTo("Answer\n")
+	const znode = "/brokers/topics/orders/partitions/0/state"
+	edited := r.root
+	_, err := connect(t, server).Set("/lab"+edited+znode, []byte("mine"), -1)
+	require.NoError(t, err)
+	r.press("\n")
+	assert.Regexp(t, `A znode was changed from outside .*`+znode+`.* 5/12 `, r.unwrapped())
+	assert.NotEqual(t, edited, r.root)
+
+	require.NoError(t, ensemble.Kill(0))
+	require.NoError(t, ensemble.Restart(0))
+	r.press("\n")
+	assert.Regexp(t, `The connection to ZooKeeper was lost .* 6/12 `, r.unwrapped())
+	tree := readTree(t, connect(t, server), "/lab"+r.root, "", map[string]string{})
+	assert.Contains(t, tree[znode], `"leader":1`)
+	r.press("q\n")
+	r.requireExit(exitOK)
+	assert.Contains(t, r.screen, "Apart from the changes made from outside")
+	assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
+}
+
+func TestLessonOnItsOwnEnsemble(t *testing.T) {
+	zkensemble.Need(t)
+	r := startReader(t, "run", "3", "--ensemble", "3")
+	servers := regexp.MustCompile(`-server (\S+)/controllerscope`).FindStringSubmatch(r.screen)
+	require.NotNil(t, servers, r.screen)
+	addresses := strings.Split(servers[1], ",")
+	require.Len(t, addresses, 3)
+	r.skipTo("Broker 0 gets there first")
+	conn := connect(t, addresses[2])
+	_, err := conn.Sync("/")
+	require.NoError(t, err)
+	assert.Positive(t, requireShellLines(t, conn, zkreal.DefaultChroot, r.screen))
+	r.press("q\n")
+	r.requireExit(exitOK)
+}
+
+func TestEveryLessonFits80Columns(t *testing.T) {
+	t.Parallel()
+	server := serveTree(t, "zktree/1\n")
+	untranslated := regexp.MustCompile(`\{\w+\}|\b(change|terminal|scene)\.[a-z]\w+\b[^.]`)
+	for i, name := range load.LessonIDs() {
+		// Half of the lessons in each language, because their sliders take a while.
+		out := mustRun(t, "run", name, "--zk", server+"/lab", "--lang", lesson.Languages()[i%2])
+		assert.Empty(t, untranslated.FindAllString(strings.ReplaceAll(out, "state-change.log", ""), -1), name)
+		isCommand := false // one to paste, or output to recognize
+		assert.Empty(t, slices.DeleteFunc(lines(out), func(line string) bool {
+			isCommand = strings.HasPrefix(line, "  $ ") || isCommand && line != ""
+			return isCommand || strings.Contains(line, " zkcli ") || prose.Columns(line) <= lessonWidth
+		}), name)
+	}
+}

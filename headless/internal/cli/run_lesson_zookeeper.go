@@ -1,0 +1,110 @@
+package cli
+
+// This file tells the reader of a lesson where to find its znodes on a real ZooKeeper.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/sim"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/terminal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/lessons/load/prose"
+)
+
+// javaDate is the format of java.util.Date.toString, in which zkCli prints times.
+const javaDate = "Mon Jan 02 15:04:05 MST 2006"
+
+// printEnsemble introduces the real ZooKeeper, if there is one.
+func (p *lessonPlayer) printEnsemble() {
+	if p.address == nil {
+		return
+	}
+	text, shell := p.catalog.Format, p.catalog.Format("terminal.shell")
+	p.printTable([]row{
+		{label: text("terminal.servers"), text: strings.Join(p.address.Servers, ", ")},
+		{label: text("terminal.chroot"), text: cmp.Or(p.address.Chroot, "/")},
+		{label: shell, text: binaryName() + " zkcli " + p.address.String(), isCommand: true},
+		{label: shell, text: "zkCli.sh -server " + p.address.String(), isCommand: true},
+		{label: text("terminal.simulated"), text: text("terminal.simulated.text")},
+	})
+}
+
+// printRoot says where the znodes are if that has changed, and why.
+func (p *lessonPlayer) printRoot(now pause) {
+	if now.root == p.root {
+		return
+	}
+	p.root = now.root
+	if now.replayCause != nil {
+		key := "terminal.reconnected"
+		if _, differs := errors.AsType[*zkreal.Difference](now.replayCause); differs {
+			key = "terminal.edited"
+		}
+		notice := p.catalog.Format(key, "cause", terminal.Escape(now.replayCause.Error()))
+		p.printBlock("", p.style.Yellow(prose.Wrap(notice, lessonWidth)))
+	}
+	p.printBlock("", prose.Wrap(p.catalog.Format("terminal.root", "root", p.root), lessonWidth))
+}
+
+// shellRows returns the zkCli commands that show a step's znodes. Below each are the values in which the real
+// ZooKeeper differs from the lesson.
+func (p *lessonPlayer) shellRows(step lesson.ResolvedStep, now pause) (rows []row) {
+	label := p.catalog.Format("terminal.zkCli")
+	for i, lookup := range now.lookups {
+		fields, command := p.statFields(step, lookup, now.stats[i]), "get "
+		if lookup.Children {
+			command = "ls "
+		} else if fields != nil {
+			command = "get -s "
+		}
+		rows = append(rows, row{label, command + strings.TrimSuffix(now.root+lookup.Path, "/"), true})
+		for _, field := range fields {
+			rows = append(rows, row{label, "  " + field, true})
+		}
+	}
+	return rows
+}
+
+// statFields formats the fields of a real Stat that matter in a step, as zkCli does.
+func (p *lessonPlayer) statFields(step lesson.ResolvedStep, lookup diagram.Lookup, real zk.Stat) (fields []string) {
+	if real == (zk.Stat{}) {
+		return nil // the reader has deleted it
+	}
+	cursor, znode := trace.NewCursor(p.run.trace), state.Znode(lookup.Path)
+	cursor.Seek(step.To)
+	hex := func(n int64) string { return fmt.Sprintf("%#x", uint64(n)) }
+	inLesson := func(zxid state.Leaf[string]) int64 {
+		n, _ := strconv.ParseInt(state.DecimalZxid(zxid.Get(cursor.Doc())), 10, 64)
+		return n
+	}
+	add := func(key string, args ...any) { fields = append(fields, p.catalog.Format("terminal."+key, args...)) }
+	if lookup.IsRegistration {
+		add("brokerEpoch", "real", hex(real.Czxid), "epoch", real.Czxid, "lesson", inLesson(znode.Czxid()))
+	} else if lookup.Zxids {
+		add("zxid", "field", "cZxid", "real", hex(real.Czxid), "lesson", hex(inLesson(znode.Czxid())))
+		add("zxid", "field", "mZxid", "real", hex(real.Mzxid), "lesson", hex(inLesson(znode.Mzxid())))
+	}
+	if lookup.Age {
+		createdMS, _ := state.ParseTime(znode.Ctime().Get(cursor.Doc()))
+		var nowMS int64
+		if event := cursor.Event(); event != nil {
+			nowMS = event.TimeMS
+		}
+		age := p.catalog.Duration(max(0, sim.StartTimeMS+nowMS-createdMS))
+		add("ctime", "real", time.UnixMilli(real.Ctime).Format(javaDate), "age", age)
+	}
+	if real.EphemeralOwner != 0 {
+		fields = append(fields, "ephemeralOwner = "+hex(int64(real.EphemeralOwner)))
+	}
+	return fields
+}
