@@ -72,5 +72,7 @@ func (s *scope) isUnread(znode string) bool {
 		len(s.znodeWrites[znode].upTo(s.cursor.Index())) > 0 {
 		return false
 	}
-	return remote.Informant(s.doc) == "" || znode == zkdata.ControllerEpochPath || childNouns[znode] != ""
+	hasJoined := func(broker string) bool { return state.Broker(broker).Metadata().Brokers().Exists(s.doc) }
+	return !slices.ContainsFunc(remote.Witnesses(s.doc), hasJoined) || remote.IsOutdated(s.doc) ||
+		znode == zkdata.ControllerEpochPath || childNouns[znode] != ""
 }

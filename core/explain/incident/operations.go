@@ -168,6 +168,9 @@ func (t *Tracker) isUnderway(partition string) bool {
 		})
 	}
 	return !slices.ContainsFunc(missing, func(broker string) bool {
+		if t.isElsewhere(broker) || t.isElsewhere(t.leaderOf(partition)) { // the trace does not show the fetches
+			return !remote.IsRegistered(t.doc, broker)
+		}
 		return !availability.Fetches(t.doc, broker, t.leaderOf(partition), partition)
 	})
 }

@@ -17,7 +17,6 @@ import (
 )
 
 func (t *Tracker) partitionConditions() (conditions []condition) {
-	t.learnFromMetadata()
 	// A partition whose znodes were deleted by hand lives on in the controller's cache.
 	partitions := state.Context(view.PrimaryController(t.doc)).Leaderships().Names(t.doc)
 	partitions = slices.DeleteFunc(partitions, func(partition string) bool {
@@ -53,26 +52,6 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 		}
 	}
 	return conditions
-}
-
-// learnFromMetadata takes the assignments from a broker's metadata if the controller is in another
-// process, because a real-time trace then does not have their znodes.
-func (t *Tracker) learnFromMetadata() {
-	if controller, _ := view.CurrentController(t.doc); !remote.IsBroker(t.doc, controller) {
-		return
-	}
-	clear(t.past.assigned)
-	cached := state.Broker(remote.Informant(t.doc)).Metadata().Partitions()
-	for _, partition := range cached.Names(t.doc) {
-		metadata := cached.At(partition).Get(t.doc)
-		t.past.assigned[partition] = kafka.ReplicaAssignment{Replicas: metadata.Replicas}
-		t.past.stored[partition] = kafka.LeaderAndIsr{
-			Leader: metadata.Leader, LeaderEpoch: metadata.LeaderEpoch, ISR: metadata.ISR,
-		}
-		for _, broker := range state.Names(metadata.ISR...) { // the trace will not show why it leaves again
-			delete(t.past.leftISR, replica{partition, broker})
-		}
-	}
 }
 
 func (t *Tracker) isAssigned(partition string) bool {

@@ -269,8 +269,6 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		p.failedElection = nil
 	case events.RemoteEphemeralCreated:
 		p.forgetProcess(e.Broker)
-	case events.RemoteBrokerListed:
-		p.forgetProcess(e.Broker)
 	case events.ControlledShutdownAttempted:
 		p.shutdowns[broker] = e.Result
 	case events.NotificationPurged:
@@ -375,6 +373,8 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 		t.rememberData(event, anyZnode.Keys(path)[0], anyZnode.Data().Decode(diff.Before))
 	case anyZnode.Mzxid().Matches(path) && diff.After != nil:
 		t.rememberWrite(event, anyZnode.Keys(path)[0])
+	case state.UncheckedSinceMS.Matches(path) && diff.After == nil:
+		t.endGap(state.UncheckedSinceMS.Decode(diff.Before))
 	case anyLog.Matches(path):
 		if anyLog.Decode(diff.After) < anyLog.Decode(diff.Before) && !events.Is[events.LogTruncated](event.Data) {
 			t.rememberDamage(replica{anyLog.Keys(path)[1], anyLog.Keys(path)[0]})

@@ -200,7 +200,7 @@ func (t *Tracker) continuing() (incidents []Incident) {
 
 // settle brings the open incidents up to date.
 func (t *Tracker) settle() {
-	if t.isSettled {
+	if t.isSettled || remote.IsUnchecked(t.doc) {
 		return
 	}
 	t.isSettled = true
@@ -229,6 +229,17 @@ func (t *Tracker) settle() {
 		default: // nobody knows whether it has ended
 			delete(t.open, key)
 		}
+	}
+}
+
+// maxUncheckedMS is the longest gap in a real-time cluster's view of ZooKeeper that an incident can span.
+const maxUncheckedMS = 2000
+
+// endGap drops the lasting incidents after a long gap, in which they may have ended or been interrupted.
+// Those that hold now begin anew.
+func (t *Tracker) endGap(sinceMS int64) {
+	if t.Now().TimeMS-sinceMS > maxUncheckedMS {
+		maps.DeleteFunc(t.open, func(_ Key, r *record) bool { return r.isLasting })
 	}
 }
 

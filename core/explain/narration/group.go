@@ -75,6 +75,10 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	if previous := s.about[fact.Entity]; previous != nil {
 		earliest = max(earliest, previous.position)
 	}
+	if r.gathered && len(s.stories[story]) > 0 {
+		s.newest = s.stories[story][0]
+		s.newest.position = fact.Index
+	}
 	i, _ := slices.BinarySearchFunc(s.stories[story], earliest, func(g *group, i int) int { return g.position - i })
 	if i == len(s.stories[story]) {
 		s.newest = &group{rule: r, story: story, args: map[*trace.Event][]any{}, position: fact.Index}

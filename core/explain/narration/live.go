@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
@@ -42,9 +43,6 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 			return rule{key: "remote.elected", show: showMessages("write /controller")}.per("broker")
 		}
 		return rule{key: "remote.registered", about: list{e.Broker}, show: showRegistration}.merged()
-	case events.RemoteBrokerListed:
-		r := rule{key: "remote.listed", about: list{e.Broker}, through: requestArrives, show: showMetadata}
-		return r.merged()
 	case events.RemoteEphemeralDeleted:
 		if s.isBroker(e.Broker) && !s.isRemote(e.Broker) {
 			return rule{key: "vanished", show: showQuiet}.per("broker", "path")
@@ -55,12 +53,13 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 		return when(e.Broker != "", rule{key: "remote.gone", about: list{e.Broker}, show: showSession}.merged())
 	case events.RemotePartitionChanged:
 		key := pick(e.Leader == kafka.NoLeader, "remote.offline", "remote.state")
-		return rule{key: key, through: requestArrives, show: showAnnouncement}.merged()
+		return when(!view.IsMarkedForDeletion(s.Document, event.Entity),
+			rule{key: key, through: requestArrives, show: showAnnouncement}.merged())
 	case events.RemoteTopicDeleted:
 		return rule{key: "remote.dropped", through: requestArrives, show: showMetadata}.merged()
-	case events.ControlRequestSent:
-		return when(e.API == request.LeaderAndIsrAPI && s.isRemote(e.To.String()), rule{
-			key: "remote.roles", about: names(e.To), through: answersLeaderAndISR,
+	case events.RequestQueued: // which, unlike sending, is not repeated while the broker is unreachable
+		return when(e.API == request.LeaderAndIsrAPI && s.isRemote(e.Broker.String()), rule{
+			key: "remote.roles", about: names(e.Broker), gathered: true, through: carriesLeaderAndISR,
 			show: showMessages("LeaderAndIsr request"),
 		})
 	case events.IsrProposalChecked:
@@ -128,9 +127,14 @@ func performs(multi events.ZkMulti, kind zk.Kind) bool {
 	return slices.Contains(multi.Ops, zk.Outcome{Kind: kind, Path: zkdata.ControllerPath, Code: zk.OK})
 }
 
-func answersLeaderAndISR(event *trace.Event) bool {
-	completed, ok := event.Data.(events.RequestCompleted)
-	return ok && completed.API == request.LeaderAndIsrAPI
+func carriesLeaderAndISR(event *trace.Event) bool {
+	switch e := event.Data.(type) {
+	case events.ControlRequestSent:
+		return e.API == request.LeaderAndIsrAPI
+	case events.RequestCompleted:
+		return e.API == request.LeaderAndIsrAPI
+	}
+	return false
 }
 
 // isStandby reports whether a process is a controller-only node, which can win an election even
@@ -148,7 +152,7 @@ func (s snapshot) isRegistered(broker string) bool { return remote.IsRegistered(
 
 // registeredElsewhere returns the brokers in other processes that are known to be registered.
 func (s snapshot) registeredElsewhere() []string {
-	if remote.IsOutdated(s.Document) {
+	if s.isUnverified() {
 		return nil
 	}
 	return s.where(state.RemoteBrokers.Node, s.isRegistered)
@@ -201,6 +205,29 @@ func (n *Narrator) awaitsOutsideWorld() bool {
 		c.isEnsembleSettling() ||
 		len(witnesses) > 0 && slices.ContainsFunc(state.Sessions.Names(c), expiring) ||
 		c.isRemote(controller) && slices.ContainsFunc(witnesses, uninformed)
+}
+
+// awaitsConfirmation reports whether an outcome has to wait for another look at ZooKeeper. The work of other
+// processes cannot be seen, so a problem that no command here has caused may be a step in that work, such as
+// a topic whose leaders are about to be elected. The cluster looks again after view.StallMS.
+func (n *Narrator) awaitsConfirmation(incidents []incident.Incident) bool {
+	isTentative := func(i incident.Incident) bool {
+		return i.Continuing && i.DurationMS() < view.StallMS && len(i.Cause.Commands()) == 0
+	}
+	return remote.IsUnchecked(n.cluster.Document) ||
+		state.RemoteBrokers.Exists(n.cluster) && slices.ContainsFunc(incidents, isTentative)
+}
+
+// hasLostTrack reports whether a real-time cluster has dropped an incident that the last outcome told of,
+// which must not remain the last word.
+func (n *Narrator) hasLostTrack(incidents []incident.Incident) bool {
+	missing := len(n.reported.continuing)
+	for _, i := range incidents {
+		if _, isTold := n.reported.continuing[i.ID]; isTold {
+			missing--
+		}
+	}
+	return n.cluster.isLive() && missing > 0
 }
 
 // wording returns the key of a sentence that holds only in a simulation, or of its real-time variant.

@@ -113,7 +113,10 @@ func (n *Narrator) recentIncidents() []incident.Incident {
 // cluster is busy, that takes an incident that the reader has had to wait for.
 func (n *Narrator) isOutcomeDue() bool {
 	incidents := n.recentIncidents()
-	news := slices.DeleteFunc(incidents, func(i incident.Incident) bool {
+	if n.awaitsConfirmation(incidents) {
+		return false
+	}
+	news := slices.DeleteFunc(slices.Clone(incidents), func(i incident.Incident) bool {
 		return i.Continuing && n.reported.continuing[i.ID] == i.Decisive.Reason
 	})
 	if n.busy() {
@@ -124,7 +127,8 @@ func (n *Narrator) isOutcomeDue() bool {
 				hasWaited && (i.DurationMS() >= view.StallMS || i.Records > 0)
 		})
 	}
-	return len(news) > 0 || len(n.changes()) > 0 || !slices.Equal(n.faults(nil), n.reported.faults)
+	return len(news) > 0 || len(n.changes()) > 0 || !slices.Equal(n.faults(nil), n.reported.faults) ||
+		n.hasLostTrack(incidents)
 }
 
 func (n *Narrator) outcome() Step {
@@ -266,7 +270,7 @@ func (n *Narrator) faults(incidents []incident.Incident) []string {
 		return isKnown && view.IsResponsive(c.Document, id) && !c.isRegistered(id) && !c.isStarting(id)
 	})
 	mention("fault.unregistered", state.RemoteBrokers.Node, incident.IsFault, func(id string) bool {
-		return isKnown && !remote.IsOutdated(c.Document) && !c.isRegistered(id)
+		return isKnown && !c.isRegistered(id)
 	})
 	for _, broker := range sortNames(state.CutLinks.Names(c)) {
 		peers := c.where(state.CutLinks.At(broker).Node, func(peer string) bool {
@@ -288,11 +292,8 @@ func (n *Narrator) faults(incidents []incident.Incident) []string {
 	text = slices.Concat(text, n.mention("fault.held", held),
 		n.mention("fault.serverStopped", c.serversThatAre(state.ServerStopped)),
 		n.mention("fault.serverLags", sortNames(state.LaggingServers.Names(c))))
-	switch {
-	case c.isUnverified():
+	if c.isUnverified() {
 		text = append(text, n.text.format("fault.unverified"))
-	case remote.IsOutdated(c.Document):
-		text = append(text, n.text.format("fault.unknown"))
 	}
 	return text
 }

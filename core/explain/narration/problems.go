@@ -49,7 +49,9 @@ func (p phrases) problems(incidents []incident.Incident, told map[int]incident.R
 			problem.Severity = "warning"
 		}
 		for _, link := range s.Cause {
-			problem.Why = append(problem.Why, Link{Text: p.link(link), Event: link.Event})
+			if text := p.link(link); text != "" {
+				problem.Why = append(problem.Why, Link{Text: text, Event: link.Event})
+			}
 			if link.Reason == incident.KnownBug && problem.Bug == "" {
 				problem.Bug = link.Name
 			}
@@ -261,6 +263,7 @@ func (p phrases) explanation(s *story, decisive string) string {
 				"count", wait.Records, "from", p.source(wait)))
 		}
 	}
+	text = slices.DeleteFunc(text, func(sentence string) bool { return sentence == "" })
 	return strings.Join(p.paragraph(slices.Compact(text)), "")
 }
 
@@ -354,7 +357,8 @@ func (p phrases) clause(link incident.Link, brokers []string) string {
 	return p.about(pick(p.has(key), key, "command.other"), brokers, args...)
 }
 
-// link returns the sentence for one link of a chain. It is about the link's broker, unless others are given.
+// link returns the sentence for one link of a chain, or "" if it holds no fact. The sentence is about the
+// link's broker, unless others are given.
 func (p phrases) link(link incident.Link, brokers ...string) string {
 	if len(brokers) == 0 {
 		brokers = list{link.Broker}
@@ -374,6 +378,9 @@ func (p phrases) link(link incident.Link, brokers ...string) string {
 	case incident.InitialState, incident.CannotTell:
 		if key := "cause." + string(link.Reason) + "." + link.Name; p.has(key) {
 			return capitalize(p.format(key, args...))
+		}
+		if link.Reason == incident.CannotTell {
+			return ""
 		}
 	case incident.KnownBug:
 		args = append(args, "bug", p.format("bug."+link.Name), "title", p.format("bug."+link.Name+".entry"))

@@ -35,6 +35,8 @@ type rule struct {
 	anyProcess bool
 	// retried is set if a retry loop tells the same story again, which then gets no second step.
 	retried bool
+	// gathered is set if one step, in the place of the last fact, tells all of an episode's facts.
+	gathered bool
 	// args holds the names and values of placeholders that the event itself does not provide.
 	args []any
 	// awaits selects the event with which the same thread reports that a decision has been stored.

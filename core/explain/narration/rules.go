@@ -485,9 +485,9 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 	case events.AdminResponseReceived:
 		return responseRule(e).per("resource", "error")
 	case events.ToolPrinted:
-		return when(e.Line != "", rule{key: "tool.output", examples: maxOutputLines}.per("tool"))
+		return when(e.Line != "" && !s.isLive(), rule{key: "tool.output", examples: maxOutputLines}.per("tool"))
 	case events.ToolExited:
-		// A real-time trace does not hold the output.
+		// Of the output, a real-time trace holds only an error, which the outcome quotes.
 		isNews := !e.OK || s.toolSilent && !s.isLive()
 		r := rule{key: pick(e.OK, "tool.silent", "tool.failed")}
 		return when(isNews && !tools.IsZooKeeperShell(e.Tool), r.per("tool"))

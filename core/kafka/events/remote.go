@@ -38,30 +38,24 @@ type RemoteEphemeralDeleted struct {
 	Broker string // empty if the owner is unknown
 }
 
-// RemoteBrokerListed reports that the controller lists a broker in another process as alive.
-type RemoteBrokerListed struct {
-	event
-	Path   string
-	Broker string
-}
-
-// RemotePartitionChanged reports that a controller in another process has announced a partition's new
-// state.
+// RemotePartitionChanged reports that another process has written a partition's state znode.
 type RemotePartitionChanged struct {
 	event
 	Leader kafka.BrokerID
 	ISR    []kafka.BrokerID
 }
 
-// RemoteTopicDeleted reports that a controller in another process has announced that a topic is being
-// deleted.
+// RemoteTopicDeleted reports that another process has deleted a topic's znode.
 type RemoteTopicDeleted struct {
 	event
 	Topic string
 }
 
-// RemoteStateChecked reports that an independent ZooKeeper client has found a difference from what the
-// brokers saw, or has lost or regained the means to check.
+// RemoteCheckDue reports that other processes may have changed ZooKeeper since it was last read.
+type RemoteCheckDue struct{ event }
+
+// RemoteStateChecked reports what an independent client has found in ZooKeeper, or that it has lost the
+// means to check.
 type RemoteStateChecked struct {
 	event
 	OK bool `key:"ok"` // whether ZooKeeper could be read

@@ -217,6 +217,14 @@ var Live = Leaf[bool]{Node{Path{"live"}}}
 // Unverified is set while a real-time cluster cannot check its znodes against ZooKeeper.
 var Unverified = Leaf[bool]{Node{Path{"unverified"}}}
 
+// UncheckedSinceMS is set while other processes may have changed ZooKeeper in ways that a real-time
+// cluster has yet to read. Its znodes and its brokers may then belong to different moments.
+var UncheckedSinceMS = Leaf[int64]{Node{Path{"uncheckedSinceMs"}}}
+
+// TopicsUnread is set while the controller is in another process, and there are too many partitions
+// for a real-time cluster to read them itself.
+var TopicsUnread = Leaf[bool]{Node{Path{"topicsUnread"}}}
+
 // RemoteBrokers is the set of brokers that a real-time cluster has seen in other processes.
 var RemoteBrokers = Map[Leaf[bool]]{Node{Path{"remoteBroker"}}}
 

@@ -80,6 +80,12 @@ type document struct {
 	Live bool `json:"live,omitempty"`
 	// Unverified is set while a real-time cluster cannot check its znodes against ZooKeeper.
 	Unverified bool `json:"unverified,omitempty"`
+	// UncheckedSinceMS is set while other processes may have changed ZooKeeper in ways that a real-time
+	// cluster has yet to read. Its znodes and its brokers may then belong to different moments.
+	UncheckedSinceMS int64 `json:"uncheckedSinceMs,omitempty"`
+	// TopicsUnread is set while the controller is in another process, and there are too many partitions
+	// for a real-time cluster to read them itself.
+	TopicsUnread bool `json:"topicsUnread,omitempty"`
 	// RemoteBrokers is the set of brokers that a real-time cluster has seen in other processes.
 	RemoteBrokers map[string]bool `json:"remoteBroker,omitempty" key:"broker"`
 	// ZkServers holds the servers of a real ensemble, by number if the cluster started them, and otherwise

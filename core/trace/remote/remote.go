@@ -1,6 +1,6 @@
 // Package remote tells what the trace of a real-time cluster knows about the world outside its own
 // process. A simulation records everything, but a real-time trace knows other brokers and clients
-// only through ZooKeeper's responses and the controller's requests.
+// only through what it reads from ZooKeeper.
 package remote
 
 import (
@@ -43,18 +43,11 @@ func Witnesses(doc *trace.Document) []string {
 	return brokers
 }
 
-// Informant returns a witness that the controller keeps up to date, or "".
-func Informant(doc *trace.Document) string {
-	for _, broker := range Witnesses(doc) {
-		if state.Controller(broker).IsActive().Get(doc) ||
-			IsRegistered(doc, broker) && state.Broker(broker).Metadata().Brokers().Exists(doc) {
-			return broker
-		}
-	}
-	return ""
-}
+// IsUnchecked reports whether the znodes may be older than the state of the brokers in this process.
+// Comparing the two would then show problems that never existed.
+func IsUnchecked(doc *trace.Document) bool { return state.UncheckedSinceMS.Exists(doc) }
 
-// IsOutdated reports whether brokers and partitions may have changed without the trace showing it.
+// IsOutdated reports whether brokers or partitions may have changed, with no way to find out.
 func IsOutdated(doc *trace.Document) bool {
-	return state.RemoteBrokers.Exists(doc) && Informant(doc) == ""
+	return state.RemoteBrokers.Exists(doc) && state.Unverified.Get(doc) || state.TopicsUnread.Get(doc)
 }

@@ -83,7 +83,7 @@ func CurrentController(doc *trace.Document) (broker string, role ControllerRole)
 // before any broker has started, and while a real-time trace may have missed an election.
 func LacksController(doc *trace.Document) bool {
 	broker, _ := CurrentController(doc)
-	return broker == "" && state.Brokers.Exists(doc) && !state.Unverified.Get(doc) && !remote.IsOutdated(doc)
+	return broker == "" && state.Brokers.Exists(doc) && !state.Unverified.Get(doc)
 }
 
 // IsControllerDown reports whether /controller names a broker that has stopped, which keeps the others
@@ -166,8 +166,8 @@ func namedController(doc *trace.Document) kafka.BrokerID {
 }
 
 // holdsControlRemotely reports whether a broker in another process holds /controller. That is known
-// only while a broker in this one is in contact with ZooKeeper.
+// only while ZooKeeper can be read.
 func holdsControlRemotely(doc *trace.Document, broker string) bool {
 	return remote.IsBroker(doc, broker) && namedController(doc).String() == broker &&
-		state.Znode(zkdata.ControllerPath).EphemeralOwner().Exists(doc) && len(remote.Witnesses(doc)) > 0
+		state.Znode(zkdata.ControllerPath).EphemeralOwner().Exists(doc) && !state.Unverified.Get(doc)
 }

@@ -98,10 +98,6 @@ func TestControllerRoles(t *testing.T) {
 		state.Broker("1").Unset(), state.RemoteBroker("1").Set(true),
 		state.Znode("/controller").EphemeralOwner().Set("session:0x2"),
 	})
-	witness := state.Changes{
-		state.Session("session:0x1").Client().Set("0"),
-		state.Session("session:0x1").State().Set(state.SessionConnected),
-	}
 	shutDown := state.Changes{state.Broker("0").State().Set(int64(server.ShuttingDown)), state.Context("0").Unset()}
 	for _, c := range []struct {
 		name             string
@@ -123,8 +119,8 @@ func TestControllerRoles(t *testing.T) {
 		{"successor named", slices.Concat(names("1"), claim), Replaced, Unelected, "1", "1"},
 		{"successor elected", slices.Concat(names("1"), epoch("2", 2), claim, won), Replaced, Active, "1", "1"},
 		{"two zombies", slices.Concat(names("2"), claim, won), Replaced, Replaced, "", "1"},
-		{"remote successor", slices.Concat(elsewhere, witness), Replaced, Active, "1", "0"},
-		{"remote successor, last seen", elsewhere, Replaced, Standby, "", "0"},
+		{"remote successor", elsewhere, Replaced, Active, "1", "0"},
+		{"remote successor, last seen", append(elsewhere, state.Unverified.Set(true)), Replaced, Standby, "", "0"},
 	} {
 		doc := healthyClusterWith(c.changes)
 		current, _ := CurrentController(doc)

@@ -109,13 +109,22 @@ func (in *invocation) runTool() error {
 	return in.operate(func(o *operator) error {
 		started := events.RunTool{Tool: command.Name, Arguments: command.RedactedArgs()}
 		o.cursor.causes = in.record(adminEvent(command.Name, started))
+		var lastLine string
 		ok := command.Run(tools.Host{
 			Env:       o,
 			Client:    tools.Client{Transport: o},
 			ZooKeeper: o.tracedClient,
 			ReadFile:  in.ReadFile,
-			Print:     func(line string) { o.print(clean(line)) },
+			Print: func(line string) {
+				if o.print(clean(line)); strings.TrimSpace(line) != "" {
+					lastLine = line
+				}
+			},
 		})
+		// The output is left out of the trace, which others may watch, except for an error.
+		if !ok && !tools.IsZooKeeperShell(command.Name) {
+			o.Trace(adminEvent(command.Name, events.ToolPrinted{Tool: command.Name, Line: clean(lastLine)}))
+		}
 		o.Trace(adminEvent(command.Name, events.ToolExited{Tool: command.Name, OK: ok}))
 		if !ok {
 			return ErrRequestFailed

@@ -6,6 +6,7 @@ package live
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -15,27 +16,54 @@ import (
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
-// reconnectWait is how long a survey waits for a connection that has just been lost. It covers the
-// move to another server, and the election of a ZooKeeper leader.
-const reconnectWait = 5 * time.Second
+const (
+	// reconnectWait is how long a survey waits for a connection that has just been lost. It covers the
+	// move to another server, and the election of a ZooKeeper leader.
+	reconnectWait = 5 * time.Second
+	// pulseInterval is how often the observer checks that its process has not been suspended.
+	pulseInterval = 500 * time.Millisecond
+)
 
-// observer surveys ZooKeeper. Calls to survey and close must not overlap.
+// observer surveys ZooKeeper. It watches every znode that it reads, so it notices the changes that no broker
+// here does, and rereads only those. Calls to survey and close must not overlap.
 type observer struct {
 	address   zkreal.Address
 	connector *zkreal.Connector
-	changed   func() // called when another survey may have a different result
-	failed    bool   // the last survey got no answer, so the next does not wait for a connection
+	changed   func(since time.Time) // called when another survey may have a different result
+	closed    chan struct{}
+	failed    bool // the last survey got no answer, so the next does not wait for a connection
+	tooLarge  bool // a survey has found more than maxTracedPartitions, so none reads the topics again
 
 	mu      sync.Mutex // the session releases it while it waits for a response; see zkreal.LiveOptions
 	session zk.Session
+	watched map[string]*livetrace.Call // by path, the reads whose watch has yet to fire
 }
 
-func newObserver(address zkreal.Address, changed func()) *observer {
-	o := &observer{address: address, changed: changed}
+func newObserver(address zkreal.Address, changed func(since time.Time)) *observer {
+	o := &observer{
+		address: address, changed: changed, closed: make(chan struct{}), watched: map[string]*livetrace.Call{},
+	}
 	address.OnRejection = nil // the brokers report it
 	o.connector = zkreal.NewConnector(zkreal.LiveOptions{Address: address, Lock: o.mu.Lock, Unlock: o.mu.Unlock})
 	o.connect()
+	go o.noticeSuspensions()
 	return o
+}
+
+// noticeSuspensions reports the times in which the process did not run, as after SIGSTOP. The notifications
+// that it then receives do not say how old they are.
+func (o *observer) noticeSuspensions() {
+	for {
+		before := time.Now()
+		select {
+		case <-o.closed:
+			return
+		case <-time.After(pulseInterval):
+		}
+		if time.Since(before) > 2*pulseInterval {
+			o.changed(before)
+		}
+	}
 }
 
 // connect opens a session if there is none, and reports whether it is connected.
@@ -48,16 +76,17 @@ func (o *observer) connect() bool {
 	return o.session.State() == zk.Connected
 }
 
-// survey reads /controller, /controller_epoch, the registrations and the given znodes. The result is at
-// least as recent as anything that a broker saw before the call, or nil if ZooKeeper cannot be read.
-func (o *observer) survey(others []string) []*livetrace.Call {
+// survey returns the Reads and Topics of a livetrace.Survey. They are at least as recent as anything that a
+// broker saw before the call. Unless o.changed is called in the meantime, they all held at the same moment,
+// because ZooKeeper delivers a notification before any response that is newer.
+func (o *observer) survey() (reads, topics []*livetrace.Call) {
 	o.connect()
-	reads := o.read(others)
+	reads, topics = o.read()
 	if reads == nil && !o.failed && o.awaitConnection() {
-		reads = o.read(others)
+		reads, topics = o.read()
 	}
 	o.failed = reads == nil
-	return reads
+	return reads, topics
 }
 
 func (o *observer) awaitConnection() bool {
@@ -66,39 +95,100 @@ func (o *observer) awaitConnection() bool {
 	return poll(ctx, o.connect) == nil
 }
 
-// read returns nil if ZooKeeper does not answer. Its watches reveal the end of a session even when
-// no broker is left to notice.
-func (o *observer) read(others []string) (reads []*livetrace.Call) {
+// read returns nil if ZooKeeper does not answer.
+func (o *observer) read() (reads, topics []*livetrace.Call) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	do := func(ops ...zk.Op) bool {
-		for i, result := range o.session.Do(ops...) {
-			reads = append(reads, &livetrace.Call{Op: ops[i], Result: result})
-		}
-		return !slices.ContainsFunc(reads, func(read *livetrace.Call) bool {
-			return read.Result.Err != zk.OK && read.Result.Err != zk.NoNode
-		})
-	}
 	// Without the sync, this session's server might be behind a broker's.
-	if !do(zk.Op{Kind: zk.Sync, Path: "/"}, zk.Op{Kind: zk.Children, Path: zkdata.BrokerIDsPath}) {
-		return nil
+	synced := o.session.Do(zk.Op{Kind: zk.Sync, Path: "/"})[0]
+	if synced.Err != zk.OK {
+		return nil, nil
 	}
+	// Each round trip reads one level of the tree.
 	ops := []zk.Op{
-		{Kind: zk.Get, Path: zkdata.ControllerPath, Watch: true},
-		{Kind: zk.Get, Path: zkdata.ControllerEpochPath, Watch: true},
+		{Kind: zk.Children, Path: zkdata.BrokerIDsPath},
+		{Kind: zk.Get, Path: zkdata.ControllerPath},
+		{Kind: zk.Get, Path: zkdata.ControllerEpochPath},
+		{Kind: zk.Children, Path: zkdata.DeleteTopicsPath},
+		{Kind: zk.Children, Path: zkdata.TopicsPath},
 	}
-	for _, id := range reads[1].Result.Children {
-		if isBrokerName(id) {
-			ops = append(ops, zk.Op{Kind: zk.Get, Path: zkdata.BrokerIDsPath + "/" + id, Watch: true})
+	for len(ops) > 0 {
+		if o.tooLarge {
+			ops = slices.DeleteFunc(ops, isAboutTopics)
+		}
+		level, ok := o.readWatched(ops)
+		if !ok {
+			return nil, nil
+		}
+		ops = nil
+		listed := 0
+		for _, read := range level {
+			read.Result.Zxid = max(read.Result.Zxid, synced.Zxid)
+			if ops = append(ops, readsBelow(read)...); !isAboutTopics(read.Op) {
+				reads = append(reads, read)
+			} else if topics = append(topics, read); read.Op.Path != zkdata.DeleteTopicsPath {
+				listed += len(read.Result.Children)
+			}
+		}
+		o.tooLarge = o.tooLarge || listed > maxTracedPartitions
+	}
+	if o.tooLarge {
+		return reads, nil
+	}
+	return reads, topics
+}
+
+func isAboutTopics(op zk.Op) bool {
+	return op.Path == zkdata.DeleteTopicsPath || strings.HasPrefix(op.Path, zkdata.TopicsPath)
+}
+
+// readsBelow returns the reads for the brokers, topics or partitions in a list.
+func readsBelow(list *livetrace.Call) (ops []zk.Op) {
+	for _, name := range slices.Sorted(slices.Values(list.Result.Children)) {
+		switch child := list.Op.Path + "/" + name; list.Op.Path {
+		case zkdata.BrokerIDsPath:
+			if isBrokerName(name) {
+				ops = append(ops, zk.Op{Kind: zk.Get, Path: child})
+			}
+		case zkdata.TopicsPath:
+			partitions := zkdata.TopicPartitionsPath(name)
+			ops = append(ops, zk.Op{Kind: zk.Get, Path: child}, zk.Op{Kind: zk.Children, Path: partitions})
+		case zkdata.DeleteTopicsPath:
+		default:
+			ops = append(ops, zk.Op{Kind: zk.Get, Path: child + "/state"})
 		}
 	}
-	for _, znode := range others {
-		ops = append(ops, zk.Op{Kind: zk.Get, Path: znode})
+	return ops
+}
+
+// readWatched answers reads from o.watched, and sends the others with a watch. It reports whether ZooKeeper
+// has answered them all.
+func (o *observer) readWatched(ops []zk.Op) (reads []*livetrace.Call, ok bool) {
+	var sent []*livetrace.Call
+	var batch, missing []zk.Op
+	for _, op := range ops {
+		if op.Watch = true; o.watched[op.Path] == nil {
+			o.watched[op.Path] = &livetrace.Call{Op: op} // now, because the watch can fire before Do returns
+			sent, batch = append(sent, o.watched[op.Path]), append(batch, op)
+		}
+		reads = append(reads, o.watched[op.Path])
 	}
-	if !do(ops...) {
-		return nil
+	ok = true
+	for i, result := range o.session.Do(batch...) {
+		sent[i].Result, ok = result, ok && (result.Err == zk.OK || result.Err == zk.NoNode)
+		if result.Err == zk.NoNode { // only exists can watch a missing znode
+			missing = append(missing, zk.Op{Kind: zk.Exists, Path: batch[i].Path, Watch: true})
+		}
 	}
-	return reads[1:]
+	for i, result := range o.session.Do(missing...) {
+		if result.Err != zk.NoNode {
+			o.WatchEvent(zk.Event{Type: zk.NodeCreated, Path: missing[i].Path})
+		}
+	}
+	if !ok {
+		clear(o.watched)
+	}
+	return reads, ok
 }
 
 // openSessions returns the sessions that each responding server lists as open.
@@ -121,11 +211,20 @@ func (o *observer) openSessions() (lists [][]int64) {
 func (o *observer) close() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	close(o.closed)
 	o.session.Close()
 }
 
 // The following methods implement zk.Owner.
 
-func (o *observer) WatchEvent(zk.Event)                  { o.changed() }
-func (o *observer) StateChanged(zk.State)                { o.changed() }
+func (o *observer) WatchEvent(event zk.Event) {
+	delete(o.watched, event.Path)
+	o.changed(time.Now())
+}
+
+func (o *observer) StateChanged(zk.State) {
+	clear(o.watched)
+	o.changed(time.Now())
+}
+
 func (o *observer) Interested(string, zk.WatchKind) bool { return false }

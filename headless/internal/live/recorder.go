@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/internal/terminal"
@@ -28,6 +29,9 @@ const (
 	// A burst ends after quietPeriod without events, or after maxDelay if there is no such pause.
 	quietPeriod = 150 * time.Millisecond
 	maxDelay    = 1500 * time.Millisecond
+	// recheckDelay is when a cluster with other processes takes another survey, which shows the narration
+	// whether a problem has lasted.
+	recheckDelay = view.StallMS * time.Millisecond
 	// maxBacklog limits the queued events. A failover of maxTracedPartitions takes a fraction of it.
 	maxBacklog = 200_000
 )
@@ -64,6 +68,8 @@ type Recorder struct {
 	flushing  sync.Mutex           // acquired before mu
 	assembler *livetrace.Assembler // nil once tracing is off
 	observer  *observer            // nil unless a cluster is running and being traced
+	recheck   *time.Timer          // nil until the first is due
+	rechecked int                  // the activity that recheck was last set for
 	follower  Follower
 	out       *bufio.Writer // nil unless the trace is saved
 }
@@ -75,6 +81,7 @@ type burst struct {
 	needsSurvey  bool
 	activity     int // the recorder's, when the burst ended
 	first, last  time.Time
+	since        time.Time // first, or earlier if the process was suspended
 	flushed      chan struct{}
 }
 
@@ -153,7 +160,7 @@ func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
 func (r *Recorder) extendBurst() *burst {
 	now := time.Now()
 	if r.pending == nil {
-		r.pending = &burst{first: now, flushed: make(chan struct{})}
+		r.pending = &burst{first: now, since: now, flushed: make(chan struct{})}
 		go r.flushWhenQuiet(r.pending)
 	}
 	r.pending.last = now
@@ -190,6 +197,7 @@ func (r *Recorder) Flush() {
 		events := r.assembler.Assemble(b.observations, unanswered, r.survey(b))
 		r.remoteSessions.Store(new(r.assembler.RemoteSessions()))
 		r.unverified.Store(state.Unverified.Get(r.assembler.Doc()))
+		r.scheduleRecheck(b)
 		r.write(events)
 		r.follower.Append(events)
 	} else if r.assembler != nil {
@@ -218,11 +226,21 @@ func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
 func (r *Recorder) startObserver(address zkreal.Address) {
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
-	r.observer = newObserver(address, func() {
+	r.observer = newObserver(address, func(since time.Time) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.extendBurst().needsSurvey = true
+		r.activity++
+		if b := r.requestSurvey(); since.Before(b.since) {
+			b.since = since
+		}
 	})
+}
+
+// requestSurvey is like extendBurst, and has the burst end with a survey.
+func (r *Recorder) requestSurvey() *burst {
+	b := r.extendBurst()
+	b.needsSurvey = true
+	return b
 }
 
 func (r *Recorder) stopObserver() {
@@ -240,6 +258,9 @@ func (r *Recorder) closeObserver() {
 		r.observer.close()
 		r.observer = nil
 	}
+	if r.recheck != nil {
+		r.recheck.Stop()
+	}
 }
 
 // survey reads ZooKeeper after a burst, or returns nil if there is no need. The caller must hold
@@ -248,13 +269,33 @@ func (r *Recorder) survey(b *burst) *livetrace.Survey {
 	if r.observer == nil || !b.needsSurvey {
 		return nil
 	}
-	reads := r.observer.survey(r.assembler.PartitionStates())
+	reads, topics := r.observer.survey()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	overtaken := r.activity != b.activity
+	if overtaken {
+		r.requestSurvey()
+	}
 	return &livetrace.Survey{
-		Reads: reads, TimeMS: r.elapsedMS(b.last), Overtaken: r.activity != b.activity,
+		Reads: reads, Topics: topics, TooLarge: r.observer.tooLarge, Overtaken: overtaken,
+		SinceMS: r.elapsedMS(b.since), TimeMS: r.elapsedMS(b.last),
 		OpenSessions: sync.OnceValue(r.observer.openSessions),
 	}
+}
+
+// scheduleRecheck has another survey follow the latest activity. The caller must hold r.flushing.
+func (r *Recorder) scheduleRecheck(b *burst) {
+	if r.observer == nil || b.activity == r.rechecked || !state.RemoteBrokers.Exists(r.assembler.Doc()) {
+		return
+	}
+	if r.rechecked = b.activity; r.recheck != nil {
+		r.recheck.Stop()
+	}
+	r.recheck = time.AfterFunc(recheckDelay, func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.requestSurvey()
+	})
 }
 
 // write saves events. The buffer remembers the first error for Err.

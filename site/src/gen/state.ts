@@ -71,6 +71,16 @@ export interface State {
   live?: boolean;
   /** `unverified` is set while a real-time cluster cannot check its znodes against ZooKeeper. */
   unverified?: boolean;
+  /**
+   * `uncheckedSinceMs` is set while other processes may have changed ZooKeeper in ways that a real-time
+   * cluster has yet to read. Its znodes and its brokers may then belong to different moments.
+   */
+  uncheckedSinceMs?: number;
+  /**
+   * `topicsUnread` is set while the controller is in another process, and there are too many partitions
+   * for a real-time cluster to read them itself.
+   */
+  topicsUnread?: boolean;
   /** `remoteBroker` is the set of brokers that a real-time cluster has seen in other processes. */
   remoteBroker?: Record<string, boolean>;
   /**

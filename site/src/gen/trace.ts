@@ -236,7 +236,7 @@ export interface EventArgs {
   RecordsSent: {producer: string; acks: string; first: number; records: number; broker: number};
   RegainQuorum: {};
   Release: {name: string};
-  RemoteBrokerListed: {path: string; broker: string};
+  RemoteCheckDue: {};
   RemoteCreate: {path: string};
   RemoteDelete: {path: string};
   RemoteEphemeralCreated: {path: string; broker: string};

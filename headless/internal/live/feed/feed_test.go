@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/explain/narration"
+	"controllerscope/core/kafka"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/testkit/memtest"
@@ -108,10 +109,9 @@ func TestBrokersInAnotherProcess(t *testing.T) {
 	second.readUntil("Either its session ended or a client deleted the znode")
 	outcome := story{second.readUntil("Broker 3 is now the controller (epoch 2).").end()}.String()
 	assert.Contains(t, outcome, "Brokers 0, 1 and 2 are not registered in ZooKeeper.")
-	assert.Regexp(t, "orders-0 has (had )?no working leader.*\nThis log cannot tell why", outcome)
-	first.readUntil("the state of the other brokers and the partitions is unknown")
+	assert.Regexp(t, "orders-0 has (had )?no working leader.*\nZooKeeper had no registration for", outcome)
+	first.readUntil("Broker 3, in another process, is the controller.") // although no broker is left to see it
 	first.run("broker start 0")
-	first.readUntil("Broker 3, in another process, is the controller.")
 	second.readUntil("Broker 0 now leads orders-0.")
 }
 
@@ -124,6 +124,18 @@ func TestLargeClusterIsSummarized(t *testing.T) {
 		assert.False(t, l.Brokers()[0].Tracing())
 		l.readUntil("Controller 0 (epoch 1); live brokers [0 1 2 3]; partitions: 1001 (0 offline, 0 under-replicated)")
 	}
+}
+
+// A saved trace goes on at any size, but no survey reads that many partitions.
+func TestLargeClusterElsewhereIsNotSurveyed(t *testing.T) {
+	t.Parallel()
+	first := startWithOrders(t, nil)
+	second := startLab(t, live.Config{Brokers: []kafka.BrokerID{3}, ZK: first.ZooKeeper}, io.Discard)
+	second.readUntil(nothingVisible)
+	first.run("topic create large 1001x1")
+	second.run("until topicsUnread")
+	first.run("broker kill 1")
+	assert.Empty(t, second.readUntil("Broker 1 is not registered").end().Problems) // orders-0 has a new leader
 }
 
 // As in Kafka, every new controller fails on the invalid broker ID and starts another election.

@@ -4,6 +4,7 @@ package feed
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -12,6 +13,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"controllerscope/core/kafka"
+	"controllerscope/headless/internal/live"
 )
 
 // nothingVisible is what an outcome says in place of "healthy" if there are brokers in other processes.
@@ -81,8 +85,62 @@ func TestTroubleElsewhereIsNotBlamedOnCommandsHere(t *testing.T) {
 	first.run("broker pause 1\nzk expire 1")
 	first.readProblem("under-replicated without broker 1")
 	second.run("broker kill 2")
-	assert.Equal(t, "This log cannot tell why broker 2 had no registration in ZooKeeper. No replica was left to elect.",
+	assert.Equal(t, "ZooKeeper had no registration for broker 2. No replica was left to elect.",
 		first.readProblem("solo-0 has"))
+}
+
+// A broker that is cut off from ZooKeeper still gets the controller's updates, each about a few partitions.
+func TestPartialMetadataIsNoOutage(t *testing.T) {
+	t.Parallel()
+	first := startLab(t, live.Config{Brokers: []kafka.BrokerID{1}}, nil)
+	second := first.join(2)
+	second.readUntil(nothingVisible)
+	first.run("until idle\ntopic create orders [1,2] [2,1] [1,2]")
+	told := second.readUntil("were created")
+	second.run("zk cut 2")
+	told = append(told, second.readUntil("Broker 2 cannot reach ZooKeeper")...)
+	first.run("topic create other [1]")
+	second.run("until broker[2].metadata.partition[other-0].leader = 1\nzk heal 2")
+	told = append(told, second.readUntil(nothingVisible)...)
+	for _, entry := range told {
+		assert.Empty(t, entry.Problems)
+	}
+	assert.Contains(t, told.String(), "Partition other-0 was created.")
+	assert.Len(t, told.end().Scene.Still().Nodes[0].Replicas, 4)
+}
+
+// A controller first removes a dead leader, which it announces as leader -1, and then elects another.
+func TestFailoverIsNoFailedElection(t *testing.T) {
+	t.Parallel()
+	first := startLab(t, live.Config{Brokers: []kafka.BrokerID{1}}, nil)
+	others := []*lab{first.join(2), first.join(3)}
+	first.run("until count(broker[1].metadata.brokers) = 3\ntopic create orders [1,2,3]")
+	for _, l := range others {
+		l.readUntil("Partition orders-0 was created.")
+	}
+	first.run("broker kill 1")
+	for _, l := range others {
+		told := l.readUntil("Broker 2 now leads orders-0.")
+		assert.NotRegexp(t, "(?i)no replica|no working leader|cannot tell", told.String())
+		assert.Equal(t, "orders-0 is under-replicated without broker 1", told.end().Problems[0].Title)
+	}
+}
+
+func TestRequestsToOtherProcessesShareAStep(t *testing.T) {
+	t.Parallel()
+	first := startLab(t, live.Config{Brokers: []kafka.BrokerID{1}}, nil)
+	first.join(2)
+	first.join(3)
+	first.run("until count(broker[1].metadata.brokers) = 3\ntopic create orders [1,2,3]")
+	assert.Contains(t, first.readUntil("was created").String(), "The controller sends LeaderAndIsr to brokers 2 and 3")
+}
+
+func TestOutcomeQuotesTheErrorOfATool(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	err := l.Execute(t.Context(), "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic nope", io.Discard)
+	require.ErrorIs(t, err, live.ErrRequestFailed)
+	assert.Regexp(t, "^The error is `.*Topic 'nope' does not exist", l.readProblem("failed"))
 }
 
 func TestCauseOutlivesItsEvents(t *testing.T) {

@@ -121,7 +121,7 @@ var (
 	controllerClaim = regexp.MustCompile(`Broker \d is now the controller \(epoch \d+\)`)
 	outsideChange   = regexp.MustCompile(`Another ZooKeeper client \w+s `) // a cause has the past tense
 	brokerTrouble   = regexp.MustCompile(
-		`Brokers? \d[^.\n]* (down|paused|killed|crashed|ZooKeeper)\b[^.\n]*\.|.*cannot tell.*`)
+		`Brokers? \d[^.\n]* (down|paused|killed|crashed|ZooKeeper)\b[^.\n]*\.|.*cannot be read.*`)
 )
 
 // requireAgreement waits until the narration has told what ZooKeeper shows, and nothing else. trouble
@@ -215,18 +215,18 @@ func TestCountdownIsHiddenWithoutZooKeeper(t *testing.T) {
 	assert.Positive(t, l.readUntil("Broker 1 crashes").end().Scene.Still().Nodes[1].Session.Seconds)
 	assert.Equal(t, "crashed", l.Status()[1].String())
 	l.network.cut()
-	last := l.readUntil("cannot tell which brokers are registered").end()
+	last := l.readUntil("ZooKeeper cannot be read").end()
 	assert.Zero(t, last.Scene.Still().Nodes[1].Session.Seconds)
 	l.network.down.Store(false)
 }
 
-func TestOutcomeCannotTellWithoutZooKeeper(t *testing.T) {
+func TestOutcomeOmitsPartitionsWithoutZooKeeper(t *testing.T) {
 	t.Parallel()
 	l := startDistantLab(t, startEmulator(t))
 	l.run("broker kill 1")
 	l.requireAgreement("Broker 1 was killed.")
 	l.network.cut()
-	last := l.readUntil("cannot tell which brokers are registered").end()
+	last := l.readUntil("ZooKeeper cannot be read").end()
 	outcome := story{last}.String()
 	assert.Equal(t, "unreachable, as last seen", last.Scene.Still().ZooKeeper.Status)
 	assert.Contains(t, outcome, "Broker 1 is down.")
@@ -248,7 +248,7 @@ func TestOutcomeDoesNotWaitForAControllerThatIsCutOff(t *testing.T) {
 		return unless(stat.Czxid != 0, "the controller ignores the topic")
 	})
 	l.network.cut()
-	l.readUntil("cannot tell which brokers are registered")
+	l.readUntil("ZooKeeper cannot be read")
 	l.network.delayMS.Store(0)
 	l.network.down.Store(false)
 	l.readUntil("The cluster is healthy")
@@ -320,8 +320,7 @@ func TestObserverSeesWhatNoBrokerWatches(t *testing.T) {
 	offline := `{"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":1,"isr":[1]}`
 	_, err := client.Set("/brokers/topics/orders/partitions/0/state", []byte(offline), -1)
 	require.NoError(t, err)
-	l.run("zk get /controller")
-	assert.Equal(t, "This log cannot tell what caused it.", l.readProblem("no working leader"))
+	assert.Empty(t, l.readProblem("no working leader"))
 
 	l.run("broker crash 0\nbroker crash 1\nbroker crash 2")
 	l.readUntil("Broker 2 crashes")

@@ -5,9 +5,9 @@
 // response to the write that fired it, and another client's write shows only in the read that
 // follows the notification. An Assembler therefore takes a whole burst of observations at once. By
 // looking ahead, it puts the writes in order (burst.go), rebuilds the znode tree (znodes.go), and
-// adds the events that nobody witnessed: other clients' writes (outside.go), session expirations
-// (sessions.go) and the decisions of a controller in another process (remote.go). Finally it
-// checks the result against what an independent client has read from ZooKeeper (survey.go).
+// adds the events that nobody witnessed: other clients' writes (outside.go) and session expirations
+// (sessions.go). Finally it checks the result against what an independent client has read from
+// ZooKeeper (survey.go), which also shows what other processes have done (remote.go).
 //
 // A burst is everything observed between two quiet moments; live.Recorder decides where it ends.
 // The methods named explainX record the unobserved event that X implies, just before X itself.
@@ -57,12 +57,6 @@ type Notification struct {
 	WatchZxid int64 // ZooKeeper's last zxid when the watch was set, or 0 if unknown
 }
 
-// recipient returns the broker to which o.Request was delivered.
-func (o *Observation) recipient() string {
-	delivery, _ := o.Data.(events.ControlRequestDelivered)
-	return delivery.To.String()
-}
-
 func (o *Observation) isDelivery() bool {
 	return events.Is[events.RequestDelivered](o.Data) || events.Is[events.ControlRequestDelivered](o.Data)
 }
@@ -80,8 +74,8 @@ type Assembler struct {
 
 	terminated map[string]bool // the sessions that a command is ending
 
-	remoteEpoch int32 // the highest controller epoch in a request from another process
-	compactedAt int   // event index
+	hasSurveyed bool // whether any survey has been a snapshot
+	compactedAt int  // event index
 }
 
 // New returns an assembler for a cluster that has not started yet.
@@ -110,6 +104,7 @@ func (a *Assembler) Doc() *trace.Document { return a.doc }
 func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op, survey *Survey) []*trace.Event {
 	a.burst = newBurst(observations, unanswered, survey)
 	for _, a.current = range observations {
+		a.awaitSurvey()
 		a.add(a.current)
 	}
 	if survey != nil {
@@ -139,7 +134,9 @@ func (a *Assembler) add(o *Observation) {
 		a.record(o)
 	case o.Request != nil:
 		a.recordWrites(o.Request.Header().BrokerEpoch) // the zxid of the latest registration
-		a.learnFromController(o)
+		if o == a.burst.announcement && a.burst.survey.isSnapshot() {
+			a.checkOthers(a.burst.survey) // so that a controller's decisions come before their effects
+		}
 		a.record(o)
 	case o.isDelivery() && a.isAbandoned(o):
 		o.Changes = nil // no response would ever remove the request from the state document

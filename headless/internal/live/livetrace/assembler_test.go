@@ -9,10 +9,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
 
@@ -145,7 +147,9 @@ func TestExplanations(t *testing.T) {
 			want = append(want, events.Name(event))
 		}
 		for _, event := range withController().Assemble(c.burst, c.unanswered, c.survey) {
-			got = append(got, event.Name())
+			if checked, ok := event.Data.(events.RemoteStateChecked); !ok || !checked.OK { // that explains nothing
+				got = append(got, event.Name())
+			}
 		}
 		assert.Equal(t, want, got, name)
 	}
@@ -180,12 +184,43 @@ func TestDeletedZnodeIsForgottenOnceNoReadCanReviveIt(t *testing.T) {
 	assert.False(t, remembered)
 }
 
-func TestSurveyOfALargeClusterReadsNoPartitions(t *testing.T) {
-	a := withController()
-	for i := range maxSurveyedPartitions + 1 {
-		assert.Len(t, a.PartitionStates(), i)
-		znode := fmt.Sprintf("/brokers/topics/t%d/partitions/%d/state", i%2, i/2)
-		a.Assemble(observed{call(zk.Get, znode, zk.Result{Zxid: 2})}, nil, nil)
+// surveyOf returns a survey in which broker 1, of another process, is registered and t-0 has a leader.
+func surveyOf(leader int, sinceMS, timeMS int64) *Survey {
+	read := func(znode, data string, stat zk.Stat) *Call {
+		return call(zk.Get, znode, zk.Result{Zxid: timeMS, Data: []byte(data), Stat: stat}).Call
 	}
-	assert.Empty(t, a.PartitionStates())
+	return &Survey{
+		SinceMS: sinceMS, TimeMS: timeMS,
+		Reads: []*Call{read("/brokers/ids/1", "{}", zk.Stat{Czxid: 2, Mzxid: 2, EphemeralOwner: 2})},
+		Topics: []*Call{
+			read("/brokers/topics/t", `{"partitions":{"0":[1]}}`, zk.Stat{Czxid: 3, Mzxid: 3}),
+			read("/brokers/topics/t/partitions/0/state",
+				fmt.Sprintf(`{"controller_epoch":1,"leader":%d,"version":1,"leader_epoch":0,"isr":[1]}`, leader),
+				zk.Stat{Czxid: 4, Mzxid: timeMS}),
+		},
+	}
+}
+
+func TestOutageIsMeasuredOnlyBetweenSnapshots(t *testing.T) {
+	overtaken := surveyOf(-1, 2000, 2000)
+	overtaken.Overtaken = true
+	for name, c := range map[string]struct {
+		surveys []*Survey
+		wantMS  []int64
+	}{
+		"watched throughout":   {[]*Survey{surveyOf(-1, 2000, 2000), surveyOf(1, 9000, 9000)}, []int64{7000}},
+		"suspended at its end": {[]*Survey{surveyOf(-1, 2000, 2000), surveyOf(1, 2500, 9000)}, nil},
+		"overtaken":            {[]*Survey{overtaken, surveyOf(1, 3500, 3500)}, nil},
+	} {
+		a := New()
+		assembled := a.Header(trace.Trace{})
+		for _, survey := range append([]*Survey{surveyOf(1, 10, 10)}, c.surveys...) {
+			assembled.Events = append(assembled.Events, a.Assemble(nil, nil, survey)...)
+		}
+		var gotMS []int64
+		for _, i := range incident.Find(assembled) {
+			gotMS = append(gotMS, i.DurationMS())
+		}
+		assert.Equal(t, c.wantMS, gotMS, name)
+	}
 }

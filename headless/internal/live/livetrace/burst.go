@@ -9,9 +9,7 @@ import (
 	"slices"
 	"sort"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
-	"controllerscope/core/kafka/request"
 	"controllerscope/core/zk"
 )
 
@@ -27,6 +25,9 @@ type burst struct {
 	interrupted  map[string]bool           // the sessions that lose their connection
 	expired      map[string]bool           // the interrupted sessions that turn out to have expired
 	survey       *Survey                   // may be nil
+	// announcement is the first request from a controller in another process after which this one neither
+	// runs a command nor writes to ZooKeeper, or nil. What the survey finds cannot depend on anything later.
+	announcement *Observation
 }
 
 // target is the data of a znode or its list of children.
@@ -53,6 +54,11 @@ func newBurst(observations []*Observation, unanswered []zk.Op, survey *Survey) *
 	b.addUncertain(unanswered...)
 	for i, o := range observations {
 		o.position = i
+		if _, isCommand := o.Data.(events.Command); isCommand || o.Call != nil && o.Call.Op.Kind.IsWrite() {
+			b.announcement = nil
+		} else if o.Request != nil {
+			b.announcement = cmp.Or(b.announcement, o)
+		}
 		expired := events.Is[events.SessionExpiryReceived](o.Data)
 		if o.Call != nil {
 			b.addCall(o)
@@ -166,24 +172,4 @@ func (b *burst) willRecord(znode string, zxid int64) bool {
 	return slices.ContainsFunc(b.triggers[dataOf(znode)], func(write *Observation) bool {
 		return !write.recorded && write.Call.Result.Zxid <= zxid
 	})
-}
-
-// nextUpdate returns the first UpdateMetadata after o from another process to a broker, or to any if
-// the broker is "".
-func (b *burst) nextUpdate(broker string, o *Observation) (request.UpdateMetadata, bool) {
-	for _, later := range b.observations[o.position+1:] {
-		update, ok := later.Request.(request.UpdateMetadata)
-		if ok && (broker == "" || broker == later.recipient()) {
-			return update, true
-		}
-	}
-	return request.UpdateMetadata{}, false
-}
-
-func brokerNames(brokers []kafka.Broker) []string {
-	names := make([]string, len(brokers))
-	for i, broker := range brokers {
-		names[i] = broker.ID.String()
-	}
-	return names
 }

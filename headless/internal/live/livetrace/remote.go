@@ -1,20 +1,21 @@
 package livetrace
 
-// This file keeps track of the brokers in other processes. While one of them is the controller, no
-// broker here reads the registrations or the partition states, but the controller's requests repeat
-// what it has read from ZooKeeper or written there.
+// This file keeps track of what other processes have done. While one of them is the controller, no broker
+// here reads the registrations or the topics, so all of that comes from the survey. The controller's requests
+// are no substitute: they name only some partitions, and include states that last for milliseconds.
 
 import (
 	"path"
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
-	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/zk"
 )
 
 var (
@@ -42,79 +43,97 @@ func (a *Assembler) locateBrokers(event *trace.Event) state.Changes {
 	return changes
 }
 
-// learnFromController records the changes that a request reveals, unless its sender has been replaced.
-func (a *Assembler) learnFromController(o *Observation) {
-	header := o.Request.Header()
-	stored, _ := zkdata.DecodeControllerEpoch([]byte(state.Znode(zkdata.ControllerEpochPath).Data().Get(a.doc)))
-	if header.ControllerEpoch < max(stored, a.remoteEpoch) ||
-		a.tree.isOwnRegistration(zkdata.BrokerIDPath(header.ControllerID)) {
-		return
+// hasOwnController reports whether a session of this process holds /controller.
+func (a *Assembler) hasOwnController() bool {
+	return state.Sessions.Has(a.doc, a.owner(zkdata.ControllerPath))
+}
+
+// checkOthers records what a survey shows of the topics, and of the brokers in other processes.
+func (a *Assembler) checkOthers(survey *Survey) {
+	for _, read := range survey.Reads {
+		switch znode := read.Op.Path; {
+		case znode == zkdata.BrokerIDsPath:
+			_, missing := a.tree.compare(znode, read.Result.Children)
+			for _, gone := range slices.DeleteFunc(missing, a.isOwnEphemeral) {
+				a.explainRemoval(gone, read.Result.Zxid)
+			}
+		case path.Dir(znode) == zkdata.BrokerIDsPath && !a.isOwnEphemeral(znode):
+			a.checkEphemeral(read)
+		}
 	}
-	a.remoteEpoch = header.ControllerEpoch
-	informant := remote.Informant(a.doc)
-	switch r := o.Request.(type) {
-	case request.LeaderAndIsr:
-		// A change of brokers is the cause, but the request that reveals it comes second.
-		if update, ok := a.burst.nextUpdate(informant, o); ok && update.ControllerEpoch == header.ControllerEpoch {
-			a.learnBrokers(brokerNames(update.LiveBrokers))
+	// The first survey finds how things are, rather than changes. And a change under a controller in this
+	// process may be its own, if it crashed or was cut off before the response came.
+	isNews := a.hasSurveyed && state.RemoteBrokers.Exists(a.doc) && !a.hasOwnController()
+	var untold state.Changes
+	for _, read := range survey.Topics {
+		if _, _, isState := zkdata.SplitStatePath(read.Op.Path); !isState {
+			a.checkDeletedTopics(read, isNews)
+			untold = append(untold, a.corrections(read)...)
 		}
-		for _, p := range r.Partitions {
-			a.learnPartition(p.TopicPartition, p.LeaderAndIsr, p.ControllerEpoch)
+	}
+	a.recordChecked(true, untold)
+	untold = nil
+	for _, read := range survey.Topics {
+		if topic, number, isState := zkdata.SplitStatePath(read.Op.Path); isState {
+			changes := a.corrections(read)
+			stored, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, read.Result.Data, 0)
+			if isNews && len(changes) > 0 && ok && err == nil {
+				changed := events.RemotePartitionChanged{Leader: stored.Leader, ISR: stored.ISR}
+				a.recordOutside(topic+"-"+number, changed, changes)
+			} else {
+				untold = append(untold, changes...)
+			}
 		}
-	case request.UpdateMetadata:
-		// Each broker gets the same updates at its own pace, so following several would go back and forth.
-		if informant != "" && informant != o.recipient() {
-			return
+	}
+	a.recordChecked(true, untold)
+}
+
+func (a *Assembler) isOwnEphemeral(znode string) bool {
+	return state.Sessions.Has(a.doc, a.owner(znode))
+}
+
+// checkDeletedTopics removes the topics that a read shows to be gone, or to have been created anew.
+func (a *Assembler) checkDeletedTopics(read *Call, isNews bool) {
+	var deleted []string
+	switch znode := read.Op.Path; {
+	case znode == zkdata.TopicsPath:
+		_, deleted = a.tree.compare(znode, read.Result.Children)
+	case path.Dir(znode) == zkdata.TopicsPath:
+		if czxid := a.zxid(state.Znode(znode).Czxid()); czxid != 0 && czxid < read.Result.Stat.Czxid {
+			deleted = []string{znode}
 		}
-		if informant == "" {
-			o.Changes = append(o.Changes, a.forgetOtherTopics(r)...)
-		}
-		a.learnBrokers(brokerNames(r.LiveBrokers))
-		for _, p := range r.Partitions {
-			a.learnPartition(p.TopicPartition, p.LeaderAndIsr, p.ControllerEpoch)
+	}
+	for _, znode := range deleted {
+		topic, changes := path.Base(znode), a.tree.removal(znode)
+		if isNews {
+			config := a.tree.removal(zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic))
+			a.recordOutside(topic, events.RemoteTopicDeleted{Topic: topic}, append(changes, config...))
+		} else {
+			a.recordChecked(true, changes)
 		}
 	}
 }
 
-// forgetOtherTopics removes the topics that were deleted while no broker here was listening. A broker
-// that registers is sent all the partitions that exist.
-func (a *Assembler) forgetOtherTopics(update request.UpdateMetadata) state.Changes {
-	var topics []string
-	for _, p := range update.Partitions {
-		topics = append(topics, p.Topic)
-	}
-	var changes state.Changes
-	_, missing := a.tree.compare(zkdata.TopicsPath, topics)
-	for _, znode := range missing {
-		changes = append(changes, a.tree.removal(znode)...)
+// corrections returns the changes that bring a znode, or the list of its children, up to date.
+func (a *Assembler) corrections(read *Call) (changes state.Changes) {
+	znode, result := read.Op.Path, read.Result
+	switch {
+	case result.Err != zk.OK && !a.tree.has(znode) && a.tree.children[znode] == nil:
+	case result.Err == zk.OK && read.Op.Kind == zk.Children && znode != zkdata.DeleteTopicsPath:
+		_, missing := a.tree.compare(znode, result.Children) // the others have reads of their own
+		for _, child := range missing {
+			changes = append(changes, a.tree.removal(child)...)
+		}
+	case result.Err == zk.OK && read.Op.Kind == zk.Get && result.Stat.Mzxid == a.zxid(state.Znode(znode).Mzxid()):
+	default:
+		changes = a.tree.callChanges(read, "")
 	}
 	return changes
 }
 
-func (a *Assembler) learnBrokers(live []string) {
-	added, missing := a.tree.compare(zkdata.BrokerIDsPath, live)
-	for _, znode := range slices.DeleteFunc(added, a.tree.isOwnRegistration) {
-		a.recordOutside(znode, events.RemoteBrokerListed{Path: znode, Broker: path.Base(znode)}, unreadChanges(znode))
-	}
-	for _, znode := range missing {
-		// The controller may not have noticed a broker of this process yet.
-		if owner := a.owner(znode); !state.Sessions.Has(a.doc, owner) || a.fateOf(owner) == sessionEnded {
-			a.recordRemoval(znode)
-		}
-	}
-}
-
-func (a *Assembler) learnPartition(partition kafka.TopicPartition, sent kafka.LeaderAndIsr, controllerEpoch int32) {
-	topic, znode := partition.Topic, zkdata.TopicPartitionStatePath(partition)
-	stored := state.Znode(znode)
-	version, known := stored.Version().Lookup(a.doc)
-	switch deleted := sent.Leader == kafka.LeaderDuringDelete; {
-	case deleted && known:
-		a.recordOutside(topic, events.RemoteTopicDeleted{Topic: topic},
-			append(a.tree.removal(zkdata.TopicPath(topic)), a.tree.removal(zkdata.ConfigPath+"/topics/"+topic)...))
-	case !deleted && (!known || sent.ZkVersion > version):
-		data := zkdata.EncodeTopicPartitionState(kafka.Leadership{LeaderAndIsr: sent, ControllerEpoch: controllerEpoch})
-		a.recordOutside(partition.String(), events.RemotePartitionChanged{Leader: sent.Leader, ISR: sent.ISR},
-			append(unreadChanges(znode), stored.Data().Set(string(data)), stored.Version().Set(sent.ZkVersion)))
+// recordChecked records changes that a survey has found, without saying who made them.
+func (a *Assembler) recordChecked(ok bool, changes state.Changes) {
+	if len(changes) > 0 {
+		a.deduce(env.TraceEvent{Data: events.RemoteStateChecked{OK: ok}, Changes: changes})
 	}
 }

@@ -9,17 +9,24 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/remote"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
-// Survey is what an independent client read from ZooKeeper after the last observation of a burst:
-// the list of brokers, their registrations, /controller, /controller_epoch and Assembler.PartitionStates.
+// Survey is what an independent client read from ZooKeeper after the last observation of a burst.
 type Survey struct {
-	Reads  []*Call // nil if ZooKeeper could not be read
-	TimeMS int64   // when the burst ended
-	// Overtaken is set if the brokers did more in the meantime. A difference may then be their own
-	// doing, so it is left to the next burst.
+	// Reads has the list of brokers, their registrations, /controller and /controller_epoch. It is nil if
+	// ZooKeeper could not be read.
+	Reads []*Call
+	// Topics has the lists of topics, deletion requests and partitions, the assignments and the partition
+	// states, unless TooLarge is set.
+	Topics   []*Call
+	TooLarge bool
+	SinceMS  int64 // from when a change in ZooKeeper may have gone unnoticed
+	TimeMS   int64 // when the burst ended
+	// Overtaken is set if the brokers did more in the meantime, or one of the znodes changed. The reads may
+	// then belong to different moments, so they are left to the next burst.
 	Overtaken bool
 	// OpenSessions returns the IDs of the open sessions, in one list for each server that tells. It asks
 	// the servers, so it is called only when an ephemeral znode has gone and nothing else says why.
@@ -27,6 +34,9 @@ type Survey struct {
 }
 
 func (s *Survey) succeeded() bool { return s != nil && s.Reads != nil }
+
+// isSnapshot reports whether the reads show ZooKeeper as it was at the end of the burst.
+func (s *Survey) isSnapshot() bool { return s.succeeded() && !s.Overtaken }
 
 // findsOwner reports whether a session owns an ephemeral znode, which proves that it has not ended.
 func (s *Survey) findsOwner(session string) bool {
@@ -54,51 +64,57 @@ func (o *Observation) NeedsSurvey() bool {
 	return isCommand || o.Call != nil || o.Notification != nil || o.Request != nil || o.IDs.Session != ""
 }
 
-// maxSurveyedPartitions keeps the cost of a survey independent of the size of the cluster.
-const maxSurveyedPartitions = 100
-
-// PartitionStates returns the state znodes that a survey should read: all that are known, or none if
-// there are too many.
-func (a *Assembler) PartitionStates() (znodes []string) {
-	for topic := range a.tree.children[zkdata.TopicsPath] {
-		for partition := range a.tree.children[topic+"/partitions"] {
-			if znodes = append(znodes, partition+"/state"); len(znodes) > maxSurveyedPartitions {
-				return nil
-			}
-		}
+// awaitSurvey marks the znodes as unchecked until the next snapshot, if other processes can change them.
+func (a *Assembler) awaitSurvey() {
+	if survey := a.burst.survey; survey != nil && state.RemoteBrokers.Exists(a.doc) && !remote.IsUnchecked(a.doc) {
+		a.deduce(env.TraceEvent{
+			Data: events.RemoteCheckDue{}, Changes: state.Changes{state.UncheckedSinceMS.Set(survey.SinceMS)},
+		})
 	}
-	slices.Sort(znodes)
-	return znodes
 }
 
 // check records whatever a survey shows that no broker has noticed, and whether there was an answer.
 func (a *Assembler) check(survey *Survey) {
 	a.current = &Observation{TimeMS: survey.TimeMS}
+	a.awaitSurvey()
 	var changes state.Changes
-	if !survey.Overtaken {
+	if survey.isSnapshot() {
 		for _, read := range survey.Reads {
-			switch _, _, isState := zkdata.SplitStatePath(read.Op.Path); {
-			case isState:
-				changes = append(changes, a.correctPartition(read)...)
-			case read.Op.Path == zkdata.ControllerEpochPath:
+			if read.Op.Path == zkdata.ControllerEpochPath {
 				a.checkEpoch(read)
-			default:
+			} else {
 				a.checkEphemeral(read)
 			}
 		}
+		a.checkOthers(survey)
+		a.hasSurveyed = true
+		unread := survey.TooLarge && state.RemoteBrokers.Exists(a.doc) && !a.hasOwnController()
+		if unread != state.TopicsUnread.Get(a.doc) {
+			changes.Add(state.TopicsUnread.SetIf(unread, true))
+		}
 	}
-	if failed := !survey.succeeded(); failed != state.Unverified.Get(a.doc) {
+	failed := !survey.succeeded()
+	if failed != state.Unverified.Get(a.doc) && (failed || survey.isSnapshot()) {
 		changes.Add(state.Unverified.SetIf(failed, true))
 	}
-	if len(changes) > 0 {
-		a.deduce(env.TraceEvent{Data: events.RemoteStateChecked{OK: survey.succeeded()}, Changes: changes})
+	if remote.IsUnchecked(a.doc) && (failed || survey.isSnapshot()) {
+		changes.Add(state.UncheckedSinceMS.Unset())
 	}
+	a.recordChecked(!failed, changes)
 }
 
+// checkEphemeral checks /controller, a registration or the list of brokers.
 func (a *Assembler) checkEphemeral(read *Call) {
 	znode, result := read.Op.Path, read.Result
-	if owner := a.owner(znode); owner != "" && result.Err == zk.OK && owner != ownerOf(result.Stat) {
+	switch owner, actual := a.owner(znode), ownerOf(result.Stat); {
+	case read.Op.Kind != zk.Get || result.Err != zk.OK:
+	case owner != "" && owner != actual:
 		a.explainRemoval(znode, result.Zxid)
+		a.explainContent(znode, result)
+	case owner == "" && (!a.hasSurveyed || a.tree.has(znode) || state.Sessions.Has(a.doc, actual)):
+		a.explainRead(read)
+		a.recordChecked(true, a.corrections(read)) // no other process has just created it
+	case owner == "":
 		a.explainContent(znode, result)
 	}
 	a.explainRead(read)
@@ -115,16 +131,4 @@ func (a *Assembler) checkEpoch(read *Call) {
 	case a.tree.has(znode):
 		a.explainRemoval(znode, read.Result.Zxid)
 	}
-}
-
-// correctPartition returns the changes that bring a partition's state up to date. It does not say who
-// wrote it, because that may have been a controller that crashed before it got the response. A
-// controller in another process is left to announce its own decisions.
-func (a *Assembler) correctPartition(read *Call) state.Changes {
-	znode := read.Op.Path
-	if !state.Sessions.Has(a.doc, a.owner(zkdata.ControllerPath)) || !a.tree.has(znode) ||
-		read.Result.Stat.Mzxid == a.zxid(state.Znode(znode).Mzxid()) || a.burst.uncertain[znode] {
-		return nil
-	}
-	return a.tree.callChanges(read, "")
 }
