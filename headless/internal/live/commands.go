@@ -49,7 +49,7 @@ var extraCommands = script.Grammar{
 	},
 	{Name: "controller take", Help: "With --controller-only, takes the controller role from Kafka."},
 	{Name: "controller yield", Help: "With --controller-only, hands the controller role to a Kafka broker."},
-	{Name: "status", Help: "Lists the brokers, their addresses and the controller."},
+	{Name: "status", Help: "Lists the controller, the brokers with their addresses, and the partitions."},
 	{
 		Name:   "help",
 		Params: []script.Param{{Name: "COMMAND", Kinds: []script.Kind{script.Raw}, Optional: true}},

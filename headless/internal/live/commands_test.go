@@ -70,6 +70,20 @@ func TestSilentBrokerLosesItsSession(t *testing.T) {
 	}
 }
 
+func TestStatusListsTheFirstPartitions(t *testing.T) {
+	t.Parallel()
+	c, _ := start(t, 1, 2)
+	assert.NotContains(t, runScript(t, c, "status"), "PARTITION")
+	out := runScript(t, c, "topic create a [1,2]", "topic create a2 [2]", "until idle", "broker kill 2", "status")
+	assert.True(t, strings.HasSuffix(out, `
+PARTITION  LEADER  REPLICAS  ISR
+a-0        1       1,2       1
+a2-0       none    2         2
+`), out)
+	assert.Regexp(t, `\nb-17 +1 +1 +1\n$`, runScript(t, c, "topic create b 18x1", "status"))
+	assert.Regexp(t, `\nb-17 .*\nThese are the first 20 partitions`, runScript(t, c, "topic create c 1x1", "status"))
+}
+
 func TestClusterOutlivesItsBrokers(t *testing.T) {
 	t.Parallel()
 	c, _ := start(t, 1)

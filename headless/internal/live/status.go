@@ -11,7 +11,10 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
+	"controllerscope/headless/internal/terminal"
 )
 
 // This file reports the state of the brokers and implements the status command.
@@ -78,7 +81,7 @@ func (in *invocation) status() error {
 	in.awaitIdle(settleTimeout)
 	in.printf("ZooKeeper:  %s", in.cluster.ConnectString())
 	in.printServers()
-	found := make(chan map[kafka.BrokerID]string, 1)
+	found, partitions := make(chan map[kafka.BrokerID]string, 1), make(chan string, 1)
 	err := in.operate(func(o *operator) error {
 		brokers, invalid, err := o.registrations()
 		if err != nil {
@@ -89,7 +92,10 @@ func (in *invocation) status() error {
 			addresses[b.ID] = formatEndpoints(b.Endpoints)
 		}
 		found <- addresses
-		return errors.Join(append(invalid, o.printController())...)
+		controllerErr := o.printController()
+		table, err := o.describePartitions()
+		partitions <- table
+		return errors.Join(append(invalid, controllerErr, err)...)
 	})
 	select {
 	case addresses := <-found:
@@ -97,7 +103,68 @@ func (in *invocation) status() error {
 	default:
 		in.printBrokers(nil, "unknown")
 	}
+	if len(partitions) > 0 {
+		fmt.Fprint(in.Out, <-partitions)
+	}
 	return err
+}
+
+// maxListedPartitions limits the output of status, and the znodes that it reads.
+const maxListedPartitions = 20
+
+// describePartitions returns a table of the first partitions in ZooKeeper, or "" if there are none.
+func (o *operator) describePartitions() (string, error) {
+	topics, err := o.directory.GetChildren(zkdata.TopicsPath)
+	if len(topics) == 0 {
+		return "", err
+	}
+	var text strings.Builder
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "PARTITION\tLEADER\tREPLICAS\tISR")
+	room, isCut := maxListedPartitions, false
+	var errs []error
+	for i, topic := range slices.Sorted(slices.Values(topics)) {
+		if isCut = isCut || room == 0 || i == maxListedPartitions; isCut {
+			break
+		}
+		rows, total, err := o.partitionRows(topic, room)
+		for _, row := range rows {
+			fmt.Fprintln(table, row)
+		}
+		room, isCut, errs = room-len(rows), total > room, append(errs, err)
+	}
+	table.Flush()
+	if isCut {
+		fmt.Fprintf(&text, "These are the first %d partitions; \"kafka-topics --describe\" lists them all.\n",
+			maxListedPartitions-room)
+	}
+	return text.String(), errors.Join(errs...)
+}
+
+// partitionRows describes up to limit partitions of a topic, and returns how many it has.
+func (o *operator) partitionRows(topic string, limit int) (rows []string, total int, err error) {
+	data, _, found, err := o.directory.GetDataAndStat(zkdata.TopicPath(topic))
+	if !found {
+		return nil, 0, err
+	}
+	assignment, err := zkdata.DecodeTopic(topic, data)
+	numbers := slices.Sorted(maps.Keys(assignment.Partitions))
+	list := func(ids []kafka.BrokerID) string { return cmp.Or(strings.Join(state.Names(ids...), ","), "none") }
+	for _, number := range numbers[:min(limit, len(numbers))] {
+		partition := kafka.TopicPartition{Topic: topic, Partition: number}
+		stored, found, readErr := o.directory.GetTopicPartitionState(partition)
+		if readErr != nil {
+			return rows, len(numbers), readErr
+		}
+		leader := "none"
+		if found && stored.Leader >= 0 {
+			leader = stored.Leader.String()
+		}
+		rows = append(rows, strings.Join([]string{
+			terminal.Escape(partition.String()), leader, list(assignment.Partitions[number].Replicas), list(stored.ISR),
+		}, "\t"))
+	}
+	return rows, len(numbers), err
 }
 
 func (o *operator) printController() error {
