@@ -12,13 +12,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
+	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
-// This file lets the cluster tests read the controller, brokers and partitions from ZooKeeper and
-// check that they are consistent.
+// This file lets the cluster tests read the controller, brokers and partitions from ZooKeeper,
+// check that they are consistent, and send admin requests.
 
 // observer is a ZooKeeper client through which the tests inspect a cluster's state.
 type observer struct {
@@ -101,12 +103,12 @@ func (o *observer) address(id kafka.BrokerID) string {
 
 // topicNode is the data of a topic znode. The maps are indexed by partition.
 type topicNode struct {
-	Partitions    map[string][]kafka.BrokerID `json:"partitions"`
-	Adding        map[string][]kafka.BrokerID `json:"adding_replicas"`
-	Rereassigning map[string][]kafka.BrokerID `json:"rereassigning_replicas"`
+	Partitions map[string][]kafka.BrokerID `json:"partitions"`
+	Adding     map[string][]kafka.BrokerID `json:"adding_replicas"`
+	Removing   map[string][]kafka.BrokerID `json:"removing_replicas"`
 }
 
-func (n topicNode) reassigning() bool { return len(n.Adding)+len(n.Rereassigning) > 0 }
+func (n topicNode) reassigning() bool { return len(n.Adding)+len(n.Removing) > 0 }
 
 func (o *observer) topic(name string) (n topicNode) {
 	if r, ok := o.get(zkdata.TopicPath(name)); ok {
@@ -119,17 +121,6 @@ func (o *observer) children(path string) []string {
 	o.Lock()
 	defer o.Unlock()
 	return o.session.Do(zk.Op{Kind: zk.Children, Path: path})[0].Children
-}
-
-// inSync reports whether every replica of a topic is in its ISR.
-func (o *observer) inSync(topic string) bool {
-	for p, replicas := range o.topic(topic).Partitions {
-		n, _ := strconv.Atoi(p)
-		if len(o.state(kafka.TopicPartition{Topic: topic, Partition: int32(n)}).ISR) != len(replicas) {
-			return false
-		}
-	}
-	return true
 }
 
 // inconsistencies checks the invariants of an idle cluster against ZooKeeper and describes each
@@ -172,4 +163,39 @@ func (o *observer) inconsistencies() (violations []string) {
 		}
 	}
 	return violations
+}
+
+// sendToController sends a Kafka request to the active controller and returns the response.
+func sendToController(t *testing.T, o *observer, r request.Request) request.Response {
+	t.Helper()
+	c := kafkawire.Dial(o.address(o.controller()), kafkawire.Options{ClientID: "admin", CheckVersions: true})
+	defer c.Close()
+	type result struct {
+		request.Response
+		error
+	}
+	results := make(chan result, 1)
+	c.Send(1, r, func(a request.Response, err error) { results <- result{a, err} })
+	a := <-results
+	require.NoError(t, a.error)
+	return a.Response
+}
+
+func createTopic(t *testing.T, o *observer, topic string, replicas ...[]kafka.BrokerID) {
+	t.Helper()
+	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics", Topics: []request.TopicResult{{Name: topic}}},
+		sendToController(t, o, request.CreateTopics{
+			Topics: []request.NewTopic{{Name: topic, NumPartitions: -1, ReplicationFactor: -1, Assignment: replicas}}}))
+}
+
+func reassign(t *testing.T, o *observer, topic string, partition int32, replicas ...kafka.BrokerID) {
+	t.Helper()
+	tp := kafka.TopicPartition{Topic: topic, Partition: partition}
+	a, ok := sendToController(t, o,
+		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp,
+			Replicas: replicas}}}).(request.PartitionResponse)
+	require.True(t, ok)
+	require.Equal(t, kafka.NONE, a.Error)
+	require.Len(t, a.Partitions, 1)
+	require.Equal(t, kafka.NONE, a.Partitions[0].Error)
 }

@@ -226,6 +226,9 @@ func (s *server) mode(timeout time.Duration) string {
 // Running reports whether server i has a process, which need not be serving clients.
 func (e *Ensemble) Running(i int) bool { return e.servers[i].process.running() }
 
+// DataDir returns the directory in which server i keeps its snapshots and transaction logs.
+func (e *Ensemble) DataDir(i int) string { return filepath.Join(e.servers[i].dir, dataDir) }
+
 // TLSPort returns the secureClientPort of server i.
 func (e *Ensemble) TLSPort(i int) int { return e.servers[i].tlsPort }
 

@@ -1,0 +1,213 @@
+package cluster
+
+// This file checks what the log of a process says against the history in ZooKeeper.
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// slack is the most by which a log's times may differ from ZooKeeper's.
+const slack = 1500 * time.Millisecond
+
+// logEntry is a step or an outcome in a log.
+type logEntry struct {
+	time      time.Time
+	isOutcome bool
+	text      string // including the title, on one line
+	alarms    []alarm
+}
+
+// alarm is one of the problems that an outcome lists.
+type alarm struct{ title, text string }
+
+var (
+	entryHeading = regexp.MustCompile(`(?m)^(\d\d:\d\d:\d\d\.\d{3}) (.) `)
+	alarmBlock   = regexp.MustCompile(`(?m)^ {15}[-!] (.*(?:\n {17}.*)*)`)
+	// A title can be wrapped too. It has no period, so the text begins with the first line that starts a sentence.
+	alarmText  = regexp.MustCompile(`\n {17}[A-Z]`)
+	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited)\b|\d had no|more had no|^The run`)
+)
+
+// parseLog splits the output of a process into entries. They have only a time of day, which is after started.
+func parseLog(output string, started time.Time) (entries []logEntry) {
+	bodies := entryHeading.Split(output, -1)[1:]
+	for i, heading := range entryHeading.FindAllStringSubmatch(output, -1) {
+		at, _ := time.ParseInLocation(time.DateTime, started.Format(time.DateOnly)+" "+heading[1], time.Local)
+		if at.Before(started.Add(-time.Hour)) {
+			at = at.AddDate(0, 0, 1)
+		}
+		entry := logEntry{time: at, isOutcome: heading[2] == "=", text: unwrapped(bodies[i])}
+		for _, block := range alarmBlock.FindAllStringSubmatch(bodies[i], -1) {
+			end := len(block[1])
+			if text := alarmText.FindStringIndex(block[1]); text != nil {
+				end = text[0]
+			}
+			entry.alarms = append(entry.alarms, alarm{unwrapped(block[1][:end]), unwrapped(block[1][end:])})
+		}
+		entries = append(entries, entry)
+	}
+	return entries
+}
+
+func (a alarm) continues() bool { return !endedTitle.MatchString(a.title) }
+
+// moment is a version of the tree, and the brokers that a fault was holding up at the time.
+type moment struct {
+	tree
+	time time.Time
+	down []int
+}
+
+// claim is a statement about a moment. It gets each of the partitions or topics that its sentence names,
+// with each of the brokers.
+type claim struct {
+	pattern string
+	holds   func(m moment, name string, broker int) bool
+}
+
+// alarmClaims has an entry for every title that the faults can cause.
+var alarmClaims = []claim{
+	{`no working leader`, func(m moment, name string, _ int) bool {
+		p := m.partition(name)
+		return p.replicas != nil && (!m.isRegistered(p.Leader) || slices.Contains(m.down, p.Leader))
+	}},
+	{`under-replicated without`, func(m moment, name string, broker int) bool {
+		p := m.partition(name)
+		return slices.Contains(p.replicas, broker) && !slices.Contains(p.ISR, broker)
+	}},
+	{`no working controller`, func(m moment, _ string, _ int) bool {
+		return m.controller() < 0 || slices.Contains(m.down, m.controller())
+	}},
+	{`zombie controller`, func(m moment, _ string, broker int) bool { return m.controller() != broker }},
+	{`stale leader`, func(m moment, name string, broker int) bool { return m.partition(name).Leader != broker }},
+	{`^The deletion`, func(m moment, topic string, _ int) bool { return m.has("/admin/delete_topics/" + topic) }},
+	{`^The reassignment`, func(m moment, name string, _ int) bool { return m.partition(name).isMoving }},
+	{`^The controlled shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
+	{"`isr-in-assignment`", func(m moment, _ string, _ int) bool {
+		return slices.ContainsFunc(m.partitions(), func(name string) bool { return m.partition(name).hasStrayISR() })
+	}},
+	// These are about the process's own requests and brokers, which leave no mark in ZooKeeper.
+	{`request for .* failed|for a response from|failed to start|hit a bug in Kafka`, nil},
+}
+
+// sentenceClaims covers the facts in the rest of a log.
+var sentenceClaims = []claim{
+	{`Brokers? [\d, and]+ (is|are) not registered in ZooKeeper`, func(m moment, _ string, broker int) bool {
+		return !m.isRegistered(broker)
+	}},
+	{`Broker \d(, in another process, is| is now| is still) the controller`, func(m moment, _ string, broker int) bool {
+		return m.controller() == broker
+	}},
+	{`Broker \d now leads [^.]+`, func(m moment, name string, broker int) bool {
+		return m.partition(name).Leader == broker
+	}},
+	{`ZooKeeper has leader -1 for [^.]+`, func(m moment, name string, _ int) bool {
+		return m.partition(name).Leader < 0
+	}},
+}
+
+var (
+	namePattern     = regexp.MustCompile(`\bt\d+(-\d+)?`)
+	brokersPattern  = regexp.MustCompile(`[Bb]rokers? \d(,? (and )?\d\b)*`)
+	emptySentence   = regexp.MustCompile("[^.]*(cannot tell|``)[^.]*")
+	durationPattern = regexp.MustCompile(` for ([\d.]+ (ms|s|min)\b ?)+`)
+)
+
+// isTrue reports whether a claim has held for as long as its sentence says, at some time between from and to.
+func (c claim) isTrue(sentence string, moments []moment, from, to time.Time) bool {
+	names, brokers := namePattern.FindAllString(sentence, -1), []int{}
+	for _, word := range strings.FieldsFunc(brokersPattern.FindString(sentence), isSeparator) {
+		if broker, err := strconv.Atoi(word); err == nil {
+			brokers = append(brokers, broker)
+		}
+	}
+	units := strings.NewReplacer("for", "", "min", "m", " ", "")
+	length, _ := time.ParseDuration(units.Replace(durationPattern.FindString(sentence)))
+	for _, name := range orZero(names) {
+		for _, broker := range orZero(brokers) {
+			holds := func(m moment) bool { return c.holds(m, name, broker) }
+			if !hasLasted(holds, moments, length-2*slack, from.Add(-slack), to.Add(slack)) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func isSeparator(r rune) bool { return r == ' ' || r == ',' }
+
+func orZero[T any](values []T) []T {
+	if len(values) == 0 {
+		return make([]T, 1)
+	}
+	return values
+}
+
+// hasLasted reports whether a condition has held between from and to, and by then had done so for a length of
+// time. An interruption shorter than slack does not count. The last moment only marks the end.
+func hasLasted(holds func(moment) bool, moments []moment, length time.Duration, from, to time.Time) bool {
+	var began, ended time.Time
+	for i, m := range moments[:len(moments)-1] {
+		next := moments[i+1].time
+		if m.time.After(to) || next.Before(from.Add(-length-3*slack)) || !holds(m) {
+			continue
+		}
+		if ended.IsZero() || m.time.Sub(ended) > slack {
+			began = m.time
+		}
+		if ended = next; !ended.Before(from) && min(ended.Sub(began), to.Sub(began)) >= length {
+			return true
+		}
+	}
+	return false
+}
+
+// checkLog describes the false statements in the log of a broker's process, and counts the alarms.
+func checkLog(entries []logEntry, broker int, moments []moment) (falsehoods []string, alarms int) {
+	var previous time.Time // of the last outcome
+	for _, entry := range entries {
+		check := func(holds bool, sentence string) {
+			if !holds {
+				falsehoods = append(falsehoods, fmt.Sprint(entry.time.Format("15:04:05.000 "), sentence))
+			}
+		}
+		check(!emptySentence.MatchString(entry.text), emptySentence.FindString(entry.text))
+		for _, c := range sentenceClaims {
+			for _, sentence := range regexp.MustCompile(c.pattern).FindAllString(entry.text, -1) {
+				check(c.isTrue(sentence, moments, entry.time, entry.time), sentence)
+			}
+		}
+		for _, a := range entry.alarms {
+			alarms++
+			from := entry.time
+			if !a.continues() {
+				from = previous
+			}
+			check(a.isTrue(broker, moments, from, entry.time), a.title)
+		}
+		if entry.isOutcome {
+			previous = entry.time
+		}
+	}
+	return falsehoods, alarms
+}
+
+// isTrue is like claim.isTrue for an alarm in the log of a broker's process.
+func (a alarm) isTrue(own int, moments []moment, from, to time.Time) bool {
+	i := slices.IndexFunc(alarmClaims, func(c claim) bool { return regexp.MustCompile(c.pattern).MatchString(a.title) })
+	if i < 0 || alarmClaims[i].holds == nil {
+		return i >= 0
+	}
+	c := alarmClaims[i]
+	if strings.Contains(a.text, fmt.Sprintf("named broker %d as the leader, but no `LeaderAndIsr`", own)) {
+		c.holds = func(m moment, name string, broker int) bool { // only the broker itself can know that
+			return m.partition(name).Leader == own || alarmClaims[i].holds(m, name, broker)
+		}
+	}
+	return c.isTrue(a.title, moments, from, to)
+}
