@@ -101,7 +101,7 @@ func (l *clusterLog) follow() {
 		for _, entry := range entries {
 			last, starting = entry.Sequence, starting && entry.Kind != "outcome" && entry.Kind != "command"
 			if starting && entry.Kind == "event" {
-				entry.Text = nil // keep the banner in sight
+				entry.Text, entry.Transitions = nil, nil // keep the banner in sight
 			}
 			stopping := l.stopping.Load()
 			if stopping == nil || entry.Time.Before(*stopping) || entry.Kind == "warning" {
@@ -122,6 +122,13 @@ func (l *clusterLog) print(entry feed.Entry) {
 	}
 	for _, paragraph := range entry.Text {
 		fmt.Fprintln(&text, prose.Indent(indent, prose.Wrap(terminal.Escape(paragraph), lessonWidth-len(indent))))
+	}
+	var rows []row
+	for _, transition := range entry.Transitions {
+		rows = append(rows, row{label: l.text.Format("change.controller"), text: transition})
+	}
+	if rows != nil {
+		fmt.Fprintln(&text, prose.Indent(indent, formatTable(l.style, rows, lessonWidth-len(indent))))
 	}
 	io.WriteString(l.out, text.String())
 }

@@ -10,14 +10,12 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/trace"
-	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/load/prose"
 )
 
 const (
 	lessonWidth = 80 // columns
 	stepIndent  = "  "
-	labelWidth  = 12 // of the first column of a table, such as "Controller  "
 )
 
 // printStep prints a step up to its question, once a real ZooKeeper has reached its end.
@@ -65,12 +63,6 @@ func (p *lessonPlayer) printNotes(step lesson.Step) {
 	}
 }
 
-// row is a line of a table with two columns.
-type row struct {
-	label, text string
-	isCommand   bool // whether it must stay on one line, so that it can be pasted
-}
-
 func changeRows(changes []diagram.Change) (rows []row) {
 	for _, change := range changes {
 		rows = append(rows, row{label: change.Actor, text: change.Text})
@@ -81,26 +73,10 @@ func changeRows(changes []diagram.Change) (rows []row) {
 	return rows
 }
 
-// printTable prints rows, if there are any, and omits a label that repeats the one above.
+// printTable prints rows, if there are any, followed by a blank line.
 func (p *lessonPlayer) printTable(rows []row) {
-	width := labelWidth
-	for _, row := range rows {
-		width = max(width, prose.Columns(row.label)+2)
-	}
-	for i, row := range rows {
-		label, text := terminal.Escape(row.label), terminal.Escape(row.text)
-		if i > 0 && rows[i-1].label == row.label {
-			label = ""
-		}
-		if !row.isCommand {
-			const hanging = "  "
-			text = prose.Wrap(text, lessonWidth-len(stepIndent)-width-len(hanging))
-			text = strings.ReplaceAll(text, "\n", "\n"+stepIndent+strings.Repeat(" ", width)+hanging)
-		}
-		fmt.Fprintln(p.stdout, stepIndent+p.style.Cyan(label)+strings.Repeat(" ", width-prose.Columns(label))+text)
-	}
 	if len(rows) > 0 {
-		fmt.Fprintln(p.stdout)
+		p.printBlock(stepIndent, formatTable(p.style, rows, lessonWidth-len(stepIndent)))
 	}
 }
 

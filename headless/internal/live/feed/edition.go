@@ -52,6 +52,7 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 	for _, step := range steps {
 		at := started.Add(time.Duration(t.Events[step.MainEvent].TimeMS) * time.Millisecond)
 		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Problems: step.Problems, Text: step.Text}
+		entry.Transitions = diagram.Transitions(e.text, t.Events[step.From+1:step.To+1])
 		if e.scenes != nil {
 			step.Show.InFlight = e.inFlight
 			e.draw(&entry, step.From, step.To, step.Show)

@@ -52,6 +52,20 @@ func TestControllerDeletedFromOutside(t *testing.T) {
 	assert.Equal(t, len(saved.Events)-1, covered)
 }
 
+func TestStepsNameTransitions(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	l.run("topic create logs [1,2] [1,2] [1,2] [1,2]")
+	var transitions []string
+	for _, entry := range l.readUntil("were created") {
+		transitions = append(transitions, entry.Transitions...)
+	}
+	assert.Equal(t, []string{
+		"4 partitions: NonExistentPartition → NewPartition", "8 replicas: NonExistentReplica → NewReplica",
+		"4 partitions: NewPartition → OnlinePartition", "8 replicas: NewReplica → OnlineReplica",
+	}, transitions)
+}
+
 func TestToolsThatWriteToZooKeeper(t *testing.T) {
 	t.Parallel()
 	l := startWithOrders(t, nil)

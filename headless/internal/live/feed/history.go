@@ -30,6 +30,8 @@ type Entry struct {
 	Problems []narration.Problem `json:"problems,omitempty"`
 	// Text holds paragraphs of plain text, with `code` in backticks.
 	Text []string `json:"text"`
+	// Transitions names the state transitions that a controller in this process has made during the step.
+	Transitions []string `json:"transitions,omitempty"`
 	// Scene is nil unless Options.Scenes is set, and while the cluster is too large to trace.
 	Scene *diagram.Scene `json:"scene,omitempty"`
 	// OpenScene is the same step with the controller open. It is nil unless there is exactly one controller,
