@@ -146,7 +146,8 @@ func (p *page) logErrors(ev any) {
 			p.errors = append(p.errors, fmt.Sprintf("console: %v", e.Args))
 		}
 	case *runtime.EventExceptionThrown:
-		p.errors = append(p.errors, fmt.Sprintf("exception: %s %+v", e.ExceptionDetails.Text, e.ExceptionDetails.Exception))
+		p.errors = append(p.errors, fmt.Sprintf("exception: %s %+v", e.ExceptionDetails.Text,
+			e.ExceptionDetails.Exception))
 	case *network.EventRequestWillBeSent:
 		if url := e.Request.URL; !strings.HasPrefix(url, p.base) && !strings.HasPrefix(url, "data:") &&
 			!strings.HasPrefix(url, "about:") {

@@ -140,14 +140,15 @@ func (l *Lesson) MainPathLength() int {
 	}))
 }
 
-// Position returns the place of a step on its path, from 1, and the length of that path. The optional
-// sections continue the count of the main path, and an alternative has its own.
+// Position returns the place of a step on its path, from 1, and the length of that path. The main path, the
+// optional sections and each alternative are counted separately.
 func (l *Lesson) Position(s Step) (n, total int) {
+	mainLength := l.MainPathLength()
 	path := slices.DeleteFunc(l.Steps(), func(other Step) bool {
 		if s.Origin > 0 {
 			return other.RunIndex != s.RunIndex
 		}
-		return other.Origin > 0 || s.Number <= l.MainPathLength() && other.Number > l.MainPathLength()
+		return other.Origin > 0 || (s.Number <= mainLength) != (other.Number <= mainLength)
 	})
 	return s.Number - path[0].Number + 1, len(path)
 }

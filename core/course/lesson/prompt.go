@@ -43,7 +43,8 @@ func (p Prompt) Grade(typed string) (isCorrect, isValid bool) {
 		return slices.ContainsFunc(p.Correct, func(want string) bool {
 			// "broker 1" is as good as "1", and "0 1" as "[0,1]".
 			values := numbers.FindAllString(want, -1)
-			return strings.EqualFold(typed, want) || values != nil && slices.Equal(numbers.FindAllString(typed, -1), values)
+			return strings.EqualFold(typed, want) || values != nil && slices.Equal(numbers.FindAllString(typed,
+				-1), values)
 		}), true
 	}
 	var chosen []string

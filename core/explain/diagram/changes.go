@@ -25,8 +25,11 @@ type Change struct {
 func (b *Builder) Changes(from, to int, show Show) []Change {
 	s := b.newScope(from, to, show)
 	scene := s.scene()
-	changes := slices.Concat(
-		s.callChanges(), s.zooKeeperChanges(), s.controllerChanges(), s.nodeChanges(scene), s.messageChanges(scene))
+	var changes []Change
+	if !s.hides("zookeeper") {
+		changes = slices.Concat(s.callChanges(), s.watchChanges(), s.writeChanges())
+	}
+	changes = slices.Concat(changes, s.controllerChanges(), s.nodeChanges(scene), s.messageChanges(scene))
 	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.event, b.event) })
 	return append(changes, s.producerChanges(scene)...)
 }
@@ -87,14 +90,10 @@ func (s *scope) controllerChanges() []Change {
 			work.add(event, "change.elected", "", "broker", e.Controller, "epoch", e.Epoch)
 		case events.ResignationStarted:
 			if e.Epoch > 0 {
-				work.add(event, "change.resigns", "", "broker", event.Process())
+				work.add(event, "change.resigns", "")
 			}
 		case events.BrokersChanged:
-			for i, brokers := range [][]string{plainAll(e.New), plainAll(e.Bounced), plainAll(e.Dead)} {
-				for _, broker := range brokers {
-					work.add(event, []string{"change.joined", "change.bounced", "change.died"}[i], broker)
-				}
-			}
+			work.addBrokerChanges(event, e)
 		case events.FirstLeaderChosen:
 			work.add(event, "change.chooses", event.Entity, "broker", e.Leader)
 		case events.LeaderChosen:
@@ -143,7 +142,7 @@ func (s *scope) nodeFacts(frame Frame) (facts []nodeFact) {
 			continue
 		}
 		for _, item := range slices.Concat(node.Replicas, node.Fields) {
-			text := joinNonEmpty(separator, s.format("labeled", "label", item.Label, "value", item.Value), item.Note)
+			text := s.format("labeled", "label", item.Label, "value", item.Value)
 			facts = append(facts, nodeFact{name, node.Title, text, false})
 		}
 	}

@@ -69,6 +69,19 @@ func (t *tally) addTransition(event *trace.Event) {
 	}
 }
 
+func (t *tally) addBrokerChanges(event *trace.Event, e events.BrokersChanged) {
+	for _, broker := range plainAll(e.New) {
+		t.add(event, "change.joined", broker)
+	}
+	for _, broker := range plainAll(e.Bounced) {
+		t.add(event, "change.bounced", broker, "cached", plain(e.CachedEpochs[broker]),
+			"stored", plain(e.StoredEpochs[broker]))
+	}
+	for _, broker := range plainAll(e.Dead) {
+		t.add(event, "change.died", broker)
+	}
+}
+
 func (t *tally) format(line *tallyLine) string {
 	key, count := line.key, len(line.subjects)
 	if count > maxSubjects && t.text.Has(key+".many") {

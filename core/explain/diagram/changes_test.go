@@ -30,7 +30,7 @@ func TestChangesOfABrokerFailure(t *testing.T) {
 			"leader 1 → 0, ISR [1,0,2] → [0,2], leader epoch 0 → 1",
 		"Controller | orders-0: OfflinePartition → OnlinePartition",
 		"Controller | sends “LeaderAndIsr: leader is 0” to Broker 0, Broker 2",
-		"ZooKeeper | set /brokers/topics/orders/partitions/1/state",
+		"ZooKeeper | set /brokers/topics/orders/partitions/1/state | leader 2, ISR [2,0,1] → [2,0], leader epoch 0 → 1",
 		"Controller | orders-0 on broker 1, orders-1 on broker 1: OnlineReplica → OfflineReplica",
 		"Broker 0 | orders-0: leader",
 	}, changeLines(t, withOrders, "broker kill 1; run", show))
@@ -39,7 +39,8 @@ func TestChangesOfABrokerFailure(t *testing.T) {
 func TestChangesHideSecrets(t *testing.T) {
 	const data = `{"version":1,"config":{"ssl.key.password":"hunter2","log.retention.ms":"60000"}}`
 	show := Show{Znodes: words("/config/brokers"), Messages: []string{}}
-	assert.Equal(t, []string{"ZooKeeper | create /config/brokers/1 | log.retention.ms=60000, ssl.key.password=[hidden]"},
+	assert.Equal(t,
+		[]string{"ZooKeeper | create /config/brokers/1 | log.retention.ms=60000, ssl.key.password=[hidden]"},
 		changeLines(t, withOrders, "zk create /config/brokers/1 "+data+"; run", show))
 }
 

@@ -17,9 +17,6 @@ import (
 	"controllerscope/core/zk"
 )
 
-// maxListedWrites is the number of znodes of one kind whose writes are listed before the rest are counted.
-const maxListedWrites = 2
-
 // callChanges lists the scene's ZooKeeper calls that leave no change behind: reads, and writes that fail or
 // are still on their way.
 func (s *scope) callChanges() (changes []Change) {
@@ -30,7 +27,7 @@ func (s *scope) callChanges() (changes []Change) {
 	}
 	for _, t := range calls {
 		outcome, applied := s.outcome(t), pick(t.kind == "request", t.arrives, t.sent)
-		text := pick(t.operation == "children", "ls", t.operation) + " " + cmp.Or(t.prefix, t.znode) // as in zkCli
+		text := s.callText(t)
 		switch {
 		case t.verb == "watch", last[t.exchange] != t:
 			continue
@@ -55,6 +52,15 @@ func (s *scope) callChanges() (changes []Change) {
 	return changes
 }
 
+// callText words a call. A read is a sentence, so that it is not taken for a command to paste.
+func (s *scope) callText(t *transfer) string {
+	znode := cmp.Or(t.prefix, t.znode)
+	if key := "change.call." + t.operation; s.text.Has(key) {
+		return s.text.Format(key, "znode", znode)
+	}
+	return t.operation + " " + znode
+}
+
 func (s *scope) readText(t *transfer) string {
 	if t.operation == "get" && t.result.exists && !t.result.unknown {
 		return withCommas(s.joinParts(s.storedParts(t.znode, t.result), nil))
@@ -62,14 +68,10 @@ func (s *scope) readText(t *transfer) string {
 	return s.readResult(t)
 }
 
-// zooKeeperChanges lists the writes, and the watches on the znodes that the step shows.
-func (s *scope) zooKeeperChanges() (changes []Change) {
-	if s.hides("zookeeper") {
-		return nil
-	}
-	title := s.title("zookeeper")
-	watches, listed, omitted, lastOmitted := newTally(s.text), map[string]int{}, 0, 0
-	addWatch := func(event *trace.Event, key, client, znode string, args ...any) {
+// watchChanges lists the sessions that expire, and the watches on the znodes that the step shows.
+func (s *scope) watchChanges() []Change {
+	watches := newTally(s.text)
+	add := func(event *trace.Event, key, client, znode string, args ...any) {
 		if s.isShown(znode) {
 			key += pick(isBrokerID(client), ".broker", ".client")
 			watches.add(event, key, client, append(args, "znode", znode)...)
@@ -78,32 +80,44 @@ func (s *scope) zooKeeperChanges() (changes []Change) {
 	for _, event := range s.events() {
 		switch e := event.Data.(type) {
 		case events.SessionExpired:
-			text := s.text.Format("change.expired", "client", s.title(processID(e.Client)))
-			changes = append(changes, Change{title, text, "", event.Index})
+			watches.add(event, "change.expired", "", "client", s.title(processID(e.Client)))
 		case events.WatchSet:
-			addWatch(event, "change.watchSet", e.Client, e.Path)
+			add(event, "change.watchSet", e.Client, e.Path)
 		case events.WatchFired:
-			addWatch(event, "change.watchFired", e.Client, e.Path, "type", e.Type)
+			add(event, "change.watchFired", e.Client, e.Path, "type", e.Type)
 		}
+	}
+	return watches.changes(func(*trace.Event) string { return s.title("zookeeper") })
+}
+
+// writeChanges lists the writes. Where many znodes of one kind are written, it counts all but the first few.
+func (s *scope) writeChanges() (changes []Change) {
+	kindOf := func(write zk.Op) string { // the znodes that the step is not about are all of one kind
+		return pick(s.isAbout(write.Path), write.Kind.String()+cmp.Or(znodeFamily(write.Path), write.Path), "")
+	}
+	znodes := map[string][]string{} // by kind; one more than fit shows that there are many
+	for _, event := range s.events() {
 		for _, write := range writesOf(event) {
-			kind, detail := "", "" // the writes that the step is not about are all of one kind
-			if s.isAbout(write.Path) {
-				kind = write.Kind.String() + cmp.Or(znodeFamily(write.Path), write.Path)
+			if kind := kindOf(write); len(znodes[kind]) <= maxSubjects && !slices.Contains(znodes[kind], write.Path) {
+				znodes[kind] = append(znodes[kind], write.Path)
 			}
-			if listed[kind]++; listed[kind] > maxListedWrites {
-				omitted, lastOmitted = omitted+1, event.Index
+		}
+	}
+	rest, omitted := Change{Actor: s.title("zookeeper")}, 0
+	for _, event := range s.events() {
+		for _, write := range writesOf(event) {
+			if alike := znodes[kindOf(write)]; len(alike) > maxSubjects && !slices.Contains(alike[:2], write.Path) {
+				omitted, rest.event = omitted+1, event.Index
 				continue
 			}
-			if kind != "" {
-				detail = s.writeDetail(event.Index, write)
-			}
-			changes = append(changes, Change{title, write.Kind.String() + " " + write.Path, detail, event.Index})
+			text := write.Kind.String() + " " + write.Path
+			changes = append(changes, Change{rest.Actor, text, s.writeDetail(event.Index, write), event.Index})
 		}
 	}
-	if omitted > 0 {
-		changes = append(changes, Change{title, s.text.Format("change.moreWrites", "count", omitted), "", lastOmitted})
+	if rest.Text = s.text.Format("change.moreWrites", "count", omitted); omitted > 0 {
+		changes = append(changes, rest)
 	}
-	return append(changes, watches.changes(func(*trace.Event) string { return title })...)
+	return changes
 }
 
 // isShown reports whether the step shows a znode.
@@ -130,15 +144,13 @@ func writesOf(event *trace.Event) (writes []zk.Op) {
 
 // writeDetail summarizes the data that a write has stored, with the earlier value of what it has changed.
 func (s *scope) writeDetail(event int, write zk.Op) string {
-	if write.Kind == zk.Delete {
-		return ""
-	}
 	var before []valuePart
 	if s.cursor.Seek(event - 1); write.Kind == zk.Set {
 		before = s.storedParts(write.Path, s.readZnode(write.Path))
 	}
 	s.cursor.Seek(event)
-	return withCommas(s.joinParts(s.storedParts(write.Path, s.readZnode(write.Path)), before))
+	after := s.readZnode(write.Path)
+	return pick(after.data == "", "", withCommas(s.joinParts(s.storedParts(write.Path, after), before)))
 }
 
 // storedParts is like znodeSummary, but writes values as they are stored, since the reader may be looking

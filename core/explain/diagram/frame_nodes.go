@@ -96,7 +96,7 @@ func (s *scope) upStatus(name, session string) string {
 		return "starting"
 	case session != "" && state.Session(session).State().Get(s.doc) != state.SessionConnected:
 		return "disconnected"
-	case state.Holds.Has(s.doc, state.ConfigThread(name)):
+	case view.IsBlocked(s.doc, state.ThreadRoute(name, "config")):
 		return "configStalled"
 	}
 	return ""

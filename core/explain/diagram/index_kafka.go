@@ -62,7 +62,7 @@ func (x *indexer) trackRequest(event *trace.Event, key requestKey, added bool) {
 		return
 	}
 	path := state.Request(key.channel, key.id)
-	from, to, _ := strings.Cut(key.channel, ">")
+	from, to := state.ChannelEnds(key.channel)
 	outside := from == remote.Client
 	if !isBrokerID(from) {
 		from = operatorProcess

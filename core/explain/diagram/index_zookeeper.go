@@ -212,7 +212,7 @@ func (x *indexer) deliverDue(next *trace.Event) {
 // deliverAll delivers, at the given event, the replies sent before a time, unless they are held.
 func (x *indexer) deliverAll(event int, beforeMS int64) {
 	for client, replies := range x.undelivered { // clients are independent, so order is irrelevant
-		if x.repliesHeld(client) {
+		if view.AreRepliesHeld(x.doc, client) {
 			continue
 		}
 		for len(replies) > 0 && x.timeAt(replies[0].sent) < beforeMS {
@@ -225,15 +225,11 @@ func (x *indexer) deliverAll(event int, beforeMS int64) {
 	}
 }
 
-func (x *indexer) repliesHeld(client string) bool {
-	return view.IsPaused(x.doc, client) || state.Holds.Has(x.doc, "client."+client)
-}
-
 // assumeArrivals lets the replies that are on their way arrive at the end of the trace.
 func (x *indexer) assumeArrivals() {
 	for client, replies := range x.undelivered { // order is irrelevant
 		for _, reply := range replies {
-			if reply.arrives == never && !x.repliesHeld(client) {
+			if reply.arrives == never && !view.AreRepliesHeld(x.doc, client) {
 				reply.arrives = x.indexed - 1
 				x.assumed = append(x.assumed, reply)
 			}

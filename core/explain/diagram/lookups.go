@@ -59,10 +59,11 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 	return lookups
 }
 
-// lookup returns what to look at in a znode. If it does not exist, the list of its siblings shows that.
+// lookup returns what to look at in a znode. If all that matters is whether it exists, the list of its
+// siblings shows that.
 func (s *scope) lookup(znode string) Lookup {
 	value := s.readZnode(znode)
-	if !value.exists {
+	if !value.exists || path.Dir(znode) == zkdata.DeleteTopicsPath {
 		return Lookup{Path: s.lookup(path.Dir(znode)).Path, Children: true}
 	}
 	if value.data == "" && !state.Znode(znode).EphemeralOwner().Exists(s.doc) {

@@ -245,7 +245,7 @@ func TestStartupErrors(t *testing.T) {
 		"id too high": {[]string{"--brokers", "1001"}, 2, `invalid broker ID "1001"`},
 		"twice":       {[]string{"--brokers", "1,2,1"}, 2, "--brokers 1,2,1: duplicate broker ID 1"},
 		"no property": {
-			[]string{"--brokers", "1", "num.partitions"},
+			[]string{"--brokers", "1", "--props", "num.partitions"},
 			2,
 			`of --props is invalid (want KEY=VALUE or an existing file)`,
 		},

@@ -66,7 +66,7 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
   # Be the controller of real Kafka brokers (for labs, not production)
   controllerscope cluster --controller-only --zk localhost:2181/mixed`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 0 && len(opts.properties) == 0 {
+			if len(args) > 0 && len(opts.properties) == 0 && !strings.Contains(args[0], "=") {
 				return usageErrorf(cmd, `unexpected argument %q; pass a lesson to "run", or a script to -f`, args[0])
 			}
 			opts.properties = append(opts.properties, args...) // --props A=1 B=2

@@ -147,7 +147,8 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	}
 	if r.traceFile != "" {
 		inputs++
-		kind, inapplicable = "a recorded trace", []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble"}
+		kind = "a recorded trace"
+		inapplicable = []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble"}
 	}
 	if inputs != 1 {
 		return usageErrorf(cmd, "specify one input: a lesson, a script (-f, --load) or --trace")
@@ -155,7 +156,8 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	if r.treeFile != "" {
 		kind, inapplicable = "--load", append(inapplicable, "zk", "ensemble")
 	} else if r.load.chroot != "" {
-		return errors.New("--chroot requires --load")
+		return errors.New("--chroot requires --load; with --zk, the chroot is part of the address, " +
+			"as in localhost:2181/lab")
 	} else if len(r.load.props) > 0 {
 		return errors.New(`--props requires --load; a script sets properties on its first line, ` +
 			`as in "cluster min.insync.replicas=2"`)

@@ -36,7 +36,8 @@ type playedRun struct {
 	steps   []lesson.ResolvedStep
 	scenes  *diagram.Builder
 	real    *pausedRun // nil on the emulator
-	printed int        // the number of events that --verbose has printed
+	restart func() *pausedRun
+	printed int // the number of events that --verbose has printed
 	// The steps are printed despite these errors, because the author needs the output to correct them.
 	scriptErr, stepsErr error
 }
@@ -122,7 +123,8 @@ func (p *lessonPlayer) next(s lesson.Step) (int, error) {
 	case s.Action != nil:
 		return p.choose(s)
 	case s.Origin > 0 && n == total && p.input != nil && p.hasStep(s.Origin):
-		p.printSectionTitle(p.catalog.Format("terminal.back", "n", s.Origin))
+		origin, _ := p.lesson.Position(p.step(s.Origin))
+		p.printSectionTitle(p.catalog.Format("terminal.back", "n", origin))
 		p.section = s.Section
 		return p.choose(p.step(s.Origin))
 	case s.Number == p.lesson.MainPathLength():
@@ -166,7 +168,8 @@ func (p *lessonPlayer) openRun(ctx context.Context, index int) error {
 	run.steps = slices.DeleteFunc(steps, func(s lesson.ResolvedStep) bool { return s.To >= len(run.trace.Events) })
 	run.scenes = diagram.NewBuilder(run.trace, p.catalog)
 	if p.address != nil {
-		run.real = p.newPausedRun(ctx, inputs, locate)
+		run.restart = func() *pausedRun { return p.newPausedRun(ctx, inputs, locate) }
+		run.real = run.restart()
 	}
 	p.run = run
 	return nil

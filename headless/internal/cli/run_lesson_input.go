@@ -30,6 +30,7 @@ func (p *lessonPlayer) read(isValid func(string) bool, prompt string, args ...an
 		case line == "", isValid(line):
 			return line, nil
 		}
+		fmt.Fprintln(p.stdout, p.catalog.Format("terminal.invalid"))
 	}
 	return "", nil
 }

@@ -21,26 +21,32 @@ const (
 // printStep prints a step up to its question, once a real ZooKeeper has reached its end.
 func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 	run, text := p.run, p.text.Steps[step.ID]
-	now := pause{events: run.trace.Events}
+	now, scenes := pause{trace: run.trace}, run.scenes
 	if run.real != nil {
 		var err error
-		if now, err = run.real.advance(step.To, run.scenes.Lookups(step.From, step.To, step.Show)); err != nil {
+		if now, err = p.advance(step); err != nil {
 			p.run = nil // it has ended
 			return err
 		}
+		// The real events have the real broker epochs. The later ones say what becomes of a message in flight.
+		whole := *now.trace
+		whole.Events = slices.Concat(whole.Events, run.trace.Events[len(whole.Events):])
+		scenes = diagram.NewBuilder(&whole, p.catalog)
 	}
 	p.printHeadings(step.Step)
 	p.printRoot(now)
-	p.printIfVerbose(now.events[run.printed : step.To+1])
+	p.printIfVerbose(now.trace.Events[run.printed : step.To+1])
 	run.printed = step.To + 1
 	n, total := p.lesson.Position(step.Step)
 	number := fmt.Sprintf("%d/%d  ", n, total)
 	p.printBlock(number, p.style.Bold(prose.Wrap(text.Title, lessonWidth-len(number))))
 	p.printMarkdown(text.Body)
-	if step.Command != "" {
+	// Among commands that are meant to be pasted, one that acts on a real Kafka cluster would be dangerous.
+	if step.Command != "" && run.real == nil {
+		p.printLabel(p.catalog.Format("terminal.command"))
 		p.printBlock(stepIndent+"$ ", step.Command)
 	}
-	p.printTable(slices.Concat(changeRows(run.scenes.Changes(step.From, step.To, step.Show)), p.shellRows(step, now)))
+	p.printTable(slices.Concat(changeRows(scenes.Changes(step.From, step.To, step.Show)), p.shellRows(step, now)))
 	if p.scenes {
 		p.printLabel(fmt.Sprintf("[%s: after event %d, through event %d]", step.ID, step.From, step.To))
 		p.printBlock(stepIndent, run.scenes.Scene(step.From, step.To, step.Show).Text())
@@ -48,7 +54,7 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 	if p.full {
 		p.printNotes(step.Step)
 	}
-	return withExitCode(exitFailed, p.printSlider(step.Step))
+	return p.printSlider(step.Step)
 }
 
 func (p *lessonPlayer) printNotes(step lesson.Step) {
@@ -96,14 +102,15 @@ func (p *lessonPlayer) printHeadings(step lesson.Step) {
 		p.printBlock("", p.style.Bold(p.text.Title))
 		p.printBlock("", prose.Wrap(p.text.Description, lessonWidth))
 		if !p.full {
-			p.printBlock("", p.style.Dim(p.catalog.Format("terminal.full")))
+			p.printBlock("", p.style.Dim(prose.Wrap(p.catalog.Format("terminal.full"), lessonWidth)))
 		}
 		p.printEnsemble()
 	}
 	if step.Origin > 0 && step.StartsRun {
 		p.section = step.Section
 		label := p.text.Labels[p.lesson.Runs[step.RunIndex].ID]
-		p.printSectionTitle(p.catalog.Format("lesson.alternative", "n", step.Origin, "label", label))
+		origin, _ := p.lesson.Position(p.lesson.Steps()[step.Origin-1])
+		p.printSectionTitle(p.catalog.Format("lesson.alternative", "n", origin, "label", label))
 	} else if step.Section != p.section {
 		p.section = step.Section
 		title := p.text.Sections[step.Section]
@@ -121,10 +128,13 @@ func (p *lessonPlayer) printHeadings(step lesson.Step) {
 func (p *lessonPlayer) printSlider(step lesson.Step) error {
 	chart, err := p.lesson.Chart(step)
 	if chart == nil {
-		return err
+		return withExitCode(exitFailed, err)
 	}
 	text := p.text.Steps[step.ID].Slider
 	p.printMarkdown(text.Prompt)
+	if err := p.wait("terminal.results"); err != nil {
+		return err
+	}
 	// An explanation is too long for a cell, so each follows the table.
 	var table, explanations []string
 	addRow := func(first, second string, rest []string) {
@@ -163,7 +173,8 @@ func (p *lessonPlayer) printLabel(label string) {
 
 func (p *lessonPlayer) printItem(marker, markdown string) {
 	marker = stepIndent + marker
-	fmt.Fprintln(p.stdout, prose.Indent(marker, prose.Wrap(prose.InlineText(markdown), lessonWidth-prose.Columns(marker))))
+	text := prose.Wrap(prose.InlineText(markdown), lessonWidth-prose.Columns(marker))
+	fmt.Fprintln(p.stdout, prose.Indent(marker, text))
 }
 
 func (p *lessonPlayer) printMarkdown(markdown string) {

@@ -123,7 +123,8 @@ func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string]map[string]string 
 			tree, doc := map[string]string{}, cursor.Doc()
 			for _, path := range state.Znodes.Names(doc) {
 				znode := state.Znode(path)
-				tree[path] = fmt.Sprintln(znode.Data().Get(doc), znode.Version().Get(doc), znode.EphemeralOwner().Exists(doc))
+				tree[path] = fmt.Sprintln(znode.Data().Get(doc), znode.Version().Get(doc),
+					znode.EphemeralOwner().Exists(doc))
 			}
 			trees[l.Texts["en"].Steps[step.ID].Title] = tree
 		}
@@ -139,7 +140,7 @@ func requireShellLines(t *testing.T, conn *gozk.Conn, chroot, screen string) (fi
 		_, stat, err := conn.Get(chroot + command[1])
 		require.NoError(t, err, command[0])
 		want := map[string]string{
-			"cZxid":          fmt.Sprintf("0x%x: broker epoch %[1]d (", stat.Czxid),
+			"cZxid":          fmt.Sprintf("0x%x: broker epoch %[1]d", stat.Czxid),
 			"ctime":          time.UnixMilli(stat.Ctime).Format("Mon Jan 02 15:04:05 MST 2006"),
 			"ephemeralOwner": fmt.Sprintf("0x%x", uint64(stat.EphemeralOwner)),
 		}
@@ -197,6 +198,7 @@ func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 				require.ElementsMatch(t, []string{zkreal.MarkerNode, r.root[1:]}, children(t, server, chroot))
 				seen[title] = readTree(t, conn, chroot+r.root, "", map[string]string{})
 				require.Equal(t, emulated[title], seen[title], title)
+				require.NotContains(t, r.screen, "  $ ", "a command for a real Kafka cluster")
 				fields += requireShellLines(t, conn, chroot, r.screen)
 			}
 			r.requireExit(exitOK)
@@ -237,10 +239,12 @@ func TestReaderAnswersAndChooses(t *testing.T) {
 func TestLeavingALessonCleansUp(t *testing.T) {
 	t.Parallel()
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
-	for keys, code := range map[string]int{"q\n": exitOK, "\x04": exitOK, "\x03": exitInterrupted, "": exitInterrupted} {
+	const ctrlC, ctrlD, hangUp = "\x03", "\x04", ""
+	codes := map[string]int{"q\n": exitOK, ctrlD: exitOK, ctrlC: exitInterrupted, hangUp: exitInterrupted}
+	for keys, code := range codes {
 		r := startReader(t, "run", "bounce", "--zk", server+"/lab")
 		require.Len(t, children(t, server, "/lab"+r.root+"/brokers/ids"), 3)
-		if keys == "" {
+		if keys == hangUp {
 			require.NoError(t, r.cmd.Process.Signal(syscall.SIGHUP))
 		}
 		r.press(keys)
@@ -266,7 +270,14 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	require.NoError(t, ensemble.Kill(0))
 	require.NoError(t, ensemble.Restart(0))
 	r.press("\n")
-	assert.Regexp(t, `The connection to ZooKeeper was lost .* 6/12 `, r.unwrapped())
+	assert.Regexp(t, `The connection to ZooKeeper was lost.* 6/12 `, r.unwrapped())
+
+	require.NoError(t, ensemble.Kill(0))
+	assert.Contains(t, r.press("\n"), "ZooKeeper does not answer")
+	assert.Contains(t, r.press("\n"), "Enter: try again")
+	require.NoError(t, ensemble.Restart(0))
+	r.press("\n")
+	assert.Regexp(t, `The connection to ZooKeeper was lost.* 7/12 `, r.unwrapped())
 	tree := readTree(t, connect(t, server), "/lab"+r.root, "", map[string]string{})
 	assert.Contains(t, tree[znode], `"leader":1`)
 	r.press("q\n")
@@ -302,7 +313,7 @@ func TestEveryLessonFits80Columns(t *testing.T) {
 		isCommand := false // one to paste, or output to recognize
 		assert.Empty(t, slices.DeleteFunc(lines(out), func(line string) bool {
 			isCommand = strings.HasPrefix(line, "  $ ") || isCommand && line != ""
-			return isCommand || strings.Contains(line, " zkcli ") || prose.Columns(line) <= lessonWidth
+			return isCommand || strings.Contains(line, server) || prose.Columns(line) <= lessonWidth
 		}), name)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -24,6 +26,49 @@ import (
 // javaDate is the format of java.util.Date.toString, in which zkCli prints times.
 const javaDate = "Mon Jan 02 15:04:05 MST 2006"
 
+// advance brings the real ZooKeeper to the end of a step. If that has become unreachable, the reader can bring
+// it back and try again.
+func (p *lessonPlayer) advance(step lesson.ResolvedStep) (now pause, err error) {
+	var lookups []diagram.Lookup
+	if step.Slider == nil { // which is about other runs
+		lookups = p.run.scenes.Lookups(step.From, step.To, step.Show)
+	}
+	now, err = p.run.real.advance(step.To, lookups)
+	if err == nil || !errors.Is(err, zkreal.ErrUnavailable) || p.input == nil || p.root == "" {
+		return now, err
+	}
+	leftover, failure := p.run.real.root, err
+	for errors.Is(err, zkreal.ErrUnavailable) {
+		p.printNotice(p.catalog.Format("terminal.unreachable", "servers", strings.Join(p.address.Servers, ", ")))
+		if p.wait("terminal.retry") != nil {
+			return now, failure // which says how to clean up
+		}
+		if err = nil; leftover != "" {
+			err = zkreal.RemoveRun(*p.address, leftover)
+		}
+		if err == nil {
+			p.run.real = p.run.restart()
+			now, err = p.run.real.advance(step.To, lookups)
+			leftover = p.run.real.root
+		}
+	}
+	now.replayCause = failure
+	return now, err
+}
+
+func (p *lessonPlayer) printNotice(text string) {
+	p.printBlock("", p.style.Yellow(prose.Wrap(terminal.Escape(text), lessonWidth)))
+}
+
+// zkCliScript returns the way to call ZooKeeper's script. Debian's package does not put it on the PATH.
+func zkCliScript() string {
+	const onDebian = "/usr/share/zookeeper/bin/zkCli.sh"
+	if _, err := os.Stat(onDebian); err == nil {
+		return onDebian
+	}
+	return "zkCli.sh"
+}
+
 // printEnsemble introduces the real ZooKeeper, if there is one.
 func (p *lessonPlayer) printEnsemble() {
 	if p.address == nil {
@@ -34,7 +79,7 @@ func (p *lessonPlayer) printEnsemble() {
 		{label: text("terminal.servers"), text: strings.Join(p.address.Servers, ", ")},
 		{label: text("terminal.chroot"), text: cmp.Or(p.address.Chroot, "/")},
 		{label: shell, text: binaryName() + " zkcli " + p.address.String(), isCommand: true},
-		{label: shell, text: "zkCli.sh -server " + p.address.String(), isCommand: true},
+		{label: shell, text: zkCliScript() + " -server " + p.address.String(), isCommand: true},
 		{label: text("terminal.simulated"), text: text("terminal.simulated.text")},
 	})
 }
@@ -45,13 +90,10 @@ func (p *lessonPlayer) printRoot(now pause) {
 		return
 	}
 	p.root = now.root
-	if now.replayCause != nil {
-		key := "terminal.reconnected"
-		if _, differs := errors.AsType[*zkreal.Difference](now.replayCause); differs {
-			key = "terminal.edited"
-		}
-		notice := p.catalog.Format(key, "cause", terminal.Escape(now.replayCause.Error()))
-		p.printBlock("", p.style.Yellow(prose.Wrap(notice, lessonWidth)))
+	if difference, differs := errors.AsType[*zkreal.Difference](now.replayCause); differs {
+		p.printNotice(p.catalog.Format("terminal.edited", "znode", difference.Znode()))
+	} else if now.replayCause != nil {
+		p.printNotice(p.catalog.Format("terminal.reconnected"))
 	}
 	p.printBlock("", prose.Wrap(p.catalog.Format("terminal.root", "root", p.root), lessonWidth))
 }
@@ -83,16 +125,21 @@ func (p *lessonPlayer) statFields(step lesson.ResolvedStep, lookup diagram.Looku
 	cursor, znode := trace.NewCursor(p.run.trace), state.Znode(lookup.Path)
 	cursor.Seek(step.To)
 	hex := func(n int64) string { return fmt.Sprintf("%#x", uint64(n)) }
-	inLesson := func(zxid state.Leaf[string]) int64 {
+	// The text was written for the emulator, and may quote one of its zxids.
+	inText := func(zxid state.Leaf[string], format string) string {
 		n, _ := strconv.ParseInt(state.DecimalZxid(zxid.Get(cursor.Doc())), 10, 64)
-		return n
+		value := fmt.Sprintf(format, n)
+		if !regexp.MustCompile(`\b` + value + `\b`).MatchString(p.text.Steps[step.ID].Body) {
+			return ""
+		}
+		return p.catalog.Format("terminal.inText", "value", value)
 	}
 	add := func(key string, args ...any) { fields = append(fields, p.catalog.Format("terminal."+key, args...)) }
 	if lookup.IsRegistration {
-		add("brokerEpoch", "real", hex(real.Czxid), "epoch", real.Czxid, "lesson", inLesson(znode.Czxid()))
+		add("brokerEpoch", "real", hex(real.Czxid), "epoch", real.Czxid, "lesson", inText(znode.Czxid(), "%d"))
 	} else if lookup.Zxids {
-		add("zxid", "field", "cZxid", "real", hex(real.Czxid), "lesson", hex(inLesson(znode.Czxid())))
-		add("zxid", "field", "mZxid", "real", hex(real.Mzxid), "lesson", hex(inLesson(znode.Mzxid())))
+		add("zxid", "field", "cZxid", "real", hex(real.Czxid), "lesson", inText(znode.Czxid(), "%#x"))
+		add("zxid", "field", "mZxid", "real", hex(real.Mzxid), "lesson", inText(znode.Mzxid(), "%#x"))
 	}
 	if lookup.Age {
 		createdMS, _ := state.ParseTime(znode.Ctime().Get(cursor.Doc()))

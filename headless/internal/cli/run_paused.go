@@ -29,14 +29,15 @@ type pausedRun struct {
 	target  int // the index of the event to pause after
 	lookups []diagram.Lookup
 
+	root  string       // the server path of the latest run root
 	trace *trace.Trace // set at the end, as by runner.simulate
 	err   error
 }
 
 // pause describes a real ZooKeeper at the end of a step.
 type pause struct {
-	root    string // the run root, relative to the chroot
-	events  []*trace.Event
+	root    string       // the run root, relative to the chroot
+	trace   *trace.Trace // so far
 	lookups []diagram.Lookup
 	stats   []zk.Stat // one for each lookup
 	// replayCause is the lost connection or the *zkreal.Difference after which the run has started over, if any.
@@ -56,9 +57,11 @@ func (p *pausedRun) execute(
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var replayCause error
+	onRestart := func(cause error) { replayCause = cause }
 	for {
 		hasPaused := false
-		p.err = p.withEnsemble(ctx, func(cause error) { replayCause = cause }, func(store interruptibleStore) (err error) {
+		p.err = p.withEnsemble(ctx, onRestart, func(store interruptibleStore) (err error) {
+			p.root = store.Root()
 			p.trace, err = p.simulateOn(store, inputs, locate, func(run *scenario.Run) {
 				for run.EventCount()-1 == p.target && ctx.Err() == nil {
 					now, err := p.describe(store.Store, run)
@@ -87,7 +90,7 @@ func (p *pausedRun) describe(store *zkreal.Store, run *scenario.Run) (now pause,
 	for _, lookup := range p.lookups {
 		paths = append(paths, lookup.Path)
 	}
-	now = pause{root: store.Root()[len(p.address.Chroot):], events: run.Trace().Events, lookups: p.lookups}
+	now = pause{root: store.Root()[len(p.address.Chroot):], trace: run.Trace(), lookups: p.lookups}
 	now.stats, err = store.Stats(paths)
 	return now, err
 }

@@ -647,10 +647,17 @@ export interface Problem {
   severity: 'critical' | 'warning' | 'ended';
   /** `title` says what happened, and how much or for how long. */
   title: string;
-  /** `text` says why, in one or two sentences. */
+  /**
+   * `cause` names the commands that are to blame, if that is the same for several problems. Those follow each
+   * other, and it is shown once above them.
+   */
+  cause?: string;
+  /** `text` says why, in one or two sentences. It starts with the commands if Cause is empty. */
   text: string;
   /** `why` is the whole chain of causes, in order. */
   why?: Link[];
+  /** `hasMore` reports whether Why says anything that Cause and Text do not. */
+  hasMore?: boolean;
   /** `bug` is the ID in the bug gallery of the known bug among the causes, or of the first if there are several. */
   bug?: string;
 }

@@ -25,8 +25,8 @@ type burst struct {
 	interrupted  map[string]bool           // the sessions that lose their connection
 	expired      map[string]bool           // the interrupted sessions that turn out to have expired
 	survey       *Survey                   // may be nil
-	// announcement is the first request from a controller in another process after which this one neither
-	// runs a command nor writes to ZooKeeper, or nil. What the survey finds cannot depend on anything later.
+	// announcement is the first request from a controller in another process after which this one does
+	// nothing that may change a znode, or nil. What the survey finds cannot depend on anything later.
 	announcement *Observation
 }
 
@@ -54,7 +54,7 @@ func newBurst(observations []*Observation, unanswered []zk.Op, survey *Survey) *
 	b.addUncertain(unanswered...)
 	for i, o := range observations {
 		o.position = i
-		if _, isCommand := o.Data.(events.Command); isCommand || o.Call != nil && o.Call.Op.Kind.IsWrite() {
+		if o.mayChangeZnodes() {
 			b.announcement = nil
 		} else if o.Request != nil {
 			b.announcement = cmp.Or(b.announcement, o)
@@ -172,4 +172,13 @@ func (b *burst) willRecord(znode string, zxid int64) bool {
 	return slices.ContainsFunc(b.triggers[dataOf(znode)], func(write *Observation) bool {
 		return !write.recorded && write.Call.Result.Zxid <= zxid
 	})
+}
+
+// mayChangeZnodes reports whether an observation is a write, or asks another process for one.
+func (o *Observation) mayChangeZnodes() bool {
+	switch o.Data.(type) {
+	case events.Command, events.IsrShrinkProposed, events.IsrExpansionProposed:
+		return true
+	}
+	return o.Call != nil && o.Call.Op.Kind.IsWrite()
 }

@@ -1,8 +1,10 @@
 package zkreal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 )
 
 // This file defines the errors of running on a real ZooKeeper: an unavailable server, a chroot that
@@ -24,4 +26,11 @@ type Difference struct {
 
 func (d *Difference) Error() string {
 	return fmt.Sprintf("%s: %s: the server has %s, but the emulator has %s", d.Request, d.Field, d.Server, d.Mirror)
+}
+
+var znodePattern = regexp.MustCompile(`/[^\s,)]*`)
+
+// Znode returns the first path that the request or the mismatch names, or "/".
+func (d *Difference) Znode() string {
+	return cmp.Or(znodePattern.FindString(d.Request+" "+d.Server+" "+d.Mirror), "/")
 }

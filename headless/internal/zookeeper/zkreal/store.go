@@ -95,22 +95,32 @@ func (s *Store) removeRun() error {
 		sess.release()
 	}
 	if err == nil {
-		err = s.removeRoot()
+		err = s.admin.removeTree(s.root)
 	}
 	if err != nil {
-		return fmt.Errorf("remove %s (run \"controllerscope clean\" later): %w", s.root, err)
+		return fmt.Errorf(`%w; to remove %s later, run "controllerscope clean --zk %s"`, err, s.root, s.admin.address)
 	}
 	return nil
 }
 
-func (s *Store) removeRoot() error {
-	// A write whose response was lost may have been committed just before its session was closed.
-	if _, err := s.admin.execute(zk.Op{Kind: zk.Sync, Path: s.root}); err != nil {
+// RemoveRun removes a run root that a Store has had to leave behind, given its server path.
+func RemoveRun(a Address, root string) error {
+	cs, err := openChrootSession(nil, a)
+	if err != nil {
 		return err
 	}
-	nodes, err := s.admin.readTree(s.root)
+	defer cs.close()
+	return cs.removeTree(root)
+}
+
+func (cs *chrootSession) removeTree(root string) error {
+	// A write whose response was lost may have been committed just before its session was closed.
+	if _, err := cs.execute(zk.Op{Kind: zk.Sync, Path: root}); err != nil {
+		return err
+	}
+	nodes, err := cs.readTree(root)
 	if err == nil {
-		_, err = s.admin.remove(nodes)
+		_, err = cs.remove(nodes)
 	}
 	return err
 }
