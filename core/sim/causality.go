@@ -62,6 +62,9 @@ func (sim *Simulation) emit(event env.TraceEvent) int {
 	if sim.config.Recorder == nil {
 		return -1
 	}
+	if waits := sim.waitChanges(); waits != nil {
+		event.Changes = slices.Concat(event.Changes, waits)
+	}
 	index := sim.config.Recorder.Record(sim.now, sim.context.thread, sim.context.causes, event)
 	sim.context.reset(index)
 	return index

@@ -35,6 +35,9 @@ func (sim *Simulation) Dump(d *state.Changes) {
 	for _, target := range slices.Sorted(maps.Keys(sim.held)) {
 		d.Add(state.Hold(target).Set(true))
 	}
+	for _, target := range slices.Sorted(maps.Keys(sim.waits)) {
+		d.Add(state.Wait(target).Set(sim.waits[target]))
+	}
 	for _, name := range slices.Sorted(maps.Keys(sim.guards)) {
 		d.Add(state.Guard(name).SetIf(!sim.guards[name], false))
 	}
@@ -91,6 +94,7 @@ func (sim *Simulation) dumpStore(d *state.Changes) {
 // Record starts tracing to r, with the current state as the initial state document.
 func (sim *Simulation) Record(r *trace.Recorder) {
 	var start state.Changes
+	sim.waitChanges() // the dump has their result
 	sim.Dump(&start)
 	r.Begin(start...)
 	sim.config.Recorder = r

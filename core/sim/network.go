@@ -128,10 +128,15 @@ func (sim *Simulation) nextConnectionName(x *exchange) string {
 		name += "." + x.conn.Purpose
 	}
 	sim.connectionCounts[name]++
-	if n := sim.connectionCounts[name]; n > 1 {
-		name += "/" + strconv.Itoa(n)
+	return numbered(name, sim.connectionCounts[name])
+}
+
+// numbered returns the name of the nth connection on a route, given that of the first.
+func numbered(first string, n int) string {
+	if n == 1 {
+		return first
 	}
-	return name
+	return first + "/" + strconv.Itoa(n)
 }
 
 // Drop implements request.Transport. It discards the responses and closes the connection.

@@ -23,7 +23,8 @@ func (sim *Simulation) Hold(target string) error {
 	}
 	sim.held[name] = true
 	sim.command(env.TraceEvent{
-		Data: events.Hold{Name: name}, Entity: name, Changes: state.Changes{state.Hold(name).Set(true)},
+		Data: events.Hold{Name: name, Route: routeOf(name)}, Entity: name,
+		Changes: state.Changes{state.Hold(name).Set(true)},
 	}, func() {})
 	return nil
 }
@@ -39,7 +40,8 @@ func (sim *Simulation) Release(target string) error {
 	}
 	delete(sim.held, name)
 	sim.command(env.TraceEvent{
-		Data: events.Release{Name: name}, Entity: name, Changes: state.Changes{state.Hold(name).Unset()},
+		Data: events.Release{Name: name, Route: routeOf(name)}, Entity: name,
+		Changes: state.Changes{state.Hold(name).Unset()},
 	}, sim.unblock)
 	return nil
 }
@@ -76,8 +78,8 @@ func (sim *Simulation) DropAction(id string) error {
 	if action.onDrop == nil {
 		return fmt.Errorf("cannot drop %s: only ZooKeeper responses and Kafka requests can be dropped", id)
 	}
-	event := env.TraceEvent{Data: events.DropMessage{Description: action.Description}, Entity: action.ID()}
-	sim.command(event, func() {
+	dropped := events.DropMessage{Description: action.Description, Route: action.route()}
+	sim.command(env.TraceEvent{Data: dropped, Entity: action.ID()}, func() {
 		action.done = true
 		if action.pipe != nil {
 			action.pipe.pop()
@@ -103,9 +105,9 @@ func (sim *Simulation) DelayAction(id string, ms int64) error {
 	}
 	action.Due = due
 	heap.Init(&sim.queue)
-	sim.command(env.TraceEvent{
-		Data: events.DelayAction{Description: action.Description, MS: ms}, Entity: action.ID(), Changes: changes,
-	}, func() {})
+	sim.delayed = append(sim.delayed, action)
+	delayed := events.DelayAction{Description: action.Description, Route: action.route(), MS: ms}
+	sim.command(env.TraceEvent{Data: delayed, Entity: action.ID(), Changes: changes}, func() {})
 	return nil
 }
 
@@ -118,8 +120,8 @@ func (sim *Simulation) DuplicateAction(id string) error {
 	if action.exchange == nil {
 		return fmt.Errorf("cannot duplicate %s: only Kafka requests can be duplicated", id)
 	}
-	event := env.TraceEvent{Data: events.DuplicateRequest{Description: action.Description}, Entity: action.ID()}
-	sim.command(event, func() {
+	duplicated := events.DuplicateRequest{Description: action.Description, Route: action.route()}
+	sim.command(env.TraceEvent{Data: duplicated, Entity: action.ID()}, func() {
 		x, copyID := action.exchange, action.exchange.id+"'"
 		for sim.exchanges[x.channel+"/"+copyID] != nil {
 			copyID += "'"

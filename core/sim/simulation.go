@@ -12,6 +12,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -66,10 +67,12 @@ type Simulation struct {
 	connections       map[connectionKey]*connection
 	connectionCounts  map[string]int // connections opened so far, by name
 	held              map[string]bool
-	guards            map[string]bool     // enabled if absent
-	fixes             map[string]bool     // disabled if absent
-	rules             env.Rules           // see SetRules
-	repliesToLose     map[string][]string // paths passed to LoseReply, by process
+	delayed           []*Action              // by DelayAction
+	waits             map[string]state.Route // as the trace has them; see waitChanges
+	guards            map[string]bool        // enabled if absent
+	fixes             map[string]bool        // disabled if absent
+	rules             env.Rules              // see SetRules
+	repliesToLose     map[string][]string    // paths passed to LoseReply, by process
 	operator          *operator
 	refusal           string                  // see Refusal
 	applications      map[string]*application // including stopped ones

@@ -276,7 +276,8 @@ type FailLogDir struct {
 // Kafka: ControllerIntegrationTest.testControllerDetectsBouncedBrokers
 type Hold struct {
 	command
-	Name string // a thread, connection or pending action
+	Name  string // a thread, connection or pending action
+	Route state.Route
 }
 
 // Release records the command "release".
@@ -284,19 +285,22 @@ type Hold struct {
 // Kafka: ControllerIntegrationTest.testControllerDetectsBouncedBrokers
 type Release struct {
 	command
-	Name string
+	Name  string
+	Route state.Route
 }
 
 // DropMessage records the command "drop".
 type DropMessage struct {
 	command
 	Description string
+	Route       state.Route
 }
 
 // DelayAction records the command "delay".
 type DelayAction struct {
 	command
 	Description string
+	Route       state.Route
 	MS          int64
 }
 
@@ -304,6 +308,7 @@ type DelayAction struct {
 type DuplicateRequest struct {
 	command
 	Description string
+	Route       state.Route
 }
 
 // SetGuard records the command "guard.NAME".

@@ -12,6 +12,8 @@
 //	change := role.Set(state.RoleFollower)
 package state
 
+import "strings"
+
 // Path addresses a value or subtree of the state document.
 type Path []string
 
@@ -135,14 +137,21 @@ func ProcessExit(broker string) Changes {
 	return append(changes, local.State().Set(0), local.Up().Set(false))
 }
 
-// ControllerThread returns the name of a broker's controller thread, in events and in [Holds].
-func ControllerThread(broker string) string { return broker + ".controller" }
+// ThreadRoute returns the route of a broker's thread, such as "controller".
+func ThreadRoute(broker, thread string) Route {
+	return Route{Kind: ToThread, Process: broker, Purpose: thread}
+}
 
-// ConfigThread returns the name of the thread that processes a broker's config notifications.
-func ConfigThread(broker string) string { return broker + ".config" }
+// SessionRoute returns the route of a process's requests to ZooKeeper.
+func SessionRoute(process string) Route { return Route{Kind: ToZooKeeper, Process: process} }
 
-// FetchConnection returns the name in [Holds] of a follower's first connection to a leader. Later
-// connections and single messages add a suffix.
-func FetchConnection(follower, leader string) string {
-	return "net." + follower + ">" + leader + ".fetch"
+// RequestRoute returns the route of a process's requests to a broker. The purpose is that of a request.Conn.
+func RequestRoute(from, to, purpose string) Route {
+	return Route{Kind: ToBroker, Process: from, Peer: to, Purpose: purpose}
+}
+
+// ChannelEnds returns the sender and the recipient of a channel in [Requests].
+func ChannelEnds(channel string) (from, to string) {
+	from, to, _ = strings.Cut(channel, ">")
+	return from, to
 }

@@ -168,6 +168,15 @@ func Hold(target string) Leaf[bool] {
 	return Holds.At(target)
 }
 
+// Waits holds what each hold or delay keeps waiting now, by the target of its command. It leaves out a
+// hold on a connection that is not in use, or on an action that is not pending.
+var Waits = Map[Leaf[Route]]{Node{Path{"wait"}}}
+
+// Wait is the path of one element of Waits.
+func Wait(target string) Leaf[Route] {
+	return Waits.At(target)
+}
+
 // IsolatedBrokers is the set of brokers that can reach only clients.
 var IsolatedBrokers = Map[Leaf[bool]]{Node{Path{"isolatedBroker"}}}
 
@@ -840,6 +849,7 @@ var leafValues = []any{
 	*new(Record),
 	*new(RequestState),
 	*new(Role),
+	*new(Route),
 	*new(ServerRole),
 	*new(SessionState),
 	*new([]RecordRange),

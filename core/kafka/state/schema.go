@@ -63,6 +63,9 @@ type document struct {
 	ClockSkews map[string]int64 `json:"clockSkew,omitempty" key:"broker"`
 	// Holds is the set of processes, threads and connections that the script has suspended.
 	Holds map[string]bool `json:"hold,omitempty" key:"target"`
+	// Waits holds what each hold or delay keeps waiting now, by the target of its command. It leaves out a
+	// hold on a connection that is not in use, or on an action that is not pending.
+	Waits map[string]Route `json:"wait,omitempty" key:"target"`
 	// IsolatedBrokers is the set of brokers that can reach only clients.
 	IsolatedBrokers map[string]bool `json:"isolatedBroker,omitempty" key:"broker"`
 	// CutLinks holds the set of brokers that "net cut" has separated from each broker.
@@ -351,6 +354,36 @@ type ControllerEvent struct {
 	// Args depends on the class.
 	Args Record `json:"args,omitempty" ts:"Record<string, Value>"`
 }
+
+// Route says who waits for what when a thread, a connection or one message is held up.
+type Route struct {
+	Kind RouteKind `json:"kind"`
+	// Process is the one that waits: the owner of a thread, a timer or a session, or the sender of requests.
+	Process string `json:"process" key:"process"`
+	// Peer is the broker that the requests are for.
+	Peer string `json:"peer,omitempty" key:"broker"`
+	// Purpose is the name of a thread or a timer, or the use of a connection, such as "control" or "fetch".
+	Purpose string `json:"purpose,omitempty"`
+	// IsReply reports whether it is the way back to the process that is blocked.
+	IsReply bool `json:"isReply,omitempty"`
+	// IsSingle reports whether only one message or wakeup is held up.
+	IsSingle bool `json:"isSingle,omitempty"`
+}
+
+// RouteKind says what a process waits for.
+type RouteKind string
+
+// The kinds of routes.
+const (
+	ToThread    RouteKind = "thread"
+	ToTimer     RouteKind = "timer"
+	ToExpiry    RouteKind = "expiry" // of its ZooKeeper session
+	ToZooKeeper RouteKind = "zookeeper"
+	ToBroker    RouteKind = "broker"
+)
+
+// Values implements [Enum].
+func (RouteKind) Values() []string { return Names(ToThread, ToTimer, ToExpiry, ToZooKeeper, ToBroker) }
 
 // Properties maps config names to values.
 type Properties map[string]string

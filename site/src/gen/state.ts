@@ -55,6 +55,11 @@ export interface State {
   clockSkew?: Record<string, number>;
   /** `hold` is the set of processes, threads and connections that the script has suspended. */
   hold?: Record<string, boolean>;
+  /**
+   * `wait` holds what each hold or delay keeps waiting now, by the target of its command. It leaves out a
+   * hold on a connection that is not in use, or on an action that is not pending.
+   */
+  wait?: Record<string, Route>;
   /** `isolatedBroker` is the set of brokers that can reach only clients. */
   isolatedBroker?: Record<string, boolean>;
   /** `unreachable` holds the set of brokers that "net cut" has separated from each broker. */
@@ -342,6 +347,24 @@ export interface ControllerEvent {
   /** `args` depends on the class. */
   args?: Record<string, Value>;
 }
+
+/** Route says who waits for what when a thread, a connection or one message is held up. */
+export interface Route {
+  kind: RouteKind;
+  /** `process` is the one that waits: the owner of a thread, a timer or a session, or the sender of requests. */
+  process: string;
+  /** `peer` is the broker that the requests are for. */
+  peer?: string;
+  /** `purpose` is the name of a thread or a timer, or the use of a connection, such as "control" or "fetch". */
+  purpose?: string;
+  /** `isReply` reports whether it is the way back to the process that is blocked. */
+  isReply?: boolean;
+  /** `isSingle` reports whether only one message or wakeup is held up. */
+  isSingle?: boolean;
+}
+
+/** RouteKind says what a process waits for. */
+export type RouteKind = 'thread' | 'timer' | 'expiry' | 'zookeeper' | 'broker';
 
 /** Properties maps config names to values. */
 export type Properties = Record<string, string>;

@@ -119,7 +119,7 @@ export interface EventArgs {
   CustomPurgeCheck: {purge: boolean; ageMs: number};
   CutLink: {broker: number; peer: number};
   CutSession: {broker: number};
-  DelayAction: {description: string; ms: number};
+  DelayAction: {description: string; route: {kind: string; process: string; peer?: string; purpose?: string; isReply?: boolean; isSingle?: boolean}; ms: number};
   DeletionCompleted: {topic: string};
   DeletionPaused: {topics: string[]; reason: string};
   DeletionQueued: {topics: string[]};
@@ -127,8 +127,8 @@ export interface EventArgs {
   DeletionResumed: {topics: string[]};
   DeletionStarted: {topics: string[]};
   DeletionsLoaded: {topics: string[]; ineligible: string[]};
-  DropMessage: {description: string};
-  DuplicateRequest: {description: string};
+  DropMessage: {description: string; route: {kind: string; process: string; peer?: string; purpose?: string; isReply?: boolean; isSingle?: boolean}};
+  DuplicateRequest: {description: string; route: {kind: string; process: string; peer?: string; purpose?: string; isReply?: boolean; isSingle?: boolean}};
   DuplicatesChanged: {producer: string; acks: string; first: number; records: number; leader: number};
   ErrorResponseReceived: {broker: number; id: string; error: string};
   EventFailed: {event: string; id: string; error: string; cause?: string};
@@ -151,7 +151,7 @@ export interface EventArgs {
   HeartbeatsResumed: {client: string};
   HeartbeatsStopped: {client: string};
   HighWatermarkAdvanced: {highWatermark: number; follower: number};
-  Hold: {name: string};
+  Hold: {name: string; route: {kind: string; process: string; peer?: string; purpose?: string; isReply?: boolean; isSingle?: boolean}};
   InvalidConfigsIgnored: {entityName: string; keys: string[]};
   IsolateBroker: {broker: number};
   IsrChangesPropagated: {partitions: string[]};
@@ -235,7 +235,7 @@ export interface EventArgs {
   RecordsRestored: {producer: string; acks: string; first: number; records: number; leader: number; deleted?: boolean};
   RecordsSent: {producer: string; acks: string; first: number; records: number; broker: number};
   RegainQuorum: {};
-  Release: {name: string};
+  Release: {name: string; route: {kind: string; process: string; peer?: string; purpose?: string; isReply?: boolean; isSingle?: boolean}};
   RemoteCheckDue: {};
   RemoteCreate: {path: string};
   RemoteDelete: {path: string};
