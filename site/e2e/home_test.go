@@ -31,7 +31,7 @@ func TestJourneyHomeCluster(t *testing.T) {
 	require.Equal(t, buttons, p.bounds(homeButton))
 	require.Equal(t, height, p.bounds(".demo").Height)
 	p.clickButton(homeButton, "Restart broker 0")
-	p.waitForText(homeCaption, "The cluster is healthy.")
+	p.waitForText(homeCaption, "Every partition has a leader and a full ISR.")
 
 	p.click(".demo-controls a")
 	p.waitForText(".log", "The controller, broker 0, crashes")

@@ -105,7 +105,7 @@ var (
 
 	roleInput     = anyReplica.Role()
 	znodeInput    = anyZnode.Data()
-	holdInput     = state.Hold(state.Any)
+	waitInput     = state.Wait(state.Any)
 	replicaInputs = []state.Node{ // the keys of each are a broker and a partition
 		anyReplica.Leader().Node, anyReplica.LeaderEpoch().Node, anyReplica.ISR().Node,
 		anyBroker.Lagging().At(state.Any).Node,
@@ -113,12 +113,13 @@ var (
 	brokerInputs = []state.Node{ // the first key of each is a broker
 		anyBroker.Up().Node, anyBroker.MinISR().Node, state.RemoteBroker(state.Any).Node,
 		state.IsolatedBroker(state.Any).Node, state.CutLink(state.Any, state.Any).Node,
-		state.BrokerConfig(state.Any, minISRKey).Node,
+		state.BrokerConfig(state.Any, minISRKey).Node, state.Hold(state.Any).Node,
 	}
 )
 
 // set applies a change of the state document if it can affect availability.
-func (c *cluster) set(path state.Path, value any) {
+func (c *cluster) set(diff trace.Diff) {
+	path, before, value := diff.Path, diff.Before, diff.After
 	find := func(nodes []state.Node) int {
 		return slices.IndexFunc(nodes, func(node state.Node) bool { return node.Matches(path) })
 	}
@@ -135,9 +136,8 @@ func (c *cluster) set(path state.Path, value any) {
 		c.affected = append(c.affected, keys[1])
 	case find(replicaInputs) >= 0:
 		c.affected = append(c.affected, replicaInputs[find(replicaInputs)].Keys(path)[1])
-	case holdInput.Matches(path): // a paused broker, or a connection such as net.2>1.fetch
-		sender, _, _ := strings.Cut(strings.TrimPrefix(holdInput.Keys(path)[0], "net."), ">")
-		c.affect("broker/" + sender)
+	case waitInput.Matches(path):
+		c.affect("broker/" + cmp.Or(waitInput.Decode(value).Process, waitInput.Decode(before).Process))
 	case find(brokerInputs) >= 0:
 		c.affect("broker/" + brokerInputs[find(brokerInputs)].Keys(path)[0])
 	case anyZnode.Matches(path) && strings.HasPrefix(anyZnode.Keys(path)[0], registrationPrefix):
@@ -212,12 +212,18 @@ func (c *cluster) status(partition string) Status {
 func Fetches(doc *trace.Document, follower, leader, partition string) bool {
 	own := state.Broker(follower).Replica(partition)
 	followed, ok := own.Leader().Lookup(doc)
-	isHeld := slices.ContainsFunc(state.Holds.Names(doc), func(target string) bool {
-		return strings.HasPrefix(target, state.FetchConnection(follower, leader))
-	})
 	return ok && followed.String() == leader && view.IsResponsive(doc, follower) &&
 		own.LeaderEpoch().Get(doc) == state.Broker(leader).Replica(partition).LeaderEpoch().Get(doc) &&
-		!state.Broker(follower).Lagging().Has(doc, partition) && !isHeld && !view.IsCutOff(doc, follower, leader)
+		!state.Broker(follower).Lagging().Has(doc, partition) &&
+		!view.IsBlocked(doc, state.RequestRoute(follower, leader, "fetch"))
+}
+
+// Commits reports whether a broker that acts as a partition's leader can acknowledge a write with acks=all.
+// It goes by its own copy of the ISR, whoever ZooKeeper names.
+func Commits(doc *trace.Document, leader, partition string) bool {
+	isr := state.Names(state.Broker(leader).Replica(partition).ISR().Get(doc)...)
+	isAwaited := func(broker string) bool { return broker != leader && !Fetches(doc, broker, leader, partition) }
+	return len(isr) >= MinISRSize(doc, leader, topicOf(partition)) && !slices.ContainsFunc(isr, isAwaited)
 }
 
 // isRemote reports whether a broker belongs to another process, even if it has never been seen.

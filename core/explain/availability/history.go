@@ -116,7 +116,7 @@ func (h *History) Extend(t *trace.Trace) {
 	h.events = t.Events
 	for i := first; i < len(t.Events); i++ {
 		for _, diff := range t.Events[i].Diff {
-			h.cluster.set(diff.Path, diff.After)
+			h.cluster.set(diff)
 		}
 		h.record(i)
 	}

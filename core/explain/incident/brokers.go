@@ -1,11 +1,9 @@
 package incident
 
 // This file explains why a broker, or the controller, cannot do its work. Each function returns nothing
-// if it can.
+// if it can. They build on each other, from a process that is down to a cluster without a controller.
 
 import (
-	"strings"
-
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
@@ -42,7 +40,7 @@ func (t *Tracker) whySilent(broker string) Cause {
 
 // whyNoZooKeeper explains why a broker's requests to ZooKeeper do not complete.
 func (t *Tracker) whyNoZooKeeper(broker string) Cause {
-	return join(t.whySilent(broker), t.held("zk."+broker), t.held("client."+broker), t.whyNoQuorum())
+	return join(t.whySilent(broker), t.whyBlocked(state.SessionRoute(broker)), t.whyNoQuorum())
 }
 
 func (t *Tracker) whyNoQuorum() (cause Cause) {
@@ -57,31 +55,17 @@ func (t *Tracker) whyNoQuorum() (cause Cause) {
 	return cause.or(func() Cause { return t.fault(state.QuorumLost.Node) }).then(t.link(NoQuorum, ""))
 }
 
-// held returns the commands that hold back or delay a thread or a connection, or one of its messages.
-func (t *Tracker) held(target string) (cause Cause) {
-	matches := func(name string) bool { return name == target || strings.HasPrefix(name, target+"#") }
-	for _, name := range state.Holds.Names(t.doc) {
-		if matches(name) {
-			cause = join(cause, t.fault(state.Hold(name).Node))
-		}
-	}
-	for _, d := range t.past.delays {
-		if matches(d.action) && d.untilMS > t.Now().TimeMS {
-			cause = join(cause, d.cause)
-		}
+// whyBlocked returns the commands that hold up, delay or cut a route.
+func (t *Tracker) whyBlocked(route state.Route) (cause Cause) {
+	for _, obstacle := range view.Obstacles(t.doc, route) {
+		cause = join(cause, t.fault(obstacle))
 	}
 	return cause
 }
 
-// whyUnreachable explains why requests from one broker do not reach another. The connection is a suffix
-// such as ".fetch", or "" for the controller's.
-func (t *Tracker) whyUnreachable(from, to, connection string) Cause {
-	cause := join(t.held("net."+from+">"+to+connection), t.held("response."+from+">"+to+connection))
-	if from == to {
-		return cause
-	}
-	return join(cause, t.fault(state.CutLink(from, to).Node),
-		t.fault(state.IsolatedBroker(from).Node), t.fault(state.IsolatedBroker(to).Node))
+// whyStuck explains why a broker's thread, which needs ZooKeeper, makes no progress.
+func (t *Tracker) whyStuck(broker, thread string) Cause {
+	return join(t.whyNoZooKeeper(broker), t.whyBlocked(state.ThreadRoute(broker, thread)))
 }
 
 // whyUnregistered explains why a broker is not registered in ZooKeeper.
@@ -89,7 +73,7 @@ func (t *Tracker) whyUnregistered(broker string) Cause {
 	if remote.IsRegistered(t.doc, broker) {
 		return nil
 	}
-	cause := join(t.past.unregistered[broker], t.whyNoZooKeeper(broker), t.held(broker+".startup"))
+	cause := join(t.past.unregistered[broker], t.whyStuck(broker, "startup"))
 	switch _, wasRegistered := t.past.unregistered[broker]; {
 	case !wasRegistered && !t.isElsewhere(broker):
 		return cause.then(t.link(NotJoined, broker))
@@ -121,7 +105,8 @@ func (t *Tracker) whyUndetected(broker, znode string) Cause {
 	// In real time, a command takes a moment to end a session, but not its timeout.
 	if session.ExpiresAtMS().Exists(t.doc) && t.past.sessionEnded[broker] == nil {
 		timeoutMS := int64(session.TimeoutMS().Get(t.doc))
-		return join(t.held("expiry." + broker)).then(t.link(AwaitsExpiry, broker).withValue(timeoutMS))
+		return t.whyBlocked(state.Route{Kind: state.ToExpiry, Process: broker}).
+			then(t.link(AwaitsExpiry, broker).withValue(timeoutMS))
 	}
 	return t.whyNoQuorum()
 }
@@ -131,63 +116,86 @@ func (t *Tracker) whyNoControl() Cause {
 	if cause := t.whyNoQuorum(); cause != nil {
 		return cause
 	}
-	whyStuck := func(broker string) Cause {
-		return join(t.whyNoZooKeeper(broker), t.held(state.ControllerThread(broker)))
-	}
-	broker, role := view.CurrentController(t.doc)
-	switch {
+	switch broker, role := view.CurrentController(t.doc); {
 	case role == view.Fenced:
 		return t.past.written[zkdata.ControllerEpochPath].then(t.link(OutdatedEpoch, broker))
 	case role == view.Unelected:
 		return t.past.written[zkdata.ControllerPath].then(t.link(Unelected, broker))
-	case role == view.Active || state.Znodes.Has(t.doc, zkdata.ControllerPath):
-		if broker == "" {
-			broker = state.Session(state.Znode(zkdata.ControllerPath).EphemeralOwner().Get(t.doc)).Client().Get(t.doc)
-			if cause := t.past.written[zkdata.ControllerPath]; cause != nil || !state.Brokers.Has(t.doc, broker) {
-				return cause.ifKnown(t.link(NoCandidate, ""))
-			}
+	case role == view.Active:
+		return t.whyNotReplaced(broker)
+	case state.Znodes.Has(t.doc, zkdata.ControllerPath): // but no running broker claims it
+		owner := state.Session(state.Znode(zkdata.ControllerPath).EphemeralOwner().Get(t.doc)).Client().Get(t.doc)
+		if edit := t.past.written[zkdata.ControllerPath]; edit != nil || !state.Brokers.Has(t.doc, owner) {
+			return edit.ifKnown(t.link(NoCandidate, ""))
 		}
-		if undetected := t.whyUndetected(broker, zkdata.ControllerPath); undetected != nil {
-			return join(whyStuck(broker).or(func() Cause { return t.past.exited[broker] }), undetected)
-		}
-		return whyStuck(broker).ifKnown(t.link(KeepsControl, broker))
-	case !view.LacksController(t.doc):
-		return nil
+		return t.whyNotReplaced(owner)
+	case view.LacksController(t.doc):
+		return t.whyNoElection()
 	}
+	return nil
+}
+
+// whyNotReplaced explains why the broker that holds /controller does not work, and still holds it.
+func (t *Tracker) whyNotReplaced(broker string) Cause {
+	stuck := t.whyStuck(broker, "controller")
+	if undetected := t.whyUndetected(broker, zkdata.ControllerPath); undetected != nil {
+		// Its connection has just broken, or else it has restarted and the old session still owns the znode.
+		earlier := t.past.dropped[broker].or(func() Cause { return t.past.exited[broker] })
+		return join(stuck.or(func() Cause { return earlier }), undetected)
+	}
+	return stuck.ifKnown(t.link(KeepsControl, broker))
+}
+
+// whyNoElection explains why no broker creates /controller.
+func (t *Tracker) whyNoElection() Cause {
+	vacancy := t.past.lostControl[""]
 	if failure := t.past.failedElection; failure != nil {
-		return join(t.past.lostControl[""], t.lastResort(Key{Kind: NoController}, nil), failure)
+		return join(vacancy, t.whyAbnormal(""), failure)
 	}
 	var obstacles, missed Cause
 	for _, candidate := range state.Brokers.Names(t.doc) {
-		stuck := whyStuck(candidate).or(func() Cause { return t.held(candidate + ".startup") })
+		stuck := t.whyStuck(candidate, "controller").or(func() Cause { return t.whyStuck(candidate, "startup") })
 		if cause := t.past.missedVacancy[candidate]; cause != nil {
 			missed = cause
-		} else if stuck == nil {
-			return t.past.lostControl[""].ifKnown(t.link(AwaitsElection, ""))
+		} else if stuck == nil { // it is about to try
+			return vacancy.ifKnown(t.link(AwaitsElection, ""))
 		}
 		obstacles = join(obstacles, stuck)
 	}
 	if missed != nil {
-		return join(t.past.lostControl[""], obstacles, missed)
+		return join(vacancy, obstacles, missed)
 	}
-	return join(t.past.lostControl[""], obstacles).ifKnown(t.link(NoCandidate, ""))
+	return join(vacancy, obstacles).ifKnown(t.link(NoCandidate, ""))
+}
+
+// whyRejecting explains why a broker rejects the requests of the active controller. Controller epochs only
+// rise, so that takes an edit of /controller_epoch.
+func (t *Tracker) whyRejecting(broker string) Cause {
+	controller, role := view.CurrentController(t.doc)
+	epoch, isKnown := state.Context(controller).Epoch().Lookup(t.doc)
+	seen := state.Broker(broker).ControllerEpoch().Get(t.doc)
+	// A controller that has yet to notice its successor is a zombie instead, and is rightly rejected.
+	if role != view.Active || !isKnown || seen <= epoch || state.Unverified.Get(t.doc) {
+		return nil
+	}
+	return t.past.edited[zkdata.ControllerEpochPath].then(t.link(EpochTooLow, controller))
 }
 
 // whyUninformed explains why the controller's requests do not take effect on a broker.
 func (t *Tracker) whyUninformed(broker string) Cause {
 	cause := join(t.whyUnresponsive(broker), t.whyUnregistered(broker))
 	if controller, _ := view.CurrentController(t.doc); controller != "" {
-		cause = join(cause, t.whyUnreachable(controller, broker, ""))
+		cause = join(cause, t.whyBlocked(state.RequestRoute(controller, broker, "control")), t.whyRejecting(broker))
 	}
 	return cause.or(t.whyNoControl).
 		or(func() Cause { return t.whyNoZooKeeper(broker).ifKnown(t.link(AwaitsLogConfig, broker)) })
 }
 
-// whyUnheard explains why the controller does not act on a broker's requests over a connection.
-func (t *Tracker) whyUnheard(broker, connection string) Cause {
+// whyUnheard explains why the controller does not act on a broker's requests with a purpose.
+func (t *Tracker) whyUnheard(broker, purpose string) Cause {
 	cause := t.whyNoControl()
 	if controller, _ := view.CurrentController(t.doc); controller != "" {
-		cause = join(t.whyUnreachable(broker, controller, connection), cause)
+		cause = join(t.whyBlocked(state.RequestRoute(broker, controller, purpose)), cause)
 	}
 	return cause.or(func() Cause { return t.whyUninformed(broker) }) // it does not know whom to ask
 }
@@ -201,9 +209,13 @@ func (t *Tracker) controllerConditions() (conditions []condition) {
 	}
 	for _, broker := range view.Controllers(t.doc) {
 		if view.IsZombie(t.doc, broker) {
-			stuck := join(t.whyNoZooKeeper(broker), t.held(state.ControllerThread(broker)))
-			cause := join(t.past.lostControl[broker], stuck).then(t.link(Unaware, broker))
+			cause := join(t.past.lostControl[broker], t.whyStuck(broker, "controller")).then(t.link(Unaware, broker))
 			conditions = append(conditions, condition{Key{Kind: StaleController, Broker: broker}, cause})
+		}
+	}
+	for _, broker := range state.Brokers.Names(t.doc) {
+		if cause := t.whyRejecting(broker); cause != nil {
+			conditions = append(conditions, condition{Key{Kind: RejectedController, Broker: broker}, cause})
 		}
 	}
 	return conditions

@@ -28,7 +28,7 @@ func (t *Tracker) observeMalfunctions(event *trace.Event) {
 		if _, isPartition := t.past.assigned[event.Entity]; isPartition {
 			topic = topicOf(event.Entity)
 		}
-		t.suspect(topic, cause)
+		t.past.deviations[topic] = cause
 		if events.Is[events.PartitionMarkedOffline](event.Data) {
 			t.past.faults[faultKey(state.Broker(event.Process()).Replica(event.Entity).Role().Node)] = cause
 		}
@@ -38,11 +38,24 @@ func (t *Tracker) observeMalfunctions(event *trace.Event) {
 		}
 	}
 	for _, violation := range event.Violations {
-		// The rest says where. A loss of committed records is an incident of its own.
-		if name, _, _ := strings.Cut(violation, " "); name != "committed-records-kept" {
-			t.add(Key{Kind: Malfunction, Subject: name}, nil)
+		// A loss of committed records is an incident of its own.
+		if name, where, _ := strings.Cut(violation, " "); name != "committed-records-kept" {
+			t.add(Key{Kind: Malfunction, Subject: name}, t.whyAbnormal(t.topicIn(where+" "+event.Entity)))
 		}
 	}
+}
+
+// topicIn returns the topic of the partition or znode that is first among some words, or "".
+func (t *Tracker) topicIn(words string) string {
+	for word := range strings.FieldsSeq(words) {
+		if t.isAssigned(word) {
+			return topicOf(word)
+		}
+		if topic := topicOfZnode(word); topic != "" {
+			return topic
+		}
+	}
+	return ""
 }
 
 // invariantConditions returns a condition for each invariant that a partition's znodes violate. Unlike the

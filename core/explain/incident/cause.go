@@ -44,6 +44,7 @@ const (
 	OutdatedEpoch  Reason = "outdated-epoch"  // the controller, Broker, is fenced but does not resign
 	Unelected      Reason = "unelected"       // /controller names Broker, which has won no election
 	Unaware        Reason = "unaware"         // Broker has not noticed that it has lost /controller
+	EpochTooLow    Reason = "epoch-too-low"   // a broker has seen a higher epoch than that of the controller, Broker
 	NeedsControl   Reason = "needs-control"   // the next move is up to a controller
 
 	Elected         Reason = "elected"           // Broker has replaced Peers as the leader
@@ -70,6 +71,7 @@ const (
 	WrongBroker    Reason = "wrong-broker"    // the script has sent a write to Broker, which is not the leader
 	LeaderUnknown  Reason = "leader-unknown"  // the brokers that the producer asks do not name the leader
 	Unreplicated   Reason = "unreplicated"    // Broker acknowledged records that its successor never got
+	OwnISR         Reason = "own-isr"         // Broker, a stale leader, needs only Peers to acknowledge acks=all
 	Unconfirmed    Reason = "unconfirmed"     // with acks=0, a record counts as written once it is sent
 	OnlyInSync     Reason = "only-in-sync"    // Broker was the whole ISR when it lost records
 	ElectedWithout Reason = "elected-without" // Broker was still in the ISR after losing records
@@ -80,6 +82,7 @@ const (
 	Retried        Reason = "retried"         // the producer sent records again that Broker had stored
 
 	Unread      Reason = "unread"       // Broker has yet to process a config notification
+	Unwatched   Reason = "unwatched"    // Broker has no watch on /config/changes
 	Purged      Reason = "purged"       // Broker deleted that notification, at an age of Value ms
 	PurgedEarly Reason = "purged-early" // likewise, because its clock is fast
 	Unannounced Reason = "unannounced"  // no notification was written

@@ -121,3 +121,42 @@ func TestViolationContinuesWhileItHolds(t *testing.T) {
 		assert.Equal(t, continues, incidents[0].Continuing, repair)
 	}
 }
+
+func TestASingleFaultIsNeverUnexplained(t *testing.T) {
+	const setup = "cluster brokers=0,1,2; broker start 0; until idle; broker start 1; broker start 2; until idle; " +
+		"topic create t [1,2,0] [0,1,2]; until idle; producer start app t-0 acks=all; clock 2s; "
+	var singles []string
+	for _, broker := range []string{"0", "1", "2"} {
+		for _, fault := range []string{
+			"broker crash B", "broker kill B", "broker stop B", "broker pause B", "broker isolate B", "zk cut B",
+			"zk expire B", "broker power-loss B 4", "logdir fail B", "hold B", "hold zk.B", "hold client.B",
+			"hold net.B>1.fetch", "hold net.0>B", "hold net.producer-app>B.produce", "request shutdown B",
+			"zk delete /brokers/ids/B", "request leader-and-isr B t-0 [B] 1 9",
+		} {
+			singles = append(singles, strings.ReplaceAll(fault, "B", broker))
+		}
+	}
+	singles = append(singles, "net cut 1 2", "lag 2 t-0", "zk lose-quorum", "zk delete /controller",
+		"zk set /controller_epoch 9", "zk set /brokers/topics/t/partitions/0/state garbage",
+		`zk set /brokers/topics/t/partitions/0/state {"controller_epoch":1,"leader":0,"leader_epoch":1,"isr":[1]}`+
+			"; until idle",
+		"elect preferred t-0; until event.name = RecordQueued; delay net.producer-app>1.produce 20s")
+	for _, fault := range singles {
+		p := plan{setup: strings.ReplaceAll(setup+fault+"; clock 70s", "; ", "\n")}
+		for _, i := range p.run(t).incidents {
+			assert.True(t, i.Cause.IsKnown(), "%s: %s", fault, describe(i))
+		}
+	}
+}
+
+func TestAFaultIsNotBlamedForBeingActive(t *testing.T) {
+	r := plan{setup: strings.ReplaceAll("cluster brokers=0,1,2; broker start 0; until idle; broker start 1; "+
+		"broker start 2; until idle; topic create t [0,1]; until idle; hold 2.config; "+
+		"zk set /controller_epoch 0; until idle; clock 5s", "; ", "\n")}.run(t)
+	require.True(t, r.has(incident.Incident{Key: incident.Key{
+		Kind: incident.Malfunction, Subject: "controller-epoch-monotonic",
+	}}))
+	for _, i := range r.incidents {
+		assert.NotContains(t, describe(i), "Hold")
+	}
+}

@@ -8,7 +8,9 @@
 // not happening, and an event that never happens has no links. The functions whose names start with
 // "why" therefore follow Kafka's dependencies instead: a write waits for a follower, which cannot fetch,
 // because a command cut its link. Where the answer lies in the past, as for a replica that has left the
-// ISR, it was worked out at that time and kept (past.go).
+// ISR, it was worked out at that time and kept (past.go). What a hold, a delay or a cut blocks comes from
+// the simulator, through view.Obstacles. If the dependencies lead to no command, the cause stays unknown: a
+// fault is never blamed only because it is recent or still in effect.
 package incident
 
 import (
@@ -42,6 +44,8 @@ const (
 	NoController Kind = "no-controller"
 	// StaleController is a time in which the broker is a zombie controller. It has no subject.
 	StaleController Kind = "stale-controller"
+	// RejectedController is a time in which the broker rejects the active controller's requests. It has no subject.
+	RejectedController Kind = "rejected-controller"
 	// Malfunction is the violation of the invariant that the subject names, or a known bug if there is none.
 	Malfunction Kind = "malfunction"
 	// MissedConfig is a time in which the broker has not applied the config of an entity such as "topics/a".
@@ -66,8 +70,8 @@ const (
 func Kinds() []Kind {
 	return []Kind{
 		LostRecords, Outage, RejectedWrites, FailedWrites, StalledWrites, StaleLeader, Duplicates, NoController,
-		StaleController, Malfunction, MissedConfig, BlockedDeletion, BlockedReassignment, BlockedShutdown,
-		BlockedRequest, FailedStart, RefusedRequest, ReducedRedundancy,
+		RejectedController, StaleController, Malfunction, MissedConfig, BlockedDeletion, BlockedReassignment,
+		BlockedShutdown, BlockedRequest, FailedStart, RefusedRequest, ReducedRedundancy,
 	}
 }
 
@@ -107,6 +111,8 @@ type Incident struct {
 	Undone int64 `json:"undone,omitempty"`
 	// Stored counts the failed records that a log held all the same.
 	Stored int64 `json:"stored,omitempty"`
+	// Spared is a running producer that an Outage does not affect, because a stale leader acknowledges its writes.
+	Spared string `json:"spared,omitempty"`
 	// Cause covers the whole incident, in the order of time.
 	Cause Cause `json:"cause"`
 	// Decisive is the link of Cause that says best how the commands did harm: the one that holds now, or
@@ -120,7 +126,7 @@ func (i Incident) DurationMS() int64 { return i.End.TimeMS - i.Start.TimeMS }
 // IsCritical reports whether records have been lost, or writes cannot succeed now.
 func (i Incident) IsCritical() bool {
 	blocksWrites := slices.Contains([]Kind{Outage, RejectedWrites, FailedWrites, StalledWrites}, i.Kind)
-	return i.Kind == LostRecords && i.Records > 0 || blocksWrites && i.Continuing
+	return i.Kind == LostRecords && i.Records > 0 || blocksWrites && i.Continuing && i.Spared == ""
 }
 
 // Compare orders incidents, the worst first: the critical ones, then others that continue, then the rest.

@@ -78,7 +78,7 @@ func (t *Tracker) stateOf(broker string) server.State {
 // whyOutdated explains why a broker has not applied the config of an entity.
 func (t *Tracker) whyOutdated(entity, broker string) Cause {
 	change, znode := t.past.written[zkdata.ConfigPath+"/"+entity], t.past.announced[entity]
-	deaf := join(t.past.sessionEnded[broker], t.whyNoZooKeeper(broker), t.held(state.ConfigThread(broker)))
+	deaf := join(t.past.sessionEnded[broker], t.whyStuck(broker, "config"))
 	n, isAnnounced := t.past.notifications[znode]
 	number, _ := strconv.ParseInt(strings.TrimPrefix(znode, zkdata.ConfigChangeSequencePath), 10, 64)
 	processed := state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Get(t.doc)
@@ -92,6 +92,8 @@ func (t *Tracker) whyOutdated(entity, broker string) Cause {
 		return join(change, deaf, n.purge)
 	case deaf != nil && processed < number:
 		return join(change, deaf).then(t.link(Unread, broker))
+	case !state.Watches.Has(t.doc, zkdata.ConfigChangesPath):
+		return t.past.edited[zkdata.ConfigChangesPath].ifKnown(t.link(Unwatched, broker))
 	}
 	return nil
 }
@@ -210,7 +212,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 				continue
 			}
 			offline := join(t.whyOffline(replica{partition, broker}), t.whyUnresponsive(broker),
-				t.whyUnreachable(controller, broker, "")).
+				t.whyBlocked(state.RequestRoute(controller, broker, "control"))).
 				or(func() Cause { return t.whyNoZooKeeper(broker) }) // an earlier request waits for a log's config
 			if offline != nil {
 				replicas, awaited = join(replicas, offline), append(awaited, broker)
@@ -231,7 +233,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 
 // whyNotShutDown explains why a broker's controlled shutdown has not succeeded.
 func (t *Tracker) whyNotShutDown(broker string) Cause {
-	cause := join(t.whyNoZooKeeper(broker), t.whyUnheard(broker, ".shutdown")).ifKnown(t.link(Unanswered, broker))
+	cause := join(t.whyNoZooKeeper(broker), t.whyUnheard(broker, "shutdown")).ifKnown(t.link(Unanswered, broker))
 	if t.past.shutdowns[broker] == events.ShutdownPartitionsRemain {
 		cause = nil
 		for _, partition := range state.Broker(broker).Replicas().Names(t.doc) {

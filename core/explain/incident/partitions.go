@@ -64,6 +64,16 @@ func (t *Tracker) whyEdited(partition string) Cause {
 	return t.past.written[zkdata.TopicPath(topicOf(partition))]
 }
 
+// HasFullISR reports whether ZooKeeper has every replica of a partition in its ISR.
+func (t *Tracker) HasFullISR(partition string) bool {
+	return t.isAssigned(partition) && len(t.outOfSync(partition)) == 0
+}
+
+// outOfSync returns the replicas of a partition that are not in its ISR.
+func (t *Tracker) outOfSync(partition string) []kafka.BrokerID {
+	return kafka.Without(t.past.assigned[partition].Replicas, t.past.stored[partition].ISR)
+}
+
 func (t *Tracker) isMoving(partition string) bool { return t.past.assigned[partition].IsReassigning() }
 
 // leaderOf returns the leader that ZooKeeper names, or "".
@@ -145,7 +155,7 @@ func (t *Tracker) storedConfig(topic, key string) string {
 
 // whyOthersLeftISR explains how the ISR has come to lack some of the replicas.
 func (t *Tracker) whyOthersLeftISR(partition string) (cause Cause) {
-	for _, broker := range kafka.Without(t.past.assigned[partition].Replicas, t.past.stored[partition].ISR) {
+	for _, broker := range t.outOfSync(partition) {
 		cause = join(cause, t.whyOutOfISR(replica{partition, broker.String()}))
 	}
 	return cause
@@ -254,7 +264,7 @@ func (t *Tracker) whyProposalBlocked(partition, leader string) Cause {
 	if !t.past.proposing[partition] {
 		return nil
 	}
-	return t.whyUnheard(leader, ".alterisr").ifKnown(t.link(ProposalBlocked, leader))
+	return t.whyUnheard(leader, "alterisr").ifKnown(t.link(ProposalBlocked, leader))
 }
 
 // whyNotFetching explains why a follower does not copy a leader's records.
@@ -263,7 +273,7 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	if cause != nil && !view.IsUp(t.doc, r.broker) { // no other fault matters until it has restarted
 		return cause
 	}
-	cause = join(cause, t.whyUnreachable(r.broker, leader, ".fetch"), t.whyReplicaFailed(r))
+	cause = join(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), t.whyReplicaFailed(r))
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
 		cause = join(cause, t.past.lagging[r])
 	}

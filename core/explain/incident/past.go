@@ -30,13 +30,16 @@ type past struct {
 	requests map[string]*trace.Event // the latest admin request by its entity, or direct one by its znode
 	sent     map[string]Cause        // the latest admin request, by API
 	faults   map[string]Cause        // by the path of their state; see faultKey
-	delays   []delay
-	suspects []suspect
+
+	// By topic, or "" for all of them.
+	deviations map[string]Cause // the latest bug or custom rule that has taken effect
+	lastEdit   map[string]Cause // of its znodes, or a forged request; "" is for the znodes of no topic
 
 	// By broker.
 	stopped       map[string]Cause // it has been told to stop, or has exited, and has not been started again
 	exited        map[string]Cause // the end of its previous process
 	disconnected  map[string]Cause // from ZooKeeper, and not healed
+	dropped       map[string]Cause // its latest connection to ZooKeeper has broken
 	sessionEnded  map[string]Cause // a command has ended its session, and it has not registered since
 	unregistered  map[string]Cause
 	lostControl   map[string]Cause // the key "" is for whichever broker lost /controller last
@@ -47,6 +50,7 @@ type past struct {
 
 	// By znode, the command that has written it. The key of one config in a znode is "ZNODE KEY".
 	written    map[string]Cause
+	edited     map[string]Cause  // likewise by hand, even if a broker has written it since
 	unset      map[string]Cause  // the command that has removed a config
 	corrupted  map[string]bool   // a topic's znode that has no valid assignment
 	lastWriter map[string]string // the client, of a state znode
@@ -73,26 +77,21 @@ type past struct {
 	announced        map[string]string       // by config entity, the znode of its latest notification
 	hasConfigChanges bool                    // whether a broker may have a config to catch up with
 
-	failedElection Cause    // the error of the latest attempt, unless a controller has taken over since
-	lastPrinted    string   // by a tool
-	bugs           []string // the names of those that have struck
-}
-
-// delay is a message that the command "delay" holds back.
-type delay struct {
-	action  string
-	untilMS int64
-	cause   Cause
+	hasInterference bool     // whether there has been a fault, so that the initial state is not all there is to blame
+	failedElection  Cause    // the error of the latest attempt, unless a controller has taken over since
+	lastPrinted     string   // by a tool
+	bugs            []string // the names of those that have struck
 }
 
 func newPast() past {
 	return past{
 		requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
+		deviations: map[string]Cause{}, lastEdit: map[string]Cause{}, edited: map[string]Cause{},
 
 		stopped: map[string]Cause{}, exited: map[string]Cause{}, disconnected: map[string]Cause{},
 		sessionEnded: map[string]Cause{}, unregistered: map[string]Cause{}, lostControl: map[string]Cause{},
 		expiredAtMS: map[string]int64{}, shutdowns: map[string]events.ShutdownResult{}, purgedAgeMS: map[string]int64{},
-		missedVacancy: map[string]Cause{}, misled: map[replica]Cause{},
+		missedVacancy: map[string]Cause{}, dropped: map[string]Cause{}, misled: map[replica]Cause{},
 
 		written: map[string]Cause{}, unset: map[string]Cause{}, corrupted: map[string]bool{},
 		lastWriter: map[string]string{}, notifications: map[string]notification{}, announced: map[string]string{},
@@ -136,6 +135,8 @@ func (t *Tracker) prune() {
 	clear(p.requests)
 	clear(p.notifications) // see configConditions
 	clear(p.announced)
+	clear(p.lastEdit) // see lastResort
+	clear(p.deviations)
 
 	isDeleted := func(partition string) bool {
 		_, isAssigned := p.assigned[partition]
@@ -157,6 +158,7 @@ func (t *Tracker) prune() {
 		return !state.Znodes.Has(t.doc, znode) && znode != zkdata.ControllerEpochPath // its absence is a problem
 	}
 	deleteKeys(p.written, isGone)
+	deleteKeys(p.edited, isGone)
 	deleteKeys(p.unset, isGone)
 	deleteKeys(p.lastWriter, isGone)
 	deleteKeys(p.faults, func(key string) bool {
@@ -172,6 +174,7 @@ func deleteKeys[K comparable, V any](m map[K]V, applies func(K) bool) {
 // remember updates the past with the current event.
 func (t *Tracker) remember(event *trace.Event) {
 	t.past.commands = append(t.past.commands, t.commandOf(event))
+	t.past.hasInterference = t.past.hasInterference || IsFault(event)
 	t.rememberCommand(event)
 	t.rememberDecision(event)
 	for _, diff := range event.Diff {
@@ -207,21 +210,16 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 		p.faults[blockedLogKey(e.Broker.String(), "")] = t.blame()
 	case events.LagReplica:
 		p.lagging[replica{e.Partition.String(), e.Broker.String()}] = t.blame()
-	case events.DelayAction:
-		p.delays = slices.DeleteFunc(p.delays, func(d delay) bool { return d.untilMS < event.TimeMS })
-		p.delays = append(p.delays, delay{event.Entity, event.TimeMS + e.MS, t.blame()})
-		t.suspect("", t.blame())
-	case events.DropMessage, events.DuplicateRequest, events.LoseZkResponse, events.ProposeIsr:
-		t.suspect("", t.blame())
+	case events.Hold, events.DelayAction: // it may take effect only later
+		p.faults[faultKey(state.Wait(event.Entity).Node)] = t.blame()
 	case events.SendZkRequest:
 		p.requests[e.Path] = event
 	case events.RunTool:
 		deleteKeys(p.requests, func(entity string) bool { return strings.HasPrefix(entity, "/") })
 	case events.SendAdminRequest:
 		p.requests[event.Entity], p.sent[e.API] = event, t.blame()
-		forged := []string{request.LeaderAndIsrAPI, request.AlterIsrAPI, request.ControlledShutdownAPI}
-		if slices.Contains(forged, e.API) {
-			t.suspect("", t.blame())
+		if e.API == request.LeaderAndIsrAPI || e.API == request.AlterIsrAPI { // only brokers send these
+			p.lastEdit[topicOf(e.Resource)] = t.blame()
 		}
 	}
 }
@@ -239,6 +237,7 @@ func (t *Tracker) rememberExit(broker string) {
 		cause = join(p.disconnected[broker], t.fault(state.IsolatedBroker(broker).Node), cause)
 	}
 	p.stopped[broker], p.exited[broker] = cause, cause
+	delete(p.dropped, broker)
 	delete(p.disconnected, broker)
 	delete(p.missedVacancy, broker)
 }
@@ -255,6 +254,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.SessionExpiryReceived:
 		p.expiredAtMS[e.Client] = event.TimeMS
 		delete(p.missedVacancy, e.Client)
+	case events.SessionDisconnected:
+		p.dropped[e.Client] = t.blame()
 	case events.EventFinished:
 		if e.Event == events.ControllerChange && t.missesElection(broker) {
 			p.missedVacancy[broker] = Cause{t.link(KnownBug, "").withName(env.FixMissedElection)}
@@ -293,7 +294,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		noteCustom(e.Strategy == events.CustomStrategy)
 	case events.CustomEpochCheck:
 		cause, r := Cause{t.link(CustomRule, "")}, replica{event.Entity, broker}
-		t.suspect("", cause)
+		p.deviations[""] = cause
 		isOutdated := e.BrokerEpoch < e.OwnBrokerEpoch || e.ControllerEpoch < e.OwnControllerEpoch ||
 			e.LeaderEpoch < e.OwnLeaderEpoch
 		if e.Accepted && isOutdated {
@@ -302,7 +303,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 			delete(p.misled, r)
 		}
 	case events.CustomBrokerChange:
-		t.suspect("", Cause{t.link(CustomRule, "")})
+		p.deviations[""] = Cause{t.link(CustomRule, "")}
 	case events.ReassignmentAccepted:
 		// A request replaces the reassignment before it. A new controller only takes that one up again.
 		command := p.commands[t.position]
@@ -398,15 +399,15 @@ func (t *Tracker) rememberWrite(event *trace.Event, znode string) {
 		!isRequest(t.past.commands[t.position]) {
 		t.past.written[znode] = t.linkTo(command)
 	}
-	if t.isByHand(event) && !isInput {
-		t.suspectEdit(znode)
+	if t.isByHand(event) {
+		t.rememberEdit(znode)
 	}
 }
 
 func (t *Tracker) rememberDeletion(event *trace.Event, znode string) {
 	if t.isByHand(event) {
 		t.past.written[znode] = t.blame()
-		t.suspectEdit(znode)
+		t.rememberEdit(znode)
 	}
 	if broker, ok := strings.CutPrefix(znode, zkdata.BrokerIDsPath+"/"); ok {
 		t.past.unregistered[broker] = t.whySessionEnds(event, broker)

@@ -190,8 +190,10 @@ func (t *Tracker) Since(event int) []Incident {
 func (t *Tracker) continuing() (incidents []Incident) {
 	for _, r := range t.open {
 		incident := r.Incident
-		// Every change takes a moment. Until that has passed, only one that a fault holds up is a problem.
-		if incident.End = t.Now(); incident.Cause.IsKnown() || incident.DurationMS() >= view.StallMS || !r.isLasting {
+		incident.End = t.Now()
+		// Every change takes a moment. While the cluster is at work on one, a young condition is part of that.
+		isPassing := r.isLasting && !incident.Cause.IsKnown() && incident.DurationMS() < view.StallMS
+		if !isPassing || t.position >= 0 && t.events[t.position].Idle {
 			incidents = append(incidents, incident)
 		}
 	}
@@ -217,7 +219,9 @@ func (t *Tracker) settle() {
 		if holds[c.Key] = true; t.open[c.Key] == nil {
 			t.begin(c.Key, t.boundary(c.Key)).isLasting = true
 		}
-		t.explain(t.open[c.Key], c.cause)
+		if t.explain(t.open[c.Key], c.cause); c.Kind == Outage {
+			t.open[c.Key].Spared = t.servedProducer(c.Subject)
+		}
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		switch r := t.open[key]; {

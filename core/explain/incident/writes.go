@@ -169,7 +169,7 @@ func (t *Tracker) Stall(producer string) (link Link) {
 	if w == nil || t.open[w.stall] == nil {
 		return Link{}
 	}
-	cause := t.whyBlocked(producer, w.stall.Subject, state.Producer(producer).Leader().Get(t.doc))
+	cause := t.whyUnwritable(producer, w.stall.Subject, state.Producer(producer).Leader().Get(t.doc))
 	for _, link = range slices.Backward(cause) {
 		if link.Reason != Command { // a command says nothing about how it did harm
 			break
@@ -197,10 +197,10 @@ func (t *Tracker) whyStalled(stall Key) Cause {
 	return t.whyNoResult(stall.Producer, stall.Subject, state.Producer(stall.Producer).Leader().Get(t.doc))
 }
 
-// whyBlocked explains what keeps a producer's write to a broker from succeeding now.
-func (t *Tracker) whyBlocked(producer, partition string, to kafka.BrokerID) Cause {
+// whyUnwritable explains what keeps a producer's write to a broker from succeeding now.
+func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) Cause {
 	broker, leader := to.String(), t.leaderOf(partition)
-	cause := t.held("net.producer-" + producer + ">" + broker + ".produce")
+	cause := t.whyBlocked(state.RequestRoute("producer-"+producer, broker, "produce"))
 	kind, interruption := t.interruption(partition)
 	switch {
 	case view.IsMarkedForDeletion(t.doc, partition):
@@ -227,7 +227,7 @@ func (t *Tracker) whyBlocked(producer, partition string, to kafka.BrokerID) Caus
 // whyNoResult explains why a producer's write to a broker does not succeed. If nothing is wrong now, it
 // goes back to the partition's latest trouble, which the producer has yet to get over.
 func (t *Tracker) whyNoResult(producer, partition string, to kafka.BrokerID) Cause {
-	cause := t.whyBlocked(producer, partition, to)
+	cause := t.whyUnwritable(producer, partition, to)
 	if r := t.open[t.writer(producer).stall]; r != nil && r.Cause.IsKnown() && !cause.IsKnown() {
 		return r.Cause.then(r.Decisive)
 	}
@@ -277,9 +277,12 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 	}
 	a := acknowledgment{Write: e.Write, broker: e.Broker.String(), event: t.Now().Event}
 	switch interruption := t.availability.At(partition, t.position).Interruption(); {
+	case e.Acks == kafka.AcksAll && t.isStaleLeader(replica{partition, a.broker}):
+		isr := state.Names(state.Broker(a.broker).Replica(partition).ISR().Get(t.doc)...)
+		a.exposure = t.whyMisdirected(replica{partition, a.broker}).then(t.link(OwnISR, a.broker, isr...))
 	case e.Acks == kafka.AcksAll:
 	case !t.isAssigned(partition):
-		a.exposure = t.whyBlocked(e.Producer, partition, e.Broker)
+		a.exposure = t.whyUnwritable(e.Producer, partition, e.Broker)
 	case a.broker != t.leaderOf(partition):
 		a.exposure = t.whyMisdirected(replica{partition, a.broker})
 	case interruption == availability.Waiting || interruption == availability.Rejecting:
@@ -370,7 +373,7 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	case a.Acks == kafka.AcksLeader:
 		return join(a.exposure, deposed).then(t.link(Unreplicated, a.broker))
 	}
-	return nil // acks=all has not kept its promise, which takes a bug or an interference
+	return a.exposure // otherwise acks=all has not kept its promise, which takes a bug or an interference
 }
 
 // undo takes records out of the latest incidents that match a key in everything but the broker.
@@ -403,6 +406,26 @@ func (t *Tracker) mayRecur(r *record) bool {
 		return t.writer(r.Producer).isFailing
 	}
 	isRefused := t.availability.At(r.Subject, t.position).Interruption() != "" && r.Acks == kafka.AcksNone
-	return r.Kind == LostRecords && r.Acks != kafka.AcksAll && producer.Leader().Get(t.doc).String() == r.Broker &&
-		(t.isStaleLeader(replica{r.Subject, r.Broker}) || isRefused)
+	return r.Kind == LostRecords && producer.Leader().Get(t.doc).String() == r.Broker &&
+		(t.isServedByStaleLeader(r.Producer, r.Subject) || isRefused)
+}
+
+// isServedByStaleLeader reports whether a running producer's writes to a partition succeed on a broker that
+// ZooKeeper no longer names.
+func (t *Tracker) isServedByStaleLeader(name, partition string) bool {
+	producer := state.Producer(name)
+	broker := producer.Leader().Get(t.doc).String()
+	return producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
+		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(t.writer(name)) &&
+		(producer.Acks().Get(t.doc) != kafka.AcksAll || availability.Commits(t.doc, broker, partition))
+}
+
+// servedProducer returns a producer whose writes to a partition a stale leader acknowledges, or "".
+func (t *Tracker) servedProducer(partition string) string {
+	for _, name := range state.Producers.Names(t.doc) {
+		if state.Producer(name).Acks().Get(t.doc) != kafka.AcksNone && t.isServedByStaleLeader(name, partition) {
+			return name
+		}
+	}
+	return ""
 }

@@ -4,12 +4,14 @@ package narration
 
 import (
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // NarrateInFull is like Narrate for a whole trace, but every step has its explanations.
@@ -18,27 +20,32 @@ func NarrateInFull(t *trace.Trace, text *locale.Catalog) []Step {
 }
 
 // Abridge is like Narrate for a whole trace, but leaves out the routine. The first step covers the setup
-// and describes its result, and no step says only that time passes. Unlike those of Narrate, the steps
-// can change when a command is appended.
+// and describes its result, and no step says only that time passes or that news has arrived promptly. Unlike
+// those of Narrate, the steps can change when a command is appended.
 func Abridge(t *trace.Trace, text *locale.Catalog) []Step {
 	end := endOfSetup(t)
 	steps := Narrate(t, end, text)
 	steps[0].From, steps[0].Text = -1, append(steps[0].Text, phrases{text}.describeSetup(t.Events[:end+1])...)
-	isWait := func(step Step) bool {
-		return step.Kind == "command" && is[events.AdvanceClock](t.Events[step.MainEvent])
-	}
-	for i, step := range steps[:len(steps)-1] {
-		if isWait(step) {
-			steps[i+1].From = steps[i].From
+	abridged := []Step{steps[0]}
+	for _, step := range steps[1:] {
+		previous := abridged[len(abridged)-1]
+		isWait := step.Kind == "command" && is[events.AdvanceClock](t.Events[step.MainEvent])
+		isPrompt := t.TimeAt(step.MainEvent)-t.TimeAt(previous.MainEvent) < view.StallMS && previous.Kind == "event"
+		if !isWait && !(step.IsRelay && isPrompt) {
+			step.From = previous.To
+			abridged = append(abridged, step)
 		}
 	}
-	return slices.DeleteFunc(steps, isWait)
+	return abridged
 }
+
+// relayKeys are the rules whose steps have IsRelay set.
+var relayKeys = list{"vacancy", "roles", "isr.received", "metadata"}
 
 // setupKeys are the rules that apply during an uneventful setup.
 var setupKeys = list{
 	"start", "registered", "elected", "failover", "brokers.new", "topic.stored", "topic.new", "leader.first", "roles",
-	"clock", "guard", "fix",
+	"clock", "guard", "fix", "tool.output",
 }
 
 // endOfSetup returns the index of the last event of the setup, or -1. That is the longest beginning of a
@@ -56,12 +63,22 @@ func endOfSetup(t *trace.Trace) int {
 		cluster.Apply(event)
 		cluster.note(event)
 		r := cluster.ruleFor(event)
-		createsTopic := r.key == "request" && r.variant == request.CreateTopics{}.Kind()
-		if len(event.Violations) > 0 || r.key != "" && !createsTopic && !slices.Contains(setupKeys, r.key) {
+		if len(event.Violations) > 0 || r.key != "" && !createsTopic(event) && !slices.Contains(setupKeys, r.key) {
 			return end
 		}
 	}
 	return -1
+}
+
+// createsTopic reports whether an event asks for a new topic, directly or with a tool.
+func createsTopic(event *trace.Event) bool {
+	switch e := event.Data.(type) {
+	case events.SendAdminRequest:
+		return e.API == request.CreateTopics{}.Kind()
+	case events.RunTool:
+		return slices.Contains(strings.Fields(e.Arguments), "--create")
+	}
+	return false
 }
 
 // describeSetup returns what a reader needs to know of a setup besides the state of the brokers: the first

@@ -4,7 +4,6 @@ package narration
 
 import (
 	"slices"
-	"strings"
 
 	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/request"
@@ -43,9 +42,9 @@ func (n *Narrator) isWorking(broker string) bool {
 func (n *Narrator) hasRequestsInFlight() bool {
 	c := n.cluster
 	return slices.ContainsFunc(state.Requests.Names(c), func(channel string) bool {
-		from, to, _ := strings.Cut(channel, ">")
-		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || state.Holds.Has(c, "net."+channel) ||
-			view.IsCutOff(c.Document, from, to) ||
+		from, to := state.ChannelEnds(channel)
+		blocked := !view.IsResponsive(c.Document, to) || c.isPaused(from) ||
+			view.IsBlocked(c.Document, state.RequestRoute(from, to, "")) ||
 			(c.isLive() || c.isBroker(from)) && !c.isUp(from) // nobody awaits the response
 		return !blocked && slices.ContainsFunc(state.Requests.At(channel).Names(c), func(id string) bool {
 			r := state.Request(channel, id)

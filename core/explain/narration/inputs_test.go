@@ -24,6 +24,52 @@ var inputs = []struct {
 	never   list
 }{
 	{
+		name:  "count-falls",
+		says:  list{"22 records", "23 records from producer `app` are lost in all, 1 more than before", "24 records"},
+		never: list{"No acknowledged record is lost", "1 record from"},
+	},
+	{
+		name:    "count-falls-two-leaders",
+		outcome: list{"24 records from producer `a` are lost in all, 1 more than before"},
+	},
+	{
+		name: "stale-leader-commits",
+		outcome: list{
+			"28 acknowledged records from producer `app` are lost in orders-0, and the loss continues",
+			"its own copy of the ISR has only broker 0, so it acknowledges even `acks=all`",
+		},
+		never: list{"1 acknowledged record"},
+	},
+	{
+		name:    "no-leader-but-writes",
+		outcome: list{"[warning] New clients find no working leader for orders-0", "still acknowledges its writes"},
+		never:   list{"orders-0 has no working leader", "orders-1 have no working"},
+	},
+	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
+	{
+		name:    "healthy-while-rejected",
+		says:    list{"reject the current controller"},
+		outcome: list{"Brokers 1, 2 and 3 reject the controller's requests: The operator sent `set /controller_epoch`"},
+		never:   list{"old controller"},
+	},
+	{
+		name:    "healthy-with-old-config",
+		outcome: list{"Brokers 1 and 2 have not applied the config of `topics/pay`", "watches on `/config/changes`"},
+	},
+	{
+		name: "topic-comes-back",
+		says: list{
+			"3 records from producer `app` were deleted", "`num.partitions=1` and `default.replication.factor=1`",
+		},
+	},
+	{
+		name:    "purge-forgotten",
+		outcome: list{"Broker 3 has not applied the config of `topics/pay`: Broker 3 was isolated. Broker 2 purged"},
+	},
+	{name: "hold-no-longer-holds", outcome: list{"Nothing uses `net.2>1.alterisr`"}},
+	{name: "hold-after-restart", outcome: list{"holding it has no effect"}, never: list{"commit records"}},
+	{name: "hold-unused-connection", outcome: list{"holding it has no effect"}, never: list{"commit records"}},
+	{
 		name: "cancel-not-in-sync",
 		says: list{
 			"The reassignment of t-0 is blocked", "in the ISR, including broker 3", "cancels",
@@ -150,7 +196,7 @@ var inputs = []struct {
 	},
 	{
 		name:    "idle-too-early",
-		outcome: list{"Outcome", "has ended", "The cluster is healthy."},
+		outcome: list{"Outcome", "has ended", "Every partition has a leader and a full ISR."},
 		never:   list{"blocked"},
 	},
 	{
@@ -212,12 +258,11 @@ var inputs = []struct {
 	{
 		name:    "produce-while-offline",
 		says:    list{"A write fails", "1 write to t-0 failed with `LeaderNotAvailableException`"},
-		outcome: list{"Broker 2 now leads t-0", "The cluster is healthy"},
+		outcome: list{"Broker 2 now leads t-0", "Every partition has a leader and a full ISR"},
 	},
 	{
 		name:    "two-leaders",
 		outcome: list{"Broker 2 is a stale leader of t-0", "keeps accepting writes", "Broker 3 now leads t-0"},
-		never:   list{"healthy now"},
 	},
 	{
 		name: "isolated-leader",
@@ -274,15 +319,12 @@ var inputs = []struct {
 	},
 	{
 		name:    "restarted-with-acks",
-		outcome: list{"The cluster is healthy."},
+		outcome: list{"Every partition has a leader and a full ISR."},
 		never:   list{"lost", "stalled"},
 	},
 	{
-		name: "lost-with-two-acks",
-		outcome: list{
-			"2 acknowledged records from producer `p` are lost",
-			"3 records from producer `p` that were sent to t-0 are lost",
-		},
+		name:    "lost-with-two-acks",
+		outcome: list{"5 records from producer `p` are lost in all", "With `acks=1`", "With `acks=0`"},
 	},
 	{
 		name: "elected-but-not-told",
@@ -382,7 +424,8 @@ func plainText(steps ...Step) string {
 	for _, step := range steps {
 		text.WriteString(step.Title + "\n")
 		for _, problem := range step.Problems {
-			fmt.Fprintf(&text, "  [%s] %s: %s\n", problem.Severity, problem.Title, problem.Text)
+			fmt.Fprintf(&text, "  [%s] %s: %s\n", problem.Severity, problem.Title,
+				strings.TrimSpace(problem.Cause+" "+problem.Text))
 		}
 		for _, paragraph := range step.Text {
 			text.WriteString("  " + paragraph + "\n")
@@ -418,6 +461,9 @@ func TestInputs(t *testing.T) {
 			var links list
 			for _, step := range steps {
 				assertPresentable(t, step)
+				for _, problem := range step.Problems {
+					assert.NotEmpty(t, problem.Cause+problem.Text, problem.Title)
+				}
 				links = append(links, chains(step.Problems...)...)
 			}
 			for _, phrase := range input.why {

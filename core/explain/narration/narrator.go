@@ -4,7 +4,7 @@
 // events worth mentioning (rules.go), and events that tell the same story, such as the leader
 // elections of many partitions, form a group (group.go). Each group becomes a step, which also
 // absorbs the routine events around it. An outcome lists the incidents, which package incident
-// finds, and says what has changed (outcome.go, problems.go). The wording is in package locale.
+// finds, and says what has changed (outcome.go, stories.go, problems.go). The wording is in package locale.
 // Real-time clusters need a few more rules (live.go).
 //
 // A step states its particular facts. The general explanation behind them is given only the first time
@@ -152,6 +152,7 @@ func (n *Narrator) episode(end int) []Step {
 			step.Kind = "command"
 		}
 		step.Milestone = slices.Contains(milestoneKeys, g.rule.key)
+		step.IsRelay = slices.Contains(relayKeys, g.rule.key)
 		words := n.text.describe(g, step.To)
 		step.Title, step.Text = words.title, append(words.facts, n.unexplained(words.explanations)...)
 		if words.recap != "" {

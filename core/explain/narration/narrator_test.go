@@ -164,20 +164,20 @@ func TestEmptyTraceHasOnlyItsState(t *testing.T) {
 	}
 }
 
-func TestSchedulerNamesArePutIntoWords(t *testing.T) {
-	text := phrases{load(t, "en")}
+func TestHeldTargetsArePutIntoWords(t *testing.T) {
 	for name, want := range map[string]string{
 		"0.controller":               "broker 0's controller thread",
 		"net.0>2":                    "controller requests from broker 0 to broker 2",
 		"net.2>0.fetch/2":            "fetch requests from broker 2 to broker 0",
 		"net.admin>1.api#3":          "a request from the admin client to broker 1",
-		"client.1'2#40":              "a message from ZooKeeper to broker 1",
+		"client.1#40":                "a message from ZooKeeper to broker 1",
 		"response.1>2#9":             "a response from broker 2 to broker 1",
 		"net.producer-app>1.produce": "requests from producer app to broker 1",
-		"zk.A":                       "messages from client A to ZooKeeper",
-		"unknown":                    "`unknown`",
+		"zk.admin":                   "messages from the admin client to ZooKeeper",
+		"1.acl":                      "`1.acl`",
 	} {
-		assert.Equal(t, want, text.target(name))
+		hold := simulate(t, threeBrokers+" topic create t [1]; run; producer start app t-0", "hold "+name).Events[0]
+		assert.Equal(t, want, phrases{load(t, "en")}.target(routeOf(hold), name))
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/explain/incident"
@@ -35,11 +34,11 @@ type report struct {
 	elsewhere  []string // the registered brokers in other processes
 	uninformed bool     // whether a real-time cluster had no way to know the partitions
 	faults     []string
+	totals     map[string]view.RecordTotals // by producer
 
-	recaps       []string
-	hadFault     bool  // whether a command could have done harm
-	lostServer   bool  // whether a ZooKeeper server was stopped, which raises the question of a failover
-	acknowledged int64 // the records of single writes
+	recaps     []string
+	hadFault   bool // whether a command could have done harm
+	lostServer bool // whether a ZooKeeper server was stopped, which raises the question of a failover
 }
 
 func (n *Narrator) startReport() {
@@ -52,6 +51,7 @@ func (n *Narrator) startReport() {
 		elsewhere:  n.cluster.registeredElsewhere(),
 		uninformed: remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !state.Brokers.Exists(n.cluster),
 		faults:     n.faults(nil),
+		totals:     n.totals(),
 	}
 	for _, i := range n.incidents.Since(n.reported.moment.Event) {
 		n.reported.continuing[i.ID] = i.Decisive.Reason
@@ -63,9 +63,6 @@ func (n *Narrator) startReport() {
 func (r *report) note(event *trace.Event) {
 	r.hadFault = r.hadFault || incident.IsFault(event)
 	r.lostServer = r.lostServer || is[events.StopZkServer](event)
-	if e, ok := event.Data.(events.RecordsAcknowledged); ok && !isSteady(e.Producer) {
-		r.acknowledged += e.Records
-	}
 }
 
 func (n *Narrator) running() []string { return n.cluster.where(state.Brokers.Node, n.cluster.isUp) }
@@ -82,6 +79,12 @@ func (n *Narrator) findPartitions() []string {
 
 // State returns a step that describes the cluster after the last narrated event.
 func (n *Narrator) State() Step {
+	incidents := n.incidents.Since(n.incidents.Now().Event)
+	return n.summary("state", "state.title", incidents, append(n.describeState(), n.faults(incidents)...))
+}
+
+// describeState names the running brokers and the controller.
+func (n *Narrator) describeState() []string {
 	text := n.mention("state.running", n.running())
 	if c := n.cluster.controller(); c.role == view.Active {
 		text = append(text, n.describeController("state.controller", c))
@@ -89,8 +92,7 @@ func (n *Narrator) State() Step {
 	if len(text) == 0 {
 		text = list{n.text.format(n.wording("state.empty"))}
 	}
-	incidents := n.incidents.Since(n.incidents.Now().Event)
-	return n.summary("state", "state.title", incidents, append(text, n.faults(incidents)...))
+	return text
 }
 
 func (n *Narrator) describeController(key string, c controller) string {
@@ -135,29 +137,36 @@ func (n *Narrator) outcome() Step {
 	incidents := n.recentIncidents()
 	faults := n.faults(incidents)
 	text := slices.Concat(n.changes(), faults, n.survivors(incidents))
-	isTroubled := len(faults) > 0 || slices.ContainsFunc(incidents, continues)
-	switch {
+	switch isCalm := len(faults) == 0 && !slices.ContainsFunc(incidents, isUnresolved); {
 	case n.busy():
 		return n.summary("outcome", "outcome.busy", incidents, append(text, n.pendingWork(incidents)...))
-	case len(n.running()) == 0 && len(incidents)+len(text) == 0:
-		text = list{n.text.format(n.wording("state.empty"))}
-	case !isTroubled && state.RemoteBrokers.Exists(n.cluster): // a registration does not prove a broker healthy
+	case isCalm && state.RemoteBrokers.Exists(n.cluster): // a registration does not prove that a leader works
 		text = append(text, n.text.format("remote.healthy"))
-	case !isTroubled && len(n.running()) > 0:
-		hasRecovered := slices.ContainsFunc(incidents, wasHarmful)
-		text = append(text, n.text.format(pick(hasRecovered, "outcome.recovered", "outcome.healthy")))
+	case isCalm && n.isFullyReplicated():
+		text = append(text, n.text.format("outcome.replicated"))
+	case len(incidents)+len(text) == 0:
+		text = n.describeState()
 	}
 	return n.summary("outcome", "outcome.title", incidents, text)
 }
 
 func continues(i incident.Incident) bool { return i.Continuing }
 
-func wasHarmful(i incident.Incident) bool { return i.Kind != incident.RefusedRequest }
+// isUnresolved is like continues. A failed start is over at once, but leaves the broker down.
+func isUnresolved(i incident.Incident) bool { return i.Continuing || i.Kind == incident.FailedStart }
+
+// isFullyReplicated reports whether there are partitions, and each has a working leader and all of its
+// replicas in the ISR.
+func (n *Narrator) isFullyReplicated() bool {
+	return len(n.partitions) > 0 && !slices.ContainsFunc(n.partitions, func(partition string) bool {
+		return !n.history.At(partition, n.position).Writable || !n.incidents.HasFullISR(partition)
+	})
+}
 
 func (n *Narrator) summary(kind, title string, incidents []incident.Incident, text []string) Step {
 	return Step{
 		From: n.covered, To: n.position, MainEvent: n.position, Kind: kind, Title: n.text.format(title),
-		Problems: n.text.problems(incidents, n.reported.continuing), Text: n.text.paragraph(text),
+		Problems: n.problems(incidents), Text: n.text.paragraph(text),
 		Show: overview(n.cluster),
 	}
 }
@@ -175,11 +184,8 @@ func (n *Narrator) changes() []string {
 		text = append(text, n.describeController("outcome.controller", c))
 	}
 	recaps := n.reported.recaps
-	text = slices.Concat(text, slices.Compact(slices.Clone(recaps[max(0, len(recaps)-maxRecaps):])), n.newLeaders())
-	if count := n.reported.acknowledged; count > 0 {
-		text = append(text, n.text.format("outcome.written", "count", count))
-	}
-	return text
+	recaps = slices.Compact(slices.Clone(recaps[max(0, len(recaps)-maxRecaps):]))
+	return slices.Concat(text, recaps, n.newLeaders(), n.recordChanges())
 }
 
 // newLeaders describes the partitions that are new or have another leader.
@@ -214,96 +220,19 @@ func (n *Narrator) newLeaders() []string {
 
 // survivors says what a fault has not changed.
 func (n *Narrator) survivors(incidents []incident.Incident) (text []string) {
-	hasKind := func(kinds ...incident.Kind) bool {
-		return slices.ContainsFunc(incidents, func(i incident.Incident) bool { return slices.Contains(kinds, i.Kind) })
-	}
 	c := n.cluster.controller()
-	isUnharmed := len(incidents) == 0 || hasKind(incident.NoController) && !slices.ContainsFunc(incidents, continues)
+	hadNoController := slices.ContainsFunc(incidents, func(i incident.Incident) bool {
+		return i.Kind == incident.NoController
+	})
+	isUnharmed := len(incidents) == 0 || hadNoController && !slices.ContainsFunc(incidents, continues)
 	wasInDoubt := isUnharmed && n.reported.hadFault || n.reported.lostServer
 	if c.role == view.Active && c == n.reported.controller && wasInDoubt {
 		text = append(text, n.describeController("outcome.sameController", c))
 	}
-	var acknowledged, lost int64
-	for _, name := range state.Producers.Names(n.cluster) {
-		totals := view.Totals(n.cluster.Document, name)
-		acknowledged, lost = acknowledged+totals.Acknowledged, lost+totals.Lost
-	}
-	// Until a partition has a leader again, it is too early to tell.
-	isOffline := slices.ContainsFunc(incidents, func(i incident.Incident) bool {
-		return i.Kind == incident.Outage && i.Continuing
-	})
-	if acknowledged > 0 && lost == 0 && !isOffline && hasKind(incident.Outage, incident.StaleLeader) {
+	if n.hasKeptAllRecords(incidents) {
 		text = append(text, n.text.format("outcome.noLoss"))
 	}
 	return text
-}
-
-// faults describes the faults that are still in effect, except those whose command a continuing problem
-// already blames.
-func (n *Narrator) faults(incidents []incident.Incident) []string {
-	c := n.cluster
-	var blamed []*trace.Event
-	for _, s := range stories(incidents) {
-		for _, link := range s.Cause.Commands() {
-			if s.Continuing {
-				blamed = append(blamed, link.Command)
-			}
-		}
-	}
-	isBlamed := func(entity string, isCommand func(*trace.Event) bool) bool {
-		return slices.ContainsFunc(blamed, func(e *trace.Event) bool { return e.Entity == entity && isCommand(e) })
-	}
-	var text []string
-	mention := func(key string, brokers state.Node, isCommand func(*trace.Event) bool, applies func(id string) bool) {
-		text = append(text, n.mention(key, c.where(brokers, func(id string) bool {
-			return applies(id) && !isBlamed("broker "+id, isCommand)
-		}))...)
-	}
-	always, isKnown := func(string) bool { return true }, !c.isUnverified()
-	mention("fault.down", state.Brokers.Node, endsProcess, func(id string) bool {
-		return !c.isUp(id) && !c.isRemote(id)
-	})
-	mention("fault.paused", state.Brokers.Node, is[events.PauseBroker], c.isPaused)
-	mention("fault.isolated", state.IsolatedBrokers.Node, is[events.IsolateBroker], always)
-	mention("fault.disconnected", state.Brokers.Node, incident.IsFault, c.isDisconnected)
-	mention("fault.unregistered", state.Brokers.Node, incident.IsFault, func(id string) bool {
-		return isKnown && view.IsResponsive(c.Document, id) && !c.isRegistered(id) && !c.isStarting(id)
-	})
-	mention("fault.unregistered", state.RemoteBrokers.Node, incident.IsFault, func(id string) bool {
-		return isKnown && !c.isRegistered(id)
-	})
-	for _, broker := range sortNames(state.CutLinks.Names(c)) {
-		peers := c.where(state.CutLinks.At(broker).Node, func(peer string) bool {
-			isLink := func(e *trace.Event) bool {
-				cut, ok := e.Data.(events.CutLink)
-				return ok && slices.Equal(sortNames(state.Names(cut.Broker, cut.Peer)), list{broker, peer})
-			}
-			// Each link is stored in both directions.
-			return sortNames(list{broker, peer})[0] == broker && !slices.ContainsFunc(blamed, isLink)
-		})
-		text = append(text, n.mention("fault.cut", peers, "broker", broker)...)
-	}
-	var held []string
-	for _, name := range c.where(state.Holds.Node, func(name string) bool { return strings.Contains(name, ".") }) {
-		if !isBlamed(name, is[events.Hold]) {
-			held = append(held, n.text.target(name))
-		}
-	}
-	text = slices.Concat(text, n.mention("fault.held", held),
-		n.mention("fault.serverStopped", c.serversThatAre(state.ServerStopped)),
-		n.mention("fault.serverLags", sortNames(state.LaggingServers.Names(c))))
-	if c.isUnverified() {
-		text = append(text, n.text.format("fault.unverified"))
-	}
-	return text
-}
-
-func endsProcess(command *trace.Event) bool {
-	switch command.Data.(type) {
-	case events.StopBroker, events.KillBroker, events.CrashBroker, events.LosePower:
-		return true
-	}
-	return false
 }
 
 // mention returns a sentence about names, or nothing if there are none.

@@ -57,6 +57,15 @@ func (p phrases) list(names []string) string {
 	return p.format("list.and", "first", join(names[:last]), "last", join(names[last:]))
 }
 
+// codeList is like list, with each name in backticks.
+func (p phrases) codeList(names []string) string {
+	var quoted []string
+	for _, name := range firstOf(names, maxNames) {
+		quoted = append(quoted, "`"+clip(name)+"`")
+	}
+	return strings.Join(quoted, p.format("list.separator"))
+}
+
 // keyFor returns the prefix of the catalog keys that a rule selects.
 func (p phrases) keyFor(r rule) string {
 	if key := r.key + "." + r.variant; p.has(key + ".title") {
@@ -150,7 +159,7 @@ func (p phrases) arguments(event *trace.Event, ofRule []any) []any {
 	}
 	ms := events.Duration(event.Data)
 	return append(args, "entity", clip(event.Entity), "process", clip(process(event)),
-		"target", p.target(event.Entity), "actor", p.processName(process(event)),
+		"target", p.target(routeOf(event), event.Entity), "actor", p.processName(process(event)),
 		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms))
 }
 
@@ -225,4 +234,28 @@ func words(value any) []string {
 		}
 	}
 	return out
+}
+
+// paragraph joins sentences. Without any, it returns no paragraph.
+func (p phrases) paragraph(sentences []string) []string {
+	if len(sentences) == 0 {
+		return list{}
+	}
+	text := sentences[0]
+	for _, next := range sentences[1:] {
+		text = p.format("list.sentences", "first", text, "next", next)
+	}
+	return list{text}
+}
+
+func (p phrases) brokers(ids []string) string { return p.about("list.brokers", ids) }
+
+// capitalize makes a capital of the first letter of a text that starts with an ordinary word, as opposed
+// to a name such as orders-0.
+func capitalize(text string) string {
+	word, _, _ := strings.Cut(text, " ")
+	if word == "" || strings.ContainsFunc(word, func(r rune) bool { return r < 'a' || r > 'z' }) {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -8,6 +8,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,6 +46,7 @@ func assertWorded(t *testing.T, text string) {
 
 func TestEveryKindHasATitle(t *testing.T) {
 	kinds := constants(t, "incident.go", "Kind")
+	counted := []incident.Kind{incident.LostRecords, incident.Duplicates, incident.FailedWrites}
 	require.Len(t, incident.Kinds(), len(kinds))
 	forLanguages(t, func(t *testing.T, text phrases) {
 		for _, kind := range kinds {
@@ -52,7 +54,13 @@ func TestEveryKindHasATitle(t *testing.T) {
 				{Records: 1}, {Continuing: true, Records: 2}, {Continuing: true, End: incident.Moment{TimeMS: 5000}},
 			} {
 				i.Kind = incident.Kind(kind)
-				assertWorded(t, text.title(&story{Incident: i, subjects: list{"t-0"}, brokers: list{"1"}}))
+				s := &story{Incident: i, subjects: list{"t-0"}, brokers: list{"1"}, errors: list{"Error"}}
+				if !slices.Contains(counted, i.Kind) {
+					assertWorded(t, text.title(s))
+					continue
+				}
+				assertWorded(t, text.recordsTitle(s, recordCount{total: i.Records}))
+				assertWorded(t, text.recordsTitle(s, recordCount{total: 9, increase: 2}))
 			}
 		}
 	})
@@ -109,5 +117,24 @@ func TestProblemsAreTheSameInBothLanguages(t *testing.T) {
 				assertPresentable(t, chinese[i])
 			}
 		})
+	}
+}
+
+func TestSharedCauseIsNamedOnce(t *testing.T) {
+	steps := Narrate(simulate(t, threeBrokers+" topic create t [0,1]; run", "broker pause 0; run"), -1, load(t, "en"))
+	problems := steps[len(steps)-1].Problems
+	require.Greater(t, len(problems), 2)
+	for _, problem := range problems {
+		assert.Equal(t, "Broker 0 was paused.", problem.Cause)
+		assert.NotContains(t, problem.Text, "paused")
+	}
+}
+
+func TestWhyIsOfferedOnlyIfItAddsSomething(t *testing.T) {
+	for script, want := range map[string]bool{"broker kill 1; run": false, "broker crash 1; run": true} {
+		steps := Narrate(simulate(t, threeBrokers+" topic create t [0,1]; run", script), -1, load(t, "en"))
+		problems := steps[len(steps)-1].Problems
+		i := slices.IndexFunc(problems, func(p Problem) bool { return strings.Contains(p.Title, "under-replicated") })
+		assert.Equal(t, want, problems[i].HasMore, "the expiry of a session is news: %v", problems[i])
 	}
 }

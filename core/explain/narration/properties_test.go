@@ -76,8 +76,7 @@ func assertPresentable(t *testing.T, step Step) {
 	assert.NotNil(t, step.Text, step.Title) // which would be null in JSON
 	text := fmt.Sprint(step.Title, step.Text, step.Problems, step.Show)
 	for _, problem := range step.Problems {
-		assert.NotEmpty(t, problem.Why, problem.Title)
-		assert.NotContains(t, append(chains(problem), problem.Title, problem.Text), "", problem.Title)
+		assert.NotContains(t, append(chains(problem), problem.Title), "", problem.Title)
 	}
 	assert.NotRegexp(t, placeholder, text)
 	for _, mistake := range []string{"narration.", "roker -1", "zxid:", "the script ran"} {

@@ -127,11 +127,12 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		return rule{key: "logDir.fail"}
 
 	case events.Hold:
-		broker, isController := strings.CutSuffix(e.Name, state.ControllerThread(""))
-		if isController && view.ClaimsControl(s.Document, broker) {
+		broker := e.Route.Process
+		if e.Route == state.ThreadRoute(broker, "controller") && view.ClaimsControl(s.Document, broker) {
 			return rule{key: "hold.controller", controller: broker}
 		}
-		return rule{key: pick(brokerConnection.MatchString(e.Name), "hold.connection", "hold")}
+		isConnection := e.Route == state.RequestRoute(broker, e.Route.Peer, e.Route.Purpose)
+		return rule{key: pick(isConnection && state.Brokers.Has(s, broker), "hold.connection", "hold")}
 	case events.Release:
 		return rule{key: "release"}
 	case events.DropMessage:
@@ -285,11 +286,13 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 	case events.BatchIllegalState:
 		return rule{key: "illegalState"}
 	case events.StaleControllerEpoch:
-		r := rule{key: "fenced.controller", about: list{event.Process()}, show: showMessages(e.API)}
+		isCurrent := view.RoleOf(s.Document, e.Controller.String()) == view.Active
+		r := rule{key: pick(isCurrent, "fenced.current", "fenced.controller"), about: list{event.Process()}}
+		r.show = showMessages(e.API)
 		return r.merged().per("controller", "epoch", "currentEpoch")
 	case events.RequestLost:
 		// The step about a network partition has already said that requests cannot get through.
-		from, to, _ := strings.Cut(event.Thread, ">")
+		from, to := state.ChannelEnds(event.Thread)
 		control := list{request.LeaderAndIsrAPI, request.UpdateMetadataAPI, request.StopReplicaAPI}
 		return when(slices.Contains(control, e.API) && !view.IsCutOff(s.Document, from, to),
 			rule{key: "requestLost", retried: true, show: showQuiet}.per("api", "to"))
@@ -467,7 +470,7 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 
 	case events.ConfigApplied:
 		r := rule{key: "config.applied", about: list{event.Process()}, through: configSettles, show: showConfig}
-		return when(event.Thread == state.ConfigThread(process(event)), r.merged().per("entityType", "entityName"))
+		return when(event.Thread == process(event)+".config", r.merged().per("entityType", "entityName"))
 	case events.InvalidConfigsIgnored:
 		return rule{key: "config.invalid", about: list{event.Process()}}.merged().per("keys")
 	case events.NotificationFailed:

@@ -26,6 +26,8 @@ type Step struct {
 	Text []string `json:"text"`
 	// Show selects what the step's diagram shows.
 	Show diagram.Show `json:"show" ts:"Show"`
+	// IsRelay marks a step that says only that the news of the step before has arrived.
+	IsRelay bool `json:"-" ts:"-"`
 }
 
 // Problem tells of one incident, or of several that share a story. Its texts are like those of a step.
@@ -35,10 +37,15 @@ type Problem struct {
 	Severity string `json:"severity" enum:"critical,warning,ended"`
 	// Title says what happened, and how much or for how long.
 	Title string `json:"title"`
-	// Text says why, in one or two sentences.
+	// Cause names the commands that are to blame, if that is the same for several problems. Those follow each
+	// other, and it is shown once above them.
+	Cause string `json:"cause,omitempty"`
+	// Text says why, in one or two sentences. It starts with the commands if Cause is empty.
 	Text string `json:"text"`
 	// Why is the whole chain of causes, in order.
 	Why []Link `json:"why,omitempty"`
+	// HasMore reports whether Why says anything that Cause and Text do not.
+	HasMore bool `json:"hasMore,omitempty"`
 	// Bug is the ID in the bug gallery of the known bug among the causes, or of the first if there are several.
 	Bug string `json:"bug,omitempty"`
 }

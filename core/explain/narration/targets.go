@@ -1,61 +1,58 @@
 package narration
 
-// This file puts the scheduler's names for threads, connections and pending actions into words.
+// This file puts the threads, connections and messages that a script holds up into words.
 
 import (
-	"regexp"
 	"strings"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
-// targetPatterns maps names to catalog keys. The submatches are a process and, for a connection
-// between two processes, its peer.
-var targetPatterns = []struct {
-	key     string
-	pattern *regexp.Regexp
-}{
-	{"controller", regexp.MustCompile(`^(\d+)\.controller\b`)},
-	{"config", regexp.MustCompile(`^(\d+)\.config\b`)},
-	{"startup", regexp.MustCompile(`^(\d+)\.startup\b`)},
-	{"timer", regexp.MustCompile(`^timer\.(\d+)\.`)},
-	{"expiry", regexp.MustCompile(`^expiry\.(\w+)`)},
-	{"toZooKeeper", regexp.MustCompile(`^zk\.(\w+)`)},
-	{"fromZooKeeper", regexp.MustCompile(`^client\.(\w+)`)},
-	{"response", regexp.MustCompile(`^response\.([^>]+)>(\w+)`)},
-	{"request", regexp.MustCompile(`^net\.([^>]+)>(\w+).*#`)},
-	{"fetch", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.fetch`)},
-	{"alterIsr", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.alterisr`)},
-	{"shutdown", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.shutdown`)},
-	{"requests", regexp.MustCompile(`^net\.([^>]+)>(\w+)\.`)},
-	{"control", regexp.MustCompile(`^net\.([^>]+)>(\w+)`)},
+// routeOf returns what a command such as hold or delay acts on. It is zero for any other event.
+func routeOf(event *trace.Event) state.Route {
+	switch e := event.Data.(type) {
+	case events.Hold:
+		return e.Route
+	case events.Release:
+		return e.Route
+	case events.DelayAction:
+		return e.Route
+	case events.DropMessage:
+		return e.Route
+	case events.DuplicateRequest:
+		return e.Route
+	}
+	return state.Route{}
 }
 
-// brokerConnection matches the name of a connection between brokers, but not of a request on it.
-var brokerConnection = regexp.MustCompile(`^net\.\d+>[^#]*$`)
-
-// target describes what a command such as hold or delay acts on. For example, "net.0>2#3" is a
-// request from broker 0 to broker 2, and "net.0>2" is the connection of broker 0's controller to it.
-func (p phrases) target(name string) string {
-	for _, t := range targetPatterns {
-		if match := t.pattern.FindStringSubmatch(name); match != nil {
-			messages := p.format("target.messages")
-			if strings.Contains(name, "#") {
-				messages = p.format("target.message")
-			}
-			return p.format("target."+t.key, "messages", messages,
-				"owner", p.processName(match[1]), "peer", p.processName(match[len(match)-1]))
-		}
+// target describes a route, or else quotes the scheduler's name for it.
+func (p phrases) target(route state.Route, name string) string {
+	key := "target." + string(route.Kind)
+	switch {
+	case route.IsReply:
+		key += ".reply"
+	case route.Kind == state.ToBroker && route.IsSingle:
+		key += ".single"
+	case p.has(key + "." + route.Purpose):
+		key += "." + route.Purpose
 	}
-	return "`" + clip(name) + "`"
+	if !p.has(key) {
+		return "`" + clip(name) + "`"
+	}
+	return p.format(key, "messages", p.format(pick(route.IsSingle, "target.message", "target.messages")),
+		"owner", p.processName(route.Process), "peer", p.processName(route.Peer))
 }
 
 func (p phrases) processName(name string) string {
 	switch {
 	case name == "admin":
-		return p.format("target.operator")
+		return p.format("process.operator")
 	case strings.HasPrefix(name, "producer-"):
-		return p.format("target.producer", "name", clip(strings.TrimPrefix(name, "producer-")))
+		return p.format("process.producer", "name", clip(strings.TrimPrefix(name, "producer-")))
 	case strings.Trim(name, "0123456789") == "":
-		return p.format("target.broker", "name", clip(name))
+		return p.format("process.broker", "name", clip(name))
 	}
-	return p.format("target.client", "name", clip(name))
+	return p.format("process.client", "name", clip(name))
 }

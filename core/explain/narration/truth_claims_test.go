@@ -145,6 +145,9 @@ var claims = []*claim{
 	{"", `^LIST ha(s|ve) (had )?no working leader( for .*)?$`, func(w *world, m []string) bool {
 		return !w.hasWorkingLeader(m[1])
 	}},
+	{"", `^New clients find no working leader for LIST`, func(w *world, m []string) bool {
+		return !w.hasWorkingLeader(m[1]) && w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
+	}},
 	{"", `^Brokers? (.*) (?:is a stale leader|are stale leaders) of LIST`, func(w *world, m []string) bool {
 		return !slices.ContainsFunc(ids(m[1]), func(b kafka.BrokerID) bool { return !w.isStaleLeader(b, m[2]) })
 	}},
@@ -155,7 +158,9 @@ var claims = []*claim{
 			return !w.isBeingDeleted(name) && (isStale && !w.lists(`stale leaders? of LIST$`, name) ||
 				!isStale && !w.hasWorkingLeader(name) && !w.lists(`^LIST ha\w+ (had )?no working leader`, name) ||
 				len(w.partition(name).outOfSync()) > 0 &&
-					!w.lists(`^LIST ((is|are) under-replicated|rejects? writes|ha\w+ (had )?no working leader)`, name))
+					!w.lists(`^LIST ((is|are) under-replicated|rejects? writes|ha\w+ (had )?no working leader)`,
+						name) &&
+					!w.lists(`^New clients find no working leader for LIST`, name))
 		})
 	}},
 
@@ -220,11 +225,8 @@ var claims = []*claim{
 	}},
 
 	// The run as a whole
-	{"", `^The cluster is healthy`, func(w *world, _ []string) bool {
-		isUnwell := func(b kafka.BrokerID) bool {
-			return w.server(b) != nil && (w.isDown(b) || w.isPaused(b) || !w.isRegistered(b) || w.isZombie(b))
-		}
-		return w.claimsControl(w.elected()) && !w.any(isUnwell) &&
+	{"", `^Every partition has a leader and a full ISR`, func(w *world, _ []string) bool {
+		return len(w.partitions()) > 0 &&
 			!slices.ContainsFunc(w.step.Problems, func(p Problem) bool { return p.Severity == "warning" }) &&
 			!slices.ContainsFunc(w.partitions(), func(name string) bool {
 				return !w.hasWorkingLeader(name) || len(w.partition(name).outOfSync()) > 0 || w.isBeingDeleted(name)

@@ -31,7 +31,7 @@ var writeClaims = []struct {
 	says  string
 	holds func(p *probe, match []string) bool
 }{
-	{"^The cluster is healthy", func(p *probe, _ []string) bool {
+	{"^Every partition has a leader and a full ISR", func(p *probe, _ []string) bool {
 		return slices.Equal(p.accepted[kafka.AcksAll], []kafka.BrokerID{p.leader})
 	}},
 	{"^LIST ha(s|ve) (had )?no working leader", func(p *probe, _ []string) bool {

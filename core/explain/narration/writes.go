@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -52,7 +53,9 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 		}
 		return when(s.writes.isNews, showingLogs("acknowledged", string(e.Acks)).per("waitedMs"))
 	case events.TopicAutoCreated:
-		return when(!s.isLive(), rule{key: "autoCreated", show: showQuiet}.per("topic"))
+		topic, _ := zkdata.DecodeTopic(e.Topic, []byte(state.Znode(zkdata.TopicPath(e.Topic)).Data().Get(s)))
+		size := []any{"partitions", len(topic.Partitions), "replicas", len(topic.Partitions[0].Replicas)}
+		return when(!s.isLive(), rule{key: "autoCreated", args: size, show: showQuiet}.per("topic"))
 	case events.RecordsFailed:
 		return when(s.writes.isNews, showingLogs("failed", e.Timeout).per("waitedMs"))
 	case events.RecordsLost:
@@ -131,7 +134,7 @@ func (w *writeWatcher) followProducers(event *trace.Event, doc *trace.Document) 
 		t, delayed := w.status(e.Producer), e.WaitedMS >= view.StallMS
 		if delayed {
 			isNews = !t.delayed
-		} else if isSteady(e.Producer) && e.Acks == kafka.AcksLeader && isReplaced(doc, e.Broker, event.Entity) {
+		} else if isSteady(e.Producer) && e.Acks != kafka.AcksNone && isReplaced(doc, e.Broker, event.Entity) {
 			isNews, t.misdirected = !t.misdirected, true
 		}
 		t.delayed, t.failure = delayed, ""

@@ -1,7 +1,6 @@
 package fuzz
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,6 +21,9 @@ import (
 type Fuzzer struct {
 	Generator
 	NewStore func() zk.Store // returns an empty store for each run
+	// OnUnexplained, if set, is called for each incident of a generated script that has no known cause. That
+	// is no failure: where faults overlap, package incident would rather say nothing than guess.
+	OnUnexplained func(incident.Incident)
 }
 
 // Finding is a generated script that caused a violation.
@@ -29,16 +31,15 @@ type Finding struct {
 	Seed       uint64
 	Script     string   // as generated
 	Shrunk     string   // the minimized script, which the following fields describe
-	Violations []string // violations in order: invariant names, Livelock, "unexplained KIND" or "panic: ..."
+	Violations []string // violations in order: invariant names, Livelock or "panic: ..."
 	FirstEvent string   // text of the trace event with the first violation
 	Known      *Defect  // the Kafka defect that explains all violations, if any
 }
 
 // Violations that the fuzzer reports in addition to the invariants.
 const (
-	Livelock    = "livelock" // the simulation never became idle
-	Panicked    = "panic"
-	Unexplained = "unexplained" // an incident has no known cause; its kind follows
+	Livelock = "livelock" // the simulation never became idle
+	Panicked = "panic"
 )
 
 // Try generates and runs the script for a seed. It returns nil if there was no violation.
@@ -50,6 +51,13 @@ func (f Fuzzer) Try(seed uint64) (*Finding, error) {
 	first := f.check(text, seed)
 	if first.err != nil {
 		return nil, fmt.Errorf("seed %d: generated an invalid script: %w", seed, first.err)
+	}
+	if f.OnUnexplained != nil && first.trace != nil {
+		for _, found := range incident.Find(first.trace) {
+			if !found.Cause.IsKnown() && found.Kind != incident.Malfunction { // which is a violation already
+				f.OnUnexplained(found)
+			}
+		}
 	}
 	if len(first.violations) == 0 {
 		return nil, nil
@@ -94,6 +102,7 @@ func (f Fuzzer) generate(seed uint64) (text string, err error) {
 
 // verdict is the result of checking one script.
 type verdict struct {
+	trace      *trace.Trace // nil after a panic
 	violations []string
 	firstEvent string
 	lostReply  bool      // whether the response to a partition state write was lost
@@ -118,17 +127,9 @@ func (f Fuzzer) check(text string, seed uint64) (v verdict) {
 	if err == nil && r.Simulation() != nil && r.Simulation().Settled() {
 		err = r.CheckLiveness()
 	}
-	tr := r.Trace()
-	for _, event := range tr.Events {
-		v.observe(tr, event)
-	}
-	for _, found := range incident.Find(tr) {
-		// A malfunction is a violation already, and a known defect's is told from a new one below.
-		name := Unexplained + " " + string(found.Kind)
-		if !found.Cause.IsKnown() && found.Kind != incident.Malfunction && !slices.Contains(v.violations, name) {
-			v.violations = append(v.violations, name)
-			v.firstEvent = cmp.Or(v.firstEvent, tr.Text(tr.Events[max(0, found.Start.Event)]))
-		}
+	v.trace = r.Trace()
+	for _, event := range v.trace.Events {
+		v.observe(v.trace, event)
 	}
 	var limitErr sim.ActionLimitError
 	switch {

@@ -43,7 +43,8 @@ var ControllerInputs = []state.Node{
 	state.Controller(state.Any).IsActive().Node,
 	state.Context(state.Any).Epoch().Node, state.Context(state.Any).EpochZkVersion().Node,
 	state.Znode(zkdata.ControllerPath).Node, state.Znode(zkdata.ControllerEpochPath).Node,
-	state.Broker(state.Any).Up().Node, state.Broker(state.Any).State().Node, state.Holds.Node, state.Guards.Node,
+	state.Broker(state.Any).Up().Node, state.Broker(state.Any).State().Node, state.Guards.Node,
+	state.Holds.Node, state.Waits.Node,
 }
 
 // RoleOf returns a broker's role. One in another process counts as Active while it holds /controller,
@@ -150,7 +151,7 @@ func IsControllerBusy(doc *trace.Document) bool {
 
 // IsControllerHeld reports whether the script has suspended a broker's controller event thread.
 func IsControllerHeld(doc *trace.Document, broker string) bool {
-	return state.Holds.Has(doc, state.ControllerThread(broker))
+	return IsBlocked(doc, state.ThreadRoute(broker, "controller"))
 }
 
 // IsControllerStalled reports whether a broker's controller cannot process events, because its thread

@@ -20,6 +20,8 @@ type RecordTotals struct {
 	Acknowledged int64 // by a broker
 	Sent         int64 // with acks=0, to which no broker responds
 	Lost         int64 // of either kind, but not those that were deleted with their topic
+	Deleted      int64 // with their topic
+	Duplicated   int64
 	Failed       int64
 }
 
@@ -29,6 +31,16 @@ func Totals(doc *trace.Document, producer string) RecordTotals {
 	sent := p.Unconfirmed().Get(doc)
 	return RecordTotals{
 		Acknowledged: p.Acknowledged().Get(doc) - sent, Sent: sent,
-		Lost: p.Lost().Get(doc) - p.Deleted().Get(doc), Failed: p.Failed().Get(doc),
+		Lost: p.Lost().Get(doc) - p.Deleted().Get(doc), Deleted: p.Deleted().Get(doc),
+		Duplicated: p.Duplicated().Get(doc), Failed: p.Failed().Get(doc),
 	}
+}
+
+// SendsToReplacedLeader reports whether a producer has records for a broker that ZooKeeper no longer names as
+// their partition's leader. Any of them may yet be lost.
+func SendsToReplacedLeader(doc *trace.Document, producer string) bool {
+	p := state.Producer(producer)
+	leader, hasMetadata := p.Leader().Lookup(doc)
+	stored, _ := StoredState(doc, p.Partition().Get(doc).String())
+	return hasMetadata && leader >= 0 && leader != stored.Leader && (p.Running().Get(doc) || p.Pending().Get(doc) > 0)
 }

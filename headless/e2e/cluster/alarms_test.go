@@ -27,9 +27,9 @@ type alarm struct{ title, text string }
 
 var (
 	entryHeading = regexp.MustCompile(`(?m)^(\d\d:\d\d:\d\d\.\d{3}) (.) `)
-	alarmBlock   = regexp.MustCompile(`(?m)^ {15}[-!] (.*(?:\n {17}.*)*)`)
+	alarmBlock   = regexp.MustCompile(`(?m)^ {15}[-!] .*(?:\n {17}.*)*|^ {17}[-!] .*(?:\n {19}.*)*`)
 	// A title can be wrapped too. It has no period, so the text begins with the first line that starts a sentence.
-	alarmText  = regexp.MustCompile(`\n {17}[A-Z]`)
+	alarmText  = regexp.MustCompile(`\n +[A-Z]`)
 	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited)\b|\d had no|more had no|^The run`)
 )
 
@@ -42,12 +42,13 @@ func parseLog(output string, started time.Time) (entries []logEntry) {
 			at = at.AddDate(0, 0, 1)
 		}
 		entry := logEntry{time: at, isOutcome: heading[2] == "=", text: unwrapped(bodies[i])}
-		for _, block := range alarmBlock.FindAllStringSubmatch(bodies[i], -1) {
-			end := len(block[1])
-			if text := alarmText.FindStringIndex(block[1]); text != nil {
+		for _, block := range alarmBlock.FindAllString(bodies[i], -1) {
+			block = strings.TrimLeft(block, " -!")
+			end := len(block)
+			if text := alarmText.FindStringIndex(block); text != nil {
 				end = text[0]
 			}
-			entry.alarms = append(entry.alarms, alarm{unwrapped(block[1][:end]), unwrapped(block[1][end:])})
+			entry.alarms = append(entry.alarms, alarm{unwrapped(block[:end]), unwrapped(block[end:])})
 		}
 		entries = append(entries, entry)
 	}

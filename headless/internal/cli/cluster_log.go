@@ -116,9 +116,9 @@ func (l *clusterLog) print(entry feed.Entry) {
 	var text strings.Builder
 	fmt.Fprintln(&text, l.style.Dim(entry.Time.Format(logTimeFormat)), stepHeading(l.style, entry.Kind, entry.Title))
 	indent := strings.Repeat(" ", len(logTimeFormat+" * "))
-	for _, problem := range entry.Problems {
-		margin := indent[2:] // a problem comes indented as under a title
-		fmt.Fprintln(&text, prose.Indent(margin, formatProblem(l.style, problem, lessonWidth-len(margin))))
+	margin := indent[2:] // a problem comes indented as under a title
+	for _, block := range formatProblems(l.style, entry.Problems, lessonWidth-len(margin)) {
+		fmt.Fprintln(&text, prose.Indent(margin, block))
 	}
 	for _, paragraph := range entry.Text {
 		fmt.Fprintln(&text, prose.Indent(indent, prose.Wrap(terminal.Escape(paragraph), lessonWidth-len(indent))))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"controllerscope/core/explain/incident"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/headless/internal/terminal"
@@ -27,6 +28,8 @@ type fuzzSearch struct {
 	switches           []string
 	controllerOnly     bool
 	config, skew, json bool
+
+	unexplained int // the incidents so far that have no known cause
 }
 
 // fuzzReport is the output of fuzz --json.
@@ -35,6 +38,8 @@ type fuzzReport struct {
 	Runs     int           `json:"runs"`
 	Failed   int           `json:"failed"` // findings that no known Kafka defect explains
 	Findings []fuzzFinding `json:"findings"`
+	// Unexplained counts the incidents for which the narration gives no cause. They are not failures.
+	Unexplained int `json:"unexplained"`
 }
 
 // fuzzFinding is a random script that violated an invariant or could not be run.
@@ -152,13 +157,16 @@ func (f *fuzzSearch) run() error {
 			f.printFinding(finding)
 		}
 	}
-	if f.json {
+	if report.Unexplained = f.unexplained; f.json {
 		if err := f.printJSON(report); err != nil {
 			return err
 		}
 	} else {
 		for _, name := range slices.Sorted(maps.Keys(known)) {
 			f.printComment("known in 2.8.2: %s (%d of %d scripts)", name, known[name], f.runs)
+		}
+		if f.unexplained > 0 {
+			f.printComment("incidents without a known cause: %d", f.unexplained)
 		}
 		f.printComment("%d of %d scripts failed, starting at seed %d", report.Failed, f.runs, f.seed)
 	}
@@ -172,6 +180,7 @@ func (f *fuzzSearch) run() error {
 func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
 	generator := fuzz.Generator{Commands: f.commands, Switches: f.switches, ControllerOnly: f.controllerOnly}
 	fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: newEmulator}
+	fuzzer.OnUnexplained = func(incident.Incident) { f.unexplained++ }
 	found, err := fuzzer.Try(seed)
 	if err != nil || found == nil {
 		return nil, err

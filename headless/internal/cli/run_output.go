@@ -71,8 +71,8 @@ func (r *runner) printNarratedStep(step narration.Step, timeMS int64, output []s
 	}
 	title := stepHeading(r.style, step.Kind, step.Title)
 	fmt.Fprintf(r.stdout, "%s %s\n", title, r.style.Dim(fmt.Sprintf("(%.3f s)", float64(timeMS)/1000)))
-	for _, problem := range step.Problems {
-		fmt.Fprintln(r.stdout, formatProblem(r.style, problem, lessonWidth))
+	for _, block := range formatProblems(r.style, step.Problems, lessonWidth) {
+		fmt.Fprintln(r.stdout, block)
 	}
 	for _, paragraph := range step.Text {
 		fmt.Fprintln(r.stdout, prose.Indent("  ", prose.Wrap(terminal.Escape(paragraph), lessonWidth-2)))
@@ -81,6 +81,22 @@ func (r *runner) printNarratedStep(step narration.Step, timeMS int64, output []s
 		fmt.Fprintln(r.stdout, terminal.Escape(line))
 	}
 	fmt.Fprintln(r.stdout)
+}
+
+// formatProblems returns the problems of an outcome as blocks of text. Those that share a cause are indented
+// below it.
+func formatProblems(style terminal.Style, problems []narration.Problem, width int) (blocks []string) {
+	for i, problem := range problems {
+		if problem.Cause == "" {
+			blocks = append(blocks, formatProblem(style, problem, width))
+			continue
+		}
+		if i == 0 || problems[i-1].Cause != problem.Cause {
+			blocks = append(blocks, prose.Indent("  ", prose.Wrap(terminal.Escape(problem.Cause), width-2)))
+		}
+		blocks = append(blocks, prose.Indent("  ", formatProblem(style, problem, width-2)))
+	}
+	return blocks
 }
 
 // formatProblem returns a problem of an outcome as a list item, wrapped to a width. One that is critical

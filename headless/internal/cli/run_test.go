@@ -39,9 +39,6 @@ func TestOneCrashTakesAbout300Words(t *testing.T) {
 		"topic create pay [2,3,1]", "until idle", "producer start till pay-0", "clock +2s", "broker crash 2",
 		"clock +25s",
 	}, "\n"))
-	markup := regexp.MustCompile(`(?m)^[>*=] | \([\d.]+ s\)$`)
-	words := func(out string) int { return len(strings.Fields(markup.ReplaceAllString(out, ""))) }
-
 	out := mustRun(t, "run", "-f", file)
 	assert.LessOrEqual(t, words(out), 310, out)
 	assert.Contains(t, out, "* The controller elects a new leader")
@@ -49,6 +46,25 @@ func TestOneCrashTakesAbout300Words(t *testing.T) {
 	full := mustRun(t, "run", "--full", "-f", file)
 	assert.Contains(t, full, "> Broker 3 starts")
 	assert.Equal(t, 2, strings.Count(full, "Replicas learn their roles"), full)
+}
+
+func TestControllerCrashTakesAbout400Words(t *testing.T) {
+	t.Parallel()
+	out := mustRun(t, "run", "-f", tempFile(t, "crash.txt", strings.Join([]string{
+		"broker start 0", "broker start 1", "broker start 2", "until idle",
+		"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders " +
+			"--partitions 3 --replication-factor 3",
+		"until idle", "producer start app orders-0", "broker crash 0", "clock +20s",
+	}, "\n")))
+	assert.LessOrEqual(t, words(out), 430, out)
+	assert.Contains(t, out, "\nCreated topic orders.\n")
+	assert.Contains(t, out, "\n  Broker 0 crashed.\n    - orders-0 had no working leader for 18 s\n")
+	assert.Equal(t, 1, strings.Count(out, "crashed"), out)
+}
+
+// words counts the words of a narration, without its marks and times.
+func words(out string) int {
+	return len(strings.Fields(regexp.MustCompile(`(?m)^ *[>*=!-] | \([\d.]+ s\)$`).ReplaceAllString(out, "")))
 }
 
 func TestRunFindsLessonByNameOrFolder(t *testing.T) {
@@ -72,7 +88,7 @@ func TestRunVerbosePrintsEvents(t *testing.T) {
 	t.Parallel()
 	out := mustRun(t, "run", "-v", "--only", "unguarded", sampleLesson)
 	assertGolden(t, "lesson-verbose", out)
-	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n5/5  `, out)
+	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n1/1  `, out)
 }
 
 // What -v and -vv print must work in a script: a rerun can wait for any printed event.

@@ -49,10 +49,10 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 	if e.scenes != nil && len(steps) > maxDrawnSteps {
 		steps = e.abridge(steps)
 	}
-	for _, step := range steps {
+	for i, step := range steps {
 		at := started.Add(time.Duration(t.Events[step.MainEvent].TimeMS) * time.Millisecond)
 		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Problems: step.Problems, Text: step.Text}
-		entry.Transitions = diagram.Transitions(e.text, t.Events[step.From+1:step.To+1])
+		entry.Transitions = diagram.Transitions(e.text, t.Events[headed(steps, i):headed(steps, i+1)])
 		if e.scenes != nil {
 			step.Show.InFlight = e.inFlight
 			e.draw(&entry, step.From, step.To, step.Show)
@@ -61,6 +61,18 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 		}
 		e.history.add(entry)
 	}
+}
+
+// headed returns the index of the first event that belongs under the title of a step, or the end of the last
+// step. A step's range may begin with the consequences of the one before.
+func headed(steps []narration.Step, i int) int {
+	switch {
+	case i == 0:
+		return steps[0].From + 1
+	case i == len(steps):
+		return steps[i-1].To + 1
+	}
+	return min(max(steps[i].From+1, steps[i].MainEvent), steps[i].To+1)
 }
 
 // draw adds both scenes to an entry. Each viewer chooses between them, long after the events are gone.

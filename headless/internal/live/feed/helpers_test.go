@@ -5,6 +5,7 @@ package feed
 import (
 	"context"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -100,7 +101,7 @@ func (l *lab) readProblem(phrase string) string {
 	for {
 		for _, problem := range l.readUntil(phrase).end().Problems {
 			if strings.Contains(problem.Title, phrase) {
-				return problem.Text
+				return strings.TrimSpace(problem.Cause + " " + problem.Text)
 			}
 		}
 	}
@@ -111,11 +112,11 @@ func (s story) String() string {
 	for _, entry := range s {
 		lines = append(lines, entry.Title)
 		for _, problem := range entry.Problems {
-			lines = append(lines, problem.Title, problem.Text)
+			lines = append(lines, problem.Title, problem.Cause, problem.Text)
 		}
 		lines = append(lines, entry.Text...)
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return line == "" }), "\n")
 }
 
 func (s story) end() Entry { return s[len(s)-1] }

@@ -18,7 +18,7 @@ import (
 	"controllerscope/headless/internal/live"
 )
 
-// nothingVisible is what an outcome says in place of "healthy" if there are brokers in other processes.
+// nothingVisible is what an outcome ends with if all is well and there are brokers in other processes.
 const nothingVisible = "No problem is visible from this process."
 
 func TestStuckDeletionNamesItsRemedy(t *testing.T) {

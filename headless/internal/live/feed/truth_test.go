@@ -251,7 +251,7 @@ func TestOutcomeDoesNotWaitForAControllerThatIsCutOff(t *testing.T) {
 	l.readUntil("ZooKeeper cannot be read")
 	l.network.delayMS.Store(0)
 	l.network.down.Store(false)
-	l.readUntil("The cluster is healthy")
+	l.readUntil("a full ISR")
 }
 
 // Set CONTROLLERSCOPE_TEST_SEED to repeat the faults and delays of a run, though not their timing.

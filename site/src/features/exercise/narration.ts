@@ -32,9 +32,10 @@ function opening(screen: Screen, step: NarratedStep): NarratedStep {
  * Explains a problem only if all of its causes follow the event `handover`, which makes it the
  * student's own doing. Any other is theirs to diagnose, so it has only its symptom.
  */
-function visibleProblem({ severity, title, text, why = [] }: Problem, handover: number): Problem {
+function visibleProblem(problem: Problem, handover: number): Problem {
+  const { severity, title, cause = '', text, why = [], hasMore = false } = problem;
   const isOwn = why.length > 0 && why.every(({ event }) => event > handover);
-  return isOwn ? { severity, title, text, why } : { severity, title, text: '' };
+  return isOwn ? { severity, title, cause, text, why, hasMore } : { severity, title, text: '' };
 }
 
 function visibleStep(step: NarratedStep, handover: number): NarratedStep {

@@ -15,7 +15,7 @@ function shortenOutcome(step: NarratedStep, now: NarratedStep | undefined): Narr
   if (worst.severity === 'ended' && text.length > 0)
     return { ...step, title: worst.title, text: text.slice(0, 1) };
   const latest = (worst.severity !== 'ended' && now?.problems?.[0]) || worst;
-  return { ...step, title: latest.title, text: [latest.text] };
+  return { ...step, title: latest.title, text: [`${latest.cause ?? ''} ${latest.text}`.trim()] };
 }
 
 /** Keeps the commands, milestones and outcomes. Each has one paragraph, unless it is part of a burst. */

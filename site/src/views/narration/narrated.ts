@@ -5,7 +5,7 @@ import type { NarratedStep } from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Problem, Scene, Step } from '../../gen/diagram.ts';
-import { problemCards, problemText, type SceneAt } from './problems.ts';
+import { problemCards, problemsText, type SceneAt } from './problems.ts';
 import { withCode } from './prose.ts';
 
 /** Without `sceneAt`, the causes of the problems cannot be replayed. */
@@ -17,7 +17,7 @@ export function narratedText(
 ): Pick<PlayerStep, 'title' | 'text' | 'body'> {
   return {
     title: title.replaceAll('`', ''),
-    text: [...problems.map(problemText), ...paragraphs].join(' ').replaceAll('`', ''),
+    text: [...problemsText(problems), ...paragraphs].join(' ').replaceAll('`', ''),
     body: () => {
       const marked = new Set<string>();
       return html`<div class="step-text">

@@ -18,10 +18,19 @@ function severityName({ severity }: Problem): string {
   return t(`player.severity.${severity}`);
 }
 
-/** Returns what a card says while its chain is closed. */
-export function problemText(problem: Problem): string {
-  const { title, text } = problem;
-  return t('player.problem', { severity: severityName(problem), title, text });
+/** Returns the cause that a problem shares with the following ones, if it is the first of them. */
+function heading(problems: Problem[], rank: number): string {
+  const { cause = '' } = problems[rank]!;
+  return cause === problems[rank - 1]?.cause ? '' : cause;
+}
+
+/** Returns what the cards say while their chains are closed. */
+export function problemsText(problems: Problem[]): string[] {
+  return problems.map((problem, rank) => {
+    const { title, text } = problem;
+    const card = t('player.problem', { severity: severityName(problem), title, text });
+    return `${heading(problems, rank)} ${card}`.trim();
+  });
 }
 
 function handleToggle(e: Event): void {
@@ -39,7 +48,6 @@ export function carryOn(): void {
 }
 
 function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
-  if (links.length === 0) return nothing;
   const idOf = (position: number): string => `${rank}.${position}`;
   const current = links.findIndex((_, i) => idOf(i) === player.recalled.value?.id);
   const item = ({ text, event }: Link, i: number): TemplateResult => {
@@ -81,7 +89,7 @@ function bugLink(id: string | undefined): Content {
 export function problemCards(problems: Problem[], marked: Set<string>, sceneAt?: SceneAt): Content {
   if (problems.length === 0) return nothing;
   const card = (problem: Problem, rank: number): TemplateResult =>
-    html`<li class="problem-card" data-severity=${problem.severity}>
+    html`<li class="problem-card" data-severity=${problem.severity} ?data-effect=${!!problem.cause}>
       <p class="problem-title">
         <span role="img" aria-label=${severityName(problem)} title=${severityName(problem)}>
           ${icon(problem.severity === 'ended' ? 'check' : problem.severity)}
@@ -89,9 +97,11 @@ export function problemCards(problems: Problem[], marked: Set<string>, sceneAt?:
         <b>${withCode(problem.title)}</b>
       </p>
       ${problem.text ? html`<p class="problem-text">${withCode(problem.text, marked)}</p>` : nothing}
-      ${bugLink(problem.bug)} ${chain(problem.why ?? [], rank, sceneAt)}
+      ${bugLink(problem.bug)} ${problem.hasMore ? chain(problem.why ?? [], rank, sceneAt) : nothing}
     </li>`;
+  const cause = (text: string): Content =>
+    text ? html`<li class="problem-cause">${withCode(text, marked)}</li>` : nothing;
   return html`<ol class="problems">
-    ${problems.map(card)}
+    ${problems.map((problem, rank) => [cause(heading(problems, rank)), card(problem, rank)])}
   </ol>`;
 }

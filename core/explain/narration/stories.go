@@ -1,0 +1,188 @@
+package narration
+
+// This file groups incidents into stories. One crash may cause an incident for each of a hundred partitions,
+// which the reader should get as one problem.
+
+import (
+	"fmt"
+	"slices"
+
+	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka/events"
+)
+
+// story holds the incidents that one problem tells of.
+type story struct {
+	incident.Incident         // the worst of them, with the causes and the records of all
+	subjects, brokers, errors []string
+	others                    []incident.Link     // the decisive links of the other incidents, if they differ
+	waits                     []incident.Incident // the stalls of producers that it has caused
+}
+
+// stories groups incidents, and leaves out what another implies. Both are in order, the worst first.
+func stories(incidents []incident.Incident) (all []*story) {
+	byPlot := map[string]*story{}
+	add := func(i incident.Incident) {
+		if s := byPlot[plot(i)]; s != nil {
+			s.add(i)
+			return
+		}
+		byPlot[plot(i)] = &story{Incident: i, subjects: list{i.Subject}, brokers: list{i.Broker}, errors: list{i.Error}}
+		all = append(all, byPlot[plot(i)])
+	}
+	var waits []incident.Incident
+	for _, i := range withoutImplied(incidents) {
+		if i.Kind == incident.StalledWrites && i.Producer != "" {
+			waits = append(waits, i)
+		} else {
+			add(i)
+		}
+	}
+	for _, wait := range waits {
+		hasFailed := func(s *story) bool { return s.Kind == incident.FailedWrites && s.Producer == wait.Producer }
+		if slices.ContainsFunc(all, hasFailed) { // the two counts would overlap
+			wait.Records = 0
+		}
+		if i := slices.IndexFunc(all, func(s *story) bool { return s.accountsFor(wait) }); i >= 0 {
+			all[i].waits = append(all[i].waits, wait)
+		} else {
+			add(wait)
+		}
+	}
+	for _, s := range all {
+		s.subjects, s.brokers, s.errors = sortNames(s.subjects), sortNames(s.brokers), sortNames(s.errors)
+	}
+	all = mergeBrokers(all)
+	slices.SortStableFunc(all, func(a, b *story) int { return incident.Compare(a.Incident, b.Incident) })
+	return all
+}
+
+func (s *story) add(i incident.Incident) {
+	if s.Cause = s.Cause.Merge(i.Cause); i.Decisive.Reason != s.Decisive.Reason {
+		s.others = append(s.others, i.Decisive)
+	}
+	if s.Acks != i.Acks {
+		s.Acks = ""
+	}
+	s.Continuing = s.Continuing || i.Continuing
+	s.Records, s.Undone, s.Stored = s.Records+i.Records, s.Undone+i.Undone, s.Stored+i.Stored
+	s.subjects, s.brokers = append(s.subjects, i.Subject), append(s.brokers, i.Broker)
+	s.errors = append(s.errors, i.Error)
+}
+
+// withoutImplied drops the incidents that go without saying, given the others.
+func withoutImplied(incidents []incident.Incident) []incident.Incident {
+	isOffline, hasHarm := map[string]bool{}, false // by partition
+	for _, i := range incidents {
+		if i.Continuing && (i.Kind == incident.Outage || i.Kind == incident.RejectedWrites) {
+			isOffline[i.Subject] = true
+		}
+		hasHarm = hasHarm || i.Kind != incident.ReducedRedundancy
+	}
+	return slices.DeleteFunc(slices.Clone(incidents), func(i incident.Incident) bool {
+		switch i.Kind {
+		case incident.ReducedRedundancy:
+			return isOffline[i.Subject] || !i.Continuing && hasHarm
+		case incident.Duplicates:
+			return i.Records == 0
+		case incident.Malfunction:
+			return i.Subject == "" && isBlamedElsewhere(i, incidents)
+		}
+		return false
+	})
+}
+
+// mergeBrokers joins the stories in which different brokers have the same lasting trouble with the same
+// partitions, whatever the cause of each.
+func mergeBrokers(all []*story) (merged []*story) {
+	first := map[string]*story{}
+	for _, s := range all {
+		key := fmt.Sprint(s.Kind, s.Continuing, s.subjects)
+		isAboutBroker := s.Kind == incident.ReducedRedundancy || s.Kind == incident.StaleLeader && s.Continuing
+		if other := first[key]; other != nil && isAboutBroker && other.Decisive.Reason == s.Decisive.Reason {
+			other.Cause, other.brokers = other.Cause.Merge(s.Cause), sortNames(append(other.brokers, s.brokers...))
+		} else {
+			first[key], merged = s, append(merged, s)
+		}
+	}
+	return merged
+}
+
+// plot is equal for the incidents that one problem can tell of, without saying anything false about any.
+func plot(i incident.Incident) string {
+	key, cause := i.Key, fmt.Sprint(i.Decisive.Reason, i.Decisive.Name)
+	for _, link := range i.Cause.Commands() {
+		cause += fmt.Sprint(" ", link.Event)
+	}
+	seconds := (i.DurationMS() + 500) / 1000
+	switch i.Kind {
+	case incident.LostRecords, incident.Duplicates, incident.FailedWrites: // the reader wants one total
+		return fmt.Sprint(key.Kind, key.Producer, i.Records == 0)
+	case incident.Malfunction:
+		return fmt.Sprint(key)
+	case incident.ReducedRedundancy:
+		key.Subject, seconds = "", 0
+	case incident.MissedConfig, incident.RejectedController:
+		key.Broker, seconds = "", 0
+	case incident.StaleLeader, incident.StalledWrites, incident.Outage, incident.RejectedWrites,
+		incident.BlockedDeletion, incident.BlockedReassignment, incident.RefusedRequest:
+		if i.Decisive.Reason == incident.AwaitsFollower { // its sentence does not name the leader
+			i.Decisive.Broker = ""
+		}
+		key.Subject, cause = "", fmt.Sprint(cause, i.Decisive.Broker, i.Decisive.Peers, i.Decisive.Value, i.Spared)
+	}
+	return fmt.Sprint(key, cause, i.Continuing, seconds)
+}
+
+// isBlamedElsewhere reports whether another incident already names the bug that has struck.
+func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) bool {
+	return slices.ContainsFunc(incidents, func(other incident.Incident) bool {
+		return (other.Kind != incident.Malfunction || other.Subject != "") &&
+			slices.ContainsFunc(other.Cause, func(l incident.Link) bool {
+				return l.Reason == incident.KnownBug && l.Name == bug.Error
+			})
+	})
+}
+
+// accountsFor reports whether a producer has waited for nothing but the interruption that a story tells of.
+func (s *story) accountsFor(wait incident.Incident) bool {
+	const slackMS = 5000 // for the producer to find the leader and send its backlog
+	isInterruption := s.Kind == incident.Outage || s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites
+	endsAlike := s.Continuing == wait.Continuing || s.Continuing && wait.Records == 0 // its records have failed
+	return isInterruption && s.Producer == "" && slices.Contains(s.subjects, wait.Subject) &&
+		endsAlike && s.Start.TimeMS-slackMS <= wait.Start.TimeMS &&
+		wait.Start.TimeMS <= s.End.TimeMS && wait.End.TimeMS <= s.End.TimeMS+slackMS
+}
+
+// brokersLike returns the brokers of which a story's chain says the same as a link.
+func (s *story) brokersLike(link incident.Link) (brokers []string) {
+	for _, other := range s.Cause {
+		if other.Reason == link.Reason && other.Name == link.Name {
+			brokers = append(brokers, other.Broker)
+		}
+	}
+	return sortNames(brokers)
+}
+
+// blamed returns the commands that a story's text names.
+func (s *story) blamed() incident.Cause { return slices.DeleteFunc(s.Cause.Commands(), s.isOwnRequest) }
+
+// isOwnRequest reports whether a link is the request whose fate a story tells, which goes without saying.
+func (s *story) isOwnRequest(link incident.Link) bool {
+	switch e := link.Command.Data.(type) {
+	case events.StopBroker:
+		return s.Kind == incident.BlockedShutdown && e.Broker.String() == s.Broker
+	case events.SendAdminRequest, events.RunTool, events.SendZkRequest, events.UseClient:
+		isRequest := slices.Contains([]incident.Kind{
+			incident.RefusedRequest, incident.BlockedDeletion, incident.BlockedReassignment, incident.MissedConfig,
+		}, s.Kind)
+		if sent, ok := e.(events.SendAdminRequest); ok && s.Kind == incident.BlockedRequest {
+			return sent.API == s.Subject
+		}
+		isBypass := s.Decisive.Reason == incident.Unannounced || s.Decisive.Reason == incident.Command
+		subject := link.Command.Entity
+		return isRequest && !isBypass && (slices.Contains(s.subjects, subject) || s.Kind == incident.RefusedRequest &&
+			(subject == "*" || len(s.Cause.Commands()) == 1))
+	}
+	return false
+}
