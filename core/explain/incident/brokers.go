@@ -1,7 +1,12 @@
 package incident
 
-// This file explains why a broker, or the controller, cannot do its work. Each function returns nothing
-// if it can. They build on each other, from a process that is down to a cluster without a controller.
+// This file explains why a broker, or the controller, cannot do its work. The functions build on each other,
+// from a process that is down to a cluster without a controller. Each returns nil if it finds no obstacle.
+//
+// They read the state, and look up in Tracker.past which command brought it about. A Cause runs from those
+// commands to Kafka's mechanism: join concatenates chains, then appends a link, thenIfKnown does so only for a
+// chain that leads back to a command or another root, and or tries a second explanation if the first does not.
+// Where any one of several obstacles is enough, earliest picks the one to blame.
 
 import (
 	"controllerscope/core/kafka/state"
@@ -10,6 +15,7 @@ import (
 	"controllerscope/core/trace/view"
 )
 
+// isLive reports whether the trace is of a real-time cluster, whose brokers may be in other processes.
 func (t *Tracker) isLive() bool { return remote.IsLive(t.doc) }
 
 // isElsewhere reports whether a broker belongs to another process, even if it has never been seen.
@@ -20,11 +26,11 @@ func (t *Tracker) isElsewhere(broker string) bool {
 // whyUnresponsive explains why a broker is down or paused.
 func (t *Tracker) whyUnresponsive(broker string) Cause {
 	switch {
-	case view.IsUp(t.doc, broker) || remote.IsBroker(t.doc, broker):
+	case view.IsUp(t.doc, broker) || remote.IsBroker(t.doc, broker): // another process's broker is not seen to stop
 		return t.fault(state.Hold(broker).Node)
 	case t.past.stopped[broker] != nil:
 		return t.past.stopped[broker]
-	case t.past.unregistered[broker] != nil || t.isLoaded || t.isLive():
+	case t.past.unregistered[broker] != nil || t.isLoaded || t.isLive(): // it may have left before the trace began
 		return t.past.unregistered[broker]
 	}
 	return Cause{t.link(NotJoined, broker)}
@@ -35,12 +41,12 @@ func (t *Tracker) whySilent(broker string) Cause {
 	if !view.IsUp(t.doc, broker) {
 		return t.whyUnresponsive(broker)
 	}
-	return join(t.whyUnresponsive(broker), t.fault(state.IsolatedBroker(broker).Node), t.past.disconnected[broker])
+	return earliest(t.whyUnresponsive(broker), t.fault(state.IsolatedBroker(broker).Node), t.past.disconnected[broker])
 }
 
 // whyNoZooKeeper explains why a broker's requests to ZooKeeper do not complete.
 func (t *Tracker) whyNoZooKeeper(broker string) Cause {
-	return join(t.whySilent(broker), t.whyBlocked(state.SessionRoute(broker)), t.whyNoQuorum())
+	return earliest(t.whySilent(broker), t.whyBlocked(state.SessionRoute(broker)), t.whyNoQuorum())
 }
 
 func (t *Tracker) whyNoQuorum() (cause Cause) {
@@ -65,7 +71,7 @@ func (t *Tracker) whyBlocked(route state.Route) (cause Cause) {
 
 // whyStuck explains why a broker's thread, which needs ZooKeeper, makes no progress.
 func (t *Tracker) whyStuck(broker, thread string) Cause {
-	return join(t.whyNoZooKeeper(broker), t.whyBlocked(state.ThreadRoute(broker, thread)))
+	return earliest(t.whyNoZooKeeper(broker), t.whyBlocked(state.ThreadRoute(broker, thread)))
 }
 
 // whyUnregistered explains why a broker is not registered in ZooKeeper.
@@ -73,8 +79,10 @@ func (t *Tracker) whyUnregistered(broker string) Cause {
 	if remote.IsRegistered(t.doc, broker) {
 		return nil
 	}
-	cause := join(t.past.unregistered[broker], t.whyStuck(broker, "startup"))
-	switch _, wasRegistered := t.past.unregistered[broker]; {
+	cause := join(t.past.unregistered[broker], t.whyStuck(broker, "startup"),
+		t.whyBlocked(state.ThreadRoute(broker, "zk-reinit"))) // which registers it again in a new session
+	_, wasRegistered := t.past.unregistered[broker] // even if it is not known why that ended
+	switch {
 	case !wasRegistered && !t.isElsewhere(broker):
 		return cause.then(t.link(NotJoined, broker))
 	case t.isLive() && !cause.IsKnown():
@@ -102,7 +110,7 @@ func (t *Tracker) whyReplicaFailed(r replica) Cause {
 // whyUndetected says that the session that owns a broker's znode has yet to expire, if that is so.
 func (t *Tracker) whyUndetected(broker, znode string) Cause {
 	session := state.Session(state.Znode(znode).EphemeralOwner().Get(t.doc))
-	// In real time, a command takes a moment to end a session, but not its timeout.
+	// On a real ZooKeeper, a session that a command has ended lingers for a moment. That is no timeout.
 	if session.ExpiresAtMS().Exists(t.doc) && t.past.sessionEnded[broker] == nil {
 		timeoutMS := int64(session.TimeoutMS().Get(t.doc))
 		return t.whyBlocked(state.Route{Kind: state.ToExpiry, Process: broker}).
@@ -117,7 +125,7 @@ func (t *Tracker) whyNoControl() Cause {
 		return cause
 	}
 	switch broker, role := view.CurrentController(t.doc); {
-	case role == view.Fenced:
+	case role == view.Fenced: // its writes fail the check of /controller_epoch
 		return t.past.written[zkdata.ControllerEpochPath].then(t.link(OutdatedEpoch, broker))
 	case role == view.Unelected:
 		return t.past.written[zkdata.ControllerPath].then(t.link(Unelected, broker))
@@ -126,7 +134,7 @@ func (t *Tracker) whyNoControl() Cause {
 	case state.Znodes.Has(t.doc, zkdata.ControllerPath): // but no running broker claims it
 		owner := state.Session(state.Znode(zkdata.ControllerPath).EphemeralOwner().Get(t.doc)).Client().Get(t.doc)
 		if edit := t.past.written[zkdata.ControllerPath]; edit != nil || !state.Brokers.Has(t.doc, owner) {
-			return edit.ifKnown(t.link(NoCandidate, ""))
+			return edit.thenIfKnown(t.link(NoCandidate, ""))
 		}
 		return t.whyNotReplaced(owner)
 	case view.LacksController(t.doc):
@@ -143,12 +151,12 @@ func (t *Tracker) whyNotReplaced(broker string) Cause {
 		earlier := t.past.dropped[broker].or(func() Cause { return t.past.exited[broker] })
 		return join(stuck.or(func() Cause { return earlier }), undetected)
 	}
-	return stuck.ifKnown(t.link(KeepsControl, broker))
+	return stuck.thenIfKnown(t.link(KeepsControl, broker))
 }
 
 // whyNoElection explains why no broker creates /controller.
 func (t *Tracker) whyNoElection() Cause {
-	vacancy := t.past.lostControl[""]
+	vacancy := t.past.lostControl[""] // by whichever broker had it last
 	if failure := t.past.failedElection; failure != nil {
 		return join(vacancy, t.whyAbnormal(""), failure)
 	}
@@ -156,20 +164,20 @@ func (t *Tracker) whyNoElection() Cause {
 	for _, candidate := range state.Brokers.Names(t.doc) {
 		stuck := t.whyStuck(candidate, "controller").or(func() Cause { return t.whyStuck(candidate, "startup") })
 		if cause := t.past.missedVacancy[candidate]; cause != nil {
-			missed = cause
+			missed = join(missed, cause)
 		} else if stuck == nil { // it is about to try
-			return vacancy.ifKnown(t.link(AwaitsElection, ""))
+			return vacancy.thenIfKnown(t.link(AwaitsElection, ""))
 		}
 		obstacles = join(obstacles, stuck)
 	}
 	if missed != nil {
 		return join(vacancy, obstacles, missed)
 	}
-	return join(vacancy, obstacles).ifKnown(t.link(NoCandidate, ""))
+	return join(vacancy, obstacles).thenIfKnown(t.link(NoCandidate, ""))
 }
 
 // whyRejecting explains why a broker rejects the requests of the active controller. Controller epochs only
-// rise, so that takes an edit of /controller_epoch.
+// rise, so that takes an edit of /controller_epoch, which the latest election has since overwritten.
 func (t *Tracker) whyRejecting(broker string) Cause {
 	controller, role := view.CurrentController(t.doc)
 	epoch, isKnown := state.Context(controller).Epoch().Lookup(t.doc)
@@ -183,15 +191,17 @@ func (t *Tracker) whyRejecting(broker string) Cause {
 
 // whyUninformed explains why the controller's requests do not take effect on a broker.
 func (t *Tracker) whyUninformed(broker string) Cause {
-	cause := join(t.whyUnresponsive(broker), t.whyUnregistered(broker))
+	cause := earliest(t.whyUnresponsive(broker), t.whyUnregistered(broker))
 	if controller, _ := view.CurrentController(t.doc); controller != "" {
-		cause = join(cause, t.whyBlocked(state.RequestRoute(controller, broker, "control")), t.whyRejecting(broker))
+		cause = earliest(cause, t.whyBlocked(state.RequestRoute(controller, broker, "control")), t.whyRejecting(broker))
 	}
+	// A broker that does get a LeaderAndIsr request still has to read the topic's config before it creates a log.
 	return cause.or(t.whyNoControl).
-		or(func() Cause { return t.whyNoZooKeeper(broker).ifKnown(t.link(AwaitsLogConfig, broker)) })
+		or(func() Cause { return t.whyNoZooKeeper(broker).thenIfKnown(t.link(AwaitsLogConfig, broker)) })
 }
 
-// whyUnheard explains why the controller does not act on a broker's requests with a purpose.
+// whyUnheard explains why the controller does not act on a broker's requests. The purpose, such as "alterisr",
+// selects one of the broker's connections.
 func (t *Tracker) whyUnheard(broker, purpose string) Cause {
 	cause := t.whyNoControl()
 	if controller, _ := view.CurrentController(t.doc); controller != "" {
@@ -200,7 +210,9 @@ func (t *Tracker) whyUnheard(broker, purpose string) Cause {
 	return cause.or(func() Cause { return t.whyUninformed(broker) }) // it does not know whom to ask
 }
 
+// controllerConditions finds a missing controller, zombie controllers, and brokers that reject the controller.
 func (t *Tracker) controllerConditions() (conditions []condition) {
+	// A real-time cluster that cannot read ZooKeeper knows nothing, unless the reason is a lost quorum.
 	if state.Unverified.Get(t.doc) && !state.QuorumLost.Get(t.doc) || !state.Brokers.Exists(t.doc) {
 		return nil
 	}

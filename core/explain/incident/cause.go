@@ -3,9 +3,11 @@ package incident
 // This file defines the chain of causes that leads to an incident.
 
 import (
+	"math"
 	"slices"
 
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // Reason is the kind of a link. The comments name the fields of the link that it uses.
@@ -162,11 +164,27 @@ func join(chains ...Cause) (joined Cause) {
 	return joined
 }
 
+// earliest joins those of several obstacles that arose first. Each is enough by itself, so a later one has
+// changed nothing. It becomes the cause if it outlasts the others.
+func earliest(obstacles ...Cause) Cause {
+	sinceMS := func(c Cause) int64 {
+		if i := slices.IndexFunc(c, Link.IsRoot); i >= 0 {
+			return c[i].TimeMS
+		}
+		return math.MaxInt64
+	}
+	firstMS := int64(math.MaxInt64)
+	for _, obstacle := range obstacles {
+		firstMS = min(firstMS, sinceMS(obstacle))
+	}
+	return join(slices.DeleteFunc(obstacles, func(c Cause) bool { return sinceMS(c)-firstMS >= view.StallMS })...)
+}
+
 // then returns the chain with a link at its end.
 func (c Cause) then(link Link) Cause { return join(c, Cause{link}) }
 
-// ifKnown is like then, but returns nothing for a chain that explains nothing.
-func (c Cause) ifKnown(link Link) Cause {
+// thenIfKnown is like then, but returns nothing for a chain that explains nothing.
+func (c Cause) thenIfKnown(link Link) Cause {
 	if !c.IsKnown() {
 		return nil
 	}

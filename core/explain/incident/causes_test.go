@@ -84,6 +84,27 @@ func TestCauses(t *testing.T) {
 		"hold 0; zk create /admin/delete_topics/u; clock 2s; zk lose-quorum; release 0; clock 2s; " +
 			"zk regain-quorum; clock 5s",
 		incident.RefusedRequest, []string{"/admin/delete_topics/u"}, incident.NoPartition,
+	}, {
+		"producer start p t-0; clock 6s; zk cut 1; clock 30s; zk lose-quorum; clock 2s; zk regain-quorum; clock 10s",
+		incident.LostRecords, []string{"broker 1"}, incident.Unreplicated,
+	}, {
+		"zk lose-quorum; clock 5s; lag 2 t-0; clock 2s; catch-up 2; clock 3s",
+		incident.StalledWrites, []string{"broker 2"}, incident.AwaitsFollower,
+	}, {
+		"broker pause 2; clock 5s; hold net.2>1.fetch; clock 2s; release net.2>1.fetch; clock 25s",
+		incident.StalledWrites, []string{"broker 2"}, incident.AwaitsFollower,
+	}, {
+		"hold net.2>1.fetch; clock 2s; lag 2 t-0; clock 2s; release net.2>1.fetch; clock 5s",
+		incident.StalledWrites, []string{"net.2>1.fetch", "broker 2"}, incident.AwaitsFollower,
+	}, {
+		"hold 1.zk-reinit; zk expire 1; clock 30s",
+		incident.StaleLeader, []string{"1.zk-reinit", "broker 1"}, incident.NotDeposed,
+	}, {
+		"hold 1.shutdown; broker stop 1; clock 60s",
+		incident.BlockedShutdown, []string{"1.shutdown", "broker 1"}, incident.Command,
+	}, {
+		"hold net.admin>0.api; topic delete t; clock 20s",
+		incident.BlockedRequest, []string{"net.admin>0.api", "t"}, incident.Command,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }

@@ -25,11 +25,11 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	var changes Cause
 	for _, broker := range state.Names(kafka.Without(old.ISR, stored.ISR)...) {
 		r := replica{partition, broker}
-		cause := t.whyOffline(r).ifKnown(t.link(LeftISR, broker))
+		cause := t.whyOffline(r).thenIfKnown(t.link(LeftISR, broker))
 		if stored.LeaderEpoch == old.LeaderEpoch && existed { // the leader has asked for it
-			cause = t.whyNotFetching(r, oldLeader).ifKnown(t.link(FellBehind, broker))
+			cause = t.whyNotFetching(r, oldLeader).thenIfKnown(t.link(FellBehind, broker))
 		}
-		p.leftISR[r] = cause.or(func() Cause { return t.whyWritten(r).ifKnown(t.link(LeftISR, broker)) })
+		p.leftISR[r] = cause.or(func() Cause { return t.whyWritten(r).thenIfKnown(t.link(LeftISR, broker)) })
 		changes = join(changes, p.leftISR[r])
 		delete(p.keptOut, r)
 	}

@@ -93,7 +93,7 @@ func (t *Tracker) whyOutdated(entity, broker string) Cause {
 	case deaf != nil && processed < number:
 		return join(change, deaf).then(t.link(Unread, broker))
 	case !state.Watches.Has(t.doc, zkdata.ConfigChangesPath):
-		return t.past.edited[zkdata.ConfigChangesPath].ifKnown(t.link(Unwatched, broker))
+		return t.past.edited[zkdata.ConfigChangesPath].thenIfKnown(t.link(Unwatched, broker))
 	}
 	return nil
 }
@@ -136,14 +136,18 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 		conditions = append(conditions, condition{key, t.whyNotDeleted(partitions)})
 	}
 	for _, broker := range state.Brokers.Names(t.doc) {
-		if t.stateOf(broker) == server.PendingControlledShutdown {
-			key := Key{Kind: BlockedShutdown, Broker: broker}
-			conditions = append(conditions, condition{key, t.whyNotShutDown(broker)})
+		shutdown := Key{Kind: BlockedShutdown, Broker: broker}
+		held := t.whyBlocked(state.ThreadRoute(broker, "shutdown"))
+		if held != nil && t.past.stopped[broker] != nil && view.IsUp(t.doc, broker) {
+			conditions = append(conditions, condition{shutdown, join(t.past.stopped[broker], held)})
+		} else if t.stateOf(broker) == server.PendingControlledShutdown {
+			conditions = append(conditions, condition{shutdown, t.whyNotShutDown(broker)})
 		}
 		channel := adminChannelPrefix + broker
 		for _, id := range state.Requests.At(channel).Names(t.doc) {
 			key := Key{Kind: BlockedRequest, Subject: state.Request(channel, id).API().Get(t.doc), Broker: broker}
-			if cause := t.whyNoZooKeeper(broker); cause.IsKnown() {
+			cause := earliest(t.whyBlocked(state.RequestRoute("admin", broker, "api")), t.whyNoZooKeeper(broker))
+			if cause.IsKnown() {
 				conditions = append(conditions, condition{key, join(t.past.sent[key.Subject], cause)})
 			} else if t.open[key] != nil { // a broker that has recovered may still never respond
 				conditions = append(conditions, condition{Key: key})
@@ -181,14 +185,14 @@ func (t *Tracker) isUnderway(partition string) bool {
 func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 	missing, leader := t.missingTargets(partition), t.leaderOf(partition)
 	if kind, outage := t.interruption(partition); kind == Outage && len(missing) > 0 {
-		cause = outage.ifKnown(t.link(AwaitsLeader, ""))
+		cause = outage.thenIfKnown(t.link(AwaitsLeader, ""))
 	} else {
 		for _, broker := range missing {
 			cause = join(cause, t.whyNotFetching(replica{partition, broker}, leader))
 		}
-		cause = cause.ifKnown(t.link(AwaitsISR, "", missing...)).
+		cause = cause.thenIfKnown(t.link(AwaitsISR, "", missing...)).
 			or(func() Cause { return t.whyProposalBlocked(partition, leader) }).
-			or(func() Cause { return t.whyNoControl().ifKnown(t.link(NeedsControl, "")) })
+			or(func() Cause { return t.whyNoControl().thenIfKnown(t.link(NeedsControl, "")) })
 	}
 	if cause == nil {
 		return nil
@@ -199,12 +203,12 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 // whyNotDeleted explains why the deletion of a topic, which has the given partitions, does not finish.
 func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 	controller, _ := view.CurrentController(t.doc)
-	cause := t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
+	cause := t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 	var replicas Cause
 	var awaited []string
 	for _, partition := range partitions {
 		if t.isMoving(partition) && cause == nil {
-			cause = t.whyNotMoved(partition).ifKnown(t.link(AwaitsReassignment, ""))
+			cause = t.whyNotMoved(partition).thenIfKnown(t.link(AwaitsReassignment, ""))
 		}
 		for _, broker := range state.Names(t.past.assigned[partition].Replicas...) {
 			cached := state.Context(controller).ReplicaState(partition + "@" + broker)
@@ -220,7 +224,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 		}
 	}
 	slices.Sort(awaited)
-	replicas = replicas.ifKnown(t.link(AwaitsReplicas, "", slices.Compact(awaited)...))
+	replicas = replicas.thenIfKnown(t.link(AwaitsReplicas, "", slices.Compact(awaited)...))
 	// A broker with a failed replica looks healthy, so nothing else would suggest restarting it.
 	if i := slices.IndexFunc(replicas, func(l Link) bool { return l.Reason == ReplicaFailed }); i >= 0 {
 		replicas = replicas.then(replicas[i])
@@ -233,7 +237,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 
 // whyNotShutDown explains why a broker's controlled shutdown has not succeeded.
 func (t *Tracker) whyNotShutDown(broker string) Cause {
-	cause := join(t.whyNoZooKeeper(broker), t.whyUnheard(broker, "shutdown")).ifKnown(t.link(Unanswered, broker))
+	cause := join(t.whyNoZooKeeper(broker), t.whyUnheard(broker, "shutdown")).thenIfKnown(t.link(Unanswered, broker))
 	if t.past.shutdowns[broker] == events.ShutdownPartitionsRemain {
 		cause = nil
 		for _, partition := range state.Broker(broker).Replicas().Names(t.doc) {
@@ -246,7 +250,7 @@ func (t *Tracker) whyNotShutDown(broker string) Cause {
 	// After an attempt without a controller, it waits out its backoff even if there is one again.
 	if r := t.open[Key{Kind: NoController}]; cause == nil && r != nil &&
 		t.past.shutdowns[broker] == events.ShutdownFailed {
-		cause = r.Cause.ifKnown(t.link(Unanswered, broker))
+		cause = r.Cause.thenIfKnown(t.link(Unanswered, broker))
 	}
 	if cause == nil {
 		return nil
@@ -327,7 +331,7 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 		if len(replicas) > 0 {
 			preferred := replica{subject, replicas[0].String()}
 			cause = t.whyOffline(preferred).or(func() Cause { return t.whyNotInSync(preferred) }).
-				ifKnown(t.link(NotEligible, preferred.broker))
+				thenIfKnown(t.link(NotEligible, preferred.broker))
 		}
 	case kafka.ELIGIBLE_LEADERS_NOT_AVAILABLE.Error():
 		cause = t.whyNoLeader(subject)
@@ -349,12 +353,12 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
 		cause = join(t.past.written[zkdata.DeleteTopicPath(subject)],
-			t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).ifKnown(t.link(NoPartition, ""))
+			t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).thenIfKnown(t.link(NoPartition, ""))
 	case kafka.NOT_CONTROLLER.Error(), kafka.REQUEST_TIMED_OUT.Error():
-		cause = t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
+		cause = t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 	default:
 		if strings.ToUpper(code) != code { // it is not an error code, so there was no response
-			cause = t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
+			cause = t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 		}
 	}
 	return cause
@@ -368,8 +372,8 @@ func (t *Tracker) observeExit(broker, message string) {
 	cause := join(t.past.faults[failedDiskKey(broker)], t.blame()).then(t.link(Error, broker).withName(message))
 	t.past.stopped[broker] = cause // so that nothing else is taken for the reason why it is down
 	if remote.IsRegistered(t.doc, broker) && strings.Contains(message, zk.NodeExists.Error()) {
-		cause = join(t.past.exited[broker], t.past.written[registration(broker)]).ifKnown(t.link(OldSession, broker)).
-			or(func() Cause { return cause })
+		cause = join(t.past.exited[broker], t.past.written[registration(broker)]).
+			thenIfKnown(t.link(OldSession, broker)).or(func() Cause { return cause })
 	} else {
 		cause = join(t.fault(state.IsolatedBroker(broker).Node), t.whyNoQuorum(), cause)
 	}

@@ -16,6 +16,8 @@ import (
 	"controllerscope/core/trace/view"
 )
 
+// partitionConditions finds interrupted writes, stale leaders and replicas outside the ISR. It also adds the
+// causes to Tracker.past, because a later failure hides them.
 func (t *Tracker) partitionConditions() (conditions []condition) {
 	// A partition whose znodes were deleted by hand lives on in the controller's cache.
 	partitions := state.Context(view.PrimaryController(t.doc)).Leaderships().Names(t.doc)
@@ -118,14 +120,15 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 		stored.ISR = replicas
 	}
 	var cause Cause
+	isCustom := t.past.decisions[partition] == CustomRule // a learner's rule may pass over any replica
 	for _, broker := range state.Names(stored.ISR...) {
 		offline := t.whyOffline(replica{partition, broker})
-		if offline == nil && t.past.decisions[partition] != CustomRule { // it could be elected
-			return t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
+		if offline == nil && !isCustom { // it could be elected
+			return t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 		}
 		cause = join(cause, offline)
 	}
-	if t.past.decisions[partition] == CustomRule {
+	if isCustom {
 		return cause.then(t.link(CustomRule, ""))
 	}
 	cause = join(t.whyOthersLeftISR(partition), cause)
@@ -134,7 +137,7 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	case !slices.ContainsFunc(replicas, isOnline):
 		return cause.then(t.link(NoReplica, ""))
 	case configdef.IsTrue(t.storedConfig(topicOf(partition), dynconfig.UncleanLeaderElection)):
-		return join(cause, t.whyNoControl().ifKnown(t.link(NeedsControl, "")))
+		return join(cause, t.whyNoControl().thenIfKnown(t.link(NeedsControl, "")))
 	}
 	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
 }
@@ -187,16 +190,16 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 		}
 	}
 	if cause := join(unresponsive, t.whyOffline(leader)); cause != nil {
-		if others, isAlone := t.whyNoOtherReplica(leader); isAlone { // no controller could help
-			return join(others, cause).then(t.link(NoReplica, ""))
+		if all, isAlone := t.whyAllOffline(leader); isAlone { // no controller could help
+			return join(all, cause).then(t.link(NoReplica, ""))
 		}
-		noControl := t.whyNoControl().ifKnown(t.link(NeedsControl, ""))
+		noControl := t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 		return join(cause, noControl.or(func() Cause { return t.whyEdited(leader.partition) }))
 	}
 	// It is running, so it has either been elected or restarted without being told its role.
 	cause := t.whyRestarted(leader.broker)
 	for _, broker := range state.Names(t.past.assigned[leader.partition].Replicas...) {
-		deposed := t.past.deposed[replica{leader.partition, broker}]
+		deposed := t.past.deposed[replica{leader.partition, broker}] // its last link names the successor
 		if len(deposed) > 0 && deposed[len(deposed)-1].Broker == leader.broker && deposed.isLaterThan(cause) {
 			cause = deposed
 		}
@@ -204,11 +207,12 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 	if uninformed := t.whyUninformed(leader.broker); uninformed != nil {
 		return join(cause, uninformed).then(t.link(NotPromoted, leader.broker))
 	}
+	// Nothing holds up the request, so the election or restart is not why it has yet to arrive.
 	return t.whyEdited(leader.partition).then(t.link(NotPromoted, leader.broker))
 }
 
-// whyNoOtherReplica explains why a partition's other replicas are offline, if all of them are.
-func (t *Tracker) whyNoOtherReplica(r replica) (cause Cause, areOffline bool) {
+// whyAllOffline explains why a partition's replicas are offline, if all but r, which is known to have failed, are.
+func (t *Tracker) whyAllOffline(r replica) (cause Cause, areOffline bool) {
 	for _, broker := range state.Names(t.past.assigned[r.partition].Replicas...) {
 		offline := t.whyOffline(replica{r.partition, broker})
 		if broker != r.broker && offline == nil {
@@ -244,7 +248,8 @@ func (t *Tracker) whyStale(r replica) Cause {
 func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 	var cause Cause
 	var awaited []string
-	for _, follower := range state.Names(state.Broker(leader).Replica(partition).ISR().Get(t.doc)...) {
+	isr := slices.Sorted(slices.Values(state.Broker(leader).Replica(partition).ISR().Get(t.doc)))
+	for _, follower := range state.Names(isr...) {
 		if follower == leader || t.isElsewhere(follower) || availability.Fetches(t.doc, follower, leader, partition) {
 			continue
 		}
@@ -254,9 +259,10 @@ func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 		} else if t.whyReplicaFailed(replica{partition, follower}) != nil { // it reports that through ZooKeeper
 			cause = join(cause, t.whyNoZooKeeper(follower))
 		}
-		cause = join(cause, t.whyNoQuorum().Commands()) // no follower can be removed without one
+		if t.whySilent(follower) != nil { // its session cannot expire without a quorum
+			cause = join(cause, t.whyNoQuorum().Commands())
+		}
 	}
-	slices.Sort(awaited)
 	return join(cause.then(t.link(AwaitsFollower, leader, awaited...)), t.whyProposalBlocked(partition, leader))
 }
 
@@ -264,7 +270,7 @@ func (t *Tracker) whyProposalBlocked(partition, leader string) Cause {
 	if !t.past.proposing[partition] {
 		return nil
 	}
-	return t.whyUnheard(leader, "alterisr").ifKnown(t.link(ProposalBlocked, leader))
+	return t.whyUnheard(leader, "alterisr").thenIfKnown(t.link(ProposalBlocked, leader))
 }
 
 // whyNotFetching explains why a follower does not copy a leader's records.
@@ -273,9 +279,9 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	if cause != nil && !view.IsUp(t.doc, r.broker) { // no other fault matters until it has restarted
 		return cause
 	}
-	cause = join(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), t.whyReplicaFailed(r))
+	cause = earliest(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), t.whyReplicaFailed(r))
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
-		cause = join(cause, t.past.lagging[r])
+		cause = earliest(cause, t.past.lagging[r])
 	}
 	if cause != nil || availability.Fetches(t.doc, r.broker, leader, r.partition) {
 		return cause
@@ -289,12 +295,12 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 		Get(t.doc) >= epoch && leader == t.leaderOf(r.partition) {
 		behind = r.broker
 	}
-	restarted, uninformed := t.whyRestarted(r.broker), t.whyUninformed(behind)
+	restarted, uninformed := t.whyRestarted(behind), t.whyUninformed(behind)
 	isInSync := slices.Contains(state.Names(t.past.stored[r.partition].ISR...), r.broker)
-	if restarted == nil && uninformed.IsKnown() && isInSync { // it was fetching until then
+	if restarted == nil && uninformed.IsKnown() && isInSync { // so the new leader epoch is what stopped its fetches
 		uninformed = join(t.past.newEpoch[r.partition], uninformed)
 	}
-	return join(restarted, uninformed).ifKnown(t.link(Fenced, behind))
+	return join(restarted, uninformed).thenIfKnown(t.link(Fenced, behind))
 }
 
 // whyNotInSync explains why a replica has left the ISR and is not back.
@@ -311,7 +317,8 @@ func (t *Tracker) whyNotInSync(r replica) Cause {
 	if len(obstacle) == 0 { // it is catching up
 		return join(t.past.keptOut[r], cause)
 	}
-	if obstacle[len(obstacle)-1].Reason == Command { // which does not say how it did harm
+	// The last link is told as the mechanism. A bare command is none, so the way it left the ISR comes last.
+	if obstacle[len(obstacle)-1].Reason == Command {
 		return join(obstacle, cause)
 	}
 	return join(cause, obstacle)

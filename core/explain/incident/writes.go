@@ -212,10 +212,12 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 	case !t.isAssigned(partition):
 		cause = join(cause, t.whyEdited(partition), t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]).
 			then(t.link(NoPartition, ""))
-	case to >= 0 && broker != leader && kind != Outage:
+	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
 		cause = join(cause, t.whyMisdirected(replica{partition, broker}))
+	case to >= 0 && broker != leader && kind != Outage:
+		cause = join(cause, t.whyMisdirected(replica{partition, broker}), t.whyNoMetadata(producer))
 	case to < 0 && kind != Outage:
-		cause = join(cause, t.whyLeaderUnknown(partition))
+		cause = join(cause, t.whyLeaderUnknown(partition), t.whyNoMetadata(producer))
 	case kind == "" && broker == leader && t.availability.At(partition, t.position).Broker != int(to):
 		cause = join(cause, t.whyNotLeading(replica{partition, leader})) // its predecessor is still at work
 	default:
@@ -266,7 +268,19 @@ func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
 			cause = join(cause, t.whyUninformed(broker))
 		}
 	}
-	return cause.ifKnown(t.link(LeaderUnknown, ""))
+	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
+}
+
+// whyNoMetadata explains why a producer cannot ask any broker for metadata.
+func (t *Tracker) whyNoMetadata(producer string) (cause Cause) {
+	for _, broker := range state.Brokers.Names(t.doc) {
+		blocked := t.whyBlocked(state.RequestRoute("producer-"+producer, broker, "metadata"))
+		if blocked == nil && view.IsResponsive(t.doc, broker) {
+			return nil
+		}
+		cause = join(cause, blocked)
+	}
+	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
 }
 
 func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknowledged) {
@@ -333,7 +347,12 @@ func (t *Tracker) observeLoss(partition string, e events.RecordsLost) {
 	}
 	key := writeKey(LostRecords, partition, e.Write)
 	key.Broker = a.broker
-	t.add(key, t.whyLost(partition, e.Leader, a).or(func() Cause { return w.commands[a.First] })).Records += e.Records
+	cause := t.whyLost(partition, e.Leader, a).or(func() Cause { return w.commands[a.First] })
+	// Each way of losing records has its own remedy, so it is an incident of its own.
+	if r := t.open[key]; r != nil && len(cause) > 0 && cause[len(cause)-1].Reason != r.Decisive.Reason {
+		t.close(r, r.End)
+	}
+	t.add(key, cause).Records += e.Records
 }
 
 // whyLost explains why a partition's leader lacks acknowledged records. If there is no leader, every log does.

@@ -35,7 +35,7 @@ var inputs = []struct {
 	{
 		name: "stale-leader-commits",
 		outcome: list{
-			"28 acknowledged records from producer `app` are lost in orders-0, and the loss continues",
+			"28 records from producer `app` are lost in all, 9 more than before, and the loss continues",
 			"its own copy of the ISR has only broker 0, so it acknowledges even `acks=all`",
 		},
 		never: list{"1 acknowledged record"},
@@ -45,6 +45,8 @@ var inputs = []struct {
 		outcome: list{"[warning] New clients find no working leader for orders-0", "still acknowledges its writes"},
 		never:   list{"orders-0 has no working leader", "orders-1 have no working"},
 	},
+	{name: "two-ways-to-lose", outcome: list{"59 acknowledged records", "not in the ISR. With `acks=1`"}},
+	{name: "metadata-held", outcome: list{"could not get the current leader"}, never: list{"kept sending"}},
 	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
 	{
 		name:    "healthy-while-rejected",

@@ -18,19 +18,20 @@ import (
 // problems returns the problems of an outcome, the worst first, except that those with one cause stay together.
 func (n *Narrator) problems(incidents []incident.Incident) (problems []Problem) {
 	var causes []string
-	effects := map[string][]*story{} // by cause
+	var effects [][]*story // of each cause
 	for _, s := range stories(incidents) {
 		cause := n.text.sentence(s.blamed())
-		if effects[cause] == nil {
-			causes = append(causes, cause)
+		if i := slices.Index(causes, cause); i >= 0 && cause != "" {
+			effects[i] = append(effects[i], s)
+		} else {
+			causes, effects = append(causes, cause), append(effects, []*story{s})
 		}
-		effects[cause] = append(effects[cause], s)
 	}
-	given := map[string]bool{} // the mechanisms so far
-	for _, cause := range causes {
-		for _, s := range effects[cause] {
+	given := map[string]bool{} // the mechanisms that this outcome has explained
+	for i, cause := range causes {
+		for _, s := range effects[i] {
 			problem, text := n.problem(s), n.details(s, given)
-			if len(effects[cause]) > 1 {
+			if len(effects[i]) > 1 {
 				problem.Cause = cause
 			} else {
 				text = append(list{cause}, text...)
@@ -73,7 +74,8 @@ func (n *Narrator) details(s *story, given map[string]bool) (text []string) {
 		}
 	}
 	for _, link := range s.Cause {
-		// A rebalance is the one thing that Kafka does unasked, so the commands alone would not explain it.
+		// Moving leadership back to the preferred replica is the one thing that Kafka does unasked, so the commands
+		// alone would not explain it.
 		isCause := link.IsRoot() && link.Reason != incident.Command || link.Reason == incident.Rebalanced
 		if isCause && link.Reason != s.Decisive.Reason {
 			add(n.text.link(link, s.brokersLike(link)...))
@@ -91,9 +93,12 @@ func (n *Narrator) details(s *story, given map[string]bool) (text []string) {
 // mechanism returns the sentence for a story's decisive link, or "" if the reader does not need it.
 func (n *Narrator) mechanism(s *story, given map[string]bool) string {
 	sentence := n.text.link(s.Decisive)
-	if s.Decisive.Broker == s.Broker && s.Kind != incident.MissedConfig { // it holds for each of the brokers
+	// A story can cover several brokers. They share the mechanism, unless each has missed a config in its own way.
+	if s.Decisive.Broker == s.Broker && s.Kind != incident.MissedConfig {
 		sentence = n.text.link(s.Decisive, s.brokers...)
 	}
+	// A problem keeps its mechanism for as long as it continues. Its end does not repeat it, and neither does a
+	// second problem in the same outcome. Without a cause, the mechanism is all there is to say.
 	isOver := !s.Continuing && !s.IsCritical()
 	isRepeat := given[sentence] || isOver && n.reported.continuing[s.ID] == s.Decisive.Reason
 	given[sentence] = true
@@ -134,7 +139,7 @@ func (p phrases) title(s *story) string {
 		}
 	case incident.RefusedRequest:
 		isCode := s.Error != "" && strings.ToUpper(s.Error) == s.Error
-		key += pick(isCode && s.Decisive.Name != s.Error, ".error", "") // or else the text gives it
+		key += pick(isCode && s.Decisive.Name != s.Error, ".error", "") // unless the mechanism names the code
 		request = p.refusedRequest(s)
 	}
 	names := pick(slices.Equal(s.subjects, list{"*"}), p.format("list.allPartitions"), p.list(s.subjects))
