@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	worstProblem = ".problem-card:first-child"
+	worstProblem = ".problem-card:nth-child(1 of .problem-card)"
+	withChain    = ".problem-card:nth-child(1 of :has(summary))" // the first that offers "Why?"
 	currentCause = ".cause[aria-current]"
 )
 
@@ -34,13 +35,13 @@ func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {
 	p.waitForText("#live", p.text(worstProblem+" .problem-text"))
 	position := p.eventIndex()
 
-	p.focus(worstProblem + " summary")
+	p.focus(withChain + " summary")
 	p.typeKeys(kb.Enter + kb.Tab + kb.Enter)
 	require.Contains(t, p.text(currentCause), "Broker 0 crashed")
 	p.waitForCount(newController, 0)
 	require.Equal(t, "Replay 0:02", p.text(".recall-label"))
 	p.requireAccessible("replay of a cause")
-	for range p.count(worstProblem+" button.cause") - 1 {
+	for range p.count(withChain+" button.cause") - 1 {
 		p.typeKeys(kb.Tab + kb.Enter)
 		require.True(t, eval[bool](p, "document.activeElement === "+query(currentCause)))
 		p.requireUncovered(currentCause)
@@ -49,13 +50,13 @@ func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {
 	p.typeKeys(kb.Tab + kb.Enter) // Back to the present
 	p.waitFor(newController)
 	require.False(t, p.exists(".recall-label"))
-	require.True(t, eval[bool](p, "document.activeElement === "+query(worstProblem+" [open] summary")))
+	require.True(t, eval[bool](p, "document.activeElement === "+query(withChain+" [open] summary")))
 	require.Equal(t, position, p.eventIndex())
 
 	p.runClock(eval[int](p, "controllerscopePage.player.timeMs.value") + 3000)
-	p.requireUncovered(worstProblem + " .problem-title")
-	require.True(t, p.exists(worstProblem+" [open]"), "the running clock must not close the chain")
-	p.click(worstProblem + " button.cause")
+	p.requireUncovered(withChain + " .problem-title")
+	require.True(t, p.exists(withChain+" [open]"), "the running clock must not close the chain")
+	p.click(withChain + " button.cause")
 	require.Equal(t, "Play", p.text("[data-action=play]"))
 	p.click("[data-action=carry-on]")
 	require.Equal(t, "Pause", p.text("[data-action=play]"))
@@ -77,8 +78,8 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.waitFor(".step-title")
 		p.execute("controllerscopePage.player.goTo(Infinity)")
 		p.requireUncovered(worstProblem)
-		p.click(worstProblem + " summary")
-		p.click(worstProblem + " button.cause")
+		p.click(withChain + " summary")
+		p.click(withChain + " button.cause")
 		p.requireUncovered(currentCause)
 		p.typeKeys(kb.Escape)
 		p.waitForCount(".recall-label", 0)
