@@ -97,6 +97,13 @@ func TestCauses(t *testing.T) {
 		"hold net.2>1.fetch; clock 2s; lag 2 t-0; clock 2s; release net.2>1.fetch; clock 5s",
 		incident.StalledWrites, []string{"net.2>1.fetch", "broker 2"}, incident.AwaitsFollower,
 	}, {
+		"producer start p t-0; clock 2s; net cut 1 2; clock 1s; lag 2 t-0; clock 1s; net heal 1 2; clock 15s; " +
+			"broker kill 1; clock 5s",
+		incident.LostRecords, []string{"broker 1", "broker 2", "broker 1"}, incident.Unreplicated,
+	}, {
+		"zk cut 1; clock 10s; broker pause 1; clock 1s; zk heal 1; clock 10s",
+		incident.ReducedRedundancy, []string{"broker 1", "broker 1"}, incident.LeftISR,
+	}, {
 		"hold 1.zk-reinit; zk expire 1; clock 30s",
 		incident.StaleLeader, []string{"1.zk-reinit", "broker 1"}, incident.NotDeposed,
 	}, {

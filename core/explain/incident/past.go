@@ -40,6 +40,7 @@ type past struct {
 	exited        map[string]Cause // the end of its previous process
 	disconnected  map[string]Cause // from ZooKeeper, and not healed
 	dropped       map[string]Cause // its latest connection to ZooKeeper has broken
+	silenced      map[string]Cause // what has started its session's latest timeout
 	sessionEnded  map[string]Cause // a command has ended its session, and it has not registered since
 	unregistered  map[string]Cause
 	lostControl   map[string]Cause // the key "" is for whichever broker lost /controller last
@@ -92,6 +93,7 @@ func newPast() past {
 		sessionEnded: map[string]Cause{}, unregistered: map[string]Cause{}, lostControl: map[string]Cause{},
 		expiredAtMS: map[string]int64{}, shutdowns: map[string]events.ShutdownResult{}, purgedAgeMS: map[string]int64{},
 		missedVacancy: map[string]Cause{}, dropped: map[string]Cause{}, misled: map[replica]Cause{},
+		silenced: map[string]Cause{},
 
 		written: map[string]Cause{}, unset: map[string]Cause{}, corrupted: map[string]bool{},
 		lastWriter: map[string]string{}, notifications: map[string]notification{}, announced: map[string]string{},
@@ -334,6 +336,7 @@ func (p *past) forgetProcess(broker string) {
 
 var (
 	anyZnode   = state.Znode(state.Any)
+	anySession = state.Session(state.Any)
 	anyReplica = state.Broker(state.Any).Replica(state.Any)
 	anyLog     = state.Broker(state.Any).Log(state.Any)
 
@@ -374,6 +377,9 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 		t.rememberData(event, anyZnode.Keys(path)[0], anyZnode.Data().Decode(diff.Before))
 	case anyZnode.Mzxid().Matches(path) && diff.After != nil:
 		t.rememberWrite(event, anyZnode.Keys(path)[0])
+	case anySession.ExpiresAtMS().Matches(path) && diff.Before == nil:
+		broker := state.Session(anySession.Keys(path)[0]).Client().Get(t.doc)
+		t.past.silenced[broker] = t.whySilent(broker)
 	case state.UncheckedSinceMS.Matches(path) && diff.After == nil:
 		t.endGap(state.UncheckedSinceMS.Decode(diff.Before))
 	case anyLog.Matches(path):
@@ -429,7 +435,8 @@ func (t *Tracker) whySessionEnds(event *trace.Event, broker string) Cause {
 		return t.past.stopped[broker].or(t.blame)
 	}
 	timeoutMS := int64(state.Session(event.IDs.Session).TimeoutMS().Get(t.doc))
-	return t.whySilent(broker).or(t.blame).then(t.link(SessionExpired, broker).withValue(timeoutMS))
+	cause := join(t.past.silenced[broker], t.whySilent(broker)) // one fault may have taken over from another
+	return cause.or(t.blame).then(t.link(SessionExpired, broker).withValue(timeoutMS))
 }
 
 func (t *Tracker) rememberData(event *trace.Event, znode, before string) {

@@ -339,12 +339,17 @@ func (t *Tracker) observeFailure(partition string, e events.RecordsFailed) {
 
 func (t *Tracker) observeLoss(partition string, e events.RecordsLost) {
 	w := t.writer(e.Producer)
-	var a acknowledgment
+	var a acknowledgment // of the first lost record, with the exposure of all of them
+	var later Cause
 	for _, a = range slices.Backward(w.acknowledged) {
 		if a.First <= e.First && e.First < a.First+a.Records {
 			break
 		}
+		if e.First < a.First && a.First < e.First+e.Records {
+			later = join(a.exposure.Commands(), later)
+		}
 	}
+	a.exposure = join(later, a.exposure)
 	key := writeKey(LostRecords, partition, e.Write)
 	key.Broker = a.broker
 	cause := t.whyLost(partition, e.Leader, a).or(func() Cause { return w.commands[a.First] })
