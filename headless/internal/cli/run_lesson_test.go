@@ -271,6 +271,7 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	require.NoError(t, ensemble.Restart(0))
 	r.press("\n")
 	assert.Regexp(t, `The connection to ZooKeeper was lost.* 6/12 `, r.unwrapped())
+	r.skipTo("Answer\n")
 
 	require.NoError(t, ensemble.Kill(0))
 	assert.Contains(t, r.press("\n"), "ZooKeeper does not answer")
