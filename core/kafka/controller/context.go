@@ -39,6 +39,9 @@ type controllerContext struct {
 	topicsToBeDeleted           set[string]
 	topicsWithDeletionStarted   set[string]
 	topicsIneligibleForDeletion set[string]
+	// topicsWithDeletionPostponed holds those of topicsToBeDeleted that remain ordinary topics until their
+	// reassignments have finished. Kafka has no such set; see env.FixDeletionWaits.
+	topicsWithDeletionPostponed set[string]
 
 	offlinePartitionCount          int
 	preferredReplicaImbalanceCount int
@@ -74,6 +77,7 @@ func (ctx *controllerContext) clear() {
 		topicsToBeDeleted:           set[string]{},
 		topicsWithDeletionStarted:   set[string]{},
 		topicsIneligibleForDeletion: set[string]{},
+		topicsWithDeletionPostponed: set[string]{},
 		partitionsByBroker:          brokerIndex{},
 		partitionsByLeader:          brokerIndex{},
 		newOrOffline:                set[*cachedPartition]{},
@@ -264,14 +268,24 @@ func (ctx *controllerContext) removeTopic(topic string) {
 func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 	for _, t := range topics {
 		ctx.markToBeDeleted(t, true)
+		if ctx.topicsWithDeletionPostponed.has(t) {
+			delete(ctx.topicsWithDeletionPostponed, t)
+			ctx.markIneligible(t, false)
+		}
 	}
 	for _, t := range topics {
 		ctx.cleanPreferredReplicaImbalanceMetric(t)
 	}
 }
 
+func (ctx *controllerContext) postponeTopicDeletion(topic string) {
+	ctx.topicsWithDeletionPostponed.add(topic)
+	ctx.markToBeDeleted(topic, true)
+	ctx.markIneligible(topic, true)
+}
+
 func (ctx *controllerContext) isTopicQueuedUpForDeletion(topic string) bool {
-	return ctx.topicsToBeDeleted.has(topic)
+	return ctx.topicsToBeDeleted.has(topic) && !ctx.topicsWithDeletionPostponed.has(topic)
 }
 
 func (ctx *controllerContext) markToBeDeleted(topic string, present bool) {

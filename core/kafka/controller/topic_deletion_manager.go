@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 )
@@ -28,6 +29,7 @@ import (
 // so a new controller starts over, which is safe because deleting a replica twice is harmless.
 type topicDeletionManager struct {
 	config                *Config
+	env                   env.Env
 	ctx                   *controllerContext
 	zk                    *zkclient.Client
 	trace                 *tracer
@@ -45,6 +47,7 @@ type deletionClient interface {
 func newTopicDeletionManager(owner *Controller) *topicDeletionManager {
 	return &topicDeletionManager{
 		config:                &owner.config,
+		env:                   owner.env,
 		ctx:                   owner.ctx,
 		zk:                    owner.zk,
 		trace:                 owner.trace,
@@ -66,7 +69,7 @@ func (m *topicDeletionManager) init() error {
 		return m.zk.DeleteTopicDeletions(marked, m.ctx.epochZkVersion)
 	}
 	marked = sortedKeys(setOf(marked...))
-	m.ctx.queueTopicDeletion(marked)
+	m.enqueue(marked)
 	reassigning := m.ctx.topicsBeingReassigned()
 	ineligible := filter(marked, func(t string) bool {
 		return reassigning.has(t) || m.hasOfflineReplica(t)
@@ -76,6 +79,26 @@ func (m *topicDeletionManager) init() error {
 	}
 	m.trace.deletionsLoaded(marked, ineligible)
 	return nil
+}
+
+// enqueue queues topics for deletion. With env.FixDeletionWaits, it postpones those that are being
+// reassigned instead, and returns them.
+//
+// Pausing such a deletion is not enough. Any broker startup would lift the pause, and a queued topic gets
+// no elections, so its reassignment could wait forever for a leader.
+func (m *topicDeletionManager) enqueue(topics []string) (postponed []string) {
+	if m.env.Fix(env.FixDeletionWaits) {
+		reassigning := m.ctx.topicsBeingReassigned()
+		postponed = filter(topics, func(t string) bool {
+			return reassigning.has(t) && !m.ctx.isTopicQueuedUpForDeletion(t)
+		})
+	}
+	for _, t := range postponed {
+		m.ctx.postponeTopicDeletion(t)
+	}
+	isPostponed := setOf(postponed...).has
+	m.ctx.queueTopicDeletion(filter(topics, func(t string) bool { return !isPostponed(t) }))
+	return postponed
 }
 
 // tryTopicDeletion starts the deletions loaded by init. It mirrors
@@ -259,6 +282,9 @@ func (m *topicDeletionManager) markTopicIneligibleForDeletion(topics []string, r
 // resumeDeletionForTopics makes topics eligible again, regardless of why they were paused. It
 // mirrors TopicDeletionManager.resumeDeletionForTopics.
 func (m *topicDeletionManager) resumeDeletionForTopics(topics []string) error {
+	if postponed := filter(topics, m.ctx.topicsWithDeletionPostponed.has); len(postponed) > 0 {
+		m.enqueue(postponed)
+	}
 	queued := filter(topics, m.isTopicQueuedUpForDeletion)
 	if len(queued) == 0 {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -189,12 +188,11 @@ func (c *Controller) processTopicDeletion() error {
 
 	// Deletion is meant to wait for reassignments. But only a queued topic can be marked
 	// ineligible, and Kafka 2.8.2 marks before it queues, so a new deletion starts regardless.
-	if c.env.Fix(env.FixDeletionWaits) {
-		c.ctx.queueTopicDeletion(known)
-	}
 	reassigning := filter(known, c.ctx.topicsBeingReassigned().has)
 	c.deletionManager.markTopicIneligibleForDeletion(reassigning, events.EarlierReassignment)
-	c.ctx.queueTopicDeletion(known)
+	if postponed := c.deletionManager.enqueue(known); len(postponed) > 0 {
+		c.trace.deletionPaused(postponed, events.EarlierReassignment)
+	}
 	c.trace.deletionQueued(known)
 	return c.deletionManager.resumeDeletions()
 }

@@ -88,7 +88,7 @@ const (
 	FixRebalanceDuringReassignment = "rebalance-during-reassignment"
 	// A controller discards its unsent request batches when it resigns.
 	FixClearBatchOnResign = "clear-batch-on-resign"
-	// Topic deletion waits for the topic's reassignments to finish.
+	// Topic deletion waits for the topic's reassignments to finish. Until then, the topic works as before.
 	FixDeletionWaits = "deletion-waits"
 	// A broker whose session expires while it creates a log reads the topic config in its next
 	// session.
