@@ -34,7 +34,7 @@ type LostUpdate struct {
 
 // Try generates and runs the script for a seed. It returns nil if no update was lost.
 func (f ConfigFuzzer) Try(seed uint64) (*LostUpdate, error) {
-	b, err := newBuilder("configs", seed, f.NewStore())
+	b, err := newBuilder(seed, scenario.Options{Store: f.NewStore()})
 	if err != nil {
 		return nil, err
 	}

@@ -1,18 +1,13 @@
 package fuzz
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
-	"controllerscope/core/kafka/events"
-	"controllerscope/core/trace"
 )
 
-// This file lists the known bugs of Kafka 2.8.2 and how to recognize them, so that the fuzzer does
-// not report them as new.
+// This file lists the known bugs of Kafka 2.8.2 that violate an invariant, each with a reproducer.
 
 // Defect is a known bug in Kafka 2.8.2 that the simulation reproduces and that violates an
 // invariant.
@@ -22,12 +17,6 @@ type Defect struct {
 	Reason string
 	Script string // a minimal reproducer
 	Fix    string // NAME in the "fix.NAME on" command that prevents it
-
-	afterLostReply bool                          // requires a lost response to a partition state write
-	symptom        func(event *trace.Event) bool // matches a trace event that is typical of it
-	// confirmWithFix requires the script to pass once Fix is on. It is for defects whose symptom
-	// and Breaks are not specific enough to tell them from other failures.
-	confirmWithFix bool
 }
 
 // CanCause reports whether Breaks lists the violation, its invariant or, with a trailing slash, an
@@ -49,7 +38,7 @@ func (d *Defect) WithFix(script string) string {
 	return line + script
 }
 
-// Defects lists the known defects that the fuzzer recognizes.
+// Defects lists the known defects. Several can share a fix.
 var Defects = []Defect{{
 	Name: "lost-partition-state-response",
 	Breaks: []string{"context-equals-zookeeper", "leader-role-applied",
@@ -64,12 +53,7 @@ topic create t0 [0,1]
 zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 until idle
 `,
-	Fix:            env.FixRetriedWrite,
-	afterLostReply: true,
-	symptom: func(event *trace.Event) bool {
-		failed, ok := event.Data.(events.PartitionStateChangeFailed)
-		return ok && failed.From == kafka.NewPartition && failed.Cause == events.ZnodeExists
-	},
+	Fix: env.FixRetriedWrite,
 }, {
 	Name:   "lost-isr-update-response",
 	Breaks: []string{"context-equals-zookeeper"},
@@ -87,12 +71,7 @@ zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 broker resume 0
 until idle
 `,
-	Fix:            env.FixRetriedWrite,
-	afterLostReply: true,
-	symptom: func(event *trace.Event) bool {
-		answer, _ := event.Data.(events.AlterIsrAnswered)
-		return slices.Contains(slices.Collect(maps.Values(answer.Partitions)), kafka.INVALID_UPDATE_VERSION)
-	},
+	Fix: env.FixRetriedWrite,
 }, {
 	Name: "session-expiry-during-log-creation",
 	Breaks: []string{
@@ -113,8 +92,7 @@ until idle
 broker resume 1
 until idle
 `,
-	Fix:     env.FixLogConfig,
-	symptom: func(event *trace.Event) bool { return events.Is[events.PartitionMarkedOffline](event.Data) },
+	Fix: env.FixLogConfig,
 }, {
 	Name:   "deletion-during-reassignment",
 	Breaks: []string{"context-equals-zookeeper /admin/reassign_partitions"},
@@ -134,8 +112,7 @@ reassign t0-1 [2,0,1]
 topic delete t0
 until idle
 `,
-	Fix:     env.FixDeletionWaits,
-	symptom: func(event *trace.Event) bool { return events.Is[events.DeletionQueued](event.Data) },
+	Fix: env.FixDeletionWaits,
 }, {
 	Name:   "deletion-waits-for-leaderless-reassignment",
 	Breaks: []string{"deletion-finishes"},
@@ -162,11 +139,6 @@ release 0.controller
 until idle
 `,
 	Fix: env.FixDeletionWaits,
-	symptom: func(event *trace.Event) bool {
-		paused, _ := event.Data.(events.DeletionPaused)
-		return paused.Reason == events.ReassignmentInProgress
-	},
-	confirmWithFix: true,
 }, {
 	Name: "leaderless-reassignment-stalls",
 	Breaks: []string{
@@ -191,8 +163,7 @@ reassign t1-0 [2]
 release 2.controller
 until idle
 `,
-	Fix:     env.FixLeaderlessReassignment,
-	symptom: failsWith[events.ReassignmentFailed](events.NoLeaderAndIsr),
+	Fix: env.FixLeaderlessReassignment,
 }, {
 	Name:   "leaderless-reassignment-election-loop",
 	Breaks: []string{Livelock},
@@ -211,8 +182,7 @@ broker start 1
 reassign t0-1 [1,0]
 until idle
 `,
-	Fix:     env.FixLeaderlessReassignment,
-	symptom: failsWith[events.FailoverFailed](events.NoLeaderAndIsr),
+	Fix: env.FixLeaderlessReassignment,
 }, {
 	Name:   "leaderless-reassignment-blocks-deletion",
 	Breaks: []string{"deletion-finishes"},
@@ -233,9 +203,7 @@ until idle
 broker start 1
 until idle
 `,
-	Fix:            env.FixLeaderlessReassignment,
-	symptom:        failsWith[events.EventFailed](events.NoReplicaState),
-	confirmWithFix: true,
+	Fix: env.FixLeaderlessReassignment,
 }, {
 	Name: "leaderless-reassignment-hides-broker-failure",
 	Breaks: []string{
@@ -264,12 +232,6 @@ release 0.controller
 until idle
 `,
 	Fix: env.FixLeaderlessReassignment,
-	symptom: func(event *trace.Event) bool {
-		failed, _ := event.Data.(events.EventFailed)
-		return failed.Event == "BrokerChange" &&
-			(failed.Cause == events.NoLeaderAndIsr || failed.Cause == events.NoReplicaState)
-	},
-	confirmWithFix: true,
 }, {
 	Name:   "leaderless-reassignment-cancel-removes-isr",
 	Breaks: []string{"isr-in-assignment", "live-isr-has-leader"},
@@ -290,11 +252,6 @@ reassign cancel t0-0
 until idle
 `,
 	Fix: env.FixLeaderlessReassignment,
-	symptom: func(event *trace.Event) bool {
-		failed, _ := event.Data.(events.PartitionStateChangeFailed)
-		return failed.Strategy == events.ReassignStrategy
-	},
-	confirmWithFix: true,
 }, {
 	Name:   "cancellation-deletes-last-in-sync-replica",
 	Breaks: []string{"committed-records-kept", "isr-in-assignment", "live-isr-has-leader", "reassignment-finishes"},
@@ -320,9 +277,7 @@ until idle
 reassign cancel t0-0
 until idle
 `,
-	Fix:            env.FixUncleanCancellation,
-	symptom:        func(event *trace.Event) bool { return events.Is[events.ReassignmentAccepted](event.Data) },
-	confirmWithFix: true,
+	Fix: env.FixUncleanCancellation,
 }, {
 	Name:   "retarget-removes-leader",
 	Breaks: []string{"live-isr-has-leader", "reassignment-finishes"},
@@ -347,9 +302,7 @@ until idle
 reassign t0-0 [1]
 until idle
 `,
-	Fix:            env.FixRetargetKeepsLeader,
-	symptom:        func(event *trace.Event) bool { return events.Is[events.ReassignmentAccepted](event.Data) },
-	confirmWithFix: true,
+	Fix: env.FixRetargetKeepsLeader,
 }, {
 	Name: "request-batch-not-cleared",
 	Breaks: []string{
@@ -381,8 +334,7 @@ until idle
 topic delete t0
 until idle
 `,
-	Fix:     env.FixClearBatchOnResign,
-	symptom: failsWith[events.Failed](events.BatchNotEmpty),
+	Fix: env.FixClearBatchOnResign,
 }, {
 	Name:   "missed-election",
 	Breaks: []string{"controller-elected"},
@@ -408,17 +360,4 @@ release 2.controller
 until idle
 `,
 	Fix: env.FixMissedElection,
-	symptom: func(event *trace.Event) bool {
-		finished, _ := event.Data.(events.EventFinished)
-		return finished.Event == events.ControllerChange
-	},
-	confirmWithFix: true,
 }}
-
-// failsWith matches the events of one type that report a failure with the given cause.
-func failsWith[T events.Failed](cause events.Cause) func(*trace.Event) bool {
-	return func(event *trace.Event) bool {
-		failed, ok := event.Data.(T)
-		return ok && failed.Failed().Cause == cause
-	}
-}

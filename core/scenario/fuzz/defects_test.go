@@ -1,61 +1,60 @@
-package fuzz
+package fuzz_test
 
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/zk"
-	"controllerscope/core/zk/zkmem"
+	"controllerscope/core/scenario/fuzz"
 )
 
-// Some defects are recognized by the text of an error message. If that text changes, the fuzzer
-// would report a known Kafka defect as a new finding.
-func TestDefectSymptomsMatchReproducers(t *testing.T) {
-	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
-	for i, defect := range Defects {
+// requireReproduces checks that a script causes only the violations of a defect, and none once its fix is on.
+func requireReproduces(t *testing.T, defect fuzz.Defect, script string) {
+	t.Helper()
+	result, err := fuzz.Fuzzer{NewStore: emulator}.Check(script, 1)
+	require.NoError(t, err)
+	require.NotEmpty(t, result.Violations, script)
+	for _, name := range result.Violations {
+		require.True(t, defect.CanCause(name), "%s:\n%s", name, script)
+	}
+	result, err = fuzz.Fuzzer{NewStore: emulator}.Check(defect.WithFix(script), 1)
+	require.NoError(t, err)
+	require.Empty(t, result.Violations, script)
+}
+
+// Each script in testdata/rare reaches the defect that it is named after by another route than the
+// defect's own reproducer.
+func TestDefectReproducers(t *testing.T) {
+	rare, err := filepath.Glob("testdata/rare/*.txt")
+	require.NoError(t, err)
+	replayed := 0
+	for _, defect := range fuzz.Defects {
 		t.Run(defect.Name, func(t *testing.T) {
-			suspects := fuzzer.check(defect.Script, 1).suspects
-			require.True(t, slices.Contains(suspects, &Defects[i]), "no trace event matches the symptom")
+			requireReproduces(t, defect, defect.Script)
+			if script, err := os.ReadFile("testdata/rare/" + defect.Name + ".txt"); err == nil {
+				requireReproduces(t, defect, string(script))
+				replayed++
+			}
 		})
 	}
+	require.Len(t, rare, replayed)
 }
 
-// The fuzzer found the scripts in testdata/rare. Each reaches the defect that it is named after by
-// another route than the defect's own reproducer.
-func TestRareDefectsAreRecognized(t *testing.T) {
-	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
-	files, err := filepath.Glob("testdata/rare/*.txt")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, file := range files {
-		script, err := os.ReadFile(file)
-		require.NoError(t, err)
-		v := fuzzer.check(string(script), 1)
-		require.NotEmpty(t, v.violations, file)
-		known := fuzzer.knownDefect(string(script), 1, v)
-		require.NotNil(t, known, "%s violates %v", file, v.violations)
-		require.Equal(t, filepath.Base(file), known.Name+".txt")
+func TestDeletionWaitsForReassignment(t *testing.T) {
+	const setup = "fix.deletion-waits on\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
+		"topic create orders [1]\nuntil idle\n"
+	const deletion = "reassign orders-0 [2]\nuntil idle\ntopic delete orders\nuntil idle\n" +
+		"expect zk[/brokers/topics/orders]\n"
+	for name, script := range map[string]string{
+		"the target restarts": "broker crash 2\n" + deletion + "broker start 2\nuntil idle\n",
+		"the leader returns under a new controller": "broker kill 1\nuntil idle\n" + deletion +
+			"broker stop 0\nbroker stop 2\nuntil idle\nbroker start 0\nbroker start 1\nbroker start 2\nuntil idle\n",
+		"the reassignment is canceled": "broker crash 2\n" + deletion + "reassign cancel orders-0\nuntil idle\n",
+	} {
+		result, err := fuzz.Fuzzer{NewStore: emulator}.Check(setup+script+"expect not zk[/brokers/topics/orders]\n", 1)
+		require.NoError(t, err, name)
+		require.Empty(t, result.Violations, name)
 	}
-}
-
-// A defect's symptom must not excuse a violation that has another cause.
-func TestUnrelatedViolationIsNotAttributed(t *testing.T) {
-	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
-	named := func(name string) *Defect {
-		return &Defects[slices.IndexFunc(Defects, func(d Defect) bool { return d.Name == name })]
-	}
-	suspect := named("leaderless-reassignment-hides-broker-failure")
-	require.False(t, suspect.CanCause("context-equals-zookeeper /brokers/topics/t0"))
-
-	script := named("request-batch-not-cleared").Script
-	v := fuzzer.check(script, 1)
-	for _, violation := range v.violations {
-		require.True(t, suspect.CanCause(violation), violation)
-	}
-	v.suspects = []*Defect{suspect}
-	require.Nil(t, fuzzer.knownDefect(script, 1, v))
 }

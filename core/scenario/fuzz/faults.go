@@ -106,6 +106,9 @@ func (b *builder) undoFaults() {
 		}
 	}
 	b.emit("until idle")
+	if b.catchUp() { // a lag of a broker that was stopping takes effect only after its restart
+		b.emit("until idle")
+	}
 }
 
 func (b *builder) canStop(id kafka.BrokerID) bool { return b.run.Simulation().CanStop(id) == nil }

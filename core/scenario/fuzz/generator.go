@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 )
@@ -37,11 +38,16 @@ const (
 //
 // If a line fails, for example in a livelock, Script returns the script so far with the error.
 func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
-	b, err := newBuilder(fmt.Sprintf("random %d", seed), seed, store)
+	b, err := newBuilder(seed, scenario.Options{Store: store})
 	if err != nil {
 		return "", err
 	}
 	defer b.run.Close()
+	g.build(b)
+	return b.text.String(), b.err
+}
+
+func (g Generator) build(b *builder) {
 	if !g.ControllerOnly {
 		b.mix = slices.Concat(commandMix, producerMix)
 	}
@@ -51,7 +57,16 @@ func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
 	}
 	b.undoFaults()
 	b.stopProducers()
-	return b.text.String(), b.err
+}
+
+// WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
+func WithAllFixes(switches ...string) (all []string) {
+	for _, fix := range env.Fixes() {
+		if !slices.ContainsFunc(switches, func(line string) bool { return strings.Contains(line, "fix."+fix) }) {
+			all = append(all, "fix."+fix+" on")
+		}
+	}
+	return append(all, switches...)
 }
 
 // livelockLimit is the number of actions after which a command is assumed to be in a livelock.
@@ -68,9 +83,9 @@ type builder struct {
 	partitionsLeft int
 }
 
-func newBuilder(name string, seed uint64, store zk.Store) (*builder, error) {
-	inputs := scenario.Inputs{Name: name, Seed: seed}
-	run, err := scenario.Start(inputs, scenario.Options{Store: store, MaxActions: livelockLimit})
+func newBuilder(seed uint64, options scenario.Options) (*builder, error) {
+	options.MaxActions = livelockLimit
+	run, err := scenario.Start(scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed}, options)
 	if err != nil {
 		return nil, err
 	}

@@ -111,10 +111,20 @@ func (b *builder) undoRecordFaults() {
 		if simulation.Isolated(id) {
 			b.emit("broker reconnect %d", id)
 		}
+	}
+	b.catchUp()
+}
+
+// catchUp ends the lag of all running brokers and reports whether there was any.
+func (b *builder) catchUp() (wasLagging bool) {
+	simulation := b.run.Simulation()
+	for _, id := range simulation.Brokers() {
 		if b.canStop(id) && len(simulation.Server(id).Broker().Lagging()) > 0 {
 			b.emit("catch-up %d", id)
+			wasLagging = true
 		}
 	}
+	return wasLagging
 }
 
 // stopProducers gives every record a result.

@@ -3,13 +3,14 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"iter"
 	"maps"
+	"runtime"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"controllerscope/core/explain/incident"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/headless/internal/terminal"
@@ -28,15 +29,13 @@ type fuzzSearch struct {
 	switches           []string
 	controllerOnly     bool
 	config, skew, json bool
-
-	unexplained int // the incidents so far that have no known cause
 }
 
 // fuzzReport is the output of fuzz --json.
 type fuzzReport struct {
 	Seed     uint64        `json:"seed"`
 	Runs     int           `json:"runs"`
-	Failed   int           `json:"failed"` // findings that no known Kafka defect explains
+	Failed   int           `json:"failed"` // the findings, except for those that --skew is expected to cause
 	Findings []fuzzFinding `json:"findings"`
 	// Unexplained counts the incidents for which the narration gives no cause. They are not failures.
 	Unexplained int `json:"unexplained"`
@@ -47,10 +46,10 @@ type fuzzFinding struct {
 	Seed    uint64 `json:"seed"`    // generated the script
 	RunSeed uint64 `json:"runSeed"` // reproduces the problem with run --seed
 	Problem string `json:"problem"`
-	Script  string `json:"script,omitempty"` // minimized
+	Script  string `json:"script,omitempty"` // minimized; only for the first few of each invariant
 	Event   string `json:"event,omitempty"`  // the trace event of the first violation
-	Known   string `json:"known,omitempty"`  // the defect of Kafka 2.8.2 that explains it
-	Reason  string `json:"reason,omitempty"` // a description of that defect
+	Known   string `json:"known,omitempty"`  // the limit of Kafka 2.8.2 that --skew has exceeded
+	Reason  string `json:"reason,omitempty"` // a description of that limit
 }
 
 func (a *app) fuzzCommand() *cobra.Command {
@@ -59,11 +58,12 @@ func (a *app) fuzzCommand() *cobra.Command {
 		Use:        "fuzz",
 		SuggestFor: []string{"swarm"},
 		Short:      "Search for invariant violations with random scripts",
-		Long: `Run random scripts and print a minimized version of each one that violates an
-invariant. Everything else is printed as comments, so the output of a search
-with one finding can be passed to "controllerscope run -f".
+		Long: `Run random scripts on all cores, and print a minimized version of the first few
+that violate each invariant. Everything else is printed as comments, so the
+output of a search with one finding can be passed to "controllerscope run -f".
 
-Known defects of Kafka 2.8.2 are reported but do not count as failures.`,
+The fixes for the known defects of Kafka 2.8.2 are on, so every violation is a
+failure. Turn one off with --switch to search for its defect.`,
 		Example: `  controllerscope fuzz --runs 20
 
   # See what broker epochs (KIP-380) protect against
@@ -129,84 +129,103 @@ func validateSwitch(line string) error {
 	return run.Close()
 }
 
+// examplesPerProblem is the number of findings of one invariant that are minimized and printed. Minimizing
+// takes as long as running a hundred scripts, and most findings of an invariant are the same bug.
+const examplesPerProblem = 3
+
+// trial is the outcome of one random script.
+type trial struct {
+	kind        string // the invariant that it violates, or "" if it passes
+	finding     fuzzFinding
+	minimize    func() fuzzFinding // nil if the finding cannot be made smaller
+	unexplained int
+}
+
 func (f *fuzzSearch) run() error {
 	try := f.tryInvariants
 	if f.config {
 		try = f.tryConfigs
 	}
 	report := fuzzReport{Seed: f.seed, Runs: f.runs, Findings: []fuzzFinding{}}
-	known := map[string]int{}
-	for i := range f.runs {
-		seed := f.seed + uint64(i)
+	counts := map[string]int{} // by kind
+	for i, trial := range inParallel(f.runs, func(i int) trial { return try(f.seed + uint64(i)) }) {
 		terminal.ShowProgress(f.stderr, "Running script %d of %d, %d failed", i+1, f.runs, report.Failed)
-		finding, err := try(seed)
-		terminal.ClearProgress(f.stderr)
-		if err != nil {
-			finding = &fuzzFinding{Seed: seed, Problem: "could not be run: " + err.Error()}
-		}
-		if finding == nil {
+		if report.Unexplained += trial.unexplained; trial.kind == "" {
 			continue
 		}
-		report.Findings = append(report.Findings, *finding)
-		if finding.Known == "" {
-			report.Failed++
-		} else {
-			known[finding.Known]++
+		counts[trial.kind]++
+		finding, isExample := trial.finding, counts[trial.kind] <= examplesPerProblem
+		if isExample && trial.minimize != nil {
+			finding = trial.minimize()
 		}
-		if !f.json && known[finding.Known] <= 1 { // one example of each known defect is enough
+		if report.Findings = append(report.Findings, finding); finding.Known == "" {
+			report.Failed++
+		}
+		if isExample && !f.json {
+			terminal.ClearProgress(f.stderr)
 			f.printFinding(finding)
 		}
 	}
-	if report.Unexplained = f.unexplained; f.json {
-		if err := f.printJSON(report); err != nil {
-			return err
-		}
-	} else {
-		for _, name := range slices.Sorted(maps.Keys(known)) {
-			f.printComment("known in 2.8.2: %s (%d of %d scripts)", name, known[name], f.runs)
-		}
-		if f.unexplained > 0 {
-			f.printComment("incidents without a known cause: %d", f.unexplained)
-		}
-		f.printComment("%d of %d scripts failed, starting at seed %d", report.Failed, f.runs, f.seed)
+	terminal.ClearProgress(f.stderr)
+	if err := f.printReport(report, counts); err != nil || report.Failed == 0 {
+		return err
 	}
-	if report.Failed > 0 {
-		return errCheckFailed
-	}
-	return nil
+	return errCheckFailed
 }
 
-// tryInvariants runs one random script. It returns nil if all invariants hold.
-func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
-	generator := fuzz.Generator{Commands: f.commands, Switches: f.switches, ControllerOnly: f.controllerOnly}
-	fuzzer := fuzz.Fuzzer{Generator: generator, NewStore: newEmulator}
-	fuzzer.OnUnexplained = func(incident.Incident) { f.unexplained++ }
-	found, err := fuzzer.Try(seed)
-	if err != nil || found == nil {
-		return nil, err
+// inParallel calls work for 0 to n-1 on all cores, and yields the results in that order.
+func inParallel[T any](n int, work func(i int) T) iter.Seq2[int, T] {
+	return func(yield func(int, T) bool) {
+		// Several calls per core are under way, so that a slow one does not leave the other cores idle.
+		window := 4 * runtime.GOMAXPROCS(0)
+		var started []chan T
+		for i := range n {
+			for next := i + len(started); next < min(n, i+window); next++ {
+				result := make(chan T, 1)
+				started = append(started, result)
+				go func() { result <- work(next) }()
+			}
+			if !yield(i, <-started[0]) {
+				return
+			}
+			started = started[1:]
+		}
 	}
-	finding := &fuzzFinding{
-		Seed:    seed,
-		RunSeed: found.Seed,
-		Problem: "violates " + strings.Join(found.Violations, ", "),
-		Script:  found.Shrunk,
-		Event:   strings.TrimSpace(found.FirstEvent),
-	}
-	if found.Known != nil {
-		finding.Known, finding.Reason = found.Known.Name, found.Known.Reason
-	}
-	return finding, nil
 }
 
-// tryConfigs runs one random script of config changes. It returns nil if every broker ends up with
-// the configs that are in ZooKeeper.
-func (f *fuzzSearch) tryConfigs(seed uint64) (*fuzzFinding, error) {
-	fuzzer := fuzz.ConfigFuzzer{Commands: f.commands, Skewed: f.skew, NewStore: newEmulator}
-	found, err := fuzzer.Try(seed)
-	if err != nil || found == nil {
-		return nil, err
+// tryInvariants runs one random script and checks the invariants.
+func (f *fuzzSearch) tryInvariants(seed uint64) trial {
+	fuzzer := fuzz.Fuzzer{NewStore: newEmulator, Generator: fuzz.Generator{
+		Commands: f.commands, Switches: fuzz.WithAllFixes(f.switches...), ControllerOnly: f.controllerOnly,
+	}}
+	result, err := fuzzer.Try(seed)
+	if err != nil {
+		return failedTrial(seed, err)
 	}
-	finding := &fuzzFinding{
+	describe := func(r fuzz.Result) fuzzFinding {
+		return fuzzFinding{Seed: seed, RunSeed: seed, Problem: "violates " + strings.Join(r.Violations, ", ")}
+	}
+	return trial{
+		kind: result.Invariant(), finding: describe(result), unexplained: result.Unexplained,
+		minimize: func() fuzzFinding {
+			shrunk := fuzzer.Shrink(result)
+			finding := describe(shrunk)
+			finding.Script, finding.Event = shrunk.Script, strings.TrimSpace(shrunk.FirstEvent)
+			return finding
+		},
+	}
+}
+
+// tryConfigs runs one random script of config changes, and checks that every broker ends up with the configs
+// that are in ZooKeeper.
+func (f *fuzzSearch) tryConfigs(seed uint64) trial {
+	found, err := fuzz.ConfigFuzzer{Commands: f.commands, Skewed: f.skew, NewStore: newEmulator}.Try(seed)
+	if err != nil {
+		return failedTrial(seed, err)
+	} else if found == nil {
+		return trial{}
+	}
+	finding := fuzzFinding{
 		Seed:    seed,
 		Problem: "loses a config update: broker " + strings.Join(found.Stale, ", broker "),
 		Script:  found.Shrunk,
@@ -215,10 +234,28 @@ func (f *fuzzSearch) tryConfigs(seed uint64) (*fuzzFinding, error) {
 		finding.Known = "notification-purged-early"
 		finding.Reason = "A broker with a fast clock purges a change notification before a slow broker has read it."
 	}
-	return finding, nil
+	return trial{kind: "lost config update", finding: finding}
 }
 
-func (f *fuzzSearch) printFinding(finding *fuzzFinding) {
+func failedTrial(seed uint64, err error) trial {
+	return trial{kind: "invalid script", finding: fuzzFinding{Seed: seed, Problem: "could not be run: " + err.Error()}}
+}
+
+func (f *fuzzSearch) printReport(report fuzzReport, counts map[string]int) error {
+	if f.json {
+		return f.printJSON(report)
+	}
+	for _, kind := range slices.Sorted(maps.Keys(counts)) {
+		f.printComment("%s: %d of %d scripts", kind, counts[kind], f.runs)
+	}
+	if report.Unexplained > 0 {
+		f.printComment("incidents without a known cause: %d", report.Unexplained)
+	}
+	f.printComment("%d of %d scripts failed, starting at seed %d", report.Failed, f.runs, f.seed)
+	return nil
+}
+
+func (f *fuzzSearch) printFinding(finding fuzzFinding) {
 	f.printComment("seed %d %s", finding.Seed, finding.Problem)
 	if finding.Known != "" {
 		f.printComment("known in 2.8.2: %s. %s", finding.Known, finding.Reason)

@@ -31,13 +31,31 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 	assert.Contains(t, out, "FILE\n"+report.Findings[0].Script+"#")
 }
 
-func TestFuzzToleratesKnownDefects(t *testing.T) {
+func TestFuzzFailsOnlyWithAFixOff(t *testing.T) {
 	t.Parallel()
-	out := mustRun(t, "fuzz", "--no-producers", "--seed", "1016", "--runs", "2")
-	assert.Contains(t, out, "known in 2.8.2: lost-partition-state-response")
-	assert.Contains(t, out, "\nbroker start 0\nbroker start 2\ntopic create t0 [0,1,2] [1,2,0] [2,0,1]\n"+
-		"zk lose-reply 0 /brokers/topics/t0/partitions/0/state\nuntil idle\n")
-	assert.Contains(t, out, "# 0 of 2 scripts failed, starting at seed 1016\n")
+	args := []string{"fuzz", "--no-producers", "--seed", "58", "--runs", "2"}
+	assert.Contains(t, mustRun(t, args...), "# 0 of 2 scripts failed, starting at seed 58\n")
+
+	code, out, _ := runCLI(append(args, "--switch", "fix.retried-write off")...)
+	assert.Equal(t, exitFailed, code)
+	assert.Contains(t, out, "\nfix.unclean-cancellation on\nfix.retried-write off\nbroker start ")
+	assert.Contains(t, out, "\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\n")
+}
+
+// Each call waits for the next one to finish, so they finish in reverse order.
+func TestInParallelKeepsTheOrder(t *testing.T) {
+	t.Parallel()
+	finished := []chan bool{make(chan bool), make(chan bool), make(chan bool), make(chan bool)}
+	close(finished[3])
+	var results []int
+	for _, result := range inParallel(3, func(i int) int {
+		<-finished[i+1]
+		close(finished[i])
+		return 10 * i
+	}) {
+		results = append(results, result)
+	}
+	assert.Equal(t, []int{0, 10, 20}, results)
 }
 
 func TestFuzzLosesConfigUpdatesOnlyWithSkew(t *testing.T) {
@@ -47,7 +65,7 @@ func TestFuzzLosesConfigUpdatesOnlyWithSkew(t *testing.T) {
 	out := mustRun(t, "fuzz", "--config", "--skew", "--seed", "8", "--runs", "1")
 	assert.Equal(t, "# seed 8 loses a config update: broker 1 clients/app", lines(out)[0])
 	assert.Contains(t, out, "controllerscope run --seed 0 -f FILE\n")
-	assert.Contains(t, out, "# known in 2.8.2: notification-purged-early (1 of 1 scripts)\n")
+	assert.Contains(t, out, "# known in 2.8.2: notification-purged-early. ")
 	mustRun(t, "run", "--seed", "0", "-f", tempFile(t, "finding.txt", out+
 		"expect zk[/config/clients/app].data.config[consumer_byte_rate] = 9\n"+
 		"expect not exists(config[1].clients.app)\nexpect exists(config[0].clients.app)\n"))
