@@ -133,7 +133,8 @@ func TestForeignWriteIsADifference(t *testing.T) {
 	_, _, err := store.Apply(2, id, zk.Op{Kind: zk.Get, Path: "/n"})
 	var d *zkreal.Difference
 	require.ErrorAs(t, err, &d)
-	assert.Equal(t, zkreal.Difference{Request: d.Request, Field: "data", Server: `"theirs"`, Mirror: `"ours"`}, *d)
+	want := zkreal.Difference{Request: d.Request, Znode: "/n", Field: "data", Server: `"theirs"`, Mirror: `"ours"`}
+	assert.Equal(t, want, *d)
 	assert.Contains(t, d.Request, "get /n of session 0x")
 	_, _, again := store.Apply(3, id, zk.Op{Kind: zk.Get, Path: "/n"})
 	assert.Equal(t, err, again, "the first error should be permanent")

@@ -91,7 +91,7 @@ func (p *lessonPlayer) printRoot(now pause) {
 	}
 	p.root = now.root
 	if difference, differs := errors.AsType[*zkreal.Difference](now.replayCause); differs {
-		p.printNotice(p.catalog.Format("terminal.edited", "znode", difference.Znode()))
+		p.printNotice(p.catalog.Format("terminal.edited", "znode", difference.Znode))
 	} else if now.replayCause != nil {
 		p.printNotice(p.catalog.Format("terminal.reconnected"))
 	}

@@ -38,17 +38,17 @@ func (s *Store) compareResults(request string, op zk.Op, actual, mirrored zk.Res
 	}
 	switch {
 	case actual.Err != mirrored.Err:
-		return &Difference{request, "error", actual.Err.Error(), mirrored.Err.Error()}
+		return &Difference{request, op.Path, "error", actual.Err.Error(), mirrored.Err.Error()}
 	case actual.Path != mirrored.Path:
-		return &Difference{request, "path", actual.Path, mirrored.Path}
+		return &Difference{request, op.Path, "path", actual.Path, mirrored.Path}
 	case !bytes.Equal(actual.Data, mirrored.Data) || (actual.Data == nil) != (mirrored.Data == nil):
-		return &Difference{request, "data", formatData(actual.Data), formatData(mirrored.Data)}
+		return &Difference{request, op.Path, "data", formatData(actual.Data), formatData(mirrored.Data)}
 	case !slices.Equal(actual.ACL, mirrored.ACL):
-		return &Difference{request, "acl", fmt.Sprint(actual.ACL), fmt.Sprint(mirrored.ACL)}
+		return &Difference{request, op.Path, "acl", fmt.Sprint(actual.ACL), fmt.Sprint(mirrored.ACL)}
 	case !slices.Equal(names, others):
-		return &Difference{request, "children", formatList(names), formatList(others)}
+		return &Difference{request, op.Path, "children", formatList(names), formatList(others)}
 	case len(actual.Results) != len(mirrored.Results):
-		return &Difference{request, "number of results", strconv.Itoa(len(actual.Results)),
+		return &Difference{request, op.Path, "number of results", strconv.Itoa(len(actual.Results)),
 			strconv.Itoa(len(mirrored.Results))}
 	}
 	for i, one := range mirrored.Results {
@@ -83,7 +83,7 @@ func (s *Store) compareStats(request, path string, actual, mirrored zk.Stat) err
 		if f.actual == f.mirrored {
 			continue
 		}
-		d := &Difference{request, "stat." + f.name, strconv.FormatInt(f.actual, 10), strconv.FormatInt(f.mirrored, 10)}
+		d := &Difference{request, path, "stat." + f.name, fmt.Sprint(f.actual), fmt.Sprint(f.mirrored)}
 		if f.hex {
 			d.Server, d.Mirror = hex(f.actual), hex(f.mirrored)
 		}
@@ -120,10 +120,15 @@ func compareEvents(request string, sess *session, got []zk.Event, fired []zk.Not
 		slices.Sort(a)
 		slices.Sort(b)
 	}
-	if !slices.Equal(a, b) {
-		return &Difference{request, fmt.Sprintf("events of session 0x%x", sess.id), formatList(a), formatList(b)}
+	if slices.Equal(a, b) {
+		return nil
 	}
-	return nil
+	all := slices.Concat(got, want)
+	unmatched := slices.IndexFunc(all, func(e zk.Event) bool {
+		return slices.Contains(got, e) != slices.Contains(want, e)
+	})
+	field := fmt.Sprintf("events of session 0x%x", sess.id)
+	return &Difference{request, all[max(0, unmatched)].Path, field, formatList(a), formatList(b)}
 }
 
 func formatEvents(events []zk.Event) []string {

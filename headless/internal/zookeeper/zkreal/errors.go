@@ -1,10 +1,8 @@
 package zkreal
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 )
 
 // This file defines the errors of running on a real ZooKeeper: an unavailable server, a chroot that
@@ -19,6 +17,7 @@ var ErrForeignChroot = errors.New("chroot is not owned by controllerscope")
 // Difference is the error returned when the real server and the emulator disagree.
 type Difference struct {
 	Request string // the request and its session
+	Znode   string // where they disagree, or "/"
 	Field   string // the mismatched field, such as "stat.version"
 	Server  string
 	Mirror  string
@@ -26,11 +25,4 @@ type Difference struct {
 
 func (d *Difference) Error() string {
 	return fmt.Sprintf("%s: %s: the server has %s, but the emulator has %s", d.Request, d.Field, d.Server, d.Mirror)
-}
-
-var znodePattern = regexp.MustCompile(`/[^\s,)]*`)
-
-// Znode returns the first path that the request or the mismatch names, or "/".
-func (d *Difference) Znode() string {
-	return cmp.Or(znodePattern.FindString(d.Request+" "+d.Server+" "+d.Mirror), "/")
 }

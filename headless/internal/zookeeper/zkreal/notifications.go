@@ -19,7 +19,8 @@ import (
 func (s *Store) verifyEffects(request string, mirrored zk.Effects, zxid int64, ordered bool) (zk.Effects, error) {
 	if mirrored.Zxid != 0 {
 		if !s.zxids.add(mirrored.Zxid, zxid) {
-			return zk.Effects{}, &Difference{request, "zxid", hex(zxid), "a zxid greater than " + hex(s.zxids.last())}
+			want := "a zxid greater than " + hex(s.zxids.last())
+			return zk.Effects{}, &Difference{request, "/", "zxid", hex(zxid), want}
 		}
 		if err := s.barrier(zxid); err != nil {
 			return zk.Effects{}, err
