@@ -393,6 +393,9 @@ func (r *faultRun) check() {
 	for _, p := range r.all {
 		falsehoods, alarms := checkLog(logs[p], p.broker, moments)
 		assert.Empty(r.t, strings.Join(falsehoods, "\n"), "false statements in the log of broker %d", p.broker)
+		if strings.Contains(unwrapped(p.stdout()), "failed to start") {
+			assert.True(r.t, p.hasExited(), "broker %d runs although it has failed to start", p.broker)
+		}
 		total += alarms
 	}
 	r.t.Logf("checked %d elections, %d partition states and %d alarms", r.tree().epoch(), states, total)
