@@ -18,6 +18,7 @@ import (
 type fetchSession struct {
 	positions map[kafka.TopicPartition]request.FetchPartition // the follower's latest positions
 	ready     map[kafka.TopicPartition]bool                   // partitions with a result to return
+	recheck   map[kafka.TopicPartition]bool                   // see expandISRForWaitingFollowers
 	reply     func(request.Response)                          // completes the waiting fetch; may be nil
 }
 
@@ -28,6 +29,7 @@ func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
 	if s == nil || r.Full {
 		s = &fetchSession{
 			positions: map[kafka.TopicPartition]request.FetchPartition{},
+			recheck:   map[kafka.TopicPartition]bool{},
 			ready:     map[kafka.TopicPartition]bool{},
 		}
 		b.sessions[r.ReplicaID] = s
@@ -43,6 +45,10 @@ func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
 			s.ready[x.TopicPartition] = true
 		}
 	}
+	for _, tp := range slices.SortedFunc(maps.Keys(s.recheck), kafka.ComparePartitions) {
+		b.reconsiderFollower(r.ReplicaID, tp)
+	}
+	clear(s.recheck)
 	b.flushSessions()
 	b.proposals.send(b)
 }
@@ -118,13 +124,21 @@ func (b *Broker) wakeFollowers(p *partition) {
 
 // expandISRForWaitingFollowers reconsiders followers that caught up while another proposal was
 // pending. Real followers would trigger this by fetching again after replica.fetch.wait.max.ms.
+// A follower that is between two fetches is reconsidered with the next, which may not list the partition.
 func (b *Broker) expandISRForWaitingFollowers(p *partition) {
 	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
-		s := b.sessions[follower]
-		if x, requested := s.positions[p.tp]; requested && s.reply != nil && p.followers[follower] != nil {
-			if _, err := b.partitionForFetch(x); err == kafka.NONE {
-				b.maybeExpandISR(p, follower)
-			}
+		if s := b.sessions[follower]; s.reply != nil {
+			b.reconsiderFollower(follower, p.tp)
+		} else if !slices.Contains(p.isr, follower) {
+			s.recheck[p.tp] = true
+		}
+	}
+}
+
+func (b *Broker) reconsiderFollower(follower kafka.BrokerID, tp kafka.TopicPartition) {
+	if x, requested := b.sessions[follower].positions[tp]; requested {
+		if p, err := b.partitionForFetch(x); err == kafka.NONE && p.followers[follower] != nil {
+			b.maybeExpandISR(p, follower)
 		}
 	}
 }
