@@ -61,7 +61,7 @@ func TestAStaleCopyIsInViewOnAPhone(t *testing.T) {
 func TestEveryExampleIsReadable(t *testing.T) {
 	t.Parallel()
 	var bugs []string
-	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
+	for _, name := range slices.Concat(env.Guards(), env.GalleryFixes()) {
 		bugs = append(bugs, "bugs/"+name+"/")
 	}
 	for _, size := range []viewport{laptop, phone} {

@@ -22,7 +22,7 @@ func TestEverySwitchIsInTheBugGallery(t *testing.T) {
 	for _, folder := range folders {
 		names = append(names, folder.Name())
 	}
-	require.ElementsMatch(t, slices.Concat(env.Guards(), env.Fixes()), names)
+	require.ElementsMatch(t, slices.Concat(env.Guards(), env.GalleryFixes()), names)
 	require.ElementsMatch(t, names, bugNames())
 }
 
@@ -68,7 +68,7 @@ func TestFixedRunOfABugStartsOver(t *testing.T) {
 
 // The first claim of the broken run's last step is the symptom, and the fixed run must deny it.
 func TestOnlyTheSwitchRemovesTheSymptom(t *testing.T) {
-	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
+	for _, name := range slices.Concat(env.Guards(), env.GalleryFixes()) {
 		t.Run(name, func(t *testing.T) {
 			l, err := load.LessonFolder("../text/bugs/" + name)
 			require.NoError(t, err)

@@ -100,7 +100,7 @@ func TestElapsedTimeIsComplete(t *testing.T) {
 
 func TestBugStoriesShowCausesFirst(t *testing.T) {
 	b := testBuilder(t)
-	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
+	for _, name := range slices.Concat(env.Guards(), env.GalleryFixes()) {
 		l, err := load.LessonFolder("../text/bugs/" + name)
 		require.NoError(t, err)
 		for index, run := range l.Runs {

@@ -6,7 +6,10 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
 )
 
 // This file handles CreatePartitions requests, which add partitions to existing topics. It chooses
@@ -70,7 +73,13 @@ func (m *Manager) AddPartitions(t request.NewPartitions, brokers []kafka.Broker)
 	return m.addPartitions(t, brokers, false)
 }
 
-func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker, validateOnly bool) error {
+func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker, validateOnly bool) (err error) {
+	path, version := zkdata.TopicPath(t.Name), int32(zk.AnyVersion)
+	if m.env.Fix(env.FixAddPartitionsVersion) {
+		if _, version, err = m.zk.GetDataAndVersion(path); err != nil {
+			return err
+		}
+	}
 	read, err := m.zk.GetReplicaAssignmentAndTopicIDs([]string{t.Name})
 	if err != nil {
 		return err
@@ -88,7 +97,14 @@ func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker,
 	if err != nil {
 		return err
 	}
-	return m.zk.SetTopicAssignment(t.Name, ids[t.Name], existing, kafka.MatchAnyVersion)
+	if version == zk.AnyVersion {
+		return m.zk.SetTopicAssignment(t.Name, ids[t.Name], existing, kafka.MatchAnyVersion)
+	}
+	updated, _, err := m.zk.ConditionalUpdatePath(path, zkdata.EncodeTopic(ids[t.Name], existing), version, nil)
+	if err != nil || updated {
+		return err
+	}
+	return m.addPartitions(t, brokers, false)
 }
 
 // newAssignment returns the replica lists of the added partitions. Unless the request specifies

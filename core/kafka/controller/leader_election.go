@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 )
 
@@ -146,10 +147,10 @@ func (c *Controller) resumePreferredReplicaElections() error {
 	var pending []kafka.TopicPartition
 	for _, tp := range c.ctx.order.PartitionSet(listed) {
 		a := c.ctx.assignment(tp)
-		if len(a.Replicas) == 0 {
+		info, ok := c.ctx.leadership(tp)
+		if len(a.Replicas) == 0 || !ok && c.env.Fix(env.FixLeaderlessElection) {
 			continue
 		}
-		info, ok := c.ctx.leadership(tp)
 		if !ok {
 			return missingLeadership(tp)
 		}
@@ -170,7 +171,9 @@ func (c *Controller) removePartitionsFromPreferredReplicaElection(
 ) error {
 	for _, tp := range partitions {
 		info, ok := c.ctx.leadership(tp)
-		if !ok {
+		if !ok && c.env.Fix(env.FixLeaderlessElection) {
+			continue
+		} else if !ok {
 			return missingLeadership(tp)
 		}
 		c.trace.preferredElectionFinished(tp, info.Leader, c.ctx.assignment(tp).Replicas[0])

@@ -23,6 +23,12 @@ func (c *Controller) RebalanceIntervalMS() int64 {
 	return c.config.LeaderImbalanceCheckIntervalSeconds * 1000
 }
 
+// RebalanceThreshold returns the imbalance, in percent, above which a check elects a broker's preferred
+// leaders, and whether the checks are enabled.
+func (c *Controller) RebalanceThreshold() (percent int, isEnabled bool) {
+	return c.config.LeaderImbalancePercentage, c.config.AutoLeaderRebalance
+}
+
 func (c *Controller) startScheduler() {
 	c.schedulerRunning = true
 	if c.config.AutoLeaderRebalance {

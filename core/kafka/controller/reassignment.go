@@ -126,7 +126,11 @@ func (c *Controller) updateCurrentReassignment(
 	tp kafka.TopicPartition, a kafka.ReplicaAssignment,
 ) error {
 	current := c.ctx.assignment(tp)
+	unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
 	if !current.Equal(a) {
+		if len(unneeded) > 0 && c.env.Fix(env.FixRetargetShrinksFirst) {
+			return c.shrinkThenStore(tp, a, unneeded)
+		}
 		if err := c.updateReplicaAssignmentForPartition(tp, a); err != nil {
 			return err
 		}
@@ -135,7 +139,6 @@ func (c *Controller) updateCurrentReassignment(
 		if err != nil {
 			return err
 		}
-		unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
 		if err := c.stopRemovedReplicas(tp, unneeded); err != nil {
 			return err
 		}
@@ -144,6 +147,28 @@ func (c *Controller) updateCurrentReassignment(
 	c.ctx.markReassigning(tp, true)
 	c.trace.reassignmentStarted(tp)
 	return nil
+}
+
+// shrinkThenStore is updateCurrentReassignment with env.FixRetargetShrinksFirst. As in phase B, it writes the
+// topic znode last, so that the next controller would still know of the unneeded replicas.
+func (c *Controller) shrinkThenStore(
+	tp kafka.TopicPartition, a kafka.ReplicaAssignment, unneeded kafka.BoxedReplicas,
+) error {
+	err := c.ctx.putAssignment(tp, a)
+	c.trace.reassignmentAccepted(tp, a)
+	if err != nil {
+		return err
+	}
+	if _, err := c.updateLeaderEpoch(tp); err != nil {
+		return err
+	}
+	if err := c.stopRemovedReplicas(tp, unneeded); err != nil {
+		return err
+	}
+	if err := c.updateReplicaAssignmentForPartition(tp, a); err != nil {
+		return err
+	}
+	return c.updateCurrentReassignment(tp, a) // which now finds the assignment in place
 }
 
 // updateReplicaAssignmentForPartition stores the assignment of tp. All partitions of a topic share
@@ -179,6 +204,10 @@ func (c *Controller) isReassignmentComplete(
 ) (bool, error) {
 	if !a.IsReassigning() {
 		return true, nil
+	}
+	isOnline := func(b kafka.BrokerID) bool { return c.ctx.isReplicaOnline(b, tp) }
+	if c.env.Fix(env.FixOfflineTarget) && !slices.ContainsFunc(a.Target(), isOnline) {
+		return false, nil
 	}
 	info, found, err := c.zk.GetTopicPartitionState(tp)
 	return found && len(a.Boxed().Target().Without(kafka.Box(info.ISR))) == 0, err

@@ -260,6 +260,9 @@ func (m *topicDeletionManager) completeDeleteTopic(topic string) error {
 		return err
 	}
 	m.ctx.removeTopic(topic)
+	if m.env.Fix(env.FixClearIneligible) {
+		m.ctx.markIneligible(topic, false)
+	}
 	if m.config.PruneDeletedPartitions {
 		m.ctx.prunePartitions(topic)
 	}

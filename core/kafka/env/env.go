@@ -104,10 +104,27 @@ const (
 	// A broker runs the election whenever a notification leads it to a missing /controller, not only
 	// when it is notified of the deletion.
 	FixMissedElection = "missed-election"
+	// A preferred election skips the partitions that have never had a leader.
+	FixLeaderlessElection = "leaderless-election"
+	// When a reassignment is canceled or replaced, the replicas that it drops leave the ISR, in a new leader
+	// epoch, before they leave the stored assignment.
+	FixRetargetShrinksFirst = "retarget-shrinks-first"
+	// Adding partitions checks the version of the topic znode, so that it cannot overwrite a reassignment.
+	FixAddPartitionsVersion = "add-partitions-version"
+	// A deleted topic leaves topicsIneligibleForDeletion, so that a new topic of that name can be deleted.
+	FixClearIneligible = "clear-ineligible"
+	// A reassignment is not completed until one of its target replicas is online, and so can lead (compare KIP-841).
+	FixOfflineTarget = "offline-target"
 )
 
 // Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
+	return append(GalleryFixes(),
+		FixAddPartitionsVersion, FixClearIneligible, FixLeaderlessElection, FixOfflineTarget, FixRetargetShrinksFirst)
+}
+
+// GalleryFixes returns the fixes whose bugs have a story in the site's bug gallery.
+func GalleryFixes() []string {
 	return []string{FixClearBatchOnResign, FixDeletionWaits, FixLeaderlessReassignment, FixLogConfig,
 		FixMetadataNewOffline, FixMissedElection, FixRebalanceDuringReassignment, FixRetargetKeepsLeader,
 		FixRetriedWrite, FixUncleanCancellation}

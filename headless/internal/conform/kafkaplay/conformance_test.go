@@ -304,6 +304,7 @@ var extendedRecordings = map[string]int{
 	"cancel-removes-only-isr-member":             5,
 	"deletion-waits-for-leaderless-reassignment": 9,
 	"retarget-removes-leader":                    12,
+	"stale-ineligible-topic":                     8,
 	"unclean-capital":                            7,
 
 	"never-led-blocks-deletion":         6,
