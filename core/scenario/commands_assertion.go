@@ -58,14 +58,30 @@ const retryGraceMS = 5000
 // CheckLiveness lets pending retries complete and, if the cluster is then settled, adds any
 // liveness violations to the trace. The run must be recorded and have a simulation.
 func (r *Run) CheckLiveness() error {
-	if err := r.simulation.Advance(retryGraceMS); err != nil {
+	if isSettled, err := r.settleAfter(retryGraceMS); !isSettled {
 		return err
 	}
-	if err := r.runToIdle(nil); err != nil {
-		return err
+	r.recorder.AddViolations(sim.CheckLiveness(r.Doc())...)
+	server := r.simulation.Server(r.simulation.ActiveController())
+	if server == nil {
+		return nil
 	}
-	if r.simulation.Settled() {
-		r.recorder.AddViolations(sim.CheckLiveness(r.Doc())...)
+	threshold, isEnabled := server.Controller().RebalanceThreshold()
+	if !isEnabled || len(sim.CheckBalance(r.Doc(), threshold)) == 0 {
+		return nil
 	}
-	return nil
+	isSettled, err := r.settleAfter(server.Controller().RebalanceIntervalMS() + retryGraceMS)
+	if isSettled {
+		r.recorder.AddViolations(sim.CheckBalance(r.Doc(), threshold)...)
+	}
+	return err
+}
+
+// settleAfter lets time pass, runs until idle, and reports whether the cluster is then settled.
+func (r *Run) settleAfter(ms int64) (bool, error) {
+	if err := r.simulation.Advance(ms); err != nil {
+		return false, err
+	}
+	err := r.runToIdle(nil)
+	return err == nil && r.simulation.Settled(), err
 }

@@ -42,6 +42,15 @@ var schedulerCommands = []command{
 		},
 	},
 	{
+		name:   "latency",
+		params: []script.Param{brokerParam, one("ZK-TIME", script.Duration), one("NET-TIME", script.Duration)},
+		help: "Adds ZK-TIME to each message between broker N and ZooKeeper, and NET-TIME to each Kafka request " +
+			"and response that it sends or receives. Each is at most 20ms.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.SetLatency(brokerOf(line), line.Int("ZK-TIME"), line.Int("NET-TIME"))
+		},
+	},
+	{
 		name:   "duplicate",
 		params: []script.Param{actionParam},
 		help:   "Delivers an in-flight request twice.",

@@ -128,7 +128,7 @@ func (sim *Simulation) schedule(action *Action) *Action {
 type pipe struct {
 	sim     *Simulation
 	name    string
-	latency int64
+	latency func() int64 // one way, in ms
 	count   int
 	queue   []*Action // head first
 }
@@ -138,7 +138,7 @@ type pipe struct {
 func (p *pipe) push(action *Action) *Action {
 	p.count++
 	action.name, action.number, action.pipe = p.name, p.count, p
-	action.Due += p.sim.arrival(p.latency)
+	action.Due += p.sim.arrival(p.latency())
 	action.cause = p.sim.context.last()
 	if n := len(p.queue); n > 0 {
 		action.Due = max(action.Due, p.queue[n-1].Due)

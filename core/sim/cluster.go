@@ -43,6 +43,8 @@ type machine struct {
 	exitReason string  // the error with which the last process exited
 	epochs     []int64 // broker epochs of its registrations, in order
 
+	zkLatencyMS, networkLatencyMS int64 // see Simulation.SetLatency
+
 	registration *session                      // the session of the latest registration
 	lagAtStart   map[kafka.TopicPartition]bool // see Simulation.Lag
 }

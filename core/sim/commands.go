@@ -73,7 +73,10 @@ func (sim *Simulation) StopBroker(id kafka.BrokerID) error {
 		context := sim.context.fork(p.name)
 		p.signal = func() {
 			context.addCause(sim.context.last())
-			sim.withContext(context, m.server.Stop)
+			sim.withContext(context, func() {
+				m.server.Stop()
+				sim.reap() // a broker that is still starting exits at once
+			})
 		}
 		if !p.paused {
 			p.handleSignal()
@@ -192,12 +195,14 @@ func (sim *Simulation) orphanedSession(id kafka.BrokerID) *session {
 	return nil
 }
 
-// CutSession disconnects broker id from ZooKeeper until HealSession is called.
+// CutSession disconnects broker id from ZooKeeper until HealSession is called. If the connection is already
+// down, it keeps the broker from reconnecting.
 func (sim *Simulation) CutSession(id kafka.BrokerID) error {
 	s, err := sim.brokerSession(id)
 	if err != nil {
 		return err
 	}
+	s.isCut = true
 	sim.command(brokerEvent(id, events.CutSession{Broker: id}), s.disconnect)
 	return nil
 }
@@ -211,6 +216,7 @@ func (sim *Simulation) HealSession(id kafka.BrokerID) error {
 	if sim.Isolated(id) {
 		return fmt.Errorf(`broker %d is isolated; use "broker reconnect %[1]d"`, id)
 	}
+	s.isCut = false
 	sim.command(brokerEvent(id, events.HealSession{Broker: id}), s.reconnect)
 	return nil
 }

@@ -53,12 +53,13 @@ func Invariants() (all []Invariant) {
 }
 
 // ViolationNames returns the names that a violation can start with: those of the invariants and of the
-// properties that CheckLiveness verifies.
+// properties that CheckLiveness and CheckBalance verify.
 func ViolationNames() (names []string) {
 	for _, rule := range Invariants() {
 		names = append(names, rule.Name)
 	}
-	return append(names, "controller-elected", "live-isr-has-leader", "deletion-finishes", "reassignment-finishes")
+	return append(names, "controller-elected", "live-isr-has-leader", "deletion-finishes", "reassignment-finishes",
+		"metadata-lists-live-brokers", "leaders-rebalanced")
 }
 
 // Checker verifies the invariants that must hold after every trace event.
@@ -180,7 +181,7 @@ func checkSingleController(d trace.Diff, doc *trace.Document) []string {
 }
 
 // CheckSettled returns the violations in a settled simulation. Each is an invariant name followed
-// by the affected partition or path.
+// by the affected partition or path. It ignores the state of partitions that are being deleted.
 func CheckSettled(doc *trace.Document) []string {
 	var violations []string
 	for _, path := range state.Znodes.Names(doc) {
@@ -193,7 +194,7 @@ func CheckSettled(doc *trace.Document) []string {
 			continue
 		}
 		leader := current.Leader.String()
-		shouldLead := isLive(doc, leader) && isCachedLeader(doc, tp, current.Leader)
+		shouldLead := isLive(doc, leader) && isCachedLeader(doc, tp, current.Leader) && !isBeingDeleted(doc, path)
 		if shouldLead && state.Broker(leader).Replica(tp.String()).Role().Get(doc) != state.RoleLeader {
 			violations = append(violations, "leader-role-applied "+tp.String())
 		}
@@ -204,12 +205,19 @@ func CheckSettled(doc *trace.Document) []string {
 		}
 		cache := view.CompareCache(doc, controller)
 		for _, path := range slices.Sorted(maps.Keys(cache)) {
-			if cache[path].Stale {
+			if cache[path].Stale && !isBeingDeleted(doc, path) {
 				violations = append(violations, "context-equals-zookeeper "+path)
 			}
 		}
 	}
 	return violations
+}
+
+// isBeingDeleted reports whether a znode is the state of a partition that the controller is deleting. It no
+// longer maintains the leader and the ISR of such a partition.
+func isBeingDeleted(doc *trace.Document, path string) bool {
+	tp, ok := parseStatePath(path)
+	return ok && state.Context(view.PrimaryController(doc)).TopicsToBeDeleted().Has(doc, tp.Topic)
 }
 
 // isCachedLeader reports whether any controller cache lists leader as the leader of tp.

@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // This file checks that a simulated cluster has recovered once its faults are over.
@@ -21,9 +22,10 @@ import (
 //   - live-isr-has-leader: a partition with a live ISR member has a live leader.
 //   - deletion-finishes: a topic deletion completes if all replicas are on live brokers.
 //   - reassignment-finishes: a reassignment completes if all replicas are on live brokers.
+//   - metadata-lists-live-brokers: each live broker tells its clients about exactly the registered brokers.
 //
-// Each violation is a property name followed by the topic or partition, if any. Without a controller
-// no progress is expected, so the other properties are not checked.
+// Each violation is a property name followed by the topic, partition or broker, if any.
+// Without a controller no progress is expected, so the other properties are not checked.
 func CheckLiveness(doc *trace.Document) []string {
 	if !state.Znodes.Has(doc, zkdata.ControllerPath) {
 		if slices.ContainsFunc(state.Brokers.Names(doc), func(b string) bool { return isLive(doc, b) }) {
@@ -38,7 +40,7 @@ func CheckLiveness(doc *trace.Document) []string {
 		}
 	}
 	dead := func(id kafka.BrokerID) bool { return !live[id] }
-	var violations []string
+	violations := checkBrokerLists(doc)
 	for _, path := range state.Znodes.Names(doc) {
 		topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/")
 		if !ok || strings.Contains(topic, "/") {
@@ -64,6 +66,56 @@ func CheckLiveness(doc *trace.Document) []string {
 			}
 		}
 	}
+	return violations
+}
+
+func checkBrokerLists(doc *trace.Document) (violations []string) {
+	brokers := state.Brokers.Names(doc)
+	for _, broker := range brokers {
+		listed := state.Broker(broker).Metadata().Brokers().Get(doc)
+		isWrong := func(other string) bool {
+			_, isListed := listed[other]
+			return isListed != state.Znodes.Has(doc, zkdata.BrokerIDsPath+"/"+other)
+		}
+		if isLive(doc, broker) && slices.ContainsFunc(brokers, isWrong) {
+			violations = append(violations, "metadata-lists-live-brokers "+broker)
+		}
+	}
+	return violations
+}
+
+// CheckBalance verifies the property leaders-rebalanced: a live broker whose imbalance exceeds the threshold, in
+// percent, leads each partition that prefers it, has it in the ISR, and is not being reassigned or deleted. Call it
+// in a settled simulation, after the controller's periodic check.
+func CheckBalance(doc *trace.Document, threshold int) (violations []string) {
+	preferring, misplaced := map[kafka.BrokerID]int{}, map[kafka.BrokerID]int{}
+	movable := map[kafka.BrokerID][]string{}
+	for _, path := range state.Znodes.Names(doc) {
+		topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/")
+		if !ok || strings.Contains(topic, "/") || state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic) {
+			continue
+		}
+		for number, assignment := range storedAssignment(doc, topic) { // the result is sorted
+			if len(assignment.Replicas) == 0 {
+				continue
+			}
+			partition := kafka.TopicPartition{Topic: topic, Partition: number}.String()
+			preferred := assignment.Replicas[0]
+			preferring[preferred]++
+			if stored, ok := view.StoredState(doc, partition); ok && stored.Leader != preferred {
+				misplaced[preferred]++
+				if slices.Contains(stored.ISR, preferred) && !assignment.IsReassigning() {
+					movable[preferred] = append(movable[preferred], "leaders-rebalanced "+partition)
+				}
+			}
+		}
+	}
+	for broker, partitions := range movable {
+		if isLive(doc, broker.String()) && misplaced[broker]*100 > threshold*preferring[broker] {
+			violations = append(violations, partitions...)
+		}
+	}
+	slices.Sort(violations)
 	return violations
 }
 

@@ -96,7 +96,8 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 	key := connectionKey{n.proc, c}
 	p := sim.connections[key]
 	if p == nil {
-		p = &connection{pipe: &pipe{sim: sim, name: sim.nextConnectionName(x), latency: kafkaRequestLatencyMS}}
+		latency := func() int64 { return kafkaRequestLatencyMS + sim.addedLatency(n.proc, c.To) }
+		p = &connection{pipe: &pipe{sim: sim, name: sim.nextConnectionName(x), latency: latency}}
 		sim.connections[key] = p
 	}
 	if x.connection = p; c.Purpose != "api" {
@@ -171,7 +172,7 @@ func (sim *Simulation) closeConnection(key connectionKey) {
 	}
 	delete(sim.connections, key)
 	i := slices.IndexFunc(c.queue, func(a *Action) bool {
-		return sim.isHeld(a) || sim.isCutOff(a.exchange) || a.Due > sim.arrival(c.latency)
+		return sim.isHeld(a) || sim.isCutOff(a.exchange) || a.Due > sim.arrival(c.latency())
 	})
 	if i < 0 {
 		return
@@ -259,7 +260,7 @@ func (x *exchange) respond(r request.Response, err error) {
 	action := &Action{
 		Kind:        ControlResponse,
 		Description: x.label,
-		Due:         sim.arrival(kafkaResponseLatencyMS),
+		Due:         sim.arrival(kafkaResponseLatencyMS + sim.addedLatency(x.from, x.conn.To)),
 		name:        "response." + x.channel,
 		number:      int(sim.sequence) + 1,
 		cause:       sim.context.last(),

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -63,13 +62,13 @@ func (sim *Simulation) CanRelease(target string) error {
 }
 
 // HasSession reports whether broker id is running and has opened a ZooKeeper session, and whether
-// that session is disconnected.
+// CutSession is in effect for that session.
 func (sim *Simulation) HasSession(id kafka.BrokerID) (has, isCut bool) {
 	s, err := sim.brokerSession(id)
 	if err != nil {
 		return false, false
 	}
-	return true, s.server == state.SessionDisconnected
+	return true, s.isCut
 }
 
 // Disconnected reports whether broker id has lost its ZooKeeper connection. That remains true after

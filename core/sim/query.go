@@ -64,6 +64,11 @@ func (sim *Simulation) Log(id kafka.BrokerID, tp kafka.TopicPartition) *broker.L
 	return nil
 }
 
+// HasFailedLogDir reports whether broker id is running with an offline log directory.
+func (sim *Simulation) HasFailedLogDir(id kafka.BrokerID) bool {
+	return sim.Running(id) && sim.brokers[id].disk.AnyOffline()
+}
+
 // ActiveController returns the broker that considers itself the controller, or NoBroker. If several
 // do, it returns the one with the highest epoch; the others are zombies.
 func (sim *Simulation) ActiveController() kafka.BrokerID {

@@ -130,8 +130,10 @@ func (t *recordTracker) observeTransaction(nodes []zk.Node, byHand bool) {
 		t.stateData[node.Path] = node.Data
 		if p := t.find(tp); p != nil {
 			p.named = t.storedLeader(tp)
-			before, existed := decodeState(tp, string(previous))
-			if existed && p.named != kafka.NoBroker && !slices.Contains(before.ISR, p.named) {
+		}
+		// An unclean election endangers later records too, which the replaced leader may acknowledge.
+		if before, existed := decodeState(tp, string(previous)); existed {
+			if leader := t.storedLeader(tp); leader != kafka.NoBroker && !slices.Contains(before.ISR, leader) {
 				t.noteRisk(tp.String(), events.UncleanElectionRisk)
 			}
 		}

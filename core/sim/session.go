@@ -39,6 +39,7 @@ type session struct {
 	batches           []*batch // outstanding calls to Do
 	unsent            []call   // requests held back by MaxInFlight
 	inFlight          int
+	isCut             bool    // by CutSession
 	disconnectPending bool    // the connection broke during a pause
 	closing           *thread // the thread blocked in Close
 	number            int     // 1-based position among all sessions
@@ -80,8 +81,8 @@ func (p *process) newSession(owner zk.Owner, o zk.Options) *session {
 	if n := len(p.sessions); n > 0 {
 		suffix += "'" + strconv.Itoa(n)
 	}
-	s.out = &pipe{sim: p.sim, name: "zk." + suffix, latency: zkRequestLatencyMS}
-	s.in = &pipe{sim: p.sim, name: "client." + suffix, latency: zkResponseLatencyMS}
+	s.out = &pipe{sim: p.sim, name: "zk." + suffix, latency: p.zkLatency}
+	s.in = &pipe{sim: p.sim, name: "client." + suffix, latency: p.zkLatency}
 	p.sessions = append(p.sessions, s)
 	return s
 }

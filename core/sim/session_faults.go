@@ -125,7 +125,8 @@ func (s *session) disconnect() {
 // reconnect restores the connection and the client's watches. If the session has expired in the
 // meantime, the client is notified of that instead.
 func (s *session) reconnect() {
-	if s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState || s.server == state.SessionConnected {
+	isOver := s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState
+	if isOver || s.isCut || s.server == state.SessionConnected {
 		return
 	}
 	if s.proc.paused || s.disconnectPending { // the client must first notice the disconnection

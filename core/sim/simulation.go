@@ -19,14 +19,6 @@ import (
 
 // The Simulation type and its scheduler.
 
-// One-way network latencies in virtual milliseconds.
-const (
-	zkRequestLatencyMS     = 1
-	zkResponseLatencyMS    = 1 // also applies to watch events
-	kafkaRequestLatencyMS  = 2
-	kafkaResponseLatencyMS = 1
-)
-
 // StartTimeMS is the wall clock at virtual time 0, in Unix milliseconds (2022-11-29T09:17:00Z).
 const StartTimeMS int64 = 1669713420000
 

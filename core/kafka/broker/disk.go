@@ -54,8 +54,8 @@ func (d *Disk) onlineLog(tp kafka.TopicPartition) *Log {
 	return nil
 }
 
-// anyOffline reports whether a log directory has failed.
-func (d *Disk) anyOffline() bool {
+// AnyOffline reports whether a log directory has failed.
+func (d *Disk) AnyOffline() bool {
 	return slices.ContainsFunc(d.Dirs, func(dir Dir) bool { return dir.Offline })
 }
 

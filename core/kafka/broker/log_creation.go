@@ -20,7 +20,7 @@ func (b *Broker) ensureLog(p *partition, isNew bool) kafka.Error {
 	}
 	l := b.disk.onlineLog(p.tp)
 	if l == nil {
-		if b.disk.anyOffline() && !isNew {
+		if b.disk.AnyOffline() && !isNew {
 			return kafka.KAFKA_STORAGE_ERROR
 		}
 		b.initializing[p.tp] = false // becomes true if the config changes during creation

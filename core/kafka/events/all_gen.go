@@ -83,6 +83,7 @@ var all = []Event{
 	AdvanceClock{},
 	Play{},
 	SkewClock{},
+	SetLatency{},
 	ConfigApplied{},
 	TopicConfigSkipped{},
 	BrokerConfigUpdated{},

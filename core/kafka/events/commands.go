@@ -341,6 +341,14 @@ type SkewClock struct {
 	MS     int64
 }
 
+// SetLatency records the command "latency".
+type SetLatency struct {
+	command
+	Broker    kafka.BrokerID
+	ZkMS      int64
+	NetworkMS int64
+}
+
 // ClientAction is what a script makes a standalone client do.
 type ClientAction string
 

@@ -116,6 +116,7 @@ release 0
 deliver 0>1/r3
 drop 0>1/r3
 delay 0>1/r3 +5s
+latency 1 5ms 0ms
 duplicate 0>1/r3
 clock +15m
 play +2s

@@ -285,6 +285,7 @@ export interface EventArgs {
   SessionTimeoutSuspended: {client: string};
   SetFix: {name: string; on: boolean};
   SetGuard: {name: string; on: boolean};
+  SetLatency: {broker: number; zkMs: number; networkMs: number};
   SkewClock: {broker: number; ms: number};
   StaleBrokerEpoch: {api: string; controller: number; epoch: string; currentEpoch: string};
   StaleControllerEpoch: {api: string; controller: number; epoch: number; currentEpoch: number};
