@@ -210,12 +210,17 @@ func (c *cluster) status(partition string) Status {
 
 // Fetches reports whether a follower's fetches reach a leader and are accepted.
 func Fetches(doc *trace.Document, follower, leader, partition string) bool {
-	own := state.Broker(follower).Replica(partition)
-	followed, ok := own.Leader().Lookup(doc)
-	return ok && followed.String() == leader && view.IsResponsive(doc, follower) &&
-		own.LeaderEpoch().Get(doc) == state.Broker(leader).Replica(partition).LeaderEpoch().Get(doc) &&
+	return Follows(doc, follower, leader, partition) && view.IsResponsive(doc, follower) &&
 		!state.Broker(follower).Lagging().Has(doc, partition) &&
 		!view.IsBlocked(doc, state.RequestRoute(follower, leader, "fetch"))
+}
+
+// Follows reports whether a broker takes another for a partition's leader, and both have the same leader epoch.
+func Follows(doc *trace.Document, follower, leader, partition string) bool {
+	own := state.Broker(follower).Replica(partition)
+	followed, ok := own.Leader().Lookup(doc)
+	return ok && followed.String() == leader &&
+		own.LeaderEpoch().Get(doc) == state.Broker(leader).Replica(partition).LeaderEpoch().Get(doc)
 }
 
 // Commits reports whether a broker that acts as a partition's leader can acknowledge a write with acks=all.

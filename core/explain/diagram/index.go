@@ -26,7 +26,7 @@ const never = math.MaxInt32
 // The names of the processes that are not nodes.
 const (
 	zooKeeperProcess = "/zookeeper" // cannot be the name of a client
-	operatorProcess  = "admin"
+	operatorProcess  = view.Operator
 )
 
 // transfer is one request, response or watch event between two processes.

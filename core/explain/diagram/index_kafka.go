@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 // kafkaCall describes a Kafka request.
@@ -62,7 +63,8 @@ func (x *indexer) trackRequest(event *trace.Event, key requestKey, added bool) {
 		return
 	}
 	path := state.Request(key.channel, key.id)
-	from, to := state.ChannelEnds(key.channel)
+	channel := view.ChannelRoute(key.channel)
+	from, to := channel.Process, channel.Peer
 	outside := from == remote.Client
 	if !isBrokerID(from) {
 		from = operatorProcess

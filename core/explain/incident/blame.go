@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // IsBlamable reports whether an event is a fault or an operator's action that can do harm. In a real-time
@@ -18,7 +19,7 @@ func IsBlamable(event *trace.Event) bool {
 	switch e := event.Data.(type) {
 	case events.StartBroker, events.ResumeBroker, events.ReconnectBroker, events.HealSession, events.HealLink,
 		events.Release, events.CatchUpReplica, events.CatchUpBroker, events.CatchUpZkServer, events.RegainQuorum,
-		events.UnblockLog, events.StartZkServer, events.SetFix, events.AdvanceClock, events.Play,
+		events.UnblockLog, events.StartZkServer, events.SetFix, events.AdvanceClock, events.Play, events.SetLatency,
 		events.StartProducer, events.StopProducer, events.Produce, events.AppendRecords, events.PropagateIsrChanges:
 		return false
 	case events.SendAdminRequest:
@@ -92,7 +93,7 @@ func (t *Tracker) commandOf(event *trace.Event) *trace.Event {
 		return t.past.requests[event.Entity]
 	}
 	// The operator's requests share a session, so each one follows from the response to the one before.
-	if call, ok := event.Data.(events.ZkRequest); ok && call.Call().Client == "admin" {
+	if call, ok := event.Data.(events.ZkRequest); ok && call.Call().Client == view.Operator {
 		if command := t.past.requests[call.Call().Path]; command != nil {
 			return command
 		}

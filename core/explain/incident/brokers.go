@@ -46,6 +46,9 @@ func (t *Tracker) whySilent(broker string) Cause {
 
 // whyNoZooKeeper explains why a broker's requests to ZooKeeper do not complete.
 func (t *Tracker) whyNoZooKeeper(broker string) Cause {
+	if !view.IsUp(t.doc, broker) && t.past.stopped[broker] != nil { // no other fault matters until it has restarted
+		return t.whySilent(broker)
+	}
 	return earliest(t.whySilent(broker), t.whyBlocked(state.SessionRoute(broker)), t.whyNoQuorum())
 }
 

@@ -104,6 +104,21 @@ func TestCauses(t *testing.T) {
 		"zk cut 1; clock 10s; broker pause 1; clock 1s; zk heal 1; clock 10s",
 		incident.ReducedRedundancy, []string{"broker 1", "broker 1"}, incident.LeftISR,
 	}, {
+		"broker kill 2; clock 2s; hold 0; broker start 2; clock 5s; net cut 1 2; clock 5s",
+		incident.ReducedRedundancy, []string{"broker 2", "0.controller"}, incident.Fenced,
+	}, { // the cut keeps the broker from learning that its session has expired
+		"broker pause 1; clock 30s; zk cut 1; broker resume 1; clock 30s",
+		incident.StaleLeader, []string{"broker 1", "broker 1"}, incident.NotDeposed,
+	}, {
+		"broker kill 2; until idle; topic delete t; clock 1m; hold 0; clock 2s; release 0; clock 1m",
+		incident.BlockedDeletion, []string{"broker 2", "t"}, incident.AwaitsReplicas,
+	}, {
+		"broker kill 1; broker kill 2; until idle; zk lose-quorum; clock 2s; zk regain-quorum; clock 1m",
+		incident.Outage, []string{"broker 1", "broker 2"}, incident.NoReplica,
+	}, {
+		"broker isolate 2; clock 2s; topic delete t; clock 25s; zk expire 1; clock 1m; broker reconnect 2; clock 30s",
+		incident.BlockedDeletion, []string{"broker 2", "t"}, incident.AwaitsReplicas,
+	}, {
 		"hold 1.zk-reinit; zk expire 1; clock 30s",
 		incident.StaleLeader, []string{"1.zk-reinit", "broker 1"}, incident.NotDeposed,
 	}, {
@@ -186,5 +201,20 @@ func TestAFaultIsNotBlamedForBeingActive(t *testing.T) {
 	}}))
 	for _, i := range r.incidents {
 		assert.NotContains(t, describe(i), "Hold")
+	}
+}
+
+func TestNothingIsReportedThatDidNotHappen(t *testing.T) {
+	const setup = "broker start 0; until idle; broker start 1; broker start 2; topic create t [1,2]; until idle; "
+	for script, kind := range map[string]incident.Kind{
+		// The records wait for over a second, but acknowledgments keep coming.
+		"latency 1 0ms 20ms; latency 2 0ms 20ms; producer start p t-0 acks=all every=10ms; " +
+			"clock 3s; hold net.2>1.fetch; clock 300ms; release net.2>1.fetch; clock 3s": incident.StalledWrites,
+		// The request has arrived before the hold.
+		"hold 0; reassign t-0 [0,1]; clock 5s; hold net.admin>0.api; clock 5s": incident.BlockedRequest,
+	} {
+		for _, i := range (plan{setup: strings.ReplaceAll(setup+script, "; ", "\n")}).run(t).incidents {
+			assert.NotEqual(t, kind, i.Kind, script)
+		}
 	}
 }

@@ -143,15 +143,25 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 		} else if t.stateOf(broker) == server.PendingControlledShutdown {
 			conditions = append(conditions, condition{shutdown, t.whyNotShutDown(broker)})
 		}
-		channel := adminChannelPrefix + broker
-		for _, id := range state.Requests.At(channel).Names(t.doc) {
-			key := Key{Kind: BlockedRequest, Subject: state.Request(channel, id).API().Get(t.doc), Broker: broker}
-			cause := earliest(t.whyBlocked(state.RequestRoute("admin", broker, "api")), t.whyNoZooKeeper(broker))
-			if cause.IsKnown() {
-				conditions = append(conditions, condition{key, join(t.past.sent[key.Subject], cause)})
-			} else if t.open[key] != nil { // a broker that has recovered may still never respond
-				conditions = append(conditions, condition{Key: key})
-			}
+	}
+	return append(conditions, t.blockedRequests()...)
+}
+
+// blockedRequests finds the operator's requests that get no response.
+func (t *Tracker) blockedRequests() (conditions []condition) {
+	for _, pending := range view.PendingRequests(t.doc) {
+		if pending.Route.Process != view.Operator {
+			continue
+		}
+		key := Key{Kind: BlockedRequest, Subject: pending.API, Broker: pending.Route.Peer}
+		cause := t.whyNoZooKeeper(key.Broker)
+		if pending.State != state.RequestDelivered {
+			cause = earliest(t.whyBlocked(pending.Route), cause)
+		}
+		if cause.IsKnown() {
+			conditions = append(conditions, condition{key, join(t.past.sent[key.Subject], cause)})
+		} else if t.open[key] != nil { // a broker that has recovered may still never respond
+			conditions = append(conditions, condition{Key: key})
 		}
 	}
 	return conditions
@@ -229,7 +239,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 	if i := slices.IndexFunc(replicas, func(l Link) bool { return l.Reason == ReplicaFailed }); i >= 0 {
 		replicas = replicas.then(replicas[i])
 	}
-	if cause = cause.or(func() Cause { return replicas }); cause == nil {
+	if cause = earliest(replicas, cause); cause == nil {
 		return nil
 	}
 	return join(t.past.written[zkdata.DeleteTopicPath(topicOf(partitions[0]))], cause)

@@ -283,14 +283,18 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
 		cause = earliest(cause, t.past.lagging[r])
 	}
-	if cause != nil || availability.Fetches(t.doc, r.broker, leader, r.partition) {
+	if availability.Follows(t.doc, r.broker, leader, r.partition) {
 		return cause
 	}
+	return earliest(cause, t.whyNotFollowing(r, leader))
+}
+
+// whyNotFollowing explains why a replica and a leader disagree about who leads, or in which epoch.
+func (t *Tracker) whyNotFollowing(r replica, leader string) Cause {
 	if t.isElsewhere(r.broker) || t.isElsewhere(leader) { // the trace does not show its role
 		return t.whyUnregistered(r.broker)
 	}
-	// The two disagree about who leads, or in which epoch, so one of them has missed a LeaderAndIsr request.
-	behind := leader
+	behind := leader // whichever has missed a LeaderAndIsr request
 	if epoch := t.past.stored[r.partition].LeaderEpoch; state.Broker(leader).Replica(r.partition).LeaderEpoch().
 		Get(t.doc) >= epoch && leader == t.leaderOf(r.partition) {
 		behind = r.broker

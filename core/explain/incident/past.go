@@ -256,6 +256,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.SessionExpiryReceived:
 		p.expiredAtMS[e.Client] = event.TimeMS
 		delete(p.missedVacancy, e.Client)
+		delete(p.disconnected, e.Client) // a cut does not apply to the next session
 	case events.SessionDisconnected:
 		p.dropped[e.Client] = t.blame()
 	case events.EventFinished:

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"sort"
-	"strings"
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka/events"
@@ -155,11 +154,6 @@ var routine = []state.Node{
 	anyReplica.LogEndOffset().Node, anyReplica.HighWatermark().Node,
 }
 
-var anyChannel = state.Requests.At(state.Any)
-
-// adminChannelPrefix is followed by a broker ID in the name of the channel for an admin client's requests.
-const adminChannelPrefix = "admin>"
-
 func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
@@ -167,10 +161,8 @@ func changesConditions(event *trace.Event) bool {
 		return true
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
-		if anyChannel.Matches(diff.Path) && strings.HasPrefix(anyChannel.Keys(diff.Path)[0], adminChannelPrefix) {
-			return true
-		}
-		return !slices.ContainsFunc(routine, func(node state.Node) bool { return node.Matches(diff.Path) })
+		return view.ChangesOperatorRequest(diff) ||
+			!slices.ContainsFunc(routine, func(node state.Node) bool { return node.Matches(diff.Path) })
 	})
 }
 
@@ -297,7 +289,7 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		r.Cause, r.Decisive = nil, Link{}
 	}
 	// These outlast any number of other faults, and only the present obstacle is worth removing.
-	if cause.IsKnown() && (r.Kind == ReducedRedundancy || r.Kind == BlockedReassignment) {
+	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
 		r.Cause = nil
 	}
 	r.Cause = r.Cause.Merge(cause)

@@ -21,8 +21,10 @@ import (
 type writer struct {
 	// stall is the key of its StalledWrites. It is zero for single writes, which wait independently.
 	stall Key
-	// waitingSinceMS is the time at which its oldest pending record was queued, if isWaiting.
+	// waitingSinceMS is, if isWaiting, when its oldest pending record was queued or, if that is later, when it
+	// last got an acknowledgment. A producer with a long queue is slow, but not stalled.
 	waitingSinceMS int64
+	acknowledgedMS int64
 	isWaiting      bool
 	isFailing      bool            // its latest result was an exception
 	hasTimedOut    bool            // that exception came after a wait
@@ -92,6 +94,7 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 		}
 		t.writer(e.Producer).retry = cause.then(t.link(Retried, e.Broker.String()))
 	case events.RecordsAcknowledged:
+		t.writer(e.Producer).acknowledgedMS = event.TimeMS
 		t.observeAcknowledgment(partition, e)
 	case events.RecordsFailed:
 		t.observeFailure(partition, e)
@@ -122,6 +125,7 @@ var anyWaitingSince = state.Producer(state.Any).WaitingSinceMS()
 // observeWait ends a stall as soon as it is over.
 func (t *Tracker) observeWait(w *writer, sinceMS any) {
 	w.waitingSinceMS, w.isWaiting = state.Decode[int64](sinceMS)
+	w.waitingSinceMS = max(w.waitingSinceMS, w.acknowledgedMS)
 	if r := t.open[w.stall]; r != nil && !t.isStalled(w) {
 		t.close(r, t.Now())
 	}

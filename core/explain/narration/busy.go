@@ -41,17 +41,14 @@ func (n *Narrator) isWorking(broker string) bool {
 // hasRequestsInFlight ignores fetches, which never stop, and requests that cannot be delivered.
 func (n *Narrator) hasRequestsInFlight() bool {
 	c := n.cluster
-	return slices.ContainsFunc(state.Requests.Names(c), func(channel string) bool {
-		from, to := state.ChannelEnds(channel)
-		blocked := !view.IsResponsive(c.Document, to) || c.isPaused(from) ||
-			view.IsBlocked(c.Document, state.RequestRoute(from, to, "")) ||
+	return slices.ContainsFunc(view.PendingRequests(c.Document), func(r view.PendingRequest) bool {
+		from := r.Route.Process
+		blocked := !view.IsResponsive(c.Document, r.Route.Peer) || c.isPaused(from) ||
+			view.IsBlocked(c.Document, r.Route) ||
 			(c.isLive() || c.isBroker(from)) && !c.isUp(from) // nobody awaits the response
-		return !blocked && slices.ContainsFunc(state.Requests.At(channel).Names(c), func(id string) bool {
-			r := state.Request(channel, id)
-			// A controller never responds to an AlterIsr request that it discards when its session expires.
-			mayBeDiscarded := r.API().Get(c) == request.AlterIsrAPI && r.State().Get(c) == state.RequestDelivered
-			return r.API().Get(c) != request.FetchAPI && !mayBeDiscarded
-		})
+		// A controller never responds to an AlterIsr request that it discards when its session expires.
+		mayBeDiscarded := r.API == request.AlterIsrAPI && r.State == state.RequestDelivered
+		return !blocked && r.API != request.FetchAPI && !mayBeDiscarded
 	})
 }
 

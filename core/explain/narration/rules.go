@@ -141,6 +141,8 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		return rule{key: "delay"}
 	case events.DuplicateRequest:
 		return rule{key: "duplicate"}
+	case events.SetLatency:
+		return rule{key: "latency", show: showQuiet}
 	case events.AdvanceClock:
 		return rule{key: "clock", show: showQuiet}
 	case events.SkewClock:
@@ -292,9 +294,9 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return r.merged().per("controller", "epoch", "currentEpoch")
 	case events.RequestLost:
 		// The step about a network partition has already said that requests cannot get through.
-		from, to := state.ChannelEnds(event.Thread)
+		route := view.ChannelRoute(event.Thread)
 		control := list{request.LeaderAndIsrAPI, request.UpdateMetadataAPI, request.StopReplicaAPI}
-		return when(slices.Contains(control, e.API) && !view.IsCutOff(s.Document, from, to),
+		return when(slices.Contains(control, e.API) && !view.IsCutOff(s.Document, route.Process, route.Peer),
 			rule{key: "requestLost", retried: true, show: showQuiet}.per("api", "to"))
 	case events.StaleBrokerEpoch:
 		return rule{key: "fenced.broker", show: showMessages(e.API)}.per("api", "epoch", "currentEpoch")

@@ -12,8 +12,6 @@
 //	change := role.Set(state.RoleFollower)
 package state
 
-import "strings"
-
 // Path addresses a value or subtree of the state document.
 type Path []string
 
@@ -148,10 +146,4 @@ func SessionRoute(process string) Route { return Route{Kind: ToZooKeeper, Proces
 // RequestRoute returns the route of a process's requests to a broker. The purpose is that of a request.Conn.
 func RequestRoute(from, to, purpose string) Route {
 	return Route{Kind: ToBroker, Process: from, Peer: to, Purpose: purpose}
-}
-
-// ChannelEnds returns the sender and the recipient of a channel in [Requests].
-func ChannelEnds(channel string) (from, to string) {
-	from, to, _ = strings.Cut(channel, ">")
-	return from, to
 }
