@@ -219,9 +219,12 @@ func TestCutLinksAndRacks(t *testing.T) {
 // The drawn logs are compared with the brokers' own, which the diagram never sees.
 func TestLogsMatchTheDisksAfterRandomFaults(t *testing.T) {
 	var compared int
-	for seed := range uint64(12) {
+	for seed := range uint64(40) {
 		script, err := new(fuzz.Generator).Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err, "seed %d", seed)
+		if !strings.Contains(script, "produce") {
+			continue
+		}
 		run := play(t, "", script, seed)
 		b, last := builderFor(t, run.Trace(), "en"), run.EventCount()-1
 		for _, partition := range b.allPartitions {

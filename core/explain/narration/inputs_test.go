@@ -6,12 +6,14 @@ package narration
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 )
@@ -480,7 +482,7 @@ func TestInputs(t *testing.T) {
 
 func TestKnownDefectsNameTheirGalleryEntry(t *testing.T) {
 	for _, defect := range fuzz.Defects {
-		if defect.Fix == "" || defect.CanCause(fuzz.Livelock) { // it has no gallery entry, or no outcome
+		if !slices.Contains(env.GalleryFixes(), defect.Fix) || defect.CanCause(fuzz.Livelock) { // it has no outcome
 			continue
 		}
 		for _, language := range []string{"en", "zh"} {
@@ -491,7 +493,8 @@ func TestKnownDefectsNameTheirGalleryEntry(t *testing.T) {
 				return plainText(Narrate(record(t, scenario.Inputs{Script: script, Seed: 1}), -1, load(t, language))...)
 			}
 			assert.Contains(t, narrate(defect.Script), "“"+title+"”", defect.Name)
-			assert.NotContains(t, narrate(defect.WithFix(defect.Script)), title, defect.Name)
+			fixed := fuzz.WithSwitches(defect.Script, "fix."+defect.Fix+" on")
+			assert.NotContains(t, narrate(fixed), title, defect.Name)
 		}
 		var linked []string
 		for _, step := range Narrate(record(t, scenario.Inputs{Script: defect.Script, Seed: 1}), -1, load(t, "en")) {

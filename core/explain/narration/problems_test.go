@@ -77,7 +77,7 @@ func TestEveryReasonHasASentence(t *testing.T) {
 			}
 		}
 		for _, defect := range fuzz.Defects {
-			if defect.Fix != "" && !defect.CanCause(fuzz.Livelock) { // which has no outcome
+			if slices.Contains(env.GalleryFixes(), defect.Fix) {
 				assertWorded(t, text.link(incident.Link{Reason: incident.KnownBug, Name: defect.Fix}))
 			}
 		}

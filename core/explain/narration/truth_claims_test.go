@@ -237,7 +237,7 @@ var claims = []*claim{
 		return !w.run.Simulation().Busy() || w.says(" paused") && strings.Contains(w.inputs.Script, "broker bounce")
 	}},
 	{anyOutcome, anyOutcome, func(w *world, _ []string) bool { // and a known bug is blamed only if it has struck
-		return !w.says("in the bug gallery") || !slices.ContainsFunc(env.Fixes(), func(fix string) bool {
+		return !w.says("in the bug gallery") || !slices.ContainsFunc(env.GalleryFixes(), func(fix string) bool {
 			return w.says("“"+load(w.t, "en").Format("narration.bug."+fix+".entry")+"”") && !w.isChangedBy(fix)
 		})
 	}},
@@ -384,6 +384,9 @@ func (w *world) hasOldConfig(b kafka.BrokerID, entity string) bool {
 	if !w.isReady(b) || entityType == "changes" || entityType == "topics" && !w.server(b).Config().HasLog(name) {
 		return false
 	}
+	if entityType == "brokers" && name != "<default>" && name != b.String() { // that is another broker's
+		return false
+	}
 	return !maps.Equal(w.server(b).Config().Config(entityType, name), w.config(entity))
 }
 
@@ -399,7 +402,7 @@ func (w *world) isChangedBy(fix string) bool {
 	}
 	if _, known := w.changedBy[fix]; !known {
 		fixed := w.inputs
-		fixed.Script = (&fuzz.Defect{Fix: fix}).WithFix(fixed.Script)
+		fixed.Script = fuzz.WithSwitches(fixed.Script, "fix."+fix+" on")
 		w.changedBy[fix] = !slices.Equal(course(w.inputs), course(fixed))
 	}
 	return w.changedBy[fix]

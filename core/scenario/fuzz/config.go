@@ -46,7 +46,7 @@ func (f ConfigFuzzer) Try(seed uint64) (*LostUpdate, error) {
 	for _, line := range []string{"until idle", "topic create t0 1x3", "topic create t1 1x3", "until idle"} {
 		b.emit("%s", line)
 	}
-	for range cmp.Or(f.Commands, defaultCommands) {
+	for range cmp.Or(f.Commands, DefaultCommands) {
 		f.randomCommand(b)
 	}
 	for _, held := range b.run.Simulation().Held() {
@@ -86,7 +86,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 	case 0, 1, 2, 3:
 		b.emit("config set %s=%d", key, 1+b.intN(9))
 	case 4:
-		b.emit("clock +%ds", 1+b.intN(800/(1+max(defaultCommands, f.Commands))))
+		b.emit("clock +%ds", 1+b.intN(800/(1+max(DefaultCommands, f.Commands))))
 	case 5:
 		if held := b.run.Simulation().Held(); len(held) > 0 {
 			b.emit("release %s", held[b.intN(len(held))])
@@ -97,7 +97,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 		if b.intN(2) == 0 {
 			b.expire()
 		} else if !b.start() {
-			b.onBroker("broker kill %d", b.canStop)
+			b.onBroker("broker kill %d", b.isRunning)
 		}
 	case 7:
 		if f.Skewed {

@@ -28,16 +28,6 @@ func (d *Defect) CanCause(violation string) bool {
 	})
 }
 
-// WithFix returns script with the defect's fix turned on at the start, after the cluster command if
-// there is one.
-func (d *Defect) WithFix(script string) string {
-	line := "fix." + d.Fix + " on\n"
-	if first, rest, _ := strings.Cut(script, "\n"); strings.HasPrefix(first, "cluster") {
-		return first + "\n" + line + rest
-	}
-	return line + script
-}
-
 // Defects lists the known defects. Several can share a fix.
 var Defects = []Defect{{
 	Name: "lost-partition-state-response",
@@ -56,7 +46,7 @@ until idle
 	Fix: env.FixRetriedWrite,
 }, {
 	Name:   "lost-isr-update-response",
-	Breaks: []string{"context-equals-zookeeper"},
+	Breaks: []string{"context-equals-zookeeper", "leaders-rebalanced"},
 	// See KAFKA-1382, KAFKA-2729 (same class of problem).
 	Reason: "The controller writes an ISR proposed by a leader, but the response is lost. The " +
 		"retry fails with BADVERSION, and KafkaController.processAlterIsr returns " +
@@ -76,6 +66,7 @@ until idle
 	Name: "session-expiry-during-log-creation",
 	Breaks: []string{
 		"live-isr-has-leader", "deletion-finishes", "reassignment-finishes", "leader-role-applied",
+		"leaders-rebalanced",
 	},
 	// See Partition.createLog, LogManager.fetchLogConfig.
 	Reason: "A broker receives LeaderAndIsr for a new partition just as its ZooKeeper session " +
@@ -208,7 +199,7 @@ until idle
 	Name: "leaderless-reassignment-hides-broker-failure",
 	Breaks: []string{
 		"context-equals-zookeeper /brokers/ids/", "leader-role-applied", "live-isr-has-leader",
-		"deletion-finishes",
+		"deletion-finishes", "metadata-lists-live-brokers",
 	},
 	// See KafkaController.onBrokerStartup, and kafkaplay's recording never-led-hides-broker-failure.
 	Reason: "A broker starts while a partition that has never had a leader is being reassigned " +
@@ -360,4 +351,120 @@ release 2.controller
 until idle
 `,
 	Fix: env.FixMissedElection,
+}, {
+	Name:   "leaderless-election-loop",
+	Breaks: []string{Livelock},
+	// See KafkaController.fetchPendingPreferredReplicaElections, and kafkaplay's recording election-storm.
+	Reason: "/admin/preferred_replica_election names a partition that has never had a leader. The " +
+		"election throws an exception before it deletes the znode, and so does every later failover.",
+	Script: `broker start 0
+topic create t0 [2]
+until idle
+zk create /admin/preferred_replica_election {"version":1,"partitions":[{"topic":"t0","partition":0}]}
+zk delete /controller
+until idle
+`,
+	Fix: env.FixLeaderlessElection,
+}, {
+	Name:   "stale-ineligible-topic",
+	Breaks: []string{"deletion-finishes"},
+	// See ControllerContext.removeTopic, and kafkaplay's recording of the same name.
+	Reason: "A deletion completes while a broker that has already deleted its replica is down. The " +
+		"topic stays in topicsIneligibleForDeletion, which blocks the deletion of a new topic of that name.",
+	Script: `broker start 0
+until idle
+broker start 1
+topic create t0 [1,2]
+until idle
+topic delete t0
+until idle
+broker kill 1
+broker start 2
+until idle
+topic create t0 [0]
+until idle
+topic delete t0
+until idle
+`,
+	Fix: env.FixClearIneligible,
+}, {
+	Name:   "failover-during-cancellation",
+	Breaks: []string{"isr-in-assignment"},
+	// See KafkaController.updateCurrentReassignment.
+	Reason: "The controller is replaced after it has dropped a replica from the stored assignment, and " +
+		"before it has stopped that replica and removed it from the ISR. Its successor does neither.",
+	Script: `cluster brokers=0,1,2,3
+broker start 0
+until idle
+broker start 1
+broker start 2
+broker start 3
+topic create t0 [1]
+until idle
+broker crash 3
+reassign t0-0 [1,2,3]
+wait 1s
+reassign cancel t0-0
+until event.name = ReassignmentAccepted
+broker kill 0
+until idle
+`,
+	Fix: env.FixRetargetShrinksFirst,
+}, {
+	Name:   "leader-adds-dropped-replica",
+	Breaks: []string{"isr-in-assignment"},
+	// See ZkReplicaStateMachine.doRemoveReplicasFromIsr, Partition.maybeExpandIsr.
+	Reason: "Before protocol version 2.7, leaders write the ISR themselves. If a replica that the controller " +
+		"drops is not in the ISR yet, the controller writes nothing, so the leader can still add it.",
+	Script: `cluster brokers=0,1,2,3 inter.broker.protocol.version=2.6
+broker start 0
+broker start 1
+broker start 2
+broker start 3
+topic create t0 [0]
+until idle
+reassign t0-0 [0,1,3]
+reassign t0-0 [1,2,0]
+until idle
+`,
+	Fix: env.FixRetargetShrinksFirst,
+}, {
+	Name:   "added-partition-overwrites-reassignment",
+	Breaks: []string{"isr-in-assignment", "context-equals-zookeeper"},
+	// See AdminZkClient.addPartitions, KafkaZkClient.setTopicAssignmentRaw.
+	Reason: "CreatePartitions reads the topic znode and writes it back without a version check. A " +
+		"reassignment that starts in between disappears from ZooKeeper, but goes on in the controller.",
+	Script: `broker start 0
+until idle
+broker start 1
+topic create t0 [0]
+until idle
+broker crash 1
+topic add-partitions t0 [0]
+wait 3ms
+reassign t0-0 [0,1]
+until idle
+`,
+	Fix: env.FixAddPartitionsVersion,
+}, {
+	Name:   "reassignment-to-offline-replica",
+	Breaks: []string{"live-isr-has-leader"},
+	// See KafkaController.processAlterIsr, moveReassignedPartitionLeaderIfRequired.
+	Reason: "A target replica joins the ISR after its broker's session has expired, which completes the " +
+		"reassignment. The election fails, and the old leader is deleted anyway. The partition stays in " +
+		"OnlinePartition, so the broker's return starts no election.",
+	Script: `broker start 0
+until idle
+broker start 1
+broker start 2
+topic create t0 [1]
+until idle
+reassign t0-0 [2]
+until broker[2].replica[t0-0].role = follower
+broker isolate 2
+until idle
+broker reconnect 2
+until idle
+`,
+	Fix: env.FixOfflineTarget,
 }}

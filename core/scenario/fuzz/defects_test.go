@@ -19,7 +19,7 @@ func requireReproduces(t *testing.T, defect fuzz.Defect, script string) {
 	for _, name := range result.Violations {
 		require.True(t, defect.CanCause(name), "%s:\n%s", name, script)
 	}
-	result, err = fuzz.Fuzzer{NewStore: emulator}.Check(defect.WithFix(script), 1)
+	result, err = fuzz.Fuzzer{NewStore: emulator}.Check(fuzz.WithSwitches(script, "fix."+defect.Fix+" on"), 1)
 	require.NoError(t, err)
 	require.Empty(t, result.Violations, script)
 }

@@ -1,120 +1,146 @@
-// This file generates the fault commands of a random script (session loss, pauses, and held,
-// dropped, delayed or duplicated messages) and the recovery at its end.
-
 package fuzz
 
+// This file generates the faults of a random script, and the commands that undo them.
+
 import (
+	"fmt"
+
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
 )
 
+func (b *builder) start() bool { return b.onBroker("broker start %d", b.isStopped) }
+
+func (b *builder) stop() bool {
+	return b.onBroker("broker "+pick(&b.rng, "stop", "kill", "kill", "crash")+" %d", b.isRunning)
+}
+
+func (b *builder) bounce() bool {
+	return b.onBroker("broker bounce %d", func(id kafka.BrokerID) bool { return b.run.CanBounce(id) == nil })
+}
+
+func (b *builder) pause() bool {
+	return b.onBroker("broker pause %d", func(id kafka.BrokerID) bool { return b.cluster().CanPause(id) == nil })
+}
+
 func (b *builder) hasSession(id kafka.BrokerID) bool {
-	has, _ := b.run.Simulation().HasSession(id)
+	has, _ := b.cluster().HasSession(id)
 	return has
 }
 
-func (b *builder) isCut(id kafka.BrokerID) bool {
-	_, isCut := b.run.Simulation().HasSession(id)
-	return isCut && !b.run.Simulation().Isolated(id)
+func (b *builder) expire() bool {
+	return b.cluster().HasQuorum() && b.onBroker("zk expire %d", b.hasSession)
 }
 
-func (b *builder) expire() bool { return b.onBroker("zk expire %d", b.hasSession) }
+func (b *builder) disconnect() bool { return b.onBroker("zk cut %d", b.hasSession) }
 
-// toggleConnection reconnects a broker that is cut off from ZooKeeper, or else cuts one off.
-func (b *builder) toggleConnection() bool {
-	return b.onBroker("zk heal %d", b.isCut) || b.onBroker("zk cut %d", b.hasSession)
+func (b *builder) deleteController() bool { return b.emit("zk delete /controller") }
+
+func (b *builder) loseQuorum() bool { return b.cluster().HasQuorum() && b.emit("zk lose-quorum") }
+
+func (b *builder) loseReply() bool {
+	return b.onPartition(func(tp kafka.TopicPartition) bool {
+		statePath := zkdata.TopicPartitionStatePath(tp)
+		path := pick(&b.rng, statePath, statePath, zkdata.TopicPath(tp.Topic), zkdata.ControllerEpochPath)
+		return b.onBroker("zk lose-reply %d "+path, b.isRunning)
+	})
 }
 
-// togglePause resumes a paused broker, or else pauses one.
-func (b *builder) togglePause() bool {
-	return b.onBroker("broker resume %d", b.canResume) ||
-		b.onBroker("broker pause %d", b.canPause)
-}
-
-// hold suspends a pending action or a controller thread.
+// hold suspends a pending action, a controller thread, or one of the controller's channels.
 func (b *builder) hold() bool {
-	if pending := b.run.Simulation().PendingActions(); len(pending) > 0 && b.intN(2) == 0 {
-		b.emit("hold %s", script.QuoteWord(pending[b.intN(len(pending))].ID()))
-		return true
+	pending, controller := b.cluster().PendingActions(), b.cluster().ActiveController()
+	switch n := b.intN(4); {
+	case n == 0 && len(pending) > 0:
+		return b.emit("hold %s", script.QuoteWord(pick(&b.rng, pending...).ID()))
+	case n == 1 && controller != kafka.NoBroker:
+		return b.onBroker(fmt.Sprintf("hold net.%d>%%d", controller), b.isRunning)
 	}
-	return b.onBroker("hold %d.controller", b.canStop)
-}
-
-func (b *builder) release() bool {
-	held := b.run.Simulation().Held()
-	if len(held) == 0 {
-		return false
-	}
-	b.emit("release %s", script.QuoteWord(held[b.intN(len(held))]))
-	return true
+	return b.onBroker("hold %d.controller", b.isRunning)
 }
 
 // perturb delivers, drops, delays or duplicates a random pending action.
 func (b *builder) perturb() bool {
-	pending := b.run.Simulation().PendingActions()
+	pending := b.cluster().PendingActions()
 	if len(pending) == 0 {
 		return false
 	}
-	c := pending[b.intN(len(pending))]
-	id := script.QuoteWord(c.ID())
-	switch n := b.intN(8); {
-	case n == 0 && c.Droppable():
-		b.emit("drop %s", id)
-	case n == 1:
-		b.emit("delay %s %dms", id, 1+b.intN(50))
-	case n == 2 && c.Duplicable():
-		b.emit("duplicate %s", id)
-	default:
-		b.emit("deliver %s", id)
+	action := pick(&b.rng, pending...)
+	id := script.QuoteWord(action.ID())
+	switch n := b.intN(4); {
+	case n == 0 && action.Droppable():
+		return b.emit("drop %s", id)
+	case n == 1 && action.Duplicable():
+		return b.emit("duplicate %s", id)
+	case n == 2:
+		return b.emit("deliver %s", id)
 	}
-	return true
+	return b.emit("delay %s %dms", id, b.scaled(8))
 }
 
-func (b *builder) loseReply() bool {
-	path := "/controller_epoch"
-	if len(b.topics) > 0 {
-		path = "/brokers/topics/" + b.topics[b.intN(len(b.topics))] + "/partitions/0/state"
+// partitionNetwork cuts a broker off from another, or from all.
+func (b *builder) partitionNetwork() bool {
+	first, ok := b.pickBroker(func(id kafka.BrokerID) bool { return b.isRunning(id) && !b.cluster().Isolated(id) })
+	if ok && b.oneIn(2) {
+		return b.emit("broker isolate %d", first)
 	}
-	return b.onBroker("zk lose-reply %d "+path, b.canStop)
+	return ok && b.onBroker(fmt.Sprintf("net cut %d %%d", first), func(id kafka.BrokerID) bool {
+		return id != first && !b.cluster().LinkCut(first, id)
+	})
 }
 
-// undoFaults undoes every fault, restarts stopped brokers and runs until idle, so that the liveness
-// checks apply.
-func (b *builder) undoFaults() {
-	if b.err != nil {
-		return
-	}
-	simulation := b.run.Simulation()
-	b.undoRecordFaults()
-	for _, target := range simulation.Held() {
-		b.emit("release %s", script.QuoteWord(target))
-	}
-	for _, id := range simulation.Brokers() {
-		if simulation.CanResume(id) == nil {
-			b.emit("broker resume %d", id)
-		}
-	}
-	for _, id := range simulation.Brokers() {
-		if b.isCut(id) {
-			b.emit("zk heal %d", id)
-		}
-	}
-	b.emit("until idle")
-	for _, id := range simulation.Brokers() {
-		if simulation.CanStart(id) == nil {
-			b.emit("broker start %d", id)
-		}
-	}
-	b.emit("until idle")
-	if b.catchUp() { // a lag of a broker that was stopping takes effect only after its restart
-		b.emit("until idle")
-	}
+func (b *builder) lag() bool {
+	return b.onPartition(func(tp kafka.TopicPartition) bool {
+		return b.onBroker("lag %d "+tp.String(), func(id kafka.BrokerID) bool {
+			if !b.isRunning(id) {
+				return false
+			}
+			replica, _ := b.cluster().Server(id).Broker().Hosted(tp)
+			return replica.Role == state.RoleFollower
+		})
+	})
 }
 
-func (b *builder) canStop(id kafka.BrokerID) bool { return b.run.Simulation().CanStop(id) == nil }
+func (b *builder) failDisk() bool {
+	return b.onBroker(fmt.Sprintf("logdir fail %%d %d", b.intN(b.logDirs)), func(id kafka.BrokerID) bool {
+		return b.cluster().Started(id) && !b.cluster().HasFailedLogDir(id)
+	})
+}
 
-func (b *builder) canStart(id kafka.BrokerID) bool { return b.run.Simulation().CanStart(id) == nil }
+func (b *builder) loseStorage() bool {
+	return b.onBroker("broker wipe %d", b.isStopped) || b.onBroker("broker power-loss %d 2", b.isRunning)
+}
 
-func (b *builder) canPause(id kafka.BrokerID) bool { return b.run.Simulation().CanPause(id) == nil }
+// repair undoes a random fault.
+func (b *builder) repair() bool {
+	repairs := b.repairs(true)
+	return len(repairs) > 0 && b.emit("%s", pick(&b.rng, repairs...))
+}
 
-func (b *builder) canResume(id kafka.BrokerID) bool { return b.run.Simulation().CanResume(id) == nil }
+// repairs returns a command for each fault that is in effect. Stopped brokers count only if restarts is set.
+func (b *builder) repairs(restarts bool) (lines []string) {
+	cluster := b.cluster()
+	add := func(applies bool, format string, args ...any) {
+		if applies {
+			lines = append(lines, fmt.Sprintf(format, args...))
+		}
+	}
+	add(!cluster.HasQuorum(), "zk regain-quorum")
+	for _, target := range cluster.Held() {
+		add(true, "release %s", script.QuoteWord(target))
+	}
+	for _, id := range cluster.Brokers() {
+		_, isCut := cluster.HasSession(id)
+		add(cluster.CanResume(id) == nil, "broker resume %d", id)
+		add(cluster.Isolated(id), "broker reconnect %d", id)
+		add(isCut && !cluster.Isolated(id), "zk heal %d", id)
+		for peer := range id {
+			add(cluster.LinkCut(peer, id), "net heal %d %d", peer, id)
+		}
+		add(b.isRunning(id) && len(cluster.Server(id).Broker().Lagging()) > 0, "catch-up %d", id)
+		add(cluster.HasFailedLogDir(id), "broker kill %d", id) // only a restart brings the directory back
+		add(restarts && b.isStopped(id), "broker start %d", id)
+	}
+	return lines
+}

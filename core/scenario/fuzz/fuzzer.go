@@ -29,6 +29,7 @@ type Result struct {
 	// Unexplained counts the incidents that have no known cause. That is no failure: where faults overlap,
 	// package incident would rather say nothing than guess. Only Try sets it.
 	Unexplained int
+	Coverage    Coverage
 }
 
 // Violations that the fuzzer reports in addition to the invariants.
@@ -101,6 +102,7 @@ func (f Fuzzer) Shrink(failed Result) Result {
 	})
 	shrink.removeChunks()
 	shrink.removePairs()
+	shrink.removeClusterOptions()
 	return smallest
 }
 
@@ -115,6 +117,7 @@ func check(run *scenario.Run, execute func() error) (result Result, err error) {
 		err = run.CheckLiveness()
 	}
 	recorded := run.Trace()
+	result.Coverage = coverageOf(recorded)
 	for _, event := range recorded.Events {
 		for _, name := range event.Violations {
 			if len(result.Violations) == 0 {
@@ -128,11 +131,23 @@ func check(run *scenario.Run, execute func() error) (result Result, err error) {
 	if _, isEndless := errors.AsType[sim.ActionLimitError](err); !isEndless {
 		return result, err
 	}
-	// Endless retries against a held thread are expected and are not a livelock.
-	if len(run.Simulation().Held()) == 0 {
+	if isInLivelock(run.Simulation()) {
 		result.Violations = append(result.Violations, Livelock)
 	}
 	return result, nil
+}
+
+// isInLivelock reports whether a simulation that has run for too long goes on without anything to keep it busy.
+// Retries against a held thread, and those of producers, are expected.
+func isInLivelock(simulation *sim.Simulation) bool {
+	var err error
+	for _, target := range simulation.Held() {
+		err = errors.Join(err, simulation.Release(target))
+	}
+	for _, name := range simulation.Producers() {
+		err = errors.Join(err, simulation.StopProducer(name))
+	}
+	return err != nil || simulation.RunToIdle(livelockLimit, nil) != nil
 }
 
 // invariantName strips the partition or path from a violation such as "leader-role-applied t-0".

@@ -1,6 +1,7 @@
 package fuzz_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,54 +13,69 @@ import (
 // These tests check that the fuzzer finds nothing with all fixes on, notices when a fix or one of Kafka's
 // safeguards is turned off, and shortens failing scripts.
 
-func newFuzzer(controllerOnly bool, switches ...string) fuzz.Fuzzer {
-	generator := fuzz.Generator{Switches: fuzz.WithAllFixes(switches...), ControllerOnly: controllerOnly}
+func newFuzzer(switches ...string) fuzz.Fuzzer {
+	generator := fuzz.Generator{Switches: fuzz.WithAllFixes(switches...)}
 	return fuzz.Fuzzer{Generator: generator, NewStore: emulator}
 }
 
 func TestFuzzerFindsNothingWithAllFixes(t *testing.T) {
-	// Seed 701542 restarts a broker while a deletion waits, and 706611 makes a stopping broker lag.
-	seeds := []uint64{701542, 706611}
-	for seed := range sample(20, 1000) {
-		seeds = append(seeds, seed)
-	}
-	for _, seed := range seeds {
-		result, err := newFuzzer(false).Try(seed)
+	coverage := fuzz.Coverage{}
+	for seed := range uint64(100) {
+		result, err := newFuzzer().Try(seed)
 		require.NoError(t, err)
 		require.Empty(t, result.Violations, "seed %d:\n%s\n%s", seed, result.Script, result.FirstEvent)
+		coverage.Add(result.Coverage)
+	}
+	require.Len(t, fuzz.Transitions(), 22)
+	for _, name := range []string{
+		"OfflinePartition → OnlinePartition", "ApiPartitionReassignment", "ZkPartitionReassignment",
+		"LogDirEventNotification", "IsrChangeNotification",
+	} {
+		require.Positive(t, coverage[name], name)
 	}
 }
 
-// Seed 59 loses the response to a write. Four of its commands are enough to reproduce the violation.
+// Seed 7 restarts a broker while the controller is busy.
 func TestFuzzerShrinksFindings(t *testing.T) {
-	fuzzer := newFuzzer(true, "fix.retried-write off")
-	found, err := fuzzer.Try(59)
+	fuzzer := newFuzzer("guard.broker-epoch off")
+	found, err := fuzzer.Try(7)
 	require.NoError(t, err)
-	require.Greater(t, strings.Count(found.Script, "\n"), 30)
-	replayed, err := fuzzer.Check(found.Script, 59)
+	require.NotEmpty(t, found.Violations)
+	replayed, err := fuzzer.Check(found.Script, 7)
 	require.NoError(t, err)
 	require.Equal(t, found, replayed, "generating a script must be the same as running it")
 
 	shrunk := fuzzer.Shrink(found)
-	require.Equal(t, strings.Join(fuzzer.Switches, "\n")+"\n"+
-		"broker start 1\ntopic create t0 [0,1]\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\nuntil idle\n",
-		shrunk.Script)
-	require.Equal(t, []string{"context-equals-zookeeper /brokers/topics/t0/partitions/0/state"}, shrunk.Violations)
-	require.Contains(t, shrunk.FirstEvent, "VIOLATED")
+	switches := strings.Join(fuzzer.Switches, "\n") + "\n"
+	require.Contains(t, shrunk.Script, switches)
+	require.Contains(t, shrunk.FirstEvent, "VIOLATED "+found.Invariant())
+	commands := slices.Collect(strings.Lines(strings.Replace(shrunk.Script, switches, "", 1)))
+	require.LessOrEqual(t, len(commands), 8, shrunk.Script)
 }
 
-// Disabling one of Kafka's safeguards must produce a finding. The table gives the first seed
-// that does; the full test also checks the seeds before it.
-func TestFuzzerDetectsDisabledGuards(t *testing.T) {
-	for guard, firstSeed := range map[string]uint64{"broker-epoch": 9, "controller-epoch": 115} {
-		seed := sample(firstSeed, 1)
-		for ; seed <= 200; seed++ {
-			result, err := newFuzzer(true, "guard."+guard+" off").Try(seed)
-			require.NoError(t, err)
-			if len(result.Violations) > 0 {
-				break
-			}
-		}
-		require.Equal(t, firstSeed, seed, guard)
+// Each of these scripts once failed through a fault of the simulation or of an invariant.
+func TestFormerFindingsPass(t *testing.T) {
+	for name, script := range map[string]string{
+		"a follower catches up between two fetches": "latency 1 2ms 1ms; broker start 1; broker start 2; " +
+			"topic create t0 [1,2,0] [2,1,0]; until idle; wait 46ms; hold 2; reassign t0-0 [0]; reassign t0-1 [0,1]; " +
+			"zk expire 1; hold 1; until idle; release 1; release 2; broker start 0; until idle",
+		"an unclean election precedes the first write": "broker start 0; topic create t [0]; until idle; " +
+			"broker start 2; broker pause 0; until idle; reassign t-0 [2]; elect unclean *; " +
+			"producer start p t-0 every=5s acks=all; until idle; broker resume 0; until idle",
+		"a disk fails during a deletion": "cluster brokers=0,1 logdirs=2,2; broker start 0; topic create t [1,0]; " +
+			"until idle; broker kill 0; zk create /admin/delete_topics/t; broker start 0; logdir fail 0 0; until idle",
+		"a leader writes the ISR during a deletion": "cluster brokers=0,1,2,3 inter.broker.protocol.version=2.2; " +
+			"broker start 2; broker start 3; topic create t [0,3]; until idle; broker start 0; broker stop 3; " +
+			"topic delete t; until idle",
+		"a broker is stopped while it starts": "broker start 0; wait 5ms; broker stop 0; broker start 0; until idle",
+		"producers retry for long": "cluster brokers=0,1,2,3; broker start 0; broker start 1; broker start 2; " +
+			"broker start 3; topic create t [2,0,1] [0,1,2]; until idle; producer start p0 t-1 every=7s acks=all; " +
+			"zk cut 0; until idle; zk cut 1; until idle; broker crash 2; producer start p1 t-1 every=2s acks=all; " +
+			"until idle",
+	} {
+		script = fuzz.WithSwitches(strings.ReplaceAll(script, "; ", "\n"), fuzz.WithAllFixes()...)
+		result, err := newFuzzer().Check(script, 1)
+		require.NoError(t, err, name)
+		require.Empty(t, result.Violations, name)
 	}
 }

@@ -1,40 +1,37 @@
 package fuzz
 
+// This file gives a random script its shape: a cluster, a series of commands, and a recovery.
+
 import (
 	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
+	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 )
 
-// This file generates random scripts that start a simulated cluster and subject it to admin
-// operations and failures.
-
 // Generator generates random scripts. The zero value is ready to use.
+//
+// Each seed draws its own cluster, latencies and subset of the commands. That is swarm testing (Groce et al.,
+// ISSTA 2012): a script with few kinds of command repeats them, and reaches states that the others would undo.
 type Generator struct {
-	// Commands is the number of random commands between cluster startup and the final recovery.
-	// Zero means 24.
+	// Commands is the number of random commands between cluster startup and the final recovery, not counting
+	// those that let time pass. Zero means DefaultCommands.
 	Commands int
 	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
 	Switches []string
-	// ControllerOnly leaves out producers and the faults in producers.go.
-	ControllerOnly bool
 }
 
-const (
-	defaultCommands = 24
-	maxBrokers      = 5
-	maxPartitions   = 10 // across all topics
-)
+// DefaultCommands is the default of Generator.Commands.
+const DefaultCommands = 16
 
 // Script returns the script for a seed. It executes each line on store as it generates it, so that
 // it only picks commands that are legal at that point. The store must be empty and is shut down
-// afterward. The script ends by undoing all faults and running until idle.
+// afterward. The script ends by undoing its faults and running until idle.
 //
 // If a line fails, for example in a livelock, Script returns the script so far with the error.
 func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
@@ -48,15 +45,21 @@ func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
 }
 
 func (g Generator) build(b *builder) {
-	if !g.ControllerOnly {
-		b.mix = slices.Concat(commandMix, producerMix)
+	b.defineCluster()
+	for _, line := range g.Switches {
+		b.emit("%s", line)
 	}
-	b.startCluster(g.Switches)
-	for range cmp.Or(g.Commands, defaultCommands) {
-		b.randomCommand()
+	if b.err != nil {
+		return
 	}
-	b.undoFaults()
-	b.stopProducers()
+	b.startCluster()
+	swarm, haste := b.drawSwarm(), 1+b.intN(3)
+	for range cmp.Or(g.Commands, DefaultCommands) {
+		for b.err == nil && !pick(&b.rng, swarm...)(b) {
+		}
+		b.letTimePass(haste)
+	}
+	b.recover()
 }
 
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
@@ -69,217 +72,159 @@ func WithAllFixes(switches ...string) (all []string) {
 	return append(all, switches...)
 }
 
-// livelockLimit is the number of actions after which a command is assumed to be in a livelock.
-const livelockLimit = 30_000
-
-// builder builds a script while executing it.
-type builder struct {
-	rng
-	run            *scenario.Run
-	mix            []weightedCommand
-	text           strings.Builder
-	err            error    // the first error; once set, emit does nothing
-	topics         []string // all topics requested so far, including deleted ones
-	partitionsLeft int
-}
-
-func newBuilder(seed uint64, options scenario.Options) (*builder, error) {
-	options.MaxActions = livelockLimit
-	run, err := scenario.Start(scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed}, options)
-	if err != nil {
-		return nil, err
+// WithSwitches returns a script that starts with the given lines, after its cluster command if it has one.
+func WithSwitches(script string, switches ...string) string {
+	lines := strings.Join(switches, "\n") + "\n"
+	if first, rest, _ := strings.Cut(script, "\n"); strings.HasPrefix(first, "cluster") {
+		return first + "\n" + lines + rest
 	}
-	return &builder{rng: rng{state: seed}, run: run, mix: commandMix, partitionsLeft: maxPartitions}, nil
+	return lines + script
 }
 
-// emit appends a line to the script and executes it.
-func (b *builder) emit(format string, args ...any) {
-	if b.err != nil {
+// defineCluster draws the size of the cluster and the configs that change what the controller does.
+func (b *builder) defineCluster() {
+	size := pick(&b.rng, 1, 2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5)
+	line := "cluster brokers=" + "0,1,2,3,4"[:2*size-1]
+	if b.logDirs = pick(&b.rng, 1, 2); b.logDirs > 1 {
+		line += " logdirs=2" + strings.Repeat(",2", size-1)
+	}
+	for _, setting := range []string{
+		// Before 2.2, requests have no broker epoch, which is the same as "guard.broker-epoch off".
+		"inter.broker.protocol.version=" + pick(&b.rng, "2.2", "2.4", "2.6", "2.7"),
+		"controlled.shutdown.enable=false",
+		"leader.imbalance.check.interval.seconds=10",
+	} {
+		if b.oneIn(4) {
+			line += " " + setting
+		}
+	}
+	b.emit("%s", line)
+}
+
+// startCluster usually sets up a working cluster, because most of the controller's code needs one.
+func (b *builder) startCluster() {
+	brokers, isWorking := b.cluster().Brokers(), !b.oneIn(8)
+	for _, id := range brokers {
+		if b.oneIn(2) {
+			b.emit("latency %d %dms %dms", id, b.scaled(4)-1, b.scaled(4)-1)
+		}
+	}
+	for _, id := range brokers {
+		if isWorking || b.oneIn(2) {
+			b.emit("broker start %d", id)
+		}
+	}
+	if !isWorking {
 		return
 	}
-	line := fmt.Sprintf(format, args...)
-	fmt.Fprintln(&b.text, line)
-	b.err = b.run.Append(line)
-}
-
-// startCluster defines a cluster of random size and starts most of its brokers.
-func (b *builder) startCluster(switches []string) {
-	n := 1 + b.intN(maxBrokers)
-	ids := make([]string, n)
-	for i := range ids {
-		ids[i] = fmt.Sprint(i)
-	}
-	b.emit("cluster brokers=%s controlled.shutdown.enable=%t", strings.Join(ids, ","), b.intN(2) == 0)
-	for _, line := range switches {
-		b.emit("%s", line)
-	}
-	for i := range ids {
-		if i == 0 || b.intN(5) > 0 {
-			b.emit("broker start %d", i)
-		}
+	b.emit("until idle")
+	for range 1 + b.intN(2) {
+		b.createTopic()
 	}
 	b.emit("until idle")
+	if b.oneIn(2) { // so that there is something to lose
+		b.emit("produce %s 2 acks=all", b.focus)
+		b.emit("until idle")
+	}
 }
 
-// weightedCommand is a kind of command with its relative frequency.
-type weightedCommand struct {
+// command emits a random command of one kind. It returns false if that is not possible now.
+type command func(b *builder) bool
+
+// maxWeight is the weight of a kind of command that every script would have.
+const maxWeight = 12
+
+// commands lists the kinds of command. A weight decides both how many scripts have that kind, and how often it
+// occurs in them. Changing the list changes the script of every seed.
+var commands = []struct {
 	weight int
-	emit   func(b *builder) bool // returns false if the command is not possible now
+	emit   command
+}{
+	{4, (*builder).createTopic},
+	{1, (*builder).addPartition},
+	{3, (*builder).deleteTopic},
+	{8, (*builder).reassign},
+	{1, (*builder).listReassignments},
+	{3, (*builder).elect},
+	{2, (*builder).configure},
+	{1, (*builder).changeListener},
+	{2, (*builder).startProducer},
+	{3, (*builder).produce},
+
+	{7, (*builder).stop},
+	{2, (*builder).bounce},
+	{2, (*builder).pause},
+	{3, (*builder).expire},
+	{2, (*builder).disconnect},
+	{4, (*builder).deleteController},
+	{1, (*builder).loseQuorum},
+	{2, (*builder).loseReply},
+	{4, (*builder).hold},
+	{3, (*builder).perturb},
+	{2, (*builder).partitionNetwork},
+	{3, (*builder).lag},
+	{3, (*builder).failDisk},
+	{1, (*builder).loseStorage},
 }
 
-// commandMix is the distribution of generated commands. Changing it changes the script of every
-// seed.
-var commandMix = []weightedCommand{
-	{4, (*builder).start},
-	{2, (*builder).stop},
-	{3, (*builder).createTopic},
-	{1, (*builder).deleteTopic},
-	{2, (*builder).reassign},
-	{1, (*builder).elect},
-	{1, (*builder).expire},
-	{2, (*builder).toggleConnection},
-	{2, (*builder).togglePause},
-	{2, (*builder).hold},
-	{2, (*builder).release},
-	{4, (*builder).perturb},
-	{1, (*builder).loseReply},
-	{3, func(b *builder) bool { b.emit("wait %dms", 1+b.intN(12)); return true }},
-	{1, func(b *builder) bool { b.emit("clock +%ds", 1+b.intN(40)); return true }},
-	{1, func(b *builder) bool { b.emit("zk delete /controller"); return true }},
-	{6, func(b *builder) bool { b.emit("until idle"); return true }},
+// drawSwarm returns a few kinds of command, each as often as its weight.
+func (b *builder) drawSwarm() (swarm []command) {
+	for _, c := range commands {
+		if b.intN(maxWeight) < c.weight {
+			swarm = append(swarm, slices.Repeat([]command{c.emit}, c.weight)...)
+		}
+	}
+	// In some scripts faults are brief, and in others they pile up.
+	repairs := slices.Repeat([]command{(*builder).repair}, 1+len(swarm)/pick(&b.rng, 1, 3, 8))
+	return append(slices.Concat(swarm, repairs), (*builder).waitLong) // which is always possible
 }
 
-// randomCommand emits one command that is legal in the current state.
-func (b *builder) randomCommand() {
-	for b.err == nil {
-		if b.pick().emit(b) {
+// letTimePass follows a command. The greater the haste, from 1 to 3, the more often the next command interrupts
+// the controller's work, which takes some tens of milliseconds and may start with the expiry of a session.
+func (b *builder) letTimePass(haste int) {
+	if b.intN(4) >= haste {
+		b.emit("until idle")
+		return
+	}
+	if b.oneIn(5) {
+		return
+	}
+	ms := int64(b.scaled(7))
+	pending := b.cluster().PendingActions()
+	expiry := slices.IndexFunc(pending, func(a *sim.Action) bool { return a.Kind == sim.SessionExpiry })
+	if expiry >= 0 && b.oneIn(2) {
+		ms += max(0, pending[expiry].Due-b.cluster().Now())
+	}
+	b.emit("wait %dms", ms)
+}
+
+// waitLong gives timeouts and periodic tasks a chance.
+func (b *builder) waitLong() bool { return b.emit("clock +%ds", 1+b.intN(40)) }
+
+// recover undoes the faults and runs until idle, so that the liveness checks apply. Sometimes it leaves
+// brokers down, because their start would hide what the controller has failed to do without them.
+func (b *builder) recover() {
+	restarts := !b.oneIn(3)
+	for _, name := range b.cluster().Producers() {
+		b.emit("producer stop %s", name)
+	}
+	for b.emit("until idle"); b.err == nil; b.emit("until idle") {
+		repairs := b.repairs(restarts)
+		if len(repairs) == 0 {
 			return
 		}
-	}
-}
-
-func (b *builder) pick() weightedCommand {
-	total := 0
-	for _, a := range b.mix {
-		total += a.weight
-	}
-	n := b.intN(total)
-	for _, a := range b.mix {
-		if n -= a.weight; n < 0 {
-			return a
+		for ; len(repairs) > 0 && b.err == nil; repairs = b.repairs(restarts) {
+			b.emit("%s", repairs[0])
 		}
 	}
-	panic("unreachable")
 }
 
-// pickBroker returns a random eligible broker, if there is one.
-func (b *builder) pickBroker(eligible func(id kafka.BrokerID) bool) (kafka.BrokerID, bool) {
-	var list []kafka.BrokerID
-	for _, id := range b.run.Simulation().Brokers() {
-		if eligible(id) {
-			list = append(list, id)
-		}
+// replicaList returns up to three different brokers, running or not, as in [2,0].
+func (b *builder) replicaList() string {
+	ids := b.cluster().Brokers()
+	for i := range ids {
+		j := b.intN(i + 1)
+		ids[i], ids[j] = ids[j], ids[i]
 	}
-	if len(list) == 0 {
-		return 0, false
-	}
-	return list[b.intN(len(list))], true
-}
-
-// onBroker emits a command for a random eligible broker and reports whether there was one.
-func (b *builder) onBroker(format string, eligible func(id kafka.BrokerID) bool) bool {
-	id, ok := b.pickBroker(eligible)
-	if ok {
-		b.emit(format, id)
-	}
-	return ok
-}
-
-func (b *builder) start() bool {
-	return b.onBroker("broker start %d", b.canStart)
-}
-
-func (b *builder) stop() bool {
-	command := []string{"stop", "kill", "crash", "bounce"}[b.intN(4)]
-	return b.onBroker("broker "+command+" %d", func(id kafka.BrokerID) bool {
-		if command == "bounce" {
-			return b.run.CanBounce(id) == nil
-		}
-		return b.run.Simulation().CanStop(id) == nil
-	})
-}
-
-func (b *builder) createTopic() bool {
-	if b.partitionsLeft == 0 {
-		return false
-	}
-	partitions := 1 + b.intN(min(4, b.partitionsLeft))
-	b.partitionsLeft -= partitions
-	topic := fmt.Sprintf("t%d", len(b.topics))
-	b.topics = append(b.topics, topic)
-	// Unlike PxR, explicit lists also put replicas on brokers that are down.
-	brokers := b.run.Simulation().Brokers()
-	var lists []string
-	for _, replicas := range kafka.RoundRobin(brokers, partitions, 1+b.intN(min(3, len(brokers)))) {
-		lists = append(lists, replicaList(replicas))
-	}
-	b.emit("topic create %s %s", topic, strings.Join(lists, " "))
-	return true
-}
-
-// pickTopic returns a random topic, which may have been deleted.
-func (b *builder) pickTopic() (string, bool) {
-	if len(b.topics) == 0 {
-		return "", false
-	}
-	return b.topics[b.intN(len(b.topics))], true
-}
-
-func (b *builder) deleteTopic() bool {
-	topic, ok := b.pickTopic()
-	if ok {
-		b.emit("topic delete %s", topic)
-	}
-	return ok
-}
-
-// reassign reassigns a partition to up to three brokers, or cancels its reassignment.
-func (b *builder) reassign() bool {
-	topic, ok := b.pickTopic()
-	if !ok {
-		return false
-	}
-	tp := fmt.Sprintf("%s-%d", topic, b.intN(2))
-	if b.intN(4) == 0 {
-		b.emit("reassign cancel %s", tp)
-		return true
-	}
-	ids := b.run.Simulation().Brokers()
-	first, n := b.intN(len(ids)), 1+b.intN(min(3, len(ids)))
-	b.emit("reassign %s %s", tp, replicaList(slices.Concat(ids[first:], ids[:first])[:n]))
-	return true
-}
-
-// replicaList formats broker IDs as in a script, such as [1,2].
-func replicaList(ids []kafka.BrokerID) string { return strings.ReplaceAll(fmt.Sprint(ids), " ", ",") }
-
-func (b *builder) elect() bool {
-	kind := []string{"preferred", "preferred", "unclean"}[b.intN(3)]
-	if len(b.topics) > 0 {
-		b.emit("elect %s *", kind)
-	}
-	return len(b.topics) > 0
-}
-
-// rng is a SplitMix64 pseudorandom number generator. Tests and bug reports identify scripts by
-// seed, so its sequence must not change.
-type rng struct{ state uint64 }
-
-// intN returns a number in [0, n).
-func (r *rng) intN(n int) int {
-	r.state += 0x9e3779b97f4a7c15
-	z := r.state
-	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
-	z = (z ^ z>>27) * 0x94d049bb133111eb
-	return int((z ^ z>>31) % uint64(n))
+	return strings.ReplaceAll(fmt.Sprint(ids[:1+b.intN(min(3, len(ids)))]), " ", ",")
 }

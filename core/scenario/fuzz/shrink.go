@@ -68,3 +68,17 @@ func (s *shrinker) removePairs() {
 		}
 	}
 }
+
+// removeClusterOptions removes the options of the cluster command that the failure does not need.
+func (s *shrinker) removeClusterOptions() {
+	if len(s.lines) == 0 || !strings.HasPrefix(s.lines[0], "cluster ") {
+		return
+	}
+	words := strings.Fields(s.lines[0])
+	for i := len(words) - 1; i > 1; i-- { // the first is the list of brokers
+		fewer := slices.Delete(slices.Clone(words), i, i+1)
+		if s.tryKeep([]string{strings.Join(fewer, " ") + "\n"}, s.lines[1:]) {
+			words = fewer
+		}
+	}
+}

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"iter"
 	"maps"
+	"os"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -14,6 +16,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/headless/internal/terminal"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file implements "controllerscope fuzz": its flags, the search through random scripts for
@@ -27,7 +30,6 @@ type fuzzSearch struct {
 	seed               uint64
 	runs, commands     int
 	switches           []string
-	controllerOnly     bool
 	config, skew, json bool
 }
 
@@ -38,7 +40,8 @@ type fuzzReport struct {
 	Failed   int           `json:"failed"` // the findings, except for those that --skew is expected to cause
 	Findings []fuzzFinding `json:"findings"`
 	// Unexplained counts the incidents for which the narration gives no cause. They are not failures.
-	Unexplained int `json:"unexplained"`
+	Unexplained int           `json:"unexplained"`
+	Coverage    fuzz.Coverage `json:"coverage,omitempty"`
 }
 
 // fuzzFinding is a random script that violated an invariant or could not be run.
@@ -46,10 +49,12 @@ type fuzzFinding struct {
 	Seed    uint64 `json:"seed"`    // generated the script
 	RunSeed uint64 `json:"runSeed"` // reproduces the problem with run --seed
 	Problem string `json:"problem"`
-	Script  string `json:"script,omitempty"` // minimized; only for the first few of each invariant
-	Event   string `json:"event,omitempty"`  // the trace event of the first violation
-	Known   string `json:"known,omitempty"`  // the limit of Kafka 2.8.2 that --skew has exceeded
-	Reason  string `json:"reason,omitempty"` // a description of that limit
+	// Invariant is the first that the script violates.
+	Invariant string `json:"invariant,omitempty"`
+	Script    string `json:"script,omitempty"` // minimized; only for the first few of each invariant
+	Event     string `json:"event,omitempty"`  // the trace event of the first violation
+	Known     string `json:"known,omitempty"`  // the limit of Kafka 2.8.2 that --skew has exceeded
+	Reason    string `json:"reason,omitempty"` // a description of that limit
 }
 
 func (a *app) fuzzCommand() *cobra.Command {
@@ -67,7 +72,7 @@ failure. Turn one off with --switch to search for its defect.`,
 		Example: `  controllerscope fuzz --runs 20
 
   # See what broker epochs (KIP-380) protect against
-  controllerscope fuzz --no-producers --seed 27 --runs 1 --switch 'guard.broker-epoch off'  # exit code 1
+  controllerscope fuzz --seed 7 --runs 1 --switch 'guard.broker-epoch off'  # exit code 1
 
   # Lose a config update to clock skew
   controllerscope fuzz --config --skew --runs 10`,
@@ -82,11 +87,10 @@ failure. Turn one off with --switch to search for its defect.`,
 	flags := cmd.Flags()
 	flags.Uint64Var(&f.seed, "seed", 1, "`SEED` of the first script; later scripts count up from it")
 	flags.IntVar(&f.runs, "runs", 100, "run `N` scripts")
-	flags.IntVar(&f.commands, "steps", 24, "generate about `N` commands per script")
+	flags.IntVar(&f.commands, "steps", fuzz.DefaultCommands, "generate about `N` commands per script")
 	flags.StringArrayVar(&f.switches, "switch", nil, "add a guard, fix or order `COMMAND` to every script (repeatable)")
 	flags.BoolVar(&f.config, "config", false, "check instead that dynamic configs reach every broker")
 	flags.BoolVar(&f.skew, "skew", false, "with --config, let broker clocks be 20 minutes off")
-	flags.BoolVar(&f.controllerOnly, "no-producers", false, "leave out producers, network partitions and lost storage")
 	flags.BoolVar(&f.json, "json", false, "print a JSON object")
 	return cmd
 }
@@ -139,17 +143,22 @@ type trial struct {
 	finding     fuzzFinding
 	minimize    func() fuzzFinding // nil if the finding cannot be made smaller
 	unexplained int
+	coverage    fuzz.Coverage
 }
 
 func (f *fuzzSearch) run() error {
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(400)) // the heap is small and short-lived
+	}
 	try := f.tryInvariants
 	if f.config {
 		try = f.tryConfigs
 	}
-	report := fuzzReport{Seed: f.seed, Runs: f.runs, Findings: []fuzzFinding{}}
+	report := fuzzReport{Seed: f.seed, Runs: f.runs, Findings: []fuzzFinding{}, Coverage: fuzz.Coverage{}}
 	counts := map[string]int{} // by kind
 	for i, trial := range inParallel(f.runs, func(i int) trial { return try(f.seed + uint64(i)) }) {
 		terminal.ShowProgress(f.stderr, "Running script %d of %d, %d failed", i+1, f.runs, report.Failed)
+		report.Coverage.Add(trial.coverage)
 		if report.Unexplained += trial.unexplained; trial.kind == "" {
 			continue
 		}
@@ -196,17 +205,18 @@ func inParallel[T any](n int, work func(i int) T) iter.Seq2[int, T] {
 // tryInvariants runs one random script and checks the invariants.
 func (f *fuzzSearch) tryInvariants(seed uint64) trial {
 	fuzzer := fuzz.Fuzzer{NewStore: newEmulator, Generator: fuzz.Generator{
-		Commands: f.commands, Switches: fuzz.WithAllFixes(f.switches...), ControllerOnly: f.controllerOnly,
+		Commands: f.commands, Switches: fuzz.WithAllFixes(f.switches...),
 	}}
 	result, err := fuzzer.Try(seed)
 	if err != nil {
 		return failedTrial(seed, err)
 	}
 	describe := func(r fuzz.Result) fuzzFinding {
-		return fuzzFinding{Seed: seed, RunSeed: seed, Problem: "violates " + strings.Join(r.Violations, ", ")}
+		problem := "violates " + strings.Join(r.Violations, ", ")
+		return fuzzFinding{Seed: seed, RunSeed: seed, Problem: problem, Invariant: result.Invariant()}
 	}
 	return trial{
-		kind: result.Invariant(), finding: describe(result), unexplained: result.Unexplained,
+		kind: result.Invariant(), finding: describe(result), unexplained: result.Unexplained, coverage: result.Coverage,
 		minimize: func() fuzzFinding {
 			shrunk := fuzzer.Shrink(result)
 			finding := describe(shrunk)
@@ -248,11 +258,24 @@ func (f *fuzzSearch) printReport(report fuzzReport, counts map[string]int) error
 	for _, kind := range slices.Sorted(maps.Keys(counts)) {
 		f.printComment("%s: %d of %d scripts", kind, counts[kind], f.runs)
 	}
+	if !f.config {
+		f.printCoverage("state transitions", fuzz.Transitions(), report.Coverage)
+		f.printCoverage("controller event types", fuzz.EventTypes(), report.Coverage)
+	}
 	if report.Unexplained > 0 {
 		f.printComment("incidents without a known cause: %d", report.Unexplained)
 	}
 	f.printComment("%d of %d scripts failed, starting at seed %d", report.Failed, f.runs, f.seed)
 	return nil
+}
+
+func (f *fuzzSearch) printCoverage(what string, all []string, coverage fuzz.Coverage) {
+	missing := coverage.Missing(all)
+	text := fmt.Sprintf("reached %d of %d %s", len(all)-len(missing), len(all), what)
+	if len(missing) > 0 {
+		text += "; missed " + strings.Join(missing, ", ")
+	}
+	f.printComment("%s", prose.Wrap(text, lessonWidth-len("# ")))
 }
 
 func (f *fuzzSearch) printFinding(finding fuzzFinding) {

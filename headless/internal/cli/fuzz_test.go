@@ -16,30 +16,31 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: shrinks a script twice")
 	}
-	args := []string{"fuzz", "--no-producers", "--seed", "27", "--runs", "1", "--switch", "guard.broker-epoch off"}
+	args := []string{"fuzz", "--seed", "7", "--runs", "1", "--switch", "guard.broker-epoch off"}
 	code, out, stderr := runCLI(args...)
 	require.Equal(t, exitFailed, code, stderr)
-	assert.Regexp(t, "^# seed 27 violates ", out)
-	events := mustRun(t, "run", "-v", "--seed", "27", "-f", tempFile(t, "finding.txt", out))
-	assert.Contains(t, events, "  !! context-equals-zookeeper /brokers/ids/4")
+	assert.Regexp(t, "^# seed 7 violates ", out)
+	events := mustRun(t, "run", "-v", "--seed", "7", "-f", tempFile(t, "finding.txt", out))
 
 	code, encoded, _ := runCLI(append(args, "--json")...)
 	assert.Equal(t, exitFailed, code)
 	var report fuzzReport
 	require.NoError(t, json.Unmarshal([]byte(encoded), &report))
 	require.Equal(t, 1, report.Failed)
+	assert.Contains(t, events, "  !! "+report.Findings[0].Invariant)
 	assert.Contains(t, out, "FILE\n"+report.Findings[0].Script+"#")
 }
 
-func TestFuzzFailsOnlyWithAFixOff(t *testing.T) {
+func TestFuzzFailsOnlyWithASwitchOff(t *testing.T) {
 	t.Parallel()
-	args := []string{"fuzz", "--no-producers", "--seed", "58", "--runs", "2"}
-	assert.Contains(t, mustRun(t, args...), "# 0 of 2 scripts failed, starting at seed 58\n")
+	args := []string{"fuzz", "--seed", "7", "--runs", "2"}
+	out := mustRun(t, args...)
+	assert.Regexp(t, `^# reached \d+ of 22 state transitions; missed `, out)
+	assert.Contains(t, out, "# 0 of 2 scripts failed, starting at seed 7\n")
 
-	code, out, _ := runCLI(append(args, "--switch", "fix.retried-write off")...)
+	code, out, _ := runCLI(append(args, "--switch", "guard.broker-epoch off")...)
 	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, out, "\nfix.unclean-cancellation on\nfix.retried-write off\nbroker start ")
-	assert.Contains(t, out, "\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\n")
+	assert.Contains(t, out, " on\nguard.broker-epoch off\n")
 }
 
 // Each call waits for the next one to finish, so they finish in reverse order.
@@ -62,11 +63,11 @@ func TestFuzzLosesConfigUpdatesOnlyWithSkew(t *testing.T) {
 	t.Parallel()
 	assert.Equal(t, "# 0 of 10 scripts failed, starting at seed 1\n", mustRun(t, "fuzz", "--config", "--runs", "10"))
 
-	out := mustRun(t, "fuzz", "--config", "--skew", "--seed", "8", "--runs", "1")
-	assert.Equal(t, "# seed 8 loses a config update: broker 1 clients/app", lines(out)[0])
+	out := mustRun(t, "fuzz", "--config", "--skew", "--seed", "6", "--runs", "1")
+	assert.Equal(t, "# seed 6 loses a config update: broker 1 users/alice", lines(out)[0])
 	assert.Contains(t, out, "controllerscope run --seed 0 -f FILE\n")
 	assert.Contains(t, out, "# known in 2.8.2: notification-purged-early. ")
 	mustRun(t, "run", "--seed", "0", "-f", tempFile(t, "finding.txt", out+
-		"expect zk[/config/clients/app].data.config[consumer_byte_rate] = 9\n"+
-		"expect not exists(config[1].clients.app)\nexpect exists(config[0].clients.app)\n"))
+		"expect zk[/config/users/alice].data.config[producer_byte_rate] = 9\n"+
+		"expect not exists(config[1].users.alice)\nexpect exists(config[0].users.alice)\n"))
 }
