@@ -19,7 +19,7 @@ ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 OWN_GOFLAGS := $(shell $(GO) env GOFLAGS)
 export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags=controllerscope/...=-dwarf=false -l'
 export CGO_ENABLED := 0
-release bench fuzz: GOFLAGS := $(OWN_GOFLAGS)
+release bench fuzz fidelity: GOFLAGS := $(OWN_GOFLAGS)
 
 # Collecting garbage less often saves the compiler and the tests about a sixth of their time.
 quick-site test-site build site install release check test test-slow test-race: export GOGC ?= 400
@@ -154,7 +154,7 @@ test-slow: test-site ## the first half of test-ci
 test-race: ## the second half of test-ci
 	CGO_ENABLED=1 $(GO_TEST) -race -short $(RACE_PACKAGES)
 
-test-all: site/node_modules ## everything: full matrices, soak tests, Firefox, WebKit and real Kafka
+test-all: site/node_modules ## everything: full matrices, soak tests, the long fuzz search, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
 	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci STRICT=1 GO_TEST="$(GO_TEST) -p 1"
 
@@ -170,6 +170,8 @@ fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
 	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$|^TestExperiments$$' \
 		$(addprefix ./headless/internal/conform/,kafkaplay zkplay producers) -update
+	@echo "The fuzzer's long search takes about an hour of CPU time."
+	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/internal/cli -update
 
 RECORDINGS := headless/internal/conform/kafkaplay/testdata
 SCENARIOS ?= $(RECORDINGS)/*.yaml $(RECORDINGS)/extended/*.yaml

@@ -47,12 +47,33 @@ type Races struct {
 	Retried    []string `json:"retried,omitempty"`
 }
 
+// Search is the result of one search by the fuzzer, from seed 1 on.
+type Search struct {
+	// Off is the one fix or guard that was off. Such a search ends at its first finding that needs that.
+	Off     string   `json:"off,omitempty"`
+	Scripts int      `json:"scripts"`
+	Failed  int      `json:"failed,omitempty"`
+	Missed  []string `json:"missed,omitempty"` // transitions and event types; only if nothing was off
+	// Findings has a few examples of each violation.
+	Findings []Finding `json:"findings,omitempty"`
+}
+
+// Finding is a failure of a random script.
+type Finding struct {
+	Seed      uint64 `json:"seed"`
+	Invariant string `json:"invariant"`
+	Script    string `json:"script"` // minimized, and without the switches
+}
+
+// Result is a line of a suite's file.
+type Result interface{ Row | Experiment | Search }
+
 func path(root, suite string) string {
 	return filepath.Join(root, filepath.FromSlash(folder), suite+".json")
 }
 
 // Read returns the published results of a suite. root is the repository root.
-func Read[R Row | Experiment](root, suite string) ([]R, error) {
+func Read[R Result](root, suite string) ([]R, error) {
 	var rows []R
 	data, err := os.ReadFile(path(root, suite))
 	if err == nil {
@@ -69,7 +90,7 @@ func Read[R Row | Experiment](root, suite string) ([]R, error) {
 
 // Check returns an error if rows differ from the published results of a suite. With update, it
 // publishes rows instead.
-func Check[R Row | Experiment](root, suite string, rows []R, update bool) error {
+func Check[R Result](root, suite string, rows []R, update bool) error {
 	measured := encode(rows)
 	if update {
 		return os.WriteFile(path(root, suite), []byte("[\n"+strings.Join(measured, ",\n")+"\n]\n"), 0o644)
@@ -90,7 +111,7 @@ func Check[R Row | Experiment](root, suite string, rows []R, update bool) error 
 }
 
 // encode returns one line of JSON per row, which keeps diffs readable.
-func encode[R Row | Experiment](rows []R) []string {
+func encode[R Result](rows []R) []string {
 	lines := make([]string, len(rows))
 	for i, row := range rows {
 		line, _ := json.Marshal(row) // No field can fail to encode.

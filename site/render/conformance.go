@@ -20,6 +20,7 @@ type conformance struct {
 	Divergences      []divergence
 	Skips            []skipCount
 	Experiments      []experiment
+	Fuzzing          fuzzing
 }
 
 // experiment is the result of a producer experiment, with its description.
@@ -42,7 +43,7 @@ type skipCount struct {
 
 // conformanceText is text/fidelity.yaml. Each section maps a key and a language to a text.
 type conformanceText struct {
-	Divergences, Skips, Servers, Experiments map[string]map[string]string
+	Divergences, Skips, Servers, Experiments, Defects map[string]map[string]string
 }
 
 // readConformance loads the published results and their explanations in one language.
@@ -64,6 +65,16 @@ func (b *builder) readConformance(lang string) (conformance, error) {
 		return conformance{}, err
 	}
 	return summarizeConformance(kafka, zooKeeper, experiments, text, lang)
+}
+
+// fidelityData returns the data of the Fidelity page.
+func (b *builder) fidelityData(lang string) (conformance, error) {
+	data, err := b.readConformance(lang)
+	if err != nil {
+		return data, err
+	}
+	data.Fuzzing, err = b.readFuzzing(lang)
+	return data, err
 }
 
 func readSuites[R any](suites ...string) (all []R, err error) {

@@ -65,7 +65,7 @@ var sitePages = []sitePage{
 		Data: loader((*builder).stateMachines)},
 	{Path: "kraft/", Name: "kraft", FullText: true, Reference: true},
 	{Path: "articles/", Name: "articles", FullText: true, Reference: true, Data: loader((*builder).articles)},
-	{Path: "fidelity/", Name: "fidelity", FullText: true, Reference: true, Data: loader((*builder).readConformance)},
+	{Path: "fidelity/", Name: "fidelity", FullText: true, Reference: true, Data: loader((*builder).fidelityData)},
 	{Path: "trace/", Name: "trace", App: true, Data: loader((*builder).traceViewer)},
 	{Path: "live/", Name: "live", App: true},
 	{Path: "about/", Name: "about", FullText: true, Reference: true},

@@ -100,3 +100,40 @@ experiments:
   zookeeper-down:
     en: ZooKeeper is down for a minute, and the leader crashes halfway through (acks=all).
     zh: ZooKeeper 停机一分钟，Leader 在第 30 秒崩溃（acks=all）。
+defects:
+  leaderless-election-loop:
+    en: >-
+      If /admin/preferred_replica_election names a partition that has never had a leader, the election fails and the
+      znode stays. At the next failover, every new controller fails on it and resigns. Recorded on real Kafka as
+      election-storm.
+    zh: 如果 /admin/preferred_replica_election 中的某个分区从未有过 Leader，选举会失败，该节点也不会被删除。下一次故障转移时，每个新 Controller 都会因此出错并卸任。已在真实 Kafka 上录制，见 election-storm。
+  stale-ineligible-topic:
+    en: >-
+      If a deletion completes while a broker that has already deleted its replica is down, the controller keeps the
+      topic's name among those that are ineligible for deletion. Deleting a new topic of that name then stalls.
+      Recorded on real Kafka as stale-ineligible-topic.
+    zh: 如果主题删除完成时，某个已经删掉副本的 Broker 处于宕机状态，Controller 会继续把这个主题名记为“暂不可删除”。之后删除同名的新主题就会卡住。已在真实 Kafka 上录制，见 stale-ineligible-topic。
+  failover-during-cancellation:
+    en: >-
+      To cancel or replace a reassignment, the controller first stores the new assignment and then stops the replicas
+      that it has dropped. If it is replaced in between, they keep running and stay in the ISR. Confirmed from the
+      source of KafkaController.updateCurrentReassignment.
+    zh: 取消或替换重分配时，Controller 先保存新的副本列表，再停止被移除的副本。如果它恰好在这两步之间被取代，这些副本会继续运行并留在 ISR 中。依据是 KafkaController.updateCurrentReassignment 的源码。
+  leader-adds-dropped-replica:
+    en: >-
+      Before protocol version 2.7, leaders write the ISR themselves. While the controller replaces a reassignment, a
+      leader can still add a replica that has just been dropped. Confirmed from the source of
+      ZkReplicaStateMachine.doRemoveReplicasFromIsr, which writes nothing for a replica outside the ISR.
+    zh: 协议版本低于 2.7 时，ISR 由 Leader 自己写入。Controller 替换重分配的过程中，Leader 仍可能把刚被移除的副本加入 ISR。依据是 ZkReplicaStateMachine.doRemoveReplicasFromIsr 的源码：副本不在 ISR 中时，它不做任何写入。
+  added-partition-overwrites-reassignment:
+    en: >-
+      CreatePartitions reads the topic's znode and writes it back without checking its version. A reassignment that
+      starts in between disappears from ZooKeeper, but goes on in the controller. Confirmed from the source of
+      KafkaZkClient.setTopicAssignmentRaw.
+    zh: CreatePartitions 先读取主题节点再写回，写入时不检查版本。在这两步之间开始的重分配会从 ZooKeeper 中消失，却仍在 Controller 中继续进行。依据是 KafkaZkClient.setTopicAssignmentRaw 的源码。
+  reassignment-to-offline-replica:
+    en: >-
+      A broker that has lost its ZooKeeper session can still catch up and join the ISR. If that completes a
+      reassignment to it, the election fails, but the old leader is deleted anyway. The partition has no leader even
+      after the broker has registered again. Confirmed from the source of KafkaController.onPartitionReassignment.
+    zh: 失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。依据是 KafkaController.onPartitionReassignment 的源码。

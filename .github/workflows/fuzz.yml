@@ -1,0 +1,19 @@
+name: Fuzz
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  search:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+      # The Fidelity page covers the first 100,000 seeds. Each run takes the next ones.
+      - run: make fuzz SEED=$((GITHUB_RUN_NUMBER * 100000 + 1)) RUNS=100000
