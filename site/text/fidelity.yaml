@@ -112,7 +112,7 @@ defects:
       If a deletion completes while a broker that has already deleted its replica is down, the controller keeps the
       topic's name among those that are ineligible for deletion. Deleting a new topic of that name then stalls.
       Recorded on real Kafka as stale-ineligible-topic.
-    zh: 如果主题删除完成时，某个已经删掉副本的 Broker 处于宕机状态，Controller 会继续把这个主题名记为“暂不可删除”。之后删除同名的新主题就会卡住。已在真实 Kafka 上录制，见 stale-ineligible-topic。
+    zh: 如果 Topic 删除完成时，某个已经删掉副本的 Broker 处于宕机状态，Controller 会继续把这个 Topic 的名称记为“暂不可删除”。之后删除同名的新 Topic 就会卡住。已在真实 Kafka 上录制，见 stale-ineligible-topic。
   failover-during-cancellation:
     en: >-
       To cancel or replace a reassignment, the controller first stores the new assignment and then stops the replicas
@@ -130,7 +130,7 @@ defects:
       CreatePartitions reads the topic's znode and writes it back without checking its version. A reassignment that
       starts in between disappears from ZooKeeper, but goes on in the controller. Confirmed from the source of
       KafkaZkClient.setTopicAssignmentRaw.
-    zh: CreatePartitions 先读取主题节点再写回，写入时不检查版本。在这两步之间开始的重分配会从 ZooKeeper 中消失，却仍在 Controller 中继续进行。依据是 KafkaZkClient.setTopicAssignmentRaw 的源码。
+    zh: CreatePartitions 先读取 Topic 节点再写回，写入时不检查版本。在这两步之间开始的重分配会从 ZooKeeper 中消失，却仍在 Controller 中继续进行。依据是 KafkaZkClient.setTopicAssignmentRaw 的源码。
   reassignment-to-offline-replica:
     en: >-
       A broker that has lost its ZooKeeper session can still catch up and join the ISR. If that completes a
