@@ -119,6 +119,9 @@ func TestCauses(t *testing.T) {
 		"broker isolate 2; clock 2s; topic delete t; clock 25s; zk expire 1; clock 1m; broker reconnect 2; clock 30s",
 		incident.BlockedDeletion, []string{"broker 2", "t"}, incident.AwaitsReplicas,
 	}, {
+		"broker kill 2; until idle; topic delete t; clock 1m; hold 0; broker start 2; clock 2s; release 0; clock 5s",
+		incident.BlockedDeletion, []string{"broker 2", "t", "0.controller"}, incident.AwaitsReplicas,
+	}, {
 		"hold 1.zk-reinit; zk expire 1; clock 30s",
 		incident.StaleLeader, []string{"1.zk-reinit", "broker 1"}, incident.NotDeposed,
 	}, {
@@ -217,4 +220,15 @@ func TestNothingIsReportedThatDidNotHappen(t *testing.T) {
 			assert.NotEqual(t, kind, i.Kind, script)
 		}
 	}
+}
+
+func TestAFollowerDoesNotStallWritesWithAcksOne(t *testing.T) {
+	r := plan{setup: strings.ReplaceAll("broker start 0; until idle; broker start 1; broker start 2; "+
+		"topic create t [1,2]; until idle; producer start p t-0; clock 2500ms; hold net.producer-p>1.produce; "+
+		"clock 5s; broker pause 2; clock 2s; broker resume 2; clock 5s", "; ", "\n")}.run(t)
+	i := slices.IndexFunc(r.incidents, func(i incident.Incident) bool { return i.Producer == "p" })
+	require.GreaterOrEqual(t, i, 0)
+	commands := r.incidents[i].Cause.Commands()
+	require.Len(t, commands, 1)
+	assert.Equal(t, "net.producer-p>1.produce", commands[0].Command.Entity)
 }

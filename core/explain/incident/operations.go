@@ -229,7 +229,7 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 				t.whyBlocked(state.RequestRoute(controller, broker, "control"))).
 				or(func() Cause { return t.whyNoZooKeeper(broker) }) // an earlier request waits for a log's config
 			if offline != nil {
-				replicas, awaited = join(replicas, offline), append(awaited, broker)
+				replicas, awaited = earliest(replicas, offline), append(awaited, broker)
 			}
 		}
 	}

@@ -289,7 +289,7 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		r.Cause, r.Decisive = nil, Link{}
 	}
 	// These outlast any number of other faults, and only the present obstacle is worth removing.
-	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
+	if cause.IsKnown() && (r.Kind == ReducedRedundancy || r.Kind == BlockedReassignment) {
 		r.Cause = nil
 	}
 	r.Cause = r.Cause.Merge(cause)

@@ -206,6 +206,7 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 	broker, leader := to.String(), t.leaderOf(partition)
 	cause := t.whyBlocked(state.RequestRoute("producer-"+producer, broker, "produce"))
 	kind, interruption := t.interruption(partition)
+	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
 	switch {
 	case view.IsMarkedForDeletion(t.doc, partition):
 		blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]
@@ -224,8 +225,8 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 		cause = join(cause, t.whyLeaderUnknown(partition), t.whyNoMetadata(producer))
 	case kind == "" && broker == leader && t.availability.At(partition, t.position).Broker != int(to):
 		cause = join(cause, t.whyNotLeading(replica{partition, leader})) // its predecessor is still at work
-	default:
-		cause = join(cause, interruption)
+	case kind == Outage || !isSteady || acks == kafka.AcksAll: // other writes need no followers
+		cause = earliest(cause, interruption)
 	}
 	return cause
 }

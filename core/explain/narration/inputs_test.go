@@ -48,7 +48,7 @@ var inputs = []struct {
 		never:   list{"orders-0 has no working leader", "orders-1 have no working"},
 	},
 	{name: "two-ways-to-lose", outcome: list{"59 acknowledged records", "not in the ISR. With `acks=1`"}},
-	{name: "metadata-held", outcome: list{"could not get the current leader"}, never: list{"kept sending"}},
+	{name: "metadata-held", outcome: list{"could not get the current leader"}, never: list{"still took"}},
 	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
 	{
 		name:    "healthy-while-rejected",
@@ -346,7 +346,7 @@ var inputs = []struct {
 	{
 		name: "sending-to-paused-leader",
 		outcome: list{
-			"For 25 s, no broker has read the records from producer `z`", "kept sending to broker 1",
+			"For 25 s, no broker has read the records from producer `z`", "still took broker 1",
 			"Broker 2 now leads t-0",
 		},
 	},

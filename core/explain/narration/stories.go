@@ -6,8 +6,10 @@ package narration
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 )
 
@@ -147,7 +149,8 @@ func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) boo
 // accountsFor reports whether a producer has waited for nothing but the interruption that a story tells of.
 func (s *story) accountsFor(wait incident.Incident) bool {
 	const slackMS = 5000 // for the producer to find the leader and send its backlog
-	isInterruption := s.Kind == incident.Outage || s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites
+	isInterruption := s.Kind == incident.Outage ||
+		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites)
 	endsAlike := s.Continuing == wait.Continuing || s.Continuing && wait.Records == 0 // its records have failed
 	return isInterruption && s.Producer == "" && slices.Contains(s.subjects, wait.Subject) &&
 		endsAlike && s.Start.TimeMS-slackMS <= wait.Start.TimeMS &&
@@ -181,7 +184,10 @@ func (s *story) isOwnRequest(link incident.Link) bool {
 		}
 		isBypass := s.Decisive.Reason == incident.Unannounced || s.Decisive.Reason == incident.Command
 		subject := link.Command.Entity
-		return isRequest && !isBypass && (slices.Contains(s.subjects, subject) || s.Kind == incident.RefusedRequest &&
+		isAbout := slices.ContainsFunc(strings.Fields(subject), func(name string) bool {
+			return slices.Contains(s.subjects, name)
+		})
+		return isRequest && !isBypass && (isAbout || s.Kind == incident.RefusedRequest &&
 			(subject == "*" || len(s.Cause.Commands()) == 1))
 	}
 	return false
