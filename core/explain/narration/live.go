@@ -35,7 +35,7 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 	case events.RemoteSetData:
 		return rule{key: "outside.set", show: showWrite}
 	case events.RequestDelivered:
-		return when(s.isLive() && strings.HasPrefix(event.Thread, remote.Client+">"),
+		return when(s.isLive() && view.ChannelRoute(event.Thread).Process == remote.Client,
 			rule{key: "outside.request", show: showMessages(e.API + " request")}.per("api", "to"))
 
 	case events.RemoteEphemeralCreated:

@@ -170,7 +170,7 @@ func proposalArrives(event *trace.Event) bool {
 }
 
 func adminRequestArrives(event *trace.Event) bool {
-	return requestArrives(event) && strings.HasPrefix(event.Thread, "admin>")
+	return requestArrives(event) && view.ChannelRoute(event.Thread).Process == view.Operator
 }
 
 // scriptRequestServed selects ZooKeeper's handling of a write by the operator or a standalone
