@@ -114,6 +114,9 @@ func TestFailoverIsNoFailedElection(t *testing.T) {
 	t.Parallel()
 	first := startLab(t, live.Config{Brokers: []kafka.BrokerID{1}}, nil)
 	others := []*lab{first.join(2), first.join(3)}
+	for _, l := range others { // a log does not announce a topic that is older than its first outcome
+		l.readUntil(nothingVisible)
+	}
 	first.run("until count(broker[1].metadata.brokers) = 3\ntopic create orders [1,2,3]")
 	for _, l := range others {
 		l.readUntil("Partition orders-0 was created.")
