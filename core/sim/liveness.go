@@ -41,11 +41,7 @@ func CheckLiveness(doc *trace.Document) []string {
 	}
 	dead := func(id kafka.BrokerID) bool { return !live[id] }
 	violations := checkBrokerLists(doc)
-	for _, path := range state.Znodes.Names(doc) {
-		topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/")
-		if !ok || strings.Contains(topic, "/") {
-			continue
-		}
+	for _, topic := range storedTopics(doc) {
 		partitions := storedAssignment(doc, topic)
 		deleting := state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic)
 		if deleting {
@@ -90,9 +86,8 @@ func checkBrokerLists(doc *trace.Document) (violations []string) {
 func CheckBalance(doc *trace.Document, threshold int) (violations []string) {
 	preferring, misplaced := map[kafka.BrokerID]int{}, map[kafka.BrokerID]int{}
 	movable := map[kafka.BrokerID][]string{}
-	for _, path := range state.Znodes.Names(doc) {
-		topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/")
-		if !ok || strings.Contains(topic, "/") || state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic) {
+	for _, topic := range storedTopics(doc) {
+		if state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic) {
 			continue
 		}
 		for number, assignment := range storedAssignment(doc, topic) { // the result is sorted
@@ -117,6 +112,16 @@ func CheckBalance(doc *trace.Document, threshold int) (violations []string) {
 	}
 	slices.Sort(violations)
 	return violations
+}
+
+// storedTopics returns the topics that have a znode.
+func storedTopics(doc *trace.Document) (topics []string) {
+	for _, path := range state.Znodes.Names(doc) {
+		if topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/"); ok && !strings.Contains(topic, "/") {
+			topics = append(topics, topic)
+		}
+	}
+	return topics
 }
 
 // allReplicas returns the replicas of all partitions, including duplicates.
