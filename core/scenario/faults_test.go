@@ -147,3 +147,26 @@ expect broker[3].replica[pay-0].role = follower and ` + payState + ".isr = [2]\n
 	r := start(t, scenario.Inputs{Script: payCluster + "broker kill 1\nlag 1 pay-0"}, scenario.Options{})
 	require.ErrorContains(t, r.Finish(), "broker 1 has no replica of pay-0")
 }
+
+func TestCutOutlastsOtherRecoveries(t *testing.T) {
+	for _, faults := range []string{
+		"broker isolate 2\nzk cut 2\nbroker reconnect 2",
+		"zk lose-quorum\nzk cut 2\nzk regain-quorum",
+		"broker pause 2\nclock 30s\nzk cut 2\nbroker resume 2",
+	} {
+		runOnPayCluster(t, faults+"\nclock 1m\nexpect not zk[/brokers/ids/2]\n"+
+			"zk heal 2\nuntil idle\nexpect zk[/brokers/ids/2]\n")
+	}
+}
+
+func TestLatencyAppliesInBothDirections(t *testing.T) {
+	waitedMS := func(latency string) int64 {
+		r := runOnPayCluster(t, latency+"\nproduce pay-0\nuntil idle\n")
+		acknowledged := findEvents[events.RecordsAcknowledged](r)
+		require.Len(t, acknowledged, 1)
+		return acknowledged[0].Data.(events.RecordsAcknowledged).WaitedMS
+	}
+	usual := waitedMS("")
+	assert.Equal(t, usual+2*7, waitedMS("latency 2 0ms 7ms"))
+	assert.Equal(t, usual, waitedMS("latency 2 7ms 0ms\nlatency 3 7ms 7ms"), "acks=1 involves only the leader")
+}
