@@ -21,7 +21,8 @@ type application struct {
 	proc     *process
 	acks     kafka.Acks
 	everyMS  int64
-	stopTick func() // nil once it has been stopped
+	stopTick func()      // nil once it has been stopped
+	awaited  state.Route // as the trace has it, or zero; see awaitedChanges
 }
 
 // producerProcess returns the name of a producer's process and thread.
@@ -105,7 +106,12 @@ func (app *application) dump(path state.ProducerPath, d *state.Changes) {
 	records, ms := app.Waiting()
 	d.Add(path.Partition().Set(app.Partition), path.Acks().Set(app.acks), path.Running().Set(app.stopTick != nil),
 		path.Pending().Set(records), path.WaitingSinceMS().SetIf(records > 0, app.proc.sim.now-ms))
+	d.Add(app.awaitedChange())
 	app.Dump(d)
+}
+
+func (app *application) awaitedChange() state.Change {
+	return state.Producer(app.Name).Awaited().SetIf(app.awaited != state.Route{}, app.awaited)
 }
 
 // producerNetwork implements producer.Network.

@@ -1,7 +1,7 @@
 package sim
 
-// This file records which holds and delays are in effect, so that a reader of the trace need not know how
-// connections are named or which of them are open.
+// This file records which holds and delays are in effect, and what producers wait for, so that a reader of
+// the trace need not know how connections are named or which of them are open.
 
 import (
 	"maps"
@@ -39,9 +39,30 @@ func routeOf(target string) state.Route {
 	return route
 }
 
-// waitChanges returns the changes that bring state.Waits up to date. They become part of whichever event
-// comes next, so that recording them renumbers no event.
-func (sim *Simulation) waitChanges() (changes []state.Change) {
+// waitChanges returns the changes that bring the waits in the trace up to date. They become part of whichever
+// event comes next, so that recording them renumbers no event.
+func (sim *Simulation) waitChanges() []state.Change {
+	return append(sim.holdChanges(), sim.awaitedChanges()...)
+}
+
+// awaitedChanges updates the requests that producers wait for.
+func (sim *Simulation) awaitedChanges() (changes []state.Change) {
+	for _, app := range sim.applications { // they are sorted below
+		var route state.Route
+		if conn, ok := app.Awaited(); ok {
+			route = state.RequestRoute(app.proc.name, conn.To.String(), conn.Purpose)
+		}
+		if route != app.awaited {
+			app.awaited = route
+			changes = append(changes, app.awaitedChange())
+		}
+	}
+	slices.SortFunc(changes, func(a, b state.Change) int { return slices.Compare(a.Path, b.Path) })
+	return changes
+}
+
+// holdChanges updates state.Waits.
+func (sim *Simulation) holdChanges() (changes []state.Change) {
 	if len(sim.held)+len(sim.delayed)+len(sim.waits) == 0 {
 		return nil
 	}

@@ -70,6 +70,7 @@ const (
 	ProposalBlocked Reason = "proposal-blocked" // Broker's AlterIsr request cannot get through
 
 	StaleMetadata  Reason = "stale-metadata"  // the producer sends to Broker, which is not the leader
+	AwaitsResponse Reason = "awaits-response" // it knows that, but has sent records to Broker before
 	WrongBroker    Reason = "wrong-broker"    // the script has sent a write to Broker, which is not the leader
 	LeaderUnknown  Reason = "leader-unknown"  // the brokers that the producer asks do not name the leader
 	Unreplicated   Reason = "unreplicated"    // Broker acknowledged records that its successor never got

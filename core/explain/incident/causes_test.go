@@ -130,12 +130,32 @@ func TestCauses(t *testing.T) {
 	}, {
 		"hold net.admin>0.api; topic delete t; clock 20s",
 		incident.BlockedRequest, []string{"net.admin>0.api", "t"}, incident.Command,
+	}, {
+		"broker kill 2; until idle; hold 0; topic delete t; clock 2s; release 0; clock 10m",
+		incident.BlockedDeletion, []string{"broker 2", "t"}, incident.AwaitsReplicas,
+	}, { // the producer learns of the new leader long before its requests time out
+		"producer start p t-0 acks=1 metadata.max.age.ms=5000; clock 2500ms; broker pause 1; clock 45s",
+		incident.StalledWrites, []string{"broker 1"}, incident.AwaitsResponse,
+	}, { // it asks the paused broker for the new leader
+		"topic create u [1,2,3]; until idle; producer start p u-0; clock 2500ms; broker pause 2; clock 5s; " +
+			"broker kill 1; clock 30s",
+		incident.StalledWrites, []string{"broker 2", "broker 1"}, incident.LeaderUnknown,
+	}, { // neither of the next two stalls is any longer for the second command
+		"producer start p t-0; clock 2500ms; hold net.producer-p>1.produce; clock 2s; reassign t-0 [2,3]; clock 10s; " +
+			"release net.producer-p>1.produce; clock 5s",
+		incident.StalledWrites, []string{"net.producer-p>1.produce"}, incident.Command,
+	}, {
+		"topic create u [1,2,3]; topic delete t; until idle; broker pause 2; clock 3s; broker kill 3; clock 5s",
+		incident.StalledWrites, []string{"broker 2"}, incident.AwaitsFollower,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }
 		incidents := slices.DeleteFunc(p.run(t).incidents, isOtherKind)
 		require.NotEmpty(t, incidents, test.script)
 		last := incidents[len(incidents)-1]
+		if i := slices.IndexFunc(incidents, func(i incident.Incident) bool { return i.Producer == "p" }); i >= 0 {
+			last = incidents[i] // rather than the partition's own stall
+		}
 		var blamed []string
 		for _, link := range last.Cause.Commands() {
 			blamed = append(blamed, link.Command.Entity)

@@ -246,14 +246,19 @@ func (t *Tracker) whyStale(r replica) Cause {
 
 // whyUncommitted explains why a leader's high watermark does not advance.
 func (t *Tracker) whyUncommitted(partition, leader string) Cause {
-	var cause Cause
-	var awaited []string
+	awaited, causes := t.awaitedFollowers(partition, leader)
+	cause := earliest(causes...).then(t.link(AwaitsFollower, leader, awaited...))
+	return join(cause, t.whyProposalBlocked(partition, leader))
+}
+
+// awaitedFollowers returns the members of a leader's ISR that do not fetch, and why each has not been removed.
+func (t *Tracker) awaitedFollowers(partition, leader string) (awaited []string, causes []Cause) {
 	isr := slices.Sorted(slices.Values(state.Broker(leader).Replica(partition).ISR().Get(t.doc)))
 	for _, follower := range state.Names(isr...) {
 		if follower == leader || t.isElsewhere(follower) || availability.Fetches(t.doc, follower, leader, partition) {
 			continue
 		}
-		awaited, cause = append(awaited, follower), join(cause, t.whyNotFetching(replica{partition, follower}, leader))
+		cause := t.whyNotFetching(replica{partition, follower}, leader)
 		if !remote.IsRegistered(t.doc, follower) { // the controller should have removed it
 			cause = join(cause, t.whyUninformed(leader))
 		} else if t.whyReplicaFailed(replica{partition, follower}) != nil { // it reports that through ZooKeeper
@@ -262,8 +267,9 @@ func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 		if t.whySilent(follower) != nil { // its session cannot expire without a quorum
 			cause = join(cause, t.whyNoQuorum().Commands())
 		}
+		awaited, causes = append(awaited, follower), append(causes, cause)
 	}
-	return join(cause.then(t.link(AwaitsFollower, leader, awaited...)), t.whyProposalBlocked(partition, leader))
+	return awaited, causes
 }
 
 func (t *Tracker) whyProposalBlocked(partition, leader string) Cause {

@@ -250,8 +250,24 @@ func contradictedByProbes(r result) (problems []string) {
 func TestIncidentsAreComplete(t *testing.T) {
 	forRandomPlans(t, func(t *testing.T, p plan, _ uint64) []string {
 		r := p.withProbes().run(t)
-		return slices.Concat(incomplete(r), contradictedByProbes(r))
+		return slices.Concat(incomplete(r), contradictedByProbes(r), contradictedByCommits(r))
 	})
+}
+
+// contradictedByCommits describes the times in which a partition is said not to commit records, but did.
+func contradictedByCommits(r result) (problems []string) {
+	for _, i := range r.incidents {
+		if i.Kind != incident.StalledWrites || i.Producer != "" {
+			continue
+		}
+		for _, event := range r.trace.Events[i.Start.Event+1 : i.End.Event+1] {
+			isInside := event.TimeMS-i.Start.TimeMS >= view.StallMS && event.TimeMS < i.End.TimeMS
+			if isInside && event.Entity == i.Subject && events.Is[events.HighWatermarkAdvanced](event.Data) {
+				problems = append(problems, fmt.Sprintf("%s commits at %d ms, within %+v", i.Subject, event.TimeMS, i.Key))
+			}
+		}
+	}
+	return problems
 }
 
 // roleChanges returns the faults before an incident that have moved the controller or a leader, or changed

@@ -3,6 +3,7 @@ package incident
 // This file follows a trace, and opens and closes its incidents.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"sort"
@@ -48,6 +49,8 @@ type record struct {
 	isLasting bool
 	closed    int // the event at which the tracker learned of its end, or corrected its totals
 
+	history         Cause                  // every obstacle so far, of which Cause may have only the present ones
+	blamedMS        map[*trace.Event]int64 // when each command first stood in the way
 	decisiveSinceMS int64
 	lasting         Link // the latest of the earlier decisive links that held for a while
 }
@@ -161,7 +164,7 @@ func changesConditions(event *trace.Event) bool {
 		return true
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
-		return view.ChangesOperatorRequest(diff) ||
+		return view.ChangesOperatorRequest(diff) || anyAwaited.Matches(diff.Path) ||
 			!slices.ContainsFunc(routine, func(node state.Node) bool { return node.Matches(diff.Path) })
 	})
 }
@@ -254,6 +257,7 @@ func (t *Tracker) begin(key Key, start Moment) *record {
 	t.lastID++
 	t.open[key] = &record{
 		Incident:        Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true},
+		blamedMS:        map[*trace.Event]int64{},
 		decisiveSinceMS: start.TimeMS,
 	}
 	if key.Producer != "" {
@@ -286,13 +290,17 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		return
 	}
 	if r.Cause.IsUnexplained() && t.Now().TimeMS-r.Start.TimeMS < view.StallMS { // the cause took a moment to show
-		r.Cause, r.Decisive = nil, Link{}
+		r.Cause, r.history, r.Decisive = nil, nil, Link{}
 	}
-	// These outlast any number of other faults, and only the present obstacle is worth removing.
-	if cause.IsKnown() && (r.Kind == ReducedRedundancy || r.Kind == BlockedReassignment) {
+	r.history = r.history.Merge(cause)
+	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
+	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
 		r.Cause = nil
 	}
 	r.Cause = r.Cause.Merge(cause)
+	for _, link := range cause.Commands() {
+		r.blamedMS[link.Command] = cmp.Or(r.blamedMS[link.Command], t.changed.TimeMS)
+	}
 	if decisive := cause[len(cause)-1]; decisive.Reason != Command || r.Decisive.Reason == "" {
 		r.replaceDecisive(t.Now().TimeMS, decisive)
 	}
@@ -315,10 +323,12 @@ func (t *Tracker) close(r *record, end Moment) {
 	r.End, r.Continuing, r.closed = end, false, t.Now().Event
 	if r.isLasting {
 		r.replaceDecisive(end.TimeMS, Link{})
-		r.Decisive = r.lasting
-		// A command just before the end has not prolonged it. Killing a paused leader, for one, ends an outage.
+		r.Cause, r.Decisive = r.history, r.lasting
+		// A command that has mattered only just before the end has not prolonged it. Killing a paused leader, for
+		// one, ends an outage.
 		earlier := slices.DeleteFunc(slices.Clone(r.Cause), func(l Link) bool {
-			return l.Reason == Command && l.TimeMS > r.Start.TimeMS && end.TimeMS-l.TimeMS < view.StallMS
+			sinceMS := r.blamedMS[l.Command]
+			return sinceMS-r.Start.TimeMS >= view.StallMS && end.TimeMS-sinceMS < view.StallMS
 		})
 		if earlier.IsKnown() {
 			r.Cause = earlier

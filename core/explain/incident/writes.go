@@ -93,6 +93,11 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 			cause = join(stall.Cause.Commands(), cause) // the error has ended a wait, in which the records were stored
 		}
 		t.writer(e.Producer).retry = cause.then(t.link(Retried, e.Broker.String()))
+	case events.HighWatermarkAdvanced: // if a follower is still missing, another stall begins
+		if r := t.open[Key{Kind: StalledWrites, Subject: partition}]; r != nil {
+			t.close(r, t.Now())
+			t.unsettle()
+		}
 	case events.RecordsAcknowledged:
 		t.writer(e.Producer).acknowledgedMS = event.TimeMS
 		t.observeAcknowledgment(partition, e)
@@ -120,7 +125,10 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 	}
 }
 
-var anyWaitingSince = state.Producer(state.Any).WaitingSinceMS()
+var (
+	anyWaitingSince = state.Producer(state.Any).WaitingSinceMS()
+	anyAwaited      = state.Producer(state.Any).Awaited()
+)
 
 // observeWait ends a stall as soon as it is over.
 func (t *Tracker) observeWait(w *writer, sinceMS any) {
@@ -203,32 +211,56 @@ func (t *Tracker) whyStalled(stall Key) Cause {
 
 // whyUnwritable explains what keeps a producer's write to a broker from succeeding now.
 func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) Cause {
-	broker, leader := to.String(), t.leaderOf(partition)
-	cause := t.whyBlocked(state.RequestRoute("producer-"+producer, broker, "produce"))
-	kind, interruption := t.interruption(partition)
-	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
+	blocked := t.whyBlocked(state.RequestRoute("producer-"+producer, to.String(), "produce"))
+	if gone := t.whyGone(partition); gone != nil {
+		return join(blocked, gone)
+	}
+	return earliest(blocked, t.whyNotAccepted(producer, partition, to))
+}
+
+// whyGone explains why a partition does not exist or is being deleted, if that is so.
+func (t *Tracker) whyGone(partition string) Cause {
+	deletion := t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]
 	switch {
 	case view.IsMarkedForDeletion(t.doc, partition):
-		blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]
-		if cause = join(cause, t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]); blocked != nil {
-			cause = join(cause, blocked.Cause)
+		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]; blocked != nil {
+			deletion = join(deletion, blocked.Cause)
 		}
-		cause = cause.then(t.link(BeingDeleted, ""))
+		return deletion.then(t.link(BeingDeleted, ""))
 	case !t.isAssigned(partition):
-		cause = join(cause, t.whyEdited(partition), t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]).
-			then(t.link(NoPartition, ""))
-	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
-		cause = join(cause, t.whyMisdirected(replica{partition, broker}))
-	case to >= 0 && broker != leader && kind != Outage:
-		cause = join(cause, t.whyMisdirected(replica{partition, broker}), t.whyNoMetadata(producer))
-	case to < 0 && kind != Outage:
-		cause = join(cause, t.whyLeaderUnknown(partition), t.whyNoMetadata(producer))
-	case kind == "" && broker == leader && t.availability.At(partition, t.position).Broker != int(to):
-		cause = join(cause, t.whyNotLeading(replica{partition, leader})) // its predecessor is still at work
-	case kind == Outage || !isSteady || acks == kafka.AcksAll: // other writes need no followers
-		cause = earliest(cause, interruption)
+		return join(t.whyEdited(partition), deletion).then(t.link(NoPartition, ""))
 	}
-	return cause
+	return nil
+}
+
+// whyNotAccepted explains why a write to an existing partition would not succeed even if it reached the broker.
+func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) Cause {
+	broker, leader := to.String(), t.leaderOf(partition)
+	kind, interruption := t.interruption(partition)
+	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
+	awaited := state.Producer(producer).Awaited().Get(t.doc)
+	unanswered := earliest(t.whyUnresponsive(awaited.Peer), t.whyBlocked(awaited))
+	switch {
+	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
+		return t.whyMisdirected(replica{partition, broker})
+	case kind == Outage:
+		return interruption
+	case awaited.Purpose == "produce":
+		return unanswered.or(func() Cause { return t.whyMisdirected(replica{partition, awaited.Peer}).Commands() }).
+			then(t.link(AwaitsResponse, awaited.Peer))
+	case awaited.Purpose == "metadata" && broker != leader:
+		deposed := t.past.deposed[replica{partition, broker}].Commands()
+		return join(deposed, unanswered).then(t.link(LeaderUnknown, ""))
+	case to < 0:
+		return t.whyLeaderUnknown(partition)
+	case broker != leader:
+		return t.whyMisdirected(replica{partition, broker})
+	case kind == "" && t.availability.At(partition, t.position).Broker != int(to):
+		return t.whyNotLeading(replica{partition, leader}) // its predecessor is still at work
+	case !isSteady || acks == kafka.AcksAll: // other writes need no followers
+		return interruption
+	}
+	return nil
 }
 
 // whyNoResult explains why a producer's write to a broker does not succeed. If nothing is wrong now, it
@@ -276,18 +308,6 @@ func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
 	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
 }
 
-// whyNoMetadata explains why a producer cannot ask any broker for metadata.
-func (t *Tracker) whyNoMetadata(producer string) (cause Cause) {
-	for _, broker := range state.Brokers.Names(t.doc) {
-		blocked := t.whyBlocked(state.RequestRoute("producer-"+producer, broker, "metadata"))
-		if blocked == nil && view.IsResponsive(t.doc, broker) {
-			return nil
-		}
-		cause = join(cause, blocked)
-	}
-	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
-}
-
 func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknowledged) {
 	w := t.writer(e.Producer)
 	if w.isFailing {
@@ -305,10 +325,8 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 	case a.broker != t.leaderOf(partition):
 		a.exposure = t.whyMisdirected(replica{partition, a.broker})
 	case interruption == availability.Waiting || interruption == availability.Rejecting:
-		// Such a producer does not wait for the followers, or depend on their number.
-		a.exposure = slices.DeleteFunc(t.whyUncommitted(partition, a.broker), func(l Link) bool {
-			return l.Reason == AwaitsFollower || l.Reason == ProposalBlocked
-		})
+		_, causes := t.awaitedFollowers(partition, a.broker) // any of them may be the next leader
+		a.exposure = join(causes...)
 	case interruption != "":
 		_, a.exposure = t.interruption(partition)
 	}

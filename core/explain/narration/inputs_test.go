@@ -49,6 +49,16 @@ var inputs = []struct {
 	},
 	{name: "two-ways-to-lose", outcome: list{"59 acknowledged records", "not in the ISR. With `acks=1`"}},
 	{name: "metadata-held", outcome: list{"could not get the current leader"}, never: list{"still took"}},
+	{
+		name:    "held-then-paused",
+		outcome: list{"have been stalled for 5.5 s: The simulator held back", "unable to commit records for 3 s"},
+		never:   list{"have been held up"},
+	},
+	{
+		name:  "commit-between-pauses",
+		says:  list{"could not commit records for 7 s: Broker 2 was paused.", "for 8 s: Broker 3 was paused."},
+		never: list{"records for 15 s"},
+	},
 	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
 	{
 		name:    "healthy-while-rejected",

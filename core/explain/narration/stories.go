@@ -152,7 +152,10 @@ func (s *story) accountsFor(wait incident.Incident) bool {
 	isInterruption := s.Kind == incident.Outage ||
 		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites)
 	endsAlike := s.Continuing == wait.Continuing || s.Continuing && wait.Records == 0 // its records have failed
-	return isInterruption && s.Producer == "" && slices.Contains(s.subjects, wait.Subject) &&
+	hasOwnCause := slices.ContainsFunc(wait.Cause.Commands(), func(own incident.Link) bool {
+		return !slices.ContainsFunc(s.Cause, func(l incident.Link) bool { return l.Command == own.Command })
+	})
+	return isInterruption && s.Producer == "" && slices.Contains(s.subjects, wait.Subject) && !hasOwnCause &&
 		endsAlike && s.Start.TimeMS-slackMS <= wait.Start.TimeMS &&
 		wait.Start.TimeMS <= s.End.TimeMS && wait.End.TimeMS <= s.End.TimeMS+slackMS
 }

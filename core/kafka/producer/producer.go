@@ -113,6 +113,18 @@ func (p *Producer) Waiting() (records, ms int64) {
 	return records, p.env.Now() - p.batches[0].createdMS
 }
 
+// Awaited returns the connection of a request that keeps the producer from turning to another leader, if any.
+func (p *Producer) Awaited() (conn request.Conn, ok bool) {
+	const overdueMS = 200 // far longer than a round trip
+	if len(p.inFlight) > 0 && p.inFlight[0].broker != p.metadata.leader {
+		return request.Conn{To: p.inFlight[0].broker, Purpose: "produce"}, true
+	}
+	if c := p.metadata.inFlight; c != nil && p.env.Now() >= c.deadlineMS-p.config.RequestTimeoutMS+overdueMS {
+		return c.conn, true
+	}
+	return request.Conn{}, false
+}
+
 // Send adds a record to the last batch, unless that has been sent, and returns the record's number.
 // The caller must then call Poll if the record starts a new batch. It mirrors KafkaProducer.send.
 func (p *Producer) Send() (record int64, newBatch bool) {

@@ -467,6 +467,12 @@ func (p ProducerPath) WaitingSinceMS() Leaf[int64] {
 	return Leaf[int64]{p.child("waitingSinceMs")}
 }
 
+// Awaited is the route of a request that keeps it from turning to another leader: records that it has sent
+// to a broker that is no longer the Leader, or else a Metadata request whose response is overdue.
+func (p ProducerPath) Awaited() Leaf[Route] {
+	return Leaf[Route]{p.child("awaited")}
+}
+
 // BrokerPath is the path of a subtree of type broker.
 type BrokerPath struct{ Node }
 

@@ -179,6 +179,9 @@ type producer struct {
 	Leader kafka.BrokerID `json:"leader,omitempty"`
 	// WaitingSinceMS is the virtual time at which the oldest pending record was queued.
 	WaitingSinceMS int64 `json:"waitingSinceMs,omitempty"`
+	// Awaited is the route of a request that keeps it from turning to another leader: records that it has sent
+	// to a broker that is no longer the Leader, or else a Metadata request whose response is overdue.
+	Awaited Route `json:"awaited,omitempty"`
 }
 
 // broker is the local state of a broker.

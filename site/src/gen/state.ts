@@ -177,6 +177,11 @@ export interface Producer {
   leader?: number;
   /** `waitingSinceMs` is the virtual time at which the oldest pending record was queued. */
   waitingSinceMs?: number;
+  /**
+   * `awaited` is the route of a request that keeps it from turning to another leader: records that it has sent
+   * to a broker that is no longer the Leader, or else a Metadata request whose response is overdue.
+   */
+  awaited?: Route;
 }
 
 /** Broker is the local state of a broker. */
