@@ -104,12 +104,12 @@ type Incident struct {
 	// End is the present while the incident continues.
 	End        Moment `json:"end"`
 	Continuing bool   `json:"continuing"`
-	// Records counts those that are lost, duplicated, have failed or had to wait.
+	// Records counts those that are lost, duplicated or have failed.
 	Records int64 `json:"records,omitempty"`
 	// Undone counts the lost records that a later leader has after all, and the duplicates that it lacks.
 	// They are no longer part of Records.
 	Undone int64 `json:"undone,omitempty"`
-	// Stored counts the failed records that a log held all the same.
+	// Stored counts the failed records that a log held when they failed.
 	Stored int64 `json:"stored,omitempty"`
 	// Spared is a running producer that an Outage does not affect, because a stale leader acknowledges its writes.
 	Spared string `json:"spared,omitempty"`

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
@@ -262,7 +263,9 @@ func contradictedByCommits(r result) (problems []string) {
 		}
 		for _, event := range r.trace.Events[i.Start.Event+1 : i.End.Event+1] {
 			isInside := event.TimeMS-i.Start.TimeMS >= view.StallMS && event.TimeMS < i.End.TimeMS
-			if isInside && event.Entity == i.Subject && events.Is[events.HighWatermarkAdvanced](event.Data) {
+			ack, _ := event.Data.(events.RecordsAcknowledged)
+			isCommit := ack.Acks == kafka.AcksAll || events.Is[events.HighWatermarkAdvanced](event.Data)
+			if isInside && event.Entity == i.Subject && isCommit {
 				problems = append(problems, fmt.Sprintf("%s commits at %d ms, within %+v", i.Subject, event.TimeMS, i.Key))
 			}
 		}

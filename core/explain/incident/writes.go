@@ -83,21 +83,12 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 			cause = cause.then(t.link(WrongBroker, e.Broker.String()))
 		}
 		t.writer(e.Producer).commands[e.First] = cause
-	case events.RecordQueued:
-		if r := t.open[t.writer(e.Producer).stall]; r != nil {
-			r.Records++
-		}
 	case events.ProduceRetried:
 		cause := t.whyNoResult(e.Producer, partition, e.Broker)
 		if stall := t.open[t.writer(e.Producer).stall]; stall != nil && e.Timeout == "" {
 			cause = join(stall.Cause.Commands(), cause) // the error has ended a wait, in which the records were stored
 		}
 		t.writer(e.Producer).retry = cause.then(t.link(Retried, e.Broker.String()))
-	case events.HighWatermarkAdvanced: // if a follower is still missing, another stall begins
-		if r := t.open[Key{Kind: StalledWrites, Subject: partition}]; r != nil {
-			t.close(r, t.Now())
-			t.unsettle()
-		}
 	case events.RecordsAcknowledged:
 		t.writer(e.Producer).acknowledgedMS = event.TimeMS
 		t.observeAcknowledgment(partition, e)
@@ -121,12 +112,26 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 	for _, diff := range event.Diff {
 		if anyWaitingSince.Matches(diff.Path) {
 			t.observeWait(t.writer(anyWaitingSince.Keys(diff.Path)[0]), diff.After)
+		} else if anyWatermark.Matches(diff.Path) && anyWatermark.Decode(diff.After) > anyWatermark.Decode(diff.Before) {
+			keys := anyWatermark.Keys(diff.Path)
+			t.observeCommit(replica{keys[1], keys[0]})
 		}
+	}
+}
+
+// observeCommit ends a partition's stall when its leader commits records. If a follower is still missing,
+// another stall begins.
+func (t *Tracker) observeCommit(r replica) {
+	stall := t.open[Key{Kind: StalledWrites, Subject: r.partition}]
+	if stall != nil && r.broker == t.leaderOf(r.partition) {
+		t.close(stall, t.Now())
+		t.unsettle()
 	}
 }
 
 var (
 	anyWaitingSince = state.Producer(state.Any).WaitingSinceMS()
+	anyWatermark    = anyReplica.HighWatermark()
 	anyAwaited      = state.Producer(state.Any).Awaited()
 )
 
@@ -165,7 +170,7 @@ func (t *Tracker) openStalls(nowMS int64) {
 	for _, name := range stalled {
 		w := t.writers[name]
 		r := t.begin(w.stall, t.firstMomentAt(w.waitingSinceMS))
-		r.isLasting, r.Records = true, state.Producer(name).Pending().Get(t.doc)
+		r.isLasting = true
 		t.explain(r, t.whyStalled(w.stall))
 	}
 }
@@ -333,7 +338,7 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 	w.acknowledged = append(w.acknowledged, a)
 	if e.Producer == events.SingleWrites && e.WaitedMS >= view.StallMS {
 		r := t.add(writeKey(StalledWrites, partition, e.Write), t.whyNoResult(e.Producer, partition, e.Broker))
-		r.Start, r.Records = t.firstMomentAt(min(r.Start.TimeMS, t.Now().TimeMS-e.WaitedMS)), r.Records+e.Records
+		r.Start = t.firstMomentAt(min(r.Start.TimeMS, t.Now().TimeMS-e.WaitedMS))
 	}
 }
 

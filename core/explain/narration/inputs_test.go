@@ -52,12 +52,16 @@ var inputs = []struct {
 	{
 		name:    "held-then-paused",
 		outcome: list{"have been stalled for 5.5 s: The simulator held back", "unable to commit records for 3 s"},
-		never:   list{"have been held up"},
+		never:   list{"are waiting"},
 	},
 	{
 		name:  "commit-between-pauses",
 		says:  list{"could not commit records for 7 s: Broker 2 was paused.", "for 8 s: Broker 3 was paused."},
 		never: list{"records for 15 s"},
+	},
+	{
+		name:    "commit-between-crashes",
+		outcome: list{"could not commit records for 18 s: Broker 2 crashed.", "for 10 s: Broker 3 crashed."},
 	},
 	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
 	{
@@ -130,7 +134,7 @@ var inputs = []struct {
 		says: list{"`NetworkException` for records from"},
 		outcome: list{
 			"5 writes from producer `till` to pay-0 failed with `NetworkException`",
-			"The connection to broker 2 broke", "A log holds 1 of them",
+			"The connection to broker 2 broke", "already held 1 of them",
 		},
 		never: list{"for 1 record", "may be in the log"},
 	},
@@ -362,7 +366,7 @@ var inputs = []struct {
 	},
 	{
 		name: "timed-out-but-stored",
-		says: list{"gives up", "13 writes from producer `s` to t-0 failed", "A log holds 8 of them"},
+		says: list{"gives up", "13 writes from producer `s` to t-0 failed", "already held 8 of them"},
 	},
 	{
 		name:    "outdated-role",

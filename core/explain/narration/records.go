@@ -86,9 +86,11 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		text = append(text, n.text.format("problem.spared", "producer", clip(s.Spared), "broker", leader))
 	}
 	for _, wait := range s.waits {
-		if wait.Records > 0 {
-			text = append(text, n.text.format(pick(wait.Continuing, "problem.wait.now", "problem.wait"),
-				"count", wait.Records, "from", n.text.source(wait.Producer)))
+		pending := state.Producer(wait.Producer).Pending().Get(n.cluster)
+		sentence := n.text.format(pick(wait.Continuing && pending > 0, "problem.wait.now", "problem.wait"),
+			"count", pending, "from", n.text.source(wait.Producer))
+		if !slices.Contains(text, sentence) {
+			text = append(text, sentence)
 		}
 	}
 	return text

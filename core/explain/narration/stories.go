@@ -42,10 +42,8 @@ func stories(incidents []incident.Incident) (all []*story) {
 	}
 	for _, wait := range waits {
 		hasFailed := func(s *story) bool { return s.Kind == incident.FailedWrites && s.Producer == wait.Producer }
-		if slices.ContainsFunc(all, hasFailed) { // the two counts would overlap
-			wait.Records = 0
-		}
-		if i := slices.IndexFunc(all, func(s *story) bool { return s.accountsFor(wait) }); i >= 0 {
+		hasGivenUp := slices.ContainsFunc(all, hasFailed)
+		if i := slices.IndexFunc(all, func(s *story) bool { return s.accountsFor(wait, hasGivenUp) }); i >= 0 {
 			all[i].waits = append(all[i].waits, wait)
 		} else {
 			add(wait)
@@ -146,12 +144,13 @@ func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) boo
 	})
 }
 
-// accountsFor reports whether a producer has waited for nothing but the interruption that a story tells of.
-func (s *story) accountsFor(wait incident.Incident) bool {
+// accountsFor reports whether a producer has waited for nothing but the interruption that a story tells of. Its
+// wait can end first only if it has given up on its records.
+func (s *story) accountsFor(wait incident.Incident, hasGivenUp bool) bool {
 	const slackMS = 5000 // for the producer to find the leader and send its backlog
 	isInterruption := s.Kind == incident.Outage ||
 		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites)
-	endsAlike := s.Continuing == wait.Continuing || s.Continuing && wait.Records == 0 // its records have failed
+	endsAlike := s.Continuing == wait.Continuing || s.Continuing && hasGivenUp
 	hasOwnCause := slices.ContainsFunc(wait.Cause.Commands(), func(own incident.Link) bool {
 		return !slices.ContainsFunc(s.Cause, func(l incident.Link) bool { return l.Command == own.Command })
 	})
