@@ -30,7 +30,7 @@ var (
 	alarmBlock   = regexp.MustCompile(`(?m)^ {15}[-!] .*(?:\n {17}.*)*|^ {17}[-!] .*(?:\n {19}.*)*`)
 	// A title can be wrapped too. It has no period, so the text begins with the first line that starts a sentence.
 	alarmText  = regexp.MustCompile(`\n +[A-Z]`)
-	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited)\b|\d had no|more had no|^The run`)
+	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited|hit)\b|\d had no|more had no`)
 )
 
 // parseLog splits the output of a process into entries. They have only a time of day, which is after started.
@@ -57,11 +57,30 @@ func parseLog(output string, started time.Time) (entries []logEntry) {
 
 func (a alarm) continues() bool { return !endedTitle.MatchString(a.title) }
 
-// moment is a version of the tree, and the brokers that a fault was holding up at the time.
+// moment is a version of the tree, and what the test was doing to the cluster at the time.
 type moment struct {
 	tree
-	time time.Time
-	down []int
+	time          time.Time
+	down          []int         // the brokers that a fault was holding up
+	serversKilled bool          // some of ZooKeeper's
+	brokers       int           // how many there should be
+	own           int           // the broker whose log is being checked
+	commands      []*submission // those that have yet to finish
+}
+
+// submission holds admin commands that were entered into a broker's process.
+type submission struct {
+	broker int
+	text   string
+}
+
+// lacksBroker reports whether a broker is held up, or has yet to register again.
+func (m moment) lacksBroker(broker int) bool {
+	return slices.Contains(m.down, broker) || !m.isRegistered(broker)
+}
+
+func (m moment) hasPartition(is func(partition) bool) bool {
+	return slices.ContainsFunc(m.partitions(), func(name string) bool { return is(m.partition(name)) })
 }
 
 // claim is a statement about a moment. It gets each of the partitions or topics that its sentence names,
@@ -71,7 +90,26 @@ type claim struct {
 	holds   func(m moment, name string, broker int) bool
 }
 
-// alarmClaims has an entry for every title that the faults can cause.
+// refusal is a claim that a request has failed with one of some errors, for a reason that held before its command
+// finished. The controller's process also reports the requests of others.
+func refusal(errors string, reason func(m moment, topic string, p partition) bool) claim {
+	return claim{`request for .* failed.*(` + errors + `)`, func(m moment, name string, _ int) bool {
+		topic, _, _ := strings.Cut(name, "-")
+		if name == topic {
+			name += "-0"
+		}
+		isAbout := func(s *submission) bool { return regexp.MustCompile(` ` + topic + `\b`).MatchString(s.text) }
+		return slices.ContainsFunc(m.commands, isAbout) && reason(m, topic, m.partition(name))
+	}}
+}
+
+// bug is a claim that the process has hit a bug that is described with some words.
+func bug(words string, holds func(moment) bool) claim {
+	return claim{`hit a bug in Kafka.*(` + words + `)`, func(m moment, _ string, _ int) bool { return holds(m) }}
+}
+
+// alarmClaims has an entry for every alarm that the faults can cause. The first pattern that starts in the
+// title applies.
 var alarmClaims = []claim{
 	{`no working leader`, func(m moment, name string, _ int) bool {
 		p := m.partition(name)
@@ -90,10 +128,39 @@ var alarmClaims = []claim{
 	{`^The reassignment`, func(m moment, name string, _ int) bool { return m.partition(name).isMoving }},
 	{`^The controlled shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
 	{"`isr-in-assignment`", func(m moment, _ string, _ int) bool {
-		return slices.ContainsFunc(m.partitions(), func(name string) bool { return m.partition(name).hasStrayISR() })
+		return m.hasPartition(partition.hasStrayISR)
 	}},
-	// These are about the process's own requests and brokers, which leave no mark in ZooKeeper.
-	{`request for .* failed|for a response from|failed to start|hit a bug in Kafka`, nil},
+	{`for a response from`, func(m moment, _ string, _ int) bool {
+		return slices.ContainsFunc(m.commands, func(s *submission) bool { return s.broker == m.own })
+	}},
+	{`failed to start`, func(m moment, _ string, broker int) bool { return broker == m.own }}, // check sees it exit
+
+	refusal("TOPIC_ALREADY_EXISTS", func(_ moment, _ string, p partition) bool { return p.replicas != nil }),
+	refusal("UNKNOWN_TOPIC_OR_PARTITION|INVALID_TOPIC_EXCEPTION", func(m moment, topic string, p partition) bool {
+		return !p.hasState || m.has("/admin/delete_topics/"+topic)
+	}),
+	refusal("PREFERRED_LEADER_NOT_AVAILABLE", func(m moment, _ string, p partition) bool {
+		return p.replicas != nil && (!slices.Contains(p.ISR, p.replicas[0]) || m.lacksBroker(p.replicas[0]))
+	}),
+	refusal("INVALID_REPLICA_ASSIGNMENT", func(m moment, _ string, _ partition) bool {
+		return len(m.down) > 0 || len(m.children("/brokers/ids")) < m.brokers
+	}),
+	refusal("", func(m moment, _ string, _ partition) bool { // it has not reached a working controller
+		return m.serversKilled || m.lacksBroker(m.controller()) || m.lacksBroker(m.own)
+	}),
+
+	bug("deletion does not wait", func(m moment) bool {
+		return slices.ContainsFunc(m.partitions(), func(name string) bool {
+			topic, _, _ := strings.Cut(name, "-")
+			return m.partition(name).isMoving && m.has("/admin/delete_topics/"+topic)
+		})
+	}),
+	bug("never had a leader", func(m moment) bool {
+		return m.hasPartition(func(p partition) bool { return p.isMoving && !p.hasState })
+	}),
+	bug("replacing a reassignment", func(m moment) bool { return m.hasPartition(partition.hasStrayISR) }),
+	bug("session expires while", func(m moment) bool { return !m.isRegistered(m.own) }),
+	bug("retries a write|earlier term", func(m moment) bool { return m.controller() == m.own }),
 }
 
 // sentenceClaims covers the facts in the rest of a log.
@@ -169,7 +236,7 @@ func hasLasted(holds func(moment) bool, moments []moment, length time.Duration, 
 }
 
 // checkLog describes the false statements in the log of a broker's process, and counts the alarms.
-func checkLog(entries []logEntry, broker int, moments []moment) (falsehoods []string, alarms int) {
+func checkLog(entries []logEntry, moments []moment) (falsehoods []string, alarms int) {
 	var previous time.Time // of the last outcome
 	for _, entry := range entries {
 		check := func(holds bool, sentence string) {
@@ -189,7 +256,7 @@ func checkLog(entries []logEntry, broker int, moments []moment) (falsehoods []st
 			if !a.continues() {
 				from = previous
 			}
-			check(a.isTrue(broker, moments, from, entry.time), a.title)
+			check(a.isTrue(moments, from, entry.time), a.title)
 		}
 		if entry.isOutcome {
 			previous = entry.time
@@ -198,13 +265,15 @@ func checkLog(entries []logEntry, broker int, moments []moment) (falsehoods []st
 	return falsehoods, alarms
 }
 
-// isTrue is like claim.isTrue for an alarm in the log of a broker's process.
-func (a alarm) isTrue(own int, moments []moment, from, to time.Time) bool {
-	i := slices.IndexFunc(alarmClaims, func(c claim) bool { return regexp.MustCompile(c.pattern).MatchString(a.title) })
-	if i < 0 || alarmClaims[i].holds == nil {
-		return i >= 0
+// isTrue is like claim.isTrue. An alarm that no claim covers counts as false.
+func (a alarm) isTrue(moments []moment, from, to time.Time) bool {
+	i := slices.IndexFunc(alarmClaims, func(c claim) bool {
+		return regexp.MustCompile(`(?s)^[^\n]*` + c.pattern).MatchString(a.title + "\n" + a.text)
+	})
+	if i < 0 {
+		return false
 	}
-	c := alarmClaims[i]
+	c, own := alarmClaims[i], moments[0].own
 	if strings.Contains(a.text, fmt.Sprintf("named broker %d as the leader, but no `LeaderAndIsr`", own)) {
 		c.holds = func(m moment, name string, broker int) bool { // only the broker itself can know that
 			return m.partition(name).Leader == own || alarmClaims[i].holds(m, name, broker)

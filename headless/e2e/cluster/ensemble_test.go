@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -76,9 +77,9 @@ func TestFaultsOnEnsemble(t *testing.T) {
 		seed = rand.Uint64()
 	}
 	t.Log("seed", seed)
-	r := &faultRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), brokers: 3, processes: map[int]*brokerProcess{}}
+	r := &faultRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), processes: map[int]*brokerProcess{}}
 	series := slices.Clone(faults[:shortFaults])
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+	if r.brokers = 3; os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
 		series, r.brokers = slices.Repeat(faults, 4), 4
 	}
 	r.random.Shuffle(len(series), func(i, j int) { series[i], series[j] = series[j], series[i] })
@@ -89,7 +90,7 @@ func TestFaultsOnEnsemble(t *testing.T) {
 		r.start(broker)
 	}
 	r.converge()
-	r.processes[1].enter(r.createTopic())
+	r.submit(r.processes[1], r.createTopic())
 	r.converge()
 	for _, f := range series {
 		victim := 1 + r.random.IntN(r.brokers)
@@ -99,7 +100,7 @@ func TestFaultsOnEnsemble(t *testing.T) {
 		commands := r.adminCommand() + "\n" + r.adminCommand()
 		t.Logf("%s %s, broker %d, %q", time.Now().Format(time.TimeOnly), f.name, victim, commands)
 		repair := f.inject(r, victim)
-		r.bystander().enter(commands)
+		r.submit(r.bystander(), commands)
 		repair()
 		r.converge()
 	}
@@ -113,10 +114,37 @@ type faultRun struct {
 	brokers   int
 	processes map[int]*brokerProcess // the latest of each broker
 	all       []*brokerProcess
-	down      []int    // the brokers that a fault is holding up
-	changes   []moment // of down, without trees
-	topics    []int    // the numbers of those that were asked for, and not deleted
-	serial    int      // the highest of them so far
+	down      []int // the brokers that a fault is holding up
+	topics    []int // the numbers of those that were asked for, and not deleted
+	serial    int   // the highest of them so far
+
+	mu      sync.Mutex
+	changes []change // in the order of time
+}
+
+// change is something that the test has done, as it affects the moments from then on.
+type change struct {
+	time  time.Time
+	apply func(*moment)
+}
+
+func (r *faultRun) note(apply func(*moment)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.changes = append(r.changes, change{time.Now(), apply})
+}
+
+// submit enters admin commands, and notes for how long the process works on them.
+func (r *faultRun) submit(p *brokerProcess, commands string) {
+	s := &submission{p.broker, commands}
+	r.note(func(m *moment) { m.commands = append(slices.Clone(m.commands), s) })
+	p.enter(commands)
+	go func() {
+		p.finishesWithin(waitTimeout)
+		r.note(func(m *moment) {
+			m.commands = slices.DeleteFunc(slices.Clone(m.commands), func(other *submission) bool { return other == s })
+		})
+	}()
 }
 
 type brokerProcess struct {
@@ -177,7 +205,8 @@ func (r *faultRun) linger() { time.Sleep(sessionTimeoutMS / 2 * time.Millisecond
 
 // setDown notes which brokers a fault holds up from now on.
 func (r *faultRun) setDown(brokers ...int) {
-	r.down, r.changes = brokers, append(r.changes, moment{time: time.Now(), down: brokers})
+	r.down = brokers
+	r.note(func(m *moment) { m.down = brokers })
 }
 
 func (r *faultRun) terminate(broker int, signal syscall.Signal) (repair func()) {
@@ -217,6 +246,7 @@ func (r *faultRun) cut(broker int, wait func()) (repair func()) {
 // killServers kills ZooKeeper's leader and the servers after it.
 func (r *faultRun) killServers(count int) (repair func()) {
 	leader := max(0, r.servers.Leader())
+	r.note(func(m *moment) { m.serversKilled = true })
 	for i := range count {
 		require.NoError(r.t, r.servers.Kill((leader+i)%3))
 	}
@@ -225,6 +255,7 @@ func (r *faultRun) killServers(count int) (repair func()) {
 		for i := range count {
 			require.NoError(r.t, r.servers.Restart((leader+i)%3))
 		}
+		r.note(func(m *moment) { m.serversKilled = false })
 	}
 }
 
@@ -300,7 +331,7 @@ func (r *faultRun) deleteInvalidTopics() {
 	t := r.tree()
 	for _, name := range t.partitions() {
 		if topic, _, _ := strings.Cut(name, "-"); t.partition(name).hasStrayISR() {
-			r.processes[1].enter("topic delete " + topic)
+			r.submit(r.processes[1], "topic delete "+topic)
 		}
 	}
 }
@@ -389,9 +420,12 @@ func (r *faultRun) check() {
 	assert.Empty(r.t, violations)
 	assert.Positive(r.t, states)
 
-	moments, total := merge(history, r.changes), 0
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	total := 0
 	for _, p := range r.all {
-		falsehoods, alarms := checkLog(logs[p], p.broker, moments)
+		moments := merge(moment{own: p.broker, brokers: r.brokers}, history, r.changes)
+		falsehoods, alarms := checkLog(logs[p], moments)
 		assert.Empty(r.t, strings.Join(falsehoods, "\n"), "false statements in the log of broker %d", p.broker)
 		if strings.Contains(unwrapped(p.stdout()), "failed to start") {
 			assert.True(r.t, p.hasExited(), "broker %d runs although it has failed to start", p.broker)
@@ -406,12 +440,12 @@ func (r *faultRun) check() {
 	}
 }
 
-// merge combines the versions of the tree with the changes of the brokers that are down, up to the present.
-func merge(history []version, changes []moment) (moments []moment) {
-	var m moment
+// merge returns the moments that follow m, one for each version of the tree and each change, up to the present.
+func merge(m moment, history []version, changes []change) (moments []moment) {
 	for _, v := range append(history, version{transaction: transaction{time: time.Now()}}) {
 		for ; len(changes) > 0 && changes[0].time.Before(v.time); changes = changes[1:] {
-			m.time, m.down = changes[0].time, changes[0].down
+			m.time = changes[0].time
+			changes[0].apply(&m)
 			moments = append(moments, m)
 		}
 		m.time, m.tree = v.time, v.tree
