@@ -111,7 +111,7 @@ var (
 		anyBroker.Lagging().At(state.Any).Node,
 	}
 	brokerInputs = []state.Node{ // the first key of each is a broker
-		anyBroker.Up().Node, anyBroker.MinISR().Node, state.RemoteBroker(state.Any).Node,
+		anyBroker.Up().Node, anyBroker.State().Node, anyBroker.MinISR().Node, state.RemoteBroker(state.Any).Node,
 		state.IsolatedBroker(state.Any).Node, state.CutLink(state.Any, state.Any).Node,
 		state.BrokerConfig(state.Any, minISRKey).Node, state.Hold(state.Any).Node,
 	}
@@ -265,7 +265,7 @@ func (c *cluster) whyNotLeading(broker kafka.BrokerID, partition string) string 
 	switch {
 	case broker < 0:
 		return NoLeader
-	case !view.IsUp(c.doc, broker.String()):
+	case !view.IsUp(c.doc, broker.String()) || view.IsShuttingDown(c.doc, broker.String()):
 		return LeaderDown
 	case view.IsPaused(c.doc, broker.String()):
 		return LeaderPaused

@@ -23,9 +23,11 @@ func (t *Tracker) isElsewhere(broker string) bool {
 	return t.isLive() && (remote.IsBroker(t.doc, broker) || !state.Brokers.Has(t.doc, broker))
 }
 
-// whyUnresponsive explains why a broker is down or paused.
+// whyUnresponsive explains why a broker is down, paused or in the last phase of its shutdown.
 func (t *Tracker) whyUnresponsive(broker string) Cause {
 	switch {
+	case view.IsShuttingDown(t.doc, broker): // it has closed its sockets, and waits for these threads
+		return join(t.past.stopped[broker], t.whyStuck(broker, "config"), t.whyStuck(broker, "controller"))
 	case view.IsUp(t.doc, broker) || remote.IsBroker(t.doc, broker): // another process's broker is not seen to stop
 		return t.fault(state.Hold(broker).Node)
 	case t.past.stopped[broker] != nil:
@@ -41,7 +43,8 @@ func (t *Tracker) whySilent(broker string) Cause {
 	if !view.IsUp(t.doc, broker) {
 		return t.whyUnresponsive(broker)
 	}
-	return earliest(t.whyUnresponsive(broker), t.fault(state.IsolatedBroker(broker).Node), t.past.disconnected[broker])
+	paused, isolated := t.fault(state.Hold(broker).Node), t.fault(state.IsolatedBroker(broker).Node)
+	return earliest(paused, isolated, t.past.disconnected[broker])
 }
 
 // whyNoZooKeeper explains why a broker's requests to ZooKeeper do not complete.

@@ -127,6 +127,12 @@ func TestCauses(t *testing.T) {
 	}, {
 		"hold 1.shutdown; broker stop 1; clock 60s",
 		incident.BlockedShutdown, []string{"1.shutdown", "broker 1"}, incident.Command,
+	}, { // it has closed its sockets, so it is not a stale leader
+		"hold 1; broker stop 1; clock 20s",
+		incident.BlockedShutdown, []string{"1.controller", "broker 1"}, incident.Command,
+	}, {
+		"zk lose-quorum; clock 2s; logdir fail 2; clock 20s",
+		incident.StalledWrites, []string{"ZooKeeper", "broker 2"}, incident.AwaitsFollower,
 	}, {
 		"hold net.admin>0.api; topic delete t; clock 20s",
 		incident.BlockedRequest, []string{"net.admin>0.api", "t"}, incident.Command,

@@ -54,7 +54,7 @@ const (
 	BlockedDeletion Kind = "blocked-deletion"
 	// BlockedReassignment is a time in which a partition's reassignment cannot go on.
 	BlockedReassignment Kind = "blocked-reassignment"
-	// BlockedShutdown is a time in which the broker's controlled shutdown cannot go on. It has no subject.
+	// BlockedShutdown is a time in which the broker's shutdown cannot go on. It has no subject.
 	BlockedShutdown Kind = "blocked-shutdown"
 	// BlockedRequest is a time in which the broker cannot respond to an admin client. The subject is the API.
 	BlockedRequest Kind = "blocked-request"

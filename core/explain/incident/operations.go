@@ -142,6 +142,8 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 			conditions = append(conditions, condition{shutdown, join(t.past.stopped[broker], held)})
 		} else if t.stateOf(broker) == server.PendingControlledShutdown {
 			conditions = append(conditions, condition{shutdown, t.whyNotShutDown(broker)})
+		} else if view.IsShuttingDown(t.doc, broker) {
+			conditions = append(conditions, condition{shutdown, t.whyUnresponsive(broker)})
 		}
 	}
 	return append(conditions, t.blockedRequests()...)

@@ -282,14 +282,15 @@ func (t *Tracker) whyProposalBlocked(partition, leader string) Cause {
 // whyNotFetching explains why a follower does not copy a leader's records.
 func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	cause := t.whyUnresponsive(r.broker)
-	if cause != nil && !view.IsUp(t.doc, r.broker) { // no other fault matters until it has restarted
-		return cause
+	if cause != nil && !view.IsUp(t.doc, r.broker) || view.IsShuttingDown(t.doc, r.broker) {
+		return cause // no other fault matters until it has restarted
 	}
-	cause = earliest(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), t.whyReplicaFailed(r))
+	failed := t.whyReplicaFailed(r)
+	cause = earliest(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), failed)
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
 		cause = earliest(cause, t.past.lagging[r])
 	}
-	if availability.Follows(t.doc, r.broker, leader, r.partition) {
+	if failed != nil || availability.Follows(t.doc, r.broker, leader, r.partition) { // no request would help
 		return cause
 	}
 	return earliest(cause, t.whyNotFollowing(r, leader))

@@ -155,7 +155,7 @@ var inputs = []struct {
 	{
 		name:    "defaults-not-settings",
 		says:    list{"The session timeout is 6 s", "gives up", "`controlled.shutdown.max.retries` is 1"},
-		outcome: list{"The controlled shutdown of broker 2 was blocked for 5 s"},
+		outcome: list{"The shutdown of broker 2 was blocked for 5 s"},
 		never:   list{"by default", "18 s", "limited number"},
 	},
 	{
@@ -428,7 +428,7 @@ var inputs = []struct {
 		says:    list{"The deletion of topic pay is blocked"},
 		outcome: list{"Topic pay was deleted", "Topic pay was created automatically", "stalled for 1 min 1"},
 	},
-	{name: "shutdown-still-blocked", outcome: list{"The controlled shutdown of broker 3 is blocked: The network"}},
+	{name: "shutdown-still-blocked", outcome: list{"The shutdown of broker 3 is blocked: The network"}},
 }
 
 func readInput(t *testing.T, name string) string {

@@ -192,7 +192,7 @@ var claims = []*claim{
 		// The controller can go on counting a partition as being reassigned after its topic is gone.
 		return w.partition(m[1]).isMoving() || w.partition(m[1]).replicas == nil
 	}},
-	{"", `^The controlled shutdown of broker (\d+) is blocked`, func(w *world, m []string) bool {
+	{"", `^The shutdown of broker (\d+) is blocked`, func(w *world, m []string) bool {
 		return w.isShuttingDown(id(m[1]))
 	}},
 	{"", `^Outcome$`, func(w *world, _ []string) bool { // and no unfinished work goes unmentioned
@@ -313,7 +313,8 @@ func (w *world) isPaused(b kafka.BrokerID) bool { return w.run.Simulation().CanR
 func (w *world) isReady(b kafka.BrokerID) bool { return w.run.Simulation().Started(b) }
 
 func (w *world) isShuttingDown(b kafka.BrokerID) bool {
-	return w.server(b) != nil && w.server(b).State() == server.PendingControlledShutdown
+	s := w.server(b)
+	return s != nil && (s.State() == server.PendingControlledShutdown || s.State() == server.ShuttingDown)
 }
 
 func (w *world) claimsControl(b kafka.BrokerID) bool {

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
@@ -17,7 +18,12 @@ func IsPaused(doc *trace.Document, process string) bool {
 	return state.Holds.Has(doc, process) && IsUp(doc, process)
 }
 
-// IsResponsive reports whether a process is up and not paused.
+// IsResponsive reports whether a process is up, is not paused, and has not closed its sockets to shut down.
 func IsResponsive(doc *trace.Document, process string) bool {
-	return IsUp(doc, process) && !IsPaused(doc, process)
+	return IsUp(doc, process) && !IsPaused(doc, process) && !IsShuttingDown(doc, process)
+}
+
+// IsShuttingDown reports whether a broker is past its controlled shutdown, and waits for its threads to end.
+func IsShuttingDown(doc *trace.Document, broker string) bool {
+	return server.State(state.Broker(broker).State().Get(doc)) == server.ShuttingDown
 }

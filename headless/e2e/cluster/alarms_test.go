@@ -126,7 +126,7 @@ var alarmClaims = []claim{
 	{`stale leader`, func(m moment, name string, broker int) bool { return m.partition(name).Leader != broker }},
 	{`^The deletion`, func(m moment, topic string, _ int) bool { return m.has("/admin/delete_topics/" + topic) }},
 	{`^The reassignment`, func(m moment, name string, _ int) bool { return m.partition(name).isMoving }},
-	{`^The controlled shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
+	{`^The shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
 	{"`isr-in-assignment`", func(m moment, _ string, _ int) bool {
 		return m.hasPartition(partition.hasStrayISR)
 	}},
