@@ -23,6 +23,9 @@ type walker interface {
 // Dump adds the whole state document to d, from the simulation's own data. Tests compare it with the
 // document built from trace events to detect untraced changes.
 func (sim *Simulation) Dump(d *state.Changes) {
+	if !sim.tracing() { // otherwise, every event brings the waits up to date
+		sim.waitChanges()
+	}
 	sim.dumpStore(d)
 	for _, key := range slices.Sorted(maps.Keys(sim.exchanges)) {
 		if x := sim.exchanges[key]; !x.from.isProducer {

@@ -106,7 +106,8 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 	sim.exchanges[x.channel+"/"+id] = x
 	sim.notifyListener(x, nil, false)
 	if x.isTraced() {
-		if path := state.Request(x.channel, id); path.Exists(sim.config.Recorder.Doc()) { // traced when it was queued
+		path := state.Request(x.channel, id)
+		if path.State().Get(sim.config.Recorder.Doc()) == state.RequestQueued {
 			sim.tracer.Stage(path.State().Set(x.state))
 		} else {
 			sim.tracer.Stage(sim.bodies.DocumentChanges(r, x.state, x.channel, id)...)
@@ -192,6 +193,10 @@ func (sim *Simulation) closeConnection(key connectionKey) {
 // isAbandoned reports whether the sender has closed the connection or exited.
 func (x *exchange) isAbandoned() bool { return x.done == nil || x.from.dead }
 
+// ownsID reports whether the request's ID still refers to it. A restarted process numbers its requests anew,
+// and may reuse the ID of one that its predecessor has left behind.
+func (x *exchange) ownsID() bool { return x.sim.exchanges[x.channel+"/"+x.id] == x }
+
 func (x *exchange) isTraced() bool { return x.sim.tracing() && !x.from.isProducer }
 
 func (x *exchange) describe() events.Request {
@@ -215,7 +220,9 @@ func (x *exchange) deliver() {
 	x.to, x.state = to, state.RequestDelivered
 	to.pending = append(to.pending, x)
 	if x.isTraced() {
-		sim.tracer.Stage(state.Request(x.channel, x.id).State().Set(x.state))
+		if x.ownsID() {
+			sim.tracer.Stage(state.Request(x.channel, x.id).State().Set(x.state))
+		}
 		sim.tracer.Emit(x.label, events.NewRequestDelivered(x.request, x.conn.To))
 	}
 	sim.context.thread = to.name
@@ -282,11 +289,15 @@ func (x *exchange) respond(r request.Response, err error) {
 func (x *exchange) finish(r request.Response, err error) {
 	sim := x.sim
 	x.connection.complete(x)
-	delete(sim.exchanges, x.channel+"/"+x.id)
+	if x.ownsID() {
+		delete(sim.exchanges, x.channel+"/"+x.id)
+		if x.isTraced() {
+			sim.tracer.Stage(state.Request(x.channel, x.id).Unset())
+		}
+	}
 	sim.notifyListener(x, r, err != nil)
 	sim.context.thread = x.channel
 	if x.isTraced() {
-		sim.tracer.Stage(state.Request(x.channel, x.id).Unset())
 		sim.tracer.Emit(x.label, events.NewRequestCompleted(x.request.Kind(), x.conn.To, r, err))
 	}
 	sim.context.thread = x.from.name
