@@ -108,7 +108,7 @@ var (
 	waitInput     = state.Wait(state.Any)
 	replicaInputs = []state.Node{ // the keys of each are a broker and a partition
 		anyReplica.Leader().Node, anyReplica.LeaderEpoch().Node, anyReplica.ISR().Node,
-		anyBroker.Lagging().At(state.Any).Node,
+		anyReplica.Unassigned().Node, anyBroker.Lagging().At(state.Any).Node,
 	}
 	brokerInputs = []state.Node{ // the first key of each is a broker
 		anyBroker.Up().Node, anyBroker.State().Node, anyBroker.MinISR().Node, state.RemoteBroker(state.Any).Node,
@@ -192,9 +192,8 @@ func (c *cluster) status(partition string) Status {
 		leader = recorded
 	}
 	isr := replica(leader, partition).ISR().Get(c.doc)
-	waiting := slices.ContainsFunc(isr, func(follower kafka.BrokerID) bool {
-		return follower != leader && !c.isRemote(follower) &&
-			!Fetches(c.doc, follower.String(), leader.String(), partition)
+	waiting := slices.ContainsFunc(Awaited(c.doc, leader.String(), partition), func(follower kafka.BrokerID) bool {
+		return !c.isRemote(follower)
 	})
 	switch status.Broker = int(leader); {
 	case leader != recorded && (waiting || !slices.Contains(isr, recorded)):
@@ -223,12 +222,20 @@ func Follows(doc *trace.Document, follower, leader, partition string) bool {
 		own.LeaderEpoch().Get(doc) == state.Broker(leader).Replica(partition).LeaderEpoch().Get(doc)
 }
 
+// Awaited returns the followers without which a leader cannot commit, and that do not fetch, in order.
+func Awaited(doc *trace.Document, leader, partition string) []kafka.BrokerID {
+	own := state.Broker(leader).Replica(partition)
+	members := slices.Sorted(slices.Values(kafka.Without(own.ISR().Get(doc), own.Unassigned().Get(doc))))
+	return slices.DeleteFunc(members, func(member kafka.BrokerID) bool {
+		return member.String() == leader || Fetches(doc, member.String(), leader, partition)
+	})
+}
+
 // Commits reports whether a broker that acts as a partition's leader can acknowledge a write with acks=all.
 // It goes by its own copy of the ISR, whoever ZooKeeper names.
 func Commits(doc *trace.Document, leader, partition string) bool {
-	isr := state.Names(state.Broker(leader).Replica(partition).ISR().Get(doc)...)
-	isAwaited := func(broker string) bool { return broker != leader && !Fetches(doc, broker, leader, partition) }
-	return len(isr) >= MinISRSize(doc, leader, topicOf(partition)) && !slices.ContainsFunc(isr, isAwaited)
+	isr := state.Broker(leader).Replica(partition).ISR().Get(doc)
+	return len(isr) >= MinISRSize(doc, leader, topicOf(partition)) && len(Awaited(doc, leader, partition)) == 0
 }
 
 // isRemote reports whether a broker belongs to another process, even if it has never been seen.

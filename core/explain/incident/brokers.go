@@ -131,8 +131,9 @@ func (t *Tracker) whyNoControl() Cause {
 		return cause
 	}
 	switch broker, role := view.CurrentController(t.doc); {
-	case role == view.Fenced: // its writes fail the check of /controller_epoch
-		return t.past.written[zkdata.ControllerEpochPath].then(t.link(OutdatedEpoch, broker))
+	case role == view.Fenced: // the epoch has been edited, or /controller has been made to name a zombie
+		edits := join(t.past.written[zkdata.ControllerPath], t.past.written[zkdata.ControllerEpochPath])
+		return edits.then(t.link(OutdatedEpoch, broker))
 	case role == view.Unelected:
 		return t.past.written[zkdata.ControllerPath].then(t.link(Unelected, broker))
 	case role == view.Active:

@@ -36,7 +36,7 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 			}
 		}
 		stored, isStored := t.past.stored[partition]
-		if t.availability.At(partition, t.position).StaleLeader != "" {
+		if status := t.availability.At(partition, t.position); status.StaleLeader != "" || !status.Exists {
 			for _, broker := range state.Brokers.Names(t.doc) {
 				if r := (replica{partition, broker}); t.isStaleLeader(r) {
 					key := Key{Kind: StaleLeader, Subject: partition, Broker: broker}
@@ -253,9 +253,8 @@ func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 
 // awaitedFollowers returns the members of a leader's ISR that do not fetch, and why each has not been removed.
 func (t *Tracker) awaitedFollowers(partition, leader string) (awaited []string, causes []Cause) {
-	isr := slices.Sorted(slices.Values(state.Broker(leader).Replica(partition).ISR().Get(t.doc)))
-	for _, follower := range state.Names(isr...) {
-		if follower == leader || t.isElsewhere(follower) || availability.Fetches(t.doc, follower, leader, partition) {
+	for _, follower := range state.Names(availability.Awaited(t.doc, leader, partition)...) {
+		if t.isElsewhere(follower) {
 			continue
 		}
 		cause := t.whyNotFetching(replica{partition, follower}, leader)

@@ -127,10 +127,11 @@ func (s *grouper) absorb(event *trace.Event) {
 			cached[anyLeadership.Keys(diff.Path)[1]] = true
 		}
 	}
-	for i, decision := range w.decisions {
+	for i, decision := range slices.Backward(w.decisions) {
 		if cached[decision.Entity] && !w.failed[decision.Entity] || is[events.AlterIsrAnswered](event) {
 			w.groups[i].unstored--
 		}
+		delete(cached, decision.Entity) // an earlier decision has met a conflict, which is why there is another
 	}
 	g.marks = append(g.marks, event)
 	// A former leader that is elected again has the role already, so the write alone decides the fate

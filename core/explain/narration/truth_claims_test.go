@@ -132,8 +132,8 @@ var claims = []*claim{
 		topic, _ := kafka.SplitPartition(m[1])
 		const key = "unclean.leader.election.enable"
 		return w.any(func(b kafka.BrokerID) bool {
-			return w.claimsControl(b) &&
-				(cmp.Or(w.config("topics/" + topic)[key], w.server(b).Levels().Static[key]) == "true") == (m[2] == "on")
+			dynamic := cmp.Or(w.config("topics/" + topic)[key], w.config("brokers/<default>")[key])
+			return w.claimsControl(b) && (cmp.Or(dynamic, w.server(b).Levels().Static[key]) == "true") == (m[2] == "on")
 		})
 	}},
 	{anyOutcome, `^Broker (\d+) now leads LIST`, func(w *world, m []string) bool {
@@ -170,8 +170,12 @@ var claims = []*claim{
 	{"", `has picked a broker whose log is empty`, func(w *world, _ []string) bool {
 		return w.isUndecided() || slices.ContainsFunc(w.partitions(), func(name string) bool {
 			tp, _ := kafka.ParseTopicPartition(name)
-			log := w.run.Simulation().Log(w.partition(name).Leader, tp)
-			return log == nil || log.EndOffset == 0
+			// It may still get a fetch response before ZooKeeper names it.
+			return w.any(func(b kafka.BrokerID) bool {
+				log := w.run.Simulation().Log(b, tp)
+				isPicked := b == w.partition(name).Leader || w.says(name+" goes to broker "+b.String())
+				return isPicked && (log == nil || log.EndOffset == 0)
+			})
 		})
 	}},
 
@@ -200,9 +204,9 @@ var claims = []*claim{
 			if topic, _ := kafka.SplitPartition(name); w.isBeingDeleted(name) {
 				return !w.lists(`^The deletion of topics? LIST is blocked`, topic)
 			}
-			// The simulation can be idle while a follower waits to retry a leader that has just come back.
-			isResuming := w.lists(`^The reassignment of LIST was blocked`, name) && w.isPending("fetch-backoff")
-			return w.partition(name).isMoving() && !isResuming && !w.lists(`^The reassignment of LIST is blocked`, name)
+			// The simulation can be idle while a follower waits to retry a leader that has just taken over.
+			return w.partition(name).isMoving() && !w.isPending("fetch-backoff") &&
+				!w.lists(`^The reassignment of LIST is blocked`, name)
 		})
 	}},
 	{"ends the reassignment", `^(\S+) is now assigned to \[(.*)\]`, func(w *world, m []string) bool {
@@ -310,6 +314,10 @@ func (w *world) isDown(b kafka.BrokerID) bool {
 
 func (w *world) isPaused(b kafka.BrokerID) bool { return w.run.Simulation().CanResume(b) == nil }
 
+func (w *world) responds(b kafka.BrokerID) bool {
+	return !w.isDown(b) && !w.isPaused(b) && w.server(b).State() != server.ShuttingDown
+}
+
 func (w *world) isReady(b kafka.BrokerID) bool { return w.run.Simulation().Started(b) }
 
 func (w *world) isShuttingDown(b kafka.BrokerID) bool {
@@ -355,13 +363,13 @@ func (w *world) leads(b kafka.BrokerID, partition string) bool {
 }
 
 func (w *world) isStaleLeader(b kafka.BrokerID, partition string) bool {
-	return w.leads(b, partition) && !w.isDown(b) && !w.isPaused(b) && w.partition(partition).Leader != b
+	return w.leads(b, partition) && w.responds(b) && w.partition(partition).Leader != b
 }
 
 // hasWorkingLeader reports whether the leader in ZooKeeper is running and knows that it leads.
 func (w *world) hasWorkingLeader(partition string) bool {
 	b := w.partition(partition).Leader
-	return w.leads(b, partition) && !w.isDown(b) && !w.isPaused(b)
+	return w.leads(b, partition) && w.responds(b)
 }
 
 func (w *world) isBeingDeleted(partition string) bool {

@@ -181,7 +181,8 @@ func verify(t *testing.T, inputs scenario.Inputs, checked map[*claim]int) {
 		observe(w.run.EventCount() - 1) // an object can change after its event has been recorded
 	}
 	for _, c := range slices.Concat(open, pending) {
-		t.Errorf("false in events %d to %d: %q\n%s", c.from, c.to, c.match, plainText(c.step))
+		t.Errorf("claim %d is false in events %d to %d: %q\n%s",
+			slices.Index(claims, c.claim), c.from, c.to, c.match, plainText(c.step))
 	}
 	if t.Failed() {
 		t.Logf("with --seed %d:\n%s", inputs.Seed, inputs.Script)

@@ -102,12 +102,14 @@ func (p *partition) changes(path state.ReplicaPath) state.Changes {
 	case p.role == state.RoleOffline:
 		return state.Changes{path.Unset(), path.Role().Set(p.role)}
 	}
+	unassigned := kafka.Without(p.isr, p.assignment.Replicas)
 	changes := state.Changes{
 		path.Role().Set(p.role),
 		path.Leader().Set(p.leader),
 		path.LeaderEpoch().Set(p.leaderEpoch),
 		path.ZkVersion().Set(p.zkVersion),
 		path.ISR().SetIf(p.role == state.RoleLeader, p.isr),
+		path.Unassigned().SetIf(p.role == state.RoleLeader && len(unassigned) > 0, unassigned),
 		path.ReplicationFactor().SetIf(p.role == state.RoleLeader, int64(len(p.assignment.Origin()))),
 	}
 	if p.log != nil {

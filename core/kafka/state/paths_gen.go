@@ -569,6 +569,11 @@ func (p ReplicaPath) ISR() Leaf[[]kafka.BrokerID] {
 	return Leaf[[]kafka.BrokerID]{p.child("isr")}
 }
 
+// Unassigned holds the members of the ISR that are not replicas. The leader does not wait for them.
+func (p ReplicaPath) Unassigned() Leaf[[]kafka.BrokerID] {
+	return Leaf[[]kafka.BrokerID]{p.child("unassigned")}
+}
+
 // ZkVersion is the path of "zkVersion".
 func (p ReplicaPath) ZkVersion() Leaf[int32] {
 	return Leaf[int32]{p.child("zkVersion")}

@@ -216,8 +216,10 @@ type replica struct {
 	Leader      kafka.BrokerID `json:"leader,omitempty"`
 	LeaderEpoch int32          `json:"leaderEpoch,omitempty"`
 	// ISR is known only to the leader.
-	ISR       []kafka.BrokerID `json:"isr,omitempty"`
-	ZkVersion int32            `json:"zkVersion,omitempty"`
+	ISR []kafka.BrokerID `json:"isr,omitempty"`
+	// Unassigned holds the members of the ISR that are not replicas. The leader does not wait for them.
+	Unassigned []kafka.BrokerID `json:"unassigned,omitempty"`
+	ZkVersion  int32            `json:"zkVersion,omitempty"`
 	// ReplicationFactor is set on the leader. It excludes the replicas that a reassignment is adding.
 	ReplicationFactor int64 `json:"replicationFactor,omitempty"`
 	// LogEndOffset is the offset of the next record to be appended.

@@ -217,6 +217,8 @@ export interface Replica {
   leaderEpoch?: number;
   /** `isr` is known only to the leader. */
   isr?: number[];
+  /** `unassigned` holds the members of the ISR that are not replicas. The leader does not wait for them. */
+  unassigned?: number[];
   zkVersion?: number;
   /** `replicationFactor` is set on the leader. It excludes the replicas that a reassignment is adding. */
   replicationFactor?: number;
