@@ -25,7 +25,7 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 		return t.whyEdited(partition) == nil || t.isAssigned(partition)
 	})
 	for _, partition := range slices.AppendSeq(partitions, maps.Keys(t.past.assigned)) { // the caller sorts
-		assignment := t.past.assigned[partition]
+		conditions = append(conditions, t.staleLeaders(partition)...)
 		if view.IsMarkedForDeletion(t.doc, partition) {
 			continue
 		}
@@ -35,22 +35,27 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 				t.past.interrupted[partition] = cause
 			}
 		}
-		stored, isStored := t.past.stored[partition]
-		if status := t.availability.At(partition, t.position); status.StaleLeader != "" || !status.Exists {
-			for _, broker := range state.Brokers.Names(t.doc) {
-				if r := (replica{partition, broker}); t.isStaleLeader(r) {
-					key := Key{Kind: StaleLeader, Subject: partition, Broker: broker}
-					conditions = append(conditions, condition{key, t.whyStale(r)})
-				}
-			}
-		}
-		if isStored {
+		if stored, isStored := t.past.stored[partition]; isStored {
+			assignment := t.past.assigned[partition]
 			for _, broker := range kafka.Without(kafka.Without(assignment.Replicas, assignment.Adding), stored.ISR) {
 				key := Key{Kind: ReducedRedundancy, Subject: partition, Broker: broker.String()}
 				r := replica{partition, key.Broker}
 				conditions = append(conditions, condition{key, t.whyNotInSync(r)})
 				t.rememberObstacle(r)
 			}
+		}
+	}
+	return conditions
+}
+
+func (t *Tracker) staleLeaders(partition string) (conditions []condition) {
+	if status := t.availability.At(partition, t.position); status.Exists && status.StaleLeader == "" {
+		return nil
+	}
+	for _, broker := range state.Brokers.Names(t.doc) {
+		if r := (replica{partition, broker}); t.isStaleLeader(r) {
+			key := Key{Kind: StaleLeader, Subject: partition, Broker: broker}
+			conditions = append(conditions, condition{key, t.whyStale(r)})
 		}
 	}
 	return conditions

@@ -458,8 +458,9 @@ func (t *Tracker) mayRecur(r *record) bool {
 		return t.writer(r.Producer).isFailing
 	}
 	isRefused := t.availability.At(r.Subject, t.position).Interruption() != "" && r.Acks == kafka.AcksNone
-	return r.Kind == LostRecords && producer.Leader().Get(t.doc).String() == r.Broker &&
-		(t.isServedByStaleLeader(r.Producer, r.Subject) || isRefused)
+	// Without an elected leader, nothing is lost that a stale one acknowledges: it may yet be elected again.
+	isOverruled := t.isServedByStaleLeader(r.Producer, r.Subject) && t.leaderOf(r.Subject) != ""
+	return r.Kind == LostRecords && producer.Leader().Get(t.doc).String() == r.Broker && (isOverruled || isRefused)
 }
 
 // isServedByStaleLeader reports whether a running producer's writes to a partition succeed on a broker that

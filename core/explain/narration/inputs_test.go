@@ -63,6 +63,12 @@ var inputs = []struct {
 		name:    "commit-between-crashes",
 		outcome: list{"could not commit records for 18 s: Broker 2 crashed.", "for 10 s: Broker 3 crashed."},
 	},
+	{
+		name:    "stale-leader-during-deletion",
+		outcome: list{"Broker 1 is a stale leader of o-0", "The deletion of topic o is blocked"},
+		never:   list{"was a stale leader"},
+	},
+	{name: "stale-leader-alone", outcome: list{"25 acknowledged records from producer `p` are lost in o-0: "}},
 	{name: "no-loss-too-early", never: list{"No acknowledged record is lost"}},
 	{
 		name:    "healthy-while-rejected",
