@@ -7,11 +7,10 @@ import (
 	"controllerscope/core/sim"
 )
 
-// This file implements the script commands that check a condition on the simulated cluster and fail
-// the run if it is violated.
+// This file implements the script commands that check a condition on the simulated cluster.
 
-// assertionCommands are the script commands that check expressions against the state document and
-// end the run with a Failure if the check fails.
+// assertionCommands are the script commands that check the state document. A false expression ends the
+// run with a Failure.
 var assertionCommands = []command{
 	{
 		name:   "expect",
@@ -24,6 +23,11 @@ var assertionCommands = []command{
 		params: []script.Param{exprParam},
 		help:   "Fails if EXPR is true now or after any later trace event.",
 		run:    (*Run).never,
+	},
+	{
+		name: "check recovery",
+		help: "Lets retries finish and, if no fault is in effect, reports as a violation what has not recovered.",
+		run:  (*Run).checkRecovery,
 	},
 }
 
@@ -49,6 +53,13 @@ func (r *Run) never(line *script.Line) error {
 	}
 	r.nevers = append(r.nevers, line)
 	return nil
+}
+
+func (r *Run) checkRecovery(*script.Line) error {
+	if r.recorder == nil {
+		return errors.New("recovery cannot be checked in a setup or an unrecorded run")
+	}
+	return r.CheckLiveness()
 }
 
 // retryGraceMS is the virtual time that CheckLiveness allows for retries. Fetches and ISR proposals

@@ -52,14 +52,21 @@ func Invariants() (all []Invariant) {
 	}...)
 }
 
-// ViolationNames returns the names that a violation can start with: those of the invariants and of the
-// properties that CheckLiveness and CheckBalance verify.
+// ViolationNames returns the names that a violation can start with: those of the invariants and the
+// LivenessProperties.
 func ViolationNames() (names []string) {
 	for _, rule := range Invariants() {
 		names = append(names, rule.Name)
 	}
-	return append(names, "controller-elected", "live-isr-has-leader", "deletion-finishes", "reassignment-finishes",
-		"metadata-lists-live-brokers", "leaders-rebalanced")
+	return append(names, LivenessProperties()...)
+}
+
+// LivenessProperties returns the names of the properties that CheckLiveness and CheckBalance verify.
+func LivenessProperties() []string {
+	return []string{
+		"controller-elected", "live-isr-has-leader", "deletion-finishes", "reassignment-finishes",
+		"metadata-lists-live-brokers", "leaders-rebalanced",
+	}
 }
 
 // Checker verifies the invariants that must hold after every trace event.

@@ -10,7 +10,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+
+	"controllerscope/core/kafka/env"
 )
 
 // folder holds one JSON file per suite, relative to the repository root.
@@ -56,6 +59,17 @@ type Search struct {
 	Missed  []string `json:"missed,omitempty"` // transitions and event types; only if nothing was off
 	// Findings has a few examples of each violation.
 	Findings []Finding `json:"findings,omitempty"`
+}
+
+// Switches returns the script line that turns the search's fix or guard off, if it has one.
+func (s Search) Switches() []string {
+	switch {
+	case s.Off == "":
+		return nil
+	case slices.Contains(env.Guards(), s.Off):
+		return []string{"guard." + s.Off + " off"}
+	}
+	return []string{"fix." + s.Off + " off"}
 }
 
 // Finding is a failure of a random script.

@@ -46,6 +46,14 @@ func (r Result) Invariant() string {
 	return invariantName(r.Violations[0])
 }
 
+// Reproducer returns a script that shows the first violation when it is run on its own.
+func (r Result) Reproducer() string {
+	if slices.Contains(sim.LivenessProperties(), r.Invariant()) {
+		return r.Script + "check recovery\n"
+	}
+	return r.Script
+}
+
 // Try generates the script for a seed and checks it in the same run. It returns an error if the script is invalid.
 func (f Fuzzer) Try(seed uint64) (Result, error) {
 	b, err := newBuilder(seed, scenario.Options{Store: f.NewStore(), Record: true})

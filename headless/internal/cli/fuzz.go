@@ -68,7 +68,8 @@ that violate each invariant. Everything else is printed as comments, so the
 output of a search with one finding can be passed to "controllerscope run -f".
 
 The fixes for the known defects of Kafka 2.8.2 are on, so every violation is a
-failure. Turn one off with --switch to search for its defect.`,
+failure. Turn one off with --switch to search for its defect. With --skew, a lost
+config update is a known limit of Kafka, and no failure.`,
 		Example: `  controllerscope fuzz --runs 20
 
   # See what broker epochs (KIP-380) protect against
@@ -120,10 +121,9 @@ func validateSwitch(line string) error {
 	if err != nil {
 		return err
 	}
-	for _, command := range parsed.Commands() {
-		if command.Command != "guard" && command.Command != "fix" && command.Command != "order" {
-			return errors.New("want guard.NAME on|off, fix.NAME on|off or order sorted|scala")
-		}
+	commands := parsed.Commands()
+	if len(commands) != 1 || !slices.Contains([]string{"guard", "fix", "order"}, commands[0].Command) {
+		return errors.New("want guard.NAME on|off, fix.NAME on|off or order sorted|scala")
 	}
 	inputs := scenario.Inputs{Setup: "cluster brokers=0\n" + line}
 	run, err := scenario.Start(inputs, scenario.Options{Store: newEmulator()})
@@ -220,7 +220,7 @@ func (f *fuzzSearch) tryInvariants(seed uint64) trial {
 		minimize: func() fuzzFinding {
 			shrunk := fuzzer.Shrink(result)
 			finding := describe(shrunk)
-			finding.Script, finding.Event = shrunk.Script, strings.TrimSpace(shrunk.FirstEvent)
+			finding.Script, finding.Event = shrunk.Reproducer(), strings.TrimSpace(shrunk.FirstEvent)
 			return finding
 		},
 	}

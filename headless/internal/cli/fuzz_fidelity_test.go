@@ -23,20 +23,9 @@ const (
 	shortSearch = 300
 )
 
-// switchOff returns the line that turns a fix or guard off, or nothing for "".
-func switchOff(name string) []string {
-	switch {
-	case name == "":
-		return nil
-	case slices.Contains(env.Guards(), name):
-		return []string{"guard." + name + " off"}
-	}
-	return []string{"fix." + name + " off"}
-}
-
 // violations runs a finding's script with all fixes and guards on, except the one that is off.
 func violations(t *testing.T, finding fidelity.Finding, off string) []string {
-	script := fuzz.WithSwitches(finding.Script, fuzz.WithAllFixes(switchOff(off)...)...)
+	script := fuzz.WithSwitches(finding.Script, fuzz.WithAllFixes(fidelity.Search{Off: off}.Switches()...)...)
 	result, err := fuzz.Fuzzer{NewStore: newEmulator}.Check(script, finding.Seed)
 	require.NoError(t, err, script)
 	return result.Violations
@@ -45,12 +34,12 @@ func violations(t *testing.T, finding fidelity.Finding, off string) []string {
 // search runs the fuzz command.
 func search(t *testing.T, off string, seed, runs int) (report fuzzReport, minimized []fidelity.Finding) {
 	args := []string{"fuzz", "--json", "--seed", fmt.Sprint(seed), "--runs", fmt.Sprint(runs)}
-	for _, line := range switchOff(off) {
+	for _, line := range (fidelity.Search{Off: off}).Switches() {
 		args = append(args, "--switch", line)
 	}
 	_, out, stderr := runCLI(args...)
 	require.NoError(t, json.Unmarshal([]byte(out), &report), stderr)
-	switches := strings.Join(fuzz.WithAllFixes(switchOff(off)...), "\n") + "\n"
+	switches := strings.Join(fuzz.WithAllFixes(fidelity.Search{Off: off}.Switches()...), "\n") + "\n"
 	for _, f := range report.Findings {
 		require.NotEmpty(t, f.Invariant, f.Problem)
 		if f.Script != "" {
@@ -68,7 +57,7 @@ func TestPublishedFindings(t *testing.T) {
 	var found []string
 	for _, s := range searches {
 		fuzzer := fuzz.Fuzzer{NewStore: newEmulator}
-		fuzzer.Switches = fuzz.WithAllFixes(switchOff(s.Off)...)
+		fuzzer.Switches = fuzz.WithAllFixes(s.Switches()...)
 		for _, finding := range s.Findings {
 			result, err := fuzzer.Try(finding.Seed)
 			require.NoError(t, err)

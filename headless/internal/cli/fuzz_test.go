@@ -31,6 +31,24 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 	assert.Contains(t, out, "FILE\n"+report.Findings[0].Script+"#")
 }
 
+// Only "check recovery" shows that something has not happened.
+func TestFuzzReproducesALivenessViolation(t *testing.T) {
+	t.Parallel()
+	if testing.Short() {
+		t.Skip("slow: shrinks a script")
+	}
+	_, out, _ := runCLI("fuzz", "--seed", "2148", "--runs", "1", "--switch", "fix.rebalance-during-reassignment off")
+	steps := mustRun(t, "run", "--seed", "2148", "-f", tempFile(t, "finding.txt", out))
+	assert.Contains(t, steps, "`leaders-rebalanced`")
+}
+
+func TestFuzzRejectsAnEmptySwitch(t *testing.T) {
+	t.Parallel()
+	code, _, stderr := runCLI("fuzz", "--runs", "1", "--switch", "")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, `invalid --switch ""`)
+}
+
 func TestFuzzFailsOnlyWithASwitchOff(t *testing.T) {
 	t.Parallel()
 	args := []string{"fuzz", "--seed", "7", "--runs", "2"}
