@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -241,6 +242,9 @@ func TestLeavingALessonCleansUp(t *testing.T) {
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
 	const ctrlC, ctrlD, hangUp = "\x03", "\x04", ""
 	codes := map[string]int{"q\n": exitOK, ctrlD: exitOK, ctrlC: exitInterrupted, hangUp: exitInterrupted}
+	if signal.Ignored(syscall.SIGHUP) { // under nohup, which the lesson inherits
+		delete(codes, hangUp)
+	}
 	for keys, code := range codes {
 		r := startReader(t, "run", "bounce", "--zk", server+"/lab")
 		require.Len(t, children(t, server, "/lab"+r.root+"/brokers/ids"), 3)

@@ -39,7 +39,8 @@ try {
     const index = player.index.value;
     // Next leaves the lesson from its summary. On a step with a question, it first shows the action.
     if (player.step.value.leave) player.advance();
-    else await e2e.press('ArrowRight');
+    else e2e.press('ArrowRight');
+    await e2e.rendered();
     diagram.finish();
     if (player.index.value !== index) report.headlines.push(headline());
   }

@@ -143,7 +143,9 @@ function withoutDrafts(attempts: PartWork[]): PartWork[] {
 }
 
 let points = 0;
-for (let left = Number(process.argv[2]); left > 0; left--) {
+// A run without any points would prove nothing, so an unlucky student gets more time.
+const [usual, most] = [Number(process.argv[2]), 500];
+for (let count = 0; count < (points > 0 ? usual : most); count++) {
   files.push(structuredClone(saved));
   const action = await pick(...Object.keys(actions));
   console.error(`${points} points, in ${tab.part} of edition ${tab.edition}: ${action}`);
