@@ -4,10 +4,14 @@ package e2e
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario/fuzz"
 )
 
 func TestSandboxCommandLine(t *testing.T) {
@@ -96,6 +100,20 @@ func TestSandboxStartsFromASizeOrAZnodeTree(t *testing.T) {
 	p.openTool("cluster")
 	p.changeRun(func() { p.submitText("input[name=brokers]", "2") })
 	require.Contains(t, p.requireMatchesNativeRun().Setup, "topic create orders 3x2\n")
+	p.requireNoErrors()
+}
+
+func TestSandboxPlaysAScriptFromTheFuzzer(t *testing.T) {
+	t.Parallel()
+	isWanted := func(d fuzz.Defect) bool { return d.Fix == env.FixClearIneligible }
+	defect := fuzz.Defects[slices.IndexFunc(fuzz.Defects, isWanted)]
+	script := fuzz.Result{Script: defect.Script, Violations: defect.Breaks}.Reproducer()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.openTool("cluster")
+	p.click("[data-source=script] summary")
+	p.changeRun(func() { p.submitText("[data-source=script] textarea", script) })
+	p.waitForText("#app", "Invariant violated: deletion-finishes t0")
 	p.requireNoErrors()
 }
 

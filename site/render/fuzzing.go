@@ -69,6 +69,7 @@ func summarizeFuzzing(
 		if text == "" {
 			return out, fmt.Errorf("text/fidelity.yaml: add the %q text for the defect %q", lang, defect.Name)
 		}
+		defect.Script = fuzz.Result{Script: defect.Script, Violations: defect.Breaks}.Reproducer()
 		out.Defects = append(out.Defects, fuzzedDefect{defect, text})
 	}
 	return out, nil

@@ -157,8 +157,12 @@ func (t *Tracker) missesElection(broker string) bool {
 
 // isViolated reports whether an invariant that applies to a settled cluster does not hold now.
 func (t *Tracker) isViolated(invariant string) bool {
-	return slices.ContainsFunc(sim.CheckSettled(t.doc), func(violation string) bool {
-		return strings.HasPrefix(violation, invariant+" ")
+	violations := sim.CheckSettled(t.doc)
+	if slices.Contains(sim.LivenessProperties(), invariant) {
+		violations = append(sim.CheckLiveness(t.doc), sim.CheckBalance(t.doc, 0)...)
+	}
+	return slices.ContainsFunc(violations, func(violation string) bool {
+		return strings.HasPrefix(violation+" ", invariant+" ")
 	})
 }
 

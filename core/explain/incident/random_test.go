@@ -266,7 +266,7 @@ func contradictedByCommits(r result) (problems []string) {
 			ack, _ := event.Data.(events.RecordsAcknowledged)
 			isCommit := ack.Acks == kafka.AcksAll || events.Is[events.HighWatermarkAdvanced](event.Data)
 			if isInside && event.Entity == i.Subject && isCommit {
-				problems = append(problems, fmt.Sprintf("%s commits at %d ms, within %+v", i.Subject, event.TimeMS, i.Key))
+				problems = append(problems, fmt.Sprint("a commit at ", event.TimeMS, " ms is within ", describe(i)))
 			}
 		}
 	}

@@ -112,7 +112,8 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 	for _, diff := range event.Diff {
 		if anyWaitingSince.Matches(diff.Path) {
 			t.observeWait(t.writer(anyWaitingSince.Keys(diff.Path)[0]), diff.After)
-		} else if anyWatermark.Matches(diff.Path) && anyWatermark.Decode(diff.After) > anyWatermark.Decode(diff.Before) {
+		}
+		if anyWatermark.Matches(diff.Path) && anyWatermark.Decode(diff.After) > anyWatermark.Decode(diff.Before) {
 			keys := anyWatermark.Keys(diff.Path)
 			t.observeCommit(replica{keys[1], keys[0]})
 		}

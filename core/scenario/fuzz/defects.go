@@ -362,7 +362,7 @@ topic create t0 [2]
 until idle
 zk create /admin/preferred_replica_election {"version":1,"partitions":[{"topic":"t0","partition":0}]}
 zk delete /controller
-until idle # never ends, so use "controllerscope run --limit 3000"
+until idle
 `,
 	Fix: env.FixLeaderlessElection,
 }, {

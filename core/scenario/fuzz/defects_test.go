@@ -1,12 +1,14 @@
 package fuzz_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 )
 
@@ -33,6 +35,11 @@ func TestDefectReproducers(t *testing.T) {
 	for _, defect := range fuzz.Defects {
 		t.Run(defect.Name, func(t *testing.T) {
 			requireReproduces(t, defect, defect.Script)
+			published := fuzz.Result{Script: defect.Script, Violations: defect.Breaks}.Reproducer()
+			run, err := scenario.Start(scenario.Inputs{Script: published, Seed: 1},
+				scenario.Options{Store: emulator(), Record: true, MaxActions: 20_000})
+			require.NoError(t, err)
+			require.NoError(t, errors.Join(run.Finish(), run.Close()), "it must end on its own")
 			if script, err := os.ReadFile("testdata/rare/" + defect.Name + ".txt"); err == nil {
 				requireReproduces(t, defect, string(script))
 				replayed++

@@ -46,8 +46,11 @@ func (r Result) Invariant() string {
 	return invariantName(r.Violations[0])
 }
 
-// Reproducer returns a script that shows the first violation when it is run on its own.
+// Reproducer returns a script that shows the first violation when it is run on its own, and then ends.
 func (r Result) Reproducer() string {
+	if start, ok := strings.CutSuffix(r.Script, "until idle\n"); ok && r.Invariant() == Livelock {
+		return start + "wait 200ms # it never becomes idle\n"
+	}
 	if slices.Contains(sim.LivenessProperties(), r.Invariant()) {
 		return r.Script + "check recovery\n"
 	}

@@ -38,8 +38,8 @@ func TestFuzzReproducesALivenessViolation(t *testing.T) {
 		t.Skip("slow: shrinks a script")
 	}
 	_, out, _ := runCLI("fuzz", "--seed", "2148", "--runs", "1", "--switch", "fix.rebalance-during-reassignment off")
-	steps := mustRun(t, "run", "--seed", "2148", "-f", tempFile(t, "finding.txt", out))
-	assert.Contains(t, steps, "`leaders-rebalanced`")
+	trace := mustRun(t, "run", "--json", "--seed", "2148", "-f", tempFile(t, "finding.txt", out))
+	assert.Regexp(t, `"subject":"leaders-rebalanced".*"continuing":true`, trace)
 }
 
 func TestFuzzRejectsAnEmptySwitch(t *testing.T) {
