@@ -127,6 +127,7 @@ until broker[2].replica[orders-1].role = leader # a comment
 run
 expect count(context[0].liveBrokerEpochs) = 2 and not zk[/controller]
 never event.name = ZkCreate and event.args.path in [/controller, "/a b"]
+check recovery
 guard.broker-epoch off
 order scala
 fix.retried-write on
@@ -344,7 +345,7 @@ func TestLineErrors(t *testing.T) {
 	assert.ErrorContains(t, err, `2:1: unknown command "guard"; did you mean guard.NAME?`)
 	_, err = scenario.ParseLine("", 2, "xyzzy")
 	assert.Contains(t, err.Error(),
-		`2:1: unknown command "xyzzy"; expected alterisr, broker, cat, catch-up, client, clock, cluster, config,`)
+		`2:1: unknown command "xyzzy"; expected alterisr, broker, cat, catch-up, check, client, clock, cluster,`)
 	assert.Contains(t, err.Error(), "fix.NAME, guard.NAME, hold,")
 }
 

@@ -25,5 +25,5 @@ func IsResponsive(doc *trace.Document, process string) bool {
 
 // IsShuttingDown reports whether a broker is past its controlled shutdown, and waits for its threads to end.
 func IsShuttingDown(doc *trace.Document, broker string) bool {
-	return server.State(state.Broker(broker).State().Get(doc)) == server.ShuttingDown
+	return IsUp(doc, broker) && server.State(state.Broker(broker).State().Get(doc)) == server.ShuttingDown
 }
