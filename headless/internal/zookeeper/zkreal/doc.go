@@ -28,6 +28,7 @@
 //
 //   - It observes responses, to learn the session password and the zxid in each header.
 //   - It rewrites the handshake, because the library cannot resume an existing session on demand.
+//     For a real-time session, it also rewrites setWatches, whose zxid the library reads in a race.
 //   - It injects requests: barrier reads, setWatches, closeSession, and operations that the library
 //     rejects locally or cannot decode. An invalid write has to reach the server, because it
 //     consumes a zxid there just as it does in the mirror. A real-time session also injects its

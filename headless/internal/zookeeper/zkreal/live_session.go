@@ -119,9 +119,11 @@ func (s *liveSession) dial(network, address string, timeout time.Duration) (net.
 	}
 	w := newTap(c)
 	w.onSent, w.onResponse = s.sent, s.responded
+	var lastZxid int64
 	if previous != nil {
-		w.lastZxid.Store(previous.lastZxid.Load())
+		lastZxid = previous.lastZxid.Load()
 	}
+	w.takeOverZxids(lastZxid)
 	s.mu.Lock()
 	s.tap, s.dialed = w, address
 	s.mu.Unlock()

@@ -35,9 +35,12 @@ type tap struct {
 	onSent func(xid int32)
 	// onResponse is called with each response header before the library sees it.
 	onResponse func(jute.ReplyHeader)
-	// lastZxid is the highest zxid in a response to an injected request, which the library ignores.
+	// lastZxid is the highest zxid in a response to an injected request, which the library ignores,
+	// or in any response after takeOverZxids.
 	// Passing it on to a session's next tap keeps that from connecting to a server with older data.
 	lastZxid atomic.Int64
+	// watchesZxid is, after takeOverZxids, the last zxid that the session saw on its earlier connections.
+	watchesZxid int64
 
 	writing       sync.Mutex // keeps frames from interleaving
 	handshakeSent bool       // the connect request was written
@@ -66,6 +69,14 @@ func newTap(c net.Conn) *tap {
 		calls: map[int32]chan []byte{}, reader: framing.NewReader(bufio.NewReader(c))}
 }
 
+// takeOverZxids has the tap track all zxids from last on, and hide them from the library. After a reconnect,
+// the library sends requests while it restores its watches. A quick response would advance the zxid from which
+// it asks for missed notifications, and so lose them.
+func (t *tap) takeOverZxids(last int64) {
+	t.lastZxid.Store(last)
+	t.watchesZxid, t.scanner.hidesZxids = last, true
+}
+
 // Read implements io.Reader and inspects each frame that the read completes.
 func (t *tap) Read(p []byte) (int, error) {
 	n, err := t.reader.Read(p)
@@ -91,8 +102,10 @@ func (t *tap) received(head []byte) {
 	waiter, ok := t.calls[h.Xid]
 	delete(t.calls, h.Xid)
 	t.mu.Unlock()
-	if ok {
+	if ok || h.Xid >= 0 && t.scanner.hidesZxids {
 		t.lastZxid.Store(max(t.lastZxid.Load(), h.Zxid))
+	}
+	if ok {
 		waiter <- bytes.Clone(head)
 	} else if h.Xid >= 0 && t.onResponse != nil {
 		t.onResponse(h)
@@ -112,6 +125,10 @@ func (t *tap) Write(p []byte) (int, error) {
 		xid, code := d.Int(), jute.OpCode(d.Int())
 		if xid >= 0 && code != jute.OpSetWatches && code != jute.OpClose {
 			t.onSent(xid)
+		}
+		if code == jute.OpSetWatches && t.scanner.hidesZxids {
+			p = bytes.Clone(p)
+			binary.BigEndian.PutUint64(p[12:], uint64(t.watchesZxid)) // relativeZxid follows the header
 		}
 	}
 	return t.write(p)
@@ -251,6 +268,9 @@ type frameScanner struct {
 	lengthRead int // bytes of the length prefix read so far
 	remaining  int // bytes of the body not yet read
 	head       []byte
+
+	hidesZxids bool // whether to overwrite the zxid of each reply header with 0
+	frames     int  // complete so far; the first is the connect response, which has no such header
 }
 
 // headSize is large enough for a connect response or a reply header.
@@ -269,11 +289,15 @@ func (f *frameScanner) feed(p []byte, onFrame func(head []byte)) {
 			f.remaining = int(binary.BigEndian.Uint32(f.length[:]))
 		}
 		n := min(f.remaining, len(p))
-		f.keep(p[:n])
+		offset := int(binary.BigEndian.Uint32(f.length[:])) - f.remaining
+		if f.keep(p[:n]); f.hidesZxids && f.frames > 0 {
+			const start, end = 4, 12 // after the xid
+			clear(p[min(n, max(0, start-offset)):min(n, max(0, end-offset))])
+		}
 		f.remaining, p = f.remaining-n, p[n:]
 		if f.remaining == 0 {
 			onFrame(f.head)
-			f.lengthRead, f.head = 0, f.head[:0]
+			f.lengthRead, f.head, f.frames = 0, f.head[:0], f.frames+1
 		}
 	}
 }

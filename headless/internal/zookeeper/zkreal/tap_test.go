@@ -3,6 +3,10 @@ package zkreal
 // This test covers how frames are recognized in the byte stream from a ZooKeeper server.
 
 import (
+	"bytes"
+	"io"
+	"net"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,4 +37,33 @@ func TestFrameScannerHandlesSplitReads(t *testing.T) {
 			require.Equal(t, want, got, "cut at %d and %d", a, b)
 		}
 	}
+}
+
+// scriptedConn reads from one buffer, a byte at a time, and writes to another.
+type scriptedConn struct {
+	net.Conn
+	in, out bytes.Buffer
+}
+
+func (c *scriptedConn) Read(p []byte) (int, error)  { return c.in.Read(p[:1]) }
+func (c *scriptedConn) Write(p []byte) (int, error) { return c.out.Write(p) }
+
+func TestEarlyResponseDoesNotAdvanceTheZxidOfWatches(t *testing.T) {
+	framed := func(body func([]byte) []byte) []byte { return jute.EndFrame(body(jute.BeginFrame(nil)), 0) }
+	handshake := framed(jute.ConnectResponse{TimeoutMS: 6000, SessionID: 5, Password: make([]byte, 16)}.Append)
+	conn := &scriptedConn{}
+	conn.in.Write(slices.Concat(handshake, framed(jute.ReplyHeader{Xid: 1, Zxid: 9}.Append)))
+	tap := newTap(conn)
+	tap.handshakeSent, tap.onSent = true, func(int32) {}
+	tap.takeOverZxids(7)
+
+	read, _ := io.ReadAll(tap)
+	require.Equal(t, slices.Concat(handshake, framed(jute.ReplyHeader{Xid: 1}.Append)), read)
+	require.EqualValues(t, 9, tap.lastZxid.Load())
+
+	_, err := tap.Write(framed(jute.Request{Xid: 2, Code: jute.OpSetWatches}.Append))
+	require.NoError(t, err)
+	sent, err := jute.DecodeRequest(conn.out.Bytes()[4:])
+	require.NoError(t, err)
+	require.EqualValues(t, 7, sent.Watches.RelativeZxid)
 }
