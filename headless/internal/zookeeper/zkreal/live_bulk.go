@@ -29,7 +29,8 @@ func isBulk(ops []zk.Op) bool {
 // doBulk executes ops in groups of MaxInFlight, each with a single write, and fills in their results.
 //
 // Kafka replaces each request as soon as it is answered. That keeps more of them in flight, but takes up to a
-// wakeup and a write for each. With ZooKeeper on the same machine, it cost more time than it saved.
+// wakeup and a write for each. Here, that needed half again as much CPU time. It was about 5% faster over a
+// slow network, and slower with ZooKeeper on the same machine.
 func (s *liveSession) doBulk(ops []zk.Op, results []zk.Result) {
 	s.sending.Lock()
 	defer s.sending.Unlock()
