@@ -26,11 +26,13 @@ type Lookup struct {
 // that it writes or, if there are none, those that it emphasizes or shows.
 func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 	s := b.newScope(from, to, show)
-	var written, emphasized, shown []string
+	var written, incidental, emphasized, shown []string
 	for _, event := range s.events() {
 		for _, write := range writesOf(event) {
 			if s.isAbout(write.Path) {
 				written = append(written, write.Path)
+			} else if !s.hides("zookeeper") {
+				incidental = append(incidental, write.Path)
 			}
 		}
 	}
@@ -45,6 +47,11 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 	if len(candidates) == 0 {
 		candidates = shown
 	}
+	// Changes also lists incidental writes. A command for a similar znode alone would seem to contradict them.
+	candidates = append(candidates, keep(incidental, func(znode string) bool {
+		isSimilar := func(other string) bool { return znodeFamily(other) == znodeFamily(znode) }
+		return len(written) == 0 && znodeFamily(znode) != "" && slices.ContainsFunc(candidates, isSimilar)
+	})...)
 	s.cursor.Seek(s.to)
 	for _, znode := range s.children[zkdata.ConfigChangesPath] {
 		if s.showsNotification(znode) && state.Znodes.Has(s.doc, znode) {
