@@ -21,6 +21,8 @@ const HEARTBEAT_MS = 1600;
 const NAME_GAP = 14;
 const RING_RADIUS = 9;
 const RING_ROOM = 2 * RING_RADIUS + 8;
+/** Between two frames, a countdown passes numbers with wider digits. They may use half the padding. */
+const DIGIT_ROOM = 8;
 
 export function sessionLabel(session: Session, maxWidth: number): Label {
   const content = (session.text ?? '').replace(
@@ -82,7 +84,7 @@ export function drawSessionLabel(
   options: DrawOptions,
 ): unknown {
   if (!label || !session.text) return nothing;
-  const { block } = sessionLabel(session, label.width);
+  const { block } = sessionLabel(session, label.width + DIGIT_ROOM);
   const { x, y } = center(label);
   const { seconds = 0, timeout } = session;
   const className = `cluster-session-label is-${session.state}`;
