@@ -125,7 +125,7 @@ func TestChroots(t *testing.T) {
 	_, err = Read("file", shared, "/kafka")
 	assert.EqualError(t, err, "The dump has no Kafka cluster at /kafka, only at: /apps/kafka")
 	_, err = Read("file", "zktree/1\n/hbase version=0 creates=0\n", "")
-	assert.ErrorContains(t, err, "The dump has no Kafka cluster:")
+	assert.ErrorContains(t, err, "No Kafka cluster was found:")
 }
 
 func TestVersion(t *testing.T) {
