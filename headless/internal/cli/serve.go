@@ -68,6 +68,9 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 	for _, address := range serve.Addresses(listener, opts.lan) {
 		fmt.Fprintln(a.stdout, a.style.Cyan(address))
 	}
+	if opts.lan {
+		fmt.Fprintln(a.stderr, "The first address works only on this machine. Give students one of the others.")
+	}
 	fmt.Fprintln(a.stderr, "Press Ctrl+C to stop.")
 
 	server := &http.Server{Handler: handler}
