@@ -20,7 +20,7 @@ import (
 // expirations and slow ZooKeeper clients. Brokers purge change notifications after 15 minutes, so
 // Kafka guarantees this only if clock skew and delays stay below that.
 type ConfigFuzzer struct {
-	Commands int  // approximate number of random commands; zero means 24
+	Commands int  // approximate number of random commands; zero means DefaultCommands
 	Skewed   bool // allow 20 minutes of clock skew, which does lose updates
 	NewStore func() zk.Store
 }
@@ -76,7 +76,10 @@ func (f ConfigFuzzer) Try(seed uint64) (*LostUpdate, error) {
 	return found, err
 }
 
-// randomCommand emits at most one command. Clock advances are sized to total less than 15 minutes.
+// clockBudgetMS limits the sum of a script's clock advances, so that no notification becomes 15 minutes old.
+const clockBudgetMS = 800_000
+
+// randomCommand emits at most one command.
 func (f ConfigFuzzer) randomCommand(b *builder) {
 	entities := []string{"topics/t0 retention.ms", "topics/t1 retention.ms",
 		"users/alice producer_byte_rate", "clients/app consumer_byte_rate",
@@ -86,7 +89,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 	case 0, 1, 2, 3:
 		b.emit("config set %s=%d", key, 1+b.intN(9))
 	case 4:
-		b.emit("clock +%ds", 1+b.intN(800/(1+max(DefaultCommands, f.Commands))))
+		b.emit("clock +%dms", 1+b.intN(1+clockBudgetMS/max(DefaultCommands, f.Commands)))
 	case 5:
 		if held := b.run.Simulation().Held(); len(held) > 0 {
 			b.emit("release %s", held[b.intN(len(held))])

@@ -20,6 +20,12 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 	}
 }
 
+func TestLongConfigScript(t *testing.T) {
+	lost, err := fuzz.ConfigFuzzer{NewStore: emulator, Commands: 800}.Try(1)
+	require.NoError(t, err)
+	require.Nil(t, lost)
+}
+
 // With clock skew, the fuzzer finds a lost update: a broker with a fast clock purges a notification
 // before a slow broker reads it.
 func TestSkewLosesAnUpdate(t *testing.T) {

@@ -68,8 +68,9 @@ that violate each invariant. Everything else is printed as comments, so the
 output of a search with one finding can be passed to "controllerscope run -f".
 
 The fixes for the known defects of Kafka 2.8.2 are on, so every violation is a
-failure. Turn one off with --switch to search for its defect. With --skew, a lost
-config update is a known limit of Kafka, and no failure.`,
+failure. Turn one off with --switch to search for its defect. With --skew, a config
+update that is lost only because of a wrong clock is a known limit of Kafka, and
+no failure.`,
 		Example: `  controllerscope fuzz --runs 20
 
   # See what broker epochs (KIP-380) protect against
@@ -240,7 +241,8 @@ func (f *fuzzSearch) tryConfigs(seed uint64) trial {
 		Problem: "loses a config update: broker " + strings.Join(found.Stale, ", broker "),
 		Script:  found.Shrunk,
 	}
-	if f.skew {
+	// The script is minimal, so if it still has a wrong clock, the update is not lost without it.
+	if strings.Contains(found.Shrunk, "\nskew ") {
 		finding.Known = "notification-purged-early"
 		finding.Reason = "A broker with a fast clock purges a change notification before a slow broker has read it."
 	}
