@@ -254,10 +254,11 @@ func (s *scope) followedEntries(t *transfer) []entry {
 	return keep(t.entries(), func(e entry) bool { return s.followed[e.Partition] && !t.ignored[e.Partition] })
 }
 
-// maxLatencyMS is the longest time that the simulated network takes to deliver a message.
+// maxLatencyMS is the longest time that the simulated network takes to deliver a message, unless a script
+// adds latency.
 const maxLatencyMS = 2
 
-// isHeldUp reports whether a transfer takes longer than the network alone would explain.
+// isHeldUp reports whether a transfer takes longer than the ordinary network would explain.
 func (s *scope) isHeldUp(t *transfer) bool {
 	return t.arrives == never || s.timeAt(t.arrives)-s.timeAt(t.sent) > maxLatencyMS
 }

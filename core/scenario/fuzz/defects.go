@@ -7,7 +7,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// This file lists the known bugs of Kafka 2.8.2 that violate an invariant, each with a reproducer.
+// This file has reproducers for bugs of Kafka 2.8.2. Tests replay them; a search does not consult them.
 
 // Defect is a known bug in Kafka 2.8.2 that the simulation reproduces and that violates an
 // invariant.
@@ -28,7 +28,8 @@ func (d *Defect) CanCause(violation string) bool {
 	})
 }
 
-// Defects lists the known defects. Several can share a fix.
+// Defects lists the known defects, except for KAFKA-10149 and KAFKA-13225, whose scripts are in the bug gallery.
+// Several can share a fix.
 var Defects = []Defect{{
 	Name: "lost-partition-state-response",
 	Breaks: []string{"context-equals-zookeeper", "leader-role-applied",
@@ -297,7 +298,7 @@ until idle
 }, {
 	Name: "request-batch-not-cleared",
 	Breaks: []string{
-		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-role-applied",
+		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-role-applied", "isr-in-assignment",
 	},
 	// See AbstractControllerBrokerRequestBatch.newBatch.
 	Reason: "A controller is fenced while a state machine is building a request batch. The " +

@@ -46,12 +46,13 @@ func (r Result) Invariant() string {
 	return invariantName(r.Violations[0])
 }
 
-// Reproducer returns a script that shows the first violation when it is run on its own, and then ends.
+// Reproducer returns a script that shows the violations when it is run on its own, and then ends.
 func (r Result) Reproducer() string {
-	if start, ok := strings.CutSuffix(r.Script, "until idle\n"); ok && r.Invariant() == Livelock {
+	if start, ok := strings.CutSuffix(r.Script, "until idle\n"); ok && slices.Contains(r.Violations, Livelock) {
 		return start + "wait 200ms # it never becomes idle\n"
 	}
-	if slices.Contains(sim.LivenessProperties(), r.Invariant()) {
+	isLiveness := func(name string) bool { return slices.Contains(sim.LivenessProperties(), invariantName(name)) }
+	if slices.ContainsFunc(r.Violations, isLiveness) {
 		return r.Script + "check recovery\n"
 	}
 	return r.Script

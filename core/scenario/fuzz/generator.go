@@ -59,13 +59,13 @@ func (g Generator) build(b *builder) {
 		}
 		b.letTimePass(haste)
 	}
-	b.recover()
+	b.undoFaults()
 }
 
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
 func WithAllFixes(switches ...string) (all []string) {
 	for _, fix := range env.Fixes() {
-		if !slices.ContainsFunc(switches, func(line string) bool { return strings.Contains(line, "fix."+fix) }) {
+		if !slices.ContainsFunc(switches, func(line string) bool { return strings.HasPrefix(line, "fix."+fix) }) {
 			all = append(all, "fix."+fix+" on")
 		}
 	}
@@ -201,9 +201,9 @@ func (b *builder) letTimePass(haste int) {
 // waitLong gives timeouts and periodic tasks a chance.
 func (b *builder) waitLong() bool { return b.emit("clock +%ds", 1+b.intN(40)) }
 
-// recover undoes the faults and runs until idle, so that the liveness checks apply. Sometimes it leaves
+// undoFaults repairs the cluster and runs until idle, so that the liveness checks apply. Sometimes it leaves
 // brokers down, because their start would hide what the controller has failed to do without them.
-func (b *builder) recover() {
+func (b *builder) undoFaults() {
 	restarts := !b.oneIn(3)
 	for _, name := range b.cluster().Producers() {
 		b.emit("producer stop %s", name)
