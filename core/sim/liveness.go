@@ -43,15 +43,14 @@ func CheckLiveness(doc *trace.Document) []string {
 	violations := checkBrokerLists(doc)
 	for _, topic := range storedTopics(doc) {
 		partitions := storedAssignment(doc, topic)
-		deleting := state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic)
-		if deleting {
-			if !slices.ContainsFunc(allReplicas(partitions), dead) {
-				violations = append(violations, "deletion-finishes "+topic)
-			}
-			continue
+		if state.Znodes.Has(doc, zkdata.DeleteTopicPath(topic)) && !slices.ContainsFunc(allReplicas(partitions), dead) {
+			violations = append(violations, "deletion-finishes "+topic)
 		}
 		for _, p := range slices.Sorted(maps.Keys(partitions)) {
 			tp := kafka.TopicPartition{Topic: topic, Partition: p}
+			if view.IsBeingDeleted(doc, tp.String()) {
+				continue
+			}
 			current, ok := decodeState(tp, state.Znode(zkdata.TopicPartitionStatePath(tp)).Data().Get(doc))
 			if ok && dead(current.Leader) && slices.ContainsFunc(current.ISR,
 				func(b kafka.BrokerID) bool { return live[b] }) {
@@ -87,14 +86,11 @@ func CheckBalance(doc *trace.Document, threshold int) (violations []string) {
 	preferring, misplaced := map[kafka.BrokerID]int{}, map[kafka.BrokerID]int{}
 	movable := map[kafka.BrokerID][]string{}
 	for _, topic := range storedTopics(doc) {
-		if state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic) {
-			continue
-		}
 		for number, assignment := range storedAssignment(doc, topic) { // the result is sorted
-			if len(assignment.Replicas) == 0 {
+			partition := kafka.TopicPartition{Topic: topic, Partition: number}.String()
+			if len(assignment.Replicas) == 0 || view.IsBeingDeleted(doc, partition) {
 				continue
 			}
-			partition := kafka.TopicPartition{Topic: topic, Partition: number}.String()
 			preferred := assignment.Replicas[0]
 			preferring[preferred]++
 			if stored, ok := view.StoredState(doc, partition); ok && stored.Leader != preferred {

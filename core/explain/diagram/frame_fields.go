@@ -108,7 +108,7 @@ func (s *scope) metadataSummary(broker string) []valuePart {
 		if cached, ok := metadata.Partition(partition).Lookup(s.doc); ok {
 			leader := s.brokerOrNone(cached.Leader)
 			parts = append(parts, valuePart{value: s.format("field.leaderOf", "name", partition, "value", leader)})
-		} else if len(live) > 0 && view.IsMarkedForDeletion(s.doc, partition) {
+		} else if len(live) > 0 && view.IsBeingDeleted(s.doc, partition) {
 			parts = append(parts, valuePart{value: s.format("field.removed", "name", partition)})
 		}
 	}

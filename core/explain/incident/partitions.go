@@ -26,7 +26,7 @@ func (t *Tracker) partitionConditions() (conditions []condition) {
 	})
 	for _, partition := range slices.AppendSeq(partitions, maps.Keys(t.past.assigned)) { // the caller sorts
 		conditions = append(conditions, t.staleLeaders(partition)...)
-		if view.IsMarkedForDeletion(t.doc, partition) {
+		if view.IsBeingDeleted(t.doc, partition) {
 			continue
 		}
 		if kind, cause := t.interruption(partition); kind != "" {

@@ -228,12 +228,15 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 func (t *Tracker) whyGone(partition string) Cause {
 	deletion := t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]
 	switch {
-	case view.IsMarkedForDeletion(t.doc, partition):
+	case view.IsBeingDeleted(t.doc, partition):
 		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]; blocked != nil {
 			deletion = join(deletion, blocked.Cause)
 		}
 		return deletion.then(t.link(BeingDeleted, ""))
 	case !t.isAssigned(partition):
+		if view.IsMarkedForDeletion(t.doc, partition) { // postponed, so it has removed nothing
+			deletion = nil
+		}
 		return join(t.whyEdited(partition), deletion).then(t.link(NoPartition, ""))
 	}
 	return nil

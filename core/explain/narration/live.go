@@ -53,7 +53,7 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 		return when(e.Broker != "", rule{key: "remote.gone", about: list{e.Broker}, show: showSession}.merged())
 	case events.RemotePartitionChanged:
 		key := pick(e.Leader == kafka.NoLeader, "remote.offline", "remote.state")
-		return when(!view.IsMarkedForDeletion(s.Document, event.Entity),
+		return when(!view.IsBeingDeleted(s.Document, event.Entity),
 			rule{key: key, through: requestArrives, show: showAnnouncement}.merged())
 	case events.RemoteTopicDeleted:
 		return rule{key: "remote.dropped", through: requestArrives, show: showMetadata}.merged()

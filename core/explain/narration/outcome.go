@@ -199,7 +199,7 @@ func (n *Narrator) newLeaders() []string {
 		before, now := n.history.At(name, n.reported.event), n.history.At(name, n.position)
 		stored, _ := view.StoredState(n.cluster.Document, name)
 		switch {
-		case view.IsMarkedForDeletion(n.cluster.Document, name):
+		case view.IsBeingDeleted(n.cluster.Document, name):
 		case !n.history.At(name, n.history.LastDeletion(name, n.reported.event, n.position)).Exists:
 			created = append(created, name)
 		case !now.Writable && now.Reason != availability.MinISR: // the outage says more

@@ -269,7 +269,7 @@ func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 	for _, t := range topics {
 		ctx.markToBeDeleted(t, true)
 		if ctx.topicsWithDeletionPostponed.has(t) {
-			delete(ctx.topicsWithDeletionPostponed, t)
+			ctx.markPostponed(t, false)
 			ctx.markIneligible(t, false)
 		}
 	}
@@ -279,7 +279,7 @@ func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 }
 
 func (ctx *controllerContext) postponeTopicDeletion(topic string) {
-	ctx.topicsWithDeletionPostponed.add(topic)
+	ctx.markPostponed(topic, true)
 	ctx.markToBeDeleted(topic, true)
 	ctx.markIneligible(topic, true)
 }
@@ -298,6 +298,10 @@ func (ctx *controllerContext) markDeletionStarted(topic string, present bool) {
 
 func (ctx *controllerContext) markIneligible(topic string, present bool) {
 	ctx.mark(ctx.topicsIneligibleForDeletion, ctx.trace.cache.TopicsIneligibleForDeletion(), topic, present)
+}
+
+func (ctx *controllerContext) markPostponed(topic string, present bool) {
+	ctx.mark(ctx.topicsWithDeletionPostponed, ctx.trace.cache.TopicsWithDeletionPostponed(), topic, present)
 }
 
 // mark adds topic to s or removes it. path is the set's place in the state document.

@@ -193,7 +193,9 @@ func (c *Controller) processTopicDeletion() error {
 	if postponed := c.deletionManager.enqueue(known); len(postponed) > 0 {
 		c.trace.deletionPaused(postponed, events.EarlierReassignment)
 	}
-	c.trace.deletionQueued(known)
+	if queued := filter(known, c.ctx.isTopicQueuedUpForDeletion); len(queued) > 0 {
+		c.trace.deletionQueued(queued)
+	}
 	return c.deletionManager.resumeDeletions()
 }
 

@@ -46,8 +46,8 @@ func (t *tracer) deletionRequested(known, unknown []string) {
 	t.Emit(zkdata.DeleteTopicsPath, events.DeletionRequested{Topics: known, Unknown: unknown})
 }
 
-func (t *tracer) deletionQueued(known []string) {
-	t.Emit(zkdata.DeleteTopicsPath, events.DeletionQueued{Topics: known})
+func (t *tracer) deletionQueued(topics []string) {
+	t.Emit(zkdata.DeleteTopicsPath, events.DeletionQueued{Topics: topics})
 }
 
 func (t *tracer) deletionStarted(topics []string) {

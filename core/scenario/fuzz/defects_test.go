@@ -49,6 +49,32 @@ func TestDefectReproducers(t *testing.T) {
 	require.Len(t, rare, replayed)
 }
 
+// The invariants skip a topic that is being deleted, but one whose deletion is postponed has to work.
+func TestPostponedTopicIsChecked(t *testing.T) {
+	result, err := fuzz.Fuzzer{NewStore: emulator}.Check(`fix.deletion-waits on
+broker start 0
+until idle
+broker start 1
+broker start 2
+until idle
+topic create t [1,0] [1,0]
+until idle
+broker crash 2
+reassign t-0 [1,0,2]
+until idle
+topic delete t
+until idle
+broker kill 1
+until idle
+zk lose-reply 0 /brokers/topics/t/partitions/1/state
+broker start 1
+until idle
+`, 1)
+	require.NoError(t, err)
+	require.Contains(t, result.Violations, "context-equals-zookeeper /brokers/topics/t/partitions/1/state")
+	require.Contains(t, result.Violations, "leaders-rebalanced t-1")
+}
+
 func TestDeletionWaitsForReassignment(t *testing.T) {
 	const setup = "fix.deletion-waits on\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
 		"topic create orders [1]\nuntil idle\n"

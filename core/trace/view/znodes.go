@@ -28,6 +28,21 @@ func IsMarkedForDeletion(doc *trace.Document, partition string) bool {
 	return state.Znodes.Has(doc, zkdata.DeleteTopicPath(topic))
 }
 
+// IsBeingDeleted reports whether a partition's topic is marked for deletion, and the controller has not postponed
+// that. From then on, the partition is not expected to have a leader.
+func IsBeingDeleted(doc *trace.Document, partition string) bool {
+	topic, _ := kafka.SplitPartition(partition)
+	return IsMarkedForDeletion(doc, partition) &&
+		!state.Context(PrimaryController(doc)).TopicsWithDeletionPostponed().Has(doc, topic)
+}
+
+// IsQueuedForDeletion reports whether a broker's controller has queued a topic for deletion. It mirrors
+// ControllerContext.isTopicQueuedUpForDeletion.
+func IsQueuedForDeletion(doc *trace.Document, controller, topic string) bool {
+	cache := state.Context(controller)
+	return cache.TopicsToBeDeleted().Has(doc, topic) && !cache.TopicsWithDeletionPostponed().Has(doc, topic)
+}
+
 // DiscardsDeletion reports whether a request, which has just been applied, is a controller's removal of a
 // topic deletion request that it has not acted on.
 func DiscardsDeletion(doc *trace.Document, call events.ZkCall) bool {

@@ -97,7 +97,7 @@ runs:
     steps:
       - id: held
         section: fixed
-        from: event.name = DeletionQueued
+        from: event.name = DeletionPaused
         show:
           znodes: [/brokers/topics/orders]
           partitions: [orders]
