@@ -88,11 +88,12 @@ func (r *Run) CheckLiveness() error {
 	return err
 }
 
-// settleAfter lets time pass, runs until idle, and reports whether the cluster is then settled.
+// settleAfter lets time pass, runs until idle, and reports whether the cluster is then settled and
+// free of faults.
 func (r *Run) settleAfter(ms int64) (bool, error) {
 	if err := r.simulation.Advance(ms); err != nil {
 		return false, err
 	}
 	err := r.runToIdle(nil)
-	return err == nil && r.simulation.Settled(), err
+	return err == nil && r.simulation.Settled() && !r.simulation.HasLaggingReplica(), err
 }

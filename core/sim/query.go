@@ -14,8 +14,8 @@ import (
 
 // Read-only queries about the state of a simulation.
 
-// Settled reports whether the simulation is idle with nothing held, paused, lagging or
-// disconnected. Only then can caches be expected to agree with ZooKeeper.
+// Settled reports whether the simulation is idle with nothing held, paused or disconnected, and no
+// lagging ZooKeeper server. Only then can caches be expected to agree with ZooKeeper.
 func (sim *Simulation) Settled() bool {
 	if len(sim.held)+len(sim.lagging)+len(sim.cutLinks) > 0 || sim.noQuorum || !sim.Idle() {
 		return false
@@ -35,6 +35,13 @@ func (sim *Simulation) Settled() bool {
 		}
 	}
 	return true
+}
+
+// HasLaggingReplica reports whether a script keeps a replica on a running broker from catching up.
+func (sim *Simulation) HasLaggingReplica() bool {
+	return slices.ContainsFunc(sim.Brokers(), func(id kafka.BrokerID) bool {
+		return sim.Running(id) && len(sim.Server(id).Broker().Lagging()) > 0
+	})
 }
 
 // Running reports whether broker id has a process.

@@ -269,7 +269,7 @@ func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 	for _, t := range topics {
 		ctx.markToBeDeleted(t, true)
 		if ctx.topicsWithDeletionPostponed.has(t) {
-			ctx.markPostponed(t, false)
+			delete(ctx.topicsWithDeletionPostponed, t)
 			ctx.markIneligible(t, false)
 		}
 	}
@@ -279,7 +279,7 @@ func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 }
 
 func (ctx *controllerContext) postponeTopicDeletion(topic string) {
-	ctx.markPostponed(topic, true)
+	ctx.topicsWithDeletionPostponed.add(topic)
 	ctx.markToBeDeleted(topic, true)
 	ctx.markIneligible(topic, true)
 }
@@ -298,10 +298,6 @@ func (ctx *controllerContext) markDeletionStarted(topic string, present bool) {
 
 func (ctx *controllerContext) markIneligible(topic string, present bool) {
 	ctx.mark(ctx.topicsIneligibleForDeletion, ctx.trace.cache.TopicsIneligibleForDeletion(), topic, present)
-}
-
-func (ctx *controllerContext) markPostponed(topic string, present bool) {
-	ctx.mark(ctx.topicsWithDeletionPostponed, ctx.trace.cache.TopicsWithDeletionPostponed(), topic, present)
 }
 
 // mark adds topic to s or removes it. path is the set's place in the state document.

@@ -64,7 +64,6 @@ func (ctx *controllerContext) dump(d *state.Changes) {
 	dumpSet(d, cache.TopicsToBeDeleted(), ctx.topicsToBeDeleted)
 	dumpSet(d, cache.TopicsWithDeletionStarted(), ctx.topicsWithDeletionStarted)
 	dumpSet(d, cache.TopicsIneligibleForDeletion(), ctx.topicsIneligibleForDeletion)
-	dumpSet(d, cache.TopicsWithDeletionPostponed(), ctx.topicsWithDeletionPostponed)
 	dumpSet(d, cache.PartitionsBeingReassigned(), ctx.partitionsBeingReassigned)
 	for id, partitions := range ctx.replicasOnOfflineDirs {
 		dumpSet(d, cache.ReplicasOnOfflineDirs().At(id.String()), partitions)

@@ -718,11 +718,6 @@ func (p ControllerContextPath) TopicsIneligibleForDeletion() Map[Leaf[bool]] {
 	return Map[Leaf[bool]]{p.child("topicsIneligibleForDeletion")}
 }
 
-// TopicsWithDeletionPostponed work as before until their reassignments finish. Only fix.deletion-waits has it.
-func (p ControllerContextPath) TopicsWithDeletionPostponed() Map[Leaf[bool]] {
-	return Map[Leaf[bool]]{p.child("topicsWithDeletionPostponed")}
-}
-
 // Assignments is the path of "partitionAssignments".
 func (p ControllerContextPath) Assignments() Map[Leaf[Assignment]] {
 	return Map[Leaf[Assignment]]{p.child("partitionAssignments")}

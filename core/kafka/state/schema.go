@@ -262,8 +262,6 @@ type controllerContext struct {
 	TopicsToBeDeleted           map[string]bool   `json:"topicsToBeDeleted,omitempty" key:"topic"`
 	TopicsWithDeletionStarted   map[string]bool   `json:"topicsWithDeletionStarted,omitempty" key:"topic"`
 	TopicsIneligibleForDeletion map[string]bool   `json:"topicsIneligibleForDeletion,omitempty" key:"topic"`
-	// TopicsWithDeletionPostponed work as before until their reassignments finish. Only fix.deletion-waits has it.
-	TopicsWithDeletionPostponed map[string]bool `json:"topicsWithDeletionPostponed,omitempty" key:"topic"`
 
 	Assignments               map[string]Assignment `json:"partitionAssignments,omitempty" key:"partition"`
 	Leaderships               map[string]Leadership `json:"partitionLeadershipInfo,omitempty" key:"partition"`

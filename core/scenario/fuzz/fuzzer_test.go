@@ -67,6 +67,8 @@ func TestFormerFindingsPass(t *testing.T) {
 		"a leader writes the ISR during a deletion": "cluster brokers=0,1,2,3 inter.broker.protocol.version=2.2; " +
 			"broker start 2; broker start 3; topic create t [0,3]; until idle; broker start 0; broker stop 3; " +
 			"topic delete t; until idle",
+		"a target replica still lags": "broker start 0; until idle; broker start 1; topic create t [0]; until idle; " +
+			"broker crash 1; reassign t-0 [1]; until idle; lag 1 t-0; broker start 1; until idle",
 		"a broker is stopped while it starts": "broker start 0; wait 5ms; broker stop 0; broker start 0; until idle",
 		"producers retry for long": "cluster brokers=0,1,2,3; broker start 0; broker start 1; broker start 2; " +
 			"broker start 3; topic create t [2,0,1] [0,1,2]; until idle; producer start p0 t-1 every=7s acks=all; " +

@@ -260,8 +260,6 @@ export interface ControllerContext {
   topicsToBeDeleted?: Record<string, boolean>;
   topicsWithDeletionStarted?: Record<string, boolean>;
   topicsIneligibleForDeletion?: Record<string, boolean>;
-  /** `topicsWithDeletionPostponed` work as before until their reassignments finish. Only fix.deletion-waits has it. */
-  topicsWithDeletionPostponed?: Record<string, boolean>;
   partitionAssignments?: Record<string, Assignment>;
   partitionLeadershipInfo?: Record<string, Leadership>;
   partitionsBeingReassigned?: Record<string, boolean>;
