@@ -65,10 +65,11 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 	if err != nil {
 		return err
 	}
-	for _, address := range serve.Addresses(listener, opts.lan) {
+	addresses := serve.Addresses(listener, opts.lan)
+	for _, address := range addresses {
 		fmt.Fprintln(a.stdout, a.style.Cyan(address))
 	}
-	if opts.lan {
+	if len(addresses) > 1 {
 		fmt.Fprintln(a.stderr, "The first address works only on this machine. Give students one of the others.")
 	}
 	fmt.Fprintln(a.stderr, "Press Ctrl+C to stop.")
