@@ -224,7 +224,8 @@ func CheckSettled(doc *trace.Document) []string {
 // longer maintains the leader and the ISR of such a partition.
 func isBeingDeleted(doc *trace.Document, path string) bool {
 	tp, ok := parseStatePath(path)
-	return ok && view.IsQueuedForDeletion(doc, view.PrimaryController(doc), tp.Topic)
+	return ok && state.Context(view.PrimaryController(doc)).TopicsToBeDeleted().Has(doc, tp.Topic) &&
+		!view.IsDeletionPostponed(doc, tp.Topic)
 }
 
 // isCachedLeader reports whether any controller cache lists leader as the leader of tp.

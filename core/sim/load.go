@@ -206,7 +206,7 @@ func (l loader) restore(nodes zktree.Tree) {
 	}
 	zxid, err := l.store.Restore(StartTimeMS, nodes)
 	for _, node := range nodes {
-		l.sim.records.observeTransaction([]zk.Node{{Path: node.Path, Data: node.Data}}, false)
+		l.sim.observeTransaction([]zk.Node{{Path: node.Path, Data: node.Data}}, false)
 	}
 	l.sim.zxid = zxid
 	l.sim.fail(err)

@@ -23,7 +23,9 @@ import (
 type recordTracker struct {
 	counts     map[string]*recordCounts // by producer
 	partitions []*trackedPartition      // those that have been written to
-	deleting   map[string]bool          // the topics with a deletion request
+	marked     map[string]bool          // the topics with a deletion request
+	deleting   map[string]bool          // those of them whose deletion is not postponed
+	topicData  map[string][]byte        // the data of each topic znode, by topic
 	stateData  map[string][]byte        // the data of each partition state znode, by path
 	// risks holds the first event that voided the guarantee of acks=all; see noteRisk for the keys.
 	risks map[string]events.Risk
@@ -110,17 +112,22 @@ func editScope(znode string) string {
 }
 
 // observeTransaction notes the leaders and risks in a ZooKeeper transaction.
-func (t *recordTracker) observeTransaction(nodes []zk.Node, byHand bool) {
+func (sim *Simulation) observeTransaction(nodes []zk.Node, byHand bool) {
+	t, deletionWaits := &sim.records, sim.fixes[env.FixDeletionWaits]
 	for _, node := range nodes {
 		if byHand && (strings.HasPrefix(node.Path, "/brokers/") || node.Path == zkdata.ControllerEpochPath) {
 			t.noteRisk(editScope(node.Path), events.EditedZnodeRisk)
 		}
 		if topic, ok := strings.CutPrefix(node.Path, zkdata.DeleteTopicsPath+"/"); ok {
-			t.noteRisk(topicScope(topic), events.TopicDeletionRisk)
-			t.deleting[topic] = !node.Deleted
+			t.marked[topic] = !node.Deleted
+			t.updateDeletion(topic, deletionWaits)
 		}
-		if topic, ok := strings.CutPrefix(node.Path, zkdata.TopicsPath+"/"); ok && node.Deleted {
-			t.markDeleted(topic)
+		if topic, ok := strings.CutPrefix(node.Path, zkdata.TopicsPath+"/"); ok && !strings.Contains(topic, "/") {
+			t.topicData[topic] = node.Data
+			t.updateDeletion(topic, deletionWaits)
+			if node.Deleted {
+				t.markDeleted(topic)
+			}
 		}
 		tp, ok := parseStatePath(node.Path)
 		if !ok {
@@ -137,6 +144,14 @@ func (t *recordTracker) observeTransaction(nodes []zk.Node, byHand bool) {
 				t.noteRisk(tp.String(), events.UncleanElectionRisk)
 			}
 		}
+	}
+}
+
+// updateDeletion notes whether a topic is being deleted, which voids the guarantee for its records.
+func (t *recordTracker) updateDeletion(topic string, deletionWaits bool) {
+	t.deleting[topic] = t.marked[topic] && !(deletionWaits && zkdata.HasReassignment(topic, t.topicData[topic]))
+	if t.deleting[topic] {
+		t.noteRisk(topicScope(topic), events.TopicDeletionRisk)
 	}
 }
 

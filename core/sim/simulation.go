@@ -104,7 +104,7 @@ func New(cfg Config) *Simulation {
 		cutLinks:         map[link]bool{},
 		records: recordTracker{
 			counts: map[string]*recordCounts{}, stateData: map[string][]byte{}, risks: map[string]events.Risk{},
-			deleting: map[string]bool{},
+			marked: map[string]bool{}, deleting: map[string]bool{}, topicData: map[string][]byte{},
 		},
 	}
 	sim.rng, sim.tracer.Sink = splitMix64{cfg.Seed}, traceSink{sim}

@@ -19,7 +19,7 @@ import (
 // trace event.
 func (sim *Simulation) recordOp(s *session, op zk.Op, r zk.Result, effects zk.Effects) int {
 	sim.recordZxid(effects)
-	sim.records.observeTransaction(effects.Nodes, s.proc.machine == nil && !sim.loading)
+	sim.observeTransaction(effects.Nodes, s.proc.machine == nil && !sim.loading)
 	if !sim.tracing() {
 		sim.recordWatches(effects)
 		return sim.context.last()

@@ -83,3 +83,20 @@ func kindsBlaming(t *testing.T, bug, commands string) (kinds []incident.Kind) {
 	}
 	return kinds
 }
+
+// With its fix, a deletion waits for a reassignment. Until then, the topic has the incidents of any other.
+func TestPostponedDeletionHidesNothing(t *testing.T) {
+	const prelude = "cluster brokers=0,1,2,3; fix.deletion-waits on; broker start 0; until idle; broker start 1; " +
+		"broker start 2; broker start 3; until idle; topic create t [1,2] [1,2]; until idle; broker crash 3; " +
+		"reassign t-0 [1,2,3]; until idle; topic delete t; until idle; "
+	for commands, want := range map[string]incident.Kind{
+		"clock +1m": incident.BlockedReassignment,
+		"lag 2 t-1; produce t-1 3; until idle; broker kill 1; until idle":    incident.LostRecords,
+		"broker kill 1; broker kill 2; until idle; broker kill 0; clock +1m": incident.Outage, // without a controller
+	} {
+		found := plan{setup: strings.ReplaceAll(prelude+commands, "; ", "\n")}.run(t).incidents
+		assert.True(t, slices.ContainsFunc(found, func(i incident.Incident) bool {
+			return i.Kind == want && (i.Continuing || i.Records > 0)
+		}), commands)
+	}
+}

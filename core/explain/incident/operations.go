@@ -119,7 +119,8 @@ func (t *Tracker) blockedWork() (conditions []condition) {
 	for partition := range maps.Keys(t.past.assigned) { // the caller sorts
 		if view.IsMarkedForDeletion(t.doc, partition) {
 			deleting[topicOf(partition)] = append(deleting[topicOf(partition)], partition)
-		} else if t.isMoving(partition) {
+		}
+		if t.isMoving(partition) && !view.IsBeingDeleted(t.doc, partition) {
 			if cause := t.whyNotMoved(partition); cause != nil || !t.isUnderway(partition) {
 				conditions = append(conditions, condition{Key{Kind: BlockedReassignment, Subject: partition}, cause})
 			}
@@ -210,6 +211,14 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 		return nil
 	}
 	return join(t.past.reassigned[partition], cause)
+}
+
+// whyDeleted returns the cause of a topic's latest deletion, unless that is postponed and has removed nothing.
+func (t *Tracker) whyDeleted(topic string) Cause {
+	if view.IsDeletionPostponed(t.doc, topic) {
+		return nil
+	}
+	return t.past.written[zkdata.DeleteTopicPath(topic)]
 }
 
 // whyNotDeleted explains why the deletion of a topic, which has the given partitions, does not finish.
@@ -364,8 +373,7 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 	case kafka.TOPIC_DELETION_DISABLED.Error():
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
-		cause = join(t.past.written[zkdata.DeleteTopicPath(subject)],
-			t.past.written[zkdata.DeleteTopicPath(topicOf(subject))]).thenIfKnown(t.link(NoPartition, ""))
+		cause = join(t.whyDeleted(subject), t.whyDeleted(topicOf(subject))).thenIfKnown(t.link(NoPartition, ""))
 	case kafka.NOT_CONTROLLER.Error(), kafka.REQUEST_TIMED_OUT.Error():
 		cause = t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 	default:

@@ -12,7 +12,6 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -226,7 +225,7 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 
 // whyGone explains why a partition does not exist or is being deleted, if that is so.
 func (t *Tracker) whyGone(partition string) Cause {
-	deletion := t.past.written[zkdata.DeleteTopicPath(topicOf(partition))]
+	deletion := t.whyDeleted(topicOf(partition))
 	switch {
 	case view.IsBeingDeleted(t.doc, partition):
 		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: topicOf(partition)}]; blocked != nil {
@@ -234,9 +233,6 @@ func (t *Tracker) whyGone(partition string) Cause {
 		}
 		return deletion.then(t.link(BeingDeleted, ""))
 	case !t.isAssigned(partition):
-		if view.IsMarkedForDeletion(t.doc, partition) { // postponed, so it has removed nothing
-			deletion = nil
-		}
 		return join(t.whyEdited(partition), deletion).then(t.link(NoPartition, ""))
 	}
 	return nil

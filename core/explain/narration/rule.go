@@ -328,7 +328,8 @@ func (s snapshot) failureUnnoticed(broker string) bool {
 // beingDeleted reports whether the controller that is handling a partition has queued its topic.
 func (s snapshot) beingDeleted(event *trace.Event) bool {
 	topic, _ := kafka.SplitPartition(event.Entity)
-	return view.IsQueuedForDeletion(s.Document, event.Process(), topic)
+	return state.Context(event.Process()).TopicsToBeDeleted().Has(s, topic) &&
+		!view.IsDeletionPostponed(s.Document, topic)
 }
 
 func (s snapshot) beingReassigned(event *trace.Event) bool {

@@ -82,23 +82,27 @@ func (m *topicDeletionManager) init() error {
 }
 
 // enqueue queues topics for deletion. With env.FixDeletionWaits, it postpones those that are being
-// reassigned instead, and returns them.
+// reassigned instead.
 //
 // Pausing such a deletion is not enough. Any broker startup would lift the pause, and a queued topic gets
 // no elections, so its reassignment could wait forever for a leader.
-func (m *topicDeletionManager) enqueue(topics []string) (postponed []string) {
+func (m *topicDeletionManager) enqueue(topics []string) {
+	var postponed []string
 	if m.env.Fix(env.FixDeletionWaits) {
 		reassigning := m.ctx.topicsBeingReassigned()
 		postponed = filter(topics, func(t string) bool {
 			return reassigning.has(t) && !m.ctx.isTopicQueuedUpForDeletion(t)
 		})
 	}
-	for _, t := range postponed {
-		m.ctx.postponeTopicDeletion(t)
+	added := filter(postponed, func(t string) bool { return !m.ctx.topicsWithDeletionPostponed.has(t) })
+	if len(added) > 0 {
+		for _, t := range added {
+			m.ctx.postponeTopicDeletion(t)
+		}
+		m.trace.deletionPaused(added, events.EarlierReassignment)
 	}
 	isPostponed := setOf(postponed...).has
 	m.ctx.queueTopicDeletion(filter(topics, func(t string) bool { return !isPostponed(t) }))
-	return postponed
 }
 
 // tryTopicDeletion starts the deletions loaded by init. It mirrors

@@ -190,9 +190,7 @@ func (c *Controller) processTopicDeletion() error {
 	// ineligible, and Kafka 2.8.2 marks before it queues, so a new deletion starts regardless.
 	reassigning := filter(known, c.ctx.topicsBeingReassigned().has)
 	c.deletionManager.markTopicIneligibleForDeletion(reassigning, events.EarlierReassignment)
-	if postponed := c.deletionManager.enqueue(known); len(postponed) > 0 {
-		c.trace.deletionPaused(postponed, events.EarlierReassignment)
-	}
+	c.deletionManager.enqueue(known)
 	if queued := filter(known, c.ctx.isTopicQueuedUpForDeletion); len(queued) > 0 {
 		c.trace.deletionQueued(queued)
 	}

@@ -171,3 +171,14 @@ func decodeCanonicalState(data []byte) (l kafka.Leadership, ok bool) {
 	}
 	return l, bytes.Equal(data, EncodeTopicPartitionState(l))
 }
+
+// HasReassignment reports whether the data of a topic's znode has a partition that is being reassigned.
+func HasReassignment(topic string, data []byte) bool {
+	decoded, _ := DecodeTopic(topic, data)
+	for _, assignment := range decoded.Partitions { // order is irrelevant
+		if assignment.IsReassigning() {
+			return true
+		}
+	}
+	return false
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -28,19 +29,19 @@ func IsMarkedForDeletion(doc *trace.Document, partition string) bool {
 	return state.Znodes.Has(doc, zkdata.DeleteTopicPath(topic))
 }
 
-// IsBeingDeleted reports whether a partition's topic is marked for deletion, and the controller has not postponed
-// that. From then on, the partition is not expected to have a leader.
+// IsBeingDeleted reports whether a partition's topic is marked for deletion, and that is not postponed. From then
+// on, the partition is not expected to have a leader.
 func IsBeingDeleted(doc *trace.Document, partition string) bool {
 	topic, _ := kafka.SplitPartition(partition)
-	return IsMarkedForDeletion(doc, partition) &&
-		!state.Context(PrimaryController(doc)).TopicsWithDeletionPostponed().Has(doc, topic)
+	return IsMarkedForDeletion(doc, partition) && !IsDeletionPostponed(doc, topic)
 }
 
-// IsQueuedForDeletion reports whether a broker's controller has queued a topic for deletion. It mirrors
-// ControllerContext.isTopicQueuedUpForDeletion.
-func IsQueuedForDeletion(doc *trace.Document, controller, topic string) bool {
-	cache := state.Context(controller)
-	return cache.TopicsToBeDeleted().Has(doc, topic) && !cache.TopicsWithDeletionPostponed().Has(doc, topic)
+// IsDeletionPostponed reports whether env.FixDeletionWaits keeps a topic that is marked for deletion working. The
+// answer comes from ZooKeeper, so that it also holds while there is no controller.
+func IsDeletionPostponed(doc *trace.Document, topic string) bool {
+	return state.Fixes.Has(doc, env.FixDeletionWaits) && state.Znodes.Has(doc, zkdata.DeleteTopicPath(topic)) &&
+		!state.Context(PrimaryController(doc)).TopicsWithDeletionStarted().Has(doc, topic) &&
+		zkdata.HasReassignment(topic, znodeData(doc, zkdata.TopicPath(topic)))
 }
 
 // DiscardsDeletion reports whether a request, which has just been applied, is a controller's removal of a
