@@ -170,7 +170,7 @@ fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
 	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$|^TestExperiments$$' \
 		$(addprefix ./headless/internal/conform/,kafkaplay zkplay producers) -update
-	@echo "The fuzzer's long search takes about an hour of CPU time."
+	@echo "The fuzzer's long search takes about 100 minutes of CPU time."
 	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/internal/cli -update
 
 RECORDINGS := headless/internal/conform/kafkaplay/testdata

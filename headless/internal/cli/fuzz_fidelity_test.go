@@ -78,7 +78,7 @@ func TestShortSearchFindsNothing(t *testing.T) {
 	require.Zero(t, report.Failed, minimized)
 }
 
-// This takes about an hour of CPU time.
+// This takes about 100 minutes of CPU time.
 func TestLongSearch(t *testing.T) {
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" {
 		t.Skip("slow: set CONTROLLERSCOPE_TEST_ALL=1")
