@@ -137,3 +137,17 @@ defects:
       reassignment to it, the election fails, but the old leader is deleted anyway. The partition has no leader even
       after the broker has registered again. Confirmed from the source of KafkaController.onPartitionReassignment.
     zh: 失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。依据是 KafkaController.onPartitionReassignment 的源码。
+  stray-replica:
+    en: >-
+      If a broker misses the StopReplica request that ends a reassignment, because it is offline or the controller is
+      replaced, it keeps the replica even after the topic is deleted. For a new topic of that name, it then rejects
+      LeaderAndIsr or reuses the old log, which can lose records. Recorded on real Kafka as stray-replica. The fix
+      deletes the replica with its topic. A broker that misses that too keeps it until it gets a replica of the new
+      topic, and needs topic IDs (protocol version 2.8) to tell the two apart.
+    zh: 如果 Broker 因离线或 Controller 切换而没有收到重分配结束时的 StopReplica 请求，即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它会拒绝 LeaderAndIsr 请求，或者沿用旧日志，从而可能丢失消息。已在真实 Kafka 上录制，见 stray-replica。开启修复后，该副本会随 Topic 一起删除；如果 Broker 连 Topic 的删除也错过了，就要等到分配了新 Topic 的副本时才会删除，并且需要 Topic ID（协议版本 2.8）来区分新旧。
+  disk-failure-under-new-replica:
+    en: >-
+      After a disk failure, the controller sends LeaderAndIsr to find out which of the broker's replicas have failed.
+      It leaves out those that a reassignment has added and that are still in the state NewReplica. If one of them is
+      the leader, no other is elected. Recorded on real Kafka as disk-failure-under-new-replica.
+    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉由重分配添加、仍处于 NewReplica 状态的副本。如果这样的副本恰好是 Leader，就不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。

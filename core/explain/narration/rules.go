@@ -379,6 +379,9 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(event.Changes(anyReplica.Role().Node) || event.Changes(anyReplica.Leader().Node),
 			rule{key: "roles", show: showRoles}.merged())
 	case events.ReplicaDeleted:
+		if e.Stray {
+			return rule{key: "replica.stray"}.merged()
+		}
 		return when(event.Changes(state.Broker(state.Any).Logs().Node),
 			rule{key: "replica.deleted", show: showMessages("StopReplica request")}.merged())
 

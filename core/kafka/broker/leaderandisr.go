@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -36,6 +37,9 @@ func (b *Broker) becomeLeaderOrFollower(r request.LeaderAndIsr, checkLeaderEpoch
 	codes := make([]kafka.Error, len(r.Partitions))
 	var leaders, followers []int
 	for i, x := range r.Partitions {
+		if b.env.Fix(env.FixStrayReplica) && b.isOfEarlierTopic(x) {
+			b.deleteStray(x.TopicPartition)
+		}
 		codes[i] = b.validatePartitionState(x, checkLeaderEpoch)
 		switch {
 		case codes[i] != kafka.NONE:
@@ -195,8 +199,12 @@ func reportedLogError(err kafka.Error) kafka.Error {
 // was rejected. It then completes waiting fetches and starts new ones.
 func (b *Broker) afterLeaderAndIsr(r request.LeaderAndIsr) {
 	for _, x := range r.Partitions {
-		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != state.RoleOffline {
+		switch p := b.partitions[x.TopicPartition]; {
+		case p == nil:
+		case p.log == nil && p.role != state.RoleOffline:
 			b.markOffline(p)
+		case b.env.Fix(env.FixStrayReplica): // a new log cannot wait for a second request to get its topic ID
+			p.checkOrSetTopicID(x.TopicID)
 		}
 	}
 	b.flushSessions()

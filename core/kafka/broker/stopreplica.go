@@ -49,7 +49,7 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 		b.stopFetching(p)
 	}
 	if x.Delete {
-		return b.deleteReplica(x, p)
+		return b.deleteReplica(x.TopicPartition, p, events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch})
 	}
 	if b.trace.Enabled() {
 		b.trace.Emit(x.TopicPartition.String(), events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch})
@@ -73,27 +73,27 @@ func validateStopReplica(x request.StopReplicaPartition, p *partition) kafka.Err
 
 // deleteReplica removes a partition and its log. It fails if the log's directory is offline. It
 // mirrors ReplicaManager.stopPartitions.
-func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kafka.Error {
-	name := x.TopicPartition.String()
-	if l := b.disk.Logs[x.TopicPartition]; l != nil {
+func (b *Broker) deleteReplica(tp kafka.TopicPartition, p *partition, event events.ReplicaDeleted) kafka.Error {
+	name := tp.String()
+	if l := b.disk.Logs[tp]; l != nil {
 		if b.disk.Dirs[l.Dir].Offline {
 			return kafka.KAFKA_STORAGE_ERROR
 		}
-		b.disk.remove(x.TopicPartition)
+		b.disk.remove(tp)
 		b.trace.Stage(b.path.Log(name).Unset(), b.path.Tail(name).Unset())
-		if !b.disk.HasTopic(x.Topic) {
-			b.setLogConfig(x.Topic, nil)
+		if !b.disk.HasTopic(tp.Topic) {
+			b.setLogConfig(tp.Topic, nil)
 		}
 	}
 	if p != nil {
-		delete(b.partitions, x.TopicPartition)
-		b.proposals.clear(x.TopicPartition)
+		delete(b.partitions, tp)
+		b.proposals.clear(tp)
 		p.role = state.RoleIdle
 		b.wakeFollowers(p)
 		b.trace.Stage(b.path.Replica(name).Unset())
 	}
 	if b.trace.Enabled() {
-		b.trace.Emit(name, events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch})
+		b.trace.Emit(name, event)
 	}
 	return kafka.NONE
 }

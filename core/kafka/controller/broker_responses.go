@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // This file handles the brokers' responses to controller requests and their reports of failed log
@@ -82,12 +83,30 @@ func (c *Controller) processLogDirEventNotification() error {
 	if err == nil {
 		ids = sortedKeys(setOf(ids...))
 		c.trace.logDirsFailed(ids)
-		err = c.replicaStateMachine.handleStateChanges(c.ctx.replicasOnBrokers(ids), kafka.OnlineReplica)
+		err = c.onBrokerLogDirFailure(ids)
 	}
 	if deleteErr := c.zk.DeleteLogDirEventNotifications(sequences, c.ctx.epochZkVersion); deleteErr != nil {
 		return deleteErr
 	}
 	return err
+}
+
+// onBrokerLogDirFailure asks brokers about their replicas, as a side effect of the transition to OnlineReplica.
+// That misses the replicas that a reassignment is adding, because the transition from NewReplica sends no request.
+// It mirrors KafkaController.onBrokerLogDirFailure.
+func (c *Controller) onBrokerLogDirFailure(ids []kafka.BrokerID) error {
+	replicas := c.ctx.replicasOnBrokers(ids)
+	var missed []kafka.PartitionReplica
+	for _, r := range replicas {
+		if c.ctx.replicaState(r) == kafka.NewReplica {
+			missed = append(missed, r)
+		}
+	}
+	err := c.replicaStateMachine.handleStateChanges(replicas, kafka.OnlineReplica)
+	if err != nil || len(missed) == 0 || !c.env.Fix(env.FixNewReplicaLogDir) {
+		return err
+	}
+	return c.replicaStateMachine.handleStateChanges(missed, kafka.OnlineReplica)
 }
 
 // processTopicDeletionStopReplicaResponse reports the outcome of replica deletions to the deletion

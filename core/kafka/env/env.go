@@ -115,12 +115,17 @@ const (
 	FixClearIneligible = "clear-ineligible"
 	// A reassignment is not completed until one of its target replicas is online, and so can lead (compare KIP-841).
 	FixOfflineTarget = "offline-target"
+	// A broker that hears of a topic's deletion also deletes the replicas that are no longer assigned to it. If it has
+	// missed that, it deletes them when it gets a new replica of that name with another topic ID (compare KIP-516).
+	FixStrayReplica = "stray-replica"
+	// After a log directory failure, the controller also asks about the replicas that a reassignment is adding.
+	FixNewReplicaLogDir = "new-replica-log-dir"
 )
 
 // Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
-	return append(GalleryFixes(),
-		FixAddPartitionsVersion, FixClearIneligible, FixLeaderlessElection, FixOfflineTarget, FixRetargetShrinksFirst)
+	return append(GalleryFixes(), FixAddPartitionsVersion, FixClearIneligible, FixLeaderlessElection,
+		FixNewReplicaLogDir, FixOfflineTarget, FixRetargetShrinksFirst, FixStrayReplica)
 }
 
 // GalleryFixes returns the fixes whose bugs have a story in the site's bug gallery.

@@ -142,6 +142,7 @@ type ReplicaStopped struct {
 type ReplicaDeleted struct {
 	event
 	LeaderEpoch int32
+	Stray       bool `json:",omitempty"` // deleted by fix.stray-replica, without a StopReplica request
 }
 
 // StopReplicaRejected reports that a broker has ignored one partition of a StopReplica request.

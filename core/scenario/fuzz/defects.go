@@ -468,4 +468,49 @@ broker reconnect 2
 until idle
 `,
 	Fix: env.FixOfflineTarget,
+}, {
+	Name:   "stray-replica",
+	Breaks: []string{"leader-role-applied", "committed-records-kept", "isr-in-assignment"},
+	// See Partition.checkOrSetTopicId, and kafkaplay's recording of the same name.
+	Reason: "A broker misses the StopReplica request that ends a reassignment, so the topic's deletion skips its " +
+		"replica. That replica's topic ID or leader epoch makes it reject LeaderAndIsr for a new topic of that name.",
+	Script: `broker start 0
+until idle
+broker start 1
+topic create t0 [0,1]
+until idle
+broker pause 1
+zk expire 1
+reassign t0-0 [0]
+until idle
+topic delete t0
+until idle
+broker resume 1
+until idle
+topic create t0 [1]
+until idle
+`,
+	Fix: env.FixStrayReplica,
+}, {
+	Name:   "disk-failure-under-new-replica",
+	Breaks: []string{"leader-role-applied"},
+	// See KafkaController.onBrokerLogDirFailure, and kafkaplay's recording of the same name.
+	Reason: "A log directory fails under a replica that a reassignment is still adding. The transition from " +
+		"NewReplica sends no LeaderAndIsr, so the controller never learns of it, and the replica stays the leader.",
+	Script: `cluster brokers=0,1,2 logdirs=2,2,2
+broker start 0
+until idle
+broker start 1
+broker start 2
+topic create t0 [0]
+until idle
+broker crash 2
+reassign t0-0 [1,0,2]
+until idle
+elect preferred t0-0
+until idle
+logdir fail 1 0
+until idle
+`,
+	Fix: env.FixNewReplicaLogDir,
 }}

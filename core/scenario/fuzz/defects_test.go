@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -73,6 +74,25 @@ until idle
 	require.NoError(t, err)
 	require.Contains(t, result.Violations, "context-equals-zookeeper /brokers/topics/t/partitions/1/state")
 	require.Contains(t, result.Violations, "leaders-rebalanced t-1")
+}
+
+func TestStrayReplicaFixKeepsRecords(t *testing.T) {
+	const setup = "fix.stray-replica on; broker start 0; until idle; broker start 1; topic create t [1,0]; " +
+		"until idle; produce t-0 5 acks=all; until idle; "
+	const recreation = "topic delete t; until idle; topic create t [0]; until idle; produce t-0 2 acks=all; until idle; "
+	for name, script := range map[string]string{
+		"the stray still leads": "broker pause 1; zk expire 1; until idle; reassign t-0 [0]; until idle; " +
+			"broker resume 1; until idle; " + recreation + "produce t-0 broker=1",
+		"the stray is only on disk": "broker kill 1; until idle; reassign t-0 [0]; until idle; broker start 1; " +
+			"until idle; " + recreation + "reassign t-0 [1]",
+		"a live topic gets a new ID": `zk set /brokers/topics/t {"version":2,"partitions":{"0":[1,0]}}; ` +
+			"zk delete /controller",
+	} {
+		script = strings.ReplaceAll(setup+script+"; clock 1m; expect not producer[app].lost > 0", "; ", "\n")
+		result, err := fuzz.Fuzzer{NewStore: emulator}.Check(script, 1)
+		require.NoError(t, err, name)
+		require.Empty(t, result.Violations, name)
+	}
 }
 
 func TestDeletionWaitsForReassignment(t *testing.T) {

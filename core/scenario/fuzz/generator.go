@@ -65,7 +65,8 @@ func (g Generator) build(b *builder) {
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
 func WithAllFixes(switches ...string) (all []string) {
 	for _, fix := range env.Fixes() {
-		if !slices.ContainsFunc(switches, func(line string) bool { return strings.HasPrefix(line, "fix."+fix) }) {
+		mentions := func(line string) bool { return slices.Contains(strings.Fields(line), "fix."+fix) }
+		if !slices.ContainsFunc(switches, mentions) {
 			all = append(all, "fix."+fix+" on")
 		}
 	}

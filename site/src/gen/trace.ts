@@ -245,7 +245,7 @@ export interface EventArgs {
   RemoteSetData: {path: string};
   RemoteStateChecked: {ok: boolean};
   RemoteTopicDeleted: {topic: string};
-  ReplicaDeleted: {leaderEpoch: number};
+  ReplicaDeleted: {leaderEpoch: number; stray?: boolean};
   ReplicaElectionStarted: {election: string; trigger: string; partitions: string[]};
   ReplicaNotAssigned: {from: string; to: string};
   ReplicaStateChangeFailed: {from: string; to: string; error: string};

@@ -303,8 +303,10 @@ var extendedRecordings = map[string]int{
 
 	"cancel-removes-only-isr-member":             5,
 	"deletion-waits-for-leaderless-reassignment": 9,
+	"disk-failure-under-new-replica":             11,
 	"retarget-removes-leader":                    12,
 	"stale-ineligible-topic":                     8,
+	"stray-replica":                              9,
 	"unclean-capital":                            7,
 
 	"never-led-blocks-deletion":         6,
