@@ -58,6 +58,10 @@ const (
 	Unmanaged       Reason = "unmanaged"         // the topic's znode does not list the partition
 	NotPromoted     Reason = "not-promoted"      // Broker has not been told that it leads
 	NotDeposed      Reason = "not-deposed"       // Broker has not been told that it no longer leads
+	EpochNotNewer   Reason = "epoch-not-newer"   // Broker rejects LeaderAndIsr, whose leader epoch is not above its own
+	OtherTopicID    Reason = "other-topic-id"    // likewise, because its log has another topic ID
+	StrayRejects    Reason = "stray-rejects"     // likewise, because its replica is of an earlier topic
+	StrayInUse      Reason = "stray-in-use"      // Broker takes such a replica for one of the new topic
 	AwaitsLogConfig Reason = "awaits-log-config" // Broker needs ZooKeeper to create a log
 	NotEligible     Reason = "not-eligible"      // the preferred leader, Broker, is not online and in sync
 	ReplicaFailed   Reason = "replica-failed"    // Broker's replica is offline until it restarts

@@ -29,6 +29,27 @@ func TestCauses(t *testing.T) {
 			"until idle; broker kill 2; until idle; config set brokers/<default> min.insync.replicas=2; clock 5s",
 		incident.RejectedWrites, []string{"broker 2", "brokers/<default>"}, incident.BelowMinISR,
 	}, {
+		"broker pause 2; zk expire 2; reassign t-0 [1]; until idle; broker resume 2; until idle; topic delete t; " +
+			"until idle; topic create t [2]; clock 5s",
+		incident.Outage, []string{"t"}, incident.StrayRejects,
+	}, {
+		"broker pause 2; zk expire 2; reassign t-0 [1]; until idle; broker resume 2; until idle; topic delete t; " +
+			"until idle; topic create t [1,2]; clock 1m",
+		incident.ReducedRedundancy, []string{"t"}, incident.StrayRejects,
+	}, {
+		"produce t-0 5; until idle; broker kill 2; until idle; reassign t-0 [1]; until idle; broker start 2; " +
+			"until idle; topic delete t; until idle; topic create t [1]; until idle; produce t-0 2 acks=all; " +
+			"until idle; reassign t-0 [2]; clock 1m",
+		incident.LostRecords, []string{"t"}, incident.StrayInUse,
+	}, {
+		`zk delete /controller; until idle; zk set /brokers/topics/t {"version":2,"partitions":{"0":[1,2]}}; ` +
+			"zk delete /controller; until idle; broker stop 1; clock 1m",
+		incident.Outage, []string{"/brokers/topics/t"}, incident.OtherTopicID,
+	}, {
+		`zk set /brokers/topics/t/partitions/0/state {"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,` +
+			`"isr":[1,2]}; until idle; zk delete /controller; clock 1m`,
+		incident.StaleLeader, []string{"/brokers/topics/t/partitions/0/state"}, incident.EpochNotNewer,
+	}, {
 		"zk set /controller_epoch abc; until idle; broker kill 0; clock 1m",
 		incident.NoController, []string{"/controller_epoch", "broker 0"}, incident.Error,
 	}, {

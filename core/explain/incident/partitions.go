@@ -4,6 +4,7 @@ package incident
 
 import (
 	"maps"
+	"math"
 	"slices"
 
 	"controllerscope/core/explain/availability"
@@ -201,6 +202,9 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 		noControl := t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 		return join(cause, noControl.or(func() Cause { return t.whyEdited(leader.partition) }))
 	}
+	if rejected := t.whyRejected(leader); rejected != nil {
+		return rejected
+	}
 	// It is running, so it has either been elected or restarted without being told its role.
 	cause := t.whyRestarted(leader.broker)
 	for _, broker := range state.Names(t.past.assigned[leader.partition].Replicas...) {
@@ -242,6 +246,12 @@ func (t *Tracker) whyRestarted(broker string) Cause {
 func (t *Tracker) whyStale(r replica) Cause {
 	if misled := t.past.misled[r]; misled != nil {
 		return misled.then(t.link(NotDeposed, r.broker))
+	}
+	if rejected := t.whyRejected(r); rejected != nil {
+		return rejected
+	}
+	if stray := t.whyStray(r, math.MaxInt64); stray != nil {
+		return stray
 	}
 	if uninformed := t.whyUninformed(r.broker); uninformed != nil {
 		return join(t.past.deposed[r], uninformed).then(t.link(NotDeposed, r.broker))
@@ -294,6 +304,9 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	if state.Broker(r.broker).Lagging().Has(t.doc, r.partition) {
 		cause = earliest(cause, t.past.lagging[r])
 	}
+	if rejected := t.whyRejected(r); rejected != nil {
+		return earliest(cause, rejected)
+	}
 	if failed != nil || availability.Follows(t.doc, r.broker, leader, r.partition) { // no request would help
 		return cause
 	}
@@ -309,6 +322,9 @@ func (t *Tracker) whyNotFollowing(r replica, leader string) Cause {
 	if epoch := t.past.stored[r.partition].LeaderEpoch; state.Broker(leader).Replica(r.partition).LeaderEpoch().
 		Get(t.doc) >= epoch && leader == t.leaderOf(r.partition) {
 		behind = r.broker
+	}
+	if rejected := t.whyRejected(replica{r.partition, behind}); rejected != nil {
+		return rejected
 	}
 	restarted, uninformed := t.whyRestarted(behind), t.whyUninformed(behind)
 	isInSync := slices.Contains(state.Names(t.past.stored[r.partition].ISR...), r.broker)

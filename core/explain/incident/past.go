@@ -74,6 +74,9 @@ type past struct {
 	keptOut map[replica]Cause // since then, it has been unable to fetch from a working leader
 	damaged map[replica]Cause // its log has lost records other than by following a leader
 
+	rejected map[replica]rejection
+	strays   map[replica]*stray
+
 	notifications    map[string]notification // by znode
 	announced        map[string]string       // by config entity, the znode of its latest notification
 	hasConfigChanges bool                    // whether a broker may have a config to catch up with
@@ -103,6 +106,7 @@ func newPast() past {
 		interrupted: map[string]Cause{}, reassigned: map[string]Cause{}, newEpoch: map[string]Cause{},
 		proposing: map[string]bool{}, lagging: map[replica]Cause{}, deposed: map[replica]Cause{},
 		leftISR: map[replica]Cause{}, keptOut: map[replica]Cause{}, damaged: map[replica]Cause{},
+		rejected: map[replica]rejection{}, strays: map[replica]*stray{},
 	}
 }
 
@@ -144,16 +148,8 @@ func (t *Tracker) prune() {
 		_, isAssigned := p.assigned[partition]
 		return !isAssigned && !state.Znodes.Has(t.doc, view.StateZnode(partition))
 	}
-	deleteKeys(p.stored, isDeleted)
-	deleteKeys(p.lastLeader, isDeleted)
-	deleteKeys(p.decisions, isDeleted)
-	deleteKeys(p.proposing, isDeleted)
-	for _, causes := range []map[string]Cause{p.unclean, p.interrupted, p.reassigned, p.newEpoch} {
-		deleteKeys(causes, isDeleted)
-	}
-	for _, causes := range []map[replica]Cause{p.lagging, p.deposed, p.leftISR, p.keptOut, p.damaged} {
-		deleteKeys(causes, func(r replica) bool { return isDeleted(r.partition) })
-	}
+	p.forgetPartitions(isDeleted)
+	deleteKeys(p.lagging, func(r replica) bool { return isDeleted(r.partition) })
 
 	isGone := func(key string) bool {
 		znode, _, _ := strings.Cut(key, " ")
@@ -167,6 +163,23 @@ func (t *Tracker) prune() {
 		path := strings.Fields(key)
 		return anyReplica.Role().Matches(path) && !state.Node{Path: path}.Exists(t.doc)
 	})
+}
+
+// forgetPartitions drops what has happened to partitions that have been deleted.
+func (p *past) forgetPartitions(isDeleted func(partition string) bool) {
+	deleteKeys(p.stored, isDeleted)
+	deleteKeys(p.lastLeader, isDeleted)
+	deleteKeys(p.decisions, isDeleted)
+	deleteKeys(p.proposing, isDeleted)
+	for _, causes := range []map[string]Cause{p.unclean, p.interrupted, p.reassigned, p.newEpoch} {
+		deleteKeys(causes, isDeleted)
+	}
+	isOfDeleted := func(r replica) bool { return isDeleted(r.partition) }
+	for _, causes := range []map[replica]Cause{p.deposed, p.leftISR, p.keptOut, p.damaged} {
+		deleteKeys(causes, isOfDeleted)
+	}
+	deleteKeys(p.rejected, isOfDeleted)
+	deleteKeys(p.strays, isOfDeleted)
 }
 
 func deleteKeys[K comparable, V any](m map[K]V, applies func(K) bool) {
@@ -305,6 +318,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		} else if e.Accepted {
 			delete(p.misled, r)
 		}
+	case events.LeaderAndIsrRejected:
+		t.rememberRejection(replica{event.Entity, broker}, e)
 	case events.CustomBrokerChange:
 		p.deviations[""] = Cause{t.link(CustomRule, "")}
 	case events.ReassignmentAccepted:
@@ -318,8 +333,13 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		}
 	case events.IsrShrinkProposed, events.IsrExpansionProposed:
 		p.proposing[event.Entity] = true
-	case events.IsrUpdated, events.IsrProposalRejected, events.BecameLeader:
+	case events.IsrUpdated, events.IsrProposalRejected:
 		delete(p.proposing, event.Entity)
+	case events.BecameLeader:
+		delete(p.proposing, event.Entity)
+		t.rememberRole(replica{event.Entity, broker})
+	case events.BecameFollower:
+		t.rememberRole(replica{event.Entity, broker})
 	case events.ZkCreate, events.ZkSetData, events.ZkMulti:
 		if call := e.(events.ZkRequest).Call(); len(event.Diff) > 1 && strings.HasSuffix(call.Path, "/state") {
 			p.lastWriter[call.Path] = call.Client
@@ -371,9 +391,7 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	case anyZnode.Czxid().Matches(path) && diff.After == nil:
 		t.rememberDeletion(event, anyZnode.Keys(path)[0])
 	case anyZnode.Czxid().Matches(path):
-		if broker, ok := strings.CutPrefix(anyZnode.Keys(path)[0], zkdata.BrokerIDsPath+"/"); ok {
-			delete(t.past.sessionEnded, broker)
-		}
+		t.rememberCreation(anyZnode.Keys(path)[0])
 	case anyZnode.Data().Matches(path):
 		t.rememberData(event, anyZnode.Keys(path)[0], anyZnode.Data().Decode(diff.Before))
 	case anyZnode.Mzxid().Matches(path) && diff.After != nil:
@@ -384,8 +402,14 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	case state.UncheckedSinceMS.Matches(path) && diff.After == nil:
 		t.endGap(state.UncheckedSinceMS.Decode(diff.Before))
 	case anyLog.Matches(path):
+		r := replica{anyLog.Keys(path)[1], anyLog.Keys(path)[0]}
 		if anyLog.Decode(diff.After) < anyLog.Decode(diff.Before) && !events.Is[events.LogTruncated](event.Data) {
-			t.rememberDamage(replica{anyLog.Keys(path)[1], anyLog.Keys(path)[0]})
+			t.rememberDamage(r)
+		}
+		if diff.After == nil {
+			delete(t.past.strays, r)
+		} else if s := t.past.strays[r]; s != nil {
+			s.endOffset = min(s.endOffset, anyLog.Decode(diff.After))
 		}
 	case slices.ContainsFunc(faultNodes, func(node state.Node) bool { return node.Matches(path) }):
 		t.past.faults[faultKey(state.Node{Path: path})] = t.blame()
@@ -408,6 +432,15 @@ func (t *Tracker) rememberWrite(event *trace.Event, znode string) {
 	}
 	if t.isByHand(event) {
 		t.rememberEdit(znode)
+	}
+}
+
+func (t *Tracker) rememberCreation(znode string) {
+	if broker, ok := strings.CutPrefix(znode, zkdata.BrokerIDsPath+"/"); ok {
+		delete(t.past.sessionEnded, broker)
+	}
+	if topic := topicOfZnode(znode); znode == zkdata.TopicPath(topic) {
+		t.rememberNewTopic(topic)
 	}
 }
 

@@ -38,6 +38,7 @@ type acknowledgment struct {
 	events.Write
 	broker string
 	event  int
+	offset int64 // of its first record, or a later one if the log has grown since
 	// exposure explains why other replicas were not getting the records at that time, if they were not.
 	exposure Cause
 }
@@ -320,6 +321,7 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 		t.unsettle()
 	}
 	a := acknowledgment{Write: e.Write, broker: e.Broker.String(), event: t.Now().Event}
+	a.offset = state.Broker(a.broker).Log(partition).Get(t.doc) - e.Records
 	switch interruption := t.availability.At(partition, t.position).Interruption(); {
 	case e.Acks == kafka.AcksAll && t.isStaleLeader(replica{partition, a.broker}):
 		isr := state.Names(state.Broker(a.broker).Replica(partition).ISR().Get(t.doc)...)
@@ -412,9 +414,12 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	if leader.String() == a.broker {
 		deposed = since(deposed)
 	}
+	stray := t.whyStray(replica{partition, leader.String()}, a.offset)
 	switch damaged := since(t.past.damaged[replica{partition, leader.String()}]); {
 	case leader.String() != a.broker && t.past.misled[replica{partition, a.broker}] != nil:
 		return t.whyStale(replica{partition, a.broker})
+	case stray != nil:
+		return stray
 	case unclean != nil:
 		return join(damaged.Commands(), unclean)
 	case damaged != nil:

@@ -1,0 +1,90 @@
+package incident
+
+// This file explains why a broker rejects a LeaderAndIsr request, and follows the stray replicas that are the
+// usual reason. A replica is stray if it has outlived its topic, and a new topic has taken the name.
+
+import (
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+)
+
+type stray struct {
+	deletion  Cause // of its topic
+	endOffset int64 // the records before it are those of the earlier topic
+	isAdopted bool  // whether its broker has accepted a role in the new topic for it
+}
+
+// rejection explains why a broker has rejected the LeaderAndIsr request for a leader epoch.
+type rejection struct {
+	leaderEpoch int32
+	cause       Cause
+}
+
+// rememberNewTopic separates a topic that has just been created from a deleted one of the same name.
+func (t *Tracker) rememberNewTopic(topic string) {
+	deletion := t.whyDeleted(topic)
+	if deletion == nil {
+		return
+	}
+	t.past.forgetPartitions(func(partition string) bool { return topicOf(partition) == topic })
+	delete(t.past.lastEdit, topic)
+	for _, broker := range state.Brokers.Names(t.doc) {
+		for _, partition := range state.Broker(broker).Logs().Names(t.doc) {
+			if topicOf(partition) == topic {
+				t.past.strays[replica{partition, broker}] = &stray{
+					deletion: deletion, endOffset: state.Broker(broker).Log(partition).Get(t.doc),
+				}
+			}
+		}
+	}
+}
+
+// rememberRole notes that a broker has accepted a LeaderAndIsr request.
+func (t *Tracker) rememberRole(r replica) {
+	delete(t.past.rejected, r)
+	if s := t.past.strays[r]; s != nil {
+		s.isAdopted = true
+	}
+}
+
+// rememberRejection notes why a broker has rejected a LeaderAndIsr request, unless the request only repeats an
+// earlier one, as those of a new controller do.
+func (t *Tracker) rememberRejection(r replica, e events.LeaderAndIsrRejected) {
+	own, stored := state.Broker(r.broker).Replica(r.partition), t.past.stored[r.partition]
+	isRepeated := e.LeaderEpoch == e.CurrentEpoch && own.Leader().Get(t.doc) == stored.Leader
+	isStale := e.Error == kafka.STALE_CONTROLLER_EPOCH // Kafka has no other code for a stale leader epoch
+	hasOtherID := e.Error == kafka.INCONSISTENT_TOPIC_ID
+	s, edited := t.past.strays[r], t.past.lastEdit[topicOf(r.partition)]
+	var cause Cause
+	switch {
+	case s != nil && (hasOtherID || isStale && !s.isAdopted):
+		cause = s.deletion.then(t.link(StrayRejects, r.broker))
+	case hasOtherID:
+		cause = edited.then(t.link(OtherTopicID, r.broker))
+	case isStale && !isRepeated:
+		cause = edited.then(t.link(EpochNotNewer, r.broker))
+	default:
+		return
+	}
+	t.past.rejected[r] = rejection{e.LeaderEpoch, cause}
+}
+
+// whyRejected explains why a broker has rejected the request for its partition's present leader epoch, if it has.
+func (t *Tracker) whyRejected(r replica) Cause {
+	latest, ok := t.past.rejected[r]
+	if !ok || latest.leaderEpoch != t.past.stored[r.partition].LeaderEpoch ||
+		!state.Broker(r.broker).Replica(r.partition).Exists(t.doc) { // it has restarted
+		return nil
+	}
+	return latest.cause
+}
+
+// whyStray explains why a broker treats an offset of a partition as part of an earlier topic, if it does. Until it has
+// a role in the new topic, that holds for every offset.
+func (t *Tracker) whyStray(r replica, offset int64) Cause {
+	if s := t.past.strays[r]; s != nil && (!s.isAdopted || offset < s.endOffset) {
+		return s.deletion.then(t.link(StrayInUse, r.broker))
+	}
+	return nil
+}
