@@ -139,15 +139,16 @@ defects:
     zh: 失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。依据是 KafkaController.onPartitionReassignment 的源码。
   stray-replica:
     en: >-
-      If a broker misses the StopReplica request that ends a reassignment, because it is offline or the controller is
-      replaced, it keeps the replica even after the topic is deleted. For a new topic of that name, it then rejects
-      LeaderAndIsr or reuses the old log, which can lose records. Recorded on real Kafka as stray-replica. The fix
-      deletes the replica with its topic. A broker that misses that too keeps it until it gets a replica of the new
-      topic, and needs topic IDs (protocol version 2.8) to tell the two apart.
-    zh: 如果 Broker 因离线或 Controller 切换而没有收到重分配结束时的 StopReplica 请求，即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它会拒绝 LeaderAndIsr 请求，或者沿用旧日志，从而可能丢失消息。已在真实 Kafka 上录制，见 stray-replica。开启修复后，该副本会随 Topic 一起删除；如果 Broker 连 Topic 的删除也错过了，就要等到分配了新 Topic 的副本时才会删除，并且需要 Topic ID（协议版本 2.8）来区分新旧。
+      A broker misses the StopReplica request that ends a reassignment if it is offline or the controller is replaced.
+      It then keeps the replica, even after the topic is deleted. For a new topic of that name, it rejects
+      LeaderAndIsr, or counts as in sync with the old topic's records in place of the new ones. Recorded on real Kafka
+      as stray-replica. With the fix, a broker deletes such a replica when it hears of the topic's deletion, or later
+      if its log has the old topic's ID. If neither applies, the bug remains.
+    zh: 如果 Broker 离线或者 Controller 发生切换，Broker 可能收不到重分配结束时的 StopReplica 请求，于是即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它要么拒绝 LeaderAndIsr 请求，要么拿旧 Topic 的消息充数，被当成同步副本。已在真实 Kafka 上录制，见 stray-replica。开启修复后，Broker 得知 Topic 被删除时就会删掉这样的副本；如果日志中记有旧 Topic 的 ID，事后也能识别。两个条件都不满足时，问题依然存在。
   disk-failure-under-new-replica:
     en: >-
       After a disk failure, the controller sends LeaderAndIsr to find out which of the broker's replicas have failed.
-      It leaves out those that a reassignment has added and that are still in the state NewReplica. If one of them is
-      the leader, no other is elected. Recorded on real Kafka as disk-failure-under-new-replica.
-    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉由重分配添加、仍处于 NewReplica 状态的副本。如果这样的副本恰好是 Leader，就不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。
+      It leaves out those that an unfinished reassignment has added (state NewReplica). Such a replica can already
+      have joined the ISR and become the leader, and then no other is elected. Recorded on real Kafka as
+      disk-failure-under-new-replica. With the fix, the controller asks about these replicas too.
+    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，此时就不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。开启修复后，Controller 也会检查这些副本。

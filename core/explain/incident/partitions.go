@@ -4,7 +4,6 @@ package incident
 
 import (
 	"maps"
-	"math"
 	"slices"
 
 	"controllerscope/core/explain/availability"
@@ -250,8 +249,8 @@ func (t *Tracker) whyStale(r replica) Cause {
 	if rejected := t.whyRejected(r); rejected != nil {
 		return rejected
 	}
-	if stray := t.whyStray(r, math.MaxInt64); stray != nil {
-		return stray
+	if t.isUnadoptedStray(r) {
+		return t.whyStray(r, 0)
 	}
 	if uninformed := t.whyUninformed(r.broker); uninformed != nil {
 		return join(t.past.deposed[r], uninformed).then(t.link(NotDeposed, r.broker))

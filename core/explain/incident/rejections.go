@@ -7,6 +7,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 )
 
 type stray struct {
@@ -24,7 +25,7 @@ type rejection struct {
 // rememberNewTopic separates a topic that has just been created from a deleted one of the same name.
 func (t *Tracker) rememberNewTopic(topic string) {
 	deletion := t.whyDeleted(topic)
-	if deletion == nil {
+	if deletion == nil || t.past.edited[zkdata.TopicPath(topic)].isLaterThan(deletion) {
 		return
 	}
 	t.past.forgetPartitions(func(partition string) bool { return topicOf(partition) == topic })
@@ -78,6 +79,11 @@ func (t *Tracker) whyRejected(r replica) Cause {
 		return nil
 	}
 	return latest.cause
+}
+
+func (t *Tracker) isUnadoptedStray(r replica) bool {
+	s := t.past.strays[r]
+	return s != nil && !s.isAdopted
 }
 
 // whyStray explains why a broker treats an offset of a partition as part of an earlier topic, if it does. Until it has

@@ -418,8 +418,8 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	switch damaged := since(t.past.damaged[replica{partition, leader.String()}]); {
 	case leader.String() != a.broker && t.past.misled[replica{partition, a.broker}] != nil:
 		return t.whyStale(replica{partition, a.broker})
-	case stray != nil:
-		return stray
+	case stray != nil && (unclean == nil || t.isUnadoptedStray(replica{partition, leader.String()})):
+		return stray // such a replica can make itself the leader, which only looks like an unclean election
 	case unclean != nil:
 		return join(damaged.Commands(), unclean)
 	case damaged != nil:

@@ -199,12 +199,8 @@ func reportedLogError(err kafka.Error) kafka.Error {
 // was rejected. It then completes waiting fetches and starts new ones.
 func (b *Broker) afterLeaderAndIsr(r request.LeaderAndIsr) {
 	for _, x := range r.Partitions {
-		switch p := b.partitions[x.TopicPartition]; {
-		case p == nil:
-		case p.log == nil && p.role != state.RoleOffline:
+		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != state.RoleOffline {
 			b.markOffline(p)
-		case b.env.Fix(env.FixStrayReplica): // a new log cannot wait for a second request to get its topic ID
-			p.checkOrSetTopicID(x.TopicID)
 		}
 	}
 	b.flushSessions()

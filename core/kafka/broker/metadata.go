@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -33,6 +34,9 @@ func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlR
 		response.Error = kafka.STALE_CONTROLLER_EPOCH
 	default:
 		b.updateCache(r)
+		if b.env.Fix(env.FixStrayReplica) {
+			b.deleteStrays(r)
+		}
 	}
 	return response
 }

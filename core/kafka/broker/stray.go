@@ -7,45 +7,35 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
-// Strays returns the local replicas that the topic deletions in a request would leave behind, if
-// env.FixStrayReplica is on.
-func (b *Broker) Strays(r request.UpdateMetadata) (strays []kafka.TopicPartition) {
-	if !b.env.Fix(env.FixStrayReplica) {
-		return nil
+// deleteStrays deletes the local replicas that the topic deletions in a request would leave behind. It cannot wait
+// for the lock, so it does nothing while an earlier request is still being handled.
+func (b *Broker) deleteStrays(r request.UpdateMetadata) {
+	if b.locked {
+		return
 	}
 	for _, x := range r.Partitions {
 		if isDeleted(&x) && b.disk.onlineLog(x.TopicPartition) != nil && !slices.Contains(x.Replicas, b.config.ID) {
-			strays = append(strays, x.TopicPartition)
+			b.deleteStray(x.TopicPartition)
+			b.flushSessions()
+			b.sendFetches()
 		}
 	}
-	return strays
 }
 
-// DeleteStrays deletes the replicas that [Broker.Strays] has returned. It can block, and must run on a thread.
-func (b *Broker) DeleteStrays(strays []kafka.TopicPartition) {
-	b.lock()
-	defer b.unlock()
-	for _, tp := range strays {
-		b.deleteStray(tp)
-	}
-	b.flushSessions()
-	b.sendFetches()
-}
-
-// isOfEarlierTopic reports whether x creates a replica whose log already exists with another topic ID. That finds
-// the strays of a broker that has missed the deletion too. The ID alone is not enough: a topic also gets a new one
-// if its znode is overwritten (KAFKA-14190).
+// isOfEarlierTopic reports whether the local log of x has another topic ID, and cannot be needed. The ID alone is not
+// enough, because a topic also gets a new one if its znode is overwritten (KAFKA-14190).
 func (b *Broker) isOfEarlierTopic(x request.LeaderAndIsrPartition) bool {
 	l := b.disk.onlineLog(x.TopicPartition)
-	return x.IsNew && l != nil && !l.TopicID.IsZero() && !x.TopicID.IsZero() && l.TopicID != x.TopicID
+	hasOtherID := l != nil && !l.TopicID.IsZero() && !x.TopicID.IsZero() && l.TopicID != x.TopicID
+	isNewPartition := x.IsNew && x.LeaderEpoch == 0
+	return hasOtherID && (isNewPartition || !slices.Contains(x.ISR, b.config.ID))
 }
 
-// deleteStray deletes a replica, unless its directory is offline. The caller must hold the lock.
+// deleteStray deletes a replica whose directory is online.
 func (b *Broker) deleteStray(tp kafka.TopicPartition) {
 	p := b.partitions[tp]
 	if p != nil {

@@ -46,7 +46,7 @@ func (s *Server) handle(r request.Request, reply func(request.Response)) {
 	}
 	switch r := r.(type) {
 	case request.UpdateMetadata:
-		s.updateMetadata(r, reply)
+		reply(s.broker.HandleUpdateMetadata(r))
 	case request.LeaderAndIsr:
 		s.goHandler(func() { reply(s.broker.HandleLeaderAndIsr(r)) })
 	case request.StopReplica:
@@ -118,19 +118,6 @@ func (s *Server) logDirPath(index int) string {
 		return paths[0] + "-" + strconv.Itoa(index)
 	}
 	return paths[index]
-}
-
-// updateMetadata needs a thread only to delete stray replicas, which Kafka does not do.
-func (s *Server) updateMetadata(r request.UpdateMetadata, reply func(request.Response)) {
-	response, strays := s.broker.HandleUpdateMetadata(r), s.broker.Strays(r)
-	if response.Error != kafka.NONE || len(strays) == 0 {
-		reply(response)
-		return
-	}
-	s.goHandler(func() {
-		s.broker.DeleteStrays(strays)
-		reply(response)
-	})
 }
 
 // goHandler runs body on a new thread named api-N, using the lowest free N.

@@ -470,7 +470,7 @@ until idle
 	Fix: env.FixOfflineTarget,
 }, {
 	Name:   "stray-replica",
-	Breaks: []string{"leader-role-applied", "committed-records-kept", "isr-in-assignment"},
+	Breaks: []string{"leader-role-applied", "reassignment-finishes", "isr-in-assignment"},
 	// See Partition.checkOrSetTopicId, and kafkaplay's recording of the same name.
 	Reason: "A broker misses the StopReplica request that ends a reassignment, so the topic's deletion skips its " +
 		"replica. That replica's topic ID or leader epoch makes it reject LeaderAndIsr for a new topic of that name.",
@@ -483,9 +483,9 @@ broker pause 1
 zk expire 1
 reassign t0-0 [0]
 until idle
-topic delete t0
-until idle
 broker resume 1
+until idle
+topic delete t0
 until idle
 topic create t0 [1]
 until idle

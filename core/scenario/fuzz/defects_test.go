@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
@@ -77,21 +78,28 @@ until idle
 }
 
 func TestStrayReplicaFixKeepsRecords(t *testing.T) {
-	const setup = "fix.stray-replica on; broker start 0; until idle; broker start 1; topic create t [1,0]; " +
-		"until idle; produce t-0 5 acks=all; until idle; "
-	const recreation = "topic delete t; until idle; topic create t [0]; until idle; produce t-0 2 acks=all; until idle; "
+	const (
+		// The reordering gives both logs their topic ID, which they take from their second LeaderAndIsr request.
+		setup = "fix.stray-replica on; broker start 0; until idle; broker start 1; topic create t [0,1]; until idle; " +
+			"reassign t-0 [1,0]; until idle; elect preferred t-0; until idle; produce t-0 5 acks=all; until idle; "
+		move     = "until idle; reassign t-0 [0]; until idle; "
+		recreate = "until idle; topic delete t; until idle; topic create t [0]; until idle; " +
+			"produce t-0 2 acks=all; until idle; "
+		onlyDeleted = "; clock 1m; expect producer[produce].lost = 5"
+		isGone      = "expect not broker[1].log[t-0]"
+	)
 	for name, script := range map[string]string{
-		"the stray still leads": "broker pause 1; zk expire 1; until idle; reassign t-0 [0]; until idle; " +
-			"broker resume 1; until idle; " + recreation + "produce t-0 broker=1",
-		"the stray is only on disk": "broker kill 1; until idle; reassign t-0 [0]; until idle; broker start 1; " +
-			"until idle; " + recreation + "reassign t-0 [1]",
+		"the stray still leads": "broker pause 1; zk expire 1; " + move + "broker resume 1; " + recreate +
+			"produce t-0 broker=1" + onlyDeleted,
+		"the stray is only on disk": "broker kill 1; " + move + "broker start 1; " + recreate + isGone,
+		"the broker misses the deletion": "broker kill 1; " + move + recreate + "broker start 1; until idle; " +
+			"reassign t-0 [0,1]; until event.name = ReplicaDeleted and event.args.stray" + onlyDeleted,
 		"a live topic gets a new ID": `zk set /brokers/topics/t {"version":2,"partitions":{"0":[1,0]}}; ` +
-			"zk delete /controller",
+			"zk delete /controller; clock 1m; expect broker[0].log[t-0] = 5; expect broker[1].log[t-0] = 5",
 	} {
-		script = strings.ReplaceAll(setup+script+"; clock 1m; expect not producer[app].lost > 0", "; ", "\n")
-		result, err := fuzz.Fuzzer{NewStore: emulator}.Check(script, 1)
-		require.NoError(t, err, name)
-		require.Empty(t, result.Violations, name)
+		result, err := fuzz.Fuzzer{NewStore: emulator}.Check(strings.ReplaceAll(setup+script, "; ", "\n"), 1)
+		assert.NoError(t, err, name)
+		assert.Empty(t, result.Violations, name)
 	}
 }
 
