@@ -29,6 +29,16 @@ func (sim *Simulation) Settled() bool {
 			return false
 		}
 	}
+	// So does a controller, whose next attempt will succeed if the broker is up.
+	brokers := sim.Brokers()
+	for _, from := range brokers {
+		isAwaited := func(to kafka.BrokerID) bool {
+			return sim.Started(to) && sim.Server(from).Controller().HasRequestsFor(to)
+		}
+		if sim.Started(from) && slices.ContainsFunc(brokers, isAwaited) {
+			return false
+		}
+	}
 	for _, p := range sim.processes {
 		if s := p.session(); p.paused || s != nil && s.server == state.SessionDisconnected {
 			return false

@@ -160,6 +160,12 @@ func (m *channelManager) sendNext(to kafka.BrokerID) {
 	})
 }
 
+// HasRequestsFor reports whether the channel to a broker has requests that are queued or in flight.
+func (c *Controller) HasRequestsFor(id kafka.BrokerID) bool {
+	ch := c.channelManager.channels[id]
+	return ch != nil && len(ch.queue) > 0
+}
+
 // retry drops the connection and resends the request on a new one after retryBackoffMS.
 func (m *channelManager) retry(to kafka.BrokerID, ch *channel, q queuedRequest) {
 	m.net.Drop(ch.conn)
