@@ -152,3 +152,10 @@ defects:
       have joined the ISR and become the leader, and then no other is elected. Recorded on real Kafka as
       disk-failure-under-new-replica. With the fix, the controller asks about these replicas too.
     zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，此时就不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。开启修复后，Controller 也会检查这些副本。
+  leader-ignores-removed-replica:
+    en: >-
+      At the end of a reassignment, the controller first sends the leader the new assignment, and then removes the old
+      replicas from the ISR. In between, the leader no longer waits for them. If the controller and the leader both
+      fail at that point, an old replica can be elected, and records written with acks=all are lost. Confirmed from the
+      source of Partition.maybeIncrementLeaderHW. With the fix, the leader waits for the whole ISR.
+    zh: 重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 已不再等待旧副本。如果 Controller 和 Leader 恰好都在此时故障，旧副本可能当选，用 acks=all 写入的消息就会丢失。依据是 Partition.maybeIncrementLeaderHW 的源码。开启修复后，Leader 会等待 ISR 中的所有副本。

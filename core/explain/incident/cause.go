@@ -79,6 +79,7 @@ const (
 	LeaderUnknown  Reason = "leader-unknown"  // the brokers that the producer asks do not name the leader
 	Unreplicated   Reason = "unreplicated"    // Broker acknowledged records that its successor never got
 	OwnISR         Reason = "own-isr"         // Broker, a stale leader, needs only Peers to acknowledge acks=all
+	Unassigned     Reason = "unassigned"      // Broker does not wait for Peers, which are in its ISR but not assigned
 	Unconfirmed    Reason = "unconfirmed"     // with acks=0, a record counts as written once it is sent
 	OnlyInSync     Reason = "only-in-sync"    // Broker was the whole ISR when it lost records
 	ElectedWithout Reason = "elected-without" // Broker was still in the ISR after losing records

@@ -50,6 +50,10 @@ func TestCauses(t *testing.T) {
 			`"isr":[1,2]}; until idle; zk delete /controller; clock 1m`,
 		incident.StaleLeader, []string{"/brokers/topics/t/partitions/0/state"}, incident.EpochNotNewer,
 	}, {
+		"reassign t-0 [0,1]; until idle; elect preferred t-0; until idle; producer start p t-0 acks=all; clock 2s; " +
+			"reassign t-0 [0]; until event.name = ControlRequestSent; broker isolate 0; clock 19s",
+		incident.LostRecords, []string{"t-0", "broker 0"}, incident.Unassigned,
+	}, {
 		"zk set /controller_epoch abc; until idle; broker kill 0; clock 1m",
 		incident.NoController, []string{"/controller_epoch", "broker 0"}, incident.Error,
 	}, {

@@ -135,7 +135,11 @@ func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 func (b *Broker) resetFollowers(p *partition) {
 	wasLeader, old := p.role == state.RoleLeader, p.followers
 	p.followers = map[kafka.BrokerID]*followerState{}
-	for _, r := range kafka.Without(p.assignment.Replicas, []kafka.BrokerID{b.config.ID}) {
+	replicas := p.assignment.Replicas
+	if b.env.Fix(env.FixUnassignedIsr) {
+		replicas = slices.Concat(replicas, kafka.Without(p.isr, replicas))
+	}
+	for _, r := range kafka.Without(replicas, []kafka.BrokerID{b.config.ID}) {
 		f := &followerState{endOffset: -1}
 		if wasLeader && old[r] != nil {
 			f = old[r]

@@ -102,7 +102,8 @@ func (p *partition) changes(path state.ReplicaPath) state.Changes {
 	case p.role == state.RoleOffline:
 		return state.Changes{path.Unset(), path.Role().Set(p.role)}
 	}
-	unassigned := kafka.Without(p.isr, p.assignment.Replicas)
+	isAwaited := func(r kafka.BrokerID) bool { return p.followers[r] != nil } // see env.FixUnassignedIsr
+	unassigned := slices.DeleteFunc(kafka.Without(p.isr, p.assignment.Replicas), isAwaited)
 	changes := state.Changes{
 		path.Role().Set(p.role),
 		path.Leader().Set(p.leader),

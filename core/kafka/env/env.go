@@ -120,12 +120,14 @@ const (
 	FixStrayReplica = "stray-replica"
 	// After a log directory failure, the controller also asks about the replicas that a reassignment is adding.
 	FixNewReplicaLogDir = "new-replica-log-dir"
+	// A leader waits for every member of the ISR, even one that a reassignment has already taken off its assignment.
+	FixUnassignedIsr = "unassigned-isr"
 )
 
 // Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
 	return append(GalleryFixes(), FixAddPartitionsVersion, FixClearIneligible, FixLeaderlessElection,
-		FixNewReplicaLogDir, FixOfflineTarget, FixRetargetShrinksFirst, FixStrayReplica)
+		FixNewReplicaLogDir, FixOfflineTarget, FixRetargetShrinksFirst, FixStrayReplica, FixUnassignedIsr)
 }
 
 // GalleryFixes returns the fixes whose bugs have a story in the site's bug gallery.

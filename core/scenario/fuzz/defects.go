@@ -513,4 +513,23 @@ logdir fail 1 0
 until idle
 `,
 	Fix: env.FixNewReplicaLogDir,
+}, {
+	Name:   "leader-ignores-removed-replica",
+	Breaks: []string{"committed-records-kept"},
+	// See KafkaController.moveReassignedPartitionLeaderIfRequired, Partition.maybeIncrementLeaderHW.
+	Reason: "The end of a reassignment takes the old replicas off the leader's assignment before it removes them " +
+		"from the ISR. In between, the leader commits records without them, although they can still be elected.",
+	Script: `broker start 0
+until idle
+broker start 1
+topic create t0 [0,1]
+until idle
+producer start p0 t0-0 acks=all
+wait 2s
+reassign t0-0 [0]
+until event.name = ControlRequestSent
+broker isolate 0
+until idle
+`,
+	Fix: env.FixUnassignedIsr,
 }}

@@ -77,6 +77,14 @@ until idle
 	require.Contains(t, result.Violations, "leaders-rebalanced t-1")
 }
 
+func TestNothingIsViolatedWhileTheControllerRetries(t *testing.T) {
+	const script = "broker start 0; until idle; broker start 1; until idle; broker start 2; " +
+		"until event.name = ControlRequestSent; drop net.0>1#2; until idle; topic create t [1]; until idle"
+	result, err := fuzz.Fuzzer{NewStore: emulator}.Check(strings.ReplaceAll(script, "; ", "\n"), 1)
+	require.NoError(t, err)
+	require.Empty(t, result.Violations)
+}
+
 func TestStrayReplicaFixKeepsRecords(t *testing.T) {
 	const (
 		// The reordering gives both logs their topic ID, which they take from their second LeaderAndIsr request.
