@@ -139,23 +139,24 @@ defects:
     zh: 失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。依据是 KafkaController.onPartitionReassignment 的源码。
   stray-replica:
     en: >-
-      A broker misses the StopReplica request that ends a reassignment if it is offline or the controller is replaced.
-      It then keeps the replica, even after the topic is deleted. For a new topic of that name, it rejects
-      LeaderAndIsr, or counts as in sync with the old topic's records in place of the new ones. Recorded on real Kafka
-      as stray-replica. With the fix, a broker deletes such a replica when it hears of the topic's deletion, or later
-      if its log has the old topic's ID. If neither applies, the bug remains.
-    zh: 如果 Broker 离线或者 Controller 发生切换，Broker 可能收不到重分配结束时的 StopReplica 请求，于是即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它要么拒绝 LeaderAndIsr 请求，要么拿旧 Topic 的消息充数，被当成同步副本。已在真实 Kafka 上录制，见 stray-replica。开启修复后，Broker 得知 Topic 被删除时就会删掉这样的副本；如果日志中记有旧 Topic 的 ID，事后也能识别。两个条件都不满足时，问题依然存在。
+      A broker can miss the StopReplica request that ends a reassignment, if it is offline or the controller is
+      replaced. It then keeps the replica, even after the topic is deleted. For a new topic of that name, it either
+      rejects LeaderAndIsr or reuses the old log, so that old records take the place of new ones. Recorded on real Kafka
+      as stray-replica. The fix is partial. A broker deletes such a replica when it processes the topic's deletion, or
+      when it is asked to create that replica and finds a log with another topic ID. It can miss both.
+    zh: 如果 Broker 离线或者 Controller 发生切换，Broker 可能收不到重分配结束时的 StopReplica 请求，于是即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它要么拒绝 LeaderAndIsr 请求，要么沿用旧日志，导致旧消息顶替新消息。已在真实 Kafka 上录制，见 stray-replica。这个修复并不彻底：Broker 在处理 Topic 删除时，或者在新建该副本却发现日志的 Topic ID 不同时，会删除残留副本，但这两个时机都可能错过。
   disk-failure-under-new-replica:
     en: >-
       After a disk failure, the controller sends LeaderAndIsr to find out which of the broker's replicas have failed.
-      It leaves out those that an unfinished reassignment has added (state NewReplica). Such a replica can already
-      have joined the ISR and become the leader, and then no other is elected. Recorded on real Kafka as
-      disk-failure-under-new-replica. With the fix, the controller asks about these replicas too.
-    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，此时就不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。开启修复后，Controller 也会检查这些副本。
+      It leaves out the replicas that an unfinished reassignment has added (state NewReplica). Such a replica can
+      already have joined the ISR and become the leader. If its disk fails, no other leader is elected. Recorded on
+      real Kafka as disk-failure-under-new-replica. With the fix, the controller asks about these replicas too.
+    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，它的磁盘故障后不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。开启修复后，Controller 也会检查这些副本。
   leader-ignores-removed-replica:
     en: >-
       At the end of a reassignment, the controller first sends the leader the new assignment, and then removes the old
-      replicas from the ISR. In between, the leader no longer waits for them. If the controller and the leader both
-      fail at that point, an old replica can be elected, and records written with acks=all are lost. Confirmed from the
-      source of Partition.maybeIncrementLeaderHW. With the fix, the leader waits for the whole ISR.
-    zh: 重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 已不再等待旧副本。如果 Controller 和 Leader 恰好都在此时故障，旧副本可能当选，用 acks=all 写入的消息就会丢失。依据是 Partition.maybeIncrementLeaderHW 的源码。开启修复后，Leader 会等待 ISR 中的所有副本。
+      replicas from the ISR. In between, the leader commits records that they have not copied. If the controller stops
+      at that point and the leader fails later, an old replica can be elected, and records written with acks=all are
+      lost. Confirmed from the source of Partition.updateAssignmentAndIsr and maybeIncrementLeaderHW. With the fix,
+      the leader waits for the whole ISR before it commits.
+    zh: 重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好停在这里，随后 Leader 又发生故障，旧副本可能当选，用 acks=all 写入的消息就会丢失。依据是 Partition.updateAssignmentAndIsr 和 maybeIncrementLeaderHW 的源码。开启修复后，Leader 会等 ISR 中所有副本同步后再提交。

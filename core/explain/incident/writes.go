@@ -322,11 +322,12 @@ func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknow
 	}
 	a := acknowledgment{Write: e.Write, broker: e.Broker.String(), event: t.Now().Event}
 	a.offset = state.Broker(a.broker).Log(partition).Get(t.doc) - e.Records
-	unassigned := state.Names(state.Broker(a.broker).Replica(partition).Unassigned().Get(t.doc)...)
+	unassigned := state.Broker(a.broker).Replica(partition).Unassigned().Get(t.doc)
+	electable := state.Names(kafka.Without(unassigned, kafka.Without(unassigned, t.past.stored[partition].ISR))...)
 	switch interruption := t.availability.At(partition, t.position).Interruption(); {
-	case e.Acks == kafka.AcksAll && len(unassigned) > 0:
+	case e.Acks == kafka.AcksAll && len(electable) > 0:
 		a.exposure = join(t.past.reassigned[partition], t.whyNoControl().Commands()).
-			then(t.link(Unassigned, a.broker, unassigned...))
+			then(t.link(Unassigned, a.broker, electable...))
 	case e.Acks == kafka.AcksAll && t.isStaleLeader(replica{partition, a.broker}):
 		isr := state.Names(state.Broker(a.broker).Replica(partition).ISR().Get(t.doc)...)
 		a.exposure = t.whyMisdirected(replica{partition, a.broker}).then(t.link(OwnISR, a.broker, isr...))

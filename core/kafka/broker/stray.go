@@ -26,13 +26,12 @@ func (b *Broker) deleteStrays(r request.UpdateMetadata) {
 	}
 }
 
-// isOfEarlierTopic reports whether the local log of x has another topic ID, and cannot be needed. The ID alone is not
-// enough, because a topic also gets a new one if its znode is overwritten (KAFKA-14190).
+// isOfEarlierTopic reports whether x creates a replica whose log already exists with another topic ID. A topic also
+// gets a new ID if its znode is overwritten (KAFKA-14190), so a log that may hold its records does not count.
 func (b *Broker) isOfEarlierTopic(x request.LeaderAndIsrPartition) bool {
 	l := b.disk.onlineLog(x.TopicPartition)
 	hasOtherID := l != nil && !l.TopicID.IsZero() && !x.TopicID.IsZero() && l.TopicID != x.TopicID
-	isNewPartition := x.IsNew && x.LeaderEpoch == 0
-	return hasOtherID && (isNewPartition || !slices.Contains(x.ISR, b.config.ID))
+	return hasOtherID && x.IsNew && (x.LeaderEpoch == 0 || !slices.Contains(x.ISR, b.config.ID))
 }
 
 // deleteStray deletes a replica whose directory is online.

@@ -160,10 +160,11 @@ func (m *channelManager) sendNext(to kafka.BrokerID) {
 	})
 }
 
-// HasRequestsFor reports whether the channel to a broker has requests that are queued or in flight.
+// HasRequestsFor reports whether the channel to a broker has requests that are queued or in flight, and that can
+// be sent; see hasNullHost.
 func (c *Controller) HasRequestsFor(id kafka.BrokerID) bool {
 	ch := c.channelManager.channels[id]
-	return ch != nil && len(ch.queue) > 0
+	return ch != nil && len(ch.queue) > 0 && !hasNullHost(ch.queue[0].request)
 }
 
 // retry drops the connection and resends the request on a new one after retryBackoffMS.
