@@ -29,7 +29,7 @@ func (sim *Simulation) Settled() bool {
 			return false
 		}
 	}
-	// So does a controller, whose next attempt will succeed if the broker is up.
+	// A controller retries in the background too, and its next attempt will succeed if the broker is up.
 	brokers := sim.Brokers()
 	for _, from := range brokers {
 		isAwaited := func(to kafka.BrokerID) bool {

@@ -116,7 +116,7 @@ const (
 	// A reassignment is not completed until one of its target replicas is online, and so can lead (compare KIP-841).
 	FixOfflineTarget = "offline-target"
 	// A broker that hears of a topic's deletion also deletes the replicas that are no longer assigned to it. If it has
-	// missed that, it deletes one only when asked to create it anew, and its log has another topic ID (compare KIP-516).
+	// missed that, it deletes one when asked to create it, if the log has another topic ID (compare KIP-516).
 	FixStrayReplica = "stray-replica"
 	// After a log directory failure, the controller also asks about the replicas that a reassignment is adding.
 	FixNewReplicaLogDir = "new-replica-log-dir"
