@@ -151,7 +151,9 @@
       mark: ['added :=', 'deleted :=', 'return c.onNewPartitionCreation']
     - {in: controller.Controller.onNewPartitionCreation}
 - event: LogDirFailureReceived
-  code: [{in: controller.Controller.processLogDirEventNotification, mark: ['err = c.replicaStateMachine']}]
+  code:
+    - {in: controller.Controller.processLogDirEventNotification, mark: ['err = c.onBrokerLogDirFailure']}
+    - {in: controller.Controller.onBrokerLogDirFailure, mark: ['err := c.replicaStateMachine']}
 - event: ReplicasWentOffline
   code:
     - in: controller.Controller.onReplicasBecomeOffline
@@ -318,6 +320,9 @@
   code:
     - {in: broker.Broker.becomeLeaderOrFollower, mark: ['default:', 'codes[i] = b.makeFollower']}
     - {in: broker.Broker.makeFollower, mark: ['p.role, p.leader']}
+- event: ReplicaDeleted
+  when: {stray: true}
+  code: [{in: broker.Broker.deleteStrays}, {in: broker.Broker.isOfEarlierTopic}]
 - event: ReplicaDeleted
   code:
     - {in: broker.Broker.stopReplica, mark: ['if x.Delete']}
