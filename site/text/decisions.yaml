@@ -322,7 +322,9 @@
     - {in: broker.Broker.makeFollower, mark: ['p.role, p.leader']}
 - event: ReplicaDeleted
   when: {stray: true}
-  code: [{in: broker.Broker.deleteStrays}, {in: broker.Broker.isOfEarlierTopic}]
+  code:
+    - {in: broker.Broker.deleteStrays, mark: ['if isDeleted']}
+    - {in: broker.Broker.isOfEarlierTopic, mark: ['return hasOtherID']}
 - event: ReplicaDeleted
   code:
     - {in: broker.Broker.stopReplica, mark: ['if x.Delete']}
