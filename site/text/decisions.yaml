@@ -214,6 +214,8 @@
     - {in: controller.replicaStateMachine.doRemoveReplicasFromIsr, mark: ['shrunk :=']}
 - event: IsrShrinkProposed
   code: [{in: broker.Broker.maybeShrinkISR, mark: ['lags :=', 'if p.proposal == nil']}]
+- event: IsrShrinkFailed
+  code: [{in: broker.Broker.isrCheckFailure, mark: ['return p.proposal == nil']}]
 - event: IsrExpansionProposed
   code: [{in: broker.Broker.maybeExpandISR, mark: ['if p.proposal', 'b.propose']}]
 - event: IsrProposalChecked

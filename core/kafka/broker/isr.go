@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 )
 
@@ -43,9 +44,51 @@ func (b *Broker) maybeShrinkISR() {
 			shrunk[tp] = slices.DeleteFunc(slices.Clone(p.isr), lags)
 		}
 	}
-	for _, tp := range slices.SortedFunc(maps.Keys(shrunk), kafka.ComparePartitions) {
-		b.propose(b.partitions[tp], shrunk[tp])
+	if len(shrunk) == 0 {
+		return
 	}
+	failed, unchecked := b.isrCheckFailure()
+	for _, tp := range slices.SortedFunc(maps.Keys(shrunk), kafka.ComparePartitions) {
+		if unchecked[tp] {
+			b.reportFailedShrink(b.partitions[tp], shrunk[tp], failed)
+		} else {
+			b.propose(b.partitions[tp], shrunk[tp])
+		}
+	}
+}
+
+// isrCheckFailure returns the partition at which Kafka's check for lagging followers throws an
+// exception, if any, and the partitions that the check therefore never completes.
+//
+// Partition.isFollowerOutOfSync throws for an ISR member that is not assigned (KAFKA-9672). Nothing
+// catches that before it ends ReplicaManager.maybeShrinkIsr, so the partitions that come later in
+// the broker's hash table keep their lagging followers too.
+func (b *Broker) isrCheckFailure() (failed *partition, unchecked map[kafka.TopicPartition]bool) {
+	order := kafka.PartitionKeys(kafka.Scala, b.partitions, nil)
+	i := slices.IndexFunc(order, func(tp kafka.TopicPartition) bool {
+		p := b.partitions[tp]
+		return p.proposal == nil && len(p.unassigned()) > 0
+	})
+	if i < 0 {
+		return nil, nil
+	}
+	unchecked = map[kafka.TopicPartition]bool{}
+	for _, tp := range order[i:] {
+		unchecked[tp] = true
+	}
+	return b.partitions[order[i]], unchecked
+}
+
+// reportFailedShrink traces that p keeps its ISR, because the check has ended at the partition failed.
+// The check fails again at every interval, which is not traced until the high watermark has moved.
+func (b *Broker) reportFailedShrink(p *partition, inSync []kafka.BrokerID, failed *partition) {
+	if b.trace.Enabled() && !p.shrinkFailed {
+		b.trace.Emit(p.tp.String(), events.IsrShrinkFailed{
+			Lagging: kafka.Without(p.isr, inSync), Partition: failed.tp.String(),
+			Unassigned: failed.unassigned()[0],
+		})
+	}
+	p.shrinkFailed = true
 }
 
 // isBehind reports whether a replica is a follower that has not fetched the leader's entire log.
@@ -87,6 +130,6 @@ func (b *Broker) advanceHighWatermark(p *partition) bool {
 	if hw <= p.log.HighWatermark {
 		return false
 	}
-	p.log.HighWatermark = hw
+	p.log.HighWatermark, p.shrinkFailed = hw, false
 	return true
 }

@@ -31,6 +31,7 @@ type partition struct {
 	followers        map[kafka.BrokerID]*followerState
 	fetcher          *fetcher // set while fetching as a follower
 	published        bool     // present in the state document
+	shrinkFailed     bool     // see reportFailedShrink
 }
 
 // followerState is the leader's view of a follower. It mirrors kafka.cluster.Replica.
@@ -94,6 +95,17 @@ func (p *partition) maximalISR() []kafka.BrokerID {
 	return all
 }
 
+// unassigned returns the members of a leader's ISR that it does not know as followers, because they
+// are not in its assignment. It does not wait for them.
+func (p *partition) unassigned() []kafka.BrokerID {
+	if p.role != state.RoleLeader {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(p.isr), func(r kafka.BrokerID) bool {
+		return r == p.leader || p.followers[r] != nil
+	})
+}
+
 // changes returns the partition's entries in the state document. It has none until it is staged.
 func (p *partition) changes(path state.ReplicaPath) state.Changes {
 	switch {
@@ -102,15 +114,14 @@ func (p *partition) changes(path state.ReplicaPath) state.Changes {
 	case p.role == state.RoleOffline:
 		return state.Changes{path.Unset(), path.Role().Set(p.role)}
 	}
-	isAwaited := func(r kafka.BrokerID) bool { return p.followers[r] != nil } // see env.FixUnassignedIsr
-	unassigned := slices.DeleteFunc(kafka.Without(p.isr, p.assignment.Replicas), isAwaited)
+	unassigned := p.unassigned()
 	changes := state.Changes{
 		path.Role().Set(p.role),
 		path.Leader().Set(p.leader),
 		path.LeaderEpoch().Set(p.leaderEpoch),
 		path.ZkVersion().Set(p.zkVersion),
 		path.ISR().SetIf(p.role == state.RoleLeader, p.isr),
-		path.Unassigned().SetIf(p.role == state.RoleLeader && len(unassigned) > 0, unassigned),
+		path.Unassigned().SetIf(len(unassigned) > 0, unassigned),
 		path.ReplicationFactor().SetIf(p.role == state.RoleLeader, int64(len(p.assignment.Origin()))),
 	}
 	if p.log != nil {

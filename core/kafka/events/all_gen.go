@@ -25,6 +25,7 @@ var all = []Event{
 	LogConfigReloaded{},
 	IsrExpansionProposed{},
 	IsrShrinkProposed{},
+	IsrShrinkFailed{},
 	IsrUpdated{},
 	IsrProposalRejected{},
 	IsrResponseIgnored{},

@@ -195,6 +195,17 @@ type IsrShrinkProposed struct {
 	MaxLagMS int64 // the leader's replica.lag.time.max.ms
 }
 
+// IsrShrinkFailed reports that lagging followers stay in the ISR, because the leader's periodic check
+// has ended with an exception (KAFKA-9672). It is not repeated until the partition has committed again.
+//
+// Kafka: Partition.isFollowerOutOfSync
+type IsrShrinkFailed struct {
+	event
+	Lagging    []kafka.BrokerID
+	Partition  string         // at which the check has ended; it can be another one
+	Unassigned kafka.BrokerID // the member of that partition's ISR that is not in its assignment
+}
+
 // IsrUpdated reports that a leader has adopted the ISR that it proposed.
 //
 // Kafka: Partition.handleAlterIsrResponse

@@ -291,3 +291,63 @@ func TestDeliveringATimerEarlyDelaysNoLaterRequest(t *testing.T) {
 		clock +10ms
 		expect producer[produce].acknowledged = 1`)
 }
+
+// On real Kafka 2.8.2, such an ISR stayed the same for six times the lag limit (KAFKA-9672).
+func TestUnassignedIsrMemberStopsShrinking(t *testing.T) {
+	// TopicPartition.hashCode is 31*(31+partition) + 116 for topic "t". In a table of 16 buckets, t-2 is in
+	// bucket 3, t-1 in bucket 4 and t-0 in bucket 5. The check fails at t-1, so it completes only t-2.
+	c := startCluster(t, 4)
+	c.allowedViolations = []string{"isr-in-assignment", "context-equals-zookeeper /brokers/topics/t"}
+	c.run(`
+		topic create t [1,2,3] [1,2,3] [1,2,3]
+		until idle
+		zk set /brokers/topics/t {"version":1,"partitions":{"0":[1,2,3],"1":[1,2],"2":[1,2,3]}}
+		until idle
+		broker stop 0
+		until idle
+		broker stop 2
+		until idle
+		broker start 2
+		until idle
+		expect broker[1].replica[t-1].unassigned = [3]
+		lag 2 t-0
+		lag 2 t-1
+		lag 2 t-2
+		producer start p0 t-0 acks=all
+		producer start p1 t-1 acks=all
+		producer start p2 t-2 acks=all
+		clock +100s
+		expect broker[1].replica[t-0].isr = [1,3,2] and producer[p0].acknowledged = 0
+		expect broker[1].replica[t-1].isr = [1,3,2] and producer[p1].acknowledged = 0
+		expect broker[1].replica[t-2].isr = [1,3] and producer[p2].pending <= 1
+		reassign t-1 [1,2,3]
+		clock +20s
+		expect broker[1].replica[t-0].isr = [1,3] and producer[p0].acknowledged > 0`)
+}
+
+// The controller loses ZooKeeper after it has sent the leader the target replicas, and before it has removed the
+// old one from the ISR. Real Kafka 2.8.2 lost the same number of records in each case.
+func TestEndOfReassignmentLosesRecordsOnlyIfNoTargetReplicaIsLeft(t *testing.T) {
+	for _, test := range []struct {
+		topic, target, faults string
+		lost                  int
+	}{
+		{"[0,2] config min.insync.replicas=2", "[0]", "clock 5s\nbroker crash 0", 5},
+		{"[0,1,2] config min.insync.replicas=2", "[0,2]", "clock 5s\nbroker crash 0", 0},
+		{"[1,2]", "[1]", "clock 1s\nbroker crash 0\nclock 5s\nbroker crash 1\nclock 30s\nbroker start 1", 0},
+	} {
+		c := startCluster(t, 3)
+		c.allowedViolations = []string{"committed-records-kept"}
+		c.run(fmt.Sprintf(`
+			topic create t %s
+			until idle
+			producer start p t-0 acks=all
+			clock 2s
+			reassign t-0 %s
+			until event.name = ControlRequestSent
+			zk cut 0
+			%s
+			clock 30s
+			expect producer[p].lost = %d`, test.topic, test.target, test.faults, test.lost))
+	}
+}

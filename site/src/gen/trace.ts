@@ -163,6 +163,7 @@ export interface EventArgs {
   IsrRemovalUnneeded: {broker: number};
   IsrRemovalsStored: {broker: number};
   IsrResponseIgnored: {zkVersion: number};
+  IsrShrinkFailed: {lagging: number[]; partition: string; unassigned: number};
   IsrShrinkProposed: {isr: number[]; proposed: number[]; zkVersion: number; maxLagMs: number};
   IsrUpdated: {isr: number[]; zkVersion: number};
   KillBroker: {broker: number};
