@@ -54,6 +54,11 @@ func TestCauses(t *testing.T) {
 			"reassign t-0 [0]; until event.name = ControlRequestSent; broker isolate 0; clock 19s",
 		incident.LostRecords, []string{"t-0", "broker 0"}, incident.Unassigned,
 	}, {
+		`topic create u [1,2,3]; until idle; zk set /brokers/topics/u {"version":1,"partitions":{"0":[1,2]}}; ` +
+			"until idle; broker stop 0; until idle; broker stop 2; until idle; broker start 2; until idle; " +
+			"producer start p u-0 acks=all; lag 2 u-0; clock 1m",
+		incident.StalledWrites, []string{"/brokers/topics/u", "broker 2"}, incident.CheckFails,
+	}, {
 		"zk set /controller_epoch abc; until idle; broker kill 0; clock 1m",
 		incident.NoController, []string{"/controller_epoch", "broker 0"}, incident.Error,
 	}, {

@@ -262,7 +262,19 @@ func (t *Tracker) whyStale(r replica) Cause {
 func (t *Tracker) whyUncommitted(partition, leader string) Cause {
 	awaited, causes := t.awaitedFollowers(partition, leader)
 	cause := earliest(causes...).then(t.link(AwaitsFollower, leader, awaited...))
-	return join(cause, t.whyProposalBlocked(partition, leader))
+	return join(cause, t.whyProposalBlocked(partition, leader), t.whyCheckFails(replica{partition, leader}))
+}
+
+// whyCheckFails explains why a leader does not remove its lagging followers, if it has failed to.
+func (t *Tracker) whyCheckFails(r replica) Cause {
+	partition := t.past.failedCheck[r]
+	unassigned := state.Broker(r.broker).Replica(partition).Unassigned().Get(t.doc)
+	if len(unassigned) == 0 {
+		return nil
+	}
+	link := t.link(CheckFails, r.broker, state.Names(unassigned...)...).withName(partition)
+	edit := t.past.edited[zkdata.TopicPath(topicOf(partition))]
+	return edit.or(func() Cause { return t.past.reassigned[partition] }).then(link)
 }
 
 // awaitedFollowers returns the members of a leader's ISR that do not fetch, and why each has not been removed.

@@ -74,6 +74,8 @@ type past struct {
 	keptOut map[replica]Cause // since then, it has been unable to fetch from a working leader
 	damaged map[replica]Cause // its log has lost records other than by following a leader
 
+	failedCheck map[replica]string // the partition at which its leader's check for lagging followers has ended
+
 	rejected map[replica]rejection
 	strays   map[replica]*stray
 
@@ -106,7 +108,7 @@ func newPast() past {
 		interrupted: map[string]Cause{}, reassigned: map[string]Cause{}, newEpoch: map[string]Cause{},
 		proposing: map[string]bool{}, lagging: map[replica]Cause{}, deposed: map[replica]Cause{},
 		leftISR: map[replica]Cause{}, keptOut: map[replica]Cause{}, damaged: map[replica]Cause{},
-		rejected: map[replica]rejection{}, strays: map[replica]*stray{},
+		rejected: map[replica]rejection{}, strays: map[replica]*stray{}, failedCheck: map[replica]string{},
 	}
 }
 
@@ -333,6 +335,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		}
 	case events.IsrShrinkProposed, events.IsrExpansionProposed:
 		p.proposing[event.Entity] = true
+	case events.IsrShrinkFailed:
+		p.failedCheck[replica{event.Entity, broker}] = e.Partition
 	case events.IsrUpdated, events.IsrProposalRejected:
 		delete(p.proposing, event.Entity)
 	case events.BecameLeader:

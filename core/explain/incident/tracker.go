@@ -160,7 +160,7 @@ var routine = []state.Node{
 func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
-		events.ControlledShutdownAttempted:
+		events.IsrShrinkFailed, events.ControlledShutdownAttempted:
 		return true
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {

@@ -269,6 +269,17 @@ var inputs = []struct {
 		outcome: list{"t-0 could not commit records for 18 s: Broker 3 crashed"},
 	},
 	{
+		name:  "old-replica-is-not-awaited",
+		says:  list{"has not waited for broker 1, which is in the ISR of orders-0 but is no longer assigned"},
+		never: list{"very in-sync replica"},
+	},
+	{
+		name:    "unassigned-member-blocks-shrink",
+		says:    list{"Broker 1 cannot remove broker 2", "broker 3 is in the ISR but not in the assignment"},
+		outcome: list{"pay-0 has been unable to commit records for 1 min 40 s", "KAFKA-9672"},
+		never:   list{"has fallen behind"},
+	},
+	{
 		name:    "leaderless-but-writable",
 		says:    list{"a leader keeps accepting writes"},
 		outcome: list{"[critical] t-0 has had no working leader", "Broker 2 is a stale leader of t-0"},

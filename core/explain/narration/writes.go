@@ -33,7 +33,7 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 	case events.RecordsAppended:
 		return when(!isSteady(e.Producer), showingLogs("appended", "").per("logEndOffset"))
 	case events.HighWatermarkAdvanced:
-		return when(s.writes.justCommitted != nil, rule{key: "committed", show: showOffsets}.merged())
+		return when(s.writes.justCommitted != nil, s.commitRule(event))
 	case events.LogTruncated:
 		return rule{key: "truncated", show: showOffsets}
 	case events.LogTailLost:
@@ -69,6 +69,16 @@ func (s snapshot) writeRule(event *trace.Event) rule {
 		return when(!e.Deleted, showingLogs("restored", ""))
 	}
 	return rule{}
+}
+
+// commitRule says who has the records that a leader has just committed.
+func (s snapshot) commitRule(event *trace.Event) rule {
+	r := rule{key: "committed", show: showOffsets}.merged()
+	if unassigned := state.Broker(event.Process()).Replica(event.Entity).Unassigned().Get(s); len(unassigned) > 0 {
+		r.key, r.brokers = "committed.unassigned", names(unassigned...)
+		return r.per("entity")
+	}
+	return r
 }
 
 // isSteady reports whether a producer was started with "producer start".
