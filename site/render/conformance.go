@@ -43,7 +43,8 @@ type skipCount struct {
 
 // conformanceText is text/fidelity.yaml. Each section maps a key and a language to a text.
 type conformanceText struct {
-	Divergences, Skips, Servers, Experiments, Defects map[string]map[string]string
+	Divergences, Skips, Servers, Experiments map[string]map[string]string
+	Defects                                  map[string]defectText
 }
 
 // readConformance loads the published results and their explanations in one language.

@@ -29,9 +29,12 @@ type gallerySearch struct {
 	Title, Path string // of the bug's page
 }
 
+// defectText holds the Markdown about a defect, by language.
+type defectText struct{ Description, Evidence, History map[string]string }
+
 type fuzzedDefect struct {
 	fuzz.Defect
-	Text string
+	Description, Evidence, History string
 }
 
 func (b *builder) readFuzzing(lang string) (fuzzing, error) {
@@ -46,7 +49,7 @@ func (b *builder) readFuzzing(lang string) (fuzzing, error) {
 
 // summarizeFuzzing puts the searches in the order of the gallery. texts describes the other defects, by name.
 func summarizeFuzzing(
-	searches []fidelity.Search, gallery []bug, texts map[string]map[string]string, lang string,
+	searches []fidelity.Search, gallery []bug, texts map[string]defectText, lang string,
 ) (fuzzing, error) {
 	byName := map[string]fidelity.Search{}
 	for _, search := range searches {
@@ -65,12 +68,14 @@ func summarizeFuzzing(
 		if slices.Contains(env.GalleryFixes(), defect.Fix) {
 			continue
 		}
-		text := texts[defect.Name][lang]
-		if text == "" {
-			return out, fmt.Errorf("text/fidelity.yaml: add the %q text for the defect %q", lang, defect.Name)
-		}
 		defect.Script = fuzz.Result{Script: defect.Script, Violations: defect.Breaks}.Reproducer()
-		out.Defects = append(out.Defects, fuzzedDefect{defect, text})
+		text := texts[defect.Name]
+		entry := fuzzedDefect{defect, text.Description[lang], text.Evidence[lang], text.History[lang]}
+		if entry.Description == "" || entry.Evidence == "" || entry.History == "" {
+			return out, fmt.Errorf("text/fidelity.yaml: the defect %q needs a description, evidence and history in %q",
+				defect.Name, lang)
+		}
+		out.Defects = append(out.Defects, entry)
 	}
 	return out, nil
 }

@@ -100,63 +100,190 @@ experiments:
   zookeeper-down:
     en: ZooKeeper is down for a minute, and the leader crashes halfway through (acks=all).
     zh: ZooKeeper 停机一分钟，Leader 在第 30 秒崩溃（acks=all）。
+# Each defect is described in Markdown, with our evidence for it, and its earlier reports and later fate.
 defects:
   leaderless-election-loop:
-    en: >-
-      If /admin/preferred_replica_election names a partition that has never had a leader, the election fails and the
-      znode stays. At the next failover, every new controller fails on it and resigns. Recorded on real Kafka as
-      election-storm.
-    zh: 如果 /admin/preferred_replica_election 中的某个分区从未有过 Leader，选举会失败，该节点也不会被删除。下一次故障转移时，每个新 Controller 都会因此出错并卸任。已在真实 Kafka 上录制，见 election-storm。
+    description:
+      en: >-
+        If `/admin/preferred_replica_election` names a partition that has never had a leader, the election fails and the
+        znode stays. At the next failover, every new controller fails on it and resigns.
+      zh: >-
+        如果 `/admin/preferred_replica_election` 中的某个分区从未有过 Leader，选举会失败，该节点也不会被删除。下一次故障转移时，每个新 Controller 都会因此出错并卸任。
+    evidence:
+      en: >-
+        Recorded on real Kafka as `election-storm`.
+      zh: >-
+        已在真实 Kafka 上录制，见 `election-storm`。
+    history:
+      en: >-
+        We found no earlier report. The code is the same in Kafka 3.9, but the tool that wrote this znode has been
+        removed ([KAFKA-8405](https://issues.apache.org/jira/browse/KAFKA-8405)).
+      zh: >-
+        我们没有找到此前的报告。Kafka 3.9 的这段代码没有变，但写入该节点的工具已被移除（[KAFKA-8405](https://issues.apache.org/jira/browse/KAFKA-8405)）。
   stale-ineligible-topic:
-    en: >-
-      If a deletion completes while a broker that has already deleted its replica is down, the controller keeps the
-      topic's name among those that are ineligible for deletion. Deleting a new topic of that name then stalls.
-      Recorded on real Kafka as stale-ineligible-topic.
-    zh: 如果 Topic 删除完成时，某个已经删掉副本的 Broker 处于宕机状态，Controller 会继续把这个 Topic 的名称记为“暂不可删除”。之后删除同名的新 Topic 就会卡住。已在真实 Kafka 上录制，见 stale-ineligible-topic。
+    description:
+      en: >-
+        If a deletion completes while a broker that has already deleted its replica is down, the controller keeps the
+        topic's name among those that are ineligible for deletion. Deleting a new topic of that name then stalls.
+      zh: >-
+        如果 Topic 删除完成时，某个已经删掉副本的 Broker 处于宕机状态，Controller 会继续把这个 Topic 的名称记为“暂不可删除”。之后删除同名的新 Topic 就会卡住。
+    evidence:
+      en: >-
+        Recorded on real Kafka as `stale-ineligible-topic`.
+      zh: >-
+        已在真实 Kafka 上录制，见 `stale-ineligible-topic`。
+    history:
+      en: >-
+        We found no earlier report. The code is the same in Kafka 3.9.
+      zh: >-
+        我们没有找到此前的报告。Kafka 3.9 的这段代码没有变。
   failover-during-cancellation:
-    en: >-
-      To cancel or replace a reassignment, the controller first stores the new assignment and then stops the replicas
-      that it has dropped. If it is replaced in between, they keep running and stay in the ISR. Confirmed from the
-      source of KafkaController.updateCurrentReassignment.
-    zh: 取消或替换重分配时，Controller 先保存新的副本列表，再停止被移除的副本。如果它恰好在这两步之间被取代，这些副本会继续运行并留在 ISR 中。依据是 KafkaController.updateCurrentReassignment 的源码。
+    description:
+      en: >-
+        To cancel or replace a reassignment, the controller first stores the new assignment and then stops the replicas
+        that it has dropped. If it is replaced in between, they keep running and stay in the ISR. A leader with such an
+        ISR member stops removing lagging followers ([KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672)).
+      zh: >-
+        取消或替换重分配时，Controller 先保存新的副本列表，再停止被移除的副本。如果它恰好在这两步之间被取代，这些副本会继续运行并留在 ISR 中。ISR 中有这样的成员时，Leader 不再移除落后的 Follower（[KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672)）。
+    evidence:
+      en: >-
+        Not reproduced on real Kafka. It follows from the source of `KafkaController.updateCurrentReassignment`.
+      zh: >-
+        未在真实 Kafka 上复现，依据是 `KafkaController.updateCurrentReassignment` 的源码。
+    history:
+      en: >-
+        [PR #12271](https://github.com/apache/kafka/pull/12271), for
+        [KAFKA-13972](https://issues.apache.org/jira/browse/KAFKA-13972), calls this removal from the ISR unsafe, but we
+        found no report of this case. Kafka 3.9 takes the steps in the same order.
+        [KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672) is fixed in 3.0.0.
+      zh: >-
+        针对 [KAFKA-13972](https://issues.apache.org/jira/browse/KAFKA-13972) 的 [PR #12271](https://github.com/apache/kafka/pull/12271) 指出这种移出 ISR 的做法不安全，但我们没有找到这一情形的报告。Kafka 3.9 的步骤顺序相同。[KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672) 已在 3.0.0 中修复。
   leader-adds-dropped-replica:
-    en: >-
-      Before protocol version 2.7, leaders write the ISR themselves. While the controller replaces a reassignment, a
-      leader can still add a replica that has just been dropped. Confirmed from the source of
-      ZkReplicaStateMachine.doRemoveReplicasFromIsr, which writes nothing for a replica outside the ISR.
-    zh: 协议版本低于 2.7 时，ISR 由 Leader 自己写入。Controller 替换重分配的过程中，Leader 仍可能把刚被移除的副本加入 ISR。依据是 ZkReplicaStateMachine.doRemoveReplicasFromIsr 的源码：副本不在 ISR 中时，它不做任何写入。
+    description:
+      en: >-
+        Before protocol version 2.7, leaders write the ISR themselves. While the controller replaces a reassignment, a
+        leader can still add a replica that has just been dropped.
+      zh: >-
+        协议版本低于 2.7 时，ISR 由 Leader 自己写入。Controller 替换重分配的过程中，Leader 仍可能把刚被移除的副本加入 ISR。
+    evidence:
+      en: >-
+        Not reproduced on real Kafka. It follows from the source of `ZkReplicaStateMachine.doRemoveReplicasFromIsr`,
+        which writes nothing for a replica outside the ISR.
+      zh: >-
+        未在真实 Kafka 上复现，依据是 `ZkReplicaStateMachine.doRemoveReplicasFromIsr` 的源码：副本不在 ISR 中时，它不做任何写入。
+    history:
+      en: >-
+        A reviewer raised this race in [PR #7562](https://github.com/apache/kafka/pull/7562), and
+        [KAFKA-1097](https://issues.apache.org/jira/browse/KAFKA-1097) is of the same kind. It needs an
+        `inter.broker.protocol.version` below 2.7.
+      zh: >-
+        [PR #7562](https://github.com/apache/kafka/pull/7562) 的评审中有人提出过这个竞态，[KAFKA-1097](https://issues.apache.org/jira/browse/KAFKA-1097) 也属于同一类问题。只有 `inter.broker.protocol.version` 低于 2.7 时才会发生。
   added-partition-overwrites-reassignment:
-    en: >-
-      CreatePartitions reads the topic's znode and writes it back without checking its version. A reassignment that
-      starts in between disappears from ZooKeeper, but goes on in the controller. Confirmed from the source of
-      KafkaZkClient.setTopicAssignmentRaw.
-    zh: CreatePartitions 先读取 Topic 节点再写回，写入时不检查版本。在这两步之间开始的重分配会从 ZooKeeper 中消失，却仍在 Controller 中继续进行。依据是 KafkaZkClient.setTopicAssignmentRaw 的源码。
+    description:
+      en: >-
+        CreatePartitions reads the topic's znode and writes it back without checking its version. A reassignment that
+        starts in between disappears from ZooKeeper, but goes on in the controller.
+      zh: >-
+        CreatePartitions 先读取 Topic 节点再写回，写入时不检查版本。在这两步之间开始的重分配会从 ZooKeeper 中消失，却仍在 Controller 中继续进行。
+    evidence:
+      en: >-
+        Not reproduced on real Kafka. It follows from the source of `KafkaZkClient.setTopicAssignmentRaw`.
+      zh: >-
+        未在真实 Kafka 上复现，依据是 `KafkaZkClient.setTopicAssignmentRaw` 的源码。
+    history:
+      en: >-
+        The race is known: [PR #7582](https://github.com/apache/kafka/pull/7582), for
+        [KAFKA-9038](https://issues.apache.org/jira/browse/KAFKA-9038), and a comment in `ZkAdminManager` both name it.
+        Kafka refuses to add partitions during a reassignment, which only narrows it. The code is the same in Kafka 3.9.
+      zh: >-
+        这是已知的竞态：针对 [KAFKA-9038](https://issues.apache.org/jira/browse/KAFKA-9038) 的 [PR #7582](https://github.com/apache/kafka/pull/7582) 和 `ZkAdminManager` 中的注释都提到了它。Kafka 会拒绝在重分配期间增加分区，但这只是缩小了窗口。Kafka 3.9 的这段代码没有变。
   reassignment-to-offline-replica:
-    en: >-
-      A broker that has lost its ZooKeeper session can still catch up and join the ISR. If that completes a
-      reassignment to it, the election fails, but the old leader is deleted anyway. The partition has no leader even
-      after the broker has registered again. Confirmed from the source of KafkaController.onPartitionReassignment.
-    zh: 失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。依据是 KafkaController.onPartitionReassignment 的源码。
+    description:
+      en: >-
+        A broker that has lost its ZooKeeper session can still catch up and join the ISR. If that completes a
+        reassignment to it, the election fails, but the old leader is deleted anyway. The partition has no leader even
+        after the broker has registered again.
+      zh: >-
+        失去 ZooKeeper 会话的 Broker 仍然可以追上进度并加入 ISR。如果迁往它的重分配因此完成，Leader 选举会失败，旧 Leader 却照样被删除。即使该 Broker 重新注册，分区也仍然没有 Leader。
+    evidence:
+      en: >-
+        Not reproduced on real Kafka. It follows from the source of `KafkaController.onPartitionReassignment`.
+      zh: >-
+        未在真实 Kafka 上复现，依据是 `KafkaController.onPartitionReassignment` 的源码。
+    history:
+      en: >-
+        The cause, that an offline replica can join the ISR, is known as
+        [KAFKA-14140](https://issues.apache.org/jira/browse/KAFKA-14140) and fixed in Kafka 3.3.0.
+      zh: >-
+        根因是离线的副本也能加入 ISR，即 [KAFKA-14140](https://issues.apache.org/jira/browse/KAFKA-14140)，已在 Kafka 3.3.0 中修复。
   stray-replica:
-    en: >-
-      A broker can miss the StopReplica request that ends a reassignment, if it is offline or the controller is
-      replaced. It then keeps the replica, even after the topic is deleted. For a new topic of that name, it either
-      rejects LeaderAndIsr or reuses the old log, so that old records take the place of new ones. Recorded on real Kafka
-      as stray-replica. The fix is partial. A broker deletes such a replica when it processes the topic's deletion, or
-      when it is asked to create that replica and finds a log with another topic ID. It can miss both.
-    zh: 如果 Broker 离线或者 Controller 发生切换，Broker 可能收不到重分配结束时的 StopReplica 请求，于是即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它要么拒绝 LeaderAndIsr 请求，要么沿用旧日志，导致旧消息顶替新消息。已在真实 Kafka 上录制，见 stray-replica。这个修复并不彻底：Broker 在处理 Topic 删除时，或者在新建该副本却发现日志的 Topic ID 不同时，会删除残留副本，但这两个时机都可能错过。
+    description:
+      en: >-
+        A broker can miss the StopReplica request that ends a reassignment, if it is offline or the controller is
+        replaced. It then keeps the replica, even after the topic is deleted. For a new topic of that name, it either
+        rejects LeaderAndIsr or reuses the old log, so that old records take the place of new ones. Our fix is partial.
+        A broker deletes such a replica when it processes the topic's deletion, or when it is asked to create that
+        replica and finds a log with another topic ID. It can miss both.
+      zh: >-
+        如果 Broker 离线或者 Controller 发生切换，Broker 可能收不到重分配结束时的 StopReplica 请求，于是即使 Topic 已被删除，它仍会保留该副本。之后再创建同名 Topic，它要么拒绝 LeaderAndIsr 请求，要么沿用旧日志，导致旧消息顶替新消息。我们的修复并不彻底：Broker 在处理 Topic 删除时，或者在新建该副本却发现日志的 Topic ID 不同时，会删除残留副本，但这两个时机都可能错过。
+    evidence:
+      en: >-
+        The rejected request is recorded on real Kafka as `stray-replica`. We have seen the reuse of the old log only in
+        the model.
+      zh: >-
+        请求被拒绝的情形已在真实 Kafka 上录制，见 `stray-replica`。沿用旧日志的情形只在模型中见到过。
+    history:
+      en: >-
+        This is well known. [KAFKA-7362](https://issues.apache.org/jira/browse/KAFKA-7362) and KIP-550 describe it,
+        including the old records in a new topic, but that proposal never left discussion. KRaft cleans up stray
+        replicas ([KAFKA-13127](https://issues.apache.org/jira/browse/KAFKA-13127),
+        [KAFKA-14616](https://issues.apache.org/jira/browse/KAFKA-14616)).
+      zh: >-
+        这是众所周知的问题。[KAFKA-7362](https://issues.apache.org/jira/browse/KAFKA-7362) 和 KIP-550 都有描述，包括旧消息出现在新 Topic 中的情形，但该提案一直停留在讨论阶段。KRaft 会清理残留副本（[KAFKA-13127](https://issues.apache.org/jira/browse/KAFKA-13127)、[KAFKA-14616](https://issues.apache.org/jira/browse/KAFKA-14616)）。
   disk-failure-under-new-replica:
-    en: >-
-      After a disk failure, the controller sends LeaderAndIsr to find out which of the broker's replicas have failed.
-      It leaves out the replicas that an unfinished reassignment has added (state NewReplica). Such a replica can
-      already have joined the ISR and become the leader. If its disk fails, no other leader is elected. Recorded on
-      real Kafka as disk-failure-under-new-replica. With the fix, the controller asks about these replicas too.
-    zh: 磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，它的磁盘故障后不会选出新的 Leader。已在真实 Kafka 上录制，见 disk-failure-under-new-replica。开启修复后，Controller 也会检查这些副本。
+    description:
+      en: >-
+        After a disk failure, the controller sends LeaderAndIsr to find out which of the broker's replicas have failed.
+        It leaves out the replicas that an unfinished reassignment has added (state NewReplica). Such a replica can
+        already have joined the ISR and become the leader. If its disk fails, no other leader is elected. With our fix,
+        the controller asks about these replicas too.
+      zh: >-
+        磁盘故障后，Controller 通过 LeaderAndIsr 请求确认该 Broker 上哪些副本已失效，却会漏掉尚未完成的重分配所添加的副本（NewReplica 状态）。这样的副本可能已经加入 ISR 并当选 Leader，它的磁盘故障后不会选出新的 Leader。开启我们的修复后，Controller 也会检查这些副本。
+    evidence:
+      en: >-
+        Recorded on real Kafka as `disk-failure-under-new-replica`.
+      zh: >-
+        已在真实 Kafka 上录制，见 `disk-failure-under-new-replica`。
+    history:
+      en: >-
+        We found no earlier report; [KAFKA-10314](https://issues.apache.org/jira/browse/KAFKA-10314) is related. The
+        code is the same in Kafka 3.9.
+      zh: >-
+        我们没有找到此前的报告，[KAFKA-10314](https://issues.apache.org/jira/browse/KAFKA-10314) 与之相关。Kafka 3.9 的这段代码没有变。
   leader-ignores-removed-replica:
-    en: >-
-      At the end of a reassignment, the controller first sends the leader the new assignment, and then removes the old
-      replicas from the ISR. In between, the leader commits records that they have not copied. If the controller stops
-      at that point and the leader fails later, an old replica can be elected, and records written with acks=all are
-      lost. Confirmed from the source of Partition.updateAssignmentAndIsr and maybeIncrementLeaderHW. With the fix,
-      the leader waits for the whole ISR before it commits.
-    zh: 重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好停在这里，随后 Leader 又发生故障，旧副本可能当选，用 acks=all 写入的消息就会丢失。依据是 Partition.updateAssignmentAndIsr 和 maybeIncrementLeaderHW 的源码。开启修复后，Leader 会等 ISR 中所有副本同步后再提交。
+    description:
+      en: >-
+        At the end of a reassignment, the controller first sends the leader the new assignment, and then removes the old
+        replicas from the ISR. In between, the leader commits records that they have not copied. If the controller fails
+        at that point, and every in-sync target replica is gone when the next controller takes over, it elects an old
+        replica. Those records are then lost, even with `acks=all`. If such a replica is still registered, the next
+        controller finishes the reassignment, and nothing is lost. With our fix, the leader waits for the whole ISR
+        before it commits.
+      zh: >-
+        重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好在此时故障，而下一任 Controller 接手时所有同步的目标副本都已下线，它就会选出旧副本，这些消息即使用了 `acks=all` 也会丢失。只要还有一个同步的目标副本在线，下一任 Controller 就会完成重分配，不丢消息。开启我们的修复后，Leader 会等 ISR 中所有副本同步后再提交。
+    evidence:
+      en: >-
+        Reproduced on real Kafka, but not among the recordings. A partition was shrinking from two replicas to one,
+        whose broker was also the controller. That broker lost its ZooKeeper connection at the second write, and was
+        later killed. Of 10 acknowledged records, 5 were lost, despite `min.insync.replicas=2`. Nothing was lost with a
+        second target replica, or when the leader failed only after the controller. The model gives the same three
+        results.
+      zh: >-
+        已在真实 Kafka 上复现，但不在录制之列。实验中分区从两个副本缩减为一个，留下的副本所在的 Broker 同时是 Controller。它在第二次写入时与 ZooKeeper 断开，随后被杀掉。尽管 `min.insync.replicas=2`，10 条已确认的消息仍丢了 5 条。如果还有第二个目标副本，或者 Leader 在 Controller 之后才故障，则没有丢失。模型在这三种情形下的结果与之相同。
+    history:
+      en: >-
+        The window is known from [KAFKA-6638](https://issues.apache.org/jira/browse/KAFKA-6638) and
+        [KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672), but we found no report of the loss. The logic is
+        the same in Kafka 3.9.
+      zh: >-
+        [KAFKA-6638](https://issues.apache.org/jira/browse/KAFKA-6638) 和 [KAFKA-9672](https://issues.apache.org/jira/browse/KAFKA-9672) 提到过这个窗口，但我们没有找到丢消息的报告。Kafka 3.9 的逻辑相同。
