@@ -267,6 +267,7 @@ runs:
         claims:
           - producer[app].lost = 3 and producer[app].failed = 0
           - before.broker[1].log[orders-0] = 6 and broker[1].log[orders-0] = 3
+          - broker[2].log[orders-0] = 5 and producer[app].acknowledged = 8
   - id: wait
     script: |
       broker start 1

@@ -97,6 +97,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [0,2]
           - broker[1].replica[orders-0].role = leader
+          - writes[orders-0].ok
         source: KafkaController.doControlledShutdown
         articles: [shutdown-handling]
       - id: switch
@@ -141,6 +142,7 @@ runs:
         claims:
           - not broker[1].up and not zk[/brokers/ids/1]
           - producer[app].acknowledged = 4 and producer[app].lost = 0 and producer[app].failed = 0
+          - exists(broker[1].log[orders-1]) and writes[orders-1].ok and not writes[orders-1].delayed
         happens:
           - event.name = ControlledShutdownAnswered and count(event.args.remaining) = 0
           - event.name = RecordsAcknowledged and event.args.waitedMs >= 100 and event.args.waitedMs < 150
@@ -260,6 +262,7 @@ runs:
         claims:
           - producer[app].leader = 1 and count(broker[1].replica[orders-0].isr) = 3
           - broker[2].up and controller[0].isActive and zk[/controller_epoch].data = 1
+          - producer[app].lost = 0 and producer[app].failed = 0
         action:
           target: broker:0
           line: broker stop 0
@@ -351,3 +354,4 @@ runs:
           subjects: ['znode:/controller']
         claims:
           - broker[2].up and zk[/controller_epoch].data = 3
+          - producer[app].lost = 0 and producer[app].failed = 0

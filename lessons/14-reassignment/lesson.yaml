@@ -123,6 +123,7 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
           - broker[1].replica[orders-0].hw = 6 and producer[app].acknowledged = 6 and broker[3].log[orders-0] = 0
+          - broker[1].log[orders-0] = 6 and broker[2].log[orders-0] = 6
         question:
           correct: [isr]
           options:
@@ -159,6 +160,7 @@ runs:
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 3
           - broker[1].replica[orders-0].role = leader
+          - broker[3].replica[orders-0].unassigned = [1] and not writes[orders-0].delayed
         source: KafkaController.moveReassignedPartitionLeaderIfRequired
       - id: remove
         at: event.name = Release
@@ -273,6 +275,7 @@ runs:
           subjects: ['broker:3', 'cache:0:reassignments']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [3,2,1] and writes[orders-0].ok
+          - not writes[orders-0].delayed
         command: kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --list
       - id: restart
         at: broker[3].replica[orders-0].role = follower
@@ -293,6 +296,7 @@ runs:
           subjects: ['znode:/brokers/topics/orders']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [2,1] and broker[3].replica[orders-0]
+          - broker[1].log[orders-0] = 5 and broker[2].log[orders-0] = 5
         command: |-
           kafka-reassign-partitions.sh --bootstrap-server localhost:9092 \
             --reassignment-json-file plan.json --cancel

@@ -68,6 +68,8 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0] and zk[/brokers/ids/2]
           - broker[1].replica[orders-0].hw = 5 and broker[2].log[orders-0] = 2
+        happens:
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0] and broker[1].replica[orders-0].hw = 2
         source: Partition.maybeShrinkIsr
   - id: isolated
     setup: *cluster
