@@ -18,6 +18,7 @@ type checker struct {
 	source     string
 	partitions []string
 	producers  []string
+	needsEvent bool
 }
 
 // types lists the types that a value may have. There are several for an argument that several

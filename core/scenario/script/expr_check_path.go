@@ -20,6 +20,7 @@ import (
 
 // path returns the types of the value at a path.
 func (c *checker) path(n *pathNode, eventNames []string) (types, *Error) {
+	c.needsEvent = c.needsEvent || n.from != fromNow
 	current, i := types{documentType}, 0
 	if n.from == fromEvent {
 		current = types{eventType}

@@ -14,6 +14,7 @@ type Expr struct {
 	text       string
 	partitions []string
 	producers  []string
+	needsEvent bool
 }
 
 // ParseExpr parses an expression and checks its names and types. Errors are of type *Error.
@@ -36,6 +37,10 @@ func (e *Expr) Producers() []string { return slices.Clone(e.producers) }
 
 // Partitions returns the partitions that the expression uses as keys, as in writes[orders-0].
 func (e *Expr) Partitions() []string { return slices.Clone(e.partitions) }
+
+// NeedsEvent reports whether the expression reads a trace event or the state before it, which a
+// Snapshot does not have.
+func (e *Expr) NeedsEvent() bool { return e.needsEvent }
 
 // operators lists the comparison operators.
 var operators = []string{"=", "!=", "<", "<=", ">", ">=", "in", "contains"}
@@ -68,7 +73,7 @@ func parseExpr(source string, from int) (*Expr, int, *Error) {
 	if _, err := c.check(root, nil); err != nil {
 		return nil, 0, err
 	}
-	return &Expr{root, joinTokens(p.consumed), c.partitions, c.producers}, p.token.from, nil
+	return &Expr{root, joinTokens(p.consumed), c.partitions, c.producers, c.needsEvent}, p.token.from, nil
 }
 
 // advance consumes the current token.

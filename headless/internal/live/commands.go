@@ -173,7 +173,7 @@ func check(line *script.Line) error {
 		return errSimulatorOnly
 	case line.Int("TIME") < 0:
 		return errors.New("cannot move time backward")
-	case line.Expr != nil && eventOperand.MatchString(line.Expr.String()):
+	case line.Expr != nil && line.Expr.NeedsEvent(): // polling sees only the state
 		return fmt.Errorf("an expression about a single trace event %w", errSimulatorOnly)
 	}
 	return nil

@@ -139,15 +139,17 @@ func TestCommandErrors(t *testing.T) {
 	t.Parallel()
 	c, _ := start(t, 1)
 	for text, want := range map[string]string{
-		"broker kill 1\nhold 1": "hold: works only in the simulator",
-		"until event.index = 1": "single trace event works only in the simulator",
-		"cluster brokers=1":     "must be the first command of a script given with -f",
-		"broker kill 7":         "broker 7 is not running in this process",
-		"broker resume 1":       "broker 1 is not paused",
-		"topic delete u":        "u: UNKNOWN_TOPIC_OR_PARTITION",
-		"zk get /missing":       "/missing: NONODE",
-		"expect false":          "the condition is false",
-		"help skew":             "skew works only in the simulator",
+		"broker kill 1\nhold 1":                             "hold: works only in the simulator",
+		"until event.index = 1":                             "single trace event works only in the simulator",
+		"expect before[zk][/controller]":                    "single trace event works only in the simulator",
+		`expect zk[/controller].data contains "an event.x"`: "the condition is false",
+		"cluster brokers=1":                                 "must be the first command of a script given with -f",
+		"broker kill 7":                                     "broker 7 is not running in this process",
+		"broker resume 1":                                   "broker 1 is not paused",
+		"topic delete u":                                    "u: UNKNOWN_TOPIC_OR_PARTITION",
+		"zk get /missing":                                   "/missing: NONODE",
+		"expect false":                                      "the condition is false",
+		"help skew":                                         "skew works only in the simulator",
 	} {
 		assert.ErrorContains(t, c.Execute(t.Context(), text, io.Discard), want)
 	}

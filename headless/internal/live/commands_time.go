@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"time"
 
 	"controllerscope/core/kafka/server"
@@ -28,9 +27,6 @@ const (
 
 // ErrConditionFalse is the error of a failed expect or until command.
 var ErrConditionFalse = errors.New("the condition is false")
-
-// eventOperand matches the operands that describe a trace event. Polling sees only the state.
-var eventOperand = regexp.MustCompile(`(^|[ (])(event|before)\.`)
 
 // pollFor reports whether done returns true before the timeout and before the command is canceled.
 func (in *invocation) pollFor(timeout time.Duration, done func() bool) bool {
