@@ -28,6 +28,9 @@ func (t *Tracker) observeMalfunctions(event *trace.Event) {
 		if _, isPartition := t.past.assigned[event.Entity]; isPartition {
 			topic = topicOf(event.Entity)
 		}
+		if bug == env.FixLeaderlessReassignment {
+			cause = join(t.whyStateless(event.Process()), cause)
+		}
 		t.past.deviations[topic] = cause
 		if events.Is[events.PartitionMarkedOffline](event.Data) {
 			t.past.faults[faultKey(state.Broker(event.Process()).Replica(event.Entity).Role().Node)] = cause
@@ -43,6 +46,17 @@ func (t *Tracker) observeMalfunctions(event *trace.Event) {
 			t.add(Key{Kind: Malfunction, Subject: name}, t.whyAbnormal(t.topicIn(where+" "+event.Entity)))
 		}
 	}
+}
+
+// whyStateless returns the commands that have deleted the state znodes of partitions that a controller is
+// reassigning. Any other partition without one has never had a leader.
+func (t *Tracker) whyStateless(controller string) (cause Cause) {
+	for _, partition := range state.Context(controller).PartitionsBeingReassigned().Names(t.doc) {
+		if znode := view.StateZnode(partition); !state.Znodes.Has(t.doc, znode) {
+			cause = join(cause, t.past.written[znode])
+		}
+	}
+	return cause
 }
 
 // topicIn returns the topic of the partition or znode that is first among some words, or "".

@@ -90,6 +90,13 @@ func TestCauses(t *testing.T) {
 		"broker stop 2; clock 2s; lag 2 t-0; broker start 2; clock 1m; catch-up 2; clock 5s",
 		incident.ReducedRedundancy, []string{"broker 2", "broker 2"}, incident.LeftISR,
 	}, {
+		"config set topics/t min.insync.replicas=2; broker crash 3; reassign t-0 [0,3]; clock 2s; broker kill 2; " +
+			"clock 2s; reassign cancel t-0; clock 5s",
+		incident.RejectedWrites, []string{"topics/t", "broker 2", "t-0"}, incident.BelowMinISR,
+	}, {
+		"config set topics/t min.insync.replicas=2; reassign t-0 [0,3]; until idle; broker kill 3; clock 5s",
+		incident.RejectedWrites, []string{"topics/t", "broker 3"}, incident.BelowMinISR,
+	}, {
 		"zk lose-quorum; broker crash 2; clock 10s; zk regain-quorum; clock 30s",
 		incident.StalledWrites, []string{"ZooKeeper", "broker 2"}, incident.AwaitsFollower,
 	}, {

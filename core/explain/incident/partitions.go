@@ -380,5 +380,20 @@ func (t *Tracker) whyBelowMinISR(partition, leader string) Cause {
 	for _, broker := range kafka.Without(replicas, state.Broker(leader).Replica(partition).ISR().Get(t.doc)) {
 		cause = join(cause, t.whyNotInSync(replica{partition, broker.String()}))
 	}
-	return cause.then(t.link(BelowMinISR, "").withValue(int64(minISR)))
+	return join(cause, t.whyStandInLeft(partition)).then(t.link(BelowMinISR, "").withValue(int64(minISR)))
+}
+
+// whyStandInLeft explains the latest departure from an ISR, if that replica is no longer assigned. It made up
+// for the missing ones until its reassignment was canceled or replaced.
+func (t *Tracker) whyStandInLeft(partition string) Cause {
+	var latest replica
+	for _, broker := range state.Brokers.Names(t.doc) {
+		if r := (replica{partition, broker}); t.past.leftISR[r].isLaterThan(t.past.leftISR[latest]) {
+			latest = r
+		}
+	}
+	if slices.Contains(state.Names(t.past.assigned[partition].Replicas...), latest.broker) {
+		return nil
+	}
+	return t.past.leftISR[latest]
 }
