@@ -48,11 +48,17 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	if p != nil {
 		b.stopFetching(p)
 	}
+	var event events.Event = events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch}
+	if b.disk.Logs[x.TopicPartition] == nil {
+		event = events.ReplicaNotFound{LeaderEpoch: x.LeaderEpoch}
+	} else if x.Delete {
+		event = events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch}
+	}
 	if x.Delete {
-		return b.deleteReplica(x.TopicPartition, p, events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch})
+		return b.deleteReplica(x.TopicPartition, p, event)
 	}
 	if b.trace.Enabled() {
-		b.trace.Emit(x.TopicPartition.String(), events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch})
+		b.trace.Emit(x.TopicPartition.String(), event)
 	}
 	return kafka.NONE
 }
@@ -73,7 +79,7 @@ func validateStopReplica(x request.StopReplicaPartition, p *partition) kafka.Err
 
 // deleteReplica removes a partition and its log. It fails if the log's directory is offline. It
 // mirrors ReplicaManager.stopPartitions.
-func (b *Broker) deleteReplica(tp kafka.TopicPartition, p *partition, event events.ReplicaDeleted) kafka.Error {
+func (b *Broker) deleteReplica(tp kafka.TopicPartition, p *partition, event events.Event) kafka.Error {
 	name := tp.String()
 	if l := b.disk.Logs[tp]; l != nil {
 		if b.disk.Dirs[l.Dir].Offline {

@@ -145,6 +145,15 @@ type ReplicaDeleted struct {
 	Stray       bool `json:",omitempty"` // deleted by fix.stray-replica, without a StopReplica request
 }
 
+// ReplicaNotFound reports that a broker has no log of a partition that it is asked to stop or delete.
+// That counts as a success.
+//
+// Kafka: ReplicaManager.stopReplicas
+type ReplicaNotFound struct {
+	event
+	LeaderEpoch int32
+}
+
 // StopReplicaRejected reports that a broker has ignored one partition of a StopReplica request.
 //
 // Kafka: ReplicaManager.stopReplicas
