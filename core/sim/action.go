@@ -44,6 +44,7 @@ type Action struct {
 	exchange   *exchange         // set if it delivers a Kafka request
 	responseTo *exchange         // set if it delivers a Kafka response
 	zkRequest  *zkRequest        // set if it delivers a ZooKeeper request
+	isZkReply  bool              // it delivers the response or watch event that its cause has sent
 	reconnects *session          // set if it reconnects a session
 	background bool              // does not prevent the simulation from being idle
 	done       bool              // canceled or already run

@@ -125,7 +125,7 @@ func (sim *Simulation) halt(m *machine) {
 	for _, s := range p.sessions {
 		s.disconnect()
 		s.out.clear()
-		s.in.clear()
+		s.discardIncoming()
 	}
 }
 

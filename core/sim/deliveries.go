@@ -23,8 +23,8 @@ type executedAction struct {
 	start, end int // it emitted the trace events in [start, end)
 }
 
-// matches reports whether a trace event stands for the message that the action delivered. Messages
-// from ZooKeeper are traced when they leave, and all others when they arrive.
+// matches reports whether a trace event stands for the message that the action delivered. A message
+// from ZooKeeper is known by its departure, and any other by its arrival.
 func (e *executedAction) matches(event int) bool {
 	if kind := e.action.Kind; kind == ResponseToClient || kind == WatchToClient {
 		return e.action.cause == event
@@ -48,8 +48,8 @@ func (sim *Simulation) finishAction() {
 }
 
 // FindDelivery returns the action of one of the given kinds that delivers a message. The trace event
-// is the message's arrival or, if that has no event, its departure. FindDelivery reports false if the
-// message was lost or is still queued behind another one.
+// is the message's arrival or, if it comes from ZooKeeper or has yet to arrive, its departure. FindDelivery
+// reports false if the message was lost or is still queued behind another one.
 func (sim *Simulation) FindDelivery(event int, kinds ...ActionKind) (Delivery, bool) {
 	if !sim.tracing() || event < 0 {
 		return Delivery{}, false

@@ -218,17 +218,38 @@ func (s *session) apply(c call) {
 	event := s.sim.recordOp(s, op, result, effects)
 	s.sim.dispatchWatches(effects)
 	s.sim.scheduleContainerCheck()
-	if s.sim.loseReply(s, op) {
-		return
-	}
-	response := s.in.push(&Action{
+	response := &Action{
 		Kind:        ResponseToClient,
 		Description: op.Kind.String() + " " + op.PrimaryPath() + " " + result.Err.Error(),
-		proc:        s.proc,
-		run:         func() { s.receive(c, result, event) },
+		onDrop:      func() { s.loseConnection(op.PrimaryPath(), event) },
+	}
+	if !s.loseReply(op, event) {
+		s.reply(response, event, func() { s.receive(c, result, event) })
+	}
+}
+
+// reply sends a response or watch event, whose departure is the trace event sent.
+func (s *session) reply(action *Action, sent int, receive func()) {
+	s.in.push(action)
+	action.proc, action.cause, action.isZkReply = s.proc, sent, true
+	action.run = func() {
+		s.traceReply(action, events.ZkMessageDelivered{Client: s.proc.name, Description: action.Description})
+		receive()
+	}
+}
+
+// traceReply records what has become of a response or watch event. That is not a cause of later events.
+// They cite the one that sent the message, as they do in a real-time trace.
+func (s *session) traceReply(action *Action, data events.Event) {
+	if action.cause < 0 { // its departure was not recorded
+		return
+	}
+	context := &causalContext{thread: s.proc.name}
+	context.addCause(action.cause)
+	context.addCause(s.sim.context.last()) // such as a release, or the command that breaks the connection
+	s.sim.withContext(context, func() {
+		s.sim.emit(env.TraceEvent{Data: data, Entity: s.entity(), IDs: env.IDs{Session: s.key()}})
 	})
-	response.cause = event
-	response.onDrop = func() { s.loseConnection(op.PrimaryPath()) }
 }
 
 // receive handles a response on the client. The last response of a batch resumes its thread.

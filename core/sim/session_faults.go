@@ -17,8 +17,19 @@ const reconnectDelayMS = 1000
 // dropConnection discards all messages in flight and notifies the client immediately.
 func (s *session) dropConnection() {
 	s.out.clear()
-	s.in.clear()
+	s.discardIncoming()
 	s.onDisconnected()
+}
+
+// discardIncoming discards what is on its way to the client.
+func (s *session) discardIncoming() {
+	lost := s.in.queue
+	s.in.clear()
+	for _, action := range lost {
+		if action.isZkReply {
+			s.traceReply(action, events.ZkMessageLost{Client: s.proc.name, Description: action.Description})
+		}
+	}
 }
 
 // onDisconnected runs when the client notices a broken connection. Outstanding requests fail with
@@ -104,6 +115,7 @@ func (s *session) disconnect() {
 		s.sim.fail(err)
 		return
 	}
+	s.discardIncoming()
 	s.markDisconnected()
 	watchChanges := s.clearServerWatches()
 	s.trace("", events.SessionDisconnected{Client: s.proc.name}, watchChanges...)
@@ -111,7 +123,6 @@ func (s *session) disconnect() {
 	case s.proc.dead:
 	case s.proc.paused: // it notices after resuming; anything it sends before then is lost
 		s.out.clear()
-		s.in.clear()
 		s.disconnectPending = true
 		s.in.push(&Action{Kind: StateToClient, Description: "Disconnected", proc: s.proc, run: func() {
 			s.out.clear()
@@ -195,7 +206,8 @@ func (s *session) expire() {
 
 // loseConnection breaks the connection after a request was applied but before its response arrives.
 // The client reconnects automatically, without knowing whether the request succeeded.
-func (s *session) loseConnection(path string) {
+func (s *session) loseConnection(path string, request int) {
+	s.sim.context.addCause(request)
 	s.sim.emit(env.TraceEvent{Data: events.ZkResponseLost{Client: s.proc.name, Path: path}, Entity: path})
 	s.disconnect()
 	s.out.push(&Action{
@@ -216,24 +228,25 @@ func writesPath(op zk.Op, path string) bool {
 }
 
 // loseReply drops the response to op if it matches a LoseReply fault, and reports whether it did.
-// Messages sent before that response still arrive.
-func (sim *Simulation) loseReply(s *session, op zk.Op) bool {
-	paths := sim.repliesToLose[s.proc.name]
+// Messages sent before that response still arrive. The trace event of op is request.
+func (s *session) loseReply(op zk.Op, request int) bool {
+	paths := s.sim.repliesToLose[s.proc.name]
 	i := slices.IndexFunc(paths, func(path string) bool { return writesPath(op, path) })
 	if i < 0 {
 		return false
 	}
 	path := paths[i]
-	sim.repliesToLose[s.proc.name] = slices.Delete(paths, i, i+1)
+	s.sim.repliesToLose[s.proc.name] = slices.Delete(paths, i, i+1)
 	if len(s.in.queue) == 0 {
-		s.loseConnection(path)
+		s.loseConnection(path, request)
 		return true
 	}
 	s.in.push(&Action{
 		Kind:        ResponseToClient,
 		Description: "reply lost " + path,
 		proc:        s.proc,
-		run:         func() { s.loseConnection(path) },
+		isZkReply:   true,
+		run:         func() { s.loseConnection(path, request) },
 	})
 	return true
 }

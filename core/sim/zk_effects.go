@@ -116,13 +116,13 @@ func (sim *Simulation) fireWatch(s *session, f zk.Notification) {
 		sim.tracer.EmitWithIDs(path, events.WatchFired{Client: s.proc.name, Type: f.Event.Type, Path: path},
 			env.IDs{Session: s.key()})
 	}
-	action := s.in.push(&Action{Kind: WatchToClient, Description: f.Event.Type.String() + " " + path, proc: s.proc})
-	action.run = func() {
+	action := &Action{Kind: WatchToClient, Description: f.Event.Type.String() + " " + path}
+	s.reply(action, sim.context.last(), func() {
 		for _, kind := range f.Kinds {
 			s.forgetWatch(path, kind)
 		}
 		s.owner.WatchEvent(f.Event)
-	}
+	})
 }
 
 func firstKind(f zk.Notification) zk.WatchKind {

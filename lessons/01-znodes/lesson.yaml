@@ -36,7 +36,7 @@ runs:
           details: [sessions]
         defines: [session, heartbeat, quorum]
       - id: znode
-        at: zk[/workers]
+        at: event.name = ZkMessageDelivered and zk[/workers]
         show:
           znodes: [/workers]
           details: [owners, watches]

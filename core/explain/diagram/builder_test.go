@@ -179,13 +179,41 @@ func messageLines(scene Scene) []string {
 	return lines
 }
 
+func TestRepliesEndAsInTheSimulation(t *testing.T) {
+	const listing = "broker kill 1; until event.name = ZkGetChildren; "
+	const notified = "broker kill 1; until event.name = WatchFired and event.entity = /brokers/ids; "
+	for _, test := range []struct {
+		script, verb string
+		lost         bool
+		tookMS       int64
+	}{
+		{listing + "run", "read", false, 1},
+		{"latency 0 20ms 0ms; " + listing + "run", "read", false, 21},
+		{"latency 0 20ms 0ms; " + listing + "clock 5ms; zk cut 0", "read", true, 5},
+		{"latency 0 20ms 0ms; " + listing + "clock 5ms; broker crash 0", "read", true, 5},
+		{listing + "drop client.0", "read", true, 0},
+		{listing + "delay client.0 3s; run", "read", false, 3001},
+		{"latency 0 20ms 0ms; " + notified + "clock 5ms; zk cut 0", "watch", true, 5},
+		{notified + "broker pause 0; clock 30s; broker resume 0; run", "watch", false, 30_000}, // after the expiry
+	} {
+		b := builderFor(t, play(t, threeBrokers, test.script, 1).Trace(), "en")
+		replies := keep(b.transfers, func(t *transfer) bool {
+			return t.from == zooKeeperProcess && t.verb == test.verb && t.znode == "/brokers/ids"
+		})
+		require.NotEmpty(t, replies, test.script)
+		require.NotEqual(t, never, replies[0].arrives, test.script)
+		assert.Equal(t, test.lost, replies[0].lost, test.script)
+		assert.Equal(t, test.tookMS, b.timeAt(replies[0].arrives)-b.timeAt(replies[0].sent), test.script)
+	}
+}
+
 func TestSelectedMessages(t *testing.T) {
 	for _, test := range []struct {
 		script, selector string
 		want             []string
 	}{
 		{"broker kill 0; run", "write /controller @2", []string{"create /controller", "NodeExists"}},
-		{"broker kill 0; run", "write /controller response", []string{"NodeExists; created ok"}},
+		{"broker kill 0; run", "write /controller response", []string{"created ok; NodeExists"}},
 		{"broker kill 2; run", "read /brokers/ids", []string{"list /brokers/ids", "brokers: 0, 1"}},
 		{"broker kill 2; run", "LeaderAndIsr", []string{"LeaderAndIsr: leader is 0", "LeaderAndIsr: 2 partitions"}},
 		{"broker pause 0; broker kill 2; clock 1s", "watch /brokers/ids",

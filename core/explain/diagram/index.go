@@ -144,12 +144,9 @@ type indexer struct {
 	*index
 	partitionSet, znodeSet map[string]bool
 
-	indexed int         // the number of events so far
-	assumed []*transfer // replies that arrive at the last event only because the trace ends there
+	indexed int // the number of events so far
 
-	fromZooKeeper map[int]*transfer      // responses and watch events, by the event that sent them
-	undelivered   map[string][]*transfer // those still on their way, by client
-	lastResponses map[clientZnode]*transfer
+	fromZooKeeper map[int]*transfer // responses and watch events, by the event that sent them
 	requests      map[requestKey]*transfer
 	handling      map[string]*transfer // the request that a broker received last
 	answered      *transfer            // the latest response to a Kafka request
@@ -176,8 +173,6 @@ func newIndexer(t *trace.Trace) *indexer {
 		},
 		partitionSet: map[string]bool{}, znodeSet: map[string]bool{},
 		fromZooKeeper: map[int]*transfer{},
-		undelivered:   map[string][]*transfer{},
-		lastResponses: map[clientZnode]*transfer{},
 		requests:      map[requestKey]*transfer{},
 		handling:      map[string]*transfer{},
 	}
@@ -193,15 +188,10 @@ func newIndexer(t *trace.Trace) *indexer {
 func (x *indexer) extend(t *trace.Trace) {
 	x.trace = t
 	x.cursor.Extend(t)
-	x.cursor.Seek(x.indexed - 1)
-	x.retractArrivals()
 	for ; x.indexed < len(t.Events); x.indexed++ {
-		event := t.Events[x.indexed]
-		x.deliverDue(event)
 		x.cursor.Seek(x.indexed)
-		x.addEvent(event)
+		x.addEvent(t.Events[x.indexed])
 	}
-	x.assumeArrivals()
 	x.listNames()
 }
 

@@ -1,8 +1,7 @@
 package diagram
 
-// This file recovers ZooKeeper's messages from a trace. The trace records only the moment at which
-// the server applies a request or fires a watch, so the client's side is inferred: a request leaves
-// at its first cause, and a reply arrives when the client reacts or else one millisecond later.
+// This file recovers ZooKeeper's messages from a trace. A request leaves at the first cause of the event
+// in which the server applies it. A reply leaves at that event, and another reports its arrival or loss.
 
 import (
 	"cmp"
@@ -14,7 +13,6 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
-	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -29,12 +27,10 @@ type zooKeeperCall struct {
 	paths       []string // every path that a selector can match
 	result      znodeValue
 	setsWatch   bool
-	handled     bool        // whether the client reacted
+	reaction    int         // the first event of the client that follows from the reply, or 0
 	owner       state.Owner // the part of a controller that made the request, if any
 	queuesEvent bool        // whether a watch event reached a controller's queue
 }
-
-type clientZnode struct{ client, znode string }
 
 func (x *indexer) addZooKeeperEvent(event *trace.Event) {
 	switch e := event.Data.(type) {
@@ -55,27 +51,24 @@ func (x *indexer) addZooKeeperEvent(event *trace.Event) {
 		if response := x.fromZooKeeper[firstCause(event)]; response != nil {
 			response.setsWatch = true
 		}
+	case events.ZkMessageDelivered:
+		x.endReply(firstCause(event), event, false)
+	case events.ZkMessageLost:
+		x.endReply(firstCause(event), event, true)
 	case events.ZkResponseLost:
-		if response := x.lastResponses[clientZnode{e.Client, e.Path}]; response != nil {
-			response.arrives, response.lost = event.Index, true
+		for _, cause := range event.Causes {
+			x.endReply(cause, event, true)
 		}
-	case events.SessionDisconnected:
-		x.loseReplies(event, e.Client)
-	case events.SessionExpired:
-		x.loseReplies(event, e.Client)
 	default:
 		x.addReaction(event)
 	}
 }
 
-// loseReplies marks the replies that are on their way to a client as lost with its connection.
-func (x *indexer) loseReplies(event *trace.Event, client string) {
-	for _, reply := range x.undelivered[client] {
-		if reply.arrives == never || !remote.IsLive(x.doc) {
-			reply.arrives, reply.lost = event.Index, true
-		}
+// endReply records that the reply which an event has sent, if any, arrives or is lost at a later one.
+func (x *indexer) endReply(sent int, end *trace.Event, lost bool) {
+	if reply := x.fromZooKeeper[sent]; reply != nil && reply.arrives == never {
+		reply.arrives, reply.lost = end.Index, lost
 	}
-	delete(x.undelivered, client)
 }
 
 // firstCause returns the index of an event's direct cause, or else of the previous event.
@@ -115,9 +108,8 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 
 	sent := firstCause(event)
 	if previous := x.fromZooKeeper[sent]; previous != nil && previous.to == client {
-		previous.handled = true
-		previous.arrives = min(previous.arrives, event.Index-1)
-		sent = previous.arrives
+		previous.reaction = cmp.Or(previous.reaction, event.Index)
+		sent = min(previous.arrives, event.Index-1)
 	}
 	request := &transfer{
 		kind: "request", from: client, to: zooKeeperProcess,
@@ -126,21 +118,17 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 	x.addTransfer(request)
 	x.addReply(event, "response", client, call)
 	if remote.IsLive(x.doc) {
-		x.retimeLiveCall(request, x.fromZooKeeper[event.Index])
+		x.retimeLiveCall(request)
 	}
 	if made.Owner == state.OwnedByController && (op == zk.Children || znodeFamily(call.znode) == "brokers") {
 		x.cacheReads[client] = append(x.cacheReads[client], x.fromZooKeeper[event.Index])
-	}
-	for _, znode := range call.paths {
-		x.lastResponses[clientZnode{client, znode}] = x.fromZooKeeper[event.Index]
 	}
 }
 
 // retimeLiveCall allows for a real-time trace, which records a call when its response arrives. A
 // write that lost a race reached ZooKeeper along with the winner.
-func (x *indexer) retimeLiveCall(request, response *transfer) {
-	response.arrives, response.handled = response.sent, true
-	winner := x.znodeWrites[request.znode].latest(response.sent).Index
+func (x *indexer) retimeLiveCall(request *transfer) {
+	winner := x.znodeWrites[request.znode].latest(request.arrives).Index
 	if request.failure != "" && winner > request.sent {
 		request.arrives = winner
 	}
@@ -176,71 +164,22 @@ func (x *indexer) addReply(event *trace.Event, kind, client string, call *exchan
 		kind: kind, from: zooKeeperProcess, to: client,
 		queued: event.Index, sent: event.Index, arrives: never, exchange: call,
 	}
+	if remote.IsLive(x.doc) { // the client has recorded it
+		reply.arrives = event.Index
+	}
 	x.addTransfer(reply)
 	x.fromZooKeeper[event.Index] = reply
-	x.undelivered[client] = append(x.undelivered[client], reply)
 }
 
-// addReaction moves the arrival of a reply to the first event of its client that it caused.
+// addReaction notes that an event follows from the replies to its process that are among its causes.
 func (x *indexer) addReaction(event *trace.Event) {
 	for _, cause := range event.Causes {
+		// A write is also a cause of the decisions that depend on the znode, whether or not it was answered.
 		reply := x.fromZooKeeper[cause]
-		if reply == nil || reply.to != event.Process() {
+		if reply == nil || reply.to != event.Process() || reply.lost || reply.arrives == never {
 			continue
 		}
 		reply.queuesEvent = reply.queuesEvent || reply.kind == "watch" && events.Is[events.EventQueued](event.Data)
-		if reply.handled {
-			continue
-		}
-		// A write is also a cause of much later decisions that depend on the znode.
-		if reply.kind == "watch" || reply.arrives == never || !reply.lost && event.TimeMS == x.timeAt(reply.arrives) {
-			reply.arrives, reply.handled, reply.lost = event.Index, true, false
-		}
+		reply.reaction = cmp.Or(reply.reaction, event.Index)
 	}
-}
-
-// deliverDue delivers the replies that were sent in an earlier millisecond than the next event.
-func (x *indexer) deliverDue(next *trace.Event) {
-	previous := next.Index - 1
-	if next.IsCommand() || next.TimeMS > x.timeAt(previous)+1 {
-		x.deliverAll(previous, next.TimeMS)
-	} else {
-		x.deliverAll(next.Index, next.TimeMS)
-	}
-}
-
-// deliverAll delivers, at the given event, the replies sent before a time, unless they are held.
-func (x *indexer) deliverAll(event int, beforeMS int64) {
-	for client, replies := range x.undelivered { // clients are independent, so order is irrelevant
-		if view.AreRepliesHeld(x.doc, client) {
-			continue
-		}
-		for len(replies) > 0 && x.timeAt(replies[0].sent) < beforeMS {
-			replies[0].arrives = min(replies[0].arrives, event)
-			replies = replies[1:]
-		}
-		if x.undelivered[client] = replies; len(replies) == 0 {
-			delete(x.undelivered, client)
-		}
-	}
-}
-
-// assumeArrivals lets the replies that are on their way arrive at the end of the trace.
-func (x *indexer) assumeArrivals() {
-	for client, replies := range x.undelivered { // order is irrelevant
-		for _, reply := range replies {
-			if reply.arrives == never && !view.AreRepliesHeld(x.doc, client) {
-				reply.arrives = x.indexed - 1
-				x.assumed = append(x.assumed, reply)
-			}
-		}
-	}
-}
-
-// retractArrivals undoes assumeArrivals, because further events show what really happens.
-func (x *indexer) retractArrivals() {
-	for _, reply := range x.assumed {
-		reply.arrives = never
-	}
-	x.assumed = nil
 }

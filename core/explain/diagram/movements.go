@@ -70,17 +70,15 @@ func (s *scope) arrival(t *transfer) position {
 		p.event, p.side = s.from, after
 	case t.arrives > s.to && s.outcome(t) != "pending":
 		p.event, p.side = s.to, after
-	case t.arrives <= s.to && !s.hasOwnArrival(t):
+	case t.arrives <= s.to && !t.hasOwnArrival():
 		p.side = after
 	}
 	return p
 }
 
-// hasOwnArrival reports whether the event at which a transfer arrives is that arrival or the receiver's
-// reaction to it, rather than one that merely happens at the same time.
-func (x *index) hasOwnArrival(t *transfer) bool {
-	return t.from != zooKeeperProcess || t.lost || x.trace.Events[t.arrives].Process() == t.to
-}
+// hasOwnArrival reports whether a transfer arrives at an event of its own. In a real-time trace, a reply
+// from ZooKeeper has only the event that sends it.
+func (t *transfer) hasOwnArrival() bool { return t.from != zooKeeperProcess || t.arrives != t.sent }
 
 // arrowMovement returns the movement of an arrow. It leaves with the last member that is on its way
 // when the first arrives. Any later ones are a run of calls that the arrow only counts.
@@ -104,6 +102,9 @@ func (c *causes) arrowMovement(a *arrow) *movement {
 			}
 			if t.arrives <= c.to && c.timeAt(t.arrives) == c.timeAt(a.arrives) {
 				m.through = t.arrives
+				if m.isReply && t.reaction > 0 && t.reaction <= c.to && c.timeAt(t.reaction) == c.timeAt(t.arrives) {
+					m.through = t.reaction // it is seen as the arrival, and needs no stage of its own
+				}
 			}
 		} else if t.verb == "write" && t.kind == "request" && t.arrives <= c.to {
 			m.through = t.arrives // "delete 3" must not seem to delete only one

@@ -136,6 +136,7 @@ func (s *scope) justRead(field string) (values map[string]string, arrived int) {
 				values[child] = pick(field == "broker-epochs", "", s.text.Format("part.cache.listed"))
 			}
 		case values == nil || field == "topics" || path.Dir(reply.znode) != zkdata.BrokerIDsPath:
+		case reply.reaction > s.cursor.Index(): // the controller gets the results of a batch all at once
 		case !reply.result.exists && reply.failure == "": // it has gone since the listing
 			delete(values, path.Base(reply.znode))
 		case field == "broker-epochs":

@@ -87,6 +87,25 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 	}
 }
 
+// A reply that the simulator dropped without an event would seem to be on its way forever, and one that is
+// delivered out of turn would break ZooKeeper's guarantee of order.
+func TestRandomRepliesEndInOrder(t *testing.T) {
+	for seed := range uint64(4) {
+		b, latest := builderFor(t, randomTrace(t, seed), "en"), map[string]*transfer{} // by session and kind
+		for _, reply := range keep(b.transfers, func(t *transfer) bool { return t.from == zooKeeperProcess }) {
+			// The watch events of a write overtake its response.
+			session := b.trace.Events[reply.sent].IDs.Session + reply.kind
+			if previous := latest[session]; previous != nil && !previous.lost {
+				require.LessOrEqual(t, previous.arrives, reply.arrives, "seed %d, event %d", seed, reply.sent)
+			}
+			if reply.arrives == never {
+				require.True(t, b.isUp(reply.to) || reply.to == operatorProcess, "seed %d, event %d", seed, reply.sent)
+			}
+			latest[session] = reply
+		}
+	}
+}
+
 func requireTranslated(t *testing.T, scene Scene) {
 	data, err := json.Marshal(scene)
 	require.NoError(t, err)

@@ -177,7 +177,7 @@ func (s *scope) isMainZooKeeper(t *transfer) bool {
 	case !slices.ContainsFunc(s.show.Znodes, t.concerns):
 		return false
 	case t.verb == "watch":
-		return t.handled || t.lost || t.arrives == never
+		return t.reaction > 0 || t.lost || t.arrives == never
 	case t.verb == "write" && t.kind == "response":
 		// The znode shows that a write succeeded, but it is the response that makes a controller.
 		return t.failure != "" || t.lost || t.znode == zkdata.ControllerPath && t.operation == "create"

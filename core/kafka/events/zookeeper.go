@@ -83,8 +83,24 @@ type ZkSync struct {
 	ZkCall
 }
 
+// ZkMessageDelivered reports that a response or watch event has reached its client. Its first cause is
+// the event that sent it. A real-time cluster has none, because it records both only when they arrive.
+type ZkMessageDelivered struct {
+	event
+	Client      string
+	Description string // such as "get /controller OK"
+}
+
+// ZkMessageLost reports that a response or watch event was still on its way when the client's
+// connection ended. Its first cause is the event that sent it.
+type ZkMessageLost struct {
+	event
+	Client      string
+	Description string
+}
+
 // ZkResponseLost reports that a client's connection broke after its write was applied and before the
-// response arrived.
+// response arrived. The write is one of its causes.
 type ZkResponseLost struct {
 	event
 	Client string

@@ -38,14 +38,6 @@ func IsCutOff(doc *trace.Document, a, b string) bool {
 	})
 }
 
-// AreRepliesHeld reports whether ZooKeeper's responses and watch events cannot reach a process.
-func AreRepliesHeld(doc *trace.Document, process string) bool {
-	isReply := func(wait state.Node) bool {
-		return state.Wait(state.Wait(state.Any).Keys(wait.Path)[0]).Get(doc).IsReply
-	}
-	return IsPaused(doc, process) || slices.ContainsFunc(Obstacles(doc, state.SessionRoute(process)), isReply)
-}
-
 // Holds returns the targets of the command "hold" that something waits for or would, and the others, such
 // as a connection that has since been closed.
 func Holds(doc *trace.Document) (effective, idle []string) {

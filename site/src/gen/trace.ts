@@ -249,6 +249,7 @@ export interface EventArgs {
   ReplicaDeleted: {leaderEpoch: number; stray?: boolean};
   ReplicaElectionStarted: {election: string; trigger: string; partitions: string[]};
   ReplicaNotAssigned: {from: string; to: string};
+  ReplicaNotFound: {leaderEpoch: number};
   ReplicaStateChangeFailed: {from: string; to: string; error: string};
   ReplicaStateChangeInvalid: {from: string; to: string};
   ReplicaStateChanged: {from: string; to: string};
@@ -327,6 +328,8 @@ export interface EventArgs {
   ZkExists: {client: string; path: string; code: string; owner?: string};
   ZkGetChildren: {client: string; path: string; code: string; owner?: string; children: string[]};
   ZkGetData: {client: string; path: string; code: string; owner?: string};
+  ZkMessageDelivered: {client: string; description: string};
+  ZkMessageLost: {client: string; description: string};
   ZkMulti: {client: string; path: string; code: string; owner?: string; ops: string[]};
   ZkQuorumLost: {};
   ZkQuorumRegained: {};

@@ -70,7 +70,7 @@ func (it *item) receiver() string {
 // isCarried reports whether the item left in an earlier scene.
 func (it *item) isCarried() bool { return it.Legs[0].From == diagram.Midway }
 
-// isReply reports whether the item comes from ZooKeeper, so that its arrival has no event.
+// isReply reports whether the item comes from ZooKeeper, so that later events cite its departure.
 func (it *item) isReply() bool { return it.from == "zookeeper" }
 
 // exchangesWith reports whether two items are one and the same, or go between ZooKeeper and one client

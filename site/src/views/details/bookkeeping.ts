@@ -94,4 +94,5 @@ export const bookkeeping = new Set<EventName>([
   'TopicsRemoved',
   'UncleanLeaderChosen',
   'WatchSet',
+  'ZkMessageDelivered',
 ]);

@@ -22,7 +22,7 @@ runs:
       broker kill 1
       until idle
       zk delete /controller
-      clock +1s until zk[/controller_epoch].data = 4 and not zk[/controller]
+      clock +1s until event.name = ZkMessageDelivered and zk[/controller_epoch].data = 4 and not zk[/controller]
     steps:
       - id: setup
         from: event.name = SendAdminRequest and zk[/brokers/topics/orders]
