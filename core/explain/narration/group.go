@@ -20,7 +20,7 @@ const pauseMS = 400
 // quietMS is the uneventful time at the end of an episode that is left to the outcome.
 const quietMS = 5000
 
-// maxRepeats is how often an episode tells the same story, so that any loop stays short.
+// maxRepeats is how often an episode can tell the same story in full. Anything more frequent is a loop.
 // The episodes of "play" continue the count of the one before them.
 const maxRepeats = 3
 
@@ -37,6 +37,16 @@ type group struct {
 	// position orders the groups. It is the index of the first fact, or of the event that it awaits.
 	position int
 	unstored int // how many facts are decisions that ZooKeeper is not known to have stored
+	// repeats holds the groups that a step about loops counts instead of telling them.
+	repeats []*group
+}
+
+// round returns what a group has in common with its counterparts in the other rounds of a loop.
+func (g *group) round() string {
+	if g.rule.takesTurns {
+		return g.rule.key + "\x00" + word(events.Args(g.facts[0].Data).Get("error"))
+	}
+	return g.story + strings.Join(g.subjects, ",")
 }
 
 // write is a controller's batch of decisions that ZooKeeper has yet to store.
@@ -147,18 +157,39 @@ func (s *grouper) absorb(event *trace.Event) {
 
 var anyLeadership = state.Context(state.Any).Leadership(state.Any)
 
-// finish returns the groups in the order in which they are told, and counts their stories in told.
-func (s *grouper) finish(told map[string]int) []*group {
+// finish returns the groups in the order in which they are told, and counts their rounds in told. Of a
+// loop, it keeps the first round, unless looped says that an earlier episode has told it. One group, in the
+// place of the last, counts the others.
+func (s *grouper) finish(told map[string]int, looped map[string]bool) []*group {
 	slices.SortFunc(s.all, func(a, b *group) int { return a.position - b.position })
-	var groups []*group
+	isOther := func(g *group) bool { return !is[events.ControllerElected](g.facts[0]) }
+	elections, rounds := len(slices.DeleteFunc(slices.Clone(s.all), isOther)), map[string]int{}
 	for _, g := range s.all {
+		g.rule.takesTurns = g.rule.takesTurns && elections > maxRepeats
 		g.subjects, g.brokers = sortNames(g.subjects), sortNames(g.brokers)
-		story := g.story + strings.Join(g.subjects, ",")
-		if told[story]++; told[story] == 1 || told[story] <= maxRepeats && !g.rule.retried {
+		rounds[g.round()]++
+	}
+	var groups, repeats []*group
+	for _, g := range s.all {
+		round := g.round()
+		switch told[round]++; {
+		case rounds[round] > maxRepeats && !g.rule.retried:
+			if looped[round] {
+				repeats = append(repeats, g)
+			} else {
+				groups, looped[round] = append(groups, g), true
+			}
+		case told[round] == 1 || told[round] <= maxRepeats && !g.rule.retried:
 			groups = append(groups, g)
 		}
 	}
-	return groups
+	if len(repeats) == 0 {
+		return groups
+	}
+	loop := *repeats[len(repeats)-1]
+	loop.rule, loop.repeats, loop.unstored = rule{key: "loop", show: showQuiet}, repeats, 0
+	i, _ := slices.BinarySearchFunc(groups, loop.position, func(g *group, i int) int { return g.position - i })
+	return slices.Insert(groups, i, &loop)
 }
 
 // end returns the index of the last event of g's step. The routine events between two groups

@@ -446,6 +446,29 @@ var inputs = []struct {
 		outcome: list{"Topic pay was deleted", "Topic pay was created automatically", "stalled for 1 min 1"},
 	},
 	{name: "shutdown-still-blocked", outcome: list{"The shutdown of broker 3 is blocked: The network"}},
+	{
+		name:    "cancel-not-blamed",
+		outcome: list{"`acks=all`: Broker 1 was killed and the operator changed the assignment of pay-0."},
+	},
+	{name: "deleted-twice", says: list{"`StopReplica` will arrive twice", "Broker 1 deletes its log of t-0"}},
+	{
+		name: "failover-during-deletion",
+		says: list{
+			"Broker 1 deletes its log of old-0", "Broker 1 creates an empty log of old-0",
+			"Broker 1 deletes its log of old-0", "Broker 2 learns that /controller was deleted",
+			"A controller event fails",
+		},
+		never: list{"too late"},
+	},
+	{
+		name: "failover-loop",
+		says: list{
+			"raises the controller epoch to 2", "fails to take over", "more controller elections", "Broker 3 starts",
+			"more controller elections",
+		},
+		outcome: list{"`delete /brokers/topics/pay/partitions/0/state`", "a partition without a state znode"},
+		never:   list{"raises the controller epoch to 3", "controller of epoch 2", "never had a leader"},
+	},
 }
 
 func readInput(t *testing.T, name string) string {

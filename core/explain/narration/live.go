@@ -137,8 +137,8 @@ func carriesLeaderAndISR(event *trace.Event) bool {
 	return false
 }
 
-// isStandby reports whether a process is a controller-only node, which can win an election even
-// though /controller exists.
+// isStandby reports whether a process is a controller-only node, which takes over by faking a
+// notification that /controller was deleted.
 func (s snapshot) isStandby(name string) bool { return s.isLive() && !s.isRegistered(name) }
 
 func (s snapshot) isLive() bool { return remote.IsLive(s.Document) }

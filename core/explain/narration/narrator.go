@@ -3,8 +3,9 @@
 // Script commands divide a trace into episodes. Within an episode, rules pick out the
 // events worth mentioning (rules.go), and events that tell the same story, such as the leader
 // elections of many partitions, form a group (group.go). Each group becomes a step, which also
-// absorbs the routine events around it. An outcome lists the incidents, which package incident
-// finds, and says what has changed (outcome.go, stories.go, problems.go). The wording is in package locale.
+// absorbs the routine events around it. Of a loop, only the first round gets steps, and one more counts
+// the rest. An outcome lists the incidents, which package incident finds, and says what has changed
+// (outcome.go, stories.go, problems.go). The wording is in package locale.
 // Real-time clusters need a few more rules (live.go).
 //
 // A step states its particular facts. The general explanation behind them is given only the first time
@@ -48,8 +49,9 @@ type Narrator struct {
 	cluster    snapshot // the state at position
 	partitions []string // those that exist at position
 	reported   report
-	playing    bool           // whether the latest command is "play"
-	told       map[string]int // how often each story has been told; see maxRepeats
+	playing    bool            // whether the latest command is "play"
+	told       map[string]int  // how often each story has been told; see maxRepeats
+	looped     map[string]bool // the stories that have been told as the first round of a loop
 
 	// explained holds the explanations that have been given. If it is nil, every step has its own.
 	explained map[string]bool
@@ -69,6 +71,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		covered:   incidents.Now().Event,
 		cluster:   newSnapshot(incidents.Doc()),
 		told:      map[string]int{},
+		looped:    map[string]bool{},
 		explained: map[string]bool{},
 	}
 	for _, event := range slices.Backward(t.Events[:n.position+1]) {
@@ -191,5 +194,5 @@ func (n *Narrator) collect(end int) []*group {
 		}
 	}
 	n.partitions = n.findPartitions()
-	return groups.finish(n.told)
+	return groups.finish(n.told, n.looped)
 }

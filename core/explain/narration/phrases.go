@@ -105,6 +105,7 @@ func (p phrases) describe(g *group, end int) wording {
 	}
 	w := wording{title: p.about(key+".title", listed, args...), facts: list{}}
 	w.facts = append(w.facts, slices.Concat(optional(key+".text"), p.examples(key, g, end), optional(g.rule.note))...)
+	w.facts = append(w.facts, p.counts(g.repeats)...)
 	w.explanations = optional(key+".explanation", g.rule.note+".explanation")
 	switch recap := cmp.Or(g.rule.recap, key+".recap"); {
 	case g.unstored > 0:
@@ -113,6 +114,29 @@ func (p phrases) describe(g *group, end int) wording {
 		w.recap = p.about(recap, listed, args...)
 	}
 	return w
+}
+
+// counts says how often each story of a loop recurs, with the template KEY.again or else by its title. A title
+// that names one of the brokers that take turns would not hold for the others.
+func (p phrases) counts(repeats []*group) (sentences []string) {
+	byRound := map[string][]*group{}
+	for _, g := range repeats {
+		byRound[g.round()] = append(byRound[g.round()], g)
+	}
+	for _, g := range repeats {
+		alike, key := byRound[g.round()], g.rule.key+".again"
+		if g != alike[0] || g.rule.takesTurns && !p.has(key) {
+			continue
+		}
+		first, last := g.facts[0], alike[len(alike)-1].facts[0]
+		args := []any{
+			"count", len(alike), "title", p.describe(g, last.Index).title,
+			"span", p.catalog.Duration(last.TimeMS - first.TimeMS),
+		}
+		args = append(args, p.arguments(first, nil)...)
+		sentences = append(sentences, p.format(pick(p.has(key), key, "loop.again"), args...))
+	}
+	return firstOf(sentences, maxNames)
 }
 
 // examples describes individual facts up to index end. A kind of event that has its own template,

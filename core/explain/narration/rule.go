@@ -35,6 +35,8 @@ type rule struct {
 	anyProcess bool
 	// retried is set if a retry loop tells the same story again, which then gets no second step.
 	retried bool
+	// takesTurns is set if, in a loop of elections, each round tells the story of another broker and epoch.
+	takesTurns bool
 	// gathered is set if one step, in the place of the last fact, tells all of an episode's facts.
 	gathered bool
 	// args holds the names and values of placeholders that the event itself does not provide.
@@ -93,6 +95,12 @@ func (r rule) per(placeholders ...string) rule {
 // merged returns r for a step that can tell of several processes.
 func (r rule) merged() rule {
 	r.anyProcess = true
+	return r
+}
+
+// inTurn returns r for a part of a controller's term, which the next controller may repeat.
+func (r rule) inTurn() rule {
+	r.takesTurns = true
 	return r
 }
 

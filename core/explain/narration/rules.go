@@ -26,7 +26,7 @@ import (
 // milestoneKeys are the rules for a change of the controller, the live brokers or a leader.
 var milestoneKeys = list{
 	"elected", "exit", "exit.tooSoon", "brokers.new", "brokers.dead", "brokers.bounced", "brokers.mixed",
-	"leader", "leader.unclean",
+	"leader", "leader.unclean", "loop",
 }
 
 // commandRule covers the script commands. Each of these events starts an episode.
@@ -260,27 +260,30 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		switch broker := event.Process(); {
 		case strings.HasSuffix(e.Event, "UncleanLeaderElectionEnable"):
 			return when(view.ClaimsControl(s.Document, broker), rule{key: "unclean.enabled", show: showQuiet})
-		case e.Event != events.Reelect:
-		case !state.Znodes.Has(s, zkdata.ControllerPath):
-			return rule{key: "vacancy", about: list{broker}, show: showVacancy}.merged()
-		case !view.ClaimsControl(s.Document, broker) && !s.isStandby(broker):
-			return rule{key: "vacancy.filled", about: list{broker}, show: showVacancy}.merged()
+		case e.Event == events.Reelect:
+			isFaked := s.isStandby(broker) && state.Znodes.Has(s, zkdata.ControllerPath)
+			return when(!isFaked, rule{key: "vacancy", about: list{broker}, show: showVacancy}.merged().inTurn())
 		}
+	case events.ControllerElectionSkipped:
+		broker := event.Process()
+		isLate := s.handling[broker] == events.Reelect && e.Controller.String() != broker && !s.isStandby(broker)
+		r := rule{key: "vacancy.filled", about: list{broker}, show: showMessages("read /controller")}
+		return when(isLate, r.merged().inTurn())
 	case events.EventFinished:
 		partitions := s.forgottenElections(event.Process())
 		return when(len(partitions) > 0, rule{key: "leader.forgotten", about: partitions, show: showStateWrite})
 	case events.ControllerElected:
 		r := rule{key: "elected", through: is[events.ControllerElectionLost], show: showControllerElection}
-		return r.per("controller", "epoch")
+		return r.per("controller", "epoch").inTurn()
 	case events.FailoverFailed:
-		return rule{key: "failover.failed", show: showControllerEpoch}.per("error")
+		return rule{key: "failover.failed", show: showControllerEpoch}.per("error").inTurn()
 	case events.ContextInitialized:
 		key := pick(s.term(event.Process()) == "old", "failover.replaced", "failover")
-		return rule{key: key, about: names(e.Brokers...), show: showFailover}
+		return rule{key: key, about: names(e.Brokers...), show: showFailover}.inTurn()
 	case events.ResignationStarted:
 		key := pick(s.hasSuccessor(event.Process()), "resign.replaced", "resign")
 		r := rule{key: key, through: is[events.ResignationCompleted], show: showQuiet}
-		return when(e.Epoch != 0, r.per("epoch"))
+		return when(e.Epoch != 0, r.per("epoch").inTurn())
 	case events.ControllerMoved:
 		return rule{key: "fenced.zookeeper", note: s.staysOnNote(event), show: showControllerEpoch}.per("event")
 	case events.EventFailed:
@@ -291,7 +294,7 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		isCurrent := view.RoleOf(s.Document, e.Controller.String()) == view.Active
 		r := rule{key: pick(isCurrent, "fenced.current", "fenced.controller"), about: list{event.Process()}}
 		r.show = showMessages(e.API)
-		return r.merged().per("controller", "epoch", "currentEpoch")
+		return r.merged().per("controller", "epoch", "currentEpoch").inTurn()
 	case events.RequestLost:
 		// The step about a network partition has already said that requests cannot get through.
 		route := view.ChannelRoute(event.Thread)
@@ -333,6 +336,9 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 func (s snapshot) partitionRule(event *trace.Event) rule {
 	isrRemoval := func(key string) rule {
 		return rule{key: key, awaits: is[events.IsrRemovalsStored], show: showStateWrite}.per("broker")
+	}
+	if s.recreatesLog && view.IsMarkedForDeletion(s.Document, event.Entity) {
+		return rule{key: "replica.recreated", show: showRoles}.merged()
 	}
 	switch e := event.Data.(type) {
 	case events.PartitionStateChanged:
@@ -382,8 +388,7 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		if e.Stray {
 			return rule{key: "replica.stray"}.merged()
 		}
-		return when(event.Changes(state.Broker(state.Any).Logs().Node),
-			rule{key: "replica.deleted", show: showMessages("StopReplica request")}.merged())
+		return rule{key: "replica.deleted", show: showMessages("StopReplica request")}.merged()
 
 	case events.IsrExpansionProposed:
 		key := pick(s.endsWithLeavingBroker(e.Proposed), "isr.readmit", "isr.expand")
@@ -449,7 +454,7 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 			return rule{key: key, about: list{topic}, show: showDeletion}
 		}
 	case events.DeletionQueued:
-		return when(len(e.Topics) > 0,
+		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
 			rule{key: "deletion.queued", about: e.Topics, show: showWatch(zkdata.DeleteTopicsPath, "deletions")})
 	case events.DeletionPaused:
 		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),

@@ -95,6 +95,22 @@ func TestRetriesAreFolded(t *testing.T) {
 	assert.Equal(t, 3, strings.Count(text, "Attempt "), text)
 }
 
+func TestLoopsAreToldOnce(t *testing.T) {
+	run := &trace.Trace{}
+	for i := range 12 {
+		for _, data := range []events.Event{events.BatchIllegalState{}, events.ReassignmentMalformed{}} {
+			event := &trace.Event{Index: len(run.Events), TimeMS: int64(i) * 1000, Thread: "0.controller", Data: data}
+			run.Events = append(run.Events, event)
+		}
+	}
+	steps := Narrate(run, -1, load(t, "en"))
+	require.Len(t, steps, 5, "the state, one round, the count and the outcome")
+	assert.Equal(t, list{
+		"“The controller cannot continue” happens 11 more times within 10 s.",
+		"“The reassignment request is ignored” happens 11 more times within 10 s.",
+	}, steps[3].Text)
+}
+
 func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
 	for _, test := range []struct{ setup, script, says, never string }{
 		{withLogs, "zk cut 1; clock 5s; zk heal 1; run", "is still registered", "expired\n"},

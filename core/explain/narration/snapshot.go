@@ -2,10 +2,12 @@ package narration
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
@@ -30,10 +32,19 @@ type snapshot struct {
 	balancer   string // the controller whose latest election was started by the leader balance check
 	// deposed holds, by controller, the partitions whose leader a reassignment drops during its current event.
 	deposed map[string][]string
+	// handling holds the name of the event that each broker's controller thread has started last.
+	handling     map[string]string
+	deletedLogs  map[brokerLog]bool // those that have not been created again
+	recreatesLog bool               // whether the latest event creates one of them again
 }
 
+type brokerLog struct{ broker, partition string }
+
 func newSnapshot(doc *trace.Document) snapshot {
-	return snapshot{Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{}}
+	return snapshot{
+		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{},
+		handling: map[string]string{}, deletedLogs: map[brokerLog]bool{},
+	}
 }
 
 // note takes note of an event that has just been applied to the document.
@@ -43,7 +54,19 @@ func (s *snapshot) note(event *trace.Event) {
 	if event.IsCommand() && s.isLive() {
 		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
 	}
+	log := brokerLog{event.Process(), event.Entity}
+	s.recreatesLog = s.deletedLogs[log] && state.Broker(log.broker).Logs().Has(s, log.partition)
+	if s.recreatesLog {
+		delete(s.deletedLogs, log)
+	}
 	switch e := event.Data.(type) {
+	case events.ReplicaDeleted:
+		s.deletedLogs[log] = true
+	case events.DeletionCompleted:
+		maps.DeleteFunc(s.deletedLogs, func(log brokerLog, _ bool) bool {
+			topic, _ := kafka.SplitPartition(log.partition)
+			return topic == e.Topic
+		})
 	case events.SendAdminRequest:
 		s.forgedRole = s.forgedRole || e.API == request.LeaderAndIsrAPI
 	case events.RunTool:
@@ -56,6 +79,7 @@ func (s *snapshot) note(event *trace.Event) {
 		s.balancer = pick(e.Trigger == events.AutoTriggered, event.Process(), "")
 	case events.EventStarted:
 		delete(s.deposed, event.Process())
+		s.handling[event.Process()] = e.Event
 	case events.ReassignmentAccepted:
 		if id := event.Process(); incident.DropsLeader(s.Document, event) {
 			s.deposed[id] = append(s.deposed[id], event.Entity)

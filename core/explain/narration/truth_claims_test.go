@@ -59,6 +59,10 @@ var claims = []*claim{
 		return w.isInCharge(id(m[1])) || len(w.brokers(w.claimsControl)) > 1
 	}},
 	{"", `^The controller, broker (\d+), `, func(w *world, m []string) bool { return w.elected() == id(m[1]) }},
+	{"", `^Brokers? LIST (is|are) too late for the election`, func(w *world, m []string) bool {
+		s := w.server(id(m[1]))
+		return s != nil && s.Controller().ActiveControllerID() == w.elected() && w.elected() != kafka.NoBroker
+	}},
 
 	// Brokers
 	{anyOutcome, `^Brokers? LIST (is|are) down`, func(w *world, m []string) bool { return w.isDown(id(m[1])) }},
@@ -180,6 +184,11 @@ var claims = []*claim{
 	}},
 
 	// Deletions and reassignments
+	{"", `^Broker (\d+) (deletes its|creates an empty) log of (\S+?)[. ]`, func(w *world, m []string) bool {
+		tp, _ := kafka.ParseTopicPartition(m[3])
+		log := w.run.Simulation().Log(id(m[1]), tp)
+		return m[2] == "deletes its" && log == nil || m[2] != "deletes its" && log != nil && log.EndOffset == 0
+	}},
 	{"", `^The deletion of topics? LIST is complete`, func(w *world, m []string) bool {
 		return !w.exists("/admin/delete_topics/" + m[1])
 	}},

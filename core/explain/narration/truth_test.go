@@ -19,6 +19,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/sim"
@@ -157,6 +159,8 @@ func verify(t *testing.T, inputs scenario.Inputs, checked map[*claim]int) {
 	for _, step := range steps {
 		assertPresentable(t, step)
 	}
+	assertLogEventsHappened(t, run)
+	assertElectionsAddUp(t, run, steps)
 	pending := findClaims(run, steps)
 	for _, c := range pending {
 		checked[c.claim]++
@@ -187,6 +191,34 @@ func verify(t *testing.T, inputs scenario.Inputs, checked map[*claim]int) {
 	if t.Failed() {
 		t.Logf("with --seed %d:\n%s", inputs.Seed, inputs.Script)
 	}
+}
+
+// assertLogEventsHappened checks the events whose sentences say what has become of a log.
+func assertLogEventsHappened(t *testing.T, run *trace.Trace) {
+	doc := trace.NewCursor(run).Doc()
+	for _, event := range run.Events {
+		log := state.Broker(event.Process()).Log(event.Entity)
+		existed := log.Exists(doc)
+		doc.Apply(event)
+		switch event.Data.(type) {
+		case events.ReplicaDeleted, events.LogTruncated, events.LogTailLost:
+			assert.True(t, event.Changes(log.Node), "%s at %d changes no log", event.Name(), event.Index)
+		case events.ReplicaStopped, events.ReplicaNotFound:
+			assert.Equal(t, is[events.ReplicaStopped](event), existed, "%s at %d", event.Name(), event.Index)
+		}
+	}
+}
+
+// assertElectionsAddUp checks that each controller election is either told or counted.
+func assertElectionsAddUp(t *testing.T, run *trace.Trace, steps []Step) {
+	text := plainText(steps...)
+	told := strings.Count(text, " becomes the controller\n")
+	for _, match := range compile(`(\d+) more controller elections`).FindAllStringSubmatch(text, -1) {
+		count, _ := strconv.Atoi(match[1])
+		told += count
+	}
+	isOther := func(event *trace.Event) bool { return !is[events.ControllerElected](event) }
+	assert.Equal(t, len(slices.DeleteFunc(slices.Clone(run.Events), isOther)), told, "controller elections")
 }
 
 const listPattern = `(?P<list>[\w/.-]*\w(?:, [\w/.-]*\w)*(?: and [\w/.-]*\w(?: more)?)?)`

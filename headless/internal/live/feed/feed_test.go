@@ -33,7 +33,7 @@ func TestControllerDeletedFromOutside(t *testing.T) {
 		assert.Equal(t, "command", deletion.Kind)
 		assert.Contains(t, deletion.Scene.Description, "Another client sends “delete /controller” to ZooKeeper.")
 		election := l.readUntil(fmt.Sprintf("is now the controller (epoch %d)", epoch)).String()
-		assert.Regexp(t, `(?s)that /controller is gone.*becomes the controller.*loads the cluster's state`, election)
+		assert.Regexp(t, `(?s)/controller was deleted.*becomes the controller.*loads the cluster's state`, election)
 		assert.NotRegexp(t, outsideChange, election)
 		l.run("until idle")
 	}
