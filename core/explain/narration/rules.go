@@ -398,7 +398,8 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		r.args = []any{"limit", millis(e.MaxLagMS)}
 		return r
 	case events.IsrShrinkFailed:
-		return rule{key: "isr.checkFails", brokers: names(e.Lagging...), show: showOffsets}.per("partition")
+		return rule{key: "isr.checkFails", brokers: names(e.Lagging...), show: showOffsets}.
+			per("partition", "unassigned")
 	case events.IsrUpdated:
 		return rule{key: pick(s.endsWithStoppedBroker(e.ISR), "isr.stale", "isr.updated"), show: showISRUpdate}.merged()
 	case events.IsrProposalRejected:
