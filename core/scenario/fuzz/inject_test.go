@@ -36,7 +36,7 @@ func TestRandomFaultLevels(t *testing.T) {
 	severeCommands := []string{"broker stop", "broker kill", "broker crash", "drop", "duplicate",
 		"zk delete /controller"}
 	seen := map[string]int{}
-	for seed := uint64(1); seed <= sample(4, 20); seed++ {
+	for seed := uint64(1); seed <= sample(10, 20); seed++ {
 		mild, severe := injectFaults(t, "light", seed, 24), injectFaults(t, "heavy", seed, 24)
 		require.NotEqual(t, mild, severe)
 		require.Equal(t, severe, injectFaults(t, "heavy", seed, 24))
