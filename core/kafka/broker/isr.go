@@ -130,6 +130,7 @@ func (b *Broker) advanceHighWatermark(p *partition) bool {
 	if hw <= p.log.HighWatermark {
 		return false
 	}
-	p.log.HighWatermark, p.shrinkFailed = hw, false
+	p.log.HighWatermark = hw
+	p.shrinkFailed = false
 	return true
 }
