@@ -266,9 +266,9 @@ defects:
         At the end of a reassignment, the controller first sends the leader the new assignment, and then removes the old
         replicas from the ISR. In between, the leader commits records that they have not copied. If the controller fails
         at that point, and every in-sync target replica is gone when the next controller takes over, it elects an old
-        replica. Those records are then lost, even with `acks=all`. If such a replica is still registered, the next
-        controller finishes the reassignment, and nothing is lost. With our fix, the leader waits for the whole ISR
-        before it commits.
+        replica. Those records are then lost, even with `acks=all`. If an in-sync target replica is still registered,
+        the next controller finishes the reassignment, and nothing is lost. With our fix, the leader waits for the whole
+        ISR before it commits.
       zh: >-
         重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好在此时故障，而下一任 Controller 接手时所有同步的目标副本都已下线，它就会选出旧副本，这些消息即使用了 `acks=all` 也会丢失。只要还有一个同步的目标副本在线，下一任 Controller 就会完成重分配，不丢消息。开启我们的修复后，Leader 会等 ISR 中所有副本同步后再提交。
     evidence:
@@ -276,10 +276,10 @@ defects:
         Reproduced on real Kafka, but not among the recordings. A partition was shrinking from two replicas to one,
         whose broker was also the controller. That broker lost its ZooKeeper connection at the second write, and was
         later killed. Of 10 acknowledged records, 5 were lost, despite `min.insync.replicas=2`. Nothing was lost with a
-        second target replica, or when the leader failed only after the controller. The model gives the same three
+        second target replica, or when the leader was still registered at the failover. The model gives the same three
         results.
       zh: >-
-        已在真实 Kafka 上复现，但不在录制之列。实验中分区从两个副本缩减为一个，留下的副本所在的 Broker 同时是 Controller。它在第二次写入时与 ZooKeeper 断开，随后被杀掉。尽管 `min.insync.replicas=2`，10 条已确认的消息仍丢了 5 条。如果还有第二个目标副本，或者 Leader 在 Controller 之后才故障，则没有丢失。模型在这三种情形下的结果与之相同。
+        已在真实 Kafka 上复现，但不在录制之列。实验中分区从两个副本缩减为一个，留下的副本所在的 Broker 同时是 Controller。它在第二次写入时与 ZooKeeper 断开，随后被杀掉。尽管 `min.insync.replicas=2`，10 条已确认的消息仍丢了 5 条。如果还有第二个目标副本，或者故障转移时 Leader 仍在线，则没有丢失。模型在这三种情形下的结果与之相同。
     history:
       en: >-
         The window is known from [KAFKA-6638](https://issues.apache.org/jira/browse/KAFKA-6638) and
