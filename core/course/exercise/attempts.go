@@ -138,6 +138,7 @@ func (v *Variant) gradePart(index int, attempts []PartWork, limit int, earlier [
 		if err != nil {
 			return best, first, err
 		}
+		history.Edited = history.Edited || attempt.gainedPointsAfterCheck(report)
 		report.IsEarlier = version != v
 		report.Points, report.MaxPoints = scale(report.Points, report.MaxPoints, maxPoints), maxPoints
 		if report.interrupted {
@@ -195,6 +196,24 @@ func scale(points, from, to int) int {
 func (w PartWork) lostPointsWithEngine(report PartReport) bool {
 	return w.Engine != scenario.Version && w.Shown != nil &&
 		scale(w.Shown.Solution+w.Shown.Answers, w.Shown.Max, report.MaxPoints) > report.Points
+}
+
+// gainedPointsAfterCheck reports whether an attempt's answers earn more than the page showed when it made
+// them final. Commands and code are not compared, because students may improve them at any time.
+// The report must not have been scaled.
+func (w PartWork) gainedPointsAfterCheck(report PartReport) bool {
+	// The page records no points for answers until they are checked, so such points prove a check too.
+	if w.Engine != scenario.Version || w.Shown == nil || !w.Checked && w.Shown.Answers == 0 {
+		return false
+	}
+	earned := 0
+	for _, result := range report.Results {
+		if result.key != nil {
+			earned += result.Points
+		}
+	}
+	restored := max(0, report.MaxPoints-w.Shown.Max) // what was withdrawn at the time, and counts again
+	return earned > w.Shown.Answers+restored
 }
 
 // gradeAttempt grades an attempt's answers together with its best solution.

@@ -36,6 +36,8 @@ type History struct {
 	// Interrupted is set if code that had passed on the page ran out of time here, or its process was killed.
 	// The part's points are then only a minimum too.
 	Interrupted bool
+	// Edited is set if the answers of an attempt earn more than they did when they were checked.
+	Edited bool
 }
 
 // IsIncomplete reports whether the part may deserve more points than it got.

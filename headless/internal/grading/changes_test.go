@@ -155,6 +155,39 @@ func TestPointsLostToAnotherSimulatorAreUngraded(t *testing.T) {
 	assert.Contains(t, results.Problems[0].Message, "v0.9, whose simulator")
 }
 
+func TestAnswersEditedAfterCheckAreListed(t *testing.T) {
+	// Both answers are right, and worth a point each.
+	shown := func(checked bool, answers, maxPoints int) edit {
+		return func(s *exercise.Submission) {
+			attempt := &s.Work["failover"].Parts["elect"][0]
+			attempt.Checked, attempt.Shown = checked, &exercise.ShownScore{Answers: answers, Max: maxPoints}
+		}
+	}
+	results := grade(t, testOptions(t, ""),
+		submit(t, "Edited", shown(true, 1, 2)),
+		submit(t, "Reopened", shown(false, 1, 2)),
+		submit(t, "Honest", shown(true, 2, 2)),
+		submit(t, "Unchecked", shown(false, 0, 2)),
+		submit(t, "Withdrawn", shown(true, 1, 1)),
+		submit(t, "Upgraded", shown(true, 1, 2), func(s *exercise.Submission) {
+			s.Work["failover"].Parts["elect"][0].Engine = "0.0.1"
+		}),
+		submit(t, "Commands", func(s *exercise.Submission) {
+			attempt := &s.Work["offline"].Parts["offline"][0]
+			attempt.Checked, attempt.Shown = true, &exercise.ShownScore{Max: 1}
+		}))
+	assert.Equal(t, map[string]string{
+		"Edited": "3 edited", "Reopened": "3 edited",
+		"Honest": "3", "Unchecked": "3", "Withdrawn": "3", "Upgraded": "3 other-engine", "Commands": "3",
+	}, outcomes(results))
+	output := format(t, results)
+	assert.Contains(t, string(output["problems.csv"]), "failover/elect earn more")
+	for _, file := range []string{"feedback/edited.txt", "gradescope/edited/results.json"} {
+		require.NotEmpty(t, output[file])
+		assert.NotContains(t, string(output[file]), "earn more")
+	}
+}
+
 func TestTimeoutOnCodeThatPassedIsUngraded(t *testing.T) {
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)

@@ -35,11 +35,12 @@ func (r *Results) feedback(s *Student) []byte {
 	return text
 }
 
-// messagesForStudent leaves out problems with the roster, which may list other students' IDs.
+// messagesForStudent leaves out problems with the roster, which may list other students' IDs,
+// and a suspected edit, which is for the instructor to judge.
 func messagesForStudent(problems []Problem) []string {
 	var messages []string
 	for _, problem := range problems {
-		if problem.Kind != Ambiguous && problem.Kind != NotOnRoster {
+		if problem.Kind != Ambiguous && problem.Kind != NotOnRoster && problem.Kind != Edited {
 			messages = append(messages, problem.Message)
 		}
 	}

@@ -71,6 +71,7 @@ const (
 	Changed     Status = "changed" // a part was added or removed after the student worked on the assignment
 	OtherEngine Status = "other-engine"
 	OtherLimit  Status = "attempts"
+	Edited      Status = "edited" // checked answers earn more than the page showed
 )
 
 // UnknownScale means that raw points went into a column whose maximum the roster does not state.

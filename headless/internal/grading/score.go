@@ -51,6 +51,9 @@ func (r *Results) score(j job) {
 	for index, score := range scores {
 		e := r.exercises[index]
 		for i, part := range score.parts {
+			if part.History.Edited {
+				j.student.report(Edited, j.Path, r.text("edited", "path", e.ID+"/"+part.ID))
+			}
 			if part.History.IsIncomplete() {
 				r.reportUngraded(j, e, e.Parts[i], part.History)
 				isComplete = false
