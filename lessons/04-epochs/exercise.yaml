@@ -84,13 +84,7 @@ parts:
       partitions: [orders]
       controller: [epoch]
       hide: [leader-epoch]
-    commands:
-      - release
-      - zk delete /controller
-      - broker kill
-      - broker start
-      - elect preferred
-      - kafka-leader-election
+    commands: [release, broker start, broker stop, broker kill, zk delete, zk expire, elect, kafka-leader-election]
     goals:
       - id: zombie
         ever:
@@ -100,8 +94,10 @@ parts:
           - event.name = ControllerMoved
       - id: moved
         end: >-
-          broker[{b}].replica[orders-0].role = leader and broker[{a}].up
+          writes[orders-0].ok and writes[orders-0].broker = {b} and broker[{a}].up
           and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1
+      - id: available
+        never: (not writes[orders-0].ok or writes[orders-0].delayed) and event.idle
     par: 3
     solution: |
       zk delete /controller
@@ -117,3 +113,10 @@ parts:
       - |
         zk delete /controller
         release {controller}
+      - | # moves the leader by taking both replicas down
+        zk delete /controller
+        release {controller}
+        broker kill {a}
+        broker kill {b}
+        broker start {b}
+        broker start {a}

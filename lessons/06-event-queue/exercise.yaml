@@ -64,7 +64,6 @@ parts:
     commands: ['hold {controller}', 'release {controller}', broker kill, topic create, kafka-topics]
     goals:
       - id: chosen
-        points: 2
         ever:
           - &dead-leader >-
             not before.zk[/brokers/topics/orders/partitions/0/state]
@@ -74,6 +73,8 @@ parts:
         ever:
           - *dead-leader
           - broker[{b}].replica[orders-0].role = leader
+      - id: online
+        never: writes[orders-0].reason and event.idle
     par: 4
     solution: |
       hold {controller}
@@ -89,3 +90,9 @@ parts:
         broker kill {a}
         topic create orders [{a},{b}]
         release {controller}
+      - | # also kills the replica that took over
+        hold {controller}
+        topic create orders [{a},{b}]
+        broker kill {a}
+        release {controller}
+        broker kill {b}

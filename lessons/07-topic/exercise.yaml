@@ -46,7 +46,6 @@ parts:
     commands: [broker start, broker stop, broker kill, topic create, kafka-topics]
     goals:
       - id: leader
-        points: 2
         ever:
           - >-
             zk[/brokers/topics/orders].data.partitions[0] = [{a},{b}]
@@ -54,6 +53,8 @@ parts:
             and zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 0
       - id: follower
         end: broker[{a}].replica[orders-0].role = follower and broker[{a}].up
+      - id: online
+        never: writes[orders-0].reason and event.idle
     par: 3
     solution: |
       broker stop {a}
@@ -65,3 +66,9 @@ parts:
         topic create orders [{a},{b}]
         broker stop {a}
         broker start {a}
+      - | # stops the only in-sync replica
+        broker stop {a}
+        topic create orders [{a},{b}]
+        broker stop {b}
+        broker start {a}
+        broker start {b}

@@ -69,11 +69,11 @@ parts:
     goals:
       - id: writable
         ever:
-          - broker[{last}].replica[orders-0].role = leader and count(context[{controller}].liveBrokers) = 2
+          - writes[orders-0].ok and writes[orders-0].broker = {last} and count(context[{controller}].liveBrokers) = 2
       - id: replicated
         end: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 3
       - id: preferred
-        end: broker[{preferred}].replica[orders-0].role = leader and broker[{preferred}].log[orders-0] = 5
+        end: writes[orders-0].ok and writes[orders-0].broker = {preferred} and producer[produce].lost = 0
     par: 4
     solution: |
       broker start {last}

@@ -92,23 +92,18 @@ parts:
       writes: [orders-0]
       controller: [brokers, leaders]
       hide: [leader-epoch]
-    commands:
-      - hold {controller}
-      - release {controller}
-      - broker kill
-      - broker start
-      - zk delete /controller
+    commands: [hold, release, broker start, broker stop, broker kill, zk delete, zk expire, elect, reassign]
     goals:
       - id: missed
         points: 2
         ever:
-          - &missed >-
+          - >-
             event.name = BrokersChanged and event.args.new = [] and event.args.dead = []
             and writes[orders-0].reason = not-leader
       - id: repaired
-        ever:
-          - *missed
-          - writes[orders-0].ok and broker[{controller}].up and broker[{a}].up and broker[{b}].up
+        still: >-
+          writes[orders-0].ok and not writes[orders-0].delayed
+          and broker[{controller}].up and broker[{a}].up and broker[{b}].up
     par: 5
     solution: |
       hold {controller}
@@ -132,3 +127,9 @@ parts:
         broker start {b}
         release {controller}
         clock 1m
+      - | # the controller believes that the preferred replica already leads
+        hold {controller}
+        broker kill {b}
+        broker start {b}
+        release {controller}
+        elect preferred orders-0

@@ -68,12 +68,10 @@ parts:
       - id: online
         points: 3
         never: >-
-          zk[/brokers/topics/orders/partitions/0/state].data.leader = -1 or
-          zk[/brokers/topics/orders/partitions/1/state].data.leader = -1
+          writes[orders-0].reason in [no-leader, leader-down] or
+          writes[orders-1].reason in [no-leader, leader-down]
       - id: preferred
-        still: >-
-          zk[/brokers/topics/orders/partitions/0/state].data.leader = {a} and
-          zk[/brokers/topics/orders/partitions/1/state].data.leader = {b}
+        still: writes[orders-0].broker = {a} and writes[orders-1].broker = {b}
     par: 7
     solution: |
       broker stop {c}
@@ -92,13 +90,19 @@ parts:
         broker stop {b}
         broker start {b}
         elect preferred *
-      - | # stops everything, so that no controller is left to notice
+      - | # stops everything, so that no controller is left to record that there is no leader
         broker stop {c}
-        broker stop {b}
-        broker stop {a}
-        broker start {a}
-        broker start {b}
         broker start {c}
+        broker stop {b}
+        broker start {b}
+        broker stop {c}
+        broker stop {a}
+        broker stop {b}
+        clock +10m
+        broker start {b}
+        broker start {a}
+        broker start {c}
+        elect preferred *
       - | # forgets to move the leaders back
         broker stop {c}
         broker start {c}

@@ -75,16 +75,19 @@ parts:
       controller: [deletions]
     goals:
       - id: deleted
-        points: 2
         ever:
           - not exists(broker[{c}].log[orders-1])
           - before.zk[/admin/delete_topics/orders] and not zk[/admin/delete_topics/orders]
       - id: recreated
         end: >-
-          broker[{c}].log[orders-1] != 3 and
+          writes[orders-0].ok and broker[{c}].log[orders-1] != 3 and
           count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 3
       - id: maintenance
         never: broker[{d}].up
+      - id: available
+        never: >-
+          (not writes[clicks-0].ok or writes[clicks-0].delayed or
+          writes[orders-0].reason and not zk[/admin/delete_topics/orders]) and event.idle
     par: 2
     solution: |
       broker start {c}
@@ -94,6 +97,16 @@ parts:
         broker start {d}
         broker start {c}
         topic create orders 1x3
+      - | # restarts the controller, which has the only live replica of clicks
+        broker stop {a}
+        broker start {a}
+        broker start {c}
+        topic create orders 1x3
+      - | # leaves the new topic without a recorded leader until the next failover
+        broker start {c}
+        topic create orders 1x3
+        zk delete /brokers/topics/orders/partitions/0/state
+        zk delete /controller
       - | # makes the controller forget the topic, which leaves a log behind
         zk delete /admin/delete_topics/orders
         zk delete /brokers/topics/orders/partitions/0/state

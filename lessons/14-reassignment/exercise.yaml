@@ -28,10 +28,11 @@ parts:
           zk[/brokers/topics/orders].data.partitions[0] = [{d},{b}] and
           zk[/brokers/topics/orders].data.partitions[1] = [{c},{d}]
       - id: throttled
-        ever:
-          - >-
-            event.name = ReassignmentAccepted and {d} in event.args.adding and
-            zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]
+        never: >-
+          event.name = ReassignmentAccepted and {d} in event.args.adding and not (
+          zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate] and (
+          event.entity = orders-0 and '0:{d}' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas] or
+          event.entity = orders-1 and '1:{d}' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas]))
       - id: cleared
         still: not zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]
       - id: copies
@@ -68,6 +69,15 @@ parts:
           --reassignment-json-file plan.json --execute
         kafka-reassign-partitions --bootstrap-server localhost:9092 \
           --reassignment-json-file plan.json --execute --throttle 1000000
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --verify
+      - | # throttles only one of the two copies
+        echo '{"partitions": [{"topic": "orders", "partition": 0, "replicas": [{d}, {b}]}]}' > plan.json
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --execute --throttle 1000000
+        echo '{"partitions": [{"topic": "orders", "partition": 1, "replicas": [{c}, {d}]}]}' > plan.json
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --execute
         kafka-reassign-partitions --bootstrap-server localhost:9092 \
           --reassignment-json-file plan.json --verify
 

@@ -55,7 +55,9 @@ parts:
         points: 2
         end: broker[{b}].log[orders-0] = 0 and producer[produce].lost = 4
       - id: healthy
-        end: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 2 and producer[produce].lost > 0
+        end: >-
+          producer[produce].lost > 0 and writes[orders-0].ok and
+          count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 2
     par: 5
     solution: |
       broker stop {b}
@@ -90,12 +92,17 @@ parts:
     show: *evidence
     goals:
       - id: writable
-        end: writes[orders-0].ok
+        end: writes[orders-0].ok and not writes[orders-0].delayed
       - id: intact
         points: 2
-        still: broker[{b}].log[orders-0] = 5
+        still: producer[produce].lost = 0
+      # A znode that is edited by hand can differ from what the brokers enforce.
       - id: limit
-        still: zk[/config/topics/orders].data.config[min.insync.replicas] = 2
+        still: >-
+          zk[/config/topics/orders].data.config[min.insync.replicas] = 2 and
+          config[{a}].topics.orders[min.insync.replicas] != 1 and
+          config[{b}].topics.orders[min.insync.replicas] != 1 and
+          config[{c}].topics.orders[min.insync.replicas] != 1
     par: 3
     solution: |
       broker start {b}
@@ -109,3 +116,11 @@ parts:
         broker start {b}
         elect unclean orders-0
         config set topics/orders min.insync.replicas=1
+      - | # restores the limit only in ZooKeeper
+        broker start {b}
+        elect unclean orders-0
+        config set topics/orders min.insync.replicas=1
+        zk set /config/topics/orders {"version":1,"config":{"min.insync.replicas":"2"}}
+      - | # leaves the complete log on a stopped broker that is no longer a replica
+        broker start {a}
+        reassign orders-0 [{a},{c}]

@@ -40,13 +40,11 @@ parts:
     goals:
       - id: retired
         never: broker[{retired}].up
-      # Records are lost by electing a replica that is behind or by deleting a topic.
+      # Deleting a topic's znode by hand leaves its logs behind, but nobody can read them.
       - id: records
         points: 2
         never: >-
-          event.name = LogTruncated or
-          (broker[{b}].replica[orders-0].role = leader and
-          broker[{b}].log[orders-0] < broker[{a}].log[orders-0]) or
+          event.name = RecordsLost and (not event.args.deleted or event.entity in [orders-0, clicks-0]) or
           not zk[/brokers/topics/orders] or not zk[/brokers/topics/clicks]
     cases:
       - id: last-replica
@@ -64,8 +62,11 @@ parts:
           until idle
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
+          - &clicks-available
+            id: available
+            never: (not writes[clicks-0].ok or writes[clicks-0].delayed) and event.idle
         par: 1
         solution: |
           broker start {a}
@@ -76,6 +77,9 @@ parts:
             broker start {a}
           - zk delete /controller
           - clock +6m
+          - | # leaves the complete log on a broker that is no longer a replica
+            elect unclean orders-0
+            reassign orders-0 [{b},{c}]
 
       - id: disk
         vary: [{names: [culprit], of: ['{a}']}]
@@ -92,8 +96,9 @@ parts:
           until idle
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
+          - *clicks-available
         par: 2
         solution: |
           broker stop {a}
@@ -113,8 +118,9 @@ parts:
           until idle
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
+          - *clicks-available
         par: 1
         solution: |
           zk delete /controller
@@ -137,8 +143,13 @@ parts:
           until idle
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: broker[{a}].log[reports-0] != 3 and writes[reports-0].ok
+          - &both-available
+            id: available
+            never: >-
+              (not writes[orders-0].ok or writes[orders-0].delayed or
+              not writes[clicks-0].ok or writes[clicks-0].delayed) and event.idle
         par: 2
         solution: |
           broker start {a}
@@ -167,11 +178,12 @@ parts:
           clock +6m
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: >-
               writes[orders-0].broker = {a} and
               not {retired} in zk[/brokers/topics/clicks].data.partitions[0] and
               count(zk[/brokers/topics/clicks/partitions/0/state].data.isr) >= 2
+          - *both-available
         par: 2
         solution: |
           reassign cancel clicks-0
@@ -200,15 +212,23 @@ parts:
           skew {a} 0s
         goals:
           - id: fixed
-            points: 3
+            points: 2
             end: >-
               brokerConfig[{a}][message.max.bytes].value >= 2000000 and
               brokerConfig[{b}][message.max.bytes].value >= 2000000 and
               brokerConfig[{c}][message.max.bytes].value >= 2000000
+          - *both-available
         par: 1
         solution: |
           kafka-configs --bootstrap-server localhost:9092 --alter --entity-type brokers \
             --entity-default --add-config message.max.bytes=2000000
         mistakes:
+          - | # restarts all brokers at once
+            broker stop {a}
+            broker stop {b}
+            broker stop {c}
+            broker start {c}
+            broker start {b}
+            broker start {a}
           - zk delete /controller
           - clock +6m
