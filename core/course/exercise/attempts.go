@@ -203,7 +203,7 @@ func (w PartWork) lostPointsWithEngine(report PartReport) bool {
 // The report must not have been scaled.
 func (w PartWork) gainedPointsAfterCheck(report PartReport) bool {
 	// The page records no points for answers until they are checked, so such points prove a check too.
-	if w.Engine != scenario.Version || w.Shown == nil || !w.Checked && w.Shown.Answers == 0 {
+	if w.Shown == nil || !w.Checked && w.Shown.Answers == 0 {
 		return false
 	}
 	earned := 0

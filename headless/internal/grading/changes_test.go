@@ -178,7 +178,8 @@ func TestAnswersEditedAfterCheckAreListed(t *testing.T) {
 		}))
 	assert.Equal(t, map[string]string{
 		"Edited": "3 edited", "Reopened": "3 edited",
-		"Honest": "3", "Unchecked": "3", "Withdrawn": "3", "Upgraded": "3 other-engine", "Commands": "3",
+		"Honest": "3", "Unchecked": "3", "Withdrawn": "3",
+		"Upgraded": "3 edited other-engine", "Commands": "3",
 	}, outcomes(results))
 	output := format(t, results)
 	assert.Contains(t, string(output["problems.csv"]), "failover/elect earn more")
