@@ -24,6 +24,8 @@ type Generator struct {
 	Commands int
 	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
 	Switches []string
+	// Broken makes the script write records to the first topics, and end with its faults still in effect.
+	Broken bool
 }
 
 // DefaultCommands is the default of Generator.Commands.
@@ -31,7 +33,7 @@ const DefaultCommands = 16
 
 // Script returns the script for a seed. It executes each line on store as it generates it, so that
 // it only picks commands that are legal at that point. The store must be empty and is shut down
-// afterward. The script ends by undoing its faults and running until idle.
+// afterward. The script ends by undoing its faults, unless g.Broken is set, and running until idle.
 //
 // If a line fails, for example in a livelock, Script returns the script so far with the error.
 func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
@@ -53,13 +55,24 @@ func (g Generator) build(b *builder) {
 		return
 	}
 	b.startCluster()
+	if g.Broken {
+		for _, tp := range b.partitions {
+			b.emit("produce %s 2 acks=all", tp)
+			b.emit("until idle")
+		}
+	}
 	swarm, haste := b.drawSwarm(), 1+b.intN(3)
 	for range cmp.Or(g.Commands, DefaultCommands) {
 		for b.err == nil && !pick(&b.rng, swarm...)(b) {
 		}
 		b.letTimePass(haste)
 	}
-	b.undoFaults()
+	for _, name := range b.cluster().Producers() {
+		b.emit("producer stop %s", name)
+	}
+	if b.emit("until idle"); !g.Broken {
+		b.undoFaults()
+	}
 }
 
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
@@ -206,10 +219,7 @@ func (b *builder) waitLong() bool { return b.emit("clock +%ds", 1+b.intN(40)) }
 // brokers down, because their start would hide what the controller has failed to do without them.
 func (b *builder) undoFaults() {
 	restarts := !b.oneIn(3)
-	for _, name := range b.cluster().Producers() {
-		b.emit("producer stop %s", name)
-	}
-	for b.emit("until idle"); b.err == nil; b.emit("until idle") {
+	for ; b.err == nil; b.emit("until idle") {
 		repairs := b.repairs(restarts)
 		if len(repairs) == 0 {
 			return
