@@ -32,6 +32,8 @@ const (
 	// recheckDelay is when a cluster with other processes takes another survey, which shows the narration
 	// whether a problem has lasted.
 	recheckDelay = view.StallMS * time.Millisecond
+	// minReportedPause is the shortest suspension of the process that a reader is told about.
+	minReportedPause = 5 * time.Second
 	// maxBacklog limits the queued events. A failover of maxTracedPartitions takes a fraction of it.
 	maxBacklog = 200_000
 )
@@ -226,14 +228,22 @@ func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
 func (r *Recorder) startObserver(address zkreal.Address) {
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
-	r.observer = newObserver(address, func(since time.Time) {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.activity++
-		if b := r.requestSurvey(); since.Before(b.since) {
-			b.since = since
-		}
-	})
+	r.observer = newObserver(address, r.mayHaveChanged)
+}
+
+// mayHaveChanged requests a survey for whatever has happened in ZooKeeper since the given time. That is in the
+// past only if the process was suspended.
+func (r *Recorder) mayHaveChanged(since time.Time) {
+	paused := time.Since(since)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.activity++
+	if b := r.requestSurvey(); since.Before(b.since) {
+		b.since = since
+	}
+	if paused >= minReportedPause {
+		r.queueNotice(Notice{Key: "processPaused", Args: []any{"seconds", int(paused.Seconds())}})
+	}
 }
 
 // requestSurvey is like extendBurst, and has the burst end with a survey.
