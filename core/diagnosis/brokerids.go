@@ -178,5 +178,5 @@ func restoreBrokerIDs(absent []kafka.BrokerID) []step {
 	if len(absent) == 0 {
 		return nil
 	}
-	return []step{{starts: absent, failover: true}}
+	return append(withoutScript(start(absent)), manualFailover...)
 }

@@ -44,6 +44,7 @@ type cluster struct {
 	disputes      map[kafka.TopicPartition]dispute    // see brokerview.go
 	zooKeeperCopy *cluster                            // set only under KRaft; see kraft.go
 	throttleLists map[throttleList]dynconfig.Throttle // those that imposes has parsed
+	erased        map[string]bool                     // in a copy, the marked topics that have lost a log
 
 	// What the inputs only hint at. These are empty in a copy.
 	suspectBrokers map[kafka.BrokerID]obstacle    // see obstacles.go
@@ -300,6 +301,11 @@ func topicsOf(partitions []*partition) (topics []string) {
 	}
 	slices.Sort(topics)
 	return slices.Compact(topics)
+}
+
+// partitionsOf returns the names of the topics' partitions.
+func (c *cluster) partitionsOf(topics []string) []string {
+	return toStrings(filter(c.partitions, func(p *partition) bool { return slices.Contains(topics, p.id.Topic) }))
 }
 
 // replicasOf returns the brokers that host any of the partitions, sorted.

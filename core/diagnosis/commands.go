@@ -22,11 +22,14 @@ const (
 
 // step is one part of a remedy.
 type step struct {
-	command string // empty if the operator must do it by hand
-	script  string // empty if it cannot be simulated
+	command  string           // empty if the operator must do it by hand
+	script   string           // empty if it cannot be simulated
+	standIn  string           // in that case, the nearest script, which shows its harm but not whether it works
+	inspects []kafka.BrokerID // the brokers whose logs the operator reads
 	// What the step does besides its purpose. See precautions.go.
-	starts   []kafka.BrokerID // starts or restarts these brokers
-	failover bool             // makes the brokers elect a controller
+	starts        []kafka.BrokerID // starts or restarts these brokers
+	failover      bool             // makes the brokers elect a controller
+	viaController bool             // the controller carries it out
 }
 
 var shellQuote = script.ShellQuote
@@ -66,12 +69,12 @@ func (d *diagnoser) tool(name, arguments string) []step {
 		server += " --command-config " + clientConfigFile
 	}
 	command := name + ".sh --bootstrap-server " + server + " " + arguments
-	return []step{{command: command, script: command + "\nuntil idle"}}
+	return []step{{command: command, script: command + "\nuntil idle", viaController: name != "kafka-configs"}}
 }
 
 // inspect runs a tool that only prints something for the operator.
 func (d *diagnoser) inspect(name, arguments string) []step {
-	return withoutScript(d.tool(name, arguments))
+	return []step{{command: d.tool(name, arguments)[0].command}}
 }
 
 func (d *diagnoser) alterTopic(topic, change string) []step {
@@ -183,10 +186,24 @@ func onBrokers(ids []kafka.BrokerID, verbs ...string) []step {
 	return steps
 }
 
-// withoutScript keeps steps from being simulated, because the copy lacks what they act on.
+// withoutScript keeps steps from being tried or played, because the copy lacks what they act on.
 func withoutScript(steps []step) []step {
 	for i := range steps {
-		steps[i].script = ""
+		steps[i].script, steps[i].standIn = "", steps[i].script
 	}
 	return steps
+}
+
+// byHand returns a manual action that has the effect of the steps, but needs none of their precautions.
+func byHand(steps []step) []step { return []step{{standIn: proposal{steps: steps}.rehearsal()}} }
+
+// rehearsal returns the script that shows the harm of a proposal. If no step has a stand-in, it is the remedy's script.
+func (p proposal) rehearsal() string {
+	var text strings.Builder
+	for _, step := range p.steps {
+		if lines := step.script + step.standIn; lines != "" {
+			text.WriteString(lines + "\n")
+		}
+	}
+	return text.String()
 }

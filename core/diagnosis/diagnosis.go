@@ -9,8 +9,9 @@
 //     KRaft controller has taken over, it is the only source (kraft.go).
 //  3. Propose remedies for each group (remedies.go), and check them against the rest of the
 //     cluster (precautions.go).
-//  4. Try each remedy on a simulated copy, and look for the symptoms again (verify.go). A trial
-//     proves nothing where the dump hints at something that the copy lacks (obstacles.go).
+//  4. Try each remedy on a simulated copy, and look for the symptoms again (verify.go) and for
+//     the harm that it does (harm.go). A trial proves nothing where the dump hints at something that
+//     the copy lacks (obstacles.go).
 //  5. List the risks, which are not problems yet (risks.go).
 //
 // Findings come from the input alone, so a simulation can neither hide nor invent one. A question

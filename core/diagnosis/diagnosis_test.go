@@ -92,7 +92,7 @@ func TestDeadBrokers(t *testing.T) {
 				"brokerDown[4] underReplicated[a-0]: start=worked move=worked"},
 		{"and a slow one", base().add("t", ids{1, 2, 4}, 1, 1),
 			"brokerDown[4] underReplicated[t-0]: start=inconclusive move=failed; " + // both wait for broker 2
-				"followerLags[2] underReplicated[t-0]: restart failover"},
+				"followerLags[2] underReplicated[t-0]: checkReplication failover"},
 		{"never led", base().add("t", ids{4}, -1).remove("/brokers/topics/t/partitions"),
 			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
 		{"all", brokers().add("t", ids{1, 2}, 2, 2),
@@ -119,13 +119,17 @@ func TestReplication(t *testing.T) {
 			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty; " +
 				"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
 		{"throttled", base().add("t", ids{1, 2}, 1, 1).config("topics/t", throttleKeys[1], "*"),
-			"followerLags[2] underReplicated[t-0]: unthrottle restart failover"},
+			"followerLags[2] underReplicated[t-0]: unthrottle checkReplication failover"},
 		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2),
 			"leaderImbalance[1] notPreferred[t-0] (waiting): electPreferred"},
 		{"lasting imbalance", base().add("t", ids{1, 2}, 2, 1, 2).prop("auto.leader.rebalance.enable", "false"),
 			"leaderImbalance[1] notPreferred[t-0]: electPreferred=worked"},
 		{"empty ISR", base().add("t", ids{1, 2}, -1),
+			"noEligibleLeader offline[t-0]: electUnclean=worked"},
+		{"ISR without a replica", base().add("t", ids{1, 2}, -1, 4),
 			"noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
+		{"empty ISR and no controller", base().add("t", ids{1, 2}, -1).remove("/controller"),
+			"controllerMissing: awaitElection; noEligibleLeader offline[t-0]: electUnclean=inconclusive"},
 		{"edited assignment", base().add("t", ids{2}, 1, 1),
 			"assignmentEdited invalidISR[t-0]: restoreReplicas"},
 	})
@@ -136,7 +140,7 @@ func TestController(t *testing.T) {
 	checkCases(t, []diagnosisCase{
 		{"missing", base().remove("/controller"), "controllerMissing: awaitElection"},
 		{"persistent", withTopic().set("/controller", `{"brokerid":1}`).set(marker, ""),
-			"controllerPersistent stuckDeletion[t-0]: failover=worked"},
+			"controllerPersistent stuckDeletion[t-0]: keepTopic failover=worked"},
 		{"malformed", base().own(1, "/controller", "hunter2"), "controllerMalformed: failover=worked"},
 		{"unregistered", base().own(9, "/controller", `{"brokerid":9}`), "controllerUnregistered: failover=worked"},
 		{"election loop", base().remove("/controller").set("/brokers/ids/lab", ""),
@@ -163,13 +167,13 @@ func TestAdminOperations(t *testing.T) {
 		{"deletion on two dead brokers", base().add("t", ids{1, 4}, -1, 1).add("t", ids{5}, -1, 5).set(marker, ""),
 			"brokerDown[4 5] stuckDeletion[t-0 t-1]: start=worked"},
 		{"deletion pending", withTopic().set(marker, ""),
-			"deletionPending stuckDeletion[t-0] (loading): failover restartReplica"},
+			"deletionPending stuckDeletion[t-0] (loading): keepTopic failover checkReplicas"},
 		{"deletion disabled", withTopic().set(marker, "").prop("delete.topic.enable", "false"),
-			"deletionDisabled stuckDeletion[t-0] (loading): keepTopic enableDeletion"},
+			"deletionDisabled stuckDeletion[t-0] (loading): keepTopic"},
 		{"deletion blocked", withTopic().move("t", 1, 3).set(marker, ""),
-			"deletionBlocked stuckDeletion[t-0]: unblockDeletion=worked"},
+			"deletionBlocked stuckDeletion[t-0]: keepTopic unblockDeletion=worked"},
 		{"deletion of a move to nowhere", withTopic().move("t", 1, 9).set(marker, ""),
-			"brokerDown[9] stuckDeletion[t-0]: start=worked"},
+			"brokerDown[9] stuckDeletion[t-0]: keepTopic start=worked"},
 		{"marker without topic", base().set(marker, ""), "staleDeletion (loading): deleteZnode"},
 		{"moving", withTopic().move("t", 1, 3), "reassignment reassigning[t-0]: watch cancel=worked"},
 		{"only a new replica in sync", base().add("t", ids{1}, 2, 2).move("t", 2, 3),
@@ -196,7 +200,7 @@ func TestUnusableZnodes(t *testing.T) {
 			"duplicateTopicID: rewrite"},
 		{"state", withTopic().set(state, `{"leader":"hunter2"}`), "badState: rewrite"},
 		{"failover would fail", withTopic().set(state, "{}").add("u", ids{1, 2}, 1, 1),
-			"followerLags[2] underReplicated[u-0]: restart repairFirst; badState: rewrite"},
+			"followerLags[2] underReplicated[u-0]: checkReplication repairFirst; badState: rewrite"},
 		{"failover for a deletion would fail", withTopic().move("t", 1, 3).set(marker, "").set("/brokers/ids/x", ""),
 			"deletionBlocked stuckDeletion[t-0]: repairFirst; badBrokerName: deleteZnode=worked"},
 		{"failover for the epoch would fail", base().set("/controller_epoch", "x").set("/brokers/ids/x", ""),
@@ -236,10 +240,33 @@ func TestLastInSyncBrokerStartsFirst(t *testing.T) {
 	assert.Equal(t, "broker start 5\nuntil idle\nbroker start 4\nuntil idle\n", finding.Remedies[0].Script)
 }
 
-func TestCommonLeaderOfLaggingFollowersIsSuspected(t *testing.T) {
-	f := base().add("t", ids{1, 2, 3}, 1, 1)
-	assert.Contains(t, f.diagnose(t).Findings[0].Explanation, "Broker 1 leads all")
-	assert.NotContains(t, f.add("u", ids{2, 3}, 2, 2).diagnose(t).Findings[0].Explanation, "leads all")
+func TestOnlyABrokerCommonToEveryMissingReplicaIsRestarted(t *testing.T) {
+	all := ids{1, 2, 3}
+	for _, c := range []struct {
+		name       string
+		cluster    *fixture
+		suspect    ids
+		interrupts []string
+	}{
+		{"hung leader", base().add("t", all, 1, 1), ids{1}, []string{"t-0"}},
+		{"slow follower", base().add("t", all, 1, 1, 2).add("t", ids{2, 3}, 2, 2), ids{3}, nil},
+		{"cut off", base().add("t", all, 1, 1).add("t", ids{2, 1, 3}, 2, 2, 3), ids{1}, []string{"t-0"}},
+		{"either end of one link", base().add("t", all, 1, 1, 2).add("t", all, 1, 1, 2), nil, nil},
+		{"none in common", base().add("t", all, 1, 1).add("t", ids{2, 3}, 2, 2), nil, nil},
+	} {
+		finding := c.cluster.diagnose(t).Findings[0]
+		first := finding.Remedies[0]
+		assert.Equal(t, c.interrupts, first.Interrupts, c.name)
+		if c.suspect == nil {
+			assert.NotContains(t, finding.Explanation, "check it first", c.name)
+			assert.NotContains(t, fmt.Sprint(finding.Remedies), "restart", c.name)
+			continue
+		}
+		assert.Equal(t, c.suspect, finding.Brokers, c.name)
+		assert.Contains(t, finding.Explanation, fmt.Sprint("Broker ", c.suspect[0], " is the leader or"), c.name)
+		assert.Equal(t, fmt.Sprintf("broker stop %d\nuntil idle\nbroker start %[1]d\nuntil idle\n", c.suspect[0]),
+			first.Script, c.name)
+	}
 }
 
 func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {

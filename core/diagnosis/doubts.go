@@ -228,6 +228,12 @@ func (d *diagnoser) doubts(h *history, slow *slowRun) (doubts []Doubt) {
 		add(string(stalledController), slices.Concat(h.needsController, slow.needsController), "sign", d.text(sign))
 	}
 
+	// Loading has deleted these topics, so the copy cannot show what the script does to them.
+	omitted := filter(h.dumped.unnoticedDeletions(), func(topic string) bool {
+		return !hasKey(h.before.topics, topic) && !slices.Contains(h.deleted, topic)
+	})
+	add("unnoticedDeletion", h.dumped.partitionsOf(omitted), "topics", d.abbreviate(omitted))
+
 	// Loading the copy includes a failover, which can end an outage that the real cluster still has.
 	isCritical := func(s symptom) bool { return s.kind.severity() == Critical }
 	if slices.ContainsFunc(newProblems(h.before, h.dumped), isCritical) {

@@ -183,6 +183,9 @@ func (d *diagnoser) finding(in *incident) Finding {
 		Warnings: d.warnings(in, proposals),
 		Remedies: d.remedies(in, proposals),
 	}
+	if suspect := d.cluster.commonBroker(in); len(suspect) > 0 {
+		finding.Brokers = suspect
+	}
 	if finding.Severity == Undecided {
 		finding.Check = d.text("cause." + in.cause.name + ".check")
 	} else if returned := d.cluster.mayHaveReturned(in); len(returned) > 0 {
@@ -224,16 +227,14 @@ func (d *diagnoser) explain(in *incident) []string {
 		// During an election loop, /controller exists most of the time.
 		return []string{why, d.textOnce("maybeLooping")}
 	case followerLags, reassignment, awaitingAddedReplicas:
-		partitions := c.affected(in)
-		if len(c.throttledTopics(partitions)) > 0 {
-			return []string{why, d.text("throttled")}
+		sentences := []string{why}
+		if len(c.throttledTopics(c.affected(in))) > 0 {
+			sentences = append(sentences, d.text("throttled"))
 		}
-		// If several brokers cannot keep up with one leader, the leader is the likelier culprit.
-		hasOtherLeader := func(p *partition) bool { return p.Leader != partitions[0].Leader }
-		if len(in.brokers()) > 1 && !slices.ContainsFunc(partitions, hasOtherLeader) &&
-			len(c.mayHaveNewID(partitions)) == 0 {
-			return []string{why, d.text("sameLeader", "broker", partitions[0].Leader)}
+		if suspect := c.commonBroker(in); len(suspect) > 0 {
+			sentences = append(sentences, d.textAbout("commonBroker", suspect))
 		}
+		return sentences
 	case reportedByBrokers:
 		if brokers := in.brokers(); len(brokers) > 0 {
 			return []string{d.textAbout("missingReplicas", brokers), why}

@@ -178,7 +178,10 @@ func (f *fixture) predict(t *testing.T, script string) *Prediction {
 const unformatted = `diagnosis\.\w|\{[a-z]+\}`
 
 // harmless are the remedies that change nothing, and so need no precondition.
-var harmless = []string{"watch", "checkDisks", "checkBrokers", "findID", "repairFirst", "restoreIDFirst"}
+var harmless = []string{
+	"watch", "awaitElection", "checkDisks", "checkBrokers", "checkReplicas", "checkReplication", "findID",
+	"repairFirst", "restoreIDFirst",
+}
 
 // assertUsable checks what every report promises.
 func assertUsable(t *testing.T, report *Report) {
@@ -191,7 +194,8 @@ func assertUsable(t *testing.T, report *Report) {
 			assert.NotEmpty(t, finding.Remedies, finding.Cause)
 		}
 		for _, remedy := range finding.Remedies {
-			assert.Equal(t, slices.Contains(harmless, remedy.Kind), remedy.Precondition == "", remedy.Kind)
+			isHarmless := slices.Contains(harmless, remedy.Kind) && len(remedy.Deletes) == 0
+			assert.Equal(t, isHarmless, remedy.Precondition == "", remedy.Kind)
 			needsData := strings.Contains(remedy.Precondition, "back with all")
 			assert.Equal(t, needsData || strings.Contains(remedy.Risk, "DATA LOSS"), remedy.LosesData, remedy.Kind)
 			if needsData {

@@ -84,6 +84,23 @@ func (in *incident) brokers() []kafka.BrokerID {
 	return kafka.Without(sortedKeys(ids), []kafka.BrokerID{kafka.NoBroker})
 }
 
+// commonBroker returns the broker that is either the follower or the leader of every replica that lags in an
+// incident, unless there are several or none. A follower also drops out of the ISR if its leader hangs or is cut off.
+func (c *cluster) commonBroker(in *incident) []kafka.BrokerID {
+	if in.cause != followerLags {
+		return nil
+	}
+	common := sortedKeys(c.brokers)
+	for _, s := range in.symptoms {
+		leader := c.partition(s.partition).Leader
+		common = filter(common, func(id kafka.BrokerID) bool { return id == s.broker || id == leader })
+	}
+	if len(common) > 1 {
+		return nil
+	}
+	return common
+}
+
 // znodes returns the paths of the znodes at fault.
 func (in *incident) znodes() (paths []string) {
 	for _, s := range in.symptoms {

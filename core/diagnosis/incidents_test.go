@@ -178,10 +178,9 @@ func TestFailedDiskNeedsAnElectionBeforeAnyRestart(t *testing.T) {
 			finding.Warnings[0])
 		assert.Empty(t, finding.Outlook)
 	}
-	for _, restart := range []Remedy{remedyOf(t, report, "restartIntact"), remedyOf(t, report, "restart")} {
-		assert.True(t, restart.LosesData)
-		assert.Contains(t, restart.Precondition, "Broker 2 comes back with all its data.")
-	}
+	restart := remedyOf(t, report, "restartIntact")
+	assert.True(t, restart.LosesData)
+	assert.Contains(t, restart.Precondition, "Broker 2 comes back with all its data.")
 	assert.Contains(t, remedyOf(t, report, "electUnclean").Commands[0],
 		`[{"topic":"wallet","partition":0},{"topic":"wallet","partition":2}]`)
 
@@ -203,11 +202,12 @@ func TestNewTopicIDIsSuspectedBeforeMoreRestarts(t *testing.T) {
 		report := diagnoseStaged(t, name, "props")
 		assert.Contains(t, report.Findings[0].Warnings[0], "ID mismatch (KAFKA-14190) for topic events")
 		assert.Equal(t, "compareTopicIDs", report.Findings[0].Remedies[0].Kind)
-		assert.NotContains(t, remedyOf(t, report, "restart").Precondition, "topic ID", "the warning says it")
+		assert.NotContains(t, outline(report), "restart")
 	}
 	report := diagnoseStaged(t, "leftover-throttle/lagging", "")
 	assert.Empty(t, report.Findings[0].Warnings)
-	assert.Contains(t, remedyOf(t, report, "restart").Precondition, "no topic ID error")
+	hung := base().add("t", ids{1, 2, 3}, 1, 1).diagnose(t)
+	assert.Contains(t, remedyOf(t, hung, "restart").Precondition, "no topic ID error")
 }
 
 func TestMigrationPhaseIsNamed(t *testing.T) {

@@ -28,6 +28,7 @@ const (
 	newTopicID        obstacle = "newTopicID"
 	staleView         obstacle = "staleView"
 	stalledController obstacle = "stalledController" // the copy's controller is freshly loaded
+	missingController obstacle = "missingController" // nothing keeps the copy's brokers from electing one
 )
 
 // findSuspectBrokers notes the live brokers on which any replica may be in trouble. A dump does not

@@ -53,7 +53,7 @@ func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
 }
 
 // whyNotPlayable returns a catalog key if the diagram would show writes succeeding that really fail,
-// or a restart going well that really would not. Otherwise it returns "".
+// a restart going well that really would not, or no trace of a topic that is in use. Otherwise it returns "".
 func (c *cluster) whyNotPlayable() string {
 	switch {
 	case c.migration.KRaftInControl():
@@ -62,6 +62,8 @@ func (c *cluster) whyNotPlayable() string {
 		return "disk"
 	case len(c.lostIDs)+len(c.suspectIDs) > 0:
 		return "topicID"
+	case len(c.unnoticedDeletions()) > 0:
+		return "deletion"
 	}
 	return ""
 }

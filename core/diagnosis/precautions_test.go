@@ -31,11 +31,11 @@ func TestRemediesThatCanLoseDataSaySo(t *testing.T) {
 		{"failed disk", base().add("t", ids{2, 3}, -1, 2), "checkDisks failoverIfIntact restartIntact! electUnclean!"},
 		{"failed disk and dead follower", base().add("t", ids{2, 4}, -1, 2),
 			"checkDisks failoverIfIntact restartIntact! startThenElect! startWithData!"},
-		{"lagging follower", base().add("t", ids{1, 2}, 1, 1), "restart failover"},
-		{"lagging follower that leads alone elsewhere", base().add("t", ids{1, 2}, 1, 1).add("u", ids{2}, 2, 2),
-			"restart! failover"},
+		{"lagging follower", base().add("t", ids{1, 2}, 1, 1).add("t", ids{3, 2}, 3, 3), "restart failover"},
+		{"lagging follower that leads alone elsewhere",
+			base().add("t", ids{1, 2}, 1, 1).add("t", ids{3, 2}, 3, 3).add("u", ids{2}, 2, 2), "restart! failover"},
 		{"stale registration", base().set("/brokers/ids/4", ghost).add("t", ids{4, 1}, 4, 4, 1), "deregister!"},
-		{"empty ISR", base().add("t", ids{1, 2}, -1), "restoreReplicas electUnclean!"},
+		{"empty ISR", base().add("t", ids{1, 2}, -1), "electUnclean!"},
 		{"config", withTopic().set("/config/topics/t", redacted), "restore resetConfig!"},
 		{"config value", withTopic().config("topics/t", "retention.ms", "x"), "restore removeConfig!"},
 	} {
@@ -91,10 +91,10 @@ func TestLostTopicIDRulesOutFailoversAndRestarts(t *testing.T) {
 	}
 	const lost = "missingTopicID: findID"
 	checkCases(t, []diagnosisCase{
-		{"lagging follower", withoutID(base().add("t", ids{1, 2}, 1, 1)),
-			"followerLags[2] underReplicated[t-0]: restoreIDFirst; " + lost},
+		{"lagging follower", withoutID(base().add("t", ids{1, 2, 3}, 1, 1)),
+			"followerLags[1] underReplicated[t-0]: restoreIDFirst; " + lost},
 		{"deletion", withoutID(withTopic().set(marker, "")),
-			"deletionPending stuckDeletion[t-0] (loading): restoreIDFirst; " + lost},
+			"deletionPending stuckDeletion[t-0] (loading): restoreIDFirst checkReplicas; " + lost},
 		{"no controller", withoutID(base().set("/controller", `{"brokerid":1}`)),
 			"controllerPersistent: restoreIDFirst; " + lost},
 		{"epoch", withoutID(base().set("/controller_epoch", "x")), lost + "; badEpoch: restoreIDFirst"},
@@ -205,7 +205,7 @@ until idle
 		require.NoError(t, err)
 		return report
 	}
-	const want = "deletionPending stuckDeletion[t-0] (loading): failover restartReplica"
+	const want = "deletionPending stuckDeletion[t-0] (loading): failover checkReplicas"
 	assert.Equal(t, want, outline(diagnoseAfter(stuck)))
 	assert.Equal(t, want, outline(diagnoseAfter(stuck+"zk delete /controller\nuntil idle\n")))
 	assert.Empty(t, outline(diagnoseAfter(stuck+"broker stop 1\nuntil idle\nbroker start 1\nuntil idle\n")))

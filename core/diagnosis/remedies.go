@@ -25,7 +25,7 @@ type proposal struct {
 
 // proposals returns those of an incident's proposals that apply, one of each kind.
 func (d *diagnoser) proposals(in *incident) (proposals []proposal) {
-	for _, p := range filter(d.propose(in), func(p proposal) bool { return len(p.steps) > 0 }) {
+	for _, p := range filter(d.withKeepTopic(in, d.propose(in)), func(p proposal) bool { return len(p.steps) > 0 }) {
 		p = d.cluster.withhold(in, p)
 		if !slices.ContainsFunc(proposals, func(other proposal) bool { return other.kind == p.kind }) {
 			proposals = append(proposals, p)
@@ -44,12 +44,15 @@ func (d *diagnoser) remedies(in *incident, proposals []proposal) []Remedy {
 
 func (d *diagnoser) remedy(in *incident, p proposal) Remedy {
 	key, brokers := "remedy."+p.kind, p.starts()
+	for _, step := range p.steps {
+		brokers = append(brokers, step.inspects...)
+	}
 	if len(brokers) == 0 {
 		brokers = in.brokers()
 	}
 	remedy := Remedy{
 		Kind:      p.kind,
-		Action:    d.textAbout(key, brokers),
+		Action:    d.textAbout(key, brokers, "topics", d.abbreviate(d.cluster.keepableTopics())),
 		Commands:  []string{},
 		LosesData: slices.Contains(lossyRemedies, p.kind),
 		Verdict:   Untested, VerdictText: d.text("verdict.untested"),
@@ -62,6 +65,10 @@ func (d *diagnoser) remedy(in *incident, p proposal) Remedy {
 	}
 	if p.kind == "restart" && len(d.cluster.suspectIDs) == 0 { // otherwise a warning says so
 		remedy.Precondition = d.sentences(d.text("newID.if"), remedy.Precondition)
+	}
+	if d.cluster.controller == kafka.NoBroker && len(d.cluster.brokers) > 0 && !d.cluster.electsController(p) &&
+		slices.ContainsFunc(p.steps, func(s step) bool { return s.viaController }) {
+		remedy.Precondition = d.sentences(d.text("controller.if"), remedy.Precondition)
 	}
 	if brokers := d.cluster.needTheirData(p.starts()); len(brokers) > 0 { // a warning gives the reason
 		remedy.Precondition = d.sentences(d.textAbout("emptyDisk.if", brokers), remedy.Precondition)
@@ -111,11 +118,14 @@ func (d *diagnoser) propose(in *incident) []proposal {
 	case followerLags:
 		return []proposal{
 			d.proposeForNewIDs(c.mayHaveNewID(partitions)), {"unthrottle", d.unthrottle(in)},
-			{"restart", append(d.inspectDisks(in.brokers()), restart(in.brokers())...)}, failover,
-			{"lowerMinISR", d.lowerMinISR(in, c.inSync)},
+			d.proposeForLag(in), failover, {"lowerMinISR", d.lowerMinISR(in, c.inSync)},
 		}
 	case noEligibleLeader:
-		return []proposal{{"restoreReplicas", manualFailover}, {"electUnclean", d.elect("unclean", partitions)}}
+		election := proposal{"electUnclean", d.elect("unclean", partitions)}
+		if !slices.ContainsFunc(partitions, func(p *partition) bool { return len(p.ISR) > 0 }) {
+			return []proposal{election} // no replica list would have a member of the ISR
+		}
+		return []proposal{{"restoreReplicas", manualFailover}, election}
 	case assignmentEdited:
 		return []proposal{{"restoreReplicas", manualFailover}}
 	case leaderNotInISR:
@@ -134,13 +144,10 @@ func (d *diagnoser) propose(in *incident) []proposal {
 			{"watch", d.inspect("kafka-reassign-partitions", "--list")},
 		}
 	case deletionDisabled:
-		return []proposal{
-			{"keepTopic", d.deleteZnodes(deletionMarkers(partitions)...)},
-			{"enableDeletion", withoutScript(restart(sortedKeys(c.brokers)))},
-		}
+		return nil // see withKeepTopic
 	case deletionPending:
-		// A broker that holds a replica offline rejects StopReplica until it restarts.
-		return []proposal{failover, {"restartReplica", withoutScript(restart(replicasOf(partitions)))}}
+		// A broker that holds a replica offline rejects StopReplica until it restarts, but the dump does not name it.
+		return []proposal{failover, {"checkReplicas", []step{{inspects: replicasOf(partitions)}}}}
 	case deletionBlocked:
 		return []proposal{{"unblockDeletion", d.unblockDeletion(partitions)}}
 	case planPending:
@@ -158,10 +165,36 @@ func (d *diagnoser) propose(in *incident) []proposal {
 	return d.proposeForZnodes(in)
 }
 
+// withKeepTopic adds the withdrawal of deletion requests to the proposals of an incident that holds one up. It
+// withdraws all that it can, because the failover that makes the controller forget them would carry out the rest.
+func (d *diagnoser) withKeepTopic(in *incident, proposals []proposal) []proposal {
+	keepable := d.cluster.keepableTopics()
+	isKeepable := func(topic string) bool { return slices.Contains(keepable, topic) }
+	if !slices.ContainsFunc(topicsOf(d.cluster.affected(in, stuckDeletion)), isKeepable) {
+		return proposals
+	}
+	keep := proposal{"keepTopic", append(d.deleteZnodes(deletionMarkers(keepable)...), d.failover()...)}
+	return append([]proposal{keep}, proposals...) // the others may delete the topic, so it comes first
+}
+
+// proposeForLag restarts a broker only if the dump singles it out, and no change of a topic ID could explain the lag.
+func (d *diagnoser) proposeForLag(in *incident) proposal {
+	c := d.cluster
+	if suspect := c.commonBroker(in); len(suspect) > 0 && len(c.mayHaveNewID(c.affected(in))) == 0 {
+		return proposal{"restart", append(d.inspectDisks(suspect), restart(suspect)...)}
+	}
+	involved := in.brokers()
+	for _, p := range c.affected(in) {
+		involved = append(involved, p.Leader)
+	}
+	involved = slices.Sorted(slices.Values(distinct(involved)))
+	return proposal{"checkReplication", append(d.inspectDisks(involved), step{inspects: involved})}
+}
+
 // Actions that have neither a command nor a script. A proposal needs a step to apply at all.
 var (
 	manual         = []step{{}}
-	manualFailover = []step{{failover: true}}
+	manualFailover = []step{{standIn: "zk delete " + zkdata.ControllerPath + "\nuntil idle", failover: true}}
 )
 
 func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
@@ -185,7 +218,7 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 	case missingTopicID:
 		return d.proposeForLostIDs()
 	case topicRemoved:
-		return []proposal{{"finishRemoval", manualFailover}} // it restarts every broker
+		return []proposal{{"finishRemoval", append(byHand(restart(sortedKeys(d.cluster.brokers))), manualFailover...)}}
 	case staleMigration:
 		return []proposal{{"finishRollback", withoutScript(d.deleteZnodes(znodes...))}}
 	case badConfig:
@@ -230,14 +263,15 @@ func (d *diagnoser) proposeForLostDisks(in *incident) (proposals []proposal) {
 	lacksLiveCopy := func(p *partition) bool { return len(kafka.Without(c.live(p.Replicas), p.ISR)) == 0 }
 	switch election := d.elect("unclean", recoverable); {
 	case slices.ContainsFunc(recoverable, lacksLiveCopy):
-		proposals = append(proposals, proposal{"startThenElect", withoutScript(election)})
+		others := byHand(start(kafka.Without(c.dead(replicasOf(recoverable)), c.lastInSync(in))))
+		proposals = append(proposals, proposal{"startThenElect", append(others, withoutScript(election)...)})
 	case in.cause == notElected: // in the simulation, the disk is fine and its replica leads
 		proposals = append(proposals, proposal{"electUnclean", withoutScript(election)})
 	default:
 		proposals = append(proposals, proposal{"electUnclean", election})
 	}
 	if len(recoverable) < len(leaderless) {
-		proposals = append(proposals, proposal{"replaceEmpty", manual})
+		proposals = append(proposals, proposal{"replaceEmpty", byHand(start(c.lastInSync(in)))})
 	}
 	return proposals
 }
@@ -369,9 +403,9 @@ func (d *diagnoser) lowerMinISR(in *incident, available func(*partition) []kafka
 	return steps
 }
 
-func deletionMarkers(partitions []*partition) (znodes []string) {
-	for _, topic := range byTopic(partitions) {
-		znodes = append(znodes, zkdata.DeleteTopicPath(topic[0].id.Topic))
+func deletionMarkers(topics []string) (znodes []string) {
+	for _, topic := range topics {
+		znodes = append(znodes, zkdata.DeleteTopicPath(topic))
 	}
 	return znodes
 }
@@ -379,7 +413,7 @@ func deletionMarkers(partitions []*partition) (znodes []string) {
 // unblockDeletion cancels the reassignments of topics that are being deleted. The controller refuses
 // that while a deletion is queued, and only a failover makes it forget one.
 func (d *diagnoser) unblockDeletion(partitions []*partition) []step {
-	markers := deletionMarkers(partitions)
+	markers := deletionMarkers(topicsOf(partitions))
 	steps := slices.Concat(d.deleteZnodes(markers...), d.failover(), d.cancel(partitions))
 	for _, marker := range markers {
 		steps = append(steps, d.tool("kafka-topics", "--delete --topic "+topicPattern(path.Base(marker)))...)

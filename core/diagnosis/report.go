@@ -120,13 +120,17 @@ type Remedy struct {
 	// Placeholders has a sentence for each thing in Commands that the operator must supply, such as $ZK.
 	Placeholders []string `json:"placeholders,omitempty"`
 	// Precondition is what the operator must confirm first, because a dump cannot. It is empty if
-	// the remedy changes nothing.
+	// the remedy changes nothing and deletes no topic.
 	Precondition string `json:"precondition"`
 	Risk         string `json:"risk"` // empty if there is none
 	// LosesData is set if the remedy can lose records in the cluster as it was dumped, even if only
 	// through something that a dump cannot show, such as an empty disk. Either Risk or one of the
 	// finding's warnings says how.
 	LosesData bool `json:"losesData"`
+	// These list the harm that the remedy does to this cluster. Risk puts them into words.
+	Deletes    []string `json:"deletes,omitempty"`    // topics
+	Offline    []string `json:"offline,omitempty"`    // partitions that have a leader now, and end up without one
+	Interrupts []string `json:"interrupts,omitempty"` // partitions that have none while a broker restarts
 	// Script plays the remedy on a run loaded from the dump. It is empty if that is not possible.
 	Script      string   `json:"script"`
 	Verdict     Verdict  `json:"verdict"`

@@ -105,6 +105,7 @@ func (c *cluster) keepDeletionBlockers(topic []*partition, kept map[string]*part
 }
 
 // situation describes everything about a partition that the controller acts on, except broker IDs.
+// Only a sole in-sync replica is named, because restarting its broker takes the partition offline.
 func (c *cluster) situation(p *partition) string {
 	var roles []byte
 	for _, id := range p.Replicas {
@@ -114,6 +115,9 @@ func (c *cluster) situation(p *partition) string {
 		} {
 			roles = strconv.AppendBool(roles, has)
 		}
+	}
+	if inSync := c.inSync(p); len(inSync) == 1 {
+		roles = append(roles, inSync[0].String()...)
 	}
 	minISR, _ := c.configuredMinISR(p)
 	config := c.configs[topicConfigPath(p.id.Topic)]

@@ -79,7 +79,10 @@ func (c *cluster) findSuspectIDs() {
 func (d *diagnoser) proposeForNewIDs(topics []string) proposal {
 	p := proposal{kind: "compareTopicIDs"}
 	for _, topic := range topics {
-		p.steps = append(p.steps, step{command: d.zooKeeperShell("get", zkdata.TopicPath(topic)), failover: true})
+		p.steps = append(p.steps, step{command: d.zooKeeperShell("get", zkdata.TopicPath(topic))})
+	}
+	if len(topics) > 0 {
+		p.steps = append(p.steps, manualFailover...)
 	}
 	return p
 }

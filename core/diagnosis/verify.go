@@ -3,7 +3,9 @@ package diagnosis
 import (
 	"errors"
 	"slices"
+	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
@@ -12,9 +14,6 @@ import (
 )
 
 // This file tries remedies on simulated copies of the cluster and compares them with doing nothing.
-
-// maxTrials bounds the number of remedies that one diagnosis simulates.
-const maxTrials = 16
 
 // waitScript outlasts a session timeout, an ISR shrink and a leader rebalance at their defaults.
 const waitScript = "until idle\nwait 6m\nuntil idle\n"
@@ -39,7 +38,16 @@ func (c *cluster) simulate(script string) (*simulation, error) {
 
 // observe examines the copy's znodes by the same rules as the dump's.
 func (s *simulation) observe() *cluster {
-	return readCopy(zktree.FromWalk(s.store.Walk), s.settings)
+	c := readCopy(zktree.FromWalk(s.store.Walk), s.settings)
+	c.erased = map[string]bool{}
+	for _, p := range filter(c.partitions, c.isBeingDeleted) {
+		if slices.ContainsFunc(c.live(p.Replicas), func(id kafka.BrokerID) bool {
+			return s.Simulation().Log(id, p.id) == nil
+		}) {
+			c.erased[p.id.Topic] = true
+		}
+	}
+	return c
 }
 
 // baseline holds the symptoms of a cluster when no remedy is applied.
@@ -62,24 +70,38 @@ func (c *cluster) baseline() (baseline, error) {
 	return b, nil
 }
 
-// verify fills in the outlooks and verdicts of a report, which has one finding for each incident.
+// verify fills in the outlooks, the verdicts and the harm of remedies in a report, which has one finding for each
+// incident.
 func (d *diagnoser) verify(incidents []*incident, report *Report) {
+	if len(incidents) == 0 || d.cluster.migration.KRaftInControl() {
+		return
+	}
+	v := verifier{diagnoser: d, sample: d.cluster.sample(incidents), trials: map[string]trial{}}
+	for i, in := range incidents {
+		proposals := v.proposals(in)
+		if sampled := in.within(v.sample); len(sampled.symptoms) > 0 {
+			proposals = append(v.proposals(sampled), proposals...)
+		}
+		for j := range report.Findings[i].Remedies {
+			remedy := &report.Findings[i].Remedies[j]
+			matches := func(p proposal) bool { return family(p.kind) == family(remedy.Kind) }
+			v.assess(proposals[slices.IndexFunc(proposals, matches)], remedy)
+		}
+	}
 	if !slices.ContainsFunc(incidents, (*incident).isSimulated) || !d.cluster.canBeSimulated() {
 		return
 	}
-	sample := d.cluster.sample(incidents)
-	base, err := sample.baseline()
-	if err != nil { // its message may quote znode data
+	var err error
+	if v.baseline, err = v.sample.baseline(); err != nil { // its message may quote znode data
 		report.Notes = append(report.Notes, d.text("note.notLoaded"))
 		return
 	}
-	if kept, all := len(sample.partitions), len(d.cluster.partitions); kept < all {
+	if kept, all := len(v.sample.partitions), len(d.cluster.partitions); kept < all {
 		report.Notes = append(report.Notes, d.text("note.sample", "kept", kept, "all", all))
 	}
-	v := verifier{diagnoser: d, sample: sample, baseline: base}
 	for i, in := range incidents {
-		if in.isSimulated() && v.trials < maxTrials {
-			v.verifyFinding(in.within(sample), &report.Findings[i])
+		if in.isSimulated() {
+			v.verifyFinding(in.within(v.sample), &report.Findings[i])
 		}
 	}
 }
@@ -95,7 +117,54 @@ type verifier struct {
 	*diagnoser
 	baseline
 	sample *cluster
-	trials int
+	trials map[string]trial // by script, since many findings propose the same failover
+}
+
+// trial is the outcome of a script on a copy of the sample.
+type trial struct {
+	history *history
+	err     error
+}
+
+// trial plays a script and then waits, unless it has done so before.
+func (v *verifier) trial(script string) (*history, error) {
+	if !v.cluster.canBeSimulated() {
+		return nil, errors.New("the dump is incomplete")
+	}
+	t, done := v.trials[script]
+	if !done {
+		t.history, t.err = v.sample.rehearse(script + waitScript)
+		v.trials[script] = t
+	}
+	return t.history, t.err
+}
+
+// rehearse plays a script on a fresh copy. It looks at the copy at the end, and whenever it has reacted to a
+// broker's stop or start, because the next such command may hide what happened.
+func (c *cluster) rehearse(text string) (*history, error) {
+	parsed, err := scenario.Parse(whatIfName, text)
+	if err != nil {
+		return nil, err
+	}
+	commands := parsed.Commands()
+	source, _ := c.afterWithdrawals(commands)
+	s, err := source.simulate(text)
+	if err != nil {
+		return nil, err
+	}
+	defer s.Close()
+	loaded := s.observe()
+	h := &history{dumped: c, before: loaded, latest: loaded, hasChangedRequests: strings.Contains(text, withdrawal)}
+	for i := range commands {
+		if _, err := s.Advance(); err != nil {
+			return nil, err
+		}
+		if i == len(commands)-1 || i > 0 && strings.HasPrefix(commands[i-1].Command, "broker ") {
+			h.add(s.observe())
+		}
+	}
+	h.includeLoading()
+	return h, nil
 }
 
 func (v *verifier) verifyFinding(in *incident, finding *Finding) {
@@ -119,7 +188,7 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 		for _, sampled := range v.remedies(in, v.proposals(in)) {
 			matches := func(r Remedy) bool { return family(r.Kind) == family(sampled.Kind) }
 			i := slices.IndexFunc(finding.Remedies, matches)
-			if i >= 0 && sampled.Script != "" && isTestable(in.cause, sampled.Kind) && v.trials < maxTrials {
+			if i >= 0 && sampled.Script != "" && isTestable(in.cause, sampled.Kind) {
 				v.try(in, sampled.Script, &finding.Remedies[i])
 			}
 		}
@@ -127,23 +196,16 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 }
 
 // isTestable reports whether a trial would prove anything. A dump does not say why a follower lags,
-// so whether it catches up in the simulation is an assumption.
+// so whether it catches up in the simulation is an assumption. Nor does it say whether a topic still has its records.
 func isTestable(cause *cause, remedy string) bool {
-	return remedy != "unthrottle" && (cause != followerLags || remedy == "lowerMinISR")
+	return remedy != "unthrottle" && remedy != "keepTopic" && (cause != followerLags || remedy == "lowerMinISR")
 }
 
 // try plays a script on a fresh copy and records the verdict in remedy.
 func (v *verifier) try(in *incident, script string, remedy *Remedy) {
-	v.trials++
-	s, err := v.sample.simulate(script + waitScript)
-	if err != nil {
-		return
-	}
-	defer s.Close()
-	if err := s.Finish(); err == nil {
-		after := s.observe()
-		v.judge(in, after.symptoms, remedy)
-		v.checkObstacles(in, script, after, remedy)
+	if h, err := v.trial(script); err == nil {
+		v.judge(in, h.latest.symptoms, remedy)
+		v.checkObstacles(in, script, h.latest, remedy)
 	} else if errors.As(err, &sim.ActionLimitError{}) {
 		remedy.Verdict, remedy.VerdictText = Failed, v.text("verdict.unsettled")
 		remedy.Script = "" // playing it would not end either
@@ -211,6 +273,9 @@ func (v *verifier) obstacle(in *incident, left []symptom, after *cluster) obstac
 		}
 		if mayBeStalled && needsController(dumped, now) {
 			return stalledController
+		}
+		if c.firstOf(controllerMissing) != nil && needsController(dumped, now) {
+			return missingController
 		}
 	}
 	return ""

@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
@@ -98,11 +99,14 @@ func (d *diagnoser) load(c *cluster, text string) (*simulation, *history, error)
 
 // play runs a script on a copy in which every replica that can fetch catches up at once.
 func (d *diagnoser) play(text string, commands []*script.Line) (*history, error) {
-	s, h, err := d.load(d.cluster, text)
+	source, withdrawals := d.cluster.afterWithdrawals(commands)
+	s, h, err := d.load(source, text)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Close()
+	h.hasChangedRequests = strings.Contains(text, withdrawal)
+	var excused string
 	for i, command := range commands {
 		if _, err := s.Advance(); err != nil {
 			return nil, err
@@ -111,7 +115,11 @@ func (d *diagnoser) play(text string, commands []*script.Line) (*history, error)
 			return nil, err
 		}
 		// A rejected command changes nothing, which must not be mistaken for being harmless.
-		if refusal := s.Simulation().Refusal(); refusal != "" && refusal != kafka.ELECTION_NOT_NEEDED.Error() {
+		refusal := s.Simulation().Refusal()
+		if slices.Contains(withdrawals, i) {
+			excused = refusal // the copy was loaded without the request
+		}
+		if refusal != "" && refusal != excused && refusal != kafka.ELECTION_NOT_NEEDED.Error() {
 			return nil, errors.New(whatIfName + ": the cluster would reject a command: " + refusal)
 		}
 		now, doubted := s.observe(), doubtedReplicas{}
@@ -124,6 +132,7 @@ func (d *diagnoser) play(text string, commands []*script.Line) (*history, error)
 		h.catchUps = append(h.catchUps, doubted)
 		h.add(now)
 	}
+	h.includeLoading()
 	return h, nil
 }
 
@@ -145,10 +154,12 @@ type history struct {
 	problems           []symptom
 	started, stopped   []kafka.BrokerID
 	unclean, discarded []string // partitions that may have lost records
+	deleted            []string // topics
 	starved            []string // partitions that would be below min ISR while replicas are added
 
-	hasCatchUp bool              // a replica joined an ISR
-	catchUps   []doubtedReplicas // for each command, those that joined an ISR despite an obstacle
+	hasChangedRequests bool              // a topic deletion was requested or withdrawn
+	hasCatchUp         bool              // a replica joined an ISR
+	catchUps           []doubtedReplicas // for each command, those that joined an ISR despite an obstacle
 
 	// Partitions that are fine only under an assumption; see doubts.go.
 	shrunkToOne     []string // the ISR shrank to one replica, and min ISR is unknown
@@ -164,6 +175,7 @@ func (h *history) add(now *cluster) {
 	h.latest, h.problems = now, distinct(append(h.problems, newProblems(h.before, now)...))
 	h.started = append(h.started, previous.dead(sortedKeys(now.brokers))...)
 	h.stopped = append(h.stopped, now.dead(sortedKeys(previous.brokers))...)
+	h.checkDeletions(previous)
 	for _, p := range now.partitions {
 		if old := previous.partition(p.id); old != nil && !now.isBeingDeleted(p) {
 			h.hasCatchUp = h.hasCatchUp || len(kafka.Without(p.ISR, old.ISR)) > 0
@@ -216,6 +228,9 @@ func (d *diagnoser) newPrediction() *Prediction {
 func (d *diagnoser) predict(h *history, slow *slowRun) *Prediction {
 	p, before, after := d.newPrediction(), h.before, h.latest
 	lasting := newProblems(before, after)
+	for _, p := range h.leftOffline() {
+		lasting = append(lasting, symptom{subject: subject{partition: p.id}, kind: offline})
+	}
 	temporary := filter(h.problems, conditionsOf(lasting).lacks)
 	damage := d.damage(h)
 	p.Problems = slices.Concat(damage, d.effects("whatIf.lasting", lasting), d.effects("whatIf.temporary", temporary))
@@ -224,7 +239,8 @@ func (d *diagnoser) predict(h *history, slow *slowRun) *Prediction {
 	p.Resolved = d.effects("whatIf.resolved", h.resolved(slow))
 	p.Remaining = d.effects("whatIf.remaining", h.eased())
 	p.Moves, p.Controller = leaderMoves(before, after), after.controller
-	p.Status = statusOf(len(damage) > 0 || slices.ContainsFunc(h.problems, isDisruptive), len(p.Doubts) > 0)
+	p.Status = statusOf(len(damage) > 0 || slices.ContainsFunc(slices.Concat(lasting, temporary), isDisruptive),
+		len(p.Doubts) > 0)
 	p.Headline = d.text("whatIf." + string(p.Status))
 	if p.Status == OK && slices.ContainsFunc(h.eased(), isDisruptive) {
 		p.Headline = d.text("whatIf.stillFailing")
@@ -263,13 +279,17 @@ func (h *history) mayHaveNewIDs() []kafka.BrokerID {
 
 func isDisruptive(s symptom) bool { return s.kind != underReplicated }
 
-// damage lists the harm that no znode of the copy shows.
+// damage lists the harm that is no symptom of the copy.
 func (d *diagnoser) damage(h *history) (effects []Effect) {
 	add := func(kind string, partitions []string) {
 		if partitions = distinct(partitions); len(partitions) > 0 {
 			text := d.text("whatIf."+kind, "names", d.abbreviate(partitions))
 			effects = append(effects, Effect{kind, text, partitions})
 		}
+	}
+	if topics := distinct(h.deleted); len(topics) > 0 {
+		text := d.text("whatIf.deletedTopic", "count", len(topics), "names", d.abbreviate(topics))
+		effects = append(effects, Effect{"deletedTopic", text, d.cluster.partitionsOf(topics)})
 	}
 	add("uncleanElection", h.unclean)
 	add("discardedReplicas", h.discarded)

@@ -28,7 +28,7 @@ const (
 )
 
 // cut is how much a report leaves out. Each cut includes the earlier ones. A remedy never appears
-// without its precondition or a risk of data loss, unless it refers to an earlier remedy for them.
+// without its precondition or a risk of data loss or an outage, unless it refers to an earlier remedy for them.
 type cut int
 
 const (
@@ -272,7 +272,7 @@ func (p *page) remedy(number string, remedy diagnosis.Remedy, brief bool) []stri
 func (p *page) cautionsOnce(number string, remedy diagnosis.Remedy, brief bool) []string {
 	precondition, risk := p.labelIfSet("precondition", remedy.Precondition), p.labelIfSet("risk", remedy.Risk)
 	earlier := p.cautionedIn[precondition+risk]
-	if brief && !remedy.LosesData {
+	if brief && !remedy.LosesData && len(remedy.Offline)+len(remedy.Interrupts) == 0 {
 		risk, earlier = "", cmp.Or(earlier, p.cautionedIn[precondition])
 	}
 	switch {

@@ -102,7 +102,7 @@ export interface Remedy {
   placeholders?: string[];
   /**
    * `precondition` is what the operator must confirm first, because a dump cannot. It is empty if
-   * the remedy changes nothing.
+   * the remedy changes nothing and deletes no topic.
    */
   precondition: string;
   /** empty if there is none */
@@ -113,6 +113,12 @@ export interface Remedy {
    * finding's warnings says how.
    */
   losesData: boolean;
+  /** These list the harm that the remedy does to this cluster. Risk puts them into words. */
+  deletes?: string[];
+  /** partitions that have a leader now, and end up without one */
+  offline?: string[];
+  /** partitions that have none while a broker restarts */
+  interrupts?: string[];
   /** `script` plays the remedy on a run loaded from the dump. It is empty if that is not possible. */
   script: string;
   verdict: Verdict;
