@@ -42,9 +42,9 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
 	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
-SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|ZkCliMatchesRealServer|Soak)
+SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|RemediesOnBrokenClusters|ZkCliMatchesRealServer|Soak)
 PACKAGES_WITH_SLOW_TESTS := ./core/course/exercise ./lessons/load ./headless/internal/zookeeper/zkserver \
-	./headless/internal/conform
+	./headless/internal/conform ./core/diagnosis
 # The lessons take longest, so they start first.
 QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
 # The slow packages that have a quick test. Linking the others would be wasted.
