@@ -90,7 +90,7 @@ func checkRemedies(t *testing.T, seed uint64, counts map[string]int) {
 			}
 			deleted := append(missingFrom(after.gone, waited.gone), missingFrom(after.erased, waited.erased)...)
 			down := missingFrom(after.down, waited.down)
-			named := append(d.cluster.partitionsOf(remedy.Deletes), remedy.Offline...)
+			named := slices.Concat(d.cluster.partitionsOf(remedy.Deletes), remedy.Offline, remedy.BelowMinISR)
 			check("deleted a topic", len(deleted) > 0,
 				remedy.LosesData && len(missingFrom(deleted, remedy.Deletes)) == 0, deleted)
 			check("left an outage", len(down) > 0, len(missingFrom(down, named)) == 0, down)
@@ -104,7 +104,7 @@ type aftermath struct {
 	tree   zktree.Tree
 	gone   []string // deleted topics
 	erased []string // topics whose deletion has destroyed records, even if it has not finished
-	down   []string // partitions that exist and reject writes with acks=all
+	down   []string // partitions that exist, and whose writes with acks=all fail or hang
 	lost   int64    // acknowledged records, not counting those of deleted topics
 }
 
@@ -130,7 +130,7 @@ func playOriginal(t *testing.T, seed uint64, script string) (a aftermath, err er
 		topic, _ := kafka.SplitPartition(partition)
 		if _, exists := a.tree.Find(zkdata.TopicPath(topic)); !exists {
 			a.gone = append(a.gone, topic)
-		} else if status := history.At(partition, len(recorded.Events)-1); !status.Writable {
+		} else if status := history.At(partition, len(recorded.Events)-1); !status.Writable || status.Delayed {
 			a.down = append(a.down, partition)
 		}
 	}

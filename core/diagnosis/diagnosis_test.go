@@ -275,6 +275,7 @@ func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {
 	cancel := f.diagnose(t).Findings[0].Remedies[1]
 	assert.NotEqual(t, Worked, cancel.Verdict)
 	assert.Contains(t, cancel.VerdictText, "it also caused partitions below min ISR")
+	assert.Contains(t, cancel.Risk, "This leaves t-0 below min ISR")
 }
 
 func TestMoveUsesFreeRackAndSecuredListener(t *testing.T) {

@@ -25,6 +25,14 @@ func (h *history) wakesController() bool {
 	return h.latest.epoch != h.dumped.epoch || len(h.started) > 0 || h.hasChangedRequests
 }
 
+// origin returns the state with which to compare the outcome of the script.
+func (h *history) origin() *cluster {
+	if h.wakesController() {
+		return h.dumped
+	}
+	return h.before
+}
+
 // includeLoading adds the harm that loading did, if the script would bring it about.
 func (h *history) includeLoading() {
 	if h.wakesController() {
@@ -49,10 +57,7 @@ func (h *history) checkDeletions(previous *cluster) {
 
 // leftOffline returns the partitions that the script leaves offline, except those of deleted topics.
 func (h *history) leftOffline() []*partition {
-	origin, hasFailedOver := h.before, h.latest.epoch != h.dumped.epoch
-	if h.wakesController() {
-		origin = h.dumped
-	}
+	origin, hasFailedOver := h.origin(), h.latest.epoch != h.dumped.epoch
 	return filter(origin.partitions, func(p *partition) bool {
 		switch now := h.latest.partition(p.id); {
 		case now == nil, now.unknown, p.Leader == kafka.NoLeader, slices.Contains(h.deleted, p.id.Topic):
@@ -63,6 +68,14 @@ func (h *history) leftOffline() []*partition {
 			// A new controller removes a marked topic from the brokers' metadata, even if its deletion has to wait.
 			return !h.latest.isLive(now.Leader) || hasFailedOver && h.latest.isBeingDeleted(now)
 		}
+	})
+}
+
+// leftBelowMinISR returns the partitions that end up below min ISR, and were neither that nor offline before.
+func (h *history) leftBelowMinISR() []*partition {
+	caused := conditionsOf(worstForms(newProblems(h.origin(), h.latest)))
+	return filter(h.dumped.partitions, func(p *partition) bool {
+		return caused[condition{subject{partition: p.id}, belowMinISR}]
 	})
 }
 
@@ -145,7 +158,7 @@ func (v *verifier) assess(sampled proposal, remedy *Remedy) {
 	if h, err := v.trial(sampled.rehearsal()); err == nil {
 		remedy.Deletes, lossy = slices.Clone(h.deleted), slices.Concat(h.unclean, h.discarded)
 		remedy.Offline, remedy.Interrupts = v.extrapolate(h.leftOffline()), v.extrapolate(h.interrupted())
-		wakes = h.wakesController()
+		remedy.BelowMinISR, wakes = v.extrapolate(h.leftBelowMinISR()), h.wakesController()
 		unsimulated = filter(unsimulated, func(topic string) bool { return !hasKey(v.sample.topics, topic) })
 	}
 	if remedy.Kind == "keepTopic" {
@@ -190,6 +203,7 @@ func (d *diagnoser) describeHarm(remedy *Remedy, lossy []string) {
 	}
 	remedy.Precondition = d.sentences(about("deletes.if", remedy.Deletes), remedy.Precondition)
 	remedy.Risk = d.sentences(about("deletes", remedy.Deletes), about("losesRecords", lossy),
-		about("offline", remedy.Offline), about("interrupts", remedy.Interrupts), remedy.Risk)
+		about("offline", remedy.Offline), about("belowMinISR", remedy.BelowMinISR),
+		about("interrupts", remedy.Interrupts), remedy.Risk)
 	remedy.LosesData = remedy.LosesData || len(remedy.Deletes)+len(lossy) > 0
 }

@@ -128,9 +128,10 @@ type Remedy struct {
 	// finding's warnings says how.
 	LosesData bool `json:"losesData"`
 	// These list the harm that the remedy does to this cluster. Risk puts them into words.
-	Deletes    []string `json:"deletes,omitempty"`    // topics
-	Offline    []string `json:"offline,omitempty"`    // partitions that have a leader now, and end up without one
-	Interrupts []string `json:"interrupts,omitempty"` // partitions that have none while a broker restarts
+	Deletes     []string `json:"deletes,omitempty"`     // topics
+	Offline     []string `json:"offline,omitempty"`     // partitions that have a leader now, and end up without one
+	BelowMinISR []string `json:"belowMinISR,omitempty"` // partitions that end up below min ISR
+	Interrupts  []string `json:"interrupts,omitempty"`  // partitions that have no leader while a broker restarts
 	// Script plays the remedy on a run loaded from the dump. It is empty if that is not possible.
 	Script      string   `json:"script"`
 	Verdict     Verdict  `json:"verdict"`

@@ -272,7 +272,7 @@ func (p *page) remedy(number string, remedy diagnosis.Remedy, brief bool) []stri
 func (p *page) cautionsOnce(number string, remedy diagnosis.Remedy, brief bool) []string {
 	precondition, risk := p.labelIfSet("precondition", remedy.Precondition), p.labelIfSet("risk", remedy.Risk)
 	earlier := p.cautionedIn[precondition+risk]
-	if brief && !remedy.LosesData && len(remedy.Offline)+len(remedy.Interrupts) == 0 {
+	if brief && !remedy.LosesData && len(remedy.Offline)+len(remedy.BelowMinISR)+len(remedy.Interrupts) == 0 {
 		risk, earlier = "", cmp.Or(earlier, p.cautionedIn[precondition])
 	}
 	switch {

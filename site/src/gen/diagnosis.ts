@@ -117,7 +117,9 @@ export interface Remedy {
   deletes?: string[];
   /** partitions that have a leader now, and end up without one */
   offline?: string[];
-  /** partitions that have none while a broker restarts */
+  /** partitions that end up below min ISR */
+  belowMinISR?: string[];
+  /** partitions that have no leader while a broker restarts */
   interrupts?: string[];
   /** `script` plays the remedy on a run loaded from the dump. It is empty if that is not possible. */
   script: string;
