@@ -130,8 +130,11 @@ func playOriginal(t *testing.T, seed uint64, script string) (a aftermath, err er
 		topic, _ := kafka.SplitPartition(partition)
 		if _, exists := a.tree.Find(zkdata.TopicPath(topic)); !exists {
 			a.gone = append(a.gone, topic)
-		} else if status := history.At(partition, len(recorded.Events)-1); !status.Writable || status.Delayed {
-			a.down = append(a.down, partition)
+		}
+	}
+	for _, p := range decodeCluster(a.tree, nil).partitions { // the history omits those that never had a leader
+		if status := history.At(p.String(), len(recorded.Events)-1); !status.Writable || status.Delayed {
+			a.down = append(a.down, p.String())
 		}
 	}
 	for _, producer := range document.Producers.Names(run.Doc()) {

@@ -154,7 +154,8 @@ func TestDiagnosisSaysWhichRemedyDeletesATopic(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
-	dump := regexp.MustCompile(`(?m)^(\S*/admin/delete_topics) .*$`).ReplaceAllString(readKafka39(t, "healthy/cluster.tree"),
+	requests := regexp.MustCompile(`(?m)^(\S*/admin/delete_topics) .*$`)
+	dump := requests.ReplaceAllString(readKafka39(t, "healthy/cluster.tree"),
 		"$1 version=0 creates=1\n$1/orders version=0 creates=0")
 	p.dropFile("prod.tree", dump)
 	p.waitForText(".modal[open] .remedy[data-kind=failover] .data-loss", "Topic orders is deleted for good.")
