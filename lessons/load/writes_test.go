@@ -60,7 +60,8 @@ var statementsAboutWrites = []struct{ lesson, quote, script string }{{
 	broker kill 1
 	until writes[orders-0].broker = 2`,
 }, {
-	"11-leader-election", "or with an empty one after a disk is replaced", orders("[1,2] config min.insync.replicas=2") + `
+	"11-leader-election", "or with an empty one after a disk is replaced",
+	orders("[1,2] config min.insync.replicas=2") + `
 	produce orders-0 3 acks=all
 	until idle
 	broker stop 2
