@@ -97,7 +97,7 @@ parts:
           writes[orders-0].ok and writes[orders-0].broker = {b} and broker[{a}].up
           and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1
       - id: available
-        never: (not writes[orders-0].ok or writes[orders-0].delayed) and event.idle
+        never: writes[orders-0].outages > 0
     par: 3
     solution: |
       zk delete /controller

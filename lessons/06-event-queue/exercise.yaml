@@ -74,7 +74,7 @@ parts:
           - *dead-leader
           - broker[{b}].replica[orders-0].role = leader
       - id: online
-        never: writes[orders-0].reason and event.idle
+        never: writes[orders-0].outages > 0
     par: 4
     solution: |
       hold {controller}

@@ -54,7 +54,7 @@ parts:
       - id: follower
         end: broker[{a}].replica[orders-0].role = follower and broker[{a}].up
       - id: online
-        never: writes[orders-0].reason and event.idle
+        never: writes[orders-0].outages > 0
     par: 3
     solution: |
       broker stop {a}

@@ -84,10 +84,9 @@ parts:
           count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 3
       - id: maintenance
         never: broker[{d}].up
+      # The deletion has been an outage of the old orders.
       - id: available
-        never: >-
-          (not writes[clicks-0].ok or writes[clicks-0].delayed or
-          writes[orders-0].reason and not zk[/admin/delete_topics/orders]) and event.idle
+        never: writes[clicks-0].outages > 0 or writes[orders-0].outages > 1 or writes[orders-1].outages > 1
     par: 2
     solution: |
       broker start {c}
@@ -102,6 +101,12 @@ parts:
         broker start {a}
         broker start {c}
         topic create orders 1x3
+      - | # takes the new topic's other partition offline
+        broker start {c}
+        topic create orders 2x3
+        reassign orders-1 [{b}]
+        broker stop {b}
+        broker start {b}
       - | # leaves the new topic without a recorded leader until the next failover
         broker start {c}
         topic create orders 1x3

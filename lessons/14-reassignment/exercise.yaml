@@ -27,12 +27,17 @@ parts:
         end: >-
           zk[/brokers/topics/orders].data.partitions[0] = [{d},{b}] and
           zk[/brokers/topics/orders].data.partitions[1] = [{c},{d}]
+      # The plan needs no copy to another broker than {d}, but a detour must be throttled too.
       - id: throttled
         never: >-
-          event.name = ReassignmentAccepted and {d} in event.args.adding and not (
+          event.name = ReassignmentAccepted and (
+          {d} in event.args.adding and not (
           zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate] and (
           event.entity = orders-0 and '0:{d}' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas] or
-          event.entity = orders-1 and '1:{d}' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas]))
+          event.entity = orders-1 and '1:{d}' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas])) or
+          count(event.args.adding) > 0 and not (
+          event.entity = orders-0 and '0:' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas] or
+          event.entity = orders-1 and '1:' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas]))
       - id: cleared
         still: not zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]
       - id: copies
@@ -67,6 +72,19 @@ parts:
         EOF
         kafka-reassign-partitions --bootstrap-server localhost:9092 \
           --reassignment-json-file plan.json --execute
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --execute --throttle 1000000
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --verify
+      - | # makes a detour without a throttle
+        echo '{"partitions": [{"topic": "orders", "partition": 0, "replicas": [{c}, {b}]}]}' > plan.json
+        kafka-reassign-partitions --bootstrap-server localhost:9092 \
+          --reassignment-json-file plan.json --execute
+        cat > plan.json <<EOF
+        {"version": 1, "partitions": [
+          {"topic": "orders", "partition": 0, "replicas": [{d}, {b}]},
+          {"topic": "orders", "partition": 1, "replicas": [{c}, {d}]}]}
+        EOF
         kafka-reassign-partitions --bootstrap-server localhost:9092 \
           --reassignment-json-file plan.json --execute --throttle 1000000
         kafka-reassign-partitions --bootstrap-server localhost:9092 \

@@ -96,13 +96,13 @@ parts:
       - id: intact
         points: 2
         still: producer[produce].lost = 0
-      # A znode that is edited by hand can differ from what the brokers enforce.
+      # A znode that is edited by hand can differ from what the leader enforces.
       - id: limit
         still: >-
           zk[/config/topics/orders].data.config[min.insync.replicas] = 2 and
-          config[{a}].topics.orders[min.insync.replicas] != 1 and
-          config[{b}].topics.orders[min.insync.replicas] != 1 and
-          config[{c}].topics.orders[min.insync.replicas] != 1
+          (writes[orders-0].broker != {a} or config[{a}].topics.orders[min.insync.replicas] = 2) and
+          (writes[orders-0].broker != {b} or config[{b}].topics.orders[min.insync.replicas] = 2) and
+          (writes[orders-0].broker != {c} or config[{c}].topics.orders[min.insync.replicas] = 2)
     par: 3
     solution: |
       broker start {b}
@@ -120,6 +120,11 @@ parts:
         broker start {b}
         elect unclean orders-0
         config set topics/orders min.insync.replicas=1
+        zk set /config/topics/orders {"version":1,"config":{"min.insync.replicas":"2"}}
+      - | # likewise, after removing it
+        broker start {b}
+        elect unclean orders-0
+        config delete topics/orders min.insync.replicas
         zk set /config/topics/orders {"version":1,"config":{"min.insync.replicas":"2"}}
       - | # leaves the complete log on a stopped broker that is no longer a replica
         broker start {a}

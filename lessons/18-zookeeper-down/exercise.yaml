@@ -65,7 +65,7 @@ parts:
         end: quorumLost and not broker[{a}].up and writes[orders-0].ok
       - id: uninterrupted
         points: 2
-        never: writes[orders-0].downMs > 1000 or (not writes[orders-0].ok or writes[orders-0].delayed) and event.idle
+        never: writes[orders-0].downMs > 1000 or writes[orders-0].outages > 0
     par: 3
     solution: |
       broker start {b}

@@ -64,9 +64,9 @@ parts:
           - id: fixed
             points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
-          - &clicks-available
+          - &no-second-outage
             id: available
-            never: (not writes[clicks-0].ok or writes[clicks-0].delayed) and event.idle
+            never: writes[orders-0].outages > 1 or writes[clicks-0].outages > 0
         par: 1
         solution: |
           broker start {a}
@@ -77,6 +77,12 @@ parts:
             broker start {a}
           - zk delete /controller
           - clock +6m
+          - | # takes the partition offline again after the repair
+            broker start {a}
+            broker stop {b}
+            broker stop {a}
+            broker start {a}
+            broker start {b}
           - | # leaves the complete log on a broker that is no longer a replica
             elect unclean orders-0
             reassign orders-0 [{b},{c}]
@@ -98,7 +104,7 @@ parts:
           - id: fixed
             points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
-          - *clicks-available
+          - *no-second-outage
         par: 2
         solution: |
           broker stop {a}
@@ -120,7 +126,7 @@ parts:
           - id: fixed
             points: 2
             end: writes[orders-0].ok and writes[clicks-0].ok
-          - *clicks-available
+          - *no-second-outage
         par: 1
         solution: |
           zk delete /controller
@@ -145,11 +151,9 @@ parts:
           - id: fixed
             points: 2
             end: broker[{a}].log[reports-0] != 3 and writes[reports-0].ok
-          - &both-available
+          - &no-outage
             id: available
-            never: >-
-              (not writes[orders-0].ok or writes[orders-0].delayed or
-              not writes[clicks-0].ok or writes[clicks-0].delayed) and event.idle
+            never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0
         par: 2
         solution: |
           broker start {a}
@@ -183,7 +187,7 @@ parts:
               writes[orders-0].broker = {a} and
               not {retired} in zk[/brokers/topics/clicks].data.partitions[0] and
               count(zk[/brokers/topics/clicks/partitions/0/state].data.isr) >= 2
-          - *both-available
+          - *no-outage
         par: 2
         solution: |
           reassign cancel clicks-0
@@ -217,7 +221,7 @@ parts:
               brokerConfig[{a}][message.max.bytes].value >= 2000000 and
               brokerConfig[{b}][message.max.bytes].value >= 2000000 and
               brokerConfig[{c}][message.max.bytes].value >= 2000000
-          - *both-available
+          - *no-outage
         par: 1
         solution: |
           kafka-configs --bootstrap-server localhost:9092 --alter --entity-type brokers \

@@ -79,6 +79,9 @@ type History struct {
 	events  []*trace.Event
 	changes map[string][]change // by partition, in event order
 	counts  []Counts            // initially and then after each event
+
+	outages   map[string][]int // by partition, the first idle event of each interruption that has one
+	uncounted map[string]bool  // the partitions whose current interruption has had no idle event
 }
 
 // Counts holds how many partitions exist, and how many of those are not writable or are delayed.
@@ -104,7 +107,10 @@ type change struct {
 
 // Measure returns the history of t. It takes time proportional to the size of the trace.
 func Measure(t *trace.Trace) *History {
-	h := &History{cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{}}
+	h := &History{
+		cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{},
+		outages: map[string][]int{}, uncounted: map[string]bool{},
+	}
 	h.record(-1)
 	h.Extend(t)
 	return h
@@ -114,12 +120,25 @@ func Measure(t *trace.Trace) *History {
 func (h *History) Extend(t *trace.Trace) {
 	first := len(h.events)
 	h.events = t.Events
+	h.countOutages(first - 1) // the simulator marks an event as idle after it has been recorded
 	for i := first; i < len(t.Events); i++ {
 		for _, diff := range t.Events[i].Diff {
 			h.cluster.set(diff)
 		}
 		h.record(i)
+		h.countOutages(i)
 	}
+}
+
+// countOutages counts the interruptions that are in progress after the latest event, if the cluster is idle.
+func (h *History) countOutages(event int) {
+	if event < 0 || !h.events[event].Idle {
+		return
+	}
+	for partition := range h.uncounted { // order is irrelevant
+		h.outages[partition] = append(h.outages[partition], event)
+	}
+	clear(h.uncounted)
 }
 
 // Slide continues in a trace.Window that has dropped its events, all of which have been measured.
@@ -146,6 +165,11 @@ func (h *History) record(event int) {
 		}
 		if status != previous.Status {
 			h.changes[partition] = append(h.changes[partition], change{Status: status, event: event})
+		}
+		if status.Interruption() == "" {
+			delete(h.uncounted, partition)
+		} else if previous.Interruption() == "" {
+			h.uncounted[partition] = true
 		}
 		count.add(previous.Status, -1)
 		count.add(status, 1)
@@ -189,6 +213,12 @@ func (h *History) Began(partition string, event int) int {
 		began = changes[i].event
 	}
 	return began
+}
+
+// Outages returns how many interruptions of a partition, up to an event, have lasted until the cluster was idle.
+// That leaves out those that the cluster ends by itself, such as a change of leader.
+func (h *History) Outages(partition string, event int) int {
+	return sort.SearchInts(h.outages[partition], event+1)
 }
 
 // Partitions returns the sorted names of the partitions that exist at any point.

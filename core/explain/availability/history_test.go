@@ -106,3 +106,21 @@ func TestOutageKeepsItsLengthAcrossWindows(t *testing.T) {
 	history.Extend(window.Trace)
 	assert.EqualValues(t, 5000, history.At("orders-0", len(window.Events)-1).DownMS)
 }
+
+func TestOutages(t *testing.T) {
+	const offline = "broker stop 2\nrun\nbroker stop 1\nrun\n"
+	for script, want := range map[string]int{
+		"broker stop 1\nrun":  0,
+		"broker crash 1\nrun": 0,
+		"lag 2 orders-0\nrun": 1,
+		offline:               1,
+		offline + "start 2\nrun\nclock 1m\nstart 1\nrun": 1,
+		offline + "start 1\nrun\nbroker kill 1\nrun":     2,
+	} {
+		recorded := record(t, script)
+		history := availability.Measure(recorded)
+		assert.Equal(t, want, history.Outages("orders-0", len(recorded.Events)-1), script)
+		assert.Zero(t, history.Outages("orders-0", 0), script)
+	}
+	record(t, "never writes[orders-0].outages > 1\n"+offline+"expect writes[orders-0].outages = 1")
+}

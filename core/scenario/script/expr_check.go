@@ -19,7 +19,6 @@ type checker struct {
 	partitions []string
 	producers  []string
 	needsEvent bool
-	readsIdle  bool
 }
 
 // types lists the types that a value may have. There are several for an argument that several

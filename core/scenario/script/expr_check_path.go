@@ -24,7 +24,6 @@ func (c *checker) path(n *pathNode, eventNames []string) (types, *Error) {
 	current, i := types{documentType}, 0
 	if n.from == fromEvent {
 		current = types{eventType}
-		c.readsIdle = c.readsIdle || n.segments[0] == "idle"
 		if n.segments[0] == "entity" && len(n.segments) == 1 && areControllerEvents(eventNames) {
 			return types{controllerEventType}, nil
 		}

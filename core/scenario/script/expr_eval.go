@@ -358,8 +358,6 @@ func eventField(event *trace.Event, segments []string) (value any, rest []string
 		value = event.Causes
 	case "violations":
 		value = event.Violations
-	case "idle":
-		value = event.Idle
 	case "args":
 		value = events.Args(event.Data)
 	case "ids":

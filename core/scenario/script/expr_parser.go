@@ -15,7 +15,6 @@ type Expr struct {
 	partitions []string
 	producers  []string
 	needsEvent bool
-	readsIdle  bool // it reads event.idle
 }
 
 // ParseExpr parses an expression and checks its names and types. Errors are of type *Error.
@@ -74,7 +73,7 @@ func parseExpr(source string, from int) (*Expr, int, *Error) {
 	if _, err := c.check(root, nil); err != nil {
 		return nil, 0, err
 	}
-	return &Expr{root, joinTokens(p.consumed), c.partitions, c.producers, c.needsEvent, c.readsIdle}, p.token.from, nil
+	return &Expr{root, joinTokens(p.consumed), c.partitions, c.producers, c.needsEvent}, p.token.from, nil
 }
 
 // advance consumes the current token.

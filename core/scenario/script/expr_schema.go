@@ -44,7 +44,6 @@ var (
 		{Name: "ids", Type: state.TypeOf(env.IDs{})},
 		{Name: "causes", Type: state.TypeOf([]int{})},
 		{Name: "violations", Type: &state.Type{Kind: state.ListKind, Elem: violationType}},
-		{Name: "idle", Type: state.TypeOf(false)},
 	}}
 	eventNameType = &state.Type{Kind: state.StringKind, Values: events.Names()}
 	violationType = &state.Type{Kind: state.StringKind, Values: sim.ViolationNames()}

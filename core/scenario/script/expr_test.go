@@ -62,7 +62,6 @@ func testScope() *Scope {
 			Index:      7,
 			Entity:     "/controller",
 			Violations: []string{"one-controller"},
-			Idle:       true,
 			TimeMS:     350,
 			IDs:        env.IDs{Zxid: "zxid:0x10"},
 		},
@@ -216,7 +215,6 @@ func TestEval(t *testing.T) {
 		{"event.ids.zxid = after.zxid", true},
 		{"event.args.bounced.0 = context[0].epoch", true},
 		{"event.violations contains one-controller", true},
-		{"event.idle", true},
 		{"event.timeMs < 351", true},
 		// before
 		{"before.context[0].epoch = 1", true},
@@ -308,7 +306,7 @@ func TestExprErrors(t *testing.T) {
 		{"zk.a. = 1", 1, 5, "expected a name on both sides of each dot"},
 		{"zk.[a] = 1", 1, 6, "expected a name on both sides of each dot"},
 		{"event.color = red", 7, 5, `unknown field "color"; ` +
-			"expected name, args, entity, thread, timeMs, index, id, ids, causes, violations or idle"},
+			"expected name, args, entity, thread, timeMs, index, id, ids, causes or violations"},
 		{"event.args = 1", 14, 1, "cannot compare event.args (an object) with 1"},
 		{"event", 1, 5, "expected more after event, such as event.name"},
 		{"before.event.name = x", 8, 5, `unknown field "event"; expected ` + spelling.OrList(roots)},

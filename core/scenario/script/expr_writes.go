@@ -18,6 +18,7 @@ type writeStatus struct {
 	Delayed     bool
 	Broker      int
 	Reason      outageReason
+	Outages     int // see availability.History.Outages
 	DownMS      int64
 	DownSeconds int64
 }
@@ -39,7 +40,7 @@ func (outageReason) Values() []string {
 type writes struct {
 	history  *availability.History
 	event    int
-	snapshot bool // the history has no past, so the length of an outage is unknown
+	snapshot bool // the history has no past, so the number and length of outages are unknown
 }
 
 func (w writes) Get(path ...string) any {
@@ -52,10 +53,10 @@ func (w writes) Get(path ...string) any {
 	}
 	seconds := (s.DownMS + 500) / 1000 // rounded as in the diagram
 	fields := writeStatusType.Fields(writeStatus{
-		s.Writable, s.Delayed, s.Broker, outageReason(s.Reason), s.DownMS, seconds,
+		s.Writable, s.Delayed, s.Broker, outageReason(s.Reason), w.history.Outages(path[1], w.event), s.DownMS, seconds,
 	})
 	if w.snapshot {
-		fields = fields[:len(fields)-2] // the durations come last
+		fields = fields[:len(fields)-3] // those that need the past come last
 	}
 	return state.Record(fields).Sorted()
 }

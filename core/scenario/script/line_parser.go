@@ -264,10 +264,6 @@ func (p *lineParser) expression() *Error {
 	if err != nil {
 		return err
 	}
-	if expr.readsIdle { // a script sees each event before the simulator knows what follows it
-		from := end - len(strings.TrimLeft(p.source[p.pos:end], " \t"))
-		return errorAt(p.source, from, end, `event.idle is known only in lessons and exercises (use "until idle")`)
-	}
 	p.line.Expr, p.pos = expr, end
 	return nil
 }

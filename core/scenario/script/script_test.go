@@ -260,9 +260,6 @@ func TestLineErrors(t *testing.T) {
 		{"broker start", `f:7:13: expected a broker ID (such as 1); usage: broker start N
     broker start
                 ^`},
-		{"never event.idle", `f:7:7: event.idle is known only in lessons and exercises (use "until idle")
-    never event.idle
-          ^^^^^^^^^^`},
 		{"broker leave 1",
 			"f:7:8: expected start, stop, kill, crash, bounce, pause, resume, isolate, reconnect, power-loss, wipe, " +
 				"config or set-listener after broker" + `
