@@ -58,9 +58,10 @@ func (b *Broker) maybeShrinkISR() {
 }
 
 // isrCheckFailure returns the partition at which Kafka's check for lagging followers throws an
-// exception, if any, and the partitions that the check therefore never completes.
+// exception, if any, and the partitions that the check therefore never completes. It mirrors
+// Partition.isFollowerOutOfSync.
 //
-// Partition.isFollowerOutOfSync throws for an ISR member that is not assigned (KAFKA-9672). Nothing
+// That method throws for an ISR member that is not assigned (KAFKA-9672). Nothing
 // catches that before it ends ReplicaManager.maybeShrinkIsr, so the partitions that come later in
 // the broker's hash table keep their lagging followers too.
 func (b *Broker) isrCheckFailure() (failed *partition, unchecked map[kafka.TopicPartition]bool) {
