@@ -201,9 +201,9 @@ var statementsAboutWrites = []struct{ lesson, quote, script string }{{
 	zk cut 1
 	until broker[2].replica[orders-0].role = leader
 	produce orders-0 acks=all broker=1
-	never broker[1].replica[orders-0].hw > 0
-	clock 1m until event.name = AlterIsrAnswered
-	expect event.args.broker = 1 and event.args.error = STALE_BROKER_EPOCH
+	producer start app orders-0 # keeps "until" waiting for the leader's periodic check
+	never broker[1].replica[orders-0].role = leader and broker[1].replica[orders-0].hw > 0
+	until event.name = AlterIsrAnswered and event.args.broker = 1 and event.args.error = STALE_BROKER_EPOCH
 	clock 1m`,
 }, {
 	"17-lost-write", "broker 2 would now have two copies", orders("[1,2,0]") + `

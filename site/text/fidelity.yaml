@@ -267,10 +267,10 @@ defects:
         replicas from the ISR. In between, the leader commits records that they have not copied. If the controller fails
         at that point, and every in-sync target replica is gone when the next controller takes over, it elects an old
         replica. Those records are then lost, even with `acks=all`. If an in-sync target replica is still registered,
-        the next controller finishes the reassignment, and nothing is lost. With our fix, the leader waits for the whole
+        that replica stays or becomes the leader, and nothing is lost. With our fix, the leader waits for the whole
         ISR before it commits.
       zh: >-
-        重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好在此时故障，而下一任 Controller 接手时所有同步的目标副本都已下线，它就会选出旧副本，这些消息即使用了 `acks=all` 也会丢失。只要还有一个同步的目标副本在线，下一任 Controller 就会完成重分配，不丢消息。开启我们的修复后，Leader 会等 ISR 中所有副本同步后再提交。
+        重分配结束时，Controller 先把新的副本列表发给 Leader，再把旧副本移出 ISR。在这两步之间，Leader 不等旧副本同步就提交消息。如果 Controller 恰好在此时故障，而下一任 Controller 接手时所有同步的目标副本都已下线，它就会选出旧副本，这些消息即使用了 `acks=all` 也会丢失。只要还有一个同步的目标副本在线，Leader 就会由它担任，不丢消息。开启我们的修复后，Leader 会等 ISR 中所有副本同步后再提交。
     evidence:
       en: >-
         Reproduced on real Kafka, but not among the recordings. A partition was shrinking from two replicas to one,
