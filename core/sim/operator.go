@@ -87,7 +87,8 @@ const (
 func (sim *Simulation) SendToController(r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := sim.ensureOperator()
-	sim.command(env.TraceEvent{Data: events.SendAdminRequest{API: r.Kind(), Resource: entity}, Entity: entity}, func() {
+	sent := events.SendAdminRequest{API: r.Kind(), Resource: entity, Cancels: request.Cancels(r)}
+	sim.command(env.TraceEvent{Data: sent, Entity: entity}, func() {
 		sim.sendWithRetries(o, r, entity, out, adminMaxRetries)
 	})
 	return out

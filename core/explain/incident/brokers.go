@@ -223,7 +223,11 @@ func (t *Tracker) controllerConditions() (conditions []condition) {
 	if state.Unverified.Get(t.doc) && !state.QuorumLost.Get(t.doc) || !state.Brokers.Exists(t.doc) {
 		return nil
 	}
-	if cause := t.whyNoControl(); cause != nil || view.LacksController(t.doc) {
+	cause := t.whyNoControl()
+	if t.past.failedElection != nil { // the next winner counts only once it has survived its failover
+		cause = cause.or(t.whyNoElection)
+	}
+	if cause != nil || view.LacksController(t.doc) {
 		conditions = append(conditions, condition{Key{Kind: NoController}, cause})
 	}
 	for _, broker := range view.Controllers(t.doc) {

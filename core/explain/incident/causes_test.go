@@ -59,6 +59,9 @@ func TestCauses(t *testing.T) {
 			"producer start p u-0 acks=all; lag 2 u-0; clock 1m",
 		incident.StalledWrites, []string{"/brokers/topics/u", "broker 2"}, incident.CheckFails,
 	}, {
+		"zk lose-reply 0 /brokers/topics/t/partitions/0/state; broker kill 1; clock 5s",
+		incident.NoController, []string{"broker 0"}, incident.AwaitsExpiry,
+	}, {
 		"zk set /controller_epoch abc; until idle; broker kill 0; clock 1m",
 		incident.NoController, []string{"/controller_epoch", "broker 0"}, incident.Error,
 	}, {

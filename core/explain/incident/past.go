@@ -40,6 +40,7 @@ type past struct {
 	exited        map[string]Cause // the end of its previous process
 	disconnected  map[string]Cause // from ZooKeeper, and not healed
 	dropped       map[string]Cause // its latest connection to ZooKeeper has broken
+	replyToLose   map[string]Cause // with a znode appended, the command that loses the response to its write
 	silenced      map[string]Cause // what has started its session's latest timeout
 	sessionEnded  map[string]Cause // a command has ended its session, and it has not registered since
 	unregistered  map[string]Cause
@@ -98,7 +99,7 @@ func newPast() past {
 		sessionEnded: map[string]Cause{}, unregistered: map[string]Cause{}, lostControl: map[string]Cause{},
 		expiredAtMS: map[string]int64{}, shutdowns: map[string]events.ShutdownResult{}, purgedAgeMS: map[string]int64{},
 		missedVacancy: map[string]Cause{}, dropped: map[string]Cause{}, misled: map[replica]Cause{},
-		silenced: map[string]Cause{},
+		silenced: map[string]Cause{}, replyToLose: map[string]Cause{},
 
 		written: map[string]Cause{}, unset: map[string]Cause{}, corrupted: map[string]bool{},
 		lastWriter: map[string]string{}, notifications: map[string]notification{}, announced: map[string]string{},
@@ -272,9 +273,18 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		p.expiredAtMS[e.Client] = event.TimeMS
 		delete(p.missedVacancy, e.Client)
 		delete(p.disconnected, e.Client) // a cut does not apply to the next session
+	case events.LoseZkResponse:
+		p.replyToLose[e.Broker.String()+e.Path] = t.blame()
 	case events.SessionDisconnected:
 		p.dropped[e.Client] = t.blame()
+		if lost, ok := t.events[max(0, t.position-1)].Data.(events.ZkResponseLost); ok {
+			p.dropped[e.Client] = p.replyToLose[e.Client+lost.Path].or(t.blame) // and not whatever led to the write
+			delete(p.replyToLose, e.Client+lost.Path)
+		}
 	case events.EventFinished:
+		if p.failedElection != nil && view.RoleOf(t.doc, broker) == view.Active { // it has survived its failover
+			p.failedElection = nil
+		}
 		if e.Event == events.ControllerChange && t.missesElection(broker) {
 			p.missedVacancy[broker] = Cause{t.link(KnownBug, "").withName(env.FixMissedElection)}
 		}
@@ -283,9 +293,9 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.LogDirFailed:
 		p.faults[failedDiskKey(broker)] = t.blame().or(func() Cause { return p.faults[blockedLogKey(broker, "")] })
 	case events.FailoverFailed:
-		p.failedElection = Cause{t.link(Error, broker).withName(e.Error)}
-	case events.FailoverCompleted:
-		p.failedElection = nil
+		if p.failedElection == nil || p.failedElection[0].Name != e.Error { // one broker stands for all that fail alike
+			p.failedElection = Cause{t.link(Error, broker).withName(e.Error)}
+		}
 	case events.RemoteEphemeralCreated:
 		p.forgetProcess(e.Broker)
 	case events.ControlledShutdownAttempted:

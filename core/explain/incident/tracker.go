@@ -146,6 +146,9 @@ func (t *Tracker) Next() *trace.Event {
 	t.observeWrites(event)
 	t.observeRefusals(event)
 	t.observeMalfunctions(event)
+	if events.Is[events.FailoverFailed](event.Data) { // a loop of elections never pauses
+		t.settle()
+	}
 	return event
 }
 

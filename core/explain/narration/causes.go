@@ -54,7 +54,7 @@ func targetOf(command *trace.Event) (broker string) {
 func (p phrases) clause(link incident.Link, brokers []string) string {
 	key := "command." + link.Name
 	if e, ok := link.Command.Data.(events.SendAdminRequest); ok && p.has(key+"."+e.API) {
-		key += "." + e.API
+		key += "." + pick(e.Cancels, "cancel", e.API)
 	}
 	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
 		key += ".leaderless"

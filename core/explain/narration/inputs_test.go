@@ -448,7 +448,7 @@ var inputs = []struct {
 	{name: "shutdown-still-blocked", outcome: list{"The shutdown of broker 3 is blocked: The network"}},
 	{
 		name:    "cancel-not-blamed",
-		outcome: list{"`acks=all`: Broker 1 was killed and the operator changed the assignment of pay-0."},
+		outcome: list{"`acks=all`: Broker 1 was killed and the operator canceled the reassignment of pay-0."},
 	},
 	{name: "deleted-twice", says: list{"`StopReplica` will arrive twice", "Broker 1 deletes its log of t-0"}},
 	{
@@ -466,8 +466,11 @@ var inputs = []struct {
 			"raises the controller epoch to 2", "fails to take over", "more controller elections", "Broker 3 starts",
 			"more controller elections",
 		},
-		outcome: list{"`delete /brokers/topics/pay/partitions/0/state`", "a partition without a state znode"},
-		never:   list{"raises the controller epoch to 3", "controller of epoch 2", "never had a leader"},
+		outcome: list{
+			"There is no working controller", "`delete /brokers/topics/pay/partitions/0/state`",
+			"a partition without a state znode",
+		},
+		never: list{"raises the controller epoch to 3", "controller of epoch 2", "never had a leader"},
 	},
 }
 

@@ -44,7 +44,7 @@ var claims = []*claim{
 	{"", `^There (is|has been) no working controller`, func(w *world, _ []string) bool {
 		b, s := w.elected(), w.run.Simulation()
 		// The brokers' objects do not show these faults, so the problem has to name one.
-		hidden := compile(`held back|delayed|cut off from ZooKeeper|quorum|is outdated`)
+		hidden := compile(`held back|delayed|cut off from ZooKeeper|quorum|is outdated|Every new controller resigns`)
 		return !w.isInCharge(b) || w.isPaused(b) || s.Isolated(b) || hidden.MatchString(w.whyOf("working controller"))
 	}},
 	{"", `^Broker (\d+) is a zombie controller`, func(w *world, m []string) bool { return w.isZombie(id(m[1])) }},

@@ -129,6 +129,7 @@ type SendAdminRequest struct {
 	command
 	API      string `key:"api"`
 	Resource string // a topic, partition or config entity, or "*"
+	Cancels  bool   `json:",omitempty"` // it only cancels reassignments
 }
 
 // RunTool records the start of one of Kafka's command-line tools.

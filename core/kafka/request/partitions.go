@@ -1,6 +1,10 @@
 package request
 
-import "controllerscope/core/kafka"
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+)
 
 // This file defines the client requests that operate on partitions.
 
@@ -15,6 +19,12 @@ type ElectLeaders struct {
 // mirrors AlterPartitionReassignmentsRequest.
 type AlterPartitionReassignments struct {
 	Partitions []PartitionReassignment
+}
+
+// Cancels reports whether r is an AlterPartitionReassignments request without any target replicas.
+func Cancels(r Request) bool {
+	alter, ok := r.(AlterPartitionReassignments)
+	return ok && !slices.ContainsFunc(alter.Partitions, func(p PartitionReassignment) bool { return p.Replicas != nil })
 }
 
 // PartitionReassignment holds a partition's target replicas. A nil Replicas cancels the

@@ -35,7 +35,9 @@ func (in *invocation) sendRequest() error {
 		case ok && produce.Acks == kafka.AcksNone:
 			return errors.New("acks=0 works only in a simulation")
 		}
-		sent := events.SendAdminRequest{API: call.Request.Kind(), Resource: call.Entity}
+		sent := events.SendAdminRequest{
+			API: call.Request.Kind(), Resource: call.Entity, Cancels: request.Cancels(call.Request),
+		}
 		o.cursor.causes = in.record(adminEvent(call.Entity, sent))
 		traceResult := func(result error) {
 			o.Trace(adminEvent(call.Entity, events.AdminResponseReceived{Resource: call.Entity, Error: result.Error()}))

@@ -276,7 +276,7 @@ export interface EventArgs {
   ScanFailed: {error: string};
   ScanQueued: {};
   ScanStarted: {};
-  SendAdminRequest: {api: string; resource: string};
+  SendAdminRequest: {api: string; resource: string; cancels?: boolean};
   SendZkRequest: {op: string; path: string};
   SessionClosed: {client: string};
   SessionDisconnected: {client: string};
