@@ -44,6 +44,7 @@ func TestRemediesOnBrokenClusters(t *testing.T) {
 	if first == 1 { // other seeds need not reach these
 		assert.Positive(t, counts["scripts that deleted a topic"])
 		assert.Positive(t, counts["scripts that lost records"])
+		assert.Positive(t, counts["predictions"])
 	}
 }
 
@@ -73,6 +74,7 @@ func checkRemedies(t *testing.T, seed uint64, counts map[string]int) {
 				continue
 			}
 			counts["scripts"]++
+			checkPrediction(t, d, remedy, script, counts)
 			after, err := playOriginal(t, seed, faults+script+waitScript)
 			if err != nil {
 				counts["scripts that cannot run"]++
@@ -97,6 +99,24 @@ func checkRemedies(t *testing.T, seed uint64, counts map[string]int) {
 			check("lost records", after.lost > waited.lost, remedy.LosesData, after.lost-waited.lost)
 		}
 	}
+}
+
+// checkPrediction checks that WhatIf names the same harm for a remedy's script as the report does.
+func checkPrediction(t *testing.T, d *diagnoser, remedy Remedy, script string, counts map[string]int) {
+	prediction, err := WhatIf(d.source, script, d.options)
+	if err != nil {
+		counts["scripts that WhatIf rejects"]++
+		return
+	}
+	counts["predictions"]++
+	predicted := map[string][]string{}
+	for _, problem := range prediction.Problems {
+		predicted[problem.Kind] = append(predicted[problem.Kind], problem.Partitions...)
+	}
+	assert.ElementsMatch(t, d.cluster.partitionsOf(remedy.Deletes), predicted["deletedTopic"], script)
+	// A prediction also lists the problems that a later command clears.
+	assert.Subset(t, predicted[offline.String()], remedy.Offline, script)
+	assert.Subset(t, predicted[belowMinISR.String()], remedy.BelowMinISR, script)
 }
 
 // aftermath is the state of the original cluster at the end of a script.

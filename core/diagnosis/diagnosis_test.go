@@ -274,8 +274,18 @@ func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {
 	f := base().add("t", ids{1, 2}, 1, 1, 3).move("t", 1, 3, 9).config("topics/t", minISRKey, "2")
 	cancel := f.diagnose(t).Findings[0].Remedies[1]
 	assert.NotEqual(t, Worked, cancel.Verdict)
-	assert.Contains(t, cancel.VerdictText, "it also caused partitions below min ISR")
+	assert.Equal(t, "helped in simulation, but left partitions below min ISR", cancel.VerdictText)
+	assert.Equal(t, []string{"belowMinISR"}, cancel.NewProblems)
 	assert.Contains(t, cancel.Risk, "This leaves t-0 below min ISR")
+
+	// A new problem of another partition is not part of what is left, so it has its own clause.
+	d, err := newDiagnoser(f.dump(), f.options(t))
+	require.NoError(t, err)
+	before := d.cluster.symptoms
+	v := verifier{diagnoser: d, baseline: baseline{dumped: before, waited: before}}
+	other := symptom{subject: subject{partition: kafka.TopicPartition{Topic: "u"}}, kind: offline}
+	v.judge(d.cluster.groupByCause(before)[0], []symptom{other}, &cancel)
+	assert.Equal(t, "worked in simulation; it also caused offline partitions", cancel.VerdictText)
 }
 
 func TestMoveUsesFreeRackAndSecuredListener(t *testing.T) {

@@ -86,11 +86,12 @@ type slowRun struct {
 
 // runSlowly runs a script again, with the doubted replicas held back. If the first run had no doubtful
 // catch-up and the dump no pending reassignment plan, it returns that run instead. A pending plan is left
-// out of the copy altogether, since its new replicas would never catch up.
+// out of the copy altogether, since the real controller may never act on it.
 func (d *diagnoser) runSlowly(text string, commands []*script.Line, first *history) *slowRun {
 	source, pending := d.cluster.withoutPendingPlan()
 	slow := &slowRun{history: first, held: pending}
-	if len(pending) == 0 && !slices.ContainsFunc(first.catchUps, func(r doubtedReplicas) bool { return len(r) > 0 }) {
+	hasDoubt := func(replicas doubtedReplicas) bool { return len(replicas) > 0 }
+	if source == d.cluster && !slices.ContainsFunc(first.catchUps, hasDoubt) {
 		return slow
 	}
 	for _, doubted := range first.catchUps {
@@ -150,7 +151,7 @@ func (c *cluster) withoutPendingPlan() (*cluster, doubtedReplicas) {
 			}
 		}
 	}
-	if len(added) == 0 {
+	if c.firstOf(planPending) == nil {
 		return c, added
 	}
 	isKept := func(node zk.SnapshotNode) bool { return node.Path != zkdata.ReassignPartitionsPath }

@@ -173,7 +173,7 @@ func (d *diagnoser) withKeepTopic(in *incident, proposals []proposal) []proposal
 	if !slices.ContainsFunc(topicsOf(d.cluster.affected(in, stuckDeletion)), isKeepable) {
 		return proposals
 	}
-	keep := proposal{"keepTopic", append(d.deleteZnodes(deletionMarkers(keepable)...), d.failover()...)}
+	keep := proposal{KeepTopic, append(d.deleteZnodes(deletionMarkers(keepable)...), d.failover()...)}
 	return append([]proposal{keep}, proposals...) // the others may delete the topic, so it comes first
 }
 

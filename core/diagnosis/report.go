@@ -139,6 +139,9 @@ type Remedy struct {
 	NewProblems []string `json:"newProblems,omitempty"` // the kinds of effect that it caused
 }
 
+// KeepTopic is the kind of remedy that withdraws deletion requests.
+const KeepTopic = "keepTopic"
+
 // Verdict is the result of trying a remedy on a simulated copy of the cluster.
 type Verdict string
 

@@ -81,6 +81,9 @@ func (c *cluster) representatives(incidents []*incident) map[string]map[string]*
 			for _, id := range c.dead(p.Replicas) {
 				keys = append(keys, faults[p.id]+id.String())
 			}
+			if p.deleting { // restarting any of its brokers resumes every deletion
+				keys = append(keys, toStrings(p.Replicas)...)
+			}
 			for _, key := range keys {
 				if !seen[key] {
 					seen[key], kept[name][fmt.Sprint(p.id.Partition)] = true, p

@@ -149,9 +149,15 @@ func (c *cluster) checkFollowers(p *partition) {
 	}
 }
 
+// awaitsPlan reports whether /admin/reassign_partitions has a move for the partition that has not started.
+func (c *cluster) awaitsPlan(p *partition) bool {
+	planned := c.plan[p.id]
+	return planned != nil && !(p.IsReassigning() && slices.Equal(planned, p.Target()))
+}
+
 func (c *cluster) checkReassignment(p *partition) {
-	if planned := c.plan[p.id]; planned != nil && !(p.IsReassigning() && slices.Equal(planned, p.Target())) {
-		if dead := c.dead(planned); len(dead) > 0 {
+	if c.awaitsPlan(p) {
+		if dead := c.dead(c.plan[p.id]); len(dead) > 0 {
 			c.blame(p, stuckReassignment, brokerDown, dead...)
 		} else {
 			c.blame(p, reassigning, planPending, kafka.NoBroker)

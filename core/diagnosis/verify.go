@@ -147,14 +147,15 @@ func (c *cluster) rehearse(text string) (*history, error) {
 		return nil, err
 	}
 	commands := parsed.Commands()
-	source, _ := c.afterWithdrawals(commands)
-	s, err := source.simulate(text)
+	withdrawn := c.findWithdrawals(commands)
+	s, err := withdrawn.source.simulate(text)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Close()
 	loaded := s.observe()
-	h := &history{dumped: c, before: loaded, latest: loaded, hasChangedRequests: strings.Contains(text, withdrawal)}
+	h := &history{dumped: c, before: loaded, latest: loaded}
+	h.hasChangedRequests, h.isLoadedWithoutRequest = withdrawn.ofDeletion, withdrawn.source != c
 	for i := range commands {
 		if _, err := s.Advance(); err != nil {
 			return nil, err
@@ -198,7 +199,7 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 // isTestable reports whether a trial would prove anything. A dump does not say why a follower lags,
 // so whether it catches up in the simulation is an assumption. Nor does it say whether a topic still has its records.
 func isTestable(cause *cause, remedy string) bool {
-	return remedy != "unthrottle" && remedy != "keepTopic" && (cause != followerLags || remedy == "lowerMinISR")
+	return remedy != "unthrottle" && remedy != KeepTopic && (cause != followerLags || remedy == "lowerMinISR")
 }
 
 // try plays a script on a fresh copy and records the verdict in remedy.
@@ -229,8 +230,15 @@ func (v *verifier) judge(in *incident, after []symptom, remedy *Remedy) {
 	remedy.VerdictText = v.text("verdict."+string(remedy.Verdict), "left", v.listKinds(left))
 
 	known := conditionsOf(slices.Concat(v.dumped, v.waited))
-	if caused := filter(filter(after, isProblem), known.lacks); len(caused) > 0 {
+	caused := filter(filter(after, isProblem), known.lacks)
+	if len(caused) > 0 {
 		remedy.NewProblems = toStrings(kindsOf(caused))
+	}
+	if remedy.Verdict == Partial { // its text already names the kinds that are left
+		named := kindsOf(left)
+		caused = filter(worstForms(caused), func(s symptom) bool { return !slices.Contains(named, s.kind) })
+	}
+	if len(caused) > 0 {
 		remedy.VerdictText = v.text("verdict.newProblems", "verdict", remedy.VerdictText, "caused", v.listKinds(caused))
 	}
 }

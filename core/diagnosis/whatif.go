@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
@@ -99,13 +98,13 @@ func (d *diagnoser) load(c *cluster, text string) (*simulation, *history, error)
 
 // play runs a script on a copy in which every replica that can fetch catches up at once.
 func (d *diagnoser) play(text string, commands []*script.Line) (*history, error) {
-	source, withdrawals := d.cluster.afterWithdrawals(commands)
-	s, h, err := d.load(source, text)
+	withdrawn := d.cluster.findWithdrawals(commands)
+	s, h, err := d.load(withdrawn.source, text)
 	if err != nil {
 		return nil, err
 	}
 	defer s.Close()
-	h.hasChangedRequests = strings.Contains(text, withdrawal)
+	h.hasChangedRequests = withdrawn.ofDeletion
 	var excused string
 	for i, command := range commands {
 		if _, err := s.Advance(); err != nil {
@@ -116,7 +115,7 @@ func (d *diagnoser) play(text string, commands []*script.Line) (*history, error)
 		}
 		// A rejected command changes nothing, which must not be mistaken for being harmless.
 		refusal := s.Simulation().Refusal()
-		if slices.Contains(withdrawals, i) {
+		if slices.Contains(withdrawn.commands, i) {
 			excused = refusal // the copy was loaded without the request
 		}
 		if refusal != "" && refusal != excused && refusal != kafka.ELECTION_NOT_NEEDED.Error() {
@@ -161,6 +160,8 @@ type history struct {
 	hasCatchUp         bool              // a replica joined an ISR
 	catchUps           []doubtedReplicas // for each command, those that joined an ISR despite an obstacle
 
+	isLoadedWithoutRequest bool // see withdrawals
+
 	// Partitions that are fine only under an assumption; see doubts.go.
 	shrunkToOne     []string // the ISR shrank to one replica, and min ISR is unknown
 	grownFromOne    []string // replicas were added to a single one, and min ISR is unknown
@@ -172,7 +173,8 @@ type history struct {
 // add records the state of the copy after a command.
 func (h *history) add(now *cluster) {
 	previous := h.latest
-	h.latest, h.problems = now, distinct(append(h.problems, newProblems(h.before, now)...))
+	h.latest = now
+	h.problems = distinct(append(h.problems, newProblems(h.origin(), now)...))
 	h.started = append(h.started, previous.dead(sortedKeys(now.brokers))...)
 	h.stopped = append(h.stopped, now.dead(sortedKeys(previous.brokers))...)
 	h.checkDeletions(previous)
@@ -227,11 +229,8 @@ func (d *diagnoser) newPrediction() *Prediction {
 // predict describes the outcome of a script, given its two runs.
 func (d *diagnoser) predict(h *history, slow *slowRun) *Prediction {
 	p, before, after := d.newPrediction(), h.before, h.latest
-	lasting := newProblems(before, after)
-	for _, p := range h.leftOffline() {
-		lasting = append(lasting, symptom{subject: subject{partition: p.id}, kind: offline})
-	}
-	temporary := filter(h.problems, conditionsOf(lasting).lacks)
+	lasting := h.lasting()
+	temporary := filter(h.problems, conditionsOf(slices.Concat(lasting, after.symptoms)).lacks)
 	damage := d.damage(h)
 	p.Problems = slices.Concat(damage, d.effects("whatIf.lasting", lasting), d.effects("whatIf.temporary", temporary))
 	catchUpDoubts, catchUpWarnings := d.compareRuns(h, slow)
