@@ -29,6 +29,7 @@ const (
 
 // cut is how much a report leaves out. Each cut includes the earlier ones. A remedy never appears
 // without its precondition or a risk of data loss or an outage, unless it refers to an earlier remedy for them.
+// Nor does one that deletes a topic appear without the remedy that keeps it.
 type cut int
 
 const (
@@ -86,17 +87,24 @@ func countRows(lines []string) (rows int) {
 // page is one attempt to lay out a report. It remembers what has been said, to say it only once.
 type page struct {
 	reportLayout
-	cut          cut
-	warnedIn     map[string]int    // the number of the finding that gave each warning
-	cautionedIn  map[string]string // the number of the remedy that gave each caution, or pair of them
-	placeholders []string          // of the commands that are shown
+	cut                    cut
+	warnedIn               map[string]int    // the number of the finding that gave each warning
+	cautionedIn            map[string]string // the number of the remedy that gave each caution, or pair of them
+	placeholders           []string          // of the commands that are shown
+	showsDelete, showsKeep bool              // whether a remedy so far deletes a topic, or keeps the marked ones
+}
+
+// mustShow reports whether a remedy is the way to avoid a deletion that the page has mentioned.
+func (p *page) mustShow(remedy diagnosis.Remedy) bool {
+	return remedy.Kind == diagnosis.KeepTopic && p.showsDelete && !p.showsKeep
 }
 
 func (l reportLayout) reportWith(report *diagnosis.Report, level cut) []string {
 	p := &page{reportLayout: l, cut: level, warnedIn: map[string]int{}, cautionedIn: map[string]string{}}
 	lines, hidden := l.heading(report.Cluster, report.Headline), 0
 	for i, f := range report.Findings {
-		if l.all || i < maxFindings || f.Severity == diagnosis.Critical || len(f.Warnings) > 0 {
+		if l.all || i < maxFindings || f.Severity == diagnosis.Critical || len(f.Warnings) > 0 ||
+			slices.ContainsFunc(f.Remedies, p.mustShow) {
 			lines = slices.Concat(lines, []string{""}, p.finding(i+1, f))
 		} else {
 			hidden++
@@ -180,11 +188,18 @@ func (p *page) finding(number int, f diagnosis.Finding) []string {
 	lines = append(lines, p.warningsOnce(number, f.Warnings)...)
 	lines = append(lines, painted(p.style.Bold, paragraph("   ", p.labelIfSet("check", f.Check)))...)
 	isUrgent := number == 1 || f.Severity == diagnosis.Critical && number <= maxTreated
-	if p.cut >= cutRemedies && !isUrgent && len(f.Remedies) > 0 {
-		return append(lines, "   "+p.label("moreRemedies", "count", len(f.Remedies)))
-	}
+	hidden := 0
 	for i, remedy := range f.Remedies {
+		if p.cut >= cutRemedies && !isUrgent && !p.mustShow(remedy) {
+			hidden++
+			continue
+		}
 		lines = append(lines, p.remedy(remedyNumber(number, i+1), remedy, i > 0 && p.cut >= cutCommands)...)
+		p.showsDelete = p.showsDelete || len(remedy.Deletes) > 0
+		p.showsKeep = p.showsKeep || remedy.Kind == diagnosis.KeepTopic
+	}
+	if hidden > 0 {
+		lines = append(lines, "   "+p.label("moreRemedies", "count", hidden))
 	}
 	return lines
 }

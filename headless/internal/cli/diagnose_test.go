@@ -193,6 +193,28 @@ func TestShortReportKeepsWhatMatters(t *testing.T) {
 	}
 }
 
+func TestShortReportShowsHowToKeepATopicThatItWouldDelete(t *testing.T) {
+	t.Parallel()
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
+	shorten := func(position int, deletes ...string) string {
+		findings := make([]diagnosis.Finding, position)
+		for i := range findings {
+			findings[i].Severity = diagnosis.Warning
+		}
+		findings[0].Remedies = []diagnosis.Remedy{{Action: "Start it.", Deletes: deletes}}
+		findings[position-1].Remedies = []diagnosis.Remedy{
+			{Kind: diagnosis.KeepTopic, Action: "Keep it."}, {Action: "Fail over."},
+		}
+		lines := reportLayout{catalog: catalog}.reportWith(&diagnosis.Report{Findings: findings}, cutRemedies)
+		return strings.Join(lines, "\n")
+	}
+	for _, position := range []int{2, maxFindings + 1} {
+		assert.Regexp(t, `Keep it.*\s+1 remedy is not shown`, shorten(position, "feed"))
+		assert.NotContains(t, shorten(position), "Keep it.")
+	}
+}
+
 func checkShortReport(t *testing.T, report *diagnosis.Report, layout reportLayout) {
 	lines := layout.report(report)
 	text := unwrap(strings.Join(lines, ""))
