@@ -70,7 +70,7 @@ parts:
     goals:
       # The broker has processed every notification that is left, and still has the old value.
       - id: stale
-        points: 3
+        points: 2
         ever:
           - &stale >-
             config[{b}].topics.orders[retention.ms] = 7200000 and
@@ -82,6 +82,8 @@ parts:
         ever:
           - *stale
           - config[{a}].topics.orders[retention.ms] = 7200000
+      - id: available
+        never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0
     par: 5
     solution: |
       hold {a}.config
@@ -102,6 +104,13 @@ parts:
         clock +16m
         config set topics/orders retention.ms=7200000
         release {a}.config
+      - | # triggers the purge with a change that stops writes
+        hold {a}.config
+        config set topics/orders retention.ms=7200000
+        clock +16m
+        config set topics/clicks min.insync.replicas=2
+        release {a}.config
+        config set topics/orders retention.ms=7200000
       - | # purges an unrelated notification, so the broker is only late
         config set topics/clicks retention.ms=1000
         clock +16m

@@ -199,7 +199,8 @@ func (r *run) harms(last int) []string {
 	return slices.Sorted(maps.Keys(found))
 }
 
-// candidates returns the broker commands, elections, reassignments and deletions that the part allows.
+// candidates returns the broker commands, elections, reassignments and deletions that the part allows, and the one
+// config that can stop writes.
 func (p *instance) candidates(doc *trace.Document, partitions []string) (commands []string) {
 	add := func(spellings ...string) {
 		if i := slices.IndexFunc(spellings, p.allowsAll); i >= 0 {
@@ -224,6 +225,7 @@ func (p *instance) candidates(doc *trace.Document, partitions []string) (command
 	for _, partition := range partitions {
 		topic, number := kafka.SplitPartition(partition)
 		add("topic delete "+topic, "kafka-topics"+server+" --delete --topic "+topic)
+		add("config set topics/" + topic + " min.insync.replicas=9")
 		for _, target := range neighbors(storedReplicas(doc, partition), brokers) {
 			plan := fmt.Sprintf(`{"partitions":[{"topic":%q,"partition":%v,"replicas":%s}]}`, topic, number, target)
 			add("reassign "+partition+" "+target, "echo '"+plan+"' > search.json\n"+
