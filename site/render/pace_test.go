@@ -134,7 +134,7 @@ func TestHomeCaptionsAreFewAndCanBeRead(t *testing.T) {
 			"no working leader for 18 s Broker 1 is now the controller",
 		}},
 		{"zh", "broker crash 0", []string{"宕机", "Controller", "Leader", "Controller"}},
-		{"en", "broker crash 1", []string{"Kafka won't notice", "broker 1 is gone", "waits for the whole ISR"}},
+		{"en", "broker crash 1", []string{"Kafka won't notice", "broker 1 is gone", "waits for all in-sync followers"}},
 		{"en", "broker crash 1\nplay 8s\nbroker start 1", []string{
 			"crashes", "starts", "session", "broker 1 is gone", "could not commit",
 		}},
