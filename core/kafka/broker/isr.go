@@ -61,9 +61,9 @@ func (b *Broker) maybeShrinkISR() {
 // exception, if any, and the partitions that the check therefore never completes. It mirrors
 // Partition.isFollowerOutOfSync.
 //
-// That method throws for an ISR member that is not assigned (KAFKA-9672). Nothing
-// catches that before it ends ReplicaManager.maybeShrinkIsr, so the partitions that come later in
-// the broker's hash table keep their lagging followers too.
+// That method throws for an ISR member that is not assigned (KAFKA-9672). Nothing catches that before
+// it ends ReplicaManager.maybeShrinkIsr, so the partitions that come later in the broker's hash table
+// keep their lagging followers too. Since that order decides the outcome, it is always Kafka's own.
 func (b *Broker) isrCheckFailure() (failed *partition, unchecked map[kafka.TopicPartition]bool) {
 	order := kafka.PartitionKeys(kafka.Scala, b.partitions, nil)
 	i := slices.IndexFunc(order, func(tp kafka.TopicPartition) bool {
