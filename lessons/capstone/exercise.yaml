@@ -151,14 +151,19 @@ parts:
           - id: fixed
             points: 2
             end: broker[{a}].log[reports-0] != 3 and writes[reports-0].ok
-          - &no-outage
-            id: available
-            never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0
+          # The blocked deletion has been an outage of the old reports.
+          - id: available
+            never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0 or writes[reports-0].outages > 1
         par: 2
         solution: |
           broker start {a}
           topic create reports 1x2
         mistakes:
+          - | # stops writes to the new topic for a while
+            broker start {a}
+            topic create reports 1x2
+            config set topics/reports min.insync.replicas=3
+            config delete topics/reports min.insync.replicas
           - |
             zk delete /admin/delete_topics/reports
             topic create reports 1x2
@@ -187,7 +192,9 @@ parts:
               writes[orders-0].broker = {a} and
               not {retired} in zk[/brokers/topics/clicks].data.partitions[0] and
               count(zk[/brokers/topics/clicks/partitions/0/state].data.isr) >= 2
-          - *no-outage
+          - &no-outage
+            id: available
+            never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0
         par: 2
         solution: |
           reassign cancel clicks-0
