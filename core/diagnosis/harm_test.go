@@ -113,7 +113,7 @@ func TestUnprocessedPlanIsCarriedOutOnlyByAFailover(t *testing.T) {
 	assert.Equal(t, []string{"t-0"}, remedyOf(t, report, "failover").BelowMinISR)
 	dropPlan := remedyOf(t, report, "dropPlan")
 	assert.Equal(t, Worked, dropPlan.Verdict)
-	assert.Empty(t, dropPlan.Script, "the sandbox has already carried out the plan")
+	assert.Empty(t, dropPlan.Script, "the sandbox has already executed the plan")
 	for script, want := range map[string]string{
 		failover: "problems belowMinISR",
 		failover + "until idle\nconfig set topics/t min.insync.replicas=1": "problems belowMinISR",
