@@ -153,7 +153,7 @@
 - event: LogDirFailureReceived
   code:
     - {in: controller.Controller.processLogDirEventNotification, mark: ['err = c.onBrokerLogDirFailure']}
-    - {in: controller.Controller.onBrokerLogDirFailure, mark: ['err := c.replicaStateMachine']}
+    - {in: controller.Controller.onBrokerLogDirFailure, mark: ['return c.replicaStateMachine']}
 - event: ReplicasWentOffline
   code:
     - in: controller.Controller.onReplicasBecomeOffline
@@ -325,8 +325,8 @@
 - event: ReplicaDeleted
   when: {stray: true}
   code:
-    - {in: broker.Broker.deleteStrays, mark: ['if isDeleted']}
-    - {in: broker.Broker.isOfEarlierTopic, mark: ['return hasOtherID']}
+    - {in: broker.Broker.fixStraysOfDeletedTopics, mark: ['if isDeleted']}
+    - {in: broker.Broker.fixStrayOfEarlierTopic, mark: ['if hasOtherID']}
 - event: ReplicaDeleted
   code:
     - {in: broker.Broker.stopReplica, mark: ['if x.Delete']}

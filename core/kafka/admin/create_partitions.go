@@ -6,10 +6,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
-	"controllerscope/core/kafka/zkdata"
-	"controllerscope/core/zk"
 )
 
 // This file handles CreatePartitions requests, which add partitions to existing topics. It chooses
@@ -73,38 +70,39 @@ func (m *Manager) AddPartitions(t request.NewPartitions, brokers []kafka.Broker)
 	return m.addPartitions(t, brokers, false)
 }
 
-func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker, validateOnly bool) (err error) {
-	path, version := zkdata.TopicPath(t.Name), int32(zk.AnyVersion)
-	if m.env.Fix(env.FixAddPartitionsVersion) {
-		if _, version, err = m.zk.GetDataAndVersion(path); err != nil {
-			return err
-		}
-	}
-	read, err := m.zk.GetReplicaAssignmentAndTopicIDs([]string{t.Name})
-	if err != nil {
+func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker, validateOnly bool) error {
+	if handled, err := m.fixAddPartitionsVersion(t, brokers, validateOnly); handled {
 		return err
 	}
-	existing := read[0].Partitions
-	added, err := newAssignment(t, existing, brokers)
+	expanded, err := m.expandedAssignment(t, brokers)
 	if err != nil || validateOnly {
 		return err
-	}
-	old := len(existing)
-	for i, replicas := range added {
-		existing[int32(old+i)] = kafka.ReplicaAssignment{Replicas: replicas}
 	}
 	ids, err := m.zk.GetTopicIDs([]string{t.Name})
 	if err != nil {
 		return err
 	}
-	if version == zk.AnyVersion {
-		return m.zk.SetTopicAssignment(t.Name, ids[t.Name], existing, kafka.MatchAnyVersion)
+	return m.zk.SetTopicAssignment(t.Name, ids[t.Name], expanded, kafka.MatchAnyVersion)
+}
+
+// expandedAssignment reads the assignment of a topic, and returns it with the added partitions.
+func (m *Manager) expandedAssignment(
+	t request.NewPartitions, brokers []kafka.Broker,
+) (map[int32]kafka.ReplicaAssignment, error) {
+	read, err := m.zk.GetReplicaAssignmentAndTopicIDs([]string{t.Name})
+	if err != nil {
+		return nil, err
 	}
-	updated, _, err := m.zk.ConditionalUpdatePath(path, zkdata.EncodeTopic(ids[t.Name], existing), version, nil)
-	if err != nil || updated {
-		return err
+	existing := read[0].Partitions
+	added, err := newAssignment(t, existing, brokers)
+	if err != nil {
+		return nil, err
 	}
-	return m.addPartitions(t, brokers, false)
+	old := len(existing)
+	for i, replicas := range added {
+		existing[int32(old+i)] = kafka.ReplicaAssignment{Replicas: replicas}
+	}
+	return existing, nil
 }
 
 // newAssignment returns the replica lists of the added partitions. Unless the request specifies

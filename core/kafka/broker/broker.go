@@ -143,8 +143,11 @@ func (b *Broker) Shutdown() {
 // (KIP-380). A newer epoch is accepted, because the controller can see a registration before the
 // broker receives ZooKeeper's response to it. It mirrors KafkaApis.isBrokerEpochStale.
 func (b *Broker) isBrokerEpochStale(r request.ControlRequest) bool {
+	if !b.env.Guard(env.GuardBrokerEpoch) {
+		return false
+	}
 	own, requested := b.config.BrokerEpoch(), r.Header().BrokerEpoch
-	if requested == kafka.UnknownBrokerEpoch || requested >= own || !b.env.Guard(env.GuardBrokerEpoch) {
+	if requested == kafka.UnknownBrokerEpoch || requested >= own {
 		return false
 	}
 	b.trace.Read(b.path.Epoch().Path)

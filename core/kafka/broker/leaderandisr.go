@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -37,9 +36,7 @@ func (b *Broker) becomeLeaderOrFollower(r request.LeaderAndIsr, checkLeaderEpoch
 	codes := make([]kafka.Error, len(r.Partitions))
 	var leaders, followers []int
 	for i, x := range r.Partitions {
-		if b.env.Fix(env.FixStrayReplica) && b.isOfEarlierTopic(x) {
-			b.deleteStray(x.TopicPartition)
-		}
+		b.fixStrayOfEarlierTopic(x)
 		codes[i] = b.validatePartitionState(x, checkLeaderEpoch)
 		switch {
 		case codes[i] != kafka.NONE:
@@ -136,9 +133,7 @@ func (b *Broker) resetFollowers(p *partition) {
 	wasLeader, old := p.role == state.RoleLeader, p.followers
 	p.followers = map[kafka.BrokerID]*followerState{}
 	replicas := p.assignment.Replicas
-	if b.env.Fix(env.FixUnassignedIsr) {
-		replicas = slices.Concat(replicas, kafka.Without(p.isr, replicas))
-	}
+	replicas = b.fixUnassignedIsr(p, replicas)
 	for _, r := range kafka.Without(replicas, []kafka.BrokerID{b.config.ID}) {
 		f := &followerState{endOffset: -1}
 		if wasLeader && old[r] != nil {

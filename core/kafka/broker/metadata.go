@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
@@ -34,9 +33,7 @@ func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlR
 		response.Error = kafka.STALE_CONTROLLER_EPOCH
 	default:
 		b.updateCache(r)
-		if b.env.Fix(env.FixStrayReplica) {
-			b.deleteStrays(r)
-		}
+		b.fixStraysOfDeletedTopics(r)
 	}
 	return response
 }

@@ -4,7 +4,6 @@ import (
 	"maps"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 )
 
 // This file handles the brokers' responses to controller requests and their reports of failed log
@@ -96,17 +95,10 @@ func (c *Controller) processLogDirEventNotification() error {
 // It mirrors KafkaController.onBrokerLogDirFailure.
 func (c *Controller) onBrokerLogDirFailure(ids []kafka.BrokerID) error {
 	replicas := c.ctx.replicasOnBrokers(ids)
-	var missed []kafka.PartitionReplica
-	for _, r := range replicas {
-		if c.ctx.replicaState(r) == kafka.NewReplica {
-			missed = append(missed, r)
-		}
-	}
-	err := c.replicaStateMachine.handleStateChanges(replicas, kafka.OnlineReplica)
-	if err != nil || len(missed) == 0 || !c.env.Fix(env.FixNewReplicaLogDir) {
+	if handled, err := c.fixNewReplicaLogDir(replicas); handled {
 		return err
 	}
-	return c.replicaStateMachine.handleStateChanges(missed, kafka.OnlineReplica)
+	return c.replicaStateMachine.handleStateChanges(replicas, kafka.OnlineReplica)
 }
 
 // processTopicDeletionStopReplicaResponse reports the outcome of replica deletions to the deletion

@@ -89,9 +89,12 @@ func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (chan
 		switch {
 		case !known:
 			change.New = append(change.New, id)
-		case current[id].epoch > cached && c.env.Guard(env.GuardBrokerEpoch):
+		case current[id].epoch > cached:
 			change.Bounced = append(change.Bounced, id)
 		}
+	}
+	if !c.env.Guard(env.GuardBrokerEpoch) {
+		change.Bounced = nil
 	}
 	for _, id := range c.ctx.liveOrShuttingDownBrokerIDs() {
 		if _, ok := current[id]; !ok {
@@ -175,12 +178,8 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 	}
 	leaderless := ctx.partitionsWithOfflineLeader()
 	c.trace.replicasOffline(replicas, leaderless)
-	lost := leaderless
-	if c.env.Fix(env.FixMetadataNewOffline) {
-		lost = filter(leaderless, func(tp kafka.TopicPartition) bool {
-			return ctx.partitionState(tp) != kafka.OfflinePartition
-		})
-	}
+	needsMetadata := len(leaderless) == 0
+	needsMetadata = c.fixMetadataNewOffline(leaderless, needsMetadata)
 	if _, err := c.partitionStateMachine.handleStateChanges(leaderless, kafka.OfflinePartition, nil); err != nil {
 		return err
 	}
@@ -201,7 +200,7 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 	// Brokers must learn of the failure even if no leader changed. Kafka 2.8.2 assumes that any
 	// leaderless partition caused an UpdateMetadata request above. That is false for a partition
 	// that was already offline, and brokers can then keep a stale broker list (KAFKA-13225).
-	if len(lost) == 0 {
+	if needsMetadata {
 		return c.sendUpdateMetadataRequest(ctx.liveOrShuttingDownBrokerIDs(), nil)
 	}
 	return nil

@@ -40,7 +40,7 @@ type controllerContext struct {
 	topicsWithDeletionStarted   set[string]
 	topicsIneligibleForDeletion set[string]
 	// topicsWithDeletionPostponed holds those of topicsToBeDeleted that remain ordinary topics until their
-	// reassignments have finished. Kafka has no such set; see env.FixDeletionWaits.
+	// reassignments have finished. Kafka has no such set; see fixDeletionWaits.
 	topicsWithDeletionPostponed set[string]
 
 	offlinePartitionCount          int
@@ -268,20 +268,10 @@ func (ctx *controllerContext) removeTopic(topic string) {
 func (ctx *controllerContext) queueTopicDeletion(topics []string) {
 	for _, t := range topics {
 		ctx.markToBeDeleted(t, true)
-		if ctx.topicsWithDeletionPostponed.has(t) {
-			delete(ctx.topicsWithDeletionPostponed, t)
-			ctx.markIneligible(t, false)
-		}
 	}
 	for _, t := range topics {
 		ctx.cleanPreferredReplicaImbalanceMetric(t)
 	}
-}
-
-func (ctx *controllerContext) postponeTopicDeletion(topic string) {
-	ctx.topicsWithDeletionPostponed.add(topic)
-	ctx.markToBeDeleted(topic, true)
-	ctx.markIneligible(topic, true)
 }
 
 func (ctx *controllerContext) isTopicQueuedUpForDeletion(topic string) bool {

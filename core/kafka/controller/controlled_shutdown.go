@@ -53,7 +53,10 @@ func (c *Controller) doControlledShutdown(
 		if !known {
 			return nil, fmt.Errorf("broker %d is not registered", id)
 		}
-		if req.BrokerEpoch < cached && c.env.Guard(env.GuardBrokerEpoch) {
+		if !c.env.Guard(env.GuardBrokerEpoch) {
+			cached = req.BrokerEpoch
+		}
+		if req.BrokerEpoch < cached {
 			return nil, kafka.STALE_BROKER_EPOCH
 		}
 	}

@@ -2,7 +2,6 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 )
 
 // This file implements the controller election and the fencing of deposed controllers.
@@ -42,7 +41,7 @@ func (c *Controller) processControllerChange() error {
 	if err := c.maybeResign(); err != nil {
 		return err
 	}
-	if c.activeControllerID == kafka.NoBroker && c.env.Fix(env.FixMissedElection) {
+	if c.fixMissedElection() {
 		return c.elect()
 	}
 	return nil

@@ -2,7 +2,6 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -186,11 +185,7 @@ func (c *Controller) onControllerResignation() {
 	c.channelManager.shutdown()
 
 	// Kafka 2.8.2 does not clear the batches here; see requestBatch.newBatch for the consequence.
-	if c.env.Fix(env.FixClearBatchOnResign) {
-		for _, b := range []*requestBatch{c.batch, c.replicaStateMachine.batch, c.partitionStateMachine.batch} {
-			b.clear()
-		}
-	}
+	c.fixClearBatchOnResign()
 	c.ctx.resetContext()
 	c.trace.resigned()
 }

@@ -32,7 +32,10 @@ func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
 		return nil
 	}
 	epoch, live := ctx.liveBrokerEpochs[ev.request.BrokerID]
-	if !live || epoch != ev.request.BrokerEpoch && c.env.Guard(env.GuardBrokerEpoch) {
+	if !c.env.Guard(env.GuardBrokerEpoch) {
+		epoch = ev.request.BrokerEpoch
+	}
+	if !live || epoch != ev.request.BrokerEpoch {
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.STALE_BROKER_EPOCH})
 		return nil
 	}

@@ -2,7 +2,6 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 )
 
@@ -146,11 +145,14 @@ func (c *Controller) resumePreferredReplicaElections() error {
 	}
 	var pending []kafka.TopicPartition
 	for _, tp := range c.ctx.order.PartitionSet(listed) {
-		a := c.ctx.assignment(tp)
-		info, ok := c.ctx.leadership(tp)
-		if len(a.Replicas) == 0 || !ok && c.env.Fix(env.FixLeaderlessElection) {
+		if c.fixLeaderlessElection(tp) {
 			continue
 		}
+		a := c.ctx.assignment(tp)
+		if len(a.Replicas) == 0 {
+			continue
+		}
+		info, ok := c.ctx.leadership(tp)
 		if !ok {
 			return missingLeadership(tp)
 		}
@@ -170,10 +172,11 @@ func (c *Controller) removePartitionsFromPreferredReplicaElection(
 	partitions []kafka.TopicPartition, trigger events.Trigger,
 ) error {
 	for _, tp := range partitions {
-		info, ok := c.ctx.leadership(tp)
-		if !ok && c.env.Fix(env.FixLeaderlessElection) {
+		if c.fixLeaderlessElection(tp) {
 			continue
-		} else if !ok {
+		}
+		info, ok := c.ctx.leadership(tp)
+		if !ok {
 			return missingLeadership(tp)
 		}
 		c.trace.preferredElectionFinished(tp, info.Leader, c.ctx.assignment(tp).Replicas[0])

@@ -93,8 +93,11 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 			continue
 		}
 		candidates := filter(misplaced, func(tp kafka.TopicPartition) bool {
+			// In Kafka 2.8.2, a reassignment of any partition blocks the whole cluster (KAFKA-10149).
+			blocked := len(ctx.partitionsBeingReassigned) > 0
+			blocked = c.fixRebalanceDuringReassignment(tp, blocked)
 			info, _ := ctx.leadership(tp)
-			return !c.isRebalanceBlocked(tp) && ctx.allTopics.has(tp.Topic) &&
+			return !blocked && ctx.allTopics.has(tp.Topic) &&
 				ctx.isReplicaOnline(b, tp) && slices.Contains(info.ISR, b)
 		})
 		if _, err := c.onReplicaElection(candidates, preferredElection, events.AutoTriggered); err != nil {
@@ -102,13 +105,4 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 		}
 	}
 	return nil
-}
-
-// isRebalanceBlocked reports whether a reassignment prevents rebalancing tp. In Kafka 2.8.2, any
-// reassignment blocks the whole cluster.
-func (c *Controller) isRebalanceBlocked(tp kafka.TopicPartition) bool {
-	if c.env.Fix(env.FixRebalanceDuringReassignment) {
-		return c.ctx.partitionsBeingReassigned.has(tp)
-	}
-	return len(c.ctx.partitionsBeingReassigned) > 0
 }

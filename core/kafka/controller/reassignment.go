@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
@@ -33,15 +32,8 @@ import (
 // complete, a target broker starts, or the controller fails over. It derives the phase from the
 // assignment and the ISR each time, so a new controller needs no other record of progress.
 func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
-	current, led := c.ctx.leadership(tp)
-	if !led && c.env.Fix(env.FixLeaderlessReassignment) {
-		return missingLeadership(tp)
-	}
-	if led && c.env.Fix(env.FixUncleanCancellation) && len(kafka.Without(current.ISR, a.Replicas)) == len(current.ISR) {
-		return illegalState("the new assignment of " + tp.String() + " has no in-sync replica")
-	}
-	if led && c.env.Fix(env.FixRetargetKeepsLeader) && c.dropsLeaderWithoutElection(tp, a, current.LeaderAndIsr) {
-		return illegalState("the new assignment of " + tp.String() + " drops its leader")
+	if err := c.fixUnsafeReassignment(tp, a); err != nil {
+		return err
 	}
 	c.deletionManager.markTopicIneligibleForDeletion([]string{tp.Topic}, events.ReassignmentInProgress)
 	if err := c.updateCurrentReassignment(tp, a); err != nil {
@@ -67,17 +59,6 @@ func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.Re
 		}
 	}
 	return nil
-}
-
-// dropsLeaderWithoutElection reports whether switching to the assignment a would stop the leader and
-// then wait in phase A, which elects no leader. If the target replicas are already in sync, phase B
-// follows at once and elects one of them.
-func (c *Controller) dropsLeaderWithoutElection(
-	tp kafka.TopicPartition, a kafka.ReplicaAssignment, current kafka.LeaderAndIsr,
-) bool {
-	dropped := kafka.Without(c.ctx.assignment(tp).Replicas, a.Replicas)
-	return slices.Contains(dropped, current.Leader) && a.IsReassigning() &&
-		len(kafka.Without(a.Target(), current.ISR)) > 0
 }
 
 // completeReassignment is phase B of onPartitionReassignment.
@@ -125,12 +106,11 @@ func (c *Controller) completeReassignment(tp kafka.TopicPartition, a kafka.Repli
 func (c *Controller) updateCurrentReassignment(
 	tp kafka.TopicPartition, a kafka.ReplicaAssignment,
 ) error {
+	if err := c.fixRetargetShrinksFirst(tp, a); err != nil {
+		return err
+	}
 	current := c.ctx.assignment(tp)
-	unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
 	if !current.Equal(a) {
-		if len(unneeded) > 0 && c.env.Fix(env.FixRetargetShrinksFirst) {
-			return c.shrinkThenStore(tp, a, unneeded)
-		}
 		if err := c.updateReplicaAssignmentForPartition(tp, a); err != nil {
 			return err
 		}
@@ -139,6 +119,7 @@ func (c *Controller) updateCurrentReassignment(
 		if err != nil {
 			return err
 		}
+		unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
 		if err := c.stopRemovedReplicas(tp, unneeded); err != nil {
 			return err
 		}
@@ -147,28 +128,6 @@ func (c *Controller) updateCurrentReassignment(
 	c.ctx.markReassigning(tp, true)
 	c.trace.reassignmentStarted(tp)
 	return nil
-}
-
-// shrinkThenStore is updateCurrentReassignment with env.FixRetargetShrinksFirst. As in phase B, it writes the
-// topic znode last, so that the next controller would still know of the unneeded replicas.
-func (c *Controller) shrinkThenStore(
-	tp kafka.TopicPartition, a kafka.ReplicaAssignment, unneeded kafka.BoxedReplicas,
-) error {
-	err := c.ctx.putAssignment(tp, a)
-	c.trace.reassignmentAccepted(tp, a)
-	if err != nil {
-		return err
-	}
-	if _, err := c.updateLeaderEpoch(tp); err != nil {
-		return err
-	}
-	if err := c.stopRemovedReplicas(tp, unneeded); err != nil {
-		return err
-	}
-	if err := c.updateReplicaAssignmentForPartition(tp, a); err != nil {
-		return err
-	}
-	return c.updateCurrentReassignment(tp, a) // which now finds the assignment in place
 }
 
 // updateReplicaAssignmentForPartition stores the assignment of tp. All partitions of a topic share
@@ -205,8 +164,7 @@ func (c *Controller) isReassignmentComplete(
 	if !a.IsReassigning() {
 		return true, nil
 	}
-	isOnline := func(b kafka.BrokerID) bool { return c.ctx.isReplicaOnline(b, tp) }
-	if c.env.Fix(env.FixOfflineTarget) && !slices.ContainsFunc(a.Target(), isOnline) {
+	if c.fixOfflineTarget(tp, a) {
 		return false, nil
 	}
 	info, found, err := c.zk.GetTopicPartitionState(tp)

@@ -81,28 +81,10 @@ func (m *topicDeletionManager) init() error {
 	return nil
 }
 
-// enqueue queues topics for deletion. With env.FixDeletionWaits, it postpones those that are being
-// reassigned instead.
-//
-// Pausing such a deletion is not enough. Any broker startup would lift the pause, and a queued topic gets
-// no elections, so its reassignment could wait forever for a leader.
+// enqueue queues topics for deletion.
 func (m *topicDeletionManager) enqueue(topics []string) {
-	var postponed []string
-	if m.env.Fix(env.FixDeletionWaits) {
-		reassigning := m.ctx.topicsBeingReassigned()
-		postponed = filter(topics, func(t string) bool {
-			return reassigning.has(t) && !m.ctx.isTopicQueuedUpForDeletion(t)
-		})
-	}
-	added := filter(postponed, func(t string) bool { return !m.ctx.topicsWithDeletionPostponed.has(t) })
-	if len(added) > 0 {
-		for _, t := range added {
-			m.ctx.postponeTopicDeletion(t)
-		}
-		m.trace.deletionPaused(added, events.EarlierReassignment)
-	}
-	isPostponed := setOf(postponed...).has
-	m.ctx.queueTopicDeletion(filter(topics, func(t string) bool { return !isPostponed(t) }))
+	topics = m.fixDeletionWaits(topics)
+	m.ctx.queueTopicDeletion(topics)
 }
 
 // tryTopicDeletion starts the deletions loaded by init. It mirrors
@@ -264,9 +246,7 @@ func (m *topicDeletionManager) completeDeleteTopic(topic string) error {
 		return err
 	}
 	m.ctx.removeTopic(topic)
-	if m.env.Fix(env.FixClearIneligible) {
-		m.ctx.markIneligible(topic, false)
-	}
+	m.fixClearIneligible(topic)
 	if m.config.PruneDeletedPartitions {
 		m.ctx.prunePartitions(topic)
 	}
@@ -289,9 +269,7 @@ func (m *topicDeletionManager) markTopicIneligibleForDeletion(topics []string, r
 // resumeDeletionForTopics makes topics eligible again, regardless of why they were paused. It
 // mirrors TopicDeletionManager.resumeDeletionForTopics.
 func (m *topicDeletionManager) resumeDeletionForTopics(topics []string) error {
-	if postponed := filter(topics, m.ctx.topicsWithDeletionPostponed.has); len(postponed) > 0 {
-		m.enqueue(postponed)
-	}
+	m.fixPostponedDeletions(topics)
 	queued := filter(topics, m.isTopicQueuedUpForDeletion)
 	if len(queued) == 0 {
 		return nil

@@ -66,6 +66,9 @@ type Timer struct {
 
 // Guards are safety mechanisms of Kafka 2.8.2 that a script can disable to show why they exist.
 // Each guard and fix needs an entry in the bug gallery, site/text/bugs.
+//
+// Kafka has no such switch, so it is read in a statement of its own, "if !x.env.Guard(...)", which the
+// site's Code view folds.
 const (
 	// Broker epochs let the controller detect restarts and brokers reject stale requests (KIP-380).
 	GuardBrokerEpoch = "broker-epoch"
@@ -125,6 +128,9 @@ const (
 )
 
 // Fixes returns the names that a script can use in fix.NAME.
+//
+// Only a package's fixes.go reads these switches. Kafka's functions call it in a statement of its own, which the
+// site's Code view folds, so they must be complete without that statement.
 func Fixes() []string {
 	return append(GalleryFixes(), FixAddPartitionsVersion, FixClearIneligible, FixLeaderlessElection,
 		FixNewReplicaLogDir, FixOfflineTarget, FixRetargetShrinksFirst, FixStrayReplica, FixUnassignedIsr)

@@ -10,7 +10,6 @@
 package server
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -283,17 +282,13 @@ func (s *Server) register() (int64, error) {
 	return epoch, nil
 }
 
-// readTopicConfig reads the config for a log. Kafka 2.8.2 gives up if the session expires during
-// the read; with env.FixLogConfig, it retries on the new session.
+// readTopicConfig reads the config for a log. Kafka 2.8.2 gives up if the session expires during the read.
 func (s *Server) readTopicConfig(topic string) (map[string]string, error) {
-	for {
-		config, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
-		ended := errors.Is(err, zkclient.ErrClientExpired) || errors.Is(err, zk.SessionExpired)
-		if !ended || s.stopping || !s.env.Fix(env.FixLogConfig) {
-			return config, err
-		}
-		s.env.Wait("connection", func() bool { return s.stopping || s.zk.State() == zk.Connected })
+	config, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
+	if s.fixLogConfig(err) {
+		return s.readTopicConfig(topic)
 	}
+	return config, err
 }
 
 // markExited records that the process has exited. It releases nothing; whatever runs the server

@@ -1,11 +1,9 @@
 package zkclient
 
 import (
-	"bytes"
 	"errors"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -98,7 +96,10 @@ func (c *Client) CreateTopicPartitionStatesRaw(
 	if err != nil {
 		return nil, err
 	}
-	return results, c.recoverOwnWrites(stateOps, results, zk.NodeExists, 0)
+	if err := c.fixRetriedWrite(stateOps, results, zk.NodeExists, 0); err != nil {
+		return results, err
+	}
+	return results, nil
 }
 
 // SetTopicPartitionStatesRaw writes states in one batch. Each write is conditional on the state's
@@ -115,36 +116,10 @@ func (c *Client) SetTopicPartitionStatesRaw(
 	if err != nil {
 		return nil, err
 	}
-	return results, c.recoverOwnWrites(ops, results, zk.BadVersion, 1)
-}
-
-// recoverOwnWrites implements env.FixRetriedWrite, an optional fix that Kafka 2.8.2 does not have.
-//
-// If a write is applied but its response is lost, the retry fails with the conflict code. This
-// method reads such znodes back. If one holds the data that was sent, at the request's version plus
-// versionDelta, it changes the result to success.
-func (c *Client) recoverOwnWrites(ops []zk.Op, results []zk.Result, conflict zk.Code, versionDelta int32) error {
-	if !c.env.Fix(env.FixRetriedWrite) {
-		return nil
+	if err := c.fixRetriedWrite(ops, results, zk.BadVersion, 1); err != nil {
+		return results, err
 	}
-	var indexes []int
-	var reads []zk.Op
-	for i, r := range results {
-		if r.Err == conflict {
-			indexes, reads = append(indexes, i), append(reads, getOp(ops[i].Path))
-		}
-	}
-	stored, err := c.RetryRequestsUntilConnected(reads)
-	if err != nil {
-		return err
-	}
-	for i, r := range stored {
-		op := ops[indexes[i]]
-		if r.Err == zk.OK && r.Stat.Version == op.Version+versionDelta && bytes.Equal(r.Data, op.Data) {
-			results[indexes[i]] = zk.Result{Err: zk.OK, Stat: r.Stat, Path: op.Path}
-		}
-	}
-	return nil
+	return results, nil
 }
 
 // UpdateLeaderAndIsrResult holds the outcome for each partition, in request order.

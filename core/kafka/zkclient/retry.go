@@ -77,14 +77,16 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 // checks the data version of /controller_epoch. It returns ErrControllerMoved if the version is not
 // expectedZkVersion. The batch is not atomic, so earlier writes may have been applied by then.
 //
-// The check is skipped for kafka.MatchAnyVersion, or if env.GuardControllerEpoch is disabled. It mirrors
-// KafkaZkClient.wrapRequestWithControllerEpochCheck.
+// The check is skipped for kafka.MatchAnyVersion. It mirrors KafkaZkClient.wrapRequestWithControllerEpochCheck.
 func (c *Client) RetryFenced(ops []zk.Op, expectedZkVersion int32) ([]zk.Result, error) {
 	if expectedZkVersion < kafka.MatchAnyVersion {
 		return nil, fmt.Errorf("invalid expected version %d for %s (want -1 or greater)", expectedZkVersion,
 			zkdata.ControllerEpochPath)
 	}
-	if expectedZkVersion == kafka.MatchAnyVersion || !c.env.Guard(env.GuardControllerEpoch) {
+	if !c.env.Guard(env.GuardControllerEpoch) {
+		expectedZkVersion = kafka.MatchAnyVersion
+	}
+	if expectedZkVersion == kafka.MatchAnyVersion {
 		return c.RetryRequestsUntilConnected(ops)
 	}
 	check := zk.Op{Kind: zk.Check, Path: zkdata.ControllerEpochPath, Version: expectedZkVersion}
