@@ -56,7 +56,7 @@ func addCode(assets *render.Assets, repository fs.FS) error {
 	}
 	code, err := s.describe(decisions)
 	if err != nil {
-		return fmt.Errorf("%s: %w", decisionsFile, err)
+		return err
 	}
 	var data strings.Builder
 	encoder := json.NewEncoder(&data)
@@ -68,18 +68,18 @@ func addCode(assets *render.Assets, repository fs.FS) error {
 	return nil
 }
 
-// describe returns the functions that make decisions, and those that a lesson step can cite.
+// describe returns the functions that make decisions, those that a lesson step can cite, and the fixes.
 func (s *sources) describe(decisionsYAML []byte) (codejson.Code, error) {
 	code := codejson.Code{Functions: map[string]codejson.Function{}, Events: map[string]codejson.KafkaLink{}}
 	var entries []decisionEntry
 	if err := yaml.UnmarshalWithOptions(decisionsYAML, &entries, yaml.Strict()); err != nil {
-		return code, err
+		return code, fmt.Errorf("%s: %w", decisionsFile, err)
 	}
 	shown := map[string]bool{}
 	for _, entry := range entries {
 		decision, err := s.resolve(entry)
 		if err != nil {
-			return code, fmt.Errorf("%s: %w", entry.Event, err)
+			return code, fmt.Errorf("%s: %s: %w", decisionsFile, entry.Event, err)
 		}
 		code.Decisions = append(code.Decisions, decision)
 		for _, listing := range decision.Listings {
@@ -87,7 +87,11 @@ func (s *sources) describe(decisionsYAML []byte) (codejson.Code, error) {
 		}
 	}
 	for _, f := range s.functions {
-		if !shown[f.name] && f.mirrors == nil {
+		switches, err := s.switchesIn(f)
+		if err != nil {
+			return code, err
+		}
+		if !shown[f.name] && f.mirrors == nil && !f.isFix() {
 			continue
 		}
 		lines, err := highlight(f.text)
@@ -96,6 +100,7 @@ func (s *sources) describe(decisionsYAML []byte) (codejson.Code, error) {
 		}
 		function := codejson.Function{
 			File: f.file, Line: f.line, HTML: lines, Tracing: f.linesOf(tracingStatement.MatchString),
+			Switches: switches, IsFix: f.isFix(),
 		}
 		for _, name := range f.mirrors {
 			function.Mirrors = append(function.Mirrors, kafkaLink(name))

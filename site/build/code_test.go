@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/env"
 	"controllerscope/site/build/codejson"
 	"controllerscope/site/render"
 )
@@ -68,6 +69,74 @@ func TestOutdatedDecisionFailsTheBuild(t *testing.T) {
 		_, err := describeExample(t, "[{"+entry+"}]")
 		require.ErrorContains(t, err, want)
 	}
+}
+
+// describeSwitches describes a function whose body, from line 5, may use two fixes and a guard.
+func describeSwitches(t *testing.T, body string) (codejson.Code, error) {
+	s, err := readSources(fstest.MapFS{
+		"core/kafka/env/env.go": {Data: []byte(`package env; const FixA, FixB, GuardC = "a", "b", "c"`)},
+		"core/kafka/controller/fixes.go": {Data: []byte(`package controller
+			func (c *C) fixA() bool { return c.env.Fix(env.FixA) }
+			func (c *C) fixBoth() bool { return c.env.Fix(env.FixB) || c.fixA() }`)},
+		"core/kafka/controller/a.go": {Data: []byte(`package controller
+
+			// It mirrors KafkaController.elect.
+			func (c *C) elect() {
+				` + body + "}")},
+	})
+	require.NoError(t, err)
+	return s.describe([]byte("[]"))
+}
+
+func TestSwitchesAreFoundInTheSource(t *testing.T) {
+	code, err := describeSwitches(t, `c.fixA()
+		if err := c.fixBoth(); err != nil {
+			return
+		}
+		for c.fixture() {
+			if !c.env.Guard(env.GuardC) {
+				break
+			}
+		}`)
+	require.NoError(t, err)
+	require.Equal(t, []codejson.Switch{
+		{First: 5, Last: 5, Fixes: []string{"a"}, Function: "controller.C.fixA"},
+		{First: 6, Last: 8, Fixes: []string{"b", "a"}, Function: "controller.C.fixBoth"},
+		{First: 10, Last: 12, Guard: "c"},
+	}, code.Functions["controller.C.elect"].Switches)
+	require.False(t, code.Functions["controller.C.elect"].IsFix)
+	require.True(t, code.Functions["controller.C.fixA"].IsFix)
+}
+
+func TestSwitchAmongKafkasCodeFailsTheBuild(t *testing.T) {
+	for _, body := range []string{
+		"if c.env.Fix(env.FixA) {}",
+		"if c.fixA() && stale {}",
+		"stale := c.fixA()",
+		"c.fixElsewhere()",
+		"if stale && c.env.Guard(env.GuardC) {}",
+	} {
+		_, err := describeSwitches(t, body)
+		require.ErrorContains(t, err, "core/kafka/controller/a.go:5: read a fix's switch in fixes.go", body)
+	}
+}
+
+func TestEverySwitchHasAStatement(t *testing.T) {
+	s, err := readSources(os.DirFS("../.."))
+	require.NoError(t, err)
+	var names []string
+	for _, f := range s.functions {
+		switches, err := s.switchesIn(f)
+		require.NoError(t, err)
+		for _, found := range switches {
+			names = append(names, found.Fixes...)
+			if found.Guard != "" {
+				names = append(names, found.Guard)
+			}
+		}
+	}
+	slices.Sort(names)
+	require.ElementsMatch(t, slices.Concat(env.Fixes(), env.Guards()), slices.Compact(names))
 }
 
 func TestListingsMatchTheRepository(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -27,6 +28,8 @@ type declaration struct {
 	mirrors []string
 	// statements holds a function's statements at any depth, including case clauses, in source order.
 	statements []statement
+	// switchLines holds the numbers of a function's lines that read a switch or apply a fix.
+	switchLines []int
 }
 
 // statement locates a Go statement in its function.
@@ -40,11 +43,13 @@ type sources struct {
 	functions, types []*declaration
 	// eventMethods holds the name on the "Kafka:" line of each trace event's doc comment.
 	eventMethods map[string]string
+	// constants holds the values of the string constants, by names such as "env.FixLogConfig".
+	constants map[string]string
 }
 
 // readSources parses the non-test code in kafkaDir.
 func readSources(repository fs.FS) (*sources, error) {
-	s := &sources{eventMethods: map[string]string{}}
+	s := &sources{eventMethods: map[string]string{}, constants: map[string]string{}}
 	return s, fs.WalkDir(repository, kafkaDir, func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 			return err
@@ -80,6 +85,9 @@ func (s *sources) addFile(name, text string) error {
 	for _, decl := range file.Decls {
 		switch decl := decl.(type) {
 		case *ast.GenDecl:
+			if decl.Tok == token.CONST {
+				s.addConstants(file.Name.Name, decl)
+			}
 			if decl.Tok != token.TYPE {
 				continue
 			}
@@ -91,14 +99,30 @@ func (s *sources) addFile(name, text string) error {
 		case *ast.FuncDecl:
 			f := declare(nameOf(decl), decl.Doc, decl)
 			for node := range ast.Preorder(decl) {
-				if _, ok := node.(ast.Stmt); ok {
+				switch node := node.(type) {
+				case ast.Stmt:
 					f.statements = append(f.statements, between(node.Pos(), node.End()))
+				case *ast.SelectorExpr:
+					if switchSelector.MatchString(node.Sel.Name) {
+						f.switchLines = append(f.switchLines, positions.Position(node.Pos()).Line)
+					}
 				}
 			}
 			s.functions = append(s.functions, f)
 		}
 	}
 	return nil
+}
+
+func (s *sources) addConstants(packageName string, decl *ast.GenDecl) {
+	for _, spec := range decl.Specs {
+		spec := spec.(*ast.ValueSpec)
+		for i, value := range spec.Values {
+			if text, err := strconv.Unquote(types.ExprString(value)); err == nil {
+				s.constants[packageName+"."+spec.Names[i].Name] = text
+			}
+		}
+	}
 }
 
 // nameOf returns a function's name, preceded by the type of its receiver.

@@ -99,6 +99,24 @@ func TestReaderChoosesAmongDecisionsInSandbox(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestCodeFoldsAFixUnlessItIsOn(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.visit(stepCiting(t, "14-reassignment", "KafkaController.onPartitionReassignment"))
+	p.waitForText(".code-switch:not([open]) summary", "A fix that is turned off")
+	require.False(t, p.exists(".code-fix"))
+	p.focus(".code-switch summary")
+	p.typeKeys(" ")
+	p.waitForText(".code-switch[open] code", "c.fixUnsafeReassignment(")
+
+	p = newDetailsPage(t, ordersSetup, "fix.metadata-new-offline on\n"+crashScript)
+	p.inspectEvent("ReplicasWentOffline")
+	p.click("#show-code")
+	p.waitForText(".code-switch[open] summary", "This run turns it on: fix.metadata-new-offline on")
+	p.waitForText("header:has(.code-fix) h2", "fixMetadataNewOffline")
+	p.requireNoErrors()
+}
+
 func TestCodeIsOneTapAwayOnPhones(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: phone})

@@ -36,6 +36,23 @@ type Function struct {
 	// Tracing holds the numbers of the lines that only record the trace.
 	Tracing []int       `json:"tracing,omitempty"`
 	Mirrors []KafkaLink `json:"mirrors,omitempty"`
+	// Switches holds the statements that serve a fix or a guard, in order.
+	Switches []Switch `json:"switches,omitempty"`
+	// IsFix marks a function that is part of a fix, and so has no counterpart in Kafka 2.8.2.
+	IsFix bool `json:"isFix,omitempty"`
+}
+
+// Switch is a statement that Kafka does not have. It either applies fixes, or skips one of Kafka's checks.
+type Switch struct {
+	// First and Last are line numbers in the file.
+	First int `json:"first"`
+	Last  int `json:"last"`
+	// Fixes holds each NAME for which "fix.NAME on" makes the statement act.
+	Fixes []string `json:"fixes,omitempty"`
+	// Function is the function that implements Fixes.
+	Function string `json:"function,omitempty"`
+	// Guard is the NAME for which "guard.NAME off" makes the statement act.
+	Guard string `json:"guard,omitempty"`
 }
 
 // KafkaLink leads to the declaration of a class or method in Kafka 2.8.2.

@@ -37,6 +37,23 @@ export interface Function {
   /** `tracing` holds the numbers of the lines that only record the trace. */
   tracing?: number[];
   mirrors?: KafkaLink[];
+  /** `switches` holds the statements that serve a fix or a guard, in order. */
+  switches?: Switch[];
+  /** `isFix` marks a function that is part of a fix, and so has no counterpart in Kafka 2.8.2. */
+  isFix?: boolean;
+}
+
+/** Switch is a statement that Kafka does not have. It either applies fixes, or skips one of Kafka's checks. */
+export interface Switch {
+  /** `first` and Last are line numbers in the file. */
+  first: number;
+  last: number;
+  /** `fixes` holds each NAME for which "fix.NAME on" makes the statement act. */
+  fixes?: string[];
+  /** `function` is the function that implements Fixes. */
+  function?: string;
+  /** `guard` is the NAME for which "guard.NAME off" makes the statement act. */
+  guard?: string;
 }
 
 /** KafkaLink leads to the declaration of a class or method in Kafka 2.8.2. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Code } from '../../gen/code.ts';
 import type { EventName, TraceEvent } from '../../gen/trace.ts';
-import { type Choice, choicesFor, kafkaMethods } from './choices.ts';
+import { type Choice, choicesFor, commandsFor, kafkaMethods, withFixes } from './choices.ts';
 
 function goFunction(mirrors?: string): Code['functions'][string] {
   const source = { file: 'a.go', line: 1, html: [] };
@@ -76,4 +76,35 @@ test('offers nothing for a step without decisions', () => {
     choices: [],
     initial: undefined,
   });
+});
+
+const fix = { first: 2, last: 2, fixes: ['a', 'b'], function: 'fix' };
+const guard = { first: 3, last: 5, guard: 'c' };
+const withSwitches: Code = {
+  ...code,
+  functions: {
+    compare: { ...goFunction(), switches: [fix, guard] },
+    fix: { ...goFunction(), isFix: true },
+  },
+};
+
+test('a switch acts only if the run has changed it', () => {
+  assert.deepEqual(commandsFor(fix, { fix: { other: true } }), []);
+  assert.deepEqual(commandsFor(fix, { fix: { b: true } }), ['fix.b on']);
+  assert.deepEqual(commandsFor(guard, {}), []);
+  assert.deepEqual(commandsFor(guard, { guard: { c: false } }), ['guard.c off']);
+});
+
+test('adds the code of a fix that is on', () => {
+  const listings = [{ function: 'compare' }];
+  assert.deepEqual(withFixes(withSwitches, listings, { guard: { c: false } }), listings);
+  assert.deepEqual(withFixes(withSwitches, listings, { fix: { a: true, b: true } }), [
+    ...listings,
+    { function: 'fix' },
+  ]);
+});
+
+test('credits no Kafka method with a fix', () => {
+  const choice = { listings: [{ function: 'fix' }], events: [event('BrokersChanged')] };
+  assert.deepEqual(kafkaMethods(withSwitches, choice), [[]]);
 });

@@ -1,7 +1,8 @@
 // Works out which code the Code view offers for a step. site/text/decisions.yaml says which trace
 // events are decisions.
 
-import type { Code, Decision, KafkaLink, Listing } from '../../gen/code.ts';
+import type { Code, Decision, KafkaLink, Listing, Switch } from '../../gen/code.ts';
+import type { State } from '../../gen/state.ts';
 import type { TraceEvent } from '../../gen/trace.ts';
 
 /** Code that the reader can choose to see. */
@@ -20,13 +21,34 @@ export function decisionOf(code: Code, event: TraceEvent): Decision | undefined 
   );
 }
 
-/** Returns the Kafka methods behind each listing. A first one that mirrors none gets its event's. */
+/**
+ * Returns the Kafka methods behind each listing. A first one that mirrors none gets its event's,
+ * unless it is a fix.
+ */
 export function kafkaMethods(code: Code, { listings, events: [event] }: Choice): KafkaLink[][] {
   const fallback = event && code.events[event.name];
-  return listings.map(
-    (listing, i) =>
-      code.functions[listing.function]!.mirrors ?? (i === 0 && fallback ? [fallback] : []),
-  );
+  return listings.map((listing, i) => {
+    const { mirrors, isFix } = code.functions[listing.function]!;
+    return mirrors ?? (i === 0 && fallback && !isFix ? [fallback] : []);
+  });
+}
+
+/** The part of a run's state that its commands `fix.NAME` and `guard.NAME` set. */
+export type Switches = Pick<State, 'fix' | 'guard'>;
+
+/** Returns the commands in effect that make a statement act, such as "fix.log-config on". */
+export function commandsFor({ fixes = [], guard }: Switch, state: Switches): string[] {
+  if (guard) return state.guard?.[guard] === false ? [`guard.${guard} off`] : [];
+  return fixes.filter((name) => state.fix?.[name]).map((name) => `fix.${name} on`);
+}
+
+/** Returns the listings, followed by the code of the fixes that are on in them. */
+export function withFixes(code: Code, listings: Listing[], state: Switches): Listing[] {
+  const fixes = listings
+    .flatMap((listing) => code.functions[listing.function]!.switches ?? [])
+    .filter((statement) => commandsFor(statement, state).length > 0)
+    .flatMap((statement) => statement.function ?? []);
+  return [...listings, ...[...new Set(fixes)].map((name) => ({ function: name }))];
 }
 
 /** Returns the functions that mirror a Kafka method, as a choice. */

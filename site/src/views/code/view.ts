@@ -15,7 +15,7 @@ import { pageConfig } from '../../lib/page-config.ts';
 import { lazy } from '../../state/lazy.ts';
 import { player, type Snapshot } from '../../state/player.ts';
 import { threadName } from '../details/labels.ts';
-import { type Choice, choicesFor, kafkaMethods } from './choices.ts';
+import { type Choice, choicesFor, kafkaMethods, type Switches, withFixes } from './choices.ts';
 import styles from './code.css' with { type: 'text' };
 import { listingView } from './listing.ts';
 
@@ -43,7 +43,7 @@ export function showDecision(event: TraceEvent): void {
 }
 
 /** Returns undefined until the code has been downloaded. */
-export function codeView({ recording }: Snapshot): TemplateResult | undefined {
+export function codeView({ recording, state }: Snapshot): TemplateResult | undefined {
   const [code, step] = [goSource(), player.step.value];
   if (!code || !step) return undefined;
   const selected = selection.value.step === step ? selection.value : undefined;
@@ -67,7 +67,7 @@ export function codeView({ recording }: Snapshot): TemplateResult | undefined {
         ? html`<p class="code-none">${t('code.noneCited')}</p>`
         : keyed(step, chooser(choices, current, selected?.event))
     }
-    ${keyed(key, listings(code, current))}
+    ${keyed(key, listings(code, current, state))}
   </div>`;
 }
 
@@ -101,10 +101,11 @@ function chooser(choices: Choice[], current: Choice, chosen?: TraceEvent): Templ
     </div>`;
 }
 
-function listings(code: Code, choice: Choice): TemplateResult {
+function listings(code: Code, choice: Choice, state: Switches): TemplateResult {
   const methods = kafkaMethods(code, choice);
+  const shown = withFixes(code, choice.listings, state);
   return html`<div class="code-listings" tabindex="0" ${ref(revealMarkedLines)}>
-    ${choice.listings.map((listing, i) => listingView(code, listing, methods[i]!))}
+    ${shown.map((listing, i) => listingView(code, listing, methods[i] ?? [], state))}
     <p class="code-legend">${t('code.legend')}</p>
   </div>`;
 }
