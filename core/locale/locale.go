@@ -79,6 +79,11 @@ func (c *Catalog) Has(key string) bool {
 	return ok
 }
 
+// Mentions reports whether the template of a key has a placeholder. That is the same in every language.
+func (c *Catalog) Mentions(key, placeholder string) bool {
+	return strings.Contains(c.templates[key], "{"+placeholder+"}")
+}
+
 // Format fills in the template of a key, as Fill does. If the argument "count" is 1, the template
 // KEY.one is preferred. An unknown key is returned as is.
 func (c *Catalog) Format(key string, args ...any) string {

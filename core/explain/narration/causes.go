@@ -15,23 +15,41 @@ import (
 // maxClauses limits the commands that one sentence names.
 const maxClauses = 4
 
-// sentence says what some commands did. Those that did the same to several brokers share a clause.
+// statement is a link as a sentence or a clause tells it. That can be about several brokers, so that it also
+// stands for the links that say the same of the others.
+type statement struct {
+	incident.Link
+	brokers []string
+}
+
+// alone returns the statement about just the link's own broker.
+func alone(link incident.Link) statement { return statement{link, list{link.Broker}} }
+
+// clauses returns the statements that name the last few of some commands. Commands that did the same to several
+// brokers share one.
+func (p phrases) clauses(commands incident.Cause) (clauses []statement) {
+	var actions []gist // of each clause, without its brokers
+	for _, link := range commands {
+		action := p.gistOf(statement{Link: link})
+		if i := slices.Index(actions, action); i >= 0 {
+			clauses[i].brokers = sortNames(append(clauses[i].brokers, targetOf(link.Command)))
+		} else {
+			actions = append(actions, action)
+			clauses = append(clauses, statement{link, sortNames(list{targetOf(link.Command)})})
+		}
+	}
+	return clauses[max(0, len(clauses)-maxClauses):]
+}
+
+// sentence says what some commands did, or returns "" if there are none.
 func (p phrases) sentence(commands incident.Cause) string {
 	if len(commands) == 0 {
 		return ""
 	}
-	var clauses, kinds []string
-	brokers := map[string][]string{} // by the clause without them
-	for _, link := range commands {
-		kind := p.clause(link, nil)
-		brokers[kind], kinds = append(brokers[kind], targetOf(link.Command)), append(kinds, kind)
+	var clauses []string
+	for _, s := range p.clauses(commands) {
+		clauses = append(clauses, p.clause(s))
 	}
-	for i, link := range commands {
-		if slices.Index(kinds, kinds[i]) == i {
-			clauses = append(clauses, p.clause(link, sortNames(brokers[kinds[i]])))
-		}
-	}
-	clauses = clauses[max(0, len(clauses)-maxClauses):]
 	text, last := clauses[0], len(clauses)-1
 	if last > 0 {
 		text = p.format(pick(last == 1, "cause.two", "cause.many"), "last", clauses[last],
@@ -51,7 +69,67 @@ func targetOf(command *trace.Event) (broker string) {
 }
 
 // clause says what a command did to some brokers, as in "broker 2 crashed".
-func (p phrases) clause(link incident.Link, brokers []string) string {
+func (p phrases) clause(s statement) string {
+	return p.about(p.linkKey(s.Link), s.brokers, append(p.arguments(s.Command, nil), "name", s.Name)...)
+}
+
+// say returns the sentence for a statement, whose link must hold a fact.
+func (p phrases) say(s statement) string {
+	args := []any{
+		"broker", s.Broker, "brokers", p.brokers(s.brokers), "peers", p.brokers(s.Peers), "name", clip(s.Name),
+		"value", s.Value, "duration", p.catalog.Duration(s.Value),
+	}
+	switch s.Reason {
+	case incident.Command:
+		return p.sentence(incident.Cause{s.Link})
+	case incident.Error: // the sentence has its own period
+		args = append([]any{"name", clip(strings.TrimSuffix(s.Name, "."))}, args...)
+	case incident.KnownBug:
+		args = append(args, "bug", p.format("bug."+s.Name), "title", p.format("bug."+s.Name+".entry"))
+	}
+	return capitalize(p.format(p.linkKey(s.Link), args...))
+}
+
+// gistOf returns the gist of a statement's sentence or, if it is about a command, of its clause.
+func (p phrases) gistOf(s statement) gist {
+	args := []any{"brokers", s.brokers, "name", s.Name}
+	if s.Reason != incident.Command {
+		return p.gist(p.linkKey(s.Link), append(args,
+			"broker", s.Broker, "peers", s.Peers, "value", s.Value, "duration", s.Value, "bug", s.Name)...)
+	}
+	for _, arg := range events.Args(s.Command.Data) {
+		args = append(args, arg.Name, arg.Value)
+	}
+	var target any = s.Command.Entity
+	if route := routeOf(s.Command); route.Kind != "" {
+		target = route
+	}
+	return p.gist(p.linkKey(s.Link), append(args, "target", target, "duration", events.Duration(s.Command.Data))...)
+}
+
+// holdsFact reports whether a link has anything to say.
+func (p phrases) holdsFact(link incident.Link) bool { return p.linkKey(link) != "" }
+
+// linkKey returns the template for a link, or "" if it holds no fact.
+func (p phrases) linkKey(link incident.Link) string {
+	key := "cause." + string(link.Reason)
+	switch link.Reason {
+	case "":
+		return ""
+	case incident.Command:
+		return p.commandKey(link)
+	case incident.Error:
+		return key + pick(link.Broker == "", "", ".broker")
+	case incident.InitialState, incident.CannotTell:
+		if p.has(key + "." + link.Name) {
+			return key + "." + link.Name
+		}
+		return pick(link.Reason == incident.CannotTell, "", key)
+	}
+	return key
+}
+
+func (p phrases) commandKey(link incident.Link) string {
 	key := "command." + link.Name
 	if e, ok := link.Command.Data.(events.SendAdminRequest); ok && p.has(key+"."+e.API) {
 		key += "." + pick(e.Cancels, "cancel", e.API)
@@ -59,37 +137,5 @@ func (p phrases) clause(link incident.Link, brokers []string) string {
 	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
 		key += ".leaderless"
 	}
-	args := append(p.arguments(link.Command, nil), "name", link.Name)
-	return p.about(pick(p.has(key), key, "command.other"), brokers, args...)
-}
-
-// link returns the sentence for one link of a chain, or "" if it holds no fact. The sentence is about the
-// link's broker, unless others are given.
-func (p phrases) link(link incident.Link, brokers ...string) string {
-	if len(brokers) == 0 {
-		brokers = list{link.Broker}
-	}
-	args := []any{
-		"count", len(link.Peers), "broker", link.Broker, "peers", p.brokers(link.Peers), "name", clip(link.Name),
-		"brokers", p.brokers(brokers), "value", link.Value, "duration", p.catalog.Duration(link.Value),
-	}
-	switch link.Reason {
-	case "":
-		return ""
-	case incident.Command:
-		return p.sentence(incident.Cause{link})
-	case incident.Error: // the sentence has its own period
-		return p.format(pick(link.Broker == "", "cause.error", "cause.error.broker"),
-			"broker", link.Broker, "name", clip(strings.TrimSuffix(link.Name, ".")))
-	case incident.InitialState, incident.CannotTell:
-		if key := "cause." + string(link.Reason) + "." + link.Name; p.has(key) {
-			return capitalize(p.format(key, args...))
-		}
-		if link.Reason == incident.CannotTell {
-			return ""
-		}
-	case incident.KnownBug:
-		args = append(args, "bug", p.format("bug."+link.Name), "title", p.format("bug."+link.Name+".entry"))
-	}
-	return capitalize(p.format("cause."+string(link.Reason), args...))
+	return pick(p.has(key), key, "command.other")
 }

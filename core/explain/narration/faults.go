@@ -19,8 +19,19 @@ func (b blamedCommands) has(entity string, isCommand func(*trace.Event) bool) bo
 	return slices.ContainsFunc(b, func(e *trace.Event) bool { return e.Entity == entity && isCommand(e) })
 }
 
-// faults describes the faults that are still in effect, except those that a continuing problem already blames.
-func (n *Narrator) faults(incidents []incident.Incident) []string {
+// fault is one kind of fault, and what it affects.
+type fault struct {
+	key    string   // of its sentence
+	names  []string // of brokers, servers or holds
+	broker string   // of cut links, the end that they share
+}
+
+func (f fault) equal(other fault) bool {
+	return f.key == other.key && f.broker == other.broker && slices.Equal(f.names, other.names)
+}
+
+// faults returns the faults that are still in effect, except those that a continuing problem already blames.
+func (n *Narrator) faults(incidents []incident.Incident) []fault {
 	var blamed blamedCommands
 	for _, s := range stories(incidents) {
 		for _, link := range s.Cause.Commands() {
@@ -29,21 +40,36 @@ func (n *Narrator) faults(incidents []incident.Incident) []string {
 			}
 		}
 	}
-	text := slices.Concat(n.brokerFaults(blamed), n.cutLinks(blamed), n.holds(blamed),
-		n.mention("fault.serverStopped", n.cluster.serversThatAre(state.ServerStopped)),
-		n.mention("fault.serverLags", sortNames(state.LaggingServers.Names(n.cluster))))
+	faults := slices.Concat(n.brokerFaults(blamed), n.cutLinks(blamed), n.holds(blamed), []fault{
+		{key: "fault.serverStopped", names: n.cluster.serversThatAre(state.ServerStopped)},
+		{key: "fault.serverLags", names: sortNames(state.LaggingServers.Names(n.cluster))},
+	})
+	faults = slices.DeleteFunc(faults, func(f fault) bool { return len(f.names) == 0 })
 	if n.cluster.isUnverified() {
-		text = append(text, n.text.format("fault.unverified"))
+		faults = append(faults, fault{key: "fault.unverified"})
+	}
+	return faults
+}
+
+func (n *Narrator) describeFaults(faults []fault) (text []string) {
+	for _, f := range faults {
+		names := slices.Clone(f.names)
+		if f.key == "fault.held" {
+			for i, name := range names {
+				names[i] = n.text.target(state.Wait(name).Get(n.cluster), name)
+			}
+		}
+		text = append(text, n.text.about(f.key, names, "broker", f.broker, "codes", n.text.codeList(names)))
 	}
 	return text
 }
 
-func (n *Narrator) brokerFaults(blamed blamedCommands) (text []string) {
+func (n *Narrator) brokerFaults(blamed blamedCommands) (faults []fault) {
 	c := n.cluster
 	mention := func(key string, brokers state.Node, isCommand func(*trace.Event) bool, applies func(id string) bool) {
-		text = append(text, n.mention(key, c.where(brokers, func(id string) bool {
+		faults = append(faults, fault{key: key, names: c.where(brokers, func(id string) bool {
 			return applies(id) && !blamed.has("broker "+id, isCommand)
-		}))...)
+		})})
 	}
 	isUnregistered := func(id string) bool { return !c.isUnverified() && !c.isRegistered(id) }
 	mention("fault.down", state.Brokers.Node, endsProcess, func(id string) bool {
@@ -56,7 +82,7 @@ func (n *Narrator) brokerFaults(blamed blamedCommands) (text []string) {
 		return isUnregistered(id) && view.IsResponsive(c.Document, id) && !c.isStarting(id)
 	})
 	mention("fault.unregistered", state.RemoteBrokers.Node, incident.IsFault, isUnregistered)
-	return text
+	return faults
 }
 
 func endsProcess(command *trace.Event) bool {
@@ -67,7 +93,7 @@ func endsProcess(command *trace.Event) bool {
 	return false
 }
 
-func (n *Narrator) cutLinks(blamed blamedCommands) (text []string) {
+func (n *Narrator) cutLinks(blamed blamedCommands) (faults []fault) {
 	for _, broker := range sortNames(state.CutLinks.Names(n.cluster)) {
 		peers := n.cluster.where(state.CutLinks.At(broker).Node, func(peer string) bool {
 			isLink := func(e *trace.Event) bool {
@@ -77,19 +103,13 @@ func (n *Narrator) cutLinks(blamed blamedCommands) (text []string) {
 			// Each link is stored in both directions.
 			return sortNames(list{broker, peer})[0] == broker && !slices.ContainsFunc(blamed, isLink)
 		})
-		text = append(text, n.mention("fault.cut", peers, "broker", broker)...)
+		faults = append(faults, fault{key: "fault.cut", names: peers, broker: broker})
 	}
-	return text
+	return faults
 }
 
-func (n *Narrator) holds(blamed blamedCommands) []string {
-	var held []string
+func (n *Narrator) holds(blamed blamedCommands) []fault {
 	effective, idle := view.Holds(n.cluster.Document)
-	for _, name := range effective {
-		if !blamed.has(name, is[events.Hold]) {
-			held = append(held, n.text.target(state.Wait(name).Get(n.cluster), name))
-		}
-	}
-	return slices.Concat(n.mention("fault.held", held), n.mention("fault.idleHold", idle, "codes",
-		n.text.codeList(idle)))
+	held := slices.DeleteFunc(effective, func(name string) bool { return blamed.has(name, is[events.Hold]) })
+	return []fault{{key: "fault.held", names: held}, {key: "fault.idleHold", names: idle}}
 }

@@ -33,7 +33,7 @@ type report struct {
 	running    []string
 	elsewhere  []string // the registered brokers in other processes
 	uninformed bool     // whether a real-time cluster had no way to know the partitions
-	faults     []string
+	faults     []fault
 	totals     map[string]view.RecordTotals // by producer
 
 	recaps     []string
@@ -80,7 +80,8 @@ func (n *Narrator) findPartitions() []string {
 // State returns a step that describes the cluster after the last narrated event.
 func (n *Narrator) State() Step {
 	incidents := n.incidents.Since(n.incidents.Now().Event)
-	return n.summary("state", "state.title", incidents, append(n.describeState(), n.faults(incidents)...))
+	text := append(n.describeState(), n.describeFaults(n.faults(incidents))...)
+	return n.summary("state", "state.title", incidents, text)
 }
 
 // describeState names the running brokers and the controller.
@@ -129,14 +130,14 @@ func (n *Narrator) isOutcomeDue() bool {
 				hasWaited && (i.DurationMS() >= view.StallMS || i.Records > 0)
 		})
 	}
-	return len(news) > 0 || len(n.changes()) > 0 || !slices.Equal(n.faults(nil), n.reported.faults) ||
-		n.hasLostTrack(incidents)
+	return len(news) > 0 || len(n.changes()) > 0 ||
+		!slices.EqualFunc(n.faults(nil), n.reported.faults, fault.equal) || n.hasLostTrack(incidents)
 }
 
 func (n *Narrator) outcome() Step {
 	incidents := n.recentIncidents()
 	faults := n.faults(incidents)
-	text := slices.Concat(n.changes(), faults, n.survivors(incidents))
+	text := slices.Concat(n.changes(), n.describeFaults(faults), n.survivors(incidents))
 	switch isCalm := len(faults) == 0 && !slices.ContainsFunc(incidents, isUnresolved); {
 	case n.busy():
 		return n.summary("outcome", "outcome.busy", incidents, append(text, n.pendingWork(incidents)...))

@@ -4,6 +4,7 @@ package narration
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -33,6 +34,21 @@ func (p phrases) has(key string) bool { return p.catalog.Has("narration." + key)
 
 func (p phrases) format(key string, args ...any) string {
 	return hanGap.ReplaceAllString(p.catalog.Format("narration."+key, args...), "$1$2")
+}
+
+// gist identifies what a sentence says, regardless of the language: its template, and the untranslated values
+// that the template mentions.
+type gist string
+
+// gist takes the same arguments as format, but before their translation.
+func (p phrases) gist(key string, args ...any) gist {
+	said := key
+	for arg := range slices.Chunk(args, 2) {
+		if p.catalog.Mentions("narration."+key, arg[0].(string)) {
+			said += fmt.Sprintf(" %s=%q", arg[0], fmt.Sprint(arg[1]))
+		}
+	}
+	return gist(said + ";")
 }
 
 // about formats a template that refers to a list, as {names} ("a and b") or as {brokers} or

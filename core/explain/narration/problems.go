@@ -5,6 +5,9 @@ package narration
 //	Broker 2 crashed.                       the cause: the commands that are to blame
 //	t-0 had no working leader for 18 s      the title: what happened, and how much or for how long
 //	Kafka counts broker 2 as alive until…   the mechanism: how the commands did harm
+//
+// The cause and the mechanism are a selection from the story's chain of causes, all of which is under "Why?".
+// The selection is made among statements, which are compared by their gist, and is translated last.
 
 import (
 	"cmp"
@@ -17,46 +20,63 @@ import (
 
 // problems returns the problems of an outcome, the worst first, except that those with one cause stay together.
 func (n *Narrator) problems(incidents []incident.Incident) (problems []Problem) {
-	var causes []string
-	var effects [][]*story // of each cause
-	for _, s := range stories(incidents) {
-		cause := n.text.sentence(s.blamed())
-		if i := slices.Index(causes, cause); i >= 0 && cause != "" {
-			effects[i] = append(effects[i], s)
-		} else {
-			causes, effects = append(causes, cause), append(effects, []*story{s})
-		}
-	}
-	given := map[string]bool{} // the mechanisms that this outcome has explained
-	for i, cause := range causes {
-		for _, s := range effects[i] {
-			problem, text := n.problem(s), n.details(s, given)
-			if len(effects[i]) > 1 {
-				problem.Cause = cause
-			} else {
-				text = append(list{cause}, text...)
-			}
-			problem.Text = strings.Join(n.text.paragraph(slices.DeleteFunc(text, isEmpty)), "")
-			problem.HasMore = n.text.hasUntoldLinks(s, problem.Text)
-			problems = append(problems, problem)
+	explained := map[gist]bool{} // the mechanisms of the problems so far
+	for _, effects := range n.text.groupByCause(stories(incidents)) {
+		for _, s := range effects {
+			mechanism := n.text.gistOf(mechanismOf(s))
+			told := n.text.selectStatements(s, n.needsMechanism(s, explained[mechanism]))
+			explained[mechanism] = true
+			problems = append(problems, n.problem(s, told, len(effects) > 1))
 		}
 	}
 	return problems
 }
 
-func isEmpty(text string) bool { return text == "" }
-
-// problem returns the problem for a story, without its cause and text.
-func (n *Narrator) problem(s *story) Problem {
-	problem := Problem{Severity: pick(s.IsCritical(), "critical", pick(s.Continuing, "warning", "ended"))}
-	if count, isAboutRecords := n.countRecords(s); isAboutRecords {
-		problem.Title = n.text.recordsTitle(s, count)
-	} else {
-		problem.Title = n.text.title(s)
+// groupByCause gathers the stories whose causes say the same. A story that blames no command stays alone.
+func (p phrases) groupByCause(all []*story) (groups [][]*story) {
+	var causes []gist // of each group
+	for _, s := range all {
+		var cause gist
+		for _, clause := range p.clauses(s.blamed()) {
+			cause += p.gistOf(clause)
+		}
+		if i := slices.Index(causes, cause); i >= 0 && cause != "" {
+			groups[i] = append(groups[i], s)
+		} else {
+			causes, groups = append(causes, cause), append(groups, []*story{s})
+		}
 	}
+	return groups
+}
+
+// problem words a story. Its text consists of the cause, unless other problems share that, the told statements,
+// and what the story has meant for producers.
+func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem {
+	p := n.text
+	problem := Problem{
+		Severity: pick(s.IsCritical(), "critical", pick(s.Continuing, "warning", "ended")),
+		HasMore:  p.hasUntoldLinks(s, told),
+	}
+	if count, isAboutRecords := n.countRecords(s); isAboutRecords {
+		problem.Title = p.recordsTitle(s, count)
+	} else {
+		problem.Title = p.title(s)
+	}
+
+	var text []string
+	if blamed := s.blamed(); sharesCause {
+		problem.Cause = p.sentence(blamed)
+	} else if len(blamed) > 0 {
+		text = append(text, p.sentence(blamed))
+	}
+	for _, statement := range told {
+		text = append(text, p.say(statement))
+	}
+	problem.Text = strings.Join(p.paragraph(append(text, n.effectsOnRecords(s)...)), "")
+
 	for _, link := range s.Cause {
-		if text := n.text.link(link); text != "" {
-			problem.Why = append(problem.Why, Link{Text: text, Event: link.Event})
+		if p.holdsFact(link) {
+			problem.Why = append(problem.Why, Link{Text: p.say(alone(link)), Event: link.Event})
 		}
 		if link.Reason == incident.KnownBug {
 			problem.Bug = cmp.Or(problem.Bug, link.Name)
@@ -65,12 +85,12 @@ func (n *Narrator) problem(s *story) Problem {
 	return problem
 }
 
-// details returns the sentences that follow a problem's cause: any cause that is no command, the mechanism,
-// and what it meant for producers. Some may be empty.
-func (n *Narrator) details(s *story, given map[string]bool) (text []string) {
-	add := func(sentence string) {
-		if !slices.Contains(text, sentence) {
-			text = append(text, sentence)
+// selectStatements returns what a problem's text says after its cause: the causes that are not commands, the
+// mechanism if it is needed, and the mechanisms of the story's other incidents. It says nothing twice.
+func (p phrases) selectStatements(s *story, withMechanism bool) (told []statement) {
+	tell := func(next statement) {
+		if p.holdsFact(next.Link) && !p.isAmong(next, told) {
+			told = append(told, next)
 		}
 	}
 	for _, link := range s.Cause {
@@ -78,34 +98,44 @@ func (n *Narrator) details(s *story, given map[string]bool) (text []string) {
 		// alone would not explain it.
 		isCause := link.IsRoot() && link.Reason != incident.Command || link.Reason == incident.Rebalanced
 		if isCause && link.Reason != s.Decisive.Reason {
-			add(n.text.link(link, s.brokersLike(link)...))
+			tell(statement{link, s.brokersLike(link)})
 		}
 	}
-	add(n.mechanism(s, given))
+	if withMechanism {
+		tell(mechanismOf(s))
+	}
 	for _, link := range s.others {
 		if link.Reason != incident.Command {
-			add(n.text.link(link))
+			tell(alone(link))
 		}
 	}
-	return append(text, n.effectsOnRecords(s)...)
+	return told
 }
 
-// mechanism returns the sentence for a story's decisive link, or "" if the reader does not need it.
-func (n *Narrator) mechanism(s *story, given map[string]bool) string {
-	sentence := n.text.link(s.Decisive)
+// mechanismOf returns the statement for a story's decisive link.
+func mechanismOf(s *story) statement {
 	// A story can cover several brokers. They share the mechanism, unless each has missed a config in its own way.
 	if s.Decisive.Broker == s.Broker && s.Kind != incident.MissedConfig {
-		sentence = n.text.link(s.Decisive, s.brokers...)
+		return statement{s.Decisive, s.brokers}
 	}
-	// A problem keeps its mechanism for as long as it continues. Its end does not repeat it, and neither does a
-	// second problem in the same outcome. Without a cause, the mechanism is all there is to say.
+	return alone(s.Decisive)
+}
+
+// needsMechanism reports whether the reader needs a story's mechanism, which an earlier problem in the same
+// outcome may have explained.
+func (n *Narrator) needsMechanism(s *story, isExplained bool) bool {
+	switch {
+	case len(s.blamed()) == 0: // there is nothing else to say
+		return true
+	case isObvious(s.Decisive):
+		return false
+	case s.Decisive.IsRoot(): // it is part of the cause
+		return true
+	}
+	// A problem keeps its mechanism for as long as it continues, but its end does not repeat it.
 	isOver := !s.Continuing && !s.IsCritical()
-	isRepeat := given[sentence] || isOver && n.reported.continuing[s.ID] == s.Decisive.Reason
-	given[sentence] = true
-	if len(s.blamed()) > 0 && (isObvious(s.Decisive) || isRepeat && !s.Decisive.IsRoot()) {
-		return ""
-	}
-	return sentence
+	wasReported := n.reported.continuing[s.ID] == s.Decisive.Reason
+	return !isExplained && !(isOver && wasReported)
 }
 
 // isObvious reports whether a link adds nothing to a problem's title and cause. A replica that is offline, for
@@ -114,12 +144,19 @@ func isObvious(link incident.Link) bool {
 	return link.Reason == incident.Command || link.Reason == incident.LeftISR
 }
 
-// hasUntoldLinks reports whether a story's chain has more to say than its cause and its text.
-func (p phrases) hasUntoldLinks(s *story, text string) bool {
+// hasUntoldLinks reports whether a story's chain has more to say than its cause and the told statements. These can
+// tell a link alone, or together with those like it.
+func (p phrases) hasUntoldLinks(s *story, told []statement) bool {
 	return len(s.blamed()) > maxClauses || slices.ContainsFunc(s.Cause, func(link incident.Link) bool {
-		return !isObvious(link) && !strings.Contains(text, p.link(link)) &&
-			!strings.Contains(text, p.link(link, s.brokersLike(link)...))
+		isTold := p.isAmong(alone(link), told) || p.isAmong(statement{link, s.brokersLike(link)}, told)
+		return p.holdsFact(link) && !isObvious(link) && !isTold
 	})
+}
+
+// isAmong reports whether one of some statements says the same as s.
+func (p phrases) isAmong(s statement, statements []statement) bool {
+	said := p.gistOf(s)
+	return slices.ContainsFunc(statements, func(other statement) bool { return p.gistOf(other) == said })
 }
 
 // title returns the title of a story that does not count records.

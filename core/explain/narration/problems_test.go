@@ -72,13 +72,37 @@ func TestEveryReasonHasASentence(t *testing.T) {
 			link := incident.Link{
 				Reason: incident.Reason(reason), Broker: "1", Peers: list{"2"}, Name: env.FixLogConfig,
 			}
-			if link.Reason != incident.Command {
-				assertWorded(t, text.link(link))
+			if link.Reason != incident.Command && link.Reason != incident.CannotTell {
+				assertWorded(t, text.say(alone(link)))
 			}
 		}
 		for _, defect := range fuzz.Defects {
 			if slices.Contains(env.GalleryFixes(), defect.Fix) {
-				assertWorded(t, text.link(incident.Link{Reason: incident.KnownBug, Name: defect.Fix}))
+				assertWorded(t, text.say(alone(incident.Link{Reason: incident.KnownBug, Name: defect.Fix})))
+			}
+		}
+	})
+}
+
+func TestGistChangesExactlyWhenTheSentenceDoes(t *testing.T) {
+	changes := map[string]func(*statement){
+		"broker":  func(s *statement) { s.Broker = "3" },
+		"brokers": func(s *statement) { s.brokers = list{"1", "3"} },
+		"peers":   func(s *statement) { s.Peers = list{"3"} },
+		"name":    func(s *statement) { s.Name = incident.Unregistered },
+		"value":   func(s *statement) { s.Value = 3 },
+	}
+	forLanguages(t, func(t *testing.T, text phrases) {
+		for _, reason := range constants(t, "cause.go", "Reason") {
+			s := alone(incident.Link{Reason: incident.Reason(reason), Broker: "1", Name: env.FixLogConfig})
+			if s.Reason == incident.Command {
+				continue
+			}
+			for field, change := range changes {
+				other := s
+				change(&other)
+				assert.Equal(t, text.say(s) == text.say(other), text.gistOf(s) == text.gistOf(other),
+					"%s of %s", field, reason)
 			}
 		}
 	})
@@ -89,7 +113,8 @@ func TestEveryBlamableCommandHasAClause(t *testing.T) {
 		for _, name := range events.Names() {
 			if event := emptyEvent(t, name); incident.IsBlamable(event) {
 				assert.True(t, text.has("command."+name), name)
-				assertWorded(t, text.clause(incident.Link{Name: name, Command: event}, list{"1"}))
+				link := incident.Link{Reason: incident.Command, Name: name, Command: event}
+				assertWorded(t, text.clause(statement{link, list{"1"}}))
 			}
 		}
 	})
@@ -99,7 +124,7 @@ func TestProblemsAreTheSameInBothLanguages(t *testing.T) {
 	// outline returns what does not depend on the language.
 	outline := func(step Step) (lines list) {
 		for _, problem := range step.Problems {
-			lines = append(lines, problem.Severity)
+			lines = append(lines, fmt.Sprint(problem.Severity, problem.HasMore, problem.Cause != ""))
 			for _, link := range problem.Why {
 				lines = append(lines, fmt.Sprint(link.Event))
 			}

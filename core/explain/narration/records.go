@@ -85,12 +85,13 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		leader := state.Producer(s.Spared).Leader().Get(n.cluster)
 		text = append(text, n.text.format("problem.spared", "producer", clip(s.Spared), "broker", leader))
 	}
+	told := map[gist]bool{}
 	for _, wait := range s.waits {
 		pending := state.Producer(wait.Producer).Pending().Get(n.cluster)
-		sentence := n.text.format(pick(wait.Continuing && pending > 0, "problem.wait.now", "problem.wait"),
-			"count", pending, "from", n.text.source(wait.Producer))
-		if !slices.Contains(text, sentence) {
-			text = append(text, sentence)
+		key := pick(wait.Continuing && pending > 0, "problem.wait.now", "problem.wait")
+		if said := n.text.gist(key, "count", pending, "from", wait.Producer); !told[said] {
+			told[said] = true
+			text = append(text, n.text.format(key, "count", pending, "from", n.text.source(wait.Producer)))
 		}
 	}
 	return text
