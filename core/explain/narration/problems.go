@@ -134,8 +134,8 @@ func (n *Narrator) needsMechanism(s *story, isExplained bool) bool {
 	}
 	// A problem keeps its mechanism for as long as it continues, but its end does not repeat it.
 	isOver := !s.Continuing && !s.IsCritical()
-	wasReported := n.reported.continuing[s.ID] == s.Decisive.Reason
-	return !isExplained && !(isOver && wasReported)
+	isRepeat := isExplained || isOver && n.reported.continuing[s.ID] == s.Decisive.Reason
+	return !isRepeat
 }
 
 // isObvious reports whether a link adds nothing to a problem's title and cause. A replica that is offline, for
