@@ -1,6 +1,7 @@
 package dump
 
 import (
+	"errors"
 	"regexp"
 	"strings"
 
@@ -21,8 +22,7 @@ func (e *FileError) Error() string { return e.Text("en") }
 // Text says, in a language, what the file looks like and how to produce a dump.
 func (e *FileError) Text(language string) string {
 	text := translate(language, "file."+e.Kind, "file", e.File) + "\n"
-	switch e.Kind {
-	case "serverLog", "controllerLog", "stateChangeLog", "log":
+	if isLog(e.Kind) {
 		text += translate(language, "explain", "file", e.File) + "\n"
 	}
 	return text + translate(language, "howTo")
@@ -37,7 +37,17 @@ const (
 // SecondDump is the kind of a dump that was given along with another.
 const SecondDump = "second"
 
+// Kinds of file that have nothing to diagnose.
+const (
+	Empty             = "empty"
+	NeitherDumpNorLog = "neither"
+)
+
 const truncated = "truncated"
+
+func isLog(kind string) bool {
+	return kind == "serverLog" || kind == "controllerLog" || kind == "stateChangeLog" || kind == "log"
+}
 
 // magicNumbers identify binary files by their first bytes.
 var magicNumbers = []struct{ kind, prefix string }{
@@ -49,25 +59,45 @@ var magicNumbers = []struct{ kind, prefix string }{
 	{"utf16", "\xfe\xff"},
 }
 
-// patterns identify other files. The first match wins. The tools come before the logs, because their
-// output often includes log lines.
+const topicRow = `(?m)^\s*Topic: ?\S+\s.*Partition(Count)?: ?\d`
+
+// patterns identify other files. The first match wins. The output of a tool often includes log
+// lines, and a container's log may include that of a tool, so only a broker's loggers come before the tools.
 var patterns = []struct{ kind, expression string }{
-	{"empty", `\A\s*\z`},
+	{Empty, `\A\s*\z`},
 	{"binary", `\x00`},
 	{"headless", `(?m)^/\S* version=\d+ creates=\d+`},
 	{"json", `\A\{"(base64|creates)":`},
 	{"trace", `(?s)\A\s*\{.*"(seed|causes|steps)":`},
-	{DescribeOutput, `(?m)^\s*Topic: ?\S+\s.*Partition(Count)?: ?\d|` + toolError},
-	{"zkCli", `(?m)^(\[zk: |WATCHER::|Welcome to ZooKeeper|\s*cZxid = |/\S*brokers/ids\r?$)`},
-	{"serverLog", `\(kafka\.(server|log|cluster|coordinator|utils)\.`},
+	{"serverLog", `\(kafka\.(server|log|cluster|coordinator)\.`},
 	{"controllerLog", `\(kafka\.controller\.`},
 	{"stateChangeLog", `\(state\.change\.logger\)`},
+	{DescribeOutput, topicRow + "|" + toolError},
+	{"zkCli", `(?m)^(\[zk: |WATCHER::|Welcome to ZooKeeper|\s*cZxid = |/\S*brokers/ids\r?$)`},
 	{"log", `\d\d:\d\d:\d\d.*\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b`},
 	{ServerProperties, `(?m)^(broker\.id|node\.id|zookeeper\.connect|log\.dirs|min\.insync\.replicas)\s*=`},
 }
 
-// sampleBytes is how much of a file identify looks at.
-const sampleBytes = 64 << 10
+// SampleBytes is how much of a file is needed to recognize it.
+const SampleBytes = 64 << 10
+
+// MayBeLog reports whether the start of a file could be that of a log. Logs have no fixed layout, so that
+// is any text except a dump, a damaged dump, and the other kinds of file that this package recognizes.
+func MayBeLog(sample string) bool {
+	if _, err := zktree.Read("", sample); !errors.Is(err, zktree.ErrHeader) {
+		return false
+	}
+	kind := identify(sample)
+	switch kind {
+	case "unknown":
+		return true
+	case DescribeOutput: // a broker that cannot start prints the same exceptions as the tool
+		return !regexp.MustCompile(topicRow).MatchString(sample)
+	case "binary", "utf16": // a crash or a rotation can leave NUL bytes in a log
+		kind = identify(strings.NewReplacer("\x00", "", "\xff\xfe", "", "\xfe\xff", "").Replace(sample))
+	}
+	return kind == Empty || isLog(kind)
+}
 
 // identify returns the kind of a file that does not start with the header of a dump.
 func identify(text string) string {
@@ -80,7 +110,7 @@ func identify(text string) string {
 		}
 	}
 	for _, pattern := range patterns {
-		if regexp.MustCompile(pattern.expression).MatchString(text[:min(len(text), sampleBytes)]) {
+		if regexp.MustCompile(pattern.expression).MatchString(text[:min(len(text), SampleBytes)]) {
 			return pattern.kind
 		}
 	}

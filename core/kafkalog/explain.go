@@ -18,6 +18,9 @@ import (
 // incomplete, and a problem in it may be over.
 type Summary struct {
 	Lines int `json:"lines"`
+	// HasMessages is set if any line has a log level or an exception, or is a known message. Otherwise, the
+	// input is probably not a log.
+	HasMessages bool `json:"-" ts:"-"`
 	// Uneventful is set if the logs have known messages, and nothing that needs attention.
 	Uneventful bool `json:"uneventful,omitempty"`
 	// Findings has the known messages that occur, worst and then most frequent first.
@@ -135,6 +138,9 @@ func (s *summarizer) add(rec record) {
 		return
 	}
 	s.startup.began = cmp.Or(s.startup.began, rec.time)
+	if rec.level != "" || warns || message != nil {
+		s.summary.HasMessages = true
+	}
 	if warns {
 		s.summary.Warnings++
 	}

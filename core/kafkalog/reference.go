@@ -1,6 +1,6 @@
 // Package kafkalog explains the log messages and metrics of a ZooKeeper-based Kafka cluster.
 //
-// All entries are in reference.json. The site's reference page, its search and the "explain" command
+// All entries are in reference.json. The site's reference page, its search and the "diagnose" command
 // read them through [Load]. To add a message, add an entry there and a real line to testdata/lines.tsv.
 package kafkalog
 

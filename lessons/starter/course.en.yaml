@@ -3,7 +3,7 @@ title: "My Kafka course"
 description: "How a Kafka cluster keeps working when its servers fail."
 languages: [en] # en, zh or both; your lessons need a Markdown file for each
 
-# Built-in lessons ("controllerscope lessons" lists them) and your own folders, in teaching order.
+# Built-in lessons ("controllerscope run" lists them) and your own folders, in teaching order.
 # Each brings its exercise along.
 lessons:
   - 00-intro

@@ -3,7 +3,7 @@ title: "我的 Kafka 课程"
 description: "服务器发生故障时，Kafka 集群如何继续工作。"
 languages: [zh] # en、zh 或两者都选；自编课程要为每种语言提供一个 Markdown 文件
 
-# 按教学顺序列出内置课程（用 "controllerscope lessons" 查看）和自己的目录。配套练习会自动加入。
+# 按教学顺序列出内置课程（用 "controllerscope run" 查看）和自己的目录。配套练习会自动加入。
 lessons:
   - 00-intro
   - 03-election

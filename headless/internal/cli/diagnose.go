@@ -3,10 +3,11 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io/fs"
+	"io"
 	"os"
 	"path"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -34,25 +35,42 @@ type diagnoseOptions struct {
 func (a *app) diagnoseCommand() *cobra.Command {
 	var opts diagnoseOptions
 	cmd := &cobra.Command{
-		Use:   "diagnose {DUMP | --zk ADDRESS}",
-		Short: "Explain what is stuck in a real cluster and what would fix it",
-		Long: `List a Kafka cluster's problems by root cause, worst first, with remedies that
-are tried on a simulated copy. The command never writes to ZooKeeper and never
-contacts a broker.
+		Use:        "diagnose {DUMP | LOG... | --zk ADDRESS}",
+		SuggestFor: []string{"explain"},
+		Short:      "Explain what is wrong with a real cluster, from its znodes or its logs",
+		Long: `Explain what is wrong with a Kafka cluster. The command never writes to ZooKeeper
+and never contacts a broker. It tells a dump from a log by its content. Either
+may be gzipped, or come from standard input (a pipe, or "-").
 
-The exit code is 1 if there are problems, or if --what-if would cause any other
-than under-replication. It is 3 if the input cannot tell, and the output then
-says what would settle the question. Risks do not change the exit code.`,
+For a dump or --zk, it lists the problems by root cause, worst first, with
+remedies that are tried on a simulated copy. The exit code is 1 if there are
+problems, or if --what-if would cause any other than under-replication. It is 3
+if the input cannot tell, and the output then says what would settle the
+question. Risks do not change the exit code.
+
+For controller.log, state-change.log and server.log, as text or one JSON object
+per line, it groups the lines by message, with possible data loss first. It says
+what the worst messages mean and what to check, and gives the rest a line each
+(--json explains all). Ctrl+C summarizes what has been read. Only --json and
+--lang apply to logs. The exit code is 0 if everything could be read, because a
+problem in a log may be over.`,
 		Example: `  controllerscope diagnose --zk localhost:2181
 
   # Is it safe to stop broker 1?
   controllerscope dump --zk localhost:2181/kafka -o tree.txt
-  controllerscope diagnose tree.txt --props min.insync.replicas=1 --what-if 'broker stop 1'`,
+  controllerscope diagnose tree.txt --props min.insync.replicas=1 --what-if 'broker stop 1'
+
+  # What do these messages mean?
+  controllerscope diagnose controller.log* state-change.log*
+  kubectl logs kafka-0 | controllerscope diagnose`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if cmd.Flags().Changed("zk") {
+			switch {
+			case cmd.Flags().Changed("zk"):
 				return exactArgs()(cmd, args)
+			case len(args) == 0 && stdinIsTerminal():
+				return usageErrorf(cmd, `missing argument DUMP, LOG or --zk; to paste lines, use "-"`)
 			}
-			return exactArgs("DUMP or --zk")(cmd, args)
+			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if opts.remedy != "" && (opts.json || len(opts.whatIf) > 0) {
@@ -63,7 +81,17 @@ says what would settle the question. Risks do not change the exit code.`,
 					return usageErrorf(cmd, "--%s needs a value", name)
 				}
 			}
-			return a.diagnose(opts, args)
+			if cmd.Flags().Changed("zk") {
+				return a.diagnoseCluster(opts, func() (dump.Dump, string, error) { return a.fetchCluster(opts) })
+			}
+			if len(args) == 0 {
+				args = []string{"-"}
+			}
+			err := a.diagnoseFiles(cmd, opts, args)
+			if wrongFile, ok := errors.AsType[*dump.FileError](err); ok {
+				return errors.New(wrongFile.Text(opts.language))
+			}
+			return err
 		},
 	}
 	flags := cmd.Flags()
@@ -79,11 +107,57 @@ says what would settle the question. Risks do not change the exit code.`,
 	return cmd
 }
 
+// diagnoseFiles diagnoses one dump, or any number of logs.
+func (a *app) diagnoseFiles(cmd *cobra.Command, opts diagnoseOptions, names []string) error {
+	opened := make([]io.Reader, len(names))
+	for i, name := range names {
+		file, err := a.openFile(name)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		opened[i] = file
+	}
+	ctx, stop := withInterrupt(cmd.Context()) // only now, because opening a named pipe can block
+	defer stop()
+	files := make([]sampledFile, len(names))
+	for i, name := range names {
+		files[i] = sampleFile(ctx, name, opened[i])
+	}
+
+	notLog := slices.IndexFunc(files, func(f sampledFile) bool { return !dump.MayBeLog(f.sample) })
+	if notLog < 0 {
+		for _, name := range []string{"all", "chroot", "describe", "kafka-version", "props", "remedy", "what-if"} {
+			if cmd.Flags().Changed(name) {
+				return usageErrorf(cmd, "--%s requires a dump or --zk, and %s is not a dump", name, files[0].name)
+			}
+		}
+		return a.diagnoseLogs(ctx, opts, files)
+	}
+	if len(files) > 1 {
+		return usageErrorf(cmd, "%s is not a log; specify one dump, or only logs", files[notLog].name)
+	}
+	whole, err := files[0].parseDump()
+	if ctx.Err() != nil {
+		return &exitError{code: exitInterrupted}
+	}
+	if err != nil {
+		return err
+	}
+	stop() // the rest needs no cleanup, so Ctrl+C may simply kill the process
+	return a.diagnoseCluster(opts, func() (dump.Dump, string, error) {
+		cluster, err := opts.load.redactedCluster(whole)
+		return cluster, "", err
+	})
+}
+
 // whatIfGCPercent trades some speed for memory. A simulated copy of a large cluster takes hundreds
 // of megabytes, and by default the garbage collector lets the heap grow to twice that.
 const whatIfGCPercent = 35
 
-func (a *app) diagnose(opts diagnoseOptions, args []string) error {
+// diagnoseCluster diagnoses the znodes that read returns, along with the ZooKeeper servers that they
+// came from, if any.
+func (a *app) diagnoseCluster(opts diagnoseOptions, read func() (dump.Dump, string, error)) error {
 	props, err := a.parseLoadProps(opts.load.props)
 	if err != nil {
 		return err
@@ -101,18 +175,7 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 	terminal.ShowProgress(a.stderr, "Examining the cluster")
 	defer terminal.ClearProgress(a.stderr)
 	var source dump.Dump
-	if len(args) > 0 {
-		source, err = opts.load.read(args[0])
-	} else {
-		source, options.ZooKeeper, err = a.fetchCluster(opts)
-	}
-	if wrongFile, ok := errors.AsType[*dump.FileError](err); ok {
-		return errors.New(wrongFile.Text(opts.language))
-	}
-	if errors.Is(err, fs.ErrNotExist) && len(args) > 0 && strings.Contains(args[0], ":") {
-		return fmt.Errorf("%w; to read from a ZooKeeper server, pass --zk %s", err, args[0])
-	}
-	if err != nil {
+	if source, options.ZooKeeper, err = read(); err != nil {
 		return err
 	}
 	if len(opts.whatIf) > 0 {

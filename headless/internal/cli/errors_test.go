@@ -25,8 +25,9 @@ run bounce --ensemble 3 --zk localhost
 run -f script.txt --no-wait
 conform kakfa
 completion nosuch
-lessons extra
-run
+lessons
+explain server.log --json
+run --zk localhost
 run 10-bounce 03-election
 run 10-bounce -f script.txt
 run 10-bounce --load tree.txt

@@ -103,6 +103,13 @@ func rejectEmptyFlags(cmd *cobra.Command) (err error) {
 	return err
 }
 
+// hasOnlyFlags reports whether every flag on the command line is among the given ones.
+func hasOnlyFlags(cmd *cobra.Command, names ...string) bool {
+	only := true
+	cmd.Flags().Visit(func(flag *pflag.Flag) { only = only && slices.Contains(names, flag.Name) })
+	return only
+}
+
 // exactArgs requires one positional argument for each of the given names.
 func exactArgs(names ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {

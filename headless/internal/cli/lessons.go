@@ -8,31 +8,12 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/spf13/cobra"
-
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/lessons/load"
 )
 
-// This file implements the lessons command and looks up lessons for other commands.
-
-// lessonsCommand returns the command that lists the built-in lessons.
-func (a *app) lessonsCommand() *cobra.Command {
-	var language string
-	var asJSON bool
-	cmd := &cobra.Command{
-		Use:        "lessons",
-		SuggestFor: []string{"list", "ls"},
-		Short:      "List the built-in lessons",
-		Example: `  controllerscope lessons
-  controllerscope lessons --lang zh --json`,
-		Args: exactArgs(),
-		RunE: func(*cobra.Command, []string) error { return a.listLessons(language, asJSON) },
-	}
-	addLanguageFlag(cmd, &language)
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON array")
-	return cmd
-}
+// This file lists the built-in lessons and looks lessons up by name.
 
 // lessonSummary is one entry of the lesson list.
 type lessonSummary struct {
@@ -42,23 +23,28 @@ type lessonSummary struct {
 	Runs    []string `json:"runs"`
 }
 
-func (a *app) listLessons(language string, asJSON bool) error {
+func (r *runner) listLessons() error {
 	var summaries []lessonSummary
 	for _, name := range load.LessonIDs() {
 		l, err := load.BuiltInLesson(name)
 		if err != nil {
 			return err
 		}
-		summary := lessonSummary{ID: l.ID, Title: l.Texts[language].Title, Minutes: l.Minutes, Runs: runIDs(l)}
+		summary := lessonSummary{ID: l.ID, Title: l.Texts[r.language].Title, Minutes: l.Minutes, Runs: runIDs(l)}
 		summaries = append(summaries, summary)
 	}
-	if asJSON {
-		return a.printJSON(summaries)
+	if r.json {
+		return r.printJSON(summaries)
 	}
-	table := tabwriter.NewWriter(a.stdout, 0, 0, 2, ' ', 0)
+	catalog, err := locale.Load(r.language)
+	if err != nil {
+		return err
+	}
+	table := tabwriter.NewWriter(r.stdout, 0, 0, 2, ' ', 0)
 	for _, s := range summaries {
-		fmt.Fprintf(table, "%s\t%2d min\t%s\n", a.style.Cyan(s.ID), s.Minutes, s.Title)
+		fmt.Fprintf(table, "%s\t%2d min\t%s\n", r.style.Cyan(s.ID), s.Minutes, s.Title)
 	}
+	fmt.Fprintf(table, "\n%s\n", catalog.Format("terminal.play", "lesson", summaries[0].ID))
 	return withExitCode(exitEnvironment, table.Flush())
 }
 
@@ -94,6 +80,6 @@ func openLesson(name string) (*lesson.Lesson, error) {
 			suggestions = append(suggestions, candidate)
 		}
 	}
-	return nil, fmt.Errorf(`open lesson %q: no such lesson%s (see "controllerscope lessons")`,
+	return nil, fmt.Errorf(`open lesson %q: no such lesson%s ("controllerscope run" lists them)`,
 		name, didYouMean(suggestions))
 }

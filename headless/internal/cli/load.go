@@ -30,6 +30,11 @@ func (f *loadFlags) read(file string) (dump.Dump, error) {
 	if err != nil {
 		return dump.Dump{}, err
 	}
+	return f.redactedCluster(whole)
+}
+
+// redactedCluster applies --chroot and removes secrets.
+func (f *loadFlags) redactedCluster(whole dump.Dump) (dump.Dump, error) {
 	cluster, err := f.selectCluster(whole)
 	cluster.Redact()
 	return cluster, err

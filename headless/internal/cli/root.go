@@ -68,7 +68,7 @@ func (a *app) rootCommand() *cobra.Command {
 Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 3 a server, port or disk is unavailable, or a diagnosis cannot tell,
 130 interrupted.`,
-		Example: `  controllerscope lessons
+		Example: `  controllerscope run
   controllerscope run bounce
   controllerscope run bounce --zk localhost:2181
   controllerscope serve`,
@@ -93,10 +93,10 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 		}
 	}
 	addGroup("Learn and Teach:",
-		a.lessonsCommand(), a.runCommand(), a.serveCommand(), a.checkCommand(), a.courseCommand(), a.gradeCommand())
+		a.runCommand(), a.serveCommand(), a.checkCommand(), a.courseCommand(), a.gradeCommand())
 	addGroup("Run and Inspect Clusters:",
 		a.clusterCommand(), a.zookeeperCommand(), a.zkcliCommand(), a.dumpCommand(),
-		a.diagnoseCommand(), a.explainCommand(), a.cleanCommand())
+		a.diagnoseCommand(), a.cleanCommand())
 	root.AddCommand(a.diffCommand(), a.fuzzCommand(), a.conformCommand(), a.versionCommand(), a.runCodeCommand())
 	addHelp(root)
 	addCompletion(root)

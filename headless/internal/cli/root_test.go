@@ -60,14 +60,15 @@ func TestVersion(t *testing.T) {
 func TestLessonsAreListedAndCompleted(t *testing.T) {
 	t.Parallel()
 	var summaries []lessonSummary
-	require.NoError(t, json.Unmarshal([]byte(mustRun(t, "lessons", "--json")), &summaries))
-	table, completions := lines(mustRun(t, "lessons")), lines(mustRun(t, "__complete", "run", ""))
+	require.NoError(t, json.Unmarshal([]byte(mustRun(t, "run", "--json")), &summaries))
+	table, completions := lines(mustRun(t, "run")), lines(mustRun(t, "__complete", "run", ""))
 	require.Len(t, summaries, len(load.LessonIDs()))
 	for i, name := range load.LessonIDs() {
 		assert.Equal(t, name, summaries[i].ID)
 		assert.Regexp(t, "^"+name+".* "+regexp.QuoteMeta(summaries[i].Title)+"$", table[i])
 		assert.Contains(t, completions, name)
 	}
+	assert.Contains(t, table[len(table)-1], "controllerscope run "+load.LessonIDs()[0])
 	assert.Contains(t, mustRun(t, "completion", "zsh"), "#compdef controllerscope")
 }
 

@@ -54,12 +54,13 @@ type runner struct {
 func (a *app) runCommand() *cobra.Command {
 	r := &runner{app: a}
 	cmd := &cobra.Command{
-		Use:        "run {LESSON | -f SCRIPT | --load TREE | --trace FILE}",
-		SuggestFor: []string{"play"},
-		Short:      "Step through a lesson, or run a script, on the emulator or real ZooKeeper",
-		Long: `Step through a lesson, run a script, or print a recorded trace.
+		Use:        "run [LESSON | -f SCRIPT | --load TREE | --trace FILE]",
+		SuggestFor: []string{"play", "lessons", "list", "ls"},
+		Short:      "List or play the lessons, or run a script, on the emulator or real ZooKeeper",
+		Long: `Step through a lesson, run a script, or print a recorded trace. Without
+arguments, list the built-in lessons (as an array, with --json).
 
-LESSON is a name or number from "controllerscope lessons", or a lesson directory.
+LESSON is a name or number from that list, or a lesson directory.
 On a terminal, it plays one step for each Enter. With --zk or --ensemble, a real
 ZooKeeper is at that step while the lesson waits, so you can look at its znodes
 with zkCli. They are under the chroot, /controllerscope by default, and are
@@ -75,7 +76,8 @@ repository lists all events and state paths.
 
 A lesson may have several runs. --record, --upto and --why use only the first,
 or the one selected with --only, and never wait.`,
-		Example: `  controllerscope run bounce
+		Example: `  controllerscope run
+  controllerscope run bounce
   controllerscope run 3 -v --lang zh
 
   # Step through a lesson on your own ZooKeeper
@@ -96,6 +98,9 @@ or the one selected with --only, and never wait.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if r.treeFile != "" && len(r.load.props) > 0 { // --props A=1 B=2
 				r.load.props, args = append(r.load.props, args...), nil
+			}
+			if len(args) == 0 && hasOnlyFlags(cmd, "json", "lang") {
+				return r.listLessons()
 			}
 			if err := r.checkCombination(cmd, args); err != nil {
 				return err

@@ -43,7 +43,7 @@ type reader struct {
 }
 
 var (
-	promptPattern = regexp.MustCompile(`(q: quit|and exit) $`)
+	promptPattern = regexp.MustCompile(`(q: quit|and exit) $|Ctrl\+D\.\n$`)
 	rootPattern   = regexp.MustCompile(`/run-\d{10}`)
 	titlePattern  = regexp.MustCompile(`(?m)^\d+/\d+  (.*)$`)
 )
@@ -69,8 +69,10 @@ func (r *reader) press(keys string) string {
 	_, err := r.pty.WriteString(keys)
 	require.NoError(r.t, err)
 	for r.screen = ""; !r.ended && !promptPattern.MatchString(r.screen[max(0, len(r.screen)-10):]); {
-		text, err := r.output.ReadString(' ')
-		r.screen, r.ended = r.screen+strings.ReplaceAll(text, "\r", ""), err != nil
+		char, _, err := r.output.ReadRune()
+		if r.ended = err != nil; !r.ended && char != '\r' {
+			r.screen += string(char)
+		}
 	}
 	if root := rootPattern.FindString(r.screen); root != "" {
 		r.root = root

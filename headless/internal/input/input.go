@@ -27,7 +27,8 @@ func Decompress(data []byte) ([]byte, error) {
 	return data, nil
 }
 
-// NewReader is like [Decompress] for a stream. Its errors start with name.
+// NewReader is like [Decompress] for a stream. Its errors start with name, and every later read
+// repeats them.
 func NewReader(name string, source io.Reader) io.Reader {
 	return &reader{name: name, source: bufio.NewReader(source)}
 }
@@ -39,19 +40,20 @@ type reader struct {
 	name     string
 	source   *bufio.Reader
 	contents io.Reader // nil until the first read
+	err      error
 }
 
 func (r *reader) Read(p []byte) (n int, err error) {
-	if r.contents == nil {
-		r.contents, err = open(r.source)
+	if r.contents == nil && r.err == nil {
+		r.contents, r.err = open(r.source)
 	}
-	if err == nil {
-		n, err = r.contents.Read(p)
+	if r.err == nil {
+		n, r.err = r.contents.Read(p)
 	}
-	if err != nil && err != io.EOF {
-		err = fmt.Errorf("%s: %w", r.name, err)
+	if r.err != nil && r.err != io.EOF {
+		return n, fmt.Errorf("%s: %w", r.name, r.err)
 	}
-	return n, err
+	return n, r.err
 }
 
 // open decompresses gzip, and rejects other archives.

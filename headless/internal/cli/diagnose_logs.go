@@ -5,74 +5,40 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-	"golang.org/x/term"
-
+	"controllerscope/core/dump"
 	"controllerscope/core/kafkalog"
 	"controllerscope/core/locale"
-	"controllerscope/headless/internal/input"
 	"controllerscope/headless/internal/terminal"
 )
 
-// This file implements the explain command, which summarizes the logs of a real cluster.
+// This file summarizes the logs of a real cluster for the diagnose command.
 
-func (a *app) explainCommand() *cobra.Command {
-	var language string
-	var asJSON bool
-	cmd := &cobra.Command{
-		Use:   "explain [LOG...]",
-		Short: "Explain the messages in a real cluster's logs",
-		Long: `Group the lines of controller.log, state-change.log and server.log by message,
-with possible data loss first. Say what the worst messages mean and what to check,
-and give the rest a line each (--json explains all). Warnings and errors that are
-not recognized are listed too.
-
-Logs may be text or one JSON object per line, and may be gzipped. With
-no LOG, or for "-", the command reads standard input. Ctrl+C summarizes what has
-been read. The exit code is 0 if everything could be read, whatever the logs say.`,
-		Example: `  controllerscope explain controller.log* state-change.log*
-  kubectl logs kafka-0 | controllerscope explain`,
-		RunE: func(cmd *cobra.Command, files []string) error {
-			if len(files) == 0 {
-				if term.IsTerminal(int(os.Stdin.Fd())) {
-					return usageErrorf(cmd, `missing LOG (to paste lines, use "-" and end with Ctrl+D)`)
-				}
-				files = []string{"-"}
-			}
-			return a.explain(cmd.Context(), files, language, asJSON)
-		},
-	}
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object, which omits empty lists")
-	addLanguageFlag(cmd, &language)
-	return cmd
-}
-
-func (a *app) explain(ctx context.Context, files []string, language string, asJSON bool) error {
-	catalog, err := locale.Load(language)
+// diagnoseLogs prints the summary of some files, which end early if ctx does.
+func (a *app) diagnoseLogs(ctx context.Context, opts diagnoseOptions, files []sampledFile) error {
+	catalog, err := locale.Load(opts.language)
 	if err != nil {
 		return err
 	}
 	logs := make([]io.Reader, len(files))
-	for i, name := range files {
-		file, err := openLog(name)
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		logs[i] = file
-	}
-	ctx, stop := withInterrupt(ctx) // only now, because opening a named pipe can block
-	defer stop()
-	for i, name := range files {
-		logs[i] = input.NewReader(scriptName(name), untilDone(ctx, logs[i]))
+	for i, file := range files {
+		logs[i] = file.contents
 	}
 	// A damaged archive is reported after the summary, so that the rest of the logs is not lost.
-	summary, readErr := kafkalog.Load().Explain(language, logs...)
-	if !asJSON {
+	summary, readErr := kafkalog.Load().Explain(opts.language, logs...)
+	if !summary.HasMessages && ctx.Err() == nil {
+		// The file may be what a failed dump has left behind, which must not pass for a quiet log.
+		switch {
+		case readErr != nil:
+			return readErr
+		case summary.Lines == 0:
+			return &dump.FileError{File: files[0].name, Kind: dump.Empty}
+		}
+		return &dump.FileError{File: files[0].name, Kind: dump.NeitherDumpNorLog}
+	}
+	if !opts.json {
 		fmt.Fprintln(a.stdout, strings.Join(logLayout{catalog, a.style}.summary(summary), "\n"))
 	} else if err := a.printJSON(summary); err != nil {
 		return err
@@ -84,28 +50,6 @@ func (a *app) explain(ctx context.Context, files []string, language string, asJS
 		return fmt.Errorf("the summary is incomplete: %s", strings.ReplaceAll(readErr.Error(), "\n", "; "))
 	}
 	return nil
-}
-
-// untilDone returns a reader that ends when ctx does, even while a read of source is blocked.
-func untilDone(ctx context.Context, source io.Reader) io.Reader {
-	reader, writer := io.Pipe()
-	context.AfterFunc(ctx, func() { writer.Close() })
-	go func() {
-		_, err := io.Copy(writer, source)
-		writer.CloseWithError(err)
-	}()
-	return reader
-}
-
-func openLog(name string) (io.ReadCloser, error) {
-	if name == "-" {
-		return io.NopCloser(os.Stdin), nil
-	}
-	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return nil, fmt.Errorf("%s is a directory (name its files, as in %s/*.log*)",
-			name, strings.TrimSuffix(name, "/"))
-	}
-	return os.Open(name)
 }
 
 // logLayout formats a summary of logs for a terminal.

@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"strings"
+
+	"golang.org/x/term"
+
+	"controllerscope/core/dump"
+	"controllerscope/headless/internal/input"
+)
+
+// This file opens the files of the diagnose command. Any of them may be a pipe, which can be read
+// only once and may never end.
+
+// sampledFile is an open file whose start has been read, to tell a dump from a log.
+type sampledFile struct {
+	name     string // for messages
+	sample   string
+	contents io.Reader // decompressed, including the sample
+}
+
+// openFile opens a file, or standard input for "-".
+func (a *app) openFile(name string) (io.ReadCloser, error) {
+	if name == "-" {
+		if stdinIsTerminal() {
+			fmt.Fprintln(a.stderr, "Paste a dump or log lines, and end with Ctrl+D.")
+		}
+		return io.NopCloser(os.Stdin), nil
+	}
+	if info, err := os.Stat(name); err == nil && info.IsDir() {
+		return nil, fmt.Errorf("%s is a directory (name its files, as in %s/*.log*)",
+			name, strings.TrimSuffix(name, "/"))
+	}
+	file, err := os.Open(name)
+	if errors.Is(err, fs.ErrNotExist) && strings.Contains(name, ":") {
+		return nil, fmt.Errorf("%w; to read from a ZooKeeper server, pass --zk %s", err, name)
+	}
+	return file, err
+}
+
+func stdinIsTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
+
+// sampleFile reads the start of an open file. The file ends early if ctx does.
+func sampleFile(ctx context.Context, name string, file io.Reader) sampledFile {
+	contents := input.NewReader(scriptName(name), untilDone(ctx, file))
+	sample, _ := io.ReadAll(io.LimitReader(contents, dump.SampleBytes)) // the next read repeats an error
+	if name == "-" {
+		name = scriptName(name)
+	}
+	return sampledFile{name, string(sample), io.MultiReader(strings.NewReader(string(sample)), contents)}
+}
+
+// untilDone returns a reader that ends when ctx does, even while a read of source is blocked.
+func untilDone(ctx context.Context, source io.Reader) io.Reader {
+	reader, writer := io.Pipe()
+	context.AfterFunc(ctx, func() { writer.Close() })
+	go func() {
+		_, err := io.Copy(writer, source)
+		writer.CloseWithError(err)
+	}()
+	return reader
+}
+
+// parseDump reads the rest of the file as a dump.
+func (f sampledFile) parseDump() (dump.Dump, error) {
+	var text strings.Builder
+	_, readErr := io.Copy(&text, f.contents)
+	whole, err := dump.Parse(f.name, text.String())
+	return whole, cmp.Or(err, readErr) // the parser says more about a truncated archive
+}
