@@ -12,14 +12,6 @@ import (
 	"controllerscope/core/kafka/state"
 )
 
-// Restates BrokerEpochIntegrationTest.testReplicaManagerBrokerEpochMatchesWithZk.
-func TestBrokerEpochIsRegistrationCzxid(t *testing.T) {
-	startCluster(t, 2).run(`
-		expect broker[0].epoch = zk[/brokers/ids/0].czxid
-		expect broker[1].epoch = zk[/brokers/ids/1].czxid
-		expect broker[0].epoch != broker[1].epoch`)
-}
-
 // Restates BrokerEpochIntegrationTest.testControlRequestWithCorrectBrokerEpoch. The test poses as
 // controller 2.
 func TestControlRequestsWithCurrentBrokerEpochAreAccepted(t *testing.T) {
@@ -63,21 +55,4 @@ func TestControlRequestsWithCurrentBrokerEpochAreAccepted(t *testing.T) {
 		Partitions: []request.StopReplicaPartition{{TopicPartition: tp, LeaderEpoch: 2, Delete: true}},
 	})
 	c.run("expect not exists(broker[1].replica[new-topic-0])")
-}
-
-// Updating a registration changes its mzxid, which the controller must not mistake for a restart.
-func TestBrokerEpochSurvivesListenerChange(t *testing.T) {
-	startScript(t, `
-		broker start 0
-		until idle
-		broker start 1
-		until idle
-		topic create orders [1,0]
-		until idle
-		broker set-listener 1 newhost:9093
-		until idle
-		broker start 2
-		until idle
-		expect zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
-		expect context[0].liveBrokerEpochs[1] = broker[1].epoch`)
 }

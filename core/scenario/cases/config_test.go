@@ -10,19 +10,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
-	"controllerscope/core/kafka/request"
 )
-
-// Restates DynamicConfigChangeTest.testConfigChange.
-func TestTopicConfigChangeReachesBroker(t *testing.T) {
-	startCluster(t, 1).run(`
-		topic create test [0] config flush.messages=100000
-		until idle
-		expect zk[/config/topics/test].data.config[flush.messages] = 100000
-		config set topics/test flush.messages=200000
-		until idle
-		expect config[0].topics.test[flush.messages] = 200000`)
-}
 
 // checkQuotaChange sets and then deletes the byte rate quotas of entity, and checks the limits that
 // apply to the given user and client ID.
@@ -110,62 +98,6 @@ func TestThrottledReplicasWildcard(t *testing.T) {
 	require.True(t, got.All)
 }
 
-// requireQuotaRejected checks that a quota is rejected and not stored. Kafka's tests call
-// AdminZkClient directly; through the API, each of these errors is INVALID_REQUEST.
-func requireQuotaRejected(t *testing.T, entityType, configType, name, key string, value float64) {
-	c := startCluster(t, 1)
-	response := callController[request.EntityResponse](c, request.AlterClientQuotas{Entries: []request.AlterQuotas{
-		{
-			Entity: []request.QuotaEntity{{Type: entityType, Name: name}},
-			Ops:    []request.QuotaOp{{Key: key, Value: value}},
-		}}})
-	require.Len(t, response.Entities, 1)
-	require.Equal(t, kafka.INVALID_REQUEST, response.Entities[0].Error)
-	require.NotEmpty(t, response.Entities[0].Message)
-	c.run("expect not exists(zk[/config/" + configType + "/" + name + "])")
-}
-
-// Restates DynamicConfigChangeTest.testIpHandlerUnresolvableAddress.
-func TestQuotaForUnresolvableHostIsRejected(t *testing.T) {
-	requireQuotaRejected(t, "ip", "ips", "illegal-hostname", "connection_creation_rate", 2)
-}
-
-// Restates DynamicConfigTest.shouldFailWhenChangingClientIdUnknownConfig.
-func TestUnknownClientQuotaIsRejected(t *testing.T) {
-	requireQuotaRejected(t, "client-id", "clients", "ClientId", "some.config.that.does.not.exist", 1)
-}
-
-// Restates DynamicConfigTest.shouldFailWhenChangingUserUnknownConfig.
-func TestUnknownUserQuotaIsRejected(t *testing.T) {
-	requireQuotaRejected(t, "user", "users", "UserId", "some.config.that.does.not.exist", 1)
-}
-
-// Restates DynamicConfigTest.shouldFailLeaderConfigsWithInvalidValues.
-func TestNegativeThrottleRateIsRejected(t *testing.T) {
-	c := startCluster(t, 1)
-	out := c.Simulation().SendToBroker(0, request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{
-		{
-			Type: "brokers",
-			Name: "0",
-			Ops:  []request.ConfigOp{{Key: "leader.replication.throttled.rate", Value: "-100"}},
-		}}}, "brokers/0")
-	c.run("until idle\nexpect not exists(zk[/config/brokers/0])")
-	require.True(t, out.Done)
-	response := out.Response.(request.EntityResponse)
-	require.NotEqual(t, kafka.NONE, response.Entities[0].Error)
-	require.Contains(t, response.Entities[0].Message, "Value must be at least 0")
-}
-
-// Restates DynamicConfigTest.shouldFailIpConfigsWithInvalidValues.
-func TestNegativeConnectionRateIsRejected(t *testing.T) {
-	requireQuotaRejected(t, "ip", "ips", "1.2.3.4", "connection_creation_rate", -1)
-}
-
-// Restates DynamicConfigTest.shouldFailIpConfigsWithInvalidIpv4Entity.
-func TestQuotaForMalformedIPIsRejected(t *testing.T) {
-	requireQuotaRejected(t, "ip", "ips", "1,1.1.1", "connection_creation_rate", 2)
-}
-
 // Restates AdminZkClientTest.shouldPropagateDynamicBrokerConfigs.
 func TestThrottleRatesReachEveryBroker(t *testing.T) {
 	c := startCluster(t, 3)
@@ -214,41 +146,4 @@ func TestClientQuotasAreLoadedAtStartup(t *testing.T) {
 		require.Equal(t, want, n)
 		require.Equal(t, "clients/my-client", entity)
 	}
-}
-
-// Restates DynamicConfigChangeTest.testConfigChangeOnNonExistingTopic.
-func TestConfigChangeForUnknownTopicIsRejected(t *testing.T) {
-	c := startCluster(t, 1)
-	response := callController[request.EntityResponse](c,
-		request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{
-			{Type: "topics", Name: "none", Ops: []request.ConfigOp{{Key: "flush.messages", Value: "10000"}}}}})
-	require.Len(t, response.Entities, 1)
-	require.Equal(t, kafka.UNKNOWN_TOPIC_OR_PARTITION, response.Entities[0].Error)
-	c.run("expect not exists(zk[/config/topics/none])")
-}
-
-// A broker keeps a topic's config only while it has a log of the topic, so a missed notification
-// affects only existing logs. The recording purge-missed-by-paused-broker shows the same on Kafka.
-func TestTopicConfigFollowsLocalLogs(t *testing.T) {
-	startCluster(t, 2).run(`
-		topic create hosted [1] config retention.ms=3000
-		topic create elsewhere [0]
-		until idle
-		config set topics/elsewhere retention.ms=3000
-		until idle
-		expect config[1].topics.hosted[retention.ms] = 3000
-		expect not exists(config[1].topics.elsewhere)
-
-		skew 0 +20m
-		hold client.1
-		config set topics/hosted retention.ms=7000
-		config set topics/elsewhere retention.ms=7000
-		until idle
-		release client.1
-		until idle
-		reassign elsewhere-0 [1]
-		until idle
-		expect config[1].topics.hosted[retention.ms] = 3000
-		expect config[1].topics.elsewhere[retention.ms] = 7000
-		expect not exists(config[0].topics.elsewhere)`)
 }

@@ -5,8 +5,19 @@
 // copyright The Apache Software Foundation, Apache License 2.0) as a script, and name the original
 // in their comment. Restated tests that do not need a cluster are in the packages they exercise.
 //
-// The incident tests replay situations reported in Kafka's JIRA. Each file in testdata lists the
-// steps of one incident with the znode writes, requests and state changes expected from them.
+// The incident tests replay situations reported in Kafka's JIRA. Each YAML file in testdata lists
+// the steps of one incident with the znode writes, requests and state changes expected from them.
+//
+// # Scripts and Go tests
+//
+// A case that the script language can express is a text file in a folder of testdata, which starts
+// with a comment that says what it shows and where it comes from. TestScripts finds these files, and
+// the command line narrates them:
+//
+//	controllerscope run -f core/scenario/cases/testdata/controller/first-broker.txt
+//
+// A case is written in Go if it sends a request that no command can, inspects a whole response,
+// counts events, loops over many variants, or tolerates a violation that Kafka 2.8.2 also has.
 //
 // # Not modeled
 //

@@ -64,25 +64,6 @@ func firstError(r request.Response) string {
 	return ""
 }
 
-func requireElectionFailsWithoutBrokers(t *testing.T, unclean bool) {
-	c := startScript(t, "cluster brokers=0,1,2")
-	out := c.Simulation().SendToController(request.ElectLeaders{Unclean: unclean}, "all")
-	c.run("until idle")
-	require.True(t, out.Done)
-	require.Nil(t, out.Response)
-	require.NotEmpty(t, out.Error)
-}
-
-// Restates PreferredReplicaLeaderElectionCommandTest.testInvalidBrokerGiven.
-func TestPreferredElectionFailsWithoutBrokers(t *testing.T) {
-	requireElectionFailsWithoutBrokers(t, false)
-}
-
-// Restates LeaderElectionCommandTest.testInvalidBroker.
-func TestUncleanElectionFailsWithoutBrokers(t *testing.T) {
-	requireElectionFailsWithoutBrokers(t, true)
-}
-
 // Restates PreferredReplicaLeaderElectionCommandTest.testNoPartitionsGiven. The response omits
 // partitions that need no election.
 func TestPreferredElectionOfAllPartitions(t *testing.T) {
@@ -91,29 +72,6 @@ func TestPreferredElectionOfAllPartitions(t *testing.T) {
 	response := callController[request.PartitionResponse](c, request.ElectLeaders{})
 	require.Equal(t, []request.PartitionResult{{TopicPartition: firstPartition("test")[0]}}, response.Partitions)
 	c.run(expectBroker1Leads)
-}
-
-// Restates PreferredReplicaLeaderElectionCommandTest.testSingletonPartitionGiven.
-func TestPreferredElectionOfOnePartition(t *testing.T) {
-	clusterWithDemotedLeader(t).run("elect preferred test-0\nuntil idle\n" + expectBroker1Leads)
-}
-
-// requireUnknownPartition requests an election in a topic that does not exist and checks the error.
-func requireUnknownPartition(t *testing.T, topic string) {
-	c := startCluster(t, 3)
-	response := callController[request.PartitionResponse](c, request.ElectLeaders{Partitions: firstPartition(topic)})
-	require.Len(t, response.Partitions, 1)
-	require.Equal(t, kafka.UNKNOWN_TOPIC_OR_PARTITION, response.Partitions[0].Error)
-}
-
-// Restates PreferredReplicaLeaderElectionCommandTest.testTopicDoesNotExist.
-func TestElectionOfUnknownPartition(t *testing.T) {
-	requireUnknownPartition(t, "does.not.exist")
-}
-
-// Restates LeaderElectionCommandTest.testTopicDoesNotExist.
-func TestElectionOfUnknownTopic(t *testing.T) {
-	requireUnknownPartition(t, "unknown-topic-name")
 }
 
 // Restates PreferredReplicaLeaderElectionCommandTest.testAuthzFailure.
@@ -133,43 +91,6 @@ func TestElectionRequiresAlterPermission(t *testing.T) {
 		expect zk[/brokers/topics/test].version = 0`)
 	listed := callController[request.ListPartitionReassignmentsResponse](c, request.ListPartitionReassignments{})
 	require.Equal(t, kafka.NONE, listed.Error, "DESCRIBE is not denied")
-}
-
-// clusterWithOfflinePartition returns a cluster in which the only live replica of unclean-topic-0,
-// on broker 2, is not in the ISR.
-func clusterWithOfflinePartition(t *testing.T) *testCluster {
-	c := startCluster(t, 3, "controlled.shutdown.max.retries=1")
-	c.run(`
-		topic create unclean-topic [1,2]
-		until idle
-		broker stop 2
-		until idle
-		expect zk[/brokers/topics/unclean-topic/partitions/0/state].data.isr = [1]
-		broker stop 1
-		until idle
-		expect zk[/brokers/topics/unclean-topic/partitions/0/state].data.leader = -1
-		broker start 2
-		until idle
-		expect zk[/brokers/topics/unclean-topic/partitions/0/state].data.leader = -1`)
-	return c
-}
-
-const expectBroker2Leads = "\nuntil idle\nexpect zk[/brokers/topics/unclean-topic/partitions/0/state].data.leader = 2"
-
-// Restates LeaderElectionCommandTest.testAllTopicPartition.
-func TestUncleanElectionOfAllPartitions(t *testing.T) {
-	clusterWithOfflinePartition(t).run("elect unclean *" + expectBroker2Leads)
-}
-
-// Restates LeaderElectionCommandTest.testTopicPartition.
-func TestUncleanElectionOfOnePartition(t *testing.T) {
-	clusterWithOfflinePartition(t).run("elect unclean unclean-topic-0" + expectBroker2Leads)
-}
-
-// Restates LeaderElectionCommandTest.testPathToJsonFile.
-func TestUncleanElectionOfPartitionList(t *testing.T) {
-	c := clusterWithOfflinePartition(t)
-	c.run("topic create other [0]\nuntil idle\nelect unclean unclean-topic-0 other-0" + expectBroker2Leads)
 }
 
 // Restates LeaderElectionCommandTest.testTopicWithoutPartition.

@@ -8,9 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/zkdata"
 )
 
 // replayWithFix runs the first n steps of an incident with a fix enabled, without checking their
@@ -52,37 +49,6 @@ func TestMetadataNewOfflineFix(t *testing.T) {
 	require.ElementsMatch(t, []string{"UpdateMetadata from 4 (epoch 1) to 2, live brokers [2, 4]: no partitions",
 		"UpdateMetadata from 4 (epoch 1) to 4, live brokers [2, 4]: no partitions"},
 		formatRequests(r.Trace().Events[r.seen:]))
-}
-
-// The controller is fenced while removing broker 3 from an ISR, which leaves its request batch
-// nonempty. After reelection, it can shrink the ISR only if the fix is on.
-func TestClearBatchOnResignFix(t *testing.T) {
-	const script = `cluster brokers=1,2,3 auto.leader.rebalance.enable=false
-%s
-broker start 1
-until idle
-broker start 2
-until idle
-broker start 3
-until idle
-topic create t [1,3] [2,3]
-until idle
-zk set /controller_epoch 7
-broker kill 3
-until idle
-hold 2.controller
-zk delete /controller
-until controller[1].isActive
-release 2.controller
-until idle`
-	for fix, isr := range map[string]string{"off": "[1, 3]", "on": "[1]"} {
-		c := startScript(t, fmt.Sprintf(script, "fix.clear-batch-on-resign "+fix))
-		data, _ := c.znode("/brokers/topics/t/partitions/0/state")
-		l, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), 0)
-		require.NoError(t, err)
-		require.True(t, ok)
-		require.Equal(t, isr, formatBrokers(l.ISR), fix)
-	}
 }
 
 // Broker 3 leads t-0 while it is still being added. The fix rejects only the requests that would

@@ -5,7 +5,6 @@
 package cases
 
 import (
-	"embed"
 	"fmt"
 	"strconv"
 	"strings"
@@ -20,9 +19,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 )
-
-//go:embed testdata/*.yaml
-var incidentFiles embed.FS
 
 // incident holds the executable parts of a file in testdata. Its other keys are documentation.
 type incident struct {
@@ -54,7 +50,7 @@ func replayIncident(t *testing.T, id string, allowedViolations ...string) *incid
 }
 
 func readIncident(t *testing.T, id string) (spec incident) {
-	data, err := incidentFiles.ReadFile("testdata/" + id + ".yaml")
+	data, err := testdata.ReadFile("testdata/" + id + ".yaml")
 	require.NoError(t, err)
 	require.NoError(t, yaml.UnmarshalWithOptions(data, &spec, yaml.UseOrderedMap()), id)
 	return spec

@@ -27,25 +27,6 @@ func (c *testCluster) requireCounts(producer, want string) {
 		path.Lost().Get(c.Doc()), path.Duplicated().Get(c.Doc())))
 }
 
-func TestLeaderCrashLosesUnreplicatedRecordsOnlyWithAcks1(t *testing.T) {
-	for acks, want := range map[string]string{
-		"1":   "acknowledged=6 failed=0 lost=3 duplicated=0",
-		"all": "acknowledged=6 failed=0 lost=0 duplicated=0",
-	} {
-		c := writingCluster(t, "")
-		c.run("producer start p t-0 acks=" + acks + `
-			clock +2500ms
-			lag 2 t-0
-			lag 3 t-0
-			clock +3s
-			producer stop p
-			broker crash 1
-			catch-up 3
-			until idle`)
-		c.requireCounts("p", want)
-	}
-}
-
 func TestIsolatedLeaderKeepsAcknowledging(t *testing.T) {
 	c := writingCluster(t, "")
 	c.run(`
@@ -101,21 +82,6 @@ func TestShrinkingBelowMinISRAfterAppendCausesADuplicate(t *testing.T) {
 	c.requireCounts("p", "acknowledged=1 failed=0 lost=0 duplicated=1")
 }
 
-func TestRecordsOfOfflinePartitionAreOnlyUnavailable(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		broker kill 2
-		broker kill 3
-		until idle
-		produce t-0 8 acks=all
-		until idle
-		broker power-loss 1 3
-		until idle`)
-	c.requireCounts("produce", "acknowledged=8 failed=0 lost=3 duplicated=0")
-	c.run("broker wipe 1")
-	c.requireCounts("produce", "acknowledged=8 failed=0 lost=8 duplicated=0")
-}
-
 // This is the problem behind KIP-966.
 func TestLastReplicaStandingTruncatesTheOthers(t *testing.T) {
 	c := writingCluster(t, "")
@@ -161,70 +127,6 @@ func TestLossIsFoundAlthoughLogsHaveTheSameLength(t *testing.T) {
 	require.Equal(t, 1, c.countEvents("event.name = RecordsRestored"))
 }
 
-func TestAcks0CountsARejectedWriteAsLost(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		never producer[p].lost > 0
-		producer start p t-0 acks=0
-		produce t-0 2 acks=0 broker=2
-		produce t-0 4 broker=2
-		clock +2500ms`)
-	c.requireCounts("p", "acknowledged=3 failed=0 lost=0 duplicated=0")
-	c.requireCounts("produce", "acknowledged=2 failed=4 lost=2 duplicated=0")
-}
-
-func TestControlledShutdownCostsNoRecords(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		never producer[p].lost > 0 or producer[p].failed > 0 or producer[p].pending > 20
-		producer start p t-0 acks=all every=10ms
-		clock +1s
-		broker stop 1
-		until idle
-		expect producer[p].leader = 2`)
-}
-
-func TestUnknownPartitionBlocksTheApplication(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		producer start p t-7
-		until producer[p].failed = 2
-		expect event.args.timeout = max.block.ms and event.args.waitedMs = 60000 and producer[p].pending = 0`)
-}
-
-func TestProducerCreatesItsTopic(t *testing.T) {
-	writingCluster(t, "").run("producer start p new-0\nuntil producer[p].acknowledged = 3")
-}
-
-func TestCutLinkAlsoBlocksLaterConnections(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		net cut 3 2
-		broker kill 1
-		until idle
-		produce t-0 3
-		until idle
-		expect broker[2].log[t-0] = 3 and broker[3].log[t-0] = 0
-		clock +1m
-		expect broker[2].replica[t-0].isr = [2]
-		net heal 2 3
-		until idle
-		expect broker[3].log[t-0] = 3 and broker[2].replica[t-0].isr = [2,3]`)
-}
-
-func TestIsolationOutlastsARestart(t *testing.T) {
-	c := writingCluster(t, "")
-	c.run(`
-		broker isolate 3
-		broker kill 3
-		broker start 3
-		clock +10s
-		expect not zk[/brokers/ids/3]
-		broker reconnect 3
-		until idle
-		expect broker[1].replica[t-0].isr = [1,2,3]`)
-}
-
 func TestProducersDoNotKeepTheClusterBusy(t *testing.T) {
 	c := writingCluster(t, "")
 	for _, name := range []string{"a", "b", "c"} {
@@ -244,52 +146,6 @@ func TestRetryLoopsDoNotKeepAProducerBusy(t *testing.T) {
 			until idle`)
 		require.Less(t, c.Simulation().Now(), int64(60_000), fault)
 	}
-}
-
-func TestFormerLeaderWithAnEmptyEpochKeepsWhatItFetches(t *testing.T) {
-	c := writingCluster(t, "config unclean.leader.election.enable=true")
-	c.run(`
-		never event.name = LogTruncated
-		broker kill 2
-		broker kill 3
-		until idle
-		produce t-0 5
-		until idle
-		broker kill 1
-		broker start 2
-		until idle
-		broker kill 2
-		broker start 1
-		until idle
-		broker start 2
-		until idle
-		expect broker[2].log[t-0] = 5`)
-}
-
-func TestDeliveryTimeoutStartsWhenSendReturns(t *testing.T) {
-	writingCluster(t, "").run(`
-		producer start p t-1 request.timeout.ms=5000 delivery.timeout.ms=5000
-		clock +10s
-		topic add-partitions t [1,2,3]
-		until producer[p].acknowledged > 0
-		expect producer[p].failed = 0`)
-}
-
-func TestDeliveringATimerEarlyDelaysNoLaterRequest(t *testing.T) {
-	startScript(t, `
-		cluster brokers=0,1
-		broker start 0
-		until idle
-		topic create t0 [0,1]
-		until idle
-		delay timer.0.auto-leader-rebalance-task#5 45ms
-		broker start 1
-		config set topics/t0 min.insync.replicas=2
-		clock +18s
-		deliver timer.0.auto-leader-rebalance-task#8
-		produce t0-0
-		clock +10ms
-		expect producer[produce].acknowledged = 1`)
 }
 
 // On real Kafka 2.8.2, such an ISR stayed the same for six times the lag limit (KAFKA-9672).

@@ -81,45 +81,6 @@ func (c *testCluster) requireThrottles(rate int) {
 	}
 }
 
-// Restates ReassignPartitionsIntegrationTest.testReassignment.
-func TestReassignmentViaAPI(t *testing.T) {
-	c := reassignmentCluster(t)
-	c.requireReplicas("foo", 0, 0, 1, 2)
-	c.requireReplicas("bar", 0, 3, 2, 1)
-	require.Empty(t, c.listReassignments())
-	c.run(`
-		never exists(zk[/admin/reassign_partitions])
-		never zk[/config/brokers/0]
-		reassign foo-0 [0,1,3] bar-0 [3,2,0]
-		until idle`)
-	c.requireReplicas("foo", 0, 0, 1, 3)
-	c.requireReplicas("bar", 0, 3, 2, 0)
-	require.Empty(t, c.listReassignments())
-	c.requireThrottles(0)
-	c.run(`
-		expect zk[/brokers/topics/foo/partitions/0/state].data.leader_epoch = 3
-		expect zk[/brokers/topics/foo/partitions/0/state].data.leader = 0
-		expect zk[/brokers/topics/bar/partitions/0/state].data.leader_epoch = 3
-		expect zk[/brokers/topics/bar/partitions/0/state].data.leader = 3`)
-}
-
-// Restates ReassignPartitionsIntegrationTest.testLegacyReassignment. Each partition is removed from
-// the znode as it completes.
-func TestReassignmentViaZnode(t *testing.T) {
-	c := reassignmentCluster(t)
-	c.run(`
-		zk create /admin/reassign_partitions {"version":1,"partitions":[` +
-		`{"topic":"foo","partition":0,"replicas":[0,1,3]},` +
-		`{"topic":"bar","partition":0,"replicas":[3,2,0]}]}
-		until zk[/admin/reassign_partitions].version = 1
-		expect count(zk[/admin/reassign_partitions].data.partitions) = 1
-		until idle
-		expect not exists(zk[/admin/reassign_partitions])`)
-	c.requireReplicas("foo", 0, 0, 1, 3)
-	c.requireReplicas("bar", 0, 3, 2, 0)
-	require.Empty(t, c.listReassignments())
-}
-
 // startStalledReassignments starts moving foo-0 and baz-2 to broker 3 and keeps that broker from
 // catching up.
 func startStalledReassignments(c *testCluster) {
@@ -253,22 +214,4 @@ func TestEditedAssignmentLeavesNonReplicaInISR(t *testing.T) {
 		zk set /brokers/topics/t {"partitions":{"0":[0]}}
 		until idle`)
 	require.Equal(t, 1, c.countEvents("event.violations contains isr-in-assignment"))
-}
-
-// A leader that is shutting down is replaced, although it is one of the target replicas.
-func TestReassignmentReplacesLeaderThatIsNotOnline(t *testing.T) {
-	startScript(t, `
-		cluster brokers=0,1,2 auto.leader.rebalance.enable=false
-		broker start 0
-		until idle
-		broker start 1
-		broker start 2
-		until idle
-		topic create orders [1]
-		until idle
-		request shutdown 1
-		until idle
-		reassign orders-0 [1,2]
-		until idle
-		expect zk[/brokers/topics/orders/partitions/0/state].data.leader = 2`)
 }

@@ -1,4 +1,4 @@
-// This file tests the validation and replica placement of new topics.
+// This file tests the replica placement of new topics.
 
 package cases
 
@@ -12,62 +12,6 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 )
-
-func createTopicRequest(name string, assignment ...[]kafka.BrokerID) request.CreateTopics {
-	return request.CreateTopics{Topics: []request.NewTopic{{Name: name, Assignment: assignment}}}
-}
-
-// Restates AdminZkClientTest.testManualReplicaAssignment. The cases with gaps in the partition
-// numbers are omitted because request.NewTopic cannot express them.
-func TestManualAssignmentIsValidated(t *testing.T) {
-	c := startCluster(t, 5)
-	c.run("never exists(zk[/brokers/topics/test])")
-	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
-		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 0})))
-	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
-		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 1}, []kafka.BrokerID{0})))
-	c = startCluster(t, 5)
-	require.Equal(t, kafka.NONE,
-		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 1, 2}, []kafka.BrokerID{1, 2, 3})))
-	c.run(`
-		expect zk[/brokers/topics/test].data.partitions.0 = [0,1,2]
-		expect zk[/brokers/topics/test].data.partitions.1 = [1,2,3]
-		expect count(zk[/brokers/topics/test].data.adding_replicas) = 0
-		expect count(zk[/brokers/topics/test].data.removing_replicas) = 0`)
-}
-
-// Restates AdminZkClientTest.testTopicCreationInZK.
-func TestTopicZnodeStoresAssignment(t *testing.T) {
-	c := startCluster(t, 5)
-	lists := [][]kafka.BrokerID{
-		{0, 1, 2},
-		{1, 2, 3},
-		{2, 3, 4},
-		{3, 4, 0},
-		{4, 0, 1},
-		{0, 2, 3},
-		{1, 3, 4},
-		{2, 4, 0},
-		{3, 0, 1},
-		{4, 1, 2},
-		{1, 2, 3},
-		{1, 3, 4},
-	}
-	require.Equal(t, kafka.NONE, topicError(c, createTopicRequest("test", lists...)))
-	for p, list := range lists {
-		c.run(fmt.Sprintf("expect zk[/brokers/topics/test].data.partitions.%d = %s", p, formatBrokers(list)))
-	}
-	require.Equal(t, kafka.TOPIC_ALREADY_EXISTS, topicError(c, createTopicRequest("test", lists...)))
-}
-
-// Restates AdminZkClientTest.testTopicCreationWithCollision.
-func TestTopicNamesCollideOnDotAndUnderscore(t *testing.T) {
-	c := startCluster(t, 5)
-	require.Equal(t, kafka.NONE,
-		topicError(c, createTopicRequest("test.topic", []kafka.BrokerID{0}, []kafka.BrokerID{1}, []kafka.BrokerID{2})))
-	require.Equal(t, kafka.INVALID_TOPIC_EXCEPTION,
-		topicError(c, createTopicRequest("test_topic", []kafka.BrokerID{0})))
-}
 
 // Restates RackAwareAutoTopicCreationTest.testAutoCreateTopic. Automatic topic creation is not
 // modeled, so the test sends CreateTopics, which uses the same placement.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 )
@@ -44,29 +43,6 @@ func deletionCluster(t *testing.T, options ...string) *testCluster {
 	return c
 }
 
-// Restates DeleteTopicTest.testDeleteTopicWithAllAliveReplicas.
-func TestDeleteTopicWithAllReplicasOnline(t *testing.T) {
-	c := deletionCluster(t)
-	require.Equal(t, kafka.NONE, topicError(c, request.DeleteTopics{Topics: []string{"test"}}))
-	c.requireDeleted("test", 0, 1, 2)
-}
-
-// Restates DeleteTopicTest.testResumeDeleteTopicWithRecoveredFollower.
-func TestDeletionResumesWhenFollowerReturns(t *testing.T) {
-	c := deletionCluster(t)
-	c.run(`
-		broker stop 2
-		until idle
-		topic delete test
-		until idle
-		expect not exists(broker[0].log[test-0])
-		expect not exists(broker[1].log[test-0])
-		expect exists(zk[/admin/delete_topics/test])
-		broker start 2
-		until idle`)
-	c.requireDeleted("test", 0, 1, 2)
-}
-
 // Restates DeleteTopicTest.testRecreateTopicAfterDeletion.
 func TestRecreatedTopicGetsNewID(t *testing.T) {
 	c := deletionCluster(t)
@@ -81,15 +57,6 @@ func TestRecreatedTopicGetsNewID(t *testing.T) {
 	require.NotEqual(t, id, again)
 }
 
-// Restates DeleteTopicTest.testDeleteNonExistingTopic.
-func TestDeleteUnknownTopic(t *testing.T) {
-	c := deletionCluster(t)
-	c.run("never exists(zk[/admin/delete_topics/test2])")
-	require.Equal(t, kafka.UNKNOWN_TOPIC_OR_PARTITION, topicError(c, request.DeleteTopics{Topics: []string{"test2"}}))
-	c.requireLogOnAllBrokers("test-0")
-	c.requireState("test-0", "leader=0 leader_epoch=0 isr=[0, 1, 2] controller_epoch=1 version=0")
-}
-
 // Restates DeleteTopicTest.testDeleteTopicAlreadyMarkedAsDeleted. The second request gets
 // NODEEXISTS for the deletion marker. ZkAdminManager.deleteTopics ignores that error and waits for
 // the deletion.
@@ -102,42 +69,4 @@ func TestDeleteTopicTwice(t *testing.T) {
 	require.Empty(t, first.Error+second.Error)
 	require.Equal(t, 1, c.countEvents("event.entity = /admin/delete_topics/test and event.args.code = NODEEXISTS"))
 	c.requireDeleted("test", 0, 1, 2)
-}
-
-// Restates DeleteTopicTest.testDisableDeleteTopic.
-func TestDisabledDeletionOnlyRemovesMarker(t *testing.T) {
-	c := deletionCluster(t, "delete.topic.enable=false")
-	c.run(`
-		zk create /admin/delete_topics/test
-		until idle
-		expect not exists(zk[/admin/delete_topics/test])
-		expect exists(zk[/brokers/topics/test])`)
-	c.requireLogOnAllBrokers("test-0")
-	c.requireState("test-0", "leader=0 leader_epoch=0 isr=[0, 1, 2] controller_epoch=1 version=0")
-}
-
-// A new controller finds both a deletion and a reassignment, and holds the deletion back until the move ends.
-func TestCompletedReassignmentResumesDeletion(t *testing.T) {
-	startScript(t, `
-		broker start 0
-		until idle
-		broker start 1
-		broker start 2
-		until idle
-		topic create orders [1,2]
-		until idle
-		lag 2 orders-0
-		produce orders-0 3
-		clock +60s
-		reassign orders-0 [2]
-		until idle
-		hold 0.controller
-		zk create /admin/delete_topics/orders
-		until idle
-		broker kill 0
-		until idle
-		expect zk[/brokers/topics/orders]
-		catch-up 2
-		clock +10s
-		expect not zk[/brokers/topics/orders]`)
 }

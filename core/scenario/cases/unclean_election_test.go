@@ -7,9 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/request"
 )
 
 // loseLeaderWithStaleFollower stops follower 1, produces a record that only leader 0 has, stops the
@@ -58,37 +55,6 @@ func TestUncleanElectionEnabledByTopicOverride(t *testing.T) {
 		"unclean.leader.election.enable=false"))
 }
 
-// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionDisabled.
-func TestUncleanElectionDisabledWaitsForISR(t *testing.T) {
-	c := loseLeaderWithStaleFollower(t, "")
-	c.run("expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1")
-	c.run(`
-		produce t-0
-		expect producer[produce].failed = 1
-		broker start 0
-		until idle
-		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 0
-		produce t-0
-		until idle
-		expect zk[/brokers/topics/t/partitions/0/state].data.isr contains 1
-		broker stop 0
-		until idle
-		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 1
-		expect broker[1].replica[t-0].leo = 3`)
-	require.Zero(t, c.countEvents("event.name = UncleanLeaderChosen"))
-}
-
-// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionInvalidTopicOverride.
-func TestInvalidUncleanElectionConfigIsRejected(t *testing.T) {
-	c := startCluster(t, 1)
-	c.run("never exists(zk[/brokers/topics/t])")
-	require.Equal(t, kafka.INVALID_CONFIG, topicError(c, request.CreateTopics{Topics: []request.NewTopic{{
-		Name:       "t",
-		Assignment: [][]kafka.BrokerID{{0}},
-		Config:     []request.ConfigEntry{{Key: "unclean.leader.election.enable", Value: "invalid"}},
-	}}}))
-}
-
 // ConfigDef trims a value and ignores the case of a boolean, at every level.
 func TestUncleanElectionConfigIsParsedByItsType(t *testing.T) {
 	const key = "unclean.leader.election.enable="
@@ -114,15 +80,4 @@ func TestPaddedTopicConfigTriggersNoUncleanElection(t *testing.T) {
 		config set topics/t unclean.leader.election.enable=True
 		until idle`)
 	requireUncleanElection(c)
-}
-
-// KafkaZkClient.getLogConfigs throws rather than fall back to false, or to the broker's setting.
-func TestInvalidStoredConfigFailsUncleanElection(t *testing.T) {
-	c := loseLeaderWithStaleFollower(t, "")
-	c.run(`
-		zk set /config/topics/t {"version":1,"config":{"unclean.leader.election.enable":"yes"}}
-		until idle
-		config set brokers/<default> unclean.leader.election.enable=true
-		until idle
-		expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1`)
 }
