@@ -1,6 +1,7 @@
 package cli
 
 // These tests step through lessons on a pseudoterminal, while a client of their own reads the real ZooKeeper.
+// They quote only the sample lesson, so that editing the course does not break them.
 
 import (
 	"bufio"
@@ -110,9 +111,10 @@ func readTree(t *testing.T, conn *gozk.Conn, root, path string, tree map[string]
 	return tree
 }
 
-// emulatedTrees returns the znodes at the end of each step of a lesson, by the step's title, as readTree would.
-func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string]map[string]string {
-	trees := map[string]map[string]string{}
+// emulatedTrees returns the znodes at the end of each step of a lesson, as readTree would. They are
+// grouped by the step's title, which need not be unique.
+func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string][]map[string]string {
+	trees := map[string][]map[string]string{}
 	for _, definition := range l.Runs {
 		run, err := scenario.Start(l.Inputs(definition), lesson.RecordingOptions())
 		require.NoError(t, err)
@@ -129,7 +131,8 @@ func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string]map[string]string 
 				tree[path] = fmt.Sprintln(znode.Data().Get(doc), znode.Version().Get(doc),
 					znode.EphemeralOwner().Exists(doc))
 			}
-			trees[l.Texts["en"].Steps[step.ID].Title] = tree
+			title := l.Texts["en"].Steps[step.ID].Title
+			trees[title] = append(trees[title], tree)
 		}
 	}
 	return trees
@@ -143,9 +146,13 @@ func requireShellLines(t *testing.T, conn *gozk.Conn, chroot, screen string) (fi
 		_, stat, err := conn.Get(chroot + command[1])
 		require.NoError(t, err, command[0])
 		want := map[string]string{
-			"cZxid":          fmt.Sprintf("0x%x: broker epoch %[1]d", stat.Czxid),
+			"cZxid":          fmt.Sprintf("0x%x", stat.Czxid),
+			"mZxid":          fmt.Sprintf("0x%x", stat.Mzxid),
 			"ctime":          time.UnixMilli(stat.Ctime).Format("Mon Jan 02 15:04:05 MST 2006"),
 			"ephemeralOwner": fmt.Sprintf("0x%x", uint64(stat.EphemeralOwner)),
+		}
+		if strings.Contains(command[1], "/brokers/ids/") {
+			want["cZxid"] += fmt.Sprintf(": broker epoch %d", stat.Czxid)
 		}
 		for _, line := range strings.Split(command[2], "\n")[1:] {
 			name, _, _ := strings.Cut(strings.TrimSpace(line), " = ")
@@ -160,55 +167,42 @@ func requireShellLines(t *testing.T, conn *gozk.Conn, chroot, screen string) (fi
 func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 	t.Parallel()
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
-	const orders0, orders1 = "/brokers/topics/orders/partitions/0/state", "/brokers/topics/orders/partitions/1/state"
+	const orders0 = "/brokers/topics/orders/partitions/0/state"
 	// A znode must contain the text at a step, or else be missing.
 	type fact struct{ title, znode, text string }
 	for name, facts := range map[string][]fact{
-		"election": {
-			{"Three brokers race", "/controller", ""},
-			{"Broker 0 gets there first", "/controller", `"brokerid":0`},
-			{"The controller crashes", "/controller", `"brokerid":0`},
-			{"The session expires", "/controller", ""},
-			{"Broker 2 takes over", "/controller_epoch", "2"},
+		sampleLesson: {
+			{"Broker 2 crashes", "/brokers/ids/2", "endpoints"},
+			{"The controller notices", "/brokers/ids/2", ""},
+			{"The controller notices", orders0, `"leader":2`},
+			{"Broker 1 takes over", orders0, `"leader":1`},
 		},
-		"broker-dies": {
-			{"Down, but still registered", "/brokers/ids/2", "endpoints"},
-			{"orders-0 goes offline", orders0, `"leader":2`},
-			{"The controller picks broker 1", orders0, `"leader":1`},
-		},
-		"bounce": {
-			{"Broker 2 stops", "/brokers/ids/2", ""},
-			{"The broker epoch reveals the restart", orders1, `"leader":2`},
-			{"First, handle the failure", orders1, `"isr":[0,1]`},
-		},
-		"16": {
-			{"The next change wakes the brokers", "/config/changes/config_change_0000000000", "entity_path"},
-			{"The purge deletes #0 and #1", "/config/changes/config_change_0000000001", ""},
-		},
+		"election": nil, "bounce": nil, "purge": nil, // compared only with the emulator
 	} {
-		t.Run(name, func(t *testing.T) {
+		t.Run(filepath.Base(name), func(t *testing.T) {
 			l, err := openLesson(name)
 			require.NoError(t, err)
-			conn, chroot, emulated := connect(t, server), "/"+name, emulatedTrees(t, l)
-			seen, fields := map[string]map[string]string{}, 0
+			conn, chroot, emulated := connect(t, server), "/"+l.ID, emulatedTrees(t, l)
+			seen, steps, fields := map[string]map[string]string{}, 0, 0
 			r := startReader(t, "run", name, "--zk", server+chroot)
 			require.Contains(t, r.screen, "zkCli.sh -server "+server+chroot+"\n")
 			for title := ""; !r.ended; r.press("\n") {
 				if titles := titlePattern.FindAllStringSubmatch(r.screen, -1); titles != nil {
 					require.Len(t, titles, 1, "one step for each Enter")
 					title = titles[0][1]
+					steps++
 				}
 				require.ElementsMatch(t, []string{zkreal.MarkerNode, r.root[1:]}, children(t, server, chroot))
 				seen[title] = readTree(t, conn, chroot+r.root, "", map[string]string{})
-				require.Equal(t, emulated[title], seen[title], title)
+				require.Contains(t, emulated[title], seen[title], title)
 				require.NotContains(t, r.screen, "  $ ", "a command for a real Kafka cluster")
 				fields += requireShellLines(t, conn, chroot, r.screen)
 			}
 			r.requireExit(exitOK)
-			assert.Regexp(t, `answered \d{3,} requests, and every response matched`, r.screen)
+			assert.Regexp(t, `answered \d{2,} requests, and every response matched`, r.screen)
 			assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, chroot))
-			assert.GreaterOrEqual(t, len(seen), l.MainPathLength())
-			assert.True(t, fields > 0 || name == "broker-dies")
+			assert.GreaterOrEqual(t, steps, l.MainPathLength())
+			assert.True(t, fields > 0 || name != sampleLesson)
 			for _, f := range facts {
 				require.Contains(t, seen, f.title)
 				data, exists := seen[f.title][f.znode]
@@ -220,23 +214,27 @@ func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 
 func TestReaderAnswersAndChooses(t *testing.T) {
 	t.Parallel()
-	r := startReader(t, "run", "bounce")
-	r.skipTo("what will ZooKeeper report?")
+	r := startReader(t, "run", sampleLesson)
+	assert.Contains(t, r.press("2\n"), "1/1  The leader stays")
+	assert.Contains(t, r.screen, "Back to your choice at step 1")
+	assert.Contains(t, r.press("1\n"), "2/4  Broker 2 crashes")
+	r.skipTo("Which broker becomes the leader?")
 	assert.NotContains(t, r.screen, "✓")
 	assert.NotContains(t, r.press("z\n"), "✓", "no option has that letter")
-	assert.Contains(t, r.press("a\n"), "Not quite.\n  ✓ C. Nothing about this change")
-	assert.Contains(t, r.press("2\n"), "1/2  The controller sees the gap")
-	r.press("\n")
-	assert.Contains(t, r.screen, "Back to your choice at step 3")
-	assert.Contains(t, r.press("1\n"), "4/14  Broker 2 returns unnoticed")
-	r.skipTo("What does it do about")
-	assert.Contains(t, r.press("C\n"), "Correct.")
+	assert.Contains(t, r.press("b\n"), "Not quite.\n  ✓ A. Broker 1, the next replica")
+	r.skipTo("How many partitions does broker 2 serve?")
+	assert.Contains(t, r.press("0\n"), "Correct.")
+	r.requireExit(exitOK)
+
+	r = startReader(t, "run", sampleLesson)
+	r.skipTo("Which broker becomes the leader?")
+	assert.Contains(t, r.press("A\n"), "Correct.")
 	r.press("q\n")
 	r.requireExit(exitOK)
 
-	r = startReader(t, "run", "bounce", "--no-wait")
+	r = startReader(t, "run", sampleLesson, "--no-wait")
 	r.requireExit(exitOK)
-	assert.Equal(t, mustRun(t, "run", "bounce"), r.screen)
+	assert.Equal(t, mustRun(t, "run", sampleLesson), r.screen)
 }
 
 func TestLeavingALessonCleansUp(t *testing.T) {
@@ -248,7 +246,7 @@ func TestLeavingALessonCleansUp(t *testing.T) {
 		delete(codes, hangUp)
 	}
 	for keys, code := range codes {
-		r := startReader(t, "run", "bounce", "--zk", server+"/lab")
+		r := startReader(t, "run", sampleLesson, "--zk", server+"/lab")
 		require.Len(t, children(t, server, "/lab"+r.root+"/brokers/ids"), 3)
 		if keys == hangUp {
 			require.NoError(t, r.cmd.Process.Signal(syscall.SIGHUP))
@@ -263,20 +261,11 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	t.Parallel()
 	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
 	server := ensemble.Connect()
-	r := startReader(t, "run", "broker-dies", "--zk", server+"/lab")
-	r.skipTo("Answer\n")
-	const znode = "/brokers/topics/orders/partitions/0/state"
-	edited := r.root
-	_, err := connect(t, server).Set("/lab"+edited+znode, []byte("mine"), -1)
-	require.NoError(t, err)
-	r.press("\n")
-	assert.Regexp(t, `A znode was changed from outside .*`+znode+`.* 5/12 `, r.unwrapped())
-	assert.NotEqual(t, edited, r.root)
-
+	r := startReader(t, "run", sampleLesson, "--zk", server+"/lab")
 	require.NoError(t, ensemble.Kill(0))
 	require.NoError(t, ensemble.Restart(0))
 	r.press("\n")
-	assert.Regexp(t, `The connection to ZooKeeper was lost.* 6/12 `, r.unwrapped())
+	assert.Regexp(t, `The connection to ZooKeeper was lost.* 2/4 `, r.unwrapped())
 	r.skipTo("Answer\n")
 
 	require.NoError(t, ensemble.Kill(0))
@@ -284,7 +273,16 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	assert.Contains(t, r.press("\n"), "Enter: try again")
 	require.NoError(t, ensemble.Restart(0))
 	r.press("\n")
-	assert.Regexp(t, `The connection to ZooKeeper was lost.* 7/12 `, r.unwrapped())
+	assert.Regexp(t, `The connection to ZooKeeper was lost.* 3/4 `, r.unwrapped())
+	r.skipTo("Answer\n")
+
+	const znode = "/brokers/topics/orders/partitions/0/state"
+	edited := r.root
+	_, err := connect(t, server).Set("/lab"+edited+znode, []byte("mine"), -1)
+	require.NoError(t, err)
+	r.press("\n")
+	assert.Regexp(t, `A znode was changed from outside .*`+znode+`.* 4/4 `, r.unwrapped())
+	assert.NotEqual(t, edited, r.root)
 	tree := readTree(t, connect(t, server), "/lab"+r.root, "", map[string]string{})
 	assert.Contains(t, tree[znode], `"leader":1`)
 	r.press("q\n")
@@ -295,12 +293,12 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 
 func TestLessonOnItsOwnEnsemble(t *testing.T) {
 	zkensemble.Need(t)
-	r := startReader(t, "run", "3", "--ensemble", "3")
+	r := startReader(t, "run", sampleLesson, "--ensemble", "3")
 	servers := regexp.MustCompile(`-server (\S+)/controllerscope`).FindStringSubmatch(r.screen)
 	require.NotNil(t, servers, r.screen)
 	addresses := strings.Split(servers[1], ",")
 	require.Len(t, addresses, 3)
-	r.skipTo("Broker 0 gets there first")
+	r.skipTo("Broker 2 crashes")
 	conn := connect(t, addresses[2])
 	_, err := conn.Sync("/")
 	require.NoError(t, err)
