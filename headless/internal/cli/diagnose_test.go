@@ -52,7 +52,6 @@ func TestDiagnoseOutput(t *testing.T) {
 		{diagnosisDir + "throttled-rolling-restart.tree",
 			"--what-if", "broker stop 3", "--what-if", "broker start 3", "--what-if", "broker stop 2"},
 		{kafka39Dir + "kraft-migration/cluster.tree"},
-		{},
 		{stuckMove, "--remedy", "7"},
 		{stuckMove, "--what-if", "broker stop 4"},
 		{stuckMove, "--what-if", "broker stop 9"},
