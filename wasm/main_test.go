@@ -59,7 +59,6 @@ func TestWASMMatchesNative(t *testing.T) {
 			{Method: "trace", Request: `{"after":10}`},
 			{Method: "narrate", Request: `{"from":10,"language":"en"}`},
 			{Method: "scene", Request: `{"from":-1,"to":20,"show":{"znodes":["/*"]},"language":"en"}`},
-			{Method: "open", Request: `{"text":"not a trace"}`},
 			{Method: "load", Request: `not JSON`},
 		})
 	})

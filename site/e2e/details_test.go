@@ -9,8 +9,6 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/scenario"
 )
 
 // ordersSetup starts three brokers, with broker 0 as the controller, and creates a topic.
@@ -30,23 +28,17 @@ const unnoticedBounce = "hold 0.controller\nbroker kill 2\nbroker start 2\nuntil
 
 const crashScript = "broker crash 2\nuntil not exists(zk[/brokers/ids/2])\nuntil idle\n"
 
-func recordTrace(t *testing.T, setup, script string) string {
-	return string(runNatively(t, scenario.Inputs{Setup: setup, Script: script, Seed: 1}).JSON())
-}
-
-// openInDetails shows the last step of a trace in Details. lang is "" or "zh/".
-func (p *page) openInDetails(lang, traceJSON string) {
+// openInDetails opens a run in the sandbox, and shows its last step in Details. lang is "" or "zh/".
+func (p *page) openInDetails(lang, setup, script string) {
 	p.t.Helper()
-	p.load(lang + "trace/")
-	p.upload(traceFileInput, "run.json", traceJSON)
-	p.waitFor(".step-title")
+	p.openSandbox(lang + "sandbox/#v=4&seed=1&k=" + packLink(p.t, setup, script))
 	p.showDetails()
 	p.press("End")
 }
 
 func newDetailsPage(t *testing.T, setup, script string) *page {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
-	p.openInDetails("", recordTrace(t, setup, script))
+	p.openInDetails("", setup, script)
 	return p
 }
 
@@ -177,9 +169,8 @@ var detailsTabs = []string{"zookeeper", "controller", "brokers", "events", "sequ
 func TestDetailsLayouts(t *testing.T) {
 	t.Parallel()
 	const smallestFont = "Math.min(...e2e.visibleTextElements().map(e => parseFloat(getComputedStyle(e).fontSize)))"
-	traceJSON := recordTrace(t, ordersSetup, unnoticedBounce)
 	checkLayouts(t, "details", func(p *page, lang string, _ int64) {
-		p.openInDetails(lang, traceJSON)
+		p.openInDetails(lang, ordersSetup, unnoticedBounce)
 		for _, tab := range detailsTabs {
 			p.click("#details-" + tab)
 			p.requireAccessible(tab)

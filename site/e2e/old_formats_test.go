@@ -1,37 +1,13 @@
 package e2e
 
-// These tests check that traces, links and saved work from an earlier release get a clear message in
-// both languages, and that nothing of the reader's is lost. That release wrote the inputs,
-// and a version 1 trace is imitated by changing the number.
+// These tests check that links and saved work from an earlier release get a clear message in
+// both languages, and that nothing of the reader's is lost. That release wrote the inputs.
 
 import (
-	"fmt"
-	"os"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
-
-func TestOldTracesAreExplained(t *testing.T) {
-	t.Parallel()
-	p := newPage(t, pageOptions{})
-	for lang, want := range map[string]string{"": "version %d, which is no longer", "zh/": "版本为 %d，已不再支持"} {
-		p.load(lang + "trace/")
-		for _, encoding := range []string{"plain", "packed", "lines"} {
-			text, err := os.ReadFile("testdata/old/" + encoding + ".trace")
-			require.NoError(t, err)
-			for _, version := range []int{1, 2} {
-				name := fmt.Sprint(encoding, version, ".json")
-				p.upload(traceFileInput, name,
-					strings.Replace(string(text), `"schema":2`, fmt.Sprint(`"schema":`, version), 1))
-				p.waitForText(".notice", name)
-				require.Contains(t, p.text(".notice"), fmt.Sprintf(want, version))
-			}
-		}
-	}
-	p.requireNoErrors()
-}
 
 // oldLink is a sandbox session with the command "fix.never-led on".
 const oldLink = "#v=3&seed=1&k=XY6xDsIwDER_xfLsoiRiYOFL0gwlMVJElCAnRXw-LgyolW7wye989oiEsax9sMBN2oOlXw1ZcnP9WehjkQFm" +

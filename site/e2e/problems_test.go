@@ -72,12 +72,6 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.runCommand("broker crash 1")
 		p.execute("document.querySelector('.player').scrollTop = 0") // from the command line back to the diagram
 		p.requireUncovered(worstProblem + "[data-severity=critical]")
-
-		p.load(prefix + "trace/")
-		p.upload(traceFileInput, "run.json", recordTrace(t, ordersSetup, crashScript))
-		p.waitFor(".step-title")
-		p.execute("controllerscopePage.player.goTo(Infinity)")
-		p.requireUncovered(worstProblem)
 		p.click(withChain + " summary")
 		p.click(withChain + " button.cause")
 		p.requireUncovered(currentCause)

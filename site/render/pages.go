@@ -66,7 +66,6 @@ var sitePages = []sitePage{
 	{Path: "kraft/", Name: "kraft", FullText: true, Reference: true},
 	{Path: "articles/", Name: "articles", FullText: true, Reference: true, Data: loader((*builder).articles)},
 	{Path: "fidelity/", Name: "fidelity", FullText: true, Reference: true, Data: loader((*builder).fidelityData)},
-	{Path: "trace/", Name: "trace", App: true, Data: loader((*builder).traceViewer)},
 	{Path: "live/", Name: "live", App: true},
 	{Path: "about/", Name: "about", FullText: true, Reference: true},
 }

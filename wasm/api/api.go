@@ -9,8 +9,7 @@
 //   - actions lists the pending actions and the available commands at an event.
 //   - intercept lists the ways to delay or drop a message of the cluster diagram.
 //   - split divides script text into commands for act.
-//   - open reads a trace file.
-//   - narrate explains the current run or the open file as a list of steps.
+//   - narrate explains the current run as a list of steps.
 //   - scene builds the animated diagram of one step.
 //   - beat builds the next second or so of continuous playback.
 //   - summarize derives the values that the Details view shows beside a state.
@@ -59,7 +58,6 @@ type API struct {
 	replay      *scenario.Run
 	replayIndex int
 
-	file      *trace.Trace  // the open trace file, or nil
 	presented *presentation // the latest subject of narrate or scene, or nil
 
 	// The most recently executed run, for panic reports. lastRun is nil while its setup executes.
@@ -94,7 +92,6 @@ var handlers = map[string]func(*API, string) (any, error){
 	"actions":   jsonHandler((*API).actions),
 	"intercept": jsonHandler((*API).intercept),
 	"split":     jsonHandler((*API).split),
-	"open":      jsonHandler((*API).open),
 	"narrate":   jsonHandler((*API).narrate),
 	"diagnose":  jsonHandler((*API).diagnose),
 	"explain":   jsonHandler((*API).explain),

@@ -117,21 +117,10 @@ type summarizeRequest struct {
 	State json.RawMessage `json:"state"`
 }
 
-// openRequest holds the contents of a trace file.
-type openRequest struct {
-	Text string `json:"text"`
-}
-
-// sourceRequest selects the current run or, if File is set, the open trace file.
-type sourceRequest struct {
-	File     bool   `json:"file"`
-	Language string `json:"language"` // "en" or "zh"
-}
-
 // narrateRequest asks for the steps after event From. The response is a list of narratedStep.
 type narrateRequest struct {
 	From int `json:"from"`
-	sourceRequest
+	Language string `json:"language"`
 }
 
 type narratedStep struct {
@@ -171,7 +160,7 @@ type sceneRequest struct {
 	From int          `json:"from"`
 	To   int          `json:"to"`
 	Show diagram.Show `json:"show"`
-	sourceRequest
+	Language string `json:"language"`
 }
 
 // diagnoseRequest holds a dump and, optionally, describe output and a server.properties file. Chroot

@@ -20,13 +20,13 @@ import (
 	"controllerscope/lessons/load"
 )
 
-var english = sourceRequest{Language: "en"}
+const english = "en"
 
 // checkSteps plays the narrated steps of the current run after an event, as the player does. An exercise
 // may replace what they show.
 func checkSteps(t *testing.T, a *API, from int, evidence *diagram.Show) {
 	t.Helper()
-	steps, err := a.narrate(narrateRequest{sourceRequest: english, From: from})
+	steps, err := a.narrate(narrateRequest{Language: english, From: from})
 	require.NoError(t, err)
 	var previous diagram.Scene
 	for _, step := range steps.([]narratedStep) {

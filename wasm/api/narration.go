@@ -9,30 +9,21 @@ import (
 	"controllerscope/core/trace"
 )
 
-// This file implements the API methods that present a run or a trace file ("open") as narrated
-// steps ("narrate") and animated diagrams ("scene" and "beat").
+// This file implements the API methods that present the current run as narrated steps ("narrate")
+// and animated diagrams ("scene" and "beat").
 
 // presentation is a trace in one language. It is kept between calls and grows with the run, because
 // narrating and indexing read the whole trace.
 type presentation struct {
-	source   sourceRequest
+	language string
 	trace    *trace.Trace
 	steps    *narration.Transcript
 	scenes   *diagram.Builder
 	timeline *timeline.Builder
 }
 
-func (a *API) open(request openRequest) (any, error) {
-	file, err := trace.Read("trace", []byte(request.Text))
-	if err != nil {
-		return nil, err
-	}
-	a.file, a.presented = file, nil
-	return struct{}{}, nil
-}
-
 func (a *API) narrate(request narrateRequest) (any, error) {
-	p, err := a.present(request.sourceRequest, request.From, request.From)
+	p, err := a.present(request.Language, request.From, request.From)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +44,7 @@ func (a *API) narrate(request narrateRequest) (any, error) {
 const minBeatMS = 1000
 
 func (a *API) beat(request beatRequest) (any, error) {
-	p, err := a.present(sourceRequest{Language: request.Language}, request.From, request.After)
+	p, err := a.present(request.Language, request.From, request.After)
 	if err != nil {
 		return nil, err
 	}
@@ -74,24 +65,24 @@ func (a *API) beat(request beatRequest) (any, error) {
 }
 
 func (a *API) scene(request sceneRequest) (any, error) {
-	p, err := a.present(request.sourceRequest, request.From, request.To)
+	p, err := a.present(request.Language, request.From, request.To)
 	if err != nil {
 		return nil, err
 	}
 	return p.scenes.Scene(request.From, request.To, request.Show), nil
 }
 
-// present returns the presentation of source, which must contain the given range of events.
-func (a *API) present(source sourceRequest, from, to int) (*presentation, error) {
-	if a.presented == nil || a.presented.source != source {
-		p, err := a.newPresentation(source)
+// present returns the presentation of the current run, which must contain the given range of events.
+func (a *API) present(language string, from, to int) (*presentation, error) {
+	if a.presented == nil || a.presented.language != language {
+		p, err := a.newPresentation(language)
 		if err != nil {
 			return nil, err
 		}
 		a.presented = p
 	}
 	p := a.presented
-	if !source.File && a.current.EventCount() > len(p.trace.Events) {
+	if a.current.EventCount() > len(p.trace.Events) {
 		p.trace = a.current.Trace()
 		p.scenes.Extend(p.trace)
 		p.timeline.Extend(p.trace)
@@ -102,20 +93,15 @@ func (a *API) present(source sourceRequest, from, to int) (*presentation, error)
 	return p, nil
 }
 
-func (a *API) newPresentation(source sourceRequest) (*presentation, error) {
-	text, err := a.catalog(source.Language)
+func (a *API) newPresentation(language string) (*presentation, error) {
+	text, err := a.catalog(language)
 	if err != nil {
 		return nil, err
 	}
-	p := &presentation{source: source, steps: narration.NewTranscript(text)}
-	switch {
-	case source.File && a.file != nil:
-		p.trace = a.file
-	case !source.File && a.current != nil:
-		p.trace = a.current.Trace()
-	default:
+	if a.current == nil {
 		return nil, errNoRun
 	}
+	p := &presentation{language: language, trace: a.current.Trace(), steps: narration.NewTranscript(text)}
 	p.scenes, p.timeline = diagram.NewBuilder(p.trace, text), timeline.NewBuilder(p.trace, text)
 	return p, nil
 }

@@ -21,7 +21,7 @@ func TestNarrationFollowsTheCurrentRun(t *testing.T) {
 	a, tr := loadScript(t, sampleScript)
 	end := len(tr.Events) - 1
 	narrate := func(language string) (steps []narration.Step) {
-		unmarshal(t, a.Call("narrate", encode(narrateRequest{end, sourceRequest{Language: language}})), &steps)
+		unmarshal(t, a.Call("narrate", encode(narrateRequest{end, language})), &steps)
 		return steps
 	}
 	require.Len(t, narrate("en"), 1)
@@ -31,7 +31,6 @@ func TestNarrationFollowsTheCurrentRun(t *testing.T) {
 }
 
 func TestGrowingRunIsPresentedLikeAFinishedOne(t *testing.T) {
-	english := sourceRequest{Language: "en"}
 	text, err := locale.Load(english.Language)
 	require.NoError(t, err)
 	random, err := fuzz.Generator{Commands: 6}.Script(1, zkmem.New(zkmem.Options{}))
@@ -66,24 +65,9 @@ func TestGrowingRunIsPresentedLikeAFinishedOne(t *testing.T) {
 	}
 }
 
-func TestTraceFileIsPresentedLikeItsRun(t *testing.T) {
-	withRun, tr := loadScript(t, sampleScript)
-	withFile := New()
-	require.Empty(t, call(t, withFile, "open", openRequest{Text: string(tr.JSON())}).Error)
-	for method, fields := range map[string]string{
-		"narrate": `"language":"en","from":-1}`,
-		"scene":   `"language":"en","from":-1,"to":90,"show":{"partitions":["*"]}}`,
-	} {
-		want := withRun.Call(method, "{"+fields)
-		assert.Contains(t, want, "orders-0")
-		assert.Equal(t, want, withFile.Call(method, `{"file":true,`+fields))
-	}
-}
-
 func TestInvalidNarrationRequests(t *testing.T) {
 	a, _ := loadScript(t, sampleScript)
-	assert.Contains(t, a.Call("open", `{"text":"nonsense"}`), `"error"`)
-	assert.Contains(t, a.Call("narrate", `{"language":"en","file":true}`), "no run is loaded")
+	assert.Contains(t, New().Call("narrate", `{"language":"en"}`), "no run is loaded")
 	assert.Contains(t, a.Call("narrate", `{"language":"fr"}`), "unknown language")
 	assert.Contains(t, a.Call("scene", `{"language":"en","from":5,"to":4}`), "invalid event range")
 }

@@ -83,7 +83,6 @@ export function restart(): void {
   // A request that never settled would block the command queue forever.
   rejectPendingRequests('the simulator was restarted');
   loaded = undefined;
-  openFile = undefined;
   lastTask = Promise.resolve();
   start(urls.worker, urls.wasm);
 }
@@ -118,7 +117,6 @@ interface Methods {
   actions: [api.ActionsRequest, api.ActionsResponse];
   intercept: [api.InterceptRequest, api.MessageMenu];
   split: [api.SplitRequest, string[]];
-  open: [api.OpenRequest, object];
   narrate: [api.NarrateRequest, api.NarratedStep[]];
   scene: [api.SceneRequest, Scene];
   beat: [api.BeatRequest, api.BeatResponse];
@@ -143,7 +141,6 @@ async function call<M extends keyof Methods>(op: M, args: Methods[M][0]): Promis
 }
 
 let loaded: api.Inputs | undefined;
-let openFile: TraceFile | undefined;
 let lastTask: Promise<unknown> = Promise.resolve();
 
 /** Runs tasks one at a time, so that no caller replaces the loaded run while another uses it. */
@@ -306,41 +303,20 @@ export function availableActions(
   });
 }
 
-/** A trace file that the simulator has accepted. */
-export interface TraceFile {
-  text: string;
-}
-
-/** Something that can be narrated and drawn: a run or a trace file. */
-export type Source = api.Inputs | TraceFile;
-
-/** Loads `source` if necessary and returns the request fields that refer to it. */
-async function select(source: Source): Promise<api.SourceRequest> {
-  const file = 'text' in source;
-  if (!file) {
-    await ensureLoaded(source);
-  } else if (openFile !== source) {
-    await call('open', source);
-    openFile = source;
-  }
-  return { file, language: pageLanguage() };
-}
-
-/** Reads a trace file, and rejects if it is invalid. */
-export async function openTrace(text: string): Promise<TraceFile> {
-  const file = { text };
-  await exclusive(() => select(file));
-  return file;
-}
-
 /** Explains the events after index `from`. The first step describes the state at that point. */
-export function narrate(source: Source, from: number): Promise<api.NarratedStep[]> {
-  return exclusive(async () => call('narrate', { from, ...(await select(source)) }));
+export function narrate(run: api.Inputs, from: number): Promise<api.NarratedStep[]> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    return call('narrate', { from, language: pageLanguage() });
+  });
 }
 
 /** Builds the diagram of the events after index `from`, up to and including `to`. */
-export function scene(source: Source, from: number, to: number, show: Show): Promise<Scene> {
-  return exclusive(async () => call('scene', { from, to, show, ...(await select(source)) }));
+export function scene(run: api.Inputs, from: number, to: number, show: Show): Promise<Scene> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    return call('scene', { from, to, show, language: pageLanguage() });
+  });
 }
 
 /** Builds the beat that follows an event and a virtual time, in a run that is narrated after `from`. */
