@@ -1,10 +1,9 @@
 package e2e
 
-// These tests cover the Details view: its tables, events, sequence diagram and inspector.
+// These tests cover the Details view: its tables, events and inspector.
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -112,27 +111,6 @@ func TestDetailsShowsChangesOfEvent(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestSequenceDiagramOpensAtCurrentEvent(t *testing.T) {
-	t.Parallel()
-	p := newDetailsPage(t, ordersSetup, crashScript)
-	p.inspectEvent("LeaderAndIsr reaches")
-	p.click("#details-sequence")
-	require.Equal(t, []string{"Operator", "ZooKeeper", "Broker 0", "Broker 1", "Broker 2"},
-		p.texts(".sequence-head span"))
-	panel := p.bounds(".details-panel")
-	_, middle := panel.center()
-	_, current := p.bounds(".sequence [aria-current=true]").center()
-	require.InDelta(t, middle, current, panel.Height/2)
-
-	causes := p.texts(".sequence-cause .sequence-label")
-	require.Contains(t, causes[0], "expires broker 2's session")
-	require.Equal(t, 1, strings.Count(strings.Join(causes, "\n"), "LeaderAndIsr is sent"),
-		"the request to the other broker is concurrent")
-	p.clickButton(".details-more", "Show earlier events")
-	require.Contains(t, p.text(".sequence-label"), "broker 2 crashes")
-	p.requireNoErrors()
-}
-
 func TestDetailsStopsAtOpenQuestion(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{})
@@ -164,7 +142,7 @@ func TestDetailsCollapsesLargeCluster(t *testing.T) {
 	p.requireNoErrors()
 }
 
-var detailsTabs = []string{"zookeeper", "controller", "brokers", "events", "sequence"}
+var detailsTabs = []string{"zookeeper", "controller", "brokers", "events"}
 
 func TestDetailsLayouts(t *testing.T) {
 	t.Parallel()

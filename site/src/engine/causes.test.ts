@@ -4,15 +4,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { makeRecording } from '../testing/fixtures.ts';
-import { causesOf, pathFromRootCause } from './causes.ts';
+import { pathFromRootCause } from './causes.ts';
 
 const recording = makeRecording({ thread: 'admin' }, {}, { causes: [0] }, { causes: [1, 2] });
 
 test('a script command is preferred as the root cause', () => {
   assert.deepEqual(pathFromRootCause(recording, 3), [0, 2, 3]);
-});
-
-test('causes are transitive and exclude concurrent events', () => {
-  assert.deepEqual(causesOf(recording, 3), new Set([0, 1, 2]));
-  assert.deepEqual(causesOf(recording, 2), new Set([0]));
 });

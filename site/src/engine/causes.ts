@@ -88,13 +88,3 @@ export function explain(
   }
   return kept;
 }
-
-/** Returns the indexes of an event's direct and indirect causes. */
-export function causesOf(recording: Recording, index: number): Set<number> {
-  const causes = new Set(recording.event(index)?.causes);
-  // Iterating over a set also visits the members that are added along the way.
-  for (const i of causes) {
-    for (const cause of recording.event(i)?.causes ?? []) causes.add(cause);
-  }
-  return causes;
-}

@@ -4,10 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { addCatalog } from '../../lib/i18n.ts';
-import { makeRecording } from '../../testing/fixtures.ts';
 import { fieldChanges } from './changes.ts';
 import { pathName, valueText } from './labels.ts';
-import { endpoints } from './sequence.ts';
 import { relevantRows } from './table.ts';
 import { listZnodes } from './zookeeper-tables.ts';
 
@@ -46,22 +44,6 @@ test('a collapsed table keeps warnings and changes', () => {
   }));
   const shown = relevantRows(rows, new Set(['150'])).map((row) => row.cells[0]);
   assert.deepEqual(shown.slice(-3), [27, 150, 199]);
-});
-
-test('arrows lead from the sender to the receiver', () => {
-  const args = { client: '2' };
-  const { trace } = makeRecording(
-    { name: 'ZkGetData', args },
-    { name: 'WatchFired', args },
-    { name: 'RequestSent', thread: '0>1' },
-    { name: 'RequestDelivered', thread: '0>1' },
-    { name: 'RequestCompleted', thread: '0>1' },
-    { name: 'EventStarted', thread: '0.controller' },
-  );
-  assert.deepEqual(
-    trace.events.map((event) => endpoints(event).join('>')),
-    ['2>zk', 'zk>2', '0>1', '1>1', '1>0', '0>0'],
-  );
 });
 
 test('missing znodes are listed while watched or cached, and minor ones come last', () => {

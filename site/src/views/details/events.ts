@@ -1,5 +1,4 @@
-// The Events tab, which lists trace events as sentences, and the paging that it shares with the
-// sequence diagram.
+// The Events tab, which lists trace events as sentences.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
@@ -16,7 +15,7 @@ import { inspectEvent, matchesSearch, searchText } from './selection.ts';
 const pageSize = 100;
 
 /** Returns the events of the whole run that match the search. */
-export function matchingEvents({ recording, at, last }: Position): TraceEvent[] {
+function matchingEvents({ recording, at, last }: Position): TraceEvent[] {
   const events = recording.trace.events.slice(0, Math.max(at, last) + 1);
   return searchText.value ? events.filter((event) => matchesSearch(searchableText(event))) : events;
 }
@@ -36,11 +35,7 @@ function searchableText(event: TraceEvent): string {
 }
 
 /** Renders the page of `events` that holds the current event, between links to its neighbors. */
-export function pagedEvents(
-  position: Position,
-  events: TraceEvent[],
-  renderPage: (page: TraceEvent[]) => TemplateResult,
-): TemplateResult {
+function pagedEvents(position: Position, events: TraceEvent[]): TemplateResult {
   if (events.length === 0) return html`<p class="details-note">${t('details.empty')}</p>`;
   const current = Math.max(
     0,
@@ -55,8 +50,12 @@ export function pagedEvents(
           ${t(label)}
         </button>`
       : nothing;
+  const item = (event: TraceEvent): TemplateResult => eventItem(event, event.index === position.at);
   return html`${pageLink('details.earlier', events[start - 1])}
-  ${renderPage(events.slice(start, end))} ${pageLink('details.later', events[end])}`;
+    <ol class="details-events">
+      ${repeat(events.slice(start, end), (event) => event.index, item)}
+    </ol>
+    ${pageLink('details.later', events[end])}`;
 }
 
 export function eventTitle(event: TraceEvent): string {
@@ -76,25 +75,16 @@ function logLines({ index }: TraceEvent): TemplateResult[] | undefined {
   return step?.log?.filter(({ events }) => events.includes(index)).map((line) => logLine(line));
 }
 
+function eventItem(event: TraceEvent, isCurrent: boolean): TemplateResult {
+  return html`<li>
+    <button data-event=${event.index} aria-current=${isCurrent} @click=${() => inspectEvent(event.index)}>
+      ${eventSummary(event)}
+    </button>
+    ${logLines(event)}
+  </li>`;
+}
+
 export function eventList(position: Position): TemplateResult {
-  const item = (event: TraceEvent): TemplateResult =>
-    html`<li>
-      <button
-        data-event=${event.index}
-        aria-current=${event.index === position.at}
-        @click=${() => inspectEvent(event.index)}
-      >
-        ${eventSummary(event)}
-      </button>
-      ${logLines(event)}
-    </li>`;
   return html`<p class="details-note">${t('details.eventLegend')}</p>
-    ${pagedEvents(
-      position,
-      listedEvents(position),
-      (page) =>
-        html`<ol class="details-events">
-          ${repeat(page, (event) => event.index, item)}
-        </ol>`,
-    )}`;
+    ${pagedEvents(position, listedEvents(position))}`;
 }

@@ -4,7 +4,7 @@ import { signal } from '@preact/signals-core';
 import { isUnder } from '../../engine/event.ts';
 import { goToEvent } from '../../state/player.ts';
 
-export type Tab = 'zookeeper' | 'controller' | 'brokers' | 'events' | 'sequence';
+export type Tab = 'zookeeper' | 'controller' | 'brokers' | 'events';
 export type Path = readonly string[];
 
 export const activeTab = signal<Tab>('zookeeper');

@@ -19,7 +19,6 @@ import { eventList, eventTitle } from './events.ts';
 import { inspector } from './inspector.ts';
 import { type Position, positionOf } from './position.ts';
 import { activeTab, inspected, searchText, type Tab } from './selection.ts';
-import { sequenceDiagram } from './sequence.ts';
 import { tablesView } from './table.ts';
 import { zookeeperTables } from './zookeeper-tables.ts';
 
@@ -28,13 +27,12 @@ const tabs: [Tab, MessageKey][] = [
   ['controller', 'scene.controller'],
   ['brokers', 'details.brokers'],
   ['events', 'details.events'],
-  ['sequence', 'details.sequence'],
 ];
 
 export function detailsView(snapshot: Snapshot): TemplateResult {
   const position = positionOf(snapshot);
   const tab = activeTab.value;
-  const summary = listsEvents(tab) ? undefined : summaryOf(position);
+  const summary = tab === 'events' ? undefined : summaryOf(position);
   const scrollTriggers = [
     summary,
     position.recording,
@@ -50,7 +48,7 @@ export function detailsView(snapshot: Snapshot): TemplateResult {
     aria-labelledby="details-${tab}"
     ${guard(scrollTriggers, () => ref((element) => queueMicrotask(() => revealCurrent(element))))}
   >
-    ${summary || listsEvents(tab) ? nothing : missingSummaryNote()}
+    ${summary || tab === 'events' ? nothing : missingSummaryNote()}
     ${tabContent(tab, position, summary ?? {})}
   </div>`;
   return html`<div class="details">
@@ -77,14 +75,9 @@ function revealCurrent(panel: Element | undefined): void {
   )?.getBoundingClientRect();
   if (!panel || !current) return;
   const { top, bottom } = panel.getBoundingClientRect();
-  const visibleTop = top + (panel.querySelector('.sequence-head')?.clientHeight ?? 0);
-  if (current.top < visibleTop || current.bottom > bottom) {
-    panel.scrollTop += (current.top + current.bottom - visibleTop - bottom) / 2;
+  if (current.top < top || current.bottom > bottom) {
+    panel.scrollTop += (current.top + current.bottom - top - bottom) / 2;
   }
-}
-
-function listsEvents(tab: Tab): boolean {
-  return tab === 'events' || tab === 'sequence';
 }
 
 /** Explains why the tables are incomplete. A simulator that is ready is about to answer. */
@@ -104,8 +97,6 @@ function tabContent(tab: Tab, position: Position, summary: Summary): TemplateRes
       return tablesView(position, brokerTables(state, summary));
     case 'events':
       return eventList(position);
-    case 'sequence':
-      return sequenceDiagram(position);
   }
 }
 
@@ -139,7 +130,7 @@ function toolbar(position: Position): TemplateResult {
 /** Says which event the tables reflect, if it is not the one that the narration describes. */
 function detourNote(position: Position): Content {
   const event = position.event;
-  if (!event || position.at === position.to || listsEvents(activeTab.value)) return nothing;
+  if (!event || position.at === position.to || activeTab.value === 'events') return nothing;
   return html`<p class="details-detour" role="status">
     ${t('details.stateAfter', { event: describeEvent(event) })}
     <button class="details-more" @click=${() => goToEvent(position.to)}>
