@@ -57,16 +57,14 @@ func TestPasswordsAreNotRecorded(t *testing.T) {
 	tr := *r.Trace()
 	require.Contains(t, string(tr.JSON()), "hush-7", "the script itself")
 	tr.Setup, tr.Script = nil, ""
-	for form, text := range map[string]string{"JSON": string(tr.JSON()), "packed": string(tr.Pack())} {
-		at := strings.Index(text, "hush-")
-		if at >= 0 {
-			t.Errorf("%s: …%s…", form, text[max(0, at-200):min(len(text), at+100)])
-		}
-		require.Equal(t, 3, strings.Count(text, `"name":"AdminErrorExplained"`),
-			"rejected: no listener prefix, cluster-wide password, and invalid number")
-		for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`,
-			`[hidden]`, `encryptedPassword:`, `"InvalidConfigsIgnored"`} {
-			require.Contains(t, text, part, form)
-		}
+	text := string(tr.JSON())
+	if at := strings.Index(text, "hush-"); at >= 0 {
+		t.Errorf("…%s…", text[max(0, at-200):min(len(text), at+100)])
+	}
+	require.Equal(t, 3, strings.Count(text, `"name":"AdminErrorExplained"`),
+		"rejected: no listener prefix, cluster-wide password, and invalid number")
+	for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`,
+		`[hidden]`, `encryptedPassword:`, `"InvalidConfigsIgnored"`} {
+		require.Contains(t, text, part)
 	}
 }

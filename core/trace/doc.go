@@ -22,11 +22,10 @@
 //
 // # File formats
 //
-// [Read] accepts three encodings, with an example of each in testdata:
+// [Read] accepts two encodings, with an example of each in testdata:
 //
 //   - a single JSON object ([Trace.JSON]);
-//   - JSON Lines, which a live cluster can append to ([Trace.HeaderLine]);
-//   - packed JSON, which the site downloads ([Trace.Pack]).
+//   - JSON Lines, which a live cluster can append to ([Trace.HeaderLine]).
 //
 // # Passwords
 //

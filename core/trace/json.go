@@ -16,7 +16,6 @@ const schemaVersion = 3
 // traceJSON is a recorded run.
 type traceJSON[T any] struct {
 	Schema *int `json:"schema"`
-	Packed int  `json:"packed,omitempty" ts:"-"`
 	// Version is the version of the simulator that recorded the trace.
 	Version string          `json:"engine"`
 	Setup   json.RawMessage `json:"setup" ts:"unknown"`
@@ -28,8 +27,8 @@ type traceJSON[T any] struct {
 	Hash    *string `json:"hash,omitempty" ts:",required"`
 }
 
-// The shapes of the initial state and the events depend on whether the trace is packed, so decoding
-// them has to wait for the rest of the header.
+// The initial state and the events are decoded after the header, so that a file with another schema
+// version is reported as such, and an error can name its event.
 type (
 	outputTrace = traceJSON[any]
 	inputTrace  = traceJSON[json.RawMessage]

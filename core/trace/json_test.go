@@ -24,9 +24,8 @@ var update = flag.Bool("update", false, "rewrite the golden files in testdata")
 func TestFormatsMatchGoldenFiles(t *testing.T) {
 	tr := sampleTrace(0x10)
 	for name, encoded := range map[string][]byte{
-		"sample.json":        tr.JSON(),
-		"sample.jsonl":       jsonLines(tr),
-		"sample.packed.json": tr.Pack(),
+		"sample.json":  tr.JSON(),
+		"sample.jsonl": jsonLines(tr),
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join("testdata", name)
@@ -82,7 +81,7 @@ func TestArgumentsRoundTrip(t *testing.T) {
 		r.Record(1, "l", nil, env.TraceEvent{Data: data})
 	}
 	tr := r.Trace(Trace{})
-	for name, encoded := range map[string][]byte{"plain": tr.JSON(), "lines": jsonLines(tr), "packed": tr.Pack()} {
+	for name, encoded := range map[string][]byte{"plain": tr.JSON(), "lines": jsonLines(tr)} {
 		decoded, err := Read(name, encoded)
 		require.NoError(t, err)
 		assert.Equal(t, tr.Events, decoded.Events, name)

@@ -13,9 +13,9 @@ import (
 	"controllerscope/core/kafka/state"
 )
 
-// This file parses and verifies trace files in the JSON, JSON Lines and compact formats.
+// This file parses and verifies trace files in the JSON and JSON Lines formats.
 
-// Read decodes and verifies a trace in any of the three file formats. Errors are prefixed with
+// Read decodes and verifies a trace in either file format. Errors are prefixed with
 // name. If a JSON Lines file ends in an incomplete line, as it may when its writer was killed, Read
 // drops that line and sets Trace.Truncated.
 func Read(name string, data []byte) (*Trace, error) {
@@ -92,7 +92,6 @@ func lineAt(data []byte, offset int64) int {
 }
 
 func validateHeader(in *inputTrace) error {
-	const tooNew = "unsupported %s version %d (want at most %d); upgrade controllerscope"
 	switch {
 	case in.Schema == nil:
 		return errors.New("not a trace: field schema is missing")
@@ -102,11 +101,8 @@ func validateHeader(in *inputTrace) error {
 		return fmt.Errorf("schema version %d is from an older release (want %d); record the trace again",
 			*in.Schema, schemaVersion)
 	case *in.Schema > schemaVersion:
-		return fmt.Errorf(tooNew, "schema", *in.Schema, schemaVersion)
-	case in.Packed > packedVersion:
-		return fmt.Errorf(tooNew, "packing", in.Packed, packedVersion)
-	case in.Packed > 0 && in.Events == nil:
-		return errors.New("field events is missing")
+		return fmt.Errorf("unsupported schema version %d (want at most %d); upgrade controllerscope",
+			*in.Schema, schemaVersion)
 	case in.Seed < 0:
 		return fmt.Errorf("negative seed %d", in.Seed)
 	case in.Setup != nil && in.Setup[0] != '"' && in.Setup[0] != '{' && string(in.Setup) != "null":
@@ -115,13 +111,9 @@ func validateHeader(in *inputTrace) error {
 	return nil
 }
 
-func (t *Trace) readInitial(in *inputTrace) (err error) {
+func (t *Trace) readInitial(in *inputTrace) error {
 	if in.Initial == nil {
 		return nil
-	}
-	if in.Packed > 0 {
-		t.Initial, err = UnpackDocument(in.Initial)
-		return err
 	}
 	var leaves []diffJSON
 	if err := unmarshal(in.Initial, &leaves); err != nil {
@@ -140,18 +132,14 @@ func (t *Trace) readInitial(in *inputTrace) (err error) {
 	return nil
 }
 
-// readEvents decodes the array of events in a plain or packed trace.
+// readEvents decodes the array of events in a single JSON object.
 func (t *Trace) readEvents(in *inputTrace) error {
 	var events []json.RawMessage
 	if err := json.Unmarshal(in.Events, &events); err != nil || events == nil {
 		return errors.New("field events: want an array")
 	}
-	readNext := readEvent
-	if in.Packed > 0 {
-		readNext = newUnpacker(t).readEvent
-	}
 	for i, data := range events {
-		event, err := readNext(data)
+		event, err := readEvent(data)
 		if err != nil {
 			return fmt.Errorf("event %d: %w", i, err)
 		}

@@ -109,7 +109,6 @@ func TestReadRejectsInvalidNamesAndArguments(t *testing.T) {
 		place func(event int) string
 	}{
 		{tr.JSON(), func(event int) string { return fmt.Sprintf("event %d: ", event) }},
-		{tr.Pack(), func(event int) string { return fmt.Sprintf("event %d: ", event) }},
 		{jsonLines(tr), func(event int) string { return fmt.Sprintf("line %d: ", event+2) }},
 	} {
 		at := format.place
@@ -136,7 +135,6 @@ func TestReadRejectsOlderFormat(t *testing.T) {
 	)
 	for _, file := range []string{
 		header + `,"initial":[],"steps":[` + event + `]}`,
-		header + `,"packed":1,"initial":{},"steps":[` + event + `]}`,
 		header + `,"initial":[]}` + "\n" + event + "\n",
 	} {
 		_, err := Read("file", []byte(file))
@@ -153,12 +151,11 @@ func TestReadReportsLineNumbers(t *testing.T) {
 	})
 }
 
-// FuzzRead checks that any trace that Read accepts survives a round trip, plain and packed.
+// FuzzRead checks that any trace that Read accepts survives a round trip.
 func FuzzRead(f *testing.F) {
 	tr := sampleTrace(0x10)
 	f.Add(tr.JSON())
 	f.Add(jsonLines(tr))
-	f.Add(tr.Pack())
 	f.Add([]byte(
 		`{"schema":3,"events":[{"index":0,"id":"a#1","timeMs":0,` +
 			`"thread":"a","name":"ClientRead","args":{"value":null},"hash":"00000000"}]}`))
@@ -167,10 +164,6 @@ func FuzzRead(f *testing.F) {
 			again, err := Read("f", got.JSON())
 			if assert.NoError(t, err) {
 				assert.Equal(t, string(got.JSON()), string(again.JSON()))
-			}
-			packed, err := Read("f", got.Pack())
-			if assert.NoError(t, err) {
-				assert.Equal(t, string(got.JSON()), string(packed.JSON()))
 			}
 		}
 	})

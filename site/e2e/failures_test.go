@@ -135,13 +135,11 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 func TestCorruptLessonTraceIsReported(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ old, new, want string }{
-		"newer schema":  {`{"schema":3,`, `{"schema":4,`, "format version 4,"},
-		"older schema":  {`{"schema":3,`, `{"schema":2,`, "format version 2,"},
-		"newer packing": {`"packed":1,`, `"packed":2,`, "format version 3.2,"},
-		"invalid JSON":  {`"events":[`, `"events"`, "Can't open the trace: "},
-		"no events":     {`"events":[`, `"events":[],"was":[`, "it contains no events"},
-		"no thread": {`"events":[{"thread":"admin",`, `"events":[{`,
-			"event 0 is inconsistent"},
+		"newer schema": {`{"schema":3,`, `{"schema":4,`, "format version 4,"},
+		"older schema": {`{"schema":3,`, `{"schema":2,`, "format version 2,"},
+		"invalid JSON": {`"events":[`, `"events"`, "Can't open the trace: "},
+		"no events":    {`"events":[`, `"events":[],"was":[`, "it contains no events"},
+		"no thread":    {`"thread":"admin",`, ``, "event 0 is inconsistent"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var repaired atomic.Bool

@@ -57,7 +57,7 @@ func traceLesson(l *lesson.Lesson, out Files) (*tracedLesson, error) {
 				tracedStep{ResolvedStep: step, lesson: traced, trace: t, practice: practice, chart: chart})
 		}
 		traced.traces[run.ID] = t
-		traced.traceFiles = append(traced.traceFiles, out.AddHashed(l.ID+"-"+run.ID+".json", t.Pack()))
+		traced.traceFiles = append(traced.traceFiles, out.AddHashed(l.ID+"-"+run.ID+".json", t.JSON()))
 	}
 	return traced, errors.Join(problems...)
 }

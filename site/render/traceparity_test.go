@@ -99,22 +99,22 @@ func edgeCaseTrace() *trace.Trace {
 	return r.Trace(trace.Trace{})
 }
 
-func TestFrontEndDecodesPackedAndFullTraces(t *testing.T) {
+func TestFrontEndDecodesTraces(t *testing.T) {
 	traces := append(lessonTraces(t), edgeCaseTrace())
 	var encodings [][]byte
 	for _, tr := range traces {
-		encodings = append(encodings, tr.Pack(), tr.JSON())
+		encodings = append(encodings, tr.JSON())
 	}
 	for i, decoded := range runTypeScript(t, decodeScript, encodings...) {
-		require.JSONEq(t, string(traces[i/2].JSON()), decoded)
+		require.JSONEq(t, string(traces[i].JSON()), decoded)
 	}
 }
 
 func TestFrontEndReportsCorruptEvent(t *testing.T) {
-	text := string(edgeCaseTrace().Pack())
+	text := string(edgeCaseTrace().JSON())
 	for _, c := range []struct{ old, new string }{
-		{`[["start","10"]]`, `[["start","11"]]`},
-		{`{"thread":"main",`, `{"thread":7,`},
+		{`["start","10"],"before"`, `["start","11"],"before"`},
+		{`"thread":"main"`, `"thread":7`},
 		{`"diff":[`, `"diff":[7,`},
 	} {
 		require.Contains(t, text, c.old)

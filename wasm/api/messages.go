@@ -119,7 +119,7 @@ type summarizeRequest struct {
 
 // narrateRequest asks for the steps after event From. The response is a list of narratedStep.
 type narrateRequest struct {
-	From int `json:"from"`
+	From     int    `json:"from"`
 	Language string `json:"language"`
 }
 
@@ -157,10 +157,10 @@ type beatResponse struct {
 
 // sceneRequest asks for the diagram.Scene of the events after From, up to and including To.
 type sceneRequest struct {
-	From int          `json:"from"`
-	To   int          `json:"to"`
-	Show diagram.Show `json:"show"`
-	Language string `json:"language"`
+	From     int          `json:"from"`
+	To       int          `json:"to"`
+	Show     diagram.Show `json:"show"`
+	Language string       `json:"language"`
 }
 
 // diagnoseRequest holds a dump and, optionally, describe output and a server.properties file. Chroot

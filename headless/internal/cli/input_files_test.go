@@ -74,7 +74,6 @@ func TestTraceFromOlderRelease(t *testing.T) {
 	good, _ := recordTrace(t, startScript)
 	for _, text := range []string{
 		`{"schema":1,"version":"1","steps":[{"i":0,"lane":"admin"}]}`,
-		`{"schema":2,"version":"1","packed":1,"msgs":{},"steps":[[0]]}`,
 		`{"schema":2,"version":"1","setup":{"cluster":{}}}` + "\n" + `{"i":0,"lane":"admin"}` + "\n",
 	} {
 		old := tempFile(t, "old.json", text)

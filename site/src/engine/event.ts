@@ -16,19 +16,6 @@ export function isEvent<Name extends EventName>(
   return (names as EventName[]).includes(event.name);
 }
 
-/** The events that report a ZooKeeper request and its result. */
-export const zkRequests = [
-  'ZkCheck',
-  'ZkCreate',
-  'ZkDelete',
-  'ZkExists',
-  'ZkGetChildren',
-  'ZkGetData',
-  'ZkMulti',
-  'ZkSetData',
-  'ZkSync',
-] satisfies EventName[];
-
 /** Matches any key of a map in a path pattern. */
 export const ANY = '*';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { makeRecording, makeTrace, setVersion } from '../testing/fixtures.ts';
-import { decodeTrace, parseRecording } from './recording.ts';
+import { parseRecording } from './recording.ts';
 
 const recording = makeRecording(setVersion('/a', undefined, 0), setVersion('/a', 0, 1));
 
@@ -27,8 +27,9 @@ test('copying the state of one branch leaves that of another alone', () => {
 
 test('invalid traces are rejected', () => {
   assert.throws(() => makeRecording(setVersion('/a', 5, 6)), /badTrace/);
-  assert.throws(() => decodeTrace({ ...recording.trace, schema: 99 }), /badTrace/);
-  assert.throws(() => decodeTrace({ ...recording.trace, schema: 1 }), /badTrace/);
-  assert.throws(() => decodeTrace({ ...recording.trace, schema: 2 }), /badTrace/);
+  for (const schema of [1, 2, 99]) {
+    const text = JSON.stringify({ ...recording.trace, schema });
+    assert.throws(() => parseRecording(text), /badTrace/);
+  }
   assert.throws(() => parseRecording('{'), /badTrace/);
 });

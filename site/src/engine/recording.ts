@@ -4,24 +4,17 @@
 import type { Trace, TraceEvent, Value } from '../gen/trace.ts';
 import { t } from '../lib/i18n.ts';
 import { StateDocument } from './document.ts';
-import { latestPackedVersion, unpack } from './unpack.ts';
 
 const schemaVersion = 3;
 
-/** Parses a full or packed trace. Throws an error with a translated message if it is invalid. */
+/** Parses a trace. Throws an error with a translated message if it is invalid. */
 export function parseRecording(text: string): Recording {
-  let raw: unknown;
+  let trace: Trace;
   try {
-    raw = JSON.parse(text);
+    trace = JSON.parse(text) as Trace;
   } catch (e) {
     throw new Error(t('error.badTrace', { why: (e as Error).message }));
   }
-  return new Recording(decodeTrace(raw), (raw as { packed?: unknown }).packed !== undefined);
-}
-
-/** Checks the version of a parsed trace and unpacks it if necessary. */
-export function decodeTrace(raw: unknown): Trace {
-  const trace = raw as Trace & { packed?: unknown };
   if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number') {
     throw new Error(t('error.badTrace', { why: t('error.notTrace') }));
   }
@@ -32,17 +25,7 @@ export function decodeTrace(raw: unknown): Trace {
   if (!Array.isArray(trace.events) || trace.events.length === 0) {
     throw new Error(t('error.badTrace', { why: t('error.noEvents') }));
   }
-  if (trace.packed === undefined) return trace;
-  if (typeof trace.packed !== 'number' || trace.packed > latestPackedVersion) {
-    throw new Error(
-      t('error.badTrace', {
-        why: t('error.newerTrace', { n: `${trace.schema}.${String(trace.packed)}` }),
-      }),
-    );
-  }
-  const unpacked = unpack(raw);
-  if (typeof unpacked !== 'number') return unpacked;
-  throw new Error(t('error.badTrace', { why: t('error.corruptEvent', { n: unpacked }) }));
+  return new Recording(trace);
 }
 
 /** A state document and the events that have been applied to it. */
@@ -70,7 +53,7 @@ export class Recording {
   /** All branches of a run share one, because the state of a large cluster is slow to copy. */
   private readonly playhead: Playhead;
 
-  /** Validates the trace unless `valid` is set. Unpacking a trace already validates it. */
+  /** Validates the trace unless `valid` is set. */
   constructor(trace: Trace, valid = false, playhead = new Playhead(trace)) {
     this.trace = trace;
     if (!valid) validate(trace);
