@@ -41,7 +41,7 @@ func TestYAMLErrors(t *testing.T) {
 		{"id: main", "id: [a]", `:10: runs[0].id: expected a string`},
 		{"- id: failure", "- failure", `:6: sections[0]: string was used where mapping is expected`},
 		{"sections:", "---\nsections:", `:6: unexpected second YAML document`},
-		{"kind: order", "knid: order", `:43: unknown field "knid"`},
+		{"kind: choice", "knid: choice", `:43: unknown field "knid"`},
 		{"then: |", "than: |", `:72: unknown field "than"`},
 		{"      broker crash 2", "      broker stopp 2",
 			":22:14: unknown command \"broker stopp\"; did you mean broker stop?\n" +

@@ -21,8 +21,6 @@ const (
 	plainStep = iota + 1
 	annotatedStep
 	choiceStep
-	multiStep
-	orderStep
 	valueStep
 	optionalStep
 )
@@ -59,8 +57,6 @@ func fixtureLesson(t *testing.T) lessonjson.Lesson {
 			Log:     []kafkalog.LogLine{{ID: "elected", Fragment: "successfully elected", Brokers: []int{0}}},
 		},
 		choiceStep:   {Question: fixtureQuestion("choice", "b")},
-		multiStep:    {Question: fixtureQuestion("multi", "c", "a")},
-		orderStep:    {Question: fixtureQuestion("order", "b", "c", "a")},
 		valueStep:    {Question: fixtureQuestion("value", "b")},
 		optionalStep: {Section: 1},
 	}[plainStep:]

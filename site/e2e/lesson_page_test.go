@@ -28,7 +28,7 @@ func TestStepShowsBannerCommandAndNotes(t *testing.T) {
 func TestSummaryFollowsTheMainPath(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, valueStep, pageOptions{})
-	require.Equal(t, "Step 6 of 6", p.text(".step-position"))
+	require.Equal(t, "Step 4 of 4", p.text(".step-position"))
 	p.submitText(".answer-value input", "b")
 	p.next()
 	require.Equal(t, "#s=summary", eval[string](p, "location.hash"))
@@ -36,7 +36,7 @@ func TestSummaryFollowsTheMainPath(t *testing.T) {
 	require.Equal(t, "Correct answers: 1 of 1.", p.text(".lesson-score"))
 	p.click("[data-action=deeper]")
 	require.Equal(t, "Go deeper: step 1 of 1", p.text(".step-position"))
-	require.Equal(t, "#s=step7", eval[string](p, "location.hash"))
+	require.Equal(t, "#s=step5", eval[string](p, "location.hash"))
 	p.click(".onward-links .primary")
 	p.waitFor(".exercise[data-part^='" + sampleLesson + "/']")
 	p.requireNoErrors()

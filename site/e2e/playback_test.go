@@ -70,8 +70,8 @@ func TestStepMarks(t *testing.T) {
 	}
 	p.typeKeys(kb.ArrowRight)
 	p.requirePosition(1, false)
-	require.True(t, p.exists(`.timeline [aria-valuetext^="Step 2 of 6: Title 2"]`))
-	p.waitForText("#live", "Step 2 of 6. Title 2. The cluster starts over. A watch fires.")
+	require.True(t, p.exists(`.timeline [aria-valuetext^="Step 2 of 4: Title 2"]`))
+	p.waitForText("#live", "Step 2 of 4. Title 2. The cluster starts over. A watch fires.")
 }
 
 func TestDraggingThroughAStep(t *testing.T) {

@@ -22,7 +22,7 @@ func (p *page) tabTo(selector string) {
 // explanations returns the feedback that shows without expanding the other answers.
 func (p *page) explanations() []string {
 	p.t.Helper()
-	return p.texts(".answer-feedback > :is(ul, ol) .explanation")
+	return p.texts(".answer-feedback > ul .explanation")
 }
 
 func TestAnswerEveryQuestionKindByKeyboard(t *testing.T) {
@@ -37,21 +37,12 @@ func TestAnswerEveryQuestionKindByKeyboard(t *testing.T) {
 	}
 	submit(".answer-option[value=b]")
 
-	p.tabTo("input[value=a]")
-	p.typeKeys(" " + kb.Tab + kb.Tab + " ")
-	submit("[type=submit]")
-
-	p.tabTo(".answer-option:first-of-type button:last-of-type")
-	p.typeKeys(kb.Enter)
-	p.typeKeys(kb.Enter) // The focus has moved down with the option.
-	submit("[type=submit]")
-
 	p.tabTo(".answer-value input")
 	p.typeKeys("[B]")
 	submit("[type=submit]")
 
-	require.Equal(t, "Correct answers: 4 of 4.", p.text(".lesson-score"))
-	require.JSONEq(t, `{"step3":"b", "step4":"a,c", "step5":"b,c,a", "step6":"[B]"}`, p.savedAnswers(sampleLesson))
+	require.Equal(t, "Correct answers: 2 of 2.", p.text(".lesson-score"))
+	require.JSONEq(t, `{"step3":"b", "step4":"[B]"}`, p.savedAnswers(sampleLesson))
 	p.requireNoErrors()
 }
 
@@ -65,11 +56,6 @@ func TestWrongAnswersAreExplained(t *testing.T) {
 	require.Equal(t, []string{"Feedback C", "Feedback B"}, p.explanations())
 	require.Equal(t, []string{"Feedback A"}, p.texts(".answer-feedback details .explanation"))
 
-	p.goTo(orderStep - 1)
-	p.click(".step-question [type=submit]")
-	require.Equal(t, []string{"Feedback B", "Feedback C", "Feedback A"}, p.explanations())
-	require.Equal(t, "(you had it in position 2)", p.text(".answer-feedback em"))
-
 	p.goTo(valueStep - 1)
 	p.submitText(".answer-value input", "<i>7")
 	require.Equal(t, "Not quite. You answered <i>7.", p.text(".answer-verdict"))
@@ -80,7 +66,7 @@ func TestOpenQuestionsNeitherBlockNorSpoil(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{})
 	p.reduceMotion()
-	for i, button := range []string{"skip", "next", "skip", "next"} {
+	for i, button := range []string{"skip", "next"} {
 		require.NotContains(t, eval[string](p, "e2e.accessibleText()"), "Feedback")
 		p.click("[data-action=" + button + "]")
 		require.Equal(t, choiceStep+i, p.stepIndex())
@@ -90,12 +76,9 @@ func TestOpenQuestionsNeitherBlockNorSpoil(t *testing.T) {
 
 func TestEmptyAnswerIsRejected(t *testing.T) {
 	t.Parallel()
-	p := openFixture(t, plainStep, pageOptions{})
-	for _, step := range []int{multiStep, valueStep} {
-		p.goTo(step - 1)
-		p.click(".step-question [type=submit]")
-		require.True(t, p.exists(".step-question input:invalid"))
-	}
+	p := openFixture(t, valueStep, pageOptions{})
+	p.click(".step-question [type=submit]")
+	require.True(t, p.exists(".step-question input:invalid"))
 	require.Empty(t, p.savedAnswers(sampleLesson))
 }
 

@@ -45,10 +45,8 @@ func TestInvalidStructure(t *testing.T) {
 
 func TestInvalidQuestion(t *testing.T) {
 	checkMistakes(t, "lesson.yaml", []mistake{
-		{"kind: order", "kind: essay", `HERE: step crash: kind: unknown kind "essay"`},
-		{"kind: order", "kind: value", `HERE: .* must be set for kind value`},
-		{"kind: order", "when: end\n          kind: order", `HERE: .* does not apply to kind order`},
-		{"[expire, notice, resume]", "[expire]", `HERE: .* must list all options`},
+		{"kind: choice", "kind: order", `HERE: step crash: kind: unknown kind "order" \(want choice or value\)`},
+		{"kind: choice", "kind: value", `HERE: .* must be set for kind value`},
 		{"[next]", "[]", `HERE: .* at least one option$`},
 		{"[next]", "[x]", `HERE: .* unknown or duplicate option "x"`},
 		{"[next]", "[next, next]", `HERE: .* unknown or duplicate option "next"`},

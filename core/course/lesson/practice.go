@@ -57,8 +57,6 @@ func (p *Practice) instantiate(values exercise.Values) *Practice {
 
 func (p *Practice) validate() error {
 	switch {
-	case p.Kind == Order:
-		return source.FieldErrorf("kind", "a practice question cannot be of kind order")
 	case len(p.Variables) == 0:
 		return source.FieldErrorf("vary", "declare at least one variable")
 	case strings.TrimSpace(p.Then) == "":

@@ -59,7 +59,6 @@ func TestPracticeEvaluatesKeys(t *testing.T) {
 func TestInvalidPractice(t *testing.T) {
 	const value = "value: writes[logs-0].broker"
 	checkMistakes(t, "lesson.yaml", []mistake{
-		{"kind: value", "kind: order", `HERE: .* cannot be of kind order`},
 		{"[a, b]", "[a, b, c]", `HERE: .* 2 values for 3 names`},
 		{"topic create logs", "topic make logs", `HERE: step noticed: script:1:7: expected`},
 		{"broker stop 2", "# nothing", `HERE: step noticed: practice with a=.* produces no events`},

@@ -126,7 +126,7 @@ func (p *Practice) answer(e *query.Evaluator, asked int) (index int, correct []s
 			correct = append(correct, option.ID)
 		}
 	}
-	if len(correct) == 0 || len(correct) > 1 && p.Kind != Multi {
+	if len(correct) != 1 {
 		var keys strings.Builder
 		for _, option := range p.Options {
 			keys.WriteString("\n  " + e.Explain(option.Key, index))

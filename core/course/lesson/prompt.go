@@ -23,21 +23,17 @@ type Prompt struct {
 //
 // Authors tend to write the correct option first, so everything that shows options gets them from
 // here. The shuffle is seeded by the lesson and step IDs: option B is the same on the projector, on
-// the handout and in every language. An ordering question never starts out solved.
+// the handout and in every language.
 func (l *Lesson) Prompt(s Step, lang string) Prompt {
 	q, text := s.Question, l.Texts[lang].Steps[s.ID].Question
-	for seed := exercise.Seed(l.ID, s.ID, "question"); ; seed++ {
-		if ids := exercise.Shuffle(q.optionIDs(), seed); q.Kind != Order || !slices.Equal(ids, q.Correct) {
-			options := selectOptions(text.Options, ids)
-			return Prompt{Kind: q.kind(), Text: text.Text, Options: options, Correct: q.Correct}
-		}
-	}
+	ids := exercise.Shuffle(q.optionIDs(), exercise.Seed(l.ID, s.ID, "question"))
+	return Prompt{Kind: q.kind(), Text: text.Text, Options: selectOptions(text.Options, ids), Correct: q.Correct}
 }
 
 var numbers = regexp.MustCompile(`-?\d+`)
 
-// Grade checks a typed answer: a value, or the letters of options, from A. An answer is not valid if it has
-// a letter that no option has, or too many or too few of them.
+// Grade checks a typed answer: a value, or the letter of an option, from A. Anything else is not a valid
+// answer to a choice.
 func (p Prompt) Grade(typed string) (isCorrect, isValid bool) {
 	if p.Kind == Value {
 		return slices.ContainsFunc(p.Correct, func(want string) bool {
@@ -47,27 +43,18 @@ func (p Prompt) Grade(typed string) (isCorrect, isValid bool) {
 				-1), values)
 		}), true
 	}
-	var chosen []string
-	for _, letter := range strings.ToUpper(typed) {
-		switch i := int(letter - 'A'); {
-		case unicode.IsSpace(letter), unicode.IsPunct(letter):
-		case i < 0, i >= len(p.Options), slices.Contains(chosen, p.Options[i].ID):
-			return false, false
-		default:
-			chosen = append(chosen, p.Options[i].ID)
+	letter := strings.TrimFunc(strings.ToUpper(typed), func(r rune) bool {
+		return unicode.IsSpace(r) || unicode.IsPunct(r)
+	})
+	for i, option := range p.Options {
+		if letter == string(rune('A'+i)) {
+			return slices.Contains(p.Correct, option.ID), true
 		}
 	}
-	isWrong := func(id string) bool { return !slices.Contains(p.Correct, id) }
-	switch p.Kind {
-	case Order:
-		return slices.Equal(chosen, p.Correct), len(chosen) == len(p.Options)
-	case Multi:
-		return len(chosen) == len(p.Correct) && !slices.ContainsFunc(chosen, isWrong), len(chosen) > 0
-	}
-	return len(chosen) == 1 && !isWrong(chosen[0]), len(chosen) == 1
+	return false, false
 }
 
-// Solution returns the correct options, in the correct order if there is one, and the others.
+// Solution returns the correct options and the others.
 func (p Prompt) Solution() (correct, wrong []OptionText) {
 	wrong = slices.DeleteFunc(slices.Clone(p.Options), func(o OptionText) bool {
 		return slices.Contains(p.Correct, o.ID)

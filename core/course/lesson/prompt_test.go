@@ -20,21 +20,16 @@ func TestOptionOrdersAreUniform(t *testing.T) {
 		options := l.Prompt(step, lang).Options
 		return options[0].ID + " " + options[1].ID + " " + options[2].ID
 	}
-	for kind, orders := range map[string]int{lesson.Choice: 6, lesson.Order: 5} {
-		step.Question.Kind = kind
-		counts := map[string]int{}
-		for i := range 1000 * orders {
-			l.ID = strconv.Itoa(i)
-			require.Equal(t, order("en"), order("zh"))
-			counts[order("en")]++
-		}
-		require.Len(t, counts, orders)
-		for order, count := range counts {
-			require.InDelta(t, 1000, count, 120, order) // four standard deviations
-		}
-		if kind == lesson.Order {
-			require.NotContains(t, counts, "expire notice resume", "the question starts out solved")
-		}
+	const orders = 6
+	counts := map[string]int{}
+	for i := range 1000 * orders {
+		l.ID = strconv.Itoa(i)
+		require.Equal(t, order("en"), order("zh"))
+		counts[order("en")]++
+	}
+	require.Len(t, counts, orders)
+	for order, count := range counts {
+		require.InDelta(t, 1000, count, 120, order) // four standard deviations
 	}
 }
 
@@ -48,12 +43,6 @@ func TestGradeTypedAnswers(t *testing.T) {
 		{lesson.Choice, "y", "A.", false, true},
 		{lesson.Choice, "y", "d", false, false},
 		{lesson.Choice, "y", "ab", false, false},
-		{lesson.Multi, "x z", "c, a", true, true},
-		{lesson.Multi, "x z", "a", false, true},
-		{lesson.Multi, "x z", "aa", false, false},
-		{lesson.Order, "z x y", "CAB", true, true},
-		{lesson.Order, "z x y", "ABC", false, true},
-		{lesson.Order, "z x y", "CA", false, false},
 		{lesson.Value, "1", "broker 1", true, true},
 		{lesson.Value, "1", "11", false, true},
 		{lesson.Value, "[0,1]", "0 1", true, true},

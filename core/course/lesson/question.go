@@ -14,22 +14,20 @@ import (
 // The kinds of questions.
 const (
 	Choice = "choice" // pick one option; any correct one is accepted
-	Multi  = "multi"  // select exactly the correct options
-	Order  = "order"  // sort the options
 	Value  = "value"  // type a value; the option IDs are the answer and common mistakes
 )
 
 // Question follows a step and asks the learner to predict what happens next.
 type Question struct {
 	AnswerKey `yaml:",inline"`
-	// Correct lists the IDs of the correct options or, for kind Order, all IDs in the correct order.
+	// Correct lists the IDs of the correct options.
 	Correct  []string  `yaml:"correct"`
 	Practice *Practice `yaml:"practice"`
 }
 
 // AnswerKey says how to derive the answer to a question from a trace.
 type AnswerKey struct {
-	Kind    string   `yaml:"kind" enum:"choice,multi,order,value"` // the default is Choice
+	Kind    string   `yaml:"kind" enum:"choice,value"` // the default is Choice
 	Options []Option `yaml:"options"`
 	// Value is the expression that computes the answer, for kind Value.
 	Value string `yaml:"value"`
@@ -39,7 +37,7 @@ type AnswerKey struct {
 }
 
 // Option is a possible answer. Key, if set, is an expression that is true exactly when the option
-// is correct. For kind Order, the keys instead first become true in the correct order.
+// is correct.
 type Option struct {
 	ID  string `yaml:"id"`
 	Key string `yaml:"key"`
@@ -59,12 +57,10 @@ func keyField(option int) string { return fmt.Sprintf("options[%d].key", option)
 
 func (k AnswerKey) validate() error {
 	switch {
-	case !slices.Contains([]string{Choice, Multi, Order, Value}, k.kind()):
-		return source.FieldErrorf("kind", "unknown kind %q (want choice, multi, order or value)", k.Kind)
+	case k.kind() != Choice && k.kind() != Value:
+		return source.FieldErrorf("kind", "unknown kind %q (want choice or value)", k.Kind)
 	case (k.Value != "") != (k.Kind == Value):
 		return source.FieldErrorf("value", "must be set for kind value, and for no other")
-	case k.When != "" && k.Kind == Order:
-		return source.FieldErrorf("when", "does not apply to kind order")
 	case len(k.Options) < 2 && k.Kind != Value:
 		return source.FieldErrorf("options", "want at least 2")
 	}
@@ -94,12 +90,10 @@ func (q *Question) validate() error {
 			return source.FieldErrorf("correct", "unknown or duplicate option %q (the options are %v)", id, ids)
 		}
 	}
-	switch all := len(q.Correct) == len(ids); {
+	switch {
 	case len(q.Correct) == 0:
 		return source.FieldErrorf("correct", "must list at least one option")
-	case q.Kind == Order && !all:
-		return source.FieldErrorf("correct", "must list all options in order")
-	case q.Kind != Order && q.Kind != Value && all:
+	case q.Kind != Value && len(q.Correct) == len(ids):
 		return source.FieldErrorf("correct", "at least one option must be wrong")
 	case q.Practice != nil:
 		return source.InField("practice", q.Practice.validate())

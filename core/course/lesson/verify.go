@@ -13,9 +13,6 @@ import (
 
 // verify checks a question that is asked and answered at the events with the given indexes.
 func (q *Question) verify(e *query.Evaluator, asked, answered int) error {
-	if q.Kind == Order {
-		return q.verifyOrder(e, asked)
-	}
 	index, value, err := q.evaluate(e, asked, answered)
 	if err != nil {
 		return err
@@ -48,28 +45,6 @@ func (k AnswerKey) evaluate(e *query.Evaluator, asked, answered int) (index int,
 		}
 	}
 	return answered, value, nil
-}
-
-// verifyOrder checks that, after the question, the keys first become true in the correct order.
-func (q *Question) verifyOrder(e *query.Evaluator, asked int) error {
-	previous, previousID := asked, ""
-	for _, id := range q.Correct {
-		i := slices.Index(q.optionIDs(), id)
-		key := q.Options[i].Key
-		if key == "" {
-			continue
-		}
-		index, found := e.Find(key, asked)
-		if !found {
-			return noMatch(e, keyField(i), key, asked)
-		}
-		if index <= previous {
-			return source.FieldErrorf("correct", "%s (event %d) does not follow %s (event %d)",
-				id, index, previousID, previous)
-		}
-		previous, previousID = index, id
-	}
-	return nil
 }
 
 // normalizeAnswer lowercases an answer, converts full-width commas, and strips spaces, brackets and

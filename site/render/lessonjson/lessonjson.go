@@ -158,12 +158,12 @@ type Source struct {
 
 // Question asks the learner to predict what happens next.
 type Question struct {
-	Kind string        `json:"kind" enum:"choice,multi,order,value"`
+	Kind string        `json:"kind" enum:"choice,value"`
 	HTML template.HTML `json:"html" ts:"string"`
 	// Options is in display order. A value question does not display them: their IDs are the answer
 	// and common mistakes, and they supply the feedback.
 	Options []Option `json:"options"`
-	// Correct lists the IDs of the correct options or, for kind "order", all IDs in the correct order.
+	// Correct lists the IDs of the correct options.
 	Correct []string `json:"correct"`
 	// Practice is the file with similar questions, an array of PracticeVariant.
 	Practice string `json:"practice,omitempty"`

@@ -40,8 +40,8 @@ runs:
         at: writes[orders-0].reason = leader-down
         command: kill -9 "$BROKER_PID"
         question:
-          kind: order
-          correct: [expire, notice, resume]
+          kind: choice
+          correct: [expire, notice]
           options:
             - id: notice
               key: event.name = BrokersChanged

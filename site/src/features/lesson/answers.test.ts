@@ -10,13 +10,6 @@ function question(kind: Question['kind'], ...correct: string[]): Question {
   return { kind, html: '', options, correct };
 }
 
-test('order matters only in an ordering question', () => {
-  assert.ok(isCorrect(question('multi', 'a', 'c'), 'c,a'));
-  assert.ok(!isCorrect(question('multi', 'a', 'c'), 'a'));
-  assert.ok(isCorrect(question('order', 'b', 'c', 'a'), 'b,c,a'));
-  assert.ok(!isCorrect(question('order', 'b', 'c', 'a'), 'a,b,c'));
-});
-
 test('typed values ignore spacing, brackets and full-width commas', () => {
   assert.ok(isCorrect(question('value', '[0,1]'), '0， 1'));
   assert.ok(isCorrect(question('value', '[0,1]'), '0 1'));
@@ -33,7 +26,5 @@ test('a number may be labeled', () => {
 test('a saved answer is invalid once its options have changed', () => {
   assert.ok(isValidAnswer(question('choice', 'a'), 'b'));
   assert.ok(!isValidAnswer(question('choice', 'a'), 'a,b'));
-  assert.ok(!isValidAnswer(question('multi', 'a'), 'a,removed'));
-  assert.ok(!isValidAnswer(question('order', 'a', 'b', 'c'), 'a,b'));
   assert.ok(!isValidAnswer(question('value', 'a'), ''));
 });

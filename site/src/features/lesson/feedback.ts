@@ -20,18 +20,6 @@ function explainedOption(option: Option, correct: boolean, remark = ''): Templat
   </li>`;
 }
 
-function correctOrder(question: Question, chosen: Option[]): TemplateResult {
-  const rows = correctOptions(question).map((option, i) => {
-    const position = chosen.indexOf(option);
-    if (position < 0 || position === i) return explainedOption(option, true);
-    return explainedOption(option, false, t('question.yourPosition', { n: position + 1 }));
-  });
-  return html`<p class="hint">${t('question.correctOrder')}</p>
-    <ol>
-      ${rows}
-    </ol>`;
-}
-
 function otherOptions(options: Option[]): Content {
   if (options.length === 0) return nothing;
   return html`<details class="step-note">
@@ -63,9 +51,8 @@ function verdict(question: Question, answer: string): TemplateResult {
 /** Explains the correct answer and, if there is one, the reader's. */
 export function feedback(question: Question, answer?: string): TemplateResult {
   const chosen = answer ? chosenOptions(question, answer) : [];
-  const explain = question.kind === 'order' ? correctOrder : explainedOptions;
   return html`<div class="answer-feedback" tabindex="-1">
-    ${answer ? verdict(question, answer) : nothing} ${explain(question, chosen)}
+    ${answer ? verdict(question, answer) : nothing} ${explainedOptions(question, chosen)}
   </div>`;
 }
 

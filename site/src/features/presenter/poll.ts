@@ -19,10 +19,6 @@ const revealed = signal<readonly Question[]>([]);
 /** The option that the + and − keys adjust. */
 let lastVoted: Option | undefined;
 
-function isVotable({ kind }: Question): boolean {
-  return kind === 'choice' || kind === 'multi';
-}
-
 function votesFor(option: Option): number {
   return votes.value.get(option) ?? 0;
 }
@@ -59,7 +55,7 @@ function pollRow(question: Question, option: Option, index: number): TemplateRes
   const share = votesFor(option) / Math.max(1, ...question.options.map(votesFor));
   return html`<li class="answer-option" ${cssVars({ '--share': `${100 * share}%` })}>
     <kbd>${index + 1}</kbd> <span>${unsafeHTML(option.html)}</span>
-    ${isVotable(question) ? voteCounter(question, option) : nothing}
+    ${voteCounter(question, option)}
   </li>`;
 }
 
@@ -94,7 +90,7 @@ export function revealOpenPoll(): boolean {
 function voteByKey(key: string): void {
   const question = openPoll()!;
   const option = /\d/.test(key) ? question.options[Number(key) - 1] : lastVoted;
-  if (option && isVotable(question) && question.options.includes(option)) {
+  if (option && question.kind === 'choice' && question.options.includes(option)) {
     addVote(option, key === '-' ? -1 : 1);
   }
 }
