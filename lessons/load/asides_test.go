@@ -20,7 +20,7 @@ func runOnDefaultCluster(t *testing.T, script string) {
 		broker start 2
 		until idle
 	`
-	recordRun(t, &lesson.Lesson{ID: t.Name()}, lesson.Run{ID: "main", Seed: 1, Setup: setup, Script: script})
+	recordRun(t, &lesson.Lesson{ID: t.Name()}, lesson.Run{ID: "main", Setup: setup, Script: script})
 }
 
 // See the step "gap" of 03-election.

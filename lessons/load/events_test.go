@@ -56,7 +56,7 @@ func TestLessonEventArguments(t *testing.T) {
 func TestRareEventArguments(t *testing.T) {
 	script, err := os.ReadFile("testdata/tour.txt")
 	require.NoError(t, err)
-	tr := recordRun(t, &lesson.Lesson{ID: "tour"}, lesson.Run{ID: "main", Seed: 1, Script: string(script)})
+	tr := recordRun(t, &lesson.Lesson{ID: "tour"}, lesson.Run{ID: "main", Script: string(script)})
 	checkArguments(t, tr)
 	seen := map[string]bool{}
 	for _, event := range tr.Events {

@@ -56,10 +56,10 @@ func decodeYAML(file string, data []byte, into any) (source.Positions, error) {
 }
 
 // integerFields matches the paths of numeric fields. They need their own check because even strict
-// decoding truncates 1.5 to 1, and because traces store seeds as signed integers.
-var integerFields = regexp.MustCompile(`^(minutes|.*\]\.(seed|par|limit|points|attempts|slider\.(from|to|step)))$`)
+// decoding truncates 1.5 to 1.
+var integerFields = regexp.MustCompile(`^(minutes|.*\]\.(par|points|attempts|slider\.(from|to)))$`)
 
-// field is a YAML value and its path, such as "runs[0].seed". The root's path is empty.
+// field is a YAML value and its path, such as "runs[0].id". The root's path is empty.
 type field struct {
 	path string
 	node ast.Node

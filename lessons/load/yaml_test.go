@@ -30,10 +30,7 @@ func TestYAMLErrors(t *testing.T) {
 		{"minutes: 3", "minutes: -1", ":3: minutes: " + wantInteger},
 		{"minutes: 3", "minuets: 12", `:3: unknown field "minuets"`},
 		{"minutes: 3", "minutes: 3\nminutes: 13", `:4: mapping key "minutes" already defined at [3:1]`},
-		{"seed: 1", "seed: x", ":11: runs[0].seed: " + wantInteger},
-		{"seed: 1", "seed: -1", ":11: runs[0].seed: " + wantInteger},
-		{"seed: 1", "seed: 9223372036854775808", ":11: runs[0].seed: " + wantInteger},
-		{"seed: 1", "seed: 1\n    sead: 1", `:12: unknown field "sead"`},
+		{"id: main", "id: main\n    seed: 1", `:11: unknown field "seed"`},
 		{"[03-election]", "3", `:2: prerequisites: int was used where sequence is expected`},
 		{"[03-election]", "{a: b}", `:2: prerequisites: mapping was used where sequence is expected`},
 		{"[03-election]", "[3-election]",
@@ -41,13 +38,13 @@ func TestYAMLErrors(t *testing.T) {
 		{"id: main", "id: [a]", `:10: runs[0].id: expected a string`},
 		{"- id: failure", "- failure", `:6: sections[0]: string was used where mapping is expected`},
 		{"sections:", "---\nsections:", `:6: unexpected second YAML document`},
-		{"kind: choice", "knid: choice", `:43: unknown field "knid"`},
-		{"then: |", "than: |", `:72: unknown field "than"`},
+		{"kind: choice", "knid: choice", `:42: unknown field "knid"`},
+		{"then: |", "than: |", `:71: unknown field "than"`},
 		{"      broker crash 2", "      broker stopp 2",
-			":22:14: unknown command \"broker stopp\"; did you mean broker stop?\n" +
+			":21:14: unknown command \"broker stopp\"; did you mean broker stop?\n" +
 				"          broker stopp 2\n                 ^^^^^"},
 		{"at: end", "at: event.name = = Hold",
-			":79: step recovered: at: 1:14: expected a path, a value, 'not' or '('\n" +
+			":78: step recovered: at: 1:14: expected a path, a value, 'not' or '('\n" +
 				"    event.name = = Hold\n                 ^"},
 	} {
 		t.Run(c.replacement, func(t *testing.T) {

@@ -90,8 +90,8 @@ func (l *Lesson) validateAlternative(i int) error {
 	_, _, isAlternative := l.origin(r)
 	_, _, followsAlternative := l.origin(l.Runs[max(0, i-1)])
 	switch {
-	case isAlternative && (r.Setup != "" || r.Seed != 0):
-		return fmt.Errorf("run %s is an alternative, so it has the setup and seed of the run that offers it", r.ID)
+	case isAlternative && r.Setup != "":
+		return fmt.Errorf("run %s is an alternative, so it has the setup of the run that offers it", r.ID)
 	case isAlternative && (i == 0 || r.Script == ""):
 		return fmt.Errorf("run %s is an alternative, so it needs a script and an earlier run to branch off from", r.ID)
 	case followsAlternative && !isAlternative:

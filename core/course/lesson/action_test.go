@@ -22,12 +22,11 @@ func TestButtons(t *testing.T) {
 
 func TestAlternativeContinuesFromItsAction(t *testing.T) {
 	l := sample(t)
-	l.Runs[0].Seed, l.Runs[0].Script = 7, "produce orders-0 3\nuntil idle\n"+l.Runs[0].Script
+	l.Runs[0].Script = "produce orders-0 3\nuntil idle\n" + l.Runs[0].Script
 	l.Runs[0].Steps[0].Anchor = "broker[1].log[orders-0] = 3"
 	inputs := l.Inputs(l.Runs[2])
 	assert.Equal(t, "produce orders-0 3\nuntil idle\nbroker kill 1\nuntil idle\n", inputs.Script)
 	assert.Equal(t, l.Runs[0].Setup, inputs.Setup)
-	assert.EqualValues(t, 7, inputs.Seed)
 
 	steps, err := resolve(t, l)
 	require.NoError(t, err)
@@ -52,7 +51,7 @@ func TestInvalidAction(t *testing.T) {
 		{"line: broker crash 2", "line: broker crash 1", `HERE: .* "broker crash 1" is not in the script of run main`},
 		{"line: broker crash 2", "line: until idle", `HERE: step healthy: line: runs at events \[\d+\], but must`},
 		{"{run: follower, target: 'broker:1'}", "{run: x}", `HERE: step healthy: .* unknown run "x"`},
-		{"id: follower", "id: follower\n    seed: 2", `HERE: run follower is an alternative, so it has the setup`},
+		{"id: follower", "id: follower\n    setup: until idle", `HERE: run follower is an alternative, so it has the setup`},
 		{"{run: follower,", "{run: unguarded,", `run unguarded is an alternative`},
 		{"at: end", action + "\n        at: end", `HERE: step recovered: action: needs a next step`},
 		{"id: unaffected", "id: unaffected\n        " + action, `HERE: .* alternative cannot have an action`},

@@ -50,10 +50,9 @@ type Section struct {
 }
 
 // Run is a script and the steps that narrate its trace. Setup runs before tracing starts. A run that
-// is an [Alternative] continues another, and has no setup or seed of its own.
+// is an [Alternative] continues another, and has no setup of its own.
 type Run struct {
 	ID     string `yaml:"id"`
-	Seed   uint64 `yaml:"seed"` // the default is 1
 	Setup  string `yaml:"setup"`
 	Script string `yaml:"script"`
 	Steps  []Step `yaml:"steps"`
@@ -162,9 +161,9 @@ func (l *Lesson) endsPath(s Step) bool {
 // Inputs returns the scenario inputs that produce the trace of r.
 func (l *Lesson) Inputs(r Run) scenario.Inputs {
 	if parent, shared, ok := l.origin(r); ok {
-		r.Setup, r.Seed, r.Script = parent.Setup, parent.Seed, strings.Join(append(shared, r.Script), "\n")
+		r.Setup, r.Script = parent.Setup, strings.Join(append(shared, r.Script), "\n")
 	}
-	return scenario.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: cmp.Or(r.Seed, 1)}
+	return scenario.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: 1}
 }
 
 // RecordingOptions returns the options for one run on the ZooKeeper emulator. The limits are far

@@ -20,10 +20,9 @@ import (
 
 // Slider lets the learner vary one number in a script and see how the result changes.
 type Slider struct {
-	// From, To and Step give the values of the placeholder {value}. Each value is a run of its own.
+	// From and To are the first and last values of the placeholder {value}. Each value is a run of its own.
 	From int `yaml:"from"`
 	To   int `yaml:"to"`
-	Step int `yaml:"step"` // the default is 1
 	// Variants lists two or three versions of the script. Each has an "id" and the values of further
 	// placeholders.
 	Variants []map[string]string `yaml:"variants"`
@@ -77,7 +76,7 @@ const (
 
 // Values returns the slider's values in increasing order.
 func (s *Slider) Values() (values []int) {
-	for value := s.From; value <= s.To; value += cmp.Or(s.Step, 1) {
+	for value := s.From; value <= s.To; value++ {
 		values = append(values, value)
 	}
 	return values
@@ -137,14 +136,11 @@ func (l *Lesson) validateSlider(step Step) error {
 }
 
 func (s *Slider) validate() error {
-	step := cmp.Or(s.Step, 1)
 	switch span := s.To - s.From; {
-	case step < 0:
-		return source.FieldErrorf("step", "must be positive")
-	case span <= 0 || span%step != 0:
-		return source.FieldErrorf("to", "must exceed from by a multiple of step")
-	case span/step >= maxSliderValues:
-		return source.FieldErrorf("step", "gives %d values (want at most %d)", span/step+1, maxSliderValues)
+	case span <= 0:
+		return source.FieldErrorf("to", "must exceed from")
+	case span >= maxSliderValues:
+		return source.FieldErrorf("to", "gives %d values (want at most %d)", span+1, maxSliderValues)
 	case len(s.Variants) == 1 || len(s.Variants) > 3:
 		return source.FieldErrorf("variants", "want two or three, or none")
 	case len(s.Variants) > 0 && slices.Contains(s.VariantIDs(), ""):

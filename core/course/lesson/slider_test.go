@@ -27,9 +27,8 @@ runs:
     steps:
       - id: pause
         slider:
-          from: 5
-          to: 25
-          step: 10
+          from: 16
+          to: 19
           setup: *cluster
           script: |
             broker pause 1
@@ -100,15 +99,15 @@ func TestSliderMeasuresEachRun(t *testing.T) {
 	l, c, err := chart(t, "", "")
 	require.NoError(t, err)
 	assert.Equal(t, []lesson.SliderRow{
-		{Values: "5–15 s", Region: "Kept", Explanation: "Its session survives.", Measures: []string{"5–15", "0", "1"}},
-		{Values: "25 s", Region: "Replaced", Explanation: "Its session expires.", Measures: []string{"18", "1", "0"}},
+		{Values: "16–17 s", Region: "Kept", Explanation: "Its session survives.", Measures: []string{"16–17", "0", "1"}},
+		{Values: "18–19 s", Region: "Replaced", Explanation: "Its session expires.", Measures: []string{"18", "1", "0"}},
 	}, l.Table(l.Steps()[0], c, "en"))
 }
 
 func TestReplaySkipsTheStepsThatARunLacks(t *testing.T) {
 	_, c, err := chart(t, "", "")
 	require.NoError(t, err)
-	for i, want := range [][]string{{"paused", "resumed"}, {"paused", "resumed"}, {"paused", "elected", "resumed"}} {
+	for i, want := range map[int][]string{0: {"paused", "resumed"}, 3: {"paused", "elected", "resumed"}} {
 		var got []string
 		end := -1
 		for _, clip := range c.Points[0][i].Replay {
@@ -121,22 +120,22 @@ func TestReplaySkipsTheStepsThatARunLacks(t *testing.T) {
 
 func TestSliderMistakes(t *testing.T) {
 	for _, m := range []mistake{
-		{"to: 25", "to: 15", `lesson.yaml:29: .*no run is in region replaced`},
-		{"when: event.name = ResumeBroker", "when: event.name = CrashBroker", `value 5: .*meets none`},
-		{"at: event.name = BecameLeader", "at: event.name = CrashBroker", `lesson.yaml:33: .*match for step elected`},
-		{", at: event.name = PauseBroker", "", `lesson.yaml:32: .*missing the event`},
+		{"to: 19", "to: 17", `lesson.yaml:28: .*no run is in region replaced`},
+		{"when: event.name = ResumeBroker", "when: event.name = CrashBroker", `value 16: .*meets none`},
+		{"at: event.name = BecameLeader", "at: event.name = CrashBroker", `lesson.yaml:32: .*match for step elected`},
+		{", at: event.name = PauseBroker", "", `lesson.yaml:31: .*missing the event`},
 		{"at: event.name = PauseBroker", "at: event.name = PauseBroker, messages: [StopReplica]", `replay step paused`},
-		{"longest: outage", "longest: outage, producer: ap", `lesson.yaml:25: .*no producer "ap"`},
-		{"broker pause 1", "broker pause 7", `lesson.yaml:20: .*value 5`},
-		{"from: 5", "from: 5.5", `lesson.yaml:15: .*from`},
-		{", when: event.name = ResumeBroker", "", `lesson.yaml:30: .*missing the condition`},
+		{"longest: outage", "longest: outage, producer: ap", `lesson.yaml:24: .*no producer "ap"`},
+		{"broker pause 1", "broker pause 7", `lesson.yaml:19: .*value 16`},
+		{"from: 16", "from: 16.5", `lesson.yaml:15: .*from`},
+		{", when: event.name = ResumeBroker", "", `lesson.yaml:29: .*missing the condition`},
 		{"Its session survives.", "{value} s is too short.", `cannot use \{value\}`},
-		{"to: 25", "to: 26", `lesson.yaml:16: .*multiple of step`},
-		{"to: 25", "to: 2005", `201 values`},
+		{"to: 19", "to: 16", `lesson.yaml:16: .*must exceed from`},
+		{"to: 19", "to: 216", `201 values`},
 		{"clock {value}s", "clock 5s", `uses \{value\}`},
 		{"clock {value}s", "clock {value}{unit}", `script`},
-		{"longest: outage", "longest: outages", `lesson.yaml:25: .*unknown incident`},
-		{"data.leader'", "data.isr'", `value 5: .*want a number`},
+		{"longest: outage", "longest: outages", `lesson.yaml:24: .*unknown incident`},
+		{"data.leader'", "data.isr'", `value 16: .*want a number`},
 		{"id: kept", "id: outage", `duplicate id "outage"`},
 		{"- id: pause\n", "- id: pause\n        at: end\n", `cannot have at`},
 		{"- **leader** Leader\n", "", `en.md:7: .*missing "- \*\*leader\*\* LABEL"`},

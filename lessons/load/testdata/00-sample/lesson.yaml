@@ -8,7 +8,6 @@ sections:
     optional: true
 runs:
   - id: main
-    seed: 1
     setup: &cluster |
       cluster brokers=0,1,2 controlled.shutdown.enable=false
       broker start 0
