@@ -48,7 +48,7 @@ func TestExerciseWithMenusHintsAndUndo(t *testing.T) {
 	p.chooseFromMenu("broker:2", "start")
 	p.chooseFromMenu("broker:0", "release")
 	p.waitFor("[data-status=met]")
-	require.Equal(t, "Commands: 4 · can be done in 4 · limit 5", p.text(".command-budget"))
+	require.Equal(t, "Commands: 4 · can be done in 4", p.text(".command-budget"))
 	p.click(checkButton)
 	require.True(t, eval[bool](p, "controllerscopePage.player.atEnd.value"), "the diagram must show what was checked")
 	p.click(undoButton)

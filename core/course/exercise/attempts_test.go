@@ -148,7 +148,7 @@ func TestHashCoversWhatAffectsGrading(t *testing.T) {
 		{"topic delete orders", "topic delete orders # in a case", nil},
 		{kill, "      broker stop {victim}\n", []string{"forecast"}},
 		{"points: 2", "points: 3", []string{"restore"}},
-		{"limit: 5", "limit: 6", []string{"bounce"}},
+		{"[hold 0, release 0,", "[hold, release,", []string{"bounce"}},
 		{"choice: [{id: deletion}, {id: imbalance}]", "choice: [{id: imbalance}, {id: deletion}]", []string{"page"}},
 		{"not zk[/brokers/topics/orders]", "zk[/brokers/topics/orders]", []string{"page"}},
 		{"[1, 2, 3]", "[3, 2, 1]", []string{"bounce", "restore", "forecast", "review", "failover", "page"}},

@@ -52,19 +52,23 @@ type Part struct {
 	Cases []Case `yaml:"cases" json:"cases,omitempty"`
 }
 
-// Case extends a part. Its scripts and lists are appended to the part's, and its other fields
-// replace the part's.
+// Case extends a part. Its fields are those of a Task. Par replaces the part's, and the others are
+// appended to the part's.
 type Case struct {
-	ID   string `yaml:"id" json:"id"`
-	Task `yaml:",inline"`
+	ID        string          `yaml:"id" json:"id"`
+	Variables []VariableGroup `yaml:"vary" json:"vary,omitempty"`
+	Script    string          `yaml:"script" json:"script,omitempty"`
+	Then      string          `yaml:"then" json:"then,omitempty"`
+	Par       int             `yaml:"par" json:"par,omitempty"`
+	Solution  string          `yaml:"solution" json:"-"`
+	Mistakes  []string        `yaml:"mistakes" json:"-"`
+	Goals     []Goal          `yaml:"goals" json:"goals,omitempty"`
 }
 
-// Task holds the fields that both parts and cases can set.
+// Task defines the simulation of a part and the work in it.
 type Task struct {
 	// Variables are drawn independently of those of other parts.
 	Variables []VariableGroup `yaml:"vary" json:"vary,omitempty"`
-	// Seed determines the simulation's timing. The default is 1.
-	Seed uint64 `yaml:"seed" json:"seed,omitempty"`
 	// Setup runs before tracing starts.
 	Setup string `yaml:"setup" json:"setup,omitempty"`
 	// Script is what has happened when the student begins.
@@ -81,8 +85,6 @@ type Task struct {
 	Manual bool `yaml:"manual" json:"manual,omitempty"`
 	// Par is the number of commands that a good solution needs. It does not affect the score.
 	Par int `yaml:"par" json:"par,omitempty"`
-	// Limit, if set, is the number of commands that the student may use.
-	Limit int `yaml:"limit" json:"limit,omitempty"`
 	// Solution is a script that meets all goals. It is never sent to the browser.
 	Solution string `yaml:"solution" json:"-"`
 	// Mistakes are scripts, or the functions of a programming task, that must each miss a goal.
@@ -165,6 +167,9 @@ func (p Part) alternatives() []Case {
 	}
 	return p.Cases
 }
+
+// task returns what the case adds to its part.
+func (c Case) task() Task { return Task{}.extend(c) }
 
 func (t Task) points() int {
 	sum := len(t.Moves)

@@ -19,7 +19,7 @@ import (
 // default. Such a field must be omitted when empty, or it would change the hash of every part.
 func (e *Exercise) Hash(part Part) string {
 	part.Task = part.gradedFields()
-	part.Cases = transform(part.Cases, func(c Case) Case { return Case{c.ID, c.gradedFields()} })
+	part.Cases = transform(part.Cases, Case.gradedFields)
 	data, _ := json.Marshal([]any{append([]VariableGroup{}, e.Variables...), part}) // plain data cannot fail
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:8])
@@ -35,6 +35,11 @@ func (t Task) gradedFields() Task {
 	t.Show, t.Par, t.Starter = nil, 0, ""
 	t.Setup, t.Script, t.Then = withoutComments(t.Setup), withoutComments(t.Script), withoutComments(t.Then)
 	return t
+}
+
+func (c Case) gradedFields() Case {
+	c.Par, c.Script, c.Then = 0, withoutComments(c.Script), withoutComments(c.Then)
+	return c
 }
 
 // withoutComments removes the comments and blank lines of a script that may have placeholders. Only

@@ -60,7 +60,7 @@ func (r *run) screen(report PartReport, w wording) *Screen {
 	s := &Screen{
 		Kind: r.kind, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: r.Show,
 		Visible: r.replay(r.executed[:r.visible]...), Full: report.Replay, From: -1, Items: []Item{},
-		Commands: r.Commands, Manual: r.Manual, Par: r.Par, Limit: r.Limit, Used: report.Commands,
+		Commands: r.Commands, Manual: r.Manual, Par: r.Par, Used: report.Commands,
 		Problem: w.problem(r.problem), Points: report.Points, MaxPoints: report.MaxPoints,
 		HasFaults: r.takesCommands() && r.Then != "", FaultProblem: w.problem(r.faultProblem),
 	}

@@ -114,7 +114,7 @@ func (v *Variant) presentCode(partIndex int, work PartWork, language string, cat
 // showExample sets what the diagram shows until a scenario is played: the cluster after the example's setup.
 func (p *instance) showExample(s *Screen) error {
 	example := program.Example(p.Function)
-	r, err := (&instance{Task: Task{Setup: example.Setup, Seed: p.Seed}}).play(nil)
+	r, err := (&instance{Task: Task{Setup: example.Setup}}).play(nil)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/course/query"
@@ -32,7 +31,6 @@ const (
 	Invalid    = "invalid"   // the command has a syntax error or is impossible
 	Unknown    = "unknown"   // there is no such command
 	Forbidden  = "forbidden" // the part does not allow the command
-	OverLimit  = "limit"     // the part's limit was already reached
 	OverBudget = "budget"    // the commands take too much work to simulate; no goal scores
 	Blocked    = "blocked"   // the commands keep the part's faults from running; no goal scores
 )
@@ -128,7 +126,7 @@ func (r *run) finish() {
 
 // replay returns the inputs that run a script on the part's cluster.
 func (p *instance) replay(commands ...string) scenario.Inputs {
-	return scenario.Inputs{Setup: p.Setup, Script: joinScripts(commands...), Seed: p.Seed}
+	return scenario.Inputs{Setup: p.Setup, Script: joinScripts(commands...), Seed: 1}
 }
 
 func (p *instance) takesCommands() bool {
@@ -180,10 +178,7 @@ func (r *run) playCommand(line *script.Line) *Problem {
 		return &Problem{Kind: Forbidden, Detail: line.Command}
 	case r.entered > maxCommands || isOversized(line):
 		return &Problem{Kind: OverBudget}
-	case isFree(line):
-	case r.Limit > 0 && r.counted == r.Limit:
-		return &Problem{Kind: OverLimit, Detail: strconv.Itoa(r.Limit)}
-	default:
+	case !isFree(line):
 		r.counted++
 	}
 	if r.Manual || scenario.AdvancesTime(line) {

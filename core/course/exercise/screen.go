@@ -31,7 +31,6 @@ type Screen struct {
 	Commands []string `json:"commands,omitempty"` // allowed prefixes
 	Manual   bool     `json:"manual"`
 	Par      int      `json:"par"`
-	Limit    int      `json:"limit"`
 	Used     int      `json:"used"`
 	// Ends has the last event of the given script and then of each accepted entry. Problem says why
 	// the next entry was rejected.

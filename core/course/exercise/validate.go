@@ -28,7 +28,7 @@ func (e *Exercise) Validate() error {
 			p := e.instantiate(i, j, 0)
 			if err := cmp.Or(
 				e.validateSyntax(fmt.Sprintf("parts[%d]", i), part.fill(p.values)),
-				e.validateSyntax(p.field, c.fill(p.values)),
+				e.validateSyntax(p.field, c.task().fill(p.values)),
 				e.errorAt(p.field, p.validate()),
 			); err != nil {
 				return err
@@ -38,7 +38,7 @@ func (e *Exercise) Validate() error {
 				values := e.instantiate(i, j, seed+1).values
 				if err := cmp.Or(
 					e.errorAt(fmt.Sprintf("parts[%d]", i), part.fill(values).validateConditions()),
-					e.errorAt(p.field, c.fill(values).validateConditions()),
+					e.errorAt(p.field, c.task().fill(values).validateConditions()),
 				); err != nil {
 					return err
 				}
@@ -113,8 +113,8 @@ func (p Part) validateOutline() error {
 	}
 	ids := idSet{}
 	return cmp.Or(ValidateVariables(p.Variables), each("cases", p.Cases, func(c Case) error {
-		if want := p.Cases[0].points(); c.points() != want {
-			return fmt.Errorf("case %s adds %d points, but the first case adds %d", c.ID, c.points(), want)
+		if got, want := c.task().points(), p.Cases[0].task().points(); got != want {
+			return fmt.Errorf("case %s adds %d points, but the first case adds %d", c.ID, got, want)
 		}
 		return cmp.Or(ids.add(c.ID), ValidateVariables(c.Variables))
 	}))

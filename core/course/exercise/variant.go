@@ -59,28 +59,16 @@ func (e *Exercise) instantiate(partIndex, caseIndex int, seed uint64) *instance 
 	return p
 }
 
-func (t Task) extend(c Task) Task {
-	return Task{
-		Variables: slices.Concat(t.Variables, c.Variables),
-		Seed:      cmp.Or(c.Seed, t.Seed, 1),
-		Setup:     joinScripts(t.Setup, c.Setup),
-		Script:    joinScripts(t.Script, c.Script),
-		Then:      joinScripts(t.Then, c.Then),
-		Show:      cmp.Or(c.Show, t.Show),
-		Commands:  slices.Concat(t.Commands, c.Commands),
-		Manual:    t.Manual || c.Manual,
-		Par:       cmp.Or(c.Par, t.Par),
-		Limit:     cmp.Or(c.Limit, t.Limit),
-		Solution:  joinScripts(t.Solution, c.Solution),
-		Mistakes:  slices.Concat(t.Mistakes, c.Mistakes),
-		Function:  t.Function,
-		Stage:     t.Stage,
-		Starter:   t.Starter,
-		Solutions: t.Solutions,
-		Goals:     slices.Concat(t.Goals, c.Goals),
-		Questions: slices.Concat(t.Questions, c.Questions),
-		Moves:     slices.Concat(t.Moves, c.Moves),
-	}
+func (t Task) extend(c Case) Task {
+	t.Variables = slices.Concat(t.Variables, c.Variables)
+	t.Setup = joinScripts(t.Setup)
+	t.Script = joinScripts(t.Script, c.Script)
+	t.Then = joinScripts(t.Then, c.Then)
+	t.Par = cmp.Or(c.Par, t.Par)
+	t.Solution = joinScripts(t.Solution, c.Solution)
+	t.Mistakes = slices.Concat(t.Mistakes, c.Mistakes)
+	t.Goals = slices.Concat(t.Goals, c.Goals)
+	return t
 }
 
 func joinScripts(scripts ...string) string {

@@ -35,7 +35,7 @@ func (e *Exercise) Withdraw(path string) (*Exercise, error) {
 func (p Part) itemIDs() []string {
 	var ids []string
 	for _, c := range p.alternatives() {
-		t := p.extend(c.Task)
+		t := p.extend(c)
 		ids = slices.Concat(ids, t.Moves, transform(t.Goals, func(g Goal) string { return g.ID }),
 			transform(t.Questions, func(q Question) string { return q.ID }))
 	}
@@ -48,10 +48,10 @@ func (e *Exercise) task(part Part, c Case) Task {
 	withdrawn := func(id string) bool {
 		return slices.Contains(e.Withdrawn, part.ID) || slices.Contains(e.Withdrawn, part.ID+"/"+id)
 	}
-	t := part.extend(c.Task) // its lists are copies
-	t.Goals = slices.DeleteFunc(t.Goals, func(g Goal) bool { return withdrawn(g.ID) })
-	t.Questions = slices.DeleteFunc(t.Questions, func(q Question) bool { return withdrawn(q.ID) })
-	t.Moves = slices.DeleteFunc(t.Moves, withdrawn)
+	t := part.extend(c)
+	t.Goals = slices.DeleteFunc(slices.Clone(t.Goals), func(g Goal) bool { return withdrawn(g.ID) })
+	t.Questions = slices.DeleteFunc(slices.Clone(t.Questions), func(q Question) bool { return withdrawn(q.ID) })
+	t.Moves = slices.DeleteFunc(slices.Clone(t.Moves), withdrawn)
 	return t
 }
 

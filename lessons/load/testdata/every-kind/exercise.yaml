@@ -16,7 +16,6 @@ parts:
       until idle
     commands: [hold 0, release 0, broker kill, broker start]
     par: 4
-    limit: 5
     goals:
       - id: bounced
         ever:

@@ -89,9 +89,8 @@ export function commandHistory({ screen, work }: View): Content {
     html`<button class="box" data-action=${name} aria-disabled=${count === 0} @click=${run}>
       ${t(`sandbox.${name}`)}
     </button>`;
-  const limit = screen.limit > 0 ? ` · ${t('exercise.limit', { n: screen.limit })}` : '';
   return html`<section class="exercise-commands" aria-label=${t('exercise.commands')}>
-    <b class="command-budget">${t('exercise.used', { n: screen.used, par: screen.par }) + limit}</b>
+    <b class="command-budget">${t('exercise.used', { n: screen.used, par: screen.par })}</b>
     ${screen.problem ? restoreWarning(screen.problem) : nothing}
     <ol>
       ${work.commands.map((command) => html`<li>${command}</li>`)}
