@@ -34,13 +34,6 @@ var clientCommands = []command{
 		run:    clientOp(zk.Op{Kind: zk.Get}),
 	},
 	{
-		name:   "client exists",
-		params: []script.Param{nameParam, pathParam},
-		help: "Checks whether a znode exists. If a node handler is registered, it sets a watch " +
-			"even on a missing znode.",
-		run: clientOp(zk.Op{Kind: zk.Exists}),
-	},
-	{
 		name:   "client children",
 		params: []script.Param{nameParam, pathParam},
 		help:   "Lists a znode's children, and sets a watch if a children handler is registered.",

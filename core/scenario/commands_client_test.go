@@ -59,24 +59,22 @@ expect 2 in client[B].lastRead[/p].children and watch[/p].child
 func TestReadSetsWatchOnlyWithHandler(t *testing.T) {
 	runClients(t, `client open A
 client get A /x
-client exists A /x
 until idle
-expect not watch and not client[A].lastRead[/x].exists and exists(client[A].lastRead[/x].exists)
+expect not client[A].lastRead[/x].exists and exists(client[A].lastRead[/x].exists)
+client create A /x one
+client get A /x
+until idle
+expect not watch and client[A].lastRead[/x].data = one
 client register A node /x
-client exists A /x
+client get A /x
 until idle
 expect watch[/x].data
-client create A /x one
-until idle
-expect client[A].notifications[/x] = 1 and not client[A].lastRead[/x].exists
-client get A /x
-until idle
-expect client[A].lastRead[/x].data = one
 client delete A /x
 until idle
+expect client[A].notifications[/x] = 1 and client[A].lastRead[/x].data = one
 client get A /x
 until idle
-expect client[A].notifications[/x] = 2 and not exists(client[A].lastRead[/x].data)
+expect not exists(client[A].lastRead[/x].data)
 `)
 }
 

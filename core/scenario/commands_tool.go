@@ -25,7 +25,6 @@ var toolCommands = []command{
 	shellCommand(tools.ZkCli, "-server HOST:PORT [COMMAND]", "Alias for zookeeper-shell.", (*Run).runTool),
 	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.",
 		onFiles(Files.Cat)),
-	shellCommand("tee", "FILE <<EOF", "Alias for cat > FILE.", onFiles(Files.Tee)),
 	shellCommand("echo", "TEXT > FILE", "Defines a file for Kafka's tools that contains TEXT.", onFiles(Files.Echo)),
 }
 
@@ -89,17 +88,6 @@ func (f Files) Cat(line *script.Line) error {
 	if _, found := f[path.Clean(shell.Args[0])]; !found {
 		return fmt.Errorf("no such file; define it with cat > %s <<EOF", shell.Args[0])
 	}
-	return nil
-}
-
-// Tee executes a tee command.
-func (f Files) Tee(line *script.Line) error {
-	args := line.Shell.Args
-	appends := len(args) == 2 && args[0] == "-a"
-	if len(args) != 1 && !appends {
-		return errors.New("usage: tee FILE <<EOF")
-	}
-	f.write(args[len(args)-1], line.Shell.Input, appends)
 	return nil
 }
 

@@ -91,7 +91,7 @@ func TestToolFiles(t *testing.T) {
 	for _, commands := range []string{
 		"echo -n producer_byte_rate > f\necho =5 >> f\ncat f\n" + alter + "f",
 		`echo -e '# quota\nproducer_byte_rate: 5' > f` + "\n" + alter + "f",
-		"tee f > /dev/null <<EOF\nproducer_byte_rate=\\\n  5\nEOF\n" + alter + "f",
+		"cat > f <<EOF\nproducer_byte_rate=\\\n  5\nEOF\n" + alter + "f",
 		alter + "/dev/stdin <<EOF\nproducer_byte_rate 5\nEOF",
 	} {
 		runScript(t, commands+"\nexpect zk[/config/clients/app].data.config.producer_byte_rate = 5")

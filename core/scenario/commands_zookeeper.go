@@ -1,8 +1,6 @@
 package scenario
 
 import (
-	"errors"
-
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
@@ -50,13 +48,6 @@ var zookeeperCommands = []command{
 		op:     znodeOp(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential}),
 	},
 	{
-		name:   "zk create-container",
-		params: []script.Param{pathParam, dataParam},
-		help: "Creates a container znode, which ZooKeeper removes within a minute after its " +
-			"last child is deleted.",
-		run: (*Run).createContainer,
-	},
-	{
 		name:   "zk delete",
 		params: []script.Param{pathParam},
 		help:   "Deletes a znode.",
@@ -79,12 +70,6 @@ var zookeeperCommands = []command{
 		params: []script.Param{brokerParam},
 		help:   "Lets broker N reconnect to ZooKeeper.",
 		run:    onBroker((*sim.Simulation).HealSession),
-	},
-	{
-		name:   "zk sync",
-		params: []script.Param{pathParam},
-		help:   "Makes the operator's ZooKeeper server catch up with the ensemble leader.",
-		op:     znodeOp(zk.Op{Kind: zk.Sync}),
 	},
 	{
 		name:   "zk lag",
@@ -159,14 +144,4 @@ func withArgs(op zk.Op, line *script.Line) zk.Op {
 		op.Data = []byte(data.Text)
 	}
 	return op
-}
-
-// createContainer creates a container znode. A real ZooKeeper removes empty containers on a
-// wall-clock timer, which would make the run nondeterministic.
-func (r *Run) createContainer(line *script.Line) error {
-	if _, ok := r.options.Store.(zk.ContainerChecker); !ok {
-		return errors.New("container znodes require the ZooKeeper emulator")
-	}
-	r.simulation.SendToZooKeeper(withArgs(zk.Op{Kind: zk.Create, Mode: zk.Container}, line))
-	return nil
 }

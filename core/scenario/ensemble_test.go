@@ -45,7 +45,7 @@ broker start 1
 until idle
 zk get /brokers/ids/1
 until idle
-zk sync /brokers/ids/1
+sync /brokers/ids/1
 until idle
 zk get /brokers/ids/1
 until idle

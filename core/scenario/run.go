@@ -253,7 +253,7 @@ func (r *Run) execute(line *script.Line) error {
 	if err := commandsByName[line.Command].execute(r, line); err != nil {
 		return withPosition(line, err)
 	}
-	if !slices.Contains([]string{"expect", "never", "cat", "tee", "echo"}, line.Command) {
+	if !slices.Contains([]string{"expect", "never", "cat", "echo"}, line.Command) {
 		r.justAdvanced = AdvancesTime(line)
 	}
 	if err := r.simulation.Err(); err != nil { // the store can fail without the handler noticing

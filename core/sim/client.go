@@ -180,8 +180,6 @@ func (c *client) cacheResult(op zk.Op, r zk.Result) {
 		cached.children = append([]string{}, r.Children...)
 		slices.Sort(cached.children) // ZooKeeper does not sort them
 		data = events.ClientRead{Client: name, Path: op.Path, Value: state.Encode(cached.children)}
-	default:
-		data = events.ClientFoundZnode{Client: name, Path: op.Path}
 	}
 	c.cache[op.Path] = cached
 	c.proc.Trace(env.TraceEvent{

@@ -217,7 +217,6 @@ func (s *session) apply(c call) {
 	}
 	event := s.sim.recordOp(s, op, result, effects)
 	s.sim.dispatchWatches(effects)
-	s.sim.scheduleContainerCheck()
 	response := &Action{
 		Kind:        ResponseToClient,
 		Description: op.Kind.String() + " " + op.PrimaryPath() + " " + result.Err.Error(),

@@ -77,9 +77,7 @@ type Simulation struct {
 	lagging           map[int]bool       // lagging ZooKeeper followers
 	loading           bool               // see Load
 	noQuorum          bool
-	deferWakeups      bool // see SetDeferredWakeups
-	containerCheckDue bool
-	containerChecks   int
+	deferWakeups      bool          // see SetDeferredWakeups
 	connectionRetries []func()      // run when the quorum is restored or a broker is no longer isolated
 	listener          func(Message) // see Listen
 }

@@ -39,8 +39,6 @@ const ContainerCheckIntervalMS = 60_000
 type ContainerChecker interface {
 	// CheckContainers deletes emptied containers and expired TTL znodes, one per transaction.
 	CheckContainers(now int64) []Effects
-	// HasRemovable reports whether any container or TTL znode exists.
-	HasRemovable() bool
 }
 
 // Sizer is implemented by stores that provide the size metrics of the mntr command.

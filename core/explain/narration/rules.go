@@ -209,8 +209,6 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 			return onSession("session.learned").merged()
 		}
 		return when(s.isClient(e.Client), onClient("client.learned"))
-	case events.ContainerDeleted:
-		return rule{key: "container", show: showZnode}.per("path")
 	case events.ZkResponseLost:
 		return rule{key: "responseLost", show: showWrite}.per("path")
 
@@ -218,8 +216,6 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 		return onClient("client.notified")
 	case events.ClientRead:
 		return onClient("client.result")
-	case events.ClientFoundZnode:
-		return onClient("client.present")
 	case events.ClientFoundNoZnode:
 		return onClient("client.absent")
 	case events.ClientRequestFailed:

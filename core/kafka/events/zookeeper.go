@@ -107,12 +107,6 @@ type ZkResponseLost struct {
 	Path   string
 }
 
-// ContainerDeleted reports that ZooKeeper has deleted a container znode whose last child is gone.
-type ContainerDeleted struct {
-	event
-	Path string
-}
-
 // WatchSet reports that a read has set a one-time watch.
 //
 // Kafka: ZooKeeperClient.shouldWatch

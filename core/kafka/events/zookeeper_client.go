@@ -90,15 +90,6 @@ type ClientRead struct {
 	Value  any // the data, or the sorted names of the children
 }
 
-// ClientFoundZnode reports that a standalone client has learned that a znode exists.
-//
-// Kafka: KafkaZkClient.pathExists
-type ClientFoundZnode struct {
-	event
-	Client string
-	Path   string
-}
-
 // ClientFoundNoZnode reports that a standalone client has learned that a znode does not exist.
 //
 // Kafka: KafkaZkClient.pathExists

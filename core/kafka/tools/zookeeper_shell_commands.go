@@ -295,7 +295,7 @@ func (s *shell) create() error {
 	case s.has("c") && op.Mode != zk.Persistent:
 		return terseError("-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.")
 	case s.has("c"):
-		return terseError(`create -c is not supported; use "zk create-container PATH" in the simulator`)
+		return terseError("create -c is not supported; Kafka does not use container znodes")
 	case s.has("t"):
 		return terseError("create -t is not supported; ZooKeeper disables TTL znodes by default")
 	case len(s.rest) > 1 && strings.Count(s.rest[1], ":") < 2:

@@ -48,7 +48,6 @@ kafka-configs --bootstrap-server x --alter --topic t --add-config 'cleanup.polic
 kafka-leader-election --bootstrap-server x --election-type preferred --all-topic-partitions
 echo '{}' > plan.json
 cat plan.json
-tee empty.json
 reassign cancel t-0 t-1
 elect preferred *
 elect preferred t-0 ghost-3
@@ -85,12 +84,10 @@ zk set /brokers/ids/1 not JSON # data
 zk create /admin/delete_topics/t
 zk create /admin/preferred_replica_election this is not JSON
 zk create-seq /config/changes/config_change_ {"version":2,"entity_path":"topics"}
-zk create-container /c {}
 zk delete /controller
 zk expire 1
 zk cut 1
 zk heal 1
-zk sync /x
 zk lag 1
 zk catch-up 1
 zk move admin 2
@@ -101,7 +98,6 @@ client open A
 client register A children /brokers/ids
 client register A node /controller
 client get A /controller
-client exists A /controller
 client children A /brokers/ids
 client create A /brokers
 client create-ephemeral A /controller {"version":1,"brokerid":0}

@@ -31,7 +31,6 @@ var (
 	extension   = regexp.MustCompile(`\.(sh|bat|cmd)$`)
 	// errorRedirection matches redirections of standard error, which are ignored.
 	errorRedirection = regexp.MustCompile(`^2> ?(&1|/dev/null)`)
-	pipeToTee        = regexp.MustCompile(`^\| *(sudo +)?tee\b`)
 )
 
 // findProgram reports whether source starts with a shell command or any other Kafka tool. If so, it
@@ -135,9 +134,6 @@ func (p *shellParser) element() (err *Error) {
 		p.delimiter, err = p.operand("a heredoc delimiter, such as EOF")
 	case p.skip(">"):
 		return p.output(p.skip(">"))
-	case pipeToTee.MatchString(rest):
-		p.skip(pipeToTee.FindString(rest))
-		return p.output(p.skip(" -a"))
 	case p.skip("&&") || p.skip(";"):
 		return p.endOfCommand(start)
 	case p.skip("&"):

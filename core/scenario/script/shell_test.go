@@ -26,11 +26,11 @@ var shellForms = map[string][]string{
 		"kafka-topics \\ \n>   --list",
 	},
 	`echo 'it'\''s' 'a "b" \.' '' > f # note`: {`echo it\'s "a \"b\" \." "">f # note`},
-	"echo '{\n# a\n}' >> f":                   {"echo \"{\r\n# a\r\n}\" | tee -a f"},
+	"echo '{\n# a\n}' >> f":                   {"echo \"{\r\n# a\r\n}\" >>f"},
 	"cat > f <<'EOF'\n{\n\"it's\": 1}\nEOF": {
 		"cat>f<<END\n{\n\"it's\": 1}\nEND",
 		"$ cat << \"EOF\" > f\r\n> {\r\n> \"it's\": 1}\r\n> EOF\r\n",
-		"cat <<-EOF | sudo tee f >/dev/null\n\t{\n\t\"it's\": 1}\n\tEOF",
+		"cat <<-EOF > f\n\t{\n\t\"it's\": 1}\n\tEOF",
 		"> cat f\n{\n\"it's\": 1}",
 	},
 	"cat > f <<'EOFEOF'\nEOF\nEOFEOF":       {"cat > f <<< EOF"},

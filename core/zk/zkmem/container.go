@@ -9,9 +9,6 @@ import (
 	"controllerscope/core/zk"
 )
 
-// HasRemovable reports whether any container or TTL znode exists for CheckContainers to clean up.
-func (s *Store) HasRemovable() bool { return len(s.removable) > 0 }
-
 // CheckContainers deletes containers that have lost their last child, and childless TTL znodes that
 // have not been modified within their TTL. It mirrors ContainerManager.checkContainers. The store
 // has no clock, so its user must call this every zk.ContainerCheckIntervalMS.

@@ -27,11 +27,9 @@ func deletedPaths(all []zk.Effects) []string {
 
 func TestEmptiedContainersAreDeleted(t *testing.T) {
 	f := newFixture(t, Options{})
-	assert.False(t, f.HasRemovable())
 	f.create("/k", zk.Container)
 	f.create("/k/in", zk.Container)
 	f.create("/new", zk.Container)
-	assert.True(t, f.HasRemovable())
 	assert.Empty(t, f.CheckContainers(60_000), "one has a child, the others never had one")
 	f.create("/k/in/e", zk.Ephemeral)
 	f.do(zk.Op{Kind: zk.Delete, Path: "/k/in/e", Version: -1})

@@ -88,7 +88,6 @@ func init() { // help refers to handlers, which rules out an initializer
 		"catch-up":       onRunning((*invocation).setLagging),
 		"logdir fail":    onRunning((*invocation).failLogDir),
 		"cat":            onFiles(scenario.Files.Cat),
-		"tee":            onFiles(scenario.Files.Tee),
 		"echo":           (*invocation).echo,
 		"clock":          (*invocation).sleep,
 		"wait":           (*invocation).sleep,
