@@ -58,7 +58,7 @@ parts:
             when: zk[/brokers/ids/3] and not before.zk[/brokers/ids/3]
 
   - id: recover
-    kind: repair
+    kind: goal
     vary:
       - names: [stopped, crashed]
         of: ['{a}', '{b}']

@@ -41,7 +41,7 @@ parts:
       - isr orders-1
 
   - id: outage
-    kind: repair
+    kind: goal
     vary:
       - names: [preferred, middle, last]
         of: ['{a}', '{b}', '{c}']

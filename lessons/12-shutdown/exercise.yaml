@@ -37,7 +37,7 @@ parts:
 
   # The two stalled followers leave one safe order: c, b, a.
   - id: roll
-    kind: repair
+    kind: goal
     vary: [*brokers]
     setup: |
       cluster brokers=0,1,2 auto.leader.rebalance.enable=false replica.lag.time.max.ms=2000

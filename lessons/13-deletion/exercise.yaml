@@ -49,7 +49,7 @@ parts:
             end: exists(broker[3].log[audit-0])
 
   - id: stuck
-    kind: repair
+    kind: goal
     vary: [*brokers]
     setup: |
       cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false

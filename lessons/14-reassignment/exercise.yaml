@@ -1,6 +1,6 @@
 parts:
   - id: drain
-    kind: repair
+    kind: goal
     vary:
       - &brokers {names: [a, b, c, d], of: [0, 1, 2, 3]}
     setup: |
@@ -135,7 +135,7 @@ parts:
         value: zk[/brokers/topics/orders/partitions/0/state].data.leader
 
   - id: racks
-    kind: repair
+    kind: goal
     vary:
       - {names: [a, b, c, d, e], of: [0, 1, 2, 3, 4]}
       - {names: [first, second, third], of: [east, west, north]}

@@ -41,7 +41,7 @@ parts:
         value: brokerConfig[{b}][num.io.threads].value
 
   - id: overrides
-    kind: repair
+    kind: goal
     vary: [*brokers]
     setup: |
       cluster brokers=0,1,2 num.io.threads={file}

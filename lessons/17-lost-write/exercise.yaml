@@ -72,7 +72,7 @@ parts:
         broker start {a}
 
   - id: rescue
-    kind: repair
+    kind: goal
     vary: [*brokers]
     setup: |
       cluster brokers=0,1,2

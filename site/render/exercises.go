@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"slices"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
@@ -26,6 +27,7 @@ type exerciseEntry struct {
 	Description string                 `json:"description"`
 	Lesson      *int                   `json:"lesson,omitempty"`
 	Points      int                    `json:"points"`
+	Labels      []string               `json:"labels"` // of the parts, without duplicates
 	Practice    bool                   `json:"practice"`
 	Exercise    exercise.Exercise      `json:"exercise"` // with its prose in one language, as HTML
 	Versions    map[string]partVersion `json:"versions"` // by part
@@ -62,6 +64,9 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 		entry.Versions = map[string]partVersion{}
 		for _, part := range e.Parts {
 			entry.Versions[part.ID] = partVersion{e.Hash(part), scenario.Version, b.assets.Release}
+			if label := partLabel(part); !slices.Contains(entry.Labels, label) {
+				entry.Labels = append(entry.Labels, label)
+			}
 		}
 		if l := b.course.Lesson(e.ID); l != nil {
 			entry.Lesson = new(l.Number())
@@ -73,6 +78,14 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 			assignmentEntry{a.ID, a.Title.In(lang), a.Class, a.Exercises, a.Checking, a.Attempts})
 	}
 	return data, nil
+}
+
+// partLabel returns the message key that says what the student does in a part.
+func partLabel(p exercise.Part) string {
+	if p.IsRepair() {
+		return "exercise.kind.repair"
+	}
+	return "exercise.kind." + p.Kind
 }
 
 func renderExerciseText(text *exercise.Text, resolve prose.Resolver) (*exercise.Text, error) {

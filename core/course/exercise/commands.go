@@ -13,11 +13,22 @@ import (
 
 // This file decides which commands a student may enter, and which of them count toward par.
 
-// operatorCommands are the default in repairs and incidents.
+// operatorCommands are allowed in a part that lists none.
 var operatorCommands = []string{
 	"kafka-topics", "kafka-configs", "kafka-leader-election", "kafka-reassign-partitions",
 	"broker start", "broker stop", "broker kill", "broker config",
 	"topic", "reassign", "elect", "config", "zk create", "zk set", "zk delete",
+}
+
+// IsRepair reports whether the student has to reach the part's goals as an operator would, without
+// causing faults. It only selects the label in the list of exercises.
+func (p Part) IsRepair() bool {
+	causesFault := func(allowed string) bool {
+		return allowed == "broker kill" || !slices.ContainsFunc(operatorCommands, func(command string) bool {
+			return strings.HasPrefix(allowed+" ", command+" ")
+		})
+	}
+	return p.Kind == Reach && !slices.ContainsFunc(p.Commands, causesFault)
 }
 
 // allows reports whether the command is free or starts with an allowed prefix. The prefix must end

@@ -18,8 +18,7 @@ import (
 
 // Values of Part.Kind.
 const (
-	Reach      = "goal"       // reach goals with the commands that the author allows
-	Repair     = "repair"     // reach goals with an operator's commands
+	Reach      = "goal"       // reach goals by entering commands
 	Predict    = "predict"    // answer questions about what will happen
 	Controller = "controller" // make the controller's moves
 	Incident   = "incident"   // diagnose and repair, seeing only what an operator sees
@@ -46,7 +45,7 @@ type Exercise struct {
 // Part is one simulation and what the student has to do with it.
 type Part struct {
 	ID   string `yaml:"id" json:"id"`
-	Kind string `yaml:"kind" json:"kind" enum:"goal,repair,predict,controller,incident,program"`
+	Kind string `yaml:"kind" json:"kind" enum:"goal,predict,controller,incident,program"`
 	Task `yaml:",inline"`
 	// Cases are alternatives, of which each student gets one.
 	Cases []Case `yaml:"cases" json:"cases,omitempty"`

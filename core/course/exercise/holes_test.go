@@ -29,7 +29,7 @@ func TestHarmNeverPays(t *testing.T) {
 	require.NoError(t, err)
 	for _, e := range c.Exercises {
 		for i, part := range e.Parts {
-			if !slices.Contains([]string{exercise.Reach, exercise.Repair, exercise.Incident}, part.Kind) {
+			if part.Kind != exercise.Reach && part.Kind != exercise.Incident {
 				continue
 			}
 			for k := range max(1, len(part.Cases)) {

@@ -130,7 +130,7 @@ func (p *instance) replay(commands ...string) scenario.Inputs {
 }
 
 func (p *instance) takesCommands() bool {
-	return p.kind == Reach || p.kind == Repair || p.kind == Incident
+	return p.kind == Reach || p.kind == Incident
 }
 
 func (r *run) close() { _ = r.simulation.Close() } // an in-memory store cannot fail

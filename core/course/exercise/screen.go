@@ -11,7 +11,7 @@ import (
 // Screen is a part of a variant, with the student's work so far. Its prose has the format of the
 // exercise's Text. The site decides when to reveal the results.
 type Screen struct {
-	Kind    string        `json:"kind" enum:"goal,repair,predict,controller,incident,program"`
+	Kind    string        `json:"kind" enum:"goal,predict,controller,incident,program"`
 	Title   string        `json:"title"`
 	Task    string        `json:"task"`
 	Hints   []string      `json:"hints,omitempty"`

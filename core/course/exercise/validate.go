@@ -102,7 +102,7 @@ func (e *Exercise) validateOutline() error {
 }
 
 func (p Part) validateOutline() error {
-	kinds := []string{Reach, Repair, Predict, Controller, Incident, Program}
+	kinds := []string{Reach, Predict, Controller, Incident, Program}
 	if !slices.Contains(kinds, p.Kind) {
 		return source.FieldErrorf("kind", "unknown kind %q; want one of %s", p.Kind, strings.Join(kinds, ", "))
 	}
@@ -207,7 +207,7 @@ func (p *instance) validate() error {
 		{"starter", p.Starter != "", writes, false},
 		{"solutions", len(p.Solutions) > 0, false, writes},
 		{"script", p.Script != "", p.kind == Incident, true},
-		{"then", p.Then != "", p.kind == Predict || p.kind == Controller, p.kind == Reach || p.kind == Repair},
+		{"then", p.Then != "", p.kind == Predict || p.kind == Controller, p.kind == Reach},
 		{"moves", len(p.Moves) > 0, p.kind == Controller, false},
 		{"questions", len(p.Questions) > 0, p.kind == Predict, !writes},
 	} {

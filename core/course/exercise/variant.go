@@ -50,7 +50,7 @@ func (e *Exercise) instantiate(partIndex, caseIndex int, seed uint64) *instance 
 	}
 	p.values = shared.extend(task.Variables, Seed(FormatSeed(seed), part.ID, "values"))
 	p.Task = task.fill(p.values)
-	if len(p.Commands) == 0 && (p.kind == Repair || p.kind == Incident) {
+	if len(p.Commands) == 0 && p.takesCommands() {
 		p.Commands = operatorCommands
 	}
 	if len(p.Goals) == 0 && len(part.Goals)+len(chosen.Goals) > 0 { // all were withdrawn

@@ -27,7 +27,7 @@ parts:
       release 0
 
   - id: restore
-    kind: repair
+    kind: goal
     setup: *cluster
     script: |
       broker stop {a}

@@ -1,6 +1,7 @@
 // The exercises and assignments that are embedded in the page.
 
 import type { Screen } from '../../gen/exercise.ts';
+import type { MessageKey } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
 import type { Route } from '../route/route.ts';
 import type { Version } from './rules/record.ts';
@@ -10,6 +11,8 @@ export interface Entry {
   description: string;
   lesson?: number;
   points: number;
+  /** What the student does in the parts. */
+  labels: MessageKey[];
   /** Whether it can be opened outside of an assignment. */
   practice: boolean;
   /** The definition. Only the simulator reads its other fields. */

@@ -21,12 +21,12 @@ import { navigate, studentName, variantOf } from './state.ts';
 import { formerWorkNotice, progress, requireName, submitButton } from './submit.ts';
 
 function exerciseCard(entry: Entry): TemplateResult {
-  const { id, parts } = entry.exercise;
-  const kinds = new Set(parts.map(({ kind }) => t(`exercise.kind.${kind}`)));
+  const { id } = entry.exercise;
+  const labels = entry.labels.map((key) => t(key));
   const lesson = entry.lesson === undefined ? [] : [t('exercise.lesson', { n: entry.lesson })];
   return html`<li>
     <button class="card" data-id=${id} @click=${() => requireName() && navigate(id)}>
-      <span class="hint">${[...lesson, ...kinds].join(' · ')}</span>
+      <span class="hint">${[...lesson, ...labels].join(' · ')}</span>
       <b>${entry.title}</b> <span>${entry.description}</span>
       <span class="hint"
         >${t('exercise.totalPoints', { n: entry.points })} · ${progress(variantOf(entry))}</span

@@ -5,7 +5,7 @@ import { player } from '../../state/player.ts';
 import { show, type View, withView } from './state.ts';
 
 export function hasSecret({ kind, hasFaults }: Screen): boolean {
-  return hasFaults || !['goal', 'repair', 'program'].includes(kind);
+  return hasFaults || !['goal', 'program'].includes(kind);
 }
 
 /** Plays what the part has kept hidden. On a phone, the diagram may have scrolled out of view. */

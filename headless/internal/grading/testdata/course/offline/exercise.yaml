@@ -3,7 +3,7 @@ vary:
     of: [0, 1, 2]
 parts:
   - id: offline
-    kind: repair
+    kind: goal
     setup: |
       broker start {a}
       broker start {b}
