@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/terminal"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file lays out a diagnosis. It aims for one screen, however large the cluster is, but never at the
@@ -79,7 +80,7 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 
 func countRows(lines []string) (rows int) {
 	for _, line := range lines {
-		rows += 1 + (terminal.Width(line)-1)/screenColumns
+		rows += 1 + (prose.Columns(line)-1)/screenColumns
 	}
 	return rows
 }
@@ -372,8 +373,11 @@ func (l reportLayout) prediction(p *diagnosis.Prediction) []string {
 
 // paragraph escapes text and wraps it, with a hanging indent as wide as the prefix.
 func paragraph(prefix, text string) []string {
-	indent := strings.Repeat(" ", terminal.Width(prefix))
-	lines := terminal.Wrap(terminal.Escape(text), screenColumns-len(indent))
+	if text == "" {
+		return nil
+	}
+	indent := strings.Repeat(" ", prose.Columns(prefix))
+	lines := strings.Split(prose.Wrap(terminal.Escape(text), screenColumns-len(indent)), "\n")
 	for i := range lines {
 		lines[i], prefix = prefix+lines[i], indent
 	}

@@ -95,6 +95,18 @@ func TestText(t *testing.T) {
 	}
 }
 
+func TestWrap(t *testing.T) {
+	assert.Equal(t, "one two\n/a/long/path\nend", Wrap("one two /a/long/path end", 7))
+	assert.Equal(t, "分区离\n线。ISR", Wrap("分区离线。ISR", 8), "a period does not start a line")
+	assert.Equal(t, "分区的\n“副本”", Wrap("分区的“副本”", 8), "an opening quote does not end one")
+}
+
+func TestColumns(t *testing.T) {
+	for text, want := range map[string]int{"ISR": 3, "é→✓": 3, "分区，": 6, "김민수": 6, "さくら": 6} {
+		assert.Equal(t, want, Columns(text), text)
+	}
+}
+
 func TestTextWrapsTheWidestColumns(t *testing.T) {
 	const table = "| Away | Seconds without a working leader | Lost |\n|-|-|-|\n| 1 s | 10 | 0 |"
 	const want = "Away  Seconds without a   Lost\n      working leader\n1 s   10                  0"

@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
 	extensionast "github.com/yuin/goldmark/extension/ast"
+	textwidth "golang.org/x/text/width"
 )
 
 // This file renders Markdown as plain text for a terminal.
@@ -110,15 +110,20 @@ func (d document) inlineContent(node ast.Node) string {
 	return out.String()
 }
 
-var (
-	// unbreakable matches a word or a Chinese character, with its punctuation and leading spaces.
-	unbreakable   = regexp.MustCompile(` *[（“《]*(\p{Han}|[^ \p{Han}（“《，。、；：]+|.)[，。、；：？！）”》]*`)
-	wideCharacter = regexp.MustCompile(`[\p{Han}\x{3000}-\x{303f}\x{ff01}-\x{ff60}]`)
-)
+// unbreakable matches a word or a Chinese character, with its punctuation and leading spaces.
+var unbreakable = regexp.MustCompile(` *[（“《]*(\p{Han}|[^ \p{Han}（“《，。、；：]+|.)[，。、；：？！）”》]*`)
 
-// Columns returns the width of text in a terminal.
-func Columns(text string) int {
-	return utf8.RuneCountInString(text) + len(wideCharacter.FindAllStringIndex(text, -1))
+// Columns returns the width of text in a terminal, where East Asian characters take two columns.
+func Columns(text string) (columns int) {
+	for _, r := range text {
+		switch textwidth.LookupRune(r).Kind() {
+		case textwidth.EastAsianWide, textwidth.EastAsianFullwidth:
+			columns += 2
+		default:
+			columns++
+		}
+	}
+	return columns
 }
 
 // Wrap breaks a line of plain text into lines of at most width columns, without splitting words.
