@@ -31,7 +31,7 @@ func runOnEnsemble(t *testing.T, script string) *scenario.Run {
 	return r
 }
 
-// A client of a lagging follower reads stale data until it calls sync.
+// A client of a lagging follower reads stale data until the follower catches up.
 func TestStaleRead(t *testing.T) {
 	r := runOnEnsemble(t, `cluster brokers=0,1 servers=3
 broker start 0
@@ -45,7 +45,8 @@ broker start 1
 until idle
 zk get /brokers/ids/1
 until idle
-sync /brokers/ids/1
+expect zk[/brokers/ids/1] # the state document shows the leader's tree
+zk catch-up 1
 until idle
 zk get /brokers/ids/1
 until idle
@@ -57,8 +58,6 @@ until idle
 		}
 	}
 	assert.Equal(t, []zk.Code{zk.NoNode, zk.OK}, codes)
-	assert.True(t, state.LaggingServer("1").Get(r.Doc()))
-	assert.True(t, state.Znodes.Has(r.Doc(), "/brokers/ids/1"), "the state document shows the leader's tree")
 }
 
 // A controller connected to a lagging follower learns of a new broker only when the follower

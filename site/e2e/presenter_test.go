@@ -100,7 +100,7 @@ func TestSpeakerNotes(t *testing.T) {
 		eval[string](p, "new URL(window.opened[0], location.href).href"))
 	notes := newTab(t, p.base, pageOptions{viewport: viewport{560, 820}, script: "e2e.freezeClock()"})
 	notes.load("teach/notes/")
-	notes.waitForText(".lesson-position", "10. Fixture · Step 1 of 6")
+	notes.waitForText(".lesson-position", "10. Fixture · Step 1 of 4")
 	require.Equal(t, "Title 1", notes.text(".speaker h1"))
 	require.Equal(t, []string{"Title 2", "Title 3", "Title 4"}, notes.texts(".ahead li"))
 	require.NotEmpty(t, notes.text(".talking-points p"))

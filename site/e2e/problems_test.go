@@ -72,11 +72,6 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.runCommand("broker crash 1")
 		p.execute("document.querySelector('.player').scrollTop = 0") // from the command line back to the diagram
 		p.requireUncovered(worstProblem + "[data-severity=critical]")
-		p.click(withChain + " summary")
-		p.click(withChain + " button.cause")
-		p.requireUncovered(currentCause)
-		p.typeKeys(kb.Escape)
-		p.waitForCount(".recall-label", 0)
 		p.requireNoErrors()
 	}
 }

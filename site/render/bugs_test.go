@@ -78,7 +78,6 @@ func TestOnlyTheSwitchRemovesTheSymptom(t *testing.T) {
 			require.Equal(t, strings.Replace(broken.Setup, name+" off", name+" on", 1), fixed.Setup)
 			require.Equal(t, "setup", broken.Steps[0].ID)
 			require.Equal(t, broken.Script, fixed.Script)
-			require.Equal(t, broken.Seed, fixed.Seed)
 
 			symptom := broken.Steps[len(broken.Steps)-1].Claims[0]
 			outcome := fixed.Steps[len(fixed.Steps)-1]

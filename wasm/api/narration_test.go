@@ -31,7 +31,7 @@ func TestNarrationFollowsTheCurrentRun(t *testing.T) {
 }
 
 func TestGrowingRunIsPresentedLikeAFinishedOne(t *testing.T) {
-	text, err := locale.Load(english.Language)
+	text, err := locale.Load(english)
 	require.NoError(t, err)
 	random, err := fuzz.Generator{Commands: 6}.Script(1, zkmem.New(zkmem.Options{}))
 	require.NoError(t, err)

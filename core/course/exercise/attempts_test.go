@@ -133,7 +133,7 @@ func TestHashCoversWhatAffectsGrading(t *testing.T) {
 		return byPart
 	}
 	before := hashes("", "")
-	assert.Equal(t, "2cf25c8a2a62e9d2", before["bounce"], "a new release must not make everyone's work outdated")
+	assert.Equal(t, "159359dac59970c4", before["bounce"], "a new release must not make everyone's work outdated")
 	const kill = "      broker kill {victim}\n"
 	for _, c := range []struct {
 		old, replacement string

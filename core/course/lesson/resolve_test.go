@@ -48,7 +48,7 @@ func TestTraceContradictsLesson(t *testing.T) {
 		{"broker = 0", "broker > 0", `HERE: step noticed: options\[1\].key: true at`},
 		{"correct: [next]", "when: event.index = 0\n          correct: [next]", `HERE: step noticed: when: no match`},
 		{"correct: [next]", "when: event.index > 0\n          correct: [next]", `options\[0\].key: false`},
-		{"not zk[/brokers/ids/2]", "zk[/x]", `HERE: step crash: options\[1\].key: no match`},
+		{"not zk[/brokers/ids/2]", "zk[/x]", `HERE: step crash: options\[1\].key: false at event`},
 		{"count(broker[2]", "count(broker[1]", `HERE: step missed: value: is 1 at .* correct is \[0\]`},
 		{"count(broker[2].replica)", "zk[/x].data", `HERE: step missed: value: missing`},
 	})

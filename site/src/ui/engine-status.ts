@@ -5,7 +5,7 @@ import * as engine from '../engine/client.ts';
 import { t } from '../lib/i18n.ts';
 import type { Content } from './template.ts';
 
-function loadingStatus(message: string): TemplateResult {
+export function loadingStatus(message: string): TemplateResult {
   return html`<p class="hint">${message}</p>
     <progress class="loading-bar" aria-label=${message}></progress>`;
 }

@@ -36,6 +36,7 @@ const entry: Entry = {
   title: '',
   description: '',
   points: 2,
+  labels: [],
   practice: true,
   exercise: {
     id: 'sample',

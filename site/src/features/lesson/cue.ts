@@ -8,8 +8,7 @@ import { afterRender } from '../../ui/template.ts';
 
 /** Each kind of task, and the part of it that must be in view for the reader to notice it. */
 const tasks = {
-  '.step-question:has([data-action=skip], .poll)':
-    '.answer-option, input:not([type=hidden]), button',
+  '.step-question:has([data-action=skip], .poll)': '.answer-option, input, button',
   '.step-action': 'p',
 };
 

@@ -77,7 +77,11 @@ function logLines({ index }: TraceEvent): TemplateResult[] | undefined {
 
 function eventItem(event: TraceEvent, isCurrent: boolean): TemplateResult {
   return html`<li>
-    <button data-event=${event.index} aria-current=${isCurrent} @click=${() => inspectEvent(event.index)}>
+    <button
+      data-event=${event.index}
+      aria-current=${isCurrent}
+      @click=${() => inspectEvent(event.index)}
+    >
       ${eventSummary(event)}
     </button>
     ${logLines(event)}
