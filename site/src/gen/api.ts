@@ -114,21 +114,10 @@ export interface SummarizeRequest {
   state: unknown;
 }
 
-/** OpenRequest holds the contents of a trace file. */
-export interface OpenRequest {
-  text: string;
-}
-
-/** SourceRequest selects the current run or, if File is set, the open trace file. */
-export interface SourceRequest {
-  file: boolean;
-  /** "en" or "zh" */
-  language: string;
-}
-
 /** NarrateRequest asks for the steps after event From. The response is a list of narratedStep. */
-export interface NarrateRequest extends SourceRequest {
+export interface NarrateRequest {
   from: number;
+  language: string;
 }
 
 export interface NarratedStep extends Step {
@@ -167,10 +156,11 @@ export interface BeatResponse {
 }
 
 /** SceneRequest asks for the diagram.Scene of the events after From, up to and including To. */
-export interface SceneRequest extends SourceRequest {
+export interface SceneRequest {
   from: number;
   to: number;
   show: Show;
+  language: string;
 }
 
 /**

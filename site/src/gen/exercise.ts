@@ -7,7 +7,7 @@ import type { Show } from './diagram.ts';
  * exercise's Text. The site decides when to reveal the results.
  */
 export interface Screen {
-  kind: 'goal' | 'repair' | 'predict' | 'controller' | 'incident' | 'program';
+  kind: 'goal' | 'predict' | 'controller' | 'incident' | 'program';
   title: string;
   task: string;
   hints?: string[];
@@ -30,7 +30,6 @@ export interface Screen {
   commands?: string[];
   manual: boolean;
   par: number;
-  limit: number;
   used: number;
   /**
    * `ends` has the last event of the given script and then of each accepted entry. Problem says why

@@ -169,14 +169,14 @@ export interface Source {
 
 /** Question asks the learner to predict what happens next. */
 export interface Question {
-  kind: 'choice' | 'multi' | 'order' | 'value';
+  kind: 'choice' | 'value';
   html: string;
   /**
    * `options` is in display order. A value question does not display them: their IDs are the answer
    * and common mistakes, and they supply the feedback.
    */
   options: Option[];
-  /** `correct` lists the IDs of the correct options or, for kind "order", all IDs in the correct order. */
+  /** `correct` lists the IDs of the correct options. */
   correct: string[];
   /** `practice` is the file with similar questions, an array of PracticeVariant. */
   practice?: string;

@@ -89,7 +89,6 @@ export interface EventArgs {
   ChannelOpened: {broker: number};
   ClientExited: {client: string};
   ClientFoundNoZnode: {client: string; path: string};
-  ClientFoundZnode: {client: string; path: string};
   ClientNotified: {client: string; type: string; path: string};
   ClientRead: {client: string; path: string; value: Value};
   ClientRequestFailed: {client: string; path: string};
@@ -98,7 +97,6 @@ export interface EventArgs {
   ConfigureBroker: {broker: number};
   ConformanceLine: {text: string};
   ConnectionRefused: {api: string; to: number};
-  ContainerDeleted: {path: string};
   ContextInitialized: {brokers: number[]; topics: number};
   ControlRequestDelivered: {api: string; to: number; controllerEpoch: number; brokerEpoch: string};
   ControlRequestSent: {api: string; to: number; controllerEpoch: number; brokerEpoch: string};
