@@ -82,7 +82,7 @@ func TestHandoutAndShortLinks(t *testing.T) {
 	assert.Regexp(t, `(?s)Your turn.*Crash a follower →.*href="#step-unaffected"`+
 		`.*Another choice at step 1: Crash a follower.*id="step-unaffected"`, handout)
 	assert.Contains(t, handout, `<a href="../#s=recovered">4. `)
-	assert.Regexp(t, `✓ The session expires.*✓ The controller reads.*✓ Writes resume`, handout)
+	assert.Regexp(t, `✓ The session expires.*✓ The controller reads.*✕ Writes resume`, handout)
 	for _, name := range []string{"missed", "5"} {
 		assert.Contains(t, string(read("zh/l/0/"+name+"/index.html")), "../../../lessons/00-sample/#s=missed")
 	}

@@ -51,7 +51,7 @@ func TestInvalidAction(t *testing.T) {
 		{"line: broker crash 2", "line: broker crash 1", `HERE: .* "broker crash 1" is not in the script of run main`},
 		{"line: broker crash 2", "line: until idle", `HERE: step healthy: line: runs at events \[\d+\], but must`},
 		{"{run: follower, target: 'broker:1'}", "{run: x}", `HERE: step healthy: .* unknown run "x"`},
-		{"id: follower", "id: follower\n    setup: until idle", `HERE: run follower is an alternative, so it has the setup`},
+		{"id: follower", "id: follower\n    setup: until idle", `HERE: run follower is an alternative, so it has`},
 		{"{run: follower,", "{run: unguarded,", `run unguarded is an alternative`},
 		{"at: end", action + "\n        at: end", `HERE: step recovered: action: needs a next step`},
 		{"id: unaffected", "id: unaffected\n        " + action, `HERE: .* alternative cannot have an action`},

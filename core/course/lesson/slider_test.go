@@ -99,8 +99,10 @@ func TestSliderMeasuresEachRun(t *testing.T) {
 	l, c, err := chart(t, "", "")
 	require.NoError(t, err)
 	assert.Equal(t, []lesson.SliderRow{
-		{Values: "16–17 s", Region: "Kept", Explanation: "Its session survives.", Measures: []string{"16–17", "0", "1"}},
-		{Values: "18–19 s", Region: "Replaced", Explanation: "Its session expires.", Measures: []string{"18", "1", "0"}},
+		{Values: "16–17 s", Region: "Kept", Explanation: "Its session survives.",
+			Measures: []string{"16–17", "0", "1"}},
+		{Values: "18–19 s", Region: "Replaced", Explanation: "Its session expires.",
+			Measures: []string{"18", "1", "0"}},
 	}, l.Table(l.Steps()[0], c, "en"))
 }
 
