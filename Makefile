@@ -40,11 +40,11 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 # The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
 # runs only their QUICK_TESTS, and all tests of the other packages except the SLOW_TESTS.
 SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
-	$(addprefix headless/internal/,cli conform/kafkaplay conform/zkplay live live/feed)
+	$(addprefix headless/internal/,cli conform/kafkaplay live live/feed)
 QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
-SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|RemediesOnBrokenClusters|ZkCliMatchesRealServer|Soak)
+SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|RemediesOnBrokenClusters|ZkCliMatchesRealServer)
 PACKAGES_WITH_SLOW_TESTS := ./core/course/exercise ./lessons/load ./headless/internal/zookeeper/zkserver \
-	./headless/internal/conform ./core/diagnosis
+	./core/diagnosis
 # The lessons take longest, so they start first.
 QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
 # The slow packages that have a quick test. Linking the others would be wasted.
@@ -169,8 +169,8 @@ fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 
 fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
-	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$|^TestExperiments$$' \
-		$(addprefix ./headless/internal/conform/,kafkaplay zkplay producers) -update
+	$(GO_TEST) -run 'Recordings$$|^TestStoreConformance$$|^TestExperiments$$' \
+		$(addprefix ./headless/internal/conform/,kafkaplay producers) ./headless/e2e/zookeeper -update
 	@echo "The fuzzer's long search takes about 100 minutes of CPU time."
 	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/internal/cli -update
 

@@ -28,7 +28,7 @@ type Row struct {
 	Inconclusive  int            `json:"inconclusive,omitempty"`
 	FirstMismatch int            `json:"firstMismatch,omitempty"` // step number, from 1
 	Unordered     bool           `json:"unordered,omitempty"`     // pipelined requests only match as a set
-	Compared      int            `json:"compared,omitempty"`      // expected ZooKeeper fields
+	Compared      int            `json:"compared,omitempty"`      // expected ZooKeeper values
 	Skipped       map[string]int `json:"skipped,omitempty"`       // comparisons left out, by reason
 }
 

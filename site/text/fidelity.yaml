@@ -53,10 +53,10 @@ skips:
     en: Requests on either side that were rejected with NOT_CONTROLLER, or retried after STALE_BROKER_EPOCH
     zh: 任一方被 NOT_CONTROLLER 拒绝，或在 STALE_BROKER_EPOCH 之后重试的请求
 servers:
+  direct: {en: Emulator called directly, zh: 模拟器（直接调用）}
   TCP: {en: Emulator over TCP, zh: 模拟器（TCP）}
-  pipe: {en: Emulator in process, zh: 模拟器（进程内）}
   standalone: {en: Real standalone server, zh: 真实的单机服务器}
-  follower of three: {en: Real follower in an ensemble of three, zh: 真实三节点集群中的 Follower}
+  ensemble: {en: Real ensemble of three, zh: 真实的三节点集群}
 experiments:
   below-min-isr:
     en: The ISR stays below min.insync.replicas for over two minutes (acks=all).

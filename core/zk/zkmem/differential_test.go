@@ -33,7 +33,7 @@ func compareWithModel(c *zktest.Case) error {
 // play runs c on both stores and returns the first difference. Shrinking can produce cases that
 // cannot run; those count as having no difference.
 func play(c *zktest.Case, stores *zktest.DifferentialStore) error {
-	p, err := zktest.NewStorePlayer(stores, "/base")
+	p, err := zktest.NewPlayer(stores, "/base")
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func TestMain(m *testing.M) {
 // failure prints the minimized history in case file format.
 func TestRandomHistories(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c := rapidgen.History(t, false)
+		c := rapidgen.History(t)
 		if diff := compareWithModel(&c); diff != nil {
 			t.Fatalf("%v\nwith the model's responses:\n%s", diff, recordOnModel(t, c))
 		}
@@ -89,7 +89,7 @@ func TestRandomHistories(t *testing.T) {
 
 // recordOnModel returns c as JSON, with the model's responses as its expectations.
 func recordOnModel(t require.TestingT, c zktest.Case) string {
-	p, err := zktest.NewStorePlayer(modelStore{newModel()}, "/base")
+	p, err := zktest.NewPlayer(modelStore{newModel()}, "/base")
 	require.NoError(t, err)
 	_ = zktest.Record(&c, p) // a partial recording is still useful
 	return c.JSON()
@@ -99,7 +99,7 @@ func recordOnModel(t require.TestingT, c zktest.Case) string {
 // with a minimized case.
 func compareRandomHistory(t *testing.T, name string, source zktest.Source, steps int) {
 	t.Helper()
-	c := zktest.Random(source, name, steps, false)
+	c := zktest.Random(source, name, steps)
 	if compareWithModel(&c) == nil {
 		return
 	}
@@ -122,9 +122,9 @@ func TestRandomHistoryCoverage(t *testing.T) {
 	both, healed, dropped := 0, 0, 0
 	for i := range 200 {
 		seed := zktest.Seed(i)
-		c := zktest.Random(&seed, "reach", 80, false)
+		c := zktest.Random(&seed, "reach", 80)
 		counter := &countingStore{Store: New(Options{}), codes: codes, events: events, kinds: kinds}
-		p, err := zktest.NewStorePlayer(counter, "/base")
+		p, err := zktest.NewPlayer(counter, "/base")
 		require.NoError(t, err)
 		for i := range c.Steps {
 			_, err := p.Do(&c.Steps[i])
@@ -244,13 +244,13 @@ func TestDifferencesAreFoundAndShrunk(t *testing.T) {
 				return errors.As(play(h, stores), new(*zktest.DifferenceError))
 			}
 			seed := zktest.Seed(1)
-			history := zktest.Random(&seed, "faulty", 1000, false)
+			history := zktest.Random(&seed, "faulty", 1000)
 			require.True(t, differs(&history))
 			small := zktest.Shrink(history, differs)
 			assert.Len(t, small.Steps, c.steps, small.JSON())
-			f, err := zktest.Read("shrunk", []byte(`{"format":"zkcases/1","cases":[`+small.JSON()+`]}`))
+			again, err := zktest.Read([]byte(`{"cases":[` + small.JSON() + `]}`))
 			require.NoError(t, err, "a minimized history must be a valid case")
-			assert.Equal(t, small, f.Cases[0])
+			assert.Equal(t, []zktest.Case{small}, again)
 		})
 	}
 }

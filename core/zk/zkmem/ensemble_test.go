@@ -46,11 +46,11 @@ const firstEpoch int64 = 1 << 32
 func TestEnsembleRandomHistories(t *testing.T) {
 	for i := range 300 {
 		seed := zktest.Seed(i)
-		c := zktest.Random(&seed, fmt.Sprintf("random-seed-%d", i), 80, false)
+		c := zktest.Random(&seed, fmt.Sprintf("random-seed-%d", i), 80)
 		e := newRoutedEnsemble(func(int) int { return 1 })
 		one := New(Options{})
 		one.zxid = firstEpoch
-		p, err := zktest.NewStorePlayer(&zktest.DifferentialStore{Left: one, Right: e}, "/base")
+		p, err := zktest.NewPlayer(&zktest.DifferentialStore{Left: one, Right: e}, "/base")
 		require.NoError(t, err)
 		for j := range c.Steps {
 			_, err := p.Do(&c.Steps[j])

@@ -13,47 +13,47 @@ import (
 // This file converts between ZooKeeper's values (paths, stats, data, ACLs, errors and events) and
 // the server-independent form in which test case files store them.
 
-// Normalizer converts between a server's paths, zxids and session IDs and the server-independent
+// normalizer converts between a server's paths, zxids and session IDs and the server-independent
 // forms used in case files.
-type Normalizer struct {
-	Base     string // path of the base znode
-	BaseZxid int64  // Czxid of the base znode
-	Owners   map[zk.SessionID]string
+type normalizer struct {
+	base     string // path of the base znode
+	baseZxid int64  // Czxid of the base znode
+	owners   map[zk.SessionID]string
 }
 
-// ServerPath expands a leading "~" to the base znode.
-func (n *Normalizer) ServerPath(path string) string {
+// serverPath expands a leading "~" to the base znode.
+func (n *normalizer) serverPath(path string) string {
 	if rest, found := strings.CutPrefix(path, "~"); found {
-		return n.Base + rest
+		return n.base + rest
 	}
 	return path
 }
 
-// CasePath is the inverse of ServerPath.
-func (n *Normalizer) CasePath(path string) string {
-	if rest, found := strings.CutPrefix(path, n.Base); found && (rest == "" || rest[0] == '/') {
+// casePath is the inverse of serverPath.
+func (n *normalizer) casePath(path string) string {
+	if rest, found := strings.CutPrefix(path, n.base); found && (rest == "" || rest[0] == '/') {
 		return "~" + rest
 	}
 	return path
 }
 
-func (n *Normalizer) zxid(z int64) any {
-	if z < n.BaseZxid {
+func (n *normalizer) zxid(z int64) any {
+	if z < n.baseZxid {
 		return "pre"
 	}
-	return z - n.BaseZxid
+	return z - n.baseZxid
 }
 
-// Stat formats s for a Result. It omits timestamps, makes zxids relative to BaseZxid and replaces
+// formatStat formats s for a Result. It omits timestamps, makes zxids relative to baseZxid and replaces
 // the owner's ID with its session name.
-func (n *Normalizer) Stat(s zk.Stat) any {
+func (n *normalizer) formatStat(s zk.Stat) any {
 	if s == (zk.Stat{}) {
 		return "zero"
 	}
 	var owner any = 0
 	if s.EphemeralOwner != 0 {
 		owner = "0x" + strconv.FormatInt(int64(s.EphemeralOwner), 16)
-		if name, known := n.Owners[s.EphemeralOwner]; known {
+		if name, known := n.owners[s.EphemeralOwner]; known {
 			owner = name
 		}
 	}
@@ -64,8 +64,8 @@ func (n *Normalizer) Stat(s zk.Stat) any {
 	}
 }
 
-// FormatData formats znode data for a Result. Long data is represented by its length.
-func FormatData(data []byte) any {
+// formatData formats znode data for a Result. Long data is represented by its length.
+func formatData(data []byte) any {
 	const long = 200
 	switch {
 	case data == nil:
@@ -76,8 +76,8 @@ func FormatData(data []byte) any {
 	return string(data)
 }
 
-// SetChildren stores the sorted names in r, or only their count if there are more than 100.
-func (r Result) SetChildren(names []string) {
+// setChildren stores the sorted names in r, or only their count if there are more than 100.
+func (r Result) setChildren(names []string) {
 	const many = 100
 	if len(names) > many {
 		r["count"] = len(names)
@@ -86,8 +86,8 @@ func (r Result) SetChildren(names []string) {
 	r["children"] = append([]string{}, slices.Sorted(slices.Values(names))...)
 }
 
-// FormatACL formats an ACL for a Result.
-func FormatACL(list []zk.ACL) any {
+// formatACL formats an ACL for a Result.
+func formatACL(list []zk.ACL) any {
 	out := make([]any, len(list))
 	for i, a := range list {
 		out[i] = map[string]any{"perms": a.Perms, "scheme": a.Scheme, "id": a.ID}
@@ -120,8 +120,8 @@ var errorNames = map[zk.Code]string{
 	zk.Closed: "ErrConnectionClosed",
 }
 
-// FormatError returns the name of go-zookeeper's error for c, or nil for zk.OK.
-func FormatError(c zk.Code) any {
+// formatError returns the name of go-zookeeper's error for c, or nil for zk.OK.
+func formatError(c zk.Code) any {
 	if c == zk.OK {
 		return nil
 	}
@@ -132,6 +132,6 @@ func FormatError(c zk.Code) any {
 }
 
 // formatEvent formats a watch event for a Result.
-func (n *Normalizer) formatEvent(e zk.Event) any {
-	return map[string]any{"type": e.Type.String(), "state": "SyncConnected", "path": n.CasePath(e.Path)}
+func (n *normalizer) formatEvent(e zk.Event) any {
+	return map[string]any{"type": e.Type.String(), "state": "SyncConnected", "path": n.casePath(e.Path)}
 }

@@ -11,11 +11,11 @@ import (
 // cleanup, the routing of notifications, and which expected values it can check. The steps
 // themselves are in player_steps.go and player_calls.go.
 
-// StorePlayer is a test runner that executes the steps of one case directly on a zk.Store. The
+// Player is a test runner that executes the steps of one case directly on a zk.Store. The
 // cases were recorded through go-zookeeper/zk v1.0.4, so it emulates that client library.
-type StorePlayer struct {
+type Player struct {
 	store      zk.Store
-	normalizer Normalizer
+	normalizer normalizer
 	clients    map[string]*client
 	admin      zk.SessionID
 	now        int64
@@ -23,10 +23,10 @@ type StorePlayer struct {
 
 const startTimeMS = 1_600_000_000_000 // arbitrary
 
-// NewStorePlayer opens an admin session and creates the base znode, which must not exist.
-func NewStorePlayer(store zk.Store, base string) (*StorePlayer, error) {
-	p := &StorePlayer{store: store, clients: map[string]*client{}, now: startTimeMS,
-		normalizer: Normalizer{Base: base, Owners: map[zk.SessionID]string{}}}
+// NewPlayer opens an admin session and creates the base znode, which must not exist.
+func NewPlayer(store zk.Store, base string) (*Player, error) {
+	p := &Player{store: store, clients: map[string]*client{}, now: startTimeMS,
+		normalizer: normalizer{base: base, owners: map[zk.SessionID]string{}}}
 	id, _, _, err := store.Open(p.tick(), 40_000)
 	if err != nil {
 		return nil, err
@@ -39,18 +39,18 @@ func NewStorePlayer(store zk.Store, base string) (*StorePlayer, error) {
 	if r.Err != zk.OK {
 		return nil, fmt.Errorf("create base znode %s: %w", base, r.Err)
 	}
-	p.normalizer.BaseZxid = r.Zxid
+	p.normalizer.baseZxid = r.Zxid
 	return p, nil
 }
 
 // tick advances the clock by one millisecond and returns the time.
-func (p *StorePlayer) tick() int64 {
+func (p *Player) tick() int64 {
 	p.now++
 	return p.now
 }
 
 // applyAsAdmin executes op on the admin session, which is not part of the case.
-func (p *StorePlayer) applyAsAdmin(op zk.Op) (zk.Result, error) {
+func (p *Player) applyAsAdmin(op zk.Op) (zk.Result, error) {
 	r, effects, err := p.store.Apply(p.tick(), p.admin, op)
 	if err == nil {
 		p.deliver(effects)
@@ -59,20 +59,20 @@ func (p *StorePlayer) applyAsAdmin(op zk.Op) (zk.Result, error) {
 }
 
 // Finish closes the open sessions and deletes the base znode's subtree.
-func (p *StorePlayer) Finish() error {
+func (p *Player) Finish() error {
 	for _, id := range p.sessions() {
 		if _, err := p.store.Close(p.tick(), id); err != nil {
 			return err
 		}
 	}
-	if err := p.deleteRecursive(p.normalizer.Base); err != nil {
+	if err := p.deleteRecursive(p.normalizer.base); err != nil {
 		return err
 	}
 	_, err := p.store.Close(p.tick(), p.admin)
 	return err
 }
 
-func (p *StorePlayer) sessions() []zk.SessionID {
+func (p *Player) sessions() []zk.SessionID {
 	var ids []zk.SessionID
 	for _, c := range p.clients {
 		if !c.closed {
@@ -84,7 +84,7 @@ func (p *StorePlayer) sessions() []zk.SessionID {
 }
 
 // deleteRecursive deletes a subtree, except for znodes that an ACL protects.
-func (p *StorePlayer) deleteRecursive(path string) error {
+func (p *Player) deleteRecursive(path string) error {
 	r, err := p.applyAsAdmin(zk.Op{Kind: zk.Children, Path: path})
 	if err != nil {
 		return err
@@ -99,7 +99,7 @@ func (p *StorePlayer) deleteRecursive(path string) error {
 }
 
 // deliver dispatches notifications to their clients.
-func (p *StorePlayer) deliver(effects zk.Effects) {
+func (p *Player) deliver(effects zk.Effects) {
 	for _, f := range effects.Fired {
 		for _, c := range p.clients {
 			if c.id == f.Session && !c.closed {
@@ -109,10 +109,10 @@ func (p *StorePlayer) deliver(effects zk.Effects) {
 	}
 }
 
-// Visible implements Player. It reduces the expected value want to the part that this runner can
-// check, and returns how many events it removed. A recorded case also expects events that the
-// client library makes up itself, such as session state changes, and a Store never sends those.
-func (p *StorePlayer) Visible(s *Step, field string, want any) (any, int) {
+// visible reduces the expected value want to the part that a Player can check, and returns how many
+// events it removed. A recorded case also expects events that the client library makes up itself,
+// such as session state changes, and a Store never sends those.
+func visible(field string, want any) (any, int) {
 	switch field {
 	case "events":
 		list, _ := want.([]any)

@@ -12,18 +12,21 @@ import (
 // multi. It imitates the argument checks and return values of the go-zookeeper library.
 
 // call models one synchronous go-zookeeper call, such as Create or GetW, on the store.
-func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
+func (p *Player) call(c *client, s *Step) (Result, error) {
+	_, isKnown := callKinds[s.Op]
 	switch {
 	case c.closed:
-		return Result{"error": FormatError(zk.Closed)}, nil
+		return Result{"error": formatError(zk.Closed)}, nil
 	case c.cut:
 		return Result{"error": "ErrNoServer"}, nil // a queued call fails at the next attempt to connect
 	case s.Op == "fill":
 		return p.fill(c, s)
 	case s.Op == "multi":
 		return p.multi(c, s)
+	case !isKnown:
+		return nil, fmt.Errorf("unknown operation %q", s.Op)
 	}
-	op, clientError := buildRequest(s, p.normalizer.ServerPath(s.Args.Path))
+	op, clientError := buildRequest(s, p.normalizer.serverPath(s.Args.Path))
 	if clientError != "" {
 		return Result{"error": clientError}, nil
 	}
@@ -39,7 +42,7 @@ func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
 }
 
 // apply sends a request. A stalled client never sees the response; it times out and disconnects.
-func (p *StorePlayer) apply(c *client, op zk.Op) (zk.Result, error) {
+func (p *Player) apply(c *client, op zk.Op) (zk.Result, error) {
 	r, effects, err := p.store.Apply(p.tick(), c.id, op)
 	if err != nil {
 		return r, err
@@ -139,23 +142,23 @@ func clientAcceptsPath(path string, sequential bool) bool {
 
 // formatResult converts r to the values go-zookeeper returns. After an error, the Stat is nil for
 // watch calls and lost connections, and zero otherwise.
-func (p *StorePlayer) formatResult(s *Step, r zk.Result) Result {
-	out := Result{"error": FormatError(r.Err)}
+func (p *Player) formatResult(s *Step, r zk.Result) Result {
+	out := Result{"error": formatError(r.Err)}
 	kind := callKinds[s.Op]
 	if kind == zk.Exists && r.Err == zk.NoNode {
 		return Result{"error": nil, "exists": false, "stat": "zero"}
 	}
-	stat := p.normalizer.Stat(r.Stat)
+	stat := p.normalizer.formatStat(r.Stat)
 	if r.Err != zk.OK && (strings.HasSuffix(s.Op, "_w") || r.Err == zk.ConnectionLoss) {
 		stat = nil
 	}
 	switch kind {
 	case zk.Create, zk.Sync:
 		if r.Err == zk.OK {
-			out["path"] = p.normalizer.CasePath(r.Path)
+			out["path"] = p.normalizer.casePath(r.Path)
 		}
 	case zk.Get:
-		out["data"], out["stat"] = FormatData(r.Data), stat
+		out["data"], out["stat"] = formatData(r.Data), stat
 	case zk.Exists:
 		out["exists"], out["stat"] = r.Err == zk.OK, stat
 	case zk.Set, zk.SetACL:
@@ -163,51 +166,51 @@ func (p *StorePlayer) formatResult(s *Step, r zk.Result) Result {
 	case zk.Children:
 		out["stat"] = stat
 		if r.Err == zk.OK {
-			out.SetChildren(r.Children)
+			out.setChildren(r.Children)
 		}
 	case zk.GetACL:
 		out["stat"] = stat
 		if r.Err == zk.OK {
-			out["acl"] = FormatACL(r.ACL)
+			out["acl"] = formatACL(r.ACL)
 		}
 	}
 	return out
 }
 
 // fill creates Count children, named c000000, c000001 and so on.
-func (p *StorePlayer) fill(c *client, s *Step) (Result, error) {
+func (p *Player) fill(c *client, s *Step) (Result, error) {
 	for i := range s.Args.Count {
-		op := zk.Op{Kind: zk.Create, Path: fmt.Sprintf("%s/c%06d", p.normalizer.ServerPath(s.Args.Path), i)}
+		op := zk.Op{Kind: zk.Create, Path: fmt.Sprintf("%s/c%06d", p.normalizer.serverPath(s.Args.Path), i)}
 		r, err := p.apply(c, op)
 		if err != nil {
 			return nil, err
 		}
 		if r.Err != zk.OK {
-			return Result{"error": FormatError(r.Err)}, nil
+			return Result{"error": formatError(r.Err)}, nil
 		}
 	}
 	return Result{"error": nil}, nil
 }
 
 // addAuth sends a credential and, if it is accepted, saves it for reconnects.
-func (p *StorePlayer) addAuth(c *client, op zk.Op) (Result, error) {
+func (p *Player) addAuth(c *client, op zk.Op) (Result, error) {
 	r, err := p.apply(c, op)
 	if err == nil && r.Err == zk.OK {
 		c.auth = append(c.auth, op.Auth)
 	}
-	return Result{"error": FormatError(r.Err)}, err
+	return Result{"error": formatError(r.Err)}, err
 }
 
 // multi models Conn.Multi, which does not validate its operations. The library cannot decode the
 // result of creating a container, so it returns ErrAPIError although the multi succeeded. A TTL
 // flag makes the server reject the whole request without results.
-func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
+func (p *Player) multi(c *client, s *Step) (Result, error) {
 	op := zk.Op{Kind: zk.Multi, Ops: make([]zk.Op, len(s.Args.Ops))}
 	decodable := len(op.Ops)
 	for i, o := range s.Args.Ops {
 		op.Ops[i] = zk.Op{
 			Kind:    callKinds[o.Op],
-			Path:    p.normalizer.ServerPath(o.Path),
+			Path:    p.normalizer.serverPath(o.Path),
 			Data:    o.Data.Bytes(),
 			Mode:    zk.Mode(o.Flags),
 			Version: version(o.Version),
@@ -221,7 +224,7 @@ func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := Result{"error": FormatError(r.Err)}
+	out := Result{"error": formatError(r.Err)}
 	if r.Results == nil {
 		out["results"] = []any{}
 		return out, nil
@@ -232,13 +235,13 @@ func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	}
 	results := make([]any, len(r.Results))
 	for i, one := range r.Results {
-		formatted := map[string]any{"error": FormatError(one.Err)}
+		formatted := map[string]any{"error": formatError(one.Err)}
 		switch kind := op.Ops[i].Kind; {
 		case r.Err != zk.OK:
 		case kind == zk.Create:
-			formatted["path"] = p.normalizer.CasePath(one.Path)
+			formatted["path"] = p.normalizer.casePath(one.Path)
 		case kind == zk.Set:
-			formatted["stat"] = p.normalizer.Stat(one.Stat)
+			formatted["stat"] = p.normalizer.formatStat(one.Stat)
 		}
 		results[i] = formatted
 	}

@@ -12,8 +12,9 @@ import (
 
 const defaultTimeoutMS = 10_000
 
-// Do implements Player.
-func (p *StorePlayer) Do(s *Step) (Result, error) {
+// Do executes a step. It returns an error only if the step could not run; ZooKeeper errors are part
+// of the Result.
+func (p *Player) Do(s *Step) (Result, error) {
 	if s.Op == "open" {
 		return p.open(s)
 	}
@@ -40,7 +41,7 @@ func (p *StorePlayer) Do(s *Step) (Result, error) {
 	case "await":
 		return p.await(c, s.Args.Handle)
 	case "await_gone":
-		return Result{}, p.awaitGone(p.normalizer.ServerPath(s.Args.Path))
+		return Result{}, p.awaitGone(p.normalizer.serverPath(s.Args.Path))
 	}
 	if s.Async != "" {
 		return Result{}, p.startAsync(c, s)
@@ -48,7 +49,7 @@ func (p *StorePlayer) Do(s *Step) (Result, error) {
 	return p.call(c, s)
 }
 
-func (p *StorePlayer) open(s *Step) (Result, error) {
+func (p *Player) open(s *Step) (Result, error) {
 	c := &client{
 		name:      s.Session,
 		timeoutMS: cmp.Or(s.Args.TimeoutMS, defaultTimeoutMS),
@@ -64,13 +65,13 @@ func (p *StorePlayer) open(s *Step) (Result, error) {
 }
 
 // connect opens a ZooKeeper session for a client.
-func (p *StorePlayer) connect(c *client) error {
+func (p *Player) connect(c *client) error {
 	id, _, effects, err := p.store.Open(p.tick(), c.timeoutMS)
 	if err != nil {
 		return err
 	}
 	c.id, c.zxid = id, effects.Zxid
-	p.normalizer.Owners[id] = c.name
+	p.normalizer.owners[id] = c.name
 	for _, a := range c.auth {
 		if _, _, err := p.store.Apply(p.tick(), id, zk.Op{Kind: zk.AddAuth, Auth: a}); err != nil {
 			return err
@@ -79,7 +80,7 @@ func (p *StorePlayer) connect(c *client) error {
 	return nil
 }
 
-func (p *StorePlayer) close(c *client) (Result, error) {
+func (p *Player) close(c *client) (Result, error) {
 	if !c.cut {
 		effects, err := p.store.Close(p.tick(), c.id)
 		if err != nil {
@@ -92,11 +93,11 @@ func (p *StorePlayer) close(c *client) (Result, error) {
 }
 
 // cut breaks the connection and discards undelivered responses and notifications.
-func (p *StorePlayer) cut(c *client) error {
+func (p *Player) cut(c *client) error {
 	c.cut, c.stalled, c.unread = true, false, nil
 	for _, r := range c.calls {
 		if *r == nil {
-			*r = Result{"error": FormatError(zk.ConnectionLoss)}
+			*r = Result{"error": formatError(zk.ConnectionLoss)}
 		}
 	}
 	return p.store.Cut(c.id)
@@ -104,7 +105,7 @@ func (p *StorePlayer) cut(c *client) error {
 
 // heal ends a stall or a disconnection. A disconnected client resumes its session and restores its
 // watches, or opens a new session if the old one expired.
-func (p *StorePlayer) heal(c *client) error {
+func (p *Player) heal(c *client) error {
 	c.stalled = false
 	for _, handle := range c.unread {
 		handle()
@@ -142,7 +143,7 @@ func (p *StorePlayer) heal(c *client) error {
 
 // startAsync makes a call now or, if the client is disconnected, after it reconnects. A later await
 // step collects the result.
-func (p *StorePlayer) startAsync(c *client, s *Step) error {
+func (p *Player) startAsync(c *client, s *Step) error {
 	r := new(Result)
 	c.calls[s.Async] = r
 	run := func() error {
@@ -160,7 +161,7 @@ func (p *StorePlayer) startAsync(c *client, s *Step) error {
 	return run()
 }
 
-func (p *StorePlayer) await(c *client, handle string) (Result, error) {
+func (p *Player) await(c *client, handle string) (Result, error) {
 	r := c.calls[handle]
 	if r == nil || *r == nil {
 		return nil, fmt.Errorf("call %s of session %s cannot complete; add a heal step before await",
@@ -171,7 +172,7 @@ func (p *StorePlayer) await(c *client, handle string) (Result, error) {
 
 // awaitGone causes the server to delete path. It expires the owner of an ephemeral znode, and
 // advances the clock for a container or TTL znode.
-func (p *StorePlayer) awaitGone(path string) error {
+func (p *Player) awaitGone(path string) error {
 	r, err := p.applyAsAdmin(zk.Op{Kind: zk.Exists, Path: path})
 	if err != nil || r.Err == zk.NoNode {
 		return err

@@ -48,7 +48,7 @@ func TestClientPathRules(t *testing.T) {
 // TestStallAndAsync checks that a stalled client's requests are applied, that their responses are
 // lost with the connection, and that missed notifications arrive after it reconnects.
 func TestStallAndAsync(t *testing.T) {
-	f, err := Read("f", caseFile(openStep+`
+	c := readCase(t, `
 		{"session":"B","op":"open"},
 		{"session":"B","op":"create","args":{"path":"~/a"}},
 		{"session":"A","op":"get_w","args":{"path":"~/a","watch":"w"}},
@@ -58,14 +58,13 @@ func TestStallAndAsync(t *testing.T) {
 		{"session":"B","op":"set","args":{"path":"~/a","data":"1"}},
 		{"session":"A","op":"cut"},
 		{"session":"A","op":"await","args":{"handle":"h"},"expect":{"error":"ErrConnectionClosed"}},
-		{"session":"A","op":"watch","args":{"watch":"w","no_barrier":true},"expect":{"event":null,"closed":false}},
+		{"session":"A","op":"watch","args":{"watch":"w"},"expect":{"event":null,"closed":false}},
 		{"session":"A","op":"get","args":{"path":"~/b"},"expect":{"error":"ErrNoServer"}},
 		{"session":"A","op":"heal"},
 		{"session":"A","op":"events","expect":{"events":[
 			{"type":"NodeDataChanged","state":"SyncConnected","path":"~/a"}]}},
-		{"session":"A","op":"watch","args":{"watch":"w"},"expect":{"closed":true}}`))
-	require.NoError(t, err)
-	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
+		{"session":"A","op":"watch","args":{"watch":"w"},"expect":{"closed":true}}`)
+	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), c, "/base")
 	require.NoError(t, err)
 	assert.Empty(t, o.Differences)
 	assert.Equal(t, 7, o.Checked)
@@ -76,4 +75,9 @@ func TestStepOnUnopenedSession(t *testing.T) {
 	c := Case{Name: "short", Steps: []Step{{Session: "A", Op: "create", Args: Args{Path: "~/a"}}}}
 	_, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &c, "/base")
 	assert.EqualError(t, err, "case short, step 1 (create): session A is not open")
+}
+
+func TestUnknownOperation(t *testing.T) {
+	_, err := ReplayOnStore(zkmem.New(zkmem.Options{}), readCase(t, `{"session":"A","op":"craete"}`), "/base")
+	assert.EqualError(t, err, `case n, step 2 (craete): unknown operation "craete"`)
 }

@@ -9,9 +9,9 @@ import (
 // This file generates random sequences of ZooKeeper operations for comparing two implementations.
 
 // Random generates a random sequence of ZooKeeper operations (a history) with roughly the given
-// number of steps. See NewGenerator for realServer.
-func Random(source Source, name string, steps int, realServer bool) Case {
-	g := NewGenerator(source, realServer)
+// number of steps.
+func Random(source Source, name string, steps int) Case {
+	g := NewGenerator(source)
 	for range steps {
 		g.Step(source)
 	}
@@ -23,28 +23,18 @@ func Random(source Source, name string, steps int, realServer bool) Case {
 // implementations whose results are compared.
 type Generator struct {
 	source               Source // for the current step
-	realServer           bool
 	steps                []Step
 	sessions             []string
 	disconnected, closed map[string]bool     // by session name
-	childless            map[string]bool     // paths that must never get children
 	watches              map[string][]string // watch names by session name
 }
 
 // NewGenerator starts a history by opening three to six sessions.
-//
-// Set realServer if the history will run on a real ZooKeeper. It excludes two behaviors on which
-// correct servers disagree:
-//   - Containers never get children, because an emptied container is deleted on a timer.
-//   - Every znode stays readable, because releases differ on whether exists and notifications
-//     require read permission (they do from 3.8.4).
-func NewGenerator(source Source, realServer bool) *Generator {
+func NewGenerator(source Source) *Generator {
 	g := &Generator{
 		source:       source,
-		realServer:   realServer,
 		disconnected: map[string]bool{},
 		closed:       map[string]bool{},
-		childless:    map[string]bool{},
 		watches:      map[string][]string{},
 	}
 	for i := range 3 + source.IntN(4) {
@@ -71,27 +61,6 @@ func (g *Generator) Finish(name string) Case {
 // longTimeoutMS keeps sessions from expiring during a history. It is the maximum for the default
 // tickTime.
 const longTimeoutMS = 40_000
-
-// ReadBack returns steps that read the generator's fixed set of paths, to compare final trees.
-func ReadBack(session string) []Step {
-	var steps []Step
-	read := func(path string) {
-		for _, op := range []string{"get", "children", "get_acl"} {
-			steps = append(steps, Step{Session: session, Op: op, Args: Args{Path: path}})
-		}
-	}
-	read("~")
-	for _, one := range firstNames {
-		read("~/" + one)
-		for _, two := range secondNames {
-			read("~/" + one + "/" + two)
-			for _, three := range thirdNames {
-				read("~/" + one + "/" + two + "/" + three)
-			}
-		}
-	}
-	return steps
-}
 
 var (
 	firstNames  = []string{"a", "b"}
@@ -190,16 +159,11 @@ func (g *Generator) callArgs(s, op string) Args {
 	switch op {
 	case "create":
 		a.Flags, a.Data, a.ACL = g.flags(a.Path), g.data(), g.acl()
-		if a.Flags >= 2 && g.source.IntN(3) == 0 && !g.childless[a.Path] {
+		if a.Flags >= 2 && g.source.IntN(3) == 0 {
 			a.Path += "/"
 		}
 	case "create_container":
 		a.Flags = 4
-		if g.realServer {
-			// A third-level znode gets children only through the trailing slash added above.
-			a.Path = "~/" + g.pick(firstNames) + "/" + g.pick(secondNames) + "/" + g.pick(thirdNames)
-			g.childless[a.Path] = true
-		}
 	case "create_ttl":
 		a.Flags, a.TTLMS = 5, 1000
 	case "set":
@@ -284,16 +248,7 @@ func (g *Generator) version() *int32 {
 
 // acl returns a random ACL, usually nil (the default).
 func (g *Generator) acl() []ACLEntry {
-	acl := g.pickACL()
-	if g.realServer && acl != nil && !slices.Contains(acl, worldReadable) {
-		acl = append(acl, worldReadable)
-	}
-	return acl
-}
-
-var worldReadable = ACLEntry{Perms: 1, Scheme: "world", ID: "anyone"}
-
-func (g *Generator) pickACL() []ACLEntry {
+	worldReadable := ACLEntry{Perms: 1, Scheme: "world", ID: "anyone"}
 	switch g.source.IntN(24) {
 	case 0:
 		return []ACLEntry{worldReadable}

@@ -11,21 +11,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file runs ZooKeeper test cases. It checks each step's result against the expected one or
-// against a second implementation, or records the results and formats the case as JSON.
+// This file runs ZooKeeper test cases. It checks each step's result against the expected one, or
+// records the results and formats the case as JSON.
 
 // Result holds the output of a step by field name. A player omits fields it cannot observe.
 type Result map[string]any
-
-// Player executes the steps of one case.
-type Player interface {
-	// Do executes a step. It returns an error only if the step could not run; ZooKeeper errors are
-	// part of the Result.
-	Do(s *Step) (Result, error)
-	// Visible returns the part of an expected value that the player can observe, and the number of
-	// values it left out.
-	Visible(s *Step, field string, want any) (visible any, skipped int)
-}
 
 // Difference describes a field whose value did not match.
 type Difference struct {
@@ -55,13 +45,9 @@ type Outcome struct {
 	Checked, Skipped int
 }
 
-// Replay runs c on p and checks its expectations. It returns an error if c is invalid or a step
-// could not run.
-func Replay(c *Case, p Player) (Outcome, error) {
+// Replay runs c on p and checks its expectations. It returns an error if a step could not run.
+func Replay(c *Case, p *Player) (Outcome, error) {
 	var o Outcome
-	if c.Err != nil {
-		return o, c.Err
-	}
 	for i := range c.Steps {
 		s := &c.Steps[i]
 		got, err := p.Do(s)
@@ -69,7 +55,7 @@ func Replay(c *Case, p Player) (Outcome, error) {
 			return o, fmt.Errorf("case %s, step %d (%s): %w", c.Name, i+1, s.Op, err)
 		}
 		for _, field := range slices.Sorted(maps.Keys(s.Expect)) {
-			want, skipped := p.Visible(s, field, s.Expect[field])
+			want, skipped := visible(field, s.Expect[field])
 			o.Skipped += skipped
 			value, seen := got[field]
 			if !seen {
@@ -85,35 +71,9 @@ func Replay(c *Case, p Player) (Outcome, error) {
 	return o, nil
 }
 
-// Compare runs c on two players and returns the first difference between their results, or nil.
-func Compare(c *Case, want, got Player) (*Difference, error) {
-	for i := range c.Steps {
-		s := &c.Steps[i]
-		w, err := want.Do(s)
-		if err != nil {
-			return nil, fmt.Errorf("case %s, step %d (%s): %w", c.Name, i+1, s.Op, err)
-		}
-		g, err := got.Do(s)
-		if err != nil {
-			return nil, fmt.Errorf("case %s, step %d (%s): %w", c.Name, i+1, s.Op, err)
-		}
-		for _, field := range slices.Sorted(maps.Keys(w)) {
-			value, seen := g[field]
-			if !seen {
-				continue
-			}
-			visible, _ := want.Visible(s, field, normalizeJSON(value))
-			if at, a, b, differ := firstDifference(field, normalizeJSON(w[field]), normalizeJSON(visible)); differ {
-				return &Difference{c.Name, i + 1, s.Op, at, a, b}, nil
-			}
-		}
-	}
-	return nil, nil
-}
-
 // Record runs c on p and stores the results as its expectations. It stops at the first step that
 // cannot run.
-func Record(c *Case, p Player) error {
+func Record(c *Case, p *Player) error {
 	for i := range c.Steps {
 		s := &c.Steps[i]
 		got, err := p.Do(s)
@@ -193,7 +153,7 @@ func (c *Case) JSON() string {
 }
 
 // TagContainerClock marks cases that wait for a container to be deleted. They need a
-// zk.ContainerChecker or a server with a short znode.container.checkIntervalMs.
+// zk.ContainerChecker.
 const TagContainerClock = "container-clock"
 
 // ClientOnlyValues counts the expected values of a case that a client library generates itself,
@@ -217,7 +177,7 @@ func ClientOnlyValues(c *Case) int {
 
 // ReplayOnStore replays c under a new znode at base and cleans up afterward.
 func ReplayOnStore(store zk.Store, c *Case, base string) (Outcome, error) {
-	p, err := NewStorePlayer(store, base)
+	p, err := NewPlayer(store, base)
 	if err != nil {
 		return Outcome{}, err
 	}

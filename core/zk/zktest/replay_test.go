@@ -14,7 +14,7 @@ import (
 // TestWrongExpectationIsReported checks that replaying a case reports the step and field of each
 // mismatch.
 func TestWrongExpectationIsReported(t *testing.T) {
-	f, err := Read("f", caseFile(openStep+`
+	c := readCase(t, `
 		{"session":"A","op":"create","args":{"path":"~/a","data":"x"},"expect":{"error":null,"path":"~/b"}},
 		{"session":"A","op":"exists","args":{"path":"~/a"},"expect":{"stat":{"czxid":2,"mzxid":2,"pzxid":2,"version":1,
 			"cversion":0,"aversion":0,"ephemeralOwner":0,"dataLength":1,"numChildren":0}}},
@@ -22,9 +22,8 @@ func TestWrongExpectationIsReported(t *testing.T) {
 		{"session":"A","op":"delete","args":{"path":"~/a"}},
 		{"session":"A","op":"events","expect":{"events":[{"type":"Session","state":"HasSession"},
 			{"type":"NodeCreated","state":"SyncConnected","path":"~/a"}]}},
-		{"session":"A","op":"state","expect":{"state":"HasSession"}}`))
-	require.NoError(t, err)
-	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
+		{"session":"A","op":"state","expect":{"state":"HasSession"}}`)
+	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), c, "/base")
 	require.NoError(t, err)
 	var got []string
 	for _, d := range o.Differences {
@@ -41,13 +40,13 @@ func TestWrongExpectationIsReported(t *testing.T) {
 // TestRecordRoundTrip checks that a recorded history can be saved, read back and replayed.
 func TestRecordRoundTrip(t *testing.T) {
 	seed := Seed(7)
-	c := Random(&seed, "recorded", 60, true)
-	p, err := NewStorePlayer(zkmem.New(zkmem.Options{}), "/base")
+	c := Random(&seed, "recorded", 60)
+	p, err := NewPlayer(zkmem.New(zkmem.Options{}), "/base")
 	require.NoError(t, err)
 	require.NoError(t, Record(&c, p))
-	f, err := Read("f", []byte(`{"format":"zkcases/1","cases":[`+c.JSON()+`]}`))
+	again, err := Read([]byte(`{"cases":[` + c.JSON() + `]}`))
 	require.NoError(t, err)
-	require.Equal(t, c, f.Cases[0])
+	require.Equal(t, []Case{c}, again)
 	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &c, "/other")
 	require.NoError(t, err)
 	assert.Empty(t, o.Differences)

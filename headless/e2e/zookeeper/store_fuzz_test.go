@@ -1,7 +1,9 @@
 package zookeeper
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"testing"
 
@@ -180,18 +182,18 @@ func runHistory(t *testing.T, address string, seed uint64, steps int) {
 	for range steps {
 		h.step()
 	}
-	t.Logf("seed %d: %d requests", seed, store.Requests())
 }
 
+// With CONTROLLERSCOPE_TEST_ALL, this is a soak test of 150,000 steps.
 func TestRandomHistories(t *testing.T) {
-	t.Run("standalone", func(t *testing.T) {
-		for seed := range uint64(4) {
-			runHistory(t, standalone(t).Connect(), seed, 400)
-		}
-	})
-	t.Run("ensemble", func(t *testing.T) {
-		for seed := range uint64(4) {
-			runHistory(t, ensemble(t).Connect(), seed, 200)
-		}
-	})
+	seeds := uint64(4)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 250
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Run("standalone", func(t *testing.T) { runHistory(t, standalone(t).Connect(), seed, 400) })
+			t.Run("ensemble", func(t *testing.T) { runHistory(t, ensemble(t).Connect(), seed, 200) })
+		})
+	}
 }

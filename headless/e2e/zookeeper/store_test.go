@@ -8,28 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/core/zk/zktest/storetest"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover zkreal.Store, which runs a simulation's requests on a real ZooKeeper: normal
 // operation, reconnects, server failures and interference from other clients.
-
-// zkreal.Store passes the zk.Store conformance suite on a standalone server and on an ensemble.
-func TestStoreConformance(t *testing.T) {
-	for name, e := range map[string]func(*testing.T) *zkensemble.Ensemble{"standalone": standalone,
-		"ensemble": ensemble} {
-		t.Run(name, func(t *testing.T) {
-			addr := address(t, e(t).Connect()+"/suite")
-			storetest.Run(t, func() zk.Store {
-				s, err := zkreal.NewStore(addr, nil)
-				require.NoError(t, err)
-				return s
-			})
-		})
-	}
-}
 
 // testStore wraps a Store with a simulated clock and fails the test on any store error.
 type testStore struct {

@@ -16,7 +16,7 @@ func (a *app) cleanCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "clean --zk ADDRESS",
 		Short: "Remove a controllerscope chroot from ZooKeeper",
-		Long: `Remove the znodes that run, cluster or conform left in a chroot (by default
+		Long: `Remove the znodes that run or cluster left in a chroot (by default
 /controllerscope). A chroot that holds another application's data is refused.`,
 		Example: "  controllerscope clean --zk localhost:2181/lab",
 		Args:    exactArgs(),

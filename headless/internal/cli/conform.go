@@ -17,7 +17,7 @@ func (a *app) conformCommand() *cobra.Command {
 		Example: "  controllerscope conform kafka " + exampleRecording,
 		RunE:    requireSubcommand,
 	}
-	cmd.AddCommand(a.conformKafkaCommand(), a.conformZooKeeperCommand())
+	cmd.AddCommand(a.conformKafkaCommand())
 	return cmd
 }
 

@@ -119,18 +119,7 @@ conform kafka
 conform kafka missing.json
 conform kafka empty
 conform kafka script.txt
-conform kafka script.txt --only colors
-conform zookeeper
-conform zookeeper --random 5
-conform zookeeper --random 0 --zk 127.0.0.1:1
-conform zookeeper --random 5 --zk 127.0.0.1:1 cases.json
-conform zookeeper --random 5 --zk 127.0.0.1:1 --json
-conform zookeeper cases.json --seed 7
-conform zookeeper cases.json --zk=
-conform zookeeper cases.json --zk localhost:port
-conform zookeeper cases.json cases.json
-conform zookeeper missing.json
-conform zookeeper no-cases.json`
+conform kafka script.txt --only colors`
 
 func TestInvalidInput(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -143,8 +132,6 @@ func TestInvalidInput(t *testing.T) {
 		"tree.txt":           "zktree/1\n/a creates=1\n",
 		"empty.json":         "",
 		"corrupt.gz":         "\x1f\x8bx",
-		"cases.json":         `{"format":"zkcases/1","cases":[` + passingCase + `]}`,
-		"no-cases.json":      `{"format":"zkcases/1"}`,
 	} {
 		writeFile(t, ".", name, []byte(content))
 	}

@@ -29,7 +29,7 @@ import (
 //     if it creates a file with cat > NAME <<'EOF'. Other commands, such as make, are skipped.
 //   - It must exit with code 0, unless it has the comment "# exit code N".
 //   - The examples of one document run in order, in a temporary directory that mirrors the
-//     repository root and also contains script.txt, cases.json, roster.csv, submissions/, two Kafka
+//     repository root and also contains script.txt, roster.csv, submissions/, two Kafka
 //     logs, election.star, and a kubectl that prints a log.
 //   - localhost:2181 and 127.0.0.1:2181 stand for an emulator with a Kafka cluster's tree in /kafka.
 //   - The commands serve, zookeeper and cluster get free ports and are interrupted once they are up.
@@ -194,7 +194,6 @@ func newExampleDir(t *testing.T) string {
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kubectl"), []byte("#!/bin/sh\ncat controller.log\n"), 0o700))
 	writeFile(t, dir, "election.star", readFile(t, electionFile("right-czxid")))
-	writeFile(t, dir, "cases.json", readFile(t, casesFile(t, passingCase)))
 	return dir
 }
 

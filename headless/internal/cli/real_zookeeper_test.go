@@ -83,8 +83,6 @@ func TestUnreachableServer(t *testing.T) {
 	for _, args := range [][]string{
 		{"run", "03-election", "--record", record},
 		{"clean"},
-		{"conform", "zookeeper", "--random", "5"},
-		{"conform", "zookeeper", casesFile(t, passingCase)},
 	} {
 		code, out, stderr := runCLI(append(args, "--zk", "127.0.0.1:1/x")...)
 		assert.Equal(t, exitEnvironment, code, stderr)

@@ -270,7 +270,6 @@ func TestChrootInsideKafkaIsRefused(t *testing.T) {
 				assert.Contains(t, stderr, chroot+" belongs to the Kafka cluster at /")
 			}
 			refused(runCLI("run", "01-znodes", "--zk", s.address+chroot))
-			refused(runCLI("conform", "zookeeper", "--random", "1", "--zk", s.address+chroot))
 			refused(startAndStopCluster("--zk", s.address+chroot))
 		}
 		code, _, stderr := runCLI("clean", "--zk", s.address+"/config/users")

@@ -25,12 +25,11 @@ const digestUsers = `org.apache.zookeeper.server.auth.DigestLoginModule required
 // zkCommands returns a command line for every command that has --zk.
 func zkCommands(t *testing.T) map[string][]string {
 	return map[string][]string{
-		"run":               {"run", "03-election"},
-		"cluster":           {"cluster", "--brokers", "1"},
-		"dump":              {"dump"},
-		"diagnose":          {"diagnose"},
-		"clean":             {"clean"},
-		"conform zookeeper": {"conform", "zookeeper", casesFile(t, passingCase)},
+		"run":      {"run", "03-election"},
+		"cluster":  {"cluster", "--brokers", "1"},
+		"dump":     {"dump"},
+		"diagnose": {"diagnose"},
+		"clean":    {"clean"},
 	}
 }
 
@@ -83,12 +82,11 @@ func assertAllCommandsWork(t *testing.T, address string, flags ...string) {
 	}
 	whileClusterRuns(t, flags, func() {
 		for name, command := range zkCommands(t) {
-			if !slices.Contains([]string{"cluster", "clean", "conform zookeeper"}, name) {
+			if !slices.Contains([]string{"cluster", "clean"}, name) {
 				succeeds(command...)
 			}
 		}
 	})
-	succeeds("conform", "zookeeper", "--random", "200") // needs an idle server
 	succeeds("run", "-f", tempFile(t, "reconnect.txt", startScript+
 		"zk cut 0\nzk heal 0\nuntil idle\nzk expire 0\nuntil idle\n"))
 	succeeds("cluster", "--brokers", "1,2", "-f", tempFile(t, "kill.txt",
@@ -141,7 +139,7 @@ func testSecureACLs(t *testing.T, server, right, wrong string) {
 			assert.ElementsMatch(t, want, got, path)
 		}
 	})
-	for _, name := range []string{"run", "cluster", "clean", "conform zookeeper"} {
+	for _, name := range []string{"run", "cluster", "clean"} {
 		command := append(zkCommands(t)[name], "--zk", address)
 		assertZooKeeperError(t, "/private/.*NOAUTH.*anonymous.*--zk-digest-file", command...)
 		assertZooKeeperError(t, "/private/.*NOAUTH.*password in --zk-digest-file is wrong",

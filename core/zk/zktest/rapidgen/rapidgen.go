@@ -1,6 +1,6 @@
 // Package rapidgen generates test cases, each a random sequence of ZooKeeper operations, with the
 // rapid property-testing library, which shrinks failures automatically. It is separate from zktest
-// so that only tests link rapid.
+// because importing rapid adds flags to a test.
 package rapidgen
 
 import (
@@ -37,9 +37,9 @@ func (s source) IntN(n int) int {
 	return rapid.SampledFrom(values).Draw(s.t, "value")
 }
 
-// History draws a random history. See zktest.NewGenerator for realServer.
-func History(t *rapid.T, realServer bool) zktest.Case {
-	generator := zktest.NewGenerator(source{t}, realServer)
+// History draws a random history.
+func History(t *rapid.T) zktest.Case {
+	generator := zktest.NewGenerator(source{t})
 	step := rapid.Custom(func(t *rapid.T) int { generator.Step(source{t}); return 0 })
 	t.Repeat(map[string]func(*rapid.T){"step": func(t *rapid.T) { step.Draw(t, "step") }})
 	return generator.Finish("random")

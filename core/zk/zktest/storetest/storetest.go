@@ -1,5 +1,4 @@
-// Package storetest runs the ZooKeeper conformance cases against a zk.Store as Go subtests. It is
-// separate from zktest so that the controllerscope binary does not link package testing.
+// Package storetest runs the ZooKeeper conformance cases against a zk.Store as Go subtests.
 package storetest
 
 import (
@@ -11,13 +10,20 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
+// Totals summarizes a run of the cases.
+type Totals struct {
+	Passed, Failed, Skipped int // cases
+	Checked, ClientOnly     int // expected values in the cases that ran
+}
+
 // Run replays every case on a fresh Store and reports each difference as a test failure. Expected
 // values that only a real client can produce, such as session states, are skipped and counted.
-func Run(t *testing.T, newStore func() zk.Store) {
+func Run(t *testing.T, newStore func() zk.Store) Totals {
 	t.Helper()
-	passed, checked, skipped := 0, 0, 0
-	for i, c := range slices.Concat(zktest.Recorded().Cases, zktest.Regressions().Cases) {
+	var totals Totals
+	for i, c := range zktest.Cases() {
 		t.Run(c.Name, func(t *testing.T) {
+			t.Cleanup(func() { totals.countCase(t) })
 			store := newStore()
 			defer func() {
 				if err := store.Shutdown(); err != nil {
@@ -38,11 +44,21 @@ func Run(t *testing.T, newStore func() zk.Store) {
 			if want := zktest.ClientOnlyValues(&c); o.Skipped != want {
 				t.Errorf("skipped %d expected values, want %d (client state only)", o.Skipped, want)
 			}
-			checked, skipped = checked+o.Checked, skipped+o.Skipped
-			if !t.Failed() {
-				passed++
-			}
+			totals.Checked += o.Checked
+			totals.ClientOnly += o.Skipped
 		})
 	}
-	t.Logf("%d cases passed; %d values checked, %d client-only values skipped", passed, checked, skipped)
+	return totals
+}
+
+// countCase adds the outcome of a subtest that has ended.
+func (totals *Totals) countCase(t *testing.T) {
+	switch {
+	case t.Failed():
+		totals.Failed++
+	case t.Skipped():
+		totals.Skipped++
+	default:
+		totals.Passed++
+	}
 }

@@ -85,21 +85,6 @@ func isAlert(err error) bool {
 	return ok && opErr.Op == "remote error"
 }
 
-// ServerVersion returns the ZooKeeper version of a server.
-func (s Security) ServerVersion(server string) (string, error) {
-	text, _, err := status(nil, server, s.TLS)
-	if err != nil {
-		return "", err
-	}
-	line, _, _ := strings.Cut(text, "\n")
-	version, ok := strings.CutPrefix(line, "Zookeeper version: ")
-	if !ok {
-		return "", errNoStatus
-	}
-	version, _, _ = strings.Cut(version, ",")
-	return version, nil
-}
-
 var errNoStatus = errors.New("unexpected response to the srvr command")
 
 // status sends the four-letter command srvr, over TLS unless settings is nil. A server responds

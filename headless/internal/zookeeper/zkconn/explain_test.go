@@ -25,12 +25,6 @@ func serveStatus(t *testing.T, response string) string {
 	return listener.Addr().String()
 }
 
-func TestServerVersion(t *testing.T) {
-	version, err := Security{}.ServerVersion(serveStatus(t, "Zookeeper version: 3.8.1-74db, built on 2023\nMode: x\n"))
-	require.NoError(t, err)
-	assert.Equal(t, "3.8.1-74db", version)
-}
-
 func TestExplainClosedConnection(t *testing.T) {
 	for response, want := range map[string]string{
 		"This ZooKeeper instance is not currently serving requests\n": "lost its quorum",

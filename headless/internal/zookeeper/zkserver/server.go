@@ -25,10 +25,9 @@ import (
 
 // Options configures a Server. Zero values select the defaults below.
 type Options struct {
-	TickMS            int32 // tickTime; default 2000
-	MinSessionMS      int32 // minSessionTimeout; default 2 ticks
-	MaxSessionMS      int32 // maxSessionTimeout; default 20 ticks
-	CheckContainersMS int64 // znode.container.checkIntervalMs; default one minute
+	TickMS       int32 // tickTime; default 2000
+	MinSessionMS int32 // minSessionTimeout; default 2 ticks
+	MaxSessionMS int32 // maxSessionTimeout; default 20 ticks
 }
 
 // Server is a standalone ZooKeeper server backed by a zk.Store. It is safe for concurrent use.
@@ -61,9 +60,6 @@ func New(store zk.Store, o Options) *Server {
 	}
 	if o.MaxSessionMS <= 0 {
 		o.MaxSessionMS = 20 * o.TickMS
-	}
-	if o.CheckContainersMS <= 0 {
-		o.CheckContainersMS = zk.ContainerCheckIntervalMS
 	}
 	s := &Server{options: o, started: time.Now(), stop: make(chan struct{}), store: store,
 		sessions: map[zk.SessionID]*session{}, conns: map[*conn]struct{}{}, listeners: map[net.Listener]struct{}{}}
@@ -175,7 +171,7 @@ func (s *Server) fail(err error) {
 func (s *Server) tick() {
 	defer s.running.Done()
 	tick := int64(s.options.TickMS)
-	nextCheck := now() + s.options.CheckContainersMS
+	nextCheck := now() + zk.ContainerCheckIntervalMS
 	for {
 		t := now()
 		select {
@@ -186,7 +182,7 @@ func (s *Server) tick() {
 		s.mu.Lock()
 		s.expire(now())
 		if t := now(); t >= nextCheck {
-			nextCheck = t + s.options.CheckContainersMS
+			nextCheck = t + zk.ContainerCheckIntervalMS
 			s.checkContainers(t)
 		}
 		s.mu.Unlock()

@@ -5,6 +5,7 @@ import (
 	"net"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	gozk "github.com/go-zookeeper/zk"
@@ -100,6 +101,27 @@ func TestExpiry(t *testing.T) {
 		assert.Equal(t, jute.XidNotification, d.ReplyHeader().Xid)
 		assert.Equal(t, zk.Event{Type: zk.NodeDeleted, Path: "/e"}, d.Event())
 		a.assertClosed()
+	})
+}
+
+// A container is deleted at the first check after it has lost its last child.
+func TestEmptiedContainerIsDeleted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		c := dialRaw(t, newServer(t))
+		c.connect(jute.ConnectRequest{})
+		for _, request := range []jute.Request{
+			{Code: jute.OpCreateContainer, Op: zk.Op{Kind: zk.Create, Path: "/c", Mode: zk.Container}},
+			{Code: jute.OpCreate, Op: zk.Op{Kind: zk.Create, Path: "/c/child"}},
+			{Code: jute.OpDelete, Op: zk.Op{Kind: zk.Delete, Path: "/c/child"}},
+			{Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/c", Watch: true}},
+		} {
+			c.roundTrip(request)
+		}
+		event, err := c.readFrame()
+		require.NoError(t, err)
+		assert.Equal(t, jute.AppendEvent(nil, zk.Event{Type: zk.NodeDeleted, Path: "/c"}), event)
+		assert.Equal(t, time.Minute, time.Since(start))
 	})
 }
 
