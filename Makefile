@@ -40,7 +40,7 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 # The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
 # runs only their QUICK_TESTS, and all tests of the other packages except the SLOW_TESTS.
 SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
-	$(addprefix headless/internal/,cli conform/kafkaplay live live/feed)
+	$(addprefix headless/internal/,cli live live/feed) headless/verify headless/verify/kafkaplay
 QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
 SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|RemediesOnBrokenClusters|ZkCliMatchesRealServer)
 PACKAGES_WITH_SLOW_TESTS := ./core/course/exercise ./lessons/load ./headless/internal/zookeeper/zkserver \
@@ -165,28 +165,28 @@ bench: site ## run the benchmarks and time the pages; OLD=DIR compares with anot
 	$(GO) run ./site/tools/pagetiming site/dist $(OLD)
 
 fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
-	$(GO) run ./headless fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
+	$(GO) run ./headless/verify fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
 
 fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
 	$(GO_TEST) -run 'Recordings$$|^TestStoreConformance$$|^TestExperiments$$' \
-		$(addprefix ./headless/internal/conform/,kafkaplay producers) ./headless/e2e/zookeeper -update
+		$(addprefix ./headless/verify/,kafkaplay producers) ./headless/e2e/zookeeper -update
 	@echo "The fuzzer's long search takes about 100 minutes of CPU time."
-	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/internal/cli -update
+	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/verify -update
 
-RECORDINGS := headless/internal/conform/kafkaplay/testdata
+RECORDINGS := headless/verify/kafkaplay/testdata
 SCENARIOS ?= $(RECORDINGS)/*.yaml $(RECORDINGS)/extended/*.yaml
 
 record: ## record scenarios on real Kafka into out/ and replay them; SCENARIOS=FILES selects some
-	$(GO) run ./headless/tools/recorder -o out/recordings $(SCENARIOS)
-	@$(GO) run ./headless conform kafka \
+	$(GO) run ./headless/verify record -o out/recordings $(SCENARIOS)
+	@$(GO) run ./headless/verify replay \
 		$(patsubst %,out/recordings/%.json.gz,$(basename $(notdir $(wildcard $(SCENARIOS)))))
 
-PRODUCERS := headless/internal/conform/producers
+PRODUCERS := headless/verify/producers
 EXPERIMENTS ?= $(PRODUCERS)/testdata/*.txt
 
 experiments: ## rerun the producer experiments on real Kafka and compare; EXPERIMENTS=FILES selects some
-	$(GO) run ./headless/tools/recorder -o $(PRODUCERS)/testdata $(EXPERIMENTS)
+	$(GO) run ./headless/verify record -o $(PRODUCERS)/testdata $(EXPERIMENTS)
 	$(GO_TEST) ./$(PRODUCERS) -update
 
 screenshot: site/node_modules ## regenerate the pictures in the README

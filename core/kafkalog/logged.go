@@ -1,7 +1,7 @@
 package kafkalog
 
 // This file says what Kafka 2.8.2 would log during a simulated run. It leaves out any message that a
-// trace event does not establish. The tests in headless/internal/conform check the rest against the logs
+// trace event does not establish. The tests in headless/verify/kafkaplay check the rest against the logs
 // of real clusters.
 
 import (

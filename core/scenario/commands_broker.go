@@ -131,7 +131,7 @@ func setLinkCut(cut bool) handler {
 
 // bounce restarts a broker while the controller's process is paused. When the controller resumes,
 // /brokers/ids has the same children as before, and only the broker epoch reveals the restart
-// (KIP-380). headless/tools/recorder bounces real brokers the same way.
+// (KIP-380). headless/verify/recorder bounces real brokers the same way.
 func (r *Run) bounce(line *script.Line) error {
 	id := brokerOf(line)
 	controller := r.simulation.ActiveController()

@@ -3,11 +3,15 @@ package trace
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 
 	"controllerscope/core/kafka/state"
 )
 
 // This file defines a trace, the saved event log of a simulation run, and verifies its consistency.
+
+// MaxSeed is the largest seed that a trace can store.
+const MaxSeed uint64 = math.MaxInt64
 
 // Trace is a recorded run: the inputs needed to reproduce it and the events that it produced.
 type Trace struct {

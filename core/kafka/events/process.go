@@ -142,7 +142,7 @@ type ToolExited struct {
 }
 
 // ConformanceLine reports that one side of a mismatch with real Kafka has an entry. It occurs only in
-// the traces that "controllerscope conform" exports.
+// the traces that "verify replay" exports.
 type ConformanceLine struct {
 	event
 	Text string

@@ -11,14 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/internal/conform/kafkaplay"
+	"controllerscope/headless/verify/kafkaplay"
 )
 
 // This file checks a recording of real Kafka running on the ZooKeeper emulator, by comparing it
 // with one made on real ZooKeeper and by replaying it on the simulation.
 
 // differences compares two recordings of one scenario, ignoring the races listed in
-// headless/tools/recorder/FORMAT.md. ZooKeeper traffic is left to replayFailures, because its
+// headless/verify/recorder/FORMAT.md. ZooKeeper traffic is left to replayFailures, because its
 // batching depends on machine load.
 func differences(want, got *kafkaplay.Recording) (out []string) {
 	if len(want.Steps) != len(got.Steps) {

@@ -2,5 +2,5 @@
 // reproduces a race in their controller election, on real ZooKeeper.
 //
 // The tests that start brokers need a JDK and Maven, and run only if CONTROLLERSCOPE_TEST_ALL is
-// set. They use headless/tools/recorder to record scenarios.
+// set. They use headless/verify/recorder to record scenarios.
 package realkafka

@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/conform/kafkaplay"
 	"controllerscope/headless/internal/zookeeper/zkserver"
 	"controllerscope/headless/testkit/kafkatest"
+	"controllerscope/headless/verify/kafkaplay"
 )
 
 // This test checks that real Kafka brokers behave the same on our ZooKeeper emulator as on a real
@@ -49,13 +49,13 @@ func TestScenariosOnEmulator(t *testing.T) {
 	}
 }
 
-// buildRecorder builds the recorder and returns its path. It skips the test unless tests with real
+// buildRecorder builds "verify" and returns its path. It skips the test unless tests with real
 // Kafka are enabled.
 func buildRecorder(t *testing.T) string {
 	t.Helper()
 	kafkatest.ForTest(t)
-	binary := filepath.Join(t.TempDir(), "recorder")
-	run(t, "go", "build", "-o", binary, "controllerscope/headless/tools/recorder")
+	binary := filepath.Join(t.TempDir(), "verify")
+	run(t, "go", "build", "-o", binary, "controllerscope/headless/verify")
 	return binary
 }
 
@@ -70,7 +70,7 @@ func startEmulator(t *testing.T) string {
 	return listener.Addr().String()
 }
 
-// freeSlot returns an unused port slot; see headless/tools/recorder/ports.go.
+// freeSlot returns an unused port slot; see headless/verify/recorder/ports.go.
 func freeSlot(t *testing.T) int {
 	t.Helper()
 	for slot := 9; slot >= 0; slot-- {
@@ -105,12 +105,12 @@ func run(t *testing.T, program string, args ...string) string {
 const maxAttempts = 2
 
 func recordAndCompare(t *testing.T, recorder, name string, slot int) {
-	base := filepath.Join("../../internal/conform/kafkaplay/testdata", name)
+	base := filepath.Join("../../verify/kafkaplay/testdata", name)
 	want := readRecording(t, base+".json.gz")
 	var diffs, failures []string
 	for range maxAttempts {
 		dir := t.TempDir()
-		run(t, recorder, "-slot", strconv.Itoa(slot), "-zookeeper", startEmulator(t),
+		run(t, recorder, "record", "--slot", strconv.Itoa(slot), "--zookeeper", startEmulator(t),
 			"-o", dir, base+".yaml")
 		got := readRecording(t, filepath.Join(dir, name+".json.gz"))
 		diffs, failures = differences(want, got), replayFailures(t, got)

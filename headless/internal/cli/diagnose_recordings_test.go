@@ -19,7 +19,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
-	"controllerscope/headless/internal/conform/kafkaplay"
+	"controllerscope/headless/verify/kafkaplay"
 )
 
 // This test diagnoses the trees in the recordings of real Kafka clusters, up to the first fault.

@@ -118,10 +118,10 @@ func formatDumpJSON(tree zktree.Tree, unreadable []string) []byte {
 		} else if node.Data != nil {
 			object["data"] = string(node.Data)
 		}
-		_ = writeJSON(&text, object) // cannot fail on strings and integers
+		_ = terminal.WriteJSON(&text, object) // cannot fail on strings and integers
 	}
 	for _, path := range unreadable {
-		_ = writeJSON(&text, map[string]string{"incomplete": dump.DescribeUnreadable(path)})
+		_ = terminal.WriteJSON(&text, map[string]string{"incomplete": dump.DescribeUnreadable(path)})
 	}
 	return text.Bytes()
 }

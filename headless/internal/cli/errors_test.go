@@ -17,13 +17,11 @@ import (
 // error messages are in testdata/errors.golden.
 const invalidCommands = `rnu
 rnu --zk x
-swarm --runs 1
 help nosuch
 cluster 03-election
 diagnose localhost:2181
 run bounce --ensemble 3 --zk localhost
 run -f script.txt --no-wait
-conform kakfa
 completion nosuch
 lessons
 explain server.log --json
@@ -75,7 +73,6 @@ run --trace t.json --limit 2
 run --trace t.json --only main
 run --trace empty.json
 run --trace corrupt.gz
-diff script.txt
 serve --port 65536
 grade missing
 grade empty
@@ -106,20 +103,7 @@ clean
 clean --zk ''
 clean --zk :
 clean --zk h:1/a//b
-clean --zk h:99999/x
-fuzz x
-fuzz --runs 0
-fuzz --seed 9223372036854775807
-fuzz --skew
-fuzz --config --switch 'guard.broker-epoch off'
-fuzz --switch 'guard.nosuch off'
-fuzz --switch 'broker start 0'
-fuzz --switch 'guard.broker-epoch maybe'
-conform kafka
-conform kafka missing.json
-conform kafka empty
-conform kafka script.txt
-conform kafka script.txt --only colors`
+clean --zk h:99999/x`
 
 func TestInvalidInput(t *testing.T) {
 	t.Chdir(t.TempDir())

@@ -16,8 +16,8 @@ func TestNormalizeFlags(t *testing.T) {
 		"run -vf a":                    "run -vf a",
 		"run -- -json":                 "run -- -json",
 		"grade -class -json -j8":       "grade --class -json -j8",
-		"fuzz -runs -12":               "fuzz --runs -12",
-		"conform kafka a -only zk --v": "conform kafka a --only zk --verbose",
+		"run -limit -12":               "run --limit -12",
+		"course build a -url u --o b":  "course build a --url u --output b",
 	} {
 		assert.Equal(t, strings.Fields(want), normalizeFlags(new(app).rootCommand(), strings.Fields(given)))
 	}

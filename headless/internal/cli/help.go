@@ -16,7 +16,6 @@ import (
 func addHelp(root *cobra.Command) {
 	root.AddCommand(&cobra.Command{Use: "script", Short: "Commands of the script language", Long: scenario.Help()})
 	root.AddCommand(&cobra.Command{Use: "security", Short: "TLS and authentication for --zk", Long: securityHelp()})
-	root.AddCommand(&cobra.Command{Use: "verify", Short: "Commands that test Controllerscope", Long: verifyHelp(root)})
 	root.InitDefaultHelpCmd()
 	subcommand(root, "help").RunE = func(_ *cobra.Command, args []string) error {
 		cmd, rest, err := root.Find(args)
@@ -29,20 +28,6 @@ func addHelp(root *cobra.Command) {
 		cmd.InitDefaultHelpFlag()
 		return cmd.Help()
 	}
-}
-
-// verifyCommands have a help topic instead of a place on the first screen, because few users need them.
-var verifyCommands = []string{"diff", "fuzz", "conform"}
-
-// verifyHelp hides the verifyCommands, and returns their topic.
-func verifyHelp(root *cobra.Command) string {
-	text := "These commands test Controllerscope itself:\n"
-	for _, name := range verifyCommands {
-		cmd := subcommand(root, name)
-		cmd.Hidden = true
-		text += fmt.Sprintf("\n  %-9s%s", name, cmd.Short)
-	}
-	return text
 }
 
 // subcommand returns the child of parent with the given name, or nil.
@@ -66,11 +51,6 @@ func requireSubcommand(cmd *cobra.Command, args []string) error {
 		return cmd.Help()
 	}
 	cmd.SuggestionsMinimumDistance = maxTypos
-	for _, name := range verifyCommands {
-		if unlisted := subcommand(cmd, name); unlisted != nil {
-			unlisted.Hidden = false // or Cobra would not suggest it
-		}
-	}
 	return usageErrorf(cmd, "unknown command %q%s", args[0], didYouMean(cmd.SuggestionsFor(args[0])))
 }
 

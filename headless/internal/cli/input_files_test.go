@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These tests check that run --trace and diff read valid trace files and reject corrupt ones.
+// These tests check that run --trace reads valid trace files and rejects corrupt ones.
 
 func TestRecordedTracePrintsTheSameEvents(t *testing.T) {
 	t.Parallel()
@@ -35,8 +35,6 @@ func TestCompressedTrace(t *testing.T) {
 	code, out, stderr := runCLI("run", "--trace", packed)
 	assert.Equal(t, exitOK, code, stderr)
 	assert.Equal(t, printed, out)
-	code, _, stderr = runCLI("diff", plain, packed)
-	assert.Equal(t, exitOK, code, stderr)
 }
 
 func TestCorruptTrace(t *testing.T) {
@@ -58,12 +56,10 @@ func TestCorruptTrace(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			bad := tempFile(t, c.name+".json", c.text)
-			for _, args := range [][]string{{"run", "--trace", bad}, {"diff", good, bad}} {
-				code, out, stderr := runCLI(args...)
-				assert.Equal(t, exitUsage, code, "%v: %s", args, out)
-				assert.Len(t, lines(stderr), 1, stderr)
-				assert.Contains(t, stderr, filepath.Base(bad))
-			}
+			code, out, stderr := runCLI("run", "--trace", bad)
+			assert.Equal(t, exitUsage, code, out)
+			assert.Len(t, lines(stderr), 1, stderr)
+			assert.Contains(t, stderr, filepath.Base(bad))
 		})
 	}
 	assert.True(t, bytes.Contains(data, []byte(`"after":"connected"`)))
@@ -71,17 +67,13 @@ func TestCorruptTrace(t *testing.T) {
 
 func TestTraceFromOlderRelease(t *testing.T) {
 	t.Parallel()
-	good, _ := recordTrace(t, startScript)
 	for _, text := range []string{
 		`{"schema":1,"version":"1","steps":[{"i":0,"lane":"admin"}]}`,
 		`{"schema":2,"version":"1","setup":{"cluster":{}}}` + "\n" + `{"i":0,"lane":"admin"}` + "\n",
 	} {
-		old := tempFile(t, "old.json", text)
-		for _, args := range [][]string{{"run", "--trace", old}, {"diff", good, old}, {"diff", old, good}} {
-			code, _, stderr := runCLI(args...)
-			assert.Equal(t, exitUsage, code)
-			assert.Regexp(t, `old.json: .* from an older release .*record the trace again\n$`, stderr)
-		}
+		code, _, stderr := runCLI("run", "--trace", tempFile(t, "old.json", text))
+		assert.Equal(t, exitUsage, code)
+		assert.Regexp(t, `old.json: .* from an older release .*record the trace again\n$`, stderr)
 	}
 }
 

@@ -23,7 +23,7 @@ const (
 	repositoryRoot = "../../.."
 	kafkaTreeFile  = repositoryRoot + "/core/scenario/testdata/kafka-2.8.2-tree.txt"
 	sampleLesson   = repositoryRoot + "/lessons/load/testdata/00-sample"
-	recordingsDir  = "../conform/kafkaplay/testdata"
+	recordingsDir  = "../../verify/kafkaplay/testdata"
 	startScript    = "cluster brokers=0,1\nbroker start 0\nuntil idle\n"
 	waitTimeout    = 5 * time.Minute
 )

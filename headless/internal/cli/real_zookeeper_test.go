@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/trace"
+	"controllerscope/headless/internal/input"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/testkit/zkensemble"
 )
@@ -45,12 +47,22 @@ func children(t *testing.T, server, path string) []string {
 	return names
 }
 
+// requireSameTrace compares two trace files, whose zxids and session IDs only have to correspond.
+func requireSameTrace(t *testing.T, firstFile, secondFile string) {
+	t.Helper()
+	first, err := input.ReadTrace(firstFile)
+	require.NoError(t, err)
+	second, err := input.ReadTrace(secondFile)
+	require.NoError(t, err)
+	require.Nil(t, trace.Compare(first, second, trace.TotalOrder))
+}
+
 func TestRunAndCleanOnRealServer(t *testing.T) {
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
 	t.Chdir(t.TempDir())
 	mustRun(t, "run", "03-election", "--zk", server+"/lab", "--record", "real.json")
 	mustRun(t, "run", "03-election", "--record", "emulated.json")
-	mustRun(t, "diff", "real.json", "emulated.json")
+	requireSameTrace(t, "real.json", "emulated.json")
 	require.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
 
 	require.Equal(t, "2 znodes removed from "+server+"/lab\n", mustRun(t, "clean", "--zk", server+"/lab"))
@@ -178,7 +190,7 @@ func TestRunSurvivesLossOfOneServer(t *testing.T) {
 			got := mustRun(t, "run", "-f", script, "--zk", ensemble.Connect()+"/lab", "--record", "real.json")
 			wait()
 			assert.Equal(t, strings.Count(want, "> "), strings.Count(got, "> "), "each command is printed once")
-			mustRun(t, "diff", "real.json", "emulated.json")
+			requireSameTrace(t, "real.json", "emulated.json")
 			require.NoError(t, ensemble.Restart(victim))
 			assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
 		}

@@ -6,9 +6,7 @@
 package cli
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -97,7 +95,7 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 	addGroup("Run and Inspect Clusters:",
 		a.clusterCommand(), a.zookeeperCommand(), a.zkcliCommand(), a.dumpCommand(),
 		a.diagnoseCommand(), a.cleanCommand())
-	root.AddCommand(a.diffCommand(), a.fuzzCommand(), a.conformCommand(), a.versionCommand(), a.runCodeCommand())
+	root.AddCommand(a.versionCommand(), a.runCodeCommand())
 	addHelp(root)
 	addCompletion(root)
 	return root
@@ -105,19 +103,7 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 
 // printJSON prints a value as one line of JSON.
 func (a *app) printJSON(value any) error {
-	return withExitCode(exitEnvironment, writeJSON(a.stdout, value))
-}
-
-// writeJSON writes a value as one line of JSON, with control characters escaped.
-func writeJSON(w io.Writer, value any) error {
-	var line bytes.Buffer
-	encoder := json.NewEncoder(&line)
-	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(value); err != nil {
-		return err
-	}
-	_, err := w.Write(terminal.EscapeJSON(line.Bytes()))
-	return err
+	return withExitCode(exitEnvironment, terminal.WriteJSON(a.stdout, value))
 }
 
 // stickyWriter remembers the first write error and rejects all later writes, so that commands can

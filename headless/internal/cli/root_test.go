@@ -39,7 +39,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 
 func TestMissingSubcommandPrintsUsage(t *testing.T) {
 	t.Parallel()
-	for _, args := range [][]string{nil, {"conform"}, {"course"}} {
+	for _, args := range [][]string{nil, {"course"}} {
 		code, out, stderr := runCLI(args...)
 		assert.Equal(t, exitUsage, code)
 		assert.Empty(t, out)
@@ -79,7 +79,7 @@ func TestBinaryLinksNoDevelopmentPackages(t *testing.T) {
 	require.Contains(t, string(out), "github.com/spf13/cobra")
 	for _, dependency := range lines(string(out)) {
 		// testing/fstest is allowed: it has the only in-memory file system in the standard library.
-		assert.NotRegexp(t, `chromedp|/pprof$|google/pprof|^testing$|/(tools|testkit)/`, dependency)
+		assert.NotRegexp(t, `chromedp|/pprof$|google/pprof|^testing$|/(tools|testkit|verify)/|/zktest`, dependency)
 	}
 }
 

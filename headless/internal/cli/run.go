@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 
 	"github.com/spf13/cobra"
 
@@ -17,6 +16,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/headless/internal/input"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -188,8 +188,8 @@ func (r *runner) prepare() (err error) {
 	if r.limit < 1 {
 		return fmt.Errorf("invalid --limit %d (want 1 or more)", r.limit)
 	}
-	if r.seed > maxSeed {
-		return fmt.Errorf("invalid --seed %d (want 0 to %d)", r.seed, maxSeed)
+	if r.seed > trace.MaxSeed {
+		return fmt.Errorf("invalid --seed %d (want 0 to %d)", r.seed, trace.MaxSeed)
 	}
 	if err = checkWritable("--record", r.recordFile); err != nil {
 		return err
@@ -246,9 +246,6 @@ func cutCondition(why string) (path, condition string, found bool) {
 	return why, "", false
 }
 
-// maxSeed is the largest seed that a trace file can store.
-const maxSeed uint64 = math.MaxInt64
-
 // supersede reports both errors, either of which may be nil. The later one decides the exit code.
 func supersede(earlier, later error) error {
 	if later == nil || earlier == nil || earlier.Error() == "" {
@@ -304,7 +301,7 @@ func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 }
 
 func (r *runner) replayTrace() error {
-	tr, err := readTrace(r.traceFile)
+	tr, err := input.ReadTrace(r.traceFile)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,8 @@
 package terminal
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
@@ -30,6 +32,18 @@ func Escape(text string) string {
 		}
 	}
 	return b.String()
+}
+
+// WriteJSON writes a value as one line of JSON, with control characters escaped.
+func WriteJSON(w io.Writer, value any) error {
+	var line bytes.Buffer
+	encoder := json.NewEncoder(&line)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(value); err != nil {
+		return err
+	}
+	_, err := w.Write(EscapeJSON(line.Bytes()))
+	return err
 }
 
 // EscapeJSON makes encoded JSON safe to print on a terminal, without changing what it decodes to. Package
