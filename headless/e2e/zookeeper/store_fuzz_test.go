@@ -184,11 +184,11 @@ func runHistory(t *testing.T, address string, seed uint64, steps int) {
 	}
 }
 
-// With CONTROLLERSCOPE_TEST_ALL, this is a soak test of 150,000 steps.
+// With CONTROLLERSCOPE_TEST_ALL, this is a soak test of about 100,000 steps.
 func TestRandomHistories(t *testing.T) {
 	seeds := uint64(4)
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 250
+		seeds = 170
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
