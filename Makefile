@@ -36,19 +36,11 @@ BUILD_SITE := $(GO) build -o out/build-site ./site/build && exec out/build-site
 # "make check" runs go vet.
 GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 
-# "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once.
-# The SLOW_PACKAGES start servers or browsers, wait in real time, or replay recordings. "make test"
-# runs only their QUICK_TESTS, and all tests of the other packages except the SLOW_TESTS.
-SLOW_PACKAGES := site/e2e site/render wasm $(wildcard headless/e2e/*) headless/testkit/zkensemble \
-	$(addprefix headless/internal/,cli live live/feed) headless/verify headless/verify/kafkaplay
-QUICK_TESTS := Test(Journey|LessonsOnOneServer|BasicRecordings|Diagnose|Grade)
-SLOW_TESTS := Test(CopyingDoesNotPay|HarmNeverPays|RemediesOnBrokenClusters|ZkCliMatchesRealServer)
-PACKAGES_WITH_SLOW_TESTS := ./core/course/exercise ./lessons/load ./headless/internal/zookeeper/zkserver \
-	./core/diagnosis
-# The lessons take longest, so they start first.
-QUICK_PACKAGES = $(filter-out $(addprefix controllerscope/,$(SLOW_PACKAGES)),$(shell $(GO) list ./lessons/load ./...))
-# The slow packages that have a quick test. Linking the others would be wasted.
-MIXED_PACKAGES = $(sort $(dir $(shell grep -lE '^func $(QUICK_TESTS)' $(addsuffix /*_test.go,$(SLOW_PACKAGES)))))
+# "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once. Packages
+# and tests declare their tiers; see headless/tools/tier. run_tests runs the tests of tier $(2) in the
+# packages of tier $(1), with the flags $(3). The lessons and the browser take longest, so they start first.
+run_tests = tests=$$($(GO) run ./headless/tools/tier $(1) $(2) ./lessons/load ./site/... ./wasm ./...) && \
+	$(GO_TEST) $(3) $$tests
 # The packages that have goroutines, for the race detector.
 RACE_PACKAGES := ./site/serve $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
 
@@ -138,9 +130,9 @@ test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; 
 	@echo "[1/3] TypeScript unit tests"
 	@npm test --silent --prefix site
 	@echo "[2/3] Go unit tests, and every lesson and exercise"
-	@set -o pipefail; $(GO_TEST) -skip '^$(SLOW_TESTS)' $(QUICK_PACKAGES) | grep --line-buffered -v 'no test files'
+	@$(call run_tests,quick,quick)
 	@echo "[3/3] The basic Kafka recordings, the lessons on real ZooKeeper, and browser journeys"
-	@$(GO_TEST) -count=1 -run '^$(QUICK_TESTS)' $(addprefix ./,$(MIXED_PACKAGES))
+	@$(call run_tests,slow,quick,-count=1)
 	@$(SETUP) -report test
 
 test-ci: test-slow test-race ## the tests that "make test" leaves out, and the race detector
@@ -148,8 +140,8 @@ test-ci: test-slow test-race ## the tests that "make test" leaves out, and the r
 test-slow: test-site ## the first half of test-ci
 	@$(SETUP) test-ci
 	@echo "The browser tests take longest, so they start first. Results follow in several minutes."
-	$(GO_TEST) -count=1 -skip '^$(QUICK_TESTS)' $(addprefix ./,$(SLOW_PACKAGES))
-	$(GO_TEST) -run '^$(SLOW_TESTS)' $(PACKAGES_WITH_SLOW_TESTS)
+	@$(call run_tests,slow,slow,-count=1)
+	@$(call run_tests,quick,slow)
 	@$(SETUP) -report test-ci
 
 test-race: ## the second half of test-ci

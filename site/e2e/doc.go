@@ -8,7 +8,7 @@
 // and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
 // scripts in testdata/helpers run before every page and define the global e2e object.
 //
-// About ten tests are named TestJourney…, and "make test" runs only those. "make test-ci" runs the rest.
+// About ten journeys are marked //tier:quick, and "make test" runs only those. "make test-ci" runs the rest.
 // A browser test is slow, so test a rule in a unit test, and only its wiring here.
 //
 // By default the tests sample their matrices of lessons, viewports, languages and themes. With
