@@ -23,7 +23,7 @@ func loadModule(t *testing.T, files map[string]string, patterns ...string) ([]te
 
 func TestEachTestIsSelectedOnce(t *testing.T) {
 	packages, err := loadModule(t, map[string]string{
-		"mixed/a_test.go":    "package mixed\nfunc TestUnit()\n// It soaks.\n//\n//tier:slow for hours\nfunc TestSoak()",
+		"mixed/a_test.go":    "package mixed\nfunc TestUnit()\n// Soak.\n//\n//tier:slow for hours\nfunc TestSoak()",
 		"unit/a_test.go":     "package unit_test\nfunc TestUnit()",
 		"untested/a.go":      "package untested",
 		"browser/a_test.go":  "package browser\nfunc TestLayout()\n//tier:quick\nfunc TestJourney()",
