@@ -1,5 +1,6 @@
 //go:build !js
 
+//tier:slow builds the WASM and runs it in Node.js
 package main_test
 
 import (

@@ -27,6 +27,7 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
+//tier:slow diagnoses hundreds of random clusters
 func TestRemediesOnBrokenClusters(t *testing.T) {
 	clusters := uint64(300)
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {

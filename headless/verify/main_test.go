@@ -1,3 +1,4 @@
+//tier:slow fuzzes and replays recordings
 package main
 
 import (

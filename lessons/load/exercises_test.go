@@ -43,7 +43,7 @@ func TestExercises(t *testing.T) {
 	}
 }
 
-// TestCopyingDoesNotPay generates 100 variants of each exercise, so "make test" leaves it to CI.
+//tier:slow generates 100 variants of each exercise
 func TestCopyingDoesNotPay(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: generates 100 variants")

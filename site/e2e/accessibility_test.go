@@ -83,6 +83,7 @@ func TestQuestionsAndMenusAreAccessible(t *testing.T) {
 	}
 }
 
+//tier:quick
 func TestJourneyLessonByKeyboardWithoutEngine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{intercept: withPolicy(t, "script-src 'self'")})

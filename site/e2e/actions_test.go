@@ -60,6 +60,7 @@ func TestActionWorksByPointerKeyboardAndNext(t *testing.T) {
 	}
 }
 
+//tier:quick
 func TestJourneyThroughAChoice(t *testing.T) {
 	t.Parallel()
 	p := openSampleStep(t, "stopped")

@@ -36,6 +36,7 @@ func (p *page) playRemedy(kind string) string {
 	return outcome
 }
 
+//tier:quick
 func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {

@@ -48,6 +48,7 @@ func TestStateMachinesSelectTransitions(t *testing.T) {
 	p.requireNoErrors()
 }
 
+//tier:quick
 func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	t.Parallel()
 	const player = "[data-slot=player]"

@@ -51,6 +51,7 @@ func (p *page) submitDialog() string {
 	return text
 }
 
+//tier:quick
 func TestJourneyCheckingEndsAnAttempt(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{})

@@ -14,6 +14,8 @@ import (
 const homeCaption, homeButton = ".demo-caption", ".demo-buttons button"
 
 // With reduced motion, playback stops at each outcome, so the test cannot miss one.
+//
+//tier:quick
 func TestJourneyHomeCluster(t *testing.T) {
 	t.Parallel()
 	p, release := newPageWithoutSimulator(t)

@@ -1,3 +1,4 @@
+//tier:slow drives a browser
 package e2e
 
 // This file builds the site and starts the browser that all tests share.

@@ -20,6 +20,7 @@ func dropConnection(w http.ResponseWriter) bool {
 	return true
 }
 
+//tier:quick
 func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 	t.Parallel()
 	for _, prefix := range sample([]string{"/", "/a/b/"}, 2, 1) {

@@ -124,6 +124,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	require.Contains(t, results.Problems[0].Message, "too much memory")
 }
 
+//tier:quick
 func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{})

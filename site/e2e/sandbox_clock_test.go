@@ -33,6 +33,7 @@ func pauseAt(condition string) string {
 		}))`
 }
 
+//tier:quick
 func TestJourneySandboxRunsAndReproducesItsRun(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

@@ -39,6 +39,7 @@ func (p *page) search(text string) {
 	p.waitFor(selectedResult)
 }
 
+//tier:quick
 func TestJourneySearchByKeyboard(t *testing.T) {
 	t.Parallel()
 	var downloads atomic.Int32

@@ -1,3 +1,4 @@
+//tier:slow renders every lesson and page
 package render
 
 import (

@@ -16,7 +16,7 @@ import (
 	"controllerscope/lessons/load"
 )
 
-// TestHarmNeverPays simulates each part hundreds of times, so "make test" leaves it to CI.
+//tier:slow simulates each part hundreds of times
 func TestHarmNeverPays(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: searches the commands of every part")

@@ -1,3 +1,4 @@
+//tier:slow starts live clusters and Kafka clients
 package clients
 
 // This file starts the cluster that each test points its clients at.

@@ -1,3 +1,4 @@
+//tier:slow starts processes and waits in real time
 package cluster
 
 import (

@@ -1,3 +1,4 @@
+//tier:slow starts real Kafka
 package realkafka
 
 import (

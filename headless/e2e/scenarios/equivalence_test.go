@@ -1,3 +1,4 @@
+//tier:slow starts real ZooKeeper
 package scenarios
 
 import (
@@ -86,6 +87,7 @@ func (target *deployment) playLessons(t *testing.T) {
 	}
 }
 
+//tier:quick
 func TestLessonsOnOneServer(t *testing.T) { standalone.playLessons(t) }
 
 func TestLessonsOnThreeServers(t *testing.T) { ensemble.playLessons(t) }

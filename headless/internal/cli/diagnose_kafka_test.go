@@ -22,6 +22,7 @@ import (
 // These tests stage incidents on real Kafka and run the printed remedies in a shell, with Kafka's
 // own tools. With -update, the first saves a dump of each incident for the tests of package diagnosis.
 
+//tier:quick
 func TestDiagnoseRemediesOnRealKafka(t *testing.T) {
 	t.Parallel()
 	c := stageCluster(t, "controlled.shutdown.enable=false")
@@ -74,6 +75,8 @@ func (c stagedCluster) blockElections() {
 }
 
 // The last in-sync replica of two partitions loses its disk. The advice is followed for one of them.
+//
+//tier:quick
 func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
 	t.Parallel()
 	// A broker exits when its only log directory fails, so it needs two.
@@ -106,6 +109,7 @@ func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
 	assert.Empty(t, c.consume("control"), "restarting first loses every record, as the warning says")
 }
 
+//tier:quick
 func TestDiagnoseLostTopicIDOnRealKafka(t *testing.T) {
 	t.Parallel()
 	c := stageCluster(t)

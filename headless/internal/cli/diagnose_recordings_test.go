@@ -29,6 +29,7 @@ var harmlessStep = regexp.MustCompile(`^(start|topic|elect) `)
 
 const topicOnUnknownBroker = "topic create bad [1,7]"
 
+//tier:quick
 func TestDiagnoseHealthyRecordings(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob(recordingsDir + "/*.json.gz")

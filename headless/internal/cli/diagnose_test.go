@@ -35,6 +35,7 @@ const (
 	failedDisk    = kafka39Dir + "failed-log-dir-last-isr/cluster.tree"
 )
 
+//tier:quick
 func TestDiagnoseOutput(t *testing.T) {
 	t.Parallel()
 	var transcript strings.Builder
@@ -64,6 +65,7 @@ func TestDiagnoseOutput(t *testing.T) {
 	assertGolden(t, "diagnose", shorten.Replace(transcript.String()))
 }
 
+//tier:quick
 func TestDiagnoseExitCodes(t *testing.T) {
 	t.Chdir(kafka39Dir)
 	for command, want := range map[string]int{
@@ -251,6 +253,7 @@ func checkShortReport(t *testing.T, report *diagnosis.Report, layout reportLayou
 	}
 }
 
+//tier:quick
 func TestDiagnoseNeverCallsIncompleteDumpHealthy(t *testing.T) {
 	t.Parallel()
 	const mark = "# incomplete: cannot read /admin or list its children: denied by its ACL\n"
@@ -298,6 +301,7 @@ func diagnoseJSON(t require.TestingT, args ...string) (report diagnosis.Report) 
 	return report
 }
 
+//tier:quick
 func TestDiagnoseHostileDump(t *testing.T) {
 	t.Parallel()
 	const znode = "/brokers/ids/'\"; $(echo a) `echo b` \\"
@@ -378,6 +382,7 @@ func recordOpcodes(t *testing.T, server string) (address string, stop func() []j
 	}
 }
 
+//tier:quick
 func TestDiagnoseExplainsWrongFileInChinese(t *testing.T) {
 	t.Parallel()
 	code, _, stderr := runCLI("diagnose", tempFile(t, "snapshot.0", "ZKSN"), "--lang", "zh")

@@ -62,6 +62,7 @@ func writeExampleSubmission(t *testing.T, dir, command string) {
 	writeFile(t, dir, "roster.csv", []byte("Name,ID\nAda,1\n"))
 }
 
+//tier:quick
 func TestGradeCanvasExport(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const header = "Student,ID,SIS User ID,Lab (7)\nPoints Possible,,,30\n"
@@ -80,6 +81,7 @@ func TestGradeCanvasExport(t *testing.T) {
 	assert.Equal(t, []struct{ Points int }{{1}, {1}}, results.Students)
 }
 
+//tier:quick
 func TestGradeWithAttemptsAndWithdrawals(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -94,6 +96,7 @@ func TestGradeWithAttemptsAndWithdrawals(t *testing.T) {
 	assert.Contains(t, stderr, "--attempts: invalid number of attempts 0")
 }
 
+//tier:quick
 func TestGradeAfterAnEdit(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "submission/ada.json", solvedSubmission(t, "Ada"))
@@ -112,6 +115,7 @@ func TestGradeAfterAnEdit(t *testing.T) {
 	assert.Contains(t, stderr, "--earlier: submission: no course.yaml")
 }
 
+//tier:quick
 func TestGradeAsAutograder(t *testing.T) {
 	for wantOutput, test := range map[string]struct {
 		file  []byte
@@ -202,6 +206,7 @@ func TestDocumentedAutograder(t *testing.T) {
 	}
 }
 
+//tier:quick
 func TestGradeEmptyFolderWithRoster(t *testing.T) {
 	t.Parallel()
 	out := filepath.Join(t.TempDir(), "grades")

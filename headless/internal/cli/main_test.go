@@ -1,3 +1,4 @@
+//tier:slow starts servers and runs every documented example
 package cli
 
 import (

@@ -1,3 +1,4 @@
+//tier:slow waits in real time
 package live
 
 // These tests run real-time clusters through startup, topic creation, failover and shutdown.

@@ -1,3 +1,4 @@
+//tier:slow starts real ZooKeeper
 package zkensemble
 
 import (

@@ -1,3 +1,4 @@
+//tier:slow replays recordings
 package kafkaplay
 
 import (
@@ -16,6 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
+//tier:quick
 func TestBasicRecordings(t *testing.T) {
 	replaySuite(t, "kafka-basic", ".", basicRecordings)
 }

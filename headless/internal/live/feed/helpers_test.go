@@ -1,3 +1,4 @@
+//tier:slow waits in real time
 package feed
 
 // This file runs real-time clusters whose feeds the tests read.

@@ -48,6 +48,8 @@ quit
 `
 
 // zkCli prints the same output for the emulator as for a real server.
+//
+//tier:slow starts real ZooKeeper
 func TestZkCliMatchesRealServer(t *testing.T) {
 	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
 	s := newServer(t)
