@@ -23,38 +23,34 @@ type Change struct {
 // Changes lists, in order, the znode writes, watches, messages and state changes of the scene with the
 // same arguments, and the controller's decisions and state transitions.
 func (b *Builder) Changes(from, to int, show Show) []Change {
-	s := b.newScope(from, to, show)
-	scene := s.scene()
+	s := b.selection(from, to, show)
+	scene, draft := b.animate(s, false)
 	var changes []Change
 	if !s.hides("zookeeper") {
-		changes = slices.Concat(s.callChanges(), s.watchChanges(), s.writeChanges())
+		changes = slices.Concat(b.callChanges(s), s.watchChanges(), b.writeChanges(s))
 	}
-	changes = slices.Concat(changes, s.controllerChanges(), s.nodeChanges(scene), s.messageChanges(scene))
+	changes = slices.Concat(changes, b.controllerChanges(s), draft.nodeChanges(), b.messageChanges(s, scene))
 	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.event, b.event) })
 	return append(changes, s.producerChanges(scene)...)
 }
 
-// events returns the events of the scene.
-func (s *scope) events() []*trace.Event { return s.trace.Events[s.from+1 : s.to+1] }
-
 // actor names the process or controller with an ID at an event. Every broker has a controller thread, but
 // only an active one is called the controller, and it needs a number only while there are two.
-func (s *scope) actor(id string, event int) string {
+func (b *Builder) actor(id string, event int) string {
 	kind, name, _ := strings.Cut(id, ":")
-	s.cursor.Seek(event)
-	switch controllers := view.Controllers(s.doc); {
+	switch controllers := view.Controllers(b.stateAt(event)); {
 	case kind != "controller":
-		return s.title(id)
+		return b.title(id)
 	case !slices.Contains(controllers, name):
-		return s.title(processID(name))
+		return b.title(processID(name))
 	case len(controllers) > 1:
-		return s.text.Format("change.controllerOn", "name", name)
+		return b.text.Format("change.controllerOn", "name", name)
 	}
-	return s.text.Format("change.controller")
+	return b.text.Format("change.controller")
 }
 
 // messageChanges lists the scene's Kafka requests and responses.
-func (s *scope) messageChanges(scene Scene) (changes []Change) {
+func (b *Builder) messageChanges(s *selection, scene Scene) (changes []Change) {
 	for _, m := range scene.Messages {
 		if m.From == "zookeeper" || m.To[0] == "zookeeper" {
 			continue
@@ -62,7 +58,7 @@ func (s *scope) messageChanges(scene Scene) (changes []Change) {
 		sent := max(m.Trips[0].Sent, s.from)
 		var names []string
 		for _, id := range append([]string{m.From}, m.To...) {
-			names = append(names, pick(id == "operator", scene.Start.Operator, s.actor(id, sent)))
+			names = append(names, pick(id == "operator", scene.Start.Operator, b.actor(id, sent)))
 		}
 		key := pick(m.Outcome == "lost", "change.lost", "change.message")
 		text := s.text.Format(key, "to", strings.Join(names[1:], ", "), "text", m.Text)
@@ -73,7 +69,7 @@ func (s *scope) messageChanges(scene Scene) (changes []Change) {
 
 // controllerChanges lists the controller's decisions and state transitions, and the work of its queue if
 // the step shows that.
-func (s *scope) controllerChanges() []Change {
+func (b *Builder) controllerChanges(s *selection) []Change {
 	if s.hides("controller") {
 		return nil
 	}
@@ -106,51 +102,49 @@ func (s *scope) controllerChanges() []Change {
 			}
 		}
 	}
-	return work.changes(func(event *trace.Event) string { return s.actor("controller:"+event.Process(), event.Index) })
+	return work.changes(func(event *trace.Event) string { return b.actor("controller:"+event.Process(), event.Index) })
 }
 
-// nodeFact is a value that a frame shows in a broker or client.
-type nodeFact struct {
-	node, title, text string
-	isStatus          bool
-}
-
-// nodeChanges lists what differs in the brokers and clients at the end of the scene, each where it last changes.
-func (s *scope) nodeChanges(scene Scene) (changes []Change) {
-	opening := s.nodeFacts(scene.Start)
-	current, changedAt := opening, map[nodeFact]int{}
-	for _, stage := range scene.Stages {
-		previous := current
-		current = s.nodeFacts(stage.Frame)
-		for _, fact := range keep(current, func(fact nodeFact) bool { return !slices.Contains(previous, fact) }) {
-			// A stage may show a crash together with its first consequences.
-			startOrStop := s.lifecycle[fact.node].latest(stage.Last).Index
-			changedAt[fact] = pick(fact.isStatus && startOrStop >= stage.First, startOrStop, stage.Last)
+// nodeChanges lists the statuses and items of brokers and clients that differ at the end of the scene.
+func (d *draft) nodeChanges() (changes []Change) {
+	for _, node := range d.frames[len(d.frames)-1].Nodes {
+		add := func(text string, event int) {
+			changes = append(changes, Change{Actor: node.Title, Text: withCommas(text), event: event})
 		}
-	}
-	for _, fact := range keep(current, func(fact nodeFact) bool { return !slices.Contains(opening, fact) }) {
-		changes = append(changes, Change{Actor: fact.title, Text: withCommas(fact.text), event: changedAt[fact]})
+		if p := d.lastChange(node.ID); p != nil {
+			// A phase may have a crash together with its first consequences, which must be listed after it.
+			_, name, _ := strings.Cut(node.ID, ":")
+			startOrStop := d.lifecycle[name].latest(p.last).Index
+			add(cmp.Or(node.Status, d.format("status.running")), pick(startOrStop >= p.first, startOrStop, p.last))
+		}
+		if node.State == "down" {
+			continue // that its replicas are offline goes without saying
+		}
+		for _, item := range slices.Concat(node.Replicas, node.Fields) {
+			if p := d.lastChange(item.ID); p != nil {
+				add(d.format("labeled", "label", item.Label, "value", item.Value), p.last)
+			}
+		}
 	}
 	return changes
 }
 
-func (s *scope) nodeFacts(frame Frame) (facts []nodeFact) {
-	for _, node := range frame.Nodes {
-		_, name, _ := strings.Cut(node.ID, ":")
-		facts = append(facts, nodeFact{name, node.Title, cmp.Or(node.Status, s.format("status.running")), true})
-		if node.State == "down" {
-			continue
-		}
-		for _, item := range slices.Concat(node.Replicas, node.Fields) {
-			text := s.format("labeled", "label", item.Label, "value", item.Value)
-			facts = append(facts, nodeFact{name, node.Title, text, false})
-		}
+// lastChange returns the phase in which an item takes its final value, or nil if it had that value at the start.
+func (d *draft) lastChange(id string) *phase {
+	final := d.frames[len(d.frames)-1].values[id].parts
+	hasFinal := func(frame drawnFrame) bool { return slices.Equal(frame.values[id].parts, final) }
+	if hasFinal(d.start) {
+		return nil
 	}
-	return facts
+	i := len(d.frames) - 1
+	for i > 0 && hasFinal(d.frames[i-1]) {
+		i--
+	}
+	return d.phases[i]
 }
 
 // producerChanges lists what the scene has changed for the producers.
-func (s *scope) producerChanges(scene Scene) (changes []Change) {
+func (s *selection) producerChanges(scene Scene) (changes []Change) {
 	for i, after := range scene.Still().Producers {
 		before := scene.Start.Producers[i]
 		if after.Status != before.Status || after.Counts != before.Counts {

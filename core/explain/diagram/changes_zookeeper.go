@@ -19,8 +19,8 @@ import (
 
 // callChanges lists the scene's ZooKeeper calls that leave no change behind: reads, and writes that fail or
 // are still on their way.
-func (s *scope) callChanges() (changes []Change) {
-	calls, listed := keep(s.selected(), (*transfer).usesZooKeeper), map[string]int{}
+func (b *Builder) callChanges(s *selection) (changes []Change) {
+	calls, listed := keep(s.selectTransfers(), (*transfer).usesZooKeeper), map[string]int{}
 	last := map[*exchange]*transfer{} // the response, if the scene has it, or else the request
 	for _, t := range calls {
 		last[t.exchange] = t
@@ -45,7 +45,7 @@ func (s *scope) callChanges() (changes []Change) {
 		kind := t.client() + t.operation + cmp.Or(znodeFamily(t.znode), t.znode)
 		if listed[kind]++; listed[kind] <= maxSubjects {
 			event := max(s.from, min(applied, s.to))
-			actor := s.actor(pick(t.owner != "", "controller:"+t.client(), processID(t.client())), event)
+			actor := b.actor(pick(t.owner != "", "controller:"+t.client(), processID(t.client())), event)
 			changes = append(changes, Change{Actor: actor, Text: text, event: event})
 		}
 	}
@@ -53,7 +53,7 @@ func (s *scope) callChanges() (changes []Change) {
 }
 
 // callText words a call. A read is a sentence, so that it is not taken for a command to paste.
-func (s *scope) callText(t *transfer) string {
+func (s *selection) callText(t *transfer) string {
 	znode := cmp.Or(t.prefix, t.znode)
 	if key := "change.call." + t.operation; s.text.Has(key) {
 		return s.text.Format(key, "znode", znode)
@@ -61,7 +61,7 @@ func (s *scope) callText(t *transfer) string {
 	return t.operation + " " + znode
 }
 
-func (s *scope) readText(t *transfer) string {
+func (s *selection) readText(t *transfer) string {
 	if t.operation == "get" && t.result.exists && !t.result.unknown {
 		return withCommas(s.joinParts(s.storedParts(t.znode, t.result), nil))
 	}
@@ -69,7 +69,7 @@ func (s *scope) readText(t *transfer) string {
 }
 
 // watchChanges lists the sessions that expire, and the watches on the znodes that the step shows.
-func (s *scope) watchChanges() []Change {
+func (s *selection) watchChanges() []Change {
 	watches := newTally(s.text)
 	add := func(event *trace.Event, key, client, znode string, args ...any) {
 		if s.isShown(znode) {
@@ -91,7 +91,7 @@ func (s *scope) watchChanges() []Change {
 }
 
 // writeChanges lists the writes. Where many znodes of one kind are written, it counts all but the first few.
-func (s *scope) writeChanges() (changes []Change) {
+func (b *Builder) writeChanges(s *selection) (changes []Change) {
 	kindOf := func(write zk.Op) string { // the znodes that the step is not about are all of one kind
 		return pick(s.isAbout(write.Path), write.Kind.String()+cmp.Or(znodeFamily(write.Path), write.Path), "")
 	}
@@ -111,7 +111,7 @@ func (s *scope) writeChanges() (changes []Change) {
 				continue
 			}
 			text := write.Kind.String() + " " + write.Path
-			changes = append(changes, Change{rest.Actor, text, s.writeDetail(event.Index, write), event.Index})
+			changes = append(changes, Change{rest.Actor, text, b.writeDetail(s, event.Index, write), event.Index})
 		}
 	}
 	if rest.Text = s.text.Format("change.moreWrites", "count", omitted); omitted > 0 {
@@ -121,13 +121,13 @@ func (s *scope) writeChanges() (changes []Change) {
 }
 
 // isShown reports whether the step shows a znode.
-func (s *scope) isShown(znode string) bool {
+func (s *selection) isShown(znode string) bool {
 	matches := func(pattern string) bool { return matchPath(pattern, znode) }
 	return slices.ContainsFunc(s.show.Znodes, matches) || s.showsNotification(znode)
 }
 
 // isAbout reports whether the step shows a znode, its parent's children, or the partition whose state it holds.
-func (s *scope) isAbout(znode string) bool {
+func (s *selection) isAbout(znode string) bool {
 	return s.isShown(znode) || s.isShown(path.Dir(znode)) || s.followed[statePartition(znode)]
 }
 
@@ -143,19 +143,18 @@ func writesOf(event *trace.Event) (writes []zk.Op) {
 }
 
 // writeDetail summarizes the data that a write has stored, with the earlier value of what it has changed.
-func (s *scope) writeDetail(event int, write zk.Op) string {
+func (b *Builder) writeDetail(s *selection, event int, write zk.Op) string {
 	var before []valuePart
-	if s.cursor.Seek(event - 1); write.Kind == zk.Set {
-		before = s.storedParts(write.Path, s.readZnode(write.Path))
+	if write.Kind == zk.Set {
+		before = s.storedParts(write.Path, readZnode(b.stateAt(event-1), write.Path))
 	}
-	s.cursor.Seek(event)
-	after := s.readZnode(write.Path)
+	after := readZnode(b.stateAt(event), write.Path)
 	return pick(after.data == "", "", withCommas(s.joinParts(s.storedParts(write.Path, after), before)))
 }
 
 // storedParts is like znodeSummary, but writes values as they are stored, since the reader may be looking
 // at the znode itself.
-func (s *scope) storedParts(znode string, value znodeValue) (parts []valuePart) {
+func (s *selection) storedParts(znode string, value znodeValue) (parts []valuePart) {
 	config, _ := zkdata.DecodeConfig(znode, []byte(value.data))
 	if znodeFamily(znode) == "configs" && len(config) > 0 {
 		for _, key := range slices.Sorted(maps.Keys(config)) {

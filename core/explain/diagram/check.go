@@ -25,7 +25,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 	if from < -1 || from > to || to >= len(b.trace.Events) {
 		return fmt.Errorf("invalid range %d to %d in a trace of %d events", from, to, len(b.trace.Events))
 	}
-	s := b.newScope(from, to, show)
+	s := b.selection(from, to, show)
 	isPartition := func(entry string) bool {
 		return entry == "*" || len(matchPartitions(b.allPartitions, []string{entry})) > 0
 	}
@@ -47,7 +47,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 			"zookeeper", "controller", "roles", "acks", "high-watermark", "leader-epoch", "producer", "elapsed-time",
 		}, nil),
 		s.checkMessages(),
-		s.checkSubjects(),
+		b.checkSubjects(s),
 	)
 }
 
@@ -100,7 +100,7 @@ func (b *Builder) controllerFieldNames() []string {
 	return names
 }
 
-func (s *scope) checkMessages() error {
+func (s *selection) checkMessages() error {
 	var candidates []*transfer
 	if s.from < s.to {
 		candidates = s.candidates()
@@ -123,11 +123,11 @@ func (s *scope) checkMessages() error {
 	})
 }
 
-func (s *scope) checkSubjects() error {
+func (b *Builder) checkSubjects(s *selection) error {
 	if len(s.show.Subjects) == 0 {
 		return nil
 	}
-	ids := s.Scene(s.from, s.to, s.show).ids()
+	ids := b.Scene(s.from, s.to, s.show).ids()
 	return checkEntries("subjects", s.show.Subjects, ids, func(subject string) bool {
 		return len(resolveSubjects([]string{subject}, ids)) > 0
 	})

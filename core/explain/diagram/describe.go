@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // Still returns the frame that remains when the animation has ended.
@@ -27,39 +29,39 @@ func (s Scene) lastView(part Part) Part {
 	return part
 }
 
-func (b *Builder) describe(scene Scene) []string {
+func (w wording) describe(scene Scene) []string {
 	var sentences []string
 	say := func(label string, facts ...string) {
 		if text := joinNonEmpty(separator, facts...); text != "" {
 			if label != "" {
-				text = b.format("labeled", "label", label, "value", text)
+				text = w.format("labeled", "label", label, "value", text)
 			}
-			text = strings.ReplaceAll(text, separator, b.format("describe.separator"))
-			sentences = append(sentences, b.format("describe.sentence", "text", text))
+			text = strings.ReplaceAll(text, separator, w.format("describe.separator"))
+			sentences = append(sentences, w.format("describe.sentence", "text", text))
 		}
 	}
 	still := scene.Still()
 	say("", still.Caption)
 	for _, message := range scene.Messages {
-		say("", b.describeMessage(message, still.Operator))
+		say("", w.describeMessage(message, still.Operator))
 	}
 	if zooKeeper := still.ZooKeeper; zooKeeper != nil {
-		say(b.title("zookeeper"), zooKeeper.Status)
+		say(w.title("zookeeper"), zooKeeper.Status)
 		for _, server := range zooKeeper.Servers {
 			say(server.Label, server.Value, server.Note)
 		}
 		for _, znode := range zooKeeper.Znodes {
-			say(b.format("describe.znode", "znode", znode.Label), znode.Value, znode.Note)
+			say(w.format("describe.znode", "znode", znode.Label), znode.Value, znode.Note)
 		}
 	}
 	for _, node := range still.Nodes {
-		say(node.Title, node.Rack, cmp.Or(node.Status, b.format("status.running")), node.Session.label(),
-			b.describeItems(node.Replicas), b.describeItems(node.Fields))
+		say(node.Title, node.Rack, cmp.Or(node.Status, w.format("status.running")), node.Session.label(),
+			w.describeItems(node.Replicas), w.describeItems(node.Fields))
 		if node.Clock != nil {
 			say(node.Title, node.Clock.Text)
 		}
 		if c := node.Controller; c != nil {
-			say(b.title(c.ID), cmp.Or(c.Status, b.format("status.active")), c.Epoch, b.describeItems(c.Fields))
+			say(w.title(c.ID), cmp.Or(c.Status, w.format("status.active")), c.Epoch, w.describeItems(c.Fields))
 		}
 	}
 	for _, p := range still.Producers {
@@ -73,47 +75,47 @@ func (b *Builder) describe(scene Scene) []string {
 		phrases = append(phrases, joinNonEmpty(", ", in.Title, in.Status))
 		// The still frame expands only the last of the parts that have acted.
 		for _, part := range in.Parts {
-			if contents := scene.lastView(part).describe(b.text); contents != nil {
+			if contents := scene.lastView(part).describe(w.text); contents != nil {
 				phrases = append(append(phrases, part.Title), contents...)
 			} else if part.Summary != "" {
-				phrases = append(phrases, panelPhrase(b.text, part.Title, part.Summary))
+				phrases = append(phrases, panelPhrase(w.text, part.Title, part.Summary))
 			}
 		}
 	}
 	for _, panel := range still.Panels {
-		phrases = append(phrases, panel.describe(b.text)...)
+		phrases = append(phrases, panel.describe(w.text)...)
 	}
 	for _, phrase := range phrases {
 		if strings.TrimRight(phrase, "?？") == phrase {
-			phrase = b.text.Format("panel.sentence", "text", phrase)
+			phrase = w.text.Format("panel.sentence", "text", phrase)
 		}
 		sentences = append(sentences, phrase)
 	}
 	return sentences
 }
 
-func (b *Builder) describeMessage(message Message, operator string) string {
+func (w wording) describeMessage(message Message, operator string) string {
 	title := func(id string) string {
 		if id == "operator" {
 			return operator
 		}
-		return b.title(id)
+		return w.title(id)
 	}
 	var receivers []string
 	for _, id := range message.To {
 		receivers = append(receivers, title(id))
 	}
 	key := "describe.message"
-	if b.has(key + "." + message.Outcome) {
+	if w.has(key + "." + message.Outcome) {
 		key += "." + message.Outcome
 	}
-	return b.format(key, "from", title(message.From), "to", strings.Join(receivers, ", "), "text", message.Text)
+	return w.format(key, "from", title(message.From), "to", strings.Join(receivers, ", "), "text", message.Text)
 }
 
-func (b *Builder) describeItems(items []Item) string {
+func (w wording) describeItems(items []Item) string {
 	var facts []string
 	for _, item := range items {
-		labeled := b.format("labeled", "label", item.Label, "value", item.Value)
+		labeled := w.format("labeled", "label", item.Label, "value", item.Value)
 		facts = append(facts, pick(item.Value == "", item.Label, labeled), item.Note)
 		if item.Log != nil {
 			facts = append(facts, item.Log.Text)
@@ -132,4 +134,52 @@ func (s *Session) label() string {
 
 func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(keep(texts, func(text string) bool { return text != "" }), separator)
+}
+
+// describe returns the text alternative of the contents.
+func (p Part) describe(text *locale.Catalog) (phrases []string) {
+	if p.Queue != nil {
+		phrases = []string{p.Queue.Processing.describe(text), p.Queue.Waiting.describe(text)}
+	}
+	if p.Machine != nil {
+		phrases = p.Machine.describe(text)
+	}
+	if p.Table != nil {
+		phrases = append(phrases, p.Table.describe(text)...)
+	}
+	for _, item := range p.Items {
+		phrases = append(phrases, panelPhrase(text, item.Label, item.Value, item.Note))
+	}
+	for _, channel := range p.Channels {
+		phrases = append(phrases, channel.describe(text))
+	}
+	return phrases
+}
+
+func (t *Table) describe(text *locale.Catalog) []string {
+	phrases := []string{t.Title}
+	for _, column := range t.Columns {
+		facts := []string{column.Rank}
+		for i, cell := range column.Cells {
+			if cell.Text != "" {
+				facts = append(facts, t.Rows[i+1]+" "+cell.Text)
+			}
+		}
+		phrases = append(phrases, panelPhrase(text, column.Title, append(facts, column.Verdict)...))
+	}
+	return keep(append(phrases, t.Note), func(phrase string) bool { return phrase != "" })
+}
+
+func (q QueueSection) describe(text *locale.Catalog) string {
+	if len(q.Entries) == 0 {
+		return panelPhrase(text, q.Label, q.EmptyText)
+	}
+	var names []string
+	for _, entry := range q.Entries {
+		if entry.Note != "" {
+			entry.Text += " (" + entry.Note + ")"
+		}
+		names = append(names, entry.Text)
+	}
+	return panelPhrase(text, q.Label, names...)
 }

@@ -23,7 +23,7 @@ var cacheFields = map[string]func(cache state.ControllerContextPath) state.Node{
 	"reassignments": func(c state.ControllerContextPath) state.Node { return c.PartitionsBeingReassigned().Node },
 }
 
-func (s *scope) showsController(broker string) bool {
+func (s *snapshot) showsController(broker string) bool {
 	return !s.hides("controller") && view.ClaimsControl(s.doc, broker)
 }
 
@@ -32,7 +32,7 @@ func isCacheField(entry string) bool {
 }
 
 // controller returns a broker's controller, unless it has none or that is open.
-func (s *scope) controller(broker string) *Controller {
+func (s *snapshot) controller(broker string) *Controller {
 	controller := s.badge(broker)
 	if controller == nil || s.isOpen() {
 		return pick(broker == s.host, nil, controller)
@@ -44,7 +44,7 @@ func (s *scope) controller(broker string) *Controller {
 }
 
 // badge returns a broker's controller without any cached values, or nil.
-func (s *scope) badge(broker string) *Controller {
+func (s *snapshot) badge(broker string) *Controller {
 	if !s.showsController(broker) {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (s *scope) badge(broker string) *Controller {
 	return controller
 }
 
-func (s *scope) cacheField(broker, name string) []Item {
+func (s *snapshot) cacheField(broker, name string) []Item {
 	item, cache := Item{ID: "cache:" + broker + ":" + name, Label: s.format("cache." + name)}, state.Context(broker)
 	if field := cacheFields[name]; field != nil {
 		item.Path = field(cache).Path
@@ -91,10 +91,10 @@ func (s *scope) cacheField(broker, name string) []Item {
 
 // withPendingWork gives an item the names at its path. A change is put in words, because the arrow in
 // "orders-0 → none" would read as where the partition is going.
-func (s *scope) withPendingWork(item Item) Item {
+func (s *snapshot) withPendingWork(item Item) Item {
 	list := s.list(s.sortedNames(item.Path))
 	item = s.withValue(item, literal(list))
-	before := s.opening[item.ID].parts
+	before := s.past.opening[item.ID].parts
 	if len(before) > 0 && before[0].value != list && before[0].value != s.list(nil) {
 		item.Value = s.format("cache.was", "list", list, "before", before[0].value)
 	}
@@ -102,7 +102,7 @@ func (s *scope) withPendingWork(item Item) Item {
 }
 
 // cachedEpochs returns parts such as "broker 2: 63 → 89".
-func (s *scope) cachedEpochs(controller string) []valuePart {
+func (s *snapshot) cachedEpochs(controller string) []valuePart {
 	var parts []valuePart
 	epochs := state.Context(controller).LiveBrokerEpochs()
 	for _, broker := range s.sortedNames(epochs.Path) {
@@ -115,7 +115,7 @@ func (s *scope) cachedEpochs(controller string) []valuePart {
 }
 
 // cachedPartitions splits the field "leaders" or "assignments" into an item per drawn partition.
-func (s *scope) cachedPartitions(field Item, cache state.ControllerContextPath, name string) []Item {
+func (s *snapshot) cachedPartitions(field Item, cache state.ControllerContextPath, name string) []Item {
 	var items []Item
 	for _, partition := range s.drawn {
 		item := Item{
@@ -125,7 +125,7 @@ func (s *scope) cachedPartitions(field Item, cache state.ControllerContextPath, 
 		var parts []valuePart
 		switch {
 		case !s.doc.Has(item.Path...):
-			item.Style, parts = "absent", literal(s.text.Format("value.none"))
+			item.Style, parts = "absent", noValue()
 		case name == "leaders":
 			cached := cache.Leadership(partition).Get(s.doc)
 			parts = []valuePart{{"leader", s.brokerOrNone(cached.Leader)}, {"isr", s.brokerList(cached.ISR)}}
@@ -140,7 +140,7 @@ func (s *scope) cachedPartitions(field Item, cache state.ControllerContextPath, 
 
 // deletionsOnHold names the topics whose deletion has to wait. While a deletion overlaps a reassignment, the
 // reader expects one, so it also says if there is none.
-func (s *scope) deletionsOnHold(broker string) string {
+func (s *snapshot) deletionsOnHold(broker string) string {
 	cache := state.Context(broker)
 	held := s.sortedNames(cache.TopicsIneligibleForDeletion().Path)
 	overlaps := s.doc.Count(cache.TopicsToBeDeleted().Path...) > 0 &&

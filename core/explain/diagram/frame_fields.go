@@ -14,7 +14,7 @@ import (
 // nodeFieldNames lists the valid entries of Show.Brokers, apart from configs.
 var nodeFieldNames = []string{"state", "epoch", "controller", "controller-epoch", "metadata", "offsets", "isr", "reads"}
 
-func (s *scope) nodeFields(node string) []Item {
+func (s *snapshot) nodeFields(node string) []Item {
 	if !isBrokerID(node) {
 		return s.clientReads(node)
 	}
@@ -31,14 +31,14 @@ func (s *scope) nodeFields(node string) []Item {
 	return items
 }
 
-func (s *scope) roleCount(broker string, role state.Role) Item {
+func (s *snapshot) roleCount(broker string, role state.Role) Item {
 	roleOf := s.roles(broker)
 	count := len(keep(s.partitions, func(partition string) bool { return roleOf(partition) == role }))
 	item := Item{ID: "field:" + broker + ":" + string(role) + "s", Label: s.format("field." + string(role) + "s")}
 	return s.withValue(item, []valuePart{{"plain", plain(count)}})
 }
 
-func (s *scope) brokerField(broker, name string) []Item {
+func (s *snapshot) brokerField(broker, name string) []Item {
 	item := Item{ID: "field:" + broker + ":" + name, Label: s.format("field." + name)}
 	read := func(leaf state.Node) string {
 		item.Path = leaf.Path
@@ -49,14 +49,14 @@ func (s *scope) brokerField(broker, name string) []Item {
 		if value := read(leaf); value != "" && value[0] != '-' {
 			return []valuePart{{key, value}}
 		}
-		return literal(s.text.Format("value.none"))
+		return noValue()
 	}
 	var parts []valuePart
 	switch local := state.Broker(broker); name {
 	case "state":
-		parts = literal(s.text.Format("value.none"))
+		parts = noValue()
 		if key := "brokerState." + read(local.State().Node); s.has(key) {
-			parts = literal(s.format(key))
+			parts = phrase(key)
 		}
 	case "epoch":
 		parts = number("plain", local.Epoch().Node)
@@ -100,7 +100,7 @@ func parseConfigField(name string) (entityType, entity, key string, ok bool) {
 	return entityType, entity, key, isConfig && entity != "" && key != ""
 }
 
-func (s *scope) metadataSummary(broker string) []valuePart {
+func (s *snapshot) metadataSummary(broker string) []valuePart {
 	metadata := state.Broker(broker).Metadata()
 	live := slices.SortedFunc(maps.Keys(metadata.Brokers().Get(s.doc)), compareNumbered)
 	parts := []valuePart{{"brokers", s.list(live)}}
@@ -116,7 +116,7 @@ func (s *scope) metadataSummary(broker string) []valuePart {
 }
 
 // clientReads returns the znodes as a standalone client last read them.
-func (s *scope) clientReads(client string) []Item {
+func (s *snapshot) clientReads(client string) []Item {
 	if !slices.Contains(s.show.Brokers, "reads") {
 		return nil
 	}
@@ -127,13 +127,13 @@ func (s *scope) clientReads(client string) []Item {
 		var parts []valuePart
 		switch {
 		case !read.Found().Get(s.doc):
-			parts = literal(s.format("znode.missing"))
+			parts = phrase("znode.missing")
 		case read.Children().Exists(s.doc):
 			parts = s.childrenSummary(znode, read.Children().Get(s.doc))
 		case read.Data().Exists(s.doc) && znodeFamily(znode) != "brokers": // the client keeps no czxid
 			parts = s.dataSummary(znode, znodeValue{data: read.Data().Get(s.doc)})
 		default:
-			parts = literal(s.format("response.exists"))
+			parts = phrase("response.exists")
 		}
 		items = append(items, s.withValue(Item{
 			ID: "field:" + client + ":reads:" + znode, Label: s.format("field.reads", "znode", znode),
@@ -143,6 +143,6 @@ func (s *scope) clientReads(client string) []Item {
 	return items
 }
 
-func (s *scope) sortedNames(path state.Path) []string {
+func (s *snapshot) sortedNames(path state.Path) []string {
 	return slices.SortedFunc(slices.Values(s.doc.Names(path...)), compareNumbered)
 }

@@ -5,16 +5,14 @@ package diagram
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/trace/remote"
 	"controllerscope/core/trace/view"
 )
 
-func (s *scope) node(name string, nowMS int64) Node {
+func (s *snapshot) node(name string) Node {
 	if s.isRemote(name) {
 		return s.remoteNode(name)
 	}
@@ -29,9 +27,7 @@ func (s *scope) node(name string, nowMS int64) Node {
 	default:
 		status = s.upStatus(name, session)
 	}
-	if status != "" {
-		node.Status = s.format("status." + status)
-	}
+	s.setStatus(&node, status)
 	if rack := s.racks[name]; rack != "" {
 		node.Rack = s.format("rack", "name", rack)
 	}
@@ -45,7 +41,7 @@ func (s *scope) node(name string, nowMS int64) Node {
 		node.CutFrom = append(node.CutFrom, processID(peer))
 	}
 	if !s.hides("zookeeper") {
-		node.Session = s.session(name, session, nowMS)
+		node.Session = s.session(name, session)
 	}
 	for _, partition := range s.rows {
 		if replica, ok := s.replica(name, partition); ok {
@@ -63,14 +59,16 @@ func (s *scope) node(name string, nowMS int64) Node {
 	return node
 }
 
-// title returns the display name for the ID of a message's sender or receiver.
-func (b *Builder) title(id string) string {
-	kind, name, _ := strings.Cut(id, ":")
-	return b.format("title."+kind, "name", name)
+// setStatus gives a node a status such as "crashed". A node that simply runs has none.
+func (s *snapshot) setStatus(node *Node, status string) {
+	s.values[node.ID] = itemValue{parts: phrase("status." + cmp.Or(status, "running"))}
+	if status != "" {
+		node.Status = s.format("status." + status)
+	}
 }
 
-func (s *scope) downStatus(name string) string {
-	last, broker := s.lifecycle[name].latest(s.cursor.Index()).Data, state.Broker(name)
+func (s *snapshot) downStatus(name string) string {
+	last, broker := s.lifecycle[name].latest(s.event).Data, state.Broker(name)
 	switch {
 	case events.Is[events.KillBroker](last), events.Is[events.CrashBroker](last),
 		events.Is[events.LosePower](last):
@@ -78,13 +76,13 @@ func (s *scope) downStatus(name string) string {
 	case broker.ExitReason().Exists(s.doc):
 		return "failed"
 	case last != nil && !events.Is[events.StartBroker](last), broker.Logs().Exists(s.doc),
-		remote.IsLive(s.doc) && broker.Exists(s.doc):
+		s.isLive && broker.Exists(s.doc):
 		return "stopped"
 	}
 	return "notStarted"
 }
 
-func (s *scope) upStatus(name, session string) string {
+func (s *snapshot) upStatus(name, session string) string {
 	switch current := server.State(state.Broker(name).State().Get(s.doc)); {
 	case current == server.PendingControlledShutdown, current == server.ShuttingDown:
 		return "shuttingDown"
@@ -104,8 +102,8 @@ func (s *scope) upStatus(name, session string) string {
 
 // justRestarted reports whether a broker has restarted in this scene, or has restarted and is still
 // waiting for the controller to bring it up to date.
-func (s *scope) justRestarted(broker string) bool {
-	history := s.lifecycle[broker].upTo(s.cursor.Index())
+func (s *snapshot) justRestarted(broker string) bool {
+	history := s.lifecycle[broker].upTo(s.event)
 	if len(history) < 2 {
 		return false
 	}
@@ -117,7 +115,7 @@ func (s *scope) justRestarted(broker string) bool {
 
 // currentSession returns the ID of a node's newest session, or "". While the node is down, an older one
 // that has yet to expire takes precedence, because it makes a restart fail.
-func (s *scope) currentSession(name string) string {
+func (s *snapshot) currentSession(name string) string {
 	for _, session := range s.sessions[name] {
 		if state.Session(session).ExpiresAtMS().Exists(s.doc) && !s.isUp(name) {
 			return session
@@ -131,7 +129,7 @@ func (s *scope) currentSession(name string) string {
 	return ""
 }
 
-func (s *scope) session(name, id string, nowMS int64) *Session {
+func (s *snapshot) session(name, id string) *Session {
 	current := state.Session(id).State().Get(s.doc)
 	expiresMS, expiring := state.Session(id).ExpiresAtMS().Lookup(s.doc)
 	switch {
@@ -144,10 +142,10 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 		return &Session{State: "ended", Text: s.format("session." + string(current))}
 	// Without a leader no session expires, and an unreachable ZooKeeper may have none.
 	case expiring && !state.QuorumLost.Get(s.doc) && !state.Unverified.Get(s.doc):
-		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
+		seconds := int(max(0, expiresMS-s.nowMS+999) / 1000)
 		timeout := int(state.Session(id).TimeoutMS().Get(s.doc)+999) / 1000
 		key := "session.expiring"
-		if state.Live.Exists(s.doc) {
+		if s.isLive {
 			key += ".live" // an upper bound, because the last heartbeat is not traced
 		}
 		return &Session{State: "silent", Text: s.format(key), Seconds: seconds, Timeout: timeout}
@@ -162,17 +160,17 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 }
 
 // replica returns the role that a broker actually plays, whatever ZooKeeper says it should.
-func (s *scope) replica(broker, partition string) (item Item, ok bool) {
+func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 	replica := state.Broker(broker).Replica(partition)
 	item = Item{ID: "replica:" + broker + ":" + partition, Label: partition, Style: "absent", Path: replica.Path}
 	role, key := replica.Role().Get(s.doc), ""
 	switch {
 	case role == "" && !state.Broker(broker).Logs().Has(s.doc, partition):
-		if _, existed := s.opening[item.ID]; !existed {
+		if _, existed := s.past.opening[item.ID]; !existed || !slices.Contains(s.drawn, partition) {
 			return Item{}, false
 		}
 		item.Log = s.deletedLog(item.ID, broker, partition)
-		return s.withValue(item, literal(s.format("deleted"))), true
+		return s.withValue(item, phrase("deleted")), true
 	case !s.isUp(broker):
 		role = state.RoleOffline
 	case role == state.RoleOffline:
@@ -186,22 +184,23 @@ func (s *scope) replica(broker, partition string) (item Item, ok bool) {
 	default:
 		role = "none"
 	}
-	value := s.format(cmp.Or(key, "role."+string(role)))
+	value := phrase(cmp.Or(key, "role."+string(role)))
 	if s.hides("roles") {
-		item.Style, value = "", ""
+		item.Style, value = "", literal("")
 	}
 	if !slices.Contains(s.drawn, partition) {
-		item.Value, item.Dimmed = value, true
+		item = s.withValue(item, value)
+		item.Dimmed, item.Changed = true, false // a change would draw the eye to it
 		return item, true
 	}
 	item.Note = s.replicaNote(broker, partition, role)
 	if partition == s.logged || s.logged == "" && !s.isOpen() && slices.Contains(s.show.Brokers, "offsets") {
 		item.Log = s.log(item.ID, broker, partition, role)
 	}
-	return s.withValue(item, literal(value)), true
+	return s.withValue(item, value), true
 }
 
-func (s *scope) replicaNote(broker, partition string, role state.Role) string {
+func (s *snapshot) replicaNote(broker, partition string, role state.Role) string {
 	stored, isStored := view.StoredState(s.doc, partition)
 	switch {
 	case role == state.RoleLeader && slices.Contains(s.show.Brokers, "isr"):
@@ -214,7 +213,7 @@ func (s *scope) replicaNote(broker, partition string, role state.Role) string {
 }
 
 // hasSuccessor reports whether ZooKeeper names another leader that has already taken up the role.
-func (s *scope) hasSuccessor(broker, partition string) bool {
+func (s *snapshot) hasSuccessor(broker, partition string) bool {
 	stored, ok := view.StoredState(s.doc, partition)
 	leader := stored.Leader.String()
 	return ok && leader != broker && state.Broker(leader).Replica(partition).Role().Get(s.doc) == state.RoleLeader

@@ -12,58 +12,7 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// maxProducers is the number of producers that fit side by side.
-const maxProducers = 3
-
-// findProducers selects the steady producers of the scene's partitions. They take the place of the
-// statements about what a producer would see. It leaves the cursor at the start of the scene.
-func (s *scope) findProducers() {
-	if s.hides("producer") {
-		return
-	}
-	s.cursor.Seek(s.to)
-	var observed []string
-	for _, name := range state.Producers.Names(s.doc) {
-		tp, isSteady := state.Producer(name).Partition().Lookup(s.doc)
-		isShown := slices.Contains(s.partitions, tp.String()) || slices.Contains(s.writes, tp.String())
-		// No scene can select a partition that does not exist, but its producer still has a story.
-		_, exists := view.StoredState(s.doc, tp.String())
-		if isSteady && (isShown || !exists && state.Producer(name).Running().Get(s.doc)) {
-			s.producers, observed = append(s.producers, name), append(observed, tp.String())
-		}
-	}
-	if len(s.producers) > 0 {
-		slices.SortFunc(s.producers, func(a, b string) int { return slices.Compare(s.interest(b), s.interest(a)) })
-		s.producers = s.producers[:min(len(s.producers), maxProducers)]
-		s.logged = state.Producer(s.producers[0]).Partition().Get(s.doc).String()
-		slices.SortStableFunc(s.producers, func(a, b string) int {
-			return slices.Index(s.records.producers, a) - slices.Index(s.records.producers, b)
-		})
-		s.topRow = state.Producer(s.producers[0]).Partition().Get(s.doc).String()
-		if slices.Contains(s.partitions, s.logged) && !slices.Contains(s.drawn, s.logged) {
-			s.drawn = append(slices.Clone(s.drawn), s.logged)
-		}
-		s.writes = keep(namedOnly(s.writes, s.show.Writes, maxWrites), func(partition string) bool {
-			return !slices.Contains(observed, partition)
-		})
-	}
-	s.cursor.Seek(s.from)
-}
-
-// interest ranks a producer by how much the log of its partition has to show: the partition is in the
-// scene, the producer is running, it has ever lost a record, and it is new. These rarely change, so the
-// log stays in place from one beat to the next. The cursor must be at the end of the scene.
-func (s *scope) interest(name string) []int {
-	producer := state.Producer(name)
-	return []int{
-		pick(slices.Contains(s.partitions, producer.Partition().Get(s.doc).String()), 1, 0),
-		pick(producer.Running().Get(s.doc), 1, 0),
-		pick(len(s.records.fates[name].upTo(s.to)) > 0, 1, 0),
-		slices.Index(s.records.producers, name),
-	}
-}
-
-func (s *scope) producer(name string, nowMS int64) Producer {
+func (s *snapshot) producer(name string) Producer {
 	path := state.Producer(name)
 	p := Producer{
 		ID: "producer:" + name, Title: s.format("title.producer"), State: "writing",
@@ -88,7 +37,7 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 	default:
 		p.Status = s.format("producer.writing", "broker", leader.String())
 	}
-	if waitedMS, isStalled := view.Stall(s.doc, name, nowMS); isStalled {
+	if waitedMS, isStalled := view.Stall(s.doc, name, s.nowMS); isStalled {
 		if reason := s.stallReason(name); reason != "" {
 			p.State, p.Status = "waiting", reason
 		}
@@ -107,7 +56,7 @@ func (s *scope) producer(name string, nowMS int64) Producer {
 	return p
 }
 
-func (s *scope) counts(t view.RecordTotals, acks kafka.Acks) string {
+func (s *snapshot) counts(t view.RecordTotals, acks kafka.Acks) string {
 	part := func(isShown bool, key string, count int64) string {
 		return pick(isShown, s.format("producer."+key, "count", count), "")
 	}
@@ -120,9 +69,9 @@ func (s *scope) counts(t view.RecordTotals, acks kafka.Acks) string {
 }
 
 // queue returns the labels of a producer's newest records without a result, oldest first.
-func (s *scope) queue(name string) (labels []string) {
+func (s *snapshot) queue(name string) (labels []string) {
 	const window = 64 // a record is overtaken by only a few batches
-	path, results := state.Producer(name), s.records.results[name].upTo(s.cursor.Index())
+	path, results := state.Producer(name), s.records.results[name].upTo(s.event)
 	results = results[max(0, len(results)-window):]
 	pending := path.Pending().Get(s.doc)
 	newest := pending + path.Acknowledged().Get(s.doc) + path.Failed().Get(s.doc)
@@ -134,8 +83,8 @@ func (s *scope) queue(name string) (labels []string) {
 	return labels
 }
 
-// log returns an excerpt of a replica's log. Frames must be built in order.
-func (s *scope) log(id, broker, partition string, role state.Role) *Log {
+// log returns an excerpt of a replica's log.
+func (s *snapshot) log(id, broker, partition string, role state.Role) *Log {
 	end, replica := s.logEnd(broker, partition), state.Broker(broker).Replica(partition)
 	offsets, log := s.comparedOffsets(partition), Log{HighWatermark: -1}
 	for _, offset := range offsets {
@@ -165,7 +114,7 @@ func (s *scope) log(id, broker, partition string, role state.Role) *Log {
 	}
 	if truncated+unflushed > 0 {
 		// The records that were just cut off stay in sight until others take their place.
-		for _, record := range s.logs[id].Records {
+		for _, record := range s.past.logs[id].Records {
 			// An offset that another log has, but does not show, would look as if it were missing there.
 			isComparable := slices.Contains(offsets, record.Offset) || record.Offset >= s.longestLog(partition)
 			if record.Offset >= end && isComparable {
@@ -173,15 +122,16 @@ func (s *scope) log(id, broker, partition string, role state.Role) *Log {
 			}
 		}
 	}
-	log.Text, s.logs[id] = joinNonEmpty(separator, notes...), log
+	log.Text = joinNonEmpty(separator, notes...)
+	s.past.logs[id] = log // for the next frame
 	return &log
 }
 
 // deletedLog returns the records that were lost with a log that the scene has deleted, or nil if none were.
-func (s *scope) deletedLog(id, broker, partition string) *Log {
+func (s *snapshot) deletedLog(id, broker, partition string) *Log {
 	log := Log{HighWatermark: -1, Text: s.format("replica.lost")}
-	for _, record := range s.logs[id].Records {
-		if s.isLost(s.records.writtenAt(broker, partition, record.Offset, s.cursor.Index())) {
+	for _, record := range s.past.logs[id].Records {
+		if s.isLost(s.records.writtenAt(broker, partition, record.Offset, s.event)) {
 			log.Records = append(log.Records, Record{record.Offset, record.Label, "lost"})
 		}
 	}
@@ -189,18 +139,18 @@ func (s *scope) deletedLog(id, broker, partition string) *Log {
 }
 
 // isLost reports whether a record was acknowledged and has been lost since.
-func (s *scope) isLost(id recordID) bool {
+func (s *snapshot) isLost(id recordID) bool {
 	return state.Producer(id.producer).Lost().Get(s.doc) > 0 &&
-		events.Is[events.RecordsLost](s.records.fates[id.producer].upTo(s.cursor.Index()).lastAbout(id))
+		events.Is[events.RecordsLost](s.records.fates[id.producer].upTo(s.event).lastAbout(id))
 }
 
 // logEnd returns the log end offset of a broker's replica, or 0 if it has none.
-func (s *scope) logEnd(broker, partition string) int64 {
+func (s *snapshot) logEnd(broker, partition string) int64 {
 	return state.Broker(broker).Log(partition).Get(s.doc)
 }
 
 // longestLog returns the largest log end offset among the replicas of a partition.
-func (s *scope) longestLog(partition string) (end int64) {
+func (s *snapshot) longestLog(partition string) (end int64) {
 	for _, broker := range s.nodes {
 		end = max(end, s.logEnd(broker, partition))
 	}
@@ -209,7 +159,7 @@ func (s *scope) longestLog(partition string) (end int64) {
 
 // comparedOffsets returns, in order, the offsets that the logs of a partition show: the last ones of
 // the longest log, and those around each point where a log ends or departs from another.
-func (s *scope) comparedOffsets(partition string) (offsets []int64) {
+func (s *snapshot) comparedOffsets(partition string) (offsets []int64) {
 	longest := s.longestLog(partition)
 	include := func(from, to int64) {
 		for offset := max(0, from); offset < min(to, longest); offset++ {
@@ -232,7 +182,7 @@ func (s *scope) comparedOffsets(partition string) (offsets []int64) {
 }
 
 // commonPrefix returns the number of records that two brokers' logs share before one ends or they diverge.
-func (s *scope) commonPrefix(a, b, partition string) int64 {
+func (s *snapshot) commonPrefix(a, b, partition string) int64 {
 	differAt := func(offset int) bool {
 		return s.recordAt(a, partition, int64(offset)) != s.recordAt(b, partition, int64(offset))
 	}
@@ -244,16 +194,16 @@ func (s *scope) commonPrefix(a, b, partition string) int64 {
 }
 
 // recordAt returns the record at an offset below the end of a log. The state has only the last few.
-func (s *scope) recordAt(broker, partition string, offset int64) recordID {
+func (s *snapshot) recordAt(broker, partition string, offset int64) recordID {
 	tail := expandTail(state.Broker(broker).Tail(partition).Get(s.doc))
 	if i := offset - s.logEnd(broker, partition) + int64(len(tail)); i >= 0 {
 		return tail[i]
 	}
-	return s.records.writtenAt(broker, partition, offset, s.cursor.Index())
+	return s.records.writtenAt(broker, partition, offset, s.event)
 }
 
 // recordState returns Record.State for the record at an offset of a broker's log.
-func (s *scope) recordState(id recordID, offset int64, broker, partition string, role state.Role) string {
+func (s *snapshot) recordState(id recordID, offset int64, broker, partition string, role state.Role) string {
 	isBelowWatermark := func(broker string) bool {
 		return offset < state.Broker(broker).Replica(partition).HighWatermark().Get(s.doc)
 	}
@@ -279,8 +229,8 @@ func (s *scope) recordState(id recordID, offset int64, broker, partition string,
 }
 
 // removed returns how many records the scene has removed from a log so far, on purpose and by a power loss.
-func (s *scope) removed(broker, partition string) (truncated, unflushed int64) {
-	for _, event := range s.records.traffic[partition].between(s.from, s.cursor.Index()) {
+func (s *snapshot) removed(broker, partition string) (truncated, unflushed int64) {
+	for _, event := range s.records.traffic[partition].between(s.from, s.event) {
 		if event.Process() != broker {
 			continue
 		}
@@ -292,12 +242,4 @@ func (s *scope) removed(broker, partition string) (truncated, unflushed int64) {
 		}
 	}
 	return truncated, unflushed
-}
-
-// pick returns the value for a special case if it applies, and otherwise the general one.
-func pick[T any](applies bool, special, general T) T {
-	if applies {
-		return special
-	}
-	return general
 }

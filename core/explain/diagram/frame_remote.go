@@ -13,13 +13,14 @@ import (
 )
 
 // isRemote reports whether a node is in another process, or is about to be discovered there.
-func (s *scope) isRemote(node string) bool {
+func (s *snapshot) isRemote(node string) bool {
 	return remote.IsBroker(s.doc, node) || s.remoteSet[node] && !state.Brokers.Has(s.doc, node)
 }
 
-func (s *scope) remoteNode(name string) Node {
+func (s *snapshot) remoteNode(name string) Node {
 	id := processID(name)
-	node := Node{ID: id, Title: s.title(id), State: "remote", Status: s.format("status.remote")}
+	node := Node{ID: id, Title: s.title(id), State: "remote"}
+	s.setStatus(&node, "remote")
 	if view.RoleOf(s.doc, name) == view.Active {
 		node.Controller = &Controller{ID: "controller:" + name, Title: s.format("controller")}
 	}
@@ -27,7 +28,7 @@ func (s *scope) remoteNode(name string) Node {
 	case remote.IsOutdated(s.doc), !remote.IsBroker(s.doc, name):
 		return node
 	case !remote.IsRegistered(s.doc, name):
-		node.Status = s.format("status.unregistered")
+		s.setStatus(&node, "unregistered")
 		return node
 	}
 	node.Session = &Session{State: "connected"}
@@ -36,7 +37,7 @@ func (s *scope) remoteNode(name string) Node {
 			node.Replicas = append(node.Replicas, s.withValue(Item{
 				ID: "replica:" + name + ":" + partition, Label: partition, Style: string(role),
 				Path: state.Znode(view.StateZnode(partition)).Path,
-			}, literal(s.format("role."+string(role)))))
+			}, phrase("role."+string(role))))
 		}
 	}
 	if len(s.drawn) < len(s.partitions) {
@@ -46,7 +47,7 @@ func (s *scope) remoteNode(name string) Node {
 }
 
 // roles returns a function that gives the role of a broker's replica of a partition.
-func (s *scope) roles(broker string) func(partition string) state.Role {
+func (s *snapshot) roles(broker string) func(partition string) state.Role {
 	if s.isRemote(broker) {
 		return func(partition string) state.Role { return s.remoteRole(broker, partition) }
 	}
@@ -56,7 +57,7 @@ func (s *scope) roles(broker string) func(partition string) state.Role {
 
 // remoteRole returns the role of a replica in another process. Only the ISR's members have a known
 // role.
-func (s *scope) remoteRole(broker, partition string) state.Role {
+func (s *snapshot) remoteRole(broker, partition string) state.Role {
 	switch stored, ok := view.StoredState(s.doc, partition); {
 	case ok && stored.Leader.String() == broker:
 		return state.RoleLeader
@@ -67,9 +68,9 @@ func (s *scope) remoteRole(broker, partition string) state.Role {
 }
 
 // isUnread reports whether a znode that a real-time trace lacks may exist nevertheless.
-func (s *scope) isUnread(znode string) bool {
-	if !remote.IsLive(s.doc) || state.Watches.Has(s.doc, znode) ||
-		len(s.znodeWrites[znode].upTo(s.cursor.Index())) > 0 {
+func (s *snapshot) isUnread(znode string) bool {
+	if !s.isLive || state.Watches.Has(s.doc, znode) ||
+		len(s.znodeWrites[znode].upTo(s.event)) > 0 {
 		return false
 	}
 	hasJoined := func(broker string) bool { return state.Broker(broker).Metadata().Brokers().Exists(s.doc) }

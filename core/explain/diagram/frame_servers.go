@@ -4,7 +4,7 @@ package diagram
 
 import "controllerscope/core/kafka/state"
 
-func (s *scope) servers() []Item {
+func (s *snapshot) servers() []Item {
 	var items []Item
 	for _, name := range state.ZkServers.Names(s.doc) {
 		server := state.ZkServer(name)
@@ -20,14 +20,14 @@ func (s *scope) servers() []Item {
 		default:
 			item.Note = s.sessionsOn(name)
 		}
-		items = append(items, s.withValue(item, literal(s.format("server."+string(role)))))
+		items = append(items, s.withValue(item, phrase("server."+string(role))))
 	}
 	return items
 }
 
 // sessionsOn names the brokers whose sessions a server holds. The server's last report is left out
 // for a broker that is known to have lost its connection since.
-func (s *scope) sessionsOn(server string) string {
+func (s *snapshot) sessionsOn(server string) string {
 	if !state.ZkServer(server).ListsSessions().Get(s.doc) {
 		return s.format("server.sessionsUnknown")
 	}

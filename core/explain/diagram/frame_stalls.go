@@ -9,12 +9,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// stallReason says why a producer's records wait at the cursor, or returns "" if nothing is in their way.
-func (s *scope) stallReason(producer string) string {
-	if s.stalls[producer] == nil {
-		s.stalls[producer] = &stallLog{producer: producer, tracker: incident.NewTracker(s.trace)}
-	}
-	link := s.stalls[producer].at(s.trace, s.cursor.Index())
+// stallReason says why a producer's records wait, or returns "" if nothing is in their way.
+func (s *snapshot) stallReason(producer string) string {
+	link := s.stalls.of(producer, s.trace).at(s.trace, s.event)
 	switch key := "producer.stall." + string(link.Reason); {
 	case link.Reason == "":
 		return ""
@@ -24,6 +21,16 @@ func (s *scope) stallReason(producer string) string {
 		return s.format(key, "broker", link.Broker)
 	}
 	return s.format("producer.blocked") // the reason takes more than a few words
+}
+
+// stallLogs holds a log for each producer that a frame has asked about.
+type stallLogs map[string]*stallLog
+
+func (l stallLogs) of(producer string, t *trace.Trace) *stallLog {
+	if l[producer] == nil {
+		l[producer] = &stallLog{producer: producer, tracker: incident.NewTracker(t)}
+	}
+	return l[producer]
 }
 
 // stallLog remembers why a producer has waited, because a tracker only moves forward and frames are built

@@ -9,26 +9,26 @@ import (
 	"controllerscope/core/trace/remote"
 )
 
-func (s *scope) writesAt(event int, nowMS int64) []Writes {
+func (s *snapshot) writeStatuses() []Writes {
 	if remote.IsOutdated(s.doc) {
 		return nil
 	}
 	var all []Writes
 	individual := s.writes
 	if len(s.writes) > maxWrites {
-		all = append(all, s.writesSummary(event))
+		all = append(all, s.writesSummary())
 		if individual = namedOnly(s.writes, s.show.Writes, maxWrites); len(individual) == maxWrites {
 			return all
 		}
 	}
 	for _, partition := range individual {
-		all = append(all, s.partitionWrites(partition, event, nowMS))
+		all = append(all, s.partitionWrites(partition))
 	}
 	return all
 }
 
-func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes {
-	status := s.availability.At(partition, event)
+func (s *snapshot) partitionWrites(partition string) Writes {
+	status := s.availability.At(partition, s.event)
 	writes := Writes{ID: "writes:" + partition, Label: s.writesText("label", "name", partition), OK: status.Writable}
 	if broker := strconv.Itoa(status.Broker); status.Exists && s.nodeSet[broker] {
 		writes.Node = processID(broker)
@@ -39,7 +39,7 @@ func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes
 	}
 	before := s.availability.At(partition, s.from)
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
-	switch downMS := status.DownMS + nowMS - s.timeAt(event); {
+	switch downMS := status.DownMS + s.nowMS - s.timeAt(s.event); {
 	case !status.Exists:
 		writes.Text = s.writesText("missing")
 	case status.Writable && status.Delayed:
@@ -56,8 +56,8 @@ func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes
 	return writes
 }
 
-func (s *scope) writesSummary(event int) Writes {
-	failing := len(keep(s.writes, func(partition string) bool { return !s.availability.At(partition, event).Writable }))
+func (s *snapshot) writesSummary() Writes {
+	failing := len(keep(s.writes, func(partition string) bool { return !s.availability.At(partition, s.event).Writable }))
 	writes := Writes{
 		ID:    "writes:*",
 		Label: s.writesText("label", "name", s.format("partitions", "count", len(s.writes))),
@@ -72,8 +72,8 @@ func (s *scope) writesSummary(event int) Writes {
 
 // writesText words a partition's status. Real-time brokers store no records, and those in other
 // processes are out of sight, so there the text is about the leader rather than about writes.
-func (s *scope) writesText(key string, args ...any) string {
-	if remote.IsLive(s.doc) && s.has("leadership."+key) {
+func (s *snapshot) writesText(key string, args ...any) string {
+	if s.isLive && s.has("leadership."+key) {
 		return s.format("leadership."+key, args...)
 	}
 	return s.format("writes."+key, args...)

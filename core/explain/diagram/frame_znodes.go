@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
 // znodeValue is the content of a znode at one moment.
@@ -19,16 +20,16 @@ type znodeValue struct {
 	children    []string
 }
 
-// readZnode returns a znode at the cursor, without its children.
-func (x *index) readZnode(znode string) znodeValue {
+// readZnode returns a znode without its children.
+func readZnode(doc *trace.Document, znode string) znodeValue {
 	return znodeValue{
-		exists: znode == "/" || state.Znodes.Has(x.doc, znode),
-		data:   state.Znode(znode).Data().Get(x.doc),
-		czxid:  plain(state.Znode(znode).Czxid().Get(x.doc)),
+		exists: znode == "/" || state.Znodes.Has(doc, znode),
+		data:   state.Znode(znode).Data().Get(doc),
+		czxid:  plain(state.Znode(znode).Czxid().Get(doc)),
 	}
 }
 
-func (s *scope) zooKeeper() *ZooKeeper {
+func (s *snapshot) zooKeeper() *ZooKeeper {
 	zooKeeper := ZooKeeper{Servers: s.servers()}
 	switch {
 	case state.QuorumLost.Get(s.doc):
@@ -42,7 +43,7 @@ func (s *scope) zooKeeper() *ZooKeeper {
 	return &zooKeeper
 }
 
-func (s *scope) znodeItem(slot znodeSlot) Item {
+func (s *snapshot) znodeItem(slot znodeSlot) Item {
 	znode := slot.path
 	item := Item{ID: "znode:" + znode, Label: znode}
 	if slot.isAll {
@@ -59,17 +60,17 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 			item.Watch, item.Note = "used", joinNonEmpty(separator, item.Note, s.format("znode.watchUsed"))
 		}
 	}
-	value := s.readZnode(znode)
+	value := readZnode(s.doc, znode)
 	switch {
 	case !value.exists:
 		item.Style = "absent"
-		if s.znodeWrites[znode].latest(s.cursor.Index()).Index > s.from {
-			return s.withValue(item, literal(s.format("deleted")))
+		if s.znodeWrites[znode].latest(s.event).Index > s.from {
+			return s.withValue(item, phrase("deleted"))
 		}
 		if s.isUnread(znode) {
-			return s.withValue(item, literal(s.format("znode.unread")))
+			return s.withValue(item, phrase("znode.unread"))
 		}
-		return s.withValue(item, literal(s.format("znode.missing")))
+		return s.withValue(item, phrase("znode.missing"))
 	case value.data == "" && (len(s.children[znode]) > 0 || childNouns[znode] != ""):
 		for _, child := range s.children[znode] {
 			if state.Znodes.Has(s.doc, child) {
@@ -90,9 +91,9 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 }
 
 // matchSummary counts the znodes that match a pattern, and those that the scene has written so far.
-func (s *scope) matchSummary(slot znodeSlot) string {
+func (s *snapshot) matchSummary(slot znodeSlot) string {
 	written := len(keep(s.allZnodes, func(znode string) bool {
-		return s.znodeWrites[znode].latest(s.cursor.Index()).Index > s.from && matchPath(slot.path, znode)
+		return s.znodeWrites[znode].latest(s.event).Index > s.from && matchPath(slot.path, znode)
 	}))
 	if written == 0 {
 		return s.format("batch.znodes", "count", slot.omitted)
@@ -101,13 +102,13 @@ func (s *scope) matchSummary(slot znodeSlot) string {
 }
 
 // zxidPart returns one of a znode's zxids in hexadecimal, as ZooKeeper's shell prints it.
-func (s *scope) zxidPart(key string, leaf state.Leaf[string]) valuePart {
+func (s *snapshot) zxidPart(key string, leaf state.Leaf[string]) valuePart {
 	zxid, _ := strconv.ParseInt(plain(leaf.Get(s.doc)), 10, 64)
 	return valuePart{key, "0x" + strconv.FormatInt(zxid, 16)}
 }
 
 // znodeNote returns the details of a znode that the scene asks for.
-func (s *scope) znodeNote(znode string) string {
+func (s *snapshot) znodeNote(znode string) string {
 	var notes []string
 	if owner := state.Znode(znode).EphemeralOwner().Get(s.doc); owner != "" && s.hasDetail("owners") {
 		client := state.Session(owner).Client().Get(s.doc)
@@ -135,8 +136,8 @@ func (s *scope) znodeNote(znode string) string {
 }
 
 // hasFired reports whether a watch on a znode has fired in the scene so far.
-func (s *scope) hasFired(znode string) bool {
+func (s *snapshot) hasFired(znode string) bool {
 	return slices.ContainsFunc(s.transfers, func(t *transfer) bool {
-		return t.kind == "watch" && t.znode == znode && t.arrives > s.from && t.sent <= s.cursor.Index()
+		return t.kind == "watch" && t.znode == znode && t.arrives > s.from && t.sent <= s.event
 	})
 }

@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 	"controllerscope/core/trace/view"
 )
 
@@ -108,11 +109,11 @@ func (l eventLog) latest(event int) *trace.Event {
 	return &trace.Event{Index: -1}
 }
 
-// index holds the messages of a trace and the names of everything that ever exists in it.
+// index holds the messages of a trace and the names of everything that ever exists in it. It has no
+// state document: a method that is about one event takes that event's index.
 type index struct {
 	trace  *trace.Trace
-	cursor *trace.Cursor
-	doc    *trace.Document // the cursor's document
+	isLive bool // whether it was recorded in real time
 
 	transfers     []*transfer
 	nodes         []string
@@ -142,6 +143,8 @@ type index struct {
 // indexer holds the state that is needed only while indexing.
 type indexer struct {
 	*index
+	doc *trace.Document // the state after the event that is being added
+
 	partitionSet, znodeSet map[string]bool
 
 	indexed int // the number of events so far
@@ -152,11 +155,12 @@ type indexer struct {
 	answered      *transfer            // the latest response to a Kafka request
 }
 
-func newIndexer(t *trace.Trace) *indexer {
-	cursor := trace.NewCursor(t)
+// newIndexer indexes the initial state of t, which doc holds. Its events are added one by one.
+func newIndexer(t *trace.Trace, doc *trace.Document) *indexer {
 	x := &indexer{
+		doc: doc,
 		index: &index{
-			trace: t, cursor: cursor, doc: cursor.Doc(),
+			trace: t, isLive: remote.IsLive(doc),
 			records:       newRecordIndex(),
 			racks:         map[string]string{},
 			nodeSet:       map[string]bool{},
@@ -180,19 +184,7 @@ func newIndexer(t *trace.Trace) *indexer {
 		x.addDiff(&trace.Event{Index: -1}, trace.Diff{Path: leaf, After: value})
 		return true
 	})
-	x.extend(t)
 	return x
-}
-
-// extend indexes the events of t that are new.
-func (x *indexer) extend(t *trace.Trace) {
-	x.trace = t
-	x.cursor.Extend(t)
-	for ; x.indexed < len(t.Events); x.indexed++ {
-		x.cursor.Seek(x.indexed)
-		x.addEvent(t.Events[x.indexed])
-	}
-	x.listNames()
 }
 
 func (x *indexer) listNames() {
@@ -222,6 +214,7 @@ func (x *indexer) addEvent(event *trace.Event) {
 	x.addZooKeeperEvent(event)
 	x.addKafkaEvent(event)
 	x.records.add(event, x.doc, x.answered)
+	x.indexed++
 	for _, diff := range event.Diff {
 		x.addDiff(event, diff)
 	}
@@ -339,5 +332,11 @@ func (x *index) timeAt(event int) int64 {
 	return x.trace.Events[max(0, min(event, len(x.trace.Events)-1))].TimeMS
 }
 
-// isUp reports whether a node's process is running at the cursor.
-func (x *index) isUp(node string) bool { return view.IsUp(x.doc, node) }
+// processingAt returns the trace event in which a broker dequeued the controller event that it is processing
+// after the given one. It returns nil if the controller is idle, or took that event before the trace began.
+func (x *index) processingAt(broker string, event int) *trace.Event {
+	if latest := x.taken[broker].latest(event); events.Is[events.EventStarted](latest.Data) {
+		return latest
+	}
+	return nil
+}

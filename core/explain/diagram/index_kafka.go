@@ -190,7 +190,7 @@ func (x *indexer) addResponse(event *trace.Event, completed events.RequestComple
 		kind: "response", from: call.to, to: call.from,
 		queued: sent, sent: sent, arrives: event.Index, exchange: call.exchange,
 	}
-	response.lost = response.to != operatorProcess && !x.isUp(response.to) && !remote.IsBroker(x.doc, response.to)
+	response.lost = response.to != operatorProcess && !view.IsUp(x.doc, response.to) && !remote.IsBroker(x.doc, response.to)
 	x.answered = response
 	x.addTransfer(response)
 }

@@ -12,7 +12,6 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/remote"
 	"controllerscope/core/zk"
 )
 
@@ -99,7 +98,7 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 
 	// The trace does not say what data a lagging server returned.
 	server := state.Session(event.IDs.Session).Server().Get(x.doc)
-	call.result = x.readZnode(call.znode)
+	call.result = readZnode(x.doc, call.znode)
 	call.result.unknown = state.LaggingServers.Has(x.doc, strconv.Itoa(server))
 	call.result.exists = made.Code == zk.OK
 	if list, ok := event.Data.(events.ZkGetChildren); ok {
@@ -117,7 +116,7 @@ func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
 	}
 	x.addTransfer(request)
 	x.addReply(event, "response", client, call)
-	if remote.IsLive(x.doc) {
+	if x.isLive {
 		x.retimeLiveCall(request)
 	}
 	if made.Owner == state.OwnedByController && (op == zk.Children || znodeFamily(call.znode) == "brokers") {
@@ -137,7 +136,7 @@ func (x *indexer) retimeLiveCall(request *transfer) {
 // addOutsideWrite adds a request that a real-time trace knows only by its effect.
 func (x *indexer) addOutsideWrite(event *trace.Event, client string, op zk.Kind) {
 	znode := event.Entity
-	call := zooKeeperCall{operation: op.String(), znode: znode, paths: []string{znode}, result: x.readZnode(znode)}
+	call := zooKeeperCall{operation: op.String(), znode: znode, paths: []string{znode}, result: readZnode(x.doc, znode)}
 	x.addTransfer(&transfer{
 		kind: "request", from: client, to: zooKeeperProcess,
 		queued: event.Index, sent: event.Index, arrives: event.Index,
@@ -164,7 +163,7 @@ func (x *indexer) addReply(event *trace.Event, kind, client string, call *exchan
 		kind: kind, from: zooKeeperProcess, to: client,
 		queued: event.Index, sent: event.Index, arrives: never, exchange: call,
 	}
-	if remote.IsLive(x.doc) { // the client has recorded it
+	if x.isLive { // the client has recorded it
 		reply.arrives = event.Index
 	}
 	x.addTransfer(reply)

@@ -2,6 +2,8 @@ package diagram
 
 // This file defines the open controller. The site's TypeScript types are generated from it.
 
+import "slices"
+
 // Inside is the controller when the diagram is zoomed in on it. A scene has it in all frames or in none.
 type Inside struct {
 	ID string `json:"id"` // "controller:0"
@@ -92,4 +94,11 @@ type Column struct {
 type Cell struct {
 	Text   string `json:"text"`
 	Answer string `json:"answer,omitempty" enum:"yes,no"`
+}
+
+// ExpandedPart returns the part whose contents are drawn.
+func (in *Inside) ExpandedPart() Part { return in.part(in.Expanded) }
+
+func (in *Inside) part(id string) Part {
+	return in.Parts[slices.IndexFunc(in.Parts, func(p Part) bool { return p.ID == id })]
 }

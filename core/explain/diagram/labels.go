@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-func (s *scope) label(a *arrow) string {
+func (s *selection) label(a *arrow) string {
 	switch {
 	case a.kind == "response":
 		return s.responseLabel(a)
@@ -25,7 +25,7 @@ func (s *scope) label(a *arrow) string {
 	return a.verb
 }
 
-func (s *scope) zooKeeperLabel(a *arrow) string {
+func (s *selection) zooKeeperLabel(a *arrow) string {
 	// Above an open controller, the labels share one row, and the arrow names the znode.
 	isDrawn := func(t *transfer) bool { return s.drawnZnode(t.znode) == s.drawnZnode(a.znode) }
 	if s.partOf(a.transfer) != "" && s.drawnZnode(a.znode) != "" && len(keep(a.batch, isDrawn)) == len(a.batch) {
@@ -50,7 +50,7 @@ func (s *scope) zooKeeperLabel(a *arrow) string {
 }
 
 // znodeName shortens the paths that are too long for a label.
-func (s *scope) znodeName(znode string) string {
+func (s *selection) znodeName(znode string) string {
 	const maxLength = 22
 	name := path.Base(znode)
 	switch family := znodeFamily(znode); {
@@ -75,7 +75,7 @@ func sequenceNumber(name string) string {
 	return "#" + digits
 }
 
-func (s *scope) responseLabel(a *arrow) string {
+func (s *selection) responseLabel(a *arrow) string {
 	switch {
 	case s.outcome(a.transfer) == "lost":
 		return s.format("response.lost")
@@ -109,7 +109,7 @@ func (s *scope) responseLabel(a *arrow) string {
 	return s.format("response.ok")
 }
 
-func (s *scope) readResult(t *transfer) string {
+func (s *selection) readResult(t *transfer) string {
 	switch {
 	case !t.result.exists:
 		return s.format("znode.missing")
@@ -126,7 +126,7 @@ func (s *scope) readResult(t *transfer) string {
 	return s.joinParts(parts[:min(len(parts), 2)], nil)
 }
 
-func (s *scope) batchResult(a *arrow) string {
+func (s *selection) batchResult(a *arrow) string {
 	found := keep(a.batch, func(t *transfer) bool { return t.result.exists })
 	family := znodeFamily(a.znode)
 	if family != "brokers" || len(found) > maxBrokers || a.result.unknown {
@@ -140,7 +140,7 @@ func (s *scope) batchResult(a *arrow) string {
 }
 
 // requestDetail returns the one fact about a Kafka request that matters most, or "".
-func (s *scope) requestDetail(a *arrow) string {
+func (s *selection) requestDetail(a *arrow) string {
 	if epoch := s.epochDetail(a); epoch != "" {
 		return epoch
 	}
@@ -178,7 +178,7 @@ func (s *scope) requestDetail(a *arrow) string {
 }
 
 // entryDetail returns what a request says about its only partition, or "".
-func (s *scope) entryDetail(a *arrow, entry entry, sameLeader bool) string {
+func (s *selection) entryDetail(a *arrow, entry entry, sameLeader bool) string {
 	switch {
 	case a.verb == request.AlterPartitionReassignmentsAPI && entry.Cancel:
 		return s.format("request.cancel")
@@ -197,13 +197,13 @@ func (s *scope) entryDetail(a *arrow, entry entry, sameLeader bool) string {
 }
 
 // describesMetadata reports whether t is an UpdateMetadata request whose effect the scene shows.
-func (s *scope) describesMetadata(t *transfer) bool {
+func (s *selection) describesMetadata(t *transfer) bool {
 	return t.verb == request.UpdateMetadataAPI && slices.Contains(s.show.Brokers, "metadata")
 }
 
 // epochDetail returns the epoch for which a control request is fenced, or which the scene invites
 // the reader to compare with the receiver's.
-func (s *scope) epochDetail(a *arrow) string {
+func (s *selection) epochDetail(a *arrow) string {
 	if !a.isControl() {
 		return ""
 	}
@@ -226,7 +226,7 @@ func (s *scope) epochDetail(a *arrow) string {
 
 // distinctEntries returns one record for each followed partition in an arrow or, failing that, for
 // each partition. It also reports whether all receivers already knew the leaders.
-func (s *scope) distinctEntries(a *arrow) (entries []entry, sameLeader bool) {
+func (s *selection) distinctEntries(a *arrow) (entries []entry, sameLeader bool) {
 	seen := map[string]bool{}
 	sameLeader = true
 	for _, entriesOf := range []func(*transfer) []entry{s.followedEntries, (*transfer).entries} {
@@ -246,7 +246,7 @@ func (s *scope) distinctEntries(a *arrow) (entries []entry, sameLeader bool) {
 	return entries, sameLeader
 }
 
-func (s *scope) topicDetail(a *arrow) string {
+func (s *selection) topicDetail(a *arrow) string {
 	topics := a.summary().Topics
 	switch {
 	case len(topics) == 0:

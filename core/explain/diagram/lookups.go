@@ -25,7 +25,7 @@ type Lookup struct {
 // Lookups returns the few znodes that show best what the scene with the same arguments has done: those
 // that it writes or, if there are none, those that it emphasizes or shows.
 func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
-	s := b.newScope(from, to, show)
+	s := b.selection(from, to, show)
 	var written, incidental, emphasized, shown []string
 	for _, event := range s.events() {
 		for _, write := range writesOf(event) {
@@ -52,14 +52,14 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 		isSimilar := func(other string) bool { return znodeFamily(other) == znodeFamily(znode) }
 		return len(written) == 0 && znodeFamily(znode) != "" && slices.ContainsFunc(candidates, isSimilar)
 	})...)
-	s.cursor.Seek(s.to)
+	end := b.snapshot(s, s.to)
 	for _, znode := range s.children[zkdata.ConfigChangesPath] {
-		if s.showsNotification(znode) && state.Znodes.Has(s.doc, znode) {
+		if s.showsNotification(znode) && state.Znodes.Has(end.doc, znode) {
 			candidates = append(candidates, znode)
 		}
 	}
 	for _, znode := range candidates {
-		if lookup := s.lookup(znode); len(lookups) < maxLookups && !slices.Contains(lookups, lookup) {
+		if lookup := end.lookup(znode); len(lookups) < maxLookups && !slices.Contains(lookups, lookup) {
 			lookups = append(lookups, lookup)
 		}
 	}
@@ -68,8 +68,8 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 
 // lookup returns what to look at in a znode. If all that matters is whether it exists, the list of its
 // siblings shows that.
-func (s *scope) lookup(znode string) Lookup {
-	value := s.readZnode(znode)
+func (s *snapshot) lookup(znode string) Lookup {
+	value := readZnode(s.doc, znode)
 	if !value.exists || path.Dir(znode) == zkdata.DeleteTopicsPath {
 		return Lookup{Path: s.lookup(path.Dir(znode)).Path, Children: true}
 	}
@@ -83,7 +83,7 @@ func (s *scope) lookup(znode string) Lookup {
 }
 
 // showsNotification reports whether the panel of config notifications, with their ages, shows a znode.
-func (s *scope) showsNotification(znode string) bool {
+func (s *selection) showsNotification(znode string) bool {
 	isNotification := znode == zkdata.ConfigChangesPath || path.Dir(znode) == zkdata.ConfigChangesPath
 	return isNotification && slices.Contains(s.show.Panels, "notifications")
 }

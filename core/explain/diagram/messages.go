@@ -1,21 +1,21 @@
 package diagram
 
-// This file attaches a scene's messages to the boxes that its frames contain.
+// This file attaches a scene's messages and flows to the boxes that its frames contain, and numbers them.
 
 import (
-	"path"
 	"slices"
 	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
-// addMessages gives a scene the messages for its arrows.
-func (s *scope) addMessages(scene *Scene, arrows []*arrow) {
-	for _, a := range arrows {
-		message := s.message(a, scene.framesFrom(a.motion.Legs[0].StartMS))
+// addMessages gives a scheduled scene the messages for its arrows. end is the state at its end.
+func (d *draft) addMessages(scene *Scene, end *trace.Document) {
+	for _, a := range d.arrows {
+		message := d.message(a, scene.framesFrom(a.motion.Legs[0].StartMS), end)
 		if len(message.To) == 0 {
 			continue
 		}
@@ -27,7 +27,22 @@ func (s *scope) addMessages(scene *Scene, arrows []*arrow) {
 			}
 		}
 	}
-	s.addOperator(scene, arrows)
+	d.addOperator(scene, d.arrows)
+}
+
+// addFlows gives a scheduled scene its flows, and numbers them along with its messages.
+func (d *draft) addFlows(scene *Scene) {
+	for _, f := range d.flows {
+		f.Kept = !d.isContinuous && (f.Kind == "metadata" || f.Kind == "rejection")
+		scene.Flows = append(scene.Flows, f.Flow)
+	}
+	numberArrivals(scene, d.flows)
+	isAboutProducer := slices.ContainsFunc(d.show.Subjects, isProducerID)
+	for i, f := range scene.Flows {
+		if f.Number > 0 {
+			scene.Flows[i].Text, scene.Flows[i].Kept = d.flowText(f), f.Kept || isAboutProducer
+		}
+	}
 }
 
 // framesFrom returns the frames that are on the screen at a time and after it.
@@ -42,11 +57,10 @@ func (s Scene) framesFrom(ms int) []Frame {
 	return frames
 }
 
-func (s *scope) message(a *arrow, frames []Frame) Message {
+func (s *selection) message(a *arrow, frames []Frame, end *trace.Document) Message {
 	message := Message{Motion: a.motion, Kind: a.kind, Text: a.label, Outcome: s.outcome(a.transfer), Event: a.arrives}
 	if message.Outcome == "pending" {
-		s.cursor.Seek(s.to)
-		key := pick(view.IsCutOff(s.doc, a.from, a.to), "message.blocked", "message.pending")
+		key := pick(view.IsCutOff(end, a.from, a.to), "message.blocked", "message.pending")
 		message.Text = s.format(key, "label", a.label)
 	}
 	if a.from == zooKeeperProcess || a.arrives == never {
@@ -109,7 +123,7 @@ func isProducerID(id string) bool { return strings.HasPrefix(id, "producer") }
 
 // addOperator adds the operator to every frame if a message involves it. A client that only
 // produces records is called the producer.
-func (s *scope) addOperator(scene *Scene, arrows []*arrow) {
+func (s *selection) addOperator(scene *Scene, arrows []*arrow) {
 	title := "title.producer"
 	for _, t := range arrows {
 		if t.outside {
@@ -128,17 +142,33 @@ func (s *scope) addOperator(scene *Scene, arrows []*arrow) {
 	}
 }
 
-// drawnZnode returns a znode if the scene draws it, or else its parent if that is drawn, or else "".
-func (s *scope) drawnZnode(znode string) string {
-	for _, slot := range s.znodes {
-		if slot.isAll && matchPath(slot.path, znode) {
-			return slot.path
+// numberArrivals numbers the messages that arrive, the flows that are kept, and those of the last journey if
+// that follows all messages.
+func numberArrivals(scene *Scene, flows []*flow) {
+	var numbered []*Motion
+	var times []int
+	arrivalMS := func(m *Motion) int { return m.Legs[len(m.Legs)-1].EndMS }
+	add := func(m *Motion, ms int) { numbered, times = append(numbered, m), append(times, ms) }
+	latestMS := 0
+	for i := range scene.Messages {
+		if m := &scene.Messages[i]; m.Outcome != "pending" {
+			add(&m.Motion, arrivalMS(&m.Motion))
+			latestMS = max(latestMS, arrivalMS(&m.Motion))
 		}
 	}
-	for _, candidate := range []string{znode, path.Dir(znode)} {
-		if slices.Contains(s.znodes, znodeSlot{path: candidate}) {
-			return candidate
+	journey := 0
+	for _, f := range flows {
+		journey = max(journey, f.journey)
+	}
+	for i, f := range flows {
+		if m := &scene.Flows[i].Motion; f.Kept || f.journey == journey && journey > 0 && arrivalMS(m) >= latestMS {
+			add(m, arrivalMS(m))
 		}
 	}
-	return ""
+	order := slices.Compact(slices.Sorted(slices.Values(times)))
+	for i, m := range numbered {
+		if len(order) > 1 {
+			m.Number = slices.Index(order, times[i]) + 1
+		}
+	}
 }

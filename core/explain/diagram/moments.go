@@ -42,7 +42,7 @@ func (m *rankedMoment) suggest(rank int, label string) {
 }
 
 // moments returns Scene.Moments. The things that arrive together share one with the change that they cause.
-func (s *scope) moments(scene Scene) []Moment {
+func (s *selection) moments(scene Scene) []Moment {
 	byTime := map[int]*rankedMoment{}
 	var all []*rankedMoment
 	add := func(startMS, atMS, endMS int, parts ...string) *rankedMoment {
@@ -100,7 +100,7 @@ func changedParts(before, after Frame) (ids []string) {
 }
 
 // labelChange suggests labels for what differs between two frames.
-func (s *scope) labelChange(m *rankedMoment, before, after Frame) {
+func (s *selection) labelChange(m *rankedMoment, before, after Frame) {
 	labeled := func(label, value string) string {
 		return pick(value == "", "", s.format("labeled", "label", label, "value", value))
 	}

@@ -38,8 +38,7 @@ type Trip struct {
 	Key string
 	// Sent is the last event before the message left.
 	Sent int
-	// Arrives is the event that delivers or drops it. The trace does not record when ZooKeeper's
-	// replies arrive, so for one of those it is the client's reaction or an event at about that time.
+	// Arrives is the event that delivers or drops it.
 	Arrives int
 }
 

@@ -38,7 +38,7 @@ func panelAt(t *testing.T, recorded *trace.Trace, name string, from, to int) (Pa
 	cursor := trace.NewCursor(recorded)
 	cursor.Seek(to)
 	show := Show{Panels: []string{name}, Partitions: []string{"orders-0"}}
-	panel := buildPanels(recorded, cursor, from, newIndexer(recorded).timeAt(to), words("0 1 2"), show, text)[0]
+	panel := buildPanels(recorded, cursor, from, NewBuilder(recorded, text).timeAt(to), words("0 1 2"), show, text)[0]
 	require.Equal(t, to, cursor.Index(), "the cursor must be restored")
 	return panel, strings.Join(panel.describe(text)[1:], ". ") + "."
 }

@@ -32,10 +32,10 @@ const (
 
 // cacheEntries returns the field to draw as a table, if any, and the others. If the author has listed none,
 // they are those that the controller works on in the scene.
-func (s *scope) cacheEntries() (table string, others []string) {
+func (s *selection) cacheEntries(start *trace.Document, end ending) (table string, others []string) {
 	fields := keep(s.show.Controller, isCacheField)
 	if len(fields) == 0 {
-		fields = s.defaultCacheFields()
+		fields = s.defaultCacheFields(start, end)
 	}
 	for _, field := range fields {
 		if comparedLists[field] != "" && table == "" {
@@ -47,11 +47,9 @@ func (s *scope) cacheEntries() (table string, others []string) {
 	return table, others
 }
 
-func (s *scope) defaultCacheFields() []string {
-	defer s.cursor.Seek(s.cursor.Index())
-	s.cursor.Seek(s.to)
+func (s *selection) defaultCacheFields(start *trace.Document, end ending) []string {
 	table := "brokers"
-	for _, event := range s.currentWork() {
+	for _, event := range s.workUpTo(s.to) {
 		switch e := event.Data.(type) {
 		case events.TopicsChanged:
 			table = "topics"
@@ -59,15 +57,19 @@ func (s *scope) defaultCacheFields() []string {
 			table = pick(len(e.Bounced) > 0, "broker-epochs", "brokers")
 		}
 	}
-	return append([]string{table}, keep(workInProgress, func(field string) bool {
-		return slices.ContainsFunc([]int{s.from, s.to}, func(event int) bool {
-			s.cursor.Seek(event)
-			return s.doc.Has(cacheFields[field](state.Context(s.host)).Path...)
-		})
-	})...)
+	pending := slices.Concat(pendingWork(start, s.host), end.pendingWork[s.host])
+	isPending := func(field string) bool { return slices.Contains(pending, field) }
+	return append([]string{table}, keep(workInProgress, isPending)...)
 }
 
-func (s *scope) cacheChange(event *trace.Event) string {
+// pendingWork returns the fields of workInProgress that are not empty in a broker's controller cache.
+func pendingWork(doc *trace.Document, broker string) []string {
+	return keep(workInProgress, func(field string) bool {
+		return doc.Has(cacheFields[field](state.Context(broker)).Path...)
+	})
+}
+
+func (s *selection) cacheChange(event *trace.Event) string {
 	switch event.Data.(type) {
 	case events.BrokersChanged:
 		return pick(comparedLists[s.cacheTable] == zkdata.BrokerIDsPath, event.Name(), "")
@@ -87,9 +89,9 @@ func (s *scope) cacheChange(event *trace.Event) string {
 	return ""
 }
 
-func (s *scope) fillCache(part *Part) {
+func (s *snapshot) fillCache(part *Part) {
 	if s.cacheTable != "" {
-		part.Table = s.comparisonWithRead(s.cacheTable)
+		part.Table = s.comparisonWithRead()
 		if !s.comparesRead {
 			part.Table.Rows = part.Table.Rows[:2]
 			for i, column := range part.Table.Columns {
@@ -102,7 +104,7 @@ func (s *scope) fillCache(part *Part) {
 	}
 }
 
-func (s *scope) cacheSummary() string {
+func (s *snapshot) cacheSummary() string {
 	live := s.sortedNames(state.Context(s.host).LiveBrokerEpochs().Path)
 	if len(live) > maxBrokers {
 		return s.text.Format("part.cache.liveCount", "count", len(live))
@@ -110,9 +112,9 @@ func (s *scope) cacheSummary() string {
 	return s.text.Format("part.cache.live", "list", s.list(live))
 }
 
-// cachedList returns the value to show for each broker or topic in the cache.
-func (s *scope) cachedList(field string) map[string]string {
-	values, cache := map[string]string{}, state.Context(s.host)
+// cachedList returns the value to show for each broker or topic in the cache's table.
+func (s *snapshot) cachedList() map[string]string {
+	values, cache, field := map[string]string{}, state.Context(s.host), s.cacheTable
 	for _, name := range s.doc.Names(cacheFields[field](cache).Path...) {
 		values[name] = s.text.Format("part.cache.cached." + pick(field == "topics", "topic", "broker"))
 		if field == "broker-epochs" {
@@ -122,47 +124,48 @@ func (s *scope) cachedList(field string) map[string]string {
 	return values
 }
 
-// justRead is like cachedList for the latest listing of the controller's current work. It also returns the event
-// at which that arrived. The values are nil if there is none, and empty for epochs that have yet to arrive.
-func (s *scope) justRead(field string) (values map[string]string, arrived int) {
-	work := s.currentWork()
-	for _, reply := range s.cacheReads[s.host] {
-		switch isNew := len(work) > 0 && reply.sent >= work[0].Index; {
-		case !isNew || reply.lost || reply.arrives > s.cursor.Index() || s.unarrived[reply]:
-		case reply.operation == "children" && reply.znode == comparedLists[field]:
-			values, arrived = map[string]string{}, reply.arrives
-			children := reply.result.children
-			for _, child := range pick(field == "topics", children, keep(children, isBrokerID)) {
-				values[child] = pick(field == "broker-epochs", "", s.text.Format("part.cache.listed"))
-			}
-		case values == nil || field == "topics" || path.Dir(reply.znode) != zkdata.BrokerIDsPath:
-		case reply.reaction > s.cursor.Index(): // the controller gets the results of a batch all at once
-		case !reply.result.exists && reply.failure == "": // it has gone since the listing
-			delete(values, path.Base(reply.znode))
-		case field == "broker-epochs":
-			values[path.Base(reply.znode)] = reply.result.czxid
-		}
-	}
-	return values, arrived
+// listing is the list of brokers or topics that the controller has read from ZooKeeper.
+type listing struct {
+	values  map[string]string // as in cachedList, but empty for an epoch that has yet to arrive
+	arrived int               // the event at which the list arrived
+	// The Builder fills in the cachedList that the listing met, and the same or, if later, that at the start
+	// of the scene. The controller updates its cache as soon as it has compared the two.
+	compared, opening map[string]string
 }
 
-// readsList reports whether the controller has read the list in the cache's table by the end of the scene.
-func (s *scope) readsList() bool {
-	defer s.cursor.Seek(s.cursor.Index())
-	s.cursor.Seek(s.to)
-	read, _ := s.justRead(s.cacheTable)
-	return read != nil
+// justRead returns the latest listing for the cache's table in the controller's work up to an event, or nil.
+// It ignores the replies in unarrived, which the picture still shows on their way.
+func (s *selection) justRead(event int, unarrived map[*transfer]bool) (read *listing) {
+	work, field := s.workUpTo(event), s.cacheTable
+	for _, reply := range s.cacheReads[s.host] {
+		switch isNew := len(work) > 0 && reply.sent >= work[0].Index; {
+		case !isNew || reply.lost || reply.arrives > event || unarrived[reply]:
+		case reply.operation == "children" && reply.znode == comparedLists[field]:
+			read = &listing{values: map[string]string{}, arrived: reply.arrives}
+			children := reply.result.children
+			for _, child := range pick(field == "topics", children, keep(children, isBrokerID)) {
+				read.values[child] = pick(field == "broker-epochs", "", s.text.Format("part.cache.listed"))
+			}
+		case read == nil || field == "topics" || path.Dir(reply.znode) != zkdata.BrokerIDsPath:
+		case reply.reaction > event: // the controller gets the results of a batch all at once
+		case !reply.result.exists && reply.failure == "": // it has gone since the listing
+			delete(read.values, path.Base(reply.znode))
+		case field == "broker-epochs":
+			read.values[path.Base(reply.znode)] = reply.result.czxid
+		}
+	}
+	return read
 }
 
 // findings returns what the controller has concluded about brokers or topics since an event.
-func (s *scope) findings(field string, since int) map[string]string {
+func (s *snapshot) findings(field string, since int) map[string]string {
 	found := map[string]string{}
 	add := func(finding string, brokers []kafka.BrokerID) {
 		for _, broker := range brokers {
 			found[broker.String()] = finding
 		}
 	}
-	for _, event := range s.trace.Events[since : s.cursor.Index()+1] {
+	for _, event := range s.trace.Events[since : s.event+1] {
 		if event.Process() != s.host {
 			continue
 		}
@@ -179,18 +182,13 @@ func (s *scope) findings(field string, since int) map[string]string {
 	return found
 }
 
-func (s *scope) comparisonWithRead(field string) *Table {
-	now, cached := s.cursor.Index(), s.cachedList(field)
-	read, arrived := s.justRead(field)
-	// compared is the cache that the listing met, and opening the same or, if later, that at the start of the scene.
-	compared, opening, found := cached, cached, map[string]string{}
-	if read != nil {
-		found = s.findings(field, arrived)
-		s.cursor.Seek(arrived - 1)
-		compared = s.cachedList(field)
-		s.cursor.Seek(max(s.from, arrived-1))
-		opening = s.cachedList(field)
-		s.cursor.Seek(now)
+// comparisonWithRead returns the cache's table, with a column for each broker or topic.
+func (s *snapshot) comparisonWithRead() *Table {
+	field, cached := s.cacheTable, s.cachedList()
+	compared, opening := cached, cached
+	var read, found map[string]string
+	if l := s.past.listing; l != nil {
+		read, compared, opening, found = l.values, l.compared, l.opening, s.findings(field, l.arrived)
 	}
 	label := func(row string) string { return s.text.Format("part.cache." + field + "." + row) }
 	table := &Table{Title: label("title"), Rows: []string{"", label("cached"), label("read")}}
@@ -229,7 +227,7 @@ func (s *scope) comparisonWithRead(field string) *Table {
 }
 
 // limitColumns drops columns from the right, the decisive ones last, and says how many.
-func (s *scope) limitColumns(table *Table, limit int) {
+func (s *selection) limitColumns(table *Table, limit int) {
 	omitted := len(table.Columns) - limit
 	if omitted <= 0 {
 		return

@@ -40,15 +40,15 @@ func electionResult(event *trace.Event) (rule string, leader kafka.BrokerID) {
 	return "", kafka.NoLeader
 }
 
-func (s *scope) isElection(event *trace.Event) bool {
+func (s *selection) isElection(event *trace.Event) bool {
 	rule, _ := electionResult(event)
 	return rule != "" && event.Process() == s.host && s.hasToken(event.Entity)
 }
 
-// latestElection returns the election to show, or nil. Of a batch, that is the first.
-func (s *scope) latestElection() (election *trace.Event) {
+// latestElection returns the election to show after an event, or nil. Of a batch, that is the first.
+func (s *selection) latestElection(now int) (election *trace.Event) {
 	isInBatch := false
-	for _, event := range s.currentWork() {
+	for _, event := range s.workUpTo(now) {
 		switch e, isMove := event.Data.(events.PartitionStateChanged); {
 		case s.isElection(event):
 			if !isInBatch || s.followed[event.Entity] && !s.followed[election.Entity] {
@@ -69,9 +69,9 @@ type criterion struct {
 	passes func(broker string) bool
 }
 
-// criteria returns the questions of an election, with the cursor at its event. Those about a rare condition
-// appear only if it applies to a candidate.
-func (s *scope) criteria(event *trace.Event, rule string, candidates []string) []criterion {
+// criteria returns the questions of an election. Those about a rare condition appear
+// only if it applies to a candidate.
+func (s *snapshot) criteria(event *trace.Event, rule string, candidates []string) []criterion {
 	cache, partition := state.Context(s.host), event.Entity
 	stored, _ := view.StoredState(s.doc, partition)
 	isr := stored.ISR
@@ -96,14 +96,9 @@ func (s *scope) criteria(event *trace.Event, rule string, candidates []string) [
 	return criteria
 }
 
-// election returns the table of the latest election, or nil if there is none.
-func (s *scope) election() *Table {
-	event := s.latestElection()
-	if event == nil {
-		return nil
-	}
-	defer s.cursor.Seek(s.cursor.Index())
-	s.cursor.Seek(event.Index)
+// election returns the table of the election that the snapshot's own event reports.
+func (s *snapshot) election() *Table {
+	event := s.trace.Events[s.event]
 	rule, leader := electionResult(event)
 	assignment := state.Context(s.host).Assignment(event.Entity).Get(s.doc)
 	candidates := plainAll(kafka.Without(assignment.Replicas, pick(rule == "reassign", assignment.Removing, nil)))

@@ -9,7 +9,6 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -22,7 +21,7 @@ const (
 
 // isRoutineResponse reports whether a controller event only takes note of a successful response. Every
 // request causes one, so they would hide the events that a step is about, unless it asks for such responses.
-func (s *scope) isRoutineResponse(name, id string) bool {
+func (s *selection) isRoutineResponse(name, id string) bool {
 	api, isResponse := strings.CutSuffix(name, "ResponseReceived")
 	asksForIt := func(entry string) bool {
 		parsed, _ := parseSelector(entry)
@@ -32,16 +31,7 @@ func (s *scope) isRoutineResponse(name, id string) bool {
 		!s.eventful[queuedEvent{s.host, id}] && !slices.ContainsFunc(s.show.Messages, asksForIt)
 }
 
-// processingAt returns the trace event in which a broker dequeued the controller event that it is processing
-// after the given one. It returns nil if the controller is idle, or took that event before the trace began.
-func (x *index) processingAt(broker string, event int) *trace.Event {
-	if latest := x.taken[broker].latest(event); events.Is[events.EventStarted](latest.Data) {
-		return latest
-	}
-	return nil
-}
-
-func (s *scope) queueChange(event *trace.Event) string {
+func (s *selection) queueChange(event *trace.Event) string {
 	switch event.Data.(type) {
 	case events.EventQueued, events.EventStarted, events.EventFinished, events.EventPreempted:
 		if !s.isRoutineResponse(event.Entity, event.IDs.Event) {
@@ -52,8 +42,8 @@ func (s *scope) queueChange(event *trace.Event) string {
 }
 
 // currentEvent returns the event that is being processed, if it is worth showing.
-func (s *scope) currentEvent() []QueueEntry {
-	taken := s.processingAt(s.host, s.cursor.Index())
+func (s *snapshot) currentEvent() []QueueEntry {
+	taken := s.processingAt(s.host, s.event)
 	if taken == nil || !state.Controller(s.host).CurrentEvent().Exists(s.doc) ||
 		s.isRoutineResponse(taken.Entity, taken.IDs.Event) {
 		return nil
@@ -61,7 +51,7 @@ func (s *scope) currentEvent() []QueueEntry {
 	return []QueueEntry{{ID: taken.IDs.Event, Text: taken.Entity, State: "active"}}
 }
 
-func (s *scope) waitingEvents() (entries []QueueEntry) {
+func (s *snapshot) waitingEvents() (entries []QueueEntry) {
 	for _, id := range s.sortedNames(state.QueuedEvents.At(s.host).Path) {
 		if name := state.QueuedEvent(s.host, id).Get(s.doc).Name; !s.isRoutineResponse(name, id) {
 			entries = append(entries, QueueEntry{ID: id, Text: name})
@@ -70,9 +60,9 @@ func (s *scope) waitingEvents() (entries []QueueEntry) {
 	return entries
 }
 
-func (s *scope) droppedEvents() (entries []QueueEntry) {
+func (s *snapshot) droppedEvents() (entries []QueueEntry) {
 	note := s.text.Format("part.queue.dropped")
-	for _, event := range s.sceneEvents() {
+	for _, event := range s.eventsSoFar() {
 		if events.Is[events.EventPreempted](event.Data) && event.Process() == s.host && s.queueChange(event) != "" {
 			entries = append(entries, QueueEntry{ID: event.IDs.Event, Text: event.Entity, State: "dropped", Note: note})
 		}
@@ -80,7 +70,7 @@ func (s *scope) droppedEvents() (entries []QueueEntry) {
 	return entries
 }
 
-func (s *scope) fillQueue(part *Part) {
+func (s *snapshot) fillQueue(part *Part) {
 	current := s.currentEvent()
 	if current == nil && view.IsControllerHeld(s.doc, s.host) { // a hold stands for such an event
 		current = []QueueEntry{{ID: "hold", Text: s.text.Format("part.queue.held"), State: "active"}}
@@ -98,18 +88,18 @@ func (s *scope) fillQueue(part *Part) {
 	}
 }
 
-func (s *scope) queueSummary() string {
+func (s *snapshot) queueSummary() string {
 	if current := s.currentEvent(); current != nil {
 		return current[0].Text
 	}
 	return s.waitingSummary(len(s.waitingEvents()))
 }
 
-func (s *scope) waitingSummary(count int) string {
+func (s *selection) waitingSummary(count int) string {
 	return pick(count > 0, s.text.Format("part.queue.count", "count", count), "")
 }
 
-func (s *scope) channelChange(event *trace.Event) string {
+func (s *selection) channelChange(event *trace.Event) string {
 	switch event.Data.(type) {
 	case events.RequestQueued, events.ChannelOpened, events.ChannelClosed:
 		return event.Name()
@@ -118,7 +108,7 @@ func (s *scope) channelChange(event *trace.Event) string {
 }
 
 // requestsTo returns the requests in the channel to a broker. It sends the next only after a response.
-func (s *scope) requestsTo(broker string) (entries []QueueEntry) {
+func (s *snapshot) requestsTo(broker string) (entries []QueueEntry) {
 	channel := s.host + ">" + broker
 	for _, id := range s.sortedNames(state.Requests.At(channel).Path) {
 		request := state.Request(channel, id)
@@ -133,9 +123,9 @@ func (s *scope) requestsTo(broker string) (entries []QueueEntry) {
 	return entries
 }
 
-func (s *scope) fillChannels(part *Part) {
+func (s *snapshot) fillChannels(part *Part) {
 	changed := map[string]bool{}
-	for _, event := range keep(s.sceneEvents(), func(event *trace.Event) bool { return event.Process() == s.host }) {
+	for _, event := range keep(s.eventsSoFar(), func(event *trace.Event) bool { return event.Process() == s.host }) {
 		switch e := event.Data.(type) {
 		case events.ChannelOpened:
 			changed[e.Broker.String()] = true
@@ -153,7 +143,7 @@ func (s *scope) fillChannels(part *Part) {
 	}
 }
 
-func (s *scope) channelSummary() string {
+func (s *snapshot) channelSummary() string {
 	count := 0
 	for _, broker := range state.Channels.At(s.host).Names(s.doc) {
 		count += len(keep(s.requestsTo(broker), func(entry QueueEntry) bool { return entry.State == "" }))
@@ -163,7 +153,7 @@ func (s *scope) channelSummary() string {
 
 // countRuns merges successive entries that look the same. If that leaves more than limit, the last one counts
 // all that remain.
-func (s *scope) countRuns(entries []QueueEntry, limit int) (runs []QueueEntry) {
+func (s *selection) countRuns(entries []QueueEntry, limit int) (runs []QueueEntry) {
 	for len(entries) > 0 {
 		run, key := entries[0], "part.queue.run"
 		differs := func(e QueueEntry) bool { return e.Text != run.Text || e.State != run.State }
@@ -177,18 +167,4 @@ func (s *scope) countRuns(entries []QueueEntry, limit int) (runs []QueueEntry) {
 		runs, entries = append(runs, run), entries[count:]
 	}
 	return runs
-}
-
-func (q QueueSection) describe(text *locale.Catalog) string {
-	if len(q.Entries) == 0 {
-		return panelPhrase(text, q.Label, q.EmptyText)
-	}
-	var names []string
-	for _, entry := range q.Entries {
-		if entry.Note != "" {
-			entry.Text += " (" + entry.Note + ")"
-		}
-		names = append(names, entry.Text)
-	}
-	return panelPhrase(text, q.Label, names...)
 }

@@ -290,6 +290,6 @@ func TestQueueCountsRuns(t *testing.T) {
 	for _, name := range words("A A B A C D") {
 		entries = append(entries, QueueEntry{Text: name})
 	}
-	s := builderFor(t, &trace.Trace{}, "en").newScope(-1, -1, Show{})
+	s := builderFor(t, &trace.Trace{}, "en").selection(-1, -1, Show{})
 	assert.Equal(t, []QueueEntry{{Text: "A ×2"}, {Text: "B"}, {Text: "A"}, {Text: "2 more"}}, s.countRuns(entries, 4))
 }

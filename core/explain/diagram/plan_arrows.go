@@ -41,10 +41,10 @@ type batchKey struct {
 	part                                            string
 }
 
-func (s *scope) batchKey(t *transfer) batchKey {
+func (p *planner) batchKey(t *transfer) batchKey {
 	key := batchKey{
-		kind: t.kind, verb: t.verb, from: t.from, to: t.to, outcome: s.outcome(t), isCarried: s.isCarried(t),
-		part: s.partOf(t),
+		kind: t.kind, verb: t.verb, from: t.from, to: t.to, outcome: p.outcome(t), isCarried: p.isCarried(t),
+		part: p.partOf(t),
 	}
 	if t.kind == "response" {
 		key.failure = t.failure
@@ -52,8 +52,8 @@ func (s *scope) batchKey(t *transfer) batchKey {
 	if t.usesZooKeeper() {
 		key.variant = t.operation + " " + cmp.Or(znodeFamily(t.znode), t.znode)
 	} else if t.isControl() && t.kind == "request" {
-		key.to, key.variant, key.queuedMS = "", t.stopMode(), s.timeAt(t.queued)
-		if s.describesMetadata(t) && len(t.entries()) == 0 {
+		key.to, key.variant, key.queuedMS = "", t.stopMode(), p.timeAt(t.queued)
+		if p.describesMetadata(t) && len(t.entries()) == 0 {
 			key.variant = "brokers"
 		}
 	}
@@ -80,8 +80,8 @@ func znodeFamily(znode string) string {
 	return ""
 }
 
-// arrows merges the selected transfers into arrows. Both are in order of arrival.
-func (s *scope) arrows(transfers []*transfer, causes *causes) []*arrow {
+// merge merges the selected transfers into arrows. Both are in order of arrival.
+func (p *planner) merge(transfers []*transfer) []*arrow {
 	type member struct {
 		arrow     *arrow
 		to, znode string
@@ -91,24 +91,24 @@ func (s *scope) arrows(transfers []*transfer, causes *causes) []*arrow {
 	arrowOf := map[*transfer]*arrow{}
 	// A transfer cannot join an arrow that leaves before its cause has arrived, except in a run of calls.
 	isTooLate := func(t *transfer, a *arrow) bool {
-		cause := arrowOf[causes.ofDeparture(t)]
+		cause := arrowOf[p.causeOf(t)]
 		return cause != nil && cause.exchange != a.exchange && cause.arrives > a.sent
 	}
 	// A few rounds of writes are separate decisions. Many are better read as one count.
-	separate := s.stateWriteRounds(transfers) < maxZooKeeperLabels && len(s.focus()) <= maxPartitions
+	separate := p.stateWriteRounds(transfers) < maxZooKeeperLabels && len(p.focus()) <= maxPartitions
 	// So are a few races, since one client's run of writes would be interrupted by the others'.
 	contested := contestedZnodes(transfers)
 	for _, t := range transfers {
-		key := s.batchKey(t)
+		key := p.batchKey(t)
 		if t.verb == "write" && contested[t.znode] && len(contested) < maxZooKeeperLabels {
 			key.variant = t.operation + " " + t.znode
 		}
 		if separate && t.writesState() {
-			key.queuedMS = s.timeAt(t.queued)
+			key.queuedMS = p.timeAt(t.queued)
 		}
 		a := open[key]
 		repeats := members[member{a, t.to, t.znode}] && (t.verb != request.UpdateMetadataAPI || t.kind != "request")
-		if a == nil || repeats || !s.inOneBurst(a.arrives, t.arrives) || isTooLate(t, a) {
+		if a == nil || repeats || !p.inOneBurst(a.arrives, t.arrives) || isTooLate(t, a) {
 			a = &arrow{transfer: t}
 			open[key], arrows = a, append(arrows, a)
 		}
@@ -120,9 +120,9 @@ func (s *scope) arrows(transfers []*transfer, causes *causes) []*arrow {
 	}
 	for _, a := range arrows {
 		slices.SortFunc(a.receivers, compareNumbered)
-		a.label = s.label(a)
+		a.label = p.label(a)
 	}
-	return s.mostImportant(s.withoutRetries(arrows))
+	return p.mostImportant(p.withoutRetries(arrows))
 }
 
 // contestedZnodes returns the znodes that more than one client writes.
@@ -140,30 +140,30 @@ func contestedZnodes(transfers []*transfer) map[string]bool {
 func (t *transfer) writesState() bool { return t.verb == "write" && statePartition(t.znode) != "" }
 
 // stateWriteRounds counts the round trips in which partition states are written.
-func (s *scope) stateWriteRounds(transfers []*transfer) int {
+func (p *planner) stateWriteRounds(transfers []*transfer) int {
 	times := map[int64]bool{}
 	for _, t := range transfers {
 		if t.writesState() && t.kind == "request" {
-			times[s.timeAt(t.queued)] = true
+			times[p.timeAt(t.queued)] = true
 		}
 	}
 	return len(times)
 }
 
 // inOneBurst reports whether neither a command nor a pause separates two events of the scene.
-func (s *scope) inOneBurst(first, second int) bool {
-	first, second = min(first, s.to), min(second, s.to)
-	return s.timeAt(second)-s.timeAt(first) < pauseMS &&
-		len(s.commands.upTo(first)) == len(s.commands.upTo(second))
+func (p *planner) inOneBurst(first, second int) bool {
+	first, second = min(first, p.to), min(second, p.to)
+	return p.timeAt(second)-p.timeAt(first) < pauseMS &&
+		len(p.commands.upTo(first)) == len(p.commands.upTo(second))
 }
 
 // withoutRetries keeps the first of the Kafka messages that would look the same.
-func (s *scope) withoutRetries(arrows []*arrow) []*arrow {
+func (p *planner) withoutRetries(arrows []*arrow) []*arrow {
 	type look struct{ route, label, outcome string }
 	seen := map[look]bool{}
 	return keep(arrows, func(a *arrow) bool {
-		key := look{a.from + ">" + strings.Join(a.receivers, " "), a.label, s.outcome(a.transfer)}
-		if s.isCarried(a.transfer) {
+		key := look{a.from + ">" + strings.Join(a.receivers, " "), a.label, p.outcome(a.transfer)}
+		if p.isCarried(a.transfer) {
 			seen[key] = true
 			return true
 		}
@@ -177,7 +177,7 @@ func (s *scope) withoutRetries(arrows []*arrow) []*arrow {
 
 // mostImportant drops the arrows for which their link has no room. A request and its response stay
 // or go together. Those that the previous scene has left on their way always stay.
-func (s *scope) mostImportant(arrows []*arrow) []*arrow {
+func (p *planner) mostImportant(arrows []*arrow) []*arrow {
 	pairs := map[*exchange][]*arrow{}
 	for _, a := range arrows {
 		pairs[a.exchange] = append(pairs[a.exchange], a)
@@ -185,10 +185,10 @@ func (s *scope) mostImportant(arrows []*arrow) []*arrow {
 	ranked := slices.Clone(arrows)
 	slices.SortStableFunc(ranked, func(a, b *arrow) int { return cmp.Compare(a.rank(), b.rank()) })
 	used, kept := map[string]int{}, map[*exchange]bool{}
-	isPending := func(a *arrow) bool { return s.outcome(a.transfer) == "pending" }
-	waiting := len(keep(arrows, func(a *arrow) bool { return s.isCarried(a.transfer) && isPending(a) }))
+	isPending := func(a *arrow) bool { return p.outcome(a.transfer) == "pending" }
+	waiting := len(keep(arrows, func(a *arrow) bool { return p.isCarried(a.transfer) && isPending(a) }))
 	for _, a := range ranked {
-		if s.isCarried(a.transfer) {
+		if p.isCarried(a.transfer) {
 			kept[a.exchange] = true
 			continue
 		}
@@ -196,7 +196,7 @@ func (s *scope) mostImportant(arrows []*arrow) []*arrow {
 			continue
 		}
 		link, room := a.link()
-		if s.show.Messages != nil {
+		if p.show.Messages != nil {
 			room *= 2
 		}
 		if a.failure != "" && a.isControl() {

@@ -27,7 +27,7 @@ type flow struct {
 	Flow
 	movement movement
 	records  int64
-	// journey counts the journeys up to this flow's. It is 0 for a batch.
+	// journey counts the journeys up to this flow'p. It is 0 for a batch.
 	journey int
 }
 
@@ -36,9 +36,9 @@ type route struct{ kind, from, to string }
 
 // journeys returns the flows of the records that a scene follows, and the points at which one of them
 // is committed or a write repeats. Unless the scene is detailed, it follows only one.
-func (s *scope) journeys(isDetailed bool) (flows []*flow, points []point) {
-	traffic := s.records.traffic[s.logged].between(s.from, s.to)
-	journeyOf, count := s.findJourneys(traffic)
+func (p *planner) journeys(isDetailed bool) (flows []*flow, points []point) {
+	traffic := p.records.traffic[p.logged].between(p.from, p.to)
+	journeyOf, count := p.findJourneys(traffic)
 	first := count - maxJourneys + 1
 	if !isDetailed {
 		first = count
@@ -50,20 +50,20 @@ func (s *scope) journeys(isDetailed bool) (flows []*flow, points []point) {
 		switch e := event.Data.(type) {
 		case events.ProducerMetadataUpdated:
 			if isFollowed {
-				flows = append(flows, s.metadataFlows(event, e, journey)...)
+				flows = append(flows, p.metadataFlows(event, e, journey)...)
 			}
 		case events.ProduceRetried, events.RecordsFailed:
 			if isFollowed {
-				flows = append(flows, s.rejectionFlows(event, journey)...)
+				flows = append(flows, p.rejectionFlows(event, journey)...)
 			}
 		case events.HighWatermarkAdvanced:
 			if isFollowed {
 				points = append(points, point{position: where, change: change{name: watermarkChange, isMinor: true}})
 			}
 		default:
-			if f := s.flowOf(event); f != nil && isFollowed {
+			if f := p.flowOf(event); f != nil && isFollowed {
 				flows, f.journey = append(flows, f), journey
-			} else if f != nil && f.Kind == "write" && !s.joinPipeline(flows, f) {
+			} else if f != nil && f.Kind == "write" && !p.joinPipeline(flows, f) {
 				points = append(points, point{position: where, repeat: event})
 			}
 		}
@@ -73,12 +73,12 @@ func (s *scope) journeys(isDetailed bool) (flows []*flow, points []point) {
 
 // joinPipeline adds a write to a followed one that left with it, and reports whether there is one. A
 // producer has several requests in flight, and the later ones must not seem to wait for the first.
-func (s *scope) joinPipeline(flows []*flow, write *flow) bool {
+func (p *planner) joinPipeline(flows []*flow, write *flow) bool {
 	trip := write.Trips[0]
 	for _, f := range flows {
 		if f.From == write.From && f.To == write.To && f.Kind == "write" && f.Trips[0].Sent == trip.Sent {
 			f.Trips, f.movement.through = append(f.Trips, trip), trip.Arrives
-			s.addRecords(f, recordID{}, write.records)
+			p.addRecords(f, recordID{}, write.records)
 			return true
 		}
 	}
@@ -87,13 +87,13 @@ func (s *scope) joinPipeline(flows []*flow, write *flow) bool {
 
 // findJourneys numbers the events that belong to a journey, by index. A journey starts with a producer's
 // first write to a broker since the last command, and has the first use of each route from there on.
-func (s *scope) findJourneys(traffic eventLog) (journeyOf map[int]int, count int) {
+func (p *planner) findJourneys(traffic eventLog) (journeyOf map[int]int, count int) {
 	journeyOf = map[int]int{}
 	writes := len(keep(traffic, func(e *trace.Event) bool { return events.Is[events.RecordsAppended](e.Data) }))
 	used, leaders := map[route]bool{}, map[string]string{} // leaders are by producer
 	watermark, commands, lastStartMS := route{kind: watermarkChange}, 0, int64(0)
 	for _, event := range traffic {
-		if n := len(s.commands.upTo(event.Index)); n != commands {
+		if n := len(p.commands.upTo(event.Index)); n != commands {
 			commands = n
 			clear(used)
 			clear(leaders)
@@ -101,13 +101,13 @@ func (s *scope) findJourneys(traffic eventLog) (journeyOf map[int]int, count int
 		r, isStart := route{}, false
 		switch e := event.Data.(type) {
 		case events.ProducerMetadataUpdated:
-			if !slices.Contains(s.producers, e.Producer) || s.records.isFirstUpdate(event, e.Producer) {
+			if !slices.Contains(p.producers, e.Producer) || p.records.isFirstUpdate(event, e.Producer) {
 				continue
 			}
 			delete(leaders, "producer:"+e.Producer)
 			isStart = true
 		case events.ProduceRetried, events.RecordsFailed:
-			rejected, _, ok := s.rejection(event)
+			rejected, _, ok := p.rejection(event)
 			if !ok || used[rejected] {
 				continue
 			}
@@ -115,7 +115,7 @@ func (s *scope) findJourneys(traffic eventLog) (journeyOf map[int]int, count int
 		case events.HighWatermarkAdvanced:
 			r = watermark
 		default:
-			f := s.flowOf(event)
+			f := p.flowOf(event)
 			if f == nil {
 				continue
 			}
@@ -142,28 +142,28 @@ func (s *scope) findJourneys(traffic eventLog) (journeyOf map[int]int, count int
 }
 
 // flowOf returns the flow that ends with an event, or nil if the scene does not show its records.
-func (s *scope) flowOf(event *trace.Event) *flow {
+func (p *planner) flowOf(event *trace.Event) *flow {
 	sent, broker := firstCause(event), processID(event.Process())
 	var f *flow
 	switch e := event.Data.(type) {
 	case events.RecordsAppended:
-		if !slices.Contains(s.producers, e.Producer) {
+		if !slices.Contains(p.producers, e.Producer) {
 			return nil
 		}
 		// A retry is not traced, so a write that nothing has held up has only just left.
-		if event.TimeMS-s.timeAt(sent) > maxLatencyMS && !s.wasReleased(event) {
+		if event.TimeMS-p.timeAt(sent) > maxLatencyMS && !p.wasReleased(event) {
 			sent = event.Index
 		}
-		f = s.newFlow(route{"write", "producer:" + e.Producer, broker}, sent, position{event: event.Index})
-		s.addRecords(f, recordID{e.Producer, e.First}, e.Records)
+		f = p.newFlow(route{"write", "producer:" + e.Producer, broker}, sent, position{event: event.Index})
+		p.addRecords(f, recordID{e.Producer, e.First}, e.Records)
 	case events.FetchApplied:
-		fetched := s.records.fetches[event.Index]
-		f = s.newFlow(route{"fetch", processID(fetched.leader), broker}, fetched.sent, position{event: event.Index})
-		s.addRecords(f, fetched.last, e.LogEndOffset-e.From)
+		fetched := p.records.fetches[event.Index]
+		f = p.newFlow(route{"fetch", processID(fetched.leader), broker}, fetched.sent, position{event: event.Index})
+		p.addRecords(f, fetched.last, e.LogEndOffset-e.From)
 	case events.RecordsAcknowledged:
-		if slices.Contains(s.producers, e.Producer) && e.Acks != kafka.AcksNone {
+		if slices.Contains(p.producers, e.Producer) && e.Acks != kafka.AcksNone {
 			r := route{"acknowledgment", processID(e.Broker.String()), "producer:" + e.Producer}
-			f = s.newFlow(r, sent, position{event: event.Index})
+			f = p.newFlow(r, sent, position{event: event.Index})
 		}
 	}
 	return f
@@ -176,9 +176,9 @@ func (x *index) wasReleased(event *trace.Event) bool {
 	})
 }
 
-func (s *scope) newFlow(r route, sent int, arrives position) *flow {
+func (p *planner) newFlow(r route, sent int, arrives position) *flow {
 	f := &flow{Flow: Flow{Kind: r.kind, From: r.from, To: r.to}}
-	leaves := s.departure(sent, arrives)
+	leaves := p.departure(sent, arrives)
 	f.movement = movement{Motion: &f.Motion, leaves: leaves, arrives: arrives, kind: r.kind, isRoutine: true}
 	f.movement.origin = sent
 	f.Trips = []Trip{{Sent: min(sent, leaves.preceding()), Arrives: arrives.event}}
@@ -186,38 +186,38 @@ func (s *scope) newFlow(r route, sent int, arrives position) *flow {
 }
 
 // addRecords counts records, of which last is one, in the label of a flow.
-func (s *scope) addRecords(f *flow, last recordID, records int64) {
+func (p *planner) addRecords(f *flow, last recordID, records int64) {
 	if f.records += records; f.records == 1 {
-		f.Label = s.records.label(last)
+		f.Label = p.records.label(last)
 	} else {
 		f.Label = "×" + strconv.FormatInt(f.records, 10)
 	}
 }
 
 // flowText returns the Text of a flow. A label that is a phrase already says everything.
-func (b *Builder) flowText(f Flow) string {
-	if key := "flow." + f.Kind; b.has(key) && f.Kind != "repeat" {
-		return b.format(key, "records", f.Label)
+func (w wording) flowText(f Flow) string {
+	if key := "flow." + f.Kind; w.has(key) && f.Kind != "repeat" {
+		return w.format(key, "records", f.Label)
 	}
 	return f.Label
 }
 
 // addToBatch adds a repeated write to the batch that takes the same route.
-func (s *scope) addToBatch(batches []*flow, event *trace.Event) []*flow {
-	write := s.flowOf(event)
+func (p *planner) addToBatch(batches []*flow, event *trace.Event) []*flow {
+	write := p.flowOf(event)
 	i := slices.IndexFunc(batches, func(f *flow) bool { return f.From == write.From && f.To == write.To })
 	if i < 0 {
 		i, batches = len(batches), append(batches, &flow{Flow: Flow{Kind: "repeat", From: write.From, To: write.To}})
 	}
 	batch := batches[i]
 	batch.records, batch.Trips = batch.records+write.records, append(batch.Trips, write.Trips...)
-	batch.Label = s.format("flow.repeat", "count", batch.records)
+	batch.Label = p.format("flow.repeat", "count", batch.records)
 	return batches
 }
 
 // rejection returns the route and the name of the error that an event reports. It returns false if no
 // broker has responded, or if the scene does not show the producer.
-func (s *scope) rejection(event *trace.Event) (r route, name string, ok bool) {
+func (p *planner) rejection(event *trace.Event) (r route, name string, ok bool) {
 	var producer string
 	var broker kafka.BrokerID
 	switch e := event.Data.(type) {
@@ -229,33 +229,33 @@ func (s *scope) rejection(event *trace.Event) (r route, name string, ok bool) {
 		ok = e.Timeout == "" && e.Error != kafka.NETWORK_EXCEPTION.ExceptionName()
 	}
 	r = route{"rejection", processID(broker.String()), "producer:" + producer}
-	return r, name, ok && slices.Contains(s.producers, producer)
+	return r, name, ok && slices.Contains(p.producers, producer)
 }
 
 // rejectionFlows returns a broker's error response, preceded by the write if the broker has refused it
 // outright. The arrival of such a write leaves no event.
-func (s *scope) rejectionFlows(event *trace.Event, journey int) (flows []*flow) {
-	r, name, _ := s.rejection(event)
-	if sent := firstCause(event); sent > s.from && event.TimeMS-s.timeAt(sent) <= 2*maxLatencyMS {
-		if e, ok := s.trace.Events[sent].Data.(events.RecordsSent); ok {
-			write := s.newFlow(route{"write", r.to, r.from}, sent, position{event.Index, before, 1})
-			s.addRecords(write, recordID{e.Producer, e.First}, e.Records)
+func (p *planner) rejectionFlows(event *trace.Event, journey int) (flows []*flow) {
+	r, name, _ := p.rejection(event)
+	if sent := firstCause(event); sent > p.from && event.TimeMS-p.timeAt(sent) <= 2*maxLatencyMS {
+		if e, ok := p.trace.Events[sent].Data.(events.RecordsSent); ok {
+			write := p.newFlow(route{"write", r.to, r.from}, sent, position{event.Index, before, 1})
+			p.addRecords(write, recordID{e.Producer, e.First}, e.Records)
 			flows, write.journey = append(flows, write), journey
 		}
 	}
-	response := s.newFlow(r, event.Index, position{event.Index, at, 3})
+	response := p.newFlow(r, event.Index, position{event.Index, at, 3})
 	response.Label, response.movement.isRoutine, response.journey = name, false, journey
 	return append(flows, response)
 }
 
 // metadataFlows returns the request and the response that tell a producer of another leader. A producer
 // without a leader asks ten times a second, so the trace has only this result.
-func (s *scope) metadataFlows(event *trace.Event, e events.ProducerMetadataUpdated, journey int) []*flow {
+func (p *planner) metadataFlows(event *trace.Event, e events.ProducerMetadataUpdated, journey int) []*flow {
 	producer, broker := "producer:"+e.Producer, processID(e.Source.String())
-	request := s.newFlow(route{"metadata", producer, broker}, event.Index, position{event.Index, before, 1})
-	request.Label = s.format("flow.whoLeads")
-	response := s.newFlow(route{"metadata", broker, producer}, event.Index, position{event.Index, at, 3})
-	response.Label = s.format(pick(e.Leader < 0, "request.noLeader", "request.leader"), "value", e.Leader)
+	request := p.newFlow(route{"metadata", producer, broker}, event.Index, position{event.Index, before, 1})
+	request.Label = p.format("flow.whoLeads")
+	response := p.newFlow(route{"metadata", broker, producer}, event.Index, position{event.Index, at, 3})
+	response.Label = p.format(pick(e.Leader < 0, "request.noLeader", "request.leader"), "value", e.Leader)
 	for _, f := range []*flow{request, response} {
 		f.movement.isRoutine, f.journey = false, journey
 	}

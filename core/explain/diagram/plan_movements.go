@@ -3,7 +3,11 @@ package diagram
 // This file locates the two ends of each message among the events of a scene, and follows the trace's
 // causal links from one message to the next.
 
-import "cmp"
+import (
+	"cmp"
+
+	"controllerscope/core/trace"
+)
 
 // position is a place in the order of a trace. Not every departure and arrival has an event of its
 // own, so there are also places between events.
@@ -54,8 +58,8 @@ type movement struct {
 
 // departure returns where a message leaves that was sent after an event. One that was sent before the
 // scene leaves at its start. One whose trace has a single event for both ends leaves just before that.
-func (s *scope) departure(sent int, arrives position) position {
-	leaves := position{max(sent, s.from), after, arrives.sequence - 1}
+func (p *planner) departure(sent int, arrives position) position {
+	leaves := position{max(sent, p.from), after, arrives.sequence - 1}
 	if comparePositions(leaves, arrives) > 0 {
 		leaves.event, leaves.side = arrives.event, before
 	}
@@ -63,17 +67,17 @@ func (s *scope) departure(sent int, arrives position) position {
 }
 
 // arrival returns where a transfer arrives.
-func (s *scope) arrival(t *transfer) position {
-	p := position{t.arrives, at, 2*t.number + 1}
+func (p *planner) arrival(t *transfer) position {
+	where := position{t.arrives, at, 2*t.number + 1}
 	switch {
-	case t.arrives <= s.from:
-		p.event, p.side = s.from, after
-	case t.arrives > s.to && s.outcome(t) != "pending":
-		p.event, p.side = s.to, after
-	case t.arrives <= s.to && !t.hasOwnArrival():
-		p.side = after
+	case t.arrives <= p.from:
+		where.event, where.side = p.from, after
+	case t.arrives > p.to && p.outcome(t) != "pending":
+		where.event, where.side = p.to, after
+	case t.arrives <= p.to && !t.hasOwnArrival():
+		where.side = after
 	}
-	return p
+	return where
 }
 
 // hasOwnArrival reports whether a transfer arrives at an event of its own. In a real-time trace, a reply
@@ -82,41 +86,40 @@ func (t *transfer) hasOwnArrival() bool { return t.from != zooKeeperProcess || t
 
 // arrowMovement returns the movement of an arrow. It leaves with the last member that is on its way
 // when the first arrives. Any later ones are a run of calls that the arrow only counts.
-func (c *causes) arrowMovement(a *arrow) *movement {
+func (p *planner) arrowMovement(a *arrow) *movement {
 	m := &movement{
-		Motion: &a.motion, arrives: c.arrival(a.transfer), kind: a.kind + " " + a.verb + " " + a.operation,
-		isCarried: c.isCarried(a.transfer), isLost: c.outcome(a.transfer) == "lost",
-		isReply: a.from == zooKeeperProcess, part: c.partOf(a.transfer), transfers: a.batch,
+		Motion: &a.motion, arrives: p.arrival(a.transfer), kind: a.kind + " " + a.verb + " " + a.operation,
+		isCarried: p.isCarried(a.transfer), isLost: p.outcome(a.transfer) == "lost",
+		isReply: a.from == zooKeeperProcess, part: p.partOf(a.transfer), transfers: a.batch,
 	}
-	sent := c.from
+	sent := p.from
 	m.Trips = nil
 	for _, t := range a.batch {
 		trip := Trip{Key: t.key(), Sent: t.sent, Arrives: t.arrives}
-		if t.sent > min(t.arrives, c.to) { // it waits in its channel, or has been sent again
+		if t.sent > min(t.arrives, p.to) { // it waits in its channel, or has been sent again
 			trip.Sent = t.queued
 		}
 		if m.Trips = append(m.Trips, trip); t == a.transfer || trip.Sent < a.arrives {
-			sent, m.origin = max(sent, trip.Sent), max(m.origin, c.changed[c.sender(t)])
-			if cause := c.ofDeparture(t); cause != nil {
+			sent, m.origin = max(sent, trip.Sent), max(m.origin, p.causes.changed[p.sender(t)])
+			if cause := p.causeOf(t); cause != nil {
 				m.origin = max(m.origin, cause.arrives)
 			}
-			if t.arrives <= c.to && c.timeAt(t.arrives) == c.timeAt(a.arrives) {
+			if t.arrives <= p.to && p.timeAt(t.arrives) == p.timeAt(a.arrives) {
 				m.through = t.arrives
-				if m.isReply && t.reaction > 0 && t.reaction <= c.to && c.timeAt(t.reaction) == c.timeAt(t.arrives) {
+				if m.isReply && t.reaction > 0 && t.reaction <= p.to && p.timeAt(t.reaction) == p.timeAt(t.arrives) {
 					m.through = t.reaction // it is seen as the arrival, and needs no stage of its own
 				}
 			}
-		} else if t.verb == "write" && t.kind == "request" && t.arrives <= c.to {
+		} else if t.verb == "write" && t.kind == "request" && t.arrives <= p.to {
 			m.through = t.arrives // "delete 3" must not seem to delete only one
 		}
 	}
-	m.leaves = c.departure(sent, m.arrives)
+	m.leaves = p.departure(sent, m.arrives)
 	return m
 }
 
 // causes knows which of a scene's messages led to each of its events.
 type causes struct {
-	*scope
 	// delivered holds the messages by the event that later ones cite. For a reply from ZooKeeper, that
 	// is the event that sent it.
 	delivered map[int][]*transfer
@@ -124,8 +127,8 @@ type causes struct {
 	changed   map[int]int       // by event: the last to change the state, of it and those that led to it
 }
 
-func (s *scope) newCauses(transfers []*transfer) *causes {
-	c := &causes{scope: s, delivered: map[int][]*transfer{}, latest: map[int]*transfer{}, changed: map[int]int{}}
+func newCauses(events []*trace.Event, transfers []*transfer) *causes {
+	c := &causes{delivered: map[int][]*transfer{}, latest: map[int]*transfer{}, changed: map[int]int{}}
 	for _, t := range transfers {
 		if t.from == zooKeeperProcess {
 			c.delivered[t.sent] = append(c.delivered[t.sent], t)
@@ -133,7 +136,7 @@ func (s *scope) newCauses(transfers []*transfer) *causes {
 			c.delivered[t.arrives] = append(c.delivered[t.arrives], t)
 		}
 	}
-	for _, event := range s.trace.Events[s.from+1 : s.to+1] {
+	for _, event := range events {
 		for _, cause := range event.Causes {
 			c.latest[event.Index] = later(c.latest[event.Index], c.upTo(cause, event.Index))
 			c.changed[event.Index] = max(c.changed[event.Index], c.changed[cause])
@@ -157,12 +160,12 @@ func (c *causes) upTo(event, now int) *transfer {
 	return latest
 }
 
-// ofDeparture returns the last message that led to the sending of t, or nil.
-func (c *causes) ofDeparture(t *transfer) *transfer {
+// causeOf returns the last message that led to the sending of t, or nil.
+func (p *planner) causeOf(t *transfer) *transfer {
 	if t.to == zooKeeperProcess {
-		return c.upTo(c.sender(t), t.arrives)
+		return p.causes.upTo(p.sender(t), t.arrives)
 	}
-	return c.upTo(t.sent, t.sent)
+	return p.causes.upTo(t.sent, t.sent)
 }
 
 // sender returns the event whose causes are those of a transfer's departure. The trace has only the

@@ -41,7 +41,8 @@ type change struct {
 	isMinor bool
 }
 
-// phase is a planned stage: first its messages arrive, then its frame appears, and then others leave.
+// phase is a planned stage: first its messages arrive, then its frame appears, and then others leave. It
+// becomes a Stage only if that frame differs from the one before.
 type phase struct {
 	// first and last are the events whose changes appear in its frame. There may be none.
 	first, last int
@@ -52,7 +53,8 @@ type phase struct {
 	arriving []*movement
 	batches  []*flow // repeated writes, which leave and arrive within the phase
 	leaving  []*movement
-	through  int // the last event at which something arrives
+	through  int    // the last event at which something arrives
+	expanded string // the part of the open controller that its frame expands
 }
 
 // isRoutine reports whether nothing happens in a phase except that time passes and writes repeat.
@@ -60,74 +62,74 @@ func (p *phase) isRoutine() bool {
 	return (p.waitedMS > 0 || len(p.batches) > 0) && len(p.leaving) == 0
 }
 
-// planner collects points, in order, into phases.
-type planner struct {
-	*causes
+// sequencer collects points, in order, into phases.
+type sequencer struct {
+	*planner
 	phases       []*phase
 	left         map[*movement]*phase // the phase after which each movement leaves
 	localChanges int
 }
 
-// plan returns the phases of a scene. The first covers whatever precedes the first point.
-func (c *causes) plan(points []point) []*phase {
+// sequence returns the phases of a scene. The first covers whatever precedes the first point.
+func (p *planner) sequence(points []point) []*phase {
 	slices.SortStableFunc(points, func(a, b point) int { return comparePositions(a.position, b.position) })
-	p := &planner{causes: c, left: map[*movement]*phase{}}
-	p.phases = []*phase{{first: c.from + 1, through: c.from, timeMS: c.timeAt(c.from)}}
+	s := &sequencer{planner: p, left: map[*movement]*phase{}}
+	s.phases = []*phase{{first: p.from + 1, through: p.from, timeMS: p.timeAt(p.from)}}
 	for _, next := range points {
-		p.add(next)
+		s.add(next)
 	}
-	p.wait(position{event: c.to, side: after})
-	p.current().last = c.to
-	return p.phases
+	s.wait(position{event: p.to, side: after})
+	s.current().last = p.to
+	return s.phases
 }
 
-func (p *planner) current() *phase { return p.phases[len(p.phases)-1] }
+func (s *sequencer) current() *phase { return s.phases[len(s.phases)-1] }
 
 // begin starts a phase at a position.
-func (p *planner) begin(start position) *phase {
-	previous := p.current()
+func (s *sequencer) begin(start position) *phase {
+	previous := s.current()
 	previous.last = max(previous.first-1, start.preceding())
-	p.phases = append(p.phases, &phase{first: previous.last + 1, through: p.from, timeMS: previous.timeMS})
-	return p.current()
+	s.phases = append(s.phases, &phase{first: previous.last + 1, through: s.from, timeMS: previous.timeMS})
+	return s.current()
 }
 
-func (p *planner) add(next point) {
-	if next.change.name != "" && p.localChanges == maxLocalChanges {
+func (s *sequencer) add(next point) {
+	if next.change.name != "" && s.localChanges == maxLocalChanges {
 		return
 	}
-	p.wait(next.position)
-	current, nowMS := p.current(), p.timeAt(next.event)
+	s.wait(next.position)
+	current, nowMS := s.current(), s.timeAt(next.event)
 	switch {
 	case next.leaving != nil:
 		from := current
-		if p.leavesEarlier(next.leaving) {
-			from = p.phases[len(p.phases)-2]
+		if s.leavesEarlier(next.leaving) {
+			from = s.phases[len(s.phases)-2]
 		}
-		from.leaving, p.left[next.leaving] = append(from.leaving, next.leaving), from
+		from.leaving, s.left[next.leaving] = append(from.leaving, next.leaving), from
 	case next.arriving != nil:
-		if !p.arrivesWith(next.arriving, current) {
-			current = p.begin(next.position)
+		if !s.arrivesWith(next.arriving, current) {
+			current = s.begin(next.position)
 		}
 		current.arriving = append(current.arriving, next.arriving)
 		current.through = max(current.through, next.arriving.through)
 	case next.repeat != nil:
 		if !current.isRoutine() {
-			current = p.begin(next.position)
+			current = s.begin(next.position)
 		}
-		current.batches = p.addToBatch(current.batches, next.repeat)
+		current.batches = s.addToBatch(current.batches, next.repeat)
 	case next.change.part != "" && current.change.part != "" && next.change.part != current.change.part &&
 		next.event > current.through,
-		!changesWith(next, nowMS, current) && (next.change.isCommand || !p.isBusy(nowMS)):
-		current = p.begin(next.position)
+		!changesWith(next, nowMS, current) && (next.change.isCommand || !s.isBusy(nowMS)):
+		current = s.begin(next.position)
 		current.change = next.change
-		p.localChanges++
+		s.localChanges++
 	}
 	current.timeMS = nowMS
 }
 
 // wait lets the time pass until a position, if that is long enough to point out.
-func (p *planner) wait(until position) {
-	current, untilMS := p.current(), p.timeAt(until.event)
+func (s *sequencer) wait(until position) {
+	current, untilMS := s.current(), s.timeAt(until.event)
 	waitedMS := untilMS - current.timeMS
 	switch {
 	case current.waitedMS > 0 && current.isRoutine():
@@ -136,9 +138,9 @@ func (p *planner) wait(until position) {
 	case !current.isRoutine():
 		// What follows without a noticeable delay still belongs to the phase before the wait.
 		settled := current.first - 1 + sort.Search(until.preceding()-current.first+1, func(i int) bool {
-			return p.timeAt(current.first+i)-current.timeMS > pauseMS/3
+			return s.timeAt(current.first+i)-current.timeMS > pauseMS/3
 		})
-		current = p.begin(position{event: settled, side: after})
+		current = s.begin(position{event: settled, side: after})
 	}
 	current.waitedMS += waitedMS
 	current.timeMS = untilMS
@@ -146,35 +148,35 @@ func (p *planner) wait(until position) {
 
 // leavesEarlier reports whether a movement can leave with the ones that arrive in the current phase,
 // because it is the same message to or from another process, and nothing in that phase has led to it.
-func (p *planner) leavesEarlier(m *movement) bool {
-	current := p.current()
+func (s *sequencer) leavesEarlier(m *movement) bool {
+	current := s.current()
 	if len(current.arriving) == 0 || len(current.leaving) > 0 {
 		return false
 	}
 	first := current.arriving[0]
-	return first.kind == m.kind && p.left[first] == p.phases[len(p.phases)-2] && m.origin < current.first
+	return first.kind == m.kind && s.left[first] == s.phases[len(s.phases)-2] && m.origin < current.first
 }
 
 // arrivesWith reports whether a movement can arrive at the same moment as those of a phase.
-func (p *planner) arrivesWith(m *movement, current *phase) bool {
-	if len(current.arriving) == 0 || p.left[m] == current {
+func (s *sequencer) arrivesWith(m *movement, current *phase) bool {
+	if len(current.arriving) == 0 || s.left[m] == current {
 		return false
 	}
 	first := current.arriving[0]
 	// In a race, the result of this arrival depends on an earlier one.
-	cause := p.latest[m.arrives.event]
+	cause := s.causes.latest[m.arrives.event]
 	if m.arrives.side == at && !m.isReply && cause != nil && cause.arrives >= first.arrives.event {
 		return false
 	}
 	// Something that has left in the meantime must not seem to wait for this arrival.
-	return len(current.leaving) == 0 || m.kind == first.kind && p.left[m] == p.left[first]
+	return len(current.leaving) == 0 || m.kind == first.kind && s.left[m] == s.left[first]
 }
 
 // isBusy reports whether the latest phases are a long run of local changes in one instant. More of them
 // would tell little, and would keep any message that is on its way waiting.
-func (p *planner) isBusy(nowMS int64) bool {
+func (s *sequencer) isBusy(nowMS int64) bool {
 	const maxRun = 3
-	return len(p.phases) > maxRun && !slices.ContainsFunc(p.phases[len(p.phases)-maxRun:], func(latest *phase) bool {
+	return len(s.phases) > maxRun && !slices.ContainsFunc(s.phases[len(s.phases)-maxRun:], func(latest *phase) bool {
 		return latest.change.name == "" || latest.change.isCommand || latest.timeMS != nowMS
 	})
 }
@@ -193,16 +195,16 @@ func changesWith(next point, nowMS int64, current *phase) bool {
 }
 
 // localChanges returns a point for each event that changes the picture without a message.
-func (s *scope) localChanges(withMinor bool) (points []point) {
+func (p *planner) localChanges(withMinor bool) (points []point) {
 	var compared []comparedFact
-	for _, name := range s.show.Panels {
+	for _, name := range p.show.Panels {
 		if fact, ok := parseComparison(name); ok {
 			compared = append(compared, fact)
 		}
 	}
-	for _, event := range s.trace.Events[s.from+1 : s.to+1] {
+	for _, event := range p.events() {
 		var c change
-		switch part, kind := s.partChange(event); {
+		switch part, kind := p.partChange(event); {
 		case part != "":
 			c = change{name: kind, part: part}
 		case isAction(event):
@@ -210,8 +212,8 @@ func (s *scope) localChanges(withMinor bool) (points []point) {
 		case events.Is[events.SessionExpired](event.Data), events.Is[events.SessionClosed](event.Data):
 			c.name = sessionEnd
 		default:
-			if c.name = panelChange(event, s.show); c.name == "" && withMinor {
-				c = change{name: s.minorChange(event, compared), isMinor: true}
+			if c.name = panelChange(event, p.show); c.name == "" && withMinor {
+				c = change{name: p.minorChange(event, compared), isMinor: true}
 			}
 		}
 		if c.name != "" {
@@ -236,24 +238,24 @@ var (
 
 // minorChange names the part of the picture that an event changes, or returns "". Such changes are
 // often the effects of messages that are not drawn, and of each other.
-func (s *scope) minorChange(event *trace.Event, compared []comparedFact) string {
-	if events.Is[events.LogTruncated](event.Data) && s.followed[event.Entity] {
+func (p *planner) minorChange(event *trace.Event, compared []comparedFact) string {
+	if events.Is[events.LogTruncated](event.Data) && p.followed[event.Entity] {
 		return "truncation"
 	}
 	for _, diff := range event.Diff {
 		switch path := diff.Path; {
-		case anyMzxid.Matches(path) && s.drawnZnode(anyMzxid.Keys(path)[0]) != "":
+		case anyMzxid.Matches(path) && p.drawnZnode(anyMzxid.Keys(path)[0]) != "":
 			return "znode"
-		case anyRole.Matches(path) && s.followed[anyRole.Keys(path)[1]]:
+		case anyRole.Matches(path) && p.followed[anyRole.Keys(path)[1]]:
 			return "role"
 		case anyActive.Matches(path):
 			return "controller"
-		case anyConfig.Matches(path) && len(s.show.Brokers) > 0:
+		case anyConfig.Matches(path) && len(p.show.Brokers) > 0:
 			return "config"
-		case anyLostRecords.Matches(path) && s.logged != "":
+		case anyLostRecords.Matches(path) && p.logged != "":
 			return "loss"
 		case anyWaitingSince.Matches(path) && diff.Before == nil &&
-			slices.Contains(s.producers, anyWaitingSince.Keys(path)[0]) && s.isStuck(event):
+			slices.Contains(p.producers, anyWaitingSince.Keys(path)[0]) && p.isStuck(event):
 			return "stuck record"
 		}
 	}
@@ -265,11 +267,11 @@ func (s *scope) minorChange(event *trace.Event, compared []comparedFact) string 
 
 // isStuck reports whether no record moves for a long time after an event. A wait has a frame only at its
 // end, so a producer would otherwise look healthy all through it.
-func (s *scope) isStuck(event *trace.Event) bool {
+func (p *planner) isStuck(event *trace.Event) bool {
 	const longWaitMS = 5000
-	next := s.to
-	if traffic := s.records.traffic[s.logged].between(event.Index, s.to); len(traffic) > 0 {
+	next := p.to
+	if traffic := p.records.traffic[p.logged].between(event.Index, p.to); len(traffic) > 0 {
 		next = traffic[0].Index
 	}
-	return s.timeAt(next)-event.TimeMS >= longWaitMS
+	return p.timeAt(next)-event.TimeMS >= longWaitMS
 }

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 var showEverything = Show{
@@ -92,6 +93,7 @@ func TestRandomScenesAreWellFormed(t *testing.T) {
 func TestRandomRepliesEndInOrder(t *testing.T) {
 	for seed := range uint64(4) {
 		b, latest := builderFor(t, randomTrace(t, seed), "en"), map[string]*transfer{} // by session and kind
+		end := b.stateAt(len(b.trace.Events) - 1)
 		for _, reply := range keep(b.transfers, func(t *transfer) bool { return t.from == zooKeeperProcess }) {
 			// The watch events of a write overtake its response.
 			session := b.trace.Events[reply.sent].IDs.Session + reply.kind
@@ -99,7 +101,7 @@ func TestRandomRepliesEndInOrder(t *testing.T) {
 				require.LessOrEqual(t, previous.arrives, reply.arrives, "seed %d, event %d", seed, reply.sent)
 			}
 			if reply.arrives == never {
-				require.True(t, b.isUp(reply.to) || reply.to == operatorProcess, "seed %d, event %d", seed, reply.sent)
+				require.True(t, view.IsUp(end, reply.to) || reply.to == operatorProcess, "seed %d, event %d", seed, reply.sent)
 			}
 			latest[session] = reply
 		}

@@ -1,13 +1,10 @@
 package diagram
 
-// This file draws the frames of a planned scene and decides how long everything takes. The site plays
-// the result as it is.
+// This file decides how long everything in a draft takes. The site plays the result as it is.
 
 import (
 	"reflect"
 	"slices"
-
-	"controllerscope/core/trace/remote"
 )
 
 // MaxDurationMS is the time that a scene should not exceed at normal speed.
@@ -31,10 +28,13 @@ const (
 // pace scales the durations, in percent.
 type pace int
 
-// The paces of a step, of which it gets the first at which it fits, and that of continuous playback.
-var stepPaces = []pace{100, 85, 70, 60}
+const (
+	hurriedPace pace = 60 // the fastest at which a step keeps all of its details
+	briskPace   pace = 50 // that of continuous playback
+)
 
-const briskPace pace = 50
+// paces lists those at which a step can play, from the slowest.
+var paces = []pace{100, 85, 70, hurriedPace, briskPace}
 
 func (p pace) scale(ms int) int { return ms * int(p) / 100 }
 func (p pace) trip(ms int) int  { return max(minTripMS, p.scale(ms)) }
@@ -46,142 +46,22 @@ const (
 	maxSilenceMS   = 2000 // on the screen
 )
 
-// draft is a scene whose order and frames are known, but not yet its times.
-type draft struct {
-	*scope
-	start  Frame
-	phases []*phase
-	frames []Frame    // by phase
-	ticks  [][]string // by phase, as in Stage.Ticks
-	flows  []*flow
-}
-
-// animate fills in a scene's frames and motion. A step that would take too long first speeds up a
-// little, and then shows less of what its author did not ask for.
-func (s *scope) animate(scene *Scene) {
-	transfers := s.selected()
-	causes := s.newCauses(transfers)
-	arrows := s.arrows(transfers, causes)
-	var d *draft
-	fits := func(p pace) bool { return d.schedule(scene, p) <= MaxDurationMS }
-	if s.isContinuous {
-		d = s.newDraft(causes, arrows, false)
-		d.schedule(scene, briskPace)
-	} else if d = s.newDraft(causes, arrows, true); !slices.ContainsFunc(stepPaces, fits) {
-		d = s.newDraft(causes, arrows, false)
-		_ = slices.ContainsFunc(stepPaces, fits) || fits(briskPace)
-	}
-	scene.Start = d.start
-	s.addMessages(scene, arrows)
-	for _, f := range d.flows {
-		f.Kept = !s.isContinuous && (f.Kind == "metadata" || f.Kind == "rejection")
-		scene.Flows = append(scene.Flows, f.Flow)
-	}
-	numberArrivals(scene, d.flows)
-	isAboutProducer := slices.ContainsFunc(s.show.Subjects, isProducerID)
-	for i, f := range scene.Flows {
-		if f.Number > 0 {
-			scene.Flows[i].Text, scene.Flows[i].Kept = s.flowText(f), f.Kept || isAboutProducer
+// fit schedules a step at the first pace at which it is not too long, or else at the fastest one allowed.
+func (d *draft) fit(fastest pace) (scene Scene) {
+	for _, pace := range paces {
+		if scene = d.schedule(pace); scene.DurationMS <= MaxDurationMS || pace == fastest {
+			break
 		}
 	}
+	return scene
 }
 
-func (s *scope) newDraft(causes *causes, arrows []*arrow, isDetailed bool) *draft {
-	d := &draft{scope: s}
-	var points []point
-	d.flows, points = s.journeys(isDetailed)
-	var movements []*movement
-	for _, a := range arrows {
-		if a.fetched > 0 && a.kind == "response" { // the arrow already stands for these records
-			d.flows = keep(d.flows, func(f *flow) bool { return f.Kind != "fetch" || f.To != processID(a.to) })
-		}
-		movements = append(movements, causes.arrowMovement(a))
-	}
-	for _, f := range d.flows {
-		movements = append(movements, &f.movement)
-	}
-	for _, m := range movements {
-		points = append(points, point{position: m.leaves, leaving: m})
-		if m.arrives.event <= s.to {
-			points = append(points, point{position: m.arrives, arriving: m})
-		}
-	}
-	d.phases = causes.plan(append(points, s.localChanges(isDetailed)...))
-	d.drawFrames()
-	return d
-}
-
-// drawFrames draws the state at the end of each phase, with a caption that says how much time has passed.
-func (d *draft) drawFrames() {
-	clear(d.opening)
-	clear(d.logs)
-	first, expanded := d.followWork(d.phases)
-	d.unarrived = map[*transfer]bool{}
-	for _, p := range d.phases {
-		d.markArrivals(p, false)
-	}
-	d.start = d.frame(d.from, d.timeAt(d.from)).expanding(first)
-	previous, elapsedMS := d.start, int64(0)
+// schedule returns a scene with the draft's frames and their times, and sets the times of its movements.
+func (d *draft) schedule(pace pace) Scene {
+	scene := Scene{Start: d.start.Frame}
+	previous, now := scene.Start, 0 // now is when the next thing can start
 	for i, p := range d.phases {
-		// The time that a real-time cluster has spent idle before a step is not part of the story.
-		isIdle := i == 1 && remote.IsLive(d.doc) && !d.start.hasCountdown()
-		if isIdle || d.isContinuous && p.waitedMS < minSilenceMS {
-			p.waitedMS = 0
-		}
-		if p.waitedMS > 0 && !d.isContinuous && !remote.IsLive(d.doc) { // the gaps too short to show add up
-			elapsedMS = max(elapsedMS, p.timeMS-p.waitedMS-d.timeAt(d.from))
-		}
-		d.ticks = append(d.ticks, d.ticksOf(previous, elapsedMS, p.waitedMS))
-		d.markArrivals(p, true)
-		if p.first <= p.last || p.waitedMS > 0 || d.isOpen() && len(p.arriving) > 0 {
-			previous = d.frame(p.last, max(p.timeMS, d.timeAt(p.last)))
-		}
-		previous = previous.expanding(expanded[i])
-		if elapsedMS += p.waitedMS; elapsedMS > 0 {
-			previous.Caption = d.timeCaption(elapsedMS)
-		}
-		p.batches = keep(p.batches, func(f *flow) bool { return f.records >= minBatch })
-		d.frames, d.flows = append(d.frames, previous), append(d.flows, p.batches...)
-	}
-}
-
-// markArrivals records whether a phase's messages have arrived. The events cannot tell, because a reply from
-// ZooKeeper has none of its own.
-func (d *draft) markArrivals(p *phase, haveArrived bool) {
-	for _, m := range p.arriving {
-		for _, t := range m.transfers {
-			d.unarrived[t] = !haveArrived
-		}
-	}
-}
-
-func (b *Builder) timeCaption(elapsedMS int64) string {
-	return b.format("caption.later", "time", b.text.Duration(max(elapsedMS, 1000)))
-}
-
-// ticksOf returns the captions for a wait, given the frame and the time that has elapsed before it.
-func (b *Builder) ticksOf(before Frame, elapsedMS, waitedMS int64) (ticks []string) {
-	const maxTicks = 20
-	if !before.hasCountdown() {
-		return nil
-	}
-	count := min(waitedMS/1000, maxTicks)
-	for i := range count {
-		ticks = append(ticks, b.timeCaption(elapsedMS+waitedMS*(i+1)/count))
-	}
-	return ticks
-}
-
-func (f Frame) hasCountdown() bool {
-	return slices.ContainsFunc(f.Nodes, func(node Node) bool { return node.Session != nil && node.Session.Seconds > 0 })
-}
-
-// schedule sets the times of a scene's stages and movements, and returns its duration.
-func (d *draft) schedule(scene *Scene, pace pace) int {
-	scene.Stages, scene.DurationMS = nil, 0
-	previous, now := d.start, 0 // now is when the next thing can start
-	for i, p := range d.phases {
-		frame := d.frames[i]
+		frame := d.frames[i].Frame
 		hasChanged := !reflect.DeepEqual(frame, previous)
 		stage := Stage{StartMS: now, AtMS: now + d.waitTime(p, previous, pace), First: p.first, Last: p.last}
 		if hasChanged && stage.AtMS == 0 && !p.change.isCommand && !d.isContinuous {
@@ -206,7 +86,7 @@ func (d *draft) schedule(scene *Scene, pace pace) int {
 				stage.MoveMS += pace.scale(expandMS)
 			}
 			now = max(now, stage.MoveMS+pace.scale(moveTime(previous, frame)))
-			stage.EndMS, stage.Ticks, stage.Frame, previous = now, d.ticks[i], frame, frame
+			stage.EndMS, stage.Ticks, stage.Frame, previous = now, d.frames[i].ticks, frame, frame
 			scene.Stages = append(scene.Stages, stage)
 		}
 		scene.DurationMS = max(scene.DurationMS, now)
@@ -215,7 +95,7 @@ func (d *draft) schedule(scene *Scene, pace pace) int {
 			scene.DurationMS = max(scene.DurationMS, m.Legs[0].EndMS)
 		}
 	}
-	return scene.DurationMS
+	return scene
 }
 
 // leave sends a movement as far as midway, which is where it stays unless it arrives in this scene.
@@ -323,35 +203,4 @@ func (m *Machine) movesSince(before *Machine) (moves []Transition) {
 		}
 	}
 	return moves
-}
-
-// numberArrivals numbers the messages that arrive, the flows that are kept, and those of the last journey if
-// that follows all messages.
-func numberArrivals(scene *Scene, flows []*flow) {
-	var numbered []*Motion
-	var times []int
-	arrivalMS := func(m *Motion) int { return m.Legs[len(m.Legs)-1].EndMS }
-	add := func(m *Motion, ms int) { numbered, times = append(numbered, m), append(times, ms) }
-	latestMS := 0
-	for i := range scene.Messages {
-		if m := &scene.Messages[i]; m.Outcome != "pending" {
-			add(&m.Motion, arrivalMS(&m.Motion))
-			latestMS = max(latestMS, arrivalMS(&m.Motion))
-		}
-	}
-	journey := 0
-	for _, f := range flows {
-		journey = max(journey, f.journey)
-	}
-	for i, f := range flows {
-		if m := &scene.Flows[i].Motion; f.Kept || f.journey == journey && journey > 0 && arrivalMS(m) >= latestMS {
-			add(m, arrivalMS(m))
-		}
-	}
-	order := slices.Compact(slices.Sorted(slices.Values(times)))
-	for i, m := range numbered {
-		if len(order) > 1 {
-			m.Number = slices.Index(order, times[i]) + 1
-		}
-	}
 }

@@ -1,6 +1,6 @@
 package diagram
 
-// This file resolves the patterns of a Show to the znodes and partitions of one scene.
+// This file resolves the patterns of a Show to the znodes, partitions and producers of one scene.
 
 import (
 	"path"
@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
@@ -24,35 +25,96 @@ const (
 	maxOpenPartitions = 2
 )
 
-// scope holds everything that is fixed for the frames of one scene.
-type scope struct {
-	*Builder
-	from, to int
+// selection is what one scene is about: its range of events, and the things that its frames show. It
+// never changes once it is made and holds no cluster state, so its methods give the same answer at
+// any point in the scene.
+type selection struct {
+	*index
+	wording
+	from, to int // the scene has the events after from, up to and including to
 	show     Show
-	// isContinuous reports whether the scene is a beat of continuous playback.
-	isContinuous bool
-	carried      map[int]map[string]bool // Show.InFlight, by transfer.queued
+	carried  map[int]map[string]bool // Show.InFlight, by transfer.queued
 
 	znodes     []znodeSlot
 	partitions []string        // all that Show.Partitions selects
 	drawn      []string        // those that are drawn individually
 	rows       []string        // those and the dimmed ones, in display order
 	followed   map[string]bool // those that the labels of requests are about
-	writes     []string
-	producers  []string // the steady ones that are drawn
-	logged     string   // the one of their partitions whose logs are drawn
-	topRow     string   // that of the oldest, so that the rows keep their order when another is logged
+	writes     []string        // the partitions whose availability is shown
+	producers  []string        // the steady ones that are drawn
+	logged     string          // the one of their partitions whose logs are drawn
+	topRow     string          // that of the oldest, so that the rows keep their order when another is logged
 
 	host         string   // the broker whose controller is open, or ""
 	parts        []string // those that the Show lists, which have contents
 	cacheTable   string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
 	cacheItems   []string // those that it lists
 	comparesRead bool     // whether the table has a row for what was just read
-
-	unarrived map[*transfer]bool     // the drawn transfers that arrive after the frame that is being drawn
-	opening   map[string]openingItem // the items of the first frame, by ID
-	logs      map[string]Log         // the latest frame's, by replica ID
 }
+
+// ending holds the facts about the state at the end of a scene that its selection depends on. They are
+// copied out because the Builder has only one state document, which it then moves to the start.
+type ending struct {
+	partitions     map[string]bool // those that exist
+	producers      []steadyProducer
+	soleController string              // the active controller, if no other broker claims to be one
+	pendingWork    map[string][]string // the fields of workInProgress that are not empty, by broker
+}
+
+// readEnding returns the ending of a scene whose last state is doc.
+func (x *index) readEnding(doc *trace.Document) ending {
+	end := ending{partitions: map[string]bool{}, producers: steadyProducers(doc), pendingWork: map[string][]string{}}
+	for _, partition := range x.allPartitions {
+		end.partitions[partition] = x.partitionExists(doc, partition)
+	}
+	if claimants := view.Controllers(doc); len(claimants) == 1 && view.RoleOf(doc, claimants[0]) == view.Active {
+		end.soleController = claimants[0]
+	}
+	for _, node := range x.nodes {
+		end.pendingWork[node] = pendingWork(doc, node)
+	}
+	return end
+}
+
+// resolve completes a selection that has only its range and its Show, given the states at both ends.
+func (s *selection) resolve(start *trace.Document, end ending) {
+	s.carried = groupKeys(s.show.InFlight)
+	present := keep(s.allPartitions, func(partition string) bool {
+		return end.partitions[partition] || s.partitionExists(start, partition)
+	})
+	s.partitions = matchPartitions(present, s.show.Partitions)
+	s.writes = matchPartitions(present, s.show.Writes)
+	s.drawn = s.partitions
+	if len(s.nodes) > maxBrokers || len(s.partitions) > maxPartitions {
+		s.drawn = namedOnly(s.partitions, s.show.Partitions, maxPartitions)
+	}
+	s.host = s.findHost(start, end)
+	s.selectProducers(end.producers)
+	s.rows = s.withDimmed(present)
+	if s.isOpen() {
+		s.parts = s.show.parts()
+		s.makeRoom()
+		s.cacheTable, s.cacheItems = s.cacheEntries(start, end)
+		s.comparesRead = s.justRead(s.to, nil) != nil
+	}
+	s.followed = map[string]bool{}
+	for _, partition := range s.focus() {
+		s.followed[partition] = true
+	}
+	for _, pattern := range s.show.Znodes {
+		for _, slot := range s.expand(pattern, start) {
+			if !slices.Contains(s.znodes, slot) {
+				s.znodes = append(s.znodes, slot)
+			}
+		}
+	}
+}
+
+// events returns the events of the scene.
+func (s *selection) events() []*trace.Event { return s.eventsUpTo(s.to) }
+
+// eventsUpTo returns the events of the scene up to and including the given one.
+func (s *selection) eventsUpTo(event int) []*trace.Event { return s.trace.Events[s.from+1 : event+1] }
 
 // znodeSlot is a znode, or a pattern with the number of its matches that are left out.
 type znodeSlot struct {
@@ -61,44 +123,8 @@ type znodeSlot struct {
 	isAll   bool // whether all of them are left out
 }
 
-func (b *Builder) newScope(from, to int, show Show) *scope {
-	to = max(-1, min(to, len(b.trace.Events)-1))
-	s := &scope{
-		Builder: b, from: max(-1, min(from, to)), to: to, show: show,
-		followed: map[string]bool{}, opening: map[string]openingItem{}, logs: map[string]Log{},
-	}
-	s.carried = groupKeys(show.InFlight)
-	present := s.presentPartitions()
-	s.partitions = matchPartitions(present, show.Partitions)
-	s.writes = matchPartitions(present, show.Writes)
-	s.drawn = s.partitions
-	if len(s.nodes) > maxBrokers || len(s.partitions) > maxPartitions {
-		s.drawn = namedOnly(s.partitions, show.Partitions, maxPartitions)
-	}
-	s.host = s.findHost()
-	s.findProducers()
-	s.rows = s.withDimmed(present)
-	if s.isOpen() {
-		s.parts = show.parts()
-		s.makeRoom()
-		s.cacheTable, s.cacheItems = s.cacheEntries()
-		s.comparesRead = s.readsList()
-	}
-	for _, partition := range s.focus() {
-		s.followed[partition] = true
-	}
-	for _, pattern := range show.Znodes {
-		for _, slot := range s.expand(pattern) {
-			if !slices.Contains(s.znodes, slot) {
-				s.znodes = append(s.znodes, slot)
-			}
-		}
-	}
-	return s
-}
-
 // makeRoom drops the details that do not fit below an open controller.
-func (s *scope) makeRoom() {
+func (s *selection) makeRoom() {
 	limit := pick(len(s.nodes) > maxOpenBrokers, 1, maxOpenPartitions)
 	if s.drawn = s.partitions; len(s.drawn) > limit {
 		s.drawn = namedOnly(s.partitions, s.show.Partitions, limit)
@@ -108,7 +134,7 @@ func (s *scope) makeRoom() {
 }
 
 // withDimmed returns the drawn partitions and, if there are few, those that earlier steps have shown.
-func (s *scope) withDimmed(present []string) []string {
+func (s *selection) withDimmed(present []string) []string {
 	rows := matchPartitions(present, slices.Concat(s.drawn, s.show.Earlier))
 	if len(rows) > maxWithDimmed || len(s.nodes) > maxBrokers || len(s.drawn) < len(s.partitions) {
 		rows = s.drawn
@@ -120,30 +146,16 @@ func (s *scope) withDimmed(present []string) []string {
 }
 
 // focus returns the partitions that are drawn individually or, if there are none, counted.
-func (s *scope) focus() []string {
+func (s *selection) focus() []string {
 	if len(s.drawn) > 0 {
 		return s.drawn
 	}
 	return s.partitions
 }
 
-// presentPartitions returns the partitions that exist in the scene. It leaves the cursor at the
-// start of the scene.
-func (s *scope) presentPartitions() []string {
-	present := map[string]bool{}
-	for _, event := range []int{s.to, s.from} {
-		s.cursor.Seek(event)
-		for _, partition := range s.allPartitions {
-			present[partition] = present[partition] || s.partitionExists(partition)
-		}
-	}
-	return keep(s.allPartitions, func(partition string) bool { return present[partition] })
-}
-
-func (s *scope) partitionExists(partition string) bool {
-	return state.Znodes.Has(s.doc, view.StateZnode(partition)) || slices.ContainsFunc(s.nodes, func(node string) bool {
-		return state.Broker(node).Logs().Has(s.doc, partition) ||
-			state.Context(node).Assignments().Has(s.doc, partition)
+func (x *index) partitionExists(doc *trace.Document, partition string) bool {
+	return state.Znodes.Has(doc, view.StateZnode(partition)) || slices.ContainsFunc(x.nodes, func(node string) bool {
+		return state.Broker(node).Logs().Has(doc, partition) || state.Context(node).Assignments().Has(doc, partition)
 	})
 }
 
@@ -165,8 +177,8 @@ func namedOnly(partitions, patterns []string, limit int) []string {
 }
 
 // expand returns the znodes that match a pattern at some point in the scene. If there are too many,
-// it prefers those that change. The cursor must be at the start of the scene.
-func (s *scope) expand(pattern string) []znodeSlot {
+// it prefers those that change.
+func (s *selection) expand(pattern string, start *trace.Document) []znodeSlot {
 	if !strings.Contains(pattern, "*") {
 		return []znodeSlot{{path: pattern}}
 	}
@@ -176,7 +188,7 @@ func (s *scope) expand(pattern string) []znodeSlot {
 		case !matchPath(pattern, znode):
 		case s.znodeWrites[znode].latest(s.to).Index > s.from:
 			changed = append(changed, znode)
-		case state.Znodes.Has(s.doc, znode):
+		case state.Znodes.Has(start, znode):
 			unchanged = append(unchanged, znode)
 		}
 	}
@@ -196,21 +208,25 @@ func (s *scope) expand(pattern string) []znodeSlot {
 	return append(slots, rest...)
 }
 
+// drawnZnode returns a znode if the scene draws it, or else its parent if that is drawn, or else "".
+func (s *selection) drawnZnode(znode string) string {
+	for _, slot := range s.znodes {
+		if slot.isAll && matchPath(slot.path, znode) {
+			return slot.path
+		}
+	}
+	for _, candidate := range []string{znode, path.Dir(znode)} {
+		if slices.Contains(s.znodes, znodeSlot{path: candidate}) {
+			return candidate
+		}
+	}
+	return ""
+}
+
 func matchPath(pattern, znode string) bool {
 	matched, _ := path.Match(pattern, znode) // a malformed pattern matches only itself
 	return matched || pattern == znode
 }
 
-func (s *scope) hides(name string) bool     { return slices.Contains(s.show.Hide, name) }
-func (s *scope) hasDetail(name string) bool { return slices.Contains(s.show.Details, name) }
-
-// keep returns the elements that satisfy wanted.
-func keep[T any](elements []T, wanted func(T) bool) []T {
-	var kept []T
-	for _, element := range elements {
-		if wanted(element) {
-			kept = append(kept, element)
-		}
-	}
-	return kept
-}
+func (s *selection) hides(name string) bool     { return slices.Contains(s.show.Hide, name) }
+func (s *selection) hasDetail(name string) bool { return slices.Contains(s.show.Details, name) }

@@ -69,7 +69,7 @@ func (t *transfer) isAcknowledgment() bool {
 }
 
 // candidates returns the transfers that are under way during the scene, in order of arrival.
-func (s *scope) candidates() []*transfer {
+func (s *selection) candidates() []*transfer {
 	transfers := keep(s.transfers, func(t *transfer) bool {
 		// One that was on its way may have arrived among the events that are skipped between two steps.
 		isUnderWay := t.queued <= s.to && t.arrives > s.from || s.isCarried(t)
@@ -81,8 +81,8 @@ func (s *scope) candidates() []*transfer {
 	return transfers
 }
 
-// selected returns the transfers to draw, in order of arrival.
-func (s *scope) selected() []*transfer {
+// selectTransfers returns the transfers to draw, in order of arrival.
+func (s *selection) selectTransfers() []*transfer {
 	candidates, wanted := s.candidates(), map[*transfer]bool{}
 	if s.from < s.to {
 		for _, t := range s.wanted(candidates) {
@@ -93,12 +93,12 @@ func (s *scope) selected() []*transfer {
 }
 
 // isCarried reports whether the previous scene has left a transfer on its way.
-func (s *scope) isCarried(t *transfer) bool {
+func (s *selection) isCarried(t *transfer) bool {
 	return s.carried[t.queued] != nil && s.carried[t.queued][t.key()]
 }
 
 // wanted returns the transfers that Show.Messages selects.
-func (s *scope) wanted(candidates []*transfer) []*transfer {
+func (s *selection) wanted(candidates []*transfer) []*transfer {
 	if s.show.Messages == nil {
 		return s.withoutRepeatedReads(s.withoutRoutine(keep(candidates, s.isMain)))
 	}
@@ -130,7 +130,7 @@ func (s *scope) wanted(candidates []*transfer) []*transfer {
 
 // withoutFollowUps drops the requests, other than writes, that are merely next in line behind one
 // of the same kind that the scene delivers.
-func (s *scope) withoutFollowUps(transfers []*transfer) []*transfer {
+func (s *selection) withoutFollowUps(transfers []*transfer) []*transfer {
 	type route struct{ verb, from, to string }
 	delivered := map[route]bool{}
 	return keep(transfers, func(t *transfer) bool {
@@ -147,7 +147,7 @@ func (s *scope) withoutFollowUps(transfers []*transfer) []*transfer {
 }
 
 // isMain reports whether a transfer belongs in a scene that does not list its messages.
-func (s *scope) isMain(t *transfer) bool {
+func (s *selection) isMain(t *transfer) bool {
 	// A read or a response that has only just left is better shown by the next scene.
 	if s.outcome(t) == "pending" && !s.isHeldUp(t) && (t.verb == "read" || t.kind == "response") {
 		return false
@@ -168,7 +168,7 @@ func (s *scope) isMain(t *transfer) bool {
 	return t.kind == "request" || t.verb == request.ControlledShutdownAPI
 }
 
-func (s *scope) isMainZooKeeper(t *transfer) bool {
+func (s *selection) isMainZooKeeper(t *transfer) bool {
 	switch {
 	case !isBrokerID(t.client()), t.failure == epochCheckFailed:
 		return true
@@ -202,12 +202,12 @@ func (c *zooKeeperCall) concerns(pattern string) bool {
 }
 
 // showsMetadata reports whether the scene shows something that UpdateMetadata changes.
-func (s *scope) showsMetadata() bool {
+func (s *selection) showsMetadata() bool {
 	return slices.Contains(s.show.Brokers, "metadata") || slices.Contains(s.show.Brokers, "controller-epoch")
 }
 
 // withoutRoutine drops the messages that merely accompany a more important one.
-func (s *scope) withoutRoutine(transfers []*transfer) []*transfer {
+func (s *selection) withoutRoutine(transfers []*transfer) []*transfer {
 	type call struct{ client, operation, znode string }
 	calls, writers, changesRoles := map[call]bool{}, map[string]bool{}, false
 	for _, t := range transfers {
@@ -235,7 +235,7 @@ func (s *scope) withoutRoutine(transfers []*transfer) []*transfer {
 }
 
 // withoutRepeatedReads drops the reads that tell a broker nothing new.
-func (s *scope) withoutRepeatedReads(transfers []*transfer) []*transfer {
+func (s *selection) withoutRepeatedReads(transfers []*transfer) []*transfer {
 	type read struct{ from, to, znode, result string }
 	seen := map[read]bool{}
 	return keep(transfers, func(t *transfer) bool {
@@ -250,7 +250,7 @@ func (s *scope) withoutRepeatedReads(transfers []*transfer) []*transfer {
 }
 
 // followedEntries returns a request's records for the partitions that the scene is about.
-func (s *scope) followedEntries(t *transfer) []entry {
+func (s *selection) followedEntries(t *transfer) []entry {
 	return keep(t.entries(), func(e entry) bool { return s.followed[e.Partition] && !t.ignored[e.Partition] })
 }
 
@@ -259,12 +259,12 @@ func (s *scope) followedEntries(t *transfer) []entry {
 const maxLatencyMS = 2
 
 // isHeldUp reports whether a transfer takes longer than the ordinary network would explain.
-func (s *scope) isHeldUp(t *transfer) bool {
+func (s *selection) isHeldUp(t *transfer) bool {
 	return t.arrives == never || s.timeAt(t.arrives)-s.timeAt(t.sent) > maxLatencyMS
 }
 
 // outcome returns the Message.Outcome of a transfer.
-func (s *scope) outcome(t *transfer) string {
+func (s *selection) outcome(t *transfer) string {
 	rejection := t.kind == "response" && t.failure != ""
 	switch {
 	case t.arrives > s.to && (!rejection || t.lost || s.isHeldUp(t) || s.isCarried(t)):

@@ -30,7 +30,7 @@ var childNouns = map[string]string{
 	zkdata.LogDirEventNotificationPath: "notifications",
 }
 
-func (b *Builder) childrenSummary(znode string, children []string) []valuePart {
+func (w wording) childrenSummary(znode string, children []string) []valuePart {
 	noun := cmp.Or(childNouns[znode], "children")
 	names := slices.SortedFunc(slices.Values(children), compareNumbered)
 	if noun == "notifications" {
@@ -38,11 +38,11 @@ func (b *Builder) childrenSummary(znode string, children []string) []valuePart {
 			names[i] = sequenceNumber(name)
 		}
 	}
-	return []valuePart{{noun, b.list(names)}}
+	return []valuePart{{noun, w.list(names)}}
 }
 
 // znodeSummary is like dataSummary, but describes a broker by its address if the scene asks for it.
-func (s *scope) znodeSummary(znode string, value znodeValue) []valuePart {
+func (s *selection) znodeSummary(znode string, value znodeValue) []valuePart {
 	if s.hasDetail("addresses") && path.Dir(znode) == zkdata.BrokerIDsPath {
 		if info, err := zkdata.DecodeBroker(0, []byte(value.data)); err == nil && len(info.Endpoints) > 0 {
 			first := info.Endpoints[0]
@@ -52,19 +52,19 @@ func (s *scope) znodeSummary(znode string, value znodeValue) []valuePart {
 	return s.dataSummary(znode, value)
 }
 
-func (b *Builder) dataSummary(znode string, value znodeValue) []valuePart {
+func (w wording) dataSummary(znode string, value znodeValue) []valuePart {
 	switch {
 	case value.czxid == remote.UnknownZxid && value.data == "" && path.Dir(znode) != zkdata.DeleteTopicsPath:
-		return literal(b.format("response.exists"))
+		return phrase("response.exists")
 	case path.Dir(znode) == zkdata.BrokerIDsPath:
 		return []valuePart{{"brokerEpoch", value.czxid}}
 	case path.Dir(znode) == zkdata.DeleteTopicsPath:
-		return literal(b.format("znode.deletion"))
+		return phrase("znode.deletion")
 	case value.data == "":
-		return literal(b.format("znode.empty"))
+		return phrase("znode.empty")
 	}
-	if parts, ok := b.decode(znode, []byte(value.data)); ok {
-		return b.limitParts(parts, maxSummaryParts)
+	if parts, ok := w.decode(znode, []byte(value.data)); ok {
+		return w.limitParts(parts, maxSummaryParts)
 	}
 	mayBeSecret := strings.HasPrefix(znode, zkdata.ConfigPath+"/") || strings.HasPrefix(znode, "/delegation_token/")
 	if mayBeSecret || len(value.data) > maxRawLength {
@@ -74,7 +74,7 @@ func (b *Builder) dataSummary(znode string, value znodeValue) []valuePart {
 }
 
 // decode summarizes the data of a Kafka znode. It fails for malformed data and for other znodes.
-func (b *Builder) decode(znode string, data []byte) (parts []valuePart, ok bool) {
+func (w wording) decode(znode string, data []byte) (parts []valuePart, ok bool) {
 	switch parent := path.Dir(znode); {
 	case znode == zkdata.ControllerPath:
 		id, ok, err := zkdata.DecodeController(data)
@@ -82,21 +82,21 @@ func (b *Builder) decode(znode string, data []byte) (parts []valuePart, ok bool)
 	case statePartition(znode) != "":
 		state, ok := decodeState(data)
 		return []valuePart{
-			{"leader", b.brokerOrNone(state.Leader)},
-			{"isr", b.brokerList(state.ISR)},
+			{"leader", w.brokerOrNone(state.Leader)},
+			{"isr", w.brokerList(state.ISR)},
 			{"leaderEpoch", plain(state.LeaderEpoch)},
 		}, ok
 	case parent == zkdata.TopicsPath:
-		return b.topicSummary(path.Base(znode), data)
+		return w.topicSummary(path.Base(znode), data)
 	case znode == zkdata.ReassignPartitionsPath:
 		entries, err := zkdata.DecodePartitionReassignment(data)
 		for _, entry := range entries {
-			parts = append(parts, b.placement(entry.String(), entry.Replicas))
+			parts = append(parts, w.placement(entry.String(), entry.Replicas))
 		}
 		return parts, err == nil
 	case znode == zkdata.PreferredReplicaElectionPath, parent == zkdata.IsrChangeNotificationPath:
 		partitions, err := zkdata.DecodePreferredReplicaElection(data) // both have the same format
-		return literal(b.list(plainAll(partitions))), err == nil
+		return literal(w.list(plainAll(partitions))), err == nil
 	case parent == zkdata.LogDirEventNotificationPath:
 		return jsonSummary(data, "broker", "logDirFailure")
 	case parent == zkdata.ConfigChangesPath:
@@ -108,7 +108,7 @@ func (b *Builder) decode(znode string, data []byte) (parts []valuePart, ok bool)
 	case znode == zkdata.FeaturePath:
 		return jsonSummary(data, "status", "featureStatus")
 	case strings.HasPrefix(znode, zkdata.ConfigPath+"/"):
-		return b.configSummary(znode, data)
+		return w.configSummary(znode, data)
 	}
 	return nil, false
 }
@@ -125,7 +125,7 @@ func jsonSummary(data []byte, field, key string) ([]valuePart, bool) {
 	return []valuePart{{key, plain(object[field])}}, err == nil && object[field] != nil
 }
 
-func (b *Builder) topicSummary(topic string, data []byte) (parts []valuePart, ok bool) {
+func (w wording) topicSummary(topic string, data []byte) (parts []valuePart, ok bool) {
 	decoded, err := zkdata.DecodeTopic(topic, data)
 	if len(decoded.Partitions) > maxSummaryParts {
 		return []valuePart{{"partitions", plain(len(decoded.Partitions))}}, err == nil
@@ -133,35 +133,35 @@ func (b *Builder) topicSummary(topic string, data []byte) (parts []valuePart, ok
 	for _, number := range slices.Sorted(maps.Keys(decoded.Partitions)) {
 		a := decoded.Partitions[number]
 		if len(decoded.Partitions) == 1 {
-			return b.assignmentSummary(a.Replicas, a.Adding, a.Removing), err == nil
+			return w.assignmentSummary(a.Replicas, a.Adding, a.Removing), err == nil
 		}
-		parts = append(parts, b.placement(topic+"-"+plain(number), a.Replicas))
+		parts = append(parts, w.placement(topic+"-"+plain(number), a.Replicas))
 	}
 	return parts, err == nil
 }
 
-func (b *Builder) placement(partition string, replicas []kafka.BrokerID) valuePart {
-	return valuePart{value: b.format("znode.placement", "name", partition, "list", b.brokerList(replicas))}
+func (w wording) placement(partition string, replicas []kafka.BrokerID) valuePart {
+	return valuePart{value: w.format("znode.placement", "name", partition, "list", w.brokerList(replicas))}
 }
 
-func (b *Builder) assignmentSummary(replicas, adding, removing []kafka.BrokerID) []valuePart {
-	parts := []valuePart{{"replicas", b.brokerList(replicas)}}
+func (w wording) assignmentSummary(replicas, adding, removing []kafka.BrokerID) []valuePart {
+	parts := []valuePart{{"replicas", w.brokerList(replicas)}}
 	if len(adding) > 0 {
-		parts = append(parts, valuePart{"adding", b.brokerList(adding)})
+		parts = append(parts, valuePart{"adding", w.brokerList(adding)})
 	}
 	if len(removing) > 0 {
-		parts = append(parts, valuePart{"removing", b.brokerList(removing)})
+		parts = append(parts, valuePart{"removing", w.brokerList(removing)})
 	}
 	return parts
 }
 
-func (b *Builder) configSummary(znode string, data []byte) (parts []valuePart, ok bool) {
+func (w wording) configSummary(znode string, data []byte) (parts []valuePart, ok bool) {
 	config, err := zkdata.DecodeConfig(znode, data)
 	if len(config) == 0 {
-		return literal(b.format("znode.noOverrides")), err == nil
+		return phrase("znode.noOverrides"), err == nil
 	}
 	for _, key := range slices.Sorted(maps.Keys(config)) {
-		parts = append(parts, valuePart{value: key + "=" + configValue(b.text, key, config[key])})
+		parts = append(parts, valuePart{value: key + "=" + configValue(w.text, key, config[key])})
 	}
 	return parts, err == nil
 }

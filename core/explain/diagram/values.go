@@ -1,6 +1,6 @@
 package diagram
 
-// This file formats the values of a trace.
+// This file turns the values of a trace into text.
 
 import (
 	"cmp"
@@ -17,6 +17,21 @@ import (
 
 // separator joins the parts of a value or caption.
 const separator = " · "
+
+// wording formats the text of scenes in one language.
+type wording struct{ text *locale.Catalog }
+
+// format fills in a template of the scene catalog.
+func (w wording) format(key string, args ...any) string { return w.text.Format("scene."+key, args...) }
+
+// has reports whether the scene catalog has a template.
+func (w wording) has(key string) bool { return w.text.Has("scene." + key) }
+
+// title returns the display name for the ID of a message's sender or receiver.
+func (w wording) title(id string) string {
+	kind, name, _ := strings.Cut(id, ":")
+	return w.format("title."+kind, "name", name)
+}
 
 // plain formats a scalar. Zxids become decimal, as broker epochs are in Kafka's logs.
 func plain(value any) string {
@@ -38,7 +53,7 @@ func plainAll[T any](values []T) []string {
 	return texts
 }
 
-func (b *Builder) list(names []string) string { return shortList(b.text, names) }
+func (w wording) list(names []string) string { return shortList(w.text, names) }
 
 // shortList joins names with commas, replacing the end of a long list with a count.
 func shortList(text *locale.Catalog, names []string) string {
@@ -72,14 +87,14 @@ func configValue(text *locale.Catalog, key, value string) string {
 }
 
 // brokerList is like list for broker IDs.
-func (b *Builder) brokerList(ids []kafka.BrokerID) string { return b.list(plainAll(ids)) }
+func (w wording) brokerList(ids []kafka.BrokerID) string { return w.list(plainAll(ids)) }
 
 // brokerOrNone formats a broker ID, which is negative if there is no such broker.
-func (b *Builder) brokerOrNone(id kafka.BrokerID) string {
+func (w wording) brokerOrNone(id kafka.BrokerID) string {
 	if id >= 0 {
 		return id.String()
 	}
-	return b.text.Format("value.none")
+	return w.text.Format("value.none")
 }
 
 // isBrokerID reports whether a process name is a broker's. Other names start with a letter.
@@ -99,4 +114,23 @@ func statePartition(znode string) string {
 		return topic + "-" + number
 	}
 	return ""
+}
+
+// keep returns the elements that satisfy wanted.
+func keep[T any](elements []T, wanted func(T) bool) []T {
+	var kept []T
+	for _, element := range elements {
+		if wanted(element) {
+			kept = append(kept, element)
+		}
+	}
+	return kept
+}
+
+// pick returns the value for a special case if it applies, and otherwise the general one.
+func pick[T any](applies bool, special, general T) T {
+	if applies {
+		return special
+	}
+	return general
 }

@@ -1,28 +1,28 @@
 package diagram
 
+// This file draws the open controller's two state machines, whose states and edges come from machine.go.
+// Each selected partition or replica is a token in the state that the controller's cache has for it. A move
+// is an event that changes such a state. The scene's moves so far are drawn as transitions, with a reason.
+
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
-	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
-// This file fills the state machines with tokens, and with the scene's transitions and their causes.
-
 // hasToken reports whether the machines show a partition and its replicas.
-func (s *scope) hasToken(partition string) bool {
+func (s *selection) hasToken(partition string) bool {
 	_, found := slices.BinarySearchFunc(s.partitions, partition, compareNumbered)
 	return found
 }
 
 // partitionMove returns the state that an event puts a shown partition in, or "".
-func (s *scope) partitionMove(event *trace.Event) string {
+func (s *selection) partitionMove(event *trace.Event) string {
 	if e, ok := event.Data.(events.PartitionStateChanged); ok && s.hasToken(event.Entity) {
 		return e.To.String()
 	}
@@ -30,7 +30,7 @@ func (s *scope) partitionMove(event *trace.Event) string {
 }
 
 // replicaMove is like partitionMove for a replica.
-func (s *scope) replicaMove(event *trace.Event) string {
+func (s *selection) replicaMove(event *trace.Event) string {
 	partition, _ := kafka.SplitReplica(event.Entity)
 	if e, ok := event.Data.(events.ReplicaStateChanged); ok && s.hasToken(partition) {
 		return e.To.String()
@@ -38,25 +38,18 @@ func (s *scope) replicaMove(event *trace.Event) string {
 	return ""
 }
 
-func (s *scope) partitionChange(event *trace.Event) string {
+func (s *selection) partitionChange(event *trace.Event) string {
 	if s.isElection(event) || events.Is[events.PartitionStatesInitialized](event.Data) {
 		return event.Name()
 	}
 	return s.partitionMove(event)
 }
 
-func (s *scope) replicaChange(event *trace.Event) string {
+func (s *selection) replicaChange(event *trace.Event) string {
 	return pick(events.Is[events.ReplicaStatesInitialized](event.Data), event.Name(), s.replicaMove(event))
 }
 
-func brokerPanelChange(event *trace.Event) string {
-	if broker, _, to := brokerStateChange(event); broker != "" {
-		return to.String()
-	}
-	return ""
-}
-
-func (s *scope) partitionTokens() (tokens []Token) {
+func (s *snapshot) partitionTokens() (tokens []Token) {
 	for _, partition := range s.partitions {
 		current := cachedState(s, state.Context(s.host).PartitionStates(), partition, kafka.NonExistentPartition)
 		tokens = append(tokens, Token{ID: partition, Label: partition, State: current})
@@ -64,27 +57,27 @@ func (s *scope) partitionTokens() (tokens []Token) {
 	return tokens
 }
 
-func (s *scope) fillPartitions(part *Part) {
-	part.Machine, part.Table = NewPartitionMachine(s.text), s.election()
+func (s *snapshot) fillPartitions(part *Part) {
+	part.Machine, part.Table = NewPartitionMachine(s.text), s.past.election
 	part.Machine.Tokens = s.partitionTokens()
 	s.addTransitions(part.Machine, s.partitionMove, func(partition string) string { return partition })
 	s.unlistStillTokens(part.Machine, s.partitionMove)
 }
 
 // replicaTokenID shortens the name of a replica to its broker, if only one partition is shown.
-func (s *scope) replicaTokenID(replica string) string {
+func (s *selection) replicaTokenID(replica string) string {
 	_, broker := kafka.SplitReplica(replica)
 	return pick(len(s.partitions) == 1, broker, replica)
 }
 
 // replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted. They
 // have no labels yet, because a large cluster needs few of those.
-func (s *scope) replicaTokens() (tokens []Token) {
+func (s *snapshot) replicaTokens() (tokens []Token) {
 	cache := state.Context(s.host)
 	states := cache.ReplicaStates()
 	// A reassignment drops a replica from the cached assignment before it stops it.
 	replicas := states.Names(s.doc)
-	for _, event := range s.sceneEvents() {
+	for _, event := range s.eventsSoFar() {
 		if s.replicaMove(event) != "" {
 			replicas = append(replicas, event.Entity)
 		}
@@ -106,7 +99,7 @@ func (s *scope) replicaTokens() (tokens []Token) {
 	return tokens
 }
 
-func (s *scope) replicaLabel(tokenID string) string {
+func (s *selection) replicaLabel(tokenID string) string {
 	if len(s.partitions) == 1 {
 		return s.text.Format("panel.broker.token", "broker", tokenID)
 	}
@@ -114,7 +107,7 @@ func (s *scope) replicaLabel(tokenID string) string {
 	return s.text.Format("panel.replica.token", "partition", partition, "broker", broker)
 }
 
-func (s *scope) fillReplicas(part *Part) {
+func (s *snapshot) fillReplicas(part *Part) {
 	m := NewReplicaMachine(s.text)
 	if m.Tokens = s.replicaTokens(); len(s.partitions) == 1 {
 		m.Title = s.text.Format("part.replicasOf", "name", s.partitions[0])
@@ -136,12 +129,12 @@ func (s *scope) fillReplicas(part *Part) {
 const maxListedTokens = 12
 
 // unlistStillTokens replaces the tokens that do not move in the scene with their number, if m has many.
-func (s *scope) unlistStillTokens(m *Machine, move func(*trace.Event) string) {
+func (s *selection) unlistStillTokens(m *Machine, move func(*trace.Event) string) {
 	if len(m.Tokens) <= maxListedTokens || len(s.partitions) == 1 {
 		return
 	}
 	moves, still := map[string]bool{}, map[string]int{}
-	for _, event := range s.trace.Events[s.from+1 : s.to+1] {
+	for _, event := range s.events() {
 		if move(event) != "" {
 			moves[event.Entity] = true
 		}
@@ -162,17 +155,17 @@ func isRareReplicaState(id string) bool {
 	return id != "" && id != kafka.OnlineReplica.String() && id != kafka.OfflineReplica.String()
 }
 
-func (s *scope) partitionSummary() string {
+func (s *snapshot) partitionSummary() string {
 	label := func(partition string) string { return partition }
 	return s.tokenSummary("partition", s.partitionTokens(), label, kafka.OnlinePartition, kafka.NonExistentPartition)
 }
 
-func (s *scope) replicaSummary() string {
+func (s *snapshot) replicaSummary() string {
 	return s.tokenSummary("replica", s.replicaTokens(), s.replicaLabel, kafka.OnlineReplica, kafka.NonExistentReplica)
 }
 
 // tokenSummary describes the tokens that are in the same state as the first that exists and is not online.
-func (s *scope) tokenSummary(
+func (s *selection) tokenSummary(
 	kind string, tokens []Token, label func(id string) string, online, nonExistent fmt.Stringer,
 ) string {
 	tokens = keep(tokens, func(t Token) bool { return t.State != "" && t.State != nonExistent.String() })
@@ -190,11 +183,11 @@ func (s *scope) tokenSummary(
 
 // cachedState returns a state from the controller cache, where no entry means the initial state.
 // States live only in that cache, so there are none until a new controller has derived them.
-func cachedState[S fmt.Stringer](s *scope, states state.Map[state.Leaf[S]], name string, initial S) string {
+func cachedState[S fmt.Stringer](s *snapshot, states state.Map[state.Leaf[S]], name string, initial S) string {
 	if current, ok := states.At(name).Lookup(s.doc); ok {
 		return current.String()
 	}
-	taken := s.processingAt(s.host, s.cursor.Index())
+	taken := s.processingAt(s.host, s.event)
 	isFailingOver := taken != nil && transitionTriggers[taken.Entity] == "failover"
 	if !states.Exists(s.doc) && (isFailingOver || !view.ClaimsControl(s.doc, s.host)) {
 		return ""
@@ -203,13 +196,11 @@ func cachedState[S fmt.Stringer](s *scope, states state.Map[state.Leaf[S]], name
 }
 
 // addTransitions adds the scene's transitions of one of the controller's state machines to m.
-func (s *scope) addTransitions(m *Machine, move func(*trace.Event) string, tokenID func(entity string) string) {
-	defer s.cursor.Seek(s.cursor.Index())
-	for _, event := range s.sceneEvents() {
+func (s *snapshot) addTransitions(m *Machine, move func(*trace.Event) string, tokenID func(entity string) string) {
+	for _, event := range s.eventsSoFar() {
 		if event.Process() == s.host && move(event) != "" {
-			s.cursor.Seek(event.Index)
 			from, to := events.Transition(event.Data)
-			m.addTransition(tokenID(event.Entity), from, to, s.cause(event, from, to))
+			m.addTransition(tokenID(event.Entity), from, to, s.past.reasons[event.Index])
 		}
 	}
 }
@@ -231,9 +222,18 @@ var transitionTriggers = map[string]string{
 	"AlterIsrReceived":               "reassignment",
 }
 
-// cause explains the transition at the cursor. It takes the first reason that the catalog has for the new state.
-func (s *scope) cause(move *trace.Event, from, to string) string {
-	cache := state.Context(s.host)
+// isShownMove reports whether an event moves a token in a machine that has contents.
+func (s *selection) isShownMove(event *trace.Event) bool {
+	return event.Process() == s.host &&
+		(slices.Contains(s.parts, PartitionStates) && s.partitionMove(event) != "" ||
+			slices.Contains(s.parts, ReplicaStates) && s.replicaMove(event) != "")
+}
+
+// reasonForMove explains the transition that the snapshot's own event reports. It takes the first reason
+// that the catalog has for the new state.
+func (s *snapshot) reasonForMove() string {
+	move, cache := s.trace.Events[s.event], state.Context(s.host)
+	from, to := events.Transition(move.Data)
 	partition, broker := kafka.SplitReplica(move.Entity)
 	topic, _ := kafka.SplitPartition(partition)
 	isUnassigned := broker != "" && !slices.Contains(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), broker)
@@ -259,41 +259,8 @@ func (s *scope) cause(move *trace.Event, from, to string) string {
 }
 
 // hasBounced reports whether a transition belongs to a BrokerChange event that has found a broker to have bounced.
-func (s *scope) hasBounced(broker string, move *trace.Event) bool {
+func (s *selection) hasBounced(broker string, move *trace.Event) bool {
 	taken, compared := s.processingAt(s.host, move.Index), s.brokerChanges[s.host].latest(move.Index)
 	found, ok := compared.Data.(events.BrokersChanged)
 	return ok && taken != nil && taken.Index < compared.Index && slices.Contains(plainAll(found.Bounced), broker)
-}
-
-func (b *panelBuilder) brokerStates() Panel {
-	m := NewBrokerMachine(b.text)
-	m.ListText = b.text.Format("panel.broker.list")
-	for _, broker := range b.ids(state.Brokers.Node) {
-		current := server.State(state.Broker(broker).State().Get(b.doc))
-		label := b.text.Format("panel.broker.token", "broker", broker)
-		m.Tokens = append(m.Tokens, Token{ID: broker, Label: label, State: current.String()})
-	}
-	for _, event := range b.events {
-		if broker, from, to := brokerStateChange(event); broker != "" {
-			cause := cmp.Or(brokerEdgeCauses[[2]server.State{from, to}], "died")
-			m.addTransition(broker, from.String(), to.String(), b.text.Format("panel.cause."+cause))
-		}
-	}
-	return Panel{Title: b.text.Format("panel.broker.title"), Machine: m}
-}
-
-var anyBrokerState = state.Broker(state.Any).State()
-
-// brokerStateChange returns the change that event makes to a BrokerState. If there is none, broker
-// is empty.
-func brokerStateChange(event *trace.Event) (broker string, from, to server.State) {
-	for _, diff := range event.Diff {
-		if !anyBrokerState.Matches(diff.Path) {
-			continue
-		}
-		if before, after := anyBrokerState.Decode(diff.Before), anyBrokerState.Decode(diff.After); before != after {
-			return anyBrokerState.Keys(diff.Path)[0], server.State(before), server.State(after)
-		}
-	}
-	return "", 0, 0
 }
