@@ -103,11 +103,14 @@ func TestOnlyListedImportsCrossABorder(t *testing.T) {
 	all := importers(t)
 	for _, imported := range slices.Sorted(maps.Keys(all)) {
 		addOn := addOnOf(imported)
-		crossing := slices.DeleteFunc(all[imported], func(pkg string) bool { return addOn == "" || addOnOf(pkg) == addOn })
+		isAllowed := func(pkg string) bool { return addOn == "" || addOnOf(pkg) == addOn }
+		crossing := slices.DeleteFunc(all[imported], isAllowed)
 		assert.ElementsMatch(t, exceptions[imported], crossing,
 			"%s is part of %s. List A has the packages that may import it, and list B those that do.", imported, addOn)
 	}
-	assert.Subset(t, slices.Collect(maps.Keys(all)), slices.Collect(maps.Keys(exceptions)), "an exception is out of date")
+	for imported := range exceptions {
+		assert.NotEmpty(t, all[imported], "nothing imports %s any more", imported)
+	}
 	for _, folder := range slices.Concat(slices.Collect(maps.Values(addOns))...) {
 		assert.DirExists(t, filepath.Join("..", folder))
 	}

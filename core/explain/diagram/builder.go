@@ -1,29 +1,44 @@
-// Package diagram turns a range of trace events into a Scene for the site's animated cluster
-// diagram. It decides what is shown, how it is worded and when it moves; the site decides only where it goes.
+// Package diagram turns a range of trace events into a [Scene] for the site's animated cluster diagram, given a
+// [Show] that lists what to include. It decides what is drawn, how it is worded and when it moves; the site
+// decides only where it goes.
 //
-// A Builder indexes a trace once, which recovers the messages that the processes exchanged (index*.go).
-// It then makes each scene in four steps, which [Builder.animate] lists:
+// A [Builder] indexes a trace once, which recovers the messages that the processes exchanged (index*.go).
+// It then makes each scene in four steps:
 //
-//  1. The selection resolves a Show to the znodes, partitions and messages of the scene (selection*.go).
-//  2. The plan merges those messages into arrows, and orders everything that happens into phases (plan*.go).
-//  3. The draft has a frame for each phase (draft.go), drawn from a snapshot of the cluster (frame*.go, and
-//     part*.go for the inside of the controller).
+//  1. The selection resolves the Show to znodes, partitions, producers and messages (selection*.go).
+//  2. The plan puts everything that happens in order, as a list of phases (plan*.go).
+//  3. The draft has a frame for each phase (draft.go), drawn from a snapshot of the cluster (frame*.go, part*.go).
 //  4. The schedule sets the times (schedule.go), and the arrows are attached to the frames (messages.go).
 //
-// The state of the cluster is a single document, which a trace.Cursor updates in place. Only the Builder
-// moves it, apart from the comparison panel, which puts it back. A selection and a plan have no state
-// document, and a snapshot has only that of its own event.
-//
-// To show a new fact about a broker, add a case to snapshot.brokerField. A new kind of box needs a type in
-// scene.go, a frame_*.go file that snapshot.frame calls, and lines in describe.go and text.go. If it changes
-// without a message and deserves a frame of its own for that, planner.minorChange must name the change.
-//
 // For a terminal, changes.go lists the same events as text. Package motiontest checks the result against the trace.
+//
+// # Terms
+//
+//   - A transfer is one request, response or watch event. An arrow is a group of similar transfers that is drawn as
+//     one [Message]. A [Flow] is a producer's record on its way. A movement is an arrow or a flow.
+//   - A phase is a set of things that happen together. If its frame differs from the previous one, it becomes a
+//     [Stage] of the scene.
+//   - The controller is open if it is drawn as a large box with its five [Parts]. One of them is expanded.
+//
+// # The state of the cluster
+//
+// There is one state document, which a trace.Cursor updates in place. Only the Builder seeks that cursor, apart
+// from the comparison panel, which restores it. A selection and a plan have no document. A snapshot borrows the
+// document, so whatever it needs from an earlier event is copied into a past before the snapshot is taken.
+//
+// # Adding to the picture
+//
+// For a new fact about a broker, add a case to snapshot.brokerField. A new kind of box needs:
+//
+//   - a type in scene.go, an entry of Show that asks for it, and text in the scene catalogs;
+//   - a frame_*.go file that draws it, called from snapshot.frame or snapshot.node;
+//   - a sentence for screen readers in describe.go, and a line in text.go, which also gives it an ID;
+//   - a case in planner.minorChange, if it changes without a message and should get a frame for that;
+//   - its layout in site/src/views/cluster.
 package diagram
 
 import (
 	"controllerscope/core/explain/availability"
-	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
@@ -32,7 +47,7 @@ import (
 type Builder struct {
 	*index
 	wording
-	indexer      *indexer
+	indexer      *indexer // adds events to the index
 	cursor       *trace.Cursor
 	availability *availability.History
 	stalls       stallLogs
@@ -41,7 +56,7 @@ type Builder struct {
 // NewBuilder returns a builder for t.
 func NewBuilder(t *trace.Trace, text *locale.Catalog) *Builder {
 	b := &Builder{wording: wording{text}, availability: availability.Measure(t)}
-	b.startOver(t)
+	b.reset(t)
 	b.addEvents(t)
 	return b
 }
@@ -52,19 +67,20 @@ func (b *Builder) Extend(t *trace.Trace) {
 	b.availability.Extend(t)
 }
 
-// Slide continues in a trace.Window that has dropped its events, all of which have been added.
+// Slide continues in a trace.Window that has dropped its events. The builder must have seen them all. It forgets
+// them too, except for how each node last started or exited, which the state does not record.
 func (b *Builder) Slide(t *trace.Trace) {
 	lifecycle := b.lifecycle
-	b.startOver(t)
+	b.reset(t)
 	b.addEvents(t)
-	for node, history := range lifecycle { // order is irrelevant
+	for node, history := range lifecycle { // map order does not affect the result
 		b.lifecycle[node] = eventLog{{Index: -1, Data: history[len(history)-1].Data}}
 	}
 	b.availability.Slide(t)
 }
 
-// startOver forgets everything but the initial state of t.
-func (b *Builder) startOver(t *trace.Trace) {
+// reset forgets everything but the initial state of t.
+func (b *Builder) reset(t *trace.Trace) {
 	b.cursor, b.stalls = trace.NewCursor(t), stallLogs{}
 	b.indexer = newIndexer(t, b.cursor.Doc())
 	b.index = b.indexer.index
@@ -89,7 +105,7 @@ func (b *Builder) Scene(from, to int, show Show) Scene {
 }
 
 // Beat is like Scene for continuous playback, in which one scene follows another without a pause for
-// reading. It is quicker, and shows a wait in proportion to its length.
+// reading. It plays faster, and shows a wait in proportion to its length.
 func (b *Builder) Beat(from, to int, show Show) Scene {
 	scene, _ := b.animate(b.selection(from, to, show), true)
 	return scene
@@ -99,22 +115,23 @@ func (b *Builder) Beat(from, to int, show Show) Scene {
 func (b *Builder) selection(from, to int, show Show) *selection {
 	to = max(-1, min(to, len(b.trace.Events)-1))
 	s := &selection{index: b.index, wording: b.wording, from: max(-1, min(from, to)), to: to, show: show}
-	end := b.readEnding(b.stateAt(s.to))
+	end := b.readEndState(b.stateAt(s.to)) // before the document goes back to the start
 	s.resolve(b.stateAt(s.from), end)
 	return s
 }
 
-// animate plans, draws and schedules a selection. It also returns the draft behind the scene.
+// animate plans, draws and schedules a selection. It also returns the draft, whose values Changes compares.
 func (b *Builder) animate(s *selection, isContinuous bool) (scene Scene, d *draft) {
-	if planner := newPlanner(s); isContinuous {
-		d = b.draw(s, planner.plan(brief), isContinuous)
-		scene = d.schedule(briskPace)
+	planner := newPlanner(s)
+	if isContinuous {
+		d = b.draw(s, planner.newPlan(brief), isContinuous)
+		scene = d.schedule(fastestPace)
 	} else {
-		d = b.draw(s, planner.plan(detailed), isContinuous)
-		scene = d.fit(hurriedPace)
+		d = b.draw(s, planner.newPlan(detailed), isContinuous)
+		scene = d.fit(fastestDetailedPace)
 		if scene.DurationMS > MaxDurationMS { // show less of what the author did not ask for
-			d = b.draw(s, planner.plan(brief), isContinuous)
-			scene = d.fit(briskPace)
+			d = b.draw(s, planner.newPlan(brief), isContinuous)
+			scene = d.fit(fastestPace)
 		}
 	}
 	d.addMessages(&scene, b.stateAt(s.to))
@@ -128,7 +145,7 @@ func (b *Builder) animate(s *selection, isContinuous bool) (scene Scene, d *draf
 	if !isContinuous {
 		scene.Moments = s.moments(scene)
 	}
-	if len(scene.Messages) == 0 && !s.isOpen() {
+	if len(scene.Messages) == 0 && !s.isControllerOpen() { // otherwise there is no room
 		scene.Legend = &Legend{s.format("legend.heartbeat"), s.format("legend.highWatermark")}
 	}
 	return scene, d
@@ -141,33 +158,10 @@ func (b *Builder) stateAt(event int) *trace.Document {
 }
 
 // snapshot returns the cluster after an event. Like its document, it is valid until the next call of stateAt.
-func (b *Builder) snapshot(s *selection, event int) *snapshot {
+// Only a snapshot that draws a frame needs a past.
+func (b *Builder) snapshot(s *selection, event int, past past) *snapshot {
 	return &snapshot{
-		selection: s, event: event, nowMS: s.timeAt(event), doc: b.stateAt(event),
+		selection: s, event: event, nowMS: s.timeAt(event), doc: b.stateAt(event), past: past,
 		availability: b.availability, stalls: b.stalls, values: itemValues{},
-	}
-}
-
-// MarkNewRun captions a scene that starts over, and names the safeguards that are off at its last
-// event. Otherwise the cluster would seem to have changed by itself since the previous scene.
-func (b *Builder) MarkNewRun(scene *Scene, last int) {
-	caption := b.format("caption.newRun")
-	for _, name := range state.Guards.Names(b.stateAt(last)) {
-		caption += separator + b.format("caption.guardOff", "name", name)
-	}
-	scene.Start.Caption = caption
-	for i := range scene.Stages {
-		stage := &scene.Stages[i]
-		stage.Frame.Caption = joinNonEmpty(separator, caption, stage.Frame.Caption)
-		for j, tick := range stage.Ticks {
-			stage.Ticks[j] = caption + separator + tick
-		}
-	}
-}
-
-// OmitElapsedTime removes captions such as "15 s later", which mean nothing if no scene precedes this one.
-func (s *Scene) OmitElapsedTime() {
-	for i := range s.Stages {
-		s.Stages[i].Frame.Caption, s.Stages[i].Ticks = "", nil
 	}
 }

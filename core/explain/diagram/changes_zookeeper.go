@@ -128,7 +128,7 @@ func (s *selection) isShown(znode string) bool {
 
 // isAbout reports whether the step shows a znode, its parent's children, or the partition whose state it holds.
 func (s *selection) isAbout(znode string) bool {
-	return s.isShown(znode) || s.isShown(path.Dir(znode)) || s.followed[statePartition(znode)]
+	return s.isShown(znode) || s.isShown(path.Dir(znode)) || s.inFocus[statePartition(znode)]
 }
 
 // writesOf returns the kind and path of each change that an event makes to the data or existence of a znode.

@@ -1,6 +1,6 @@
 package diagram
 
-// This file draws the frames of a plan, in order. It is where the Builder moves through the scene.
+// This file draws a frame for each phase of a plan.
 
 import "slices"
 
@@ -8,8 +8,7 @@ import "slices"
 type draft struct {
 	*selection
 	plan
-	// isContinuous reports whether the scene is a beat of continuous playback.
-	isContinuous bool
+	isContinuous bool // whether it is for continuous playback
 
 	start  drawnFrame
 	frames []drawnFrame // by phase
@@ -19,134 +18,111 @@ type draft struct {
 type drawnFrame struct {
 	Frame
 	values itemValues
-	ticks  []string // as in Stage.Ticks
+	ticks  []string // the captions that take turns during the wait before it
 }
 
 // draw draws the state at the start of a scene and at the end of each phase.
 func (b *Builder) draw(s *selection, plan plan, isContinuous bool) *draft {
-	d := &draft{selection: s, plan: plan, isContinuous: isContinuous}
-	// A message may arrive in a later phase than its event, so only the plan knows which are on their way.
-	unarrived := map[*transfer]bool{}
-	for _, p := range plan.phases {
-		p.markArrivals(unarrived, false)
-	}
-	earlier := past{logs: map[string]Log{}, reasons: b.reasonsForMoves(s)}
-	frame := b.drawFrame(s, s.from, s.timeAt(s.from), earlier, unarrived)
-	frame.Frame = frame.expanding(plan.firstPart)
-	d.start, earlier.opening = frame, frame.values
+	d, drawer := &draft{selection: s, plan: plan, isContinuous: isContinuous}, b.newDrawer(s, plan)
+	frame := drawer.drawAt(s.from, s.timeAt(s.from))
+	frame.Frame = frame.withExpanded(plan.firstPart)
+	d.start = frame
 	d.skipWaits()
 	for _, p := range plan.phases {
-		p.markArrivals(unarrived, true)
-		if p.first <= p.last || p.waitedMS > 0 || s.isOpen() && len(p.arriving) > 0 {
-			frame = b.drawFrame(s, p.last, max(p.timeMS, s.timeAt(p.last)), earlier, unarrived)
+		drawer.deliver(p.arriving)
+		// Even without events, countdowns run, and an open controller shows a reply only once it is delivered.
+		if p.hasEvents() || p.waitedMS > 0 || s.isControllerOpen() && len(p.arriving) > 0 {
+			frame = drawer.drawAt(p.last, max(p.timeMS, s.timeAt(p.last)))
 		}
-		frame.Frame = frame.expanding(p.expanded)
+		frame.Frame = frame.withExpanded(p.expanded)
 		d.frames = append(d.frames, frame)
 	}
 	d.addCaptions()
 	return d
 }
 
-// drawFrame draws the state after an event. The first frame of a scene has no opening values to compare with.
-func (b *Builder) drawFrame(
-	s *selection, event int, nowMS int64, earlier past, unarrived map[*transfer]bool,
-) drawnFrame {
-	earlier.election, earlier.listing = b.electionBefore(s, event), b.listingBefore(s, event, unarrived)
-	now := b.snapshot(s, event)
-	if now.nowMS, now.past = nowMS, earlier; earlier.opening == nil {
-		now.past.opening = now.values
-	}
-	frame := now.frame()
-	frame.Panels = buildPanels(s.trace, b.cursor, s.from, nowMS, keep(s.nodes, isBrokerID), s.show, s.text)
-	return drawnFrame{Frame: frame, values: now.values}
-}
-
-// reasonsForMoves returns past.reasons for a whole scene.
-func (b *Builder) reasonsForMoves(s *selection) map[int]string {
-	reasons := map[int]string{}
-	for _, move := range keep(s.events(), s.isShownMove) {
-		reasons[move.Index] = b.snapshot(s, move.Index).reasonForMove()
-	}
-	return reasons
-}
-
-// electionBefore returns past.election for the frame after an event.
-func (b *Builder) electionBefore(s *selection, event int) *Table {
-	if !slices.Contains(s.parts, PartitionStates) {
-		return nil
-	}
-	if election := s.latestElection(event); election != nil {
-		return b.snapshot(s, election.Index).election()
-	}
-	return nil
-}
-
-// listingBefore returns past.listing for the frame after an event.
-func (b *Builder) listingBefore(s *selection, event int, unarrived map[*transfer]bool) *listing {
-	if !slices.Contains(s.parts, Cache) {
-		return nil
-	}
-	read := s.justRead(event, unarrived)
-	if read != nil {
-		read.compared = b.snapshot(s, read.arrived-1).cachedList()
-		read.opening = b.snapshot(s, max(s.from, read.arrived-1)).cachedList()
-	}
-	return read
-}
-
-// markArrivals records whether a phase's messages have arrived.
-func (p *phase) markArrivals(unarrived map[*transfer]bool, haveArrived bool) {
-	for _, m := range p.arriving {
-		for _, t := range m.transfers {
-			unarrived[t] = !haveArrived
-		}
-	}
-}
-
-// skipWaits removes the waits that are not part of the story: the short ones in continuous playback, and
-// the time that a real-time cluster has spent idle before a step.
+// skipWaits removes from the plan the short waits of continuous playback, and the time for which a real-time
+// cluster was idle before the scene. The start frame tells whether it was idle or waiting for a session to expire.
 func (d *draft) skipWaits() {
+	const firstWait = 1 // phase 0 ends before any time passes
 	for i, p := range d.phases {
-		isIdle := i == 1 && d.isLive && !d.start.hasCountdown()
-		if isIdle || d.isContinuous && p.waitedMS < minSilenceMS {
+		wasIdle := i == firstWait && d.isLive && !d.start.hasCountdown()
+		if wasIdle || d.isContinuous && p.waitedMS < minBeatWaitMS {
 			p.waitedMS = 0
 		}
 	}
 }
 
-// addCaptions says in each frame how much time has passed.
-func (d *draft) addCaptions() {
-	previous, elapsedMS := d.start.Frame, int64(0)
-	for i, p := range d.phases {
-		if p.waitedMS > 0 && !d.isContinuous && !d.isLive { // the gaps too short to show add up
-			elapsedMS = max(elapsedMS, p.timeMS-p.waitedMS-d.timeAt(d.from))
+// drawer takes the snapshots for the frames of one draft, in order, and gives each its past.
+type drawer struct {
+	*selection
+	builder *Builder
+	// undelivered holds the messages that arrive in a later phase. Their events may already have happened.
+	undelivered map[*transfer]bool
+	past        past // the fields that carry over from frame to frame
+}
+
+func (b *Builder) newDrawer(s *selection, plan plan) *drawer {
+	d := &drawer{selection: s, builder: b, undelivered: map[*transfer]bool{}}
+	for _, p := range plan.phases {
+		for _, m := range p.arriving {
+			for _, t := range m.transfers {
+				d.undelivered[t] = true
+			}
 		}
-		frame := &d.frames[i]
-		frame.ticks = d.ticksOf(previous, elapsedMS, p.waitedMS)
-		if elapsedMS += p.waitedMS; elapsedMS > 0 {
-			frame.Caption = d.timeCaption(elapsedMS)
+	}
+	d.past.logs, d.past.moveReasons = map[string]Log{}, map[int]string{}
+	for _, move := range keep(s.events(), s.isShownMove) {
+		d.past.moveReasons[move.Index] = d.lookAt(move.Index).reasonForMove()
+	}
+	return d
+}
+
+func (d *drawer) deliver(arriving []*movement) {
+	for _, m := range arriving {
+		for _, t := range m.transfers {
+			delete(d.undelivered, t)
 		}
-		previous = frame.Frame
 	}
 }
 
-func (w wording) timeCaption(elapsedMS int64) string {
-	return w.format("caption.later", "time", w.text.Duration(max(elapsedMS, 1000)))
+// drawAt draws the state after an event.
+func (d *drawer) drawAt(event int, nowMS int64) drawnFrame {
+	d.past.election, d.past.listing = d.leaderElection(event), d.listing(event)
+	now := d.builder.snapshot(d.selection, event, d.past)
+	now.nowMS = nowMS
+	frame := now.frame()
+	frame.Panels = buildPanels(d.trace, d.builder.cursor, d.from, nowMS, keep(d.nodes, isBrokerID), d.show, d.text)
+	if d.past.startValues == nil {
+		d.past.startValues = now.values
+	}
+	return drawnFrame{Frame: frame, values: now.values}
 }
 
-// ticksOf returns the captions for a wait, given the frame and the time that has elapsed before it.
-func (w wording) ticksOf(before Frame, elapsedMS, waitedMS int64) (ticks []string) {
-	const maxTicks = 20
-	if !before.hasCountdown() {
+// lookAt returns a snapshot from which to copy something for the past.
+func (d *drawer) lookAt(event int) *snapshot { return d.builder.snapshot(d.selection, event, past{}) }
+
+// leaderElection returns the table of the latest leader election up to an event, or nil if none is shown.
+func (d *drawer) leaderElection(event int) *Table {
+	if !slices.Contains(d.parts, PartitionStates) {
 		return nil
 	}
-	count := min(waitedMS/1000, maxTicks)
-	for i := range count {
-		ticks = append(ticks, w.timeCaption(elapsedMS+waitedMS*(i+1)/count))
+	if election := d.latestElection(event); election != nil {
+		return d.lookAt(election.Index).election()
 	}
-	return ticks
+	return nil
 }
 
-func (f Frame) hasCountdown() bool {
-	return slices.ContainsFunc(f.Nodes, func(node Node) bool { return node.Session != nil && node.Session.Seconds > 0 })
+// listing returns the list of brokers or topics that the controller has last read up to an event, together with
+// what its cache held then. It returns nil if none is shown.
+func (d *drawer) listing(event int) *listing {
+	if !slices.Contains(d.parts, Cache) {
+		return nil
+	}
+	read := d.latestListing(event, d.undelivered)
+	if read != nil {
+		read.compared = d.lookAt(read.arrival - 1).cachedList()
+		read.opening = d.lookAt(max(d.from, read.arrival-1)).cachedList()
+	}
+	return read
 }

@@ -8,33 +8,35 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// snapshot is the cluster after one event of a scene, from which it draws what the selection shows.
-// It cannot look at the state after any other event: whatever it needs of that is in past.
+// snapshot is the cluster after one event of a scene, from which it draws what the selection shows. It can read
+// any event through the index, but the state after only this one. What it needs of earlier states is in past.
 type snapshot struct {
 	*selection
 	event int             // the index of the last event that has happened
 	nowMS int64           // the virtual time, which is later than that event's at the end of a wait
-	doc   *trace.Document // the state after that event, until the Builder takes another snapshot
+	doc   *trace.Document // the state after that event, until the next call of Builder.stateAt
 	past  past
 
 	availability *availability.History
 	stalls       stallLogs
 
-	values itemValues // filled in by withValue as the frame is drawn
+	values itemValues // a second result of frame
 }
 
-// past is what a frame shows of earlier events. The Builder works it out before it takes the snapshot.
+// past is what a frame shows of earlier states.
 type past struct {
-	opening itemValues     // of the first frame, so that a changed value can read "0 → 1"
-	logs    map[string]Log // as last drawn, by replica ID, so that removed records can stay in sight
+	// startValues lets a changed value read "0 → 1". It is nil for the start frame.
+	startValues itemValues
+	// logs lets removed records stay in sight. Each frame updates it with the logs that it draws, by replica ID.
+	logs map[string]Log
 
-	// For the open controller:
-	election *Table         // the latest election, as the controller saw it then
-	listing  *listing       // the latest list of brokers or topics that it has read
-	reasons  map[int]string // why each token has moved, by event
+	// These are for the open controller.
+	election    *Table         // the latest leader election, with the facts as they were then
+	listing     *listing       // the latest list of brokers or topics that it has read
+	moveReasons map[int]string // why each state transition of a partition or replica happened, by event
 }
 
-// frame draws everything but the panels and the caption, which the Builder adds.
+// frame draws everything but the panels and the caption.
 func (s *snapshot) frame() Frame {
 	frame := Frame{Writes: s.writeStatuses()}
 	for _, name := range s.producers {
@@ -46,7 +48,7 @@ func (s *snapshot) frame() Frame {
 	for _, name := range s.nodes {
 		frame.Nodes = append(frame.Nodes, s.node(name))
 	}
-	if s.isOpen() {
+	if s.isControllerOpen() {
 		frame.Inside = s.inside()
 	}
 	return frame

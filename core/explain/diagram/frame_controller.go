@@ -34,8 +34,8 @@ func isCacheField(entry string) bool {
 // controller returns a broker's controller, unless it has none or that is open.
 func (s *snapshot) controller(broker string) *Controller {
 	controller := s.badge(broker)
-	if controller == nil || s.isOpen() {
-		return pick(broker == s.host, nil, controller)
+	if controller == nil || s.isControllerOpen() {
+		return pick(broker == s.openBroker, nil, controller)
 	}
 	for _, name := range keep(s.show.Controller, isCacheField) {
 		controller.Fields = append(controller.Fields, s.cacheField(broker, name)...)
@@ -94,7 +94,7 @@ func (s *snapshot) cacheField(broker, name string) []Item {
 func (s *snapshot) withPendingWork(item Item) Item {
 	list := s.list(s.sortedNames(item.Path))
 	item = s.withValue(item, literal(list))
-	before := s.past.opening[item.ID].parts
+	before := s.startValue(item.ID).parts
 	if len(before) > 0 && before[0].value != list && before[0].value != s.list(nil) {
 		item.Value = s.format("cache.was", "list", list, "before", before[0].value)
 	}

@@ -21,7 +21,7 @@ func (s *snapshot) nodeFields(node string) []Item {
 	var items []Item
 	if len(s.drawn) < len(s.partitions) {
 		items = append(items, s.roleCount(node, state.RoleLeader))
-		if !s.isOpen() {
+		if !s.isControllerOpen() {
 			items = append(items, s.roleCount(node, state.RoleFollower))
 		}
 	}

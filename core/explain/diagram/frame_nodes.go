@@ -166,7 +166,7 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 	role, key := replica.Role().Get(s.doc), ""
 	switch {
 	case role == "" && !state.Broker(broker).Logs().Has(s.doc, partition):
-		if _, existed := s.past.opening[item.ID]; !existed || !slices.Contains(s.drawn, partition) {
+		if _, existed := s.past.startValues[item.ID]; !existed || !slices.Contains(s.drawn, partition) {
 			return Item{}, false
 		}
 		item.Log = s.deletedLog(item.ID, broker, partition)
@@ -194,7 +194,8 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 		return item, true
 	}
 	item.Note = s.replicaNote(broker, partition, role)
-	if partition == s.logged || s.logged == "" && !s.isOpen() && slices.Contains(s.show.Brokers, "offsets") {
+	showsAllLogs := s.logPartition == "" && !s.isControllerOpen() && slices.Contains(s.show.Brokers, "offsets")
+	if partition == s.logPartition || showsAllLogs {
 		item.Log = s.log(item.ID, broker, partition, role)
 	}
 	return s.withValue(item, value), true

@@ -34,10 +34,18 @@ type itemValue struct {
 // itemValues holds the values in one frame, by the item's ID. The status of a node is under the node's ID.
 type itemValues map[string]itemValue
 
+// startValue returns the value of an item in the start frame, which may be the one that is being drawn.
+func (s *snapshot) startValue(id string) itemValue {
+	if s.past.startValues == nil {
+		return s.values[id]
+	}
+	return s.past.startValues[id]
+}
+
 // withValue completes an item with its value, compared with that in the first frame of the scene.
 func (s *snapshot) withValue(item Item, parts []valuePart) Item {
 	s.values[item.ID] = itemValue{parts, item.Note}
-	before := s.past.opening[item.ID]
+	before := s.startValue(item.ID)
 	item.Value = s.joinParts(parts, before.parts)
 	item.Changed = !slices.Equal(parts, before.parts) || item.Note != before.note
 	return item

@@ -14,10 +14,11 @@ func (s *snapshot) writeStatuses() []Writes {
 		return nil
 	}
 	var all []Writes
-	individual := s.writes
-	if len(s.writes) > maxWrites {
+	individual := s.writePartitions
+	if len(s.writePartitions) > maxWriteStatuses {
 		all = append(all, s.writesSummary())
-		if individual = namedOnly(s.writes, s.show.Writes, maxWrites); len(individual) == maxWrites {
+		individual = namedOnly(s.writePartitions, s.show.Writes, maxWriteStatuses)
+		if len(individual) == maxWriteStatuses {
 			return all
 		}
 	}
@@ -57,10 +58,11 @@ func (s *snapshot) partitionWrites(partition string) Writes {
 }
 
 func (s *snapshot) writesSummary() Writes {
-	failing := len(keep(s.writes, func(partition string) bool { return !s.availability.At(partition, s.event).Writable }))
+	isFailing := func(partition string) bool { return !s.availability.At(partition, s.event).Writable }
+	failing := len(keep(s.writePartitions, isFailing))
 	writes := Writes{
 		ID:    "writes:*",
-		Label: s.writesText("label", "name", s.format("partitions", "count", len(s.writes))),
+		Label: s.writesText("label", "name", s.format("partitions", "count", len(s.writePartitions))),
 		Text:  s.writesText("ok"),
 		OK:    failing == 0,
 	}

@@ -46,7 +46,7 @@ func (s *snapshot) zooKeeper() *ZooKeeper {
 func (s *snapshot) znodeItem(slot znodeSlot) Item {
 	znode := slot.path
 	item := Item{ID: "znode:" + znode, Label: znode}
-	if slot.isAll {
+	if slot.allOmitted {
 		return s.withValue(item, literal(s.matchSummary(slot)))
 	}
 	if slot.omitted > 0 {

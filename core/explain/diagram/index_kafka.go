@@ -190,7 +190,8 @@ func (x *indexer) addResponse(event *trace.Event, completed events.RequestComple
 		kind: "response", from: call.to, to: call.from,
 		queued: sent, sent: sent, arrives: event.Index, exchange: call.exchange,
 	}
-	response.lost = response.to != operatorProcess && !view.IsUp(x.doc, response.to) && !remote.IsBroker(x.doc, response.to)
+	isRunning := view.IsUp(x.doc, response.to) || remote.IsBroker(x.doc, response.to)
+	response.lost = response.to != operatorProcess && !isRunning
 	x.answered = response
 	x.addTransfer(response)
 }

@@ -229,7 +229,7 @@ func (s *selection) epochDetail(a *arrow) string {
 func (s *selection) distinctEntries(a *arrow) (entries []entry, sameLeader bool) {
 	seen := map[string]bool{}
 	sameLeader = true
-	for _, entriesOf := range []func(*transfer) []entry{s.followedEntries, (*transfer).entries} {
+	for _, entriesOf := range []func(*transfer) []entry{s.entriesInFocus, (*transfer).entries} {
 		for _, t := range a.batch {
 			for _, entry := range entriesOf(t) {
 				partition := entry.Partition

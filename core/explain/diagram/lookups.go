@@ -52,7 +52,7 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 		isSimilar := func(other string) bool { return znodeFamily(other) == znodeFamily(znode) }
 		return len(written) == 0 && znodeFamily(znode) != "" && slices.ContainsFunc(candidates, isSimilar)
 	})...)
-	end := b.snapshot(s, s.to)
+	end := b.snapshot(s, s.to, past{})
 	for _, znode := range s.children[zkdata.ConfigChangesPath] {
 		if s.showsNotification(znode) && state.Znodes.Has(end.doc, znode) {
 			candidates = append(candidates, znode)

@@ -87,7 +87,7 @@ func (s *selection) message(a *arrow, frames []Frame, end *trace.Document) Messa
 		}
 	}
 	endpoint := func(process string, isController bool) string {
-		if isController && (keepsEnds || process == s.host || hasControllerBox(process, frames)) {
+		if isController && (keepsEnds || process == s.openBroker || hasControllerBox(process, frames)) {
 			return "controller:" + process
 		}
 		return processID(process)

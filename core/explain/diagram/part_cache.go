@@ -32,7 +32,7 @@ const (
 
 // cacheEntries returns the field to draw as a table, if any, and the others. If the author has listed none,
 // they are those that the controller works on in the scene.
-func (s *selection) cacheEntries(start *trace.Document, end ending) (table string, others []string) {
+func (s *selection) cacheEntries(start *trace.Document, end endState) (table string, others []string) {
 	fields := keep(s.show.Controller, isCacheField)
 	if len(fields) == 0 {
 		fields = s.defaultCacheFields(start, end)
@@ -47,7 +47,7 @@ func (s *selection) cacheEntries(start *trace.Document, end ending) (table strin
 	return table, others
 }
 
-func (s *selection) defaultCacheFields(start *trace.Document, end ending) []string {
+func (s *selection) defaultCacheFields(start *trace.Document, end endState) []string {
 	table := "brokers"
 	for _, event := range s.workUpTo(s.to) {
 		switch e := event.Data.(type) {
@@ -57,7 +57,7 @@ func (s *selection) defaultCacheFields(start *trace.Document, end ending) []stri
 			table = pick(len(e.Bounced) > 0, "broker-epochs", "brokers")
 		}
 	}
-	pending := slices.Concat(pendingWork(start, s.host), end.pendingWork[s.host])
+	pending := slices.Concat(pendingWork(start, s.openBroker), end.pendingWork[s.openBroker])
 	isPending := func(field string) bool { return slices.Contains(pending, field) }
 	return append([]string{table}, keep(workInProgress, isPending)...)
 }
@@ -72,14 +72,14 @@ func pendingWork(doc *trace.Document, broker string) []string {
 func (s *selection) cacheChange(event *trace.Event) string {
 	switch event.Data.(type) {
 	case events.BrokersChanged:
-		return pick(comparedLists[s.cacheTable] == zkdata.BrokerIDsPath, event.Name(), "")
+		return pick(comparedLists[s.tableField] == zkdata.BrokerIDsPath, event.Name(), "")
 	case events.TopicsChanged:
-		return pick(s.cacheTable == "topics", event.Name(), "")
+		return pick(s.tableField == "topics", event.Name(), "")
 	}
-	for _, name := range append([]string{s.cacheTable}, s.cacheItems...) {
+	for _, name := range append([]string{s.tableField}, s.itemFields...) {
 		field := cacheFields[name]
 		changesField := func(diff trace.Diff) bool {
-			path := field(state.Context(s.host)).Path
+			path := field(state.Context(s.openBroker)).Path
 			return len(diff.Path) >= len(path) && slices.Equal(diff.Path[:len(path)], path)
 		}
 		if field != nil && slices.ContainsFunc(event.Diff, changesField) {
@@ -90,7 +90,7 @@ func (s *selection) cacheChange(event *trace.Event) string {
 }
 
 func (s *snapshot) fillCache(part *Part) {
-	if s.cacheTable != "" {
+	if s.tableField != "" {
 		part.Table = s.comparisonWithRead()
 		if !s.comparesRead {
 			part.Table.Rows = part.Table.Rows[:2]
@@ -99,13 +99,13 @@ func (s *snapshot) fillCache(part *Part) {
 			}
 		}
 	}
-	for _, field := range s.cacheItems {
-		part.Items = append(part.Items, s.cacheField(s.host, field)...)
+	for _, field := range s.itemFields {
+		part.Items = append(part.Items, s.cacheField(s.openBroker, field)...)
 	}
 }
 
 func (s *snapshot) cacheSummary() string {
-	live := s.sortedNames(state.Context(s.host).LiveBrokerEpochs().Path)
+	live := s.sortedNames(state.Context(s.openBroker).LiveBrokerEpochs().Path)
 	if len(live) > maxBrokers {
 		return s.text.Format("part.cache.liveCount", "count", len(live))
 	}
@@ -114,7 +114,7 @@ func (s *snapshot) cacheSummary() string {
 
 // cachedList returns the value to show for each broker or topic in the cache's table.
 func (s *snapshot) cachedList() map[string]string {
-	values, cache, field := map[string]string{}, state.Context(s.host), s.cacheTable
+	values, cache, field := map[string]string{}, state.Context(s.openBroker), s.tableField
 	for _, name := range s.doc.Names(cacheFields[field](cache).Path...) {
 		values[name] = s.text.Format("part.cache.cached." + pick(field == "topics", "topic", "broker"))
 		if field == "broker-epochs" {
@@ -127,21 +127,21 @@ func (s *snapshot) cachedList() map[string]string {
 // listing is the list of brokers or topics that the controller has read from ZooKeeper.
 type listing struct {
 	values  map[string]string // as in cachedList, but empty for an epoch that has yet to arrive
-	arrived int               // the event at which the list arrived
-	// The Builder fills in the cachedList that the listing met, and the same or, if later, that at the start
+	arrival int               // the event at which the list arrived
+	// The drawer fills in the cachedList that the listing met, and the same or, if later, that at the start
 	// of the scene. The controller updates its cache as soon as it has compared the two.
 	compared, opening map[string]string
 }
 
-// justRead returns the latest listing for the cache's table in the controller's work up to an event, or nil.
-// It ignores the replies in unarrived, which the picture still shows on their way.
-func (s *selection) justRead(event int, unarrived map[*transfer]bool) (read *listing) {
-	work, field := s.workUpTo(event), s.cacheTable
-	for _, reply := range s.cacheReads[s.host] {
+// latestListing returns the latest listing for the cache's table in the controller's work up to an event, or nil.
+// It ignores the replies in undelivered, which the picture still shows on their way.
+func (s *selection) latestListing(event int, undelivered map[*transfer]bool) (read *listing) {
+	work, field := s.workUpTo(event), s.tableField
+	for _, reply := range s.cacheReads[s.openBroker] {
 		switch isNew := len(work) > 0 && reply.sent >= work[0].Index; {
-		case !isNew || reply.lost || reply.arrives > event || unarrived[reply]:
+		case !isNew || reply.lost || reply.arrives > event || undelivered[reply]:
 		case reply.operation == "children" && reply.znode == comparedLists[field]:
-			read = &listing{values: map[string]string{}, arrived: reply.arrives}
+			read = &listing{values: map[string]string{}, arrival: reply.arrives}
 			children := reply.result.children
 			for _, child := range pick(field == "topics", children, keep(children, isBrokerID)) {
 				read.values[child] = pick(field == "broker-epochs", "", s.text.Format("part.cache.listed"))
@@ -166,7 +166,7 @@ func (s *snapshot) findings(field string, since int) map[string]string {
 		}
 	}
 	for _, event := range s.trace.Events[since : s.event+1] {
-		if event.Process() != s.host {
+		if event.Process() != s.openBroker {
 			continue
 		}
 		if e, ok := event.Data.(events.BrokersChanged); ok && field != "topics" {
@@ -184,11 +184,11 @@ func (s *snapshot) findings(field string, since int) map[string]string {
 
 // comparisonWithRead returns the cache's table, with a column for each broker or topic.
 func (s *snapshot) comparisonWithRead() *Table {
-	field, cached := s.cacheTable, s.cachedList()
+	field, cached := s.tableField, s.cachedList()
 	compared, opening := cached, cached
 	var read, found map[string]string
 	if l := s.past.listing; l != nil {
-		read, compared, opening, found = l.values, l.compared, l.opening, s.findings(field, l.arrived)
+		read, compared, opening, found = l.values, l.compared, l.opening, s.findings(field, l.arrival)
 	}
 	label := func(row string) string { return s.text.Format("part.cache." + field + "." + row) }
 	table := &Table{Title: label("title"), Rows: []string{"", label("cached"), label("read")}}

@@ -42,7 +42,7 @@ func electionResult(event *trace.Event) (rule string, leader kafka.BrokerID) {
 
 func (s *selection) isElection(event *trace.Event) bool {
 	rule, _ := electionResult(event)
-	return rule != "" && event.Process() == s.host && s.hasToken(event.Entity)
+	return rule != "" && event.Process() == s.openBroker && s.hasToken(event.Entity)
 }
 
 // latestElection returns the election to show after an event, or nil. Of a batch, that is the first.
@@ -51,7 +51,7 @@ func (s *selection) latestElection(now int) (election *trace.Event) {
 	for _, event := range s.workUpTo(now) {
 		switch e, isMove := event.Data.(events.PartitionStateChanged); {
 		case s.isElection(event):
-			if !isInBatch || s.followed[event.Entity] && !s.followed[election.Entity] {
+			if !isInBatch || s.inFocus[event.Entity] && !s.inFocus[election.Entity] {
 				election, isInBatch = event, true
 			}
 		case isMove && election != nil && e.To == kafka.OfflinePartition && event.Entity == election.Entity:
@@ -72,7 +72,7 @@ type criterion struct {
 // criteria returns the questions of an election. Those about a rare condition appear
 // only if it applies to a candidate.
 func (s *snapshot) criteria(event *trace.Event, rule string, candidates []string) []criterion {
-	cache, partition := state.Context(s.host), event.Entity
+	cache, partition := state.Context(s.openBroker), event.Entity
 	stored, _ := view.StoredState(s.doc, partition)
 	isr := stored.ISR
 	switch e := event.Data.(type) { // the znode may have changed since the controller read it
@@ -100,7 +100,7 @@ func (s *snapshot) criteria(event *trace.Event, rule string, candidates []string
 func (s *snapshot) election() *Table {
 	event := s.trace.Events[s.event]
 	rule, leader := electionResult(event)
-	assignment := state.Context(s.host).Assignment(event.Entity).Get(s.doc)
+	assignment := state.Context(s.openBroker).Assignment(event.Entity).Get(s.doc)
 	candidates := plainAll(kafka.Without(assignment.Replicas, pick(rule == "reassign", assignment.Removing, nil)))
 	word := func(key string, args ...any) string { return s.text.Format("part.election."+key, args...) }
 	winner := slices.Index(candidates, leader.String())

@@ -51,7 +51,7 @@ func (s *selection) replicaChange(event *trace.Event) string {
 
 func (s *snapshot) partitionTokens() (tokens []Token) {
 	for _, partition := range s.partitions {
-		current := cachedState(s, state.Context(s.host).PartitionStates(), partition, kafka.NonExistentPartition)
+		current := cachedState(s, state.Context(s.openBroker).PartitionStates(), partition, kafka.NonExistentPartition)
 		tokens = append(tokens, Token{ID: partition, Label: partition, State: current})
 	}
 	return tokens
@@ -73,7 +73,7 @@ func (s *selection) replicaTokenID(replica string) string {
 // replicaTokens returns the replicas of the shown partitions, including any that the scene has deleted. They
 // have no labels yet, because a large cluster needs few of those.
 func (s *snapshot) replicaTokens() (tokens []Token) {
-	cache := state.Context(s.host)
+	cache := state.Context(s.openBroker)
 	states := cache.ReplicaStates()
 	// A reassignment drops a replica from the cached assignment before it stops it.
 	replicas := states.Names(s.doc)
@@ -187,9 +187,9 @@ func cachedState[S fmt.Stringer](s *snapshot, states state.Map[state.Leaf[S]], n
 	if current, ok := states.At(name).Lookup(s.doc); ok {
 		return current.String()
 	}
-	taken := s.processingAt(s.host, s.event)
+	taken := s.processingAt(s.openBroker, s.event)
 	isFailingOver := taken != nil && transitionTriggers[taken.Entity] == "failover"
-	if !states.Exists(s.doc) && (isFailingOver || !view.ClaimsControl(s.doc, s.host)) {
+	if !states.Exists(s.doc) && (isFailingOver || !view.ClaimsControl(s.doc, s.openBroker)) {
 		return ""
 	}
 	return initial.String()
@@ -198,9 +198,9 @@ func cachedState[S fmt.Stringer](s *snapshot, states state.Map[state.Leaf[S]], n
 // addTransitions adds the scene's transitions of one of the controller's state machines to m.
 func (s *snapshot) addTransitions(m *Machine, move func(*trace.Event) string, tokenID func(entity string) string) {
 	for _, event := range s.eventsSoFar() {
-		if event.Process() == s.host && move(event) != "" {
+		if event.Process() == s.openBroker && move(event) != "" {
 			from, to := events.Transition(event.Data)
-			m.addTransition(tokenID(event.Entity), from, to, s.past.reasons[event.Index])
+			m.addTransition(tokenID(event.Entity), from, to, s.past.moveReasons[event.Index])
 		}
 	}
 }
@@ -224,7 +224,7 @@ var transitionTriggers = map[string]string{
 
 // isShownMove reports whether an event moves a token in a machine that has contents.
 func (s *selection) isShownMove(event *trace.Event) bool {
-	return event.Process() == s.host &&
+	return event.Process() == s.openBroker &&
 		(slices.Contains(s.parts, PartitionStates) && s.partitionMove(event) != "" ||
 			slices.Contains(s.parts, ReplicaStates) && s.replicaMove(event) != "")
 }
@@ -232,7 +232,7 @@ func (s *selection) isShownMove(event *trace.Event) bool {
 // reasonForMove explains the transition that the snapshot's own event reports. It takes the first reason
 // that the catalog has for the new state.
 func (s *snapshot) reasonForMove() string {
-	move, cache := s.trace.Events[s.event], state.Context(s.host)
+	move, cache := s.trace.Events[s.event], state.Context(s.openBroker)
 	from, to := events.Transition(move.Data)
 	partition, broker := kafka.SplitReplica(move.Entity)
 	topic, _ := kafka.SplitPartition(partition)
@@ -247,7 +247,7 @@ func (s *snapshot) reasonForMove() string {
 		pick(from == to, "again", ""),
 		pick(s.hasBounced(broker, move), "bounce", ""),
 	}
-	if taken := s.processingAt(s.host, move.Index); taken != nil {
+	if taken := s.processingAt(s.openBroker, move.Index); taken != nil {
 		reasons = append(reasons, transitionTriggers[taken.Entity])
 	}
 	for _, reason := range reasons {
@@ -260,7 +260,7 @@ func (s *snapshot) reasonForMove() string {
 
 // hasBounced reports whether a transition belongs to a BrokerChange event that has found a broker to have bounced.
 func (s *selection) hasBounced(broker string, move *trace.Event) bool {
-	taken, compared := s.processingAt(s.host, move.Index), s.brokerChanges[s.host].latest(move.Index)
+	taken, compared := s.processingAt(s.openBroker, move.Index), s.brokerChanges[s.openBroker].latest(move.Index)
 	found, ok := compared.Data.(events.BrokersChanged)
 	return ok && taken != nil && taken.Index < compared.Index && slices.Contains(plainAll(found.Bounced), broker)
 }

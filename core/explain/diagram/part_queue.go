@@ -28,7 +28,7 @@ func (s *selection) isRoutineResponse(name, id string) bool {
 		return parsed.verb == api && parsed.kind == "response"
 	}
 	return isResponse && (api == request.LeaderAndIsrAPI || api == request.UpdateMetadataAPI) &&
-		!s.eventful[queuedEvent{s.host, id}] && !slices.ContainsFunc(s.show.Messages, asksForIt)
+		!s.eventful[queuedEvent{s.openBroker, id}] && !slices.ContainsFunc(s.show.Messages, asksForIt)
 }
 
 func (s *selection) queueChange(event *trace.Event) string {
@@ -43,8 +43,8 @@ func (s *selection) queueChange(event *trace.Event) string {
 
 // currentEvent returns the event that is being processed, if it is worth showing.
 func (s *snapshot) currentEvent() []QueueEntry {
-	taken := s.processingAt(s.host, s.event)
-	if taken == nil || !state.Controller(s.host).CurrentEvent().Exists(s.doc) ||
+	taken := s.processingAt(s.openBroker, s.event)
+	if taken == nil || !state.Controller(s.openBroker).CurrentEvent().Exists(s.doc) ||
 		s.isRoutineResponse(taken.Entity, taken.IDs.Event) {
 		return nil
 	}
@@ -52,8 +52,8 @@ func (s *snapshot) currentEvent() []QueueEntry {
 }
 
 func (s *snapshot) waitingEvents() (entries []QueueEntry) {
-	for _, id := range s.sortedNames(state.QueuedEvents.At(s.host).Path) {
-		if name := state.QueuedEvent(s.host, id).Get(s.doc).Name; !s.isRoutineResponse(name, id) {
+	for _, id := range s.sortedNames(state.QueuedEvents.At(s.openBroker).Path) {
+		if name := state.QueuedEvent(s.openBroker, id).Get(s.doc).Name; !s.isRoutineResponse(name, id) {
 			entries = append(entries, QueueEntry{ID: id, Text: name})
 		}
 	}
@@ -62,8 +62,8 @@ func (s *snapshot) waitingEvents() (entries []QueueEntry) {
 
 func (s *snapshot) droppedEvents() (entries []QueueEntry) {
 	note := s.text.Format("part.queue.dropped")
-	for _, event := range s.eventsSoFar() {
-		if events.Is[events.EventPreempted](event.Data) && event.Process() == s.host && s.queueChange(event) != "" {
+	for _, event := range keep(s.eventsSoFar(), s.isInOpenBroker) {
+		if events.Is[events.EventPreempted](event.Data) && s.queueChange(event) != "" {
 			entries = append(entries, QueueEntry{ID: event.IDs.Event, Text: event.Entity, State: "dropped", Note: note})
 		}
 	}
@@ -72,7 +72,7 @@ func (s *snapshot) droppedEvents() (entries []QueueEntry) {
 
 func (s *snapshot) fillQueue(part *Part) {
 	current := s.currentEvent()
-	if current == nil && view.IsControllerHeld(s.doc, s.host) { // a hold stands for such an event
+	if current == nil && view.IsControllerHeld(s.doc, s.openBroker) { // a hold stands for such an event
 		current = []QueueEntry{{ID: "hold", Text: s.text.Format("part.queue.held"), State: "active"}}
 	}
 	dropped := s.countRuns(s.droppedEvents(), maxQueueEntries/2)
@@ -109,7 +109,7 @@ func (s *selection) channelChange(event *trace.Event) string {
 
 // requestsTo returns the requests in the channel to a broker. It sends the next only after a response.
 func (s *snapshot) requestsTo(broker string) (entries []QueueEntry) {
-	channel := s.host + ">" + broker
+	channel := s.openBroker + ">" + broker
 	for _, id := range s.sortedNames(state.Requests.At(channel).Path) {
 		request := state.Request(channel, id)
 		entry := QueueEntry{ID: id, Text: request.API().Get(s.doc)}
@@ -125,7 +125,7 @@ func (s *snapshot) requestsTo(broker string) (entries []QueueEntry) {
 
 func (s *snapshot) fillChannels(part *Part) {
 	changed := map[string]bool{}
-	for _, event := range keep(s.eventsSoFar(), func(event *trace.Event) bool { return event.Process() == s.host }) {
+	for _, event := range keep(s.eventsSoFar(), s.isInOpenBroker) {
 		switch e := event.Data.(type) {
 		case events.ChannelOpened:
 			changed[e.Broker.String()] = true
@@ -135,7 +135,7 @@ func (s *snapshot) fillChannels(part *Part) {
 	}
 	for _, broker := range keep(s.nodes, isBrokerID) {
 		channel := QueueSection{Label: s.text.Format("part.queue.to", "broker", broker), Changed: changed[broker]}
-		if channel.Closed = !state.Channels.At(s.host).Has(s.doc, broker); !channel.Closed {
+		if channel.Closed = !state.Channels.At(s.openBroker).Has(s.doc, broker); !channel.Closed {
 			channel.Entries = s.countRuns(s.requestsTo(broker), maxChannelEntries)
 		}
 		channel.EmptyText = s.text.Format(pick(channel.Closed, "part.queue.none", "part.queue.empty"))
@@ -145,7 +145,7 @@ func (s *snapshot) fillChannels(part *Part) {
 
 func (s *snapshot) channelSummary() string {
 	count := 0
-	for _, broker := range state.Channels.At(s.host).Names(s.doc) {
+	for _, broker := range state.Channels.At(s.openBroker).Names(s.doc) {
 		count += len(keep(s.requestsTo(broker), func(entry QueueEntry) bool { return entry.State == "" }))
 	}
 	return s.waitingSummary(count)

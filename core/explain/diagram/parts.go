@@ -2,7 +2,7 @@ package diagram
 
 // This file opens the controller: the diagram then draws it as a large box with five parts, each in a
 // part_*.go file. A step lists the parts that have contents, and each frame expands one of those
-// (planner.followWork), while the others show a summary.
+// (planner.chooseExpandedParts), while the others show a summary.
 
 import (
 	"cmp"
@@ -70,9 +70,9 @@ func (s Show) parts() []string {
 // OpensController reports whether s asks for the open controller.
 func (s Show) OpensController() bool { return len(s.parts()) > 0 }
 
-// findHost returns the broker whose controller the scene opens, or "". The picture has a place for only one,
+// findOpenBroker returns the broker whose controller the scene opens, or "". The picture has a place for only one,
 // so it stays closed unless the same broker is the only controller at both ends of the scene.
-func (s *selection) findHost(start *trace.Document, end ending) string {
+func (s *selection) findOpenBroker(start *trace.Document, end endState) string {
 	if !s.show.OpensController() || s.hides("controller") || s.hides("zookeeper") {
 		return ""
 	}
@@ -86,11 +86,13 @@ func (s *selection) findHost(start *trace.Document, end ending) string {
 	return ""
 }
 
-func (s *selection) isOpen() bool { return s.host != "" }
+func (s *selection) isControllerOpen() bool { return s.openBroker != "" }
+
+func (s *selection) isInOpenBroker(event *trace.Event) bool { return event.Process() == s.openBroker }
 
 // partChange returns the shown part that an event changes, and the kind of change.
 func (s *selection) partChange(event *trace.Event) (part, kind string) {
-	if !s.isOpen() || event.Process() != s.host {
+	if !s.isControllerOpen() || event.Process() != s.openBroker {
 		return "", ""
 	}
 	for _, part := range s.parts {
@@ -104,13 +106,13 @@ func (s *selection) partChange(event *trace.Event) (part, kind string) {
 // partOf returns the part of the open controller at which a transfer starts or ends, or "".
 func (s *selection) partOf(t *transfer) string {
 	switch {
-	case !s.isOpen():
+	case !s.isControllerOpen():
 		return ""
 	case t.isControl():
-		return pick(t.client() == s.host, RequestQueues, "")
+		return pick(t.client() == s.openBroker, RequestQueues, "")
 	case !t.usesZooKeeper():
-		return pick(t.isForController() && t.server() == s.host, EventQueue, "")
-	case t.client() != s.host:
+		return pick(t.isForController() && t.server() == s.openBroker, EventQueue, "")
+	case t.client() != s.openBroker:
 		return ""
 	case t.queuesEvent:
 		return EventQueue
@@ -127,9 +129,10 @@ func (s *selection) partOf(t *transfer) string {
 // inside draws the open controller, with none of its parts expanded.
 func (s *snapshot) inside() *Inside {
 	in := &Inside{
-		ID: "controller:" + s.host, Node: processID(s.host), Title: s.text.Format("part.title", "broker", s.host),
+		ID: "controller:" + s.openBroker, Node: processID(s.openBroker),
+		Title: s.text.Format("part.title", "broker", s.openBroker),
 	}
-	if badge := s.badge(s.host); badge != nil {
+	if badge := s.badge(s.openBroker); badge != nil {
 		in.Status, in.Stale = joinNonEmpty(separator, badge.Epoch, badge.Status), badge.Stale
 	} else {
 		in.Status, in.Stale = s.text.Format("part.resigned"), true
@@ -157,8 +160,8 @@ func NewPart(name string, text *locale.Catalog) Part {
 	}
 }
 
-// expanding returns the frame with a part of its open controller expanded.
-func (f Frame) expanding(part string) Frame {
+// withExpanded returns the frame with a part of its open controller expanded.
+func (f Frame) withExpanded(part string) Frame {
 	if f.Inside != nil {
 		f.Inside = new(*f.Inside)
 		f.Inside.Expanded = "part:" + part
@@ -170,7 +173,7 @@ func (f Frame) expanding(part string) Frame {
 // opens, up to the given one. A comparison or an election from among them stays up while its result is applied.
 func (s *selection) workUpTo(event int) []*trace.Event {
 	start := s.from + 1
-	if taken := s.processingAt(s.host, s.from); taken != nil {
+	if taken := s.processingAt(s.openBroker, s.from); taken != nil {
 		start = taken.Index
 	}
 	return s.trace.Events[start : event+1]

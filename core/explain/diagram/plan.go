@@ -11,7 +11,7 @@ import (
 // plan is the order of a scene.
 type plan struct {
 	arrows []*arrow // the requests, responses and watch events, in order of arrival
-	flows  []*flow  // the records that the scene follows
+	flows  []*flow  // the producers' records on their way
 	phases []*phase // each has one frame, after the start frame
 	// firstPart is the part of the open controller that the start frame expands, or "".
 	firstPart string
@@ -31,17 +31,14 @@ func newPlanner(s *selection) *planner {
 	return p
 }
 
-// detail is how much a plan has that the step's author did not ask for.
-type detail bool
+// The two kinds of plan. A detailed one follows several of a producer's records instead of one, and gives minor
+// changes phases of their own.
+const detailed, brief = true, false
 
-const (
-	detailed detail = true // it follows several records, and gives minor changes phases of their own
-	brief    detail = false
-)
-
-// plan puts the ends of the arrows and flows, and the changes that no message causes, in order.
-func (p *planner) plan(level detail) plan {
-	flows, points := p.journeys(level == detailed)
+// newPlan orders the departures and arrivals of the arrows and flows, and the changes that no message causes.
+// It starts a new phase wherever one of them must be seen to follow another; see plan_phases.go.
+func (p *planner) newPlan(isDetailed bool) plan {
+	flows, points := p.journeys(isDetailed)
 	var movements []*movement
 	for _, a := range p.arrows {
 		if a.fetched > 0 && a.kind == "response" { // the arrow already stands for these records
@@ -58,18 +55,18 @@ func (p *planner) plan(level detail) plan {
 			points = append(points, point{position: m.arrives, arriving: m})
 		}
 	}
-	phases := p.sequence(append(points, p.localChanges(level == detailed)...))
-	for _, phase := range phases {
+	phases := p.sequence(append(points, p.localChanges(isDetailed)...))
+	for _, phase := range phases { // a batch stands for the writes whose flows are not shown
 		phase.batches = keep(phase.batches, func(f *flow) bool { return f.records >= minBatch })
 		flows = append(flows, phase.batches...)
 	}
-	return plan{arrows: p.arrows, flows: flows, phases: phases, firstPart: p.followWork(phases)}
+	return plan{arrows: p.arrows, flows: flows, phases: phases, firstPart: p.chooseExpandedParts(phases)}
 }
 
-// followWork sets the part of the open controller that each phase expands. It is the one that the phase
-// changes, or else one that a message reaches or leaves. It returns the first to act, on which the scene opens.
-func (p *planner) followWork(phases []*phase) (first string) {
-	if !p.isOpen() {
+// chooseExpandedParts sets the part of the open controller that each phase expands. It is the one that the phase
+// changes, or else one that a message reaches or leaves. It returns the part for the start frame.
+func (p *planner) chooseExpandedParts(phases []*phase) (first string) {
+	if !p.isControllerOpen() {
 		return ""
 	}
 	current := ""
@@ -87,7 +84,7 @@ func (p *planner) followWork(phases []*phase) (first string) {
 		}
 		first, phase.expanded = cmp.Or(first, current), current
 	}
-	first = cmp.Or(first, p.parts[0])
+	first = cmp.Or(first, p.parts[0]) // only a listed part opens the controller, so there is one
 	for _, phase := range phases {
 		phase.expanded = cmp.Or(phase.expanded, first)
 	}

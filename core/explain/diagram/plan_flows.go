@@ -37,7 +37,7 @@ type route struct{ kind, from, to string }
 // journeys returns the flows of the records that a scene follows, and the points at which one of them
 // is committed or a write repeats. Unless the scene is detailed, it follows only one.
 func (p *planner) journeys(isDetailed bool) (flows []*flow, points []point) {
-	traffic := p.records.traffic[p.logged].between(p.from, p.to)
+	traffic := p.records.traffic[p.logPartition].between(p.from, p.to)
 	journeyOf, count := p.findJourneys(traffic)
 	first := count - maxJourneys + 1
 	if !isDetailed {

@@ -57,6 +57,8 @@ type phase struct {
 	expanded string // the part of the open controller that its frame expands
 }
 
+func (p *phase) hasEvents() bool { return p.first <= p.last }
+
 // isRoutine reports whether nothing happens in a phase except that time passes and writes repeat.
 func (p *phase) isRoutine() bool {
 	return (p.waitedMS > 0 || len(p.batches) > 0) && len(p.leaving) == 0
@@ -239,20 +241,20 @@ var (
 // minorChange names the part of the picture that an event changes, or returns "". Such changes are
 // often the effects of messages that are not drawn, and of each other.
 func (p *planner) minorChange(event *trace.Event, compared []comparedFact) string {
-	if events.Is[events.LogTruncated](event.Data) && p.followed[event.Entity] {
+	if events.Is[events.LogTruncated](event.Data) && p.inFocus[event.Entity] {
 		return "truncation"
 	}
 	for _, diff := range event.Diff {
 		switch path := diff.Path; {
 		case anyMzxid.Matches(path) && p.drawnZnode(anyMzxid.Keys(path)[0]) != "":
 			return "znode"
-		case anyRole.Matches(path) && p.followed[anyRole.Keys(path)[1]]:
+		case anyRole.Matches(path) && p.inFocus[anyRole.Keys(path)[1]]:
 			return "role"
 		case anyActive.Matches(path):
 			return "controller"
 		case anyConfig.Matches(path) && len(p.show.Brokers) > 0:
 			return "config"
-		case anyLostRecords.Matches(path) && p.logged != "":
+		case anyLostRecords.Matches(path) && p.logPartition != "":
 			return "loss"
 		case anyWaitingSince.Matches(path) && diff.Before == nil &&
 			slices.Contains(p.producers, anyWaitingSince.Keys(path)[0]) && p.isStuck(event):
@@ -270,7 +272,7 @@ func (p *planner) minorChange(event *trace.Event, compared []comparedFact) strin
 func (p *planner) isStuck(event *trace.Event) bool {
 	const longWaitMS = 5000
 	next := p.to
-	if traffic := p.records.traffic[p.logged].between(event.Index, p.to); len(traffic) > 0 {
+	if traffic := p.records.traffic[p.logPartition].between(event.Index, p.to); len(traffic) > 0 {
 		next = traffic[0].Index
 	}
 	return p.timeAt(next)-event.TimeMS >= longWaitMS

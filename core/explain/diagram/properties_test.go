@@ -101,7 +101,8 @@ func TestRandomRepliesEndInOrder(t *testing.T) {
 				require.LessOrEqual(t, previous.arrives, reply.arrives, "seed %d, event %d", seed, reply.sent)
 			}
 			if reply.arrives == never {
-				require.True(t, view.IsUp(end, reply.to) || reply.to == operatorProcess, "seed %d, event %d", seed, reply.sent)
+				isRunning := view.IsUp(end, reply.to) || reply.to == operatorProcess
+				require.True(t, isRunning, "seed %d, event %d", seed, reply.sent)
 			}
 			latest[session] = reply
 		}

@@ -29,21 +29,21 @@ const (
 type pace int
 
 const (
-	hurriedPace pace = 60 // the fastest at which a step keeps all of its details
-	briskPace   pace = 50 // that of continuous playback
+	fastestDetailedPace pace = 60 // the fastest at which a step keeps all of its details
+	fastestPace         pace = 50 // that of continuous playback
 )
 
 // paces lists those at which a step can play, from the slowest.
-var paces = []pace{100, 85, 70, hurriedPace, briskPace}
+var paces = []pace{100, 85, 70, fastestDetailedPace, fastestPace}
 
 func (p pace) scale(ms int) int { return ms * int(p) / 100 }
 func (p pace) trip(ms int) int  { return max(minTripMS, p.scale(ms)) }
 
 // Continuous playback shows a wait three times as fast as it is, but a short one not at all.
 const (
-	silenceSpeedUp = 3
-	minSilenceMS   = 2000
-	maxSilenceMS   = 2000 // on the screen
+	beatSpeedUp   = 3
+	minBeatWaitMS = 2000
+	maxBeatWaitMS = 2000 // on the screen
 )
 
 // fit schedules a step at the first pace at which it is not too long, or else at the fastest one allowed.
@@ -159,7 +159,7 @@ func (d *draft) waitTime(p *phase, before Frame, pace pace) int {
 	case p.waitedMS == 0:
 		return 0
 	case d.isContinuous:
-		return int(min(p.waitedMS/silenceSpeedUp, maxSilenceMS))
+		return int(min(p.waitedMS/beatSpeedUp, maxBeatWaitMS))
 	}
 	ms := waitMS
 	for _, node := range before.Nodes {

@@ -15,14 +15,15 @@ import (
 
 // Beyond these limits, the diagram shows counts instead of individual items.
 const (
-	maxBrokers    = 5
-	maxPartitions = 6
-	maxWithDimmed = 3 // partitions, including the dimmed ones
-	maxWrites     = 3
-	maxMatches    = 6 // znodes per pattern
-	// Below an open controller, there is less room.
+	maxBrokers       = 5
+	maxPartitions    = 6
+	maxRows          = 3 // of replicas in a broker, if some would be dimmed
+	maxWriteStatuses = 3
+	maxMatches       = 6 // znodes per pattern
+	// An open controller takes most of the room.
 	maxOpenBrokers    = 3
 	maxOpenPartitions = 2
+	maxOpenMatches    = 3
 )
 
 // selection is what one scene is about: its range of events, and the things that its frames show. It
@@ -33,37 +34,41 @@ type selection struct {
 	wording
 	from, to int // the scene has the events after from, up to and including to
 	show     Show
-	carried  map[int]map[string]bool // Show.InFlight, by transfer.queued
+	// carried holds the keys of the transfers that the previous scene has left on their way, by the event at
+	// which they were queued.
+	carried map[int]map[string]bool
 
-	znodes     []znodeSlot
-	partitions []string        // all that Show.Partitions selects
-	drawn      []string        // those that are drawn individually
-	rows       []string        // those and the dimmed ones, in display order
-	followed   map[string]bool // those that the labels of requests are about
-	writes     []string        // the partitions whose availability is shown
-	producers  []string        // the steady ones that are drawn
-	logged     string          // the one of their partitions whose logs are drawn
-	topRow     string          // that of the oldest, so that the rows keep their order when another is logged
+	znodes []znodeSlot
 
-	host         string   // the broker whose controller is open, or ""
-	parts        []string // those that the Show lists, which have contents
-	cacheTable   string   // the entry of Show.Controller that its cache compares with ZooKeeper, or ""
-	cacheItems   []string // those that it lists
-	comparesRead bool     // whether the table has a row for what was just read
+	partitions      []string        // all that Show.Partitions matches
+	drawn           []string        // the partitions whose replicas are drawn; the others are only counted
+	rows            []string        // the drawn partitions and the dimmed ones of earlier steps, in display order
+	inFocus         map[string]bool // the result of focus, as a set
+	writePartitions []string        // the partitions for which the scene says whether writes succeed
+
+	producers    []string // the producers that are drawn
+	logPartition string   // the partition whose records are drawn, or ""
+	topRow       string   // the oldest producer's partition, which keeps its row when logPartition changes
+
+	openBroker   string   // the broker whose controller is open, or ""
+	parts        []string // the parts of that controller that have contents
+	tableField   string   // the cached field that is drawn as a table, such as "brokers", or ""
+	itemFields   []string // the other cached fields
+	comparesRead bool     // whether the table has a second row, for what the controller reads from ZooKeeper
 }
 
-// ending holds the facts about the state at the end of a scene that its selection depends on. They are
+// endState holds the facts about the state at the end of a scene that its selection depends on. They are
 // copied out because the Builder has only one state document, which it then moves to the start.
-type ending struct {
+type endState struct {
 	partitions     map[string]bool // those that exist
 	producers      []steadyProducer
 	soleController string              // the active controller, if no other broker claims to be one
 	pendingWork    map[string][]string // the fields of workInProgress that are not empty, by broker
 }
 
-// readEnding returns the ending of a scene whose last state is doc.
-func (x *index) readEnding(doc *trace.Document) ending {
-	end := ending{partitions: map[string]bool{}, producers: steadyProducers(doc), pendingWork: map[string][]string{}}
+// readEndState returns the endState of a scene whose last state is doc.
+func (x *index) readEndState(doc *trace.Document) endState {
+	end := endState{partitions: map[string]bool{}, producers: steadyProducers(doc), pendingWork: map[string][]string{}}
 	for _, partition := range x.allPartitions {
 		end.partitions[partition] = x.partitionExists(doc, partition)
 	}
@@ -77,29 +82,29 @@ func (x *index) readEnding(doc *trace.Document) ending {
 }
 
 // resolve completes a selection that has only its range and its Show, given the states at both ends.
-func (s *selection) resolve(start *trace.Document, end ending) {
+func (s *selection) resolve(start *trace.Document, end endState) {
 	s.carried = groupKeys(s.show.InFlight)
 	present := keep(s.allPartitions, func(partition string) bool {
 		return end.partitions[partition] || s.partitionExists(start, partition)
 	})
 	s.partitions = matchPartitions(present, s.show.Partitions)
-	s.writes = matchPartitions(present, s.show.Writes)
+	s.writePartitions = matchPartitions(present, s.show.Writes)
 	s.drawn = s.partitions
 	if len(s.nodes) > maxBrokers || len(s.partitions) > maxPartitions {
 		s.drawn = namedOnly(s.partitions, s.show.Partitions, maxPartitions)
 	}
-	s.host = s.findHost(start, end)
+	s.openBroker = s.findOpenBroker(start, end)
 	s.selectProducers(end.producers)
 	s.rows = s.withDimmed(present)
-	if s.isOpen() {
+	if s.isControllerOpen() {
 		s.parts = s.show.parts()
 		s.makeRoom()
-		s.cacheTable, s.cacheItems = s.cacheEntries(start, end)
-		s.comparesRead = s.justRead(s.to, nil) != nil
+		s.tableField, s.itemFields = s.cacheEntries(start, end)
+		s.comparesRead = s.latestListing(s.to, nil) != nil
 	}
-	s.followed = map[string]bool{}
+	s.inFocus = map[string]bool{}
 	for _, partition := range s.focus() {
-		s.followed[partition] = true
+		s.inFocus[partition] = true
 	}
 	for _, pattern := range s.show.Znodes {
 		for _, slot := range s.expand(pattern, start) {
@@ -118,25 +123,26 @@ func (s *selection) eventsUpTo(event int) []*trace.Event { return s.trace.Events
 
 // znodeSlot is a znode, or a pattern with the number of its matches that are left out.
 type znodeSlot struct {
-	path    string
-	omitted int
-	isAll   bool // whether all of them are left out
+	path       string
+	omitted    int
+	allOmitted bool
 }
 
 // makeRoom drops the details that do not fit below an open controller.
 func (s *selection) makeRoom() {
 	limit := pick(len(s.nodes) > maxOpenBrokers, 1, maxOpenPartitions)
-	if s.drawn = s.partitions; len(s.drawn) > limit {
+	s.drawn = s.partitions
+	if len(s.drawn) > limit {
 		s.drawn = namedOnly(s.partitions, s.show.Partitions, limit)
 	}
-	s.rows, s.logged, s.writes = s.drawn, "", nil
+	s.rows, s.logPartition, s.writePartitions = s.drawn, "", nil
 	s.producers = s.producers[:min(len(s.producers), 1)]
 }
 
 // withDimmed returns the drawn partitions and, if there are few, those that earlier steps have shown.
 func (s *selection) withDimmed(present []string) []string {
 	rows := matchPartitions(present, slices.Concat(s.drawn, s.show.Earlier))
-	if len(rows) > maxWithDimmed || len(s.nodes) > maxBrokers || len(s.drawn) < len(s.partitions) {
+	if len(rows) > maxRows || len(s.nodes) > maxBrokers || len(s.drawn) < len(s.partitions) {
 		rows = s.drawn
 	}
 	if slices.Contains(rows, s.topRow) {
@@ -145,7 +151,7 @@ func (s *selection) withDimmed(present []string) []string {
 	return rows
 }
 
-// focus returns the partitions that are drawn individually or, if there are none, counted.
+// focus returns the partitions that the scene is about: the drawn ones or, if it draws none, all that match.
 func (s *selection) focus() []string {
 	if len(s.drawn) > 0 {
 		return s.drawn
@@ -177,7 +183,7 @@ func namedOnly(partitions, patterns []string, limit int) []string {
 }
 
 // expand returns the znodes that match a pattern at some point in the scene. If there are too many,
-// it prefers those that change.
+// it prefers those that change, and a last slot counts the rest.
 func (s *selection) expand(pattern string, start *trace.Document) []znodeSlot {
 	if !strings.Contains(pattern, "*") {
 		return []znodeSlot{{path: pattern}}
@@ -194,8 +200,8 @@ func (s *selection) expand(pattern string, start *trace.Document) []znodeSlot {
 	}
 	matches := append(changed, unchanged...)
 	var slots, rest []znodeSlot
-	if s.isOpen() && len(matches) > maxOpenBrokers {
-		return []znodeSlot{{path: pattern, omitted: len(matches), isAll: true}}
+	if s.isControllerOpen() && len(matches) > maxOpenMatches {
+		return []znodeSlot{{path: pattern, omitted: len(matches), allOmitted: true}}
 	}
 	if len(matches) > maxMatches {
 		rest = []znodeSlot{{path: pattern, omitted: len(matches) - (maxMatches - 1)}}
@@ -211,7 +217,7 @@ func (s *selection) expand(pattern string, start *trace.Document) []znodeSlot {
 // drawnZnode returns a znode if the scene draws it, or else its parent if that is drawn, or else "".
 func (s *selection) drawnZnode(znode string) string {
 	for _, slot := range s.znodes {
-		if slot.isAll && matchPath(slot.path, znode) {
+		if slot.allOmitted && matchPath(slot.path, znode) {
 			return slot.path
 		}
 	}

@@ -115,11 +115,11 @@ func (s *selection) wanted(candidates []*transfer) []*transfer {
 	// A duplicate is drawn only in a step that is about it, and so is news about other partitions.
 	for _, verb := range []string{request.LeaderAndIsrAPI, request.AlterIsrAPI} {
 		isRequest := func(t *transfer) bool { return t.verb == verb && t.kind == "request" }
-		isNews := func(t *transfer) bool { return isRequest(t) && len(s.followedEntries(t)) > 0 }
+		isNews := func(t *transfer) bool { return isRequest(t) && len(s.entriesInFocus(t)) > 0 }
 		switch {
 		case slices.ContainsFunc(transfers, isNews):
 			transfers = keep(transfers, func(t *transfer) bool {
-				return t.verb != verb || len(s.followedEntries(t)) > 0
+				return t.verb != verb || len(s.entriesInFocus(t)) > 0
 			})
 		case slices.ContainsFunc(transfers, func(t *transfer) bool { return isRequest(t) && !t.isDuplicate() }):
 			transfers = keep(transfers, func(t *transfer) bool { return t.verb != verb || !t.isDuplicate() })
@@ -161,9 +161,9 @@ func (s *selection) isMain(t *transfer) bool {
 	case t.failure != "" && (t.kind == "response" || t.arrives <= s.to):
 		return true
 	case t.verb == request.UpdateMetadataAPI:
-		return s.showsMetadata() || len(s.followedEntries(t)) > 0
+		return s.showsMetadata() || len(s.entriesInFocus(t)) > 0
 	case t.isControl(), t.verb == request.AlterIsrAPI:
-		return t.kind == "request" && len(s.followedEntries(t)) > 0
+		return t.kind == "request" && len(s.entriesInFocus(t)) > 0
 	}
 	return t.kind == "request" || t.verb == request.ControlledShutdownAPI
 }
@@ -172,7 +172,7 @@ func (s *selection) isMainZooKeeper(t *transfer) bool {
 	switch {
 	case !isBrokerID(t.client()), t.failure == epochCheckFailed:
 		return true
-	case s.isOpen() && s.partOf(t) == "": // it would have to go around the controller
+	case s.isControllerOpen() && s.partOf(t) == "": // it would have to go around the controller
 		return false
 	case !slices.ContainsFunc(s.show.Znodes, t.concerns):
 		return false
@@ -249,9 +249,9 @@ func (s *selection) withoutRepeatedReads(transfers []*transfer) []*transfer {
 	})
 }
 
-// followedEntries returns a request's records for the partitions that the scene is about.
-func (s *selection) followedEntries(t *transfer) []entry {
-	return keep(t.entries(), func(e entry) bool { return s.followed[e.Partition] && !t.ignored[e.Partition] })
+// entriesInFocus returns a request's records for the partitions that the scene is about.
+func (s *selection) entriesInFocus(t *transfer) []entry {
+	return keep(t.entries(), func(e entry) bool { return s.inFocus[e.Partition] && !t.ignored[e.Partition] })
 }
 
 // maxLatencyMS is the longest time that the simulated network takes to deliver a message, unless a script

@@ -38,18 +38,19 @@ func steadyProducers(doc *trace.Document) (producers []steadyProducer) {
 func (s *selection) selectProducers(all []steadyProducer) {
 	relevant := keep(all, func(p steadyProducer) bool {
 		// No scene can select a partition that does not exist, but its producer still has a story.
-		return slices.Contains(s.partitions, p.partition) || slices.Contains(s.writes, p.partition) ||
+		return slices.Contains(s.partitions, p.partition) || slices.Contains(s.writePartitions, p.partition) ||
 			!p.partitionExists && p.isRunning
 	})
 	if s.hides("producer") || len(relevant) == 0 {
 		return
 	}
 	slices.SortFunc(relevant, func(a, b steadyProducer) int { return slices.Compare(s.interest(b), s.interest(a)) })
-	s.logged = relevant[0].partition
-	if slices.Contains(s.partitions, s.logged) && !slices.Contains(s.drawn, s.logged) {
-		s.drawn = append(slices.Clone(s.drawn), s.logged)
+	s.logPartition = relevant[0].partition
+	if slices.Contains(s.partitions, s.logPartition) && !slices.Contains(s.drawn, s.logPartition) {
+		s.drawn = append(slices.Clone(s.drawn), s.logPartition)
 	}
-	s.writes = keep(namedOnly(s.writes, s.show.Writes, maxWrites), func(partition string) bool {
+	named := namedOnly(s.writePartitions, s.show.Writes, maxWriteStatuses)
+	s.writePartitions = keep(named, func(partition string) bool {
 		return !slices.ContainsFunc(relevant, func(p steadyProducer) bool { return p.partition == partition })
 	})
 	drawn := relevant[:min(len(relevant), maxProducers)]
