@@ -26,8 +26,7 @@ var addOns = map[string][]string{
 	},
 	"the operator tools": {"core/diagnosis", "core/dump", "core/kafkalog"},
 	"verification": {
-		"core/scenario/cases", "core/scenario/fuzz", "core/zk/zktest", "site/fidelity",
-		"headless/verify",
+		"core/scenario/cases", "core/scenario/fuzz", "core/zk/zktest", "site/fidelity", "headless/verify",
 	},
 }
 
