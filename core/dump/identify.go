@@ -68,6 +68,7 @@ var patterns = []struct{ kind, expression string }{
 	{"binary", `\x00`},
 	{"headless", `(?m)^/\S* version=\d+ creates=\d+`},
 	{"json", `\A\{"(base64|creates)":`},
+	{"log", `"logger(_name|Name)?": ?"(kafka\.|state\.change\.)`}, // in JSON, whose other keys can be anything
 	{"trace", `(?s)\A\s*\{.*"(seed|causes|steps)":`},
 	{"serverLog", `\(kafka\.(server|log|cluster|coordinator)\.`},
 	{"controllerLog", `\(kafka\.controller\.`},

@@ -1,6 +1,7 @@
 package load_test
 
 import (
+	"bytes"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -134,4 +135,19 @@ func BenchmarkGrade(b *testing.B) {
 			}
 		})
 	}
+}
+
+// The hash is the one in work that was done while "repair" was a kind of its own.
+func TestFormerRepairPartKeepsItsHash(t *testing.T) {
+	folder := t.TempDir()
+	require.NoError(t, os.CopyFS(folder, os.DirFS("../12-shutdown")))
+	data, err := os.ReadFile(folder + "/exercise.yaml")
+	require.NoError(t, err)
+	data = bytes.Replace(data, []byte("kind: goal"), []byte("kind: repair"), 1)
+	require.NoError(t, os.WriteFile(folder+"/exercise.yaml", data, 0o600))
+	e, err := load.Exercise(os.DirFS(folder), "12-shutdown")
+	require.NoError(t, err)
+	i := e.PartWithHash("roll", "6aa36aeb287fade7")
+	require.GreaterOrEqual(t, i, 0)
+	assert.Equal(t, exercise.Reach, e.Parts[i].Kind)
 }

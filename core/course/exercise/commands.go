@@ -21,7 +21,7 @@ var operatorCommands = []string{
 }
 
 // IsRepair reports whether the student has to reach the part's goals as an operator would, without
-// causing faults. It selects the label in the list of exercises, and does not affect grading.
+// causing faults. It only selects the label in the list of exercises.
 func (p Part) IsRepair() bool {
 	causesFault := func(allowed string) bool {
 		return allowed == "broker kill" || !slices.ContainsFunc(operatorCommands, func(command string) bool {

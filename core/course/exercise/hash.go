@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -18,9 +19,7 @@ import (
 // It covers the part's JSON, except for what is known to be harmless, so a new field is covered by
 // default. Such a field must be omitted when empty, or it would change the hash of every part.
 func (e *Exercise) Hash(part Part) string {
-	if part.IsRepair() {
-		part.Kind = "repair" // once a kind of its own, whose hashes are in students' saved work
-	}
+	part.Kind = cmp.Or(part.FormerKind, part.Kind)
 	part.Task = part.gradedFields()
 	part.Cases = transform(part.Cases, Case.gradedFields)
 	data, _ := json.Marshal([]any{append([]VariableGroup{}, e.Variables...), part}) // plain data cannot fail
