@@ -144,7 +144,11 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	}
 	words := p.grammar.firstWords()
 	hint := "expected " + spelling.OrList(words)
-	if nearest, isClose := spelling.Nearest(first.text, words); isClose {
+	// In English the verb comes first, as in "create topic".
+	swapped := second.text + " " + first.text
+	if slices.ContainsFunc(p.grammar, func(command Command) bool { return command.Name == swapped }) {
+		hint = "did you mean " + swapped + "?"
+	} else if nearest, isClose := spelling.Nearest(first.text, words); isClose {
 		hint = "did you mean " + nearest + "?"
 	}
 	err = errorAt(p.source, first.from, first.to, "unknown command %q; %s", first.text, hint)

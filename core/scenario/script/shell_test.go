@@ -106,7 +106,7 @@ func TestUnsupportedLinesPointToAnEquivalent(t *testing.T) {
 		`.\bin\windows\kafka-server-stop.bat`:                         `"broker stop N"`,
 		"> bin/zookeeper-server-start.sh config/zookeeper.properties": "already running",
 		"zookeeper-server-stop":                                       `"zk lose-quorum"`,
-		"create topic t":                                              `unknown command "create"`,
+		"create topic t":                                              `"create"; did you mean topic create?`,
 		"ls /\nbrokr kill 1\nls /":                                    "did you mean broker?",
 	} {
 		_, err := scenario.Parse("f", text)
