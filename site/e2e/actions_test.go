@@ -252,3 +252,15 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 	}
 	require.Positive(t, cues, "no task was below the fold")
 }
+
+// If the fold falls between two paragraphs, nothing else shows that the step goes on.
+func TestHiddenTextHasACueOnAPhone(t *testing.T) {
+	t.Parallel()
+	const lastParagraph = ".narration-content > .step-text > p:last-of-type"
+	p := newPage(t, pageOptions{viewport: shortPhone})
+	p.visit("lessons/08-broker-dies/#s=recovered")
+	p.clickButton(".task-cue", "More")
+	p.waitForCount(".task-cue", 0)
+	p.requireUncovered(lastParagraph)
+	p.requireNoErrors()
+}
