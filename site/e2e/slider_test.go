@@ -37,7 +37,7 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	p.focus("#slider")
 	p.typeKeys(strings.Repeat(kb.ArrowLeft, 16))
 	p.click("[data-action=guess]")
-	p.waitForText(".slider-result", "You guessed 7 s.")
+	p.waitForText(".slider-result", "You guessed 7 s, which is not")
 	require.Contains(t, p.text(".slider-result"), "between 17 s and 18 s")
 
 	p.dragSlider(20)

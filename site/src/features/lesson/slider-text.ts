@@ -93,16 +93,17 @@ function watchButton(): Content {
   </button>`;
 }
 
-/** Renders a slider step's text. Once the results are shown, the selected run comes first. */
+/** Renders a slider step's text. Once the results are shown, they come before the introduction. */
 export function sliderText(slider: Slider, introduction: TemplateResult): TemplateResult {
   const state = stateOf(slider);
   if (!state.isRevealed.value) return html`${introduction} ${askForGuess(state)}`;
   const region = slider.regions[state.range.region]!;
   const value = slider.values[state.position.value]!.text;
-  return html`<div class="step-action slider-readout">
+  return html`${guessResult(state)}
+    <div class="step-action slider-readout">
       <h2>${t('slider.readout', { label: slider.label, value, region: region.title })}</h2>
       ${authoredText(`<p>${region.html}</p>`)}
       <div class="slider-buttons">${variantSwitch(state)} ${watchButton()}</div>
     </div>
-    ${guessResult(state)} ${introduction} ${table(slider)}`;
+    ${introduction} ${table(slider)}`;
 }

@@ -35,7 +35,7 @@ function openingBottom(narration: HTMLElement, room: number): number {
   const step = narration.querySelector('.log-outcome') ?? narration;
   const card =
     step.querySelector('.problem-card:has([aria-current])') ?? step.querySelector('.problem-card');
-  const shown = card ?? step.querySelector('.slider-readout h2');
+  const shown = card ?? step.querySelector('.slider-result, .slider-readout h2');
   if (shown) return shown.getBoundingClientRect().bottom;
   const range = document.createRange();
   range.selectNodeContents(step.querySelector('#headline, .outcome-title')!);
