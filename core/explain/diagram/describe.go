@@ -74,7 +74,7 @@ func (w wording) describe(scene Scene) []string {
 	if in := still.Inside; in != nil {
 		phrases = append(phrases, joinNonEmpty(", ", in.Title, in.Status))
 		// The still frame expands only the last of the parts that have acted. The captions are in their own order.
-		byNumber := func(a, b Part) int { return slices.Compare(a.Numbers, b.Numbers) }
+		byNumber := func(a, b Part) int { return a.lastStop() - b.lastStop() }
 		for _, part := range slices.SortedStableFunc(slices.Values(in.Parts), byNumber) {
 			if expanded, ok := scene.lastView(part.ID); ok {
 				phrases = append(append(phrases, part.Title), expanded.describe(w.text)...)

@@ -32,9 +32,8 @@ type Part struct {
 	ShortTitle string `json:"shortTitle"`
 	// About says in one line what the part does.
 	About string `json:"about"`
-	// Caption says what it has done last for the latest event, such as "orders-0 goes Offline". Numbers gives
-	// the order, from 1, in which the things that the captions say have happened. If another part has worked in
-	// between, it has two: for the start and the end.
+	// Caption says what it has done last for the latest event, such as "orders-0 goes Offline". Numbers
+	// counts the event's stops from 1, and has one for each time that it came to this part. A stop keeps its number.
 	Caption string `json:"caption,omitempty"`
 	Numbers []int  `json:"numbers,omitempty"`
 

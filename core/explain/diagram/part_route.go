@@ -63,6 +63,7 @@ func (s *selection) partAt(event *trace.Event) (part, kind string) {
 // addRoute sets Inside.Event and Inside.Working, and the captions of the parts that have contents.
 func (s *snapshot) addRoute(in *Inside) {
 	work, visits := s.latestWork(), map[string]*visit{}
+	var route []string // the parts that the event has gone through, in order
 	for _, event := range work {
 		part, kind := s.partAt(event)
 		if part == "" && visits[Cache] == nil && s.cacheChange(event) != "" {
@@ -75,11 +76,14 @@ func (s *snapshot) addRoute(in *Inside) {
 			visits[part] = &visit{kind: kind}
 		}
 		visits[part].events, in.Working = append(visits[part].events, event), "part:"+part
+		route = append(route, part)
 	}
-	route := routeOf(visits)
+	route = slices.Compact(route)
 	for i, name := range route {
 		part := &in.Parts[slices.Index(Parts(), name)]
-		part.Caption, part.Numbers = s.caption(name, visits[name], work), append(part.Numbers, i+1)
+		if part.Numbers = append(part.Numbers, i+1); part.Caption == "" {
+			part.Caption = s.caption(name, visits[name], work)
+		}
 	}
 	if current := s.currentEvent(); current != nil && len(route) > 0 {
 		in.Event = current[0].Text
@@ -89,17 +93,12 @@ func (s *snapshot) addRoute(in *Inside) {
 	}
 }
 
-// routeOf returns the parts in the order in which their visits start and end. One whose visit is interrupted by
-// another part's is listed twice.
-func routeOf(visits map[string]*visit) (route []string) {
-	partAt := map[int]string{}
-	for part, v := range visits {
-		partAt[v.events[0].Index], partAt[v.events[len(v.events)-1].Index] = part, part
+// lastStop returns the number of the stop that the part's caption is about, or 0 if it has none.
+func (p Part) lastStop() int {
+	if len(p.Numbers) == 0 {
+		return 0
 	}
-	for _, index := range slices.Sorted(maps.Keys(partAt)) {
-		route = append(route, partAt[index])
-	}
-	return slices.Compact(route)
+	return p.Numbers[len(p.Numbers)-1]
 }
 
 // caption says in a few words what a part has done last.

@@ -302,6 +302,19 @@ func TestTheEventTravelsAsTheCodeRuns(t *testing.T) {
 	assert.Equal(t, []ListEntry{{Text: "0"}, {Text: "1"}, {Text: "2", Style: "absent"}}, still.Parts[1].List.Entries)
 }
 
+// KafkaController.onNewPartitionCreation runs both machines to New, and then both to Online.
+func TestAStopKeepsItsNumberWhenTheEventReturns(t *testing.T) {
+	recorded := settledTrace(t, ordersOnAll, "topic create payments [0,1]")
+	numbers := map[string][]int{}
+	show := Show{Controller: words(AllParts), Partitions: words("payments-0")}
+	for _, part := range builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show).Still().Inside.Parts {
+		numbers[part.ID] = part.Numbers
+	}
+	assert.Equal(t, []int{3, 5}, numbers["part:"+PartitionStates])
+	assert.Equal(t, []int{4, 7}, numbers["part:"+ReplicaStates])
+	assert.Equal(t, []int{6}, numbers["part:"+RequestQueues])
+}
+
 func TestAReplicaHasTheSameMarkOnItsBroker(t *testing.T) {
 	recorded := settledTrace(t, "topic create orders [2,0]", "broker kill 2")
 	still := openScene(t, recorded, ReplicaStates, -1, len(recorded.Events)-1).Still()

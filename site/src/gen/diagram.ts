@@ -371,9 +371,8 @@ export interface Part {
   /** `about` says in one line what the part does. */
   about: string;
   /**
-   * `caption` says what it has done last for the latest event, such as "orders-0 goes Offline". Numbers gives
-   * the order, from 1, in which the things that the captions say have happened. If another part has worked in
-   * between, it has two: for the start and the end.
+   * `caption` says what it has done last for the latest event, such as "orders-0 goes Offline". Numbers
+   * counts the event's stops from 1, and has one for each time that it came to this part. A stop keeps its number.
    */
   caption?: string;
   numbers?: number[];

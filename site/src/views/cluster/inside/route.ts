@@ -46,8 +46,9 @@ export function captionOf(
   width: number,
   isInRow = true,
 ): TextBlock {
+  const shown = numbers.length > 3 ? ['…', ...numbers.slice(-2)] : numbers;
   return wrap(
-    caption && isInRow ? `(${numbers.join(',\u00a0')})\u00a0${caption}` : caption,
+    caption && isInRow ? `(${shown.join(',\u00a0')})\u00a0${caption}` : caption,
     REGULAR,
     width - 4,
   );
