@@ -253,14 +253,19 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 	require.Positive(t, cues, "no task was below the fold")
 }
 
-// If the fold falls between two paragraphs, nothing else shows that the step goes on.
-func TestHiddenTextHasACueOnAPhone(t *testing.T) {
+// If the fold falls between two paragraphs or two answers, nothing else shows that the step goes on.
+func TestPartlyHiddenStepsHaveACueOnAPhone(t *testing.T) {
 	t.Parallel()
-	const lastParagraph = ".narration-content > .step-text > p:last-of-type"
-	p := newPage(t, pageOptions{viewport: shortPhone})
-	p.visit("lessons/08-broker-dies/#s=recovered")
-	p.clickButton(".task-cue", "More")
-	p.waitForCount(".task-cue", 0)
-	p.requireUncovered(lastParagraph)
-	p.requireNoErrors()
+	for _, c := range []struct{ step, cue, last string }{
+		{"08-broker-dies/#s=recovered", "More", ".narration-content > .step-text > p:last-of-type"},
+		{"10-bounce/#s=missed", "Question below", "[data-action=skip]"},
+		{"10-bounce/#s=how-long", "Your turn", "[data-action=guess]"},
+	} {
+		p := newPage(t, pageOptions{viewport: shortPhone})
+		p.visit("lessons/" + c.step)
+		p.clickButton(".task-cue", c.cue)
+		p.waitForCount(".task-cue", 0)
+		p.requireUncovered(c.last)
+		p.requireNoErrors()
+	}
 }

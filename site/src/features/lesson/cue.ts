@@ -7,22 +7,22 @@ import { isStacked } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
 
-/** Each kind of task, the most important first, and the part that must be in view for the reader to notice it. */
+/** Each kind of task, the most important first, and its parts, the last of which must be in view. */
 const tasks = [
   {
     selector: '.step-question:has([data-action=skip], .poll)',
-    part: '.answer-option, input, button',
+    parts: '.answer-option, input',
     label: () => t('lesson.questionBelow'),
   },
   {
     selector: '.step-action:not(.slider-readout)',
-    part: 'p',
+    parts: 'p',
     label: () => t('lesson.yourTurn'),
   },
   // Beside the diagram, the narration's shadow says as much.
   {
     selector: '.narration-content > .step-text',
-    part: 'p:last-of-type',
+    parts: 'p',
     label: () => t('shell.more'),
     applies: isStacked,
   },
@@ -32,9 +32,9 @@ const hiddenTask = signal<(typeof tasks)[number] | undefined>(undefined);
 
 function findHiddenTask(): void {
   const fold = document.querySelector('.player')?.getBoundingClientRect().bottom ?? Infinity;
-  hiddenTask.value = tasks.find(({ selector, part, applies = () => true }) => {
-    const box = document.querySelector(`${selector} :is(${part})`)?.getBoundingClientRect();
-    return applies() && box && Math.floor(box.bottom) > fold;
+  hiddenTask.value = tasks.find(({ selector, parts, applies = () => true }) => {
+    const last = [...document.querySelectorAll(`${selector} :is(${parts})`)].at(-1);
+    return applies() && last && Math.floor(last.getBoundingClientRect().bottom) > fold;
   });
 }
 
@@ -53,9 +53,8 @@ export function taskCue(): TemplateResult | undefined {
   if (!task) return undefined;
   const reveal = (): void => {
     const element = document.querySelector(task.selector)!;
-    // The button is about to go, and must not take the focus with it.
-    const control = element.querySelector<HTMLElement>('button:not(.step-text *), input');
-    (control ?? element.closest<HTMLElement>('.narration-content'))?.focus({ preventScroll: true });
+    // The button is about to go, so it hands over the focus. An input would open a phone's keyboard.
+    element.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
     element.scrollIntoView({ block: 'nearest' });
   };
   return html`<button class="primary task-cue" @click=${reveal}>

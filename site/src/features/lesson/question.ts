@@ -9,7 +9,7 @@ import { focusFeedback } from './feedback.ts';
 import { questionForm } from './question-form.ts';
 
 export function questionCard(question: Question, content: TemplateResult): TemplateResult {
-  return html`<div class="step-question" role="group" aria-labelledby="prompt">
+  return html`<div class="step-question" role="group" aria-labelledby="prompt" tabindex="-1">
     <div id="prompt">${authoredText(question.html)}</div>
     ${content}
   </div>`;
