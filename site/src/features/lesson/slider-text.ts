@@ -33,13 +33,15 @@ function askForGuess(state: SliderState): TemplateResult {
 function guessResult({ shownGuess: guess, slider, variant }: SliderState): Content {
   if (guess === undefined) return nothing;
   const starts = variant.ranges.slice(1).map(({ start }) => start);
-  const text = (position: number): string => slider.values[position]!.text;
+  const text = (position: number): string => slider.values[position]!.text.replace(' ', '\u00a0');
   const changes = starts.map((i) => t('slider.between', { low: text(i - 1), high: text(i) }));
   const list = new Intl.ListFormat(document.documentElement.lang).format(changes);
-  // The runs only show that a boundary is between two values, so both of them are right.
-  const isRight = starts.includes(guess) || starts.includes(guess + 1);
+  const isRight = starts.includes(guess);
   return html`<p class="slider-result">
-    ${t(isRight ? 'slider.guessedRight' : 'slider.guessed', { value: text(guess) })}
+    <b class="answer-verdict" data-correct=${isRight}
+      >${t(isRight ? 'question.right' : 'question.wrong')}</b
+    >
+    ${t('slider.guessed', { value: text(guess) })}
     ${changes.length > 0 ? t('slider.changes', { values: list }) : t('slider.noChange')}
   </p>`;
 }
