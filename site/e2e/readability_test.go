@@ -80,7 +80,8 @@ func TestEveryExampleIsReadable(t *testing.T) {
 				}
 				p.load(prefix + "controller/")
 				p.waitForExample("BrokerChange")
-				for _, id := range eval[[]string](p, "e2e.all('[data-steps]').map(e => e.id)") {
+				// The first example is showing already, so it comes last. Otherwise nothing would wait for its replay.
+				for _, id := range slices.Backward(eval[[]string](p, "e2e.all('[data-steps]').map(e => e.id)")) {
 					p.execute("location.hash = " + quote(id)) // chooses an event or a transition
 					p.waitForExample(id)
 					p.assertStepsAreReadable(id)
