@@ -3,6 +3,7 @@
 import { signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { presenterMode } from '../../state/presenter.ts';
 import { isStacked } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
@@ -10,7 +11,7 @@ import { afterRender } from '../../ui/template.ts';
 /** Each kind of task, the most important first, and its parts, the last of which must be in view. */
 const tasks = [
   {
-    selector: '.step-question:has([data-action=skip], .poll)',
+    selector: '.step-question:has([data-action=skip])',
     parts: '.answer-option, input',
     label: () => t('lesson.questionBelow'),
   },
@@ -50,7 +51,8 @@ export function initTaskCue(): void {
 
 export function taskCue(): TemplateResult | undefined {
   const task = hiddenTask.value;
-  if (!task) return undefined;
+  // A presenter's text shrinks to fit, and the cue would take the room that it needs.
+  if (!task || presenterMode.value) return undefined;
   const reveal = (): void => {
     const element = document.querySelector(task.selector)!;
     // The button is about to go, so it hands over the focus. An input would open a phone's keyboard.
