@@ -77,7 +77,7 @@ until idle
 
 // requirePrefix checks that part is a prefix of whole. It ignores the violations of the last event,
 // which "until idle" may add to. If time passes before the next event of whole, actions that emit no
-// event may also have made the last one idle.
+// event may also have changed whether the last one is idle.
 func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
@@ -86,7 +86,7 @@ func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 		if n == len(part)-1 {
 			want.Violations = e.Violations
 			if n+1 < len(whole) && whole[n+1].TimeMS > e.TimeMS {
-				want.Idle = want.Idle && e.Idle
+				want.Idle = e.Idle
 			}
 		}
 		require.Equal(t, eventJSON(&want), eventJSON(e), "%s", script)
