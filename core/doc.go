@@ -12,7 +12,7 @@
 //	sim        the scheduler, network, faults and invariants
 //	explain    availability, the diagram and narration, derived from a trace
 //	scenario   the script language, its runner and the fuzzer
-//	diagnosis  root causes in the dump of a real cluster, and tested remedies
+//	diagnosis  root causes in the dump of a real cluster, and what to check
 //	course     lessons, exercises and grading
 //
 // README.md in this folder is the architecture guide.

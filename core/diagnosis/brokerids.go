@@ -128,10 +128,9 @@ func (c *cluster) looksGenerated(id kafka.BrokerID) bool {
 	return int64(id) > reserved
 }
 
-// mayHaveReturned returns the brokers of an outage that may be running under a new ID, in the order in
-// which to start them.
+// mayHaveReturned returns the brokers of an outage that may be running under a new ID.
 func (c *cluster) mayHaveReturned(in *incident) []kafka.BrokerID {
-	return filter(c.startOrder(in), func(id kafka.BrokerID) bool {
+	return filter(in.brokers(), func(id kafka.BrokerID) bool {
 		return in.cause == brokerDown && hasKey(c.successors, id)
 	})
 }
@@ -170,13 +169,4 @@ func (d *diagnoser) nameWithAddress(id kafka.BrokerID) string {
 		}
 	}
 	return id.String()
-}
-
-// restoreBrokerIDs returns the manual step that restarts brokers under their old IDs. It may cause a
-// failover, because one of them may be the controller.
-func restoreBrokerIDs(absent []kafka.BrokerID) []step {
-	if len(absent) == 0 {
-		return nil
-	}
-	return append(withoutScript(start(absent)), manualFailover...)
 }

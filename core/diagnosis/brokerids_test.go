@@ -16,14 +16,12 @@ func TestOnlyBrokerHasANewID(t *testing.T) {
 	require.NoError(t, err)
 	assertUsable(t, report)
 	require.Len(t, report.Findings, 1)
-	assert.Contains(t, outline(report), ": restoreBrokerID startWithData=inconclusive replaceEmpty")
 	finding := report.Findings[0]
 	assert.Equal(t, "Broker 1001 is down, or has come back under a new ID", finding.Title)
 	assert.Regexp(t, `1002 \(kafka-1002.example:9092\) has no replicas.* above reserved.broker.max.id`,
 		finding.Explanation)
 	assert.Regexp(t, `broker\.id.*meta\.properties`, finding.Check)
-	assert.Contains(t, finding.Remedies[0].Action, "old log.dirs and broker.id=1001")
-	assert.True(t, finding.Remedies[0].LosesData, "the old ID on an empty disk empties the partitions")
+	assert.Contains(t, finding.Warnings[0], "If broker 1001 starts with an empty disk")
 }
 
 func TestSuccessors(t *testing.T) {
@@ -72,17 +70,11 @@ func TestSuccessors(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			report := c.cluster.diagnose(t)
 			if finding := report.Findings[0]; c.want == "" {
-				assert.NotContains(t, outline(report), "restoreBrokerID")
+				assert.NotContains(t, finding.Title, "new ID")
 			} else {
 				assert.Regexp(t, c.want, finding.Title+" "+finding.Explanation)
-				assert.Regexp(t, `^brokerDown[^;]*: restoreBrokerID start\w*=(inconclusive|failed)[^;]*$`,
-					outline(report))
+				assert.Len(t, report.Findings, 1)
 			}
 		})
 	}
-}
-
-func TestRemediesThatLeaveTheOldIDAloneAreStillSimulated(t *testing.T) {
-	assert.Equal(t, "brokerDown[3] underReplicated[t-0]: restoreBrokerID start=inconclusive move=worked",
-		outline(brokers(1, 4).add("t", ids{1, 3}, 1, 1).diagnose(t)))
 }

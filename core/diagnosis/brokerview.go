@@ -74,9 +74,6 @@ func sameBrokers(a, b []kafka.BrokerID) bool {
 func (c *cluster) compareTopic(name string, described *dump.DescribedTopic, comparesMinISR bool) {
 	znode, config := zkdata.TopicPath(name), topicConfigPath(name)
 	topic, decoded := c.topics[name]
-	c.newlyThrottled[name] = slices.ContainsFunc(throttleKeys, func(key string) bool {
-		return described.Configs[key] != "" && c.configs[config][key] == ""
-	})
 	switch {
 	case c.isRemovedByHand(name):
 		c.flag(topicRemoved, config)
@@ -105,16 +102,6 @@ func (c *cluster) undescribedTopics(description *dump.Description) (topics []str
 		}
 	}
 	return slices.Compact(topics)
-}
-
-// removedPartitions returns the partitions that the brokers serve although their topic znode is gone.
-func (d *diagnoser) removedPartitions() []*partition {
-	if d.cluster.firstOf(topicRemoved) == nil {
-		return nil
-	}
-	return filter(describedPartitions(d.options.Description), func(p *partition) bool {
-		return d.cluster.isRemovedByHand(p.id.Topic)
-	})
 }
 
 // isRemovedByHand reports whether a topic has a config znode but no topic znode. The controller

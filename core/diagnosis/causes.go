@@ -48,7 +48,7 @@ func (k kind) severity() Severity {
 // cause is a kind of root cause.
 type cause struct {
 	name   string
-	lesson string // empty if no lesson covers it
+	lesson string // empty for a KRaft migration or an incomplete description, which no lesson covers
 	kind   kind   // of the symptom that a flagged znode gets
 }
 
@@ -108,35 +108,28 @@ var (
 var (
 	topicRemoved   = &cause{"topicRemoved", "13-deletion", unusableZnode}
 	describeFailed = &cause{"describeFailed", "", undecidedZnode}
-	viewsDiffer    = &cause{"viewsDiffer", "", disputed}
-	topicIDDiffers = &cause{"topicIDDiffers", "", undecidedZnode}
+	viewsDiffer    = &cause{"viewsDiffer", "08-broker-dies", disputed}
+	topicIDDiffers = &cause{"topicIDDiffers", "07-topic", undecidedZnode}
 	minISRDiffers  = &cause{"minISRDiffers", "15-config", undecidedZnode}
-	notDumped      = &cause{"notDumped", "", undecidedZnode}
+	notDumped      = &cause{"notDumped", "07-topic", undecidedZnode}
 	notDescribed   = &cause{"notDescribed", "", unusualZnode}
 )
 
 // Causes under a KRaft controller; see kraft.go.
 var (
-	reportedByBrokers    = &cause{name: "reportedByBrokers"}
+	reportedByBrokers    = &cause{name: "reportedByBrokers", lesson: "08-broker-dies"}
 	kraftUnobserved      = &cause{"kraftUnobserved", "", undecidedZnode}
-	kraftUnreachable     = &cause{"kraftUnreachable", "", undecidedZnode}
+	kraftUnreachable     = &cause{"kraftUnreachable", "03-election", undecidedZnode}
 	kraftPartlyDescribed = &cause{"kraftPartlyDescribed", "", undecidedZnode}
-	kraftOtherTopic      = &cause{"kraftOtherTopic", "", undecidedZnode}
+	kraftOtherTopic      = &cause{"kraftOtherTopic", "07-topic", undecidedZnode}
 	copyLooksWorse       = &cause{"copyLooksWorse", "", disputed}
 	copyIsBehind         = &cause{"copyIsBehind", "", copyDiffers}
 )
 
-// failoverBlockers are the causes that a running controller survives, but a new one may not. A
-// missing topic ID also rules out a failover, but there the harm is that it succeeds; see withhold.
+// failoverBlockers are the causes that a running controller survives, but a new one may not.
 var failoverBlockers = []*cause{badEpoch, badBrokerName, badBroker, badTopic, duplicateTopicID, badState, badPlan}
 
-// undoneWork are the causes that consist of work that a responsive controller finishes within seconds. Each
-// suggests that the controller is stalled; see stallSign.
+// undoneWork are the causes that consist of work that a responsive controller finishes within seconds.
 var undoneWork = []*cause{
 	controllerStalled, deletionPending, planPending, staleDeletion, staleElection, notificationBacklog,
 }
-
-// unsimulated are the causes that involve something that a simulated copy lacks: a failed disk, the
-// topic IDs on the brokers' disks, their metadata caches, a KRaft controller, or whatever keeps live
-// brokers from electing a controller. obstacles.go covers their effects on other findings.
-var unsimulated = []*cause{notElected, missingTopicID, topicRemoved, notDescribed, staleMigration, controllerMissing}

@@ -10,7 +10,6 @@ import (
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/admin"
-	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
@@ -40,18 +39,11 @@ type cluster struct {
 	configs      map[string]map[string]string              // by znode path
 	symptoms     []symptom
 
-	keptByBroker  map[kafka.BrokerID][]*partition     // the index of keptInISR, built on first use
-	disputes      map[kafka.TopicPartition]dispute    // see brokerview.go
-	zooKeeperCopy *cluster                            // set only under KRaft; see kraft.go
-	throttleLists map[throttleList]dynconfig.Throttle // those that imposes has parsed
-	erased        map[string]bool                     // in a copy, the marked topics that have lost a log
-
-	// What the inputs only hint at. These are empty in a copy.
-	suspectBrokers map[kafka.BrokerID]obstacle    // see obstacles.go
-	reportedDisks  []kafka.BrokerID               // those whose log directory failure the controller has yet to process
-	successors     map[kafka.BrokerID][]successor // by absent broker; see brokerids.go
-	mayBeMidUpdate map[kafka.TopicPartition]bool  // see findUnfinishedUpdates
-	newlyThrottled map[string]bool                // the topics whose throttle only the description shows
+	keptByBroker   map[kafka.BrokerID][]*partition  // the index of keptInISR, built on first use
+	disputes       map[kafka.TopicPartition]dispute // see brokerview.go
+	zooKeeperCopy  *cluster                         // set only under KRaft; see kraft.go
+	successors     map[kafka.BrokerID][]successor   // by absent broker; see brokerids.go
+	mayBeMidUpdate map[kafka.TopicPartition]bool    // see findUnfinishedUpdates
 }
 
 // partition combines a partition's entry in the topic znode with its state znode.
@@ -77,23 +69,12 @@ func newCluster(tree zktree.Tree) *cluster {
 		configs:    map[string]map[string]string{},
 		disputes:   map[kafka.TopicPartition]dispute{},
 
-		throttleLists:  map[throttleList]dynconfig.Throttle{},
-		suspectBrokers: map[kafka.BrokerID]obstacle{},
 		successors:     map[kafka.BrokerID][]successor{},
 		mayBeMidUpdate: map[kafka.TopicPartition]bool{},
-		newlyThrottled: map[string]bool{},
 	}
 	for i := range tree {
 		c.nodes[tree[i].Path] = &tree[i]
 	}
-	return c
-}
-
-// readCopy decodes a sample or a simulated copy of a cluster, and lists its symptoms.
-func readCopy(tree zktree.Tree, original settings) *cluster {
-	c := decodeCluster(tree, nil)
-	c.settings = original
-	c.checkPartitions()
 	return c
 }
 
@@ -303,11 +284,6 @@ func topicsOf(partitions []*partition) (topics []string) {
 	return slices.Compact(topics)
 }
 
-// partitionsOf returns the names of the topics' partitions.
-func (c *cluster) partitionsOf(topics []string) []string {
-	return toStrings(filter(c.partitions, func(p *partition) bool { return slices.Contains(topics, p.id.Topic) }))
-}
-
 // replicasOf returns the brokers that host any of the partitions, sorted.
 func replicasOf(partitions []*partition) (ids []kafka.BrokerID) {
 	for _, p := range partitions {
@@ -342,3 +318,5 @@ func distinct[T comparable](items []T) []T {
 	}
 	return result
 }
+
+func overlap(a, b []kafka.BrokerID) bool { return len(kafka.Without(a, b)) < len(a) }

@@ -1,27 +1,24 @@
 // Package diagnosis explains what is wrong with a real Kafka cluster, given a dump of its znodes.
 //
-// [Diagnose] works in five steps:
+// [Diagnose] works in four steps:
 //
 //  1. Decode the znodes (cluster.go), noting those that Kafka cannot use (znodes.go), and work out
 //     what is known about the brokers' static configs (settings.go).
 //  2. List the symptoms, each with its root cause (symptoms.go, invariants.go), and group them
 //     (incident.go). The output of kafka-topics --describe adds more (brokerview.go), and once a
 //     KRaft controller has taken over, it is the only source (kraft.go).
-//  3. Propose remedies for each group (remedies.go), and check them against the rest of the
-//     cluster (precautions.go).
-//  4. Try each remedy on a simulated copy, and look for the symptoms again (verify.go) and for
-//     the harm that it does (harm.go). A trial proves nothing where the dump hints at something that
-//     the copy lacks (obstacles.go).
-//  5. List the risks, which are not problems yet (risks.go).
+//  3. Explain each group (findings.go), say what to check (checks.go), and warn against the
+//     reactions that would make it worse (warnings.go).
+//  4. List the risks, which are not problems yet (risks.go).
 //
-// Findings come from the input alone, so a simulation can neither hide nor invent one. A question
-// that the input leaves open is a finding too, with the severity [Undecided]. Reports name znodes
-// but do not quote their data, which may hold secrets.
+// A report never recommends a change to the cluster. Different faults of disks, networks and static
+// configs leave the same znodes, and the action that repairs one can destroy data under another.
+//
+// A question that the input leaves open is a finding too, with the severity [Undecided]. Reports name
+// znodes but do not quote their data, which may hold secrets.
 package diagnosis
 
 import (
-	"slices"
-
 	"controllerscope/core/dump"
 	"controllerscope/core/locale"
 )
@@ -37,7 +34,7 @@ type Options struct {
 	ZooKeeper string
 }
 
-// Diagnose reports the problems of a cluster and their remedies. It fails only on invalid options.
+// Diagnose reports the problems of a cluster. It fails only on invalid options.
 func Diagnose(source dump.Dump, options Options) (*Report, error) {
 	d, err := newDiagnoser(source, options)
 	if err != nil {
@@ -48,19 +45,13 @@ func Diagnose(source dump.Dump, options Options) (*Report, error) {
 
 // report returns one finding for each incident.
 func (d *diagnoser) report(incidents []*incident) *Report {
-	report := &Report{
-		Cluster: d.summarize(), Findings: []Finding{}, Risks: d.risks(), Notes: []string{}, Limits: []string{},
-	}
+	report := &Report{Cluster: d.summarize(), Findings: []Finding{}, Risks: d.risks(), Notes: []string{}}
 	for _, incident := range incidents {
 		report.Findings = append(report.Findings, d.finding(incident))
 	}
-	d.verify(incidents, report)
 	report.Status = statusOf(report.Problems() > 0, report.Count(Undecided) > 0)
-	report.Headline = d.headline(report)
+	report.Headline, report.Warning = d.headline(report), d.lastInSyncWarning()
 	report.Notes = append(report.Notes, d.reportNotes(report)...)
-	if slices.ContainsFunc(report.Findings[:report.Problems()], wasSimulated) {
-		report.Limits = d.simulationLimits()
-	}
 	return report
 }
 
@@ -88,7 +79,6 @@ func newDiagnoser(source dump.Dump, options Options) (*diagnoser, error) {
 		c.findUnfinishedUpdates(options.Description)
 		c.checkPartitions()
 		c.compareWith(options.Description)
-		c.findSuspectBrokers()
 		c.findSuccessors()
 	}
 	return &diagnoser{source, options, c, catalog, map[string]bool{}}, nil

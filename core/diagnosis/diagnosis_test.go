@@ -1,6 +1,6 @@
 package diagnosis
 
-// These tests check the causes, remedies and verdicts that Diagnose reports.
+// These tests check the causes and the checks that Diagnose reports.
 
 import (
 	"fmt"
@@ -44,7 +44,7 @@ func checkCases(t *testing.T, cases []diagnosisCase) {
 		t.Run(c.name, func(t *testing.T) {
 			report := c.cluster.diagnose(t)
 			assert.Equal(t, c.want, outline(report))
-			assert.NotRegexp(t, `healthy-0|hunter2|could not load`, fmt.Sprint(report))
+			assert.NotRegexp(t, `healthy-0|hunter2`, fmt.Sprint(report))
 			for _, finding := range report.Findings {
 				assert.True(t, len(finding.Evidence) > 0 || c.cluster.described != nil, finding.Cause)
 			}
@@ -54,15 +54,14 @@ func checkCases(t *testing.T, cases []diagnosisCase) {
 
 func TestRealIncidents(t *testing.T) {
 	for name, want := range map[string]string{
-		"../dump/testdata/deletion-stuck":     "brokerDown[3] stuckDeletion[doomed-0 doomed-1]: start=worked",
-		"../dump/testdata/reassignment-stuck": "brokerDown[4] stuckReassignment[orders-0]: start=worked cancel=worked",
-		// TestDiagnoseRemediesOnRealKafka, in package cli, recorded the rest.
-		"testdata/last-in-sync-dead": "brokerDown[3] offline[orders-0 orders-1]: " +
-			"startWithData=worked electUnclean=partial",
-		"testdata/below-min-isr": "brokerDown[3] belowMinISR[orders-0 orders-1]: " +
-			"start=worked move=worked lowerMinISR=partial",
-		"testdata/mistyped-broker":       "brokerDown[11] stuckReassignment[orders-0]: start=worked cancel=worked",
-		"testdata/persistent-controller": "controllerPersistent offline[payments-0]: failover=worked",
+		"../dump/testdata/deletion-stuck":     "brokerDown[3] stuckDeletion[doomed-0 doomed-1]",
+		"../dump/testdata/reassignment-stuck": "brokerDown[4] stuckReassignment[orders-0]",
+		// TestDiagnoseOnRealKafka, in package cli, recorded the rest.
+		"testdata/last-in-sync-dead":     "brokerDown[3] offline[orders-0 orders-1]",
+		"testdata/below-min-isr":         "brokerDown[3] belowMinISR[orders-0 orders-1]",
+		"testdata/mistyped-broker":       "brokerDown[11] stuckReassignment[orders-0]",
+		"testdata/persistent-controller": "controllerPersistent offline[payments-0]",
+		"testdata/isr-has-non-replica":   "nonReplicaInISR[3] invalidISR[orders-0]",
 	} {
 		text, err := os.ReadFile(name + ".tree")
 		require.NoError(t, err)
@@ -77,35 +76,32 @@ func TestRealIncidents(t *testing.T) {
 func TestDeadBrokers(t *testing.T) {
 	checkCases(t, []diagnosisCase{
 		{"none", base(), ""},
-		{"follower", base().add("t", ids{4, 1}, 1, 1), "brokerDown[4] underReplicated[t-0]: start=worked move=worked"},
-		{"no spare broker", brokers(1).add("t", ids{1, 2}, 1, 1), "brokerDown[2] underReplicated[t-0]: start=worked"},
-		{"only replica", base().add("t", ids{4}, -1, 4),
-			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
-		{"last in sync", base().add("t", ids{1, 4, 5}, -1, 5),
-			"brokerDown[4 5] offline[t-0]: startWithData=worked electUnclean=partial"},
+		{"follower", base().add("t", ids{4, 1}, 1, 1), "brokerDown[4] underReplicated[t-0]"},
+		{"no spare broker", brokers(1).add("t", ids{1, 2}, 1, 1), "brokerDown[2] underReplicated[t-0]"},
+		{"only replica", base().add("t", ids{4}, -1, 4), "brokerDown[4] offline[t-0]"},
+		{"last in sync", base().add("t", ids{1, 4, 5}, -1, 5), "brokerDown[4 5] offline[t-0]"},
 		{"no safe order", base().add("t", ids{4, 5}, -1, 4).add("t", ids{4, 5}, -1, 5),
-			"brokerDown[4 5] offline[t-0 t-1]: startCleanly=worked startThenElect"},
+			"brokerDown[4 5] offline[t-0 t-1]"},
 		{"may hold the only copy", base().add("t", ids{4}, -1, 4).set(state, "x").add("u", ids{1, 4}, 1, 1),
-			"brokerDown[4] underReplicated[u-0]: startWithData=worked move=worked; badState: rewrite"},
+			"brokerDown[4] underReplicated[u-0]; badState"},
 		{"unrelated", base().add("a", ids{1, 4}, 1, 1).add("b", ids{5}, -1, 5),
-			"brokerDown[5] offline[b-0]: startWithData=worked replaceEmpty; " +
-				"brokerDown[4] underReplicated[a-0]: start=worked move=worked"},
+			"brokerDown[5] offline[b-0]; " +
+				"brokerDown[4] underReplicated[a-0]"},
 		{"and a slow one", base().add("t", ids{1, 2, 4}, 1, 1),
-			"brokerDown[4] underReplicated[t-0]: start=inconclusive move=failed; " + // both wait for broker 2
-				"followerLags[2] underReplicated[t-0]: checkReplication failover"},
+			"brokerDown[4] underReplicated[t-0]; " +
+				"followerLags[2] underReplicated[t-0]"},
 		{"never led", base().add("t", ids{4}, -1).remove("/brokers/topics/t/partitions"),
-			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
-		{"all", brokers().add("t", ids{1, 2}, 2, 2),
-			"noBrokers[1 2] noController offline[t-0]: startAll=worked startThenElect"},
+			"brokerDown[4] offline[t-0]"},
+		{"all", brokers().add("t", ids{1, 2}, 2, 2), "noBrokers[1 2] noController offline[t-0]"},
 		{"cannot start", base().add("t", ids{1, 4}, 1, 1).set("/config/brokers/x", ""),
-			"brokerDown[4] underReplicated[t-0]: start=failed move=worked; badConfigName: deleteZnode=worked"},
+			"brokerDown[4] underReplicated[t-0]; badConfigName"},
 	})
 }
 
 func TestReplication(t *testing.T) {
 	degraded := func() *fixture { return base().add("t", ids{1, 4}, 1, 1) }
-	const below = "brokerDown[4] belowMinISR[t-0]: start=worked move=worked lowerMinISR=partial"
-	const above = "brokerDown[4] underReplicated[t-0]: start=worked move=worked"
+	const below = "brokerDown[4] belowMinISR[t-0]"
+	const above = "brokerDown[4] underReplicated[t-0]"
 	checkCases(t, []diagnosisCase{
 		{"topic min ISR", degraded().config("topics/t", minISRKey, "2"), below},
 		{"leader's min ISR", degraded().config("brokers/1", minISRKey, "2"), below},
@@ -113,114 +109,102 @@ func TestReplication(t *testing.T) {
 		{"default min ISR", degraded().config("brokers/<default>", minISRKey, "2"), below},
 		{"static min ISR", degraded().prop(minISRKey, "2"), below},
 		{"overridden min ISR", degraded().prop(minISRKey, "2").config("topics/t", minISRKey, "1"), above},
-		{"min ISR above RF", withTopic().config("topics/t", minISRKey, "3"),
-			"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
+		{"min ISR above RF", withTopic().config("topics/t", minISRKey, "3"), "minISRTooHigh belowMinISR[t-0]"},
 		{"min ISR above RF while offline", base().add("t", ids{4}, -1, 4).prop(minISRKey, "2"),
-			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty; " +
-				"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
+			"brokerDown[4] offline[t-0]; " +
+				"minISRTooHigh belowMinISR[t-0]"},
 		{"throttled", base().add("t", ids{1, 2}, 1, 1).config("topics/t", throttleKeys[1], "*"),
-			"followerLags[2] underReplicated[t-0]: unthrottle checkReplication failover"},
-		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2),
-			"leaderImbalance[1] notPreferred[t-0] (waiting): electPreferred"},
+			"followerLags[2] underReplicated[t-0]"},
+		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2), "leaderImbalance[1] notPreferred[t-0]"},
 		{"lasting imbalance", base().add("t", ids{1, 2}, 2, 1, 2).prop("auto.leader.rebalance.enable", "false"),
-			"leaderImbalance[1] notPreferred[t-0]: electPreferred=worked"},
-		{"empty ISR", base().add("t", ids{1, 2}, -1),
-			"noEligibleLeader offline[t-0]: electUnclean=worked"},
-		{"ISR without a replica", base().add("t", ids{1, 2}, -1, 4),
-			"noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
+			"leaderImbalance[1] notPreferred[t-0]"},
+		{"empty ISR", base().add("t", ids{1, 2}, -1), "noEligibleLeader offline[t-0]"},
+		{"ISR without a replica", base().add("t", ids{1, 2}, -1, 4), "noEligibleLeader offline[t-0]"},
 		{"empty ISR and no controller", base().add("t", ids{1, 2}, -1).remove("/controller"),
-			"controllerMissing: awaitElection; noEligibleLeader offline[t-0]: electUnclean=inconclusive"},
-		{"edited assignment", base().add("t", ids{2}, 1, 1),
-			"assignmentEdited invalidISR[t-0]: restoreReplicas"},
+			"controllerMissing; noEligibleLeader offline[t-0]"},
+		{"edited assignment", base().add("t", ids{2}, 1, 1), "assignmentEdited invalidISR[t-0]"},
 	})
 }
 
 func TestController(t *testing.T) {
-	const deadFollower = "; brokerDown[4] underReplicated[t-0]: startWithData="
+	const deadFollower = "; brokerDown[4] underReplicated[t-0]"
 	checkCases(t, []diagnosisCase{
-		{"missing", base().remove("/controller"), "controllerMissing: awaitElection"},
+		{"missing", base().remove("/controller"), "controllerMissing"},
 		{"persistent", withTopic().set("/controller", `{"brokerid":1}`).set(marker, ""),
-			"controllerPersistent stuckDeletion[t-0]: keepTopic failover=worked"},
-		{"malformed", base().own(1, "/controller", "hunter2"), "controllerMalformed: failover=worked"},
-		{"unregistered", base().own(9, "/controller", `{"brokerid":9}`), "controllerUnregistered: failover=worked"},
-		{"election loop", base().remove("/controller").set("/brokers/ids/lab", ""),
-			"badBrokerName noController: deleteZnode=worked"},
-		{"dead leader", base().add("t", ids{4, 1}, 4, 4, 1),
-			"controllerStalled offline[t-0] (loading): failover" + deadFollower + "inconclusive"},
+			"controllerPersistent stuckDeletion[t-0]"},
+		{"malformed", base().own(1, "/controller", "hunter2"), "controllerMalformed"},
+		{"unregistered", base().own(9, "/controller", `{"brokerid":9}`), "controllerUnregistered"},
+		{"election loop", base().remove("/controller").set("/brokers/ids/lab", ""), "badBrokerName noController"},
+		{"dead leader", base().add("t", ids{4, 1}, 4, 4, 1), "controllerStalled offline[t-0]" + deadFollower},
 		{"blind to brokers", base().add("t", ids{4, 1}, 4, 4, 1).set("/brokers/ids/lab/x", ""),
-			"badBrokerName offline[t-0]: deleteZnode=worked" + deadFollower + "failed"},
-		{"live ISR", base().add("t", ids{2}, -1, 2),
-			"notElected[2] offline[t-0]: checkDisks failoverIfIntact restartIntact replaceEmpty"},
-		{"live ISR and follower", base().add("t", ids{2, 3}, -1, 2),
-			"notElected[2] offline[t-0]: checkDisks failoverIfIntact restartIntact electUnclean"},
-		{"no state", withTopic().remove("/brokers/topics/t/partitions"),
-			"controllerStalled offline[t-0] (loading): failover"},
-		{"bad epoch", base().set("/controller_epoch", "x"), "badEpoch: raiseEpoch=worked"},
-		{"no epoch", base().remove("/controller_epoch"), "badEpoch: raiseEpoch"},
+			"badBrokerName offline[t-0]" + deadFollower},
+		{"live ISR", base().add("t", ids{2}, -1, 2), "notElected[2] offline[t-0]"},
+		{"live ISR and follower", base().add("t", ids{2, 3}, -1, 2), "notElected[2] offline[t-0]"},
+		{"no state", withTopic().remove("/brokers/topics/t/partitions"), "controllerStalled offline[t-0]"},
+		{"three notifications for each broker", base().withISRChanges(9), ""},
+		{"more notifications", base().withISRChanges(10), "notificationBacklog"},
+		{"bad epoch", base().set("/controller_epoch", "x"), "badEpoch"},
+		{"no epoch", base().remove("/controller_epoch"), "badEpoch"},
 		{"stale epoch", withTopic().set(state, `{"controller_epoch":7,"leader":1,"leader_epoch":0,"isr":[1,2]}`),
-			"staleEpoch: raiseEpoch=worked"},
+			"staleEpoch"},
 	})
 }
 
 func TestAdminOperations(t *testing.T) {
 	checkCases(t, []diagnosisCase{
 		{"deletion on two dead brokers", base().add("t", ids{1, 4}, -1, 1).add("t", ids{5}, -1, 5).set(marker, ""),
-			"brokerDown[4 5] stuckDeletion[t-0 t-1]: start=worked"},
-		{"deletion pending", withTopic().set(marker, ""),
-			"deletionPending stuckDeletion[t-0] (loading): keepTopic failover checkReplicas"},
+			"brokerDown[4 5] stuckDeletion[t-0 t-1]"},
+		{"deletion pending", withTopic().set(marker, ""), "deletionPending stuckDeletion[t-0]"},
 		{"deletion disabled", withTopic().set(marker, "").prop("delete.topic.enable", "false"),
-			"deletionDisabled stuckDeletion[t-0] (loading): keepTopic"},
-		{"deletion blocked", withTopic().move("t", 1, 3).set(marker, ""),
-			"deletionBlocked stuckDeletion[t-0]: keepTopic unblockDeletion=worked"},
+			"deletionDisabled stuckDeletion[t-0]"},
+		{"deletion blocked", withTopic().move("t", 1, 3).set(marker, ""), "deletionBlocked stuckDeletion[t-0]"},
 		{"deletion of a move to nowhere", withTopic().move("t", 1, 9).set(marker, ""),
-			"brokerDown[9] stuckDeletion[t-0]: keepTopic start=worked"},
-		{"marker without topic", base().set(marker, ""), "staleDeletion (loading): deleteZnode"},
-		{"moving", withTopic().move("t", 1, 3), "reassignment reassigning[t-0]: watch cancel=worked"},
+			"brokerDown[9] stuckDeletion[t-0]"},
+		{"marker without topic", base().set(marker, ""), "staleDeletion"},
+		{"moving", withTopic().move("t", 1, 3), "reassignment reassigning[t-0]"},
 		{"only a new replica in sync", base().add("t", ids{1}, 2, 2).move("t", 2, 3),
-			"reassignment reassigning[t-0]: watch"},
+			"reassignment reassigning[t-0]"},
 		{"moving to nowhere", withTopic().move("t", 1, 9999).plan("[1,9999]"),
-			"brokerDown[9999] stuckReassignment[t-0]: start=worked cancel=worked"},
+			"brokerDown[9999] stuckReassignment[t-0]"},
 		{"moving from nowhere", base().add("t", ids{4}, -1, 4).move("t", 1),
-			"brokerDown[4] offline[t-0] stuckReassignment[t-0]: startWithData=worked electUnclean=worked"},
-		{"ignored plan", withTopic().plan("[1,3]"), "planPending reassigning[t-0] (loading): failover dropPlan"},
-		{"malformed plan", withTopic().plan("["), "badPlan: dropPlan=worked"},
-		{"election", base().set("/admin/preferred_replica_election", `{"partitions":[]}`),
-			"staleElection (loading): deleteZnode"},
+			"brokerDown[4] offline[t-0] stuckReassignment[t-0]"},
+		{"ignored plan", withTopic().plan("[1,3]"), "planPending reassigning[t-0]"},
+		{"malformed plan", withTopic().plan("["), "badPlan"},
+		{"election", base().set("/admin/preferred_replica_election", `{"partitions":[]}`), "staleElection"},
 	})
 }
 
 func TestUnusableZnodes(t *testing.T) {
 	registration := string(brokers(4).nodes["/brokers/ids/4"].Data)
 	checkCases(t, []diagnosisCase{
-		{"stray topic", base().set("/brokers/topics/t", `{"partitions":"hunter2"}`), "badTopic: deleteZnode=worked"},
-		{"real topic", withTopic().set("/brokers/topics/t", "hunter2"), "badTopic: rewrite"},
-		{"skipped partition", withTopic().set("/brokers/topics/t", `{"partitions":{"1":[1]}}`), "badTopic: rewrite"},
-		{"no topic ID", withTopic().set("/brokers/topics/t", `{"partitions":{"0":[1,2]}}`), "missingTopicID: findID"},
+		{"stray topic", base().set("/brokers/topics/t", `{"partitions":"hunter2"}`), "badTopic"},
+		{"real topic", withTopic().set("/brokers/topics/t", "hunter2"), "badTopic"},
+		{"skipped partition", withTopic().set("/brokers/topics/t", `{"partitions":{"1":[1]}}`), "badTopic"},
+		{"no topic ID", withTopic().set("/brokers/topics/t", `{"partitions":{"0":[1,2]}}`), "missingTopicID"},
 		{"same topic ID", base().add("sixteen-letters-a", ids{1}, 1, 1).add("sixteen-letters-b", ids{1}, 1, 1),
-			"duplicateTopicID: rewrite"},
-		{"state", withTopic().set(state, `{"leader":"hunter2"}`), "badState: rewrite"},
+			"duplicateTopicID"},
+		{"state", withTopic().set(state, `{"leader":"hunter2"}`), "badState"},
 		{"failover would fail", withTopic().set(state, "{}").add("u", ids{1, 2}, 1, 1),
-			"followerLags[2] underReplicated[u-0]: checkReplication repairFirst; badState: rewrite"},
+			"followerLags[2] underReplicated[u-0]; badState"},
 		{"failover for a deletion would fail", withTopic().move("t", 1, 3).set(marker, "").set("/brokers/ids/x", ""),
-			"deletionBlocked stuckDeletion[t-0]: repairFirst; badBrokerName: deleteZnode=worked"},
+			"deletionBlocked stuckDeletion[t-0]; badBrokerName"},
 		{"failover for the epoch would fail", base().set("/controller_epoch", "x").set("/brokers/ids/x", ""),
-			"badBrokerName: deleteZnode=worked; badEpoch: repairFirst"},
-		{"registration", base().set("/brokers/ids/7", "hunter2"), "badBroker: deregister=worked"},
-		{"listener", base().register(4, "SSL", "kafka4", ""), "badBroker: deregister=worked"},
-		{"ghost", base().set("/brokers/ids/4", registration), "persistentBroker: deregister=worked"},
+			"badBrokerName; badEpoch"},
+		{"registration", base().set("/brokers/ids/7", "hunter2"), "badBroker"},
+		{"listener", base().register(4, "SSL", "kafka4", ""), "badBroker"},
+		{"ghost", base().set("/brokers/ids/4", registration), "persistentBroker"},
 		{"ghost with replicas", base().set("/brokers/ids/4", registration).add("t", ids{4, 1}, 4, 4, 1),
-			"persistentBroker[4] offline[t-0]: deregister=worked"},
-		{"config", withTopic().set("/config/topics/t", redacted), "badConfig: restore resetConfig=worked"},
-		{"config value", withTopic().config("topics/t", "retention.ms", "hunter2"),
-			"badConfigValue: restore removeConfig=worked"},
-		{"no config", withTopic().remove("/config/topics/t"), "missingConfig: createConfig=worked"},
-		{"notification", base().set("/config/changes/x", "hunter2"), "badNotification: deleteZnode=worked"},
-		{"cluster ID", base().set("/cluster/id", "hunter2"), "badStartupZnode: restore"},
+			"persistentBroker[4] offline[t-0]"},
+		{"config", withTopic().set("/config/topics/t", redacted), "badConfig"},
+		{"config value", withTopic().config("topics/t", "retention.ms", "hunter2"), "badConfigValue"},
+		{"no config", withTopic().remove("/config/topics/t"), "missingConfig"},
+		{"notification", base().set("/config/changes/x", "hunter2"), "badNotification"},
+		{"cluster ID", base().set("/cluster/id", "hunter2"), "badStartupZnode"},
 	})
 }
 
 func TestHiddenZnodes(t *testing.T) {
-	const incomplete = "hiddenZnode:"
+	const incomplete = "hiddenZnode"
 	checkCases(t, []diagnosisCase{
 		{"brokers", base().hide("/brokers/ids"), incomplete},
 		{"one broker", base().hide("/brokers/ids/1"), incomplete},
@@ -234,69 +218,45 @@ func TestHiddenZnodes(t *testing.T) {
 	})
 }
 
-func TestLastInSyncBrokerStartsFirst(t *testing.T) {
+func TestOfflinePartitionWaitsForItsLastInSyncReplica(t *testing.T) {
 	finding := base().add("t", ids{4, 5}, -1, 5).diagnose(t).Findings[0]
 	assert.Contains(t, finding.Explanation, "last in-sync replica, on broker 5.")
-	assert.Equal(t, "broker start 5\nuntil idle\nbroker start 4\nuntil idle\n", finding.Remedies[0].Script)
 }
 
-func TestOnlyABrokerCommonToEveryMissingReplicaIsRestarted(t *testing.T) {
+func TestOnlyABrokerCommonToEveryMissingReplicaIsSuspected(t *testing.T) {
 	all := ids{1, 2, 3}
 	for _, c := range []struct {
-		name       string
-		cluster    *fixture
-		suspect    ids
-		interrupts []string
+		name    string
+		cluster *fixture
+		suspect ids
 	}{
-		{"hung leader", base().add("t", all, 1, 1), ids{1}, []string{"t-0"}},
-		{"slow follower", base().add("t", all, 1, 1, 2).add("t", ids{2, 3}, 2, 2), ids{3}, nil},
-		{"cut off", base().add("t", all, 1, 1).add("t", ids{2, 1, 3}, 2, 2, 3), ids{1}, []string{"t-0"}},
-		{"either end of one link", base().add("t", all, 1, 1, 2).add("t", all, 1, 1, 2), nil, nil},
-		{"none in common", base().add("t", all, 1, 1).add("t", ids{2, 3}, 2, 2), nil, nil},
+		{"hung leader", base().add("t", all, 1, 1), ids{1}},
+		{"slow follower", base().add("t", all, 1, 1, 2).add("t", ids{2, 3}, 2, 2), ids{3}},
+		{"cut off", base().add("t", all, 1, 1).add("t", ids{2, 1, 3}, 2, 2, 3), ids{1}},
+		{"either end of one link", base().add("t", all, 1, 1, 2).add("t", all, 1, 1, 2), nil},
+		{"none in common", base().add("t", all, 1, 1).add("t", ids{2, 3}, 2, 2), nil},
 	} {
 		finding := c.cluster.diagnose(t).Findings[0]
-		first := finding.Remedies[0]
-		assert.Equal(t, c.interrupts, first.Interrupts, c.name)
 		if c.suspect == nil {
-			assert.NotContains(t, finding.Explanation, "check it first", c.name)
-			assert.NotContains(t, fmt.Sprint(finding.Remedies), "restart", c.name)
+			assert.NotContains(t, finding.Explanation, "is the leader or", c.name)
 			continue
 		}
 		assert.Equal(t, c.suspect, finding.Brokers, c.name)
 		assert.Contains(t, finding.Explanation, fmt.Sprint("Broker ", c.suspect[0], " is the leader or"), c.name)
-		assert.Equal(t, fmt.Sprintf("broker stop %d\nuntil idle\nbroker start %[1]d\nuntil idle\n", c.suspect[0]),
-			first.Script, c.name)
 	}
 }
 
-func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {
-	// Canceling drops replica 3, without which the ISR is too small.
-	f := base().add("t", ids{1, 2}, 1, 1, 3).move("t", 1, 3, 9).config("topics/t", minISRKey, "2")
-	cancel := f.diagnose(t).Findings[0].Remedies[1]
-	assert.NotEqual(t, Worked, cancel.Verdict)
-	assert.Equal(t, "helped in simulation, but left partitions below min ISR", cancel.VerdictText)
-	assert.Equal(t, []string{"belowMinISR"}, cancel.NewProblems)
-	assert.Contains(t, cancel.Risk, "This leaves t-0 below min ISR")
-
-	// A new problem of another partition is not part of what is left, so it has its own clause.
-	d, err := newDiagnoser(f.dump(), f.options(t))
-	require.NoError(t, err)
-	before := d.cluster.symptoms
-	v := verifier{diagnoser: d, baseline: baseline{dumped: before, waited: before}}
-	other := symptom{subject: subject{partition: kafka.TopicPartition{Topic: "u"}}, kind: offline}
-	v.judge(d.cluster.groupByCause(before)[0], []symptom{other}, &cancel)
-	assert.Equal(t, "worked in simulation; it also caused offline partitions", cancel.VerdictText)
+func TestDeadBrokerInAnISRSuggestsAStalledController(t *testing.T) {
+	assert.Contains(t, base().add("t", ids{1, 4}, 1, 1, 4).diagnose(t).Findings[0].Explanation, "may be stalled")
+	assert.NotContains(t, base().add("t", ids{1, 4}, 1, 1).diagnose(t).Findings[0].Explanation, "may be stalled")
 }
 
-func TestMoveUsesFreeRackAndSecuredListener(t *testing.T) {
-	f := brokers(1).register(1, "SSL", "one", "a").register(2, "SSL", "two", "a").register(3, "SSL", "three", "b")
-	move := remedyOf(t, f.add("t", ids{4, 1}, 1, 1).diagnose(t), "move")
+func TestCommandsUseASecuredListenerAndMatchOneTopic(t *testing.T) {
+	report := brokers(1).register(1, "SSL", "one", "").add("a.b", ids{1}, 1, 1).prop(minISRKey, "2").diagnose(t)
 	assert.Equal(t, []string{
-		`echo '{"partitions":[{"topic":"t","partition":0,"replicas":[1,3]}]}' > move.json`,
-		"kafka-reassign-partitions.sh --bootstrap-server one:9092 --command-config client.properties " +
-			"--execute --additional --reassignment-json-file move.json",
-	}, move.Commands)
-	assert.Equal(t, Worked, move.Verdict)
+		`kafka-topics.sh --bootstrap-server one:9092 --command-config client.properties --describe --topic 'a\.b'`,
+	}, report.Findings[0].Commands)
+	assert.Contains(t, report.Notes[0], "client.properties")
 }
 
 func TestCommandsQuoteNamesAndIncludeChroot(t *testing.T) {
@@ -304,37 +264,8 @@ func TestCommandsQuoteNamesAndIncludeChroot(t *testing.T) {
 	source.Chroot = "/kafka"
 	report, err := Diagnose(source, Options{Language: "zh", ZooKeeper: "zk:2181"})
 	require.NoError(t, err)
-	remedy := report.Findings[0].Remedies[0]
-	assert.Equal(t, []string{`zookeeper-shell.sh zk:2181 delete '/kafka/brokers/ids/a'\''; $(reboot) #'`},
-		remedy.Commands)
-	assert.Equal(t, "模拟中有效", remedy.VerdictText)
-}
-
-func TestSampleKeepsRareSituations(t *testing.T) {
-	verdicts := func(report *Report) (verdicts []string) {
-		for _, remedy := range report.Findings[0].Remedies {
-			verdicts = append(verdicts, remedy.Kind+": "+remedy.VerdictText)
-		}
-		return verdicts
-	}
-	diagnose := func(partitions int) *Report {
-		return large(partitions, 3).add("topic1", ids{3, 1}, -1, 3).move("topic0", 1, 3, 9).
-			add("t", ids{1, 3}, -1, 1).set(marker, "").diagnose(t)
-	}
-	whole, sampled := diagnose(100), diagnose(2*maxUnsampled)
-	assert.Equal(t, verdicts(whole), verdicts(sampled))
-	assert.Equal(t, Worked, sampled.Findings[0].Remedies[0].Verdict)
-	assert.Contains(t, sampled.Notes[0], "simulated on 7 of 2002 partitions")
-}
-
-func TestSampleOfManyDeletionsIsSmall(t *testing.T) {
-	f := base()
-	for i := range maxUnsampled {
-		f.add(fmt.Sprint("t", i), ids{1, 4}, -1, 1).set(fmt.Sprint(marker, i), "")
-	}
-	report := f.diagnose(t)
-	assert.Equal(t, Worked, report.Findings[0].Remedies[0].Verdict)
-	assert.Contains(t, report.Notes[0], "simulated on 2 of 1001 partitions")
+	assert.Equal(t, []string{`zookeeper-shell.sh zk:2181 get '/kafka/brokers/ids/a'\''; $(reboot) #'`},
+		report.Findings[0].Commands)
 }
 
 func TestExamplesCoverTopicsAndStayShort(t *testing.T) {
@@ -350,19 +281,12 @@ func TestExamplesCoverTopicsAndStayShort(t *testing.T) {
 	assert.Equal(t, "2 partitions offline: "+long+"-0 and 1 more", effect(long, long))
 }
 
-func TestRemedyThatStartsAnElectionLoopCannotBePlayed(t *testing.T) {
-	f := brokers().add("t", ids{1}, 1, 1).add("u", ids{1}, 1, 1).set(state, "{}")
-	start := f.diagnose(t).Findings[0].Remedies[0]
-	assert.Contains(t, start.VerdictText, "never settled; repair the malformed znodes first")
-	assert.Empty(t, start.Script)
-}
-
 func TestUnrelatedPropsKeepTheMinISRNote(t *testing.T) {
 	report := base().add("t", ids{1, 4}, 1, 1).prop("delete.topic.enable", "true").diagnose(t)
-	assert.Contains(t, report.Notes[0], "min.insync.replicas is taken as 1")
+	assert.Contains(t, report.Notes[1], "min.insync.replicas is taken as 1")
 }
 
-// Damaged trees must not crash the rules or the simulator, and every finding must be usable.
+// Damaged trees must not crash the rules, and every finding must be usable.
 func TestRandomDamage(t *testing.T) {
 	rounds := 15
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
@@ -416,8 +340,8 @@ func canceling(leader kafka.BrokerID) *fixture {
 
 func TestInvariants(t *testing.T) {
 	const (
-		lasting   = "nonReplicaInISR[3] invalidISR[t-0]: removeNonReplicas=worked"
-		undecided = "nonReplicaInISR[3] maybeInvalidISR[t-0]:"
+		lasting   = "nonReplicaInISR[3] invalidISR[t-0]"
+		undecided = "nonReplicaInISR[3] maybeInvalidISR[t-0]"
 		healthy   = "Topic: healthy PartitionCount: 1 ReplicationFactor: 3 Configs: \n" +
 			"Topic: healthy Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3"
 	)
@@ -425,34 +349,18 @@ func TestInvariants(t *testing.T) {
 		{"never reassigned", base().add("t", ids{1, 2}, 1, 1, 2, 3), lasting},
 		{"dead non-replica",
 			canceling(1).set(state, `{"controller_epoch":1,"leader":1,"leader_epoch":1,"isr":[1,2,4]}`),
-			"nonReplicaInISR[4] invalidISR[t-0]: removeNonReplicas=worked"},
+			"nonReplicaInISR[4] invalidISR[t-0]"},
 		{"being canceled", canceling(1), undecided},
 		{"being canceled under an added leader", canceling(3), undecided},
 		{"outlived a controller", canceling(1).set("/controller_epoch", "2"), lasting},
 		{"described later", canceling(1).describe(healthy, topicT, partitionT+",3"), lasting},
 		{"repaired since", canceling(1).describe(healthy, topicT, partitionT),
-			undecided + "; viewsDiffer disputed[t-0]:"},
-		{"leader outside", base().add("t", ids{1, 2}, 1, 2), "leaderNotInISR invalidISR[t-0]: rewrite"},
-		{"leader of an empty ISR", base().add("t", ids{1}, 1), "leaderNotInISR invalidISR[t-0]: rewrite"},
+			undecided + "; viewsDiffer disputed[t-0]"},
+		{"leader outside", base().add("t", ids{1, 2}, 1, 2), "leaderNotInISR invalidISR[t-0]"},
+		{"leader of an empty ISR", base().add("t", ids{1}, 1), "leaderNotInISR invalidISR[t-0]"},
 	})
 	assert.Equal(t, CannotTell, canceling(1).diagnose(t).Status)
 	for _, rule := range invariant.All() {
 		assert.Contains(t, invariantCauses, rule.Name)
-	}
-}
-
-func TestNonReplicaIsRemovedConditionally(t *testing.T) {
-	for _, language := range []string{"en", "zh"} {
-		report, err := Diagnose(readDump(t, "isr-has-non-replica"), Options{Language: language})
-		require.NoError(t, err)
-		assert.Equal(t, HasProblems, report.Status)
-		assert.NotRegexp(t, unformatted, fmt.Sprint(report))
-		remedy := remedyOf(t, report, "removeNonReplicas")
-		assert.Equal(t, Worked, remedy.Verdict)
-		assert.Equal(t, []string{
-			`zookeeper-shell.sh "$ZK" set -v 0 /brokers/topics/orders/partitions/0/state ` +
-				`'{"controller_epoch":4,"leader":1,"version":1,"leader_epoch":3,"isr":[1,2]}'`,
-			`zookeeper-shell.sh "$ZK" delete /controller`,
-		}, remedy.Commands)
 	}
 }

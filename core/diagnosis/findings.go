@@ -130,9 +130,9 @@ func (d *diagnoser) headline(report *Report) string {
 	return headline
 }
 
-// reportNotes states the assumptions that a report's findings rest on.
-func (d *diagnoser) reportNotes(report *Report) (notes []string) {
-	c := d.cluster
+// reportNotes explains the placeholders in a report's commands, and the assumptions of its findings.
+func (d *diagnoser) reportNotes(report *Report) []string {
+	c, notes := d.cluster, d.placeholderNotes(report.Findings)
 	if slices.ContainsFunc(c.symptoms, c.mayBeCritical) {
 		notes = append(notes, d.text("note.minISR"))
 	}
@@ -147,19 +147,6 @@ func (d *diagnoser) reportNotes(report *Report) (notes []string) {
 	return notes
 }
 
-func wasSimulated(f Finding) bool {
-	return f.Outlook != "" || slices.ContainsFunc(f.Remedies, func(r Remedy) bool { return r.Verdict != Untested })
-}
-
-// simulationLimits says how a simulated copy differs from the real cluster.
-func (d *diagnoser) simulationLimits() []string {
-	limits := dump.Limits(d.options.Language)
-	if warning := d.source.VersionWarning(d.options.Language); warning != "" {
-		return []string{warning, limits}
-	}
-	return []string{limits}
-}
-
 // mayBeCritical reports whether an unknown static min ISR could make a symptom critical.
 func (c *cluster) mayBeCritical(s symptom) bool {
 	p := c.partition(s.partition)
@@ -167,7 +154,6 @@ func (c *cluster) mayBeCritical(s symptom) bool {
 }
 
 func (d *diagnoser) finding(in *incident) Finding {
-	proposals := d.proposals(in)
 	finding := Finding{
 		Cause:       in.cause.name,
 		Severity:    in.symptoms[0].kind.severity(),
@@ -175,22 +161,17 @@ func (d *diagnoser) finding(in *incident) Finding {
 		Explanation: d.sentences(append(d.explain(in), d.explainInternalTopics(in)...)...),
 		Brokers:     in.brokers(),
 		Partitions:  toStrings(d.cluster.affected(in)),
-		Effects: d.effects("effect", filter(in.symptoms, func(s symptom) bool {
+		Effects: d.effects(filter(in.symptoms, func(s symptom) bool {
 			return s.znode == "" || s.indirect && s.kind == noController
 		})),
 		Evidence: d.evidence(in),
 		Lesson:   in.cause.lesson,
-		Warnings: d.warnings(in, proposals),
-		Remedies: d.remedies(in, proposals),
+		Warnings: d.warnings(in),
 	}
 	if suspect := d.cluster.commonBroker(in); len(suspect) > 0 {
 		finding.Brokers = suspect
 	}
-	if finding.Severity == Undecided {
-		finding.Check = d.text("cause." + in.cause.name + ".check")
-	} else if returned := d.cluster.mayHaveReturned(in); len(returned) > 0 {
-		finding.Check = d.textAbout("cause.newBrokerID.check", returned)
-	}
+	finding.Check, finding.Commands = d.check(in)
 	if worst := in.symptoms[0].kind; in.cause == brokerDown && worst == stuckDeletion {
 		finding.Lesson = deletionPending.lesson
 	} else if in.cause == brokerDown && worst == stuckReassignment {
@@ -219,13 +200,16 @@ func (d *diagnoser) explain(in *incident) []string {
 		if returned := c.mayHaveReturned(in); len(returned) > 0 {
 			return append([]string{why}, d.explainSuccessors(returned)...)
 		}
-		if c.stallSign() == deadInISR {
+		if c.hasUnprocessedFailure(in) {
 			return []string{why, d.textOnce("maybeFrozen"), d.textOnce("maybeStalled")}
 		}
 		return []string{why, d.textOnce("maybeFrozen")}
 	case badBrokerName, badBroker, badTopic, duplicateTopicID, badState:
 		// During an election loop, /controller exists most of the time.
-		return []string{why, d.textOnce("maybeLooping")}
+		return []string{why, d.text("needsRepair"), d.textOnce("maybeLooping")}
+	case badEpoch, staleEpoch, persistentBroker, badStartupZnode, badConfig, badConfigName, badConfigValue,
+		missingConfig, missingTopicID, staleMigration, topicRemoved:
+		return []string{why, d.text("needsRepair")}
 	case followerLags, reassignment, awaitingAddedReplicas:
 		sentences := []string{why}
 		if len(c.throttledTopics(c.affected(in))) > 0 {
@@ -253,6 +237,14 @@ func (d *diagnoser) explain(in *incident) []string {
 		}
 	}
 	return []string{why}
+}
+
+// hasUnprocessedFailure reports whether a dead broker of an incident is still in the ISR of a live leader. A
+// responsive controller removes it as soon as its session ends (KafkaController.onBrokerFailure).
+func (c *cluster) hasUnprocessedFailure(in *incident) bool {
+	return c.controller != kafka.NoBroker && slices.ContainsFunc(c.affected(in), func(p *partition) bool {
+		return c.isLive(p.Leader) && !c.isBeingDeleted(p) && overlap(c.dead(p.Replicas), p.ISR)
+	})
 }
 
 func failureKey(description *dump.Description) string {
@@ -287,8 +279,8 @@ func (c *cluster) lastInSync(in *incident) (ids []kafka.BrokerID) {
 	return slices.Compact(ids)
 }
 
-// effects summarizes symptoms by kind, with the template that key names.
-func (d *diagnoser) effects(key string, symptoms []symptom) []Effect {
+// effects summarizes symptoms by kind.
+func (d *diagnoser) effects(symptoms []symptom) []Effect {
 	effects := []Effect{}
 	symptoms = worstForms(symptoms)
 	for _, kind := range kindsOf(symptoms) {
@@ -304,7 +296,7 @@ func (d *diagnoser) effects(key string, symptoms []symptom) []Effect {
 		}
 		names = distinct(names)
 		counted := d.text("count."+kind.String(), "count", len(names))
-		text := d.text(key, "what", counted, "names", d.abbreviate(names))
+		text := d.text("effect", "what", counted, "names", d.abbreviate(names))
 		effects = append(effects, Effect{kind.String(), text, distinct(partitions)})
 	}
 	return effects

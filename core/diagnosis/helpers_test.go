@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path"
-	"slices"
 	"strings"
 	"testing"
 
@@ -98,14 +97,6 @@ func (f *fixture) config(entity, key, value string) *fixture {
 	return f.set("/config/"+entity, string(zkdata.EncodeConfig(map[string]string{key: value})))
 }
 
-// throttle throttles all followers of a topic, on the given brokers.
-func (f *fixture) throttle(topic string, brokers ...string) *fixture {
-	for _, broker := range brokers {
-		f.config("brokers/"+broker, rateKeys[followerSide], "1024")
-	}
-	return f.config("topics/"+topic, throttleKeys[followerSide], "*")
-}
-
 // readDump reads a file in testdata.
 func readDump(t *testing.T, name string) dump.Dump {
 	text, err := os.ReadFile("testdata/" + name + ".tree")
@@ -167,52 +158,27 @@ func (f *fixture) diagnose(t *testing.T) *Report {
 	return report
 }
 
-func (f *fixture) predict(t *testing.T, script string) *Prediction {
-	prediction, err := WhatIf(f.dump(), script, f.options(t))
-	require.NoError(t, err, script)
-	assert.NotRegexp(t, unformatted, fmt.Sprint(prediction))
-	return prediction
-}
-
 // unformatted matches a missing template or a placeholder that was not filled in.
 const unformatted = `diagnosis\.\w|\{[a-z]+\}`
 
-// harmless are the remedies that change nothing, and so need no precondition.
-var harmless = []string{
-	"watch", "awaitElection", "checkDisks", "checkBrokers", "checkReplicas", "checkReplication", "findID",
-	"repairFirst", "restoreIDFirst",
-}
+// readOnly matches the commands that cannot change a cluster.
+const readOnly = `^(zookeeper-shell.sh \S+ (get|ls) \S+|kafka-[a-z-]+.sh --bootstrap-server \S+ ` +
+	`(--command-config \S+ )?(--list|--describe( --(topic|broker-list) \S+)?))$`
 
 // assertUsable checks what every report promises.
 func assertUsable(t *testing.T, report *Report) {
 	assert.NotRegexp(t, unformatted, fmt.Sprint(report))
 	for _, finding := range report.Findings {
 		assert.DirExists(t, "../../lessons/"+finding.Lesson)
-		isOpen := finding.Severity == Undecided || strings.Contains(finding.Title, "new ID")
-		assert.Equal(t, isOpen, finding.Check != "", finding.Cause)
+		assert.NotEmpty(t, finding.Check, finding.Cause)
 		if finding.Severity == Critical || finding.Severity == Warning {
-			assert.NotEmpty(t, finding.Remedies, finding.Cause)
+			assert.NotEmpty(t, finding.Commands, finding.Cause)
+			assert.Equal(t, finding.Cause == staleMigration.name, finding.Lesson == "", finding.Cause)
 		}
-		for _, remedy := range finding.Remedies {
-			isHarmless := slices.Contains(harmless, remedy.Kind) && len(remedy.Deletes) == 0
-			assert.Equal(t, isHarmless, remedy.Precondition == "", remedy.Kind)
-			needsData := strings.Contains(remedy.Precondition, "back with all")
-			assert.Equal(t, needsData || strings.Contains(remedy.Risk, "DATA LOSS"), remedy.LosesData, remedy.Kind)
-			if needsData {
-				assert.Contains(t, fmt.Sprint(finding.Warnings), "DATA LOSS", remedy.Kind)
-			}
+		for _, command := range finding.Commands {
+			assert.Regexp(t, readOnly, command)
 		}
 	}
-}
-
-func remedyOf(t *testing.T, report *Report, kind string) Remedy {
-	for _, finding := range report.Findings {
-		if i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return r.Kind == kind }); i >= 0 {
-			return finding.Remedies[i]
-		}
-	}
-	require.FailNow(t, "no remedy "+kind, outline(report))
-	return Remedy{}
 }
 
 // large returns a cluster of 30 brokers, some of them dead, with 50 partitions in each topic.
@@ -231,23 +197,11 @@ func large(partitions int, dead ...kafka.BrokerID) *fixture {
 	return f
 }
 
-// outline abbreviates each finding as "cause[brokers] effect[partitions] (outlook): remedy=verdict".
+// outline abbreviates each finding as "cause[brokers] effect[partitions]".
 func outline(report *Report) string {
 	var findings []string
 	for _, f := range report.Findings {
 		text := strings.ReplaceAll(fmt.Sprint(f.Cause, f.Brokers, outlineEffects(f.Effects)), "[]", "")
-		if strings.Contains(f.Outlook, "failover may help") {
-			text += " (loading)"
-		} else if f.Outlook != "" {
-			text += " (waiting)"
-		}
-		text += ":"
-		for _, remedy := range f.Remedies {
-			text += " " + strings.TrimSuffix(remedy.Kind+"="+string(remedy.Verdict), "=untested")
-			for _, kind := range remedy.NewProblems {
-				text += "+" + kind
-			}
-		}
 		findings = append(findings, text)
 	}
 	return strings.Join(findings, "; ")
@@ -269,16 +223,10 @@ func outlineRisks(report *Report) string {
 	return strings.Join(risks, " ")
 }
 
-// outlinePrediction lists the status, and the kinds of the problems and doubts that decide it.
-func outlinePrediction(p *Prediction) string {
-	words := []string{string(p.Status)}
-	for _, problem := range p.Problems {
-		if problem.Kind != underReplicated.String() {
-			words = append(words, problem.Kind)
-		}
+// withISRChanges adds ISR change notifications that the controller has not consumed.
+func (f *fixture) withISRChanges(count int) *fixture {
+	for i := range count {
+		f.set(fmt.Sprintf("%s%010d", zkdata.IsrChangeSequencePath, i), `{"version":1,"partitions":[]}`)
 	}
-	for _, doubt := range p.Doubts {
-		words = append(words, doubt.Kind)
-	}
-	return strings.Join(words, " ")
+	return f
 }

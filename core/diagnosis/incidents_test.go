@@ -4,7 +4,6 @@ package diagnosis
 // was observed on the cluster.
 
 import (
-	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -135,79 +134,21 @@ func TestStagedRisks(t *testing.T) {
 	}
 }
 
-func TestStagedPredictions(t *testing.T) {
-	const roll = "broker stop 1\nbroker start 1\nbroker stop 2\nbroker start 2"
-	for _, c := range []struct{ name, with, script, want string }{
-		{"healthy/cluster", "", roll, "ok"},
-		{"healthy/cluster", "props", roll, "ok"},
-		{"healthy/cluster", "kraft-rollback/cluster", roll, "cannotTell describeFailed"},
-		{"static-min-isr/before", "", "broker stop 3", "cannotTell assumedMinISR"},
-		{"static-min-isr/before", "props", "broker stop 3", "problems belowMinISR"},
-		{"static-min-isr/before", "describe", "broker stop 3", "problems belowMinISR"},
-		{"static-min-isr/after", "describe", "broker stop 3", "ok"},
-		{"kraft-migration/2-dual-write", "describe", "broker stop 1", "cannotTell kraft"},
-		{"kraft-migration/cluster", "", "broker stop 1", "cannotTell kraft"},
-		{"topic-id-lost/cluster", "props", roll, "problems newTopicID"},
-		{"topic-id-lost/cluster", "props", "zk delete /controller", "problems newTopicID"},
-		{"topic-id-lost/cluster", "props", "broker stop 2", "ok"}, // broker 1 is the controller
-		{"topic-id-lost/after", "props", roll, "cannotTell laggingFollower suspectID"},
-		{"topic-id-lost/after", "props", "broker stop 1\nbroker start 1", "cannotTell suspectID"},
-		{"topic-rmr/cluster", "describe", "broker stop 1", "problems removedTopic"},
-		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3", "ok"},
-		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3\nbroker stop 1", "cannotTell throttle"},
-		{"leftover-throttle/cluster", "describe", "broker stop 3\nbroker start 3", "ok"},
-		{"leftover-throttle/cluster", "describe", "broker stop 3\nbroker start 3\nbroker stop 2",
-			"cannotTell throttle"},
-		{"leftover-throttle/after", "describe", "broker stop 3\nbroker start 3\nbroker stop 2", "ok"},
-		{"failed-log-dir-last-isr/cluster", "props", "elect preferred orders-2", "cannotTell outage"},
-	} {
-		source, options := staged(t, c.name, c.with)
-		p, err := WhatIf(source, c.script, options)
-		require.NoError(t, err)
-		assert.Equal(t, c.want, outlinePrediction(p), "%s %s: %s", c.name, c.with, c.script)
-		assert.NotRegexp(t, unformatted, fmt.Sprint(p))
-	}
-}
-
 // Restarting broker 2 with an empty disk made broker 3 truncate 100 records to 0.
-func TestFailedDiskNeedsAnElectionBeforeAnyRestart(t *testing.T) {
-	report := diagnoseStaged(t, "failed-log-dir-last-isr/cluster", "")
-	for _, finding := range report.Findings[:2] {
-		require.Len(t, finding.Warnings, 1, finding.Cause)
-		assert.Regexp(t, "broker 2 with an empty disk would erase wallet-0, wallet-2 .* unclean election must come",
-			finding.Warnings[0])
-		assert.Empty(t, finding.Outlook)
+func TestFailedDiskWarnsAgainstAnEmptyOne(t *testing.T) {
+	for _, finding := range diagnoseStaged(t, "failed-log-dir-last-isr/cluster", "").Findings[:2] {
+		assert.Regexp(t, "broker 2 with an empty disk would erase wallet-0, wallet-2", finding.Warnings)
 	}
-	restart := remedyOf(t, report, "restartIntact")
-	assert.True(t, restart.LosesData)
-	assert.Contains(t, restart.Precondition, "Broker 2 comes back with all its data.")
-	assert.Contains(t, remedyOf(t, report, "electUnclean").Commands[0],
-		`[{"topic":"wallet","partition":0},{"topic":"wallet","partition":2}]`)
-
-	source, options := staged(t, "failed-log-dir-last-isr/cluster", "props")
-	p, err := WhatIf(source, "broker stop 2\nbroker start 2", options)
-	require.NoError(t, err)
-	assert.Equal(t, report.Findings[0].Warnings[0], p.Warnings[0])
-}
-
-func TestLostTopicIDIsRestoredFromTheDescription(t *testing.T) {
-	assert.Equal(t, []string{`zookeeper-shell.sh "$ZK" set -v 7 /kafka/brokers/topics/events ` +
-		`'{"partitions":{"0":[2,3,1],"1":[2,3,1],"2":[3,2,1]},"topic_id":"XNU-HORwSamZnGMpJfB3hA",` +
-		`"adding_replicas":{},"removing_replicas":{},"version":3}'`},
-		remedyOf(t, diagnoseStaged(t, "topic-id-lost/cluster", "describe"), "restoreID").Commands)
 }
 
 func TestNewTopicIDIsSuspectedBeforeMoreRestarts(t *testing.T) {
 	for _, name := range []string{"topic-id-lost/after", "topic-id-lost/after-second-restart"} {
 		report := diagnoseStaged(t, name, "props")
 		assert.Contains(t, report.Findings[0].Warnings[0], "ID mismatch (KAFKA-14190) for topic events")
-		assert.Equal(t, "compareTopicIDs", report.Findings[0].Remedies[0].Kind)
-		assert.NotContains(t, outline(report), "restart")
+		assert.Contains(t, report.Findings[0].Check, "partition.metadata")
 	}
 	report := diagnoseStaged(t, "leftover-throttle/lagging", "")
-	assert.Empty(t, report.Findings[0].Warnings)
-	hung := base().add("t", ids{1, 2, 3}, 1, 1).diagnose(t)
-	assert.Contains(t, remedyOf(t, hung, "restart").Precondition, "no topic ID error")
+	assert.NotRegexp(t, "ID mismatch", report.Findings[0].Warnings)
 }
 
 func TestMigrationPhaseIsNamed(t *testing.T) {
@@ -231,13 +172,6 @@ func TestOffsetsOutageMentionsConsumerGroups(t *testing.T) {
 	report := diagnoseStaged(t, "offsets-rf1/cluster", "")
 	assert.Contains(t, report.Findings[0].Explanation, "Consumer groups")
 	assert.Equal(t, "internalSingleReplica", report.Risks[0].Kind)
-}
-
-func TestUnthrottleRemovesTheRatesToo(t *testing.T) {
-	commands := remedyOf(t, diagnoseStaged(t, "leftover-throttle/lagging", ""), "unthrottle").Commands
-	require.Len(t, commands, 4)
-	assert.Contains(t, commands[0], "--topic clicks --delete-config leader.replication.throttled.replicas,follower")
-	assert.Contains(t, commands[3], "--broker 3 --delete-config leader.replication.throttled.rate,follower")
 }
 
 func TestFlappingControllerLeavesAHint(t *testing.T) {

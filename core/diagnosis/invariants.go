@@ -1,9 +1,6 @@
 package diagnosis
 
 import (
-	"fmt"
-	"slices"
-
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/invariant"
@@ -21,7 +18,7 @@ var invariantCauses = map[string]*cause{
 	invariant.ISRNotEmpty:     leaderNotInISR,
 }
 
-// checkInvariants reports the first invariant that a partition violates. Its remedy also restores the others.
+// checkInvariants reports the first invariant that a partition violates.
 func (c *cluster) checkInvariants(p *partition) {
 	violated := invariant.Violated(p.Replicas, p.LeaderAndIsr)
 	if !p.hasState || len(violated) == 0 || c.hasEditedAssignment(p) || c.lacksEligibleLeader(p) {
@@ -68,23 +65,4 @@ func (c *cluster) mayHaveJustDroppedReplicas(p *partition) bool {
 	// It removes a dead replica from the ISR at once, and never removes the last member.
 	areRemovable := len(c.dead(p.nonReplicasInISR())) == 0 && overlap(p.ISR, p.Replicas)
 	return wasRewritten && wasResumed && areRemovable
-}
-
-// removeNonReplicas rewrites the ISRs of the partitions. Brokers ignore a state unless its leader epoch is
-// new, and only a failover makes the controller read it and pass it on. Each write is conditional, because
-// an outdated ISR could list a replica that lacks committed records.
-func (d *diagnoser) removeNonReplicas(partitions []*partition) (steps []step) {
-	for _, p := range partitions {
-		znode, repaired := zkdata.TopicPartitionStatePath(p.id), p.Leadership
-		repaired.ISR = kafka.Without(p.ISR, p.nonReplicasInISR())
-		repaired.LeaderEpoch++
-		if !slices.Contains(repaired.ISR, p.Leader) {
-			repaired.Leader = kafka.NoLeader
-		}
-		data := string(zkdata.EncodeTopicPartitionState(repaired))
-		write := d.writeZnodes(data, znode)[0]
-		write.command = d.zooKeeperShell(fmt.Sprint("set -v ", p.ZkVersion), znode) + " " + shellQuote(data)
-		steps = append(steps, write)
-	}
-	return append(steps, d.failover()...)
 }

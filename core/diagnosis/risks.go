@@ -3,13 +3,14 @@ package diagnosis
 import (
 	"path"
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 )
 
 // This file finds the weaknesses that an ordinary restart or failure would turn into an outage. Each
-// rule is one pass over the metadata, without a simulation.
+// rule is one pass over the metadata.
 
 // internalTopics hold the state of the group and transaction coordinators.
 var internalTopics = []string{"__consumer_offsets", "__transaction_state"}
@@ -29,6 +30,7 @@ var riskRules = []struct {
 	{"internalSingleReplica", (*cluster).findUnreplicatedInternalTopics},
 	{"cannotStop", (*cluster).findUnstoppableBrokers},
 	{"singleRack", (*cluster).findSingleRack},
+	{"loopbackAddress", (*cluster).findLoopbackBrokers},
 	{"minISRCapped", (*cluster).findCappedMinISR},
 	{"leftoverThrottle", (*cluster).findLeftoverThrottles},
 	{"leftoverRate", (*cluster).findLeftoverRates},
@@ -50,8 +52,8 @@ func (d *diagnoser) risks() []Risk {
 			Text: d.text(key, "count", len(found.brokers), "brokers", d.list(toStrings(found.brokers), maxBrokers),
 				"partitions", d.text("summary.partitions", "count", len(found.partitions)),
 				"topics", d.abbreviate(topics), "each", d.listByBroker(found.byBroker)),
-			Advice: d.text(key + ".advice"),
-			Topics: distinct(topics), Partitions: toStrings(found.partitions), Brokers: distinct(found.brokers),
+			Explanation: d.text(key + ".why"),
+			Topics:      distinct(topics), Partitions: toStrings(found.partitions), Brokers: distinct(found.brokers),
 		})
 	}
 	return risks
@@ -119,6 +121,22 @@ func (c *cluster) findSingleRack(partitions []*partition) exposure {
 			return c.brokers[id].Rack != rack
 		})
 	})}
+}
+
+// findLoopbackBrokers finds the brokers that advertise only loopback addresses. If all of them do, they
+// probably share a machine.
+func (c *cluster) findLoopbackBrokers([]*partition) exposure {
+	isRemote := func(e kafka.Endpoint) bool {
+		return e.Host != "localhost" && e.Host != "::1" && !strings.HasPrefix(e.Host, "127.")
+	}
+	known := filter(sortedKeys(c.brokers), func(id kafka.BrokerID) bool { return len(c.brokers[id].Endpoints) > 0 })
+	remote := filter(known, func(id kafka.BrokerID) bool {
+		return slices.ContainsFunc(c.brokers[id].Endpoints, isRemote)
+	})
+	if len(remote) == 0 {
+		return exposure{}
+	}
+	return exposure{brokers: kafka.Without(known, remote)}
 }
 
 func (c *cluster) findCappedMinISR(partitions []*partition) exposure {

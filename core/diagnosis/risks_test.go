@@ -37,6 +37,9 @@ func TestRisks(t *testing.T) {
 		{"one rack", inRacks("a", "a", "a", "a"), ""},
 		{"unknown racks", inRacks("", "", "a", "b"), ""},
 		{"moving to another rack", inRacks("a", "a", "b", "b").move("t", 1, 3), ""},
+		{"loopback", base().register(4, "PLAINTEXT", "localhost", "").register(5, "PLAINTEXT", "127.0.1.1", ""),
+			"loopbackAddress[4 5]"},
+		{"one machine", brokers(1).register(1, "PLAINTEXT", "localhost", "").register(2, "PLAINTEXT", "::1", ""), ""},
 		{"throttle", throttled(), "leftoverThrottle[t] leftoverRate[1]"},
 		{"throttle in use", throttled().move("t", 1, 3), ""},
 		{"throttle of another move", throttled().move("healthy", 1, 2), "leftoverThrottle[t]"},
@@ -58,20 +61,4 @@ func TestUnstoppableBrokersAreCountedSeparately(t *testing.T) {
 	report := base().add("a", ids{1}, 1, 1).add("b", ids{2}, 2, 2).add("b", ids{2}, 2, 2).diagnose(t)
 	assert.Equal(t, "Stopping one broker would block writes: broker 1 (1 partition), broker 2 (2 partitions). "+
 		"Affected topics: a, b", report.Risks[0].Text)
-}
-
-// The risk is computed without a simulation, so the simulator is an independent check of it.
-func TestUnstoppableBrokersAgreeWithPredictions(t *testing.T) {
-	cluster := func() *fixture {
-		return brokers(1, 2, 3, 4, 5).prop(minISRKey, "2").add("spare", ids{1, 2, 5}, 1, 1, 2, 5).
-			add("behind", ids{1, 2, 3}, 2, 2, 3).add("single", ids{4}, 4, 4).config("topics/single", minISRKey, "1")
-	}
-	var blocking ids
-	for _, id := range (ids{1, 2, 3, 4, 5}) {
-		if cluster().predict(t, "broker stop "+id.String()).Status == HasProblems {
-			blocking = append(blocking, id)
-		}
-	}
-	assert.Equal(t, ids{2, 3, 4}, blocking)
-	assert.Equal(t, blocking, cluster().diagnose(t).Risks[0].Brokers)
 }

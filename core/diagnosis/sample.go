@@ -12,12 +12,12 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// This file reduces a large cluster to a copy that is cheap enough to simulate once per remedy.
+// This file reduces a large cluster to a copy that is small enough to simulate in a browser.
 //
 // The controller decides about each partition from its replicas, ISR and topic config and from the
 // live brokers, so partitions in the same situation react alike. The copy keeps one partition for
 // every situation, healthy ones included, and all znodes that do not belong to a dropped partition.
-// The exception is the automatic leader rebalance, which depends on ratios; see verifyFinding.
+// The exception is the automatic leader rebalance, which depends on ratios.
 
 // maxUnsampled is the number of partitions up to which the whole cluster is simulated.
 const maxUnsampled = 1000
@@ -52,7 +52,7 @@ func (c *cluster) sample(incidents []*incident) *cluster {
 		}
 		tree = append(tree, node)
 	}
-	return readCopy(tree, c.settings)
+	return readSample(tree, c.settings)
 }
 
 // representatives picks the partitions to keep, by topic and number. Every decoded topic has an entry.
@@ -71,18 +71,14 @@ func (c *cluster) representatives(incidents []*incident) map[string]map[string]*
 		}
 	}
 	kept, seen := map[string]map[string]*partition{}, map[string]bool{}
-	replace := c.replacer()
 	for _, topic := range byTopic(c.partitions) {
 		name := topic[0].id.Topic
 		kept[name] = map[string]*partition{}
 		for _, p := range topic {
-			keys := []string{fmt.Sprint(faults[p.id], topicFaults[name], c.situation(p), c.obstaclesOf(p, replace))}
-			// Remedies start dead brokers by ID, so each of them must appear in the copy.
+			keys := []string{fmt.Sprint(faults[p.id], topicFaults[name], c.situation(p))}
+			// The diagram points at the dead brokers, so each of them must appear in the copy.
 			for _, id := range c.dead(p.Replicas) {
 				keys = append(keys, faults[p.id]+id.String())
-			}
-			if p.deleting { // restarting any of its brokers resumes every deletion
-				keys = append(keys, toStrings(p.Replicas)...)
 			}
 			for _, key := range keys {
 				if !seen[key] {
@@ -128,19 +124,6 @@ func (c *cluster) situation(p *partition) string {
 		p.deleting, len(c.plan[p.id]), minISR, config[dynconfig.UncleanLeaderElection])
 }
 
-// obstaclesOf lists what a verdict about a partition must allow for, also on the brokers to which a
-// remedy would move it.
-func (c *cluster) obstaclesOf(p *partition, replace func(*partition) []kafka.BrokerID) []obstacle {
-	brokers, obstacles := p.Replicas, []obstacle{c.partitionObstacle(p)}
-	if c.canMove(p) {
-		brokers = slices.Concat(brokers, replace(p))
-	}
-	for _, id := range brokers {
-		obstacles = append(obstacles, c.catchUpObstacle(c, p, id))
-	}
-	return obstacles
-}
-
 // splitTopicPath returns the topic and the partition that a znode belongs to. Either may be empty.
 func splitTopicPath(znode string) (topic, number string) {
 	for _, parent := range []string{zkdata.TopicsPath + "/", zkdata.DeleteTopicsPath + "/", "/config/topics/"} {
@@ -157,4 +140,12 @@ func splitTopicPath(znode string) (topic, number string) {
 func (in *incident) within(sample *cluster) *incident {
 	shown := conditionsOf(sample.symptoms)
 	return &incident{in.cause, slices.DeleteFunc(slices.Clone(in.symptoms), shown.lacks)}
+}
+
+// readSample decodes a sample of a cluster, and lists its symptoms.
+func readSample(tree zktree.Tree, original settings) *cluster {
+	c := decodeCluster(tree, nil)
+	c.settings = original
+	c.checkPartitions()
+	return c
 }

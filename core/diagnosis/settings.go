@@ -3,8 +3,6 @@ package diagnosis
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
@@ -161,24 +159,6 @@ func (c *cluster) anyBrokerOverrides(key string) bool {
 		}
 	}
 	return false
-}
-
-// changedConnectionKeys returns the dynamic broker configs that differ between two states and decide who can
-// connect to a broker. The simulated network has no addresses, credentials or connection limits.
-func changedConnectionKeys(previous, now *cluster) (keys []string) {
-	decidesConnections := func(key string) bool {
-		return slices.ContainsFunc([]string{"listener", "ssl.", "sasl.", "principal.", "max.connection"},
-			func(part string) bool { return strings.Contains(key, part) })
-	}
-	for _, znode := range slices.Concat(sortedKeys(previous.configs), sortedKeys(now.configs)) {
-		if within(znode, zkdata.ConfigEntityTypePath(zkdata.ConfigTypeBrokers)) {
-			old, config := previous.configs[znode], now.configs[znode]
-			keys = append(keys, filter(slices.Concat(sortedKeys(old), sortedKeys(config)), func(key string) bool {
-				return old[key] != config[key] && decidesConnections(key)
-			})...)
-		}
-	}
-	return distinct(keys)
 }
 
 // configuredMinISR returns the min.insync.replicas of the partition's leader, and the znode that

@@ -1,8 +1,6 @@
 package diagnosis
 
 import (
-	"fmt"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -13,27 +11,6 @@ import (
 // controller assigns a new one (KafkaController.processTopicIds). The brokers still have the old ID
 // in partition.metadata, so they reject every LeaderAndIsr request for the topic from then on. A
 // replica keeps its current role, but gets none after a restart.
-
-// proposeForLostIDs writes back the IDs that the description shows, and looks up the others.
-func (d *diagnoser) proposeForLostIDs() []proposal {
-	var restore, lookUp []step
-	for _, name := range sortedKeys(d.cluster.lostIDs) {
-		var id kafka.UUID
-		if description := d.options.Description; description != nil && description.Topics[name] != nil {
-			id = description.Topics[name].ID
-		}
-		if id.IsZero() {
-			lookUp = append(lookUp, d.describeTopic(name)...)
-			continue
-		}
-		// The version makes the write fail if the assignment has changed, or a new ID has been assigned.
-		znode := zkdata.TopicPath(name)
-		set := d.zooKeeperShell(fmt.Sprint("set -v ", d.cluster.nodes[znode].Version), znode)
-		data := zkdata.EncodeTopic(id, d.cluster.topics[name].Partitions)
-		restore = append(restore, step{command: set + " " + shellQuote(string(data))})
-	}
-	return []proposal{{"restoreID", restore}, {"findID", lookUp}}
-}
 
 // mayHaveNewID returns those of the partitions' topics that look as if a new ID has already been
 // assigned, sorted. ZooKeeper keeps no record of the old one, so this is only a suspicion.
@@ -73,16 +50,4 @@ func (c *cluster) findSuspectIDs() {
 			c.suspectIDs[s.partition.Topic] = true
 		}
 	}
-}
-
-// proposeForNewIDs prints the znodes of the topics. The operator finds the old IDs on a disk.
-func (d *diagnoser) proposeForNewIDs(topics []string) proposal {
-	p := proposal{kind: "compareTopicIDs"}
-	for _, topic := range topics {
-		p.steps = append(p.steps, step{command: d.zooKeeperShell("get", zkdata.TopicPath(topic))})
-	}
-	if len(topics) > 0 {
-		p.steps = append(p.steps, manualFailover...)
-	}
-	return p
 }

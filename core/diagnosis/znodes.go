@@ -64,8 +64,6 @@ func (c *cluster) hidden(znode string) bool {
 	return c.unreadable[znode]
 }
 
-func (c *cluster) incomplete() bool { return c.firstOf(hiddenZnode) != nil }
-
 // wholeCluster is the subject of a symptom that no znode shows.
 const wholeCluster = "/"
 

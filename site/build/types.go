@@ -68,7 +68,7 @@ func generateTypes(site string) (map[string]string, error) {
 		return nil, err
 	}
 	diagnosisSource, err := translateFiles(generatedHeader+"import type { Show } from './diagram.ts';\n",
-		filepath.Join(coreDir, "diagnosis"), nil, "report.go", "playback.go")
+		filepath.Join(coreDir, "diagnosis"), nil, "report.go", "illustration.go")
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ export const softMemoryLimit = %d;
 // apiTypes translates the requests and responses of the WASM API, and the types of core in them.
 func apiTypes(root string) (string, error) {
 	names := map[string]string{
-		"diagnosis.Playback":     "Playback",
+		"diagnosis.Illustration": "Illustration",
 		"diagram.Scene":          "Scene",
 		"diagram.Show":           "Show",
 		"exercise.Exercise":      "object",
@@ -141,7 +141,7 @@ func apiTypes(root string) (string, error) {
 		"Error":                  "ProgramError",
 		"PartWork":               "SparsePartWork",
 	}
-	source := generatedHeader + "import type { Playback } from './diagnosis.ts';\n" +
+	source := generatedHeader + "import type { Illustration } from './diagnosis.ts';\n" +
 		"import type { Scene, Show, Slot, Step } from './diagram.ts';\n" +
 		"import type { Solution } from './exercise.ts';\n" + importLogLine +
 		"import type { Trace } from './trace.ts';\n"

@@ -26,16 +26,6 @@ func (p *page) dropFile(name, text string) {
 		document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));`)
 }
 
-// playRemedy plays a remedy to its end, returns the outcome, and goes back to the findings.
-func (p *page) playRemedy(kind string) string {
-	p.changeRun(func() { p.click(".remedy[data-kind=" + kind + "] .suggestion") })
-	p.requireMatchesNativeRun()
-	outcome := p.text(".step-text")
-	p.click("[data-action=findings]")
-	p.waitFor(".finding")
-	return outcome
-}
-
 //tier:quick
 func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	t.Parallel()
@@ -54,9 +44,14 @@ func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	require.Contains(t, p.inputs(), "alice")
 	require.NotContains(t, p.inputs(), "canary")
 
-	// Each remedy starts from the dump, not from the result of the previous one.
-	require.Regexp(t, `\[2, ?4\]`, p.playRemedy("start"))
-	require.Regexp(t, `\[2, ?3\]`, p.playRemedy("cancel"))
+	require.Contains(t, p.text(".finding"), "--list")
+	require.Contains(t, p.text("main"), "healthy disks and a healthy network")
+
+	p.runCommand("broker start 4")
+	p.requireMatchesNativeRun()
+	require.Regexp(t, `\[2, ?4\]`, p.text(".step-text"))
+	p.click("[data-action=findings]")
+	p.waitFor(".finding")
 
 	p.openShareDialog()
 	require.Contains(t, p.text(".modal[open]"), "no link for a dump")
@@ -89,8 +84,7 @@ func TestDumpDialogExplainsWrongFilesAndAsksForTheChroot(t *testing.T) {
 	p.waitForCount(".modal[open] .suggestion", 2)
 	p.clickButton(".modal[open] .suggestion", "/deletion-stuck")
 	p.waitForText(".finding", "Broker 3 is down")
-	require.NotContains(t, p.text("main"), "healthy")
-	require.Regexp(t, "doomed.* deleted", p.playRemedy("start"))
+	require.NotContains(t, p.text("main"), "healthy-")
 	p.requireNoErrors()
 }
 
@@ -131,16 +125,16 @@ func TestMoreFilesSettleADiagnosis(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
 	p.dropFile("prod.tree", readKafka39(t, "static-min-isr/cluster.tree"))
-	p.waitForText(".finding[data-severity=warning]", "Confirm first:")
+	p.waitForText(".finding[data-severity=warning]", "What to check:")
+	require.Contains(t, p.text(".findings > .data-loss"), "Do not stop or restart")
 	p.dropFile("server.properties", readKafka39(t, "healthy/server.properties"))
 	p.waitForText(".finding[data-severity=critical]", "below min ISR")
 	require.Contains(t, p.text(".risks"), "would block writes")
 	require.NotContains(t, p.inputs(), "placeholder", "a secret in server.properties")
-	p.playRemedy("start")
 
 	// A new dump may be of another cluster, so it replaces the other files too.
 	p.dropFile("migrating.tree", readKafka39(t, "kraft-migration/cluster.tree"))
-	p.waitForText(".modal[open] .finding[data-severity=undecided]", "To find out:")
+	p.waitForText(".modal[open] .finding[data-severity=undecided]", "What to check:")
 	require.Contains(t, p.text(".modal[open] .drop-zone"), "Based on migrating.tree.")
 	require.NotContains(t, p.text("main"), "prod.tree", "the previous dump must not stay behind the dialog")
 	p.requireAccessible("report without a diagram")
@@ -151,7 +145,7 @@ func TestMoreFilesSettleADiagnosis(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestDiagnosisSaysWhichRemedyDeletesATopic(t *testing.T) {
+func TestDiagnosisWarnsOfAPendingDeletion(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
@@ -159,8 +153,7 @@ func TestDiagnosisSaysWhichRemedyDeletesATopic(t *testing.T) {
 	dump := requests.ReplaceAllString(readKafka39(t, "healthy/cluster.tree"),
 		"$1 version=0 creates=1\n$1/orders version=0 creates=0")
 	p.dropFile("prod.tree", dump)
-	p.waitForText(".modal[open] .remedy[data-kind=failover] .data-loss", "Topic orders is deleted for good.")
-	require.Contains(t, p.text(".modal[open] .remedy[data-kind=keepTopic]"), "To keep orders")
+	p.waitForText(".modal[open] .data-loss", "pending deletion of orders")
 	p.requireNoErrors()
 }
 
@@ -174,7 +167,7 @@ func TestUnselectedCriticalFindingKeepsItsSymptomsAndWarning(t *testing.T) {
 	p.dropFile("prod.tree", dump)
 	p.waitForCount(".finding[data-severity=critical]", 2)
 	require.Regexp(t, `(?s)offline: stock-0.*Starting broker 5 with an empty disk`, p.text(".findings"))
-	require.False(t, p.exists(".finding:has([aria-expanded=false]) .remedy"))
+	require.False(t, p.exists(".finding:has([aria-expanded=false]) pre"))
 	p.requireAccessible("two critical findings")
 	p.requireNoErrors()
 }

@@ -67,6 +67,6 @@ func diagnoseFiles(request diagnoseRequest) (response diagnoseResponse, err erro
 		return response, err
 	}
 	cluster.Redact() // the page can display and export any znode
-	response.Playback, err = diagnosis.NewPlayback(cluster, options)
+	response.Illustration, err = diagnosis.NewIllustration(cluster, options)
 	return response, err
 }

@@ -180,9 +180,9 @@ type textFile struct {
 // diagnoseResponse has the diagnosis, the chroots to choose from, or neither if there is no dump yet.
 type diagnoseResponse struct {
 	// Used has the indexes of the files that count, by kind: "dump", "describe" or "properties".
-	Used     map[string]int      `json:"used" ts:"Partial<Record<'dump' | 'describe' | 'properties', number>>"`
-	Playback *diagnosis.Playback `json:"playback,omitempty"`
-	Chroots  []string            `json:"chroots,omitempty"`
+	Used         map[string]int          `json:"used" ts:"Partial<Record<'dump' | 'describe' | 'properties', number>>"`
+	Illustration *diagnosis.Illustration `json:"illustration,omitempty"`
+	Chroots      []string                `json:"chroots,omitempty"`
 }
 
 // errorResponse replaces the response of a call that failed. Exactly one field is set.

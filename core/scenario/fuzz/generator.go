@@ -24,8 +24,6 @@ type Generator struct {
 	Commands int
 	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
 	Switches []string
-	// Broken makes the script write records to the first topics, and end with its faults still in effect.
-	Broken bool
 }
 
 // DefaultCommands is the default of Generator.Commands.
@@ -33,7 +31,7 @@ const DefaultCommands = 16
 
 // Script returns the script for a seed. It executes each line on store as it generates it, so that
 // it only picks commands that are legal at that point. The store must be empty and is shut down
-// afterward. The script ends by undoing its faults, unless g.Broken is set, and running until idle.
+// afterward. The script ends by undoing its faults and running until idle.
 //
 // If a line fails, for example in a livelock, Script returns the script so far with the error.
 func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
@@ -55,12 +53,6 @@ func (g Generator) build(b *builder) {
 		return
 	}
 	b.startCluster()
-	if g.Broken {
-		for _, tp := range b.partitions {
-			b.emit("produce %s 2 acks=all", tp)
-			b.emit("until idle")
-		}
-	}
 	swarm, haste := b.drawSwarm(), 1+b.intN(3)
 	for range cmp.Or(g.Commands, DefaultCommands) {
 		for b.err == nil && !pick(&b.rng, swarm...)(b) {
@@ -70,9 +62,8 @@ func (g Generator) build(b *builder) {
 	for _, name := range b.cluster().Producers() {
 		b.emit("producer stop %s", name)
 	}
-	if b.emit("until idle"); !g.Broken {
-		b.undoFaults()
-	}
+	b.emit("until idle")
+	b.undoFaults()
 }
 
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.

@@ -4,9 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -14,7 +12,6 @@ import (
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/dump"
-	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
@@ -26,9 +23,8 @@ import (
 type diagnoseOptions struct {
 	zk                     zkFlags
 	load                   loadFlags
-	whatIf                 []string
 	describe, kafkaVersion string
-	language, remedy       string
+	language               string
 	all, json              bool
 }
 
@@ -42,11 +38,10 @@ func (a *app) diagnoseCommand() *cobra.Command {
 and never contacts a broker. It tells a dump from a log by its content. Either
 may be gzipped, or come from standard input (a pipe, or "-").
 
-For a dump or --zk, it lists the problems by root cause, worst first, with
-remedies that are tried on a simulated copy. The exit code is 1 if there are
-problems, or if --what-if would cause any other than under-replication. It is 3
-if the input cannot tell, and the output then says what would settle the
-question. Risks do not change the exit code.
+For a dump or --zk, it lists the problems by root cause, worst first, with what
+to check and which reactions would do harm. It recommends no changes. The exit
+code is 1 if there are problems. It is 3 if the input cannot tell, and the
+output then says what would settle the question. Risks do not change it.
 
 For controller.log, state-change.log and server.log, as text or one JSON object
 per line, it groups the lines by message, with possible data loss first. It says
@@ -56,9 +51,9 @@ what the worst messages mean and what to check, and gives the rest a line each
 problem in a log may be over.`,
 		Example: `  controllerscope diagnose --zk localhost:2181
 
-  # Is it safe to stop broker 1?
+  # Diagnose a dump, with a setting that ZooKeeper does not store.
   controllerscope dump --zk localhost:2181/kafka -o tree.txt
-  controllerscope diagnose tree.txt --props min.insync.replicas=1 --what-if 'broker stop 1'
+  controllerscope diagnose tree.txt --props min.insync.replicas=2
 
   # What do these messages mean?
   controllerscope diagnose controller.log* state-change.log*
@@ -73,9 +68,6 @@ problem in a log may be over.`,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if opts.remedy != "" && (opts.json || len(opts.whatIf) > 0) {
-				return usageErrorf(cmd, "--remedy cannot be combined with --json or --what-if")
-			}
 			for _, name := range []string{"describe", "kafka-version"} {
 				if flag := cmd.Flags().Lookup(name); flag.Changed && flag.Value.String() == "" {
 					return usageErrorf(cmd, "--%s needs a value", name)
@@ -99,8 +91,6 @@ problem in a log may be over.`,
 	opts.load.register(cmd)
 	flags.StringVar(&opts.describe, "describe", "", "add the output of kafka-topics --describe in `FILE`")
 	flags.StringVar(&opts.kafkaVersion, "kafka-version", "", "the `VERSION` of the brokers, such as 3.9.1")
-	flags.StringArrayVar(&opts.whatIf, "what-if", nil, "predict the effect of a script `COMMAND` (repeatable)")
-	flags.StringVar(&opts.remedy, "remedy", "", "print only the commands of remedy `N.M`, as a shell script")
 	flags.BoolVar(&opts.all, "all", false, "print everything instead of a summary")
 	flags.BoolVar(&opts.json, "json", false, "print everything as JSON")
 	addLanguageFlag(cmd, &opts.language)
@@ -127,7 +117,7 @@ func (a *app) diagnoseFiles(cmd *cobra.Command, opts diagnoseOptions, names []st
 
 	notLog := slices.IndexFunc(files, func(f sampledFile) bool { return !dump.MayBeLog(f.sample) })
 	if notLog < 0 {
-		for _, name := range []string{"all", "chroot", "describe", "kafka-version", "props", "remedy", "what-if"} {
+		for _, name := range []string{"all", "chroot", "describe", "kafka-version", "props"} {
 			if cmd.Flags().Changed(name) {
 				return usageErrorf(cmd, "--%s requires a dump or --zk, and %s is not a dump", name, files[0].name)
 			}
@@ -150,10 +140,6 @@ func (a *app) diagnoseFiles(cmd *cobra.Command, opts diagnoseOptions, names []st
 		return cluster, "", err
 	})
 }
-
-// whatIfGCPercent trades some speed for memory. A simulated copy of a large cluster takes hundreds
-// of megabytes, and by default the garbage collector lets the heap grow to twice that.
-const whatIfGCPercent = 35
 
 // diagnoseCluster diagnoses the znodes that read returns, along with the ZooKeeper servers that they
 // came from, if any.
@@ -178,21 +164,11 @@ func (a *app) diagnoseCluster(opts diagnoseOptions, read func() (dump.Dump, stri
 	if source, options.ZooKeeper, err = read(); err != nil {
 		return err
 	}
-	if len(opts.whatIf) > 0 {
-		if os.Getenv("GOGC") == "" {
-			defer debug.SetGCPercent(debug.SetGCPercent(whatIfGCPercent))
-		}
-		prediction, err := diagnosis.WhatIf(source, strings.Join(opts.whatIf, "\n"), options)
-		if err != nil {
-			return errors.New(redact.Text(err.Error())) // it quotes the command
-		}
-		return a.printDiagnosis(opts, prediction, layout.prediction(prediction), prediction.Status)
-	}
 	report, err := diagnosis.Diagnose(source, options)
 	if err != nil {
 		return err
 	}
-	return a.printDiagnosisReport(opts, layout, report)
+	return a.printDiagnosis(opts, layout, report)
 }
 
 // readDescription reads the file of --describe. An empty name yields nil.
@@ -239,26 +215,15 @@ func (a *app) fetchCluster(opts diagnoseOptions) (cluster dump.Dump, servers str
 	return cluster, servers, err
 }
 
-func (a *app) printDiagnosisReport(opts diagnoseOptions, layout reportLayout, report *diagnosis.Report) error {
-	if opts.remedy != "" {
-		lines, err := layout.remedyScript(report, opts.remedy)
-		if err != nil {
-			return err
-		}
-		return a.printDiagnosis(opts, nil, lines, diagnosis.OK)
-	}
-	return a.printDiagnosis(opts, report, layout.report(report), report.Status)
-}
-
-// printDiagnosis prints a result as JSON or as the given lines, and turns its status into an exit code.
-func (a *app) printDiagnosis(opts diagnoseOptions, result any, lines []string, status diagnosis.Status) error {
+// printDiagnosis prints a report as JSON or as text, and turns its status into an exit code.
+func (a *app) printDiagnosis(opts diagnoseOptions, layout reportLayout, report *diagnosis.Report) error {
 	terminal.ClearProgress(a.stderr)
 	if !opts.json {
-		fmt.Fprintln(a.stdout, strings.Join(lines, "\n"))
-	} else if err := a.printJSON(result); err != nil {
+		fmt.Fprintln(a.stdout, strings.Join(layout.report(report), "\n"))
+	} else if err := a.printJSON(report); err != nil {
 		return err
 	}
-	switch status {
+	switch report.Status {
 	case diagnosis.HasProblems:
 		return errCheckFailed
 	case diagnosis.CannotTell:

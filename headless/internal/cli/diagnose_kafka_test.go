@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,11 +18,11 @@ import (
 	"controllerscope/headless/testkit/zkensemble"
 )
 
-// These tests stage incidents on real Kafka and run the printed remedies in a shell, with Kafka's
+// These tests stage incidents on real Kafka and run the printed checks in a shell, with Kafka's
 // own tools. With -update, the first saves a dump of each incident for the tests of package diagnosis.
 
 //tier:quick
-func TestDiagnoseRemediesOnRealKafka(t *testing.T) {
+func TestDiagnoseOnRealKafka(t *testing.T) {
 	t.Parallel()
 	c := stageCluster(t, "controlled.shutdown.enable=false")
 	c.topics("--create", "--topic", "healthy", "--replica-assignment", "1")
@@ -41,8 +40,11 @@ func (c stagedCluster) loseLastInSyncReplica() {
 	c.brokers[3].Kill()
 	c.await("brokerDown[2 3] offline")
 	c.brokers[2].Start()
-	c.remedy("last-in-sync-dead", "brokerDown[3] offline", "electUnclean", diagnosis.Partial)
-	c.remedy("below-min-isr", "brokerDown[3] belowMinISR", "move", diagnosis.Worked)
+	assert.Contains(c.t, c.check(c.record("last-in-sync-dead", "brokerDown[3] offline")), "[1, 2]")
+	c.electUncleanly("--all-topic-partitions")
+	c.record("below-min-isr", "brokerDown[3] belowMinISR")
+	c.reassign(`{"topic":"orders","partition":0,"replicas":[2,1]},{"topic":"orders","partition":1,"replicas":[2,1]}`,
+		"--execute")
 	c.await("")
 	assert.Empty(c.t, c.topics("--describe", "--under-replicated-partitions"))
 	c.produce("orders", "hello\n")
@@ -52,13 +54,10 @@ func (c stagedCluster) reassignToUnknownBroker() {
 	plan := []byte(`{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,11]}]}`)
 	_, err := connect(c.t, c.zookeeper).Create("/kafka/admin/reassign_partitions", plan, 0, gozk.WorldACL(gozk.PermAll))
 	require.NoError(c.t, err)
-	list := func() string {
-		return c.kafka.Run(kafkatest.ReassignPartitions, "--bootstrap-server", c.brokers.Bootstrap(), "--list")
-	}
-	require.Contains(c.t, list(), "adding: 11")
-	c.remedy("mistyped-broker", "brokerDown[11] stuckReassignment", "cancel", diagnosis.Worked)
+	finding := c.record("mistyped-broker", "brokerDown[11] stuckReassignment")
+	assert.Contains(c.t, c.check(finding), "adding: 11")
+	c.reassign(`{"topic":"orders","partition":0,"replicas":[2,11]}`, "--cancel", "--preserve-throttles")
 	c.await("")
-	assert.Contains(c.t, list(), "No partition reassignments found")
 }
 
 func (c stagedCluster) blockElections() {
@@ -69,12 +68,10 @@ func (c stagedCluster) blockElections() {
 	require.NoError(c.t, err)
 	c.kafka.Run(kafkatest.Topics, "--zookeeper", c.zookeeper+"/kafka",
 		"--create", "--topic", "payments", "--replica-assignment", "1:2")
-	c.remedy("persistent-controller", "controllerPersistent[] offline", "failover", diagnosis.Worked)
-	c.await("")
-	assert.Contains(c.t, c.topics("--describe", "--topic", "payments"), "Leader: 1")
+	assert.Contains(c.t, c.check(c.record("persistent-controller", "controllerPersistent[] offline")), string(data))
 }
 
-// The last in-sync replica of two partitions loses its disk. The advice is followed for one of them.
+// The last in-sync replica of two partitions loses its disk. Only one of them gets another leader first.
 //
 //tier:quick
 func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
@@ -99,8 +96,9 @@ func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
 	c.brokers[3].Start()
 
 	finding := c.await("notElected[2] offline").Findings[0]
-	require.Contains(t, finding.Warnings[0], "an unclean election must come before its restart")
-	c.shell(strings.Replace(c.remedyScript(finding, "electUnclean"), `{"topic":"control","partition":0},`, "", 1))
+	require.Contains(t, finding.Warnings[0], "Unless another replica leads by then")
+	assert.Contains(t, c.check(finding), "KafkaStorageException")
+	c.electUncleanly("--topic", "wallet", "--partition", "0")
 	c.brokers[2].Stop()
 	c.brokers[2].Start() // with a new, empty directory
 	c.await("leaderImbalance[2] notPreferred")
@@ -119,15 +117,7 @@ func TestDiagnoseLostTopicIDOnRealKafka(t *testing.T) {
 	_, err := connect(t, c.zookeeper).Set("/kafka/brokers/topics/events", []byte(`{"partitions":{"0":[1,2,3]}}`), -1)
 	require.NoError(t, err)
 
-	described := tempFile(t, "describe.txt", c.shell(c.remedyScript(c.await("missingTopicID[]").Findings[0], "findID")))
-	c.shell(mustRun(t, "diagnose", "--zk", c.zookeeper, "--describe", described, "--remedy", "1.1"))
-	require.NoError(t, connect(t, c.zookeeper).Delete("/kafka/controller", -1))
-	c.await("")
-	c.brokers[3].Stop()
-	c.brokers[3].Start()
-	c.await("") // with a new ID, broker 3 would stay out of the ISR
-	c.produce("events", "after\n")
-	assert.Equal(t, "before\nafter\n", c.consume("events"))
+	assert.Regexp(t, `TopicId: [\w-]{22}`, c.check(c.await("missingTopicID[]").Findings[0]))
 }
 
 type stagedCluster struct {
@@ -180,37 +170,37 @@ func (c stagedCluster) await(want string) (report diagnosis.Report) {
 	return report
 }
 
-// remedy waits for a diagnosis and runs the commands that are printed for one of its remedies.
-func (c stagedCluster) remedy(incident, want, kind string, verdict diagnosis.Verdict) {
+// record waits for a diagnosis, and returns its first finding. With -update, it saves a dump.
+func (c stagedCluster) record(incident, want string) diagnosis.Finding {
 	finding := c.await(want).Findings[0]
 	if *update {
-		mustRun(c.t, "dump", "--zk", c.zookeeper, "-o", repositoryRoot+"/core/diagnosis/testdata/"+incident+".tree")
+		mustRun(c.t, "dump", "--zk", c.zookeeper, "-o", diagnosisDir+incident+".tree")
 	}
-	assert.Equal(c.t, verdict, finding.Remedies[c.indexOf(finding, kind)].Verdict)
-	c.shell(c.remedyScript(finding, kind))
+	return finding
 }
 
-func (c stagedCluster) indexOf(finding diagnosis.Finding, kind string) int {
-	i := slices.IndexFunc(finding.Remedies, func(remedy diagnosis.Remedy) bool { return remedy.Kind == kind })
-	require.NotEqual(c.t, -1, i, finding.Remedies)
-	return i
+func (c stagedCluster) electUncleanly(partitions ...string) {
+	c.kafka.Run(kafkatest.LeaderElection,
+		append(partitions, "--bootstrap-server", c.brokers.Bootstrap(), "--election-type", "unclean")...)
 }
 
-// remedyScript returns what diagnose prints for a remedy of its first finding.
-func (c stagedCluster) remedyScript(first diagnosis.Finding, kind string) string {
-	return mustRun(c.t, "diagnose", "--zk", c.zookeeper, "--remedy", remedyNumber(1, c.indexOf(first, kind)+1))
+// reassign runs kafka-reassign-partitions on the entries of a plan.
+func (c stagedCluster) reassign(entries string, args ...string) {
+	plan := tempFile(c.t, "plan.json", `{"partitions":[`+entries+`]}`)
+	c.kafka.Run(kafkatest.ReassignPartitions,
+		append(args, "--bootstrap-server", c.brokers.Bootstrap(), "--reassignment-json-file", plan)...)
 }
 
-// shell runs a script that uses Kafka's tools, and returns its output.
-func (c stagedCluster) shell(script string) string {
+// check runs the commands of a finding in a shell, and returns their output.
+func (c stagedCluster) check(finding diagnosis.Finding) string {
 	// Kafka's scripts only start these classes, and are not part of its jars.
-	script = `java=("$@")
+	script := `java=("$@")
 kafka-topics.sh() { "${java[@]}" ` + kafkatest.Topics + ` "$@"; }
-kafka-leader-election.sh() { "${java[@]}" ` + kafkatest.LeaderElection + ` "$@"; }
+kafka-log-dirs.sh() { "${java[@]}" kafka.admin.LogDirsCommand "$@"; }
 kafka-reassign-partitions.sh() { "${java[@]}" ` + kafkatest.ReassignPartitions + ` "$@"; }
 zookeeper-shell.sh() { "${java[@]}" org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka -server "$@"; }
-` + script
-	shell := exec.Command("bash", append([]string{"-ec", script, "remedy"}, c.kafka.Java(c.t.Context()).Args...)...)
+` + strings.Join(finding.Commands, "\n")
+	shell := exec.Command("bash", append([]string{"-ec", script, "check"}, c.kafka.Java(c.t.Context()).Args...)...)
 	shell.Dir = c.t.TempDir()
 	output, err := shell.CombinedOutput()
 	require.NoError(c.t, err, "%s\n%s", script, output)

@@ -43,19 +43,12 @@ func TestDiagnoseOutput(t *testing.T) {
 		{stuckDeletion},
 		{stuckMove},
 		{stuckMove, "--lang", "zh"},
-		{stuckMove, "--remedy", "1.2"},
-		{stuckDeletion, "--what-if", "broker stop 1", "--all"},
-		{stuckMove, "--what-if", "broker stop 3", "--props", "min.insync.replicas=2"},
 		{failedDisk},
 		{diagnosisDir + "second-critical-hidden.tree"},
 		{diagnosisDir + "broker-id-changed.tree"},
 		{diagnosisDir + "broker-id-changed.tree", "--lang", "zh"},
-		{diagnosisDir + "throttled-rolling-restart.tree",
-			"--what-if", "broker stop 3", "--what-if", "broker start 3", "--what-if", "broker stop 2"},
+		{diagnosisDir + "leader-unreachable-two-topics.tree"},
 		{kafka39Dir + "kraft-migration/cluster.tree"},
-		{stuckMove, "--remedy", "7"},
-		{stuckMove, "--what-if", "broker stop 4"},
-		{stuckMove, "--what-if", "broker stop 9"},
 		{stuckMove, "--props", "min.insync.replicas=two"},
 	} {
 		code, stdout, stderr := runCLI(append([]string{"diagnose"}, args...)...)
@@ -69,17 +62,14 @@ func TestDiagnoseOutput(t *testing.T) {
 func TestDiagnoseExitCodes(t *testing.T) {
 	t.Chdir(kafka39Dir)
 	for command, want := range map[string]int{
-		"healthy/cluster.tree --props healthy/server.properties --what-if stop": exitOK,
+		"healthy/cluster.tree --props healthy/server.properties":                       exitOK,
 		"topic-rmr/cluster.tree":                                                       exitOK, // only risks
 		"topic-id-lost/cluster.tree":                                                   exitFailed,
 		"min-isr-above-rf/cluster.tree":                                                exitFailed, // and a question
 		"offsets-rf1/before.tree --props min.insync.replicas=2":                        exitEnvironment,
 		"offsets-rf1/before.tree --props min.insync.replicas=2 --kafka-version 3.9.1":  exitOK,
 		"offsets-rf1/before.tree --props min.insync.replicas=2 --kafka-version 3.6":    exitFailed,
-		"static-min-isr/before.tree --what-if stop":                                    exitEnvironment,
-		"static-min-isr/before.tree --what-if stop --json":                             exitEnvironment,
-		"static-min-isr/before.tree --what-if stop --props healthy/server.properties":  exitFailed,
-		"kraft-migration/cluster.tree --what-if stop":                                  exitEnvironment,
+		"kraft-migration/cluster.tree --json":                                          exitEnvironment,
 		"kraft-migration/cluster.tree --describe kraft-migration/cluster.describe.txt": exitOK,
 		"kraft-rollback/cluster.tree --describe kraft-rollback/cluster.describe.txt":   exitEnvironment,
 		"healthy/cluster.tree --describe healthy/server.properties":                    exitUsage,
@@ -88,11 +78,7 @@ func TestDiagnoseExitCodes(t *testing.T) {
 		"healthy/cluster.tree --describe=":                                             exitUsage,
 		"healthy/cluster.tree --kafka-version 7.6.0":                                   exitUsage,
 	} {
-		args := strings.Fields("diagnose " + command)
-		if i := slices.Index(args, "stop"); i >= 0 {
-			args[i] = "broker stop 3"
-		}
-		code, stdout, stderr := runCLI(args...)
+		code, stdout, stderr := runCLI(strings.Fields("diagnose " + command)...)
 		assert.Equal(t, want, code, command)
 		assert.Equal(t, want == exitUsage, stderr != "", "%s: %s", command, stderr)
 		assert.Equal(t, want == exitUsage, stdout == "", command)
@@ -108,8 +94,7 @@ remote.log.storage.system.enable=false
 min.insync.replica=3
 `)
 	const typo = `warning: unknown broker property "min.insync.replica"; the nearest known name is min.insync.replicas`
-	code, _, stderr := runCLI("diagnose", kafka39Dir+"healthy/cluster.tree", "--props", props,
-		"--what-if", "broker stop 1")
+	code, _, stderr := runCLI("diagnose", kafka39Dir+"healthy/cluster.tree", "--props", props)
 	assert.Equal(t, exitOK, code)
 	assert.Equal(t, []string{typo}, lines(stderr))
 	code, _, stderr = runCLI("run", "--load", kafka39Dir+"healthy/cluster.tree", "--props", props)
@@ -119,39 +104,10 @@ min.insync.replica=3
 // unwrap removes all white space, because Chinese text may wrap anywhere.
 func unwrap(text string) string { return strings.Join(strings.Fields(text), "") }
 
-func TestRemedyCautionsAreInEveryOutput(t *testing.T) {
+func TestGeneralCautionIsPrintedOnce(t *testing.T) {
 	t.Parallel()
-	_, short, _ := runCLI("diagnose", failedDisk)
-	_, all, _ := runCLI("diagnose", failedDisk, "--all")
-	for i, finding := range diagnoseJSON(t, failedDisk).Findings {
-		for j, remedy := range finding.Remedies {
-			script := mustRun(t, "diagnose", failedDisk, "--remedy", remedyNumber(i+1, j+1))
-			for _, caution := range append(finding.Warnings, remedy.Precondition, remedy.Risk) {
-				assert.Contains(t, script, caution)
-				assert.Contains(t, unwrap(all), unwrap(caution))
-				if i == 0 && (caution != remedy.Risk || remedy.LosesData) {
-					assert.Contains(t, unwrap(short), unwrap(caution))
-				}
-			}
-		}
-	}
-}
-
-func TestEachCautionIsPrintedOnce(t *testing.T) {
-	t.Parallel()
-	file := withOutages(t, 3, 3, `"leader":-1,"isr":[DEAD]`)
-	report := diagnoseJSON(t, file)
-	for _, args := range [][]string{{"diagnose", file}, {"diagnose", file, "--all"}} {
-		_, stdout, _ := runCLI(args...)
-		text := unwrap(stdout)
-		assert.Equal(t, 1, strings.Count(text, unwrap("A broker that is frozen")), args)
-		for _, remedy := range report.Findings[0].Remedies {
-			assert.Equal(t, 1, strings.Count(text, unwrap(remedy.Precondition)), remedy.Precondition)
-			assert.Equal(t, 1, strings.Count(text, unwrap(remedy.Risk)), remedy.Risk)
-		}
-		assert.Contains(t, stdout, "Risk of DATA LOSS. The cautions of 1.2 apply here too.")
-	}
-	assert.Contains(t, mustRun(t, "diagnose", file, "--remedy", "2.2"), report.Findings[0].Remedies[1].Risk)
+	_, stdout, _ := runCLI("diagnose", withOutages(t, 3, 3, `"leader":-1,"isr":[DEAD]`))
+	assert.Equal(t, 1, strings.Count(unwrap(stdout), unwrap("A broker that is frozen")))
 }
 
 func TestRepeatedWarningStillNamesItsSubjectAndHarm(t *testing.T) {
@@ -194,33 +150,10 @@ func TestShortReportKeepsWhatMatters(t *testing.T) {
 	}
 }
 
-func TestShortReportShowsHowToKeepATopicThatItWouldDelete(t *testing.T) {
-	t.Parallel()
-	catalog, err := locale.Load("en")
-	require.NoError(t, err)
-	shorten := func(position int, deletes ...string) string {
-		findings := make([]diagnosis.Finding, position)
-		for i := range findings {
-			findings[i].Severity = diagnosis.Warning
-		}
-		findings[0].Remedies = []diagnosis.Remedy{{Action: "Start it.", Deletes: deletes}}
-		findings[position-1].Remedies = []diagnosis.Remedy{
-			{Kind: diagnosis.KeepTopic, Action: "Keep it."}, {Action: "Fail over."},
-		}
-		lines := reportLayout{catalog: catalog}.reportWith(&diagnosis.Report{Findings: findings}, cutRemedies)
-		return strings.Join(lines, "\n")
-	}
-	for _, position := range []int{2, maxFindings + 1} {
-		assert.Regexp(t, `Keep it.*\s+1 remedy is not shown`, shorten(position, "feed"))
-		assert.NotContains(t, shorten(position), "Keep it.")
-	}
-}
-
 func checkShortReport(t *testing.T, report *diagnosis.Report, layout reportLayout) {
 	lines := layout.report(report)
 	text := unwrap(strings.Join(lines, ""))
 	shows := func(part string) bool { return strings.Contains(text, unwrap(part)) }
-	omitsRemedy := false
 	for i, f := range report.Findings {
 		for _, warning := range f.Warnings {
 			assert.Equal(t, 1, strings.Count(text, unwrap(warning)), warning)
@@ -231,21 +164,10 @@ func checkShortReport(t *testing.T, report *diagnosis.Report, layout reportLayou
 		for _, effect := range f.Effects {
 			assert.True(t, shows(effect.Text), effect.Text)
 		}
-		assert.True(t, shows(f.Title) && shows(f.Explanation) && shows(f.Check), f.Title)
-		for j, remedy := range f.Remedies {
-			if !shows(remedyNumber(i+1, j+1) + remedy.Action) {
-				omitsRemedy = true
-				continue
-			}
-			assert.True(t, shows(remedy.Precondition) && (!remedy.LosesData || shows(remedy.Risk)), remedy.Action)
-			for _, placeholder := range remedy.Placeholders {
-				assert.Equal(t, shows(`"$ZK"`), shows(placeholder), placeholder)
-			}
-		}
+		assert.True(t, shows(f.Title) && shows(f.Explanation) && shows(f.Check) && shows(f.Lesson), f.Title)
 	}
-	if omitsRemedy || countRows(lines) > screenRows {
+	if countRows(lines) > screenRows {
 		assert.False(t, slices.ContainsFunc(report.Risks, func(r diagnosis.Risk) bool { return shows(r.Text) }))
-		assert.False(t, slices.ContainsFunc(report.Limits, shows))
 		assert.NotContains(t, text, "/state", "evidence")
 	}
 	if report.Problems() < 2 {
@@ -288,10 +210,10 @@ func TestReportOfALargeClusterStaysShort(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		_, stdout, stderr := runCLI("diagnose", file, "--lang", language)
 		assert.LessOrEqual(t, countRows(lines(stdout)), screenRows*3/2)
-		assert.Contains(t, stdout, "1.1 ", stderr)
+		assert.Contains(t, stdout, "ls /brokers/ids", stderr)
 	}
 	_, stdout, _ := runCLI("diagnose", file, "--all")
-	assert.Equal(t, 1200, strings.Count(stdout, `"replicas":[2,3]`))
+	assert.Contains(t, stdout, "t1199-0")
 	assert.Len(t, diagnoseJSON(t, file).Findings[19].Partitions, 60)
 }
 
@@ -311,10 +233,10 @@ func TestDiagnoseHostileDump(t *testing.T) {
 	assert.NotRegexp(t, "\x1b|\u202e|hunter2", stdout)
 
 	script := `zookeeper-shell.sh() { printf '%s\n' "$@"; }; ZK=zk` + "\n" +
-		mustRun(t, "diagnose", file, "--remedy", "2.1")
+		diagnoseJSON(t, file).Findings[1].Commands[0]
 	output, err := exec.Command("bash", "-c", script).Output()
 	require.NoError(t, err)
-	assert.Equal(t, []string{"zk", "delete", znode}, lines(string(output)))
+	assert.Equal(t, []string{"zk", "get", znode}, lines(string(output)))
 }
 
 func TestDiagnosisOfARealServerSendsNoWrite(t *testing.T) {
@@ -337,7 +259,6 @@ func TestDiagnosisOfARealServerSendsNoWrite(t *testing.T) {
 	for _, address := range []string{proxy, proxy + "/kafka"} {
 		assert.Equal(t, "/kafka/brokers/ids/4", diagnoseJSON(t, "--zk", address).Findings[0].Evidence[0])
 	}
-	mustRun(t, "diagnose", "--zk", proxy, "--what-if", "zk delete /admin/reassign_partitions")
 	code, _, _ := runCLI("diagnose", "--zk", proxy+"/missing")
 	assert.Equal(t, exitUsage, code)
 

@@ -33,7 +33,7 @@ func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
 	}
 	if count := countPartitions(r.cluster.Tree); count > maxTracedPartitions {
 		return fmt.Errorf("--load: %d partitions are too many to trace (the limit is %d)\n"+
-			"Use this instead, with --what-if to try commands: %s", count, maxTracedPartitions, r.diagnoseHint())
+			"Use this instead: %s", count, maxTracedPartitions, r.diagnoseHint())
 	}
 	for _, path := range r.cluster.Unreadable {
 		fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)

@@ -7,18 +7,18 @@ export interface Report {
   status: Status;
   /** such as "2 problems found. 1 risk." */
   headline: string;
+  /** `warning` names the brokers that are the last in-sync replica of a replicated partition, if any are. */
+  warning?: string;
   cluster: Summary;
   /** worst first */
   findings: Finding[];
   /** they do not affect Status */
   risks: Risk[];
-  /** assumptions that the findings rest on */
+  /** placeholders in commands, and assumptions */
   notes: string[];
-  /** how a simulated copy differs, if a problem was simulated */
-  limits: string[];
 }
 
-/** Status is the overall answer of a Report or a Prediction. */
+/** Status is the overall answer of a Report. */
 export type Status = 'ok' | 'problems' | 'cannotTell';
 
 /** Summary describes the cluster in a dump. */
@@ -45,6 +45,7 @@ export interface Finding {
   cause: string;
   severity: Severity;
   title: string;
+  /** why it happens, and what the cluster waits for */
   explanation: string;
   /** the brokers at fault */
   brokers: number[];
@@ -57,16 +58,14 @@ export interface Finding {
   /** ID of a built-in lesson */
   lesson?: string;
   /**
-   * `warnings` name the obvious actions that would destroy data or cause an outage. They apply to all
-   * of the remedies, which do not repeat them. The first sentence of each can stand alone.
+   * `warnings` name the obvious actions that would destroy data or cause an outage. The first sentence
+   * of each can stand alone.
    */
   warnings: string[];
-  /** `check` says how to decide an Undecided finding, or which of two causes a problem has. */
-  check?: string;
-  /** `outlook` is set if the finding cleared in the simulation without any remedy. */
-  outlook?: string;
-  /** alternatives, in the order in which to consider them */
-  remedies: Remedy[];
+  /** `check` says how to learn what the input does not show. */
+  check: string;
+  /** `commands` help with Check. They are for a POSIX shell, and only read from the cluster. */
+  commands?: string[];
 }
 
 /** Risk is a weakness that is not a problem yet. */
@@ -74,7 +73,7 @@ export interface Risk {
   /** an identifier, such as "singleRack" */
   kind: string;
   text: string;
-  advice: string;
+  explanation: string;
   /** What it concerns. Any of the lists may be empty. */
   topics: string[];
   partitions: string[];
@@ -91,51 +90,8 @@ export interface Effect {
   partitions: string[];
 }
 
-/** Remedy is something that an operator can do about a finding. */
-export interface Remedy {
-  /** an identifier, such as "start" */
-  kind: string;
-  action: string;
-  /** for a POSIX shell; none if the action is manual */
-  commands: string[];
-  /** `placeholders` has a sentence for each thing in Commands that the operator must supply, such as $ZK. */
-  placeholders?: string[];
-  /**
-   * `precondition` is what the operator must confirm first, because a dump cannot. It is empty if
-   * the remedy changes nothing and deletes no topic.
-   */
-  precondition: string;
-  /** empty if there is none */
-  risk: string;
-  /**
-   * `losesData` is set if the remedy can lose records in the cluster as it was dumped, even if only
-   * through something that a dump cannot show, such as an empty disk. Either Risk or one of the
-   * finding's warnings says how.
-   */
-  losesData: boolean;
-  /** These list the harm that the remedy does to this cluster. Risk puts them into words. */
-  deletes?: string[];
-  /** partitions that have a leader now, and end up without one */
-  offline?: string[];
-  /** partitions that end up below min ISR */
-  belowMinISR?: string[];
-  /** partitions that have no leader while a broker restarts */
-  interrupts?: string[];
-  /** `script` plays the remedy on a run loaded from the dump. It is empty if that is not possible. */
-  script: string;
-  verdict: Verdict;
-  /** also mentions what remained or broke */
-  verdictText: string;
-  /** the kinds of effect that it caused */
-  newProblems?: string[];
-}
-
-/** Verdict is the result of trying a remedy on a simulated copy of the cluster. */
-export type Verdict = 'worked' | 'partial' | 'failed' | 'untested' | 'inconclusive';
-
-/** Playback is a report with the simulation that illustrates it. */
-export interface Playback {
-  /** its remedy scripts apply to Tree */
+/** Illustration is a report with a simulated copy of the cluster on which to draw it. */
+export interface Illustration {
   report: Report;
   /** `notSimulated` says why a simulation would mislead. If it is set, the fields below are not. */
   notSimulated?: string;
@@ -144,6 +100,8 @@ export interface Playback {
   /** the static configs to load it with */
   props: Record<string, string>;
   reduced: boolean;
+  /** `limits` says how the simulation differs from the real cluster. */
+  limits: string;
   /** `shows` selects what the diagram shows for each finding. */
   shows: Show[];
 }

@@ -76,14 +76,14 @@ async function diagnoseWith(added: engine.TextFile[]): Promise<engine.DiagnoseRe
     chroot = '';
     kafkaVersion = newVersion;
   }
-  if (result.playback) diagnosedVersion = kafkaVersion;
+  if (result.illustration) diagnosedVersion = kafkaVersion;
   files.value = Object.fromEntries(Object.entries(result.used).map(([kind, i]) => [kind, all[i]]));
   return result;
 }
 
 async function diagnose(added: File[]): Promise<void> {
-  const { playback, chroots } = await diagnoseWith(await Promise.all(added.map(read)));
-  if (!playback) {
+  const { illustration, chroots } = await diagnoseWith(await Promise.all(added.map(read)));
+  if (!illustration) {
     status.value = chroots ? chrootChoice(chroots) : html`<p>${t('diagnosis.needsDump')}</p>`;
     return;
   }
@@ -91,11 +91,11 @@ async function diagnose(added: File[]): Promise<void> {
   const showPlain = (reason: string): void => {
     if (diagnosis.value) openDefaultCluster();
     replaceFragment('#');
-    status.value = plainReport(playback.report, reason);
+    status.value = plainReport(illustration.report, reason);
   };
-  if (playback.notSimulated) return showPlain(playback.notSimulated);
+  if (illustration.notSimulated) return showPlain(illustration.notSimulated);
   try {
-    await openDiagnosis(sources(), playback);
+    await openDiagnosis(sources(), illustration);
   } catch {
     return showPlain(t('diagnosis.cannotDraw'));
   }

@@ -1,15 +1,14 @@
-// Lists the findings of a diagnosis beside the cluster diagram, with a button to play each remedy.
+// Lists the findings of a diagnosis beside the cluster diagram.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Finding, Remedy, Report } from '../../gen/diagnosis.ts';
+import type { Finding, Report } from '../../gen/diagnosis.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { pageConfig, pageData } from '../../lib/page-config.ts';
-import { working } from '../../session/session.ts';
 import { player } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
 import { withCode } from '../../views/narration/prose.ts';
 import type { PlayerSlots } from '../player/layout.ts';
-import { type Diagnosis, diagnosis, playRemedy, selectFinding } from './session.ts';
+import { type Diagnosis, diagnosis, selectFinding } from './session.ts';
 
 const maxEvidence = 20;
 const { lessonTitles } = pageData<{ lessonTitles: Record<string, string> }>();
@@ -24,40 +23,12 @@ function assumption(note: string): TemplateResult {
   return html`<p class="assumption">${withCode(note)}</p>`;
 }
 
-function disclosure(label: string, lines: string[], notes: string[] = []): Content {
+function disclosure(label: string, lines: string[]): Content {
   if (lines.length === 0) return nothing;
   return html`<details>
     <summary>${label}</summary>
     <pre>${lines.join('\n')}</pre>
-    ${notes.map(assumption)}
   </details>`;
-}
-
-function labeled(key: 'diagnosis.precondition' | 'diagnosis.check', text?: string): Content {
-  return text ? html`<p><b>${t(key)}</b> ${withCode(text)}</p>` : nothing;
-}
-
-function playButton(shown: Diagnosis, remedy: Remedy): TemplateResult {
-  return html`<button
-    class="suggestion"
-    aria-label="${t('diagnosis.play')}: ${remedy.action}"
-    @click=${() => working.value || thenFocusHeadline(playRemedy(shown, remedy))}
-  >
-    ${t('diagnosis.play')}
-  </button>`;
-}
-
-function remedyItem(remedy: Remedy, shown: Diagnosis | undefined): TemplateResult {
-  return html`<li class="remedy" data-kind=${remedy.kind}>
-    <b>${withCode(remedy.action)}</b>
-    <div class="cautions ${remedy.losesData ? 'data-loss' : ''}">
-      ${labeled('diagnosis.precondition', remedy.precondition)}
-      ${remedy.risk ? html`<p>${t('diagnosis.risk', { risk: remedy.risk })}</p>` : nothing}
-    </div>
-    <p class="verdict" data-verdict=${remedy.verdict}>${remedy.verdictText}</p>
-    ${disclosure(t('diagnosis.commands'), remedy.commands, remedy.placeholders)}
-    ${shown && remedy.script ? playButton(shown, remedy) : nothing}
-  </li>`;
 }
 
 /** The lesson opens in another tab, because this one does not keep the dump. */
@@ -75,28 +46,27 @@ function effects(finding: Finding): TemplateResult {
   </ul>`;
 }
 
-function warnings(finding: Finding): TemplateResult[] {
-  return finding.warnings.map((text) => html`<p class="data-loss">${withCode(text)}</p>`);
+function warning(text?: string): Content {
+  return text ? html`<p class="data-loss">${withCode(text)}</p>` : nothing;
 }
 
-/** A critical finding keeps its symptoms and warnings while another one is selected. */
-function collapsedBody(finding: Finding): Content {
-  if (finding.severity !== 'critical') return nothing;
-  return html`<div class="finding-body">${effects(finding)} ${warnings(finding)}</div>`;
+/** While another finding is selected, one keeps its warnings, and a critical one its symptoms. */
+function collapsedBody(finding: Finding): TemplateResult {
+  return html`<div class="finding-body">
+    ${finding.severity === 'critical' ? effects(finding) : nothing} ${finding.warnings.map(warning)}
+  </div>`;
 }
 
-/** Without `shown`, the remedies cannot be played. */
-function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult {
+function findingBody(finding: Finding): TemplateResult {
   const count = finding.evidence.length - maxEvidence;
   const evidence = finding.evidence.slice(0, maxEvidence);
   if (count > 0) evidence.push(t('diagnosis.more', { count }));
   return html`<div class="finding-body">
     ${effects(finding)}
-    <p>${withCode(finding.explanation)} ${finding.outlook}</p>
-    ${warnings(finding)} ${labeled('diagnosis.check', finding.check)}
-    <ol>
-      ${finding.remedies.map((remedy) => remedyItem(remedy, shown))}
-    </ol>
+    <p>${withCode(finding.explanation)}</p>
+    ${finding.warnings.map(warning)}
+    <p><b>${t('diagnosis.check')}</b> ${withCode(finding.check)}</p>
+    ${finding.commands?.map((command) => html`<pre>${command}</pre>`)}
     ${disclosure(t('diagnosis.evidence'), evidence)} ${lessonLink(finding.lesson)}
   </div>`;
 }
@@ -106,14 +76,14 @@ function title(finding: Finding): TemplateResult {
     ${finding.title}`;
 }
 
-function risksAndNotes({ risks, notes, limits }: Report): TemplateResult {
+function risksAndNotes({ risks, notes }: Report): TemplateResult {
   const section = html`<section class="risks">
     <h2>${t('diagnosis.risks')}</h2>
     <ul class="effects">
-      ${risks.map(({ text, advice }) => html`<li><b>${text}</b><br />${withCode(advice)}</li>`)}
+      ${risks.map(({ text, explanation }) => html`<li><b>${text}</b><br />${withCode(explanation)}</li>`)}
     </ul>
   </section>`;
-  return html`${risks.length > 0 ? section : nothing} ${[...notes, ...limits].map(assumption)}`;
+  return html`${risks.length > 0 ? section : nothing} ${notes.map(assumption)}`;
 }
 
 /** The whole report of a cluster that has no diagram, for the given reason. */
@@ -124,7 +94,7 @@ export function plainReport(report: Report, reason: string): TemplateResult {
       ${findingBody(finding)}
     </section>`;
   return html`<p><b>${report.headline}</b> ${report.cluster.text} ${reason}</p>
-    ${report.findings.map(section)} ${risksAndNotes(report)}`;
+    ${warning(report.warning)} ${report.findings.map(section)} ${risksAndNotes(report)}`;
 }
 
 function findingSection(shown: Diagnosis, finding: Finding, index: number): TemplateResult {
@@ -135,7 +105,7 @@ function findingSection(shown: Diagnosis, finding: Finding, index: number): Temp
         ${title(finding)}
       </button>
     </h2>
-    ${selected ? findingBody(finding, shown) : collapsedBody(finding)}
+    ${selected ? findingBody(finding) : collapsedBody(finding)}
   </section>`;
 }
 
@@ -159,9 +129,9 @@ export function diagnosisSlots(addFiles: () => void): Partial<PlayerSlots> {
           ${t('diagnosis.addFiles')}
         </button>
       </p>
+      ${warning(shown.report.warning)}
       ${shown.report.findings.map((finding, i) => findingSection(shown, finding, i))}
-      ${risksAndNotes(shown.report)}
-      <p>${t('diagnosis.invitation')}</p>
+      ${risksAndNotes(shown.report)} ${assumption(shown.limits)}
     </div>`,
   };
 }

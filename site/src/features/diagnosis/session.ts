@@ -2,15 +2,14 @@
 
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
-import type { Playback, Remedy } from '../../gen/diagnosis.ts';
+import type { Illustration } from '../../gen/diagnosis.ts';
 import { t } from '../../lib/i18n.ts';
 import { type HistoryEntry, lastEvent, rootEntry } from '../../session/history.ts';
-import { untilIdle } from '../../session/script.ts';
-import { enqueue, historyEntries, openSession, runCommands } from '../../session/session.ts';
+import { enqueue, historyEntries, openSession } from '../../session/session.ts';
 import { stepsOf } from '../../session/steps.ts';
 import { openScript } from '../sandbox/clusters.ts';
 
-export interface Diagnosis extends Playback {
+export interface Diagnosis extends Illustration {
   /** The names of the inputs, starting with the dump. */
   sources: string[];
   root: HistoryEntry;
@@ -31,7 +30,11 @@ async function show(shown: Diagnosis): Promise<void> {
     at: lastEvent(root),
     label: shown.sources[0]!,
     title: report.headline.replace(/^([^.。]*)[.。]$/, '$1'), // a one-sentence title has no period
-    text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
+    text: [
+      report.cluster.text,
+      t('diagnosis.copy'),
+      ...(shown.reduced ? [t('diagnosis.reduced')] : []),
+    ],
     show: shown.shows[shown.selected],
   };
   const steps = await stepsOf(root, { opening });
@@ -42,10 +45,16 @@ async function show(shown: Diagnosis): Promise<void> {
 }
 
 /** Replaces the simulation. It must run in the sandbox's queue. */
-export async function openDiagnosis(sources: string[], playback: Playback): Promise<void> {
-  const inputs = { setup: '', script: '', seed: 1, tree: playback.tree, props: playback.props };
+export async function openDiagnosis(sources: string[], illustration: Illustration): Promise<void> {
+  const inputs = {
+    setup: '',
+    script: '',
+    seed: 1,
+    tree: illustration.tree,
+    props: illustration.props,
+  };
   const root = rootEntry(await engine.openRun(inputs));
-  await show({ ...playback, sources, root, selected: 0 });
+  await show({ ...illustration, sources, root, selected: 0 });
 }
 
 /** Returns to the cluster as it was dumped. */
@@ -53,9 +62,4 @@ export function selectFinding(selected: number): Promise<boolean> {
   return enqueue(async () => {
     if (diagnosis.value) await show({ ...diagnosis.value, selected });
   });
-}
-
-/** Plays a remedy from the dumped state, whatever the reader has tried before. */
-export function playRemedy({ root }: Diagnosis, { script }: Remedy): Promise<boolean> {
-  return runCommands([{ script: script.trim(), followUp: untilIdle }], lastEvent(root));
 }

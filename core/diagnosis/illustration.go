@@ -8,53 +8,54 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// This file prepares a diagnosis for the sandbox, which draws each finding and animates its remedies.
+// This file prepares a diagnosis for the sandbox, which draws each finding.
 
-// Playback is a report with the simulation that illustrates it.
-type Playback struct {
-	Report Report `json:"report"` // its remedy scripts apply to Tree
+// Illustration is a report with a simulated copy of the cluster on which to draw it.
+type Illustration struct {
+	Report Report `json:"report"`
 	// NotSimulated says why a simulation would mislead. If it is set, the fields below are not.
 	NotSimulated string `json:"notSimulated,omitempty"`
 	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go.
 	Tree    string            `json:"tree"`
 	Props   map[string]string `json:"props"` // the static configs to load it with
 	Reduced bool              `json:"reduced"`
+	// Limits says how the simulation differs from the real cluster.
+	Limits string `json:"limits"`
 	// Shows selects what the diagram shows for each finding.
 	Shows []diagram.Show `json:"shows" ts:"Show[]"`
 }
 
-// NewPlayback diagnoses a cluster as [Diagnose] does.
-func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
+// NewIllustration diagnoses a cluster as [Diagnose] does.
+func NewIllustration(source dump.Dump, options Options) (*Illustration, error) {
 	d, err := newDiagnoser(source, options)
 	if err != nil {
 		return nil, err
 	}
 	incidents := d.cluster.groupByCause(d.cluster.symptoms)
-	if reason := d.cluster.whyNotPlayable(); reason != "" {
-		return &Playback{Report: *d.report(incidents), NotSimulated: d.text("notSimulated." + reason)}, nil
+	if reason := d.cluster.whyNotSimulated(); reason != "" {
+		return &Illustration{Report: *d.report(incidents), NotSimulated: d.text("notSimulated." + reason)}, nil
 	}
 	sample := d.cluster.sample(incidents)
-	playback := &Playback{
+	illustration := &Illustration{
 		Report:  *d.report(incidents),
 		Tree:    sample.tree.String(),
 		Props:   sample.props,
 		Reduced: len(sample.partitions) < len(d.cluster.partitions),
+		Limits:  d.sentences(source.VersionWarning(options.Language), dump.Limits(options.Language)),
 		Shows:   make([]diagram.Show, len(incidents)),
 	}
 	for i, in := range incidents {
-		finding := &playback.Report.Findings[i]
-		if playback.Reduced {
+		if illustration.Reduced {
 			in = in.within(sample)
-			d.replaceScripts(finding, in)
 		}
-		playback.Shows[i] = showIncident(in, finding)
+		illustration.Shows[i] = showIncident(in, &illustration.Report.Findings[i])
 	}
-	return playback, nil
+	return illustration, nil
 }
 
-// whyNotPlayable returns a catalog key if the diagram would show writes succeeding that really fail,
+// whyNotSimulated returns a catalog key if the diagram would show writes succeeding that really fail,
 // a restart going well that really would not, or no trace of a topic that is in use. Otherwise it returns "".
-func (c *cluster) whyNotPlayable() string {
+func (c *cluster) whyNotSimulated() string {
 	switch {
 	case c.migration.KRaftInControl():
 		return "kraft"
@@ -62,25 +63,16 @@ func (c *cluster) whyNotPlayable() string {
 		return "disk"
 	case len(c.lostIDs)+len(c.suspectIDs) > 0:
 		return "topicID"
-	case len(c.unnoticedDeletions()) > 0:
+	case slices.ContainsFunc(byTopic(c.partitions), c.isDeletedByLoading):
 		return "deletion"
 	}
 	return ""
 }
 
-// replaceScripts limits the scripts of a finding to the part of its incident that a sample contains.
-func (d *diagnoser) replaceScripts(finding *Finding, sampled *incident) {
-	scripts := map[string]string{}
-	if len(sampled.symptoms) > 0 {
-		for _, remedy := range d.remedies(sampled, d.proposals(sampled)) {
-			scripts[family(remedy.Kind)] = remedy.Script
-		}
-	}
-	for i, remedy := range finding.Remedies {
-		if remedy.Script != "" {
-			finding.Remedies[i].Script = scripts[family(remedy.Kind)]
-		}
-	}
+// isDeletedByLoading reports whether a topic is in use, and its deletion waits for nothing but a controller.
+func (c *cluster) isDeletedByLoading(topic []*partition) bool {
+	waits := func(p *partition) bool { return p.IsReassigning() || len(c.dead(p.Replicas)) > 0 }
+	return slices.ContainsFunc(topic, c.awaitsDeletion) && !slices.ContainsFunc(topic, waits)
 }
 
 // showIncident selects the first few partitions and znodes of an incident, and emphasizes its brokers.
