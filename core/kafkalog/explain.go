@@ -198,10 +198,11 @@ func (s *summarizer) finish(language string) Summary {
 			Title: e.message.Title[language], Meaning: e.message.Meaning[language], Check: e.message.Check[language],
 		})
 	}
-	// A problem that is one only by repetition is usually a symptom of the others, so it comes after them.
+	// A message that is this severe only by repetition or by its context is usually a symptom of the others,
+	// so it comes after them.
 	rank := func(f Finding) int {
-		if f.Severity == Problem && f.Loop != nil {
-			return 2*Problem.rank() + 1
+		if f.Severity == Problem && f.Loop != nil || f.Severity == Loss && s.recognized[f.ID].message.FollowsLoss {
+			return 2*f.Severity.rank() + 1
 		}
 		return 2 * f.Severity.rank()
 	}

@@ -140,7 +140,9 @@ func TestTruncation(t *testing.T) {
 		{[]string{truncated + "1042", offlineLine}, "problem partition-offline, check truncated"},
 		{[]string{truncated + "0"}, "loss truncated"},
 		{[]string{truncated + "7", "INFO Starting replica leader election (UNCLEAN)"},
-			"loss truncated, loss unclean-election-requested"},
+			"loss unclean-election-requested, loss truncated"},
+		{[]string{offlineLine, truncated + "7", truncated + "7", "WARN Non-monotonic update of high watermark from 9"},
+			"loss high-watermark-fell, loss truncated, problem partition-offline"},
 		{[]string{registered, emptyDir, registered, truncated + "7"}, "loss empty-log-dir, loss truncated"},
 		{[]string{reset + "start offset 90"}, "check fetch-offset-reset"},
 		{[]string{reset + "latest offset 10"}, "loss fetch-offset-reset"},
@@ -202,7 +204,7 @@ func TestDataLossIsFirstAndNeverBrief(t *testing.T) {
 		got = append(got, fmt.Sprint(f.ID, " ", f.Brief))
 	}
 	assert.Equal(t, []string{
-		"log-corrupted false", "truncated false", "truncated-below-watermark false", "unclean-election-requested false",
+		"log-corrupted false", "truncated-below-watermark false", "unclean-election-requested false", "truncated false",
 		"partition-offline false", "forced-resignation false", "broker-unreachable false",
 		"broker-left true", "registered true",
 	}, got)
