@@ -24,7 +24,7 @@ func TestMapPlaysTransitionsInItsMachines(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.reduceMotion()
-	p.load("state-machines/#NewPartition-OnlinePartition") // a link from when they had their own page
+	p.load("controller/#NewPartition-OnlinePartition")
 	p.waitFor("#NewPartition-OnlinePartition > [aria-current]")
 	p.waitForText(".narration-content > .map-facts dl", "LeaderAndIsr")
 	p.click("[data-action=next]")

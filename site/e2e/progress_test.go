@@ -28,18 +28,13 @@ func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 func TestSavedPositionOpensItsStep(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, plainStep, pageOptions{})
-	for position, title := range map[string]string{
-		"{step: 'step4', n: 2, of: 6}": "Title 4", // the step has moved since
-		"{n: 2, of: 6}":                "Title 2", // saved by an earlier release
-	} {
-		p.load("lessons/")
-		p.execute("localStorage['controllerscope.places'] = " +
-			"JSON.stringify({last: '10-bounce', at: {'10-bounce': " + position + "}})")
-		p.load("lessons/")
-		p.click("[data-slot=resume]")
-		p.waitForText("#headline", title)
-	}
-	require.Contains(t, eval[string](p, "localStorage['controllerscope.places']"), `"step":"step`)
+	p.load("lessons/")
+	// The step has moved since it was saved.
+	p.execute("localStorage['controllerscope.places'] = " +
+		"JSON.stringify({last: '10-bounce', at: {'10-bounce': {step: 'step4', n: 2, of: 6}}})")
+	p.load("lessons/")
+	p.click("[data-slot=resume]")
+	p.waitForText("#headline", "Title 4")
 	p.requireNoErrors()
 }
 
@@ -49,7 +44,7 @@ func TestExportAndImportProgress(t *testing.T) {
 	p.load("lessons/")
 	p.execute(`localStorage['controllerscope.places'] = JSON.stringify({
 		last: '08-broker-dies',
-		at: {'08-broker-dies': {n: 3, of: 21, right: 0, wrong: 0}},
+		at: {'08-broker-dies': {step: 'third', n: 3, of: 21}},
 	})`)
 	p.click("[data-action=export]")
 	text := string(p.download(".json"))

@@ -71,7 +71,7 @@ func (b *builder) writeSitemap() error {
 	}
 	for _, name := range b.files.names() {
 		path, isPage := strings.CutSuffix(name, "index.html")
-		if isPage && !shortLinkPath.MatchString(name) && !strings.HasSuffix(path, stateMachinesPath) {
+		if isPage && !shortLinkPath.MatchString(name) {
 			sitemap.Entries = append(sitemap.Entries, entry{b.publicURL(path)})
 		}
 	}

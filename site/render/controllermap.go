@@ -11,10 +11,7 @@ import (
 	"controllerscope/site/render/searchjson"
 )
 
-const (
-	mapPath           = "controller/"
-	stateMachinesPath = "state-machines/" // only redirects to the map
-)
+const mapPath = "controller/"
 
 // partSources has the Kafka class of each of [diagram.Parts], and the lesson that explains it.
 var partSources = map[string]struct{ class, lesson string }{

@@ -66,7 +66,6 @@ var sitePages = []sitePage{
 	{Path: "fidelity/", Name: "fidelity", FullText: true, Reference: true, Data: loader((*builder).fidelityData)},
 	{Path: "live/", Name: "live", App: true},
 	{Path: "about/", Name: "about", FullText: true, Reference: true},
-	{Path: stateMachinesPath, Name: "state-machines"},
 }
 
 // isStandard reports whether c is the project's complete course, rather than an instructor's.

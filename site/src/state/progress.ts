@@ -4,8 +4,8 @@ const prefix = 'controllerscope.';
 
 /** The last step visited, or the end once it has been reached: number `n` on a main path of `of` steps. */
 export interface LessonPosition {
-  /** The ID of the last step visited, which outlasts a reordering. Earlier releases saved only `n`. */
-  step?: string | undefined;
+  /** The ID of the last step visited, which outlasts a reordering. */
+  step: string;
   n: number;
   of: number;
 }
@@ -46,12 +46,8 @@ function savedPositions(): SavedPositions {
   for (const [id, position] of Object.entries(
     (saved?.at ?? {}) as Record<string, LessonPosition>,
   )) {
-    if (typeof position === 'object' && position !== null) {
-      at[id] = {
-        step: typeof position.step === 'string' ? position.step : undefined,
-        n: asCount(position.n),
-        of: asCount(position.of),
-      };
+    if (typeof position?.step === 'string') {
+      at[id] = { step: position.step, n: asCount(position.n), of: asCount(position.of) };
     }
   }
   return { last: typeof saved?.last === 'string' ? saved.last : '', at };

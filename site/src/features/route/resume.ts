@@ -30,7 +30,7 @@ export function showProgress(path: Path): void {
   const leavesPath = item && item.id !== progress.last && !onPath.includes(item);
   url.searchParams.set('path', leavesPath ? 'full' : path);
   const position = item?.kind === 'lesson' ? progress.at[item.id] : undefined;
-  if (position) url.hash = `s=${position.step ?? Math.max(1, position.n)}`;
+  if (position) url.hash = `s=${position.step}`;
   link.href = url.href;
   const label = item?.kind === 'exercise' ? labels.resumeExercise! : labels.resumeLesson!;
   link.textContent = item ? interpolate(label, { title: item.title }) : labels.start!;
