@@ -35,11 +35,6 @@ func Exercise(folder fs.FS, id string) (*exercise.Exercise, error) {
 	if e.Positions, err = decodeYAML(id+"/exercise.yaml", data, e); err != nil {
 		return nil, err
 	}
-	for i, part := range e.Parts {
-		if part.Kind == "repair" { // grade --earlier must be able to read the exercises that students were given
-			e.Parts[i].Kind, e.Parts[i].FormerKind = exercise.Reach, part.Kind
-		}
-	}
 	if exists(folder, solutionsFile) {
 		data, err := read(solutionsFile)
 		if err == nil {

@@ -1,7 +1,6 @@
 package load_test
 
 import (
-	"bytes"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -135,22 +134,4 @@ func BenchmarkGrade(b *testing.B) {
 			}
 		})
 	}
-}
-
-// The hash is the one in work that was done while "repair" was a kind of its own, and setups had to wait.
-func TestFormerRepairPartKeepsItsHash(t *testing.T) {
-	folder := t.TempDir()
-	require.NoError(t, os.CopyFS(folder, os.DirFS("../12-shutdown")))
-	data, err := os.ReadFile(folder + "/exercise.yaml")
-	require.NoError(t, err)
-	data = bytes.Replace(data, []byte("kind: goal"), []byte("kind: repair"), 1)
-	for _, line := range []string{"2000\n      broker start {a}\n", "{b}\n      broker start {c}\n", "[{b},{c}]\n"} {
-		data = bytes.Replace(data, []byte(line), []byte(line+"      until idle\n"), 1)
-	}
-	require.NoError(t, os.WriteFile(folder+"/exercise.yaml", data, 0o600))
-	e, err := load.Exercise(os.DirFS(folder), "12-shutdown")
-	require.NoError(t, err)
-	i := e.PartWithHash("roll", "6aa36aeb287fade7")
-	require.GreaterOrEqual(t, i, 0)
-	assert.Equal(t, exercise.Reach, e.Parts[i].Kind)
 }

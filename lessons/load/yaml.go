@@ -45,8 +45,9 @@ func decodeYAML(file string, data []byte, into any) (source.Positions, error) {
 		if integerFields.MatchString(f.path) && !f.isInteger() {
 			return nil, f.error(file, "expected an integer from 0 to 2^63-1")
 		}
-		if advice := f.misuse(); advice != "" && filepath.Base(file) == "exercise.yaml" {
-			return nil, f.error(file, advice)
+		if f.isZeroPoints() && filepath.Base(file) == "exercise.yaml" {
+			return nil, f.error(file,
+				`must be 1 or more; to stop counting something, list it under "withdrawn" in course.yaml`)
 		}
 	}
 	if err := yaml.NodeToValue(docs[0].Body, into, yaml.Strict()); err != nil {
@@ -94,18 +95,10 @@ func (f field) isInteger() bool {
 	return err == nil && f.node.Type() == ast.IntegerType
 }
 
-// misuse explains a field of an exercise that does not do what its author expects, or returns "".
-func (f field) misuse() string {
+// isZeroPoints reports whether the field is "points: 0", which would select the default of 1.
+func (f field) isZeroPoints() bool {
 	number, err := strconv.ParseUint(f.node.GetToken().Value, 0, 63)
-	switch {
-	case f.path == "version":
-		return "delete this line; changes that affect grading are now detected automatically"
-	case strings.HasSuffix(f.path, "].kind") && f.node.GetToken().Value == "diagnose":
-		return `diagnose has been removed; use predict, with the events in "then" and no "step" questions`
-	case strings.HasSuffix(f.path, "].points") && err == nil && number == 0:
-		return `must be 1 or more; to stop counting something, list it under "withdrawn" in course.yaml`
-	}
-	return ""
+	return strings.HasSuffix(f.path, "].points") && err == nil && number == 0
 }
 
 // position returns where the value starts in the file with the given lines.

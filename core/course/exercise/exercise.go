@@ -46,9 +46,7 @@ type Exercise struct {
 type Part struct {
 	ID   string `yaml:"id" json:"id"`
 	Kind string `yaml:"kind" json:"kind" enum:"goal,predict,controller,incident,program"`
-	// FormerKind is the name that the file has for Kind, if that is an old one. Work on the part has it in its hash.
-	FormerKind string `yaml:"-" json:"-"`
-	Task       `yaml:",inline"`
+	Task `yaml:",inline"`
 	// Cases are alternatives, of which each student gets one.
 	Cases []Case `yaml:"cases" json:"cases,omitempty"`
 }

@@ -63,9 +63,6 @@ type PartWork struct {
 	// Shown is the score that the student saw, which the page needs once it can no longer replay the
 	// attempt. The grader never awards it.
 	Shown *ShownScore `json:"shown,omitempty"`
-
-	// PassingCode is what format 4 had in place of Kept. ParseSubmission converts it.
-	PassingCode string `json:"passingCode,omitempty"`
 }
 
 // ShownScore has the points for an attempt's best solution and for its checked answers, out of Max.
@@ -85,7 +82,6 @@ const MaxSubmissionBytes = 1 << 20
 
 const (
 	submissionFormat = 5
-	oldestFormat     = 4  // that can still be read
 	maxNameLength    = 80 // in runes
 	// These bound the grader's work on a part, including attempts at earlier versions.
 	maxSavedAttempts = 3 * MaxAttempts
@@ -129,19 +125,15 @@ func ParseSubmission(data []byte) (*Submission, error) {
 		return nil, fmt.Errorf("submission is larger than %d bytes", MaxSubmissionBytes)
 	}
 	data = bytes.TrimSpace(bytes.TrimPrefix(data, []byte("\ufeff")))
-	var header struct {
-		Format int
-		Who    string // only in the first format
-	}
+	var header struct{ Format int }
 	switch err := json.Unmarshal(data, &header); {
-	case header.Format > 0 && header.Format < oldestFormat,
-		header.Who != "", bytes.HasPrefix(data, []byte("KCL1.")):
+	case header.Format > 0 && header.Format < submissionFormat:
 		return nil, ErrOldFormat
 	case err != nil:
 		return nil, fmt.Errorf("not a submission file: %w", trace.JSONError(err))
 	case header.Format > submissionFormat:
 		return nil, errors.New("this file is from a newer release of Controllerscope; grade it with that release")
-	case header.Format < oldestFormat:
+	case header.Format <= 0:
 		return nil, errors.New("not a submission file")
 	}
 	var s Submission
@@ -150,25 +142,10 @@ func ParseSubmission(data []byte) (*Submission, error) {
 	if err := decoder.Decode(&s); err != nil {
 		return nil, fmt.Errorf("invalid submission: %w", trace.JSONError(err))
 	}
-	s.upgrade()
 	if err := s.validate(); err != nil {
 		return nil, err
 	}
 	return &s, nil
-}
-
-// upgrade converts a submission to the current format.
-func (s *Submission) upgrade() {
-	s.Format = submissionFormat
-	for _, work := range s.Work {
-		for _, attempts := range work.Parts {
-			for i, attempt := range attempts {
-				if attempt.PassingCode != "" {
-					attempts[i].Kept, attempts[i].PassingCode = []Solution{{Code: attempt.PassingCode}}, ""
-				}
-			}
-		}
-	}
 }
 
 func (s *Submission) validate() error {

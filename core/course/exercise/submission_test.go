@@ -22,28 +22,18 @@ func TestSubmissionRoundTrip(t *testing.T) {
 	assert.Equal(t, submission, parsed)
 }
 
-func TestFormat4IsConverted(t *testing.T) {
-	parsed, err := exercise.ParseSubmission([]byte(
-		`{"format":4,"student":"a","attempts":3,"work":{"e":{"parts":{"p":[{"code":"x","passingCode":"y"}]}}}}`))
-	require.NoError(t, err)
-	want := []exercise.PartWork{{Code: "x", Kept: []exercise.Solution{{Code: "y"}}}}
-	assert.Equal(t, want, parsed.Work["e"].Parts["p"])
-}
-
 func TestInvalidSubmissions(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
-		{`{"schema":1,"exercise":"E10","who":"ada"}`, "older release"},
-		{`{"format":3,"student":"ada","class":"","assignment":"week-1","work":{}}`, "older release"},
-		{"KCL1.e30", "older release"},
+		{`{"format":4,"student":"ada","class":"","assignment":"week-1","work":{}}`, "older release"},
 		{`{"format":6}`, "newer release"},
 		{"%PDF", "not a submission"},
 		{"null", "not a submission"},
-		{`{"format":4,"student":"a"} {}`, "not a submission"},
-		{`{"format":4,"student":" "}`, "missing student"},
-		{`{"format":4,"student":"a\u001b"}`, "control characters"},
-		{`{"format":4,"student":"a","points":9}`, "unknown field"},
-		{`{"format":4,"student":"a","attempts":0}`, "invalid number of attempts"},
-		{`{"format":4,"student":"a","work":{"e":{"parts":{"p":[{}` + strings.Repeat(",{}", 60) + `]}}}}`, "than 60"},
+		{`{"format":5,"student":"a"} {}`, "not a submission"},
+		{`{"format":5,"student":" "}`, "missing student"},
+		{`{"format":5,"student":"a\u001b"}`, "control characters"},
+		{`{"format":5,"student":"a","points":9}`, "unknown field"},
+		{`{"format":5,"student":"a","attempts":0}`, "invalid number of attempts"},
+		{`{"format":5,"student":"a","work":{"e":{"parts":{"p":[{}` + strings.Repeat(",{}", 60) + `]}}}}`, "than 60"},
 		{`{"format":5,"student":"a","work":{"e":{"parts":{"p":[{"kept":[{}` + strings.Repeat(",{}", 20) + `]}]}}}}`,
 			"than 20"},
 		{strings.Repeat(" ", exercise.MaxSubmissionBytes+1), "larger than"},

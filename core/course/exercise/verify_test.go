@@ -15,7 +15,6 @@ import (
 func TestAuthorsMistakes(t *testing.T) {
 	const never = "never: writes[orders-0].reason = no-leader"
 	for _, c := range []struct{ old, replacement, want string }{
-		{"vary:", "version: 2\nvary:", `yaml:1: version: delete this line`},
 		{"points: 2", "points: 0", `yaml:38: .*points: must be 1 or more; .*"withdrawn" in course.yaml`},
 		{"kind: goal", "kind: quiz", `yaml:6: kind: unknown kind "quiz"`},
 		{"[1, 2, 3]", "[1]", `yaml:2: .*1 values for 3 names`},
@@ -39,7 +38,6 @@ func TestAuthorsMistakes(t *testing.T) {
 		{"- leader orders-0", "- leader orders", `yaml:\d+: invalid move`},
 		{"- id: fixed", "- id: fixed\n            points: 2", `yaml:\d+: case imbalance adds 1 points`},
 		{"kind: predict", "kind: controller", `yaml:49: moves: required`},
-		{"kind: predict", "kind: diagnose\n    step: x", `yaml:50: .*kind: diagnose has been removed; use predict`},
 		{"### goal bounced", "### goal typo", `en.md:5: .*needs the heading ### goal bounced`},
 		{"### hint", "### tip", `en.md:15: expected`},
 		{"Restart broker {a}", "Restart broker {z}", `en.md:5: .*unknown variable {z}`},

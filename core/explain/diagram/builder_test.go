@@ -291,8 +291,6 @@ func TestCheckListsWhatIsAvailable(t *testing.T) {
 		"watches, owners":              {Details: words("watch")},
 		"zookeeper, controller":        {Hide: words("brokers")},
 		"broker-states":                {Panels: words("states")},
-		"controller: [event-queue]":    {Panels: words("queue")},
-		"details: [stale]":             {Panels: words("compare:leader:orders-0")},
 		"session:2, cached-broker:2":   {Rows: words("broker:3")},
 		"axis: invalid ends":           {Rows: words("broker:2"), Axis: words("-4s 1m")},
 		"want whole seconds":           {Rows: words("broker:2")},

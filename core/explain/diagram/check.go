@@ -42,7 +42,7 @@ func (b *Builder) Check(from, to int, show Show) error {
 			append(slices.Clone(nodeFieldNames), "config:TYPE/NAME:KEY", "config:KEY"), isConfig),
 		checkEntries("details", show.Details,
 			[]string{"watches", "owners", "addresses", "versions", "zxids", "sessions", "stale"}, nil),
-		checkPanels(show.Panels),
+		checkEntries("panels", show.Panels, []string{brokerStatesPanel}, nil),
 		checkEntries("hide", show.Hide, []string{
 			"zookeeper", "controller", "roles", "acks", "high-watermark", "leader-epoch", "producer", "elapsed-time",
 		}, nil),
@@ -68,25 +68,6 @@ func checkEntries(field string, entries, available []string, valid func(string) 
 		choices += fmt.Sprintf(" and %d more", len(available)-maxListed)
 	}
 	return fmt.Errorf("%s: nothing matches %q (available: %s)", field, invalid, choices)
-}
-
-// formerPanels maps the panels that instructors' older lessons may list to the entry that replaces them.
-var formerPanels = map[string]string{
-	"queue":         "controller: [" + EventQueue + "]",
-	"election":      "controller: [" + PartitionStates + "]",
-	PartitionStates: "controller: [" + PartitionStates + "]",
-	ReplicaStates:   "controller: [" + ReplicaStates + "]",
-	"notifications": "rows: [notifications, 'broker:*']",
-	"compare":       "details: [stale]",
-}
-
-func checkPanels(panels []string) error {
-	for _, panel := range panels {
-		if name, _, _ := strings.Cut(panel, ":"); formerPanels[name] != "" {
-			return fmt.Errorf("panels: %q is no longer a panel (use %q)", panel, formerPanels[name])
-		}
-	}
-	return checkEntries("panels", panels, []string{brokerStatesPanel}, nil)
 }
 
 func (b *Builder) checkRows(s *selection) error {

@@ -182,7 +182,6 @@ func (r *Results) reportDifferences(j job) {
 		}
 		for _, attempts := range work.Parts {
 			for _, attempt := range attempts {
-				// Work from before versions were recorded has no hash either, and is reported as ungraded.
 				if attempt.Started() && attempt.Engine != "" && attempt.Engine != scenario.Version {
 					engines[attempt.Engine] = true
 				}

@@ -161,7 +161,7 @@ export function openRun(run: api.Inputs): Promise<api.LoadResponse> {
 }
 
 /** One attempt at a part, with the empty fields that the simulator leaves out. */
-export type PartWork = Required<Omit<api.SparsePartWork, 'shown' | 'passingCode'>> & {
+export type PartWork = Required<Omit<api.SparsePartWork, 'shown'>> & {
   shown?: api.ShownScore;
 };
 

@@ -381,8 +381,6 @@ export interface SparsePartWork {
    * attempt. The grader never awards it.
    */
   shown?: ShownScore;
-  /** `passingCode` is what format 4 had in place of Kept. ParseSubmission converts it. */
-  passingCode?: string;
 }
 
 /** ShownScore has the points for an attempt's best solution and for its checked answers, out of Max. */

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { version } from '../../testing/attempts.ts';
 import type { Entry } from './catalog.ts';
-import { keep } from './rules/kept.ts';
-import { latestAttempt, startAttempt } from './rules/record.ts';
+import { startAttempt } from './rules/record.ts';
 import * as storage from './storage.ts';
 
 /** Like localStorage, it has its items as properties. */
@@ -125,16 +124,6 @@ test('damaged commands stay saved', () => {
   storage.saveEdit(ada, 'one', { code: 'y' });
   assert.deepEqual(storage.loadWork(ada, 'one').commands, ['["hold']);
   assert.equal(localStorage.getItem(`${key}commands`), '["hold');
-});
-
-test('code that an earlier release kept counts until better code replaces it', () => {
-  storage.saveEdit(ada, 'one', { code: 'draft' });
-  localStorage.setItem(`${key}passingCode`, 'old');
-  assert.deepEqual(storage.loadWork(ada, 'one').kept, [{ code: 'old' }]);
-  storage.update(ada, 'one', (record) =>
-    keep(record, latestAttempt(record), { code: 'new' }, undefined),
-  );
-  assert.deepEqual(storage.loadWork(ada, 'one').kept, [{ code: 'new' }]);
 });
 
 test('work that storage refuses stays in the page, and goes with the next save', () => {

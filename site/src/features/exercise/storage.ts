@@ -129,9 +129,7 @@ export function saveAttempt(variant: Variant, part: string, index: number, work:
   const answerIDs = Object.keys({ ...saved.answers, ...work.answers });
   const before = new Map(encodeAttempt(saved, answerIDs));
   for (const [field, text] of encodeAttempt(work, answerIDs)) {
-    if (text === before.get(field)) continue;
-    write(key + field, text);
-    if (field === 'kept') write(`${key}passingCode`, '');
+    if (text !== before.get(field)) write(key + field, text);
   }
 }
 
@@ -172,9 +170,8 @@ function decode<T>(text: string): T | undefined {
 }
 
 function loadKept(key: string): Solution[] {
-  const code = read(`${key}passingCode`); // what earlier releases kept
   const kept = decode<Solution[]>(read(`${key}kept`));
-  return [...(Array.isArray(kept) ? kept : []), ...(code ? [{ code }] : [])];
+  return Array.isArray(kept) ? kept : [];
 }
 
 function loadAttempt(key: string, keys = savedKeys()): PartWork {
