@@ -62,7 +62,7 @@ func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	p.waitFor("#unclean-cancellation .bug-thumbnail svg")
 	require.Contains(t, p.text("#unclean-cancellation .bug-thumbnail"), "5 of them lost")
 
-	p.execute("location.hash = 'retried-write'") // a link from before each bug had a page
+	p.click("#retried-write .bug-card")
 	p.waitForText("#headline", "A topic is created")
 	require.Equal(t, "Lesson 7: Topic creation", p.text(".bug-introduction a"))
 	for _, title := range []string{

@@ -47,8 +47,14 @@ test('a remembered short path does not apply to a course without one', () => {
 
 test('a reader resumes with the first thing that is not done', () => {
   const resume = (path: Path, last: string, finished: string, passed: string): unknown => {
-    const at = Object.fromEntries([...finished].map((id) => [id, { step: 'summary', n: 9, of: 9 }]));
-    const progress = { last, at: { [last]: { step: 'second', n: 2, of: 9 }, ...at }, passed: [...passed] };
+    const at = Object.fromEntries(
+      [...finished].map((id) => [id, { step: 'summary', n: 9, of: 9 }]),
+    );
+    const progress = {
+      last,
+      at: { [last]: { step: 'second', n: 2, of: 9 }, ...at },
+      passed: [...passed],
+    };
     return resumeItem(route, path, progress)?.title;
   };
   assert.equal(resume('short', '', '', ''), undefined);
