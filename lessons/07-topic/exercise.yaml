@@ -67,3 +67,9 @@ parts:
         broker stop {b}
         broker start {a}
         broker start {b}
+      - | # replaces the topic that met the first goal
+        broker stop {a}
+        topic create orders [{a},{b}]
+        broker start {a}
+        kafka-topics --bootstrap-server localhost:9092 --delete --topic orders
+        topic create orders [{b},{a}]

@@ -114,3 +114,8 @@ parts:
         zk delete /controller
         broker start {c}
         topic create orders 1x3
+      - | # deletes the topic that is in use
+        broker start {c}
+        reassign clicks-0 [{b},{c}]
+        topic delete clicks
+        topic create orders 1x3

@@ -122,6 +122,8 @@ func (w wording) feedback(result Result) Feedback {
 	case result.Points > 0:
 	case w.kind == Program:
 		f.Explanation = w.explainTest(result)
+	case result.damage != nil:
+		f.Explanation = w.damage(result.damage)
 	case result.Met:
 		f.Explanation = w.phrase("constraint")
 	default:

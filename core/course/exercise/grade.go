@@ -80,6 +80,7 @@ type Result struct {
 	key     *answerKey // nil for a goal
 	answer  string
 	effect  *effect  // of choosing a leader
+	damage  *damage  // that cost a goal whose condition holds
 	failure *Failure // of a programming task
 }
 
@@ -185,7 +186,16 @@ func (r *run) scoreGoals() []Result {
 	for i, goal := range r.Goals {
 		event, met := r.checkGoal(goal)
 		results[i] = Result{ID: goal.ID, MaxPoints: cmp.Or(goal.Points, 1), Met: met, Event: event}
-		reached = reached && (met || goal.isConstraint())
+	}
+	checkpoints := r.checkpoints(results)
+	for i, goal := range r.Goals {
+		result := &results[i]
+		if result.Met {
+			if result.damage = r.findDamage(goal, checkpoints); result.damage != nil {
+				result.Met, result.Event = false, result.damage.event
+			}
+		}
+		reached = reached && (result.Met || goal.isConstraint())
 	}
 	for i, goal := range r.Goals {
 		if results[i].Met && (reached || !goal.isConstraint()) {

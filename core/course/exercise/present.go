@@ -95,6 +95,9 @@ func (r *run) item(f Feedback, w wording) Item {
 		item.Options = transform(ids, func(id string) Label { return Label{id, w.label(f.key, id)} })
 	case r.Goals[goal].isConstraint():
 		item.Control, item.Recoverable = "constraint", r.Goals[goal].Still != ""
+		if f.damage != nil {
+			item.Recoverable = !f.damage.isDeleted
+		}
 	default:
 		item.Control = "goal"
 	}

@@ -13,7 +13,6 @@ import (
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -226,7 +225,8 @@ func (p *instance) candidates(doc *trace.Document, partitions []string) (command
 		topic, number := kafka.SplitPartition(partition)
 		add("topic delete "+topic, "kafka-topics"+server+" --delete --topic "+topic)
 		add("config set topics/" + topic + " min.insync.replicas=9")
-		for _, target := range neighbors(storedReplicas(doc, partition), brokers) {
+		replicas := transform(storedAssignment(doc, partition).Replicas, kafka.BrokerID.String)
+		for _, target := range neighbors(replicas, brokers) {
 			plan := fmt.Sprintf(`{"partitions":[{"topic":%q,"partition":%v,"replicas":%s}]}`, topic, number, target)
 			add("reassign "+partition+" "+target, "echo '"+plan+"' > search.json\n"+
 				"kafka-reassign-partitions"+server+" --reassignment-json-file search.json --execute")
@@ -259,11 +259,4 @@ func neighbors(replicas, brokers []string) (targets []string) {
 		}
 	}
 	return targets
-}
-
-func storedReplicas(doc *trace.Document, partition string) []string {
-	tp, _ := kafka.ParseTopicPartition(partition)
-	// A deleted topic has no replicas.
-	topic, _ := zkdata.DecodeTopic(tp.Topic, []byte(state.Znode(zkdata.TopicPath(tp.Topic)).Data().Get(doc)))
-	return transform(topic.Partitions[tp.Partition].Replicas, kafka.BrokerID.String)
 }

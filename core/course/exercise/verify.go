@@ -154,6 +154,10 @@ func (r *run) explainMiss(result Result) string {
 	if i < 0 {
 		return "its answer is not accepted"
 	}
+	if result.damage != nil {
+		return fmt.Sprintf("a goal that refers to %s requires the partition to keep its topic and its "+
+			"replication factor", result.damage.partition)
+	}
 	goal, after := r.Goals[i], r.begin
 	for _, condition := range goal.Ever {
 		event, found := r.query.Find(condition, after)

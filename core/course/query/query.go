@@ -41,6 +41,9 @@ func mustParse(text string) *script.Expr {
 	return expression
 }
 
+// PartitionsIn returns the partitions that an expression uses as keys. It must have passed Check.
+func PartitionsIn(text string) []string { return mustParse(text).Partitions() }
+
 // Evaluator evaluates expressions on one trace. The event index -1 is the initial state.
 type Evaluator struct {
 	trace *trace.Trace
