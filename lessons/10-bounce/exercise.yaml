@@ -71,7 +71,7 @@ parts:
   - id: unnoticed
     kind: goal
     setup: |
-      cluster brokers={controller},{a},{b} auto.leader.rebalance.enable=false
+      cluster brokers={controller},{a},{b} controlled.shutdown.enable=false auto.leader.rebalance.enable=false
       broker start {controller}
       broker start {a}
       broker start {b}
@@ -98,7 +98,7 @@ parts:
     par: 5
     solution: |
       hold {controller}
-      broker kill {b}
+      broker stop {b}
       broker start {b}
       release {controller}
       zk delete /controller
@@ -124,3 +124,9 @@ parts:
         broker start {b}
         release {controller}
         elect preferred orders-0
+      - | # restores writes by giving up a replica
+        hold {controller}
+        broker kill {b}
+        broker start {b}
+        release {controller}
+        reassign orders-0 [{a}]

@@ -37,7 +37,7 @@ parts:
     kind: goal
     vary: [*brokers]
     setup: |
-      cluster brokers=0,1,2 auto.leader.rebalance.enable=false replica.lag.time.max.ms=2000
+      cluster brokers=0,1,2 auto.leader.rebalance.enable=false
       broker start {a}
       broker start {b}
       broker start {c}
@@ -46,7 +46,7 @@ parts:
       lag {c} orders-1
       produce orders-0 3
       produce orders-1 3
-      clock +5s
+      clock +50s
     show:
       znodes: [/brokers/topics/orders/partitions/*/state]
       partitions: [orders]

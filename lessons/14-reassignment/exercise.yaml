@@ -4,7 +4,7 @@ parts:
     vary:
       - &brokers {names: [a, b, c, d], of: [0, 1, 2, 3]}
     setup: |
-      cluster brokers=0,1,2,3 auto.leader.rebalance.enable=false
+      cluster brokers=0,1,2,3
       broker start {b}
       broker start {a}
       broker start {c}

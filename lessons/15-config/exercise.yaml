@@ -40,7 +40,7 @@ parts:
     kind: goal
     vary: [*brokers]
     setup: |
-      cluster brokers=0,1,2 num.io.threads={file}
+      cluster brokers=0,1,2 auto.leader.rebalance.enable=false num.io.threads={file}
       broker start 0
       broker start 1
       broker start 2

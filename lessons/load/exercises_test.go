@@ -87,6 +87,34 @@ func TestWrongLeadersLoseRecords(t *testing.T) {
 	}
 }
 
+// Students repeat what the lesson did, so a task must name each broker setting in which its cluster differs.
+func TestGoalPartsNameTheirOwnSettings(t *testing.T) {
+	settings := func(setup string) []string {
+		line := regexp.MustCompile(`(?m)^cluster .*`).FindString(setup)
+		return regexp.MustCompile(`\w+(\.\w+)+=\S+`).FindAllString(line, -1)
+	}
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	for _, l := range c.Lessons {
+		e, taught := c.Exercise(l.ID), settings(l.Runs[0].Setup)
+		if e == nil {
+			continue
+		}
+		for _, part := range e.Parts {
+			own := settings(part.Setup)
+			for _, setting := range slices.Concat(taught, own) {
+				if part.Kind != exercise.Reach || slices.Contains(taught, setting) && slices.Contains(own, setting) {
+					continue
+				}
+				key, _, _ := strings.Cut(setting, "=")
+				for language, text := range e.Texts {
+					assert.Contains(t, text.Parts[part.ID].Task, key, "%s/%s in %s", e.ID, part.ID, language)
+				}
+			}
+		}
+	}
+}
+
 // gradeSamples logs a few model solutions for the author to read.
 func gradeSamples(t *testing.T, e *exercise.Exercise) {
 	for _, student := range []string{"Ada", "Grace", "Edsger"} {
