@@ -258,6 +258,21 @@ func (s snapshot) forgottenElections(controller string) (partitions []string) {
 	return partitions
 }
 
+// delayedDeletions returns the ineligible topics whose deletion really has to wait. Ineligibility only keeps a
+// controller from starting to delete replicas, so it does not affect a topic for which it has started them all.
+func (s snapshot) delayedDeletions(controller string, ineligible []string) []string {
+	states, waits := state.Context(controller).ReplicaStates(), map[string]bool{}
+	for _, replica := range states.Names(s) {
+		current := states.At(replica).Get(s)
+		if current != kafka.ReplicaDeletionStarted && current != kafka.ReplicaDeletionSuccessful {
+			partition, _ := kafka.SplitReplica(replica)
+			topic, _ := kafka.SplitPartition(partition)
+			waits[topic] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(ineligible), func(topic string) bool { return !waits[topic] })
+}
+
 // holdsControl reports whether a broker is the current controller and no other can take over.
 func (s snapshot) holdsControl(broker kafka.BrokerID) bool {
 	return s.controller().broker == broker.String() && s.owner(zkdata.ControllerPath) == broker.String()

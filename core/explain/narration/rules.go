@@ -286,6 +286,11 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return rule{key: "fenced.zookeeper", note: s.staysOnNote(event), show: showControllerEpoch}.per("event")
 	case events.EventFailed:
 		return rule{key: "event.failed"}.per("event", "error")
+	case events.PartitionStateChangeInvalid:
+		return rule{key: "illegalTransition"}.per("from", "to")
+	case events.ReplicaStateChangeInvalid:
+		partition, _ := kafka.SplitReplica(event.Entity)
+		return rule{key: "illegalTransition.replica", about: list{partition}}.per("from", "to")
 	case events.BatchIllegalState:
 		return rule{key: "illegalState"}
 	case events.StaleControllerEpoch:
@@ -456,8 +461,9 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
 			rule{key: "deletion.queued", about: e.Topics, show: showWatch(zkdata.DeleteTopicsPath, "deletions")})
 	case events.DeletionPaused:
-		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
-			rule{key: "deletion.blocked", variant: string(e.Reason), about: e.Topics, show: showDeletion})
+		topics := s.delayedDeletions(event.Process(), e.Topics)
+		return when(len(topics) > 0 && event.Changes(state.Contexts.Node),
+			rule{key: "deletion.blocked", variant: string(e.Reason), about: topics, show: showDeletion})
 	case events.DeletionResumed:
 		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
 			rule{key: "deletion.resumed", about: e.Topics, show: showDeletion})

@@ -116,6 +116,11 @@ func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
 		{withLogs, "zk cut 1; clock 5s; zk heal 1; run", "is still registered", "expired\n"},
 		{withLogs, "zk cut 1; clock 20s; zk heal 1; run", "learns that its session expired", "still registered"},
 		{withLogs, "net cut 1 2; broker isolate 2; net heal 1 2", "Nothing gets through yet", "now arrive"},
+		{
+			withLogs, "hold net.0>1; topic delete logs; run; broker kill 2; run",
+			"from `ReplicaDeletionSuccessful` to `ReplicaDeletionIneligible`", "has to wait",
+		},
+		{withLogs, "hold net.0>2; topic delete logs; run; broker kill 2; run", "could not be deleted", "illegal"},
 		{withLogs, "skew 1 -5m", "Its clock is 5 min slow", "fast"},
 		{withLogs, "config notify {}; run; clock 16m; config notify {}; run", "which is 16 min old", "too early"},
 		{withLogs, "broker stop 1; run", "requests a controlled shutdown", "skips"},
