@@ -29,7 +29,7 @@ type Change struct {
 func (b *Builder) Changes(from, to int, show Show) []Change {
 	s := b.selection(from, to, show)
 	if len(show.Rows) > 0 && !s.hasRow(notificationsRow) { // the scene is about durations instead of events
-		return s.laneFacts(b.animateTime(s, false), ValuesLane, NotesLane, RecordsLane)
+		return s.chronology(b.animateTime(s, false).Still().Time)
 	}
 	scene, draft := b.animate(s, false)
 	var changes []Change
@@ -40,7 +40,12 @@ func (b *Builder) Changes(from, to int, show Show) []Change {
 		b.messageChanges(s, scene))
 	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.event, b.event) })
 	if s.hasRow(notificationsRow) {
-		changes = append(changes, s.laneFacts(b.animateTime(s, false), CardsLane)...)
+		isNews := func(fact Change) bool {
+			return !slices.ContainsFunc(changes, func(c Change) bool {
+				return c.Actor == fact.Actor && c.Text == fact.Text
+			})
+		}
+		changes = append(changes, keep(s.notificationFacts(b.animateTime(s, false).Still().Time), isNews)...)
 	}
 	return slices.Concat(changes, s.recordChanges(scene), s.producerChanges(scene))
 }

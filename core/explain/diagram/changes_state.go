@@ -121,18 +121,42 @@ func (s *selection) describeRecords(records []Record) string {
 	return strings.Join(runs, s.format("describe.separator"))
 }
 
-// laneFacts lists the contents of some kinds of lane at the end of a scene of the time view.
-func (s *selection) laneFacts(scene Scene, kinds ...LaneKind) (facts []Change) {
-	view := scene.Still().Time
+// chronology lists the bars and marks of a time view in the order in which they begin.
+func (w wording) chronology(view *TimeView) (changes []Change) {
+	type entry struct {
+		laneFact
+		actor string
+	}
+	var entries []entry
 	for _, row := range view.Rows {
-		for _, lane := range keep(row.Lanes, func(lane Lane) bool { return slices.Contains(kinds, lane.Kind) }) {
-			texts, indent := s.describeLane(lane, view), ""
-			if lane.Label != "" && len(texts) > 0 {
-				facts, indent = append(facts, Change{Actor: row.Title, Text: lane.Label}), "  "
+		for _, lane := range row.Lanes {
+			for _, fact := range w.describeLane(lane, view) {
+				if lane.Label != "" {
+					fact.text = w.format("labeled", "label", lane.Label, "value", fact.text)
+				}
+				entries = append(entries, entry{fact, row.Title})
 			}
-			for _, text := range texts {
-				facts = append(facts, Change{Actor: row.Title, Text: indent + text})
+		}
+	}
+	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.fromMS, b.fromMS) })
+	for _, e := range entries {
+		changes = append(changes, Change{Actor: e.actor, Text: e.text})
+	}
+	return changes
+}
+
+// notificationFacts lists the config notifications of a time view, and the configs in ZooKeeper and on the brokers.
+func (w wording) notificationFacts(view *TimeView) (facts []Change) {
+	for _, row := range view.Rows {
+		add := func(text string) { facts = append(facts, Change{Actor: row.Title, Text: text}) }
+		for _, lane := range keep(row.Lanes, func(l Lane) bool { return l.Kind == CardsLane && len(l.Marks) > 0 }) {
+			add(lane.Label)
+			for _, card := range w.describeLane(lane, view) {
+				add("  " + card.text)
 			}
+		}
+		if len(row.Facts) > 0 {
+			add(withCommas(w.describeItems(row.Facts)))
 		}
 	}
 	return facts

@@ -39,6 +39,11 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 			shown = append(shown, slot.path)
 		}
 	}
+	for _, field := range show.Brokers {
+		if entityType, entity, _, ok := parseConfigField(field); ok && entity != "" {
+			shown = append(shown, zkdata.ConfigEntityPath(entityType, entity)) // to compare with the brokers' copies
+		}
+	}
 	candidates := slices.Concat(written, emphasized)
 	if len(candidates) == 0 {
 		candidates = shown

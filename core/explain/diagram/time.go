@@ -88,6 +88,8 @@ type Bar struct {
 	Style string `json:"style" enum:"plain,changed,problem,absent,gap,text,stalled,leader,follower,controller,session"`
 	// EmptyMS is set for a session that is running down. It is when the session expires, unless the bar ends first.
 	EmptyMS int64 `json:"emptyMs,omitempty"`
+	// IsOngoing reports whether it still holds, so that ToMS is only the present.
+	IsOngoing bool `json:"-" ts:"-"`
 }
 
 // Mark is something that happens, or that is at one point in time.

@@ -26,7 +26,11 @@ func (w wording) describeTime(view *TimeView) (sentences []string) {
 			for _, mark := range lane.Marks {
 				titles[mark.ID] = mark.Title
 			}
-			say(joinNonEmpty(", ", row.Title, lane.Label), w.describeLane(lane, view)...)
+			var texts []string
+			for _, fact := range w.describeLane(lane, view) {
+				texts = append(texts, fact.text)
+			}
+			say(joinNonEmpty(", ", row.Title, lane.Label), texts...)
 		}
 	}
 	for _, a := range view.Arrows {
@@ -49,18 +53,32 @@ func (w wording) when(ms int64, view *TimeView) string {
 	return axis{unitMS: view.UnitMS, followsPresent: followsPresent}.label(ms-view.ZeroMS, w)
 }
 
-func (w wording) describeLane(lane Lane, view *TimeView) (facts []string) {
+// laneFact is a bar or a mark in words.
+type laneFact struct {
+	text   string
+	fromMS int64
+}
+
+func (w wording) describeBar(bar Bar, view *TimeView) string {
+	hasStart := bar.FromMS > view.FromMS
+	key, text := pick(hasStart, "time.describe.span", "time.describe.until"), bar.Texts[0]
+	if bar.IsOngoing {
+		key = pick(hasStart, "time.describe.since", "time.describe.throughout")
+		text = cmp.Or(cmp.Or(bar.Growing...), text)
+	}
+	return w.format(key, "text", text, "from", w.when(bar.FromMS, view), "to", w.when(bar.ToMS, view))
+}
+
+func (w wording) describeLane(lane Lane, view *TimeView) (facts []laneFact) {
 	for _, bar := range keep(lane.Bars, func(bar Bar) bool { return len(bar.Texts) > 0 && bar.FromMS <= bar.ToMS }) {
-		key := pick(bar.FromMS <= view.FromMS, "time.describe.until", "time.describe.span")
-		facts = append(facts,
-			w.format(key, "text", bar.Texts[0], "from", w.when(bar.FromMS, view), "to", w.when(bar.ToMS, view)))
+		facts = append(facts, laneFact{w.describeBar(bar, view), bar.FromMS})
 	}
 	for _, mark := range keep(lane.Marks, func(mark Mark) bool { return len(mark.Texts) > 0 }) {
 		text := joinNonEmpty(" ", mark.Title, cmp.Or(mark.Subtitles...), mark.Texts[0])
 		if lane.Kind == NotesLane {
 			text = w.format("time.describe.at", "text", text, "time", w.when(mark.AtMS, view))
 		}
-		facts = append(facts, text)
+		facts = append(facts, laneFact{text, mark.AtMS})
 	}
 	return facts
 }

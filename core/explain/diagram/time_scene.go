@@ -250,7 +250,7 @@ func (l *laneSource) bars(s *snapshot) (bars []Bar) {
 	spans := keep(l.spans, func(span span) bool { return span.event <= s.event })
 	for i, span := range spans {
 		bar := Bar{FromMS: span.fromMS, ToMS: s.nowMS, Style: span.style, EmptyMS: span.emptyMS}
-		if i+1 < len(spans) {
+		if bar.IsOngoing = i+1 == len(spans); !bar.IsOngoing {
 			bar.ToMS = spans[i+1].fromMS
 		}
 		if span.style != "" && bar.ToMS-bar.FromMS >= l.minMS {

@@ -183,3 +183,27 @@ func TestOldCardsMergeButUnreadOnesDoNot(t *testing.T) {
 		"-3 #7 orders 3 min old", "-2 #8 orders 2 min old", "-1 #9 orders 1 min old",
 	}, marksIn(t, timeScene(t, ordersOnAll, script, showCards).Still().Time, "znode:/config/changes"))
 }
+
+func TestTimeViewIsListedInOrderAndOngoingStatesHaveNoEnd(t *testing.T) {
+	show := Show{Rows: words("session:2 broker:2"), Axis: words("-4s 30s"), Partitions: words("orders")}
+	recorded := settledTrace(t, ordersOnAll, "broker pause 2\nclock 25s")
+	assert.Equal(t, []string{
+		"ZooKeeper | broker 2's session: heartbeats keep it alive (until 0 s)",
+		"Broker 2 | ★ acts as the leader (throughout)",
+		"ZooKeeper | broker 2's session: no heartbeats (from 0 s to 18 s)",
+		"Broker 2 | paused (since 0 s)",
+		"ZooKeeper | broker 2's session: session expired (since 18 s)",
+	}, linesOf(builderFor(t, recorded, "en").Changes(-1, len(recorded.Events)-1, show)))
+}
+
+func TestAMissedConfigIsListedBesideTheStoredOne(t *testing.T) {
+	const retain = "config set topics/orders broker=0 retention.ms="
+	setup := ordersOnAll + retain + "86400000; skew 2 +20m; hold 1.config;" + retain + "604800000"
+	recorded := settledTrace(t, setup, "release 1.config")
+	show := Show{Rows: showCards.Rows, Brokers: words("config:topics/orders:retention.ms")}
+	b, last := builderFor(t, recorded, "en"), len(recorded.Events)-1
+	assert.Subset(t, linesOf(b.Changes(-1, last, show)), []string{
+		"ZooKeeper | orders retention.ms: 7 days", "Broker 1 | retention.ms: 1 day", "Broker 2 | retention.ms: 7 days",
+	})
+	assert.Equal(t, []Lookup{{Path: "/config/topics/orders"}}, b.Lookups(-1, last, show))
+}
