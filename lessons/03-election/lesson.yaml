@@ -247,6 +247,7 @@ runs:
             messages: []
           moves: session:0
           contrast: {variant: crash, row: controller}
+          ties: [9]
           regions:
             - {id: needless, when: 'event.name = ControllerElected and broker[0].up'}
             - {id: replaced, when: event.name = ControllerElected}

@@ -244,6 +244,7 @@ runs:
             axis: [-4s, 26s]
             messages: [watch /brokers/ids, read /brokers/ids @0 response, LeaderAndIsr @2]
           moves: znode:/brokers/ids/2
+          ties: [10, 18]
           regions:
             - {id: refused, when: 'event.name = StartBroker and zk[/brokers/ids/2]'}
             - {id: bounce, when: event.name = BrokersChanged and 2 in event.args.bounced}

@@ -209,6 +209,7 @@ runs:
             details: [stale]
             messages: [write /config/changes/* @2 request]
           moves: clock:2
+          ties: [15]
           regions:
             - {id: missed, when: 'event.name = ZkDelete and event.entity = /config/changes/config_change_0000000004'}
             - {id: harmless, when: 'notificationListener[1][/config/changes].lastExecutedChange = 4'}

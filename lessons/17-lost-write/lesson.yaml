@@ -197,6 +197,7 @@ runs:
             messages: []
           moves: broker:1:notes
           contrast: {variant: all, row: 'producer:app'}
+          ties: [18]
           regions:
             - {id: losing, when: event.name = RecordsLost}
             - {id: waiting, when: event.name = SessionExpired}

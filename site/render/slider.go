@@ -1,11 +1,13 @@
 package render
 
 import (
+	"errors"
 	"html/template"
 	"path"
 	"strconv"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
@@ -29,6 +31,11 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 	if s == nil {
 		return nil
 	}
+	catalog, err := locale.Load(r.lang)
+	if err != nil {
+		r.err = errors.Join(r.err, err)
+		return nil
+	}
 	inline := func(markdown string) template.HTML { return r.collect(prose.InlineHTML(markdown, r.resolve)) }
 	runs := step.sliderRuns[r.lang]
 	slider := &lessonjson.Slider{
@@ -44,7 +51,10 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 			lessonjson.Note{Title: text.Labels[region.ID], HTML: inline(text.Explanations[region.ID])})
 	}
 	for i, id := range s.VariantIDs() {
-		variant := lessonjson.SliderVariant{ID: id, Label: text.Labels[id]}
+		answer := s.Answer(runs, i, text, catalog)
+		variant := lessonjson.SliderVariant{
+			ID: id, Label: text.Labels[id], Correct: answer.Correct, Answer: answer.Text, Race: answer.Race,
+		}
 		for _, alike := range runs.Ranges(i) {
 			span := lessonjson.SliderRange{Region: alike[0].Region, Start: alike[0].Value - s.From, Length: len(alike)}
 			variant.Ranges = append(variant.Ranges, span)

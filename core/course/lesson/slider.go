@@ -36,6 +36,9 @@ type Slider struct {
 	Contrast *Contrast `yaml:"contrast"`
 	// Regions names the kinds of runs. A run belongs to the first region whose condition it meets.
 	Regions []Region `yaml:"regions"`
+	// Ties lists the values at which two times are equal, such as a pause and the session timeout. The simulator puts
+	// each on one side of a boundary between regions, but in a real cluster it is a race.
+	Ties []int `yaml:"ties"`
 }
 
 // Contrast shows the other side of a trade-off: a row of the run with the same value in another variant.

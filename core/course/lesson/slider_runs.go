@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -34,7 +35,7 @@ type SliderRun struct {
 }
 
 // RunSlider runs the slider of a step, or returns nil if it has none. It fails if a run is in no region, if a
-// region has no run, or if the picture lacks something in all runs.
+// region has no run, if a tie is not at a boundary, or if the picture lacks something in all runs.
 func (l *Lesson) RunSlider(step Step, lang string) (SliderRuns, error) {
 	s := step.Slider
 	if s == nil {
@@ -57,7 +58,7 @@ func (l *Lesson) RunSlider(step Step, lang string) (SliderRuns, error) {
 			runs[variant] = append(runs[variant], run)
 		}
 	}
-	if err := s.verify(slices.Concat(runs...), show); err != nil {
+	if err := cmp.Or(s.verify(slices.Concat(runs...), show), s.verifyTies(runs)); err != nil {
 		return nil, l.StepError(step, "slider", err)
 	}
 	if s.Contrast != nil {

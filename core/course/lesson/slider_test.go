@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/lessons/load"
 )
 
@@ -89,6 +90,27 @@ func TestSliderMeasuresEachRun(t *testing.T) {
 	}, l.Table(l.Steps()[0], runs, "en"))
 }
 
+func TestSliderWithoutATieHasOneAnswer(t *testing.T) {
+	l, runs, err := runSample(t, "clock {value}s", "clock {value}500ms")
+	require.NoError(t, err)
+	catalog, err := locale.Load("en")
+	require.NoError(t, err)
+	assert.Equal(t, lesson.SliderAnswer{Correct: []int{18}, Text: "The answer is 18\u00a0s."},
+		l.Steps()[0].Slider.Answer(runs, 0, l.Texts["en"].Steps["pause"].Slider, catalog))
+}
+
+func TestTypedGuesses(t *testing.T) {
+	answer := lesson.SliderAnswer{Correct: []int{15, 16}}
+	for typed, want := range map[string][2]bool{ // correct, valid
+		"15": {true, true}, "16 min": {true, true}, "16分钟": {true, true},
+		"14": {false, true}, "17": {false, true}, "-15": {false, true}, "150": {false, true},
+		"soon": {}, "1.5": {}, "3 or 15": {},
+	} {
+		isCorrect, isValid := answer.Grade(typed)
+		assert.Equal(t, want, [2]bool{isCorrect, isValid}, typed)
+	}
+}
+
 func TestSliderSetupGivesNoResultAway(t *testing.T) {
 	_, runs, err := runSample(t, "", "")
 	require.NoError(t, err)
@@ -107,6 +129,7 @@ func TestSliderMistakes(t *testing.T) {
 		{"25s]", "25s]\n            messages: [StopReplica]", `messages: nothing matches`},
 		{"moves: broker:1:notes", "moves: session:0", `lesson.yaml:25: .*"session:0" is not in the diagram`},
 		{"regions:", "contrast: {variant: crash, row: controller}\n          regions:", `"crash" is not listed`},
+		{"regions:", "ties: [16]\n          regions:", `lesson.yaml:26: .*does not change at 16`},
 		{"broker pause 1", "broker pause 7", `lesson.yaml:18: .*value 16`},
 		{"from: 16", "from: 16.5", `lesson.yaml:14: .*from`},
 		{", when: event.name = ResumeBroker", "", `lesson.yaml:28: .*missing the condition`},

@@ -43,6 +43,26 @@ func (p *lessonPlayer) wait(prompt string) error {
 	return err
 }
 
+// readAnswer reads the answer to a kind of question, and prints the verdict as the heading of the solution.
+func (p *lessonPlayer) readAnswer(grade func(string) (isCorrect, isValid bool), kind string, args ...any) error {
+	isCorrect := false
+	answer, err := p.read(func(line string) (isValid bool) {
+		isCorrect, isValid = grade(line)
+		return isValid
+	}, "terminal.answer."+kind, args...)
+	switch {
+	case err != nil:
+		return err
+	case answer == "":
+		p.printLabel(p.catalog.Format("lesson.answer"))
+	case isCorrect:
+		fmt.Fprintln(p.stdout, stepIndent+p.style.Green(p.catalog.Format("terminal.correct")))
+	default:
+		fmt.Fprintln(p.stdout, stepIndent+p.style.Red(p.catalog.Format("terminal.incorrect")))
+	}
+	return nil
+}
+
 // ask prints a question and, once the reader has answered, its solution.
 func (p *lessonPlayer) ask(prompt lesson.Prompt) error {
 	fmt.Fprintln(p.stdout, stepIndent+p.style.Yellow(p.catalog.Format("lesson.question."+prompt.Kind)))
@@ -54,20 +74,8 @@ func (p *lessonPlayer) ask(prompt lesson.Prompt) error {
 		}
 		fmt.Fprintln(p.stdout)
 	}
-	isCorrect := false
-	answer, err := p.read(func(line string) (isValid bool) {
-		isCorrect, isValid = prompt.Grade(line)
-		return isValid
-	}, "terminal.answer."+prompt.Kind, "last", letter(len(prompt.Options)-1))
-	switch {
-	case err != nil:
+	if err := p.readAnswer(prompt.Grade, prompt.Kind, "last", letter(len(prompt.Options)-1)); err != nil {
 		return err
-	case answer == "":
-		p.printLabel(p.catalog.Format("lesson.answer"))
-	case isCorrect:
-		fmt.Fprintln(p.stdout, stepIndent+p.style.Green(p.catalog.Format("terminal.correct")))
-	default:
-		fmt.Fprintln(p.stdout, stepIndent+p.style.Red(p.catalog.Format("terminal.incorrect")))
 	}
 	correct, wrong := prompt.Solution()
 	for i, option := range slices.Concat(correct, wrong) {

@@ -143,7 +143,7 @@ func (p *lessonPlayer) printHeadings(step lesson.Step) {
 	}
 }
 
-// printSlider runs the slider of a step, if it has one, and prints its regions as a table.
+// printSlider runs the slider of a step, if it has one, takes a guess, and prints its regions as a table.
 func (p *lessonPlayer) printSlider(step lesson.Step) error {
 	runs, err := p.lesson.RunSlider(step, p.language)
 	if runs == nil {
@@ -151,9 +151,12 @@ func (p *lessonPlayer) printSlider(step lesson.Step) error {
 	}
 	text := p.text.Steps[step.ID].Slider
 	p.printMarkdown(text.Prompt)
-	if err := p.wait("terminal.results"); err != nil {
+	answer := step.Slider.Answer(runs, 0, text, p.catalog) // the question is about the first variant
+	values := text.Format(fmt.Sprintf("%d–%d", step.Slider.From, step.Slider.To))
+	if err := p.readAnswer(answer.Grade, "slider", "values", values); err != nil {
 		return err
 	}
+	p.printMarkdown(answer.Text + "\n" + answer.Race)
 	// An explanation is too long for a cell, so each follows the table.
 	var explanations []string
 	table := [][]string{append([]string{text.Label, p.catalog.Format("slider.result")}, runs.Headings()...)}
@@ -164,6 +167,11 @@ func (p *lessonPlayer) printSlider(step lesson.Step) error {
 		table = append(table, append([]string{row.Values, row.Region}, row.Measures...))
 		if item := "- " + row.Region + " — " + row.Explanation; !slices.Contains(explanations, item) {
 			explanations = append(explanations, item)
+		}
+	}
+	for i, id := range step.Slider.VariantIDs() {
+		if race := step.Slider.Answer(runs, i, text, p.catalog).Race; race != "" && race != answer.Race {
+			explanations = append(explanations, "- "+text.Labels[id]+" — "+race)
 		}
 	}
 	p.printMarkdown(markdownTable(table) + "\n\n" + strings.Join(explanations, "\n"))

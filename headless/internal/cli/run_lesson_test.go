@@ -241,6 +241,19 @@ func TestReaderAnswersAndChooses(t *testing.T) {
 	assert.Equal(t, mustRun(t, "run", sampleLesson), r.screen)
 }
 
+// The sample lesson has no slider. The answer to this one is Kafka's limit of 15 minutes, however it is worded.
+func TestReaderGuessesAtASlider(t *testing.T) {
+	for guess, verdict := range map[string]string{"16": "Correct.", "14": "Not quite."} {
+		r := startReader(t, "run", "16-purge")
+		r.skipTo("Guess a whole number")
+		assert.NotContains(t, r.screen, "Result")
+		assert.Contains(t, r.press(guess+"\n"), "Result")
+		assert.Contains(t, r.unwrapped(), verdict+" The answer is 15 min or 16 min. Exactly 15 min is a tie")
+		r.press("q\n")
+		r.requireExit(0)
+	}
+}
+
 func TestLeavingALessonCleansUp(t *testing.T) {
 	t.Parallel()
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()

@@ -110,6 +110,10 @@ type SliderVariant struct {
 	ID     string        `json:"id"`
 	Label  string        `json:"label"`
 	Ranges []SliderRange `json:"ranges"` // they cover all values, in order
+	// Correct lists the numbers that are right as a guess, and Answer names them in a sentence.
+	Correct []int  `json:"correct,omitempty"`
+	Answer  string `json:"answer"`
+	Race    string `json:"race,omitempty"` // says that a tie is a race, if there is one
 }
 
 // SliderRange is a sequence of values in the same region.

@@ -116,6 +116,11 @@ export interface SliderVariant {
   label: string;
   /** they cover all values, in order */
   ranges: SliderRange[];
+  /** `correct` lists the numbers that are right as a guess, and Answer names them in a sentence. */
+  correct?: number[];
+  answer: string;
+  /** says that a tie is a race, if there is one */
+  race?: string;
 }
 
 /** SliderRange is a sequence of values in the same region. */

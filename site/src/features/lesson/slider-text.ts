@@ -30,20 +30,19 @@ function askForGuess(state: SliderState): TemplateResult {
   </div>`;
 }
 
-/** Compares the guess with the values at which the first variant enters another region. */
+/** Gives the verdict on the guess, if there is one, and points out the variant's tie. */
 function guessResult({ shownGuess: guess, slider, variant }: SliderState): Content {
-  if (guess === undefined) return nothing;
-  const starts = variant.ranges.slice(1).map(({ start }) => start);
-  const text = (position: number): string => slider.values[position]!.text.replace(' ', '\u00a0');
-  const list = new Intl.ListFormat(document.documentElement.lang, { type: 'disjunction' });
-  const values = list.format(starts.map(text));
-  const isRight = starts.includes(guess);
+  if (guess === undefined) {
+    return variant.race ? html`<p class="slider-result">${variant.race}</p>` : nothing;
+  }
+  const { number, text } = slider.values[guess]!;
+  const isRight = variant.correct?.includes(number) ?? false;
   return html`<p class="slider-result">
     <b class="answer-verdict" data-correct=${isRight}
       >${t(isRight ? 'question.right' : 'question.wrong')}</b
     >
-    ${isRight ? nothing : t('slider.guessed', { value: text(guess) })}
-    ${starts.length > 0 ? t('slider.answer', { values }) : t('slider.noChange')}
+    ${isRight ? nothing : t('slider.guessed', { value: text.replace(' ', '\u00a0') })}
+    ${variant.answer} ${variant.race}
   </p>`;
 }
 
