@@ -58,7 +58,11 @@ func (d *diagnoser) lastInSyncWarning() string {
 	c, brokers := d.cluster, map[kafka.BrokerID]bool{}
 	var names []string
 	for _, p := range c.partitions {
-		if inSync := c.inSync(p); len(inSync) == 1 && p.hasOtherCopy() && p.Leader != kafka.NoLeader {
+		// After an edit of the assignment, the leader still has the records, although it is not a replica.
+		inSync := filter(c.live(p.ISR), func(id kafka.BrokerID) bool {
+			return id == p.Leader || slices.Contains(p.Replicas, id)
+		})
+		if len(inSync) == 1 && len(kafka.Without(p.Replicas, inSync)) > 0 && p.Leader != kafka.NoLeader {
 			brokers[inSync[0]], names = true, append(names, p.String())
 		}
 	}
@@ -69,15 +73,27 @@ func (d *diagnoser) lastInSyncWarning() string {
 	return d.text("warning.lastInSync", "count", len(brokers), "brokers", all, "names", d.abbreviate(names))
 }
 
-// suspectLeaderWarning warns against moving leaders to a broker that may be cut off. Such a broker stays in
-// the other leaders' ISRs for as long as its own connections to them work.
+// suspectLeaderWarning warns against moving leaders to a broker that has lost all live followers of a partition,
+// and so may be unreachable. It stays in the other leaders' ISRs for as long as its own connections work.
 func (d *diagnoser) suspectLeaderWarning(in *incident) string {
-	suspect := d.cluster.commonBroker(in)
-	couldMove := func(p *partition) bool { return p.Leader != suspect[0] && slices.Contains(p.ISR, suspect[0]) }
-	if len(suspect) == 0 || !slices.ContainsFunc(d.cluster.partitions, couldMove) {
+	if in.cause != followerLags {
 		return ""
 	}
-	return d.textAbout("warning.suspectLeader", suspect)
+	c, leadsAlone, couldTakeOver := d.cluster, map[kafka.BrokerID]bool{}, map[kafka.BrokerID]bool{}
+	for _, p := range c.affected(in) {
+		leadsAlone[p.Leader] = leadsAlone[p.Leader] || len(c.inSync(p)) == 1
+	}
+	for _, p := range c.partitions {
+		for _, id := range p.ISR {
+			if leadsAlone[id] && id != p.Leader {
+				couldTakeOver[id] = true
+			}
+		}
+	}
+	if len(couldTakeOver) == 0 {
+		return ""
+	}
+	return d.textAbout("warning.suspectLeader", sortedKeys(couldTakeOver))
 }
 
 // diskWarnings warns against replacing the disks of an incident's brokers. That affects all of their

@@ -32,7 +32,7 @@ function layout(): TemplateResult {
     sharesFromHeader: true,
     pinned: playFromStartOffer(),
     ...slots,
-    ...diagnosisSlots(showDumpDialog),
+    ...diagnosisSlots(showDumpDialog, slots.belowStage),
   });
 }
 

@@ -109,19 +109,23 @@ function findingSection(shown: Diagnosis, finding: Finding, index: number): Temp
   </section>`;
 }
 
-/** The first step lists the findings, and the later ones lead back to it. */
-export function diagnosisSlots(addFiles: () => void): Partial<PlayerSlots> {
+/** The first step lists the findings, and the later ones lead back to it. `tools` stays below the diagram. */
+export function diagnosisSlots(addFiles: () => void, tools?: Content): Partial<PlayerSlots> {
   const shown = diagnosis.value;
   if (!shown) return {};
+  const belowStage = html`<p class="assumption copy-note">${t('diagnosis.copy')}</p>
+    ${tools}`;
   if (player.index.value > 0) {
     const back = (): Promise<void> => thenFocusHeadline(selectFinding(shown.selected));
     return {
+      belowStage,
       above: html`<button class="text-button" data-action="findings" @click=${back}>
         ${t('diagnosis.back')}
       </button>`,
     };
   }
   return {
+    belowStage,
     below: html`<div class="findings">
       <p class="assumption">
         ${t('diagnosis.sources', { names: shown.sources.join(', ') })}

@@ -30,11 +30,7 @@ async function show(shown: Diagnosis): Promise<void> {
     at: lastEvent(root),
     label: shown.sources[0]!,
     title: report.headline.replace(/^([^.。]*)[.。]$/, '$1'), // a one-sentence title has no period
-    text: [
-      report.cluster.text,
-      t('diagnosis.copy'),
-      ...(shown.reduced ? [t('diagnosis.reduced')] : []),
-    ],
+    text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
     show: shown.shows[shown.selected],
   };
   const steps = await stepsOf(root, { opening });
