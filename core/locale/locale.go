@@ -15,6 +15,7 @@ import (
 	"maps"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // Each loader has its own variable, so that the linker drops the files of those that a binary never
@@ -33,23 +34,42 @@ var (
 	uiFiles embed.FS
 )
 
-// Catalog holds the templates of one language.
+// Catalog holds the templates of one language. It is immutable.
 type Catalog struct {
 	templates map[string]string
 }
 
 // Load returns the text of the diagram, the narration, diagnoses and grading. The language is "en"
 // or "zh".
-func Load(language string) (*Catalog, error) { return load(coreFiles, language) }
+func Load(language string) (*Catalog, error) { return load(&coreFiles, language) }
 
 // LoadEvents returns a sentence for each trace event, by message key. The placeholders are the
 // event's arguments and {entity}, its subject.
-func LoadEvents(language string) (*Catalog, error) { return load(eventFiles, language) }
+func LoadEvents(language string) (*Catalog, error) { return load(&eventFiles, language) }
 
 // LoadUI returns the text of the site's user interface.
-func LoadUI(language string) (*Catalog, error) { return load(uiFiles, language) }
+func LoadUI(language string) (*Catalog, error) { return load(&uiFiles, language) }
 
-func load(files fs.FS, language string) (*Catalog, error) {
+// parsed holds the catalogs that have been loaded, by their source.
+var parsed sync.Map
+
+type source struct {
+	files    *embed.FS
+	language string
+}
+
+func load(files *embed.FS, language string) (*Catalog, error) {
+	if c, ok := parsed.Load(source{files, language}); ok {
+		return c.(*Catalog), nil
+	}
+	c, err := parse(files, language)
+	if err == nil {
+		parsed.Store(source{files, language}, c)
+	}
+	return c, err
+}
+
+func parse(files fs.FS, language string) (*Catalog, error) {
 	if language != "en" && language != "zh" {
 		return nil, fmt.Errorf("unknown language %q (want en or zh)", language)
 	}
@@ -103,7 +123,12 @@ func (c *Catalog) Format(key string, args ...any) string {
 func Fill(template string, args ...any) string {
 	var replacements []string
 	for i := 0; i+1 < len(args); i += 2 {
-		replacements = append(replacements, "{"+fmt.Sprint(args[i])+"}", fmt.Sprint(args[i+1]))
+		if placeholder := "{" + fmt.Sprint(args[i]) + "}"; strings.Contains(template, placeholder) {
+			replacements = append(replacements, placeholder, fmt.Sprint(args[i+1]))
+		}
+	}
+	if replacements == nil { // building a Replacer is slow
+		return template
 	}
 	return strings.NewReplacer(replacements...).Replace(template)
 }

@@ -19,7 +19,7 @@ import (
 // loadAll returns the templates of all topics, whether or not they are embedded.
 func loadAll(t *testing.T, language string) *Catalog {
 	t.Helper()
-	catalog, err := load(os.DirFS("."), language)
+	catalog, err := parse(os.DirFS("."), language)
 	require.NoError(t, err)
 	return catalog
 }
