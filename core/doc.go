@@ -2,6 +2,17 @@
 // itself. The packages below it do no I/O and have no clock or randomness of their own, so the same
 // inputs give the same trace natively and in WASM.
 //
+// # Using it as a library
+//
+// An importer needs few of the packages. Start with the examples of the first:
+//
+//   - [controllerscope/core/scenario] runs a script, in the language of headless/docs/scripts.md.
+//   - [controllerscope/core/trace] holds a run's events, and [controllerscope/core/kafka/events] their types.
+//   - [controllerscope/core/trace/view] reads common facts, such as a partition's leader, from a run's state.
+//     [controllerscope/core/kafka/state] has a path to every other value.
+//
+// # Layers
+//
 // Each layer imports only the ones listed before it:
 //
 //	zk         ZooKeeper types and interfaces, the emulator, the tree format

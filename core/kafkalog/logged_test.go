@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // The conformance tests check that no line is invented. This one checks that none is missed because
@@ -16,7 +15,7 @@ func TestSessionChangesAreLoggedByTheirBroker(t *testing.T) {
 	run, err := scenario.Start(scenario.Inputs{
 		Setup:  "broker start 0\nbroker start 1\nuntil idle\n",
 		Script: "zk lose-quorum\nzk regain-quorum\nuntil idle\nzk expire 1\nuntil idle\n",
-	}, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	}, scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())

@@ -9,7 +9,6 @@ import (
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // BenchmarkSteadyWrites records and narrates a producer whose partition is offline for a fifth of the
@@ -27,7 +26,7 @@ func BenchmarkSteadyWrites(b *testing.B) {
 		b.Run(fmt.Sprint(minutes, "min"), func(b *testing.B) {
 			var events int
 			for range b.N {
-				run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+				run, err := scenario.Start(inputs, scenario.Options{Record: true})
 				require.NoError(b, err)
 				require.NoError(b, run.Finish())
 				narration.Narrate(run.Trace(), -1, text)

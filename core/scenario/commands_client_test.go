@@ -12,7 +12,6 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // runClients runs a script without brokers and compares the state document with a full dump after
@@ -125,7 +124,7 @@ func TestClientCommandErrors(t *testing.T) {
 		"client register A data /x": `invalid handler type "data" (want children or node)`,
 	} {
 		r, err := scenario.Start(scenario.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},
-			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			scenario.Options{Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), "c:3: "+line+": "+want)
 		require.NoError(t, r.Close())

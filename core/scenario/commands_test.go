@@ -10,7 +10,6 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 const threeBrokers = "cluster brokers=1,2,3 logdirs=1,2,1 auto.leader.rebalance.enable=false\nstart 1\n" +
@@ -125,7 +124,7 @@ func TestCommandErrors(t *testing.T) {
 		"cluster brokers=1 logdirs=x":      "the cluster is already defined; cluster must be the first command",
 	} {
 		r, err := scenario.Start(scenario.Inputs{Script: threeBrokers + line + "\n"},
-			scenario.Options{Store: zkmem.New(zkmem.Options{})})
+			scenario.Options{})
 		require.NoError(t, err)
 		require.ErrorContains(t, r.Finish(), want)
 		require.NoError(t, r.Close())

@@ -138,7 +138,7 @@ func TestEnsembleErrors(t *testing.T) {
 			"client 1; let it catch up first",
 	} {
 		r, err := scenario.Start(scenario.Inputs{Name: "e", Script: script},
-			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			scenario.Options{Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), want)
 		require.NoError(t, r.Close())

@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktree"
 )
 
@@ -38,9 +39,9 @@ type Inputs struct {
 	Props map[string]string `json:"props,omitempty"`
 }
 
-// Options configure how a run is executed and recorded.
+// Options configure how a run is executed and recorded. The zero value uses the emulator and records no trace.
 type Options struct {
-	// Store is the ZooKeeper to run against. Run.Close shuts it down.
+	// Store is the ZooKeeper to run against, by default a new emulator. Run.Close shuts it down.
 	Store zk.Store
 	// Record enables tracing, which commands that evaluate an expression require.
 	Record bool
@@ -117,6 +118,9 @@ func (r *Run) failure(line *script.Line, event *trace.Event, reason string) *Fai
 func Start(inputs Inputs, options Options) (*Run, error) {
 	if inputs.Name == "" {
 		inputs.Name = "script"
+	}
+	if options.Store == nil {
+		options.Store = zkmem.New(zkmem.Options{})
 	}
 	r := &Run{inputs: inputs, options: options, files: map[string]string{}, producers: map[string]*script.Line{}}
 	r.decisions.leaders = map[kafka.TopicPartition][]kafka.BrokerID{}

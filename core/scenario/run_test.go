@@ -14,7 +14,6 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // randomSeeds returns the number of random scripts to test.
@@ -115,7 +114,7 @@ func dumpOf(r *scenario.Run) *trace.Document {
 func TestRecordingDoesNotAffectState(t *testing.T) {
 	for seed := range randomSeeds() {
 		in := randomRun(t, seed)
-		bare, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{})})
+		bare, err := scenario.Start(in, scenario.Options{})
 		require.NoError(t, err)
 		require.NoError(t, bare.Finish())
 		want, got := dumpOf(runToEnd(t, in)), dumpOf(bare)

@@ -223,7 +223,7 @@ func TestForkKeepsTree(t *testing.T) {
 	r.do("broker kill 1")
 	in, err := r.At(50)
 	require.NoError(t, err)
-	again, err := Start(in, Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	again, err := Start(in, Options{Record: true})
 	require.NoError(t, err)
 	defer again.Close()
 	require.NoError(t, again.Finish())
@@ -239,7 +239,7 @@ func TestTreeErrors(t *testing.T) {
 		"(want one of PLAINTEXT)":      {Tree: kafkaTree, Props: map[string]string{"inter.broker.listener.name": "X"}},
 		"invalid value x":              {Tree: kafkaTree, Props: map[string]string{"delete.topic.enable": "x"}},
 	} {
-		_, err := Start(inputs, Options{Store: zkmem.New(zkmem.Options{})})
+		_, err := Start(inputs, Options{})
 		assert.ErrorContains(t, err, want)
 	}
 	_, err := Start(Inputs{Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
@@ -287,7 +287,7 @@ func BenchmarkLoadAndRestartBroker(b *testing.B) {
 		b.Run(fmt.Sprintf("brokers=%d,topics=%d", size.brokers, size.topics), func(b *testing.B) {
 			inputs := Inputs{Tree: largeTree(size.brokers, size.topics, 100_000/size.topics), Script: script}
 			for b.Loop() {
-				r, err := Start(inputs, Options{Store: zkmem.New(zkmem.Options{})})
+				r, err := Start(inputs, Options{})
 				require.NoError(b, err)
 				require.NoError(b, r.Finish())
 				require.EqualValues(b, 1, r.Simulation().Leader(kafka.TopicPartition{Topic: "topic1"}))

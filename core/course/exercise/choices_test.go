@@ -9,7 +9,6 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // These tests choose the leader of orders-0, whose replicas are 2, 3 and 1. Broker 2 leads.
@@ -37,7 +36,7 @@ func choose(t *testing.T, v *exercise.Variant, answer string) *exercise.Screen {
 
 // finalValue replays inputs as the site does, without any custom rule.
 func finalValue(t *testing.T, inputs scenario.Inputs, expression string) string {
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())

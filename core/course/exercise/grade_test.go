@@ -12,7 +12,6 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // These tests check the scores and feedback for commands, answers and moves.
@@ -110,7 +109,7 @@ func TestFeedbackExplainsTheChosenOption(t *testing.T) {
 
 func TestReplayLeadsToTheMoment(t *testing.T) {
 	report, _ := grade(t, "failover", exercise.PartWork{Answers: map[string]string{"leader orders-0": "1"}})
-	run, err := scenario.Start(report.Replay, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(report.Replay, scenario.Options{Record: true})
 	require.NoError(t, err)
 	require.NoError(t, errors.Join(run.Finish(), run.Close()))
 	assert.Contains(t, run.Trace().Events[report.Results[1].Event].Entity, "/partitions/0/state")

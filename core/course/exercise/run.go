@@ -12,7 +12,6 @@ import (
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // This file simulates one part of an exercise, followed by the student's commands.
@@ -96,7 +95,7 @@ func (p *instance) play(entries []string) (*run, error) {
 // startSimulation starts a recorded run on an empty emulator, within the limits for students' work.
 func startSimulation(inputs scenario.Inputs) (*scenario.Run, error) {
 	return scenario.Start(inputs, scenario.Options{
-		Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
+		Record: true, MaxEvents: maxEvents, MaxActions: maxActions,
 	})
 }
 

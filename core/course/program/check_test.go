@@ -7,7 +7,6 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 func TestKafkaRulesPass(t *testing.T) {
@@ -45,7 +44,7 @@ func TestScenariosAreHarmlessWithKafkaRules(t *testing.T) {
 func playHarmlessly(t *testing.T, p *Program, s Scenario) (calls []string) {
 	p.OnCall = func(call Call) { calls = append(calls, call.Text) }
 	run, err := scenario.Start(scenario.Inputs{Setup: s.Setup, Script: s.Script, Seed: 1},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	run.UseRules(p.Rules())

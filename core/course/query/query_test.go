@@ -9,12 +9,11 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 func TestExplainNoMatch(t *testing.T) {
 	run, err := scenario.Start(scenario.Inputs{Script: "broker start 1\nuntil idle"},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())

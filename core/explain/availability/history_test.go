@@ -11,7 +11,6 @@ import (
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // setup makes broker 0 the controller and broker 1 the leader of orders-0.
@@ -27,7 +26,7 @@ run
 
 func record(t *testing.T, script string) *trace.Trace {
 	run, err := scenario.Start(scenario.Inputs{Setup: setup, Script: script},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	require.NoError(t, run.Finish())
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })

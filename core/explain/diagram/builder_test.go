@@ -15,7 +15,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files in testdata")
@@ -36,7 +35,7 @@ func play(t testing.TB, setup, script string, seed uint64) *scenario.Run {
 	lines := strings.NewReplacer("; ", "\n")
 	run, err := scenario.Start(
 		scenario.Inputs{Setup: lines.Replace(setup), Script: lines.Replace(script), Seed: seed},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())

@@ -9,7 +9,6 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // These tests build the panel from simulated runs and compare them with values worked out by hand.
@@ -22,7 +21,7 @@ func settledTrace(t *testing.T, setup, script string) *trace.Trace {
 	const cluster = "cluster brokers=0,1,2 auto.leader.rebalance.enable=false; start 0; start 1; start 2;"
 	run, err := scenario.Start(
 		scenario.Inputs{Setup: lines(cluster + setup), Script: lines(script), Seed: 1},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())

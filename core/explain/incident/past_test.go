@@ -10,7 +10,6 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 func TestSlideForgetsDeletedTopics(t *testing.T) {
@@ -22,7 +21,7 @@ func TestSlideForgetsDeletedTopics(t *testing.T) {
 		"topic delete doomed", "",
 	}, "\nuntil idle\n")
 	run, err := scenario.Start(scenario.Inputs{Script: script, Seed: 1},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())

@@ -22,7 +22,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
-	"controllerscope/core/zk/zkmem"
 )
 
 var (
@@ -116,7 +115,7 @@ type result struct {
 
 func (p plan) run(t *testing.T) result {
 	run, err := scenario.Start(scenario.Inputs{Script: p.setup, Seed: 1},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 const producing = withOrders + "; producer start app orders-1 acks=all; run"
@@ -38,7 +37,7 @@ func TestPlayIsNarratedOnlyWhenSomethingHappens(t *testing.T) {
 
 func TestRunningClockIsNarratedLikeItsScript(t *testing.T) {
 	inputs := scenario.Inputs{Setup: strings.ReplaceAll(producing, ";", "\n"), Seed: 1}
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	transcript, ticks := NewTranscript(load(t, "en")), slices.Repeat(list{"play 1s"}, 25)

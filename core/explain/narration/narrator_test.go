@@ -16,7 +16,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -60,7 +59,7 @@ var examples = []struct{ name, setup, script string }{
 
 func record(t *testing.T, inputs scenario.Inputs) *trace.Trace {
 	t.Helper()
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())

@@ -14,7 +14,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // setup makes broker 0 the controller and the leader of orders-0. A semicolon separates commands.
@@ -24,7 +23,7 @@ const setup = "cluster brokers=0,1,2; start 0; run; start 1; start 2; run;" +
 func build(t *testing.T, script string) (*timeline.Builder, *trace.Trace) {
 	lines := strings.NewReplacer(";", "\n")
 	run, err := scenario.Start(scenario.Inputs{Setup: lines.Replace(setup), Script: lines.Replace(script), Seed: 1},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())

@@ -50,7 +50,7 @@ func TestSchemaCheckRejectsDrift(t *testing.T) {
 
 // checkRun runs a script and checks every value that its state document ever holds.
 func checkRun(t *testing.T, inputs scenario.Inputs) {
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())

@@ -16,7 +16,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // testCluster is a simulated cluster that a test drives with script lines and requests.
@@ -31,7 +30,7 @@ type testCluster struct {
 func startScript(t *testing.T, script string) *testCluster {
 	t.Helper()
 	r, err := scenario.Start(scenario.Inputs{Name: t.Name()},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	c := &testCluster{T: t, Run: r}
 	t.Cleanup(func() {

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 //go:embed testdata
@@ -26,7 +25,7 @@ func TestScripts(t *testing.T) {
 			require.NoError(t, err)
 			// The seed is the default of "controllerscope run", which therefore plays the same events.
 			run, err := scenario.Start(scenario.Inputs{Name: file, Script: string(text), Seed: 1},
-				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+				scenario.Options{Record: true})
 			require.NoError(t, err)
 			defer func() { require.NoError(t, run.Close()) }()
 			if err := run.Finish(); err != nil {

@@ -15,7 +15,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 const withOrders = "start 0; run; start 1; start 2; run; topic create orders [1,0,2]; run; "
@@ -24,7 +23,7 @@ const withOrders = "start 0; run; start 1; start 2; run; topic create orders [1,
 func record(t *testing.T, setup, script string) (*trace.Trace, *diagram.Builder) {
 	lines := strings.NewReplacer("; ", "\n")
 	run, err := scenario.Start(scenario.Inputs{Setup: lines.Replace(setup), Script: lines.Replace(script)},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		scenario.Options{Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, run.Close()) })
 	require.NoError(t, run.Finish())
