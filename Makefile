@@ -6,7 +6,6 @@ $(error Missing: Go. See https://go.dev/doc/install)
 endif
 
 FOLDERS := core headless lessons site wasm
-# Source files and their folders. A folder's timestamp changes when a file in it is deleted.
 FIND_SOURCES := find go.mod $(FOLDERS) \( -name node_modules -o -path 'site/dist*' \) -prune -o
 GO_FILES = $$($(FIND_SOURCES) -name '*.go' -print)
 
@@ -28,8 +27,9 @@ quick-site test-site build site install release check test test-slow test-race: 
 export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter-out 0,$(STRICT)),required,optional)
 SETUP := $(GO) run ./headless/tools/setup
 
-# Unlike "go run", exec lets Ctrl+C reach the builder when it serves the site.
-BUILD_SITE := $(GO) build -o out/build-site ./site/build && exec out/build-site
+# Unlike "go run", exec lets Ctrl+C reach the builder when it serves the site. Its hash is the key of its
+# cache, so it must contain neither the lessons nor the commit.
+BUILD_SITE := $(GO) build -tags disklessons -buildvcs=false -o out/build-site ./site/build && exec out/build-site
 
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine. Many tests mostly wait, so more of them run at once than a small machine has cores.
@@ -59,16 +59,19 @@ lab: quick-site build ## run a live cluster on real ZooKeeper and watch it in a 
 
 LAB_FLAGS = $(if $(ZK),--zk $(ZK),--ensemble 3) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
 
-# update_site builds the site in the folder $(1) with the flags $(2), unless no source file is newer.
-update_site = if [ -f $(1)/$(NOTICES) ] && \
-		[ -z "$$($(FIND_SOURCES) ! -path site ! -path site/embedded -newer $(1)/$(NOTICES) -print)" ]; then \
+# A checksum of the files that the site is made from, which tests, tools and guides are not.
+SITE_CHECKSUM = $(FIND_SOURCES) \( -path headless -o -path site/e2e -o -path site/tools -o -path site/embedded \
+	-o -name docs -o -name README.md -o -name testdata -o -name '*[._]test.*' -o -name '.*' \) -prune \
+	-o -type f -exec cksum .github/images/failover.gif {} + | sort | cksum
+
+# update_site builds the site in the folder $(1) with the flags $(2), unless it has done so from the same files.
+update_site = checksum=$$($(SITE_CHECKSUM)); \
+	if [ "$$checksum" = "$$(cat $(1)/.checksum 2>/dev/null)" ]; then \
 		echo "The site is up to date."; \
 	else \
 		echo "Compiling the site builder (about a minute the first time)..."; \
-		$(BUILD_SITE) -fast -out $(1) $(2); \
+		($(BUILD_SITE) -fast -cache out/cache -out $(1) $(2)) && echo "$$checksum" >$(1)/.checksum; \
 	fi
-# This file marks a complete build. A preview of some lessons omits it.
-NOTICES := THIRD-PARTY-NOTICES.txt
 
 quick-site: site/node_modules
 	@$(call update_site,site/dist)

@@ -1,3 +1,5 @@
+//go:build !disklessons
+
 // Package lessons embeds the content in this directory. Package load reads it.
 package lessons
 

@@ -51,7 +51,7 @@ func Lesson(fsys fs.FS, name string, languages []string) (*lesson.Lesson, error)
 	if err != nil {
 		return nil, err
 	}
-	l := &lesson.Lesson{ID: name, Texts: map[string]*lesson.Text{}, Images: map[string][]byte{}}
+	l := &lesson.Lesson{ID: name, YAML: string(data), Texts: map[string]*lesson.Text{}, Images: map[string][]byte{}}
 	l.Positions, err = decodeYAML(file, data, l)
 	problems := []error{err}
 	for _, lang := range languages {

@@ -15,13 +15,12 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 )
 
 // recordRun executes a lesson's run on the ZooKeeper emulator and returns its trace.
 func recordRun(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 	t.Helper()
-	started, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	started, err := scenario.Start(l.Inputs(r), scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer started.Close()
 	require.NoError(t, started.Finish())

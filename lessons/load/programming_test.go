@@ -22,7 +22,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons/load"
 )
 
@@ -57,7 +56,7 @@ func kafkaRule(part exercise.Part) string { return program.KafkaRule(part.Functi
 
 // simulate runs a scenario with optional custom rules, and also returns the inputs that replay it.
 func simulate(t *testing.T, inputs scenario.Inputs, rules *env.Rules) (*trace.Trace, scenario.Inputs) {
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer run.Close()
 	answers := func() string { return "" }

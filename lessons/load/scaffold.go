@@ -4,6 +4,7 @@ package load
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -42,7 +43,7 @@ func starterFiles(lang string) (map[string]string, error) {
 	}
 	contents := map[string]string{}
 	for name, source := range sources {
-		data, err := lessons.Content.ReadFile(source)
+		data, err := fs.ReadFile(lessons.Content, source)
 		if err != nil {
 			return nil, err
 		}

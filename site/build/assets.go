@@ -36,7 +36,7 @@ func buildAssets(o options) (*render.Assets, error) {
 		return nil, err
 	}
 	assets.Release = describeRelease(o.site)
-	engine, err := readEngine(o.wasm)
+	engine, err := readEngine(o.wasm, o.cache)
 	if err != nil {
 		return nil, err
 	}
@@ -51,17 +51,19 @@ func describeRelease(dir string) string {
 	return strings.TrimSpace(string(name))
 }
 
-// readEngine returns the WASM engine in file. If file is empty, it compiles the engine.
-func readEngine(file string) ([]byte, error) {
+// readEngine returns the WASM engine in file. If file is empty, it compiles the engine into folder, where
+// Go can tell whether it is up to date, or else into a temporary one.
+func readEngine(file, folder string) (engine []byte, err error) {
 	if file != "" {
 		return os.ReadFile(file)
 	}
 	fmt.Println("Compiling the controller to WebAssembly (about half a minute the first time)...")
-	folder, err := os.MkdirTemp("", "controllerscope-core-")
-	if err != nil {
-		return nil, err
+	if folder == "" {
+		if folder, err = os.MkdirTemp("", "controllerscope-core-"); err != nil {
+			return nil, err
+		}
+		defer os.RemoveAll(folder)
 	}
-	defer os.RemoveAll(folder)
 	if file, err = wasmbuild.Build(context.Background(), folder); err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ package main
 import (
 	"bytes"
 	"compress/gzip"
+	"io/fs"
 	"maps"
 	"path"
 	"runtime"
@@ -20,8 +21,9 @@ const minCompressedSize = 1024
 
 // addCompressedCopies adds a .gz copy of each file that is worth compressing and, unless fast is set,
 // a .br copy. Brotli takes about a hundred times as long, and browsers accept it only over HTTPS and
-// on localhost, so it pays only for a site that is published.
-func addCompressedCopies(files render.Files, fast bool) {
+// on localhost, so it pays only for a site that is published. previous is an earlier build whose copies
+// may be reused, or nil.
+func addCompressedCopies(files render.Files, fast bool, previous fs.FS) {
 	originals := maps.Clone(files)
 	// The largest go first, so that the other files are done while one core works on the WASM.
 	names := slices.SortedFunc(maps.Keys(originals), func(a, b string) int {
@@ -33,7 +35,7 @@ func addCompressedCopies(files render.Files, fast bool) {
 	for range runtime.GOMAXPROCS(0) {
 		workers.Go(func() {
 			for name := range queue {
-				copies := render.Files{name + ".gz": gzipped(originals[name])}
+				copies := render.Files{name + ".gz": gzipped(name, originals[name], previous)}
 				if !fast {
 					copies[name+".br"] = serve.Brotli(originals[name])
 				}
@@ -53,7 +55,13 @@ func addCompressedCopies(files render.Files, fast bool) {
 	workers.Wait()
 }
 
-func gzipped(data []byte) []byte {
+func gzipped(name string, data []byte, previous fs.FS) []byte {
+	if previous != nil {
+		old, _ := fs.ReadFile(previous, name)
+		if compressed, err := fs.ReadFile(previous, name+".gz"); err == nil && bytes.Equal(old, data) {
+			return compressed
+		}
+	}
 	var b bytes.Buffer
 	w := gzip.NewWriter(&b)
 	_, _ = w.Write(data) // Writing to a bytes.Buffer cannot fail.

@@ -4,6 +4,7 @@
 //
 //	go run ./site/build                  build site/dist
 //	go run ./site/build -fast            precompress with gzip only, not Brotli
+//	go run ./site/build -cache DIR       reuse the lessons that an earlier build has computed
 //	go run ./site/build -url ADDRESS     add the sitemap and the picture of link previews
 //	go run ./site/build -lessons ID,ID   preview some lessons, without the engine or other pages
 //	go run ./site/build -serve PORT      only serve the site that was built
@@ -15,6 +16,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"os"
 	"os/signal"
@@ -39,6 +41,7 @@ func main() {
 	address := flag.String("url", "", "the site's public `address`, for link previews, the sitemap and the 404 page")
 	testHooks := flag.Bool("test-hooks", false, "expose page state to the browser tests")
 	lessons := flag.String("lessons", "", "build only the lessons with these comma-separated `IDs`, for previewing")
+	cache := flag.String("cache", "", "reuse the work of earlier builds, which is kept in `directory`")
 	port := flag.Int("serve", -1, "only serve the output directory on `port`")
 	flag.Parse()
 	if *out == "" {
@@ -52,7 +55,7 @@ func main() {
 	} else if err = writeTypes(*site); err == nil && !*typesOnly {
 		err = build(options{
 			site: *site, out: *out, wasm: *wasm, address: *address, fast: *fast, testHooks: *testHooks,
-			lessons: *lessons,
+			lessons: *lessons, cache: *cache,
 		})
 	}
 	if err != nil {
@@ -88,6 +91,7 @@ type options struct {
 	fast            bool
 	testHooks       bool
 	lessons         string // comma-separated IDs to preview, or empty for the whole site
+	cache           string // a directory, or empty for a clean build
 }
 
 func build(o options) error {
@@ -99,18 +103,27 @@ func build(o options) error {
 	if err != nil {
 		return err
 	}
+	var previous fs.FS
+	if o.cache != "" {
+		if o.cache, err = openCache(o.cache); err != nil {
+			return fmt.Errorf("open -cache: %w", err)
+		}
+		previous = os.DirFS(o.out)
+	}
 	assets, err := buildAssets(o)
 	if err != nil {
 		return err
 	}
 	fmt.Println("Playing the lessons and writing the pages...")
-	files, err := render.Generate(c, assets, render.Options{Address: address, LessonsOnly: o.lessons != ""})
+	files, err := render.Generate(c, assets, render.Options{
+		Address: address, LessonsOnly: o.lessons != "", Cache: &render.Cache{Dir: o.cache},
+	})
 	if err != nil {
 		return err
 	}
 	if o.lessons == "" {
 		fmt.Println("Compressing...")
-		addCompressedCopies(files, o.fast)
+		addCompressedCopies(files, o.fast, previous)
 	}
 	return files.Replace(o.out)
 }

@@ -38,7 +38,7 @@ func (c *editableCourse) edit(file, old, replacement string) *exercise.Exercise 
 	require.NoError(c.t, err)
 	assets, err := render.ReadAssets(os.DirFS(shared.dir))
 	require.NoError(c.t, err)
-	files, err := render.Generate(edited, assets, render.Options{Cache: c.cache})
+	files, err := render.Generate(edited, assets, render.Options{Cache: &c.cache})
 	require.NoError(c.t, err)
 	c.files.Store(&files)
 	return edited.Exercise("20-failover")
@@ -61,7 +61,7 @@ func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	t.Parallel()
 	const link, definition = "exercises/?assignment=homework-1", "20-failover/exercise.yaml"
 	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course"), cache: render.Cache{}}
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
 	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	e := c.edit(definition, "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
@@ -129,7 +129,7 @@ func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 	t.Parallel()
 	const link = "exercises/?assignment=homework-1"
 	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course"), cache: render.Cache{}}
+	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
 	require.NoError(t, load.CreateCourse(c.dir, "en"))
 	c.edit("course.yaml", "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})

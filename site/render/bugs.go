@@ -23,18 +23,16 @@ type bug struct {
 	Lesson             *stepLink // its prerequisite, or nil if the course lacks that
 	Background         template.HTML
 	Broken, Fixed      bugRun
-
-	summary string // Background as Markdown
+	Summary            string // Background as Markdown
 }
 
 type bugRun struct {
 	Title, Script string
-
-	steps []prebuiltStep
+	Steps         []prebuiltStep
 }
 
 // Result returns the run's last step.
-func (r bugRun) Result() prebuiltStep { return r.steps[len(r.steps)-1] }
+func (r bugRun) Result() prebuiltStep { return r.Steps[len(r.Steps)-1] }
 
 // bugNames returns the IDs of the bugs in the gallery's order: first those that a lesson teaches, and then
 // by how much the reader has to keep in mind.
@@ -67,7 +65,7 @@ func (b *builder) writeBugPages(lang string) error {
 		return err
 	}
 	for i, entry := range bugs {
-		steps := toJSON(slices.Concat(entry.Broken.steps, entry.Fixed.steps))
+		steps := toJSON(slices.Concat(entry.Broken.Steps, entry.Fixed.Steps))
 		file := b.files.AddHashed(entry.ID+"-"+lang+".json", steps)
 		p := b.newPage(entry.Path(), lang)
 		p.Name = "bug"
@@ -83,7 +81,7 @@ func (b *builder) writeBugPages(lang string) error {
 }
 
 func (b *builder) recordBugs(lang string) ([]bug, error) {
-	return cached(b, "bugs "+lang, b.outline(lang), func(b *builder) ([]bug, error) {
+	return saved(b, "bugs-"+lang, b.outline(lang), func(b *builder) ([]bug, error) {
 		var bugs []bug
 		for _, name := range bugNames() {
 			entry, err := b.recordBug(name, lang)
@@ -119,7 +117,7 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 		Background: r.html(r.text.Summary),
 		Broken:     broken,
 		Fixed:      fixed,
-		summary:    r.text.Summary,
+		Summary:    r.text.Summary,
 	}
 	for _, needed := range b.lessons {
 		if slices.Contains(l.Prerequisites, needed.ID) {
@@ -132,11 +130,7 @@ func (b *builder) recordBug(name, lang string) (bug, error) {
 // recordBugRun records the run with an index and checks its claims.
 func (r *lessonRenderer) recordBugRun(index int) (bugRun, error) {
 	run := r.lesson.Runs[index]
-	t, err := traceScenario(r.lesson.Inputs(run))
-	if err != nil {
-		return bugRun{}, r.lesson.LocateError(run, err)
-	}
-	resolved, err := r.lesson.Resolve(run, t)
+	played, err := play(r.lesson.Lesson, run)
 	if err != nil {
 		return bugRun{}, err
 	}
@@ -145,16 +139,17 @@ func (r *lessonRenderer) recordBugRun(index int) (bugRun, error) {
 		return bugRun{}, err
 	}
 	recorded := bugRun{Title: r.text.Sections[run.ID], Script: r.lesson.Inputs(run).Setup + run.Script}
-	scenes := diagram.NewBuilder(t, catalog)
-	for _, s := range resolved {
+	scenes := diagram.NewBuilder(played.trace, catalog)
+	for _, s := range played.steps {
 		step := r.step(s)
 		html := r.html(step.NewRun) + step.HTML
 		scene := scenes.Scene(s.From, s.To, s.Show)
 		if step.NewRun != "" {
 			scenes.MarkNewRun(&scene, s.To)
 		}
-		recorded.steps = append(recorded.steps, prebuiltStep{
-			Title: step.Title, HTML: html, Scene: scene, Run: index, Log: logReference().Logged(t, s.From, s.To),
+		recorded.Steps = append(recorded.Steps, prebuiltStep{
+			Title: step.Title, HTML: html, Scene: scene, Run: index,
+			Log: logReference().Logged(played.trace, s.From, s.To),
 		})
 	}
 	return recorded, nil

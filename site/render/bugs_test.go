@@ -62,7 +62,7 @@ func TestFixedRunOfABugStartsOver(t *testing.T) {
 	bugs, err := testBuilder(t).bugGallery("en")
 	require.NoError(t, err)
 	for _, entry := range bugs {
-		first := entry.Fixed.steps[0]
+		first := entry.Fixed.Steps[0]
 		require.NotEqual(t, entry.Broken.Result().Run, first.Run, entry.ID)
 		require.Contains(t, first.Scene.Start.Caption, "New run", entry.ID)
 		require.Equal(t, entry.Present, strings.Contains(entry.Fixed.Title, "simulator"), entry.ID)

@@ -1,20 +1,41 @@
 package render
 
-// This file lets a preview skip the work that an edit does not affect.
+// This file lets a build skip the work that an edit does not affect.
 
 import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/gob"
+	"encoding/json"
+	"errors"
 	"maps"
+	"os"
+	"path/filepath"
 	"reflect"
+	"sync"
 )
 
 // Cache carries results from one call of Generate to the next. The calls must not overlap, and must
-// use the same assets and options.
-type Cache map[string]cacheEntry
+// use the same assets and options. The zero value is ready to use.
+type Cache struct {
+	// Dir, if set, is an existing directory in which the results of simulations outlive the process. They do
+	// not depend on the assets or the options, but only the same binary may use them.
+	Dir string
+
+	entries sync.Map // of cacheEntry, by name
+}
 
 type cacheEntry struct {
 	inputs []any
 	result any
 	files  Files
+}
+
+// fork returns a copy of b that has no files yet.
+func (b *builder) fork() *builder {
+	forked := *b
+	forked.files = Files{}
+	return &forked
 }
 
 // cached runs a task, unless it last succeeded with equal inputs. Either way, b receives the files
@@ -24,17 +45,61 @@ func cached[T any](b *builder, name string, inputs []any, task func(*builder) (T
 	if cache == nil {
 		return task(b)
 	}
-	if entry, ok := cache[name]; !ok || !reflect.DeepEqual(entry.inputs, inputs) {
-		scratch := *b
-		scratch.files = Files{}
-		result, err := task(&scratch)
+	stored, _ := cache.entries.Load(name)
+	entry, ok := stored.(cacheEntry)
+	if !ok || !reflect.DeepEqual(entry.inputs, inputs) {
+		forked := b.fork()
+		result, err := task(forked)
 		if err != nil {
 			return result, err
 		}
-		cache[name] = cacheEntry{inputs, result, scratch.files}
+		entry = cacheEntry{inputs, result, forked.files}
+		cache.entries.Store(name, entry)
 	}
-	maps.Copy(b.files, cache[name].files)
-	return cache[name].result.(T), nil
+	maps.Copy(b.files, entry.files)
+	return entry.result.(T), nil
+}
+
+// savedEntry is a cacheEntry on disk.
+type savedEntry struct {
+	InputsHash [sha256.Size]byte
+	Result     []byte // JSON, which unlike gob keeps empty and nil values apart
+	Files      Files
+}
+
+// saved is like cached, but also uses the cache's directory. The task must not use the assets, and JSON must
+// preserve its inputs and whatever the pages need of its result.
+func saved[T any](b *builder, name string, inputs []any, task func(*builder) (T, error)) (T, error) {
+	if b.options.Cache == nil || b.options.Cache.Dir == "" {
+		return cached(b, name, inputs, task)
+	}
+	file, hash := filepath.Join(b.options.Cache.Dir, name), sha256.Sum256(toJSON(inputs))
+	return cached(b, name, inputs, func(b *builder) (result T, err error) {
+		var entry savedEntry
+		data, _ := os.ReadFile(file) // a missing or truncated file fails to decode, and is replaced
+		if gob.NewDecoder(bytes.NewReader(data)).Decode(&entry) == nil && entry.InputsHash == hash {
+			maps.Copy(b.files, entry.Files)
+			err = json.Unmarshal(entry.Result, &result)
+			return result, err
+		}
+		if result, err = task(b); err != nil {
+			return result, err
+		}
+		return result, savedEntry{hash, toJSON(result), b.files}.write(file)
+	})
+}
+
+// write replaces a file atomically, because two builds may share the directory.
+func (e savedEntry) write(file string) error {
+	temporary, err := os.CreateTemp(filepath.Dir(file), "")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(temporary.Name())
+	if err := errors.Join(gob.NewEncoder(temporary).Encode(e), temporary.Close()); err != nil {
+		return err
+	}
+	return os.Rename(temporary.Name(), file)
 }
 
 // once is like cached for a task without a result.

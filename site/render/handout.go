@@ -59,7 +59,7 @@ func newHandout(r *lessonRenderer, interactive lessonData) handout {
 		step := handoutStep{Step: r.step(s.ResolvedStep), Number: s.Number, Description: doc.Steps[i].Scene.Description}
 		step.PrintsFigure = slices.Contains(printed, s.Number)
 		if step.Slider = r.slider(s); step.Slider != nil {
-			step.Description = s.sliderRuns[r.lang].Example().Scene.Description
+			step.Description = s.pictures[r.lang].SliderDescription
 		}
 		if s.Question != nil {
 			correct, wrong := l.Prompt(s.Step, r.lang).Solution()

@@ -5,8 +5,6 @@ import (
 	"path"
 	"strconv"
 
-	"controllerscope/core/explain/diagram"
-	"controllerscope/core/locale"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -46,36 +44,17 @@ func (b *builder) writeLesson(l *tracedLesson, lang string) error {
 func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 	l := r.lesson
 	doc := lessonjson.Lesson{ID: l.ID, Number: l.number, Title: r.text.Title}
-	catalog, err := locale.Load(r.lang)
-	if err != nil {
-		return doc, err
-	}
 	for _, s := range l.Sections {
 		doc.Sections = append(doc.Sections, lessonjson.Section{Title: r.text.Sections[s.ID], Optional: s.Optional})
 	}
-	var scenes *diagram.Builder
+	for _, file := range l.traceFiles {
+		doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(file)})
+	}
 	for _, s := range l.steps {
-		if s.StartsRun {
-			scenes = diagram.NewBuilder(s.trace, catalog)
-			doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(l.traceFiles[s.RunIndex])})
-		}
 		step := r.step(s.ResolvedStep)
-		step.Scene = scenes.Scene(s.From, s.To, s.Show)
-		if step.Question == nil { // whose answer may depend on anything in the picture
-			step.Scene.FindBystanders(r.text.MarkedParts(s.ID))
-		}
-		step.Log = logReference().Logged(s.trace, s.From, s.To)
-		if len(doc.Steps) == 0 {
-			step.Scene.OmitElapsedTime()
-		}
-		if step.NewRun != "" && s.Origin == 0 {
-			scenes.MarkNewRun(&step.Scene, s.To)
-		}
-		if s.practice != nil {
-			step.Question.Practice = b.writePractice(r, s, catalog)
-		}
-		if step.Slider = r.slider(s); step.Slider != nil {
-			step.Scene, step.Slider.Runs = s.sliderRuns[r.lang][0][0].Setup, b.writeSliderRuns(s, r.lang)
+		step.Scene, step.Log, step.Slider = s.pictures[r.lang].Scene, s.log, r.slider(s)
+		if s.pictures[r.lang].Practice != nil {
+			step.Question.Practice = b.writePractice(r, s)
 		}
 		doc.Steps = append(doc.Steps, step)
 	}
@@ -85,14 +64,11 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 }
 
 // writePractice writes the variants of a step's practice question and returns the file's name.
-func (b *builder) writePractice(r *lessonRenderer, step tracedStep, catalog *locale.Catalog) string {
+func (b *builder) writePractice(r *lessonRenderer, step tracedStep) string {
 	var variants []lessonjson.PracticeVariant
-	for _, variant := range step.practice {
-		scenes := diagram.NewBuilder(variant.Trace, catalog)
+	for _, variant := range step.pictures[r.lang].Practice {
 		variants = append(variants, lessonjson.PracticeVariant{
-			Question: *r.question(variant.Prompts[r.lang]),
-			Before:   scenes.Scene(-1, variant.Asked, variant.Show),
-			After:    scenes.Scene(variant.Asked, variant.Answered, variant.Show),
+			Question: *r.question(variant.Prompt), Before: variant.Before, After: variant.After,
 		})
 	}
 	return path.Base(b.files.AddHashed(r.lesson.ID+"-practice-"+step.ID+"-"+r.lang+".json", toJSON(variants)))

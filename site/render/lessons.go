@@ -3,76 +3,49 @@ package render
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"controllerscope/core/course/lesson"
-	"controllerscope/core/scenario"
-	"controllerscope/core/trace"
+	"controllerscope/core/kafkalog"
 )
 
-// This file runs every lesson's scripts in the simulator and saves the resulting traces (event
-// logs) for the browser to play back.
+// This file joins each lesson with its recording.
 
-// tracedLesson is a lesson together with the traces of its scripts. Running the scripts at build
-// time lets the browser play a lesson without waiting for the WASM engine.
+// tracedLesson is a lesson together with the results of running it.
 type tracedLesson struct {
 	*lesson.Lesson
 	number     int
 	steps      []tracedStep
-	traces     map[string]*trace.Trace // by run ID
-	traceFiles []string                // one per run, relative to the site root
+	traceFiles []string // one per run, relative to the site root
 }
 
 // traceLessons runs the course's lessons, and leaves out those that fail.
 func (b *builder) traceLessons() error {
-	var problems []error
-	for _, l := range b.course.Lessons {
-		traced, err := cached(b, "trace "+l.ID, []any{l}, func(b *builder) (*tracedLesson, error) {
-			return traceLesson(l, b.files)
-		})
-		problems = append(problems, err, b.checkReferences(l))
-		if err == nil {
-			b.lessons = append(b.lessons, traced)
-		}
-	}
+	traced := make([]*tracedLesson, len(b.course.Lessons))
+	problems := b.inParallel(len(traced), func(b *builder, i int) (err error) {
+		l := b.course.Lessons[i]
+		traced[i], err = b.traceLesson(l)
+		return errors.Join(err, b.checkReferences(l))
+	})
+	b.lessons = slices.DeleteFunc(traced, func(l *tracedLesson) bool { return l == nil })
 	return errors.Join(problems...)
 }
 
-// traceLesson runs the scripts of one lesson and resolves each step to its trace events.
-func traceLesson(l *lesson.Lesson, out Files) (*tracedLesson, error) {
-	traced := &tracedLesson{Lesson: l, number: l.Number(), traces: map[string]*trace.Trace{}}
-	var problems []error
-	for _, run := range l.Runs {
-		t, err := traceScenario(l.Inputs(run))
-		if err != nil {
-			problems = append(problems, l.LocateError(run, err))
-			continue
-		}
-		steps, err := l.Resolve(run, t)
-		problems = append(problems, err)
-		for _, step := range steps {
-			practice, err := l.PracticeVariants(step.Step)
-			sliderRuns, sliderErr := runSlider(l, step.Step)
-			problems = append(problems, err, sliderErr)
-			traced.steps = append(traced.steps,
-				tracedStep{ResolvedStep: step, lesson: traced, trace: t, practice: practice, sliderRuns: sliderRuns})
-		}
-		traced.traces[run.ID] = t
-		traced.traceFiles = append(traced.traceFiles, out.AddHashed(l.ID+"-"+run.ID+".json", t.JSON()))
+func (b *builder) traceLesson(l *lesson.Lesson) (*tracedLesson, error) {
+	sources := []any{l.YAML}
+	for _, lang := range l.Languages() {
+		sources = append(sources, lang, l.Texts[lang].Markdown)
 	}
-	return traced, errors.Join(problems...)
-}
-
-// traceScenario runs a scenario to its end on the ZooKeeper emulator.
-func traceScenario(inputs scenario.Inputs) (*trace.Trace, error) {
-	run, err := scenario.Start(inputs, lesson.RecordingOptions())
+	r, err := saved(b, "lesson-"+l.ID, sources, func(b *builder) (recording, error) { return b.record(l) })
 	if err != nil {
 		return nil, err
 	}
-	defer run.Close()
-	if err := run.Finish(); err != nil {
-		return nil, err
+	traced := &tracedLesson{Lesson: l, number: l.Number(), traceFiles: r.TraceFiles}
+	for i, step := range l.Steps() {
+		resolved := lesson.ResolvedStep{Step: step, From: r.Steps[i].From, To: r.Steps[i].To}
+		traced.steps = append(traced.steps, tracedStep{resolved, traced, r.Steps[i].Log, r.Steps[i].Pictures})
 	}
-	return run.Trace(), nil
+	return traced, nil
 }
 
 // path returns the URL of the lesson, relative to the language root.
@@ -87,13 +60,12 @@ func (b *builder) findLesson(id string) (*tracedLesson, error) {
 	return nil, fmt.Errorf("unknown lesson %q", id)
 }
 
-// tracedStep is a lesson step together with the trace that it narrates.
+// tracedStep is a lesson step together with its part of the recording.
 type tracedStep struct {
 	lesson.ResolvedStep
-	lesson     *tracedLesson
-	trace      *trace.Trace
-	practice   []lesson.PracticeVariant
-	sliderRuns map[string]lesson.SliderRuns // by language
+	lesson   *tracedLesson
+	log      []kafkalog.LogLine
+	pictures map[string]pictures // by language
 }
 
 // stepLink is a link to a lesson step.

@@ -35,6 +35,7 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 	for _, l := range b.lessons {
 		doc, err := b.lessonDocument(b.newLessonRenderer(l, page{Lang: "en"}))
 		require.NoError(t, err)
+		traces := tracesOf(t, l)
 		for i, s := range l.steps {
 			var previous diagram.Scene
 			if !s.StartsRun && s.Slider == nil { // a slider has runs of its own
@@ -43,7 +44,7 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 				previous = doc.Steps[s.Origin-1].Scene
 			}
 			step := motiontest.Step{Scene: doc.Steps[i].Scene, From: s.From, To: s.To}
-			assertWatchable(t, s.trace, l.ID+": "+s.ID, previous, step)
+			assertWatchable(t, traces[s.RunIndex], l.ID+": "+s.ID, previous, step)
 		}
 	}
 }
@@ -51,7 +52,9 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 func TestSliderRunsAreShortEnoughToWatch(t *testing.T) {
 	for _, l := range testBuilder(t).lessons {
 		for _, s := range l.steps {
-			for _, run := range slices.Concat(s.sliderRuns["en"]...) {
+			runs, err := l.RunSlider(s.Step, "en")
+			require.NoError(t, err)
+			for _, run := range slices.Concat(runs...) {
 				assert.LessOrEqual(t, run.Scene.DurationMS, diagram.MaxDurationMS, "%s at %d", l.ID, run.Value)
 			}
 		}
@@ -65,9 +68,10 @@ func TestElapsedTimeIsComplete(t *testing.T) {
 		doc, err := b.lessonDocument(b.newLessonRenderer(l, page{Lang: "en"}))
 		require.NoError(t, err)
 		assert.Empty(t, doc.Steps[0].Scene.Still().Caption, "nothing precedes the first step of %s", l.ID)
+		traces := tracesOf(t, l)
 		for i, s := range l.steps {
 			if !s.StartsRun && doc.Steps[i].Scene.Still().Caption != "" {
-				skippedMS := s.trace.TimeAt(s.From) - s.trace.TimeAt(l.steps[i-1].To)
+				skippedMS := traces[s.RunIndex].TimeAt(s.From) - traces[s.RunIndex].TimeAt(l.steps[i-1].To)
 				assert.Less(t, skippedMS, int64(1000), "%s: %s skips time before its first event", l.ID, s.ID)
 			}
 		}
@@ -88,7 +92,7 @@ func TestBugStoriesShowCausesFirst(t *testing.T) {
 			require.NoError(t, err)
 			var previous diagram.Scene
 			for i, s := range resolved {
-				step := motiontest.Step{Scene: embedded.steps[i].Scene, From: s.From, To: s.To}
+				step := motiontest.Step{Scene: embedded.Steps[i].Scene, From: s.From, To: s.To}
 				assertWatchable(t, recorded, name+": "+s.ID, previous, step)
 				previous = step.Scene
 			}

@@ -28,7 +28,7 @@ type Options struct {
 	// Variants is the number of variants of each exercise to solve as a check.
 	Variants int
 	// Cache, if not nil, speeds up repeated builds.
-	Cache Cache
+	Cache *Cache
 }
 
 // builder holds the inputs that all pages share, and the files generated so far.
@@ -147,6 +147,22 @@ func splitUIStrings(ui *locale.Catalog, appName string) (words, scriptStrings ma
 	}
 	words["appName"], scriptStrings["shell.appName"] = appName, appName
 	return words, scriptStrings
+}
+
+// inParallel runs the tasks numbered 0 to n-1 concurrently, each with a builder of its own, and collects
+// their files. It returns the error of each.
+func (b *builder) inParallel(n int, task func(b *builder, i int) error) []error {
+	forks, problems := make([]*builder, n), make([]error, n)
+	var tasks sync.WaitGroup
+	for i := range n {
+		forks[i] = b.fork()
+		tasks.Go(func() { problems[i] = task(forks[i], i) })
+	}
+	tasks.Wait()
+	for _, forked := range forks {
+		maps.Copy(b.files, forked.files)
+	}
+	return problems
 }
 
 func (b *builder) writeLessons() error {

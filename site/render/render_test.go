@@ -113,7 +113,7 @@ func TestAuthorsCannotInjectMarkup(t *testing.T) {
 }
 
 func TestImages(t *testing.T) {
-	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
+	c, options := newTestCourse(t, "en"), Options{Cache: &Cache{}}
 	c.edit("course.yaml", `languages:.*`, "languages: [zh, en]")
 	c.edit("20-failover/en.md", "loses power", "![Racks](racks.png)")
 	c.edit("20-failover/exercise.en.md", "about to crash.", "![Racks](racks.png)")
@@ -142,17 +142,48 @@ func TestCachedBuildEqualsFreshBuild(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow: builds a course many times")
 	}
-	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
-	c.generate(options)
-	untouched := options.Cache["trace 00-intro"].result
+	c, inMemory, dir := newTestCourse(t, "en"), Options{Cache: &Cache{}}, t.TempDir()
+	onDisk := func() Options { return Options{Cache: &Cache{Dir: dir}} } // as in a new process
+	untouched := func() (*recordedStep, os.FileInfo) {
+		entry, _ := inMemory.Cache.entries.Load("lesson-00-intro")
+		file, err := os.Stat(filepath.Join(dir, "lesson-00-intro"))
+		require.NoError(t, err)
+		return &entry.(cacheEntry).result.(recording).Steps[0], file
+	}
+	c.generate(inMemory)
+	c.generate(onDisk())
+	step, file := untouched()
+	require.NoError(t, os.Truncate(filepath.Join(dir, "events-en"), 1000))
 	for _, edit := range [][3]string{
 		{"20-failover/en.md", "loses power", "fails"},
 		{"20-failover/en.md", "# Replacing", "# Succeeding"},
+		{"20-failover/lesson.yaml", "cluster .*", "$0 num.io.threads=3"},
 		{"20-failover/exercise.en.md", "# Choose", "# Pick"},
 		{"course.yaml", "- 03-election", ""},
 	} {
 		c.edit(edit[0], edit[1], edit[2])
-		assert.Equal(t, c.generate(Options{}).version(), c.generate(options).version(), edit)
+		want := c.generate(Options{}).version()
+		assert.Equal(t, want, c.generate(inMemory).version(), edit)
+		assert.Equal(t, want, c.generate(onDisk()).version(), edit)
 	}
-	assert.Same(t, untouched, options.Cache["trace 00-intro"].result)
+	stepNow, fileNow := untouched()
+	assert.Same(t, step, stepNow)
+	assert.True(t, os.SameFile(file, fileNow) && file.ModTime().Equal(fileNow.ModTime()))
+}
+
+// As with "make run" and then "make test", the build that fills the cache has other scripts.
+func TestSavedCourseEqualsFreshBuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: builds the whole course")
+	}
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	version := func(style string, cache *Cache) string {
+		files, err := Generate(c, &Assets{AppStyle: style}, Options{Cache: cache})
+		require.NoError(t, err)
+		return files.version()
+	}
+	dir := t.TempDir()
+	version("old.css", &Cache{Dir: dir})
+	assert.Equal(t, version("new.css", nil), version("new.css", &Cache{Dir: dir}))
 }

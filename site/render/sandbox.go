@@ -10,7 +10,6 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/site"
 )
 
@@ -133,7 +132,7 @@ func (p preset) run() (*trace.Trace, scenario.Menu, error) {
 	if p.Repeat != nil {
 		inputs.Setup += strings.Repeat(p.Repeat.Command+"\n", p.Repeat.Times) + "until idle\n"
 	}
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	if err != nil {
 		return nil, scenario.Menu{}, err
 	}

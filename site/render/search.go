@@ -59,7 +59,7 @@ func (b *builder) searchDocuments(lang string) ([]searchjson.Document, error) {
 	for _, entry := range bugs {
 		documents = append(documents, searchjson.Document{
 			Kind: "page", Title: entry.Title, Context: b.shared[lang].words["title.bugs"], Href: entry.Path(),
-			Text: entry.Symptom + " " + plainText(entry.summary),
+			Text: entry.Symptom + " " + plainText(entry.Summary),
 		})
 	}
 	for _, p := range b.pages {

@@ -3,27 +3,14 @@ package render
 import (
 	"errors"
 	"html/template"
-	"path"
 	"strconv"
 
-	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
 	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
 
 // This file prepares a lesson step with a slider.
-
-// runSlider returns the runs of a step's slider by language. They are nil if it has none.
-func runSlider(l *lesson.Lesson, step lesson.Step) (runs map[string]lesson.SliderRuns, err error) {
-	runs = map[string]lesson.SliderRuns{}
-	for _, lang := range l.Languages() {
-		if runs[lang], err = l.RunSlider(step, lang); err != nil {
-			return nil, err
-		}
-	}
-	return runs, nil
-}
 
 // slider returns a step's slider and its table, or nil if it has none.
 func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
@@ -37,10 +24,10 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 		return nil
 	}
 	inline := func(markdown string) template.HTML { return r.collect(prose.InlineHTML(markdown, r.resolve)) }
-	runs := step.sliderRuns[r.lang]
+	runs := step.pictures[r.lang].SliderRuns
 	slider := &lessonjson.Slider{
 		Label: text.Label, HTML: r.html(text.Prompt), Moves: s.Moves, Headings: runs.Headings(),
-		Example: runs.Example().Value - s.From,
+		Example: runs.Example().Value - s.From, Runs: step.pictures[r.lang].SliderFile,
 	}
 	for _, value := range s.Values() {
 		label := text.Format(strconv.Itoa(value))
@@ -68,18 +55,4 @@ func (r *lessonRenderer) slider(step tracedStep) *lessonjson.Slider {
 		})
 	}
 	return slider
-}
-
-// writeSliderRuns writes the runs of a step's slider, and returns the file's name.
-func (b *builder) writeSliderRuns(step tracedStep, lang string) string {
-	runs := make([][]lessonjson.SliderRun, len(step.sliderRuns[lang]))
-	for variant := range runs {
-		for _, run := range step.sliderRuns[lang][variant] {
-			runs[variant] = append(runs[variant], lessonjson.SliderRun{
-				Setup: run.Inputs.Setup, Script: run.Inputs.Script, Seed: run.Inputs.Seed, Last: run.Last,
-				Before: run.Setup, Scene: run.Scene,
-			})
-		}
-	}
-	return path.Base(b.files.AddHashed(step.lesson.ID+"-slider-"+step.ID+"-"+lang+".json", toJSON(runs)))
 }

@@ -75,9 +75,7 @@ func runTypeScript(t *testing.T, source string, inputs ...[]byte) []string {
 func lessonTraces(t *testing.T) []*trace.Trace {
 	var traces []*trace.Trace
 	for _, l := range testBuilder(t).lessons {
-		for _, run := range l.Runs {
-			traces = append(traces, l.traces[run.ID])
-		}
+		traces = append(traces, tracesOf(t, l)...)
 	}
 	return traces
 }

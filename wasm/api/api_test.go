@@ -65,7 +65,7 @@ func loadScript(t *testing.T, script string) (*API, *trace.Trace) {
 // traceOf runs a script without going through the API and returns its trace as JSON.
 func traceOf(t *testing.T, in scenario.Inputs) string {
 	t.Helper()
-	r, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(in, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())

@@ -16,7 +16,7 @@ func Build(ctx context.Context, dir string) (string, error) {
 	file := filepath.Join(dir, "core.wasm")
 	// Without inlining, our packages compile in half the time, and the module is a sixth smaller and no slower.
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-gcflags=all=-dwarf=false",
-		"-gcflags=controllerscope/...=-dwarf=false -l", "-o", file, "controllerscope/wasm")
+		"-gcflags=controllerscope/...=-dwarf=false -l", "-buildvcs=false", "-o", file, "controllerscope/wasm")
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build WebAssembly module: %w\n%s", err, out)

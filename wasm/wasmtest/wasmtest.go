@@ -4,7 +4,6 @@ package wasmtest
 
 import (
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons/load"
 )
 
@@ -25,7 +24,7 @@ func LessonRuns() ([]scenario.Inputs, error) {
 
 // Record runs a script on the ZooKeeper emulator and returns the event count and JSON of its trace.
 func Record(inputs scenario.Inputs) (events int, trace []byte, err error) {
-	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(inputs, scenario.Options{Record: true})
 	if err != nil {
 		return 0, nil, err
 	}

@@ -14,7 +14,6 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons/load"
 )
 
@@ -31,7 +30,7 @@ func sample(t *testing.T) *lesson.Lesson {
 func resolve(t *testing.T, l *lesson.Lesson) (all []lesson.ResolvedStep, failures error) {
 	t.Helper()
 	for _, r := range l.Runs {
-		run, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		run, err := scenario.Start(l.Inputs(r), scenario.Options{Record: true})
 		require.NoError(t, err)
 		require.NoError(t, errors.Join(run.Finish(), run.Close()))
 		steps, err := l.Resolve(r, run.Trace())

@@ -19,7 +19,6 @@ import (
 	"controllerscope/core/course/source"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
 // Lesson holds the contents of a lesson.yaml file and the accompanying prose.
@@ -34,6 +33,8 @@ type Lesson struct {
 	// ContrastStep is the ID of a step whose picture the summary shows to the left of that one, for comparison.
 	ContrastStep string `yaml:"contrast"`
 
+	// YAML is the text of lesson.yaml.
+	YAML string `yaml:"-"`
 	// Texts holds the prose by language code.
 	Texts map[string]*Text `yaml:"-"`
 	// Images holds the files that the prose includes, by their paths in the lesson's folder.
@@ -169,5 +170,5 @@ func (l *Lesson) Inputs(r Run) scenario.Inputs {
 // RecordingOptions returns the options for one run on the ZooKeeper emulator. The limits are far
 // above what a lesson needs, and stop an endless script within seconds.
 func RecordingOptions() scenario.Options {
-	return scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true, MaxEvents: 20_000, MaxActions: 20_000}
+	return scenario.Options{Record: true, MaxEvents: 20_000, MaxActions: 20_000}
 }

@@ -147,7 +147,7 @@ func (a *app) previewCourse(dir, siteDir string) (*preview.Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := render.Options{Variants: previewedVariants, Cache: render.Cache{}}
+	options := render.Options{Variants: previewedVariants, Cache: &render.Cache{}}
 	return preview.New(dir, func() (render.Files, error) {
 		start := time.Now()
 		_, files, err := generateCourse(dir, assets, options)

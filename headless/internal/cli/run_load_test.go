@@ -22,7 +22,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktree"
 )
 
@@ -122,7 +121,7 @@ func TestLoadRecordedTrees(t *testing.T) {
 			cluster, err := dump.Read("tree", recordedTree(t, file).String(), "")
 			require.NoError(t, err)
 			r, err := scenario.Start(scenario.Inputs{Tree: cluster.Tree.String(), Script: "until idle"},
-				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+				scenario.Options{Record: true})
 			require.NoError(t, err)
 			defer r.Close()
 			assert.Empty(t, changedByLoading(cluster.Tree, r.Doc()))

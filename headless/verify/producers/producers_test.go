@@ -19,7 +19,6 @@ import (
 	"controllerscope/core/kafkalog"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/site/fidelity"
 )
 
@@ -128,7 +127,7 @@ func simulate(t *testing.T, script string) result {
 		}
 	}
 	run, err := scenario.Start(scenario.Inputs{Script: script},
-		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true, OnEvent: onEvent})
+		scenario.Options{Record: true, OnEvent: onEvent})
 	require.NoError(t, err)
 	defer run.Close()
 	require.NoError(t, run.Finish())
