@@ -24,10 +24,28 @@ import (
 // These tests verify every built-in exercise and the examples for authors.
 
 func TestExercises(t *testing.T) {
+	forEachExercise(t, func(t *testing.T, e *exercise.Exercise) {
+		assert.Len(t, e.Texts, len(lesson.Languages()))
+		require.NoError(t, e.Verify(2))
+		gradeSamples(t, e)
+	})
+}
+
+//tier:slow solves more variants of each exercise
+func TestExercisesInMoreVariants(t *testing.T) {
 	variants := 6
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
 		variants = 100
 	}
+	forEachExercise(t, func(t *testing.T, e *exercise.Exercise) {
+		// A programming task has no variants.
+		if slices.ContainsFunc(e.Parts, func(p exercise.Part) bool { return p.Kind != exercise.Program }) {
+			require.NoError(t, e.Verify(variants))
+		}
+	})
+}
+
+func forEachExercise(t *testing.T, test func(*testing.T, *exercise.Exercise)) {
 	files, err := filepath.Glob("../*/exercise.yaml")
 	require.NoError(t, err)
 	for _, file := range files {
@@ -36,9 +54,7 @@ func TestExercises(t *testing.T) {
 			t.Parallel()
 			e, err := load.Exercise(os.DirFS("../"+id), id)
 			require.NoError(t, err)
-			assert.Len(t, e.Texts, len(lesson.Languages()))
-			require.NoError(t, e.Verify(variants))
-			gradeSamples(t, e)
+			test(t, e)
 		})
 	}
 }
