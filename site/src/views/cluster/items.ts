@@ -38,12 +38,17 @@ function kindOf(item: Item): string {
   return item.id.split(':')[0]!;
 }
 
-function markRoom({ mark }: Item): number {
-  return mark ? markWidth(mark) + 3 : 0;
+/** Room for "Follower", the longest word of a role. */
+const MIN_TEXT_WIDTH = 58;
+
+/** Returns the width for an item's mark, or 0 if it has none or its card is too narrow for one. */
+function markRoom({ mark }: Item, width: number, metrics: Metrics): number {
+  const room = mark ? markWidth(mark) + 3 : 0;
+  return width - 2 * metrics.padding - room < MIN_TEXT_WIDTH ? 0 : room;
 }
 
 function wrapItem(item: Item, width: number, metrics: Metrics): ItemText {
-  const inner = width - 2 * metrics.padding - markRoom(item);
+  const inner = width - 2 * metrics.padding - markRoom(item, width, metrics);
   const isZnode = kindOf(item) === 'znode';
   const isLeader = item.style === 'leader' && !item.dimmed;
   const label = wrap(item.label, { size: isZnode ? 14 : metrics.text, mono: isZnode }, inner);
@@ -115,7 +120,8 @@ function drawItem(
   options: DrawOptions,
 ): SVGTemplateResult {
   const { label, value, note, inline, height } = wrapItem(item, rect.width, metrics);
-  const left = rect.x + metrics.padding + markRoom(item);
+  const indent = markRoom(item, rect.width, metrics);
+  const left = rect.x + metrics.padding + indent;
   const top = rect.y + (rect.height - height) / 2;
   const x = inline ? rect.x + rect.width - metrics.padding : left;
   const anchor = inline ? 'end' : 'start';
@@ -126,7 +132,7 @@ function drawItem(
     // A new key recreates the element, which restarts its CSS animation.
     item.changed ? keyed(item.value + item.note, box(rect, 8, 'cluster-flash')) : nothing,
     box(rect, 8, 'cluster-box'),
-    item.mark
+    item.mark && indent > 0
       ? drawMark(item.mark, { x: rect.x + metrics.padding - 2, y: center(rect).y })
       : nothing,
     text(
