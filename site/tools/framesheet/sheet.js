@@ -1,6 +1,6 @@
-// Covers the page with one sheet of frames after another, and yields their names.
-async function* sheets(isOneStep) {
-  const [columns, rows] = [3, 2];
+// Covers the page with one sheet of frames after another, and yields a `sheet` (see main.go) for each.
+async function* sheets(isOneStep, isContact) {
+  const [columns, rows] = [innerWidth < innerHeight ? 6 : 3, 2];
   const nextFrame = () => new Promise(requestAnimationFrame);
   const deadline = performance.now() + 60_000;
   const settle = async () => {
@@ -28,34 +28,65 @@ async function* sheets(isOneStep) {
     return durationMs ? [-1, ...distinct] : distinct;
   }
 
-  function capture(scene, ms) {
-    diagram.show(scene, ms < (scene.durationMs ?? 0) ? ms : Infinity);
-    const picture = diagram.element.cloneNode(false);
-    picture.append(diagram.element.querySelector('svg').cloneNode(true));
-    picture.style.cssText = 'position: static; height: auto; outline: 1px solid gray';
-    picture.firstChild.style.cssText = 'width: 100%; height: auto';
+  /** Counts what stands between spaces and has a letter or a digit. Chinese is split into its words. */
+  function countWords() {
+    const segmenter = new Intl.Segmenter('zh', { granularity: 'word' });
+    return [...diagram.element.querySelectorAll('text')]
+      .filter((text) => text.checkVisibility({ opacityProperty: true }))
+      .flatMap((text) => text.textContent.split(/\s/))
+      .flatMap((word) =>
+        /\p{Script=Han}/u.test(word) ? [...segmenter.segment(word)].map((s) => s.segment) : word,
+      )
+      .filter((word) => /[\p{L}\d]/u.test(word)).length;
+  }
+
+  /** Copies the diagram as it is now, with any room that it leaves empty. */
+  function capture(caption) {
+    const picture = diagram.element.cloneNode(true);
+    const { clientWidth, scrollHeight } = diagram.element;
+    picture.style.cssText = `position: relative; width: ${clientWidth}px; height: ${scrollHeight}px;
+      zoom: ${Math.min(1, 640 / clientWidth)}; outline: 1px solid gray`;
     const frame = document.createElement('div');
-    frame.append(`${(Math.max(0, ms) / 1000).toFixed(1)} s`, picture);
+    frame.append(caption, picture);
     return frame;
   }
 
+  function* cover(frames, description) {
+    const sheet = document.body.appendChild(document.createElement('div'));
+    sheet.id = 'sheet';
+    sheet.style.cssText = `position: absolute; top: 0; left: 0; z-index: 1000; background: var(--page);
+      display: grid; grid-template-columns: repeat(${columns}, min-content); gap: 6px`;
+    sheet.append(...frames);
+    for (const animation of document.getAnimations()) animation.cancel();
+    yield description;
+    sheet.remove();
+  }
+
+  const [resting, words] = [[], []];
+  let isMainPath = true;
   for (const index of isOneStep ? [player.index.value] : player.steps.value.keys()) {
     player.goTo(index);
     await settle();
-    const { scene } = player.shown;
+    await nextFrame(); // in which the diagram adapts to the step's text
     // Only the steps of a lesson have IDs.
-    const id = new URLSearchParams(location.hash.slice(1)).get('s');
-    const name = id ?? String(index + 1).padStart(2, '0');
-    const frames = momentsOf(scene).map((ms) => capture(scene, ms));
-    for (let number = 1; frames.length > 0; number++) {
-      const sheet = document.body.appendChild(document.createElement('div'));
-      sheet.id = 'sheet';
-      sheet.style.cssText = `position: fixed; inset: 0 0 auto; z-index: 1000; background: var(--page);
-        display: grid; grid-template-columns: repeat(${columns}, 1fr); gap: 6px`;
-      sheet.append(...frames.splice(0, columns * rows));
-      for (const animation of document.getAnimations()) animation.cancel();
-      yield `${name}-${number}`;
-      sheet.remove();
+    const name = player.step.value.anchor ?? String(index + 1).padStart(2, '0');
+    if (name === 'summary') {
+      isMainPath = false; // It only repeats the pictures of steps.
+    } else if (isContact) {
+      const count = countWords();
+      if (isMainPath) words.push(count);
+      resting.push(capture(`${isMainPath ? index + 1 : 'optional'} · ${name} · ${count} words`));
+    } else {
+      const { scene } = player.shown;
+      const frames = momentsOf(scene).map((ms) => {
+        diagram.show(scene, ms < (scene.durationMs ?? 0) ? ms : Infinity);
+        return capture(`${(Math.max(0, ms) / 1000).toFixed(1)} s`);
+      });
+      for (let number = 1; frames.length > 0; number++)
+        yield* cover(frames.splice(0, columns * rows), {
+          Name: isOneStep ? `${number}` : `${name}-${number}`,
+        });
     }
   }
+  if (isContact) yield* cover(resting, { Name: `${innerWidth}x${innerHeight}`, Words: words });
 }
