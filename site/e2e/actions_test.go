@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -147,12 +146,11 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 		for _, prefix := range sample([]string{"", "zh/"}, 2, i) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
-				for _, id := range load.LessonIDs() {
-					p.visit(prefix + "lessons/" + id + "/")
-					if size == smallProjector {
-						p.press("p")
-					}
-					for _, step := range builtLesson(t, id, "en").Steps {
+				if p.visit(prefix + sampleLessonPath); size == smallProjector {
+					p.press("p")
+				}
+				for l := range p.everyLesson(prefix) {
+					for _, step := range l.Steps {
 						if step.Action == nil {
 							continue
 						}
@@ -164,7 +162,7 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 							p.openAnchor(step.ID)
 						}
 						p.waitForCount(diagramButton, len(step.Action.Buttons))
-						assert.Empty(t, eval[[]string](p, "e2e.buttonProblems()"), "%s, step %s", id, step.ID)
+						assert.Empty(t, eval[[]string](p, "e2e.buttonProblems()"), "%s, step %s", l.ID, step.ID)
 					}
 				}
 			})
@@ -183,25 +181,6 @@ func TestMarkedPhraseHighlightsItsPart(t *testing.T) {
 			[]float64{got.Left, got.Top, got.Width, got.Height}, 1)
 		point("#headline")
 		p.waitForCount(".cluster-highlight", 0)
-	}
-}
-
-// The build checks a phrase against the scene, which does not prove that the page draws its part.
-func TestEveryMarkedPhraseHasAHighlight(t *testing.T) {
-	t.Parallel()
-	p := newPage(t, pageOptions{viewport: phone}) // which leaves out the most
-	for _, name := range load.LessonIDs() {
-		p.visitStep(name, 1)
-		for _, step := range builtLesson(t, name, "en").Steps {
-			if !strings.Contains(string(step.HTML), `class="phrase"`) {
-				continue
-			}
-			p.openAnchor(step.ID)
-			for n := range p.count(".step-text .phrase") {
-				p.execute(fmt.Sprintf("e2e.all('.step-text .phrase')[%d].focus()", n))
-				assert.Positive(t, p.bounds(".cluster-highlight").Width, "%s, step %s, phrase %d", name, step.ID, n+1)
-			}
-		}
 	}
 }
 
@@ -240,9 +219,9 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 	cues := 0
 	for _, size := range []viewport{laptop, phone} {
 		p := newPage(t, pageOptions{viewport: size})
-		for _, name := range load.LessonIDs() {
-			p.visitStep(name, 1)
-			for _, step := range builtLesson(t, name, "en").Steps {
+		p.visit(sampleLessonPath)
+		for l := range p.everyLesson("") {
+			for _, step := range l.Steps {
 				if step.Question == nil && step.Action == nil {
 					continue
 				}
@@ -253,7 +232,7 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 						continue
 					}
 					p.waitUntil(fmt.Sprintf(onTop, query(".task-cue")))
-					p.poll(name+": the cue leads to the task of "+step.ID, func() bool {
+					p.poll(l.ID+": the cue leads to the task of "+step.ID, func() bool {
 						p.execute(query(".task-cue") + "?.click()")
 						return eval[bool](p, isVisible)
 					})

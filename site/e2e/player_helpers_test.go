@@ -6,8 +6,10 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"iter"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -15,7 +17,6 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
@@ -33,19 +34,34 @@ func loadLesson(t *testing.T, name string) *lesson.Lesson {
 	return l
 }
 
-// builtLesson returns the document that a lesson's page loads. lang is "en" or "zh".
-func builtLesson(t *testing.T, id, lang string) lessonjson.Lesson {
+// lessonFile returns the URL of a lesson's document, relative to any lesson page with the same language prefix.
+func lessonFile(t *testing.T, prefix, id string) string {
 	t.Helper()
 	setUp(t)
-	dir := "lessons/" + id
-	if lang != "en" {
-		dir = lang + "/" + dir
-	}
-	match := regexp.MustCompile(`data-lesson="([^"]+)"`).FindStringSubmatch(readSiteFile(t, dir+"/index.html"))
+	html := readSiteFile(t, prefix+"lessons/"+id+"/index.html")
+	match := regexp.MustCompile(`data-lesson="([^"]+)"`).FindStringSubmatch(html)
 	require.NotNil(t, match)
-	var l lessonjson.Lesson
-	require.NoError(t, json.Unmarshal([]byte(readSiteFile(t, dir+"/"+match[1])), &l))
+	return match[1]
+}
+
+// builtLesson returns the document that a lesson's page loads. lang is "en" or "zh".
+func builtLesson(t *testing.T, id, lang string) (l lessonjson.Lesson) {
+	t.Helper()
+	prefix := strings.TrimPrefix(lang+"/", "en/")
+	require.NoError(t, json.Unmarshal([]byte(readSiteFile(t, prefix+"lessons/"+id+"/"+lessonFile(t, prefix, id))), &l))
 	return l
+}
+
+// everyLesson shows one lesson after another in the open lesson page, and yields its English document.
+func (p *page) everyLesson(prefix string) iter.Seq[lessonjson.Lesson] {
+	return func(yield func(lessonjson.Lesson) bool) {
+		for _, id := range load.LessonIDs() {
+			eval[bool](p, "controllerscopePage.swapLesson("+quote(lessonFile(p.t, prefix, id))+").then(() => true)")
+			if p.waitForRender(); !yield(builtLesson(p.t, id, "en")) {
+				return
+			}
+		}
+	}
 }
 
 // playerTitles returns the titles that the player shows for an English lesson, in order.
@@ -75,9 +91,7 @@ func lessonAnchors(l lessonjson.Lesson) []string {
 // openAnchor shows a step of the open lesson without reloading the page.
 func (p *page) openAnchor(anchor string) {
 	p.t.Helper()
-	p.execute("location.hash = " + quote("s="+anchor))
-	p.waitUntil("controllerscopePage.player.step.value.anchor === " + quote(anchor))
-	p.waitForRender()
+	eval[bool](p, "e2e.openAnchor("+quote(anchor)+").then(() => true)")
 }
 
 // savedAnswers returns the JSON that the site has stored for a lesson's answers.
@@ -152,7 +166,7 @@ func (p *page) inputs() string {
 // runNatively runs a scenario in the test process and returns its trace.
 func runNatively(t *testing.T, inputs scenario.Inputs) *trace.Trace {
 	t.Helper()
-	r, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(inputs, scenario.Options{Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())

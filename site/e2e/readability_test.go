@@ -2,9 +2,9 @@ package e2e
 
 // These tests check that every step of the lessons, the bugs, the map and the sandbox's suggested runs is readable
 // on a laptop and on a phone: no text is clipped, covered or under 14 px (12 px on a phone or in a short window),
-// and the step's subjects and messages are in view. A lesson shows all that a step changes or marks without
-// scrolling, and no button covers text. On a laptop, the brokers also stay put within a run, and a presenter never
-// has to scroll.
+// no word is broken, and the step's subjects and messages are in view. A lesson shows all that a step changes or
+// marks without scrolling, and no button covers text. On a laptop, the brokers also stay put within a run, and a
+// presenter never has to scroll.
 
 import (
 	"cmp"
@@ -21,35 +21,34 @@ import (
 	"controllerscope/site/render/lessonjson"
 )
 
-// This checks the short path, or every lesson in an exhaustive run.
+// This checks every lesson at the two smallest sizes. The third, at which brokers must stay put, gets a sample.
 func TestEveryStepIsReadable(t *testing.T) {
 	t.Parallel()
 	course, err := load.BuiltInCourse()
 	require.NoError(t, err)
-	ids := course.ShortPath
-	if exhaustive {
-		ids = load.LessonIDs()
-	}
-	for _, size := range []viewport{laptop, shortLaptop, shortPhone} {
+	for _, size := range []viewport{shortLaptop, shortPhone, laptop} {
 		for _, prefix := range []string{"", "zh/"} {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				p := newPage(t, pageOptions{viewport: size})
-				for _, id := range ids {
-					p.visit(prefix + "lessons/" + id + "/")
-					p.assertLessonIsReadable(id, size == laptop)
+				p.visit(prefix + sampleLessonPath)
+				for l := range p.everyLesson(prefix) {
+					if size != laptop || exhaustive || prefix == "" && slices.Contains(course.ShortPath, l.ID) {
+						p.assertLessonIsReadable(l, size == laptop)
+					}
 				}
+				p.requireNoErrors()
 			})
 		}
 	}
 }
 
-func (p *page) assertLessonIsReadable(id string, brokersStayPut bool) {
+func (p *page) assertLessonIsReadable(l lessonjson.Lesson, brokersStayPut bool) {
 	p.t.Helper()
 	brokerCorners := map[string]string{} // by run and zoom level
-	for _, anchor := range lessonAnchors(builtLesson(p.t, id, "en")) {
+	for _, anchor := range lessonAnchors(l) {
 		p.openAnchor(anchor)
-		assert.Empty(p.t, eval[[]string](p, "e2e.lessonProblems()"), "%s, step %s", id, anchor)
+		assert.Empty(p.t, eval[[]string](p, "e2e.lessonProblems()"), "%s, step %s", l.ID, anchor)
 		if !brokersStayPut || p.exists(".side-by-side, .time-axis") {
 			continue
 		}
@@ -57,7 +56,7 @@ func (p *page) assertLessonIsReadable(id string, brokersStayPut bool) {
 			p.exists(".cluster-inside"))
 		corners := eval[string](p, "e2e.brokerCorners()")
 		brokerCorners[run] = cmp.Or(brokerCorners[run], corners)
-		assert.Equal(p.t, brokerCorners[run], corners, "the brokers move in %s, step %s", id, anchor)
+		assert.Equal(p.t, brokerCorners[run], corners, "the brokers move in %s, step %s", l.ID, anchor)
 	}
 }
 
@@ -154,20 +153,20 @@ func TestEveryStepFitsASmallProjector(t *testing.T) {
 		t.Run(prefix+"lessons", func(t *testing.T) {
 			t.Parallel()
 			p := newPage(t, pageOptions{viewport: smallProjector})
-			for _, id := range load.LessonIDs() {
-				p.visit(prefix + "lessons/" + id + "/")
-				p.press("p")
-				for _, anchor := range lessonAnchors(builtLesson(t, id, "en")) {
+			p.visit(prefix + sampleLessonPath)
+			p.press("p")
+			for l := range p.everyLesson(prefix) {
+				for _, anchor := range lessonAnchors(l) {
 					p.openAnchor(anchor)
-					assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, step %s", id, anchor)
-					assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", id, anchor)
+					assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, step %s", l.ID, anchor)
+					assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", l.ID, anchor)
 					if anchor == "summary" || strings.Contains(p.text("[data-action=next]"), ask) {
 						p.press("PageDown")
-						assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, second slide %s", id, anchor)
+						assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, second slide %s", l.ID, anchor)
 					}
 					if p.exists(".poll") {
 						p.press("PageDown")
-						assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, answer %s", id, anchor)
+						assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, answer %s", l.ID, anchor)
 					}
 				}
 			}
@@ -232,12 +231,15 @@ func TestReadabilityCheckFindsDefects(t *testing.T) {
 		(step) => step.scene.messages)`))
 	p.execute(`
 		const [first, second, third] = e2e.all('.cluster-node').map((node) => node.querySelector('text'));
+		const word = e2e.all('.cluster-item text').find((text) => text.textContent === 'follower');
+		const rest = word.insertAdjacentElement('afterend', word.cloneNode());
+		[word.textContent, rest.textContent] = ['followe', 'r'];
 		first.setAttribute('font-size', 12);
 		second.setAttribute('x', first.getAttribute('x'));
 		third.setAttribute('y', 2000);
 		document.querySelector('.cluster-message[data-id]').remove();`)
 	problems := strings.Join(eval[[]string](p, "e2e.stepProblems()"), "\n")
-	for _, want := range []string{"is 12 px", "overlaps", "overflows its box", "is hidden", "is not drawn"} {
+	for _, want := range []string{"is 12 px", "followe / r", "overlaps", "overflows its box", "is hidden", "is not drawn"} {
 		assert.Contains(t, problems, want)
 	}
 }

@@ -20,7 +20,7 @@ import { initEmbedding } from '../features/share/embed.ts';
 import type { Lesson } from '../gen/lesson.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
-import { openLesson } from '../state/lesson.ts';
+import { currentLesson, openLesson } from '../state/lesson.ts';
 import { notice, showError } from '../state/notice.ts';
 import { restoreTheme } from '../ui/theme.ts';
 
@@ -34,7 +34,7 @@ async function main(): Promise<void> {
   setShareHandler(() => shareLesson(lesson));
   initTaskCue();
   initSliders();
-  await mount(() => lessonLayout(lesson));
+  await mount(() => lessonLayout(currentLesson.value!));
   // Screen readers announce changes to an alert, but not reliably the text that it starts with.
   notice.value ||= linkNotice;
   if (isEmbedded) {

@@ -34,6 +34,13 @@ Object.assign(e2e, {
     }
   },
 
+  /** Shows a step of the open lesson. */
+  async openAnchor(anchor) {
+    location.hash = `s=${anchor}`;
+    await e2e.waitFor(() => controllerscopePage.player.step.value.anchor === anchor);
+    await e2e.rendered();
+  },
+
   async sha256(text) {
     const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text));
     return [...new Uint8Array(digest)].map((byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -61,6 +61,21 @@ function passingProblems(scene, { id, legs }, diagram) {
   return problems;
 }
 
+/**
+ * Returns the words of `source` that go on from one line to the next. A name may break before a capital letter
+ * or at punctuation other than a hyphen.
+ */
+function brokenWords(texts, source) {
+  return texts.flatMap((text) => {
+    const next = text.nextElementSibling;
+    if (!next?.matches('text') || next.getAttribute('x') !== text.getAttribute('x')) return [];
+    const [head] = /[A-Za-z\d-]*$/.exec(text.textContent);
+    const [tail] = (/[A-Z]$/.test(head) ? /^[A-Za-z\d-]*/ : /^[a-z\d-]*/).exec(next.textContent);
+    const isBroken = head && tail && /\D/.test(head) && source.includes(head + tail);
+    return isBroken ? [`a word is broken: ${head} / ${tail}`] : [];
+  });
+}
+
 function diagramProblems(scene, root = document) {
   const problems = [];
   const diagram = root.querySelector('.cluster-diagram');
@@ -74,8 +89,12 @@ function diagramProblems(scene, root = document) {
     text.checkVisibility({ opacityProperty: true }),
   );
   const labels = [...diagram.querySelectorAll('.cluster-message[data-id], .time-arrow:has(text)')];
+  const rects = new Map([...texts, ...labels].map((element) => [element, rectOf(element)]));
+  problems.push(
+    ...brokenWords(texts, JSON.stringify(scene) + diagram.querySelector('svg').ariaLabel),
+  );
   for (const [i, text] of texts.entries()) {
-    const rect = rectOf(text);
+    const rect = rects.get(text);
     const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
     if (size < minSize) problems.push(`${nameOf(text)} is ${size} px`);
     const box = text.parentElement.querySelector(':scope > .cluster-box');
@@ -86,7 +105,7 @@ function diagramProblems(scene, root = document) {
         : isUnclipped(text) && isOnTop(diagram, rect);
     if (!isShown) problems.push(`${nameOf(text)} is hidden`);
     for (const other of [...texts.slice(i + 1), ...labels]) {
-      if (!other.contains(text) && overlaps(rect, rectOf(other))) {
+      if (overlaps(rect, rects.get(other)) && !other.contains(text)) {
         problems.push(`${nameOf(text)} overlaps ${nameOf(other)}`);
       }
     }
@@ -137,6 +156,7 @@ function changedIn(value) {
 /** Returns the lines of text that lie under a button, as far as their panes show them. */
 function coveredTexts() {
   const problems = [];
+  const buttons = e2e.all('button, a.primary').map((button) => [button, rectOf(button)]);
   const texts = document.createTreeWalker(document.getElementById('app'), NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const parent = texts.currentNode.parentElement;
@@ -144,7 +164,11 @@ function coveredTexts() {
     range.selectNode(texts.currentNode);
     // A request's button takes the place of its label.
     if (!String(range).trim() || parent.closest('.sr-only, .cluster-message.is-pending')) continue;
-    for (const { left, right, top, height } of range.getClientRects()) {
+    for (const line of range.getClientRects()) {
+      // Hit testing is slow.
+      if (!buttons.some(([button, rect]) => overlaps(rect, line) && !button.contains(parent)))
+        continue;
+      const { left, right, top, height } = line;
       for (let x = left + slack; x < right; x += 16) {
         const stack = document.elementsFromPoint(x, top + height / 2);
         // The bar of pinned links is the edge of its pane.
