@@ -68,6 +68,7 @@ func randomClicks(t *testing.T, seed uint64, commands, waits list) *scenario.Run
 	return run
 }
 
+//tier:slow checks the narration of random scripts
 func TestPrintedCountsAreTotals(t *testing.T) {
 	checked := map[string]int{}
 	check := func(t *testing.T, run *scenario.Run) {

@@ -59,6 +59,7 @@ type check struct {
 	from, to int // the events at which it may hold
 }
 
+//tier:slow checks the narration of random scripts
 func TestNarrationIsTrue(t *testing.T) {
 	scripts := scriptCount(20, 2000)
 	checked := map[*claim]int{}

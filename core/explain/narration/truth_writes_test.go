@@ -48,6 +48,7 @@ var writeClaims = []struct {
 	}},
 }
 
+//tier:slow checks the narration of random scripts
 func TestClaimsAboutWritesAreTrue(t *testing.T) {
 	scripts, checked := scriptCount(10, 2000), map[string]int{}
 	for _, input := range inputs {
