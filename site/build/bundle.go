@@ -88,6 +88,9 @@ func bundle(site string, testHooks bool) (*render.Assets, error) {
 		case staticStyleEntry:
 			a.StaticStyle = name
 		default:
+			if path.Base(path.Dir(output.EntryPoint)) != "pages" {
+				break // a module that loads on demand, whose name need not be unique
+			}
 			script := render.Script{File: name, Imports: meta.appendImports(nil, file)}
 			if output.CSSBundle != "" {
 				script.Style = assetName(output.CSSBundle)
