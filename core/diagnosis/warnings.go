@@ -58,10 +58,10 @@ func (d *diagnoser) lastInSyncWarning() string {
 	c, brokers := d.cluster, map[kafka.BrokerID]bool{}
 	var names []string
 	for _, p := range c.partitions {
-		// After an edit of the assignment, the leader still has the records, although it is not a replica.
-		inSync := filter(c.live(p.ISR), func(id kafka.BrokerID) bool {
-			return id == p.Leader || slices.Contains(p.Replicas, id)
-		})
+		inSync := c.inSync(p)
+		if c.hasEditedAssignment(p) {
+			inSync = c.live(p.ISR) // they still have the records, whatever the assignment says
+		}
 		if len(inSync) == 1 && len(kafka.Without(p.Replicas, inSync)) > 0 && p.Leader != kafka.NoLeader {
 			brokers[inSync[0]], names = true, append(names, p.String())
 		}
@@ -81,10 +81,10 @@ func (d *diagnoser) suspectLeaderWarning(in *incident) string {
 	}
 	c, leadsAlone, couldTakeOver := d.cluster, map[kafka.BrokerID]bool{}, map[kafka.BrokerID]bool{}
 	for _, p := range c.affected(in) {
-		leadsAlone[p.Leader] = leadsAlone[p.Leader] || len(c.inSync(p)) == 1
+		leadsAlone[p.Leader] = leadsAlone[p.Leader] || slices.Equal(c.inSync(p), []kafka.BrokerID{p.Leader})
 	}
 	for _, p := range c.partitions {
-		for _, id := range p.ISR {
+		for _, id := range c.inSync(p) {
 			if leadsAlone[id] && id != p.Leader {
 				couldTakeOver[id] = true
 			}

@@ -28,6 +28,8 @@ func TestWarnings(t *testing.T) {
 		{"first follower is being added", base().add("t", ids{1}, 1, 1).move("t", 1, 2), []string{stop}},
 		{"election is pending", base().add("t", ids{4, 1}, 4, 4, 1), []string{stop}},
 		{"leader outside the assignment", base().add("t", ids{2}, 1, 1), []string{stop}},
+		{"two in sync outside the assignment", base().add("t", ids{3}, 1, 1, 2), nil},
+		{"leader outside its ISR", base().add("t", ids{1, 2, 3}, 2, 1), []string{stop}},
 		{"lone leader that follows elsewhere", base().add("t", ids{1, 2}, 1, 1).add("u", ids{3, 1, 2}, 3, 3, 1),
 			[]string{"Stopping another broker, .* can move leaders to broker 1\\.", stop}},
 		{"not replicated", base().add("t", ids{1}, 1, 1).prop(minISRKey, "2"), nil},
