@@ -44,7 +44,7 @@ export class Strip {
 export function spread(spans: Span[], bounds: Span): Span[] {
   const moved = spans.map((span) => ({ ...span }));
   let limit = bounds.x + bounds.width;
-  for (const span of moved.toReversed()) {
+  for (const span of [...moved].reverse()) {
     span.x = Math.min(span.x, limit - span.width);
     limit = span.x - 2;
   }
