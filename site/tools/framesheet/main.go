@@ -79,6 +79,10 @@ func run(site, output string, links []string, o options) error {
 	defer stop()
 	var words []int
 	for _, link := range links {
+		page := link[:strings.IndexAny(link+"#", "?#")]
+		if _, err := os.Stat(filepath.Join(site, page, "index.html")); err != nil {
+			return fmt.Errorf("%s: no such page in %s", link, site)
+		}
 		name := strings.NewReplacer("lessons/", "", "#s=", "", "#", "", "/", "-").Replace(link)
 		counts, err := drawPage(browser, server.URL+"/"+link, filepath.Join(output, strings.Trim(name, "-")), o)
 		if err != nil {
@@ -87,7 +91,8 @@ func run(site, output string, links []string, o options) error {
 		words = append(words, counts...)
 	}
 	if slices.Sort(words); len(words) > 0 {
-		fmt.Printf("Words in %d pictures: median %d, largest %d\n", len(words), words[len(words)/2], slices.Max(words))
+		fmt.Printf("Words per picture, without optional steps: median %d, largest %d\n",
+			words[len(words)/2], slices.Max(words))
 	}
 	return nil
 }
@@ -101,9 +106,10 @@ func drawPage(browser context.Context, url, prefix string, o options) (words []i
 	if err := chromedp.Do(tab, chromedp.EmulateViewport(o.width, o.height), chromedp.Navigate(url)); err != nil {
 		return nil, err
 	}
+	_, fragment, _ := strings.Cut(url, "#")
 	// Each call puts the next sheet on the screen.
-	next := fmt.Sprintf("globalThis.sheets ??= (%s)(%t, %t); sheets.next().then(({value}) => value ?? {})",
-		sheetScript, strings.Contains(url, "#s="), o.contact)
+	next := fmt.Sprintf("globalThis.sheets ??= (%s)(%q, %t); sheets.next().then(({value}) => value ?? {})",
+		sheetScript, fragment, o.contact)
 	for {
 		s, err := chromedp.Run(tab, chromedp.Evaluate[sheet](next, chromedp.EvalAwaitPromise))
 		if err != nil || s.Name == "" {

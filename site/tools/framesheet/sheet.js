@@ -1,5 +1,7 @@
 // Covers the page with one sheet of frames after another, and yields a `sheet` (see main.go) for each.
-async function* sheets(isOneStep, isContact) {
+async function* sheets(fragment, isContact) {
+  const linkedStep = new URLSearchParams(fragment).get('s');
+  const isOneStep = linkedStep !== null;
   const [columns, rows] = [innerWidth < innerHeight ? 6 : 3, 2];
   const nextFrame = () => new Promise(requestAnimationFrame);
   const deadline = performance.now() + 60_000;
@@ -13,6 +15,9 @@ async function* sheets(isOneStep, isContact) {
   await settle();
   await document.fonts.ready;
   const { player, diagram } = controllerscopePage;
+  const { anchor } = player.step.value;
+  if (isOneStep && anchor && anchor !== linkedStep && !/^\d+$/.test(linkedStep))
+    throw new Error(`no step "${linkedStep}"`);
 
   /** Returns the start, the middle of each movement and wait, each new frame, and the end. */
   function momentsOf({ stages = [], messages = [], flows = [], durationMs = 0 }) {
