@@ -4,12 +4,12 @@
 //
 // # Using it as a library
 //
-// An importer needs few of the packages. Start with the examples of the first:
+// An importer needs few of the packages. Start with the examples of package scenario:
 //
 //   - [controllerscope/core/scenario] runs a script, in the language of headless/docs/scripts.md.
 //   - [controllerscope/core/trace] holds a run's events, and [controllerscope/core/kafka/events] their types.
 //   - [controllerscope/core/trace/view] reads common facts, such as a partition's leader, from a run's state.
-//     [controllerscope/core/kafka/state] has a path to every other value.
+//     [controllerscope/core/kafka/state] has typed accessors for the rest of that state.
 //
 // # Layers
 //
@@ -19,6 +19,7 @@
 //	kafka      the controller and the broker, laid out like Kafka's own source
 //	locale     the English and Chinese text
 //	trace      trace events, their state changes and causes
+//	kafkalog   explanations of Kafka's log messages and metrics
 //	dump       dump files of real clusters
 //	sim        the scheduler, network, faults and invariants
 //	explain    availability, the diagram and narration, derived from a trace

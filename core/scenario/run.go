@@ -43,9 +43,9 @@ type Inputs struct {
 type Options struct {
 	// Store is the ZooKeeper to run against, by default a new emulator. Run.Close shuts it down.
 	Store zk.Store
-	// Record enables tracing, which commands that evaluate an expression require.
+	// Record enables tracing, which Run.Trace, Run.Doc and commands that evaluate an expression require.
 	Record bool
-	// OnEvent, if set, is called with each trace event and the state document after it.
+	// OnEvent, if set, is called with each trace event and the state document after it. It requires Record.
 	OnEvent func(*trace.Event, *trace.Document)
 	// MaxEvents limits the length of the trace. Zero means no limit.
 	MaxEvents int
