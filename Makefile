@@ -65,12 +65,14 @@ SITE_CHECKSUM = $(FIND_SOURCES) \( -path headless -o -path site/e2e -o -path sit
 	-o -type f -exec cksum .github/images/failover.gif {} + | sort | cksum
 
 # update_site builds the site in the folder $(1) with the flags $(2), unless it has done so from the same files.
+# A build during which they changed does not count.
 update_site = checksum=$$($(SITE_CHECKSUM)); \
 	if [ "$$checksum" = "$$(cat $(1)/.checksum 2>/dev/null)" ]; then \
 		echo "The site is up to date."; \
 	else \
 		echo "Compiling the site builder (about a minute the first time)..."; \
-		($(BUILD_SITE) -fast -cache out/cache -out $(1) $(2)) && echo "$$checksum" >$(1)/.checksum; \
+		($(BUILD_SITE) -fast -cache out/cache -out $(1) $(2)) && \
+		if [ "$$checksum" = "$$($(SITE_CHECKSUM))" ]; then echo "$$checksum" >$(1)/.checksum; fi; \
 	fi
 
 quick-site: site/node_modules

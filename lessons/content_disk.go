@@ -4,6 +4,6 @@ package lessons
 
 import "os"
 
-// Content is not embedded in the site builder, which runs in the root of the checkout. Its binary then stays
-// the same when a lesson is edited, and so identifies the code that computed a cached result.
+// Content is this directory, for a program that runs in the root of the checkout. The Makefile builds the site
+// builder with this tag, so that editing a lesson changes neither its binary nor the key of its cache.
 var Content = os.DirFS("lessons")

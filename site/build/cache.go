@@ -13,6 +13,7 @@ import (
 
 // openCache returns the subdirectory of root for this binary, and deletes those of other binaries. The binary
 // embeds the catalogs and the site's text, so its hash covers every input of a recording but the lesson itself.
+// The Makefile keeps the lessons and the commit out of the binary. Otherwise they would empty the cache too.
 func openCache(root string) (string, error) {
 	self, err := os.Executable()
 	if err != nil {

@@ -239,7 +239,9 @@ func TestReadabilityCheckFindsDefects(t *testing.T) {
 		third.setAttribute('y', 2000);
 		document.querySelector('.cluster-message[data-id]').remove();`)
 	problems := strings.Join(eval[[]string](p, "e2e.stepProblems()"), "\n")
-	for _, want := range []string{"is 12 px", "followe / r", "overlaps", "overflows its box", "is hidden", "is not drawn"} {
+	for _, want := range []string{
+		"is 12 px", "followe / r", "overlaps", "overflows its box", "is hidden", "is not drawn",
+	} {
 		assert.Contains(t, problems, want)
 	}
 }

@@ -81,7 +81,7 @@ func (b *builder) writeBugPages(lang string) error {
 }
 
 func (b *builder) recordBugs(lang string) ([]bug, error) {
-	return saved(b, "bugs-"+lang, b.outline(lang), func(b *builder) ([]bug, error) {
+	return cachedOnDisk(b, "bugs-"+lang, b.outline(lang), func(b *builder) ([]bug, error) {
 		var bugs []bug
 		for _, name := range bugNames() {
 			entry, err := b.recordBug(name, lang)

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/gob"
 	"encoding/json"
-	"errors"
 	"maps"
 	"os"
 	"path/filepath"
@@ -18,8 +17,8 @@ import (
 // Cache carries results from one call of Generate to the next. The calls must not overlap, and must
 // use the same assets and options. The zero value is ready to use.
 type Cache struct {
-	// Dir, if set, is an existing directory in which the results of simulations outlive the process. They do
-	// not depend on the assets or the options, but only the same binary may use them.
+	// Dir, if set, is an existing directory for the results of simulations, which later processes can then
+	// reuse. Those may have other assets and options, but must run the same binary.
 	Dir string
 
 	entries sync.Map // of cacheEntry, by name
@@ -60,24 +59,31 @@ func cached[T any](b *builder, name string, inputs []any, task func(*builder) (T
 	return entry.result.(T), nil
 }
 
-// savedEntry is a cacheEntry on disk.
-type savedEntry struct {
-	InputsHash [sha256.Size]byte
-	Result     []byte // JSON, which unlike gob keeps empty and nil values apart
-	Files      Files
+// diskEntry is a cacheEntry in a file. It is preceded by a hash of the inputs and of its own encoding, so one
+// comparison rejects a file that is outdated, damaged or still being written.
+type diskEntry struct {
+	Result []byte // JSON, which unlike gob keeps empty and nil values apart
+	Files  Files
 }
 
-// saved is like cached, but also uses the cache's directory. The task must not use the assets, and JSON must
-// preserve its inputs and whatever the pages need of its result.
-func saved[T any](b *builder, name string, inputs []any, task func(*builder) (T, error)) (T, error) {
+// cachedOnDisk is like cached, but also uses the cache's directory. The task must not use the assets, and JSON
+// must preserve its inputs and whatever the pages need of its result.
+func cachedOnDisk[T any](b *builder, name string, inputs []any, task func(*builder) (T, error)) (T, error) {
 	if b.options.Cache == nil || b.options.Cache.Dir == "" {
 		return cached(b, name, inputs, task)
 	}
-	file, hash := filepath.Join(b.options.Cache.Dir, name), sha256.Sum256(toJSON(inputs))
+	file := filepath.Join(b.options.Cache.Dir, name)
+	hash := func(encoded []byte) []byte {
+		sum := sha256.Sum256(append(toJSON(inputs), encoded...))
+		return sum[:]
+	}
 	return cached(b, name, inputs, func(b *builder) (result T, err error) {
-		var entry savedEntry
-		data, _ := os.ReadFile(file) // a missing or truncated file fails to decode, and is replaced
-		if gob.NewDecoder(bytes.NewReader(data)).Decode(&entry) == nil && entry.InputsHash == hash {
+		data, _ := os.ReadFile(file)
+		if len(data) > sha256.Size && bytes.HasPrefix(data, hash(data[sha256.Size:])) {
+			var entry diskEntry
+			if err := gob.NewDecoder(bytes.NewReader(data[sha256.Size:])).Decode(&entry); err != nil {
+				return result, err
+			}
 			maps.Copy(b.files, entry.Files)
 			err = json.Unmarshal(entry.Result, &result)
 			return result, err
@@ -85,21 +91,12 @@ func saved[T any](b *builder, name string, inputs []any, task func(*builder) (T,
 		if result, err = task(b); err != nil {
 			return result, err
 		}
-		return result, savedEntry{hash, toJSON(result), b.files}.write(file)
+		var encoded bytes.Buffer
+		if err := gob.NewEncoder(&encoded).Encode(diskEntry{toJSON(result), b.files}); err != nil {
+			return result, err
+		}
+		return result, os.WriteFile(file, append(hash(encoded.Bytes()), encoded.Bytes()...), 0o644)
 	})
-}
-
-// write replaces a file atomically, because two builds may share the directory.
-func (e savedEntry) write(file string) error {
-	temporary, err := os.CreateTemp(filepath.Dir(file), "")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(temporary.Name())
-	if err := errors.Join(gob.NewEncoder(temporary).Encode(e), temporary.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temporary.Name(), file)
 }
 
 // once is like cached for a task without a result.
@@ -108,7 +105,7 @@ func (b *builder) once(name string, inputs []any, task func(*builder) error) err
 	return err
 }
 
-// outline returns everything that a page's navigation and links depend on.
+// outline returns everything that a page's navigation and links depend on, as inputs for cached.
 func (b *builder) outline(lang string) []any {
 	outline := []any{b.course.Title, b.course.Languages, b.course.Omitted, b.route(lang)}
 	for _, p := range b.pages {

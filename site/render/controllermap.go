@@ -39,7 +39,7 @@ func (b *builder) controllerMap(lang string) (data controllerMap, err error) {
 	if err != nil {
 		return data, err
 	}
-	transitions, err := saved(b, "transitions-"+lang, nil, func(b *builder) (map[string][]transition, error) {
+	transitions, err := cachedOnDisk(b, "transitions-"+lang, nil, func(b *builder) (map[string][]transition, error) {
 		return b.recordTransitions(lang)
 	})
 	if err != nil {
@@ -51,7 +51,7 @@ func (b *builder) controllerMap(lang string) (data controllerMap, err error) {
 			diagram.NewPart(name, text), name, class, KafkaURL(class), b.stepAbout(name, lang), transitions[name],
 		})
 	}
-	data.eventsFile, err = saved(b, "events-"+lang, nil, func(b *builder) (eventsFile, error) {
+	data.eventsFile, err = cachedOnDisk(b, "events-"+lang, nil, func(b *builder) (eventsFile, error) {
 		return b.recordEvents(lang)
 	})
 	return data, err

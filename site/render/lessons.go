@@ -36,7 +36,7 @@ func (b *builder) traceLesson(l *lesson.Lesson) (*tracedLesson, error) {
 	for _, lang := range l.Languages() {
 		sources = append(sources, lang, l.Texts[lang].Markdown)
 	}
-	r, err := saved(b, "lesson-"+l.ID, sources, func(b *builder) (recording, error) { return b.record(l) })
+	r, err := cachedOnDisk(b, "lesson-"+l.ID, sources, func(b *builder) (recording, error) { return b.record(l) })
 	if err != nil {
 		return nil, err
 	}

@@ -17,7 +17,7 @@ import (
 	"controllerscope/site/render/lessonjson"
 )
 
-// recording is the result of running a lesson. It depends on neither the other lessons nor the site's scripts, so
+// recording is the result of running a lesson. It depends on neither the other lessons nor the site's assets, so
 // it outlives most edits.
 type recording struct {
 	TraceFiles []string // one per run, relative to the site root
@@ -124,7 +124,7 @@ func (b *builder) drawRun(l *lesson.Lesson, run playedRun, lang string) ([]pictu
 	drawn := make([]pictures, len(run.steps))
 	for i, s := range run.steps {
 		scene := scenes.Scene(s.From, s.To, s.Show)
-		if s.Question == nil { // whose answer may depend on anything in the picture
+		if s.Question == nil { // a question may depend on anything in the picture
 			scene.FindBystanders(text.MarkedParts(s.ID))
 		}
 		if s.Number == 1 {
