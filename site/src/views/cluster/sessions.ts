@@ -23,15 +23,18 @@ const RING_RADIUS = 9;
 const RING_ROOM = 2 * RING_RADIUS + 8;
 /** Between two frames, a countdown passes numbers with wider digits. They may use half the padding. */
 const DIGIT_ROOM = 8;
+/** In a narrower label, the ring would leave no room for the word "expires". */
+const MIN_WIDTH_FOR_RING = 94;
 
-export function sessionLabel(session: Session, maxWidth: number): Label {
+export function sessionLabel(session: Session, maxWidth: number): Label & { hasRing: boolean } {
   const content = (session.text ?? '').replace(
     '{seconds}',
     String(Math.round(session.seconds ?? 0)),
   );
-  const frame = 16 + (session.timeout ? RING_ROOM : 0);
+  const hasRing = Boolean(session.timeout) && maxWidth >= MIN_WIDTH_FOR_RING;
+  const frame = 16 + (hasRing ? RING_ROOM : 0);
   const block = wrap(content, { size: 14, bold: session.state !== 'connected' }, maxWidth - frame);
-  return { block, width: block.width + frame, height: block.height + (session.timeout ? 12 : 8) };
+  return { block, hasRing, width: block.width + frame, height: block.height + (hasRing ? 12 : 8) };
 }
 
 /** Returns the seconds by which a session's countdown drops between two frames. */
@@ -84,13 +87,13 @@ export function drawSessionLabel(
   options: DrawOptions,
 ): unknown {
   if (!label || !session.text) return nothing;
-  const { block } = sessionLabel(session, label.width + DIGIT_ROOM);
+  const { block, hasRing } = sessionLabel(session, label.width + DIGIT_ROOM);
   const { x, y } = center(label);
-  const { seconds = 0, timeout } = session;
+  const { seconds = 0, timeout = 0 } = session;
   const className = `cluster-session-label is-${session.state}`;
   return part({ id: `session:${nodeID}`, className }, options, [
     box(label, 13, 'cluster-box'),
-    timeout ? drawRing({ x: label.x + 7 + RING_RADIUS, y }, seconds / timeout) : nothing,
-    text(block, { x: x + (timeout ? RING_ROOM / 2 : 0), y: y - block.height / 2 }, 'middle'),
+    hasRing ? drawRing({ x: label.x + 7 + RING_RADIUS, y }, seconds / timeout) : nothing,
+    text(block, { x: x + (hasRing ? RING_ROOM / 2 : 0), y: y - block.height / 2 }, 'middle'),
   ]);
 }
