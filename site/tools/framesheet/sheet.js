@@ -75,8 +75,8 @@ async function* sheets(fragment, isContact) {
     await nextFrame(); // in which the diagram adapts to the step's text
     // Only the steps of a lesson have IDs.
     const name = player.step.value.anchor ?? String(index + 1).padStart(2, '0');
-    if (name === 'summary') {
-      isMainPath = false; // It only repeats the pictures of steps.
+    if (name === 'summary' || !diagram.element.isConnected) {
+      isMainPath = false; // A summary or a comparison only repeats the pictures of steps.
     } else if (isContact) {
       const count = countWords();
       if (isMainPath) words.push(count);
