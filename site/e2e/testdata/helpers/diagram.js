@@ -272,8 +272,12 @@ Object.assign(e2e, {
   },
 
   /** Returns the readability problems of the player's current step. */
-  stepProblems() {
+  async stepProblems() {
     const figures = e2e.all('.side-by-side figure');
+    // They are drawn only once the browser has reported their size.
+    await e2e.waitFor(() =>
+      figures.every((figure) => figure.querySelector('.cluster-diagram > svg')),
+    );
     const problems = figures.length
       ? figures.flatMap((figure) => diagramProblems({}, figure))
       : diagramProblems(controllerscopePage.player.shown.scene);
@@ -281,8 +285,8 @@ Object.assign(e2e, {
   },
 
   /** Adds what a lesson's step changes or marks, its title, and the text that buttons cover. */
-  lessonProblems() {
-    const problems = [...e2e.stepProblems(), ...coveredTexts()];
+  async lessonProblems() {
+    const problems = [...(await e2e.stepProblems()), ...coveredTexts()];
     if (document.querySelector('.lesson-summary')) return problems;
     const { start, stages = [] } = controllerscopePage.player.shown.scene;
     const { zookeeper, nodes } = stages.at(-1)?.frame ?? start;
