@@ -53,6 +53,12 @@ func (p *timePlan) checkArrows() error {
 				"let it arrive on the axis by the end of the step; only a read is drawn as its response)", entry)
 		}
 	}
+	for _, t := range scope.arrivals() {
+		if a, ok := p.arrowOf(t); p.show.Messages != nil && ok && !a.hasEnds() {
+			return fmt.Errorf("messages: the time view cannot draw the %s from %s to %s (add the missing row, or "+
+				"select another broker's with @ID)", t.verb, processID(t.from), processID(t.to))
+		}
+	}
 	return nil
 }
 
@@ -63,7 +69,7 @@ func (p *timePlan) newArrows() (arrows []*timeArrow) {
 	var burst []*timeArrow // the latest arrows, which are too close in time to tell apart
 	for _, t := range p.arrowRange().arrivals() {
 		next, ok := p.arrowOf(t)
-		if !ok || t.hasFailed() {
+		if !ok || !next.hasEnds() || next.From == next.To[0] || t.hasFailed() {
 			continue
 		}
 		if len(burst) > 0 && next.AtMS-burst[len(burst)-1].AtMS >= p.axis.resolutionMS() {
@@ -94,8 +100,8 @@ func (a *timeArrow) prompts(t *transfer, next TimeArrow) bool {
 	return a.Style == "watch" && t.verb == "read" && t.znode == a.transfers[0].znode && slices.Equal(a.To, next.To)
 }
 
-// arrowOf returns the arrow for a transfer. It reports false if that is the other half of a call, or if the view
-// has no place for its time or for one of its ends.
+// arrowOf returns the arrow for a transfer. It reports false if that is the other half of a call, or if its
+// time is not on the axis. An end that has no row is "".
 func (p *timePlan) arrowOf(t *transfer) (a TimeArrow, ok bool) {
 	a = TimeArrow{AtMS: p.timeAt(t.arrives), Text: t.verb, Style: "request"}
 	byController := t.isControl() || t.queuesEvent || t.owner != ""
@@ -113,14 +119,17 @@ func (p *timePlan) arrowOf(t *transfer) (a TimeArrow, ok bool) {
 		a.Text = p.format("time.arrow." + t.operation)
 	case !t.usesZooKeeper() && t.kind == "request":
 		a.From, to = p.rowOf(t.from, byController), p.rowOf(t.to, t.isForController())
+	default:
+		return a, false
 	}
 	if p.axis.followsPresent && a.Style != "watch" { // because the arrow crosses the rows of other brokers
 		a.Text = p.format("time.arrow.by", "name", t.client(), "action", a.Text)
 	}
 	a.To = []string{to}
-	isOnAxis := p.axis.followsPresent || p.axis.fromMS <= a.AtMS-p.axis.zeroMS && a.AtMS-p.axis.zeroMS <= p.axis.toMS
-	return a, isOnAxis && a.From != "" && to != "" && a.From != to
+	return a, p.axis.followsPresent || p.axis.fromMS <= a.AtMS-p.axis.zeroMS && a.AtMS-p.axis.zeroMS <= p.axis.toMS
 }
+
+func (a TimeArrow) hasEnds() bool { return a.From != "" && a.To[0] != "" }
 
 // rowOf returns the ID of the row of a process or of the controller in it, or "" if there is none.
 func (p *timePlan) rowOf(process string, isController bool) string {

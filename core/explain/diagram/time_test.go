@@ -81,6 +81,8 @@ func TestAMessageThatCannotBeDrawnIsAnError(t *testing.T) {
 		{"watch /controller", "broker:*", "-4s 30s", "cannot draw"},
 		{"watch /controller", "znode:/controller broker:*", "-4s 10s", "cannot draw"},
 		{"watch /controller", "znode:/controller broker:*", "-4s 30s", "<nil>"},
+		{"watch /controller", "znode:/controller broker:1", "-4s 30s", "the watch from zookeeper to broker:2"},
+		{"watch /controller @1", "znode:/controller broker:1", "-4s 30s", "<nil>"},
 	} {
 		show := Show{Rows: words(c.rows), Axis: words(c.axis), Messages: []string{c.message}}
 		assert.Contains(t, fmt.Sprint(builderFor(t, recorded, "en").Check(-1, len(recorded.Events)-1, show)), c.want, c)
