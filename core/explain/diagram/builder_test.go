@@ -457,3 +457,14 @@ func TestStatusOfABrokerThatIsDown(t *testing.T) {
 		}
 	}
 }
+
+func TestAWatchThatEndsWithItsSessionIsNotUsedUp(t *testing.T) {
+	show := Show{Znodes: words("/brokers/topics"), Details: words("watches")}
+	for script, want := range map[string]string{
+		"topic create orders [1]":                    "set",
+		"hold 0.controller; topic create orders [1]": "used",
+		"topic create orders [1]\nbroker crash 0; broker crash 1; broker crash 2\nclock 20s": "",
+	} {
+		assert.Equal(t, want, timeScene(t, "clock 1s", script, show).Still().ZooKeeper.Znodes[0].Watch, script)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
@@ -59,7 +60,7 @@ func (s *snapshot) znodeItem(slot znodeSlot) Item {
 	if s.hasDetail("watches") {
 		if state.Watches.Has(s.doc, znode) {
 			item.Watch = "set"
-		} else if s.hasFired(znode) {
+		} else if events.Is[events.WatchFired](s.watches[znode].latest(s.event).Data) {
 			item.Watch, item.Note = "used", joinNonEmpty(separator, item.Note, s.format("znode.watchUsed"))
 		}
 	}
@@ -146,11 +147,4 @@ func (s *snapshot) znodeNote(znode string) string {
 		notes = append(notes, s.format("znode.watchers", "list", watchers))
 	}
 	return strings.Join(notes, separator)
-}
-
-// hasFired reports whether a watch on a znode has fired in the run so far.
-func (s *snapshot) hasFired(znode string) bool {
-	return slices.ContainsFunc(s.transfers, func(t *transfer) bool {
-		return t.kind == "watch" && t.znode == znode && t.sent <= s.event
-	})
 }

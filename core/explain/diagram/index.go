@@ -138,6 +138,7 @@ type index struct {
 	taken         map[string]eventLog // the starts and ends of controller events, by broker
 	brokerChanges map[string]eventLog // the results of BrokerChange events, by broker
 	znodeWrites   map[string]eventLog // by path
+	watches       map[string]eventLog // the setting and firing of watches, by path
 	sessionEnds   map[string]int      // event index, by session ID
 
 	cacheReads map[string][]*transfer // the replies that a controller compares with its cache, by broker
@@ -178,6 +179,7 @@ func newIndexer(t *trace.Trace, doc *trace.Document) *indexer {
 			taken:         map[string]eventLog{},
 			brokerChanges: map[string]eventLog{},
 			znodeWrites:   map[string]eventLog{},
+			watches:       map[string]eventLog{},
 			sessionEnds:   map[string]int{},
 			metrics:       map[string]bool{},
 			cacheReads:    map[string][]*transfer{},

@@ -44,9 +44,11 @@ func (x *indexer) addZooKeeperEvent(event *trace.Event) {
 	case events.RemoteEphemeralCreated:
 		x.addOutsideWrite(event, e.Broker, zk.Create)
 	case events.WatchFired:
+		x.watches[e.Path] = append(x.watches[e.Path], event)
 		call := zooKeeperCall{operation: e.Type.String(), znode: e.Path, paths: []string{e.Path}}
 		x.addReply(event, "watch", e.Client, &exchange{verb: "watch", zooKeeperCall: call})
 	case events.WatchSet:
+		x.watches[e.Path] = append(x.watches[e.Path], event)
 		if response := x.fromZooKeeper[firstCause(event)]; response != nil {
 			response.setsWatch = true
 		}

@@ -102,7 +102,7 @@ type Item struct {
 	// Style is "absent" for a missing znode or a replica without a role, and "problem" for a value
 	// that is stale or has failed, such as a leader that has been replaced. The text always says the same.
 	Style string `json:"style,omitempty" enum:"leader,follower,absent,problem"`
-	// Watch is "set" on a znode that is being watched, and "used" once the scene has fired its watches.
+	// Watch is "set" on a znode that is being watched, and "used" if its last watch has fired.
 	Watch string `json:"watch,omitempty" enum:"set,used"`
 	// Log is an excerpt of a replica's log, if the scene follows its partition.
 	Log *Log `json:"log,omitempty"`
