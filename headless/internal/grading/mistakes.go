@@ -78,7 +78,6 @@ func (r *Results) summarizeQuestions(index int) []*questionSummary {
 					q = &questionSummary{Exercise: r.exerciseTitle(index), Part: part.Title, Prompt: response.Prompt}
 					id := r.exercises[index].ID
 					q.Path, q.Task, q.File = id+"/"+part.ID+"/"+response.ID, part.Task, id+"/exercise.yaml"
-					q.Review = r.review(id, response)
 					byKey[key], questions = q, append(questions, q)
 				}
 				q.add(response)
@@ -88,6 +87,7 @@ func (r *Results) summarizeQuestions(index int) []*questionSummary {
 	for _, q := range questions {
 		q.groupMisconceptions()
 		q.groupAnswers()
+		q.Review = r.review(r.exercises[index].ID, q)
 	}
 	return questions
 }

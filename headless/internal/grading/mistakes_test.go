@@ -138,12 +138,18 @@ func TestOtherNumbersAreNotBrokersAndNobodyIsOmitted(t *testing.T) {
 	assert.Equal(t, []int{8, 5, 3}, []int{q.Wrong, len(q.WrongAnswers), q.OtherAnswers})
 }
 
+func TestAnEmptiedISRLinksToTheStepThatKeepsItsLastMember(t *testing.T) {
+	results := gradeClass(t, "08-states/leader", "en", 2, func(a attempt) { a.answers["isr orders-0"] = "none" })
+	assert.Equal(t, "http://site/lessons/08-states/#s=election-fails", results.mostMissed()[0].Review.URL)
+}
+
 func TestRuleStepsExist(t *testing.T) {
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	r := &Results{options: Options{Course: c}}
 	for move := range ruleSteps {
-		assert.Contains(t, r.review("08-states", exercise.Response{ID: move}).URL, "#s=", move)
+		q := &questionSummary{responses: []exercise.Response{{ID: move}}}
+		assert.Contains(t, r.review("08-states", q).URL, "#s=", move)
 	}
 }
 
