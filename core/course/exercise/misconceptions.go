@@ -170,11 +170,7 @@ func (r *run) partitionsOf(key *answerKey) (partitions []string, areNamed bool) 
 	}
 	if areNamed = partitions != nil; !areNamed && isRequest {
 		for _, event := range []int{r.from, r.to} {
-			for _, znode := range state.Znodes.Names(r.query.State(event)) {
-				if topic, number, ok := zkdata.SplitStatePath(znode); ok {
-					partitions = append(partitions, topic+"-"+number)
-				}
-			}
+			partitions = slices.AppendSeq(partitions, maps.Keys(view.StoredAssignments(r.query.State(event))))
 		}
 	}
 	slices.Sort(partitions)
@@ -194,6 +190,7 @@ func (r *run) brokerStatuses(event int, partitions []string) map[string]brokerSt
 	statuses := map[string]brokerStatus{}
 	doc := r.query.State(event)
 	controller := view.NamedController(doc).String()
+	assignments := view.StoredAssignments(doc)
 	cached := state.Context(controller).LiveBrokerEpochs()
 	for _, broker := range state.Brokers.Names(doc) {
 		s := brokerStatus{isUp: view.IsUp(doc, broker), isController: broker == controller}
@@ -202,13 +199,11 @@ func (r *run) brokerStatuses(event int, partitions []string) map[string]brokerSt
 		s.isBounced = cached.Has(doc, broker) && string(cached.At(broker).Get(doc)) != s.epoch
 		isBroker := func(id kafka.BrokerID) bool { return id.String() == broker }
 		for _, partition := range partitions {
-			topic, _ := kafka.SplitPartition(partition)
-			replicas := "zk[" + zkdata.TopicPath(topic) + "].data.partitions[" + partition[len(topic)+1:] + "]"
-			if !r.query.Holds(broker+" in "+replicas, event) {
+			if !slices.ContainsFunc(assignments[partition].Replicas, isBroker) {
 				continue
 			}
 			s.isReplica = true
-			if stored, exists := view.StoredState(r.query.State(event), partition); exists {
+			if stored, exists := view.StoredState(doc, partition); exists {
 				isInSync := slices.ContainsFunc(stored.ISR, isBroker)
 				s.isInSync, s.isOutOfSync = s.isInSync || isInSync, s.isOutOfSync || !isInSync
 				s.isLeader = s.isLeader || isBroker(stored.Leader)

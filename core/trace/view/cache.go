@@ -18,7 +18,7 @@ func CompareCache(doc *trace.Document, controller string) map[string]CacheEntry 
 	c := comparison{
 		doc: doc, controller: controller, cache: state.Context(controller), entries: map[string]CacheEntry{},
 	}
-	stored := storedAssignments(doc)
+	stored := StoredAssignments(doc)
 	c.compareElection()
 	c.compareBrokers()
 	c.compareTopics(stored)

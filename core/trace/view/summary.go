@@ -114,7 +114,7 @@ func isrMembership(doc *trace.Document, primary string) map[string]map[string]bo
 // themselves, by partition. A broker may be listed more than once.
 func knownReplicas(doc *trace.Document, controller string) map[string][]string {
 	replicas := map[string][]string{}
-	for _, source := range []assignments{storedAssignments(doc), cachedAssignments(doc, controller)} {
+	for _, source := range []assignments{StoredAssignments(doc), cachedAssignments(doc, controller)} {
 		for partition, assignment := range source {
 			for _, broker := range assignment.Replicas {
 				replicas[partition] = append(replicas[partition], broker.String())

@@ -61,8 +61,8 @@ func DiscardsDeletion(doc *trace.Document, call events.ZkCall) bool {
 // assignments holds replica assignments, by partition.
 type assignments map[string]kafka.ReplicaAssignment
 
-// storedAssignments decodes all topic znodes.
-func storedAssignments(doc *trace.Document) assignments {
+// StoredAssignments decodes the replica assignments in all topic znodes, by partition. It skips malformed znodes.
+func StoredAssignments(doc *trace.Document) map[string]kafka.ReplicaAssignment {
 	stored := assignments{}
 	for _, name := range children(doc, zkdata.TopicsPath) {
 		topic, err := zkdata.DecodeTopic(name, znodeData(doc, zkdata.TopicPath(name)))
