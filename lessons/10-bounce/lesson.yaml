@@ -246,7 +246,7 @@ runs:
         section: timing
         slider:
           from: 1
-          to: 32
+          to: 34
           # Unlike a hold, a delay can end before or after the start.
           variants:
             - id: stop
@@ -273,10 +273,10 @@ runs:
             clock {value}s
             clock 100ms # so that at a tie, the start doesn't race with the timer
             broker start 2
-            clock 37s
+            clock 43s
           show:
             rows: ['znode:/brokers/ids/2', 'cached-broker:2', 'broker:2']
-            axis: [-4s, 38s]
+            axis: [-4s, 44s]
             messages: [watch /brokers/ids, read /brokers/ids @0 response, LeaderAndIsr @2]
           moves: znode:/brokers/ids/2
           ties: [10, 18, 28]

@@ -26,10 +26,10 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 		},
 		"10-bounce": {
 			"1–9 s: A bounce []",
-			"10–32 s: A death, then an arrival []",
+			"10–34 s: A death, then an arrival []",
 			"1–17 s: The start fails []",
 			"18–27 s: A bounce []",
-			"28–32 s: A death, then an arrival []",
+			"28–34 s: A death, then an arrival []",
 			"[10 11] Exactly 10\u00a0s is a tie, so a race decides.",
 			"[18 19 28 29] Exactly 18\u00a0s or 28\u00a0s is a tie, so a race decides.",
 		},

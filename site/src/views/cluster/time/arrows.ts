@@ -3,7 +3,7 @@
 
 import { nothing, svg } from 'lit-html';
 import type { TimeArrow } from '../../../gen/diagram.ts';
-import { center, partOf, type Rect, type Route, type Span } from '../geometry.ts';
+import { center, clamp, partOf, type Rect, type Route, type Span } from '../geometry.ts';
 import { numbered } from '../messages.ts';
 import { arrow, box, text } from '../shapes.ts';
 import { lineHeight, wrap } from '../text.ts';
@@ -15,6 +15,8 @@ import { spread } from './placement.ts';
 const SPACING = 13;
 /** Among cards, arrows keep this far from the present, where the bookmarks and clocks are. */
 const CLEARANCE = 17;
+/** An arrow that ends at a row goes this far into it, so that its label does not hide its head. */
+const REACH = 7;
 
 type Cards = Map<string, Rect>;
 
@@ -38,10 +40,10 @@ function route(a: TimeArrow, to: string, x: number, layout: TimeLayout, cards?: 
   const from = source.lanes.get(a.from) ?? [...source.lanes.values()].at(cards ? 0 : -1)!;
   if (source.y < target.y) {
     // A watch event only reaches a process, while data goes on to the value that it changes.
-    const end = a.style === 'watch' || cards ? target : [...target.lanes.values()].at(-1)!;
+    const lane = [...target.lanes.values()].at(-1)!;
     return [
       { x, y: from.y + from.height },
-      { x, y: end.y },
+      { x, y: a.style === 'watch' || cards ? target.y + REACH : lane.y },
     ];
   }
   const end = cards?.get(to) ?? target.lanes.get(to) ?? target;
@@ -65,16 +67,18 @@ export function drawTimeArrows(
   const routed = arrows.map((a) => {
     const x = xOf(a, scale, cards);
     const routes = a.to.map((to) => route(a, to, x, layout, cards));
-    return { a, x, routes, turns: routes.some((points) => points.length > 2) };
+    const y = Math.min(rowOf(a.from, layout).gapY, rowOf(a.to[0]!, layout).gapY);
+    return { a, x, y, routes, turns: routes.some((points) => points.length > 2) };
   });
   // Among cards, one label lies on the way to them, and the others keep clear of the arrows.
   const leftmost = routed.find(({ turns }) => turns) ?? routed.find(({ a }) => a.number);
   const placed = routed.map((one) => {
-    const { a, x, routes } = one;
+    const { a, x, y, routes } = one;
     const block = wrap(numbered(a.number, a.text), font);
     const width = block.width + 16;
-    const y = Math.min(rowOf(a.from, layout).gapY, rowOf(a.to[0]!, layout).gapY);
-    let left = x - width / 2;
+    // A label keeps off the arrows before it, so that their own labels can stay on them.
+    const earlier = routed.filter((other) => other.y === y && other.x < x).map((other) => other.x);
+    let left = clamp(Math.max(...earlier) + SPACING, x - width / 2, x - 4);
     if (cards && (one.turns || one === leftmost)) left = zone.x - width - 4;
     else if (cards && a.number) left = zone.x + zone.width + 2;
     return { a, routes, block, label: { x: left, y: y - height / 2, width, height } };

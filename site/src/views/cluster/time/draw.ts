@@ -69,19 +69,19 @@ function drawRow(row: Row, placed: PlacedRow, { metrics }: TimeLayout, options: 
   });
   const drawFact = (fact: Item, i: number) => {
     const bold = { ...font, bold: fact.changed || fact.style === 'problem' };
-    const right = placed.x + placed.width - 7;
-    const block = isNarrow
-      ? (fit(factTexts(fact), bold, right - subtitleAt.x - subtitle.width - 6) ?? wrap('', font))
-      : wrap(factTexts(fact)[0]!, bold, headerWidth - 8);
-    const y = top + title.height + (isInline ? 0 : subtitle.height) + 2 * i * lineHeight(font);
+    const [texts, isHarm] = [factTexts(fact), fact.style === 'problem' && row.facts!.length === 1];
     const className = `time-fact is-${fact.style ?? (fact.changed ? 'changed' : 'plain')}`;
-    const content = isNarrow ? text(block, { x: right, y: top + 1 }, 'end') : text(block, { x, y });
-    const isLarge = fact.style === 'problem' && !isNarrow && row.facts!.length === 1;
-    return part(
-      { id: fact.id, className },
-      options,
-      (isLarge && drawHarm(fact, { x, y }, metrics)) || content,
-    );
+    const asPart = (content: unknown) => part({ id: fact.id, className }, options, content);
+    if (isNarrow) {
+      const right = placed.x + placed.width - 7;
+      const room = right - subtitleAt.x - subtitle.width - 6;
+      const large = isHarm && fit(texts.slice(-1), { size: 18, bold: true }, room);
+      const block = large || (fit(texts, bold, room) ?? wrap('', font));
+      return asPart(text(block, { x: right, y: top + (title.height - block.height) / 2 }, 'end'));
+    }
+    const y = top + title.height + (isInline ? 0 : subtitle.height) + 2 * i * lineHeight(font);
+    const large = isHarm && drawHarm(fact, { x, y }, metrics);
+    return asPart(large || text(wrap(texts[0]!, bold, headerWidth - 8), { x, y }));
   };
   const isHarmed = row.facts?.some(({ style }) => style === 'problem');
   const selection = row.node && ({ kind: 'node', node: row.node } as const);
