@@ -215,7 +215,7 @@ runs:
         section: recovery
         at: event.name = SessionDisconnected
         show:
-          controller: [reassignments]
+          controller: []
           messages: []
           subjects: ['broker:0', 'znode:/brokers/topics/orders']
         question:
@@ -263,10 +263,9 @@ runs:
         at: event.name = ClockAdvanced
         show:
           writes: [orders-0]
-          controller: [reassignments]
           brokers: [offsets]
           messages: []
-          subjects: ['broker:3', 'cache:0:reassignments']
+          subjects: ['broker:3', 'znode:/brokers/topics/orders']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [3,2,1] and writes[orders-0].ok
           - not writes[orders-0].delayed
@@ -294,9 +293,10 @@ runs:
           kafka-reassign-partitions.sh --bootstrap-server localhost:9092 \
             --reassignment-json-file plan.json --cancel
       - id: stray
+        # The second request, which would delete the log. The first is rejected too.
+        from: event.name = ControlRequestSent and event.args.api = StopReplica and zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 3
         at: end
         show:
-          controller: []
           messages: [StopReplica]
           subjects: ['replica:3:orders-0']
         claims:
