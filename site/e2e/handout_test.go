@@ -171,3 +171,16 @@ func TestHandoutOpensAtThePlayersStepAndFollowsThePath(t *testing.T) {
 		p.waitUntil("location.pathname === '/a/b/lessons/" + next + "/text/'")
 	}
 }
+
+func TestLessonListsOfferTheHandout(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{prefix: "/a/b/"})
+	p.load("lessons/")
+	p.click(".short-path li:nth-child(2) .one-page-link")
+	p.waitFor(".handout-contents [rel=next][href$='08-states/text/']")
+
+	p.visit("lessons/08-states/")
+	p.click("[popovertarget=title-menu]")
+	p.click(".outline-lesson .one-page-link")
+	p.waitUntil("location.pathname === '/a/b/lessons/00-intro/text/'")
+}

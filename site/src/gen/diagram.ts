@@ -113,7 +113,7 @@ export interface Item {
    * that is stale or has failed, such as a leader that has been replaced. The text always says the same.
    */
   style?: 'leader' | 'follower' | 'absent' | 'problem';
-  /** `watch` is "set" on a znode that is being watched, and "used" once the scene has fired its watches. */
+  /** `watch` is "set" on a znode that is being watched, and "used" if its last watch has fired. */
   watch?: 'set' | 'used';
   /** `log` is an excerpt of a replica's log, if the scene follows its partition. */
   log?: Log;

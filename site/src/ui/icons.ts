@@ -27,6 +27,8 @@ const shapes = {
   pointer: svg`<path d="M3 1.5v11l3.2-2.8 2 4.8 2.2-1-2-4.5h4.3z" fill="currentColor"/>`,
   code: svg`<path d="M4.5 4 1 8l3.5 4m7-8L15 8l-3.5 4M9.3 2.5l-2.6 11" fill="none"
     stroke="currentColor" stroke-width="1.5"/>`,
+  page: svg`<path d="M3 1.5h10v13H3zM5.5 5h5m-5 3h5m-5 3h3" fill="none" stroke="currentColor"
+    stroke-width="1.3"/>`,
   logo: svg`<circle cx="8" cy="8" r="6.8" fill="none" stroke="currentColor" stroke-width="1.4"/>
     <path d="M1.5 8h13" stroke="currentColor" stroke-width="1.4"/><circle cx="8" cy="8" r="2.6"
     fill="var(--logo)"/>`,

@@ -5,6 +5,7 @@ import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
 import { goToEntry, type LessonEntry, lessonEntries, lessonEntry } from '../../state/lesson.ts';
+import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 
 /** Renders the title of the section that starts at an entry, if one does. */
@@ -32,7 +33,9 @@ export function onePageLink({ steps }: Lesson): TemplateResult {
   const { anchor, step } = lessonEntry.value ?? {};
   const id = step?.origin ? steps[step.origin - 1]!.id : step?.id;
   const fragment = anchor === 'summary' ? '#summary' : id && `#step-${id}`;
-  return html`<a class="one-page-link" href="text/${fragment}">${t('lesson.onePage')}</a>`;
+  return html`<a class="one-page-link" href="text/${fragment}"
+    >${icon('page')}${t('lesson.onePage')}</a
+  >`;
 }
 
 export function outline(lesson: Lesson): TemplateResult {
@@ -42,12 +45,17 @@ export function outline(lesson: Lesson): TemplateResult {
   ]);
   const lessons = lesson.route
     .filter(({ kind }) => kind === 'lesson')
-    .map(
-      ({ id, number, title, href }) =>
-        html`<a href=${pageConfig.home + href} aria-current=${id === lesson.id ? 'page' : nothing}>
+    .map(({ id, number, title, href }) => {
+      const [url, label] = [pageConfig.home + href, t('lesson.onePage')];
+      return html`<div class="outline-lesson">
+        <a href=${url} aria-current=${id === lesson.id ? 'page' : nothing}>
           <span class="outline-number">${number}</span> ${title}
-        </a>`,
-    );
+        </a>
+        <a class="one-page-link" href="${url}text/" title=${label} aria-label="${label} (${title})"
+          >${icon('page')}</a
+        >
+      </div>`;
+    });
   return html`<div class="lesson-outline">
     <nav aria-label=${t('lesson.outline')}>
       <h2>${t('lesson.outline')}</h2>
