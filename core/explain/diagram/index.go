@@ -169,7 +169,7 @@ func newIndexer(t *trace.Trace, doc *trace.Document) *indexer {
 		doc: doc,
 		index: &index{
 			trace: t, isLive: remote.IsLive(doc),
-			records:       newRecordIndex(),
+			records:       newRecordIndex(doc),
 			purges:        map[string][]*transfer{},
 			racks:         map[string]string{},
 			nodeSet:       map[string]bool{},

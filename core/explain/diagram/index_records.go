@@ -21,6 +21,12 @@ type recordIndex struct {
 	traffic   map[string]eventLog         // the events that move records, by partition
 	fetches   map[int]fetch               // by event
 	produced  map[string][]producedRecord // by producer, in order
+	initial   map[logPosition]recordID    // the ends of the logs before the first event
+}
+
+type logPosition struct {
+	broker, partition string
+	offset            int64
 }
 
 // producedRecord is the event at which a steady producer has queued one of its records.
@@ -42,8 +48,20 @@ type recordID struct {
 	number   int64
 }
 
-func newRecordIndex() recordIndex {
+// newRecordIndex indexes the initial state.
+func newRecordIndex(doc *trace.Document) recordIndex {
+	initial := map[logPosition]recordID{}
+	for _, name := range state.Brokers.Names(doc) {
+		broker := state.Broker(name)
+		for _, partition := range broker.Tails().Names(doc) {
+			tail, end := expandTail(broker.Tail(partition).Get(doc)), broker.Log(partition).Get(doc)
+			for i, id := range tail {
+				initial[logPosition{name, partition, end - int64(len(tail)-i)}] = id
+			}
+		}
+	}
 	return recordIndex{
+		initial: initial,
 		results: map[string]eventLog{}, lookups: map[string]eventLog{}, fates: map[string]eventLog{},
 		traffic: map[string]eventLog{}, fetches: map[int]fetch{}, produced: map[string][]producedRecord{},
 	}
@@ -138,7 +156,7 @@ func (x *recordIndex) writtenAt(broker, partition string, offset int64, upTo int
 			}
 		}
 	}
-	return recordID{}
+	return x.initial[logPosition{broker, partition, offset}]
 }
 
 // lastAbout returns the data of the last event that is about a record, or nil.
