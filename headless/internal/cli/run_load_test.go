@@ -145,7 +145,7 @@ func TestRunLoadKeepsTheIncident(t *testing.T) {
 	t.Parallel()
 	out := mustRun(t, "run", "--load", stuckDeletionFile)
 	assert.Contains(t, out, "Broker 3 is down.")
-	assert.Regexp(t, `doomed is blocked The cluster was loaded with broker 3 down\. .* those on broker 3\.`,
+	assert.Regexp(t, `doomed is blocked This run began with broker 3 down\. .* those on broker 3\.`,
 		strings.Join(strings.Fields(out), " "))
 	assert.Contains(t, out, "controllerscope diagnose "+stuckDeletionFile)
 	assert.NotContains(t, out, "Loading rebuilt")
