@@ -106,6 +106,16 @@ func TestCounterexampleRowsShowTheCluster(t *testing.T) {
 	require.Len(t, p.texts(".run-rows li"), 29+1)
 	require.False(t, p.exists(".counterexample [data-more]"), "a laptop shows all rows")
 	p.requireNoErrors()
+
+	p = newExercisePage(t, pageOptions{viewport: phone})
+	p.load("exercises/#" + electionExercise + "/zombie")
+	p.waitForPart(electionExercise, "zombie")
+	p.testCode(electionProgram(t, "wrong-fenced-deletes"))
+	p.focus(".run-rows")
+	p.typeKeys(kb.Home + strings.Repeat(kb.ArrowDown, 15))
+	p.waitFor(".run-scroller [data-more]")
+	p.requireUncovered(".run-rows [aria-selected=true]")
+	require.Empty(t, eval[[]string](p, uncuedPanes))
 }
 
 // The limit on states must come before the one on memory, or the page would disagree with the grader.

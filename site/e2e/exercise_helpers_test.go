@@ -22,13 +22,14 @@ import (
 // This file serves an Exercises page with test assignments, and works on exercises as a student does.
 
 const (
-	sampleExercise = "every-kind"
-	checkButton    = "[data-action=check]"
-	submitButton   = "[data-action=submit]"
-	onwardLink     = "[data-action=onward]"
-	confirmButton  = ".modal[open] [data-action=confirm]"
-	attemptButton  = "[data-action=attempt]"
-	undoButton     = "[data-action=undo]"
+	sampleExercise  = "every-kind"
+	checkButton     = "[data-action=check]"
+	submitButton    = "[data-action=submit]"
+	onwardLink      = "[data-action=onward]"
+	confirmButton   = ".modal[open] [data-action=confirm]"
+	attemptButton   = "[data-action=attempt]"
+	titleMenuButton = "[popovertarget=title-menu]"
+	undoButton      = "[data-action=undo]"
 )
 
 // exerciseCourse is the built-in course plus the sample exercise. The assignment "only-ID" has one

@@ -136,6 +136,7 @@ func TestWatchAWrongLeader(t *testing.T) {
 	p.click(watchChoiceButton)
 	p.skipToEnd("decide leader orders-0 " + stale)
 	p.waitForText(producerCard, "3 of them lost")
+	p.waitUntil("e2e.all('.cluster-log .cluster-record').every(record => record.textContent.trim())")
 	p.requireMatchesNativeRun()
 	p.requireAccessible("the effect of a choice")
 	p.click(watchButton)
@@ -169,7 +170,7 @@ func TestAMistakeIsExplainedInThePicture(t *testing.T) {
 		p.endAttempt()
 		p.waitForText(".move-prompt .mistake", harm)
 		for _, selector := range []string{
-			".mistake", ".mistake[data-id^=isr]", watchChoiceButton, attemptButton, submitButton,
+			".mistake", ".mistake[data-id^=isr]", watchChoiceButton, attemptButton, onwardLink,
 		} {
 			p.requireUncovered(selector)
 		}
@@ -179,6 +180,9 @@ func TestAMistakeIsExplainedInThePicture(t *testing.T) {
 		p.requireUncovered(".step-caption .step-text")
 		p.click(backButton)
 		p.waitForText(".move-prompt .mistake", harm)
+		p.load("exercises/?assignment=only-08-states#08-states/leader")
+		p.waitForText(".move-prompt .mistake", harm)
+		p.requireUncovered(".mistake")
 		p.requireNoErrors()
 	}
 }

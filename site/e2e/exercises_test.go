@@ -103,13 +103,15 @@ func TestGoalPartFoldsItsControls(t *testing.T) {
 	p := openSample(t, "bounce", pageOptions{})
 	const visible = `e2e.all(':is(.exercise, .exercise-terminal, .player-controls) [data-action]')
 		.filter(e => e.checkVisibility()).map(e => e.dataset.action).join(' ')`
-	require.Equal(t, "hint check onward submit operations", eval[string](p, visible))
+	require.Equal(t, "hint check", eval[string](p, visible))
 	p.runCommand("broker kill 2")
-	require.Equal(t, "hint check onward submit undo reset operations", eval[string](p, visible))
+	require.Equal(t, "hint check undo", eval[string](p, visible))
+	p.click(checkButton)
+	p.waitFor(onwardLink)
 	p.click(".command-budget")
 	p.click(".step-through")
 	p.waitFor(".step-through[aria-expanded=true]")
-	require.Regexp(t, "^redo .* back next replay play", eval[string](p, visible))
+	require.Regexp(t, "operations redo reset .* back next replay play", eval[string](p, visible))
 	require.Equal(t, []string{"Check"}, p.texts(".primary"))
 }
 
@@ -178,21 +180,72 @@ func TestExerciseOnPhone(t *testing.T) {
 	p := openSample(t, "restore", pageOptions{viewport: phone})
 	for _, position := range []string{"0", "9999"} {
 		p.execute(query(".player") + ".scrollTop = " + position)
-		for _, selector := range []string{".exercise-task", ".exercise-goals", checkButton, submitButton} {
+		for _, selector := range []string{".exercise-task", ".exercise-goals", checkButton} {
 			x, y := p.bounds(selector).center()
 			onTop := fmt.Sprintf("%s.contains(document.elementFromPoint(%f, %f))", query(selector), x, y)
 			require.True(t, eval[bool](p, onTop), selector)
 		}
 	}
+	p.clickWithMouse(titleMenuButton)
+	p.requireUncovered(submitButton)
+}
+
+func TestGoalPartsShowHowToAct(t *testing.T) {
+	t.Parallel()
+	p := newExercisePage(t, pageOptions{viewport: viewport{390, 720}})
+	p.load("exercises/?assignment=unknown")
+	p.waitFor("h1 + [role=alert]")
+	p.openPart("08-states", "states")
+	p.requireUncovered(`#stage [data-id="broker:1"]`)
+	p.waitForText(".exercise-work .step-caption", "Click a broker")
+	p.focus(commandInput)
+	p.requireUncovered(commandInput)
+	p.clickInDiagram("broker:1")
+	p.waitForText("[data-item=restart]", "Two commands")
+	p.runCommand("broker stop 0\nbroker stop 1\nbroker stop 2\nbroker stop 3")
+	p.click(checkButton)
+	p.click(".mistake " + resetButton)
+	p.waitForCommands()
+	p.openPart("16-purge", "missed")
+	p.waitForText(".step-caption", "Type a command")
+	p.requireNoErrors()
+}
+
+func TestClickingABrokerAnswersAQuestion(t *testing.T) {
+	t.Parallel()
+	for _, lang := range []string{"", "zh/"} {
+		p := newExercisePage(t, pageOptions{viewport: laptop})
+		p.openAssignment(lang+"exercises/?assignment=only-10-bounce", "Ada")
+		p.openPart("10-bounce", "classify")
+		p.clickWithMouse(`#stage [data-id^="replica:1"]`)
+		p.focus("[data-id=failed] input")
+		p.clickInDiagram("broker:2")
+		p.focus("[data-id=leader] input")
+		p.clickInDiagram("broker:3")
+		require.Equal(t, map[string]string{"bounced": "broker-1", "failed": "broker-2"},
+			p.submission().Work["10-bounce"].Parts["classify"][0].Answers)
+		p.requireNoErrors()
+	}
+}
+
+func TestLeavingAPartClosesItsDialog(t *testing.T) {
+	t.Parallel()
+	p := openSample(t, "failover", pageOptions{})
+	p.click(checkButton)
+	p.waitFor(confirmButton)
+	p.openPart(sampleExercise, "bounce")
+	require.False(t, p.exists(confirmButton))
 }
 
 // uncuedPanes lists the panes that hide content below their edge without a cue that can be clicked.
+// The cue must span the pane, or it would float over the text.
 const uncuedPanes = `e2e.all('main, main *')
 	.filter(pane => /auto|scroll/.test(getComputedStyle(pane).overflowY) && !pane.matches('textarea'))
 	.filter(pane => pane.scrollHeight - pane.clientHeight - pane.scrollTop > 16)
 	.filter(pane => ![...pane.querySelectorAll('.scroll-cue button')].some(cue => {
 		const {left, top, width, height} = cue.getBoundingClientRect();
-		return cue.contains(document.elementFromPoint(left + width / 2, top + height / 2));
+		return width > pane.clientWidth - 48 &&
+			cue.contains(document.elementFromPoint(left + width / 2, top + height / 2));
 	}))
 	.map(pane => pane.className)`
 

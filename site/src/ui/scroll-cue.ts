@@ -40,6 +40,7 @@ afterRender.push(() => {
   updateCues();
 });
 addEventListener('scroll', updateCues, { capture: true, passive: true });
+addEventListener('toggle', updateCues, { capture: true });
 
 /** Renders the cue as the last child of a pane. Keyboards and screen readers do not need it. */
 export function scrollCue(): TemplateResult {

@@ -2,7 +2,7 @@
 
 import { batch } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
-import type { Item, Move, Screen } from '../../gen/exercise.ts';
+import type { Item, Screen } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
@@ -12,15 +12,13 @@ import { gradeVariant } from './grading.ts';
 import { focusPrompt, setRevealed } from './playback.ts';
 import { isGoal, isLimited, wrongForms } from './rules/scoring.ts';
 import {
-  activeMove,
   addAttempt,
   answers,
   checkedWork,
   evaluate,
-  inspectedPart,
-  isChecked,
   locked,
-  promptIndex,
+  mistakes,
+  openPromptWith,
   requireFresh,
   show,
   solved,
@@ -135,29 +133,19 @@ export async function startAttempt(): Promise<void> {
   }, asked);
 }
 
-/** Opens the prompt that has one of the items, and reports whether there is one. */
-function openPromptWith({ moves }: Screen, items: Item[]): boolean {
-  const isWanted = ({ id }: Move): boolean => items.some((item) => item.id === id);
-  const index = moves?.prompts.findIndex((prompt) => prompt.moves.some(isWanted)) ?? -1;
-  if (index >= 0) promptIndex.value = index;
-  inspectedPart.value = activeMove.value = undefined;
-  return index >= 0;
-}
-
 /** Checks the work and brings the first result into view. */
 export async function checkAndShow(): Promise<void> {
   if (view.value?.screen.moves && view.value.revealed) await setRevealed(false);
   if (!(await endAttempt())) return;
   const { screen } = view.value!;
-  const { items } = screen;
-  const mistakes = items.filter((item) => isChecked(item) && !item.met);
-  const blanks = items.filter(({ id }) => !answers.value[id]);
-  const opensPrompt = openPromptWith(screen, mistakes.length > 0 ? mistakes : blanks);
+  const blanks = screen.items.filter(({ id }) => !answers.value[id]);
+  const opensPrompt = openPromptWith(screen, mistakes.value.length > 0 ? mistakes.value : blanks);
   requestAnimationFrame(() => {
     if (opensPrompt) return focusPrompt();
     const first =
       document.querySelector('.solved, .corrected, .mistake') ??
       document.querySelector('[data-unanswered]');
-    first?.scrollIntoView({ block: 'center' });
+    first?.closest('.exercise-question')?.scrollIntoView();
+    first?.scrollIntoView({ block: 'nearest' });
   });
 }

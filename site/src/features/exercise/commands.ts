@@ -9,7 +9,7 @@ import type { Content } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
 import { commandLine, printedLines, reply } from '../sandbox/command-line.ts';
 import { showOperationForm } from '../sandbox/operation-form.ts';
-import { focusCommandLine } from '../sandbox/prompt.ts';
+import { focusCommandLine, promptOutput } from '../sandbox/prompt.ts';
 import { scheduler } from '../sandbox/scheduler.ts';
 import {
   discardUnrestored,
@@ -38,26 +38,15 @@ function historyButton(name: 'undo' | 'redo' | 'reset', run: () => void, count: 
   </button>`;
 }
 
+export function resetButton({ work }: View): Content {
+  return historyButton('reset', () => truncateCommands(0), work.commands.length);
+}
+
 export function terminal({ work: { commands } }: View): TemplateResult {
   const hasHistory = commands.length + undone.value.length > 0;
-  const history = [
-    historyButton('undo', undo, commands.length),
-    historyButton('reset', () => truncateCommands(0), commands.length),
-  ];
-  const text = reply.value || lastOutput.value;
-  const output = html`<pre
-    class="command-output"
-    role="log"
-    tabindex="0"
-    aria-label=${t('sandbox.output')}
-  >
-${text}</pre>`;
-  return html`${text ? output : nothing}
+  return html`${promptOutput(reply.value || lastOutput.value)}
     <div class="exercise-terminal" data-keeps-scroll>
-      ${commandLine.render()} ${hasHistory ? history : nothing}
-      <button class="box" data-action="operations" @click=${() => showOperationForm()}>
-        ${t('exercise.actions')}
-      </button>
+      ${commandLine.render()} ${hasHistory ? historyButton('undo', undo, commands.length) : nothing}
     </div>`;
 }
 
@@ -94,7 +83,8 @@ function allowedCommands(commands: string[]): TemplateResult {
   </div>`;
 }
 
-export function commandHistory({ screen, work }: View): Content {
+export function commandHistory(current: View): Content {
+  const { screen, work } = current;
   if (!screen.commands) return nothing;
   return html`${screen.problem ? restoreWarning(screen.problem) : nothing}
     ${screen.manual ? html`<div>${manualControls()}</div>` : nothing}
@@ -105,7 +95,12 @@ export function commandHistory({ screen, work }: View): Content {
       <ol aria-label=${t('exercise.commands')}>
         ${work.commands.map((command) => html`<li>${command}</li>`)}
       </ol>
-      <div class="exercise-options">${historyButton('redo', redo, undone.value.length)}</div>
+      <div class="exercise-options">
+        <button class="box" data-action="operations" @click=${() => showOperationForm()}>
+          ${t('exercise.actions')}
+        </button>
+        ${historyButton('redo', redo, undone.value.length)} ${resetButton(current)}
+      </div>
       ${allowedCommands(screen.commands)}
     </details>`;
 }

@@ -18,6 +18,8 @@ import { view } from './state.ts';
 /** With more rows than this, each gets only one line, so that a laptop still shows them all. */
 const maxRoomyRows = 16;
 
+const cueHeight = 24;
+
 const election = computed(() => view.value?.screen.program?.election);
 
 /** The first row is the initial cluster, which is shown only if there is no counterexample. */
@@ -63,7 +65,7 @@ afterRender.push(() => {
   const option = document.querySelector<HTMLElement>('.run-rows [aria-selected=true]');
   if (option && row !== revealed) {
     const list = option.closest('.run-scroller')!;
-    const lowest = option.offsetTop + option.offsetHeight - list.clientHeight;
+    const lowest = option.offsetTop + option.offsetHeight + cueHeight - list.clientHeight;
     list.scrollTop = Math.min(Math.max(list.scrollTop, lowest), option.offsetTop);
   }
   revealed = row;

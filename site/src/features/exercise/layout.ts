@@ -17,11 +17,12 @@ import { counterexample } from './counterexample.ts';
 import { electionAPI, isTaskBesideEditor } from './election.ts';
 import { exerciseList } from './list.ts';
 import { movesScene } from './moves.ts';
-import { exercisePanel, task } from './panel.ts';
+import { exerciseMenu, exercisePanel, stepThroughButton, takesCommands, task } from './panel.ts';
 import { narratesInPanel } from './playback.ts';
 import { diagramPrompt } from './prompt.ts';
+import { selectBroker } from './questions.ts';
 import { playsSolution } from './solution.ts';
-import { opening, stepsThrough, type View, view } from './state.ts';
+import { opening, type View, view } from './state.ts';
 
 /** Commands always go at the end of the run, so a message of the past cannot be intercepted. */
 function select(selection: Selection, anchor: SVGElement): void {
@@ -30,11 +31,13 @@ function select(selection: Selection, anchor: SVGElement): void {
     openMenu(selection, anchor);
   } else if (
     (selection.kind === 'node' || selection.kind === 'zookeeper') &&
-    current.screen.commands &&
-    !current.revealed
+    takesCommands(current)
   ) {
     openMenu(selection, anchor);
     if (!player.atEnd.value) player.goTo(Infinity);
+  } else if (selection.kind === 'node') {
+    selectBroker(selection.node);
+    document.querySelector('.exercise [data-active]')?.scrollIntoView({ block: 'nearest' });
   }
 }
 
@@ -63,37 +66,19 @@ function stage(current: View): Content {
     : nothing;
 }
 
-/** Toggles the player's controls, which are hidden while the student works on goals or questions. */
-function stepThroughButton({ screen, revealed }: View): TemplateResult | undefined {
-  const isWorking = !revealed && !screen.program && player.view.value === 'cluster';
-  if (!isWorking || player.steps.value.length <= 1) return undefined;
-  const toggle = (): void => {
-    stepsThrough.value = !stepsThrough.value;
-    if (stepsThrough.value) player.pause();
-    else player.goTo(Infinity);
-  };
-  return html`<button
-    class="text-button step-through"
-    aria-expanded=${stepsThrough.value}
-    @click=${toggle}
-  >
-    ${t('exercise.stepThrough')}
-  </button>`;
-}
-
 export function exerciseLayout(): TemplateResult {
   const current = view.value;
   if (!current && opening.value) return loadingPage(opening.value);
   if (!current) return pageFrame({ title: t('exercise.title'), isListed: true }, exerciseList());
-  const { variant, screen, revealed } = current;
   const picture = movesScene.value;
   return playerLayout({
-    title: variant.entry.title,
+    title: current.variant.entry.title,
+    titleMenu: exerciseMenu(current),
     aside: exercisePanel(current),
-    hasCaption: narratesInPanel(current) && !playsSolution(current),
+    hasCaption: takesCommands(current) || (narratesInPanel(current) && !playsSolution(current)),
     besidePosition: stepThroughButton(current),
     stage: stage(current),
-    belowStage: screen.commands && !revealed ? terminal(current) : nothing,
+    belowStage: takesCommands(current) ? terminal(current) : nothing,
     picture,
     diagramPrompt: picture && diagramPrompt(current),
     onSelect: picture ? undefined : select,

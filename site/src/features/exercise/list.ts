@@ -86,13 +86,11 @@ function startedAssignmentLinks(): Content {
 }
 
 function practiceIntroduction(): TemplateResult {
-  if (!requestedAssignment) {
-    return html`<p>${t('exercise.lead')}</p>
-      ${startedAssignmentLinks()}`;
-  }
-  return html`<p class="error" role="alert">
-    ${t('exercise.unknownAssignment', { id: requestedAssignment })}
-  </p>`;
+  const unknown = t('exercise.unknownAssignment', { id: requestedAssignment ?? '' });
+  return html`${requestedAssignment ? html`<p class="error" role="alert">${unknown}</p>` : nothing}
+    ${assignmentLinks()}
+    <p>${t('exercise.lead')}</p>
+    ${startedAssignmentLinks()}`;
 }
 
 function assignmentLinks(): Content {
@@ -107,7 +105,7 @@ function assignmentLinks(): Content {
 export function exerciseList(): TemplateResult {
   return html`<main class="exercise-list" id="stage" tabindex="-1">
     <h1>${assignment?.title ?? t('exercise.title')}</h1>
-    ${assignment ? assignmentIntroduction(assignment) : [assignmentLinks(), practiceIntroduction()]}
+    ${assignment ? assignmentIntroduction(assignment) : practiceIntroduction()}
     <ul>
       ${entries.map(exerciseCard)}
     </ul>

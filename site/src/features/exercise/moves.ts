@@ -13,7 +13,7 @@ import { authoredText } from '../player/authored.ts';
 import { chosen, sceneWithMoves } from './moves-scene.ts';
 import { focusPrompt, reveal, setRevealed, showMoment } from './playback.ts';
 import {
-  activeMove,
+  activeItem,
   answers,
   inspectedPart,
   isChecked,
@@ -90,7 +90,7 @@ export const movesScene = computed((): Scene | undefined => {
 /** Shows a prompt, even during the playback, and moves the focus to its question. */
 export async function openPrompt(index: number): Promise<void> {
   promptIndex.value = index;
-  inspectedPart.value = activeMove.value = undefined;
+  inspectedPart.value = activeItem.value = undefined;
   if (view.value?.revealed) await setRevealed(false);
   requestAnimationFrame(focusPrompt);
 }

@@ -28,10 +28,12 @@ function picture(step: NarratedStep): Omit<NarratedStep, 'title' | 'text'> {
 
 /** Returns the step that hands over to the student. */
 function opening(screen: Screen, step: NarratedStep): NarratedStep {
-  const howTo = screen.program ? 'exercise.howTo.program' : 'exercise.howTo.act';
-  return screen.commands || screen.program
-    ? { ...picture(step), title: t('exercise.yourTurn'), text: [t(howTo)] }
-    : { ...picture(step), title: t('exercise.question'), text: [t('exercise.howTo.predict')] };
+  const { commands, program } = screen;
+  const title = t(commands || program ? 'exercise.yourTurn' : 'exercise.question');
+  const hasMenus = commands?.some((command) => /^(broker|client)\b/.test(command));
+  const input = hasMenus ? 'act' : 'type';
+  const task = program ? 'program' : 'predict';
+  return { ...picture(step), title, text: [t(`exercise.howTo.${commands ? input : task}`)] };
 }
 
 /**

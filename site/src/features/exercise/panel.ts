@@ -35,7 +35,7 @@ import {
 import { route } from './catalog.ts';
 import { checkAndShow, unanswered } from './checking.ts';
 import { classLabel, otherCodes } from './class-code.ts';
-import { commandHistory } from './commands.ts';
+import { commandHistory, resetButton } from './commands.ts';
 import { electionAPI, isTaskBesideEditor } from './election.ts';
 import { faultControls } from './faults.ts';
 import { isMove, moveList, playbackButtons } from './moves.ts';
@@ -52,22 +52,32 @@ import {
   locked,
   navigate,
   solved,
+  stepsThrough,
   studentName,
   type View,
-  view,
 } from './state.ts';
 import { advancePracticeVariant, saveFailed } from './storage.ts';
 import { submitButton } from './submit.ts';
 
-function partLinks({ variant, part }: View): Content {
-  const { id, parts } = variant.entry.exercise;
-  if (parts.length === 1) return nothing;
-  const links = parts.map(
-    (other, i) => html`<a href="#${id}/${other.id}" aria-current=${other.id === part}>${i + 1}</a>`,
+function partLabel({ variant, screen }: View, part: string): string {
+  const { parts } = variant.entry.exercise;
+  const position = { n: parts.findIndex(({ id }) => id === part) + 1, m: parts.length };
+  return t(screen.program?.election ? 'exercise.election.stage' : 'exercise.part', position);
+}
+
+/** The menu under the exercise's title, where a lesson has its outline. */
+export function exerciseMenu(current: View): TemplateResult {
+  const { exercise } = current.variant.entry;
+  const links = exercise.parts.map(
+    ({ id }) =>
+      html`<a href="#${exercise.id}/${id}" aria-current=${id === current.part || nothing}>
+        ${partLabel(current, id)}
+      </a>`,
   );
-  const isStaged = view.value?.screen.program?.election !== undefined;
-  const label = t(isStaged ? 'exercise.election.stage' : 'exercise.part');
-  return html`<span class="part-links">${label} ${links}</span>`;
+  return html`<nav class="exercise-navigation" aria-label=${t('exercise.parts')}>
+    <a href="#">← ${t(assignment ? 'exercise.toAssignment' : 'exercise.toList')}</a>
+    ${links.length > 1 ? links : nothing} ${assignment ? submitButton(assignment) : nothing}
+  </nav>`;
 }
 
 function assignmentContext(): TemplateResult {
@@ -77,8 +87,13 @@ function assignmentContext(): TemplateResult {
   ${otherCodes(student).length > 0 ? link : nothing}`;
 }
 
+function hasTried({ work, tested }: View): boolean {
+  return !!checkedWork.value || work.checked || !!tested || solved.value;
+}
+
 /** Practice otherwise looks just like an assignment. */
-function practiceContext({ variant: { entry }, screen, work }: View): TemplateResult {
+function practiceContext(current: View): TemplateResult {
+  const { entry } = current.variant;
   const { id } = entry.exercise;
   const restart = (): void => {
     advancePracticeVariant(entry);
@@ -92,18 +107,8 @@ function practiceContext({ variant: { entry }, screen, work }: View): TemplateRe
     ${t('exercise.newVariant')}
   </button>`;
   // A programming task is the same in every variant.
-  const offersVariant = !screen.program && (checkedWork.value || work.checked || solved.value);
+  const offersVariant = !current.screen.program && hasTried(current);
   return html`${t('exercise.practice')} ${link} ${offersVariant ? button : nothing}`;
-}
-
-function navigation(current: View): TemplateResult {
-  return html`<nav class="exercise-navigation" aria-label=${t('exercise.parts')}>
-      <a href="#">← ${t(assignment ? 'exercise.toAssignment' : 'exercise.toList')}</a>
-      ${partLinks(current)}
-    </nav>
-    <p class="exercise-context hint">
-      ${assignment ? assignmentContext() : practiceContext(current)}
-    </p>`;
 }
 
 export function task({ screen }: View): TemplateResult {
@@ -138,10 +143,11 @@ function goalLine(goal: Item, screen: Screen): TemplateResult {
 
 function missedGoal(current: View, goal: Item): Content {
   if (goal.met || !isChecked(goal)) return nothing;
+  const status = goalStatus(goal, current.screen);
   return html`<div class="result mistake">
-    <b>${icon('cross')} ${t(`exercise.status.${goalStatus(goal, current.screen)}`)}</b>
+    <b>${icon('cross')} ${t(`exercise.status.${status}`)}</b>
     <p><b>${unsafeHTML(goal.prompt)}</b></p>
-    ${explanation(current, goal)}
+    ${explanation(current, goal)} ${status === 'violated' ? resetButton(current) : nothing}
   </div>`;
 }
 
@@ -191,8 +197,9 @@ function nextTarget({ variant: { entry }, part }: View): [href: string, label: M
   return [pageConfig.home + next.href, labels[next.kind]];
 }
 
-/** The link is always there, so that nobody is stuck. It stands out once the part is solved. */
-function nextLink(current: View): TemplateResult {
+/** The link appears after any check, so that nobody is stuck. It stands out once the part is solved. */
+function nextLink(current: View): Content {
+  if (!hasTried(current)) return nothing;
   const [href, label] = nextTarget(current);
   return html`<a class=${solved.value ? 'primary' : ''} data-action="onward" href=${href}>
     ${t(label)}
@@ -238,35 +245,51 @@ function summary({ screen, work }: View): string {
   return items.every(isChecked) ? score : '';
 }
 
+/** Toggles the player's controls, which are hidden while the student works on goals or questions. */
+export function stepThroughButton({ screen, revealed }: View): TemplateResult | undefined {
+  const isWorking = !revealed && !screen.program && player.view.value === 'cluster';
+  if (!isWorking || player.steps.value.length <= 1) return undefined;
+  const toggle = (): void => {
+    stepsThrough.value = !stepsThrough.value;
+    if (stepsThrough.value) player.pause();
+    else player.goTo(Infinity);
+  };
+  return html`<button
+    class="text-button step-through"
+    aria-expanded=${stepsThrough.value}
+    @click=${toggle}
+  >
+    ${t('exercise.stepThrough')}
+  </button>`;
+}
+
+export function takesCommands({ screen, revealed }: View): boolean {
+  return !!screen.commands && !revealed;
+}
+
 function work(current: View): TemplateResult {
+  const slots = { title: current.variant.entry.title, besidePosition: stepThroughButton(current) };
   const items = current.screen.items.filter((item) => !isMove(current, item));
   return html`<div class="exercise-work">
     ${changeNotices(current)} ${conclusion(current)} ${faultControls(current)} ${moveList(current)}
     ${items.map((item) => (isGoal(item) ? missedGoal(current, item) : question(current, item)))}
-    ${commandHistory(current)} ${hints(current)} ${earlierAttempts(current)} ${scrollCue()}
+    ${takesCommands(current) ? caption(slots) : nothing} ${commandHistory(current)}
+    ${hints(current)} ${earlierAttempts(current)} ${scrollCue()}
   </div>`;
 }
 
 /** What differs between a programming task and the other kinds. */
 interface Sections {
   work: TemplateResult;
-  status: Content;
+  status?: Content;
   button: TemplateResult;
-  summary: string;
-}
-
-/** The goals and the score are about the student's own commands, so they are left out. */
-function solutionSections(current: View): Sections {
-  return {
-    work: solutionScript(current),
-    status: nothing,
-    button: leaveSolutionButton(),
-    summary: '',
-  };
+  summary?: string;
 }
 
 function sections(current: View): Sections {
-  if (playsSolution(current)) return solutionSections(current);
+  // The goals and the score are about the student's own commands, so a solution leaves them out.
+  if (playsSolution(current))
+    return { work: solutionScript(current), button: leaveSolutionButton() };
   const { screen } = current;
   const goals = html`<ul
     class="exercise-goals"
@@ -316,11 +339,15 @@ export function exercisePanel(current: View): TemplateResult {
     data-part="${variant.entry.exercise.id}/${part}"
     data-kind=${screen.kind}
   >
-    ${navigation(current)} ${keyed(variant, work)}
+    <p class="exercise-context hint">
+      ${variant.entry.exercise.parts.length > 1 ? `${partLabel(current, part)} ·` : nothing}
+      ${assignment ? assignmentContext() : practiceContext(current)}
+    </p>
+    ${keyed(variant, work)}
     <div class="exercise-status">
       ${scrollCue()} ${saveFailed.value ? failure : nothing} ${status}
       <div class="exercise-buttons">
-        ${button} ${nextLink(current)} ${assignment ? submitButton(assignment) : nothing}
+        ${button} ${nextLink(current)}
         <span role="status">${summary}</span>
       </div>
     </div>

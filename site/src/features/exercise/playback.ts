@@ -2,7 +2,20 @@
 
 import type { Screen } from '../../gen/exercise.ts';
 import { player } from '../../state/player.ts';
+import { afterRender } from '../../ui/template.ts';
 import { promptIndex, show, stepsThrough, type View, view, withView } from './state.ts';
+
+// A phone cannot show everything, so a part opens at its first mistake, or at the picture's end, where the brokers are.
+let opened: View['variant'] | undefined;
+afterRender.push(() => {
+  const covered = document.querySelector('.exercise-status')?.clientHeight ?? 0;
+  document.body.style.setProperty('--status-height', `${covered}px`);
+  const current = view.value;
+  if (!current || current.variant === opened || player.phase.value === 'loading') return;
+  opened = current.variant;
+  const subject = current.screen.commands ? '#stage:has(.cluster-diagram)' : '#stage .mistake';
+  requestAnimationFrame(() => document.querySelector(subject)?.scrollIntoView({ block: 'end' }));
+});
 
 export function hasSecret({ kind, hasFaults }: Screen): boolean {
   return hasFaults || !['goal', 'program'].includes(kind);
@@ -32,8 +45,6 @@ export async function reveal(next: View): Promise<void> {
 export function focusPrompt(): void {
   const stage = document.getElementById('stage')!;
   const isWrite = view.value?.screen.moves?.prompts[promptIndex.value]?.znode;
-  const covered = document.querySelector('.exercise-status')?.clientHeight;
-  stage.style.setProperty('--status-height', `${covered}px`);
   stage.scrollIntoView({ block: isWrite ? 'start' : 'end' });
   for (const selector of ['.move-prompt', '.mistake']) {
     stage.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
@@ -57,5 +68,8 @@ export function showMoment(event: number): void {
     stepsThrough.value = true;
     player.goTo(player.steps.value.findIndex(({ to }) => to >= event));
     player.replay();
+    // Where both do not fit, the picture wins over its narration.
+    document.querySelector('.exercise-work .step-caption')?.scrollIntoView();
+    document.getElementById('stage')!.scrollIntoView({ block: 'nearest' });
   });
 }

@@ -3,14 +3,13 @@
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
-import type { Machine, MachineState, Node } from '../../gen/diagram.ts';
+import type { Machine, MachineState } from '../../gen/diagram.ts';
 import type { Item, Move, Prompt } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import type { Annotations } from '../../views/cluster/annotations.ts';
 import { placeAt } from '../../views/cluster/buttons.ts';
-import { idOf } from '../../views/cluster/ids.ts';
 import { arrangeColumn, spacings } from '../../views/cluster/panels/column.ts';
 import { layoutMachine } from '../../views/cluster/panels/machine.ts';
 import { isPhone } from '../../views/cluster/widths.ts';
@@ -27,17 +26,8 @@ import {
   summary,
 } from './moves.ts';
 import { afterPath, chosen } from './moves-scene.ts';
-import { answerField, toggled } from './questions.ts';
-import {
-  activeMove,
-  answers,
-  inspectedPart,
-  isChecked,
-  locked,
-  promptIndex,
-  type View,
-  view,
-} from './state.ts';
+import { answerField, brokerQuestion, selectBroker } from './questions.ts';
+import { answers, inspectedPart, isChecked, locked, promptIndex, type View } from './state.ts';
 
 /** The share of a wide prompt that a machine takes, beside the question. */
 const MACHINE_SHARE = 0.58;
@@ -59,31 +49,8 @@ function verdict(item: Item): Content {
   </span>`;
 }
 
-/** Returns the moves that brokers can be selected for, starting with the one that a click in the picture answers. */
-function brokerMoves(current: View): Move[] {
-  const { machine, moves } = current.screen.moves!.prompts[promptIndex.value]!;
-  if (machine || locked.value || inspectedPart.value) return [];
-  const all = moves.filter((move) => itemOf(current, move).options);
-  const index = all.findIndex(({ id }) => id === activeMove.value);
-  return all.slice(Math.max(0, index));
-}
-
-function selectBroker(node: Node): void {
-  const current = view.value!;
-  const [move, next] = brokerMoves(current);
-  if (!move) return;
-  const item = itemOf(current, move);
-  const option = item.options!.find(({ id }) => idOf('broker', id) === node.id)!;
-  setAnswer(current, move.id, toggled(item, chosen(answers.value, move), option.id));
-  // One click settles the leader, so the following ones are for the ISR.
-  if (item.control === 'choice' && next) activeMove.value = next.id;
-}
-
 function row(current: View, move: Move): TemplateResult {
   const item = itemOf(current, move);
-  const activate = (): void => {
-    if (item.options) activeMove.value = move.id;
-  };
   // A final answer leaves the room of its options to the explanation.
   const answer =
     locked.value && isChecked(item)
@@ -92,13 +59,7 @@ function row(current: View, move: Move): TemplateResult {
           <span>${item.got ? unsafeHTML(item.got) : t('exercise.noAnswer')}</span> ${verdict(item)}
         </p>`
       : answerField(current, item, 'move-row', move.label, verdict(item));
-  return html`<div
-    ?data-active=${move === brokerMoves(current)[0]}
-    @click=${activate}
-    @focusin=${activate}
-  >
-    ${answer} ${feedback(current, item)}
-  </div>`;
+  return html`${answer} ${feedback(current, item)}`;
 }
 
 /** Every state is a button, even one without an edge from the token's. */
@@ -210,7 +171,7 @@ function card(current: View, prompts: Prompt[], index: number, width: number): T
   </section>`;
 }
 
-/** Returns the height of the tallest card. */
+/** Returns the height of the tallest card, which the diagram needs before it can place anything. */
 function measure(cards: TemplateResult[], width: number): number {
   // A form keeps these radio buttons out of the groups of the real ones.
   const probe = document.createElement('form');
@@ -241,7 +202,7 @@ export function diagramPrompt(current: View): Annotations['prompt'] {
     height,
     content: inspectedPart.value ? undefined : (width) => card(current, prompts, index, width),
     onPart: selectPart,
-    onNode: brokerMoves(current).length > 0 ? selectBroker : undefined,
+    onNode: brokerQuestion(current) ? selectBroker : undefined,
     badges: marksInPicture(current),
   };
 }

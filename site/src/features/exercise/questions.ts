@@ -3,16 +3,28 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
+import type { Node } from '../../gen/diagram.ts';
 import type { Item, Label } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
+import { idOf } from '../../views/cluster/ids.ts';
 import { authoredText } from '../player/authored.ts';
 import { terms } from './assignment.ts';
 import { setAnswer } from './checking.ts';
+import { chosen as chosenIn } from './moves-scene.ts';
 import { showMoment } from './playback.ts';
 import { wrongForms } from './rules/scoring.ts';
-import { answers, isChecked, locked, type View } from './state.ts';
+import {
+  activeItem,
+  answers,
+  inspectedPart,
+  isChecked,
+  locked,
+  promptIndex,
+  type View,
+  view,
+} from './state.ts';
 
 interface Field {
   item: Item;
@@ -25,10 +37,41 @@ interface Field {
 }
 
 /** Returns the answer after a click on an option. "None" excludes all others. */
-export function toggled({ control }: Item, chosen: string[], id: string): string {
+function toggled({ control }: Item, chosen: string[], id: string): string {
   if (control === 'choice') return id;
   if (chosen.includes(id)) return chosen.filter((other) => other !== id).join(',');
   return id === 'none' ? id : [...chosen.filter((other) => other !== 'none'), id].join(',');
+}
+
+/** Returns the ID of the broker that an option names, if it says nothing else. */
+function brokerOf({ text }: Label): string | undefined {
+  const name = /\d+/.exec(text)?.[0] ?? '';
+  return text === t('scene.title.broker', { name }) ? idOf('broker', name) : undefined;
+}
+
+/** Returns the questions on the screen that have brokers as options. With commands, a broker has a menu instead. */
+function brokerQuestions({ screen, revealed }: View): Item[] {
+  if (screen.commands || revealed || locked.value || inspectedPart.value) return [];
+  const shown = screen.moves?.prompts[promptIndex.value]?.moves ?? screen.items;
+  return screen.items.filter(
+    (item) => shown.some(({ id }) => id === item.id) && item.options?.some(brokerOf),
+  );
+}
+
+/** Returns the question that a click on a broker answers. */
+export function brokerQuestion(current: View): Item | undefined {
+  return brokerQuestions(current).find(({ id }) => id === (activeItem.value ?? id));
+}
+
+export function selectBroker(node: Node): void {
+  const current = view.value!;
+  const item = brokerQuestion(current);
+  const option = item?.options?.find((other) => brokerOf(other) === node.id);
+  if (!item || !option) return;
+  setAnswer(current, item.id, toggled(item, chosenIn(answers.value, item), option.id));
+  // One click settles a leader, so the following ones are for the ISR.
+  const all = brokerQuestions(current);
+  if (item.control === 'choice') activeItem.value = (all[all.indexOf(item) + 1] ?? item).id;
 }
 
 function optionInputs({ item, chosen, save }: Field): TemplateResult {
@@ -125,11 +168,17 @@ export function answerField(
   const isMalformed =
     wrongForms(terms, current).includes(item) && current.work.answers[item.id] === answer;
   const wantedForm = isMalformed ? item.wantedForm! : '';
+  const activate = (): void => {
+    activeItem.value = item.id;
+  };
   return html`<div
     class="exercise-question ${className}"
     data-id=${item.id}
     data-control=${item.control}
     ?data-unanswered=${answer === ''}
+    ?data-active=${item === brokerQuestion(current)}
+    @click=${activate}
+    @focusin=${activate}
   >
     <p class="exercise-label" id=${id}>${label}</p>
     <fieldset aria-labelledby=${id} ?disabled=${locked.value}>

@@ -6,7 +6,7 @@
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
-import type { Item, Screen, Solution } from '../../gen/exercise.ts';
+import type { Item, Move, Screen, Solution } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { type HistoryEntry, rootEntry } from '../../session/history.ts';
@@ -21,6 +21,7 @@ import {
 } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
+import { closeDialog } from '../../ui/dialog.ts';
 import { narratedSteps } from '../../views/narration/narrated.ts';
 import { reply } from '../sandbox/command-line.ts';
 import { assignment, checking, classCode, entries, terms } from './assignment.ts';
@@ -60,8 +61,8 @@ export const promptIndex = signal(0);
 /** The ID of a part without prompts that the student has expanded in place of that. */
 export const inspectedPart = signal<string | undefined>(undefined);
 
-/** The ID of the move that a click on a broker answers, if it is in the open prompt. */
-export const activeMove = signal<string | undefined>(undefined);
+/** The ID of the question or move that the student is working on. */
+export const activeItem = signal<string | undefined>(undefined);
 
 /** The command lists that Redo brings back, the next one first. */
 export const undone = signal<string[][]>([]);
@@ -100,6 +101,19 @@ export function isChecked(item: Item): boolean {
   return (
     answer !== undefined && [checked, graded].every((work) => work.answers[item.id] === answer)
   );
+}
+
+export const mistakes = computed(
+  () => view.value?.screen.items.filter((item) => isChecked(item) && !item.met) ?? [],
+);
+
+/** Opens the prompt that has one of the items, and reports whether there is one. */
+export function openPromptWith({ moves }: Screen, items: Item[]): boolean {
+  const isWanted = ({ id }: Move): boolean => items.some((item) => item.id === id);
+  const index = moves?.prompts.findIndex((prompt) => prompt.moves.some(isWanted)) ?? -1;
+  if (index >= 0) promptIndex.value = index;
+  inspectedPart.value = activeItem.value = undefined;
+  return index >= 0;
 }
 
 /** Whether every goal is met and every answer has been found correct. */
@@ -155,6 +169,7 @@ function enterPart({ screen }: View): void {
   stepsThrough.value = false;
   document.querySelector('.player')?.scrollTo(0, 0);
   checkedWork.value = undefined;
+  openPromptWith(screen, mistakes.value);
   player.view.value = 'cluster';
 }
 
@@ -185,6 +200,7 @@ export async function show(next: View, playFrom?: number): Promise<void> {
   const [steps, run] = await prepare(next);
   batch(() => {
     const last = view.value;
+    view.value = next;
     if (
       last?.variant !== next.variant ||
       last.part !== next.part ||
@@ -192,11 +208,10 @@ export async function show(next: View, playFrom?: number): Promise<void> {
     ) {
       enterPart(next);
     }
-    view.value = next;
     player.codeHidden.value = !!screen.program && !(checking && screen.best);
     historyEntries.value = run ? [run] : [];
     notice.value = '';
-    inspectedPart.value = activeMove.value = undefined;
+    inspectedPart.value = activeItem.value = undefined;
     if (steps.length === 0) player.view.value = 'cluster';
     showSteps(steps, playFrom);
     syncWithStorage();
@@ -214,6 +229,7 @@ function partToResume(variant: storage.Variant): string {
  * If it names only an exercise, that opens where the student left off.
  */
 export function openLocation(): void {
+  closeDialog();
   const [id, partID] = location.hash.slice(1).split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
   const variant = entry && variantOf(entry);
