@@ -6,6 +6,7 @@
 package main
 
 import (
+	"runtime"
 	"runtime/debug"
 
 	"github.com/hack-pad/safejs"
@@ -37,6 +38,9 @@ func register(a *api.API) error {
 		return err
 	}
 	a.Progress = func(states int) {
+		// WebAssembly has no preemption. Unless a long search yields, a garbage collection can drag on
+		// while the heap grows past the memory limit.
+		runtime.Gosched()
 		if listener, err := exports.Get("onProgress"); err == nil && listener.Type() == safejs.TypeFunction {
 			_, _ = listener.Invoke(states) // a failure must not end the check
 		}
