@@ -221,8 +221,9 @@ func TestClickingABrokerAnswersAQuestion(t *testing.T) {
 		p.focus("[data-id=failed] input")
 		p.clickInDiagram("broker:2")
 		p.focus("[data-id=leader] input")
+		p.clickInDiagram("broker:0")
 		p.clickInDiagram("broker:3")
-		require.Equal(t, map[string]string{"bounced": "broker-1", "failed": "broker-2"},
+		require.Equal(t, map[string]string{"bounced": "broker-1", "failed": "broker-2", "leader": "3"},
 			p.submission().Work["10-bounce"].Parts["classify"][0].Answers)
 		p.requireNoErrors()
 	}

@@ -97,6 +97,7 @@ func (r *run) item(f Feedback, w wording) Item {
 			ids = slices.Concat(ids, []string{none})
 		}
 		item.Options = transform(ids, func(id string) Label { return Label{id, w.label(f.key, id)} })
+		item.Brokers, item.IsSingle = r.brokerChoices(f.key), f.key.isSingle()
 	case r.Goals[goal].isConstraint():
 		item.Control, item.Recoverable = "constraint", r.Goals[goal].Still != ""
 		if f.damage != nil {

@@ -43,6 +43,12 @@ func (k *answerKey) accepts(answer string) bool {
 	return strings.TrimSpace(answer) != "" && k.normalize(answer) == k.normalize(k.want)
 }
 
+// isSingle reports whether the answer is one value instead of a list.
+func (k *answerKey) isSingle() bool {
+	return k.control == choiceControl ||
+		k.control == textControl && !k.unordered && k.want != none && !strings.HasPrefix(k.want, "[")
+}
+
 // These match numbers with a word that does not change their value, which are as good as bare numbers.
 var (
 	labeledNumber = regexp.MustCompile(`\b(?:brokers?|epoch)\s*(\d)`) // broker 1

@@ -80,6 +80,10 @@ type Item struct {
 	Want        string  `json:"want"`
 	Explanation string  `json:"explanation"`
 	Event       int     `json:"event"`
+	// Brokers is set if the item asks for brokers. It has the option or the text that selects each, by broker ID.
+	Brokers map[string]string `json:"brokers,omitempty"`
+	// IsSingle reports whether the answer is one value instead of a list.
+	IsSingle bool `json:"isSingle,omitempty"`
 	// WantedForm is set if a typed answer has the wrong form, and says in plain text what to enter. It
 	// gives nothing away, so it can be shown before the answer is checked.
 	WantedForm string `json:"wantedForm,omitempty"`

@@ -82,6 +82,10 @@ export interface Item {
   want: string;
   explanation: string;
   event: number;
+  /** `brokers` is set if the item asks for brokers. It has the option or the text that selects each, by broker ID. */
+  brokers?: Record<string, string>;
+  /** `isSingle` reports whether the answer is one value instead of a list. */
+  isSingle?: boolean;
   /**
    * `wantedForm` is set if a typed answer has the wrong form, and says in plain text what to enter. It
    * gives nothing away, so it can be shown before the answer is checked.

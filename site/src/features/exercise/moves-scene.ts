@@ -7,7 +7,7 @@ import type { Move, MoveScreen, Prompt } from '../../gen/exercise.ts';
 type Answers = Readonly<Record<string, string>>;
 
 /** Returns the states or brokers in the answer to a move. */
-export function chosen(answers: Answers, { id }: Pick<Move, 'id'>): string[] {
+export function chosen(answers: Answers, { id }: Move): string[] {
   const answer = answers[id];
   return answer && answer !== 'none' ? answer.split(',') : [];
 }

@@ -8,11 +8,10 @@ import type { Item, Label } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
-import { idOf } from '../../views/cluster/ids.ts';
+import { nameOf } from '../../views/cluster/ids.ts';
 import { authoredText } from '../player/authored.ts';
 import { terms } from './assignment.ts';
 import { setAnswer } from './checking.ts';
-import { chosen as chosenIn } from './moves-scene.ts';
 import { showMoment } from './playback.ts';
 import { wrongForms } from './rules/scoring.ts';
 import {
@@ -37,25 +36,17 @@ interface Field {
 }
 
 /** Returns the answer after a click on an option. "None" excludes all others. */
-function toggled({ control }: Item, chosen: string[], id: string): string {
-  if (control === 'choice') return id;
+function toggled({ isSingle }: Item, chosen: string[], id: string): string {
+  if (isSingle) return id;
   if (chosen.includes(id)) return chosen.filter((other) => other !== id).join(',');
   return id === 'none' ? id : [...chosen.filter((other) => other !== 'none'), id].join(',');
 }
 
-/** Returns the ID of the broker that an option names, if it says nothing else. */
-function brokerOf({ text }: Label): string | undefined {
-  const name = /\d+/.exec(text)?.[0] ?? '';
-  return text === t('scene.title.broker', { name }) ? idOf('broker', name) : undefined;
-}
-
-/** Returns the questions on the screen that have brokers as options. With commands, a broker has a menu instead. */
+/** Returns the questions on the screen that ask for brokers. With commands, a broker has a menu instead. */
 function brokerQuestions({ screen, revealed }: View): Item[] {
   if (screen.commands || revealed || locked.value || inspectedPart.value) return [];
   const shown = screen.moves?.prompts[promptIndex.value]?.moves ?? screen.items;
-  return screen.items.filter(
-    (item) => shown.some(({ id }) => id === item.id) && item.options?.some(brokerOf),
-  );
+  return screen.items.filter((item) => shown.some(({ id }) => id === item.id) && item.brokers);
 }
 
 /** Returns the question that a click on a broker answers. */
@@ -66,12 +57,13 @@ export function brokerQuestion(current: View): Item | undefined {
 export function selectBroker(node: Node): void {
   const current = view.value!;
   const item = brokerQuestion(current);
-  const option = item?.options?.find((other) => brokerOf(other) === node.id);
+  const option = item?.brokers?.[nameOf(node.id)];
   if (!item || !option) return;
-  setAnswer(current, item.id, toggled(item, chosenIn(answers.value, item), option.id));
+  const chosen = answers.value[item.id]?.match(/[\w-]+/g) ?? []; // a typed list has any separators
+  setAnswer(current, item.id, toggled(item, chosen, option));
   // One click settles a leader, so the following ones are for the ISR.
   const all = brokerQuestions(current);
-  if (item.control === 'choice') activeItem.value = (all[all.indexOf(item) + 1] ?? item).id;
+  if (item.isSingle) activeItem.value = (all[all.indexOf(item) + 1] ?? item).id;
 }
 
 function optionInputs({ item, chosen, save }: Field): TemplateResult {
