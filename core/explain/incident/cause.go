@@ -32,6 +32,7 @@ const (
 	Unregistered = "unregistered" // Broker is not registered
 	OutOfSync    = "out-of-sync"  // Broker is not in the ISR
 	Fault        = "fault"        // a fault, such as a cut link, is in effect
+	GuardOff     = "guard-off"    // a safeguard is turned off
 )
 
 // The reasons that say how Kafka got from there to the incident.

@@ -398,6 +398,9 @@ func (t *Tracker) fault(node state.Node) Cause {
 	}
 	cause, wasSet := t.past.faults[faultKey(node)]
 	if !wasSet && t.isLoaded && !t.isLive() {
+		if node.Path[0] == state.Guards.Path[0] {
+			return Cause{initialState.withName(GuardOff)}
+		}
 		return Cause{initialState.withName(Fault)}
 	}
 	return cause
