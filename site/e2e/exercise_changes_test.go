@@ -97,7 +97,7 @@ func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	c.edit(definition, "points: 2", "points: 5")
 	c.edit("course.yaml", "assignments:", "withdrawn: [20-failover/predict/leader]\nassignments:")
 	p.load(link)
-	p.waitForText(".card", "Points: 5")
+	p.waitForText(".card", "Possible points: 5")
 	require.Contains(t, p.submitDialog(), "5 of 5 points", "full marks stay full marks")
 	p.openPart(e.ID, "predict")
 	p.waitForText(".changed", "withdrawn")

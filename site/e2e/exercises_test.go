@@ -85,6 +85,8 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	p.waitForText(".exercise-solution", "zk delete /controller")
 	require.Contains(t, p.inputs(), "zk delete /controller")
 	p.requireAccessible("a solution")
+	p.skipToEnd("zk delete /controller")
+	p.waitForText(".exercise-work .step-caption", "safeguards turned off")
 	p.click("[data-action=task]")
 	p.waitFor("[data-status=open]")
 	require.Equal(t, ownRun, p.inputs())
@@ -227,6 +229,15 @@ func TestClickingABrokerAnswersAQuestion(t *testing.T) {
 			p.submission().Work["10-bounce"].Parts["classify"][0].Answers)
 		p.requireNoErrors()
 	}
+}
+
+func TestTheLastPartLeadsToSubmit(t *testing.T) {
+	t.Parallel()
+	p := openSample(t, "page", pageOptions{viewport: phone})
+	p.solvePart(modelAnswers(t, "", "Ada", "page"))
+	p.requireUncovered(undoButton)
+	p.clickWithMouse(submitButton + ".primary")
+	p.waitForText(".submission li b", "2 of 16 points")
 }
 
 func TestLeavingAPartClosesItsDialog(t *testing.T) {

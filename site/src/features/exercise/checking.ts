@@ -94,12 +94,12 @@ async function endAttempt(): Promise<boolean> {
   if (!(await requireForms(asked))) return false;
   const usesAttempt = isLimited(terms, asked.screen) && !asked.work.checked;
   if (usesAttempt && !(await confirmEnd(asked))) return false;
-  // The verdict is about the final state, which the animation may not have reached.
-  if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
   let ended = false;
   await withView(async (current) => {
     const { variant, part } = current;
     await requireFresh(current);
+    // The verdict is about the final state, which the animation may not have reached.
+    if (asked.screen.commands && !player.atEnd.value) player.goTo(Infinity);
     if (usesAttempt) storage.saveEdit(variant, part, { checked: true });
     const next = await withCommands(current, current.work.commands);
     if (correctsAnAnswer(next)) {

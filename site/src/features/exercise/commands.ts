@@ -42,12 +42,14 @@ export function resetButton({ work }: View): Content {
   return historyButton('reset', () => truncateCommands(0), work.commands.length);
 }
 
-export function terminal({ work: { commands } }: View): TemplateResult {
+export function undoButton({ work: { commands } }: View): Content {
   const hasHistory = commands.length + undone.value.length > 0;
+  return hasHistory ? historyButton('undo', undo, commands.length) : nothing;
+}
+
+export function terminal(): TemplateResult {
   return html`${promptOutput(reply.value || lastOutput.value)}
-    <div class="exercise-terminal" data-keeps-scroll>
-      ${commandLine.render()} ${hasHistory ? historyButton('undo', undo, commands.length) : nothing}
-    </div>`;
+    <div class="exercise-terminal" data-keeps-scroll>${commandLine.render()}</div>`;
 }
 
 function restoreWarning(problem: string): TemplateResult {

@@ -67,7 +67,11 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       />
     </label>
     <p class="hint">${t('exercise.nameHint')}</p>
-    ${otherNames(target)} ${otherCodeLinks(studentName.value)} ${formerWorkNotice()}
+    ${otherNames(target)} ${otherCodeLinks(studentName.value)} ${formerWorkNotice()}`;
+}
+
+function assignmentButtons(target: Assignment): TemplateResult {
+  return html`${submitButton(target, 'primary')}
     <p class="button-row">
       ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>
     </p>
@@ -109,7 +113,7 @@ export function exerciseList(): TemplateResult {
     <ul>
       ${entries.map(exerciseCard)}
     </ul>
-    ${assignment ? submitButton(assignment) : nothing}
+    ${assignment ? assignmentButtons(assignment) : nothing}
     <p class="hint">${t('exercise.disclaimer')}</p>
   </main>`;
 }

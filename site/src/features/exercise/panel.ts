@@ -35,7 +35,7 @@ import {
 import { route } from './catalog.ts';
 import { checkAndShow, unanswered } from './checking.ts';
 import { classLabel, otherCodes } from './class-code.ts';
-import { commandHistory, resetButton } from './commands.ts';
+import { commandHistory, resetButton, undoButton } from './commands.ts';
 import { electionAPI, isTaskBesideEditor } from './election.ts';
 import { faultControls } from './faults.ts';
 import { isMove, moveList, playbackButtons } from './moves.ts';
@@ -201,6 +201,7 @@ function nextTarget({ variant: { entry }, part }: View): [href: string, label: M
 function nextLink(current: View): Content {
   if (!hasTried(current)) return nothing;
   const [href, label] = nextTarget(current);
+  if (assignment && href === '#') return submitButton(assignment, solved.value ? 'primary' : 'box');
   return html`<a class=${solved.value ? 'primary' : ''} data-action="onward" href=${href}>
     ${t(label)}
   </a>`;
@@ -287,10 +288,14 @@ interface Sections {
 }
 
 function sections(current: View): Sections {
-  // The goals and the score are about the student's own commands, so a solution leaves them out.
-  if (playsSolution(current))
-    return { work: solutionScript(current), button: leaveSolutionButton() };
   const { screen } = current;
+  // The goals and the score are about the student's own commands, so a solution leaves them out.
+  if (playsSolution(current)) {
+    const narration = html`<div class="exercise-work">
+      ${caption({ title: screen.title })} ${scrollCue()}
+    </div>`;
+    return { work: html`${solutionScript(current)} ${narration}`, button: leaveSolutionButton() };
+  }
   const goals = html`<ul
     class="exercise-goals"
     aria-label=${t('exercise.goals')}
@@ -298,6 +303,8 @@ function sections(current: View): Sections {
   >
     ${screen.items.filter(isGoal).map((goal) => goalLine(goal, screen))}
   </ul>`;
+  // Checking too early would waste an attempt.
+  const isReady = screen.commands || (!screen.moves && unanswered(screen) === 0);
   const top = narratesInPanel(current) ? caption({ title: screen.title }) : task(current);
   return {
     work: html`${top} ${keyed(current.work.draw, work(current))}`,
@@ -305,7 +312,7 @@ function sections(current: View): Sections {
       <div aria-live="polite">${keptSolution(current)}</div>
       ${attemptStatus(current)} ${playbackButtons(current)}`,
     button: html`<button
-      class=${solved.value || locked.value || screen.moves ? 'box' : 'primary'}
+      class=${solved.value || locked.value || !isReady ? 'box' : 'primary'}
       data-action="check"
       @click=${checkAndShow}
     >
@@ -347,8 +354,9 @@ export function exercisePanel(current: View): TemplateResult {
     <div class="exercise-status">
       ${scrollCue()} ${saveFailed.value ? failure : nothing} ${status}
       <div class="exercise-buttons">
-        ${button} ${nextLink(current)}
+        ${button} ${takesCommands(current) ? undoButton(current) : nothing} ${nextLink(current)}
         <span role="status">${summary}</span>
+        ${screen.commands && !summary ? html`<b class="step-echo" aria-hidden="true">${player.step.value?.title}</b>` : nothing}
       </div>
     </div>
   </div>`;

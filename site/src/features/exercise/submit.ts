@@ -167,9 +167,9 @@ function showSubmission({ id, title }: Assignment): void {
   );
 }
 
-export function submitButton(target: Assignment): TemplateResult {
+export function submitButton(target: Assignment, style: 'primary' | 'box' = 'box'): TemplateResult {
   return html`<button
-    class="box"
+    class=${style}
     data-action="submit"
     aria-haspopup="dialog"
     @click=${() => showSubmission(target)}
