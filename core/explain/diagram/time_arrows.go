@@ -41,25 +41,46 @@ func (p *timePlan) checkArrows() error {
 	wanted := scope.wanted(scope.candidates())
 	for _, entry := range p.show.Messages {
 		selector, _ := parseSelector(entry)
-		isDrawn := func(a *timeArrow) bool { return slices.ContainsFunc(a.transfers, selector.matches) }
-		// A purge that comes too late is noted in its broker's window.
-		isRejected := func(t *transfer) bool { return selector.matches(t) && t.hasFailed() && !isNotification(t.znode) }
-		switch {
-		case slices.ContainsFunc(wanted, isRejected):
-			return fmt.Errorf("messages: %q is rejected or lost, which the time view cannot draw "+
-				"(show it in a step with \"rows: []\")", entry)
-		case !slices.ContainsFunc(p.arrows, isDrawn):
-			return fmt.Errorf("messages: the time view cannot draw %q (add rows for its sender and receiver, and "+
-				"let it arrive on the axis by the end of the step; only a read is drawn as its response)", entry)
+		isDrawn := false
+		for _, t := range keep(wanted, selector.matches) {
+			a, isArrow := p.arrowOf(t)
+			// A purge that comes too late is noted in its broker's window.
+			if t.hasFailed() && isNotification(t.znode) || !t.hasFailed() && !isArrow {
+				continue
+			}
+			if obstacle := p.obstacleTo(t, a); obstacle != "" {
+				return fmt.Errorf("messages: the time view cannot draw %s from %s to %s: %s "+
+					"(fix that, select fewer messages than %q, or show them in a step with \"rows: []\")",
+					joinNonEmpty(" ", t.verb, t.znode), processID(t.from), processID(t.to), obstacle, entry)
+			}
+			isDrawn = true
 		}
-	}
-	for _, t := range scope.arrivals() {
-		if a, ok := p.arrowOf(t); p.show.Messages != nil && ok && !a.hasEnds() {
-			return fmt.Errorf("messages: the time view cannot draw the %s from %s to %s (add the missing row, or "+
-				"select another broker's with @ID)", t.verb, processID(t.from), processID(t.to))
+		if !isDrawn {
+			return fmt.Errorf("messages: the time view cannot draw %q: it draws a read as its response, "+
+				"and any other call as its request", entry)
 		}
 	}
 	return nil
+}
+
+// obstacleTo tells a lesson's author why the arrow for a transfer cannot be drawn. It returns "" if it can.
+func (p *timePlan) obstacleTo(t *transfer, a TimeArrow) string {
+	atMS := a.AtMS - p.axis.zeroMS
+	switch {
+	case t.hasFailed():
+		return "it is rejected or lost"
+	case t.arrives > p.to:
+		return "it has not arrived by the end of the step"
+	case a.From == "":
+		return "its sender has no row"
+	case a.To[0] == "":
+		return "its receiver has no row"
+	case a.From == a.To[0]:
+		return "the controller has no row apart from its broker's"
+	case !p.axis.followsPresent && (atMS < p.axis.fromMS || atMS > p.axis.toMS):
+		return fmt.Sprintf("it arrives at %d ms, outside the axis", atMS)
+	}
+	return ""
 }
 
 // newArrows returns the arrows of a scene in order of arrival. A call is one arrow, in the direction in which its
@@ -69,7 +90,7 @@ func (p *timePlan) newArrows() (arrows []*timeArrow) {
 	var burst []*timeArrow // the latest arrows, which are too close in time to tell apart
 	for _, t := range p.arrowRange().arrivals() {
 		next, ok := p.arrowOf(t)
-		if !ok || !next.hasEnds() || next.From == next.To[0] || t.hasFailed() {
+		if !ok || p.obstacleTo(t, next) != "" {
 			continue
 		}
 		if len(burst) > 0 && next.AtMS-burst[len(burst)-1].AtMS >= p.axis.resolutionMS() {
@@ -100,10 +121,10 @@ func (a *timeArrow) prompts(t *transfer, next TimeArrow) bool {
 	return a.Style == "watch" && t.verb == "read" && t.znode == a.transfers[0].znode && slices.Equal(a.To, next.To)
 }
 
-// arrowOf returns the arrow for a transfer. It reports false if that is the other half of a call, or if its
-// time is not on the axis. An end that has no row is "".
+// arrowOf returns the arrow for a transfer. It reports false if that is the other half of a call.
+// An end that has no row is "".
 func (p *timePlan) arrowOf(t *transfer) (a TimeArrow, ok bool) {
-	a = TimeArrow{AtMS: p.timeAt(t.arrives), Text: t.verb, Style: "request"}
+	a = TimeArrow{AtMS: p.timeAt(min(t.arrives, p.to)), Text: t.verb, Style: "request"}
 	byController := t.isControl() || t.queuesEvent || t.owner != ""
 	var to string
 	switch {
@@ -126,10 +147,8 @@ func (p *timePlan) arrowOf(t *transfer) (a TimeArrow, ok bool) {
 		a.Text = p.format("time.arrow.by", "name", t.client(), "action", a.Text)
 	}
 	a.To = []string{to}
-	return a, p.axis.followsPresent || p.axis.fromMS <= a.AtMS-p.axis.zeroMS && a.AtMS-p.axis.zeroMS <= p.axis.toMS
+	return a, true
 }
-
-func (a TimeArrow) hasEnds() bool { return a.From != "" && a.To[0] != "" }
 
 // rowOf returns the ID of the row of a process or of the controller in it, or "" if there is none.
 func (p *timePlan) rowOf(process string, isController bool) string {

@@ -78,15 +78,21 @@ func TestAMessageThatCannotBeDrawnIsAnError(t *testing.T) {
 		"hold net.0>2; topic create orders [2,1]; broker pause 0\nclock 28s\nbroker resume 0\nrelease net.0>2")
 	for _, c := range []struct{ message, rows, axis, want string }{
 		{"LeaderAndIsr @2", "broker:*", "-4s 30s", "is rejected or lost"},
-		{"watch /controller", "broker:*", "-4s 30s", "cannot draw"},
-		{"watch /controller", "znode:/controller broker:*", "-4s 10s", "cannot draw"},
+		{"watch /controller", "broker:*", "-4s 30s", "its sender has no row"},
+		{"watch /controller", "znode:/controller broker:*", "-4s 10s", "outside the axis"},
 		{"watch /controller", "znode:/controller broker:*", "-4s 30s", "<nil>"},
-		{"watch /controller", "znode:/controller broker:1", "-4s 30s", "the watch from zookeeper to broker:2"},
+		{"watch /controller", "znode:/controller broker:1", "-4s 30s", "to broker:2: its receiver has no row"},
+		{"UpdateMetadata @1", "broker:*", "-4s 30s", "the controller has no row"},
+		{"read /controller request", "znode:/controller broker:*", "-4s 30s", "a read as its response"},
 		{"watch /controller @1", "znode:/controller broker:1", "-4s 30s", "<nil>"},
 	} {
 		show := Show{Rows: words(c.rows), Axis: words(c.axis), Messages: []string{c.message}}
 		assert.Contains(t, fmt.Sprint(builderFor(t, recorded, "en").Check(-1, len(recorded.Events)-1, show)), c.want, c)
 	}
+	recorded = settledTrace(t, "clock 5s", "net cut 0 1; topic create orders [1,2]; clock 9s")
+	show := Show{Rows: words("broker:*"), Axis: words("-4s 10s"), Messages: words("LeaderAndIsr")}
+	assert.ErrorContains(t, builderFor(t, recorded, "en").Check(-1, len(recorded.Events)-1, show),
+		"to broker:1: it has not arrived")
 }
 
 func TestANewReplicaIsOutsideTheISRUntilItHasCaughtUp(t *testing.T) {
