@@ -26,17 +26,17 @@ var ruleSteps = map[string]string{
 // misconceptionSteps has the steps that refute a misconception better than the move's general rule, by action.
 var misconceptionSteps = map[string]string{"emptied": "08-states#election-fails"}
 
-// review returns the first of these that the course has: the step for the most common misconception, a step that
-// the feedback links to, the step that teaches the move's rule, and the exercise's own lesson. It returns nil if
+// review returns the first of these that the course has: a step that the feedback links to, the step for the most
+// common misconception, the step that teaches the move's rule, and the exercise's own lesson. It returns nil if
 // there is none.
 func (r *Results) review(exerciseID string, q *questionSummary) *link {
 	var targets []string
-	if len(q.Misconceptions) > 0 {
-		targets = append(targets, misconceptionSteps[q.Misconceptions[0].Action])
-	}
 	response := q.responses[0]
 	for _, match := range lessonLink.FindAllStringSubmatch(response.Explanation, -1) {
 		targets = append(targets, match[1])
+	}
+	if len(q.Misconceptions) > 0 {
+		targets = append(targets, misconceptionSteps[q.Misconceptions[0].Action])
 	}
 	for move, target := range ruleSteps {
 		if strings.HasPrefix(response.ID, move) {
