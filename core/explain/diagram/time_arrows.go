@@ -43,10 +43,12 @@ func (p *timePlan) checkArrows() error {
 		selector, _ := parseSelector(entry)
 		isDrawn := false
 		for _, t := range keep(wanted, selector.matches) {
+			if t.hasFailed() && isNotification(t.znode) {
+				continue // a purge that comes too late is noted in its broker's window
+			}
 			a, isArrow := p.arrowOf(t)
-			// A purge that comes too late is noted in its broker's window.
-			if t.hasFailed() && isNotification(t.znode) || !t.hasFailed() && !isArrow {
-				continue
+			if !isArrow && !t.hasFailed() {
+				continue // the call's other half stands for it
 			}
 			if obstacle := p.obstacleTo(t, a); obstacle != "" {
 				return fmt.Errorf("messages: the time view cannot draw %s from %s to %s: %s "+

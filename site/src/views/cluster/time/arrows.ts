@@ -78,7 +78,7 @@ export function drawTimeArrows(
     const width = block.width + 16;
     // A label keeps off the arrows before it, so that their own labels can stay on them.
     const earlier = routed.filter((other) => other.y === y && other.x < x).map((other) => other.x);
-    let left = clamp(Math.max(...earlier) + SPACING, x - width / 2, x - 4);
+    let left = clamp(Math.max(-Infinity, ...earlier) + SPACING, x - width / 2, x - 4);
     if (cards && (one.turns || one === leftmost)) left = zone.x - width - 4;
     else if (cards && a.number) left = zone.x + zone.width + 2;
     return { a, routes, block, label: { x: left, y: y - height / 2, width, height } };
