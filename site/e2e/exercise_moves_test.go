@@ -136,6 +136,7 @@ func TestWatchAWrongLeader(t *testing.T) {
 	p.click(watchChoiceButton)
 	p.skipToEnd("decide leader orders-0 " + stale)
 	p.waitForText(producerCard, "3 of them lost")
+	p.waitFor(".cluster-log .cluster-record")
 	p.waitUntil("e2e.all('.cluster-log .cluster-record').every(record => record.textContent.trim())")
 	p.requireMatchesNativeRun()
 	p.requireAccessible("the effect of a choice")

@@ -231,9 +231,22 @@ func TestClickingABrokerAnswersAQuestion(t *testing.T) {
 	}
 }
 
+func TestClickingABrokerEditsATypedList(t *testing.T) {
+	t.Parallel()
+	p := newExercisePage(t, pageOptions{})
+	p.openAssignment("exercises/?assignment=only-14-reassignment", "Ada")
+	p.openPart("14-reassignment", "stalled")
+	p.answerQuestion("assignment", "broker 1，２")
+	p.clickInDiagram("broker:1")
+	p.clickInDiagram("broker:3")
+	require.Equal(t, "2,3", p.submission().Work["14-reassignment"].Parts["stalled"][0].Answers["assignment"])
+}
+
 func TestTheLastPartLeadsToSubmit(t *testing.T) {
 	t.Parallel()
-	p := openSample(t, "page", pageOptions{viewport: phone})
+	p := newExercisePage(t, pageOptions{viewport: phone})
+	p.openAssignment("exercises/?assignment=only-"+sampleExercise, "Ada")
+	p.openPart(sampleExercise, "page")
 	p.solvePart(modelAnswers(t, "", "Ada", "page"))
 	p.requireUncovered(undoButton)
 	p.clickWithMouse(submitButton + ".primary")

@@ -18,6 +18,7 @@ import { view } from './state.ts';
 /** With more rows than this, each gets only one line, so that a laptop still shows them all. */
 const maxRoomyRows = 16;
 
+/** The height, in pixels, that the scroll cue covers; see ui/scroll-cue.css. */
 const cueHeight = 24;
 
 const election = computed(() => view.value?.screen.program?.election);

@@ -32,7 +32,8 @@ function opening(screen: Screen, step: NarratedStep): NarratedStep {
   const title = t(commands || program ? 'exercise.yourTurn' : 'exercise.question');
   const hasMenus = commands?.some((command) => /^(broker|client)\b/.test(command));
   const input = hasMenus ? 'act' : 'type';
-  const task = program ? 'program' : 'predict';
+  const answering = screen.items.some((item) => item.brokers) ? 'select' : 'predict';
+  const task = program ? 'program' : answering;
   return { ...picture(step), title, text: [t(`exercise.howTo.${commands ? input : task}`)] };
 }
 

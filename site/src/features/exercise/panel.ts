@@ -87,7 +87,8 @@ function assignmentContext(): TemplateResult {
   ${otherCodes(student).length > 0 ? link : nothing}`;
 }
 
-function hasTried({ work, tested }: View): boolean {
+function hasTried({ work, tested, earlier, screen }: View): boolean {
+  if (earlier.length > 0 || (checking && screen.best)) return true;
   return !!checkedWork.value || work.checked || !!tested || solved.value;
 }
 
@@ -356,7 +357,7 @@ export function exercisePanel(current: View): TemplateResult {
       <div class="exercise-buttons">
         ${button} ${takesCommands(current) ? undoButton(current) : nothing} ${nextLink(current)}
         <span role="status">${summary}</span>
-        ${screen.commands && !summary ? html`<b class="step-echo" aria-hidden="true">${player.step.value?.title}</b>` : nothing}
+        ${takesCommands(current) && !hasTried(current) ? html`<b class="step-echo" aria-hidden="true">${player.step.value?.title}</b>` : nothing}
       </div>
     </div>
   </div>`;

@@ -51,7 +51,8 @@ function brokerQuestions({ screen, revealed }: View): Item[] {
 
 /** Returns the question that a click on a broker answers. */
 export function brokerQuestion(current: View): Item | undefined {
-  return brokerQuestions(current).find(({ id }) => id === (activeItem.value ?? id));
+  const all = brokerQuestions(current);
+  return all.find(({ id }) => id === activeItem.value) ?? all[0];
 }
 
 export function selectBroker(node: Node): void {
@@ -59,7 +60,9 @@ export function selectBroker(node: Node): void {
   const item = brokerQuestion(current);
   const option = item?.brokers?.[nameOf(node.id)];
   if (!item || !option) return;
-  const chosen = answers.value[item.id]?.match(/[\w-]+/g) ?? []; // a typed list has any separators
+  // A typed list may have words, full-width digits and any separators.
+  const entry = item.control === 'text' ? /\d+/g : /[^,]+/g;
+  const chosen = answers.value[item.id]?.normalize('NFKC').match(entry) ?? [];
   setAnswer(current, item.id, toggled(item, chosen, option));
   // One click settles a leader, so the following ones are for the ISR.
   const all = brokerQuestions(current);
@@ -161,7 +164,7 @@ export function answerField(
     wrongForms(terms, current).includes(item) && current.work.answers[item.id] === answer;
   const wantedForm = isMalformed ? item.wantedForm! : '';
   const activate = (): void => {
-    activeItem.value = item.id;
+    if (item.brokers) activeItem.value = item.id;
   };
   return html`<div
     class="exercise-question ${className}"

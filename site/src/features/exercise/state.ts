@@ -61,7 +61,7 @@ export const promptIndex = signal(0);
 /** The ID of a part without prompts that the student has expanded in place of that. */
 export const inspectedPart = signal<string | undefined>(undefined);
 
-/** The ID of the question or move that the student is working on. */
+/** The ID of the question or move that a click on a broker answers. */
 export const activeItem = signal<string | undefined>(undefined);
 
 /** The command lists that Redo brings back, the next one first. */
@@ -200,7 +200,7 @@ export async function show(next: View, playFrom?: number): Promise<void> {
   const [steps, run] = await prepare(next);
   batch(() => {
     const last = view.value;
-    view.value = next;
+    view.value = next; // first, because enterPart looks for its mistakes
     if (
       last?.variant !== next.variant ||
       last.part !== next.part ||
