@@ -42,7 +42,7 @@ func TestParts(t *testing.T) {
 			Being processed: a slow event. Waiting: ReplicaLeaderElection ×2, TopicChange, BrokerChange`},
 		{Cache, "all three findings", "hold 0; broker kill 2; start 2; broker kill 1", "release 0", `
 			Broker epochs. Broker 0: In the cache 25, Just read 25.
-			Broker 1: In the cache 46 → removed, Just read missing, has died: nothing is sent.
+			Broker 1: In the cache 46 → removed, Just read missing, has died: no more requests.
 			Broker 2: In the cache 63 → 81, Just read 81, bounced: then a startup`},
 		{Cache, "join", "broker kill 2", "start 2", `
 			Live brokers. Broker 0: In the cache, Just read.
