@@ -26,15 +26,20 @@ function picture(step: NarratedStep): Omit<NarratedStep, 'title' | 'text'> {
   return { kind, from, to, mainEvent, timeMs, slot, show };
 }
 
+/** Says how to work on a part. */
+function instructions({ commands, program, items }: Screen): string {
+  if (commands) {
+    const hasMenus = commands.some((command) => /^(broker|client)\b/.test(command));
+    return t(hasMenus ? 'exercise.howTo.act' : 'exercise.howTo.type');
+  }
+  if (program) return t('exercise.howTo.program');
+  return t(items.some((item) => item.brokers) ? 'exercise.howTo.select' : 'exercise.howTo.predict');
+}
+
 /** Returns the step that hands over to the student. */
 function opening(screen: Screen, step: NarratedStep): NarratedStep {
-  const { commands, program } = screen;
-  const title = t(commands || program ? 'exercise.yourTurn' : 'exercise.question');
-  const hasMenus = commands?.some((command) => /^(broker|client)\b/.test(command));
-  const input = hasMenus ? 'act' : 'type';
-  const answering = screen.items.some((item) => item.brokers) ? 'select' : 'predict';
-  const task = program ? 'program' : answering;
-  return { ...picture(step), title, text: [t(`exercise.howTo.${commands ? input : task}`)] };
+  const title = t(screen.commands || screen.program ? 'exercise.yourTurn' : 'exercise.question');
+  return { ...picture(step), title, text: [instructions(screen)] };
 }
 
 /**
