@@ -62,7 +62,7 @@
         zh: Controller 宕机会影响生产和消费吗？
       answer:
         en: >-
-          If the controller fails, another broker takes over once its ZooKeeper session ends, so it is not a single point
+          If the controller fails, its ZooKeeper session ends and another broker takes over, so it is not a single point
           of failure. While the controller is down, producers and consumers can still use partitions with no replica on
           its broker. But no leader or ISR can change, so the others may have to wait.
         zh: 它的 ZooKeeper 会话结束后，另一个 Broker 就会接任，所以它不是单点故障。在此期间，在宕机 Broker 上没有副本的分区照常工作。但 Leader 和 ISR 都无法变更，其余分区可能只好等待。
