@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"html/template"
 	"slices"
+	"strings"
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
+	"controllerscope/lessons/load/prose"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -38,8 +40,9 @@ type handoutStep struct {
 
 // writeHandout renders the prose a second time, because its links are relative to the page.
 func (b *builder) writeHandout(l *tracedLesson, lang string, interactive lessonData) error {
-	p := b.newPage(l.path()+"text/", lang)
+	p := b.newPage(handoutPath(l.ID), lang)
 	r := b.newLessonRenderer(l, p)
+	r.resolve = b.handoutResolver(p.Home, r.resolve)
 	p.Name = "textpage"
 	p.Title = r.text.Title + " · " + p.Words["lesson.onePage"] + " · " + p.Words["appName"]
 	p.Description = locale.Fill(p.Words["handoutDescription"], "description", r.text.Description)
@@ -48,6 +51,25 @@ func (b *builder) writeHandout(l *tracedLesson, lang string, interactive lessonD
 		return r.err
 	}
 	return b.render("handout", p)
+}
+
+func handoutPath(lessonID string) string { return lessonPath(lessonID) + "text/" }
+
+// handoutResolver points links to lessons at their handouts. It leaves the rest to fallback, including
+// links to alternatives, which only the player has.
+func (b *builder) handoutResolver(home string, fallback prose.Resolver) prose.Resolver {
+	return func(scheme, target string) (string, error) {
+		id, stepID, _ := strings.Cut(target, "#")
+		if l := b.course.Lesson(id); scheme == "lesson" && l != nil {
+			if stepID == "" {
+				return home + handoutPath(id), nil
+			}
+			if slices.ContainsFunc(l.Steps(), func(s lesson.Step) bool { return s.ID == stepID && s.Origin == 0 }) {
+				return home + handoutPath(id) + "#step-" + stepID, nil
+			}
+		}
+		return fallback(scheme, target)
+	}
 }
 
 func newHandout(r *lessonRenderer, interactive lessonData) handout {

@@ -80,12 +80,29 @@ func TestHandoutAndShortLinks(t *testing.T) {
 	handout := string(read("lessons/00-sample/text/index.html"))
 	assert.Contains(t, handout, `href="../../../glossary/#broker"`)
 	assert.Regexp(t, `(?s)0\. Leader failure.*id="s4".*id="summary".*Go deeper: A fast restart.*id="s5"`, handout)
+	assert.Contains(t, handout, `href="../../../lessons/00-sample/text/#step-recovered"`)
 	assert.NotContains(t, handout, `id="step-unaffected"`, "an alternative")
 	assert.Contains(t, handout, `<a href="../#s=recovered">4. `)
 	assert.Regexp(t, `✓ The session expires.*✓ The controller reads.*✕ Writes resume`, handout)
 	for _, name := range []string{"missed", "5"} {
 		assert.Contains(t, string(read("zh/l/0/"+name+"/index.html")), "../../../lessons/00-sample/#s=missed")
 	}
+}
+
+func TestHandoutLinksLeadToHandouts(t *testing.T) {
+	b := &builder{course: sampleCourse(t)}
+	resolve := b.handoutResolver("/", b.resolver("/"))
+	for target, want := range map[string]string{
+		"00-sample":            "/lessons/00-sample/text/",
+		"00-sample#missed":     "/lessons/00-sample/text/#step-missed",
+		"00-sample#unaffected": "/lessons/00-sample/#s=unaffected", // an alternative
+	} {
+		got, err := resolve("lesson", target)
+		require.NoError(t, err)
+		assert.Equal(t, want, got)
+	}
+	_, err := resolve("lesson", "00-sample#typo")
+	assert.EqualError(t, err, "broken link lesson:00-sample#typo")
 }
 
 func TestPrintedFigures(t *testing.T) {
