@@ -62,6 +62,16 @@ func TestCauses(t *testing.T) {
 		"zk lose-reply 0 /brokers/topics/t/partitions/0/state; broker kill 1; clock 5s",
 		incident.NoController, []string{"broker 0"}, incident.AwaitsExpiry,
 	}, {
+		"decide leader t-0 1; broker crash 1; clock 30s",
+		incident.Outage, []string{"broker 1"}, incident.CustomRule,
+	}, { // the choice was sound, and the chosen leader fails only later
+		"decide leader t-0 2; broker kill 1; clock 5s; broker kill 2; clock 30s",
+		incident.Outage, []string{"broker 1", "broker 2"}, incident.NoReplica,
+	}, {
+		"topic delete t; topic create u [1,2,3]; until idle; broker kill 3; until idle; decide leader u-0 3; " +
+			"broker crash 1; clock 30s",
+		incident.Outage, []string{"broker 3", "broker 1"}, incident.CustomRule,
+	}, {
 		"zk set /controller_epoch abc; until idle; broker kill 0; clock 1m",
 		incident.NoController, []string{"/controller_epoch", "broker 0"}, incident.Error,
 	}, {

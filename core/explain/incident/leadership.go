@@ -16,7 +16,8 @@ import (
 func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr, existed bool) {
 	p, leader, oldLeader := &t.past, stored.Leader.String(), old.Leader.String()
 	decision := p.decisions[partition]
-	if stored.Leader >= 0 {
+	// A custom rule that elects an offline replica remains the reason why nobody leads.
+	if stored.Leader >= 0 && (decision != CustomRule || t.whyOffline(replica{partition, leader}) == nil) {
 		delete(p.decisions, partition)
 	}
 	if !existed { // replicas that are offline now start outside the ISR

@@ -198,6 +198,9 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 		if all, isAlone := t.whyAllOffline(leader); isAlone { // no controller could help
 			return join(all, cause).then(t.link(NoReplica, ""))
 		}
+		if t.past.decisions[leader.partition] == CustomRule {
+			return cause.then(t.link(CustomRule, ""))
+		}
 		noControl := t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 		return join(cause, noControl.or(func() Cause { return t.whyEdited(leader.partition) }))
 	}
