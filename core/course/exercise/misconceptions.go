@@ -18,8 +18,8 @@ import (
 
 // Misconception is one thing that is wrong with a choice of brokers.
 type Misconception struct {
-	// Action is "elected", "sent", "chose" or "omitted" for a broker. It is "nobody", "emptied", "order" or
-	// "invalid" for the answer as a whole.
+	// Action is "elected", "sent", "chose" or "omitted" for a broker. It is "nobody", "emptied", "replaced",
+	// "order" or "invalid" for the answer as a whole.
 	Action string
 	// Role is what the broker was, such as "dead" or "outOfSync".
 	Role         string
@@ -70,6 +70,9 @@ func (r *run) misconceptions(result Result) []Misconception {
 			return roles[other] == m.Role && slices.Contains(want, other) == isChosen
 		})
 		if isSingle && len(want) > 0 && m.Role == "inSync" {
+			if key.move.kind == "leader" && roles[want[0]] == "leader" && len(r.elections(key.move.subject)) == 0 {
+				return []Misconception{{Action: "replaced"}}
+			}
 			m.Role = "otherInSync"
 		}
 		found = append(found, m)

@@ -143,6 +143,19 @@ func TestAnEmptiedISRLinksToTheStepThatKeepsItsLastMember(t *testing.T) {
 	assert.Equal(t, "http://site/lessons/08-states/#s=election-fails", results.mostMissed()[0].Review.URL)
 }
 
+func TestReplacingALiveLeaderIsAMisconception(t *testing.T) {
+	replaced := 0
+	q := gradeClass(t, "08-states/another", "en", 20, func(a attempt) {
+		// Two replicas remain in sync only in the variant in which a follower fails.
+		if isr := strings.Split(strings.Trim(a.answers["isr payments-0"], "[]"), ","); len(isr) == 2 {
+			a.answers["leader payments-0"] = a.find(`payments \[\d,\d,(\d)`)
+			replaced++
+		}
+	}).mostMissed()[0]
+	assert.Equal(t, []misconception{{"replaced", "", replaced}}, q.Misconceptions)
+	assert.Equal(t, "http://site/lessons/08-states/#s=shrink", q.Review.URL)
+}
+
 func TestRuleStepsExist(t *testing.T) {
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)

@@ -24,7 +24,7 @@ var ruleSteps = map[string]string{
 }
 
 // misconceptionSteps has the steps that refute a misconception better than the move's general rule, by action.
-var misconceptionSteps = map[string]string{"emptied": "08-states#election-fails"}
+var misconceptionSteps = map[string]string{"emptied": "08-states#election-fails", "replaced": "08-states#shrink"}
 
 // review returns the first of these that the course has: a step that the feedback links to, the step for the most
 // common misconception, the step that teaches the move's rule, and the exercise's own lesson. It returns nil if
