@@ -30,7 +30,7 @@ export function layoutTable(versions: Table[], width: number): Body<Table | unde
   const name = ({ title }: Column) =>
     wrap(versions[0]!.namesInCells ? '' : title, { size, bold: true }, room);
   const verdict = ({ verdict = '', decisive = false }: Column) =>
-    wrap(verdict, { size, bold: decisive }, room);
+    wrap(verdict, { size, bold: decisive }, pitch - inset);
   const title = (table: Table) => wrap(table.title, { size, bold: true }, inner);
   const note = (table: Table) => wrap(table.note ?? '', REGULAR, inner);
 

@@ -35,7 +35,7 @@ export class Strip {
     const isLeft =
       prefers === 'left' ? block.width + GAP <= room.left : block.width + GAP > room.right;
     const x = isLeft ? left - GAP - block.width : right + GAP;
-    this.#taken.push({ x, width: block.width });
+    this.#taken.push({ x: x - GAP, width: block.width + 2 * GAP });
     return { block, x };
   }
 }
