@@ -15,7 +15,7 @@ export function menuItem(name: string, run: () => void): TemplateResult {
   </button>`;
 }
 
-/** Returns the broker that a node, a replica or a field of the diagram belongs to, if any. */
+/** Returns the broker that a node, a replica, a field or a cached value belongs to, if any. */
 export function brokerOf(id: string): string | undefined {
-  return /^(?:broker|replica|field)(?::broker)?:(\d+)(?::|$)/.exec(id)?.[1];
+  return /^(?:broker|replica|field|cache)(?::broker)?:(\d+)(?::|$)/.exec(id)?.[1];
 }

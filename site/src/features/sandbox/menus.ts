@@ -110,7 +110,7 @@ function valueSection(path: string[], open: boolean): Content {
   </details>`;
 }
 
-/** Replicas cover most of a broker, so a click on one may well have been meant for the broker. */
+/** Values cover most of a broker, so a click on one may well have been meant for the broker. */
 function itemMenu({ id, value, note, path }: Item): () => Content {
   const readOnly = session.value?.allowed?.length === 0;
   const broker = readOnly ? undefined : brokerOf(id);
