@@ -210,6 +210,24 @@ func TestGoalPartsShowHowToAct(t *testing.T) {
 	p.waitForCommands()
 	p.openPart("16-purge", "missed")
 	p.waitForText(".step-caption", "Type a command")
+	p.requireUncovered(commandInput)
+	p.openPart("10-bounce", "unnoticed")
+	p.waitForCount("[data-item=restart]", 0) // the menu of the first part has closed
+	p.clickInDiagram("cache:")
+	p.waitFor("[data-item=hold]")
+	p.requireNoErrors()
+}
+
+func TestAnUnreachableGoalOffersReset(t *testing.T) {
+	t.Parallel()
+	p := newExercisePage(t, pageOptions{viewport: viewport{390, 720}})
+	p.load("exercises/")
+	p.openPart("16-purge", "missed")
+	p.runCommand("config set topics/orders retention.ms=7200000")
+	p.click(checkButton)
+	p.click(".mistake " + resetButton)
+	p.waitForCommands()
+	p.requireUncovered(`#stage [data-id="broker:0"]`)
 	p.requireNoErrors()
 }
 

@@ -3,6 +3,7 @@
 import { startPage, startWorkers } from '../app/start.ts';
 import { keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
+import { keepWorkInView } from '../features/exercise/fit.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
 import { saveFailed } from '../features/exercise/storage.ts';
@@ -24,6 +25,7 @@ async function main(): Promise<void> {
   addEventListener('beforeunload', (e) => {
     if (saveFailed.value) e.preventDefault();
   });
+  keepWorkInView();
   addCommandShortcuts();
   startWorkers();
   addEventListener('hashchange', openLocation);

@@ -26,12 +26,14 @@ function picture(step: NarratedStep): Omit<NarratedStep, 'title' | 'text'> {
   return { kind, from, to, mainEvent, timeMs, slot, show };
 }
 
+/** Reports whether any of a part's allowed commands can be given by clicking in the picture. */
+export function hasMenus(commands: string[]): boolean {
+  return commands.some((command) => /^(broker|client)\b/.test(command));
+}
+
 /** Says how to work on a part. */
 function instructions({ commands, program, items }: Screen): string {
-  if (commands) {
-    const hasMenus = commands.some((command) => /^(broker|client)\b/.test(command));
-    return t(hasMenus ? 'exercise.howTo.act' : 'exercise.howTo.type');
-  }
+  if (commands) return t(hasMenus(commands) ? 'exercise.howTo.act' : 'exercise.howTo.type');
   if (program) return t('exercise.howTo.program');
   return t(items.some((item) => item.brokers) ? 'exercise.howTo.select' : 'exercise.howTo.predict');
 }

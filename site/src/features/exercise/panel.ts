@@ -50,6 +50,7 @@ import {
   hintsShown,
   isChecked,
   locked,
+  mistakes,
   navigate,
   solved,
   stepsThrough,
@@ -145,10 +146,12 @@ function goalLine(goal: Item, screen: Screen): TemplateResult {
 function missedGoal(current: View, goal: Item): Content {
   if (goal.met || !isChecked(goal)) return nothing;
   const status = goalStatus(goal, current.screen);
+  // Earlier commands can put a goal out of reach without violating anything.
+  const offersReset = current.work.commands.length > 0 && goal === mistakes.value.find(isGoal);
   return html`<div class="result mistake">
     <b>${icon('cross')} ${t(`exercise.status.${status}`)}</b>
     <p><b>${unsafeHTML(goal.prompt)}</b></p>
-    ${explanation(current, goal)} ${status === 'violated' ? resetButton(current) : nothing}
+    ${explanation(current, goal)} ${offersReset ? resetButton(current) : nothing}
   </div>`;
 }
 

@@ -2,20 +2,7 @@
 
 import type { Screen } from '../../gen/exercise.ts';
 import { player } from '../../state/player.ts';
-import { afterRender } from '../../ui/template.ts';
 import { promptIndex, show, stepsThrough, type View, view, withView } from './state.ts';
-
-// A phone cannot show everything, so a part opens at its first mistake, or at the picture's end, where the brokers are.
-let opened: View['variant'] | undefined;
-afterRender.push(() => {
-  const covered = document.querySelector('.exercise-status')?.clientHeight ?? 0;
-  document.body.style.setProperty('--status-height', `${covered}px`);
-  const current = view.value;
-  if (!current || current.variant === opened || player.phase.value === 'loading') return;
-  opened = current.variant;
-  const subject = current.screen.commands ? '#stage:has(.cluster-diagram)' : '#stage .mistake';
-  requestAnimationFrame(() => document.querySelector(subject)?.scrollIntoView({ block: 'end' }));
-});
 
 export function hasSecret({ kind, hasFaults }: Screen): boolean {
   return hasFaults || !['goal', 'program'].includes(kind);

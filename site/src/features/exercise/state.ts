@@ -22,6 +22,7 @@ import {
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { closeDialog } from '../../ui/dialog.ts';
+import { closePopover } from '../../ui/popover.ts';
 import { narratedSteps } from '../../views/narration/narrated.ts';
 import { reply } from '../sandbox/command-line.ts';
 import { assignment, checking, classCode, entries, terms } from './assignment.ts';
@@ -230,6 +231,7 @@ function partToResume(variant: storage.Variant): string {
  */
 export function openLocation(): void {
   closeDialog();
+  closePopover();
   const [id, partID] = location.hash.slice(1).split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
   const variant = entry && variantOf(entry);
