@@ -286,9 +286,15 @@ func (r *Recorder) survey(b *burst) *livetrace.Survey {
 	if overtaken {
 		r.requestSurvey()
 	}
+	// Without activity, nothing has gone unnoticed, however long fetches have kept the burst open. A gap would make
+	// the narration start its wait for a problem over, with no further recheck to end it.
+	since := b.since
+	if b.activity == r.rechecked {
+		since = b.last
+	}
 	return &livetrace.Survey{
 		Reads: reads, Topics: topics, TooLarge: r.observer.tooLarge, Overtaken: overtaken,
-		SinceMS: r.elapsedMS(b.since), TimeMS: r.elapsedMS(b.last),
+		SinceMS: r.elapsedMS(since), TimeMS: r.elapsedMS(b.last),
 		OpenSessions: sync.OnceValue(r.observer.openSessions),
 	}
 }
