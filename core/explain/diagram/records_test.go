@@ -128,7 +128,7 @@ func TestAnIsolatedLeadersRecordsAreLostAndThenTruncated(t *testing.T) {
 	const isolation = "producer start app orders-0 every=6s; clock +7s; broker isolate 1; clock +19s"
 	still := sceneOf(t, isolation, "clock +1ms", showOrders).Still()
 	assert.True(t, still.Nodes[1].Isolated)
-	assert.Equal(t, "[A B C! D! E!] 5 records · 3 uncommitted · crossed out: lost", logsIn(still)[1])
+	assert.Equal(t, "[A B C! D! E!] 5 records · 3 uncommitted · (crossed out: lost)", logsIn(still)[1])
 	assert.Equal(t, "5 acknowledged · 3 of them lost", still.Producers[0].Counts)
 	assert.Equal(t, "broker:1", still.Producers[0].Node)
 
@@ -180,7 +180,7 @@ func TestLogsShowWhereTheyDiverge(t *testing.T) {
 	logs := logsIn(sceneOf(t, diverge, "produce orders-0 20; clock +1s",
 		Show{Partitions: words("orders-0"), Brokers: words("offsets")}).Still())
 	assert.Equal(t, "[A B O P Q R … W X Y Z A2 B2 C2 D2 E2 F2 G2 H2] 22 records", logs[0])
-	assert.Equal(t, "[A B C! D! E! F! … K! L! M! N!] 14 records · 12 uncommitted · crossed out: lost", logs[1])
+	assert.Equal(t, "[A B C! D! E! F! … K! L! M! N!] 14 records · 12 uncommitted · (crossed out: lost)", logs[1])
 	assert.Equal(t, "[A B O P Q R … W X Y Z A2 B2 C2 D2 E2 F2 G2 H2] 22 records", logs[2])
 }
 
@@ -285,7 +285,7 @@ func TestRecordsThatAreLostWithADeletedLogStayInSight(t *testing.T) {
 	const onlyCopy = "reassign orders-0 [1]; run; broker crash 2; reassign orders-0 [0,2]; run; broker kill 1; run; " +
 		"producer start app orders-0 acks=all; clock +2500ms; producer stop app; run"
 	still := sceneOf(t, onlyCopy, "reassign cancel orders-0; run", showOrders).Still()
-	assert.Equal(t, "[A! B! C!] crossed out: lost", still.Nodes[0].Replicas[0].Log.text())
+	assert.Equal(t, "[A! B! C!] (crossed out: lost)", still.Nodes[0].Replicas[0].Log.text())
 
 	const copied = "producer start app orders-0 acks=all; clock +2500ms; producer stop app; run"
 	moved := sceneOf(t, copied, "reassign orders-0 [1,0]; run", showOrders).Still().Nodes[2].Replicas[0]
