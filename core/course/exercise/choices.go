@@ -197,6 +197,8 @@ func (w wording) effect(result Result) string {
 	switch {
 	case result.Met:
 		say("same")
+	case key.want == kafka.NoLeader.String():
+		say("kafkaNone")
 	case e.wasInSync && isWritable && e.lost == 0:
 		say("safe")
 	case e.lostByKafka > 0:

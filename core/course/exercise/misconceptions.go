@@ -56,10 +56,15 @@ func (r *run) misconceptions(result Result) []Misconception {
 	}
 	roles, controller := r.roles(key)
 	brokers := slices.Sorted(maps.Keys(roles))
+	keepsLastMember := key.move.kind == "isr" && len(want) == 1 && roles[want[0]] == "dead"
 	var found []Misconception
 	for _, broker := range brokers {
 		isChosen := slices.Contains(got, broker)
 		if isChosen == slices.Contains(want, broker) || isSingle && !isChosen {
+			continue
+		}
+		if keepsLastMember && !isChosen {
+			found = append(found, Misconception{Action: "emptied"})
 			continue
 		}
 		m := Misconception{Action: "omitted", Role: roles[broker], IsController: broker == controller}

@@ -143,6 +143,18 @@ func TestAnEmptiedISRLinksToTheStepThatKeepsItsLastMember(t *testing.T) {
 	assert.Equal(t, "http://site/lessons/08-states/#s=election-fails", results.mostMissed()[0].Review.URL)
 }
 
+func TestReplacingTheLastMemberOfAnISRIsNotJustAnOmission(t *testing.T) {
+	replaced := 0
+	results := gradeClass(t, "08-states/another", "en", 10, func(a attempt) {
+		if a.answers["leader payments-0"] == "-1" {
+			a.answers["isr payments-0"] = a.find(`broker start (\d)`)
+			replaced++
+		}
+	})
+	assert.Equal(t, []misconception{{"chose", "noReplica", replaced}, {"emptied", "", replaced}},
+		misconceptions(results)["isr payments-0"])
+}
+
 func TestReplacingALiveLeaderIsAMisconception(t *testing.T) {
 	replaced := 0
 	q := gradeClass(t, "08-states/another", "en", 20, func(a attempt) {
