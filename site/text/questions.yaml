@@ -189,9 +189,9 @@
       answer:
         en: >-
           After a crash, the old session owns the znode under `/brokers/ids` until it expires, so a quick restart
-          fails with `NodeExists`. If the error outlasts the session timeout, look for a running broker with the same
-          `broker.id`.
-        zh: 宕机后，旧会话在过期之前仍持有 `/brokers/ids` 下的节点，所以立即重启会报 `NodeExists`。如果过了会话超时仍然报错，应检查是否有运行中的 Broker 使用了重复的 `broker.id`。
+          fails with `NodeExistsException`. If the error outlasts the session timeout, look for a running broker with
+          the same `broker.id`.
+        zh: 宕机后，旧会话在过期之前仍持有 `/brokers/ids` 下的节点，所以立即重启会报 `NodeExistsException`。如果过了会话超时仍然报错，应检查是否有运行中的 Broker 使用了重复的 `broker.id`。
     - id: broker-returns
       step: 09-broker-joins#preferred
       question:
