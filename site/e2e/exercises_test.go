@@ -218,14 +218,15 @@ func TestGoalPartsShowHowToAct(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestAnUnreachableGoalOffersReset(t *testing.T) {
+func TestUndoReturnsFromTheFeedbackToThePicture(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{viewport: viewport{390, 720}})
 	p.load("exercises/")
 	p.openPart("16-purge", "missed")
 	p.runCommand("config set topics/orders retention.ms=7200000")
 	p.click(checkButton)
-	p.click(".mistake " + resetButton)
+	p.waitForText(".mistake", "use Undo")
+	p.click("[data-action=undo]")
 	p.waitForCommands()
 	p.requireUncovered(`#stage [data-id="broker:0"]`)
 	p.requireNoErrors()

@@ -50,7 +50,6 @@ import {
   hintsShown,
   isChecked,
   locked,
-  mistakes,
   navigate,
   solved,
   stepsThrough,
@@ -146,12 +145,10 @@ function goalLine(goal: Item, screen: Screen): TemplateResult {
 function missedGoal(current: View, goal: Item): Content {
   if (goal.met || !isChecked(goal)) return nothing;
   const status = goalStatus(goal, current.screen);
-  // Earlier commands can put a goal out of reach without violating anything.
-  const offersReset = current.work.commands.length > 0 && goal === mistakes.value.find(isGoal);
   return html`<div class="result mistake">
     <b>${icon('cross')} ${t(`exercise.status.${status}`)}</b>
     <p><b>${unsafeHTML(goal.prompt)}</b></p>
-    ${explanation(current, goal)} ${offersReset ? resetButton(current) : nothing}
+    ${explanation(current, goal)} ${status === 'violated' ? resetButton(current) : nothing}
   </div>`;
 }
 
@@ -360,7 +357,7 @@ export function exercisePanel(current: View): TemplateResult {
       <div class="exercise-buttons">
         ${button} ${takesCommands(current) ? undoButton(current) : nothing} ${nextLink(current)}
         <span role="status">${summary}</span>
-        ${takesCommands(current) && !hasTried(current) ? html`<b class="step-echo" aria-hidden="true">${player.step.value?.title}</b>` : nothing}
+        ${takesCommands(current) && !summary ? html`<b class="step-echo" aria-hidden="true">${player.step.value?.title}</b>` : nothing}
       </div>
     </div>
   </div>`;
