@@ -77,10 +77,10 @@ export interface PlayerSlots {
 export const diagram = new Diagram();
 player.display = diagram;
 
-// Fit the diagram as soon as it enters the page, so that it is never painted at the wrong size.
+// Fit the diagram as soon as it appears, so that it is never painted at the wrong size or with an earlier scene.
 let diagramInPage = false;
 afterRender.push(() => {
-  if (diagram.element.isConnected && !diagramInPage) diagram.arrange();
+  if (diagram.element.isConnected && (!diagramInPage || !diagram.isArranged)) diagram.arrange();
   diagramInPage = diagram.element.isConnected;
 });
 

@@ -99,6 +99,11 @@ export class Diagram {
     return this.playing ? clamp(this.#playback.timeMs / this.duration, 0, 1) : 1;
   }
 
+  /** Whether the scene has been laid out, which cannot happen while the element is hidden. */
+  get isArranged(): boolean {
+    return this.#fitted !== undefined;
+  }
+
   get playing(): boolean {
     return this.#playback.isPlaying;
   }
