@@ -64,6 +64,10 @@ func TestCauses(t *testing.T) {
 	}, {
 		"decide leader t-0 1; broker crash 1; clock 30s",
 		incident.Outage, []string{"broker 1"}, incident.CustomRule,
+	}, { // the chosen leader returns and leads, and its next failure is not the choice's fault
+		"broker kill 2; until idle; decide leader t-0 2; broker kill 1; until idle; broker start 2; until idle; " +
+			"hold 0; broker start 1; clock 1s; broker kill 2; clock 30s",
+		incident.Outage, []string{"0.controller", "broker 2"}, incident.NeedsControl,
 	}, { // the choice was sound, and the chosen leader fails only later
 		"decide leader t-0 2; broker kill 1; clock 5s; broker kill 2; clock 30s",
 		incident.Outage, []string{"broker 1", "broker 2"}, incident.NoReplica,

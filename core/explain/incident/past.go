@@ -353,6 +353,9 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.IsrUpdated, events.IsrProposalRejected:
 		delete(p.proposing, event.Entity)
 	case events.BecameLeader:
+		if p.decisions[event.Entity] == CustomRule && p.stored[event.Entity].Leader.String() == broker {
+			delete(p.decisions, event.Entity) // the offline replica that it elected has returned
+		}
 		delete(p.proposing, event.Entity)
 		t.rememberRole(replica{event.Entity, broker})
 	case events.BecameFollower:
