@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	gozk "github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -125,4 +126,18 @@ func TestRunStartsOverOnceItsSessionHasExpired(t *testing.T) {
 			assert.Equal(t, []string{"/", "/" + zkreal.MarkerNode}, snapshotPaths(t, connect, nil))
 		}
 	})
+}
+
+func TestRunIsRemovedWhileItsSessionsClose(t *testing.T) {
+	servers := ensemble(t).Connect()
+	a, acl := address(t, prepared(t, servers+"/closing")), gozk.WorldACL(gozk.PermAll)
+	const root = "/closing/run-0000000001"
+	for i := range 100 { // The race is inside the server, so the test tries a range of delays.
+		conn := connectTo(t, 10*time.Second, a.Servers...)
+		_, err := conn.Multi(&gozk.CreateRequest{Path: root, Acl: acl},
+			&gozk.CreateRequest{Path: root + "/0", Acl: acl, Flags: gozk.FlagEphemeral})
+		require.NoError(t, err)
+		time.AfterFunc(time.Duration(i)*100*time.Microsecond, conn.Close)
+		require.NoError(t, zkreal.RemoveRun(a, root))
+	}
 }

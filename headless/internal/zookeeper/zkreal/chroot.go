@@ -3,6 +3,7 @@ package zkreal
 // This file claims a chroot on a real ZooKeeper, after checking that no other application uses it.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -145,12 +146,14 @@ func (cs *chrootSession) remove(nodes []Znode) (removed int, err error) {
 	return removed, nil
 }
 
+var errConcurrentWrite = errors.New("another client is writing there; stop it and run clean again")
+
 // checkConcurrentWrite returns an error if a delete failed because a new child had appeared.
 func checkConcurrentWrite(path string, deleted zk.Result) error {
 	if deleted.Err != zk.NotEmpty {
 		return nil
 	}
-	return fmt.Errorf("remove %s: another client is writing there; stop it and run clean again", path)
+	return fmt.Errorf("remove %s: %w", path, errConcurrentWrite)
 }
 
 // Prepare claims the chroot of a, creating it if necessary. The error wraps ErrForeignChroot if the

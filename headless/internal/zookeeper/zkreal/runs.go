@@ -8,6 +8,7 @@ package zkreal
 // may remove it. If its process was only asleep, that finds its owner znode gone and starts over in a new root.
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"path"
@@ -73,9 +74,15 @@ func (cs *chrootSession) removeRun(root string) error {
 	if _, err := cs.execute(zk.Op{Kind: zk.Sync, Path: root}); err != nil {
 		return err
 	}
-	nodes, err := cs.readTree(root)
-	if err == nil {
-		_, err = cs.remove(slices.Insert(nodes, 0, Znode{ServerPath: ownerOf(root)}))
+	// Until ZooKeeper's leader has applied the end of a session, the session's znodes can no longer be deleted, yet
+	// they still count as children (PrepRequestProcessor.pRequest2Txn). That looks like a concurrent write.
+	for attempt := 1; ; attempt++ {
+		nodes, err := cs.readTree(root)
+		if err == nil {
+			_, err = cs.remove(slices.Insert(nodes, 0, Znode{ServerPath: ownerOf(root)}))
+		}
+		if !errors.Is(err, errConcurrentWrite) || attempt == maxAttempts {
+			return err
+		}
 	}
-	return err
 }
