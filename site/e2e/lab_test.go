@@ -4,6 +4,7 @@ package e2e
 // It takes every command from the guide, and checks what the guide says that the class will see.
 
 import (
+	"bufio"
 	"io"
 	"log"
 	"os"
@@ -158,7 +159,9 @@ func (g *labGuide) next(kind string) string {
 // start sets up both terminals. The guide's command would take well-known ports and build into the
 // checkout, so it asks make what that does, and does it on free ports.
 func (g *labGuide) start() liveCluster {
-	recipe := g.shell(g.next("sh")+" --dry-run", "")
+	out, err := g.shell(g.next("sh") + " --dry-run").CombinedOutput()
+	recipe := string(out)
+	require.NoError(g.t, err, recipe)
 	command := regexp.MustCompile(`controllerscope (cluster .*)`).FindStringSubmatch(recipe)
 	require.NotNil(g.t, command, recipe)
 	cluster := startCluster(g.t, append(strings.Fields(command[1]), "--zk-listen", "127.0.0.1:0")...)
@@ -166,7 +169,29 @@ func (g *labGuide) start() liveCluster {
 	return cluster
 }
 
-func (g *labGuide) runZkCli() string { return g.shell(g.zkCli, g.next("zkcli")+"\nquit\n") }
+// runZkCli types the guide's next commands once zkCli has connected, as a person would. An earlier
+// command would fail if zkCli tried a stopped server first.
+func (g *labGuide) runZkCli() string {
+	cmd := g.shell(g.zkCli)
+	stdin, err := cmd.StdinPipe()
+	require.NoError(g.t, err)
+	stdout, err := cmd.StdoutPipe()
+	require.NoError(g.t, err)
+	cmd.Stderr = cmd.Stdout
+	require.NoError(g.t, cmd.Start())
+	defer time.AfterFunc(time.Minute, func() { stdin.Close() }).Stop() // zkCli would retry forever
+
+	input := strings.NewReader(g.next("zkcli") + "\nquit\n")
+	var session strings.Builder
+	for lines := bufio.NewScanner(io.TeeReader(stdout, &session)); lines.Scan(); {
+		if strings.Contains(lines.Text(), "state:SyncConnected") {
+			_, err := input.WriteTo(stdin)
+			require.NoError(g.t, err)
+		}
+	}
+	require.NoError(g.t, cmd.Wait(), session.String())
+	return session.String()
+}
 
 // stats returns the metadata of the znodes that an election or an expired session would change.
 func (g *labGuide) stats() map[string]zk.Stat {
@@ -189,10 +214,8 @@ func (g *labGuide) stats() map[string]zk.Stat {
 	return stats
 }
 
-func (g *labGuide) shell(command, input string) string {
+func (g *labGuide) shell(command string) *exec.Cmd {
 	cmd := exec.CommandContext(g.t.Context(), "sh", "-c", command)
-	cmd.Dir, cmd.Stdin = filepath.Join(siteDir, ".."), strings.NewReader(input)
-	out, err := cmd.CombinedOutput()
-	require.NoError(g.t, err, "%s: %s", command, out)
-	return string(out)
+	cmd.Dir = filepath.Join(siteDir, "..")
+	return cmd
 }
