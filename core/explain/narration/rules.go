@@ -348,14 +348,17 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(e.To == kafka.OfflinePartition && e.From != e.To && !s.beingDeleted(event),
 			rule{key: "offline", note: s.leavingNote(event), show: showPartitionStates})
 	case events.FirstLeaderChosen:
-		return electionRule("leader.first", "", showStateWrite)
+		r := electionRule("leader.first", "", showStateWrite)
+		r.note = s.goneNote(e.Leader)
+		return r
 	case events.LeaderChosen:
 		r := electionRule("leader", e.Strategy, showLeaderElection)
-		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.rebalanceNote(e.Strategy, event.Process()))
+		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.goneNote(e.Leader),
+			s.rebalanceNote(e.Strategy, event.Process()))
 		return r
 	case events.UncleanLeaderChosen:
 		r := electionRule("leader.unclean", "", showLeaderElection)
-		r.note = s.emptyLogNote(e.Leader, event.Entity)
+		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.goneNote(e.Leader))
 		return r
 	case events.NoLiveReplica:
 		return rule{key: "leader.noReplica", note: s.leavingNote(event), show: showPartitionStates}
