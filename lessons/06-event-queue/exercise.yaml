@@ -55,6 +55,7 @@ parts:
       broker start {b}
     show:
       znodes: [/brokers/ids, /brokers/topics/orders/partitions/*/state]
+      partitions: [orders]
       hide: [leader-epoch]
       controller: ['*', brokers]
     commands: ['hold {controller}', 'release {controller}', broker kill, topic create, kafka-topics]

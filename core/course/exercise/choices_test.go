@@ -57,9 +57,9 @@ func TestChosenLeader(t *testing.T) {
 		"out of sync": {withoutThree, killLeader, "3", 0, "You elected broker 3, which was not in the ISR. " +
 			"orders-0 accepted writes again. 5 acknowledged records were lost.", "3"},
 		"nobody": {"", killLeader, "-1", 0, blocked, "-1"},
-		"dead":   {"", killLeader, "2", 0, "You elected broker 2, which is down. " + blocked, "-1"},
+		"dead":   {"", killLeader, "2", 0, "Your leader, broker 2, is down. " + blocked, "-1"},
 		"none eligible": {"broker kill 3\nbroker kill 1\nuntil idle", killLeader, "2", 0,
-			"You elected broker 2, which is down. " + blocked +
+			"Your leader, broker 2, is down. " + blocked +
 				" No replica is eligible, so Kafka leaves the partition without a leader.", "-1"},
 		"no replica": {"", killLeader, "0", 0,
 			"Broker 0 has no replica of orders-0, so it could not be elected. " + blocked, "-1"},
