@@ -154,15 +154,15 @@ var inputs = []struct {
 		says: list{
 			"purged too early", "Broker 3 asks ZooKeeper to delete", "which is 9 ms old", "Its clock is 20 min fast",
 			"Broker 2 has not applied the config of `topics/pay`", "broker 3 took a notification that was 9 ms old",
-			"One notification was purged too early",
+			"By broker 3's clock, one notification expired too early",
 		},
 		outcome: list{"Broker 2 has not applied the config of `topics/pay`: Broker 3's clock was set wrong by 20 min"},
 		never:   list{"old notification"},
 	},
 	{
 		name:  "bounce-elects-dead",
-		says:  list{"pay-0 goes to broker 3.\n  Going by its cache", "pay-0 goes to broker 1."},
-		never: list{"broker 1.\n  Going by its cache"},
+		says:  list{"pay-0 goes to broker 3.\n  Broker 3 was no longer registered", "pay-0 goes to broker 1."},
+		never: list{"Broker 1 was no longer registered"},
 	},
 	{
 		name:    "defaults-not-settings",

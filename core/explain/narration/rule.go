@@ -310,10 +310,14 @@ func (s snapshot) emptyLogNote(leader kafka.BrokerID, partition string) string {
 	return pick(isEmpty && slices.ContainsFunc(state.Brokers.Names(s), hasRecords), "leaderHasNoRecords", "")
 }
 
-// goneNote points out that a partition's next leader is live only in the controller's cache. A real-time trace
-// may learn of a registration after the controller does, so it cannot tell.
-func (s snapshot) goneNote(leader kafka.BrokerID) string {
-	return pick(!s.isLive() && !s.isRegistered(leader.String()), "leaderIsGone", "")
+// withGoneLeader gives an election its own step if the winner is live only in the controller's cache. A real-time
+// trace may learn of a registration after the controller does, so it cannot tell.
+func (s snapshot) withGoneLeader(r rule, leader kafka.BrokerID) rule {
+	if s.isLive() || s.isRegistered(leader.String()) {
+		return r
+	}
+	r.note = "leaderIsGone"
+	return r.per("leader")
 }
 
 // rebalanceNote points out that nobody has asked a controller for an election.

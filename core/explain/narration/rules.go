@@ -348,18 +348,15 @@ func (s snapshot) partitionRule(event *trace.Event) rule {
 		return when(e.To == kafka.OfflinePartition && e.From != e.To && !s.beingDeleted(event),
 			rule{key: "offline", note: s.leavingNote(event), show: showPartitionStates})
 	case events.FirstLeaderChosen:
-		r := electionRule("leader.first", "", showStateWrite)
-		r.note = s.goneNote(e.Leader)
-		return r
+		return s.withGoneLeader(electionRule("leader.first", "", showStateWrite), e.Leader)
 	case events.LeaderChosen:
 		r := electionRule("leader", e.Strategy, showLeaderElection)
-		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.goneNote(e.Leader),
-			s.rebalanceNote(e.Strategy, event.Process()))
-		return r
+		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.rebalanceNote(e.Strategy, event.Process()))
+		return s.withGoneLeader(r, e.Leader)
 	case events.UncleanLeaderChosen:
 		r := electionRule("leader.unclean", "", showLeaderElection)
-		r.note = cmp.Or(s.emptyLogNote(e.Leader, event.Entity), s.goneNote(e.Leader))
-		return r
+		r.note = s.emptyLogNote(e.Leader, event.Entity)
+		return s.withGoneLeader(r, e.Leader)
 	case events.NoLiveReplica:
 		return rule{key: "leader.noReplica", note: s.leavingNote(event), show: showPartitionStates}
 	case events.PartitionStateChangeFailed:
