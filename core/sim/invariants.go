@@ -18,47 +18,27 @@ import (
 // This file defines the safety rules that a Kafka cluster must never break and checks them against
 // the recorded state of a simulation. Those that need only a partition's znodes are in package invariant.
 
-// Invariant describes a correctness property of the cluster.
-type Invariant struct {
-	Name        string
-	Description string
-}
-
-// Invariants returns the properties verified by Checker and CheckSettled.
-func Invariants() (all []Invariant) {
-	for _, rule := range invariant.All() {
-		all = append(all, Invariant{Name: rule.Name, Description: rule.Description})
-	}
-	return append(all, []Invariant{
-		{Name: "leader-epoch-monotonic", Description: "A partition's leader epoch never decreases."},
-		{
-			Name:        "controller-epoch-monotonic",
-			Description: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
-		},
-		{Name: "one-controller", Description: "Each controller epoch has at most one controller."},
-		{
-			Name: "committed-records-kept",
-			Description: "No record acknowledged with acks=all is lost, unless there was an unclean election, " +
-				"lost storage, a topic deletion, a removed guard, a custom rule, a forged request or a " +
-				"hand-edited znode.",
-		},
-		// The rest are checked only once the simulation has settled, not after every trace event.
-		{
-			Name: "leader-role-applied",
-			Description: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
-				"that broker is acting as its leader.",
-		},
-		{Name: "context-equals-zookeeper", Description: "The active controller's cache matches ZooKeeper."},
-	}...)
-}
-
-// ViolationNames returns the names that a violation can start with: those of the invariants and the
-// LivenessProperties.
+// ViolationNames returns the names that a violation can start with: those of the invariants, which Checker and
+// CheckSettled verify, and the LivenessProperties.
 func ViolationNames() (names []string) {
-	for _, rule := range Invariants() {
+	for _, rule := range invariant.All() {
 		names = append(names, rule.Name)
 	}
-	return append(names, LivenessProperties()...)
+	return slices.Concat(names, []string{
+		// A partition's leader epoch never decreases.
+		"leader-epoch-monotonic",
+		// The controller epoch never decreases, in /controller_epoch or in any partition state.
+		"controller-epoch-monotonic",
+		// Each controller epoch has at most one controller.
+		"one-controller",
+		// No record acknowledged with acks=all is lost, unless there was an unclean election, lost storage,
+		// a topic deletion, a removed guard, a custom rule, a forged request or a hand-edited znode.
+		"committed-records-kept",
+		// In a settled simulation, a live broker acts as the leader if ZooKeeper and the controller say that it is.
+		"leader-role-applied",
+		// In a settled simulation, the active controller's cache matches ZooKeeper.
+		"context-equals-zookeeper",
+	}, LivenessProperties())
 }
 
 // LivenessProperties returns the names of the properties that CheckLiveness and CheckBalance verify.

@@ -4,18 +4,24 @@ import (
 	"encoding/json"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
+	"controllerscope/core/sim"
 	"controllerscope/site/render"
 )
 
-// addDetails adds the descriptions of the invariants, which the Details view loads on demand.
+// addDetails adds the narration's sentence for each violated invariant, which the Details view loads on demand.
 func addDetails(assets *render.Assets) error {
 	assets.Details = map[string]string{}
 	for _, lang := range lesson.Languages() {
-		invariants, err := render.DescribeInvariants(lang)
+		catalog, err := locale.Load(lang)
 		if err != nil {
 			return err
 		}
-		data, err := json.Marshal(invariants)
+		sentences := map[string]string{}
+		for _, name := range sim.ViolationNames() {
+			sentences[name] = catalog.Format("narration.violated." + name)
+		}
+		data, err := json.Marshal(sentences)
 		if err != nil {
 			return err
 		}

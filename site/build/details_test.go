@@ -3,16 +3,20 @@ package main
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/core/sim"
-	"controllerscope/site/render"
 )
 
-func TestInvariantsAreTranslated(t *testing.T) {
-	for _, lang := range []string{"en", "zh"} {
-		list, err := render.DescribeInvariants(lang)
+func TestEveryViolationHasASentence(t *testing.T) {
+	for _, lang := range lesson.Languages() {
+		catalog, err := locale.Load(lang)
 		require.NoError(t, err)
-		require.Len(t, list, len(sim.Invariants()))
+		for _, name := range sim.ViolationNames() {
+			assert.True(t, catalog.Has("narration.violated."+name), "%s in %s", name, lang)
+		}
 	}
 }

@@ -113,7 +113,7 @@ func TestSandboxPlaysAScriptFromTheFuzzer(t *testing.T) {
 	p.openTool("cluster")
 	p.click("[data-source=script] summary")
 	p.changeRun(func() { p.submitText("[data-source=script] textarea", script) })
-	p.waitForText("#app", "Invariant violated: deletion-finishes t0")
+	p.waitForText("#app p:has(.details-warning)", "A topic's deletion did not finish")
 	p.requireNoErrors()
 }
 

@@ -171,8 +171,7 @@ func (p phrases) title(s *story) string {
 		count = len(s.brokers)
 	case incident.Malfunction:
 		if s.Subject != "" {
-			violation := p.format(pick(p.has("violated."+s.Subject), "violated."+s.Subject, "violated.other"))
-			return p.format("problem.violation", "violation", violation, "name", clip(s.Subject))
+			return p.format(pick(p.has("violated."+s.Subject), "violated."+s.Subject, "violated.other"))
 		}
 	case incident.RefusedRequest:
 		isCode := s.Error != "" && strings.ToUpper(s.Error) == s.Error

@@ -12,15 +12,14 @@ import (
 
 // The names of the invariants.
 const (
-	LeaderInISR     = "leader-in-isr"
-	ISRInAssignment = "isr-in-assignment"
-	ISRNotEmpty     = "isr-not-empty"
+	LeaderInISR     = "leader-in-isr"     // if a partition has a leader, the leader is in the ISR
+	ISRInAssignment = "isr-in-assignment" // every ISR member is an assigned replica
+	ISRNotEmpty     = "isr-not-empty"     // the ISR is never empty
 )
 
 // Invariant is a rule about a partition's state znode and its replicas in the topic znode.
 type Invariant struct {
-	Name        string
-	Description string
+	Name string
 	// SpansZnodes is set if the rule relates the two znodes. The controller writes them one at a time, so the
 	// rule need not hold while it is processing an event. To cancel or replace a reassignment, it first stores
 	// the new replicas, and then takes each dropped one out of the ISR (KafkaController.updateCurrentReassignment).
@@ -30,22 +29,19 @@ type Invariant struct {
 }
 
 var all = []Invariant{{
-	Name:        LeaderInISR,
-	Description: "If a partition has a leader, the leader is in the ISR.",
+	Name: LeaderInISR,
 	holds: func(_ []kafka.BrokerID, state kafka.LeaderAndIsr) bool {
 		return state.Leader == kafka.NoLeader || slices.Contains(state.ISR, state.Leader)
 	},
 }, {
 	Name:        ISRInAssignment,
-	Description: "Every ISR member is an assigned replica.",
 	SpansZnodes: true,
 	holds: func(replicas []kafka.BrokerID, state kafka.LeaderAndIsr) bool {
 		return len(replicas) == 0 || len(kafka.Without(state.ISR, replicas)) == 0
 	},
 }, {
-	Name:        ISRNotEmpty,
-	Description: "The ISR is never empty.",
-	holds:       func(_ []kafka.BrokerID, state kafka.LeaderAndIsr) bool { return len(state.ISR) > 0 },
+	Name:  ISRNotEmpty,
+	holds: func(_ []kafka.BrokerID, state kafka.LeaderAndIsr) bool { return len(state.ISR) > 0 },
 }}
 
 // All returns the invariants.

@@ -28,6 +28,7 @@ import { currentSnapshot, cursor, player } from '../../state/player.ts';
 import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
+import { violations } from '../../views/details/source.ts';
 import { controllerButton } from '../player/controls.ts';
 import type { PlayerSlots } from '../player/layout.ts';
 import { commandLine } from './command-line.ts';
@@ -155,9 +156,9 @@ function unpinButton(): Content {
   </button>`;
 }
 
-function violations(): Content {
-  const names = currentSnapshot.value?.event?.violations?.join(', ');
-  return names ? html`<p class="error">${t('sandbox.violated', { names })}</p>` : nothing;
+function currentViolations(): Content {
+  const event = currentSnapshot.value?.event;
+  return event ? html`${violations(event)}` : nothing;
 }
 
 /** The previous list, shown while a new command's trace loads so that it does not flicker. */
@@ -193,7 +194,7 @@ function partitionSelect(): Content {
 export function sandboxSlots(extraTools?: Content): Omit<PlayerSlots, 'title'> {
   const hasLog = session.value?.beats !== undefined;
   const guide = html`<div class="sandbox-guide">
-    ${violations()} ${hasLog && !pendingScript.value ? nothing : scriptEcho()}
+    ${currentViolations()} ${hasLog && !pendingScript.value ? nothing : scriptEcho()}
     ${engineStatus(pendingScript.value !== '' || !session.value)} ${replayStatus()}
     ${leftAlone.value ? html`<p role="status">${t('sandbox.leftAlone')}</p>` : nothing}
     ${autoRun.value ? nothing : autoRunCheckbox()} ${partitionSelect()} ${suggestions()}

@@ -11,15 +11,18 @@ import type { Content } from '../../ui/template.ts';
 import { decisionOf } from '../code/choices.ts';
 import { kafkaLinks } from '../code/listing.ts';
 import { goSource, showDecision } from '../code/view.ts';
+import { withCode } from '../narration/prose.ts';
 
 const invariants = lazy(() => fetchJSON<Record<string, string>>(pageConfig.details));
 
+/** Says which invariants an event violates. A violation is an invariant's name, and perhaps a subject. */
 export function violations(event: TraceEvent): TemplateResult[] {
-  return (event.violations ?? []).map(
+  const names = new Set(event.violations?.map((violation) => violation.split(' ')[0]!));
+  return [...names].map(
     (name) =>
       html`<p>
         <b class="details-warning">${t('details.violation')}</b>
-        ${invariants()?.[name] ?? name}
+        ${withCode(invariants()?.[name] ?? '')}
       </p>`,
   );
 }
