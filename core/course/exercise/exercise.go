@@ -120,6 +120,8 @@ type Goal struct {
 	Never string `yaml:"never" json:"never,omitempty"`
 	// Still must be true after the last command, and scores like Never.
 	Still string `yaml:"still" json:"still,omitempty"`
+	// Misses lists ways to miss the goal. The feedback starts with the text of the first that holds.
+	Misses []Option `yaml:"misses" json:"misses,omitempty"`
 }
 
 // Question has exactly one of Value, Set, Count, Choice, Multi and Order.
@@ -143,7 +145,7 @@ type Question struct {
 	Order []Option `yaml:"order" json:"order,omitempty"`
 }
 
-// Option is a possible answer. Without a condition, it never holds.
+// Option is a possible answer, or a way to miss a goal. Without a condition, it never holds.
 type Option struct {
 	ID string `yaml:"id" json:"id"`
 	// When holds if it is true at any event.

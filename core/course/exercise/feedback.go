@@ -135,7 +135,9 @@ func (w wording) feedback(result Result) Feedback {
 		}
 		for _, option := range item.Options {
 			in := func(answer string) bool { return slices.Contains(strings.Split(answer, ","), option.ID) }
-			if in(result.answer) && !in(result.key.want) {
+			if option.ID == result.miss {
+				f.Explanation = joinParagraphs(option.Text, option.Feedback)
+			} else if in(result.answer) && !in(result.key.want) {
 				f.Explanation = joinParagraphs(f.Explanation, option.Feedback)
 			}
 		}

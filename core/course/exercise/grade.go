@@ -80,6 +80,7 @@ type Result struct {
 	key     *answerKey // nil for a goal
 	answer  string
 	effect  *effect  // of choosing a leader
+	miss    string   // the ID of the way in which a goal was missed, if it lists one
 	damage  *damage  // that cost a goal whose condition holds
 	failure *Failure // of a programming task
 
@@ -191,6 +192,9 @@ func (r *run) scoreGoals() []Result {
 	for i, goal := range r.Goals {
 		event, met := r.checkGoal(goal)
 		results[i] = Result{ID: goal.ID, MaxPoints: cmp.Or(goal.Points, 1), Met: met, Event: event}
+		if !met {
+			r.findMiss(goal, &results[i])
+		}
 	}
 	checkpoints := r.checkpoints(results)
 	for i, goal := range r.Goals {
@@ -208,6 +212,16 @@ func (r *run) scoreGoals() []Result {
 		}
 	}
 	return results
+}
+
+// findMiss records the first of a goal's misses that holds, and moves the result's event to where it can be seen.
+func (r *run) findMiss(goal Goal, result *Result) {
+	for _, miss := range goal.Misses {
+		if event, holds := r.optionHolds(miss, r.begin, r.query.Last()); holds {
+			result.miss, result.Event = miss.ID, event
+			return
+		}
+	}
 }
 
 func (r *run) checkGoal(goal Goal) (event int, met bool) {

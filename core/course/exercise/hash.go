@@ -32,14 +32,20 @@ func (e *Exercise) PartWithHash(id, hash string) int {
 
 // gradedFields clears what cannot affect a score. Solution and Mistakes are never encoded.
 func (t Task) gradedFields() Task {
-	t.Show, t.Par, t.Starter = nil, 0, ""
+	t.Show, t.Par, t.Starter, t.Goals = nil, 0, "", transform(t.Goals, Goal.gradedFields)
 	t.Setup, t.Script, t.Then = withoutComments(t.Setup), withoutComments(t.Script), withoutComments(t.Then)
 	return t
 }
 
 func (c Case) gradedFields() Case {
 	c.Par, c.Script, c.Then = 0, withoutComments(c.Script), withoutComments(c.Then)
+	c.Goals = transform(c.Goals, Goal.gradedFields)
 	return c
+}
+
+func (g Goal) gradedFields() Goal {
+	g.Misses = nil
+	return g
 }
 
 // withoutComments removes the comments and blank lines of a script that may have placeholders. Only

@@ -62,6 +62,9 @@ func TestSearchFindsProxies(t *testing.T) {
 		{"17-lost-write", "rescue", "records are lost", exercise.Goal{
 			ID: "intact", Still: "broker[{b}].log[orders-0] = 5",
 		}},
+		{"03-election", "move", "that depends on which broker is the fastest", exercise.Goal{
+			ID: "unopposed", End: "controller[{b}].isActive",
+		}},
 		{"07-topic", "second", "orders-0 is leaderless", exercise.Goal{
 			ID: "online", Never: "not (broker[{a}].up or broker[{b}].up or broker[{controller}].up)",
 		}},

@@ -59,19 +59,27 @@ var moveKinds = []string{"partition", "leader", "isr", "leader-epoch", "replica"
 
 // handover returns the broker whose controller the student plays, and the trace event at which it starts to process
 // its first event in Then. If a controller is at work before that, it returns the start of Then instead.
+//
+// The periodic check of the leaders' balance falls into any long wait, so it counts only if it changes something.
 func (r *run) handover() (broker string, event int) {
 	broker = cmp.Or(
 		view.PrimaryController(r.query.State(r.from)), view.PrimaryController(r.query.State(r.to)), "0")
+	event = r.from
 	for _, e := range r.events() {
-		if events.Is[events.EventStarted](e.Data) && e.Process() == broker {
-			return broker, e.Index
+		if started, ok := e.Data.(events.EventStarted); ok && e.Process() == broker {
+			if event = e.Index; started.Event != "AutoPreferredReplicaLeaderElection" {
+				return broker, event
+			}
+		}
+		if events.Is[events.EventFinished](e.Data) && e.Process() == broker {
+			event = r.from
 		}
 		_, entered := events.Transition(e.Data)
 		if queued, ok := e.Data.(events.RequestQueued); entered != "" || ok && slices.Contains(moveAPIs, queued.API) {
 			break
 		}
 	}
-	return broker, r.from
+	return broker, event
 }
 
 // showForMoves returns the author's Show with the controller open, and with the partitions that the moves are about:

@@ -1,6 +1,7 @@
 package exercise_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -108,5 +109,19 @@ func TestFeedbackNamesAMissingTransition(t *testing.T) {
 		} else {
 			assert.Contains(t, text, c.want+" does not exist")
 		}
+	}
+}
+
+func TestMovesWaitForAnEventThatChangesSomething(t *testing.T) {
+	for _, c := range []struct{ setup, then, want string }{
+		// The first check of the leaders' balance comes before the session expires.
+		{"", "broker crash {a}\nuntil idle", "BrokerChange"},
+		{"broker kill {a}\nbroker start {a}", "clock +10s", "AutoPreferredReplicaLeaderElection"},
+	} {
+		e := sample(t, "failover")
+		part := &e.Parts[0]
+		part.Setup = strings.ReplaceAll(part.Setup, "auto.leader.rebalance.enable=false", "") + c.setup
+		part.Then = c.then
+		assert.Equal(t, c.want, present(t, e, "Ada").Moves.Scene.Start.Inside.Event, c.then)
 	}
 }

@@ -131,7 +131,7 @@ func (r *run) solveOptions(q Question, key *answerKey) error {
 	events := map[string]int{}
 	for _, option := range q.options() {
 		key.options = append(key.options, option.ID)
-		if event, holds := r.optionHolds(option); holds || option.ID == q.Answer {
+		if event, holds := r.optionHolds(option, r.from, r.to); holds || option.ID == q.Answer {
 			correct, events[option.ID] = append(correct, option.ID), event
 		}
 	}
@@ -167,11 +167,12 @@ func areNumbered(ids []string) bool {
 	return len(slices.Compact(stems)) == 1
 }
 
-func (r *run) optionHolds(option Option) (event int, holds bool) {
+// optionHolds judges an option on the events after from, up to and including to.
+func (r *run) optionHolds(option Option, from, to int) (event int, holds bool) {
 	if option.When != "" {
-		if event, found := r.query.Find(option.When, r.from); found && event <= r.to {
+		if event, found := r.query.Find(option.When, from); found && event <= to {
 			return event, true
 		}
 	}
-	return r.to, option.End != "" && r.query.Holds(option.End, r.to)
+	return to, option.End != "" && r.query.Holds(option.End, to)
 }

@@ -1,7 +1,7 @@
 package exercise
 
-// This file searches for commands that earn full marks although they do harm. It needs the trace of
-// each run, so it is inside the package, and holes_test.go applies it to the built-in exercises.
+// This file searches for commands that earn full marks although they do harm, or only by winning a race. It needs
+// the trace of each run, so it is inside the package, and holes_test.go applies it to the built-in exercises.
 
 import (
 	"fmt"
@@ -36,9 +36,11 @@ type Search struct {
 type searchNode struct {
 	commands  []string
 	key       string // equal for the nodes that the search merges
+	brokers   []string
 	harms     []string
 	next      []string // the commands to try from here, besides the author's
 	fullMarks bool
+	hasRace   bool // brokers have competed to become the controller
 	isDeadEnd bool // a command has failed, or a goal can no longer be met
 }
 
@@ -67,6 +69,7 @@ func (e *Exercise) SearchHoles(partIndex, caseIndex int, seed uint64, maxRuns in
 	// Few of the states have done harm and can still earn full marks, so they get every other turn.
 	var harmless, harmful []searchNode
 	tried, seen := map[string]bool{}, map[string]bool{}
+	races := maxRuns / 20 // each takes another run per broker
 	visit := func(commands []string, isAuthors bool) error {
 		text := joinScripts(commands...)
 		if tried[text] || search.Runs == maxRuns {
@@ -75,6 +78,13 @@ func (e *Exercise) SearchHoles(partIndex, caseIndex int, seed uint64, maxRuns in
 		tried[text] = true
 		search.Runs++
 		node, err := p.examine(commands)
+		if err == nil && node.hasRace && races > 0 {
+			var isLuck bool
+			races--
+			if isLuck, err = p.dependsOnLuck(node); isLuck {
+				search.Holes, races = append(search.Holes, Hole{wonByLuck, commands, search.Runs}), 0
+			}
+		}
 		queue := &harmless
 		for _, harm := range node.harms {
 			switch {
@@ -119,6 +129,25 @@ func (e *Exercise) SearchHoles(partIndex, caseIndex int, seed uint64, maxRuns in
 	return search, nil
 }
 
+const wonByLuck = "that depends on which broker is the fastest"
+
+// dependsOnLuck reports whether making any one broker the fastest changes whether a node's commands earn full marks.
+// The simulator would otherwise decide each race in the same way.
+func (p *instance) dependsOnLuck(node searchNode) (bool, error) {
+	for _, fastest := range node.brokers {
+		other := *p
+		for _, broker := range node.brokers {
+			if broker != fastest {
+				other.Setup += "latency " + broker + " 3ms 3ms\n"
+			}
+		}
+		if again, err := other.examine(node.commands); err != nil || again.fullMarks != node.fullMarks {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
 // authorScripts returns the commands of the solution, and then those of each mistake.
 func (p *instance) authorScripts() (scripts [][]string, err error) {
 	for _, text := range slices.Concat([]string{p.Solution}, p.Mistakes) {
@@ -155,7 +184,9 @@ func (p *instance) examine(commands []string) (searchNode, error) {
 	}
 	doc, partitions := r.query.State(last), r.query.Partitions()
 	key = append(key, view.Controllers(doc), state.Holds.Names(doc), state.QuorumLost.Get(doc))
-	for _, broker := range state.Brokers.Names(doc) {
+	node.brokers = state.Brokers.Names(doc)
+	node.hasRace = len(r.query.Matches("event.name = ControllerElectionLost", r.begin, r.query.Last())) > 0
+	for _, broker := range node.brokers {
 		key = append(key, view.IsUp(doc, broker))
 	}
 	for _, partition := range partitions {

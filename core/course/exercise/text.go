@@ -39,7 +39,7 @@ type ItemText struct {
 	line        int
 }
 
-// OptionText is an option and the feedback for choosing it by mistake.
+// OptionText is an option and the feedback for choosing it by mistake. For a goal, Text says how it was missed.
 type OptionText struct {
 	ID       string `json:"id"`
 	Text     string `json:"text"`
@@ -128,7 +128,7 @@ func (t *Text) validatePart(p *instance, used map[int]bool) error {
 	used[text.line], used[t.Parts[p.id+"/"+p.caseID].line] = true, true
 	options := map[string][]Option{} // by heading
 	for _, goal := range p.Goals {
-		options["goal "+goal.ID] = nil
+		options["goal "+goal.ID] = goal.Misses
 	}
 	for _, q := range p.Questions {
 		options["question "+q.ID] = q.options()

@@ -165,7 +165,21 @@ func (g Goal) validate() error {
 		return fmt.Errorf("goal %s: set exactly one of end, ever, never and still", g.ID)
 	}
 	return cmp.Or(checkExpression("end", g.End), checkExpression("never", g.Never), checkExpression("still", g.Still),
-		each("ever", g.Ever, func(text string) error { return checkExpression("ever", text) }))
+		each("ever", g.Ever, func(text string) error { return checkExpression("ever", text) }),
+		validateOptions("misses", g.Misses))
+}
+
+func validateOptions(field string, options []Option) error {
+	ids := idSet{}
+	return each(field, options, func(o Option) error {
+		switch {
+		case o.End != "" && (o.When != "" || field == "order"):
+			return source.FieldErrorf("end", "cannot be combined with when or used in an order")
+		case o.ID == none && (field == "multi" || field == "order"):
+			return errors.New(`the option "none" is added automatically`)
+		}
+		return cmp.Or(ids.add(o.ID), checkExpression("when", o.When), checkExpression("end", o.End))
+	})
 }
 
 func (q Question) validate() error {
@@ -176,18 +190,8 @@ func (q Question) validate() error {
 	case q.Answer != "" && !slices.ContainsFunc(q.Choice, func(o Option) bool { return o.ID == q.Answer }):
 		return source.FieldErrorf("answer", "%q is not listed under choice", q.Answer)
 	}
-	ids := idSet{}
-	option := func(o Option) error {
-		switch {
-		case o.End != "" && (o.When != "" || len(q.Order) > 0):
-			return source.FieldErrorf("end", "cannot be combined with when or used in an order")
-		case o.ID == none && len(q.Choice) == 0:
-			return errors.New(`the option "none" is added automatically`)
-		}
-		return cmp.Or(ids.add(o.ID), checkExpression("when", o.When), checkExpression("end", o.End))
-	}
 	return cmp.Or(checkExpression("value", q.Value), checkExpression("set", q.Set), checkExpression("count", q.Count),
-		each("choice", q.Choice, option), each("multi", q.Multi, option), each("order", q.Order, option))
+		validateOptions("choice", q.Choice), validateOptions("multi", q.Multi), validateOptions("order", q.Order))
 }
 
 // validate checks that the fields suit the part's kind.

@@ -90,7 +90,9 @@ func (t Task) fill(values Values) Task {
 	if t.Show != nil {
 		t.Show = new(values.FillShow(*t.Show))
 	}
+	fillOption := func(o Option) Option { return Option{o.ID, fill(o.When), fill(o.End)} }
 	t.Goals = transform(t.Goals, func(g Goal) Goal {
+		g.Misses = transform(g.Misses, fillOption)
 		g.End, g.Never, g.Still, g.Ever = fill(g.End), fill(g.Never), fill(g.Still), transform(g.Ever, fill)
 		return g
 	})
@@ -99,7 +101,7 @@ func (t Task) fill(values Values) Task {
 			*text = fill(*text)
 		}
 		for _, list := range []*[]Option{&q.Choice, &q.Multi, &q.Order} {
-			*list = transform(*list, func(o Option) Option { return Option{o.ID, fill(o.When), fill(o.End)} })
+			*list = transform(*list, fillOption)
 		}
 		return q
 	})

@@ -203,7 +203,9 @@ func (t *Text) verifyHints(p *instance) error {
 			}
 		}
 		for _, goal := range p.Goals {
-			if item := text.Items["goal "+goal.ID]; quotes(item.Explanation, command) {
+			item := text.Items["goal "+goal.ID]
+			isGivenAway := func(miss OptionText) bool { return quotes(miss.Text+" "+miss.Feedback, command) }
+			if quotes(item.Explanation, command) || slices.ContainsFunc(item.Options, isGivenAway) {
 				return t.errorf(item.line, problem, p.id, "the feedback on goal "+goal.ID, command)
 			}
 		}
