@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/producer"
@@ -24,9 +26,9 @@ type Operation struct {
 	Broker string `json:"broker,omitempty"` // the broker that it affects
 	// Producer is the steady producer that it affects.
 	Producer string `json:"producer,omitempty"`
-	// Topic is the topic that it creates or deletes.
+	// Topic is the topic that it creates, deletes or configures.
 	Topic string `json:"topic,omitempty"`
-	// ZooKeeper marks an operation on the simulated ensemble as a whole.
+	// ZooKeeper marks an operation on the simulated ensemble as a whole, or on the configs that it stores.
 	ZooKeeper bool `json:"zookeeper,omitempty"`
 	// Server is the real ZooKeeper server that it affects.
 	Server string `json:"server,omitempty"`
@@ -70,6 +72,7 @@ func (r *Run) Menu() Menu {
 		menu.Operations = append(menu.Operations, r.producerOperations(name)...)
 	}
 	menu.Operations = append(menu.Operations, r.topicOperations()...)
+	menu.Operations = append(menu.Operations, r.retentionOperations()...)
 	menu.Operations = append(menu.Operations, releaseOthers(r.simulation)...)
 	menu.Suggested = suggestOperations(menu.Operations, r.ActiveController())
 	menu.Idle = r.simulation.Idle()
@@ -211,7 +214,38 @@ func (r *Run) topicOperations() []Operation {
 	return []Operation{{Name: "createTopic", Topic: topic, Script: line}}
 }
 
-// releaseOthers returns an operation that ends the holds that no broker's menu covers, if any.
+// retentionOperations returns the ways to change a topic's retention, to keep a broker from reading the notification,
+// and to let that grow old. They apply only if a topic has a retention of its own.
+func (r *Run) retentionOperations() (operations []Operation) {
+	if r.Doc() == nil {
+		return nil
+	}
+	for _, topic := range r.vocabulary().topics() {
+		path := zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic)
+		config, _ := zkdata.DecodeConfig(path, []byte(state.Znode(path).Data().Get(r.Doc()))) // or there is none
+		if ms, err := strconv.ParseInt(config["retention.ms"], 10, 64); err == nil && ms > 0 {
+			operations = append(operations, Operation{
+				Name: "raiseRetention", Topic: topic, ZooKeeper: true, Advanced: true,
+				Script: fmt.Sprintf("config set topics/%s retention.ms=%d", topic, ms+time.Hour.Milliseconds()),
+			})
+		}
+	}
+	if len(operations) == 0 {
+		return nil
+	}
+	operations = append(operations, Operation{Name: "wait", ZooKeeper: true, Advanced: true, Script: "clock +10m"})
+	for _, id := range r.simulation.Brokers() {
+		command, thread := "hold", id.String()+".config"
+		if r.simulation.CanRelease(thread) == nil {
+			command = "release"
+		}
+		operations = append(operations,
+			Operation{Name: command + "Config", Broker: id.String(), Advanced: true, Script: command + " " + thread})
+	}
+	return operations
+}
+
+// releaseOthers returns an operation that ends the holds that no broker's everyday menu covers, if any.
 func releaseOthers(s *sim.Simulation) []Operation {
 	var lines []string
 	for _, name := range s.Held() {

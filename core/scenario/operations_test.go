@@ -195,3 +195,20 @@ func TestMenuCreatesTheTopicOnceItIsGone(t *testing.T) {
 		require.Equal(t, []string{want}, scripts, script)
 	}
 }
+
+func TestMenuOffersAMissedConfigChange(t *testing.T) {
+	scripts := func(script string) (scripts []string) {
+		for _, o := range runOnSmallCluster(t, script+"\nuntil idle\n").Menu().Operations {
+			if o.Advanced && (o.ZooKeeper || o.Broker == "1") {
+				scripts = append(scripts, o.Script)
+			}
+		}
+		return scripts
+	}
+	require.Equal(t, []string{"broker kill 1", "hold 1"}, scripts(""))
+	const retain = "config set topics/orders retention.ms=1000\nuntil idle\n"
+	require.Equal(t, []string{
+		"broker kill 1", "hold 1", "config set topics/orders retention.ms=3601000", "clock +10m", "hold 1.config",
+	}, scripts(retain))
+	require.Contains(t, scripts(retain+"hold 1.config"), "release 1.config")
+}

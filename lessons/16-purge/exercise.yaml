@@ -57,7 +57,7 @@ parts:
       broker start {b}
       broker start {a}
       topic create orders [{a},{b}] config retention.ms=3600000
-      topic create clicks [{b}]
+      topic create clicks [{b}] config retention.ms=3600000
     show:
       brokers: ['config:topics/orders:retention.ms']
       rows: [notifications, 'broker:*']
@@ -68,15 +68,19 @@ parts:
         points: 2
         ever:
           - &stale >-
-            config[{b}].topics.orders[retention.ms] = 7200000 and
-            config[{a}].topics.orders[retention.ms] != 7200000 and
-            zk[/config/topics/orders].data.config[retention.ms] = 7200000 and
+            config[{b}].topics.orders[retention.ms] = zk[/config/topics/orders].data.config[retention.ms] and
+            config[{a}].topics.orders[retention.ms] != zk[/config/topics/orders].data.config[retention.ms] and
             notificationListener[{a}][/config/changes].lastExecutedChange = notificationListener[{b}][/config/changes].lastExecutedChange and
             event.thread = {a}.config
+        misses:
+          - id: held
+            end: hold[{a}.config]
+          - id: applied
+            when: config[{a}].topics.orders[retention.ms] != 3600000
       - id: repaired
         ever:
           - *stale
-          - config[{a}].topics.orders[retention.ms] = 7200000
+          - config[{a}].topics.orders[retention.ms] = zk[/config/topics/orders].data.config[retention.ms]
       - id: available
         never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0
     par: 5

@@ -279,9 +279,9 @@ export interface Operation {
   broker?: string;
   /** `producer` is the steady producer that it affects. */
   producer?: string;
-  /** `topic` is the topic that it creates or deletes. */
+  /** `topic` is the topic that it creates, deletes or configures. */
   topic?: string;
-  /** `zookeeper` marks an operation on the simulated ensemble as a whole. */
+  /** `zookeeper` marks an operation on the simulated ensemble as a whole, or on the configs that it stores. */
   zookeeper?: boolean;
   /** `server` is the real ZooKeeper server that it affects. */
   server?: string;

@@ -28,11 +28,12 @@ function picture(step: NarratedStep): Omit<NarratedStep, 'title' | 'text'> {
 
 /** Reports whether any of a part's allowed commands can be given by clicking in the picture. */
 export function hasMenus(commands: string[]): boolean {
-  return commands.some((command) => /^(broker|client)\b/.test(command));
+  return commands.some((command) => /^(broker|client|hold)\b/.test(command));
 }
 
 /** Says how to work on a part. */
 function instructions({ commands, program, items }: Screen): string {
+  if (commands?.some((command) => command.startsWith('client'))) return t('exercise.howTo.client');
   if (commands) return t(hasMenus(commands) ? 'exercise.howTo.act' : 'exercise.howTo.type');
   if (program) return t('exercise.howTo.program');
   return t(items.some((item) => item.brokers) ? 'exercise.howTo.select' : 'exercise.howTo.predict');

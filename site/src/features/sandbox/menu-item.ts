@@ -4,13 +4,13 @@ import { html, type TemplateResult } from 'lit-html';
 import { tDynamic } from '../../lib/i18n.ts';
 import { closePopover } from '../../ui/popover.ts';
 
-export function menuItem(name: string, run: () => void): TemplateResult {
+export function menuItem(name: string, run: () => void, topic = ''): TemplateResult {
   const choose = (): void => {
     closePopover();
     run();
   };
   return html`<button class="menu-item" data-item=${name} @click=${choose}>
-    <b>${tDynamic(`sandbox.menu.${name}`)}</b>
+    <b>${tDynamic(`sandbox.menu.${name}`, { topic })}</b>
     <span>${tDynamic(`sandbox.menu.${name}.about`)}</span>
   </button>`;
 }

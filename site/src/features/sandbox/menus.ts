@@ -32,7 +32,9 @@ function operationItems(operations: engine.Operation[], base?: number): Template
     session.value?.allowed ? isAllowed(script) : !advanced,
   );
   if (offered.length === 0) return html`<p>${t('sandbox.noOperations')}</p>`;
-  return html`${offered.map(({ name, script }) => menuItem(name, () => void runOperation(script, base)))}`;
+  const item = ({ name, script, topic }: engine.Operation): TemplateResult =>
+    menuItem(name, () => void runOperation(script, base), topic);
+  return html`${offered.map(item)}`;
 }
 
 function itemsWhere(applies: (operation: engine.Operation) => boolean | undefined): Content {
@@ -51,6 +53,7 @@ function producerItems(name: string): Content {
 function nodeMenu(node: Node): Content {
   const id = nameOf(node.id);
   if (isKind(node.id, 'broker')) return brokerItems(id);
+  if (!isAllowed('client children')) return operationItems([]);
   return menuItem('client', () => showOperationForm('client children', [id]));
 }
 

@@ -6,7 +6,8 @@ import { live } from 'lit-html/directives/live.js';
 import type { CommandParameter, CommandSyntax } from '../../engine/client.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { availableActions } from '../../session/available.ts';
-import { isOffered, runScript, working } from '../../session/session.ts';
+import { startsWithWords } from '../../session/script.ts';
+import { isAllowed, runScript, session, working } from '../../session/session.ts';
 import { notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
@@ -33,8 +34,17 @@ const unlisted = ['start', 'run', 'wait', 'zkCli', 'cluster'];
 const chosenName = signal('');
 const typedValues = signal<string[] | undefined>(undefined);
 
-function isListed({ name }: CommandSyntax): boolean {
-  return !unlisted.includes(name) && isOffered(name);
+/** An exercise may allow a command only with certain arguments, which then become part of its name. */
+function allowedForms(syntax: CommandSyntax): CommandSyntax[] {
+  if (unlisted.includes(syntax.name)) return [];
+  if (isAllowed(syntax.name)) return [syntax];
+  const words = (line: string): number => line.split(syntax.dotted ? /[ .]/ : ' ').length;
+  return session
+    .value!.allowed!.filter((prefix) => startsWithWords(prefix, syntax.name))
+    .map((name) => {
+      const parameters = syntax.parameters.slice(words(name) - words(syntax.name));
+      return { ...syntax, name, parameters, dotted: false };
+    });
 }
 
 function messageKey({ name }: CommandSyntax): string {
@@ -106,7 +116,7 @@ function fields(syntax: CommandSyntax, values: string[]): TemplateResult {
 }
 
 function form(): TemplateResult {
-  const commands = availableActions()?.syntax?.filter(isListed) ?? [];
+  const commands = availableActions()?.syntax?.flatMap(allowedForms) ?? [];
   const syntax = commands.find(({ name }) => name === chosenName.value) ?? commands[0];
   if (!syntax) return html`<p>${t('shell.loading')}</p>`;
   const values = typedValues.value ?? examples[syntax.name] ?? [];

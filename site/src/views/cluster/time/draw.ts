@@ -4,7 +4,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit-html';
 import type { Item, Lane, Mark, Row, Scene, TimeView } from '../../../gen/diagram.ts';
 import { center, ease, type Point } from '../geometry.ts';
-import { type DrawOptions, part } from '../part.ts';
+import { type DrawOptions, part, type Selection } from '../part.ts';
 import { box, text } from '../shapes.ts';
 import { lineHeight, wrap } from '../text.ts';
 import { momentAt } from '../timeline.ts';
@@ -50,6 +50,11 @@ function drawHarm(fact: Item, at: Point, { font, headerWidth }: TimeMetrics) {
   return name && value && [text(name, at), text(value, { ...at, y: at.y + name.height })];
 }
 
+function selectionOf({ kind, node }: Row): Selection | undefined {
+  if (kind === 'zookeeper') return { kind, zookeeper: {} };
+  return node && { kind: 'node', node };
+}
+
 /** Draws a row's box with its name, the names of its lanes, and its facts. */
 function drawRow(row: Row, placed: PlacedRow, { metrics }: TimeLayout, options: DrawOptions) {
   const { isNarrow, font, headerWidth } = metrics;
@@ -84,7 +89,7 @@ function drawRow(row: Row, placed: PlacedRow, { metrics }: TimeLayout, options: 
     return asPart(large || text(wrap(texts[0]!, bold, headerWidth - 8), { x, y }));
   };
   const isHarmed = row.facts?.some(({ style }) => style === 'problem');
-  const selection = row.node && ({ kind: 'node', node: row.node } as const);
+  const selection = selectionOf(row);
   const className = `time-row is-${row.kind} ${row.node?.state === 'down' ? 'is-down' : ''} ${isHarmed ? 'is-harmed' : ''}`;
   return [
     part({ id: row.id, className, ...(selection && { selection }) }, options, [
