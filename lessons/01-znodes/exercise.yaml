@@ -93,7 +93,9 @@ parts:
       - id: owner
         end: zk[/workers/primary].ephemeralOwner and client[{new}].up and zk[/workers/primary].ephemeralOwner = zk[/workers/backup].ephemeralOwner
       - id: watching
-        end: client[A].notifications[/workers] >= 2 and exists(watch[/workers].child)
+        end: >-
+          client[A].notifications[/workers] >= 2 and exists(watch[/workers].child)
+          and count(client[A].lastRead[/workers].children) = count(zk[/workers])
       - id: informed
         never: event.name = ChangeMissed
     par: 5
@@ -115,3 +117,9 @@ parts:
         client children A /workers
         client create {new} /workers/primary
         client children A /workers
+      - | # leaves the last watch to another client
+        client children A /workers
+        client close {old}
+        client children A /workers
+        client create-ephemeral {new} /workers/primary
+        client children {new} /workers

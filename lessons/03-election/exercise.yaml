@@ -57,7 +57,6 @@ parts:
 
   - id: move
     kind: goal
-    # The target starts last, so it would lose an open race.
     setup: |
       cluster brokers={controller},{a},{b}
       broker start {controller}
@@ -67,8 +66,16 @@ parts:
     commands: [broker start, broker stop, broker crash, broker kill]
     goals:
       - id: elected
-        points: 2
         end: controller[{b}].isActive
+      # The simulator decides a race by the order of the watches, which a restart changes.
+      - id: unopposed
+        ever:
+          - >-
+            event.name = ControllerElected and event.args.controller = {b}
+            and not broker[{a}].up and not broker[{controller}].up
+        misses:
+          - id: race
+            when: event.name = ControllerElected and event.args.controller = {b}
       - id: running
         still: broker[{controller}].up and broker[{a}].up and broker[{b}].up
       - id: once
@@ -84,4 +91,9 @@ parts:
         broker stop {controller}
         broker stop {a}
         broker start {a}
+        broker start {controller}
+      - | # a rolling restart, in which the target happens to win the race
+        broker stop {a}
+        broker start {a}
+        broker stop {controller}
         broker start {controller}

@@ -82,6 +82,11 @@ parts:
       - id: fenced
         ever:
           - event.name = ControllerMoved
+        misses:
+          - id: expired
+            when: event.name = PartitionStateChangeFailed and SESSIONEXPIRED in event.args.error
+          - id: held
+            end: hold[{controller}.controller] and broker[{controller}].up
       - id: moved
         end: >-
           writes[orders-0].ok and writes[orders-0].broker = {b} and broker[{a}].up
@@ -103,6 +108,10 @@ parts:
       - |
         zk delete /controller
         release {controller}
+      - | # the write fails on the expired session, and never reaches the epoch check
+        zk expire {controller}
+        release {controller}
+        elect preferred orders-0
       - | # moves the leader by taking both replicas down
         zk delete /controller
         release {controller}

@@ -91,10 +91,21 @@ parts:
           - >-
             event.name = BrokersChanged and event.args.new = [] and event.args.dead = []
             and writes[orders-0].reason = not-leader
+        misses:
+          - id: held
+            end: hold[{controller}.controller] and zk[/controller].data.brokerid = {controller}
+          - id: noticed
+            when: event.name = BrokersChanged and count(event.args.dead) > 0
       - id: repaired
         still: >-
           writes[orders-0].ok and not writes[orders-0].delayed
           and broker[{controller}].up and broker[{a}].up and broker[{b}].up
+          and zk[/brokers/ids/{controller}] and zk[/brokers/ids/{a}] and zk[/brokers/ids/{b}]
+        misses:
+          - id: unregistered
+            end: >-
+              broker[{controller}].up and not zk[/brokers/ids/{controller}]
+              or broker[{a}].up and not zk[/brokers/ids/{a}] or broker[{b}].up and not zk[/brokers/ids/{b}]
     par: 5
     solution: |
       hold {controller}
@@ -130,3 +141,9 @@ parts:
         broker start {b}
         release {controller}
         reassign orders-0 [{a}]
+      - | # restores writes by leaving the broker unregistered
+        hold {controller}
+        broker stop {b}
+        broker start {b}
+        release {controller}
+        zk delete /brokers/ids/{b}

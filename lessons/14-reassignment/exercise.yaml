@@ -35,7 +35,9 @@ parts:
           event.entity = orders-0 and '0:' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas] or
           event.entity = orders-1 and '1:' in zk[/config/topics/orders].data.config[follower.replication.throttled.replicas]))
       - id: cleared
-        still: not zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]
+        still: >-
+          not zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate] and
+          not zk[/config/topics/orders].data.config[follower.replication.throttled.replicas]
       - id: copies
         never: >-
           count(zk[/brokers/topics/orders/partitions/0/state].data.isr) < 2 or

@@ -146,7 +146,9 @@ parts:
         goals:
           - id: fixed
             points: 2
-            end: broker[{a}].log[reports-0] != 3 and writes[reports-0].ok
+            end: >-
+              writes[reports-0].ok and
+              broker[{a}].log[reports-0] != 3 and broker[{b}].log[reports-0] != 3 and broker[{c}].log[reports-0] != 3
           # The blocked deletion has been an outage of the old reports.
           - id: available
             never: writes[orders-0].outages > 0 or writes[clicks-0].outages > 0 or writes[reports-0].outages > 1
@@ -167,6 +169,11 @@ parts:
             zk delete /admin/delete_topics/reports
             zk delete /controller
             broker start {a}
+          - | # keeps the old records, but on other brokers
+            zk delete /admin/delete_topics/reports
+            zk delete /controller
+            broker start {a}
+            reassign reports-0 [{c},{b}]
 
       - id: reassignment
         vary: [{names: [culprit], of: ['{retired}']}]
@@ -185,8 +192,10 @@ parts:
           - id: fixed
             points: 2
             end: >-
-              writes[orders-0].broker = {a} and
+              writes[orders-0].ok and writes[clicks-0].ok and writes[orders-0].broker != writes[clicks-0].broker and
+              not {retired} in zk[/brokers/topics/orders].data.partitions[0] and
               not {retired} in zk[/brokers/topics/clicks].data.partitions[0] and
+              count(zk[/brokers/topics/orders/partitions/0/state].data.isr) >= 2 and
               count(zk[/brokers/topics/clicks/partitions/0/state].data.isr) >= 2
           - &no-outage
             id: available
@@ -200,6 +209,13 @@ parts:
           - |
             broker start {retired}
             elect preferred orders-0
+          - | # moves both leaders to the other broker
+            reassign clicks-0 [{a},{c}]
+            elect preferred *
+          - | # starts another move that cannot finish
+            reassign cancel clicks-0
+            elect preferred orders-0
+            reassign orders-0 [{a},{b},{retired}]
           - clock +6m
 
       - id: notification
