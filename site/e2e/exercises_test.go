@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -97,6 +98,57 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	showHints("10-bounce", "unnoticed")
 	require.False(t, p.exists(offer))
 	require.NotContains(t, mustJSON(t, p.submission()), "zk delete")
+
+	p.load("exercises/")
+	showHints("10-bounce", "unnoticed")
+	p.waitForText(".exercise-hints", "This part is in your assignment")
+	require.False(t, p.exists(offer))
+	p.click(".exercise-context a")
+	p.waitForText(".exercise-context", "Ada")
+	p.waitForPart("10-bounce", "unnoticed")
+	c, err := exerciseCourse()
+	require.NoError(t, err)
+	model, err := c.Exercise("10-bounce").Variant("", "Ada").SolveDraw("unnoticed", 0)
+	require.NoError(t, err)
+	p.solvePart(model)
+	p.load("exercises/")
+	showHints("10-bounce", "unnoticed")
+	p.waitFor(offer)
+	p.requireNoErrors()
+}
+
+func TestPurgeIsSolvedByClicking(t *testing.T) {
+	t.Parallel()
+	p := newExercisePage(t, pageOptions{viewport: viewport{390, 720}})
+	p.load("exercises/")
+	p.openPart("16-purge", "missed")
+	id := regexp.MustCompile(`broker (\d)`).FindStringSubmatch(p.text(".exercise-task"))[1]
+	p.click(".command-budget")
+	p.click("[data-action=operations]")
+	p.waitFor(".sandbox-form")
+	forms := eval[[]string](p, "e2e.all('.sandbox-form option[value^=hold]').map(e => e.value)")
+	require.Equal(t, []string{"hold " + id + ".config"}, forms)
+	p.press("Escape")
+
+	raise := func(topic string) {
+		p.changeRun(func() {
+			p.clickInDiagram("zookeeper")
+			p.clickButton(":popover-open .menu-item b", "Change the retention of "+topic)
+		})
+	}
+	p.chooseFromMenu("broker:"+id, "holdConfig")
+	raise("orders")
+	p.chooseFromMenu("zookeeper", "wait")
+	p.chooseFromMenu("zookeeper", "wait")
+	raise("clicks")
+	p.chooseFromMenu("broker:"+id, "releaseConfig")
+	raise("orders")
+	p.click(checkButton)
+	p.waitForText(".solved", "Solved!")
+
+	p.click("[data-action=variant]")
+	p.waitForCommands()
+	p.waitForPart("16-purge", "missed")
 	p.requireNoErrors()
 }
 
@@ -199,7 +251,7 @@ func TestGoalPartsShowHowToAct(t *testing.T) {
 	p.waitFor("h1 + [role=alert]")
 	p.openPart("08-states", "states")
 	p.requireUncovered(`#stage [data-id="broker:1"]`)
-	p.waitForText(".exercise-work .step-caption", "Click a broker")
+	p.waitForText(".exercise-work .step-caption", "Click a broker, or type")
 	p.focus(commandInput)
 	p.requireUncovered(commandInput)
 	p.clickInDiagram("broker:1")
@@ -208,7 +260,7 @@ func TestGoalPartsShowHowToAct(t *testing.T) {
 	p.click(checkButton)
 	p.click(".mistake " + resetButton)
 	p.waitForCommands()
-	p.openPart("16-purge", "missed")
+	p.openPart("14-reassignment", "drain")
 	p.waitForText(".step-caption", "Type a command")
 	p.requireUncovered(commandInput)
 	p.openPart("10-bounce", "unnoticed")

@@ -4,16 +4,18 @@
 import {
   type Assignment,
   assignments,
+  type Entry,
   entriesOf,
   maxAttempts,
   practiceEntries,
 } from './catalog.ts';
 import { practiceClass } from './link.ts';
-import type { Terms } from './rules/scoring.ts';
+import { hasShownFullMarks, type Terms } from './rules/scoring.ts';
 import {
   exercisesSeen,
   loadAttemptLimit,
   loadClassCode,
+  loadRecord,
   loadStudent,
   normalizeName,
   originalName,
@@ -53,6 +55,18 @@ export function startedAssignments(): Assignment[] {
 
 export function startedAssignmentWith(exercise: string): Assignment | undefined {
   return startedAssignments().find(({ exercises }) => exercises.includes(exercise));
+}
+
+/** Reports whether a part is in an assignment that the student has started, and is not yet solved there. */
+export function isOpenHomework(entry: Entry, part: string): boolean {
+  const isOpenIn = (target: Assignment): boolean => {
+    const code = defaultClassCode(target);
+    const identity = { student: originalName(target, code, loadStudent()), class: code };
+    return !hasShownFullMarks(loadRecord({ entry, identity }, part));
+  };
+  return startedAssignments()
+    .filter(({ exercises }) => exercises.includes(entry.exercise.id))
+    .some(isOpenIn);
 }
 
 export function assignmentLink({ id }: Assignment, code?: string): string {

@@ -96,13 +96,14 @@ function hasTried({ work, tested, earlier, screen }: View): boolean {
 function practiceContext(current: View): TemplateResult {
   const { entry } = current.variant;
   const { id } = entry.exercise;
+  const fragment = `${id}/${current.part}`;
   const restart = (): void => {
     advancePracticeVariant(entry);
-    navigate(id);
+    navigate(fragment);
   };
   const started = startedAssignmentWith(id);
   const link = started
-    ? html`<a href="${assignmentLink(started)}#${id}">${t('exercise.openInAssignment')}</a>`
+    ? html`<a href="${assignmentLink(started)}#${fragment}">${t('exercise.openInAssignment')}</a>`
     : nothing;
   const button = html`<button class="text-button" data-action="variant" @click=${restart}>
     ${t('exercise.newVariant')}
@@ -156,7 +157,7 @@ function showHint(): void {
   hintsShown.value++;
   requestAnimationFrame(() => {
     // After the last hint, the offer of a solution replaces the button that had the focus.
-    document.querySelector<HTMLElement>('.exercise-hints > button')?.focus();
+    document.querySelector<HTMLElement>('.exercise-hints > :last-child')?.focus();
     document.querySelector('.exercise-hints')?.scrollIntoView({ block: 'end' });
   });
 }

@@ -41,24 +41,30 @@ function arrange(machine: Machine, width: number) {
   );
 }
 
-function verdict(item: Item): Content {
-  if (!isChecked(item)) return nothing;
-  return html`<span class="move-verdict">
-    ${mark(item.met)}
-    ${item.met ? nothing : html`<span>${t('exercise.moves.kafka')} ${unsafeHTML(item.want)}</span>`}
+/** The mark goes before the student's answer. After it, a cross would seem to be about Kafka's. */
+function ownMark(item: Item): Content {
+  return isChecked(item) ? mark(item.met) : nothing;
+}
+
+function correction(item: Item): Content {
+  if (!isChecked(item) || item.met) return nothing;
+  return html`<span class="move-correction">
+    ${t('exercise.moves.kafka')} ${unsafeHTML(item.want)}
   </span>`;
 }
 
 function row(current: View, move: Move): TemplateResult {
   const item = itemOf(current, move);
+  const label = html`${ownMark(item)} ${move.label}`;
   // A final answer leaves the room of its options to the explanation.
   const answer =
     locked.value && isChecked(item)
       ? html`<p class="move-row is-final" data-id=${item.id}>
-          <b>${move.label}</b>
-          <span>${item.got ? unsafeHTML(item.got) : t('exercise.noAnswer')}</span> ${verdict(item)}
+          <b>${label}</b>
+          <span>${item.got ? unsafeHTML(item.got) : t('exercise.noAnswer')}</span>
+          ${correction(item)}
         </p>`
-      : answerField(current, item, 'move-row', move.label, verdict(item));
+      : answerField(current, item, 'move-row', label, correction(item));
   return html`${answer} ${feedback(current, item)}`;
 }
 
@@ -94,7 +100,9 @@ function pathSoFar(current: View, prompt: Prompt): TemplateResult {
   const move = prompt.moves[0]!;
   const item = itemOf(current, move);
   return html`<div>
-    <p class="move-path" role="status"><b>${summary(prompt, move)}</b> ${verdict(item)}</p>
+    <p class="move-path" role="status">
+      <b>${ownMark(item)} ${summary(prompt, move)}</b> ${correction(item)}
+    </p>
     ${feedback(current, item)}
   </div>`;
 }

@@ -5,7 +5,7 @@ import * as engine from '../../engine/client.ts';
 import { t } from '../../lib/i18n.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import type { Content } from '../../ui/template.ts';
-import { assignment } from './assignment.ts';
+import { assignment, isOpenHomework } from './assignment.ts';
 import { setRevealed } from './playback.ts';
 import { emptyWork } from './rules/record.ts';
 import { show, type View, withView } from './state.ts';
@@ -35,8 +35,12 @@ async function playSolution(current: View): Promise<void> {
   startAtTask();
 }
 
-export function solutionButton({ screen }: View): Content {
+export function solutionButton({ screen, variant, part }: View): Content {
   if (assignment || !screen.commands || !screen.publicSolution) return nothing;
+  // The variants of a part differ in little more than broker IDs, so its solution could be copied.
+  if (isOpenHomework(variant.entry, part)) {
+    return html`<p class="hint" tabindex="-1">${t('exercise.solution.withheld')}</p>`;
+  }
   return html`<button
     class="text-button"
     data-action="solution"

@@ -59,6 +59,14 @@ function points(score: ShownScore | undefined, max: number): number {
   return score?.max ? Math.ceil(((score.solution + score.answers) * max) / score.max) : 0;
 }
 
+/** Reports whether the page has shown full marks for any attempt at the current version of a part. */
+export function hasShownFullMarks({ version, attempts }: PartRecord): boolean {
+  return attempts.some(
+    ({ hash, shown }) =>
+      hash === version.hash && shown && shown.solution + shown.answers === shown.max,
+  );
+}
+
 /** Returns the attempts that count among those at earlier versions of a part. Each has its own limit. */
 export function outdatedAttempts(terms: Terms, { version, attempts }: PartRecord): PartWork[] {
   const all = terms.isAssignment ? attempts.filter(isUsed) : [];
