@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
@@ -14,32 +15,36 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// This file describes a wrong choice of brokers by their roles, which unlike their IDs mean the same in every variant.
+// This file describes a wrong answer in terms that mean the same in every variant: brokers by their roles instead of
+// their IDs, and a number by its direction.
 
-// Misconception is one thing that is wrong with a choice of brokers.
+// Misconception is one thing that is wrong with a choice of brokers or with a number.
 type Misconception struct {
 	// Action is "elected", "sent", "chose" or "omitted" for a broker. It is "nobody", "emptied", "replaced",
-	// "order" or "invalid" for the answer as a whole.
+	// "order" or "invalid" for the answer as a whole, and "tooHigh" or "tooLow" for a number.
 	Action string
 	// Role is what the broker was, such as "dead" or "outOfSync".
 	Role         string
 	IsController bool
-	// IsVague is set if roles do not tell the wrong answer from the correct one.
+	// IsVague is set if Action and Role do not say which answer was given instead of the correct one.
 	IsVague bool
 }
 
 // ControllerRole is the role of the controller's broker if nothing else sets it apart.
 const ControllerRole = "controller"
 
-// misconceptions returns at least one for a wrong choice of brokers, and otherwise nil.
+// misconceptions describes a wrong answer. It returns nil if there is nothing to say but the answer itself.
 func (r *run) misconceptions(result Result) []Misconception {
 	key := result.key
 	if key == nil || result.Met || strings.TrimSpace(result.answer) == "" {
 		return nil
 	}
 	ids := r.brokerAnswers(key)
+	if ids == nil {
+		return key.compareNumber(result.answer)
+	}
 	want, isBrokers := key.brokers(key.want, ids)
-	if ids == nil || !isBrokers {
+	if !isBrokers {
 		return nil
 	}
 	got, isValid := key.brokers(result.answer, ids)
@@ -62,6 +67,9 @@ func (r *run) misconceptions(result Result) []Misconception {
 		isChosen := slices.Contains(got, broker)
 		if isChosen == slices.Contains(want, broker) || isSingle && !isChosen {
 			continue
+		}
+		if isSingle && roles[broker] == "live" {
+			return nil // being alive is not what makes it the wrong broker
 		}
 		if keepsLastMember && !isChosen {
 			found = append(found, Misconception{Action: "emptied"})
@@ -86,6 +94,20 @@ func (r *run) misconceptions(result Result) []Misconception {
 		return []Misconception{{Action: "order", IsVague: true}}
 	}
 	return found
+}
+
+// compareNumber returns nil unless the typed answer and the correct one are different numbers.
+func (k *answerKey) compareNumber(answer string) []Misconception {
+	got, gotErr := strconv.ParseFloat(k.normalize(answer), 64)
+	want, wantErr := strconv.ParseFloat(k.normalize(k.want), 64)
+	switch {
+	case k.control != textControl || !k.isSingle() || gotErr != nil || wantErr != nil:
+	case got > want:
+		return []Misconception{{Action: "tooHigh", IsVague: true}}
+	case got < want:
+		return []Misconception{{Action: "tooLow", IsVague: true}}
+	}
+	return nil
 }
 
 // partitionZnode matches a partition's state znode, or its entry in the topic's znode.
@@ -181,7 +203,7 @@ func (r *run) roles(key *answerKey) (roles map[string]string, controller string)
 			role = "new"
 		case len(partitions) > 0:
 			role = now.replicaRole(later, len(partitions))
-		case broker == controller:
+		case broker == controller && now.epoch == later.epoch: // after a restart, it is like any other
 			role = ControllerRole
 		default:
 			role = "live"
@@ -191,7 +213,7 @@ func (r *run) roles(key *answerKey) (roles map[string]string, controller string)
 	return roles, controller
 }
 
-// livenessRole returns "" for a broker that is, and remains, simply alive.
+// livenessRole returns "" for a broker that is simply alive at both moments.
 func (s brokerStatus) livenessRole(later brokerStatus) string {
 	switch {
 	case !s.isUp && !later.isUp:
@@ -204,8 +226,6 @@ func (s brokerStatus) livenessRole(later brokerStatus) string {
 		return "unregistered"
 	case later.epoch == "":
 		return "unregisters"
-	case s.epoch != later.epoch:
-		return "registersAgain"
 	case s.isBounced:
 		return "bounced"
 	}

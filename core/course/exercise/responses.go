@@ -28,7 +28,7 @@ type Response struct {
 	// "Broker {a}" for "Broker 2". The student's answer gets only variables of the same kind as those in the
 	// correct one. Both are empty for a goal.
 	Literal, Symbolic Answer
-	// Misconceptions describes a wrong choice of brokers.
+	// Misconceptions describes a wrong choice of brokers, or a wrong number.
 	Misconceptions []Misconception
 	// Violation names the property that an election has broken, if any.
 	Violation string

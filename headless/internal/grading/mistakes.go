@@ -33,12 +33,14 @@ type questionSummary struct {
 	responses []exercise.Response
 }
 
+// wrongAnswer counts the students who gave an answer. Want is empty if their correct answers differ.
 type wrongAnswer struct {
 	exercise.Answer
 	Count int
 }
 
-// misconception counts the students who did the same with a broker of the same role.
+// misconception counts the students who did the same with a broker of the same role, or whose
+// numbers are off in the same direction.
 type misconception struct {
 	Action, Role string
 	Count        int
@@ -134,8 +136,8 @@ func (q *questionSummary) groupMisconceptions() {
 	})
 }
 
-// groupAnswers counts the students who gave the same wrong answer and had the same correct one. It leaves
-// out the answers that have misconceptions, unless variables can tell brokers apart that roles cannot.
+// groupAnswers counts the students who gave the same wrong answer. It leaves out the answers that have
+// misconceptions, unless variables say more about them.
 func (q *questionSummary) groupAnswers() {
 	useVariables := q.followsVariables()
 	for _, response := range q.responses {
@@ -156,11 +158,11 @@ func (q *questionSummary) groupAnswers() {
 			continue
 		}
 		answer.Got = oneLine(answer.Got)
-		i := slices.IndexFunc(q.WrongAnswers, func(other wrongAnswer) bool { return other.Answer == answer })
-		if i >= 0 {
-			q.WrongAnswers[i].Count++
-		} else {
+		i := slices.IndexFunc(q.WrongAnswers, func(other wrongAnswer) bool { return other.Got == answer.Got })
+		if i < 0 {
 			q.WrongAnswers = append(q.WrongAnswers, wrongAnswer{answer, 1})
+		} else if q.WrongAnswers[i].Count++; q.WrongAnswers[i].Want != answer.Want {
+			q.WrongAnswers[i].Want = ""
 		}
 	}
 	slices.SortStableFunc(q.WrongAnswers, func(a, b wrongAnswer) int { return b.Count - a.Count })

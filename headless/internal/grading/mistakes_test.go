@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -130,12 +131,51 @@ func TestMisconceptionsInTypedAnswers(t *testing.T) {
 		misconceptions(results)["assignment"])
 }
 
-func TestOtherNumbersAreNotBrokersAndNobodyIsOmitted(t *testing.T) {
+func TestRareAnswersAreCounted(t *testing.T) {
 	q := gradeClass(t, "08-states/another", "en", 8, func(a attempt) {
-		a.answers["leader-epoch payments-0"] = fmt.Sprint(-a.student)
+		a.answers["leader-epoch payments-0"] = fmt.Sprint("about ", a.student)
 	}).mostMissed()[0]
 	assert.Empty(t, q.Misconceptions)
 	assert.Equal(t, []int{8, 5, 3}, []int{q.Wrong, len(q.WrongAnswers), q.OtherAnswers})
+}
+
+func TestNumbersAreTooHighOrTooLow(t *testing.T) {
+	for path, question := range map[string]string{
+		"03-election/succession": "epoch", "08-states/another": "leader-epoch payments-0",
+	} {
+		results := gradeClass(t, path, "en", 8, func(a attempt) {
+			correct, err := strconv.Atoi(a.answers[question])
+			require.NoError(t, err)
+			a.answers[question] = fmt.Sprint(correct + []int{-2, -1, 1, 2, 3, 4, 10, 100}[a.student])
+		})
+		q := results.mostMissed()[0]
+		assert.Equal(t, []misconception{{"tooHigh", "", 6}, {"tooLow", "", 2}}, q.Misconceptions, path)
+		assert.Empty(t, q.WrongAnswers, path)
+		assert.Contains(t, string(format(t, results)[reportFile]), "<b>6</b> answered too high", path)
+	}
+}
+
+func TestChoicesAreGroupedByTheAnswerGiven(t *testing.T) {
+	results := gradeClass(t, "16-purge/survivors", "en", 12, func(a attempt) {
+		a.answers["remaining"] = "notification-0"
+	})
+	assert.Equal(t, []wrongAnswer{{exercise.Answer{Got: "#0"}, 12}}, results.mostMissed()[0].WrongAnswers)
+	assert.Contains(t, string(format(t, results)[reportFile]), "<td>#0</td><td>Depends on the variant</td>")
+}
+
+// The only other live broker is the first controller, which has restarted. Students may choose it for its
+// ID, its past or its restart.
+func TestAWrongLiveBrokerIsGivenNoRole(t *testing.T) {
+	want, got := map[string]int{}, map[string]int{}
+	q := gradeClass(t, "03-election/succession", "en", 12, func(a attempt) {
+		a.answers["winner"] = a.find(`broker start (\d)`)
+		want[a.answers["winner"]]++
+	}).mostMissed()[0]
+	assert.Empty(t, q.Misconceptions)
+	for _, row := range q.WrongAnswers {
+		got[row.Got] = row.Count
+	}
+	assert.Equal(t, want, got)
 }
 
 func TestAnEmptiedISRLinksToTheStepThatKeepsItsLastMember(t *testing.T) {

@@ -143,7 +143,7 @@ func TestCoincidencesAreNotMistakenForVariables(t *testing.T) {
 	q.add(exercise.Response{Literal: answer("1", "0"), Symbolic: answer("{a}", "{b}")})
 	q.add(exercise.Response{Literal: answer("2", "2"), Symbolic: answer("{c}", "{c}"), Met: true})
 	q.groupAnswers()
-	assert.Equal(t, []wrongAnswer{{answer("1", "0"), 2}, {answer("1", "2"), 1}}, q.WrongAnswers)
+	assert.Equal(t, []wrongAnswer{{answer("1", ""), 3}}, q.WrongAnswers)
 	assert.Empty(t, q.Task+q.File)
 }
 
