@@ -85,6 +85,7 @@ var (
 	badBrokerName          = &cause{"badBrokerName", "02-startup", unusableZnode}
 	badBroker              = &cause{"badBroker", "02-startup", unusableZnode}
 	persistentBroker       = &cause{"persistentBroker", "01-znodes", unusableZnode}
+	nonroutableAddress     = &cause{"nonroutableAddress", "02-startup", unusableZnode}
 	badStartupZnode        = &cause{"badStartupZnode", "02-startup", unusableZnode}
 	badTopic               = &cause{"badTopic", "07-topic", unusableZnode}
 	duplicateTopicID       = &cause{"duplicateTopicID", "07-topic", unusableZnode}

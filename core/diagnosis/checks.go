@@ -45,6 +45,8 @@ func (d *diagnoser) check(in *incident) (text string, commands []string) {
 		return d.text("check.replicas"), []string{d.describeTopic(partitions[0].id.Topic), d.describeLogDirs()}
 	case minISRTooHigh, leaderImbalance, reportedByBrokers, copyIsBehind:
 		return d.text("check." + in.cause.name), []string{d.describeTopic(partitions[0].id.Topic)}
+	case nonroutableAddress:
+		return d.text("check.address"), []string{d.zooKeeperShell("get", in.znodes()[0])}
 	case missingTopicID:
 		return d.text("check.lostID"), []string{d.describeTopic(in.topics()[0])}
 	case topicRemoved, notDescribed, missingConfig:
@@ -119,7 +121,7 @@ func (c *cluster) bootstrapEndpoint() (best kafka.Endpoint) {
 	for _, id := range sortedKeys(c.brokers) {
 		for _, endpoint := range c.brokers[id].Endpoints {
 			switch {
-			case !hasPlainHost(endpoint):
+			case !hasPlainHost(endpoint), isNonroutable(endpoint):
 			case endpoint.Protocol == "PLAINTEXT":
 				return endpoint
 			case best.Host == "":

@@ -116,6 +116,7 @@ func (c *cluster) readBrokers() {
 		}
 	}
 	c.checkListeners()
+	c.checkAddresses()
 }
 
 func (c *cluster) readTopics() {

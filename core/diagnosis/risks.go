@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"path"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
@@ -121,22 +120,6 @@ func (c *cluster) findSingleRack(partitions []*partition) exposure {
 			return c.brokers[id].Rack != rack
 		})
 	})}
-}
-
-// findLoopbackBrokers finds the brokers that advertise only loopback addresses. If all of them do, they
-// probably share a machine.
-func (c *cluster) findLoopbackBrokers([]*partition) exposure {
-	isRemote := func(e kafka.Endpoint) bool {
-		return e.Host != "localhost" && e.Host != "::1" && !strings.HasPrefix(e.Host, "127.")
-	}
-	known := filter(sortedKeys(c.brokers), func(id kafka.BrokerID) bool { return len(c.brokers[id].Endpoints) > 0 })
-	remote := filter(known, func(id kafka.BrokerID) bool {
-		return slices.ContainsFunc(c.brokers[id].Endpoints, isRemote)
-	})
-	if len(remote) == 0 {
-		return exposure{}
-	}
-	return exposure{brokers: kafka.Without(known, remote)}
 }
 
 func (c *cluster) findCappedMinISR(partitions []*partition) exposure {
