@@ -26,7 +26,8 @@ type Summary struct {
 	// Findings has the known messages that occur, worst and then most frequent first.
 	Findings []Finding `json:"findings,omitempty"`
 	// Unrecognized has the other warnings and errors, grouped by their wording, worst and then most
-	// frequent first. MoreUnrecognized counts the records that do not fit in that list.
+	// frequent first. The fatal ones rank above all findings except data loss. MoreUnrecognized counts the
+	// records that do not fit in that list.
 	Unrecognized     []Occurrences `json:"unrecognized,omitempty"`
 	MoreUnrecognized int           `json:"moreUnrecognized,omitempty"`
 	// Warnings counts the records at level WARN or above, and RecognizedWarnings those among Findings.
@@ -61,6 +62,9 @@ type Loop struct {
 // Occurrences describes the records of one kind.
 type Occurrences struct {
 	Count int `json:"count"`
+	// Fatal is set if a record shows that a process or a thread ended, or has a JVM error such as
+	// OutOfMemoryError. The example is then such a record, unless it is one about data loss.
+	Fatal bool `json:"fatal,omitempty"`
 	// First and Last are the earliest and latest times, as in "2026-03-02 04:12:42", in the time zone of
 	// the log. They are empty if no record has a time.
 	First      string `json:"first,omitempty"`
@@ -73,15 +77,17 @@ type Occurrences struct {
 	Example string `json:"example"`
 }
 
-const outOfMemory = "java.lang.OutOfMemoryError"
-
 // gravity is higher for worse records. An exception without a level counts as an error.
 func (o Occurrences) gravity() int {
-	levels := []string{"WARN", "ERROR", "FATAL"}
-	if strings.Contains(o.Example, outOfMemory) {
-		return len(levels)
+	switch {
+	case o.Fatal && strings.Contains(o.Example, outOfMemory): // it causes the other kinds
+		return 3
+	case o.Fatal:
+		return 2
+	case o.Level != "WARN":
+		return 1
 	}
-	return slices.Index(levels, cmp.Or(o.Level, "ERROR"))
+	return 0
 }
 
 const (
@@ -116,7 +122,7 @@ type summarizer struct {
 	startup      startup              // of that log
 	recognized   map[string]*evidence // by ID
 	unrecognized map[string]*tally    // by level and wording
-	kinds        map[string]int       // the size of unrecognized, by level
+	kinds        map[string]int       // the size of unrecognized, by level, with all fatal records as FATAL
 }
 
 func (s *summarizer) add(rec record) {
@@ -124,8 +130,8 @@ func (s *summarizer) add(rec record) {
 	lower := lowercase(text)
 	match := s.reference.recognize(rec.level, lower)
 	message := match.message
-	warns := isWarning(rec.level) || rec.orphan
-	if strings.Contains(text, outOfMemory) && (message == nil || message.Severity != Problem) {
+	warns, hasJVMError := rec.warns(), rec.hasJVMError(text)
+	if hasJVMError && (message == nil || message.Severity.rank() > Problem.rank()) {
 		// It can strike anywhere, at any level, and the usual advice would lead away from it.
 		message, warns = nil, warns || len(rec.lines) == 1
 	}
@@ -144,6 +150,7 @@ func (s *summarizer) add(rec record) {
 	if warns {
 		s.summary.Warnings++
 	}
+	isFatal := hasJVMError || rec.reportsExit()
 	switch {
 	case message != nil:
 		if warns {
@@ -154,22 +161,27 @@ func (s *summarizer) add(rec record) {
 			e = newEvidence(message, rec)
 			s.recognized[message.ID] = e
 		}
-		e.noteWording(rec, match.severity)
+		e.noteWording(rec, match.severity, isFatal)
 		names := e.add(rec, text, lower)
 		e.trackLoop(s.log, rec, names)
 		s.startup.add(e, rec, names)
 	case warns:
-		key := rec.level + wording(rec.lines[0][rec.message:])
+		level := rec.level
+		if isFatal {
+			level = "FATAL"
+		}
+		key := level + wording(rec.lines[0][rec.message:])
 		if len(rec.lines) > 1 {
 			key += leadingName(rec.lines[1]) // the exception's class
 		}
 		if s.unrecognized[key] == nil {
-			if s.kinds[rec.level] == maxCountedUnrecognized {
+			if s.kinds[level] == maxCountedUnrecognized {
 				s.summary.MoreUnrecognized++
 				return
 			}
-			s.kinds[rec.level]++
+			s.kinds[level]++
 			s.unrecognized[key] = newTally(rec, brokerCues, maxCountedNames/100)
+			s.unrecognized[key].Fatal = isFatal
 		}
 		s.unrecognized[key].add(rec, text, lower)
 	}
@@ -189,7 +201,7 @@ func wording(message string) string {
 func (s *summarizer) finish(language string) Summary {
 	summary := s.summary
 	for id, e := range s.recognized {
-		if e.isPartOf(s.recognized) {
+		if !e.Fatal && e.isPartOf(s.recognized) {
 			continue
 		}
 		severity, loop := e.weigh(s.recognized)
@@ -199,12 +211,15 @@ func (s *summarizer) finish(language string) Summary {
 		})
 	}
 	// A message that is this severe only by repetition or by its context is usually a symptom of the others,
-	// so it comes after them.
+	// so it comes after them. A fatal error is often their cause, so it comes before them.
 	rank := func(f Finding) int {
-		if f.Severity == Problem && f.Loop != nil || f.Severity == Loss && s.recognized[f.ID].message.FollowsLoss {
-			return 2*f.Severity.rank() + 1
+		switch {
+		case f.Severity == Problem && f.Fatal:
+			return 3*f.Severity.rank() - 1
+		case f.Severity == Problem && f.Loop != nil, f.Severity == Loss && s.recognized[f.ID].message.FollowsLoss:
+			return 3*f.Severity.rank() + 1
 		}
-		return 2 * f.Severity.rank()
+		return 3 * f.Severity.rank()
 	}
 	slices.SortFunc(summary.Findings, func(a, b Finding) int {
 		return cmp.Or(rank(a)-rank(b), b.Count-a.Count, cmp.Compare(a.ID, b.ID))

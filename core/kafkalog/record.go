@@ -45,7 +45,7 @@ func (r record) ownsException(prefix string) bool {
 	if strings.Contains(prefix, causedBy) || strings.Contains(prefix, "Suppressed:") {
 		return len(r.lines) <= maxExceptions
 	}
-	return len(r.lines) == 1 && !r.orphan && !strings.Contains(prefix, uncaught)
+	return len(r.lines) == 1 && !r.orphan
 }
 
 // readRecords calls emit for each record of a log, and returns the number of lines. After an error, it
@@ -99,6 +99,8 @@ func (a *assembler) add(line string, outer record) {
 	case level != "":
 	case isJVMFailure(line):
 		rec.level = "FATAL"
+	case strings.Contains(line, uncaught):
+		rec.message, rec.orphan = strings.Index(line, uncaught), true
 	case isStackFrame(line):
 		return
 	default:
@@ -326,10 +328,11 @@ func isJVMOutput(line string) bool {
 		isStackFrame(line) || isJVMFailure(line)
 }
 
-// isJVMFailure recognizes the last words of a JVM, which bypass the logger.
+// isJVMFailure recognizes the last words of a JVM, which bypass the logger, and those of the kernel that kills it.
 func isJVMFailure(line string) bool {
 	return strings.Contains(line, "Terminating due to java.") || strings.Contains(line, "# A fatal error has") ||
-		strings.Contains(line, "# There is insufficient memory") || strings.Contains(line, "Error: Could not ")
+		strings.Contains(line, "# There is insufficient memory") || strings.Contains(line, "Error: Could not ") ||
+		strings.Contains(line, "during initialization of VM") || strings.Contains(line, "of memory: Kill")
 }
 
 var omittedFrames = regexp.MustCompile(`\.\.\. \d+ (more|common frames)`)

@@ -28,8 +28,13 @@ func newEvidence(message *Message, first record) *evidence {
 	}
 }
 
-// noteWording takes a record and the severity of its pattern. The first that is data loss becomes the example.
-func (e *evidence) noteWording(rec record, severity Severity) {
+// noteWording takes a record and the severity of its pattern. The first that is data loss, or else the first
+// that is fatal, becomes the example.
+func (e *evidence) noteWording(rec record, severity Severity, isFatal bool) {
+	if isFatal && !e.Fatal && !e.isLoss {
+		e.Level, e.Example, e.exceptions = strings.Clone(rec.level), quote(rec.lines[0][rec.message:]), nil
+	}
+	e.Fatal = e.Fatal || isFatal
 	switch {
 	case severity == Harmless:
 		e.excused++
@@ -53,6 +58,8 @@ func (e *evidence) weigh(all map[string]*evidence) (Severity, *Loop) {
 	switch {
 	case e.isLoss, e.message.FollowsLoss && showsLoss(all):
 		return Loss, nil
+	case e.Fatal && severity != Loss:
+		return Problem, nil
 	case e.excused == e.Count:
 		severity = Harmless
 	}

@@ -152,11 +152,7 @@ func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	p.waitForText(selectedResult, "NOT_LEADER_OR_FOLLOWER")
 
 	log := fmt.Sprintf("WARN Plugin failed, password=hunter2\n"+line+"\n"+line, 0, "Offline", 1, "Offline")
-	eval[bool](p, fmt.Sprintf(`{
-		const clipboardData = new DataTransfer();
-		clipboardData.setData('text', %q);
-		%s.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-	}`, log, query(searchField)))
+	p.pasteIntoSearch(log)
 	p.waitForText(searchStatus, "recognized: 2 of 3")
 	require.Equal(t, []string{"A partition has no leader", "Not in the reference"}, p.texts("#search-results b"))
 	require.Contains(t, p.text(selectedResult), "2 times · 2026-03-02 04:12:42 · Partitions: events-0, events-1")
@@ -169,6 +165,27 @@ func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	p.click(".step-note:has(.log-line) summary")
 	p.waitForText(".log-line:has([href='../../logs/#partition-offline'])", "ERROR · state-change.log · broker 0")
 	p.requireNoErrors()
+}
+
+func TestSearchPutsAFatalErrorRightAfterDataLoss(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.load("about/")
+	p.search("controller")
+	p.pasteIntoSearch("ERROR Forcing the controller to resign\nERROR Plugin failed\n" +
+		"ERROR Error when handling request\njava.lang.OutOfMemoryError\nINFO Truncating to offset 0")
+	p.waitForText(searchStatus, "recognized: 1 of 3")
+	require.Regexp(t, `(?s)Possible data loss.*A fatal error.*OutOfMemoryError.*Problem.*Not in the reference`,
+		strings.Join(p.texts("#search-results a"), " "))
+}
+
+func (p *page) pasteIntoSearch(text string) {
+	p.t.Helper()
+	eval[bool](p, fmt.Sprintf(`{
+		const clipboardData = new DataTransfer();
+		clipboardData.setData('text', %q);
+		%s.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+	}`, text, query(searchField)))
 }
 
 func TestEverySearchResultHasATarget(t *testing.T) {

@@ -62,7 +62,8 @@ func (l logLayout) text(key string, args ...any) string {
 	return l.catalog.Format("logs."+key, args...)
 }
 
-// summary puts the unrecognized warnings before the harmless messages, since they may be the worst.
+// summary puts unrecognized fatal errors right after data loss, and the other unrecognized warnings before the
+// harmless messages, since they may be the worst.
 func (l logLayout) summary(s kafkalog.Summary) []string {
 	heading := l.text("read", "count", s.Lines)
 	if s.Warnings > 0 {
@@ -73,33 +74,43 @@ func (l logLayout) summary(s kafkalog.Summary) []string {
 	if s.Uneventful {
 		heading += " " + l.text("uneventful")
 	}
-	lines, brief := paragraph("", heading), map[kafkalog.Severity][]string{}
+	var losses, explained []string
+	brief := map[kafkalog.Severity][]string{}
 	for i, f := range s.Findings {
-		if f.Brief {
+		switch {
+		case f.Brief:
 			brief[f.Severity] = append(brief[f.Severity], "   - "+f.Title+" · "+l.latest(f.Occurrences))
-		} else {
-			lines = append(lines, l.finding(i+1, f)...)
+		case f.Severity == kafkalog.Loss:
+			losses = append(losses, l.finding(i+1, f)...)
+		default:
+			explained = append(explained, l.finding(i+1, f)...)
 		}
 	}
-	return slices.Concat(lines, l.section("otherProblems", brief[kafkalog.Problem]),
-		l.section("otherChecks", brief[kafkalog.Check]), l.section("unrecognized", l.unrecognized(s)),
+	unrecognized := l.unrecognized(s, false)
+	if s.MoreUnrecognized > 0 {
+		unrecognized = append(unrecognized, "   "+l.text("moreUnrecognized", "count", s.MoreUnrecognized))
+	}
+	return slices.Concat(paragraph("", heading), losses, l.section("fatal", l.unrecognized(s, true)), explained,
+		l.section("otherProblems", brief[kafkalog.Problem]),
+		l.section("otherChecks", brief[kafkalog.Check]), l.section("unrecognized", unrecognized),
 		l.section("severity.harmless", brief[kafkalog.Harmless]),
 		[]string{""}, painted(l.style.Dim, paragraph("", l.text("caveat"))))
 }
 
-// unrecognized quotes the worst few records in full, and gives the rest a line each.
-func (l logLayout) unrecognized(s kafkalog.Summary) (lines []string) {
+// unrecognized lists either the fatal records or the others. It quotes the worst few in full, and gives the rest
+// a line each.
+func (l logLayout) unrecognized(s kafkalog.Summary, fatal bool) (lines []string) {
 	const maxQuoted = 3
-	for i, o := range s.Unrecognized {
+	listed := slices.DeleteFunc(slices.Clone(s.Unrecognized), func(o kafkalog.Occurrences) bool {
+		return o.Fatal != fatal
+	})
+	for i, o := range listed {
 		if i < maxQuoted {
 			lines = slices.Concat(lines, paragraph("   - ", strings.TrimSpace(o.Level+" "+l.frequency(o))),
 				l.names("     ", o), example("     ", o))
 		} else {
 			lines = append(lines, oneLine(o.Level+" "+l.text("times", "count", o.Count)+" · "+o.Example))
 		}
-	}
-	if s.MoreUnrecognized > 0 {
-		lines = append(lines, "   "+l.text("moreUnrecognized", "count", s.MoreUnrecognized))
 	}
 	return lines
 }

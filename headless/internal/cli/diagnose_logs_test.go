@@ -39,6 +39,14 @@ func TestLongLogSummaryIsShortened(t *testing.T) {
 	assertGolden(t, "logs-long", mustRun(t, "diagnose", tempFile(t, "server.log", log)))
 }
 
+func TestFatalErrorComesRightAfterDataLoss(t *testing.T) {
+	log := tempFile(t, "server.log", "ERROR Forcing the controller to resign\nERROR Plugin failed\n"+
+		"ERROR Error when handling request\njava.lang.OutOfMemoryError\nINFO Truncating to offset 0\n")
+	assert.Regexp(t, `(?s)1\. POSSIBLE DATA LOSS.*Fatal errors.*OutOfMemoryError.*2\. PROBLEM.*Unrecognized.*Plugin`,
+		mustRun(t, "diagnose", log))
+	assert.Contains(t, mustRun(t, "diagnose", log, "--json"), `"unrecognized":[{"count":1,"fatal":true`)
+}
+
 // A write to a pipe returns when it has been read, so the second one shows that the first was passed on.
 func TestInterruptEndsAnOpenPipe(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())

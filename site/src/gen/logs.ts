@@ -18,7 +18,8 @@ export interface Summary {
   findings?: Finding[];
   /**
    * `unrecognized` has the other warnings and errors, grouped by their wording, worst and then most
-   * frequent first. MoreUnrecognized counts the records that do not fit in that list.
+   * frequent first. The fatal ones rank above all findings except data loss. MoreUnrecognized counts the
+   * records that do not fit in that list.
    */
   unrecognized?: Occurrences[];
   moreUnrecognized?: number;
@@ -55,6 +56,11 @@ export interface Loop {
 /** Occurrences describes the records of one kind. */
 export interface Occurrences {
   count: number;
+  /**
+   * `fatal` is set if a record shows that a process or a thread ended, or has a JVM error such as
+   * OutOfMemoryError. The example is then such a record, unless it is one about data loss.
+   */
+  fatal?: boolean;
   /**
    * `first` and Last are the earliest and latest times, as in "2026-03-02 04:12:42", in the time zone of
    * the log. They are empty if no record has a time.

@@ -62,18 +62,29 @@ function findingResult(finding: Finding, details: Content): Result {
   return { href: `logs/#${id}`, content };
 }
 
-/** Unrecognized warnings come before the harmless messages, since they may be the worst. */
+/**
+ * Unrecognized fatal errors come right after data loss, and the other unrecognized warnings before the
+ * harmless messages, since they may be the worst.
+ */
 export function logResults(summary: Summary): Result[] {
   const { lines, findings = [], unrecognized = [], moreUnrecognized: count } = summary;
   const unknown = unrecognized.map((o, i) => ({
     href: 'logs/',
-    content: html`<b>${t('search.unrecognized')}</b>
+    content: html`<b>${t(o.fatal ? 'search.unrecognizedFatal' : 'search.unrecognized')}</b>
       <span class="meta">${o.level}</span> ${occurrences(o)}
       ${count && i === unrecognized.length - 1 ? html`<p>${t('logs.moreUnrecognized', { count })}</p>` : nothing}`,
   }));
   const known = findings.map((f) => findingResult(f, lines > 1 ? occurrences(f, f.loop) : nothing));
   const serious = findings.filter(({ severity }) => severity !== 'harmless').length;
-  return [...known.slice(0, serious), ...unknown, ...known.slice(serious)];
+  const losses = findings.filter(({ severity }) => severity === 'loss').length;
+  const fatal = unrecognized.filter((o) => o.fatal).length;
+  return [
+    ...known.slice(0, losses),
+    ...unknown.slice(0, fatal),
+    ...known.slice(losses, serious),
+    ...unknown.slice(fatal),
+    ...known.slice(serious),
+  ];
 }
 
 /** Says how much of a log was understood. */

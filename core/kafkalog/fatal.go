@@ -1,0 +1,44 @@
+package kafkalog
+
+// This file recognizes the errors that end or cripple a process. They can have any message, so it goes by
+// their form instead of the reference.
+
+import (
+	"regexp"
+	"strings"
+)
+
+const (
+	outOfMemory   = "java.lang.OutOfMemoryError"
+	stackOverflow = "java.lang.StackOverflowError"
+)
+
+var (
+	// errorClass matches a subclass of java.lang.Error: one of the JDK's anywhere, or another where it is thrown.
+	errorClass = regexp.MustCompile(`\bjava\.[\w.]+Error\b|(?m:^)[\w.$]+Error\b`)
+	// lastWords matches what is logged as a process or a thread ends. Spaces set the phrases apart from
+	// names, such as that of a topic "exiting-users".
+	lastWords = regexp.MustCompile(`(^| )(` + strings.Join([]string{
+		`(exiting|halting|terminating)[.,:!]?( |$)`,
+		`(fatal|unrecoverable) (error|exception|exit|fault)`,
+		`(shutdown|shutting down|shut down) (the )?(broker|server|process|jvm)[.,]?( [^\d]|$)`,
+		`exception in thread`,      // the JVM's handler for uncaught exceptions, and KafkaThread's
+		`error due to( [(\[]|$)`,   // ShutdownableThread
+		`thread .*(died|exited)\b`, // ZooKeeper's
+	}, "|") + `)|(^ ?|[.,;:] )shutting down[.!]?( [(\[]|$)`)
+)
+
+// hasJVMError reports whether a record, whose lines are joined in text, has a java.lang.Error. Below WARN, only
+// an exhausted heap or stack counts, since libraries also report the optional classes that they cannot load.
+func (r record) hasJVMError(text string) bool {
+	return strings.Contains(text, outOfMemory) || strings.Contains(text, stackOverflow) ||
+		r.warns() && strings.Contains(text, "Error") && errorClass.MatchString(text[r.message:])
+}
+
+// reportsExit reports whether a record says that a process or a thread has ended.
+func (r record) reportsExit() bool {
+	line := r.lines[0][r.message:]
+	return r.level == "FATAL" || r.warns() && lastWords.MatchString(lowercase(line[:min(len(line), maxExampleRunes)]))
+}
+
+func (r record) warns() bool { return isWarning(r.level) || r.orphan }
