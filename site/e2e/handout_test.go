@@ -138,6 +138,7 @@ func TestHandoutSliderWorksInPlaceAndPrintsItsExample(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.load("lessons/10-bounce/text/")
 	p.waitFor(figure + " input")
+	require.Contains(t, p.text(".handout-slider"), "The answer is 10\u00a0s or 11\u00a0s. Exactly 10\u00a0s is a tie")
 	printed := func() string {
 		p.execute("dispatchEvent(new Event('beforeprint'))")
 		defer p.execute("dispatchEvent(new Event('afterprint'))")

@@ -94,6 +94,20 @@ func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
 	p.waitForCount(".slider-result", 0) // the question was about the pause
 }
 
+func TestSkippingTheGuessGivesTheAnswer(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.reduceMotion()
+	p.visit("lessons/03-election/#s=timeout")
+	p.clickButton("[data-action=next]", "Show the results")
+	p.waitForText(".slider-result", "The answer is 9\u00a0s or 10\u00a0s. Exactly 9\u00a0s is a tie")
+	require.False(t, p.exists(".slider-result .answer-verdict"))
+
+	p.visit(lostWriteSlider + "&value=18&variant=all")
+	p.waitForText(".slider-result", "Exactly 18\u00a0s is a tie, so a race decides.")
+	require.NotContains(t, p.text(".slider-result"), "The answer")
+}
+
 func TestMovingASliderShowsItsQuestionOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: shortPhone})
@@ -128,7 +142,7 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 	p := newPage(t, pageOptions{viewport: phone})
 	p.visit(lostWriteSlider + "&value=25&variant=all")
 	p.waitForText(sliderReadout, "25 s: Failover without loss")
-	require.Equal(t, "Exactly 18\u00a0s is a tie, so a race decides.", p.text(".slider-result"))
+	require.False(t, p.exists(".slider-result"), "the question was about acks=1, and the tie is elsewhere")
 	p.requireUncovered("#slider")
 	p.requireUncovered(sliderReadout)
 	p.click("[data-action=try]")

@@ -249,7 +249,7 @@ func TestReaderAnswersAndChooses(t *testing.T) {
 
 // The sample lesson has no slider. The answer to this one is Kafka's limit of 15 minutes, however it is worded.
 func TestReaderGuessesAtASlider(t *testing.T) {
-	for guess, verdict := range map[string]string{"16": "Correct.", "14": "Not quite."} {
+	for guess, verdict := range map[string]string{"16": "Correct.", "14": "Not quite.", "": ""} {
 		r := startReader(t, "run", "16-purge")
 		r.skipTo("Guess a whole number")
 		assert.NotContains(t, r.screen, "Result")

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Question } from '../../gen/lesson.ts';
-import { isCorrect, isValidAnswer } from './answers.ts';
+import { isCorrect, isValidAnswer, sliderAnswer } from './answers.ts';
 
 function question(kind: Question['kind'], ...correct: string[]): Question {
   const options = ['a', 'b', 'c'].map((id) => ({ id, html: '', feedback: '' }));
@@ -27,4 +27,13 @@ test('a saved answer is invalid once its options have changed', () => {
   assert.ok(isValidAnswer(question('choice', 'a'), 'b'));
   assert.ok(!isValidAnswer(question('choice', 'a'), 'a,b'));
   assert.ok(!isValidAnswer(question('value', 'a'), ''));
+});
+
+test("a slider's tie is mentioned after its answer, or else at the tie", () => {
+  const plain = { id: '', label: '', ranges: [], correct: [9, 10], answer: 'It is 9 or 10.' };
+  const tied = { ...plain, race: '9 is a tie.' };
+  assert.equal(sliderAnswer({ variants: [plain] }, 0, 1), 'It is 9 or 10.');
+  assert.equal(sliderAnswer({ variants: [tied] }, 0, 1), 'It is 9 or 10. 9 is a tie.');
+  assert.equal(sliderAnswer({ variants: [plain, tied] }, 1, 1), '');
+  assert.equal(sliderAnswer({ variants: [plain, tied] }, 1, 9), '9 is a tie.');
 });

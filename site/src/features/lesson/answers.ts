@@ -1,6 +1,6 @@
 // Checks answers to a lesson's questions. An answer is a typed value or the ID of an option.
 
-import type { Option, Question } from '../../gen/lesson.ts';
+import type { Option, Question, Slider } from '../../gen/lesson.ts';
 
 /** Ignores case, brackets, quotes, list separators and the label in "broker 1", as exercises do. */
 function normalize(answer: string): string {
@@ -27,4 +27,18 @@ export function isCorrect({ correct }: Question, answer: string): boolean {
 export function isValidAnswer(question: Question, answer: unknown): answer is string {
   if (typeof answer !== 'string' || answer === '') return false;
   return question.kind === 'value' || chosenOptions(question, answer).length === 1;
+}
+
+/**
+ * Answers a slider's question, which is about its first variant. In another variant, no answer leads up
+ * to a tie, so that is mentioned only at the values where the behavior changes.
+ */
+export function sliderAnswer(
+  { variants }: Pick<Slider, 'variants'>,
+  variantIndex: number,
+  value: number,
+): string {
+  const { answer, race = '', correct } = variants[variantIndex]!;
+  if (variantIndex === 0) return `${answer} ${race}`.trim();
+  return correct?.includes(value) ? race : '';
 }

@@ -10,6 +10,7 @@ import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
 import { returnToDiagram } from '../player/fit.ts';
+import { sliderAnswer } from './answers.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { readout, variantSwitch } from './slider-control.ts';
 import type { SliderState } from './slider-state.ts';
@@ -32,19 +33,18 @@ function askForGuess(state: SliderState): TemplateResult {
   </div>`;
 }
 
-/** Gives the verdict on the guess, if there is one, and points out the variant's tie. */
-function guessResult({ shownGuess: guess, slider, variant }: SliderState): Content {
-  if (guess === undefined) {
-    return variant.race ? html`<p class="slider-result">${variant.race}</p>` : nothing;
-  }
+/** Gives the verdict on the guess, if there is one, and the answer. */
+function guessResult(state: SliderState): Content {
+  const { shownGuess: guess, slider, variant, variantIndex, position } = state;
+  const answer = sliderAnswer(slider, variantIndex.value, slider.values[position.value]!.number);
+  if (guess === undefined) return answer ? html`<p class="slider-result">${answer}</p>` : nothing;
   const { number, text } = slider.values[guess]!;
   const isRight = variant.correct?.includes(number) ?? false;
   return html`<p class="slider-result">
     <b class="answer-verdict" data-correct=${isRight}
       >${t(isRight ? 'question.right' : 'question.wrong')}</b
     >
-    ${isRight ? nothing : t('slider.guessed', { value: text.replace(' ', '\u00a0') })}
-    ${variant.answer} ${variant.race}
+    ${isRight ? nothing : t('slider.guessed', { value: text.replace(' ', '\u00a0') })} ${answer}
   </p>`;
 }
 
