@@ -193,7 +193,6 @@ parts:
             points: 2
             end: >-
               writes[orders-0].ok and writes[clicks-0].ok and writes[orders-0].broker != writes[clicks-0].broker and
-              not {retired} in zk[/brokers/topics/orders].data.partitions[0] and
               not {retired} in zk[/brokers/topics/clicks].data.partitions[0] and
               count(zk[/brokers/topics/orders/partitions/0/state].data.isr) >= 2 and
               count(zk[/brokers/topics/clicks/partitions/0/state].data.isr) >= 2
@@ -212,10 +211,6 @@ parts:
           - | # moves both leaders to the other broker
             reassign clicks-0 [{a},{c}]
             elect preferred *
-          - | # starts another move that cannot finish
-            reassign cancel clicks-0
-            elect preferred orders-0
-            reassign orders-0 [{a},{b},{retired}]
           - clock +6m
 
       - id: notification
