@@ -93,7 +93,7 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	require.Equal(t, ownRun, p.inputs())
 	require.Equal(t, before, eval[string](p, saved))
 
-	p.openAssignment("exercises/?assignment=only-10-bounce", "Ada")
+	p.openAssignment("exercises/?assignment=only-10-bounce&class=fall", "Ada")
 	require.Greater(t, p.bounds(submitButton).Top, p.bounds(".card").Bottom, "Submit follows the exercises")
 	showHints("10-bounce", "unnoticed")
 	require.False(t, p.exists(offer))
@@ -108,7 +108,7 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	p.waitForPart("10-bounce", "unnoticed")
 	c, err := exerciseCourse()
 	require.NoError(t, err)
-	model, err := c.Exercise("10-bounce").Variant("", "Ada").SolveDraw("unnoticed", 0)
+	model, err := c.Exercise("10-bounce").Variant("fall", "Ada").SolveDraw("unnoticed", 0)
 	require.NoError(t, err)
 	p.solvePart(model)
 	p.load("exercises/")
