@@ -16,6 +16,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"unicode"
+	"unicode/utf8"
 )
 
 // Each loader has its own variable, so that the linker drops the files of those that a binary never
@@ -120,17 +122,47 @@ func (c *Catalog) Format(key string, args ...any) string {
 
 // Fill replaces the placeholders of a template. As in log/slog, args alternates names and values. If
 // a name is repeated, its first value is used. A placeholder without a value is left as is.
+//
+// Chinese text has a space between Chinese characters and a Latin word or a number. A template cannot know
+// which of them a value has at its ends, so Fill adds that space where it is missing.
 func Fill(template string, args ...any) string {
-	var replacements []string
-	for i := 0; i+1 < len(args); i += 2 {
-		if placeholder := "{" + fmt.Sprint(args[i]) + "}"; strings.Contains(template, placeholder) {
-			replacements = append(replacements, placeholder, fmt.Sprint(args[i+1]))
+	var text strings.Builder
+	write := func(piece string) {
+		last, _ := utf8.DecodeLastRuneInString(text.String())
+		first, _ := utf8.DecodeRuneInString(piece)
+		if isLatin(last) && unicode.Is(unicode.Han, first) || unicode.Is(unicode.Han, last) && isLatin(first) {
+			text.WriteByte(' ')
+		}
+		text.WriteString(piece)
+	}
+	for {
+		before, rest, hasBrace := strings.Cut(template, "{")
+		if write(before); !hasBrace {
+			return text.String()
+		}
+		name, after, isClosed := strings.Cut(rest, "}")
+		if value, hasValue := valueOf(name, args); isClosed && hasValue {
+			write(fmt.Sprint(value))
+			template = after
+		} else {
+			write("{")
+			template = rest
 		}
 	}
-	if replacements == nil { // building a Replacer is slow
-		return template
+}
+
+func valueOf(name string, args []any) (value any, ok bool) {
+	for i := 0; i+1 < len(args); i += 2 {
+		if args[i] == name {
+			return args[i+1], true
+		}
 	}
-	return strings.NewReplacer(replacements...).Replace(template)
+	return nil, false
+}
+
+// isLatin reports whether r can be at either end of a Latin word, a number or code in backticks.
+func isLatin(r rune) bool {
+	return r < utf8.RuneSelf && (unicode.IsLetter(r) || unicode.IsDigit(r) || r == '`')
 }
 
 // Duration formats milliseconds for a reader, as in "40 ms", "18 s", "15 min 10 s" or "7 days".

@@ -100,3 +100,18 @@ func TestDuration(t *testing.T) {
 		assert.Equal(t, want, english.Duration(ms))
 	}
 }
+
+func TestFillSeparatesLatinFromChinese(t *testing.T) {
+	for _, c := range []struct{ template, value, want string }{
+		{"删除 Topic，或{x}", "Broker 宕机", "删除 Topic，或 Broker 宕机"},
+		{"Broker 宕机，或{x}", "删除 Topic", "Broker 宕机，或删除 Topic"},
+		{"为{x}选举", "orders-0", "为 orders-0 选举"},
+		{"为 {x} 选举", "orders-0", "为 orders-0 选举"},
+		{"缺少{x}。", "`a`", "缺少 `a`。"},
+		{"{x}{x}", "3 秒", "3 秒 3 秒"},
+		{"（{x}）", "ISR", "（ISR）"},
+		{`{"a":{x}}{y}s {x`, "1", `{"a":1}{y}s {x`},
+	} {
+		assert.Equal(t, c.want, Fill(c.template, "x", c.value))
+	}
+}

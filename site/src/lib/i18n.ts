@@ -36,7 +36,17 @@ export function tDynamic(key: string, params: Params = {}): string {
   return template === undefined ? key : interpolate(template, params);
 }
 
-/** Replaces each {name} in a template. A placeholder without a value is left as is. */
+const changeOfScript = /^(\p{Script=Han}[a-zA-Z\d`]|[a-zA-Z\d`]\p{Script=Han})$/u;
+
+/**
+ * Replaces each {name} in a template. A placeholder without a value is left as is. Like locale.Fill,
+ * it adds a space where that puts Latin text next to Chinese.
+ */
 export function interpolate(template: string, params: Params): string {
-  return template.replace(/\{(\w+)\}/g, (text, name: string) => String(params[name] ?? text));
+  return template
+    .split(/\{(\w+)\}/)
+    .map((piece, i) => (i % 2 === 0 ? piece : String(params[piece] ?? `{${piece}}`)))
+    .reduce((text, piece) =>
+      changeOfScript.test(text.slice(-1) + piece.charAt(0)) ? `${text} ${piece}` : text + piece,
+    );
 }
