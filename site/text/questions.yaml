@@ -76,7 +76,7 @@
           A controller that loses its session in a long GC pause or a network partition still believes that it is
           active, so `ActiveControllerCount` can add up to 2. The controller epoch limits this split brain: ZooKeeper
           refuses the old one's writes, and brokers that have heard from the new one reject its requests.
-        zh: 因长时间 GC 停顿或网络分区而丢失会话的 Controller 仍以为自己在任，所以 `ActiveControllerCount` 之和可能是 2。Controller epoch 用来防止它造成破坏：ZooKeeper 拒绝它的写入，收到过新 Controller 请求的 Broker 也会拒绝它。
+        zh: 因长时间 GC 停顿或网络分区而丢失会话的 Controller 仍以为自己在任，所以 `ActiveControllerCount` 之和可能是 2。Controller epoch 用来限制脑裂的危害：ZooKeeper 拒绝它的写入，收到过新 Controller 请求的 Broker 也会拒绝它。
     - id: move-controller
       step: 03-election#forced
       question:
@@ -234,10 +234,10 @@
         zh: 还有副本存活，分区为什么没有 Leader？
       answer:
         en: >-
-          By default, only an in-sync replica can be elected. If all of them are down, the partition stays offline,
-          with leader -1 or none, until one returns. An unclean election would restore it sooner, but lose the records
-          that the new leader lacks.
-        zh: 默认只有同步副本才能当选。ISR 中的副本全部宕机时，分区保持离线，Leader 显示为 -1 或 none，直到其中之一恢复。Unclean 选举能更快恢复，但新 Leader 缺少的消息会丢失。
+          By default, only an in-sync replica can be elected. As they fail, the controller shrinks the ISR to one
+          member, and the partition stays offline, with leader -1 or none, until that last member returns. An unclean
+          election would restore it sooner, but lose the records that the new leader lacks.
+        zh: 默认只有同步副本才能当选。它们全部宕机时，Controller 会把 ISR 收缩到只剩一个成员。在这最后一个成员恢复之前，分区保持离线，Leader 显示为 -1 或 none。Unclean 选举能更快恢复，但新 Leader 缺少的消息会丢失。
     - id: find-leader
       step: 08-states#metadata
       question:
