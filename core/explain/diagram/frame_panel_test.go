@@ -18,7 +18,7 @@ import (
 func settledTrace(t *testing.T, setup, script string) *trace.Trace {
 	t.Helper()
 	lines := func(commands string) string { return strings.ReplaceAll(commands+";", ";", "\nuntil idle\n") }
-	const cluster = "cluster brokers=0,1,2 auto.leader.rebalance.enable=false; start 0; start 1; start 2;"
+	const cluster = "cluster brokers=0,1,2 logdirs=2,2,1 auto.leader.rebalance.enable=false; start 0; start 1; start 2;"
 	run, err := scenario.Start(
 		scenario.Inputs{Setup: lines(cluster + setup), Script: lines(script), Seed: 1},
 		scenario.Options{Record: true})

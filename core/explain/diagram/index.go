@@ -137,6 +137,7 @@ type index struct {
 	lifecycle     map[string]eventLog // starts and exits, by node
 	taken         map[string]eventLog // the starts and ends of controller events, by broker
 	brokerChanges map[string]eventLog // the results of BrokerChange events, by broker
+	reassignments map[string]eventLog // the assignments that they put in a controller's cache, by partition
 	znodeWrites   map[string]eventLog // by path
 	watches       map[string]eventLog // the setting and firing of watches, by path
 	sessionEnds   map[string]int      // event index, by session ID
@@ -178,6 +179,7 @@ func newIndexer(t *trace.Trace, doc *trace.Document) *indexer {
 			lifecycle:     map[string]eventLog{},
 			taken:         map[string]eventLog{},
 			brokerChanges: map[string]eventLog{},
+			reassignments: map[string]eventLog{},
 			znodeWrites:   map[string]eventLog{},
 			watches:       map[string]eventLog{},
 			sessionEnds:   map[string]int{},
@@ -246,6 +248,8 @@ func (x *indexer) addEvent(event *trace.Event) {
 		x.markEventful(event)
 	case events.BrokersChanged:
 		x.brokerChanges[event.Process()] = append(x.brokerChanges[event.Process()], event)
+	case events.ReassignmentAccepted, events.TargetAssignmentCached:
+		x.reassignments[event.Entity] = append(x.reassignments[event.Entity], event)
 	case events.SessionExpired, events.SessionClosed:
 		x.sessionEnds[event.IDs.Session] = event.Index
 	default:

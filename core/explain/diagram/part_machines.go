@@ -289,30 +289,9 @@ func (s *selection) isShownMove(event *trace.Event) bool {
 // reasonForMove explains the transition that the snapshot's own event reports. It takes the first reason
 // that the catalog has for the edge, or else for the new state.
 func (s *snapshot) reasonForMove() string {
-	move, cache := s.trace.Events[s.event], state.Context(s.openBroker)
+	move := s.trace.Events[s.event]
 	from, to := events.Transition(move.Data)
-	partition, broker := kafka.SplitReplica(move.Entity)
-	topic, _ := kafka.SplitPartition(partition)
-	isUnassigned := broker != "" && !slices.Contains(plainAll(cache.Assignment(partition).Get(s.doc).Replicas), broker)
-	if broker == "" {
-		broker = cache.Leadership(partition).Get(s.doc).Leader.String()
-	}
-	reasons := []string{
-		// Many kinds of event resume a deletion or a reassignment, so only the cache can tell that this is one.
-		pick(cache.TopicsToBeDeleted().Has(s.doc, topic), "deletion", ""),
-		pick(isUnassigned, "reassignment", ""),
-		pick(from == to, "again", ""),
-		pick(s.hasBounced(broker, move), "bounce", ""),
-	}
-	if taken := s.processingAt(s.openBroker, move.Index); taken != nil {
-		trigger := transitionTriggers[taken.Entity]
-		hasDied := trigger == "broker" && !s.isUp(broker) && state.Broker(broker).Crashed().Get(s.doc)
-		reasons = append(reasons, pick(hasDied, "died", ""), trigger)
-		if trigger == "failover" && from == kafka.ReplicaDeletionIneligible.String() {
-			reasons = []string{trigger} // ReplicaStateMachine.startup makes this move, with or without a deletion
-		}
-	}
-	for _, reason := range reasons {
+	for _, reason := range s.possibleReasons(move) {
 		for _, subject := range []string{EdgeID(from, to), to} {
 			if key := "panel.cause." + subject + "." + reason; s.text.Has(key) {
 				return s.text.Format(key)
@@ -322,9 +301,86 @@ func (s *snapshot) reasonForMove() string {
 	return s.text.Format("panel.cause." + pick(s.text.Has("panel.cause."+EdgeID(from, to)), EdgeID(from, to), to))
 }
 
+// possibleReasons returns the circumstances of a move, the most telling first. Each concerns the partition or
+// replica itself, because one controller event can move many for different reasons.
+func (s *snapshot) possibleReasons(move *trace.Event) []string {
+	cache := state.Context(s.openBroker)
+	from, to := events.Transition(move.Data)
+	partition, broker := kafka.SplitReplica(move.Entity)
+	topic, _ := kafka.SplitPartition(partition)
+	trigger := ""
+	if taken := s.processingAt(s.openBroker, move.Index); taken != nil {
+		trigger = transitionTriggers[taken.Entity]
+	}
+	if dropped := s.whyDropped(move); dropped != nil {
+		return dropped
+	}
+	if trigger == "failover" && from == kafka.ReplicaDeletionIneligible.String() {
+		return []string{trigger} // ReplicaStateMachine.startup makes this move, with or without a deletion
+	}
+	changes, _ := s.inSameEvent(s.brokerChanges[s.openBroker], move).(events.BrokersChanged)
+	changed := plainAll(slices.Concat(changes.New, changes.Dead, changes.Bounced))
+	switch {
+	case broker == "":
+		broker = cache.Leadership(partition).Get(s.doc).Leader.String()
+		trigger = s.whyLeaderIsOffline(partition, broker)
+	case trigger == "broker" && !slices.Contains(changed, broker):
+		trigger = "reassignment" // another broker's start has completed it
+	}
+	hasDied := trigger == "broker" && !s.isUp(broker) && state.Broker(broker).Crashed().Get(s.doc)
+	return []string{
+		// Many kinds of event resume a deletion, so only the cache can tell that this is one.
+		pick(cache.TopicsToBeDeleted().Has(s.doc, topic), "deletion", ""),
+		pick(from == to, "again", ""),
+		pick(s.hasBounced(broker, move), "bounce", ""),
+		pick(hasDied, "died", ""),
+		trigger,
+	}
+}
+
+// whyDropped returns the reasons for the move of a replica that a reassignment has just unassigned, or nil.
+func (s *snapshot) whyDropped(move *trace.Event) []string {
+	partition, broker := kafka.SplitReplica(move.Entity)
+	drops := func(a state.Assignment) bool { return broker != "" && !slices.Contains(plainAll(a.Replicas), broker) }
+	switch e := s.inSameEvent(s.reassignments[partition], move).(type) {
+	case events.TargetAssignmentCached:
+		if drops(e.Assignment) {
+			return []string{"reassignment"}
+		}
+	case events.ReassignmentAccepted: // it cancels or replaces the reassignment that was adding the replica
+		if drops(e.Assignment) {
+			return []string{"interruption", "reassignment"}
+		}
+	}
+	return nil
+}
+
+// whyLeaderIsOffline returns the check of ControllerContext.isReplicaOnline that a partition's leader fails. After
+// any failure, the controller takes all such partitions offline, so its event says nothing about this one.
+func (s *snapshot) whyLeaderIsOffline(partition, leader string) string {
+	switch cache := state.Context(s.openBroker); {
+	case leader == kafka.NoLeader.String():
+		return ""
+	case !cache.LiveBrokerEpochs().Has(s.doc, leader):
+		return "broker"
+	case cache.ReplicasOnOfflineDirs().At(leader).Has(s.doc, partition):
+		return "disk"
+	default:
+		return pick(cache.ShuttingDownBrokerIDs().Has(s.doc, leader), "shutdown", "")
+	}
+}
+
 // hasBounced reports whether a transition belongs to a BrokerChange event that has found a broker to have bounced.
 func (s *selection) hasBounced(broker string, move *trace.Event) bool {
-	taken, compared := s.processingAt(s.openBroker, move.Index), s.brokerChanges[s.openBroker].latest(move.Index)
-	found, ok := compared.Data.(events.BrokersChanged)
-	return ok && taken != nil && taken.Index < compared.Index && slices.Contains(plainAll(found.Bounced), broker)
+	changes, _ := s.inSameEvent(s.brokerChanges[s.openBroker], move).(events.BrokersChanged)
+	return slices.Contains(plainAll(changes.Bounced), broker)
+}
+
+// inSameEvent returns the latest entry of a log before a move, if one controller event has led to both.
+func (s *selection) inSameEvent(log eventLog, move *trace.Event) events.Event {
+	taken, latest := s.processingAt(s.openBroker, move.Index), log.latest(move.Index)
+	if taken == nil || latest.Index <= taken.Index || latest.Thread != move.Thread {
+		return nil
+	}
+	return latest.Data
 }

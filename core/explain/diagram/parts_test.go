@@ -119,6 +119,8 @@ func TestElections(t *testing.T) {
 
 func TestTransitionsHaveTheirOwnCause(t *testing.T) {
 	const orphan = "topic create orders [1]; broker kill 1"
+	const moving = "topic create orders [1]; hold net.0>2; reassign orders-0 [1,2]"
+	const stuck = "topic create orders [1,2]; topic create other [0]; broker kill 2; request shutdown 1"
 	for _, c := range []struct{ part, setup, script, want string }{
 		{PartitionStates, orphan, "broker kill 2", "still no leader"},
 		{PartitionStates, orphan, "broker bounce 2", "still no leader"},
@@ -128,6 +130,13 @@ func TestTransitionsHaveTheirOwnCause(t *testing.T) {
 			"old session ended, registered again, broker died"},
 		{ReplicaStates, ordersOnAll, "reassign orders-0 [0,1]",
 			"reassigned, reassigned, assumed deleted, removed"},
+		{ReplicaStates, moving, "reassign cancel orders-0", "move canceled, move canceled, assumed deleted, removed"},
+		{ReplicaStates, moving, "reassign orders-0 [1]", "move canceled, move canceled, assumed deleted, removed"},
+		{PartitionStates, stuck, "logdir fail 0 0", "leader is shutting down"},
+		{PartitionStates, "topic create orders [1,2]", "logdir fail 1 0", "disk failed, leader elected"},
+		{ReplicaStates, "fix.deletion-waits on; topic create orders [1]; hold net.0>2; reassign orders-0 [2]",
+			"topic delete orders; release net.0>2", "caught up, reassigned, reassigned, assumed deleted, removed, " +
+				"deleting topic, delete sent, broker confirms, all confirmed"},
 	} {
 		recorded := settledTrace(t, c.setup, c.script)
 		var causes []string
