@@ -135,7 +135,7 @@ func TestSandboxTopicsAndLog(t *testing.T) {
 	require.Equal(t, "Broker 1 becomes the controller", p.text("#headline"))
 	require.Equal(t, "headline", eval[string](p, "document.activeElement.id"))
 	p.click("[data-action=next]")
-	require.Contains(t, p.text(".log .open"), "starts with an empty cache")
+	require.Contains(t, p.text(".log .open"), "fills its empty cache")
 	require.Equal(t, entries, p.count(".log > li, .log-outcome"))
 	p.requireAccessible("log")
 	p.requireNoErrors()

@@ -58,6 +58,7 @@ const (
 	NoneInSync      Reason = "none-in-sync"      // those that are available are not in the ISR, which is Peers
 	Unmanaged       Reason = "unmanaged"         // the topic's znode does not list the partition
 	NotPromoted     Reason = "not-promoted"      // Broker has not been told that it leads
+	Unnoticed       Reason = "unnoticed"         // the controller has taken the restarted Broker for unchanged
 	NotDeposed      Reason = "not-deposed"       // Broker has not been told that it no longer leads
 	EpochNotNewer   Reason = "epoch-not-newer"   // Broker rejects LeaderAndIsr, whose leader epoch is not above its own
 	OtherTopicID    Reason = "other-topic-id"    // likewise, because its log has another topic ID

@@ -34,7 +34,7 @@ const (
 	// FailedWrites is a run of records for which a producer got an exception. The subject is a partition.
 	FailedWrites Kind = "failed-writes"
 	// StalledWrites is a time in which a producer's records wait for a partition. Without a producer, it
-	// is one in which the leader cannot commit, so that any write with acks=all waits.
+	// is one in which an in-sync follower does not fetch, so that any write with acks=all waits; see Incident.Idle.
 	StalledWrites Kind = "stalled-writes"
 	// StaleLeader is a time in which the broker acts as a partition's leader, but ZooKeeper does not name it.
 	StaleLeader Kind = "stale-leader"
@@ -113,6 +113,9 @@ type Incident struct {
 	Stored int64 `json:"stored,omitempty"`
 	// Spared is a running producer that an Outage does not affect, because a stale leader acknowledges its writes.
 	Spared string `json:"spared,omitempty"`
+	// Idle is set for a partition's StalledWrites while its leader has nothing to commit. The duration then says
+	// nothing about how long a write would wait, because it takes one to make the leader shrink the ISR.
+	Idle bool `json:"idle,omitempty"`
 	// Cause covers the whole incident, in the order of time.
 	Cause Cause `json:"cause"`
 	// Decisive is the link of Cause that says best how the commands did harm: the one that holds now, or

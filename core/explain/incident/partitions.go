@@ -207,6 +207,9 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 	if rejected := t.whyRejected(leader); rejected != nil {
 		return rejected
 	}
+	if unnoticed := t.whyUnnoticed(leader); unnoticed != nil {
+		return unnoticed
+	}
 	// It is running, so it has either been elected or restarted without being told its role.
 	cause := t.whyRestarted(leader.broker)
 	for _, broker := range state.Names(t.past.assigned[leader.partition].Replicas...) {
@@ -242,6 +245,14 @@ func (t *Tracker) whyRestarted(broker string) Cause {
 		return nil
 	}
 	return t.past.exited[broker]
+}
+
+// whyUnnoticed explains why a replica has no role, if the controller has missed its broker's restart.
+func (t *Tracker) whyUnnoticed(r replica) Cause {
+	if state.Broker(r.broker).Replica(r.partition).Exists(t.doc) {
+		return nil
+	}
+	return t.past.unnoticed[r.broker]
 }
 
 // whyStale explains why a broker acts as a leader although ZooKeeper does not name it.
@@ -339,6 +350,9 @@ func (t *Tracker) whyNotFollowing(r replica, leader string) Cause {
 	}
 	if rejected := t.whyRejected(replica{r.partition, behind}); rejected != nil {
 		return rejected
+	}
+	if unnoticed := t.whyUnnoticed(replica{r.partition, behind}); unnoticed != nil {
+		return unnoticed
 	}
 	restarted, uninformed := t.whyRestarted(behind), t.whyUninformed(behind)
 	isInSync := slices.Contains(state.Names(t.past.stored[r.partition].ISR...), r.broker)

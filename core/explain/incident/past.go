@@ -48,6 +48,7 @@ type past struct {
 	expiredAtMS   map[string]int64 // when it last learned that its session had expired
 	shutdowns     map[string]events.ShutdownResult
 	purgedAgeMS   map[string]int64 // of the notification that it last decided to purge
+	unnoticed     map[string]Cause // the controller has read its new registration, and seen no change
 	missedVacancy map[string]Cause // it has missed the deletion of /controller, and will not run the election
 
 	// By znode, the command that has written it. The key of one config in a znode is "ZNODE KEY".
@@ -99,7 +100,7 @@ func newPast() past {
 		sessionEnded: map[string]Cause{}, unregistered: map[string]Cause{}, lostControl: map[string]Cause{},
 		expiredAtMS: map[string]int64{}, shutdowns: map[string]events.ShutdownResult{}, purgedAgeMS: map[string]int64{},
 		missedVacancy: map[string]Cause{}, dropped: map[string]Cause{}, misled: map[replica]Cause{},
-		silenced: map[string]Cause{}, replyToLose: map[string]Cause{},
+		silenced: map[string]Cause{}, replyToLose: map[string]Cause{}, unnoticed: map[string]Cause{},
 
 		written: map[string]Cause{}, unset: map[string]Cause{}, corrupted: map[string]bool{},
 		lastWriter: map[string]string{}, notifications: map[string]notification{}, announced: map[string]string{},
@@ -335,6 +336,10 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		}
 	case events.LeaderAndIsrRejected:
 		t.rememberRejection(replica{event.Entity, broker}, e)
+	case events.BrokersChanged:
+		t.rememberUnnoticed(e)
+	case events.ContextInitialized:
+		clear(p.unnoticed)
 	case events.CustomBrokerChange:
 		p.deviations[""] = Cause{t.link(CustomRule, "")}
 	case events.ReassignmentAccepted:
@@ -363,6 +368,19 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.ZkCreate, events.ZkSetData, events.ZkMulti:
 		if call := e.(events.ZkRequest).Call(); len(event.Diff) > 1 && strings.HasSuffix(call.Path, "/state") {
 			p.lastWriter[call.Path] = call.Client
+		}
+	}
+}
+
+// rememberUnnoticed notes the brokers that have a new epoch, but that a controller does not treat as changed.
+// That takes a disabled safeguard or a custom rule.
+func (t *Tracker) rememberUnnoticed(e events.BrokersChanged) {
+	clear(t.past.unnoticed)
+	noticed := state.Names(slices.Concat(e.New, e.Dead, e.Bounced)...)
+	for broker, stored := range e.StoredEpochs { // order is irrelevant
+		if cached, ok := e.CachedEpochs[broker]; ok && cached != stored && !slices.Contains(noticed, broker) {
+			cause := t.fault(state.Guard(env.GuardBrokerEpoch).Node).or(func() Cause { return t.past.deviations[""] })
+			t.past.unnoticed[broker] = join(t.past.exited[broker], cause).then(t.link(Unnoticed, broker))
 		}
 	}
 }

@@ -215,7 +215,8 @@ func (t *Tracker) settle() {
 	holds := map[Key]bool{}
 	for _, c := range conditions {
 		if holds[c.Key] = true; t.open[c.Key] == nil {
-			t.begin(c.Key, t.boundary(c.Key)).isLasting = true
+			r := t.begin(c.Key, t.boundary(c.Key))
+			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 		}
 		if t.explain(t.open[c.Key], c.cause); c.Kind == Outage {
 			t.open[c.Key].Spared = t.servedProducer(c.Subject)

@@ -117,6 +117,33 @@ func (t *Tracker) observeWrites(event *trace.Event) {
 			keys := anyWatermark.Keys(diff.Path)
 			t.observeCommit(replica{keys[1], keys[0]})
 		}
+		for _, node := range backlogInputs {
+			if node.Matches(diff.Path) {
+				t.observeBacklog(node.Keys(diff.Path)[1])
+			}
+		}
+	}
+}
+
+// backlogInputs change when a leader appends records, or takes over a log that is not known to be committed.
+var backlogInputs = []state.Node{anyLog.Node, anyReplica.Role().Node}
+
+// hasBacklog reports whether a partition's leader has records that it has not committed.
+func (t *Tracker) hasBacklog(partition string) bool {
+	leader := state.Broker(t.leaderOf(partition))
+	return leader.Log(partition).Get(t.doc) > leader.Replica(partition).HighWatermark().Get(t.doc)
+}
+
+// observeBacklog ends a partition's stall when it stops or starts being idle, so that one which is not measures
+// how long records have waited. A moment between two records does not make a partition idle.
+func (t *Tracker) observeBacklog(partition string) {
+	switch stall := t.open[Key{Kind: StalledWrites, Subject: partition}]; {
+	case stall == nil || stall.Idle != t.hasBacklog(partition):
+	case t.Now().TimeMS-stall.Start.TimeMS < view.StallMS:
+		stall.Idle = !stall.Idle
+	default:
+		t.close(stall, t.Now())
+		t.unsettle()
 	}
 }
 

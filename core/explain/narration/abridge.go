@@ -61,7 +61,7 @@ func endOfSetup(t *trace.Trace) int {
 			end = i - 1
 		}
 		cluster.Apply(event)
-		cluster.note(event)
+		cluster.note(event, t.Events[i+1:])
 		r := cluster.ruleFor(event)
 		if len(event.Violations) > 0 || r.key != "" && !createsTopic(event) && !slices.Contains(setupKeys, r.key) {
 			return end

@@ -26,6 +26,27 @@ var inputs = []struct {
 	never   list
 }{
 	{
+		name: "failover-during-reassignment",
+		says: list{
+			"The controller starts the reassignment", "The new controller resumes the reassignment",
+			"orders-0 is still assigned to [2, 3, 1]", "ends the reassignment",
+		},
+		never: list{"illegal", "Ineligible"},
+	},
+	{
+		name: "second-plan-unseen",
+		says: list{
+			"sends `delete /admin/reassign_partitions`", "sends `create /admin/reassign_partitions`",
+			"The change fires no watch", "notified of the change to `/admin/reassign_partitions`",
+		},
+	},
+	{
+		name:    "unnoticed-follower-restart",
+		says:    list{"orders-0 has a stalled follower", "it takes a write to make the leader remove it"},
+		outcome: list{"orders-0 could not commit records for 15 s", "did not notice that broker 1 had restarted"},
+		never:   list{"records for 10 min", "cannot commit", "had a stalled follower"},
+	},
+	{
 		name:  "count-falls",
 		says:  list{"22 records", "23 records from producer `app` are lost in all, 1 more than before", "24 records"},
 		never: list{"No acknowledged record is lost", "1 record from"},
@@ -51,7 +72,7 @@ var inputs = []struct {
 	{name: "metadata-held", outcome: list{"could not get the current leader"}, never: list{"still took"}},
 	{
 		name:    "held-then-paused",
-		outcome: list{"have been stalled for 5.5 s: The simulator held back", "unable to commit records for 3 s"},
+		outcome: list{"have been stalled for 5.5 s: The simulator held back", "o-0 has had a stalled follower for 3 s"},
 		never:   list{"are waiting"},
 	},
 	{

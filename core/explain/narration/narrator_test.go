@@ -126,7 +126,7 @@ func TestOutcomeTellsPartitionsTogetherAndTheWorstFirst(t *testing.T) {
 		"broker crash 1; clock 20s")
 	steps := Narrate(run, -1, load(t, "en"))
 	assert.Equal(t, list{
-		"b-0 had no working leader for 18 s", "a-0 and a-1 could not commit records for 18 s",
+		"b-0 had no working leader for 18 s", "a-0 and a-1 had a stalled follower for 18 s",
 		"a-0, a-1 and b-0 are under-replicated without broker 1", "Broker 2 now leads b-0.",
 	}, statements(steps[len(steps)-1]))
 }

@@ -95,8 +95,9 @@ func (p phrases) selectStatements(s *story, withMechanism bool) (told []statemen
 	}
 	for _, link := range s.Cause {
 		// Moving leadership back to the preferred replica is the one thing that Kafka does unasked, so the commands
-		// alone would not explain it.
-		isCause := link.IsRoot() && link.Reason != incident.Command || link.Reason == incident.Rebalanced
+		// alone would not explain it. Nor would they explain why a broker that is running again does no work.
+		isCause := link.IsRoot() && link.Reason != incident.Command ||
+			link.Reason == incident.Rebalanced || link.Reason == incident.Unnoticed
 		if isCause && link.Reason != s.Decisive.Reason {
 			tell(statement{link, s.brokersLike(link)})
 		}

@@ -127,7 +127,7 @@ func TestRulesDeclareWhatTheirTextStates(t *testing.T) {
 		cluster := newSnapshot(trace.NewCursor(run).Doc())
 		for _, event := range run.Events {
 			cluster.Apply(event)
-			cluster.note(event)
+			cluster.note(event, run.Events[event.Index+1:])
 			r := cluster.ruleFor(event)
 			if r.key == "" || event.IsCommand() { // an episode has only one command
 				continue

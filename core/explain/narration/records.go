@@ -62,7 +62,7 @@ func (p phrases) recordsTitle(s *story, count recordCount) string {
 // stallKey returns the template for the title of StalledWrites.
 func stallKey(s *story) string {
 	if s.Producer == "" {
-		return "problem.stalled-writes"
+		return pick(s.Idle, "problem.stalled-follower", "problem.stalled-writes")
 	}
 	return pick(s.Acks == kafka.AcksNone, "problem.unread", "problem.stalled-producer")
 }
@@ -84,6 +84,9 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 	if s.Spared != "" && s.Continuing {
 		leader := state.Producer(s.Spared).Leader().Get(n.cluster)
 		text = append(text, n.text.format("problem.spared", "producer", clip(s.Spared), "broker", leader))
+	}
+	if s.Idle && s.Continuing {
+		text = append(text, n.text.format("problem.idle"))
 	}
 	told := map[gist]bool{}
 	for _, wait := range s.waits {

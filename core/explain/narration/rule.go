@@ -199,10 +199,21 @@ func (s snapshot) writesChildOf(call events.ZkCall, parent string) bool {
 	return ok && !strings.Contains(name, "/") && call.Code == zk.OK && s.isBroker(call.Client)
 }
 
-// isRejectedByHand reports whether ZooKeeper has rejected a request that the script made itself,
-// unlike one by a broker or tool.
-func (s snapshot) isRejectedByHand(call events.ZkCall) bool {
-	return call.Code != zk.OK && (s.isClient(call.Client) || call.Client == "admin" && !s.toolRunning)
+// isByOperator reports whether a request comes from a command such as "zk set", unlike one by a broker or tool.
+func (s snapshot) isByOperator(call events.ZkCall) bool {
+	return call.Client == view.Operator && !s.toolRunning
+}
+
+// notifiesNobody reports whether the write that has just been applied is known to fire no watch. A real-time
+// cluster does not see the watches of other processes. A watch can also fire late: when a lagging server
+// applies the write, or when a client reconnects and sets its watches again.
+func (s snapshot) notifiesNobody() bool {
+	mayReconnect := func(id string) bool {
+		client := state.Session(id).Client().Get(s)
+		return state.Session(id).State().Get(s) == state.SessionDisconnected && (s.isUp(client) || s.isClient(client))
+	}
+	return !s.firesWatch && !s.isLive() && !state.LaggingServers.Exists(s) &&
+		!slices.ContainsFunc(state.Sessions.Names(s), mayReconnect)
 }
 
 // term returns "old" for a controller that has been replaced, "new" for one whose predecessor does not
@@ -301,6 +312,25 @@ func (s snapshot) leavingNote(event *trace.Event) string {
 	cache := state.Context(event.Process())
 	isLeaving := func(id kafka.BrokerID) bool { return cache.ShuttingDownBrokerIDs().Has(s, id.String()) }
 	return pick(slices.ContainsFunc(cache.Assignment(event.Entity).Get(s).Replicas, isLeaving), "leavingIsOffline", "")
+}
+
+// ineligibleNote explains the first state of a replica on a dead broker, if a new controller has loaded one.
+func (s snapshot) ineligibleNote(controller string) string {
+	cache := state.Context(controller)
+	isDead := func(id kafka.BrokerID) bool { return !cache.LiveBrokerEpochs().Has(s, id.String()) }
+	hasDeadReplica := func(partition string) bool {
+		return slices.ContainsFunc(cache.Assignment(partition).Get(s).Replicas, isDead)
+	}
+	return pick(slices.ContainsFunc(cache.Assignments().Names(s), hasDeadReplica), "startsIneligible", "")
+}
+
+// isAddedAgain reports whether an illegal transition is routine. Whenever a reassignment is resumed or replaced,
+// KafkaController.onPartitionReassignment asks for NewReplica for all that it adds, even if they have been started.
+func (s snapshot) isAddedAgain(event *trace.Event, e events.ReplicaStateChangeInvalid) bool {
+	partition, broker := kafka.SplitReplica(event.Entity)
+	adding := state.Context(event.Process()).Assignment(partition).Get(s).Adding
+	isStarted := e.From == kafka.NewReplica || e.From == kafka.OnlineReplica || e.From == kafka.OfflineReplica
+	return isStarted && e.To == kafka.NewReplica && slices.Contains(names(adding...), broker)
 }
 
 // emptyLogNote points out that a partition's next leader has no records, if another broker has some.

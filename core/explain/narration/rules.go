@@ -223,8 +223,12 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 	case events.ChangeMissed:
 		return when(s.isClient(e.Client), onClient("client.missed"))
 	case events.ZkCreate, events.ZkSetData, events.ZkDelete:
-		return when(s.isRejectedByHand(e.(events.ZkRequest).Call()),
-			rule{key: "zk.rejected", show: showZnode}.per("path", "code"))
+		call := e.(events.ZkRequest).Call()
+		if call.Code != zk.OK {
+			return when(s.isClient(call.Client) || s.isByOperator(call),
+				rule{key: "zk.rejected", show: showZnode}.per("path", "code"))
+		}
+		return when(s.isByOperator(call) && s.notifiesNobody(), rule{key: "zk.unwatched", show: showZnode}.per("path"))
 	}
 	return rule{}
 }
@@ -277,7 +281,8 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return rule{key: "failover.failed", show: showControllerEpoch}.per("error").inTurn()
 	case events.ContextInitialized:
 		key := pick(s.term(event.Process()) == "old", "failover.replaced", "failover")
-		return rule{key: key, about: names(e.Brokers...), show: showFailover}.inTurn()
+		note := s.ineligibleNote(event.Process())
+		return rule{key: key, about: names(e.Brokers...), note: note, show: showFailover}.inTurn()
 	case events.ResignationStarted:
 		key := pick(s.hasSuccessor(event.Process()), "resign.replaced", "resign")
 		r := rule{key: key, through: is[events.ResignationCompleted], show: showQuiet}
@@ -290,7 +295,8 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return rule{key: "illegalTransition"}.per("from", "to")
 	case events.ReplicaStateChangeInvalid:
 		partition, _ := kafka.SplitReplica(event.Entity)
-		return rule{key: "illegalTransition.replica", about: list{partition}}.per("from", "to")
+		r := rule{key: "illegalTransition.replica", about: list{partition}}
+		return when(!s.isAddedAgain(event, e), r.per("from", "to"))
 	case events.BatchIllegalState:
 		return rule{key: "illegalState"}
 	case events.StaleControllerEpoch:
@@ -476,6 +482,16 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 		canceled := s.beingReassigned(event) && len(e.Adding)+len(e.Removing) == 0
 		key := pick(canceled, "reassign.cancel", "reassign.begin")
 		return rule{key: key, through: is[events.ReassignmentStarted], show: showReassignment}
+	case events.ReassignmentChecked:
+		controller := event.Process()
+		switch handling := s.handling[controller]; {
+		case len(e.Adding)+len(e.Removing) == 0 || s.accepted[controller] == event.Entity:
+		case handling == "BrokerChange":
+			return rule{key: "reassign.resumed", show: showResumption}
+		case slices.Contains(list{"Startup", events.Reelect, "RegisterBrokerAndReelect"}, handling):
+			key := pick(s.term(controller) == "old", "reassign.resumed", "reassign.inherited")
+			return rule{key: key, show: showResumption}.inTurn()
+		}
 	case events.ReassignmentCompleted:
 		isr := state.Context(event.Process()).Leadership(event.Entity).Get(s).ISR
 		key := pick(len(kafka.Without(e.Replicas, isr)) == 0, "reassign.done", "reassign.unmoved")

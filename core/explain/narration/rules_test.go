@@ -112,6 +112,8 @@ func TestLoopsAreToldOnce(t *testing.T) {
 }
 
 func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
+	const moving = threeBrokers + "topic create t [1]; run; hold net.0>2; reassign t-0 [2]; run"
+	const followerBounce = "guard.broker-epoch off; hold 0; broker kill 2; run; start 2; run; release 0; run; "
 	for _, test := range []struct{ setup, script, says, never string }{
 		{withLogs, "zk cut 1; clock 5s; zk heal 1; run", "is still registered", "expired\n"},
 		{withLogs, "zk cut 1; clock 20s; zk heal 1; run", "learns that its session expired", "still registered"},
@@ -121,6 +123,33 @@ func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
 			"from `ReplicaDeletionSuccessful` to `ReplicaDeletionIneligible`", "has to wait",
 		},
 		{withLogs, "hold net.0>2; topic delete logs; run; broker kill 2; run", "could not be deleted", "illegal"},
+		{
+			withLogs, "broker kill 2; run; broker kill 0; run",
+			"through `ReplicaDeletionIneligible`, in case their topic is being deleted", "illegal",
+		},
+		{moving, "broker kill 2; run; start 2; run", "The controller resumes the reassignment", "illegal"},
+		{moving, "broker kill 0; run", "The new controller resumes the reassignment", "illegal"},
+		{moving, "reassign t-0 [2,0]; run", "The controller starts the reassignment", "illegal"},
+		{moving, "reassign t-0 [2,0]; run", "The controller starts the reassignment", "resumes"},
+		{moving, "broker kill 2; run; broker kill 0; run", "The new controller resumes the reassignment", "illegal"},
+		{withLogs, "zk create /x; zk set /x a; zk delete /x; run", "The change fires no watch", "error"},
+		{withLogs, "hold client.0; zk create /x; run", "The change fires no watch", "error"},
+		{withLogs, "broker crash 2; zk create /x; run", "The change fires no watch", "error"},
+		{withLogs, "zk delete /x; run", "changes nothing", "no watch"},
+		{withLogs, "zk create /admin/delete_topics/logs; run", "uses ZooKeeper directly", "no watch"},
+		{withLogs, "hold client.0; zk create /admin/delete_topics/logs; run", "uses ZooKeeper directly", "no watch"},
+		{
+			withLogs, "zk cut 0; zk create /admin/delete_topics/logs; zk heal 0; run",
+			"Topic logs was deleted", "no watch",
+		},
+		{
+			"cluster brokers=0 servers=3; start 0; run; topic create t [0]; run",
+			"zk move 0 1; run; zk lag 1; zk create /admin/delete_topics/t; zk catch-up 1; run",
+			"Topic t was deleted", "no watch",
+		},
+		{withLogs, followerBounce + "clock 10m", "has had a stalled follower for 10 min", "commit records"},
+		{withLogs, followerBounce + "clock 5s; produce logs-0; clock 20s", "commit records for 20 s", "for 25 s"},
+		{withLogs, strings.ReplaceAll(followerBounce, "2", "1"), "not notice that broker 1 had restarted", "stalled f"},
 		{withLogs, "skew 1 -5m", "Its clock is 5 min slow", "fast"},
 		{withLogs, "config notify {}; run; clock 16m; config notify {}; run", "which is 16 min old", "too early"},
 		{withLogs, "broker stop 1; run", "requests a controlled shutdown", "skips"},

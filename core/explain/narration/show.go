@@ -170,6 +170,7 @@ var (
 		Controller: list{"deletions"},
 		Messages:   list{"write /admin/delete_topics/* request", "write /brokers/topics/* request"},
 	}
+	showResumption   = diagram.Show{Znodes: list{stateZnode}, Controller: list{"reassignments"}, Messages: list{}}
 	showReassignment = diagram.Show{
 		Znodes:     list{stateZnode},
 		Controller: list{"reassignments"},

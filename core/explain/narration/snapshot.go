@@ -33,7 +33,10 @@ type snapshot struct {
 	// deposed holds, by controller, the partitions whose leader a reassignment drops during its current event.
 	deposed map[string][]string
 	// handling holds the name of the event that each broker's controller thread has started last.
-	handling     map[string]string
+	handling map[string]string
+	// accepted holds, by controller, the last partition that its current event has given a new reassignment.
+	accepted     map[string]string
+	firesWatch   bool               // whether the latest event triggers a watch
 	deletedLogs  map[brokerLog]bool // those that have not been created again
 	recreatesLog bool               // whether the latest event creates one of them again
 }
@@ -43,13 +46,15 @@ type brokerLog struct{ broker, partition string }
 func newSnapshot(doc *trace.Document) snapshot {
 	return snapshot{
 		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{},
-		handling: map[string]string{}, deletedLogs: map[brokerLog]bool{},
+		handling: map[string]string{}, accepted: map[string]string{}, deletedLogs: map[brokerLog]bool{},
 	}
 }
 
-// note takes note of an event that has just been applied to the document.
-func (s *snapshot) note(event *trace.Event) {
+// note takes note of an event that has just been applied to the document. Of the following ones, it looks
+// only at the watches that it fires, which the simulator records in the same action.
+func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 	s.previous, s.latest = s.latest, event
+	s.firesWatch = len(following) > 0 && is[events.WatchFired](following[0])
 	s.writes.apply(event, s.Document)
 	if event.IsCommand() && s.isLive() {
 		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
@@ -79,8 +84,10 @@ func (s *snapshot) note(event *trace.Event) {
 		s.balancer = pick(e.Trigger == events.AutoTriggered, event.Process(), "")
 	case events.EventStarted:
 		delete(s.deposed, event.Process())
+		delete(s.accepted, event.Process())
 		s.handling[event.Process()] = e.Event
 	case events.ReassignmentAccepted:
+		s.accepted[event.Process()] = event.Entity
 		if id := event.Process(); incident.DropsLeader(s.Document, event) {
 			s.deposed[id] = append(s.deposed[id], event.Entity)
 		}

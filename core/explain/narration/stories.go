@@ -73,9 +73,13 @@ func (s *story) add(i incident.Incident) {
 // withoutImplied drops the incidents that go without saying, given the others.
 func withoutImplied(incidents []incident.Incident) []incident.Incident {
 	isOffline, hasHarm := map[string]bool{}, false // by partition
+	lastStall := map[string]int{}                  // by partition, the ID of the latest in which records waited
 	for _, i := range incidents {
 		if i.Continuing && (i.Kind == incident.Outage || i.Kind == incident.RejectedWrites) {
 			isOffline[i.Subject] = true
+		}
+		if i.Kind == incident.StalledWrites && i.Producer == "" && !i.Idle {
+			lastStall[i.Subject] = max(lastStall[i.Subject], i.ID)
 		}
 		hasHarm = hasHarm || i.Kind != incident.ReducedRedundancy
 	}
@@ -83,6 +87,8 @@ func withoutImplied(incidents []incident.Incident) []incident.Incident {
 		switch i.Kind {
 		case incident.ReducedRedundancy:
 			return isOffline[i.Subject] || !i.Continuing && hasHarm
+		case incident.StalledWrites: // an idle one ends when a record arrives, although the follower is still stalled
+			return i.Idle && i.ID < lastStall[i.Subject]
 		case incident.Duplicates:
 			return i.Records == 0
 		case incident.Malfunction:
@@ -129,7 +135,8 @@ func plot(i incident.Incident) string {
 		if i.Decisive.Reason == incident.AwaitsFollower { // its sentence does not name the leader
 			i.Decisive.Broker = ""
 		}
-		key.Subject, cause = "", fmt.Sprint(cause, i.Decisive.Broker, i.Decisive.Peers, i.Decisive.Value, i.Spared)
+		key.Subject, cause = "", fmt.Sprint(cause, i.Decisive.Broker, i.Decisive.Peers, i.Decisive.Value, i.Spared,
+			i.Idle)
 	}
 	return fmt.Sprint(key, cause, i.Continuing, seconds)
 }
@@ -149,7 +156,7 @@ func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) boo
 func (s *story) accountsFor(wait incident.Incident, hasGivenUp bool) bool {
 	const slackMS = 5000 // for the producer to find the leader and send its backlog
 	isInterruption := s.Kind == incident.Outage ||
-		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites)
+		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites && !s.Idle)
 	endsAlike := s.Continuing == wait.Continuing || s.Continuing && hasGivenUp
 	hasOwnCause := slices.ContainsFunc(wait.Cause.Commands(), func(own incident.Link) bool {
 		return !slices.ContainsFunc(s.Cause, func(l incident.Link) bool { return l.Command == own.Command })

@@ -149,6 +149,8 @@ var claims = []*claim{
 	{"", `^LIST ha(s|ve) (had )?no working leader( for .*)?$`, func(w *world, m []string) bool {
 		return !w.hasWorkingLeader(m[1])
 	}},
+	{"", `^LIST ha(s|ve) (had )?a stalled follower`, func(w *world, m []string) bool { return !w.hasBacklog(m[1]) }},
+	{"", `^LIST ha(s|ve) been unable to commit`, func(w *world, m []string) bool { return w.hasBacklog(m[1]) }},
 	{"", `^New clients find no working leader for LIST`, func(w *world, m []string) bool {
 		return !w.hasWorkingLeader(m[1]) && w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
 	}},
@@ -224,6 +226,15 @@ var claims = []*claim{
 			w.says("All target replicas are in sync") == (len(kafka.Without(p.replicas, p.ISR)) == 0)
 	}},
 
+	{"resumes the reassignment", `^(\S+) is still assigned to \[(.*)\]`, func(w *world, m []string) bool {
+		return w.partition(m[1]).isMoving() && slices.Equal(w.partition(m[1]).replicas, ids(m[2]))
+	}},
+
+	// ZooKeeper
+	{"", "^No broker or client is notified of the change to `(.*)`", func(w *world, m []string) bool {
+		return w.store.unwatched[m[1]]
+	}},
+
 	// Configs
 	{"", "^Brokers? LIST ha(?:s|ve) not applied the config of `(.*)`", func(w *world, m []string) bool {
 		return w.hasOldConfig(id(m[1]), m[2])
@@ -277,9 +288,23 @@ type world struct {
 	t         *testing.T
 	inputs    scenario.Inputs
 	run       *scenario.Run
-	store     *zkmem.Store
+	store     *watchedStore
 	changedBy map[string]bool // by fix
 	step      Step            // the one whose claim is being checked
+}
+
+// watchedStore is an emulator that remembers, by path, whether the latest write succeeded and fired no watch.
+type watchedStore struct {
+	*zkmem.Store
+	unwatched map[string]bool
+}
+
+func (s *watchedStore) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
+	result, effects, err := s.Store.Apply(now, id, op)
+	if op.Kind.IsWrite() {
+		s.unwatched[op.Path] = result.Err == zk.OK && len(effects.Fired) == 0
+	}
+	return result, effects, err
 }
 
 func (w *world) says(phrase string) bool { return strings.Contains(plainText(w.step), phrase) }
@@ -379,6 +404,12 @@ func (w *world) isStaleLeader(b kafka.BrokerID, partition string) bool {
 func (w *world) hasWorkingLeader(partition string) bool {
 	b := w.partition(partition).Leader
 	return w.leads(b, partition) && w.responds(b)
+}
+
+// hasBacklog reports whether the leader in ZooKeeper has records that it has not committed.
+func (w *world) hasBacklog(partition string) bool {
+	leader := w.replica(w.partition(partition).Leader, partition)
+	return leader.EndOffset > leader.HW
 }
 
 func (w *world) isBeingDeleted(partition string) bool {

@@ -98,6 +98,7 @@ var moreCommands = list{
 	"reassign P [B]", "reassign P [B,B]", "reassign cancel P", "lag B P", "catch-up B", "produce P 2",
 	"config set topics/T retention.ms=B", "config set topics/T unclean.leader.election.enable=true",
 	"config set clients/app producer_byte_rate=1B", "skew B +20m", "clock +3ms", "clock +20s", "clock +1m",
+	"zk create /T", "zk set /T B", "zk delete /T",
 }
 
 // randomScript returns the fuzzer's script for a seed, which ends with a recovery, and more commands.
@@ -141,7 +142,8 @@ func skipLivelock(t *testing.T, err error) {
 
 // start begins a run that calls onEvent, if it is not nil, with the index of each event.
 func start(t *testing.T, inputs scenario.Inputs, onEvent func(index int)) *world {
-	w := &world{t: t, store: zkmem.New(zkmem.Options{}), inputs: inputs, changedBy: map[string]bool{}}
+	store := &watchedStore{zkmem.New(zkmem.Options{}), map[string]bool{}}
+	w := &world{t: t, store: store, inputs: inputs, changedBy: map[string]bool{}}
 	options := scenario.Options{Store: w.store, Record: true, MaxActions: 30_000}
 	if onEvent != nil {
 		options.OnEvent = func(event *trace.Event, _ *trace.Document) { onEvent(event.Index) }
