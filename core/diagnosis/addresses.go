@@ -27,25 +27,13 @@ func (c *cluster) checkAddresses() {
 	}
 }
 
-// findLoopbackBrokers finds the brokers that advertise only loopback addresses. That is normal if the cluster
-// is on one machine, which it probably is unless a broker has a routable address or two have the same one.
-func (c *cluster) findLoopbackBrokers([]*partition) (found exposure) {
-	owners, isSpread := map[string]kafka.BrokerID{}, false
-	for _, id := range sortedKeys(c.brokers) {
+// findLoopbackBrokers finds the brokers that advertise only loopback addresses. That works if the whole cluster and
+// its clients are on one machine, which the znodes cannot tell.
+func (c *cluster) findLoopbackBrokers([]*partition) exposure {
+	return exposure{brokers: filter(sortedKeys(c.brokers), func(id kafka.BrokerID) bool {
 		endpoints := c.brokers[id].Endpoints
-		if len(endpoints) > 0 && len(filter(endpoints, isLoopback)) == len(endpoints) {
-			found.brokers = append(found.brokers, id)
-		}
-		for _, e := range endpoints {
-			owner, isTaken := owners[e.HostPort()]
-			isSpread = isSpread || isTaken && owner != id || !isLoopback(e) && !isNonroutable(e)
-			owners[e.HostPort()] = id
-		}
-	}
-	if !isSpread {
-		return exposure{}
-	}
-	return found
+		return len(endpoints) > 0 && len(filter(endpoints, isLoopback)) == len(endpoints)
+	})}
 }
 
 // loopbackName matches the names in RFC 6761 and in the usual /etc/hosts files.

@@ -21,16 +21,14 @@ func TestNonroutableAddressIsAProblemEvenOnOneMachine(t *testing.T) {
 	}
 }
 
-func TestLoopbackIsARiskUnlessTheBrokersShareAMachine(t *testing.T) {
+func TestLoopbackIsARisk(t *testing.T) {
 	for host := range strings.FieldsSeq("LOCALHOST localhost. localhost.localdomain localhost6 kafka.localhost " +
 		"ip6-loopback 127.1 127.0.1 127.255.0.9 127.000.000.001 2130706433 0x7f000001 0x7f.1 017700000001 " +
 		"0:0:0:0:0:0:0:1 ::1%lo ::ffff:127.0.0.1 ::ffff:7f00:1") {
 		assert.Equal(t, "loopbackAddress[4]", outlineRisks(base().register(4, "PLAINTEXT", host, "").diagnose(t)), host)
 
 		local := brokers(1).register(1, "PLAINTEXT", host, "").register(2, "PLAINTEXT", "localhost", "")
-		assert.Equal(t, "No problems found.", local.diagnose(t).Headline, host)
-		sameAddress := local.register(2, "PLAINTEXT", host, "")
-		assert.Equal(t, "loopbackAddress[1 2]", outlineRisks(sameAddress.diagnose(t)), host)
+		assert.Equal(t, "loopbackAddress[1 2]", outlineRisks(local.diagnose(t)), host)
 	}
 }
 

@@ -118,17 +118,18 @@ func TestStagedIncidents(t *testing.T) {
 }
 
 func TestStagedRisks(t *testing.T) {
-	const leftovers = "leftoverRate[1 2 3] orphanConfig[audit]"
+	const local = "loopbackAddress[1 2 3]" // these clusters ran on one machine
+	const leftovers = " leftoverRate[1 2 3] orphanConfig[audit]"
 	const offsets = "internalSingleReplica[__consumer_offsets] cannotStop[__consumer_offsets][3] "
 	for _, c := range []struct{ name, with, want string }{
-		{"healthy/cluster", "props describe", ""},
-		{"static-min-isr/before", "", ""},
-		{"static-min-isr/before", "describe", "cannotStop[payments][1 2 3]"},
-		{"leftover-throttle/cluster", "", "leftoverThrottle[clicks] leftoverRate[1 2 3]"},
-		{"leftover-throttle/after", "", "leftoverRate[1 2 3]"},
-		{"topic-rmr/cluster", "", leftovers},
-		{"offsets-rf1/latent", "", offsets + leftovers},
-		{"offsets-rf1/before", "props", offsets + "minISRCapped[__consumer_offsets] " + leftovers},
+		{"healthy/cluster", "props describe", local},
+		{"static-min-isr/before", "", local},
+		{"static-min-isr/before", "describe", "cannotStop[payments][1 2 3] " + local},
+		{"leftover-throttle/cluster", "", local + " leftoverThrottle[clicks] leftoverRate[1 2 3]"},
+		{"leftover-throttle/after", "", local + " leftoverRate[1 2 3]"},
+		{"topic-rmr/cluster", "", local + leftovers},
+		{"offsets-rf1/latent", "", offsets + local + leftovers},
+		{"offsets-rf1/before", "props", offsets + local + " minISRCapped[__consumer_offsets]" + leftovers},
 	} {
 		assert.Equal(t, c.want, outlineRisks(diagnoseStaged(t, c.name, c.with)), "%s %s", c.name, c.with)
 	}

@@ -62,8 +62,9 @@ type Loop struct {
 // Occurrences describes the records of one kind.
 type Occurrences struct {
 	Count int `json:"count"`
-	// Fatal is set if a record shows that a process or a thread ended, or has a JVM error such as
-	// OutOfMemoryError. The example is then such a record, unless it is one about data loss.
+	// Fatal is set if a record shows that a process or a thread ended, has a JVM error such as
+	// OutOfMemoryError, or has run out of files or disk space. The example is then such a record, unless it is
+	// one about data loss.
 	Fatal bool `json:"fatal,omitempty"`
 	// First and Last are the earliest and latest times, as in "2026-03-02 04:12:42", in the time zone of
 	// the log. They are empty if no record has a time.
@@ -150,7 +151,7 @@ func (s *summarizer) add(rec record) {
 	if warns {
 		s.summary.Warnings++
 	}
-	isFatal := hasJVMError || rec.reportsExit()
+	isFatal := hasJVMError || rec.isExhausted(text) || rec.reportsExit()
 	switch {
 	case message != nil:
 		if warns {

@@ -35,6 +35,12 @@ func (r record) hasJVMError(text string) bool {
 		r.warns() && strings.Contains(text, "Error") && errorClass.MatchString(text[r.message:])
 }
 
+// isExhausted reports whether a record, whose lines are joined in text, says that the process is out of file
+// descriptors or disk space.
+func (r record) isExhausted(text string) bool {
+	return r.warns() && (strings.Contains(text, "Too many open files") || strings.Contains(text, "No space left on"))
+}
+
 // reportsExit reports whether a record says that a process or a thread has ended.
 func (r record) reportsExit() bool {
 	line := r.lines[0][r.message:]

@@ -36,6 +36,9 @@ func TestFatalErrorsAreFirstAmongTheUnrecognized(t *testing.T) {
 		"ERROR The license has expired. Shutting down. (kafka.Kafka$)",
 		"# A fatal error has been detected by the Java Runtime Environment:",
 		"Error occurred during initialization of VM",
+		"ERROR Error while accepting connection\njava.io.IOException: Too many open files",
+		"ERROR Error while appending records\njava.io.IOException: No space left on device",
+		"/opt/kafka/bin/kafka-run-class.sh: line 330:    12 Killed    java",
 		"kernel: Out of memory: Killed process 812 (java)",
 	} {
 		s := explain(t, append(routine, record)...)

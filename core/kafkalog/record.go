@@ -328,12 +328,16 @@ func isJVMOutput(line string) bool {
 		isStackFrame(line) || isJVMFailure(line)
 }
 
-// isJVMFailure recognizes the last words of a JVM, which bypass the logger, and those of the kernel that kills it.
+// isJVMFailure recognizes the last words of a JVM, which bypass the logger, and the kernel's or the shell's
+// report that it was killed.
 func isJVMFailure(line string) bool {
 	return strings.Contains(line, "Terminating due to java.") || strings.Contains(line, "# A fatal error has") ||
 		strings.Contains(line, "# There is insufficient memory") || strings.Contains(line, "Error: Could not ") ||
-		strings.Contains(line, "during initialization of VM") || strings.Contains(line, "of memory: Kill")
+		strings.Contains(line, "during initialization of VM") || strings.Contains(line, "of memory: Kill") ||
+		strings.Contains(line, ".sh: line ") && killedByShell.MatchString(line)
 }
+
+var killedByShell = regexp.MustCompile(`: +\d+ (Killed|Aborted|Segmentation fault|Bus error)\b`)
 
 var omittedFrames = regexp.MustCompile(`\.\.\. \d+ (more|common frames)`)
 

@@ -57,8 +57,9 @@ export interface Loop {
 export interface Occurrences {
   count: number;
   /**
-   * `fatal` is set if a record shows that a process or a thread ended, or has a JVM error such as
-   * OutOfMemoryError. The example is then such a record, unless it is one about data loss.
+   * `fatal` is set if a record shows that a process or a thread ended, has a JVM error such as
+   * OutOfMemoryError, or has run out of files or disk space. The example is then such a record, unless it is
+   * one about data loss.
    */
   fatal?: boolean;
   /**
