@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/producer"
@@ -217,6 +216,7 @@ func (r *Run) topicOperations() []Operation {
 // retentionOperations returns the ways to change a topic's retention, to keep a broker from reading the notification,
 // and to let that grow old. They apply only if a topic has a retention of its own.
 func (r *Run) retentionOperations() (operations []Operation) {
+	const hourMS = 3_600_000
 	if r.Doc() == nil {
 		return nil
 	}
@@ -226,7 +226,7 @@ func (r *Run) retentionOperations() (operations []Operation) {
 		if ms, err := strconv.ParseInt(config["retention.ms"], 10, 64); err == nil && ms > 0 {
 			operations = append(operations, Operation{
 				Name: "raiseRetention", Topic: topic, ZooKeeper: true, Advanced: true,
-				Script: fmt.Sprintf("config set topics/%s retention.ms=%d", topic, ms+time.Hour.Milliseconds()),
+				Script: fmt.Sprintf("config set topics/%s retention.ms=%d", topic, ms+hourMS),
 			})
 		}
 	}
