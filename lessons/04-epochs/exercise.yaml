@@ -88,9 +88,11 @@ parts:
           - id: held
             end: hold[{controller}.controller] and broker[{controller}].up
       - id: moved
-        end: >-
-          writes[orders-0].ok and writes[orders-0].broker = {b} and broker[{a}].up
-          and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1
+        ever:
+          - >-
+            before.zk[/brokers/topics/orders/partitions/0/state].data.leader = {a}
+            and zk[/brokers/topics/orders/partitions/0/state].data.leader = {b}
+            and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1 and broker[{a}].up
       - id: available
         never: writes[orders-0].outages > 0
     par: 3

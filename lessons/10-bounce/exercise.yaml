@@ -85,17 +85,26 @@ parts:
       hide: [leader-epoch]
     commands: [hold, release, broker start, broker stop, broker kill, zk delete, zk expire, elect, reassign]
     goals:
+      # The cache and ZooKeeper both list the leader, but with different epochs.
       - id: missed
         points: 2
         ever:
           - >-
-            event.name = BrokersChanged and event.args.new = [] and event.args.dead = []
-            and writes[orders-0].reason = not-leader
+            event.name = BrokersChanged and writes[orders-0].reason = not-leader
+            and writes[orders-0].broker in event.args.cachedEpochs
+            and writes[orders-0].broker in event.args.storedEpochs and (
+            writes[orders-0].broker = {a} and event.args.cachedEpochs[{a}] != event.args.storedEpochs[{a}] or
+            writes[orders-0].broker = {b} and event.args.cachedEpochs[{b}] != event.args.storedEpochs[{b}])
         misses:
           - id: held
             end: hold[{controller}.controller] and zk[/controller].data.brokerid = {controller}
+          - id: follower
+            when: >-
+              event.name = BrokersChanged and event.args.new = [] and event.args.dead = [] and (
+              writes[orders-0].broker != {a} and event.args.cachedEpochs[{a}] != event.args.storedEpochs[{a}] or
+              writes[orders-0].broker != {b} and event.args.cachedEpochs[{b}] != event.args.storedEpochs[{b}])
           - id: noticed
-            when: event.name = BrokersChanged and count(event.args.dead) > 0
+            when: event.name = BrokersChanged and writes[orders-0].broker in event.args.dead
       - id: repaired
         still: >-
           writes[orders-0].ok and not writes[orders-0].delayed
@@ -147,3 +156,10 @@ parts:
         broker start {b}
         release {controller}
         zk delete /brokers/ids/{b}
+      - | # throws away the partition's state
+        hold {controller}
+        broker stop {b}
+        broker start {b}
+        release {controller}
+        zk delete /brokers/topics/orders/partitions/0/state
+        zk delete /controller

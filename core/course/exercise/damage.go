@@ -15,12 +15,13 @@ import (
 // This file protects the partitions that goals refer to. A deleted partition has no outages, and one with
 // a single replica accepts writes, so a condition alone would reward both shortcuts.
 
-// damage is the deletion of a partition that a goal needs, or a cut in its replication factor.
+// damage is the deletion of a partition that a goal needs or of its state znode, or a cut in its replication factor.
 type damage struct {
 	partition     string
 	event         int
 	isDeleted     bool
-	before, after int // replication factors, unless it is deleted
+	isStateOnly   bool // the topic remains
+	before, after int  // replication factors, unless it is deleted
 }
 
 // checkpoints returns the events at which the existing partitions become protected: the start of the
@@ -68,6 +69,10 @@ func (r *run) damageSince(from int, partition string) *damage {
 	if view.IsMarkedForDeletion(r.query.State(last), partition) {
 		return &damage{partition: partition, event: last, isDeleted: true}
 	}
+	stateZnode := "zk[" + view.StateZnode(partition) + "]"
+	if event, found := r.query.Find("before."+stateZnode+" and not "+stateZnode, from); found {
+		return &damage{partition: partition, event: event, isDeleted: true, isStateOnly: true}
+	}
 	if after := replicationFactor(r.query.State(last), partition); after < before {
 		event := r.query.LastChange(znode+".version", from, last)
 		return &damage{partition: partition, event: event, before: before, after: after}
@@ -99,6 +104,9 @@ func storedAssignment(doc *trace.Document, partition string) kafka.ReplicaAssign
 }
 
 func (w wording) damage(d *damage) string {
+	if d.isStateOnly {
+		return w.phrase("damage.state", "partition", d.partition)
+	}
 	if d.isDeleted {
 		topic, _ := kafka.SplitPartition(d.partition)
 		return w.phrase("damage.deleted", "topic", topic)

@@ -53,7 +53,14 @@ func TestFeedbackSaysHowAGoalWasMissed(t *testing.T) {
 		{"04-epochs/fence", "zk expire 0; release 0; elect preferred orders-0",
 			2, "fenced", "The write failed because the controller's session had expired"},
 		{"04-epochs/fence", "zk delete /controller", 1, "fenced", "The controller's thread is still held"},
-		{"10-bounce/unnoticed", "hold 0; broker stop 2; release 0; broker start 2", 0, "missed", "The controller noticed"},
+		{"10-bounce/unnoticed", "hold 0; broker stop 2; release 0; broker start 2",
+			0, "missed", "The controller noticed"},
+		{"10-bounce/unnoticed", "broker stop 2; broker start 2; " + unnoticed + "; release 0",
+			0, "missed", "The controller overlooked a restart, but"},
+		{"10-bounce/unnoticed", "broker stop 1; " + unnoticed + "; broker start 1; release 0",
+			2, "repaired", "Every broker must be running"},
+		{"04-epochs/fence", "release 0; zk delete /controller; broker stop 1; broker start 1",
+			0, "moved", "The successor hasn't moved"},
 		{"10-bounce/unnoticed", unnoticed, 0, "missed", "The controller's thread is still held"},
 		{"10-bounce/unnoticed", unnoticed + "; release 0; zk delete /brokers/ids/2",
 			2, "repaired", "A broker is running without a registration"},
@@ -61,7 +68,7 @@ func TestFeedbackSaysHowAGoalWasMissed(t *testing.T) {
 		{"16-purge/missed", change, 0, "stale", "Broker 0's config thread is still held"},
 		{"16-purge/missed", change + "; release 0.config", 0, "stale", "Broker 0 found a notification"},
 		{"16-purge/missed", change + "; config set topics/clicks retention.ms=1; release 0.config",
-			2, "repaired", "Once a broker has missed a change"},
+			2, "repaired", "This counts only after"},
 	} {
 		t.Run(c.part+"/"+c.goal, func(t *testing.T) {
 			screen := attempt(t, c.part, c.commands)
