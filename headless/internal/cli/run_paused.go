@@ -60,7 +60,7 @@ func (p *pausedRun) execute(
 	onRestart := func(cause error) { replayCause = cause }
 	for {
 		hasPaused := false
-		p.err = p.withEnsemble(ctx, onRestart, func(store interruptibleStore) (err error) {
+		p.err = p.withEnsemble(ctx, onRestart, func(store zkreal.ContextStore) (err error) {
 			p.root = store.Root()
 			p.trace, err = p.simulateOn(store, inputs, locate, func(run *scenario.Run) {
 				for run.EventCount()-1 == p.target && ctx.Err() == nil {

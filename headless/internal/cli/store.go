@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os/signal"
 	"syscall"
@@ -27,14 +26,14 @@ func (r *runner) withStore(ctx context.Context, run func(zk.Store) error) error 
 		terminal.ClearProgress(r.stderr)
 		fmt.Fprintf(r.stderr, "warning: %v; restarting the run\n", cause)
 	}
-	return r.withEnsemble(ctx, warn, func(store interruptibleStore) error { return run(store) })
+	return r.withEnsemble(ctx, warn, func(store zkreal.ContextStore) error { return run(store) })
 }
 
 // withEnsemble calls run with a real ZooKeeper. If a server fails, it calls onRestart and starts over.
-func (r *runner) withEnsemble(ctx context.Context, onRestart func(error), run func(interruptibleStore) error) error {
+func (r *runner) withEnsemble(ctx context.Context, onRestart func(error), run func(zkreal.ContextStore) error) error {
 	var runErr error
 	err := zkreal.WithStore(*r.address, nil, onRestart, func(store *zkreal.Store) {
-		runErr = run(interruptibleStore{Store: store, ctx: ctx})
+		runErr = run(store.WithContext(ctx))
 		r.answered += store.Requests()
 	})
 	switch {
@@ -76,20 +75,3 @@ func (r *runner) withRealZooKeeper(ctx context.Context, run func(context.Context
 }
 
 func newEmulator() zk.Store { return zkmem.New(zkmem.Options{}) }
-
-var errInterrupted = errors.New("interrupted")
-
-// interruptibleStore turns an interrupt into a failed request. The simulation then shuts down in
-// the usual way, which closes its sessions and removes its znodes from the ensemble.
-type interruptibleStore struct {
-	*zkreal.Store
-	ctx context.Context
-}
-
-// Apply implements zk.Store.
-func (s interruptibleStore) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
-	if s.ctx.Err() != nil {
-		return zk.Result{}, zk.Effects{}, errInterrupted
-	}
-	return s.Store.Apply(now, id, op)
-}
