@@ -21,7 +21,8 @@ func TestDiagnoseRecognizesFiles(t *testing.T) {
 	response, err := diagnoseFiles(diagnoseRequest{Language: "en", Files: []textFile{failed, props, tree, described}})
 	require.NoError(t, err)
 	require.Equal(t, map[string]int{"properties": 1, "dump": 2, "describe": 3}, response.Used)
-	require.Equal(t, "No problems found.", response.Illustration.Report.Headline)
+	// The risk is that the brokers advertise loopback addresses.
+	require.Equal(t, "No problems found. 1 risk.", response.Illustration.Report.Headline)
 
 	_, err = diagnoseFiles(diagnoseRequest{Language: "en", Files: []textFile{tree, tree}})
 	require.ErrorContains(t, err, "second dump")
