@@ -1,11 +1,14 @@
 package cluster
 
-// This file tests clusters whose standard output is a pipe that nobody reads.
+// This file tests --json, and clusters whose standard output is a pipe that nobody reads.
 
 import (
+	"bufio"
 	"context"
 	"io"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -42,4 +45,84 @@ func TestUnreadOutputAllowsCleanShutdown(t *testing.T) {
 			assert.False(t, o.registered(1))
 		})
 	}
+}
+
+func TestJSONHasOnlyTheRecordedEvents(t *testing.T) {
+	t.Parallel()
+	record := filepath.Join(t.TempDir(), "trace.jsonl")
+	p := startWithInput(t, "topic create orders 3x3\nbroker kill 0\nuntil controller[1].isActive or "+
+		"controller[2].isActive\nstatus\nquit\n", "cluster", "--json", "--record", record, "--zk", serveEmulator(t))
+	code, stderr := p.wait()
+	require.Zero(t, code, stderr)
+	recorded, err := os.ReadFile(record)
+	require.NoError(t, err)
+	_, events, _ := strings.Cut(string(recorded), "\n")
+	assert.Equal(t, events, p.stdout())
+	assert.Equal(t, 2, strings.Count(events, `"name":"ControllerElected"`))
+	for _, text := range []string{"Bootstrap servers", "Broker 0 becomes the controller", "REGISTRATION"} {
+		assert.Contains(t, stderr, text)
+	}
+}
+
+func TestRecordPointsToJSON(t *testing.T) {
+	t.Parallel()
+	code, stderr := startProcess(t, "cluster", "--record", "-").wait()
+	assert.Equal(t, 2, code)
+	requireOneLine(t, stderr, "--json")
+	assert.NoFileExists(t, "-")
+}
+
+func TestJSONReaderCannotStrandTheBrokers(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		input   string // for when the reader has stopped
+		code    int
+		message string
+	}{
+		"closed": {}, // the cluster is idle, so no write fails
+		"behind": {"topic create big 3000x1\n", 3, "fallen too far behind"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			ctx, cancel := context.WithTimeout(t.Context(), 3*waitTimeout)
+			defer cancel()
+			zookeeper, stderr := serveEmulator(t), new(strings.Builder)
+			cmd := exec.CommandContext(ctx, binary, "cluster", "--json", "--brokers", "1", "--zk", zookeeper,
+				"--props", "auto.leader.rebalance.enable=false")
+			cmd.Stdin, cmd.Stderr = strings.NewReader(c.input), stderr
+			stdout, err := cmd.StdoutPipe()
+			require.NoError(t, err)
+			require.NoError(t, cmd.Start())
+			for lines := bufio.NewScanner(stdout); !strings.Contains(lines.Text(), "FailoverCompleted"); {
+				require.True(t, lines.Scan())
+			}
+			if c.input == "" {
+				require.NoError(t, stdout.Close())
+			}
+			_ = cmd.Wait() // the exit status is read from ProcessState
+			assert.Equal(t, c.code, cmd.ProcessState.ExitCode(), stderr)
+			assert.Equal(t, c.code != 0, strings.Contains(stderr.String(), "controllerscope:"), stderr)
+			assert.Contains(t, stderr.String(), c.message)
+			assert.False(t, observe(t, zookeeper).registered(1))
+		})
+	}
+}
+
+func TestRepeatedSIGTERMStillShutsDownCleanly(t *testing.T) {
+	t.Parallel()
+	zookeeper := serveEmulator(t)
+	p := startWithInput(t, "topic create orders 3x3\nstatus\n", "cluster", "--zk", zookeeper)
+	eventually(t, "the status", func() bool { return strings.Contains(p.stdout(), "REGISTRATION") })
+	eventually(t, "the exit", func() bool {
+		p.signal(syscall.SIGTERM)
+		select {
+		case <-p.exited:
+			return true
+		default:
+			return false
+		}
+	})
+	code, stderr := p.wait()
+	assert.Zero(t, code, stderr)
+	assert.Zero(t, observe(t, zookeeper).brokerCount())
 }

@@ -1,12 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -29,19 +29,16 @@ type clusterOptions struct {
 	zkListen, scriptFile          string
 	listenBase, ensemble          int
 	properties                    []string // see parseProps
-	controllerOnly                bool
+	controllerOnly, json          bool
 }
 
-const (
-	maxBrokerID   = 1000 // Kafka's default reserved.broker.max.id
-	maxListenBase = math.MaxUint16 - maxBrokerID
-)
+const maxListenBase = math.MaxUint16 - live.MaxBrokerID
 
 func (a *app) clusterCommand() *cobra.Command {
 	var opts clusterOptions
 	cmd := &cobra.Command{
 		Use:   "cluster [--brokers IDS] [--ensemble N | --zk ADDRESS] [-f SCRIPT]",
-		Short: "Run live brokers and control them from a prompt",
+		Short: "Run the controller and brokers in real time",
 		Long: `Run brokers in real time, over real connections, and narrate what they do.
 By default they use an embedded ZooKeeper, which real clients can connect to.
 "--ensemble 3" starts three real ZooKeeper servers instead, and stops them at
@@ -53,7 +50,11 @@ listeners.
 
 Script commands are read from -f and then from standard input; type "help" for
 a list. The end of the input does not stop the cluster. "quit" or Ctrl+C starts
-a controlled shutdown; a second Ctrl+C exits immediately.`,
+a controlled shutdown; a second Ctrl+C exits immediately.
+
+With --json, standard output has only the trace events, one per line, and the
+rest goes to standard error. The cluster shuts down if their reader closes the
+pipe, or with exit code 3 if it falls 20,000 events behind.`,
 		Example: `  controllerscope cluster
 
   # Watch and control the cluster in a browser
@@ -62,6 +63,10 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
   # Start one process per broker, then kill the controller to watch a failover
   controllerscope cluster --brokers 1 --zk localhost:2181/lab \
     --props zookeeper.session.timeout.ms=6000
+
+  # Follow the elections in another program
+  printf 'broker kill 0\nuntil idle\nquit\n' | \
+    controllerscope cluster --json | grep ControllerElected
 
   # Be the controller of real Kafka brokers (for labs, not production)
   controllerscope cluster --controller-only --zk localhost:2181/mixed`,
@@ -78,6 +83,7 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 	flags.IntVar(&opts.ensemble, "ensemble", 0, "start `N` real ZooKeeper servers: 1, 3, 5 or 7")
 	opts.zk.register(flags, "use")
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
+	flags.BoolVar(&opts.json, "json", false, "print one JSON object per trace event, and the rest on standard error")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper or --ensemble on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
@@ -93,7 +99,7 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	ctx, shutDown := context.WithCancel(ctx)
 	defer shutDown()
-	console := a.useConsole(ctx, shutDown)
+	console, printer := a.useConsole(ctx, shutDown, opts.json)
 	config, commands, err := a.liveConfig(opts)
 	if err != nil {
 		return err
@@ -111,7 +117,13 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 		return err
 	}
 	defer log.close()
-	config.Record = func() (*live.Recorder, error) { return log.newRecorder(config) }
+	config.Record = func() (*live.Recorder, error) {
+		recorder, err := log.newRecorder(config)
+		if err == nil && printer != nil {
+			printer.start(recorder)
+		}
+		return recorder, err
+	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
 	context.AfterFunc(ctx, shutDown)
@@ -132,34 +144,25 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	err = (&prompt{app: a, cluster: cluster, console: console, ui: ui}).operate(ctx, config, commands)
 	stop() // from here on, Ctrl+C exits immediately
 	log.beginShutdown()
-	return errors.Join(err, withExitCode(exitEnvironment, stopCluster(cluster)))
-}
-
-// stopCluster shuts a cluster down and reports whether that or the recorder failed.
-func stopCluster(cluster *live.Cluster) error {
-	err := cluster.Stop()
-	if recordErr := cluster.Recorder.Err(); recordErr != nil {
-		err = errors.Join(err, fmt.Errorf("the trace is incomplete: %w", recordErr))
+	stopErr := cluster.Stop()
+	if printer != nil {
+		stopErr = cmp.Or(stopErr, printer.wait())
 	}
-	return err
+	return errors.Join(err, withExitCode(exitEnvironment, stopErr))
 }
 
 // liveConfig returns the cluster's configuration and its script. Flags override the script's cluster
 // command.
 func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*script.Line, err error) {
-	config = live.Config{
-		Brokers:    []kafka.BrokerID{0, 1, 2},
-		ZKListen:   o.zkListen,
-		UsualPorts: o.zkListen == "",
-		ListenBase: o.listenBase,
-		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
-		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
-	}
+	config = live.DefaultConfig()
+	config.ZKListen, config.UsualPorts, config.ListenBase = o.zkListen, o.zkListen == "", o.listenBase
 	if o.controllerOnly {
 		// Configured IDs are usually small, and generated ones start above this one.
-		config.ControllerOnly, config.Brokers = true, []kafka.BrokerID{maxBrokerID}
+		config.ControllerOnly, config.Brokers = true, []kafka.BrokerID{live.MaxBrokerID}
 	}
 	switch {
+	case o.recordFile == "-":
+		err = errors.New("--record needs a file; to print the events on standard output, use --json")
 	case o.listenBase < 0 || o.listenBase > maxListenBase:
 		err = fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
 	case o.ensemble != 0:
@@ -237,14 +240,11 @@ func (a *app) dropAddresses(props map[string]string) {
 func parseBrokerIDs(list string) ([]kafka.BrokerID, error) {
 	var ids []kafka.BrokerID
 	for _, field := range strings.Split(list, ",") {
-		n, err := strconv.Atoi(strings.TrimSpace(field))
-		if err != nil || n < 0 || n > maxBrokerID {
-			return nil, fmt.Errorf("invalid broker ID %q (want 0 to %d)", field, maxBrokerID)
-		}
-		if slices.Contains(ids, kafka.BrokerID(n)) {
-			return nil, fmt.Errorf("duplicate broker ID %d", n)
+		n, err := strconv.ParseInt(strings.TrimSpace(field), 10, 32)
+		if err != nil {
+			return nil, fmt.Errorf("invalid broker ID %q (want 0 to %d)", field, live.MaxBrokerID)
 		}
 		ids = append(ids, kafka.BrokerID(n))
 	}
-	return ids, nil
+	return ids, live.CheckBrokerIDs(ids)
 }

@@ -52,7 +52,7 @@ Try these commands here ("help" lists them all; "quit" or Ctrl+C stops this node
 func (a *app) printBanner(cluster *live.Cluster, config live.Config, ui *clusterUI) {
 	if config.ControllerOnly {
 		id := config.Brokers[0]
-		otherID := id%maxBrokerID + 1
+		otherID := id%live.MaxBrokerID + 1
 		fmt.Fprintf(a.stdout, controllerOnlyBanner, cluster.ConnectString(), cluster.BootstrapServers()[0],
 			id, otherID, ui.banner())
 		return

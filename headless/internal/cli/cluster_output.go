@@ -21,15 +21,27 @@ const blockedWriteTimeout = 2 * time.Second
 
 // useConsole routes all output through a console, which makes it safe for concurrent use and keeps
 // it from garbling the prompt. ctx ends when the cluster begins to stop, and shutDown ends it.
-func (a *app) useConsole(ctx context.Context, shutDown func()) *terminal.Console {
+//
+// With json, standard output is left to the returned printer, which is otherwise nil.
+func (a *app) useConsole(ctx context.Context, shutDown func(), json bool) (*terminal.Console, *eventPrinter) {
 	// SIGPIPE would kill the brokers and leave them registered until their sessions expire.
 	signal.Ignore(syscall.SIGPIPE)
 	console := &terminal.Console{}
 	wrap := func(w io.Writer, file *os.File) io.Writer {
 		return console.Wrap(&stickyWriter{writer: clusterOutput{w, ctx.Done(), shutDown}}, file)
 	}
-	a.stdout, a.stderr = wrap(a.stdout, os.Stdout), terminal.NewEscaper(wrap(a.stderr, os.Stderr))
-	return console
+	a.stderr = terminal.NewEscaper(wrap(a.stderr, os.Stderr))
+	if !json {
+		a.stdout = wrap(a.stdout, os.Stdout)
+		return console, nil
+	}
+	// The console writes one thing at a time, so a full pipe must bypass it or it would block standard error too.
+	printer := &eventPrinter{out: clusterOutput{a.stdout, ctx.Done(), shutDown}, shutDown: shutDown}
+	if a.isInteractive {
+		printer.out = wrap(a.stdout, os.Stdout)
+	}
+	a.stdout, a.style, a.allowsClosedPipe = a.stderr, terminal.Style{}, true
+	return console, printer
 }
 
 // clusterOutput stops the cluster if its reader is gone, and abandons a blocked write once the

@@ -69,12 +69,15 @@ func (a *app) rootCommand() *cobra.Command {
 		Use: "controllerscope",
 		Long: `Controllerscope shows how the ZooKeeper-based Apache Kafka controller (2.8.2) works.
 
+"cluster" runs it in real time, where it reacts to whatever happens in ZooKeeper.
+"run" plays a lesson or script in simulated time, even on a real ZooKeeper.
+
 Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 3 a server, port or disk is unavailable, or a diagnosis cannot tell,
 130 interrupted.`,
 		Example: `  controllerscope run
   controllerscope run bounce
-  controllerscope run bounce --zk localhost:2181
+  controllerscope cluster --zk localhost:2181/demo
   controllerscope serve`,
 		Version:           readBuildInfo().String(),
 		Args:              cobra.ArbitraryArgs,
@@ -126,9 +129,11 @@ func (w *stickyWriter) Write(data []byte) (n int, err error) {
 	return n, w.err
 }
 
-// withInterrupt returns a context that the first SIGINT or SIGTERM cancels. The default handler is
-// then restored, so a second signal ends a shutdown that hangs.
+// withInterrupt returns a context that the first SIGINT or SIGTERM cancels. The default handler of SIGINT is
+// then restored, so another Ctrl+C ends a shutdown that hangs. SIGTERM stays caught, because it often comes
+// twice: timeout(1), for one, sends it to both the process and its group.
 func withInterrupt(parent context.Context) (context.Context, context.CancelFunc) {
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGTERM)
 	ctx, stop := signal.NotifyContext(parent, os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
 	return ctx, stop

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -49,6 +50,31 @@ type Config struct {
 	// Record, if set, creates the recorder. It is called after all other startup checks, so that a
 	// failed start does not write a trace file.
 	Record func() (*Recorder, error)
+}
+
+// DefaultConfig returns the configuration of brokers 0, 1 and 2 on an embedded ZooKeeper.
+func DefaultConfig() Config {
+	return Config{
+		Brokers: []kafka.BrokerID{0, 1, 2},
+		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
+		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
+	}
+}
+
+// MaxBrokerID is Kafka's default reserved.broker.max.id.
+const MaxBrokerID = 1000
+
+// CheckBrokerIDs returns an error unless the IDs are distinct and from 0 to MaxBrokerID.
+func CheckBrokerIDs(ids []kafka.BrokerID) error {
+	for i, id := range ids {
+		if id < 0 || id > MaxBrokerID {
+			return fmt.Errorf(`invalid broker ID "%d" (want 0 to %d)`, id, MaxBrokerID)
+		}
+		if slices.Contains(ids[:i], id) {
+			return fmt.Errorf("duplicate broker ID %d", id)
+		}
+	}
+	return nil
 }
 
 // Cluster is a set of brokers in one OS process. It is safe for concurrent use. Call Stop to release
@@ -209,7 +235,7 @@ const (
 
 // Stop shuts down all brokers gracefully and waits for them. The controller goes last so that it
 // can serve the others' controlled shutdown requests. A broker that cannot finish is killed, and
-// the error then wraps zkreal.ErrUnavailable.
+// the error then wraps zkreal.ErrUnavailable. It also reports events that the recorder could not pass on.
 func (c *Cluster) Stop() error {
 	c.mu.Lock()
 	c.stopped = true
@@ -236,9 +262,7 @@ func (c *Cluster) Stop() error {
 	if last != nil {
 		errs[len(brokers)] = last.stopAndWait()
 	}
-	c.Recorder.Flush()
-	c.Recorder.stopObserver()
-	return errors.Join(errors.Join(errs...), c.closeEmulator())
+	return errors.Join(errors.Join(errs...), c.Recorder.finish(), c.closeEmulator())
 }
 
 func (b *Broker) stopAndWait() error {

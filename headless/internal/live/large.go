@@ -77,7 +77,7 @@ func (s *clusterSize) addRequest(r request.Request) {
 
 // measure updates the size of the cluster, unless tracing is off or has to stay on.
 func (r *Recorder) measure(update func(*clusterSize)) {
-	if !r.tracing() || r.out != nil {
+	if !r.tracing() || r.mustBeComplete() {
 		return
 	}
 	r.mu.Lock()

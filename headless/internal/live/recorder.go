@@ -7,6 +7,8 @@ import (
 	"bufio"
 	"cmp"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"sync"
@@ -67,13 +69,14 @@ type Recorder struct {
 	lastSummary string
 	activity    int // counts the ZooKeeper requests and other events that make a survey out of date
 
-	flushing  sync.Mutex           // acquired before mu
-	assembler *livetrace.Assembler // nil once tracing is off
-	observer  *observer            // nil unless a cluster is running and being traced
-	recheck   *time.Timer          // nil until the first is due
-	rechecked int                  // the activity that recheck was last set for
-	follower  Follower
-	out       *bufio.Writer // nil unless the trace is saved
+	flushing     sync.Mutex           // acquired before mu
+	assembler    *livetrace.Assembler // nil once tracing is off
+	observer     *observer            // nil unless a cluster is running and being traced
+	recheck      *time.Timer          // nil until the first is due
+	rechecked    int                  // the activity that recheck was last set for
+	follower     Follower
+	out          *bufio.Writer // nil unless the trace is saved
+	subscription *subscription // nil unless Subscribe has been called
 }
 
 // burst is what has been reported since the last flush.
@@ -90,7 +93,7 @@ type burst struct {
 // NewRecorder returns a recorder that streams the trace to out as JSON lines. setup describes the
 // cluster and is stored as JSON without redaction, so it must not contain secrets.
 //
-// If out is nil, the recorder gives up tracing rather than slow down a large cluster.
+// If out is nil and there is no subscriber, the recorder gives up tracing rather than slow down a large cluster.
 func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	r := &Recorder{
 		started:    time.Now(),
@@ -122,6 +125,9 @@ func (r *Recorder) SetFollower(follower Follower) {
 
 func (r *Recorder) tracing() bool { return r != nil && !r.off.Load() }
 
+// mustBeComplete reports whether somebody needs every event, even if that slows the brokers down.
+func (r *Recorder) mustBeComplete() bool { return r.out != nil || r.subscription != nil }
+
 // elapsedMS converts t to milliseconds since the start of the trace.
 func (r *Recorder) elapsedMS(t time.Time) int64 { return t.Sub(r.started).Milliseconds() }
 
@@ -151,8 +157,8 @@ func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
 
 	switch {
 	case backlog < maxBacklog:
-	case r.out != nil:
-		<-b.flushed // a saved trace has to be complete
+	case r.mustBeComplete():
+		<-b.flushed
 	default:
 		r.stopTracing(Notice{Key: "tooBusy"})
 	}
@@ -202,6 +208,7 @@ func (r *Recorder) Flush() {
 		r.scheduleRecheck(b)
 		r.write(events)
 		r.follower.Append(events)
+		r.subscription.send(events)
 	} else if r.assembler != nil {
 		r.assembler = nil
 		r.closeObserver()
@@ -224,7 +231,7 @@ func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
 	return b, unanswered
 }
 
-// startObserver has each burst checked against ZooKeeper, until stopObserver is called.
+// startObserver has each burst checked against ZooKeeper, until finish is called.
 func (r *Recorder) startObserver(address zkreal.Address) {
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
@@ -253,16 +260,25 @@ func (r *Recorder) requestSurvey() *burst {
 	return b
 }
 
-func (r *Recorder) stopObserver() {
+// finish passes on the last events of a cluster that has stopped. It returns an error if any were lost.
+func (r *Recorder) finish() error {
 	if r == nil {
-		return
+		return nil
 	}
+	r.Flush()
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
 	r.closeObserver()
+	err := r.subscription.close()
+	if r.out != nil {
+		if writeErr := r.out.Flush(); writeErr != nil {
+			err = errors.Join(err, fmt.Errorf("the trace is incomplete: %w", writeErr))
+		}
+	}
+	return err
 }
 
-// closeObserver is stopObserver for a caller that holds r.flushing.
+// closeObserver ends the surveys. The caller must hold r.flushing.
 func (r *Recorder) closeObserver() {
 	if r.observer != nil {
 		r.observer.close()
@@ -314,7 +330,7 @@ func (r *Recorder) scheduleRecheck(b *burst) {
 	})
 }
 
-// write saves events. The buffer remembers the first error for Err.
+// write saves events. The buffer remembers the first error for finish.
 func (r *Recorder) write(events []*trace.Event) {
 	if r.out == nil {
 		return
@@ -323,16 +339,6 @@ func (r *Recorder) write(events []*trace.Event) {
 		r.out.Write(append(terminal.EscapeJSON(event.AppendJSON(nil)), '\n'))
 	}
 	r.out.Flush()
-}
-
-// Err returns the first write error, if any.
-func (r *Recorder) Err() error {
-	if r == nil || r.out == nil {
-		return nil
-	}
-	r.flushing.Lock()
-	defer r.flushing.Unlock()
-	return r.out.Flush()
 }
 
 // inspect waits for the current burst to end and calls f with the state document. It reports

@@ -14,6 +14,9 @@ var ErrUnavailable = errors.New("ZooKeeper is not available")
 // ErrForeignChroot is wrapped by refusals to modify a chroot that belongs to another application.
 var ErrForeignChroot = errors.New("chroot is not owned by controllerscope")
 
+// ErrDiverged is wrapped by every Difference.
+var ErrDiverged = errors.New("ZooKeeper and the emulator disagree")
+
 // Difference is the error returned when the real server and the emulator disagree.
 type Difference struct {
 	Request string // the request and its session
@@ -26,3 +29,5 @@ type Difference struct {
 func (d *Difference) Error() string {
 	return fmt.Sprintf("%s: %s: the server has %s, but the emulator has %s", d.Request, d.Field, d.Server, d.Mirror)
 }
+
+func (d *Difference) Unwrap() error { return ErrDiverged }

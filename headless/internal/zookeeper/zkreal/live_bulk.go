@@ -2,7 +2,8 @@ package zkreal
 
 // This file sends the controller's large batches, which read or write one znode per partition, without
 // the library. There, each request costs a goroutine, a system call and several wakeups, which together
-// take more CPU time than the controller's own work.
+// take more CPU time than the controller's own work. Without this path, a broker failure at 100,000
+// partitions took 1.03 times as long as in Kafka, instead of 0.74 (in one round of measurement).
 
 import (
 	"cmp"
