@@ -42,7 +42,7 @@ GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
 run_tests = tests=$$($(GO) run ./headless/tools/tier $(1) $(2) ./lessons/load ./site/... ./wasm ./...) && \
 	$(GO_TEST) $(3) $$tests
 # The packages that have goroutines, for the race detector.
-RACE_PACKAGES := ./site/serve $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
+RACE_PACKAGES := ./site/serve ./headless/ensemble $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \

@@ -10,6 +10,8 @@
 //   - [controllerscope/core/trace] holds a run's events, and [controllerscope/core/kafka/events] their types.
 //   - [controllerscope/core/trace/view] reads common facts, such as a partition's leader, from a run's state.
 //     [controllerscope/core/kafka/state] has typed accessors for the rest of that state.
+//   - [controllerscope/headless/ensemble] runs scripts on a real ZooKeeper, and brokers in real time.
+//     Its documentation also says how to import this module.
 //
 // # Layers
 //

@@ -41,7 +41,8 @@ type Inputs struct {
 
 // Options configure how a run is executed and recorded. The zero value uses the emulator and records no trace.
 type Options struct {
-	// Store is the ZooKeeper to run against, by default a new emulator. Run.Close shuts it down.
+	// Store is the ZooKeeper to run against, by default a new emulator. Run.Close shuts it down, as does a
+	// Start that fails. For a real one, use NewStore in package controllerscope/headless/ensemble.
 	Store zk.Store
 	// Record enables tracing, which Run.Trace, Run.Doc and commands that evaluate an expression require.
 	Record bool
@@ -127,6 +128,7 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 	setup, errSetup := Parse(inputs.Name+" setup", inputs.Setup)
 	parsed, errScript := Parse(inputs.Name, inputs.Script)
 	if err := errors.Join(errSetup, errScript); err != nil {
+		r.Close()
 		return nil, err
 	}
 	r.remaining = setup.Commands()

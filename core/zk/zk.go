@@ -2,8 +2,8 @@
 // two interfaces built on it.
 //
 // Session is the client API that the Kafka code calls. Store is the server that the simulation
-// drives. Package zkmem implements Store in memory, package zkreal implements both on a real
-// ensemble, and package sim provides Sessions on top of any Store.
+// drives. Package zkmem implements Store in memory, package controllerscope/headless/ensemble
+// supplies one on a real ensemble, and package sim provides Sessions on top of any Store.
 package zk
 
 import (
