@@ -15,15 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// This test enforces the borders in README.md, for the whole module: the course does not depend on the
+// This test enforces the borders in README.md, for the whole module: the product does not depend on the
 // add-ons, and the add-ons do not depend on each other.
 
-// addOns lists the folders of each add-on. Everything else is the course, which anything may import.
+// addOns lists the folders of each add-on. Everything else is the product, which anything may import.
 var addOns = map[string][]string{
-	"the live cluster": {
-		"core/trace/remote", "headless/internal/live", "headless/internal/kafkawire",
-		"headless/internal/zookeeper/zkserver", "headless/internal/zookeeper/zklocal",
-	},
 	"the operator tools": {"core/diagnosis", "core/dump", "core/kafkalog"},
 	"verification": {
 		"core/scenario/cases", "core/scenario/fuzz", "core/zk/zktest", "site/fidelity", "headless/verify",
@@ -34,23 +30,13 @@ var addOns = map[string][]string{
 // Entries may be removed, but not added.
 var exceptions = map[string][]string{
 	// The command line tool and the sandbox offer the add-ons to users.
-	"headless/internal/live":               {"headless/internal/cli"},
-	"headless/internal/live/feed":          {"headless/internal/cli"},
-	"headless/internal/live/liveui":        {"headless/internal/cli"},
-	"headless/internal/zookeeper/zkserver": {"headless/internal/cli"},
-	"headless/internal/zookeeper/zklocal":  {"headless/internal/cli"},
-	"core/diagnosis":                       {"headless/internal/cli", "wasm/api"},
+	"core/diagnosis": {"headless/internal/cli", "wasm/api"},
 	// The simulator can start from a dump.
 	"core/dump": {"core/sim", "headless/internal/cli", "wasm/api"},
 	// Steps show the lines that Kafka would log, and the search finds them.
 	"core/kafkalog": {
 		"headless/internal/cli", "headless/internal/live/feed", "headless/internal/live/liveui",
 		"headless/verify/recorder", "site/render", "site/render/lessonjson", "wasm/api",
-	},
-	// A live cluster is drawn and narrated by the course's code, which must ask what its trace cannot see.
-	"core/trace/remote": {
-		"core/explain/availability", "core/explain/diagram", "core/explain/incident", "core/explain/narration",
-		"core/explain/timeline", "core/trace/view",
 	},
 	// The sandbox injects random faults, and the Fidelity page publishes the results of verification.
 	"core/scenario/fuzz": {"site/render", "wasm/api"},
