@@ -35,6 +35,20 @@ runs:
       release zk.2
       release zk.1
       until idle
+      topic create orders [1,2]
+      until idle
+      broker crash 0
+      producer start app orders-0 every=4s acks=all
+      clock +10s
+      clock +9s until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
+      hold zk.2
+      hold zk.1
+      until idle
+      release zk.2
+      release zk.1
+      until idle
+      broker start 0
+      until idle
     steps:
       - id: no-controller
         from: event.name = ZkGetData and event.entity = /controller
@@ -98,29 +112,9 @@ runs:
         action:
           target: broker:0
           line: broker crash 0
-  - id: crash
-    setup: &cluster |
-      cluster brokers=0,1,2
-      broker start 0
-      broker start 2
-      broker start 1
-      topic create orders [1,2]
-    script: |
-      broker crash 0
-      producer start app orders-0 every=4s acks=all
-      clock +10s
-      clock +9s until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
-      hold zk.2
-      hold zk.1
-      until idle
-      release zk.2
-      release zk.1
-      until idle
-      broker start 0
-      until idle
-    steps:
       - id: gap
         section: replacement
+        from: event.name = CrashBroker
         at: producer[app].acknowledged = 3
         show:
           details: []
@@ -281,7 +275,12 @@ runs:
           - controller[0].isActive and controller[1].isActive
         source: ReplicaManager.becomeLeaderOrFollower
   - id: forced
-    setup: *cluster
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      broker start 2
+      broker start 1
+      topic create orders [1,2]
     script: |
       zk delete /controller
       until idle

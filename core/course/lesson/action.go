@@ -118,6 +118,9 @@ func (l *Lesson) validateAction(s Step) error {
 	if run := l.Runs[next.RunIndex]; !slices.ContainsFunc(strings.Split(run.Script, "\n"), a.isLine) {
 		return source.FieldErrorf("action.line", "%q is not in the script of run %s", a.Line, run.ID)
 	}
+	if a.Target != "" && next.StartsRun {
+		return source.FieldErrorf("action.target", "belongs to this run, so the next step must too")
+	}
 	for i, alternative := range a.Alternatives {
 		field := fmt.Sprintf("action.alternatives[%d]", i)
 		offers := func(other Step) bool { return other.offers(alternative.Run) }

@@ -64,6 +64,16 @@ func TestInvalidAction(t *testing.T) {
 	})
 }
 
+// A new run would replace the broker that the learner has acted on, and the znodes that they are watching.
+func TestActionAndItsResultShareARun(t *testing.T) {
+	const endOfRun = "  - id: unguarded\n"
+	const steps = "        action: {target: 'broker:2', line: broker stop 2}\n  - id: rewound\n    setup: *cluster\n" +
+		"    script: broker stop 2\n    steps: [{id: stopped, at: end}]\n"
+	checkMistakes(t, "lesson.yaml", []mistake{
+		{endOfRun, steps + endOfRun, `HERE: step recovered: .*belongs to this run, so the next step must too`},
+	})
+}
+
 func TestRequestAsTarget(t *testing.T) {
 	l, err := load.BuiltInLesson("03-election")
 	require.NoError(t, err)
