@@ -17,9 +17,11 @@
 // that reflects the change. After each write, the Store therefore reads on every session that has
 // watches until a response carries at least the write's zxid. This is the barrier.
 //
-// The mirror starts empty, so each Store works under a new znode, the run root
-// <chroot>/run-NNNNNNNNNN. Requests for /zookeeper and its descendants go only to the mirror. A
-// Store fails when it loses a connection, and [WithStore] then restarts the run.
+// The mirror starts empty, so each Store works under an empty znode, the run root
+// <chroot>/run-NNNNNNNNNN. Requests for /zookeeper and its descendants go only to the mirror.
+// [NewStore] creates a root for one simulation. An [Owner] keeps one for a series of them, such as
+// the runs of a lesson, and resets it in between. A Store fails when it loses a connection, and
+// [Owner.WithStore] then restarts the run in a new root.
 //
 // # How and why go-zookeeper is tapped
 //

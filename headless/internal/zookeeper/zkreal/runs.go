@@ -1,6 +1,6 @@
 package zkreal
 
-// This file creates and removes run roots, including those that killed processes have left behind.
+// This file creates, resets and removes run roots, including those that killed processes have left behind.
 //
 // A run root cannot be ephemeral, because it has children. So each has an ephemeral sibling, its owner znode:
 // <chroot>/owner-N for <chroot>/run-N. One transaction creates both, and an owner znode is never created again.
@@ -8,6 +8,7 @@ package zkreal
 // may remove it. If its process was only asleep, that finds its owner znode gone and starts over in a new root.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -27,7 +28,7 @@ func ownerOf(root string) string {
 	return parent + "owner-" + strings.TrimPrefix(name, "run-")
 }
 
-// createRunRoot creates the parent znode for one simulation, owned by this session, and returns its path. The name
+// createRunRoot creates the parent znode for simulations, owned by this session, and returns its path. The name
 // is random, because a sequential znode would be orphaned if the response were lost.
 func (cs *chrootSession) createRunRoot() (string, error) {
 	root := fmt.Sprintf("%s/run-%010d", cs.address.Chroot, rand.Int64N(1e10))
@@ -70,6 +71,34 @@ func RemoveRun(a Address, root string) error {
 
 // removeRun removes a run root and then its owner znode, which would outlast a session that fails to close.
 func (cs *chrootSession) removeRun(root string) error {
+	return cs.withTree(root, func(nodes []Znode) error {
+		_, err := cs.remove(slices.Insert(nodes, 0, Znode{ServerPath: ownerOf(root)}))
+		return err
+	})
+}
+
+// resetRun makes a run root as good as new. It fails if the owner znode is gone.
+//
+// Emptying the root would not be enough: its Stat, and the sequence numbers of its children, would differ from the
+// mirror's, and another client may have set its data or ACL. So one transaction deletes the root and creates it
+// again, and no client ever finds it missing.
+func (cs *chrootSession) resetRun(root string) error {
+	return cs.withTree(root, func(nodes []Znode) error {
+		ops := []zk.Op{{Kind: zk.Check, Path: ownerOf(root), Version: zk.AnyVersion}}
+		if len(nodes) > 0 { // or else another client has deleted the root
+			if _, err := cs.remove(nodes[1:]); err != nil {
+				return err
+			}
+			ops = append(ops, zk.Op{Kind: zk.Delete, Path: root, Version: zk.AnyVersion})
+		}
+		ops = append(ops, zk.Op{Kind: zk.Create, Path: root, Data: []byte{}})
+		res, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: ops}, zk.NotEmpty)
+		return cmp.Or(err, checkConcurrentWrite(root, res))
+	})
+}
+
+// withTree calls remove with the znodes of a run root, parents first, and again if it meets a concurrent write.
+func (cs *chrootSession) withTree(root string, remove func([]Znode) error) error {
 	// A write whose response was lost may have been committed just before its session was closed.
 	if _, err := cs.execute(zk.Op{Kind: zk.Sync, Path: root}); err != nil {
 		return err
@@ -79,7 +108,7 @@ func (cs *chrootSession) removeRun(root string) error {
 	for attempt := 1; ; attempt++ {
 		nodes, err := cs.readTree(root)
 		if err == nil {
-			_, err = cs.remove(slices.Insert(nodes, 0, Znode{ServerPath: ownerOf(root)}))
+			err = remove(nodes)
 		}
 		if !errors.Is(err, errConcurrentWrite) || attempt == maxAttempts {
 			return err

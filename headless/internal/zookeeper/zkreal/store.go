@@ -34,6 +34,7 @@ type Store struct {
 	err      error
 	requests int
 	cleanUp  func() error // calls removeRun once
+	isKept   bool         // whether an Owner cleans up, instead of Shutdown
 }
 
 var _ zk.Store = (*Store)(nil)
@@ -44,30 +45,50 @@ func NewStore(a Address, dial Dialer) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{dial: a.Security.Dialer(dial), servers: a.Servers, admin: cs, mirror: zkmem.New(zkmem.Options{}),
+	s, err := newStoreInNewRoot(cs)
+	if err != nil {
+		cs.close()
+	}
+	return s, err
+}
+
+func newStoreInNewRoot(admin *chrootSession) (*Store, error) {
+	if err := admin.claim(); err != nil {
+		return nil, err
+	}
+	admin.removeAbandonedRuns()
+	root, err := admin.createRunRoot()
+	if err != nil {
+		return nil, err
+	}
+	return newStoreIn(admin, root)
+}
+
+// successor closes the simulation's sessions, resets the run root, and returns a Store that takes over the root and
+// the session that owns it. If it fails, s still has to be cleaned up.
+func (s *Store) successor() (*Store, error) {
+	if err := s.closeSessions(); err != nil {
+		return nil, err
+	}
+	if err := s.admin.resetRun(s.root); err != nil {
+		return nil, err
+	}
+	return newStoreIn(s.admin, s.root)
+}
+
+// newStoreIn returns a Store in a run root that admin has just created.
+func newStoreIn(admin *chrootSession, root string) (*Store, error) {
+	res, err := admin.execute(zk.Op{Kind: zk.Exists, Path: root}, zk.NoNode)
+	if err != nil {
+		return nil, err
+	}
+	a := admin.address
+	s := &Store{dial: a.Security.Dialer(admin.dial), servers: a.Servers, admin: admin, root: root,
+		startZxid: res.Zxid, mirror: zkmem.New(zkmem.Options{}),
 		sessions: map[zk.SessionID]*session{}, byMirror: map[zk.SessionID]*session{},
 		applied: make([]int64, len(a.Servers)), unreachable: make([]bool, len(a.Servers))}
 	s.cleanUp = sync.OnceValue(s.removeRun)
-	if err := s.begin(); err != nil {
-		cs.close()
-		return nil, err
-	}
 	return s, nil
-}
-
-func (s *Store) begin() error {
-	if err := s.admin.claim(); err != nil {
-		return err
-	}
-	s.admin.removeAbandonedRuns()
-	root, err := s.admin.createRunRoot()
-	if err != nil {
-		return err
-	}
-	s.root = root
-	res, err := s.admin.execute(zk.Op{Kind: zk.Exists, Path: root}, zk.NoNode)
-	s.startZxid = res.Zxid
-	return err
 }
 
 // Root returns the server path of the run root.
@@ -77,11 +98,14 @@ func (s *Store) Root() string { return s.root }
 func (s *Store) Requests() int { return s.requests }
 
 // Shutdown calls Verify unless the run has failed, closes all sessions and removes the run root. If
-// the ensemble is unavailable, a later run removes it.
+// the ensemble is unavailable, a later run removes it. The Store of an [Owner] leaves the cleanup to that.
 func (s *Store) Shutdown() error {
 	var verifyErr error
 	if s.err == nil {
 		verifyErr = s.guard(s.Verify)
+	}
+	if s.isKept {
+		return verifyErr
 	}
 	return errors.Join(verifyErr, s.cleanUp())
 }
@@ -89,20 +113,30 @@ func (s *Store) Shutdown() error {
 // removeRun closes all sessions and removes the run root.
 func (s *Store) removeRun() error {
 	defer s.admin.close()
+	err := s.closeSessions()
+	if err == nil {
+		err = s.admin.removeRun(s.root)
+	}
+	switch {
+	case errors.Is(err, zk.NoAuth):
+		return fmt.Errorf("remove %s: %w", s.root, err)
+	case err != nil:
+		return fmt.Errorf("%w; a later run will remove %s", err, s.root)
+	}
+	return nil
+}
+
+// closeSessions ends the simulation's sessions. If ZooKeeper is unavailable, it only disconnects them.
+func (s *Store) closeSessions() error {
 	_, err := s.admin.execute(zk.Op{Kind: zk.Sync, Path: s.root}) // waits for an election to end
 	for _, sess := range s.order {
 		if err == nil && !sess.ended {
 			s.abandon(sess)
+			sess.ended = true
 		}
 		sess.release()
 	}
-	if err == nil {
-		err = s.admin.removeRun(s.root)
-	}
-	if err != nil {
-		return fmt.Errorf("%w; a later run will remove %s", err, s.root)
-	}
-	return nil
+	return err
 }
 
 // guard runs call unless an earlier call failed, and returns the first error.
