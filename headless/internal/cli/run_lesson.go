@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/terminal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // lessonPlayer plays one lesson in one language.
@@ -23,11 +24,12 @@ type lessonPlayer struct {
 	text   *lesson.Text
 	steps  []lesson.Step // of the selected runs
 	input  *bufio.Reader // nil if the player never waits
+	owner  *zkreal.Owner // nil on the emulator
 
 	run      *playedRun // that of the latest step
 	section  string     // ID of the latest step's section
 	hasBegun bool       // whether the lesson's title has been printed
-	root     string     // the latest run root on a real ZooKeeper
+	root     string     // the server path in the latest zkCli command
 }
 
 // playedRun is one of a lesson's runs, whose steps have been resolved on the emulator.
@@ -44,7 +46,7 @@ type playedRun struct {
 	scriptErr, stepsErr error
 }
 
-func (r *runner) runLesson(ctx context.Context, l *lesson.Lesson) error {
+func (r *runner) runLesson(ctx context.Context, l *lesson.Lesson) (err error) {
 	runs, err := r.selectRuns(l)
 	if err != nil {
 		return err
@@ -54,6 +56,10 @@ func (r *runner) runLesson(ctx context.Context, l *lesson.Lesson) error {
 	// The flags that ask about a whole trace want their answer at once.
 	if !r.noWait && !r.json && !r.needsOneTrace() && r.isInteractive {
 		p.input = terminal.NewReader(ctx)
+	}
+	if r.address != nil {
+		p.owner = zkreal.NewOwner(*r.address, nil)
+		defer func() { err = closeOwner(p.owner, err) }()
 	}
 	err = p.play(ctx)
 	if errors.Is(err, errQuit) {
@@ -141,6 +147,7 @@ func (p *lessonPlayer) next(s lesson.Step) (int, error) {
 	}
 	switch {
 	case p.hasStep(following) && (p.input == nil || n < total || p.step(following).Origin == 0):
+		p.announceRun(following)
 		return following, p.wait(prompt)
 	case p.run.real != nil:
 		return 0, p.wait("terminal.finish")

@@ -111,8 +111,13 @@ func (p *lessonPlayer) choose(s lesson.Step) (int, error) {
 	prompt := "terminal.choose"
 	if len(buttons) == 1 {
 		prompt = "terminal.act"
+		p.announceRun(buttons[0].Next)
 	}
 	isChoice := func(line string) bool { return slices.Contains(numbers, line) }
 	line, err := p.read(isChoice, prompt, "count", len(buttons), "label", buttons[0].Label)
-	return buttons[max(0, slices.Index(numbers, line))].Next, err
+	next := buttons[max(0, slices.Index(numbers, line))].Next
+	if err == nil && len(buttons) > 1 {
+		p.announceRun(next)
+	}
+	return next, err
 }

@@ -141,12 +141,12 @@ func emulatedTrees(t *testing.T, l *lesson.Lesson) map[string][]map[string]strin
 	return trees
 }
 
-var shellPattern = regexp.MustCompile(`(?m)(?:get -s|get|ls) (/run-\S+)$((?:\n +\w+ = .*)*)`)
+var shellPattern = regexp.MustCompile(`(?m)  (?:get -s|get|ls) (/\S*)$((?:\n +\w+ = .*)*)`)
 
 // requireShellLines checks that the znodes of the zkCli commands on a screen have the fields printed below them.
-func requireShellLines(t *testing.T, conn *gozk.Conn, chroot, screen string) (fields int) {
+func requireShellLines(t *testing.T, conn *gozk.Conn, root, screen string) (fields int) {
 	for _, command := range shellPattern.FindAllStringSubmatch(screen, -1) {
-		_, stat, err := conn.Get(chroot + command[1])
+		_, stat, err := conn.Get(root + strings.TrimSuffix(command[1], "/"))
 		require.NoError(t, err, command[0])
 		want := map[string]string{
 			"cZxid":          fmt.Sprintf("0x%x", stat.Czxid),
@@ -189,19 +189,21 @@ func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 			conn, chroot, emulated := connect(t, server), "/"+l.ID, emulatedTrees(t, l)
 			seen, steps, fields := map[string]map[string]string{}, 0, 0
 			r := startReader(t, "run", name, "--zk", server+chroot)
-			require.Contains(t, r.screen, " "+server+chroot+"\n")
+			root := r.root
+			require.Contains(t, r.screen, " "+server+chroot+root+"\n")
 			for title := ""; !r.ended; r.press("\n") {
 				if titles := titlePattern.FindAllStringSubmatch(r.screen, -1); titles != nil {
 					require.Len(t, titles, 1, "one step for each Enter")
 					title = titles[0][1]
 					steps++
 				}
+				require.Equal(t, root, r.root, "one zkCli serves the whole lesson")
 				owner := strings.Replace(r.root, "/run-", "owner-", 1)
 				require.ElementsMatch(t, []string{zkreal.MarkerNode, r.root[1:], owner}, children(t, server, chroot))
 				seen[title] = readTree(t, conn, chroot+r.root, "", map[string]string{})
 				require.Contains(t, emulated[title], seen[title], title)
 				require.NotContains(t, r.screen, "  $ ", "a command for a real Kafka cluster")
-				fields += requireShellLines(t, conn, chroot, r.screen)
+				fields += requireShellLines(t, conn, chroot+root, r.screen)
 				if title == "A restart that is too quick to see" {
 					_, stat, err := conn.Get(chroot + r.root + "/brokers/ids/2")
 					require.NoError(t, err)
@@ -285,10 +287,13 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
 	server := ensemble.Connect()
 	r := startReader(t, "run", sampleLesson, "--zk", server+"/lab")
+	first := r.root
 	require.NoError(t, ensemble.Kill(0))
 	require.NoError(t, ensemble.Restart(0))
 	r.press("\n")
-	assert.Regexp(t, `The connection to ZooKeeper was lost.* 2/4 `, r.unwrapped())
+	assert.Regexp(t, `The connection to ZooKeeper was lost.* Open zkCli .* `+server+"/lab"+r.root+` .*2/4 `,
+		r.unwrapped())
+	assert.NotEqual(t, first, r.root)
 	r.skipTo("Answer\n")
 
 	require.NoError(t, ensemble.Kill(0))
@@ -304,14 +309,74 @@ func TestLessonReplaysAfterAnEditOrALostConnection(t *testing.T) {
 	_, err := connect(t, server).Set("/lab"+edited+znode, []byte("mine"), -1)
 	require.NoError(t, err)
 	r.press("\n")
-	assert.Regexp(t, `A znode was changed from outside .*`+znode+`.* 4/4 `, r.unwrapped())
-	assert.NotEqual(t, edited, r.root)
+	assert.Regexp(t, `A replay will now reset .* A znode was changed from outside .*`+znode+`.* 4/4 `, r.unwrapped())
+	assert.Contains(t, r.screen, "controllerscope cluster --zk "+server+"/lab\n")
+	assert.Equal(t, edited, r.root)
 	tree := readTree(t, connect(t, server), "/lab"+r.root, "", map[string]string{})
 	assert.Contains(t, tree[znode], `"leader":1`)
 	r.press("q\n")
 	r.requireExit(exitOK)
 	assert.Contains(t, r.screen, "Apart from the changes made from outside")
 	assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
+}
+
+func TestWatchSeesWhatTheLessonSays(t *testing.T) {
+	t.Parallel()
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	l, err := openLesson("election")
+	require.NoError(t, err)
+	title := func(step string) string { return "  " + l.Texts["en"].Steps[step].Title + "\n" }
+	conn, r := connect(t, server), startReader(t, "run", "election", "--zk", server+"/lab")
+	// A notification arrives before any response that reflects its change.
+	read := func() (string, <-chan gozk.Event) {
+		data, _, watch, err := conn.GetW("/lab" + r.root + "/controller")
+		require.NoError(t, err)
+		return string(data), watch
+	}
+	r.skipTo(title("standby"))
+	assert.Regexp(t, `(?m)  get (-s )?/controller$`, r.screen)
+	_, watch := read()
+	r.skipTo(title("gap"))
+	data, _ := read()
+	assert.Contains(t, data, `"brokerid":0`)
+	assert.Empty(t, watch, "the crash leaves the znode in place")
+	r.skipTo(title("expiry"))
+	assert.Equal(t, gozk.EventNodeDeleted, (<-watch).Type)
+
+	r.skipTo(title("restart"))
+	_, watch = read()
+	r.skipTo("The next step starts a new run")
+	data, _ = read()
+	assert.Contains(t, data, `"brokerid":2`)
+	assert.Empty(t, watch, "the announcement comes first")
+	assert.Contains(t, r.press("\n"), title("overlap"))
+	assert.Equal(t, gozk.EventNodeDeleted, (<-watch).Type)
+	r.press("q\n")
+	r.requireExit(exitOK)
+}
+
+func TestOnlyAChoiceOfAnotherRunIsAnnounced(t *testing.T) {
+	t.Parallel()
+	const announcement = "The next step starts a new run"
+	server := serveTree(t, "zktree/1\n")
+	for keys, count := range map[string]int{"1\n": 0, "2\n": 1} {
+		r := startReader(t, "run", sampleLesson, "--zk", server+"/lab")
+		assert.NotContains(t, r.screen, announcement)
+		assert.Equal(t, count, strings.Count(r.press(keys), announcement))
+		r.press("q\n")
+		r.requireExit(exitOK)
+	}
+	assert.NotContains(t, mustRun(t, "run", sampleLesson), announcement, "nobody can watch the emulator")
+}
+
+func TestClusterCommandLineConnectsAsTheLessonDoes(t *testing.T) {
+	p := &lessonPlayer{runner: &runner{
+		language: "zh",
+		address:  &zkreal.Address{Servers: []string{"a:1", "b:2"}, Chroot: "/lab"},
+		zk:       zkFlags{tls: true, saslFile: "my login"},
+	}}
+	assert.Equal(t, binaryName()+" cluster --zk a:1,b:2/lab --zk-sasl-file='my login' --zk-tls=true --lang zh",
+		p.clusterCommandLine())
 }
 
 func TestLessonOnItsOwnEnsemble(t *testing.T) {
@@ -325,7 +390,7 @@ func TestLessonOnItsOwnEnsemble(t *testing.T) {
 	conn := connect(t, addresses[2])
 	_, err := conn.Sync("/")
 	require.NoError(t, err)
-	assert.Positive(t, requireShellLines(t, conn, zkreal.DefaultChroot, r.screen))
+	assert.Positive(t, requireShellLines(t, conn, zkreal.DefaultChroot+r.root, r.screen))
 	r.press("q\n")
 	r.requireExit(exitOK)
 }
@@ -385,7 +450,7 @@ func TestInstalledZkCliIsUsed(t *testing.T) {
 
 	server := serveTree(t, "zktree/1\n") + "/lab"
 	out := mustRun(t, "run", sampleLesson, "--zk", server)
-	assert.Contains(t, out, "Open zkCli  zkCli.sh -server "+server+"\n  Sim")
+	assert.Contains(t, out, "Open zkCli  zkCli.sh -server "+server+rootPattern.FindString(out)+"\n  Sim")
 }
 
 func TestEveryLessonFits80Columns(t *testing.T) {

@@ -3,7 +3,6 @@ package cli
 // This file tells the reader of a lesson where to find its znodes on a real ZooKeeper.
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -35,23 +34,20 @@ func (p *lessonPlayer) advance(step lesson.ResolvedStep) (now pause, err error) 
 		lookups = p.run.scenes.Lookups(step.From, step.To, step.Show)
 	}
 	now, err = p.run.real.advance(step.To, lookups)
+	if p.root == "" {
+		p.root = now.root // for printEnsemble
+	}
 	if err == nil || !errors.Is(err, zkreal.ErrUnavailable) || p.input == nil || p.root == "" {
 		return now, err
 	}
-	leftover, failure := p.run.real.root, err
+	failure := err
 	for errors.Is(err, zkreal.ErrUnavailable) {
 		p.printNotice(p.catalog.Format("terminal.unreachable", "servers", strings.Join(p.address.Servers, ", ")))
 		if p.wait("terminal.retry") != nil {
 			return now, failure // which says what becomes of the znodes
 		}
-		if err = nil; leftover != "" {
-			err = zkreal.RemoveRun(*p.address, leftover)
-		}
-		if err == nil {
-			p.run.real = p.run.restart()
-			now, err = p.run.real.advance(step.To, lookups)
-			leftover = p.run.real.root
-		}
+		p.run.real = p.run.restart()
+		now, err = p.run.real.advance(step.To, lookups)
 	}
 	now.replayCause = failure
 	return now, err
@@ -84,30 +80,59 @@ func (p *lessonPlayer) printEnsemble() {
 	if p.address == nil {
 		return
 	}
-	text, shell := p.catalog.Format, binaryName()+" zkcli "
-	if script := zklocal.InstalledShell(); script != "" {
-		shell = script + " -server "
-	}
+	text := p.catalog.Format
 	p.printTable([]row{
 		{label: text("terminal.servers"), text: strings.Join(p.address.Servers, ", ")},
-		{label: text("terminal.chroot"), text: cmp.Or(p.address.Chroot, "/")},
-		{label: text("terminal.shell"), text: shell + p.address.String(), isCommand: true},
+		p.openShellRow(),
 		{label: text("terminal.simulated"), text: text("terminal.simulated.text")},
 	})
 }
 
-// printRoot says where the znodes are if that has changed, and why.
-func (p *lessonPlayer) printRoot(now pause) {
-	if now.root == p.root {
-		return
+// openShellRow returns the command that opens zkCli with the run root as its chroot, so that paths are the lesson's.
+func (p *lessonPlayer) openShellRow() row {
+	shell := binaryName() + " zkcli "
+	if script := zklocal.InstalledShell(); script != "" {
+		shell = script + " -server "
 	}
-	p.root = now.root
+	address := zkreal.Address{Servers: p.address.Servers, Chroot: p.root}
+	return row{label: p.catalog.Format("terminal.shell"), text: shell + address.String(), isCommand: true}
+}
+
+// announceRun warns that the znodes are about to be reset, if the step with a number is in another run.
+func (p *lessonPlayer) announceRun(number int) {
+	if p.run.real != nil && p.hasStep(number) && p.step(number).RunIndex != p.run.index {
+		p.printNotice(p.catalog.Format("terminal.newRun"))
+	}
+}
+
+func (p *lessonPlayer) announceReplay() {
+	terminal.ClearProgress(p.stderr)
+	p.printNotice(p.catalog.Format("terminal.replay"))
+}
+
+// printRoot says why the run has been replayed, if it has, and where the znodes are if that has changed.
+func (p *lessonPlayer) printRoot(now pause) {
 	if difference, differs := errors.AsType[*zkreal.Difference](now.replayCause); differs {
 		p.printNotice(p.catalog.Format("terminal.edited", "znode", difference.Znode))
+		p.printBlock(stepIndent+"$ ", p.clusterCommandLine())
 	} else if now.replayCause != nil {
 		p.printNotice(p.catalog.Format("terminal.reconnected"))
 	}
-	p.printBlock("", prose.Wrap(p.catalog.Format("terminal.root", "root", p.root), p.width()))
+	if now.root != p.root {
+		p.root = now.root
+		p.printNotice(p.catalog.Format("terminal.root"))
+		p.printTable([]row{p.openShellRow()})
+	}
+}
+
+// clusterCommandLine returns the command that runs a cluster in real time on the lesson's ZooKeeper. The cluster's
+// znodes are beside the run root, so the lesson can go on.
+func (p *lessonPlayer) clusterCommandLine() string {
+	words := append([]string{binaryName(), "cluster", "--zk", p.address.String()}, p.zk.securityArgs()...)
+	if p.language != "en" {
+		words = append(words, "--lang", p.language)
+	}
+	return strings.Join(words, " ")
 }
 
 // shellRows returns the zkCli commands that show a step's znodes. Below each are the values in which the real
@@ -121,7 +146,7 @@ func (p *lessonPlayer) shellRows(step lesson.ResolvedStep, now pause) (rows []ro
 		} else if fields != nil {
 			command = "get -s "
 		}
-		command += strings.TrimSuffix(now.root+lookup.Path, "/")
+		command += lookup.Path
 		rows = append(rows, row{label: label, text: command, isCommand: true})
 		for _, field := range fields {
 			rows = append(rows, row{label: label, text: "  " + field})

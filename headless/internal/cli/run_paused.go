@@ -23,20 +23,22 @@ import (
 // directly follows the request, so ZooKeeper has then applied exactly the writes up to that event.
 type pausedRun struct {
 	*runner
+	owner          *zkreal.Owner
+	announceReplay func() // called before the znodes are reset because of an edit
+
 	resume func() (pause, bool)
 	stop   func()
 
 	target  int // the index of the event to pause after
 	lookups []diagram.Lookup
 
-	root  string       // the server path of the latest run root
 	trace *trace.Trace // set at the end, as by runner.simulate
 	err   error
 }
 
 // pause describes a real ZooKeeper at the end of a step.
 type pause struct {
-	root    string       // the run root, relative to the chroot
+	root    string       // the server path of the run root
 	trace   *trace.Trace // so far
 	lookups []diagram.Lookup
 	stats   []zk.Stat // one for each lookup
@@ -44,10 +46,10 @@ type pause struct {
 	replayCause error
 }
 
-func (r *runner) newPausedRun(ctx context.Context, inputs scenario.Inputs, locate func(error) error) *pausedRun {
-	p := &pausedRun{runner: r}
-	p.resume, p.stop = iter.Pull(func(yield func(pause) bool) { p.execute(ctx, inputs, locate, yield) })
-	return p
+func (p *lessonPlayer) newPausedRun(ctx context.Context, inputs scenario.Inputs, locate func(error) error) *pausedRun {
+	run := &pausedRun{runner: p.runner, owner: p.owner, announceReplay: p.announceReplay}
+	run.resume, run.stop = iter.Pull(func(yield func(pause) bool) { run.execute(ctx, inputs, locate, yield) })
+	return run
 }
 
 // execute runs the script to its end, and starts over if it loses its connection or finds the znodes changed.
@@ -60,8 +62,7 @@ func (p *pausedRun) execute(
 	onRestart := func(cause error) { replayCause = cause }
 	for {
 		hasPaused := false
-		p.err = p.withEnsemble(ctx, onRestart, func(store zkreal.ContextStore) (err error) {
-			p.root = store.Root()
+		p.err = p.withEnsemble(ctx, p.owner, onRestart, func(store zkreal.ContextStore) (err error) {
 			p.trace, err = p.simulateOn(store, inputs, locate, func(run *scenario.Run) {
 				for run.EventCount()-1 == p.target && ctx.Err() == nil {
 					now, err := p.describe(store.Store, run)
@@ -81,6 +82,7 @@ func (p *pausedRun) execute(
 		if !differs || !hasPaused || p.target == math.MaxInt {
 			return
 		}
+		p.announceReplay()
 		replayCause, p.wasEdited = difference, true
 	}
 }
@@ -90,7 +92,7 @@ func (p *pausedRun) describe(store *zkreal.Store, run *scenario.Run) (now pause,
 	for _, lookup := range p.lookups {
 		paths = append(paths, lookup.Path)
 	}
-	now = pause{root: store.Root()[len(p.address.Chroot):], trace: run.Trace(), lookups: p.lookups}
+	now = pause{root: store.Root(), trace: run.Trace(), lookups: p.lookups}
 	now.stats, err = store.Stats(paths)
 	return now, err
 }
@@ -109,14 +111,14 @@ func (p *pausedRun) advance(event int, lookups []diagram.Lookup) (pause, error) 
 	return now, nil
 }
 
-// finish runs the rest of the script and removes its znodes. The results are those of runner.simulate.
+// finish runs the rest of the script. The results are those of runner.simulate.
 func (p *pausedRun) finish() (*trace.Trace, error) {
 	p.target = math.MaxInt
 	p.resume()
 	return usableTrace(p.trace, p.err)
 }
 
-// abandon ends the run where it is, and removes its znodes.
+// abandon ends the run where it is. Its znodes stay until the owner resets or removes them.
 func (p *pausedRun) abandon() error {
 	if p.stop(); exitCode(p.err) == exitInterrupted {
 		return nil

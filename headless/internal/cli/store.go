@@ -26,13 +26,25 @@ func (r *runner) withStore(ctx context.Context, run func(zk.Store) error) error 
 		terminal.ClearProgress(r.stderr)
 		fmt.Fprintf(r.stderr, "warning: %v; restarting the run\n", cause)
 	}
-	return r.withEnsemble(ctx, warn, func(store zkreal.ContextStore) error { return run(store) })
+	owner := zkreal.NewOwner(*r.address, nil)
+	err := r.withEnsemble(ctx, owner, warn, func(store zkreal.ContextStore) error { return run(store) })
+	return closeOwner(owner, err)
+}
+
+// closeOwner removes the znodes of runs that have ended with err, which may be nil.
+func closeOwner(owner *zkreal.Owner, err error) error {
+	if closeErr := owner.Close(); closeErr != nil {
+		return supersede(err, zookeeperError(closeErr))
+	}
+	return err
 }
 
 // withEnsemble calls run with a real ZooKeeper. If a server fails, it calls onRestart and starts over.
-func (r *runner) withEnsemble(ctx context.Context, onRestart func(error), run func(zkreal.ContextStore) error) error {
+func (r *runner) withEnsemble(
+	ctx context.Context, owner *zkreal.Owner, onRestart func(error), run func(zkreal.ContextStore) error,
+) error {
 	var runErr error
-	err := zkreal.WithStore(*r.address, nil, onRestart, func(store *zkreal.Store) {
+	err := owner.WithStore(onRestart, func(store *zkreal.Store) {
 		runErr = run(store.WithContext(ctx))
 		r.answered += store.Requests()
 	})

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/zookeeper/zkconn"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -61,6 +62,19 @@ func (z *zkFlags) securityFlags() *pflag.FlagSet {
 	flags.StringVar(&z.saslFile, "zk-sasl-file", "",
 		"SASL DIGEST-MD5: `FILE` with USER:PASSWORD, or a JAAS file\n(default $"+saslVariable+")")
 	return flags
+}
+
+// securityArgs returns the TLS and authentication flags that are set, quoted for a shell.
+func (z zkFlags) securityArgs() (args []string) {
+	var bound zkFlags
+	flags := bound.securityFlags() // which resets the fields to their defaults
+	bound = z
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if value := flag.Value.String(); value != flag.DefValue {
+			args = append(args, "--"+flag.Name+"="+script.ShellQuote(value))
+		}
+	})
+	return args
 }
 
 // rejectSecurityWithoutZK keeps users from believing that the flags secure the emulator.
