@@ -21,24 +21,27 @@ type Change struct {
 	Text   string     // such as "writes /controller_epoch"
 	Table  [][]string // the candidates of an election, below a row of headings; may be nil
 	Detail string     // such as "1 → 2"; may be empty
+	Time   string     // such as "2 s", in a scene of the time view; may be empty
 	event  int
 }
 
 // Changes lists what the scene with the same arguments shows, and leaves out what that leaves out: in order, its
 // ZooKeeper calls, watches, messages, the controller's work and the brokers' reactions, and then the results.
+// On a fixed axis, it leaves out the bars and arrows that remain from earlier scenes.
 func (b *Builder) Changes(from, to int, show Show) []Change {
 	s := b.selection(from, to, show)
-	if len(show.Rows) > 0 && !s.hasRow(notificationsRow) { // the scene is about durations instead of events
-		return s.chronology(b.animateTime(s, false).Still().Time)
-	}
 	scene, draft := b.animate(s, false)
 	var changes []Change
 	if !s.hides("zookeeper") {
 		changes = slices.Concat(b.callChanges(s), b.watchChanges(s), b.writeChanges(s))
 	}
+	if show.HasFixedAxis() {
+		changes = slices.Concat(changes, b.controllerChanges(s), b.messageChanges(s, scene), s.producerChanges(scene))
+		return b.timedChanges(s, changes)
+	}
 	changes = slices.Concat(changes, b.electionChanges(s), b.controllerChanges(s), draft.nodeChanges(),
 		b.messageChanges(s, scene))
-	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.event, b.event) })
+	sortChanges(changes)
 	if s.hasRow(notificationsRow) {
 		isNews := func(fact Change) bool {
 			return !slices.ContainsFunc(changes, func(c Change) bool {
@@ -48,6 +51,10 @@ func (b *Builder) Changes(from, to int, show Show) []Change {
 		changes = append(changes, keep(s.notificationFacts(b.animateTime(s, false).Still().Time), isNews)...)
 	}
 	return slices.Concat(changes, s.recordChanges(scene), s.producerChanges(scene))
+}
+
+func sortChanges(changes []Change) {
+	slices.SortStableFunc(changes, func(a, b Change) int { return cmp.Compare(a.event, b.event) })
 }
 
 // actor names the process or controller with an ID at an event. Every broker has a controller thread, but
@@ -76,9 +83,22 @@ func (b *Builder) messageChanges(s *selection, scene Scene) (changes []Change) {
 		for _, id := range append([]string{m.From}, m.To...) {
 			names = append(names, pick(id == OperatorID, scene.Start.Operator, b.actor(id, sent)))
 		}
-		key := pick(m.Outcome == "lost", "change.lost", "change.message")
-		text := s.text.Format(key, "to", strings.Join(names[1:], ", "), "text", m.Text)
-		changes = append(changes, Change{Actor: names[0], Text: text, event: sent})
+		key, event := pick(m.Outcome == "lost", "change.lost", "change.message"), sent
+		if slices.Contains(s.show.InFlight, m.Trips[0].Key) { // the previous scene has listed that it was sent
+			if m.Outcome == "pending" {
+				continue
+			}
+			key, event = key+".earlier", max(s.from, min(m.Trips[0].Arrives, s.to))
+		}
+		to := strings.Join(names[1:], ", ")
+		text := s.text.Format(key, "from", names[0], "to", to, "text", m.Text)
+		if key == "change.message.earlier" {
+			for _, receiver := range names[1:] {
+				changes = append(changes, Change{Actor: receiver, Text: text, event: event})
+			}
+		} else {
+			changes = append(changes, Change{Actor: names[0], Text: text, event: event})
+		}
 	}
 	return changes
 }
@@ -115,7 +135,7 @@ func (b *Builder) controllerChanges(s *selection) []Change {
 				work.add(event, "change.resigns", "")
 			}
 		case events.BrokersChanged:
-			if s.isControllerOpen() || s.isShown(zkdata.BrokerIDsPath) ||
+			if s.isControllerOpen() || s.isShown(zkdata.BrokerIDsPath) || len(s.rowsOf(cachedBrokerRow)) > 0 ||
 				slices.ContainsFunc(s.show.Controller, isCacheField) {
 				work.addBrokerChanges(event, e)
 			}
@@ -154,7 +174,9 @@ func (b *Builder) electionChanges(s *selection) (changes []Change) {
 			rows = append(rows, append(row, candidate.Verdict))
 		}
 		actor := b.actor(ControllerPrefix+event.Process(), event.Index)
-		changes = append(changes, Change{actor, table.Title, rows, table.Note, event.Index})
+		changes = append(changes, Change{
+			Actor: actor, Text: table.Title, Table: rows, Detail: table.Note, event: event.Index,
+		})
 	}
 	return changes
 }
@@ -205,7 +227,7 @@ func (s *selection) producerChanges(scene Scene) (changes []Change) {
 		before := scene.Start.Producers[i]
 		if after.Status != before.Status || after.Counts != before.Counts {
 			text := joinNonEmpty(separator, after.Status, pick(after.Counts != before.Counts, after.Counts, ""))
-			change := Change{Actor: s.format("title.producer"), Text: withCommas(text)}
+			change := Change{Actor: s.format("title.producer"), Text: withCommas(text), event: s.to}
 			if !slices.Equal(after.Queue, before.Queue) && len(after.Queue) > 0 {
 				labels := pick(after.Pending > int64(len(after.Queue)), "… ", "") + strings.Join(after.Queue, " ")
 				change.Detail = s.text.Format("change.records.pending", "list", labels)

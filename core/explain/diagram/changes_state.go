@@ -1,7 +1,7 @@
 package diagram
 
-// This file puts in words what a picture shows at a glance: the state of the cluster, the records in each log, and
-// the rows of the time view.
+// This file puts in words what a picture shows at a glance: the state of the cluster, the records in each log,
+// the state machines, and the config notifications.
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace/view"
 )
 
@@ -120,38 +121,17 @@ func (s *selection) describeRecords(records []Record) string {
 	return strings.Join(runs, s.format("describe.separator"))
 }
 
-// chronology lists the bars and marks of a time view in the order in which they begin.
-func (w wording) chronology(view *TimeView) (changes []Change) {
-	type entry struct {
-		laneFact
-		actor string
-	}
-	var entries []entry
-	for _, row := range view.Rows {
-		for _, lane := range row.Lanes {
-			for _, fact := range w.describeLane(lane, view) {
-				if lane.Label != "" {
-					fact.text = w.format("labeled", "label", lane.Label, "value", fact.text)
-				}
-				entries = append(entries, entry{fact, row.Title})
-			}
-		}
-	}
-	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.fromMS, b.fromMS) })
-	for _, e := range entries {
-		changes = append(changes, Change{Actor: e.actor, Text: e.text})
-	}
-	return changes
-}
-
-// notificationFacts lists the config notifications of a time view, and the configs in ZooKeeper and on the brokers.
+// notificationFacts lists the config notifications that exist, and the configs in ZooKeeper and on the brokers.
 func (w wording) notificationFacts(view *TimeView) (facts []Change) {
 	for _, row := range view.Rows {
 		add := func(text string) { facts = append(facts, Change{Actor: row.Title, Text: text}) }
 		for _, lane := range keep(row.Lanes, func(l Lane) bool { return l.Kind == CardsLane && len(l.Marks) > 0 }) {
-			add(lane.Label)
-			for _, card := range w.describeLane(lane, view) {
-				add("  " + card.text)
+			lane.Marks = keep(lane.Marks, func(card Mark) bool { return card.Style != "absent" }) // deleted
+			key := pick(len(lane.Marks) > 0, "change.notifications", "change.notifications.none")
+			add(w.text.Format(key, "znode", lane.Label))
+			for _, card := range lane.Marks {
+				add("  " + w.text.Format("change.notification",
+					"name", card.Title, "subject", card.Subtitles[0], "age", card.Texts[0]))
 			}
 		}
 		if len(row.Facts) > 0 {
@@ -159,6 +139,82 @@ func (w wording) notificationFacts(view *TimeView) (facts []Change) {
 		}
 	}
 	return facts
+}
+
+// MachineStates lists where the partitions, replicas or brokers are at the end of a scene, with a line for each state
+// machine that the scene is about. An asterisk marks those that have made a transition in the scene.
+func (b *Builder) MachineStates(from, to int, show Show) (facts []Change, hasMoved bool) {
+	s := b.selection(from, to, show)
+	still := b.scene(s, false).Still()
+	var machines []*Machine
+	if still.Inside != nil {
+		for i, name := range Parts() {
+			if m := still.Inside.Parts[i].Machine; m != nil && slices.Contains(s.followedParts, name) {
+				machines = append(machines, m)
+			}
+		}
+	}
+	for _, panel := range still.Panels {
+		machines = append(machines, panel.Machine)
+	}
+	for _, m := range machines {
+		if states := s.describeTokens(m); len(states) > 0 {
+			title := s.text.Format("change.machine." + m.Kind)
+			facts = append(facts, Change{Actor: title, Text: strings.Join(states, s.format("describe.separator"))})
+			hasMoved = hasMoved || len(m.Transitions) > 0
+		}
+	}
+	return facts, hasMoved
+}
+
+// describeTokens returns a phrase such as "replica 1: Offline*" for each token or, of many, for each state.
+func (w wording) describeTokens(m *Machine) (phrases []string) {
+	add := func(subject, state string) {
+		phrases = append(phrases, w.format("labeled", "label", subject, "value", state))
+	}
+	labels, moved := map[string]string{}, map[string]bool{}
+	for _, state := range m.States {
+		labels[state.ID] = state.Label
+	}
+	for _, t := range m.Transitions {
+		for _, id := range t.Tokens {
+			moved[id] = true
+		}
+	}
+	tokens, counts := keep(m.Tokens, func(t Token) bool { return t.State != "" }), map[string]int{}
+	for _, token := range tokens {
+		if state := labels[token.State] + pick(moved[token.ID], "*", ""); len(tokens) <= maxListedTokens {
+			add(token.Label, state)
+		} else {
+			counts[state]++
+		}
+	}
+	for _, state := range m.States {
+		counts[state.Label] += state.Unlisted
+		for _, label := range []string{state.Label + "*", state.Label} {
+			if counts[label] > 0 {
+				add(m.count(counts[label]), label)
+			}
+		}
+	}
+	return phrases
+}
+
+// FigureLines is NewFigure in words: a line for each state, with the states that can follow it.
+func FigureLines(text *locale.Catalog) (lines []Change) {
+	for _, panel := range NewFigure(nil, text).Start.Panels {
+		m := panel.Machine
+		for _, from := range m.States {
+			var targets []string
+			for _, to := range m.States {
+				if slices.Contains(m.Edges, EdgeID(from.ID, to.ID)) {
+					targets = append(targets, to.Label)
+				}
+			}
+			lines = append(lines, Change{Actor: m.Title, Text: from.Label + " → " + strings.Join(targets, ", ")})
+		}
+	}
+	return lines
 }
 
 // textGroup holds the names about which the same text is true.

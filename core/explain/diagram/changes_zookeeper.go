@@ -34,6 +34,8 @@ func (b *Builder) callChanges(s *selection) (changes []Change) {
 			continue
 		case outcome == "lost":
 			text = s.text.Format("change.call.lost."+t.kind, "text", text)
+		case applied > s.to && s.isCarried(t): // the previous scene has listed it
+			continue
 		case applied > s.to:
 			text = s.format("message.pending", "label", text)
 		case t.failure != "" && t.verb == "write":
@@ -81,7 +83,7 @@ func (b *Builder) watchChanges(s *selection) []Change {
 	}
 	watches, actors := newTally(s.text), map[*trace.Event]string{}
 	add := func(event *trace.Event, reply int, key, client, znode string, args ...any) {
-		if !drawn[reply] && !(s.hasDetail("watches") && s.isShown(znode)) {
+		if !drawn[reply] && !(s.hasDetail("watches") && s.isShown(znode)) && !s.hasRow(watchRow+znode) {
 			return
 		}
 		watcher := pick(isBrokerID(client), ".broker", ".client")

@@ -39,6 +39,9 @@ func (b *Builder) Lookups(from, to int, show Show) (lookups []Lookup) {
 			shown = append(shown, slot.path)
 		}
 	}
+	if rows := s.rowsOf(ZnodePrefix); len(rows) > 0 { // the time view replaces the picture with those znodes
+		shown = rows
+	}
 	for _, field := range show.Brokers {
 		if entityType, entity, _, ok := parseConfigField(field); ok && entity != "" {
 			shown = append(shown, zkdata.ConfigEntityPath(entityType, entity)) // to compare with the brokers' copies

@@ -76,6 +76,11 @@ type Show struct {
 	InFlight []string `yaml:"-" json:"inFlight,omitempty"`
 }
 
+// HasFixedAxis reports whether the scene is a time view of its whole run so far.
+func (s Show) HasFixedAxis() bool {
+	return len(s.Rows) > 0 && !slices.Contains(s.Rows, notificationsRow)
+}
+
 // Inherit returns s with its nil fields taken from previous, except for Messages, Subjects and InFlight.
 func (s Show) Inherit(previous Show) Show {
 	inherit := func(field *[]string, value []string) {

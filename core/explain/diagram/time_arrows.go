@@ -20,7 +20,7 @@ type timeArrow struct {
 // arrowRange returns the events whose messages a scene can draw. On a fixed axis, arrows stay from step to step as the
 // bars do, so that is the whole run so far.
 func (s *selection) arrowRange() *selection {
-	if len(s.show.Rows) == 0 || s.hasRow(notificationsRow) {
+	if !s.show.HasFixedAxis() {
 		return s
 	}
 	whole := *s

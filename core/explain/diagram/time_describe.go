@@ -26,11 +26,7 @@ func (w wording) describeTime(view *TimeView) (sentences []string) {
 			for _, mark := range lane.Marks {
 				titles[mark.ID] = mark.Title
 			}
-			var texts []string
-			for _, fact := range w.describeLane(lane, view) {
-				texts = append(texts, fact.text)
-			}
-			say(joinNonEmpty(", ", row.Title, lane.Label), texts...)
+			say(joinNonEmpty(", ", row.Title, lane.Label), w.describeLane(lane, view)...)
 		}
 	}
 	for _, a := range view.Arrows {
@@ -46,17 +42,12 @@ func (w wording) describeTime(view *TimeView) (sentences []string) {
 
 // when names a time on the axis of a view.
 func (w wording) when(ms int64, view *TimeView) string {
-	followsPresent := slices.ContainsFunc(view.Rows[0].Lanes, func(lane Lane) bool { return lane.Kind == CardsLane })
+	isCards := func(lane Lane) bool { return lane.Kind == CardsLane }
+	followsPresent := len(view.Rows) > 0 && slices.ContainsFunc(view.Rows[0].Lanes, isCards)
 	if tenths := (ms - view.ZeroMS + 50) / 100; view.UnitMS == secondMS && tenths > 0 && tenths%10 != 0 {
 		return w.format("time.seconds", "value", fmt.Sprintf("%d.%d", tenths/10, tenths%10))
 	}
 	return axis{unitMS: view.UnitMS, followsPresent: followsPresent}.label(ms-view.ZeroMS, w)
-}
-
-// laneFact is a bar or a mark in words.
-type laneFact struct {
-	text   string
-	fromMS int64
 }
 
 func (w wording) describeBar(bar Bar, view *TimeView) string {
@@ -69,16 +60,16 @@ func (w wording) describeBar(bar Bar, view *TimeView) string {
 	return w.format(key, "text", text, "from", w.when(bar.FromMS, view), "to", w.when(bar.ToMS, view))
 }
 
-func (w wording) describeLane(lane Lane, view *TimeView) (facts []laneFact) {
+func (w wording) describeLane(lane Lane, view *TimeView) (facts []string) {
 	for _, bar := range keep(lane.Bars, func(bar Bar) bool { return len(bar.Texts) > 0 && bar.FromMS <= bar.ToMS }) {
-		facts = append(facts, laneFact{w.describeBar(bar, view), bar.FromMS})
+		facts = append(facts, w.describeBar(bar, view))
 	}
 	for _, mark := range keep(lane.Marks, func(mark Mark) bool { return len(mark.Texts) > 0 }) {
 		text := joinNonEmpty(" ", mark.Title, cmp.Or(mark.Subtitles...), mark.Texts[0])
 		if lane.Kind == NotesLane {
 			text = w.format("time.describe.at", "text", text, "time", w.when(mark.AtMS, view))
 		}
-		facts = append(facts, laneFact{text, mark.AtMS})
+		facts = append(facts, text)
 	}
 	return facts
 }

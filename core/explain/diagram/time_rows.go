@@ -83,7 +83,7 @@ func (p *timePlan) znodeLane(znode string) *laneSource {
 		}
 		return laneValue{key: "znode.plain", arg: s.joinParts([]valuePart{first}, nil), style: "plain"}
 	})
-	lane.Label = p.znodeName(znode)
+	lane.Label, lane.subject = p.znodeName(znode), znode
 	return lane
 }
 
@@ -93,7 +93,7 @@ func (p *timePlan) watchLane(znode string) *laneSource {
 		return pick(state.Watches.Has(s.doc, znode),
 			laneValue{key: "watch.set", style: "session"}, laneValue{key: "watch.none", style: "absent"})
 	})
-	lane.Label = p.format("time.watch", "name", p.znodeName(znode))
+	lane.Label, lane.subject = p.format("time.watch", "name", p.znodeName(znode)), znode
 	return lane
 }
 
@@ -113,7 +113,7 @@ func (p *timePlan) sessionLane(broker string) *laneSource {
 		isFirst := s.currentSession(broker) == s.sessions[broker][0]
 		return laneValue{key: pick(isFirst, "session.alive", "session.new"), style: "session"}
 	})
-	lane.Label = p.format("time.session", "name", broker)
+	lane.Label, lane.subject = p.format("time.session", "name", broker), broker
 	return lane
 }
 
@@ -139,6 +139,7 @@ func (p *timePlan) controllerRow() *rowSource {
 	for _, broker := range p.rowsOf(cachedBrokerRow) {
 		sample := func(s *snapshot) laneValue { return s.sampleCachedBroker(broker) }
 		lane := p.newLane("controller:cache:"+broker, ValuesLane, sample)
+		lane.subject = broker
 		lane.minMS = 0 // every finding counts, however soon the next follows
 		row.lanes = append(row.lanes, lane)
 	}

@@ -34,6 +34,8 @@ type span struct {
 // laneSource follows one thing through a trace, and draws it as a Lane.
 type laneSource struct {
 	Lane // without contents; one without a Kind is not drawn, but its changes still get stages
+	// subject is the znode or the broker that a lane of ZooKeeper or the controller is about.
+	subject string
 	// sample returns the value after an event. It is nil for a lane whose contents need no stage of their own.
 	sample func(*snapshot) laneValue
 	// minMS is the shortest span that is worth a bar.

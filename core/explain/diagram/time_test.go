@@ -16,6 +16,8 @@ import (
 
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+
+	"controllerscope/core/trace"
 )
 
 const changeConfig = "config set topics/orders retention.ms=1000 broker=0;"
@@ -240,16 +242,31 @@ func TestOldCardsMergeButUnreadOnesDoNot(t *testing.T) {
 	}, marksIn(t, timeScene(t, ordersOnAll, script, showCards).Still().Time, "znode:/config/changes"))
 }
 
-func TestTimeViewIsListedInOrderAndOngoingStatesHaveNoEnd(t *testing.T) {
+func TestOngoingStatesAreDescribedWithoutAnEnd(t *testing.T) {
 	show := Show{Rows: words("session:2 broker:2"), Axis: words("-4s 30s"), Partitions: words("orders")}
-	recorded := settledTrace(t, ordersOnAll, "broker pause 2\nclock 25s")
-	assert.Equal(t, []string{
-		"ZooKeeper | broker 2's session: heartbeats keep it alive (until 0 s)",
-		"Broker 2 | ★ acts as the leader (throughout)",
-		"ZooKeeper | broker 2's session: no heartbeats (from 0 s to 18 s)",
-		"Broker 2 | paused (since 0 s)",
-		"ZooKeeper | broker 2's session: session expired (since 18 s)",
-	}, linesOf(builderFor(t, recorded, "en").Changes(-1, len(recorded.Events)-1, show)))
+	description := timeScene(t, ordersOnAll, "broker pause 2\nclock 25s", show).Description
+	assert.Contains(t, description, "ZooKeeper, broker 2's session: heartbeats keep it alive (until 0 s); "+
+		"no heartbeats (from 0 s to 18 s); session expired (since 18 s).")
+	assert.Contains(t, description, "Broker 2: paused (since 0 s).")
+	assert.Contains(t, description, "Broker 2: ★ acts as the leader (throughout).")
+}
+
+func TestTimeViewListsOnlyTheScenesOwnEventsInOrder(t *testing.T) {
+	show := Show{Rows: words("session:2 broker:2"), Axis: words("-4s 30s"), Messages: []string{}}
+	recorded := settledTrace(t, ordersOnAll, "broker pause 2\nclock 5s\nclock 5s\nbroker resume 2\nclock 1s")
+	list := func(from, to int) (lines []string) {
+		for _, c := range builderFor(t, recorded, "en").Changes(from, to, show) {
+			lines = append(lines, joinNonEmpty(" | ", c.Time, c.Actor, c.Text))
+		}
+		return lines
+	}
+	middle := slices.IndexFunc(recorded.Events, func(e *trace.Event) bool { return e.Name() == "ClockAdvanced" })
+	assert.Equal(t,
+		[]string{"0 s | Broker 2 | pauses", "0 s | ZooKeeper | stops getting heartbeats from broker 2"},
+		list(-1, middle))
+	assert.Equal(t,
+		[]string{"10 s | Broker 2 | resumes after 10 s", "10 s | ZooKeeper | gets heartbeats from broker 2 again"},
+		list(middle, len(recorded.Events)-1))
 }
 
 func TestAMissedConfigIsListedBesideTheStoredOne(t *testing.T) {

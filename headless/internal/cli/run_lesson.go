@@ -26,6 +26,8 @@ type lessonPlayer struct {
 	input  *bufio.Reader // nil if the player never waits
 	owner  *zkreal.Owner // nil on the emulator
 
+	hasLinkedToSite, hasExplainedSite bool // the first address of a page is followed by how to serve it
+
 	run      *playedRun // that of the latest step
 	section  string     // ID of the latest step's section
 	hasBegun bool       // whether the lesson's title has been printed

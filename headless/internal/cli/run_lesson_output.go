@@ -5,6 +5,7 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"controllerscope/core/course/lesson"
@@ -43,7 +44,9 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 		p.printBlock(stepIndent+"$ ", step.Command)
 	}
 	if step.Slider == nil { // which is about other runs
-		p.printTable(slices.Concat(changeRows(scenes.Changes(step.From, step.To, step.Show)), p.shellRows(step, now)))
+		p.printChanges(step, scenes)
+		p.printMachines(step, scenes)
+		p.printTable(p.shellRows(step, now))
 	}
 	if p.scenes {
 		p.printLabel(fmt.Sprintf("[%s: after event %d, through event %d]", step.ID, step.From, step.To))
@@ -53,6 +56,38 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 		p.printNotes(step.Step)
 	}
 	return p.printSlider(step.Step)
+}
+
+// printChanges prints what happens in a step or, in a recap, what has happened in its run.
+func (p *lessonPlayer) printChanges(step lesson.ResolvedStep, scenes *diagram.Builder) {
+	from, show := step.From, step.Show
+	if p.isRecap(step) {
+		from, show.InFlight = -1, nil
+		p.printLabel(p.catalog.Format("terminal.recap"))
+	}
+	p.printTable(changeRows(scenes.Changes(from, step.To, show)))
+}
+
+// isRecap reports whether a step turns from the picture of the cluster to a time axis, which shows the whole run.
+func (p *lessonPlayer) isRecap(step lesson.ResolvedStep) bool {
+	i := slices.IndexFunc(p.run.steps, func(s lesson.ResolvedStep) bool { return s.Number == step.Number })
+	return i > 0 && step.From >= 0 && step.Show.HasFixedAxis() && !p.run.steps[i-1].Show.HasFixedAxis()
+}
+
+// printMachines prints the states in the machines that a step shows. The step that introduces the controller's
+// machines also has their figure.
+func (p *lessonPlayer) printMachines(step lesson.ResolvedStep, scenes *diagram.Builder) {
+	if slices.Contains(step.Defines, "partition-state-machine") {
+		p.printLabel(p.catalog.Format("terminal.figure"))
+		p.printTable(changeRows(diagram.FigureLines(p.catalog)))
+	}
+	states, hasMoved := scenes.MachineStates(step.From, step.To, step.Show)
+	if hasMoved {
+		p.printLabel(p.catalog.Format("terminal.states.moved"))
+	} else if len(states) > 0 {
+		p.printLabel(p.catalog.Format("terminal.states"))
+	}
+	p.printTable(changeRows(states))
 }
 
 // printClusterState prints the state from which a step starts, unless the previous step has ended in it. It differs
@@ -82,8 +117,23 @@ func (p *lessonPlayer) printNotes(step lesson.Step) {
 	}
 }
 
+// changeRows returns the rows of a table. If changes have times, each time precedes the first actor that has it.
 func changeRows(changes []diagram.Change) (rows []row) {
+	timeWidth := 0
 	for _, change := range changes {
+		timeWidth = max(timeWidth, prose.Columns(change.Time))
+	}
+	for i, change := range changes {
+		isSameTime := i > 0 && changes[i-1].Time == change.Time
+		switch {
+		case timeWidth == 0:
+		case isSameTime && changes[i-1].Actor == change.Actor:
+			change.Actor = rows[len(rows)-1].label // which formatTable omits
+		case isSameTime:
+			change.Actor = strings.Repeat(" ", timeWidth) + "  " + change.Actor
+		default:
+			change.Actor = strings.Repeat(" ", timeWidth-prose.Columns(change.Time)) + change.Time + "  " + change.Actor
+		}
 		rows = append(rows, row{label: change.Actor, text: change.Text})
 		if change.Table != nil {
 			rows = append(rows, row{label: change.Actor, text: markdownTable(change.Table), isTable: true})
@@ -186,12 +236,41 @@ func (p *lessonPlayer) printLabel(label string) {
 
 func (p *lessonPlayer) printItem(marker, markdown string) {
 	marker = stepIndent + marker
-	text := prose.Wrap(prose.InlineText(markdown), p.width()-prose.Columns(marker))
+	text := prose.Wrap(prose.Links(p.link).InlineText(markdown), p.width()-prose.Columns(marker))
 	fmt.Fprintln(p.stdout, prose.Indent(marker, text))
 }
 
 func (p *lessonPlayer) printMarkdown(markdown string) {
-	p.printBlock(stepIndent, prose.Text(markdown, p.width()-len(stepIndent)))
+	p.printBlock(stepIndent, prose.Links(p.link).Text(markdown, p.width()-len(stepIndent)))
+	if p.hasLinkedToSite && !p.hasExplainedSite {
+		p.hasExplainedSite = true
+		p.printLabel(p.catalog.Format("terminal.link.serve"))
+		fmt.Fprintln(p.stdout)
+	}
+}
+
+// link adds to the text of a link where it leads: a lesson by the number that the run command takes, and a page by
+// its address under the serve command. A term or a part of the diagram is only a phrase.
+func (p *lessonPlayer) link(text, target string) string {
+	switch kind, name, _ := strings.Cut(target, ":"); kind {
+	case "lesson":
+		name, step, _ := strings.Cut(name, "#")
+		if name == p.lesson.ID && step != "" {
+			return p.catalog.Format("terminal.link.step", "text", text, "title", p.text.Steps[step].Title)
+		}
+		prefix, _, _ := strings.Cut(name, "-")
+		if number, err := strconv.Atoi(prefix); err == nil {
+			name = strconv.Itoa(number)
+		}
+		return p.catalog.Format("terminal.link.lesson", "text", text, "lesson", name)
+	case "page":
+		if p.language != lesson.Languages()[0] {
+			name = p.language + "/" + name
+		}
+		p.hasLinkedToSite = true
+		return fmt.Sprintf("%s (http://localhost:%d/%s)", text, defaultSitePort, name)
+	}
+	return text
 }
 
 // printBlock prints text, if there is any, followed by a blank line.

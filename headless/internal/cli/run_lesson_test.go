@@ -207,7 +207,7 @@ func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 				if title == "A restart that is too quick to see" {
 					_, stat, err := conn.Get(chroot + r.root + "/brokers/ids/2")
 					require.NoError(t, err)
-					require.Contains(t, r.screen, fmt.Sprintf("cached epoch: %d ", stat.Czxid))
+					require.Contains(t, r.screen, fmt.Sprintf("cached epoch: %d\n", stat.Czxid))
 				}
 			}
 			r.requireExit(exitOK)

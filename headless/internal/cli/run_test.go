@@ -246,7 +246,7 @@ func TestUpto(t *testing.T) {
 	code, out, stderr := runCLI("run", sampleLesson, "--upto", "event.name = BrokersChanged")
 	require.Equal(t, exitOK, code, stderr)
 	assert.Contains(t, out, "\n3/4  The controller notices\n")
-	assert.NotContains(t, out, "Broker 1 takes over") // a later step
+	assert.NotContains(t, out, "/4  Broker 1 takes over") // a later step
 	// At this point broker 2 is gone from ZooKeeper, but still in the controller's cache.
 	assert.Contains(t, out, "\ncontext[0].liveBrokerEpochs[2] = ")
 	assert.NotContains(t, out, "\nzk[/brokers/ids/2]")

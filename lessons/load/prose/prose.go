@@ -40,6 +40,7 @@ var (
 type document struct {
 	source []byte
 	root   ast.Node
+	links  Links // for plain text; may be nil
 }
 
 // parse parses source and removes the line breaks that would show up as spaces in Chinese text.

@@ -14,14 +14,26 @@ import (
 // This file renders Markdown as plain text for a terminal.
 
 // Text renders Markdown as plain text. It wraps paragraphs, lists and tables at width columns.
-func Text(source string, width int) string {
+func Text(source string, width int) string { return Links(nil).Text(source, width) }
+
+// InlineText renders a single paragraph as one line.
+func InlineText(source string) string { return Links(nil).InlineText(source) }
+
+// Links words a link within the course, such as one to "lesson:03-election", for a reader who cannot click it.
+// Without one, only the link's text remains.
+type Links func(text, target string) string
+
+// Text is like the function Text.
+func (links Links) Text(source string, width int) string {
 	d := parse(markdown.Parser(), source)
+	d.links = links
 	return d.block(d.root, width)
 }
 
-// InlineText renders a single paragraph as one line.
-func InlineText(source string) string {
+// InlineText is like the function InlineText.
+func (links Links) InlineText(source string) string {
 	d := parse(inlineParser, source)
+	d.links = links
 	return d.inline(d.root)
 }
 
@@ -118,6 +130,8 @@ func (d document) inline(node ast.Node) string {
 	content := d.inlineContent(node)
 	if link, ok := node.(*ast.Link); ok && strings.HasPrefix(string(link.Destination), "https:") {
 		return fmt.Sprintf("%s (%s)", content, link.Destination)
+	} else if ok && d.links != nil {
+		return d.links(content, string(link.Destination))
 	}
 	if node.Kind() == ast.KindImage {
 		return "[" + content + "]"
@@ -128,7 +142,11 @@ func (d document) inline(node ast.Node) string {
 func (d document) inlineContent(node ast.Node) string {
 	var out strings.Builder
 	for _, child := range children(node) {
-		out.WriteString(d.inline(child))
+		text := d.inline(child)
+		if strings.HasSuffix(out.String(), "）") { // as Links may add to a Latin word that a space follows
+			text = strings.TrimPrefix(text, " ")
+		}
+		out.WriteString(text)
 	}
 	return out.String()
 }
