@@ -20,6 +20,7 @@ import (
 	"controllerscope/headless/internal/input"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/lessons/load/prose"
 )
 
 // This file implements "controllerscope run": it validates the flags, runs a lesson or script or
@@ -273,7 +274,8 @@ func (r *runner) readInput(args []string) (run func(context.Context) error, err 
 }
 
 func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err error) {
-	tr, runErr := r.simulate(ctx, inputs)
+	var run *scenario.Run
+	tr, runErr := r.simulate(ctx, inputs, func(started *scenario.Run) { run = started })
 	if tr == nil {
 		return runErr
 	}
@@ -289,7 +291,32 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 	if r.treeFile != "" && r.narrates() {
 		r.printLoadNotes(tr)
 	}
-	return supersede(runErr, r.finish(tr))
+	return supersede(r.adviseWaiting(run, runErr), r.finish(tr))
+}
+
+// adviseWaiting says where a script lacks "until idle". The prompt of a cluster and the sandbox let each command play
+// out, so a first script usually has none. It returns the error of the run, with the advice that concerns it.
+func (r *runner) adviseWaiting(run *scenario.Run, runErr error) error {
+	out := r.stderr // standard output is for the JSON or the answer
+	if r.narrates() {
+		out = r.stdout
+	}
+	advise := func(key string) { fmt.Fprintln(out, prose.Wrap(r.catalog.Format(key), r.width())) }
+	const cause = "Earlier commands had not played out yet."
+	switch wait := run.MissingWait(); {
+	case wait == scenario.WaitBeforeLastLine:
+		return fmt.Errorf("%w\n%s Add `until idle` before this line.", runErr, cause)
+	case wait == scenario.WaitBetweenCommands && runErr != nil:
+		return fmt.Errorf("%w\n%s Add `until idle` after each one.", runErr, cause)
+	case runErr != nil, r.upto != "": // the output stops before the script does
+		return runErr
+	case wait == scenario.WaitBetweenCommands:
+		advise("terminal.script.tooEarly")
+	}
+	if events := run.Trace().Events; len(events) > 0 && !events[len(events)-1].Idle {
+		advise("terminal.script.pending")
+	}
+	return nil
 }
 
 // scriptInputs reads the files named by --load and --file.
@@ -322,13 +349,15 @@ func (r *runner) replayTrace() error {
 
 // simulate runs a script to its end. If a check or a command fails, it returns both the error and
 // the trace, which shows what led to the failure. The trace is nil if the script could not start or
-// ZooKeeper failed.
-func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs) (*trace.Trace, error) {
+// ZooKeeper failed. The function observe is as in simulateOn.
+func (r *runner) simulate(
+	ctx context.Context, inputs scenario.Inputs, observe func(*scenario.Run),
+) (*trace.Trace, error) {
 	defer terminal.ClearProgress(r.stderr)
 	var tr *trace.Trace
 	err := r.withStore(ctx, func(store zk.Store) (err error) {
 		terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
-		tr, err = r.simulateOn(store, inputs, func(err error) error { return err }, nil)
+		tr, err = r.simulateOn(store, inputs, func(err error) error { return err }, observe)
 		return err
 	})
 	return usableTrace(tr, err)
