@@ -202,7 +202,25 @@ func newIndexer(t *trace.Trace, doc *trace.Document) *indexer {
 	for _, name := range state.Producers.Names(x.doc) { // some may have no record in a log yet
 		x.records.addProducer(name)
 	}
+	x.sortInitialSessions()
 	return x
+}
+
+// sortInitialSessions puts each process's oldest session first. The IDs do not tell, because each server of
+// an ensemble has its own range.
+func (x *indexer) sortInitialSessions() {
+	rank := func(id string) int {
+		switch session := state.Session(id); {
+		case session.State().Get(x.doc) == state.SessionExpired, session.State().Get(x.doc) == state.SessionClosed:
+			return 0
+		case session.ExpiresAtMS().Exists(x.doc):
+			return 1
+		}
+		return 2
+	}
+	for _, ids := range x.sessions { // map order does not affect the result
+		slices.SortStableFunc(ids, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
+	}
 }
 
 func (x *indexer) listNames() {
