@@ -10,6 +10,7 @@ package dynconfig
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -223,6 +224,20 @@ func (m *Manager) appliesHere(entityType, entity string) (bool, error) {
 func (m *Manager) Config(entityType, entity string) map[string]string {
 	return m.applied[entityType][entity]
 }
+
+// Entities returns the sorted entities that have overrides in effect, such as "topics/orders".
+func (m *Manager) Entities() (entities []string) {
+	for entityType, configs := range m.applied {
+		for entity := range configs {
+			entities = append(entities, entityType+"/"+entity)
+		}
+	}
+	slices.Sort(entities)
+	return entities
+}
+
+// LastNotification returns the sequence number of the last notification processed, or -1.
+func (m *Manager) LastNotification() int64 { return m.listener.last }
 
 // Dump adds the applied configs and the listener's state to the state document.
 func (m *Manager) Dump(d *state.Changes) {

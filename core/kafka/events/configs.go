@@ -103,8 +103,9 @@ type NotificationPurged struct {
 	ScanMS int64 // how long ago that was
 }
 
-// TrueAgeMS returns the notification's present age, given by how much the broker's clock is fast.
-func (e NotificationPurged) TrueAgeMS(skewMS int64) int64 { return e.AgeMS + e.ScanMS - skewMS }
+// TrueAgeMS returns the notification's present age, given by how much the broker's clock is fast. A real
+// ZooKeeper server's clock may be ahead too, and then date a new notification in the future.
+func (e NotificationPurged) TrueAgeMS(skewMS int64) int64 { return max(0, e.AgeMS+e.ScanMS-skewMS) }
 
 // ScanCompleted reports that a listener has finished a scan.
 //

@@ -63,14 +63,22 @@ func BrokersWithStaleConfig(doc *trace.Document, brokers []string) map[string][]
 	return stale
 }
 
+// UsesConfig reports whether a broker has a use for an entity's config. If the entity is a topic, hasLog
+// says whether the broker has a log for it.
+func UsesConfig(broker, entityType, entity string, hasLog bool) bool {
+	switch entityType {
+	case zkdata.ConfigTypeBrokers:
+		return entity == broker || entity == zkdata.DefaultEntity
+	case zkdata.ConfigTypeTopics:
+		return hasLog
+	}
+	return true
+}
+
 // keepsConfig reports whether a broker is running and has a use for an entity's config.
 func keepsConfig(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
-	switch {
-	case entityType == "brokers" && entity != broker && entity != "<default>",
-		entityType == "topics" && !hosted[entity]:
-		return false
-	}
-	return state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Exists(doc)
+	return UsesConfig(broker, entityType, entity, hosted[entity]) &&
+		state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Exists(doc)
 }
 
 func isConfigStale(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {

@@ -84,10 +84,10 @@ func TestListenBaseOverridesAnotherHost(t *testing.T) {
 
 func TestScriptIsValidatedBeforeStartup(t *testing.T) {
 	t.Parallel()
-	p := onFreePorts(t, "status\nbroker kill x\nskew 1 +5s\n", "-f", "-")
+	p := onFreePorts(t, "status\nbroker kill x\nhold 1\n", "-f", "-")
 	code, stderr := p.wait()
 	require.Equal(t, 2, code)
-	require.Regexp(t, `(?s)input:2:13: .*input:3: skew: works only`, stderr)
+	require.Regexp(t, `(?s)input:2:13: .*input:3: hold: works only`, stderr)
 	require.Empty(t, p.stdout())
 }
 

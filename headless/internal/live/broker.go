@@ -30,6 +30,7 @@ type BrokerConfig struct {
 	Props     map[string]string // server.properties
 	Address   zkreal.Address
 	Recorder  *Recorder // optional
+	SkewMS    int64     // how far the wall clock is ahead
 
 	ControllerOnly bool // see package controlleronly
 	// Peers, if set, receives the live brokers of each UpdateMetadata request. It must not block.
@@ -57,6 +58,7 @@ type Broker struct {
 // StartBroker starts a broker and returns without waiting for it to register in ZooKeeper.
 func StartBroker(c BrokerConfig) *Broker {
 	p := newProcess(c.ID.String(), c.Recorder)
+	p.skewMS = c.SkewMS
 	b := &Broker{
 		Process:   p,
 		ID:        c.ID,

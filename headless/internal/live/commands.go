@@ -49,7 +49,7 @@ var extraCommands = script.Grammar{
 	},
 	{Name: "controller take", Help: "With --controller-only, takes the controller role from Kafka."},
 	{Name: "controller yield", Help: "With --controller-only, hands the controller role to a Kafka broker."},
-	{Name: "status", Help: "Lists the controller, the brokers with their addresses, and the partitions."},
+	{Name: "status", Help: "Lists the controller, the brokers, the partitions and any stale configs."},
 	{
 		Name:   "help",
 		Params: []script.Param{{Name: "COMMAND", Kinds: []script.Kind{script.Raw}, Optional: true}},
@@ -87,6 +87,7 @@ func init() { // help refers to handlers, which rules out an initializer
 		"lag":            onRunning((*invocation).setLagging),
 		"catch-up":       onRunning((*invocation).setLagging),
 		"logdir fail":    onRunning((*invocation).failLogDir),
+		"skew":           (*invocation).skew,
 		"cat":            onFiles(scenario.Files.Cat),
 		"echo":           (*invocation).echo,
 		"clock":          (*invocation).sleep,
@@ -170,7 +171,7 @@ func check(line *script.Line) error {
 		return errors.New("must be the first command of a script given with -f")
 	case !Supports(line.Command):
 		return errSimulatorOnly
-	case line.Int("TIME") < 0:
+	case line.Int("TIME") < 0 && line.Command != "skew": // a clock can be slow
 		return errors.New("cannot move time backward")
 	case line.Expr != nil && line.Expr.NeedsEvent(): // polling sees only the state
 		return fmt.Errorf("an expression about a single trace event %w", errSimulatorOnly)

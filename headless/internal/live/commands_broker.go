@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"controllerscope/core/kafka"
@@ -192,6 +193,26 @@ func (in *invocation) configure() error {
 	}
 	m.unbind()
 	in.recordForBroker(m.id, events.ConfigureBroker{Broker: m.id})
+	return nil
+}
+
+// skew sets the clock of a broker's machine, so it also applies to a stopped broker and survives a
+// restart.
+func (in *invocation) skew() error {
+	id, ms := in.brokerID(), in.line.Int("TIME")
+	if !slices.Contains(in.cluster.brokerIDs(), id) {
+		return fmt.Errorf(`broker %d is not in this process (see "status")`, id)
+	}
+	in.cluster.mu.Lock()
+	defer in.cluster.mu.Unlock()
+	m := in.cluster.machine(id)
+	m.skewMS = ms
+	if b := m.process; b != nil {
+		b.mu.Lock() // until the command is recorded, so that no event with the new time comes before it
+		defer b.mu.Unlock()
+		b.skewMS = ms
+	}
+	in.recordForBroker(id, events.SkewClock{Broker: id, MS: ms}, state.ClockSkew(id.String()).SetIf(ms != 0, ms))
 	return nil
 }
 

@@ -79,8 +79,8 @@ func TestStatusListsTheFirstPartitions(t *testing.T) {
 PARTITION  LEADER  REPLICAS  ISR
 a-0        1       1,2       1
 a2-0       none    2         2
-`), out)
-	assert.Regexp(t, `\nb-17 +1 +1 +1\n$`, runScript(t, c, "topic create b 18x1", "status"))
+`+noStaleConfig+"\n"), out)
+	assert.Regexp(t, `\nb-17 +1 +1 +1\n`+noStaleConfig+`\n$`, runScript(t, c, "topic create b 18x1", "status"))
 	assert.Regexp(t, `\nb-17 .*\nThese are the first 20 partitions`, runScript(t, c, "topic create c 1x1", "status"))
 }
 
@@ -149,7 +149,8 @@ func TestCommandErrors(t *testing.T) {
 		"topic delete u":                                    "u: UNKNOWN_TOPIC_OR_PARTITION",
 		"zk get /missing":                                   "/missing: NONODE",
 		"expect false":                                      "the condition is false",
-		"help skew":                                         "skew works only in the simulator",
+		"help hold":                                         "hold works only in the simulator",
+		"skew 7 +1m":                                        "broker 7 is not in this process",
 	} {
 		assert.ErrorContains(t, c.Execute(t.Context(), text, io.Discard), want)
 	}

@@ -16,6 +16,7 @@ var realTimeHelp = map[string]string{
 	"broker start": "Starts broker N, or adds it if N is new. After a crash, it first waits for the old " +
 		"ZooKeeper session to expire.",
 	"clock":      "Waits for TIME, stopping early if EXPR becomes true.",
+	"skew":       "Offsets the wall clock of broker N from this machine's. Timers and sessions are not affected.",
 	"until idle": "Waits until the brokers in this process have nothing to do and no session is about to expire.",
 	"until":      "Waits until EXPR is true, and fails after two minutes.",
 	"expect":     "Fails unless EXPR is true within a second.",

@@ -25,6 +25,7 @@ type machine struct {
 	props      map[string]string
 	listenBase int
 	disk       *broker.Disk
+	skewMS     int64                   // how far the wall clock is ahead
 	ports      map[string]int32        // by listener name: the port to try first
 	listeners  map[string]net.Listener // by name: bound for the next process
 	advertised []kafka.Endpoint
@@ -140,6 +141,7 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 		Disk:      m.disk,
 		Address:   c.ZooKeeper,
 		Recorder:  c.Recorder,
+		SkewMS:    m.skewMS,
 
 		ControllerOnly: c.config.ControllerOnly,
 		Peers:          c.checkPeers,

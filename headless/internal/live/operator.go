@@ -110,10 +110,13 @@ func (o *operator) print(line string) {
 	}
 }
 
-func (o *operator) backOff() {
+func (o *operator) backOff() { o.sleepQuietly("admin-retry", retryBackoffMS) }
+
+// sleepQuietly is like Sleep, but leaves the timer out of the trace.
+func (o *operator) sleepQuietly(why string, ms int64) {
 	due := false
-	o.After(env.Timer{Name: "admin-retry", MS: retryBackoffMS, Quiet: true}, func() { due = true })
-	o.Wait("admin-retry", func() bool { return due })
+	o.After(env.Timer{Name: why, MS: ms, Quiet: true}, func() { due = true })
+	o.Wait(why, func() bool { return due })
 }
 
 // RoundTrip implements tools.Transport.

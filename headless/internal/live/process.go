@@ -30,6 +30,7 @@ type Process struct {
 	last          causeList // the latest trace event, recorded as the cause when a thread wakes
 	exited        bool
 	paused        bool
+	skewMS        int64 // how far the wall clock is ahead
 	timers        map[*timer]struct{}
 	timerSequence int
 	threads       int
@@ -95,8 +96,8 @@ func (p *Process) block(f func()) {
 	p.cursor = own
 }
 
-// Now returns the Unix time in milliseconds.
-func (p *Process) Now() int64 { return time.Now().UnixMilli() }
+// Now returns the process's wall clock, including skew, in Unix milliseconds. Timers do not depend on it.
+func (p *Process) Now() int64 { return time.Now().UnixMilli() + p.skewMS }
 
 // NewUUID returns a random UUID.
 func (p *Process) NewUUID() (id kafka.UUID) {

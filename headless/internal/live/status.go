@@ -81,7 +81,7 @@ func (in *invocation) status() error {
 	in.awaitIdle(settleTimeout)
 	in.printf("ZooKeeper:  %s", in.cluster.ConnectString())
 	in.printServers()
-	found, partitions := make(chan map[kafka.BrokerID]string, 1), make(chan string, 1)
+	found, details := make(chan map[kafka.BrokerID]string, 1), make(chan string, 1)
 	err := in.operate(func(o *operator) error {
 		brokers, invalid, err := o.registrations()
 		if err != nil {
@@ -93,9 +93,10 @@ func (in *invocation) status() error {
 		}
 		found <- addresses
 		controllerErr := o.printController()
-		table, err := o.describePartitions()
-		partitions <- table
-		return errors.Join(append(invalid, controllerErr, err)...)
+		partitions, partitionsErr := o.describePartitions()
+		configs, configsErr := o.describeConfigs()
+		details <- partitions + configs
+		return errors.Join(append(invalid, controllerErr, partitionsErr, configsErr)...)
 	})
 	select {
 	case addresses := <-found:
@@ -103,8 +104,8 @@ func (in *invocation) status() error {
 	default:
 		in.printBrokers(nil, "unknown")
 	}
-	if len(partitions) > 0 {
-		fmt.Fprint(in.Out, <-partitions)
+	if len(details) > 0 {
+		fmt.Fprint(in.Out, <-details)
 	}
 	return err
 }

@@ -21,6 +21,18 @@ import (
 // nothingVisible is what an outcome ends with if all is well and there are brokers in other processes.
 const nothingVisible = "No problem is visible from this process."
 
+func TestEarlyPurgeNamesTheClock(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	l.run("skew 2 +20m\nbroker pause 1\nconfig set topics/orders retention.ms=1 broker=2")
+	told := l.readUntil("A notification is purged too early").String()
+	require.Regexp(t, `(?s)Broker 2 asks .* to delete .*, which is [\d.]+ m?s old.*Its clock is 20 min fast`, told)
+	l.run("broker resume 1")
+	told += l.readUntil("By broker 2's clock, one notification expired too early.").String()
+	require.Regexp(t, `(Broker|Brokers 0 and) 2 reloaded the config`, told)
+	require.NotRegexp(t, `Brokers? [^.]*1[^.]* reload`, told)
+}
+
 func TestStuckDeletionNamesItsRemedy(t *testing.T) {
 	t.Parallel()
 	l := startWithOrders(t, nil)
