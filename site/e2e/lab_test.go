@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -65,16 +66,38 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	student.waitForLive("[data-id='replica:1:orders-1']", "leader")
 	require.Regexp(t, `(?s)\[0, 1\].*"leader":1`, guide.runZkCli())
 
-	// Lose ZooKeeper's leader, with a click.
+	// Bounce a broker.
+	instructor.runLive(guide.next("script"))
 	instructor.runLive("until idle")
+	oldEpoch := guide.readBrokerEpoch()
+	instructor.runLive(guide.next("script"))
+	student.waitForStep("The controller notices that broker 2 registered again")
+	require.Greater(t, guide.readBrokerEpoch(), oldEpoch)
+	instructor.runLive("until 2 in zk[" + labPartitionState + "].data.isr\nuntil idle")
+
+	// Miss a config change. Broker 0 may lose the race for the notification too.
 	before := guide.stats()
 	require.Len(t, before, 5)
+	instructor.runLive(guide.next("script"))
+	stale := regexp.MustCompile(`(?m)^\w+ config: .*`).FindAllString(instructor.text(".command-output"), -1)
+	const missed = " has retention.ms=86400000 for topics/orders, but ZooKeeper has retention.ms=604800000."
+	require.Contains(t, stale, "Stale config: broker 1"+missed)
+	require.Subset(t, []string{"Stale config: broker 0" + missed, "Stale config: broker 1" + missed}, stale)
+	student.waitForStep("A notification is purged too early")
+	student.waitForLive("[data-id='clock:2']", "20 min")
+	student.waitForSessions("0", "1", "2")
+	require.Regexp(t, `(?s)"retention.ms":"604800000".*\[\]\n`, guide.runZkCli())
+	instructor.runLive(guide.next("script"))
+	require.Contains(t, instructor.text(".command-output"), "No broker of this process has a stale config.")
+	require.Equal(t, before, guide.stats(), "the pause must not end a session")
+
+	// Lose ZooKeeper's leader, with a click.
 	require.Equal(t, "zk stop leader", guide.next("script"))
 	instructor.waitForServers("leader", "follower", "follower")
 	instructor.clickInDiagram(eval[string](instructor, query("#stage [data-id^='server:'].is-leader")+".dataset.id"))
 	instructor.click("[data-item=stopServer]")
 	student.waitForServers("leader", "follower", "stopped")
-	student.waitForSessions("0", "1")
+	student.waitForSessions("0", "1", "2")
 	require.Contains(t, guide.runZkCli(), `"brokerid":`)
 	require.Equal(t, before, guide.stats())
 
@@ -85,15 +108,15 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	instructor.runLive(guide.next("script"))
 	student.waitForLive("[data-id='broker:1']", "crashed")
 	instructor.runLive("clock +25s") // The claim is that nothing happens for longer than the timeout.
-	student.waitForLive("[data-id='replica:0:orders-1']", "follower")
+	student.waitForLive("[data-id='replica:2:orders-1']", "follower")
 	student.waitForLive("[data-id='writes:orders-1']", "unavailable")
 	require.NotContains(t, student.texts("#stage")[0], "expires within")
 
 	restarted := time.Now()
 	instructor.runLive(guide.next("script"))
-	student.waitForSessions("0")
+	student.waitForSessions("0", "2")
 	student.waitForServers("leader", "follower", "follower")
-	student.waitForLive("[data-id='replica:0:orders-1']", "leader")
+	student.waitForLive("[data-id='replica:2:orders-1']", "leader")
 	// Nothing changed for a whole session timeout. ZooKeeper's timestamps show that however slow this test is.
 	after := guide.stats()
 	require.Equal(t, before["/brokers/ids/0"], after["/brokers/ids/0"])
@@ -103,7 +126,7 @@ func TestLabOnRealEnsemble(t *testing.T) {
 			require.Greater(t, time.UnixMilli(stat.Mtime).Sub(restarted), 18*time.Second, path)
 		}
 	}
-	require.Regexp(t, `(?s)\[0\].*"leader":0`, guide.runZkCli())
+	require.Regexp(t, `(?s)\[0, 2\].*"leader":2`, guide.runZkCli())
 
 	require.Empty(t, guide.blocks)
 	cluster.stop()
@@ -113,6 +136,12 @@ func TestLabOnRealEnsemble(t *testing.T) {
 }
 
 const labPartitionState = "/brokers/topics/orders/partitions/1/state"
+
+// waitForStep waits until the page has received a step, which it may not have played yet.
+func (p *page) waitForStep(title string) {
+	p.t.Helper()
+	p.waitUntil("controllerscopePage.player.steps.value.some((step) => step.title === " + quote(title) + ")")
+}
 
 // waitForServerCards skips the animations until a regular expression finds exactly the given
 // strings, in any order, in the cards of ZooKeeper's servers.
@@ -191,6 +220,17 @@ func (g *labGuide) runZkCli() string {
 	}
 	require.NoError(g.t, cmd.Wait(), session.String())
 	return session.String()
+}
+
+// readBrokerEpoch runs the guide's next zkCli commands, and returns the cZxid that they print after the
+// list of all three brokers.
+func (g *labGuide) readBrokerEpoch() int64 {
+	session := g.runZkCli()
+	match := regexp.MustCompile(`(?s)\[0, 1, 2\].*cZxid = (0x\w+)`).FindStringSubmatch(session)
+	require.NotNil(g.t, match, session)
+	epoch, err := strconv.ParseInt(match[1], 0, 64)
+	require.NoError(g.t, err)
+	return epoch
 }
 
 // stats returns the metadata of the znodes that an election or an expired session would change.
