@@ -5,10 +5,13 @@ package diagram
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -33,13 +36,13 @@ func (b *Builder) Changes(from, to int, show Show) []Change {
 	scene, draft := b.animate(s, false)
 	var changes []Change
 	if !s.hides("zookeeper") {
-		changes = slices.Concat(b.callChanges(s), b.watchChanges(s), b.writeChanges(s))
+		changes = slices.Concat(b.callChanges(s), b.watchChanges(s), b.writeChanges(s, s.shownWrites()))
 	}
 	if show.HasFixedAxis() {
 		changes = slices.Concat(changes, b.controllerChanges(s), b.messageChanges(s, scene), s.producerChanges(scene))
 		return b.timedChanges(s, changes)
 	}
-	changes = slices.Concat(changes, b.electionChanges(s), b.controllerChanges(s), draft.nodeChanges(),
+	changes = slices.Concat(changes, b.electionChanges(s), b.controllerChanges(s), b.nodeChanges(draft),
 		b.messageChanges(s, scene))
 	sortChanges(changes)
 	if s.hasRow(notificationsRow) {
@@ -90,6 +93,9 @@ func (b *Builder) messageChanges(s *selection, scene Scene) (changes []Change) {
 			}
 			key, event = key+".earlier", max(s.from, min(m.Trips[0].Arrives, s.to))
 		}
+		if key == "change.message" && m.Kind == "request" && m.Outcome == "" && b.areRecovering(m.To, s.to) {
+			key += ".unread"
+		}
 		to := strings.Join(names[1:], ", ")
 		text := s.text.Format(key, "from", names[0], "to", to, "text", m.Text)
 		if key == "change.message.earlier" {
@@ -101,6 +107,15 @@ func (b *Builder) messageChanges(s *selection, scene Scene) (changes []Change) {
 		}
 	}
 	return changes
+}
+
+// areRecovering reports whether some nodes are all brokers whose port is open after an event, but which do not yet
+// process requests.
+func (b *Builder) areRecovering(ids []string, event int) bool {
+	return !slices.ContainsFunc(ids, func(id string) bool {
+		_, name, _ := strings.Cut(id, ":")
+		return !isBrokerID(name) || server.State(state.Broker(name).State().Get(b.stateAt(event))) != server.Recovery
+	})
 }
 
 // controllerChanges lists the controller's decisions, and the work of the parts that the scene follows.
@@ -128,6 +143,14 @@ func (b *Builder) controllerChanges(s *selection) []Change {
 				key := pick(events.Is[events.EventQueued](e), "change.queues", "change.processes")
 				work.add(event, key, "", "name", event.Entity)
 			}
+		case events.EventPreempted:
+			if follows(EventQueue) && s.queueChange(event) != "" {
+				work.add(event, "change.drops", "", "name", event.Entity)
+			}
+		case events.ReassignmentChecked:
+			if s.inFocus[event.Entity] && !e.Complete && s.isResumption(event) {
+				work.add(event, "change.resumesMove", event.Entity)
+			}
 		case events.ControllerElected:
 			work.add(event, "change.elected", "", "broker", e.Controller, "epoch", e.Epoch)
 		case events.ResignationStarted:
@@ -142,8 +165,24 @@ func (b *Builder) controllerChanges(s *selection) []Change {
 		}
 	}
 	return work.changes(func(event *trace.Event) string {
+		if events.Is[events.ResignationStarted](event.Data) { // the sentence names the role
+			return b.title(processID(event.Process()))
+		}
 		return b.actor(ControllerPrefix+event.Process(), event.Index)
 	})
+}
+
+// isResumption reports whether the controller checks a reassignment as part of its failover.
+func (s *selection) isResumption(check *trace.Event) bool {
+	for _, event := range slices.Backward(s.trace.Events[:check.Index]) {
+		switch event.Data.(type) {
+		case events.EventStarted, events.ControllerElected:
+			if event.Thread == check.Thread {
+				return events.Is[events.ControllerElected](event.Data)
+			}
+		}
+	}
+	return false
 }
 
 // shownElection is like electionResult, but ignores the partitions that the scene does not show.
@@ -182,7 +221,7 @@ func (b *Builder) electionChanges(s *selection) (changes []Change) {
 }
 
 // nodeChanges lists the statuses and items of brokers and clients that differ at the end of the scene.
-func (d *draft) nodeChanges() (changes []Change) {
+func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 	for i, node := range d.frames[len(d.frames)-1].Nodes {
 		add := func(text string, event int) {
 			changes = append(changes, Change{Actor: node.Title, Text: withCommas(text), event: event})
@@ -190,17 +229,14 @@ func (d *draft) nodeChanges() (changes []Change) {
 		// The scene that restarts a broker has said so. That it then runs is no news.
 		hasSettled := node.Status == "" && d.start.Nodes[i].Status == d.format("status.restarted")
 		if p := d.lastChange(node.ID); p != nil && !hasSettled {
-			// A phase may have a crash together with its first consequences, which must be listed after it.
-			_, name, _ := strings.Cut(node.ID, ":")
-			startOrStop := d.lifecycle[name].latest(p.last).Index
-			add(cmp.Or(node.Status, d.format("status.running")), pick(startOrStop >= p.first, startOrStop, p.last))
+			add(cmp.Or(node.Status, d.format("status.running")), b.changeEvent(d, p, node.ID))
 		}
 		if node.State == "down" {
 			continue // that its replicas are offline goes without saying
 		}
 		for _, item := range slices.Concat(node.Replicas, node.Fields) {
 			if p := d.lastChange(item.ID); p != nil && !item.Dimmed {
-				add(d.format("labeled", "label", item.Label, "value", item.Value), p.last)
+				add(d.format("labeled", "label", item.Label, "value", item.Value), b.changeEvent(d, p, item.ID))
 			}
 		}
 	}
@@ -219,6 +255,17 @@ func (d *draft) lastChange(id string) *phase {
 		i--
 	}
 	return d.phases[i]
+}
+
+// changeEvent returns the event of a phase at which an item takes its final value. The phase may also have
+// the consequences, which must be listed after it.
+func (b *Builder) changeEvent(d *draft, p *phase, id string) int {
+	final := d.frames[len(d.frames)-1].values[id].parts
+	return min(p.last, p.first+sort.Search(p.last-p.first, func(i int) bool {
+		drawer, event := b.newDrawer(d.selection, d.plan), p.first+i
+		drawer.past.startValues = d.start.values
+		return slices.Equal(drawer.drawAt(event, d.timeAt(event)).values[id].parts, final)
+	}))
 }
 
 // producerChanges lists what the scene has changed for the producers.

@@ -89,7 +89,7 @@ func (s *selection) recordFacts(frame Frame) (facts []Change) {
 		for i, node := range frame.Nodes {
 			for _, replica := range node.Replicas {
 				if replica.Label == partition && replica.Log != nil && len(replica.Log.Records) > 0 {
-					logs[s.nodes[i]] = s.describeRecords(replica.Log.Records)
+					logs[s.nodes[i]] = s.describeLog(replica.Log)
 				}
 			}
 		}
@@ -102,6 +102,18 @@ func (s *selection) recordFacts(frame Frame) (facts []Change) {
 		}
 	}
 	return facts
+}
+
+// describeLog is like describeRecords, but tells the lost records that a broker still has from those that were
+// deleted with its log, which has no count.
+func (s *selection) describeLog(log *Log) string {
+	records := slices.Clone(log.Records)
+	if log.Count == "" {
+		for i := range records {
+			records[i].State = "deleted"
+		}
+	}
+	return s.describeRecords(records)
 }
 
 // describeRecords returns text such as "A B; uncommitted: C D". An ellipsis stands for records that are left out.
@@ -121,21 +133,36 @@ func (s *selection) describeRecords(records []Record) string {
 	return strings.Join(runs, s.format("describe.separator"))
 }
 
-// notificationFacts lists the config notifications that exist, and the configs in ZooKeeper and on the brokers.
-func (w wording) notificationFacts(view *TimeView) (facts []Change) {
+// notificationFacts lists the config notifications that exist, and each broker's read position, clock and
+// configs. It also has ZooKeeper's copy of a config, unless the write to it has been listed in its place.
+func (s *selection) notificationFacts(view *TimeView) (facts []Change) {
+	written := map[string]bool{}
+	for _, write := range s.shownWrites() {
+		written[ZnodePrefix+write.Path] = true
+	}
 	for _, row := range view.Rows {
 		add := func(text string) { facts = append(facts, Change{Actor: row.Title, Text: text}) }
 		for _, lane := range keep(row.Lanes, func(l Lane) bool { return l.Kind == CardsLane && len(l.Marks) > 0 }) {
 			lane.Marks = keep(lane.Marks, func(card Mark) bool { return card.Style != "absent" }) // deleted
 			key := pick(len(lane.Marks) > 0, "change.notifications", "change.notifications.none")
-			add(w.text.Format(key, "znode", lane.Label))
+			add(s.text.Format(key, "znode", lane.Label))
 			for _, card := range lane.Marks {
-				add("  " + w.text.Format("change.notification",
+				add("  " + s.text.Format("change.notification",
 					"name", card.Title, "subject", card.Subtitles[0], "age", card.Texts[0]))
 			}
 		}
-		if len(row.Facts) > 0 {
-			add(withCommas(w.describeItems(row.Facts)))
+		var notes []string
+		isAboutReading := func(l Lane) bool { return l.Kind == BookmarkLane || l.Kind == WindowLane }
+		for _, lane := range keep(row.Lanes, isAboutReading) {
+			for _, mark := range keep(lane.Marks, func(m Mark) bool { return len(m.Texts) > 0 }) {
+				notes = append(notes, mark.Texts[0])
+			}
+		}
+		if len(notes) > 0 {
+			add(strings.Join(notes, s.format("describe.separator")))
+		}
+		if items := keep(row.Facts, func(item Item) bool { return !written[item.ID] }); len(items) > 0 {
+			add(withCommas(s.describeItems(items)))
 		}
 	}
 	return facts

@@ -79,7 +79,8 @@ func TestState(t *testing.T) {
 func TestRecordsAreGroupedByTheirFate(t *testing.T) {
 	s := &selection{wording: builderFor(t, play(t, threeBrokers, "", 0).Trace(), "en").wording}
 	records := []Record{{1, "B", "committed"}, {2, "C", "stored"}, {7, "H", "uncommitted"}, {8, "I", "lost"}}
-	assert.Equal(t, "… B C; uncommitted: … H; lost: I", s.describeRecords(records))
+	assert.Equal(t, "… B C; uncommitted: … H; still stored, but lost from the partition: I", s.describeRecords(records))
+	assert.Equal(t, "lost with its log: A", s.describeLog(&Log{Records: []Record{{0, "A", "lost"}}}))
 }
 
 func TestChangesHideSecrets(t *testing.T) {

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 )
 
 // timedChanges merges the changes of a scene's lanes with its other changes, and gives each its time. If the scene
@@ -14,7 +16,7 @@ import (
 func (b *Builder) timedChanges(s *selection, others []Change) []Change {
 	p := b.planTime(s)
 	b.findSpans(p)
-	changes := slices.Concat(others, p.shutdownChanges())
+	changes := slices.Concat(others, p.shutdownChanges(), s.epochChanges())
 	var initial []Change
 	for _, row := range p.rows {
 		for _, lane := range keep(row.lanes, func(lane *laneSource) bool { return lane.sample != nil }) {
@@ -68,6 +70,25 @@ func (p *timePlan) shutdownChanges() (changes []Change) {
 			if events.Is[events.StopBroker](event.Data) {
 				text := p.text.Format("change.shutsDown")
 				changes = append(changes, Change{Actor: p.title(processID(broker)), Text: text, event: event.Index})
+			}
+		}
+	}
+	return changes
+}
+
+var anyControllerEpoch = state.Broker(state.Any).ControllerEpoch()
+
+// epochChanges lists the brokers that learn of a new controller epoch, if the scene follows that epoch.
+func (s *selection) epochChanges() (changes []Change) {
+	if !s.hasRow(ZnodePrefix + zkdata.ControllerEpochPath) {
+		return nil
+	}
+	for _, event := range s.events() {
+		for _, diff := range event.Diff {
+			if epoch := plain(diff.After); anyControllerEpoch.Matches(diff.Path) && isKnown(epoch) && epoch != "0" {
+				broker := processID(anyControllerEpoch.Keys(diff.Path)[0])
+				text := s.text.Format("change.hearsEpoch", "epoch", epoch)
+				changes = append(changes, Change{Actor: s.title(broker), Text: text, event: event.Index})
 			}
 		}
 	}

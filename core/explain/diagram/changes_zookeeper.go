@@ -75,7 +75,8 @@ func (s *selection) readText(t *transfer) string {
 	return s.readResult(t)
 }
 
-// watchChanges lists the sessions that expire, and the watches that the scene shows as messages or on its znodes.
+// watchChanges lists ZooKeeper's outages, the sessions that expire, and the watches that the scene shows as messages
+// or on its znodes.
 func (b *Builder) watchChanges(s *selection) []Change {
 	drawn := map[int]bool{} // the events that send the scene's responses and notifications
 	for _, t := range s.selectTransfers() {
@@ -96,6 +97,10 @@ func (b *Builder) watchChanges(s *selection) []Change {
 	}
 	for _, event := range s.events() {
 		switch e := event.Data.(type) {
+		case events.LoseQuorum:
+			watches.add(event, "change.quorumLost", "")
+		case events.RegainQuorum:
+			watches.add(event, "change.quorumRegained", "")
 		case events.SessionExpired:
 			watches.add(event, "change.expired", "", "client", s.title(processID(e.Client)))
 		case events.WatchSet:
@@ -119,7 +124,7 @@ func (s *selection) shownWrites() (writes []shownWrite) {
 	for _, event := range s.events() {
 		for _, write := range writesOf(event) {
 			isDrawn := func(t *transfer) bool { return slices.Contains(t.paths, write.Path) }
-			if s.isAbout(write.Path) || slices.ContainsFunc(drawn, isDrawn) {
+			if s.isAbout(write.Path) || s.deletesTopicInFocus(write) || slices.ContainsFunc(drawn, isDrawn) {
 				writes = append(writes, shownWrite{write, event})
 			}
 		}
@@ -127,10 +132,30 @@ func (s *selection) shownWrites() (writes []shownWrite) {
 	return writes
 }
 
+// deletesTopicInFocus reports whether a write ends the existence of a partition that the scene is about.
+func (s *selection) deletesTopicInFocus(write zk.Op) bool {
+	topic := path.Base(write.Path)
+	return write.Kind == zk.Delete && write.Path == zkdata.TopicPath(topic) &&
+		slices.ContainsFunc(s.allPartitions, func(partition string) bool {
+			name, _ := kafka.SplitPartition(partition)
+			return name == topic && s.inFocus[partition]
+		})
+}
+
+// ConfigWrites lists the writes to the config znodes that a Show is about. After events that a lesson skips, they are
+// what State does not tell.
+func (b *Builder) ConfigWrites(from, to int, show Show) []Change {
+	show.Messages, show.InFlight = []string{}, nil
+	s := b.selection(from, to, show)
+	return b.writeChanges(s, keep(s.shownWrites(), func(w shownWrite) bool {
+		return !s.hides("zookeeper") && strings.HasPrefix(w.Path, zkdata.ConfigPath+"/")
+	}))
+}
+
 // writeChanges lists the writes. Where many znodes of one kind are written, it counts all but the first two.
-func (b *Builder) writeChanges(s *selection) (changes []Change) {
+func (b *Builder) writeChanges(s *selection, writes []shownWrite) (changes []Change) {
 	kindOf := func(w shownWrite) string { return w.Kind.String() + cmp.Or(znodeFamily(w.Path), w.Path) }
-	writes, znodes := s.shownWrites(), map[string][]string{} // by kind; one more than fit shows that there are many
+	znodes := map[string][]string{} // by kind; one more than fit shows that there are many
 	for _, write := range writes {
 		if kind := kindOf(write); len(znodes[kind]) <= maxSubjects && !slices.Contains(znodes[kind], write.Path) {
 			znodes[kind] = append(znodes[kind], write.Path)
@@ -190,7 +215,14 @@ func (b *Builder) writeDetail(s *selection, event int, write zk.Op) string {
 		before = s.storedParts(write.Path, readZnode(b.stateAt(event-1), write.Path))
 	}
 	after := readZnode(b.stateAt(event), write.Path)
-	return pick(after.data == "", "", withCommas(s.joinParts(s.storedParts(write.Path, after), before)))
+	parts := s.storedParts(write.Path, after)
+	if statePartition(write.Path) != "" && slices.Equal(parts, before) { // a hidden leader epoch is all that changes
+		old, wasValid := decodeState([]byte(readZnode(b.stateAt(event-1), write.Path).data))
+		if stored, ok := decodeState([]byte(after.data)); ok && wasValid && stored.LeaderEpoch != old.LeaderEpoch {
+			parts, before = stateParts(stored.LeaderAndIsr), stateParts(old.LeaderAndIsr)
+		}
+	}
+	return pick(after.data == "", "", withCommas(s.joinParts(parts, before)))
 }
 
 // storedParts is like znodeSummary, but writes values as they are stored, since the reader may be looking

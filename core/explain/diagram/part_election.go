@@ -122,16 +122,20 @@ func (s *snapshot) election() *Table {
 	}
 	for i, broker := range candidates {
 		column := Column{Rank: word("rank", "number", i+1), Title: s.title(processID(broker)), Decisive: i == winner}
+		isEligible := true
 		for _, c := range criteria {
 			answer := pick(c.passes(broker), "yes", "no")
+			isEligible = isEligible && answer == "yes"
 			column.Cells = append(column.Cells, Cell{Text: word(answer), Answer: answer})
 		}
 		if column.Decisive {
 			column.Verdict = word("chosen" + pick(rule == "unclean" || rule == "custom", "."+rule, ""))
 		} else if column.Cells[0].Answer == "no" && s.hasBounced(broker, event) {
 			column.Verdict = word("bounced")
-		} else if i >= table.Turns && rule != "custom" {
-			column.Verdict = word(pick(rule == "preferred", "notPreferred", "later"))
+		} else if i >= table.Turns && rule == "preferred" {
+			column.Verdict = word("notPreferred")
+		} else if i >= table.Turns && rule != "custom" && isEligible { // else its place is not why it lost
+			column.Verdict = word("later")
 		}
 		table.Columns = append(table.Columns, column)
 	}

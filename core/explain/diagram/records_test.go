@@ -89,7 +89,7 @@ func TestTheProducerSaysWhyItWaits(t *testing.T) {
 	for fault, reason := range map[string]string{
 		"broker pause 1":                   "no response from broker 1",
 		"broker crash 2":                   "the leader waits for a follower",
-		"hold 0.controller; broker kill 1": "no controller can elect a leader",
+		"hold 0.controller; broker kill 1": "a controller has yet to act",
 		"config set topics/orders min.insync.replicas=3; clock +100ms; broker kill 2": "too few in-sync replicas",
 	} {
 		const start = "producer start app orders-0 acks=all; clock +2500ms"
