@@ -33,6 +33,7 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 	p.printRoot(now)
 	p.printClusterState(step)
 	p.printIfVerbose(now.trace.Events[run.printed : step.To+1])
+	printedTo := run.printed - 1
 	run.printed = step.To + 1
 	n, total := p.lesson.Position(step.Step)
 	number := fmt.Sprintf("%d/%d  ", n, total)
@@ -44,7 +45,7 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 		p.printBlock(stepIndent+"$ ", step.Command)
 	}
 	if step.Slider == nil { // which is about other runs
-		p.printChanges(step, scenes)
+		p.printChanges(step, printedTo, scenes)
 		p.printMachines(step, scenes)
 		p.printTable(p.shellRows(step, now))
 	}
@@ -58,14 +59,19 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 	return p.printSlider(step.Step)
 }
 
-// printChanges prints what happens in a step or, in a recap, what has happened in its run.
-func (p *lessonPlayer) printChanges(step lesson.ResolvedStep, scenes *diagram.Builder) {
+// printChanges prints what happens in a step or, in a recap, what has happened in its run. The earlier steps
+// have covered the events through printedTo.
+func (p *lessonPlayer) printChanges(step lesson.ResolvedStep, printedTo int, scenes *diagram.Builder) {
 	from, show := step.From, step.Show
 	if p.isRecap(step) {
 		from, show.InFlight = -1, nil
 		p.printLabel(p.catalog.Format("terminal.recap"))
 	}
-	p.printTable(changeRows(scenes.Changes(from, step.To, show)))
+	var skipped []diagram.Change
+	if printedTo < from && !step.StartsRun { // an alternative starts after events that the reader has seen
+		skipped = scenes.ConfigWrites(printedTo, from, show)
+	}
+	p.printTable(changeRows(append(skipped, scenes.Changes(from, step.To, show)...)))
 }
 
 // isRecap reports whether a step turns from the picture of the cluster to a time axis, which shows the whole run.
@@ -219,7 +225,9 @@ func (p *lessonPlayer) printSlider(step lesson.Step) error {
 	}
 	for i, id := range step.Slider.VariantIDs() {
 		if race := step.Slider.Answer(runs, i, text, p.catalog).Race; race != "" && race != answer.Race {
-			explanations = append(explanations, "- "+text.Labels[id]+" — "+race)
+			// It is a paragraph, because as an item it would read as one more result.
+			note := p.catalog.Format("terminal.slider.race", "variant", text.Labels[id], "race", race)
+			explanations = append(explanations, "\n"+note)
 		}
 	}
 	p.printMarkdown(markdownTable(table) + "\n\n" + strings.Join(explanations, "\n"))

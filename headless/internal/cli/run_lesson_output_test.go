@@ -133,3 +133,34 @@ func TestAMessageOnItsWayIsSentOnce(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(out, "sends “LeaderAndIsr: broker epoch 63"))
 	assert.Contains(t, out, "Broker 2 receives “LeaderAndIsr: broker epoch 63” from Controller")
 }
+
+func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
+	t.Parallel()
+	for lesson, phrases := range map[string][]string{
+		"2":  {"sends “UpdateMetadata” to Broker 2, where it waits to be processed"},
+		"3":  {"Broker 2 gets a request with controller epoch 2"},
+		"4":  {"Broker 2 Controller epoch: 1 → 2 Controller 1 writes"},
+		"6":  {"drops BrokerChange from its queue queues Expire", "Broker 0 no no The first that passes"},
+		"8":  {"deletes /brokers/topics/orders deletes /admin/delete_topics/orders"},
+		"10": {"In the “Crash” rows: Exactly 18 s or 28 s is a tie"},
+		"12": {"Broker 0 resigns as the controller"},
+		"13": {"sends “stopped” to Controller orders-0: deleted sends “deleted” to Controller"},
+		"14": {"leader 1, ISR [1,2], leader epoch 0 → 1", "resumes the reassignment of orders-0 writes"},
+		"15": {"max.message.bytes=3000000 creates /config/changes/config_change_0000000001"},
+		"16": {
+			"no notifications in /config/changes Broker 0 last read: #4",
+			"Broker 2 last read: #4; clock 20 min fast",
+			"because no broker knows that. Broker 0 creates /config/changes/config_change_0000000003",
+		},
+		"17": {"Broker 1 orders-0: follower sends “Fetch: from offset 8”"},
+		"18": {"ZooKeeper loses its quorum Broker 0 disconnected", "restarts every session's timeout Broker 0 running"},
+	} {
+		t.Run(lesson, func(t *testing.T) {
+			t.Parallel()
+			out := singleSpaced(mustRun(t, "run", lesson))
+			for _, phrase := range phrases {
+				assert.Contains(t, out, phrase)
+			}
+		})
+	}
+}
