@@ -53,6 +53,9 @@ type Options struct {
 	// MaxActions limits the actions that one command may run. Zero means RecordedActionLimit while
 	// recording, and the simulation's default otherwise.
 	MaxActions int
+	// Earlier, if set, is the trace of a run from which this one may branch. The two then share the events before
+	// the branch, which saves memory and lets trace.SharedEvents find it. It does not affect the run.
+	Earlier *trace.Trace
 }
 
 // RecordedActionLimit is the default number of actions that one command may run while recording,
@@ -155,6 +158,10 @@ func (r *Run) startRecording() {
 	}
 	r.recorder.Check = sim.NewChecker().Check
 	r.recorder.Sink = r.onEvent
+	if earlier := r.options.Earlier; earlier != nil && earlier.Initial.Hash() == r.recorder.Doc().Hash() {
+		r.recorder.Earlier = earlier.Events
+	}
+	r.options.Earlier = nil // or the abandoned branch could never be freed
 }
 
 // onEvent evaluates the active "until" and "never" expressions after each trace event.
@@ -337,6 +344,9 @@ func (r *Run) Trace() *trace.Trace {
 		Script:  r.inputs.Script,
 	})
 }
+
+// Hash returns the hash of the trace so far, in constant time. The run must be recorded.
+func (r *Run) Hash() trace.Hash { return r.recorder.Hash() }
 
 // jsonString encodes s without HTML escaping, so that "<default>" stays readable in trace files.
 func jsonString(s string) []byte {

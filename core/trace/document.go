@@ -16,10 +16,14 @@ import (
 // Values and returned paths are shared rather than copied, so callers must not modify them.
 type Document struct {
 	root   node
+	owner  *owner // marks the nodes that it may modify
 	hash   Hash
 	leaves int
 	writer int // index of the event that changes are attributed to, or noEvent
 }
+
+// owner is compared by address, which takes a size other than zero.
+type owner struct{ _ byte }
 
 // Diff is a change to one leaf. Before is nil if the leaf was added and After if it was removed.
 type Diff struct {
@@ -30,8 +34,8 @@ type Diff struct {
 
 // NewDocument returns an empty document with the given changes applied.
 func NewDocument(changes ...state.Change) *Document {
-	d := &Document{writer: noEvent}
-	d.root = node{owner: d, pathHash: fnvOffset, lastWriter: noEvent}
+	d := &Document{owner: new(owner), writer: noEvent}
+	d.root = node{owner: d.owner, pathHash: fnvOffset, lastWriter: noEvent}
 	for _, change := range changes {
 		d.Set(change.After, change.Path...)
 	}
@@ -41,9 +45,17 @@ func NewDocument(changes ...state.Change) *Document {
 // fork returns a copy-on-write copy of d, which must not change afterward. A large cluster has tens
 // of thousands of leaves, and most of them stay the same for a whole trace.
 func (d *Document) fork() *Document {
-	forked := &Document{hash: d.hash, leaves: d.leaves, writer: noEvent}
-	forked.root = *d.root.copyFor(forked)
+	forked := &Document{owner: new(owner), hash: d.hash, leaves: d.leaves, writer: noEvent}
+	forked.root = *d.root.copyFor(forked.owner)
 	return forked
+}
+
+// Copy returns an independent document with the same leaves, in constant time. The two share their nodes until
+// either changes them. d must not be a Recorder's, which would forget the writers of removed paths.
+func (d *Document) Copy() *Document {
+	copied := d.fork()
+	*d = *d.fork()
+	return copied
 }
 
 // Get returns the value at path, or nil if path is not a leaf.
@@ -118,8 +130,8 @@ func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []D
 		}
 		child = n.addChild(path[0])
 	}
-	if child.owner != d {
-		child = child.copyFor(d)
+	if child.owner != d.owner {
+		child = child.copyFor(d.owner)
 		n.children[toValidUTF8(path[0])] = child
 	}
 	updated := d.update(child, path[1:], value, diffs)
@@ -127,7 +139,7 @@ func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []D
 		n.lastWriter = d.writer
 	}
 	if child.isEmpty() {
-		n.removeChild(path[0])
+		n.removeChild(path[0], d.writer != noEvent)
 	}
 	return updated
 }

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -46,6 +47,13 @@ func (e *Event) Process() string {
 // Changes reports whether the event changes anything at or below node, which may contain state.Any.
 func (e *Event) Changes(node state.Node) bool {
 	return slices.ContainsFunc(e.Diff, func(diff Diff) bool { return node.Matches(diff.Path) })
+}
+
+// equal reports whether two events that follow equal states are the same. Their hashes then stand for their diffs.
+func (e *Event) equal(other *Event) bool {
+	return e.Hash == other.Hash && e.ID == other.ID && e.TimeMS == other.TimeMS && e.Entity == other.Entity &&
+		e.Idle == other.Idle && e.IDs == other.IDs && slices.Equal(e.Causes, other.Causes) &&
+		slices.Equal(e.Violations, other.Violations) && reflect.DeepEqual(e.Data, other.Data)
 }
 
 // idSequence assigns event IDs by counting the events of each thread. Unlike an index, such an ID

@@ -78,11 +78,11 @@ func (t *Trace) JSON() []byte { return marshal(t.JSONValue()) }
 
 // JSONValue returns the value that JSON encodes. Embedding it in a larger message spares
 // encoding/json a second pass over what can be megabytes of text.
-func (t *Trace) JSONValue() any { return t.encode(t.initialLeaves(), t.Events) }
+func (t *Trace) JSONValue() any { return t.encode(t.initialLeaves(), t.Events, t.Hash()) }
 
 // TailJSONValue is like JSONValue but omits the initial state and the first n events, for a client
-// that already has them. The hash still covers the whole trace.
-func (t *Trace) TailJSONValue(n int) any { return t.encode(nil, t.Events[n:]) }
+// that already has them. hash is that of the whole trace.
+func (t *Trace) TailJSONValue(n int, hash Hash) any { return t.encode(nil, t.Events[n:], hash) }
 
 // HeaderLine returns the first line of the JSON Lines format, including the newline: the trace
 // without its events and hash. Each further line holds one event, as written by Event.AppendJSON.
@@ -93,13 +93,13 @@ func (t *Trace) HeaderLine() []byte {
 // AppendJSON appends the event to buf as a JSON object, without a newline.
 func (e *Event) AppendJSON(buf []byte) []byte { return append(buf, marshal(e.encode())...) }
 
-func (t *Trace) encode(initial []Diff, events []*Event) outputTrace {
+func (t *Trace) encode(initial []Diff, events []*Event, hash Hash) outputTrace {
 	encoded := make([]eventJSON, len(events))
 	for i, event := range events {
 		encoded[i] = event.encode()
 	}
 	out := t.header(encodeDiffs(initial))
-	out.Events, out.Hash = encoded, new(t.Hash().String())
+	out.Events, out.Hash = encoded, new(hash.String())
 	return out
 }
 

@@ -12,10 +12,10 @@ import (
 
 // node is a node of a Document's tree. It has a value or children, never both.
 //
-// A removed node is kept as an empty tombstone because absence has causes too: when the controller
-// finds a znode missing, the event that deleted the znode is a cause of what it does next.
+// While recording, a removed node is kept as an empty tombstone because absence has causes too: when the
+// controller finds a znode missing, the event that deleted the znode is a cause of what it does next.
 type node struct {
-	owner      *Document  // the only document that may modify this node; see Document.fork
+	owner      *owner     // of the only document that may modify this node; see Document.fork
 	path       state.Path // shared by all diffs of this leaf
 	value      any
 	children   map[string]*node // never contains an empty node
@@ -68,18 +68,20 @@ func (n *node) addChild(name string) *node {
 }
 
 // copyFor returns a copy of n that belongs to owner and shares the nodes below it.
-func (n *node) copyFor(owner *Document) *node {
+func (n *node) copyFor(owner *owner) *node {
 	copied := *n
 	copied.owner, copied.children, copied.tombstones = owner, maps.Clone(n.children), nil
 	return &copied
 }
 
-// removeChild turns an empty child into a tombstone.
-func (n *node) removeChild(name string) {
-	if n.tombstones == nil {
-		n.tombstones = map[string]*node{}
+// removeChild removes an empty child.
+func (n *node) removeChild(name string, leavesTombstone bool) {
+	if leavesTombstone {
+		if n.tombstones == nil {
+			n.tombstones = map[string]*node{}
+		}
+		n.tombstones[name] = n.children[name]
 	}
-	n.tombstones[name] = n.children[name]
 	delete(n.children, name)
 	if len(n.children) == 0 {
 		n.children = nil

@@ -3,6 +3,7 @@ package trace
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/state"
@@ -24,17 +25,21 @@ type Recorder struct {
 	Sink func(event *Event)
 	// DiscardEvents drops events after passing them to Sink, for runs of unbounded length.
 	DiscardEvents bool
+	// Earlier holds the events of another run with the same initial state. For as long as the two agree, the
+	// recorder keeps those instead of its own, so that a branch shares the events before it. See [SharedEvents].
+	Earlier []*Event
 
 	initial *Document
 	doc     *Document
 	events  []*Event
 	count   int // includes discarded events
 	ids     idSequence
+	hash    runningHash
 }
 
 // NewRecorder returns a recorder with an empty state document.
 func NewRecorder() *Recorder {
-	return &Recorder{initial: NewDocument(), doc: NewDocument(), ids: idSequence{}}
+	return &Recorder{initial: NewDocument(), doc: NewDocument(), ids: idSequence{}, hash: newRunningHash()}
 }
 
 // Begin applies changes to the initial state. It panics if called after Record.
@@ -60,6 +65,9 @@ func (r *Recorder) Trace(header Trace) *Trace {
 	return &header
 }
 
+// Hash returns the hash of the trace so far, like Trace.Hash but in constant time.
+func (r *Recorder) Hash() Hash { return r.hash.sum() }
+
 // LastWriter returns the index of the last event that set or removed a leaf at or below path.
 func (r *Recorder) LastWriter(path ...string) (index int, ok bool) {
 	n := r.doc.root.find(path)
@@ -74,6 +82,7 @@ func (r *Recorder) LastWriter(path ...string) (index int, ok bool) {
 //
 // The caller must not modify report afterward.
 func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.TraceEvent) int {
+	r.shareLast()
 	thread = cmp.Or(report.Thread, thread)
 	event := &Event{
 		Index:  r.count,
@@ -93,6 +102,7 @@ func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.
 		r.apply(event, r.Deduce(event))
 	}
 	event.Hash = r.doc.Hash()
+	r.hash.add(event)
 	if r.Check != nil {
 		event.Violations = r.Check(event, r.doc)
 	}
@@ -105,6 +115,23 @@ func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.
 		r.Sink(event)
 	}
 	return event.Index
+}
+
+// shareLast replaces the last event, which can no longer change, with its equal in Earlier. The last event of
+// Earlier still can, so it is never shared.
+func (r *Recorder) shareLast() {
+	switch last := len(r.events) - 1; {
+	case last < 0 || r.Earlier == nil:
+	case last < len(r.Earlier)-1 && r.events[last].equal(r.Earlier[last]):
+		r.events[last] = r.Earlier[last]
+	default:
+		r.Earlier = nil
+	}
+}
+
+// SharedEvents returns the number of events that two traces share; see [Recorder.Earlier].
+func SharedEvents(a, b *Trace) int {
+	return sort.Search(min(len(a.Events), len(b.Events)), func(i int) bool { return a.Events[i] != b.Events[i] })
 }
 
 // allCauses returns the direct causes and then the last writers of reads, without duplicates.

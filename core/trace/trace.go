@@ -26,12 +26,23 @@ type Trace struct {
 
 // Hash returns a fingerprint of the run, computed from the ID and hash of every event in order.
 func (t *Trace) Hash() Hash {
-	h := uint64(fnvOffset)
+	h := newRunningHash()
 	for _, event := range t.Events {
-		h = mix(hashString(h, event.ID) ^ uint64(event.Hash))
+		h.add(event)
 	}
-	return Hash(h >> 32)
+	return h.sum()
 }
+
+// runningHash computes the hash of a trace one event at a time.
+type runningHash uint64
+
+func newRunningHash() runningHash { return fnvOffset }
+
+func (h *runningHash) add(event *Event) {
+	*h = runningHash(mix(hashString(uint64(*h), event.ID) ^ uint64(event.Hash)))
+}
+
+func (h runningHash) sum() Hash { return Hash(h >> 32) }
 
 // TimeAt returns the time of an event in milliseconds. The initial state, -1, has the time of the first
 // event, or 0 if there is none.
@@ -84,6 +95,13 @@ func verifyEvent(event *Event, doc *Document) error {
 		return fmt.Errorf("hash mismatch: recorded %s, computed %s", event.Hash, doc.Hash())
 	}
 	return nil
+}
+
+// Prefix returns the trace of the first n events.
+func (t *Trace) Prefix(n int) *Trace {
+	prefix := *t
+	prefix.Events = t.Events[:n:n]
+	return &prefix
 }
 
 // initialLeaves returns the initial state as additions to an empty document, in path order.

@@ -3,23 +3,54 @@ package api
 import (
 	"fmt"
 
+	"controllerscope/core/explain/checkpoint"
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/explain/timeline"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
 // This file implements the API methods that present the current run as narrated steps ("narrate")
 // and animated diagrams ("scene" and "beat").
 
-// presentation is a trace in one language. It is kept between calls and grows with the run, because
-// narrating and indexing read the whole trace.
+// presentation is a trace in one language. It is kept between calls and follows the run as that grows and
+// branches, because narrating and indexing read the whole trace.
 type presentation struct {
 	language string
 	trace    *trace.Trace
 	steps    *narration.Transcript
 	scenes   *diagram.Builder
 	timeline *timeline.Builder
+	saved    checkpoint.List[func()] // each restores the trace and both builders
+	indexed  int                     // the number of events that the builders have read, counting repeats
+}
+
+// extend adds the events that a run has gained.
+func (p *presentation) extend(run *scenario.Run) {
+	t := run.Trace()
+	for len(p.trace.Events) < len(t.Events) {
+		if count := len(p.trace.Events); count >= p.saved.Next() {
+			saved, scenes, timeline := p.trace, p.scenes.Save(), p.timeline.Save()
+			p.saved.Add(count, run.Doc(), func() { p.trace = saved; scenes(); timeline() })
+		}
+		next := t.Prefix(min(p.saved.Next(), len(t.Events)))
+		p.trace, p.indexed = next, p.indexed+len(next.Events)-len(p.trace.Events)
+		p.scenes.Extend(next)
+		p.timeline.Extend(next)
+	}
+}
+
+// rewind forgets the events that another run does not share, and reports whether that leaves anything.
+func (p *presentation) rewind(t *trace.Trace) bool {
+	shared := trace.SharedEvents(p.trace, t)
+	restore, ok := p.saved.Rewind(shared)
+	if !ok || shared == 0 {
+		return false
+	}
+	restore()
+	p.steps.Rewind(shared)
+	return true
 }
 
 func (a *API) narrate(request narrateRequest) (any, error) {
@@ -82,11 +113,7 @@ func (a *API) present(language string, from, to int) (*presentation, error) {
 		a.presented = p
 	}
 	p := a.presented
-	if a.current.EventCount() > len(p.trace.Events) {
-		p.trace = a.current.Trace()
-		p.scenes.Extend(p.trace)
-		p.timeline.Extend(p.trace)
-	}
+	p.extend(a.current)
 	if count := len(p.trace.Events); from < -1 || from > to || to >= count {
 		return nil, fmt.Errorf("invalid event range %d to %d; the run has %d events", from, to, count)
 	}
@@ -101,7 +128,7 @@ func (a *API) newPresentation(language string) (*presentation, error) {
 	if a.current == nil {
 		return nil, errNoRun
 	}
-	p := &presentation{language: language, trace: a.current.Trace(), steps: narration.NewTranscript(text)}
+	p := &presentation{language: language, trace: a.current.Trace().Prefix(0), steps: narration.NewTranscript(text)}
 	p.scenes, p.timeline = diagram.NewBuilder(p.trace, text), timeline.NewBuilder(p.trace, text)
 	return p, nil
 }

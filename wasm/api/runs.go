@@ -64,7 +64,7 @@ func (a *API) trace(request traceRequest) (any, error) {
 	if count := a.current.EventCount(); request.After < -1 || request.After >= count {
 		return nil, fmt.Errorf("no trace event %d; the run has %d", request.After, count)
 	}
-	return a.current.Trace().TailJSONValue(request.After + 1), nil
+	return a.current.Trace().TailJSONValue(request.After+1, a.current.Hash()), nil
 }
 
 func newRunResponse(run *scenario.Run) runResponse {
@@ -104,7 +104,11 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 // not an error here, because the user needs the trace to see what went wrong.
 func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
 	a.lastRun, a.lastInputs = nil, inputs
-	run, err := scenario.Start(inputs, scenario.Options{Store: a.newStore(), Record: true})
+	options := scenario.Options{Store: a.newStore(), Record: true}
+	if a.current != nil {
+		options.Earlier = a.current.Trace()
+	}
+	run, err := scenario.Start(inputs, options)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +127,7 @@ func (a *API) setCurrent(run *scenario.Run) {
 			closeRun(old)
 		}
 	}
-	if run != a.current {
+	if run != a.current && a.presented != nil && !a.presented.rewind(run.Trace()) {
 		a.presented = nil
 	}
 	a.current, a.replay = run, nil

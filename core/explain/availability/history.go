@@ -76,9 +76,9 @@ func (s Status) down() bool { return s.Exists && !s.Writable }
 // History holds the status of every partition at every event of a trace.
 type History struct {
 	cluster *cluster
-	events  []*trace.Event
+	events  []*trace.Event      `clone:"shadowcopy"`
 	changes map[string][]change // by partition, in event order
-	counts  []Counts            // initially and then after each event
+	counts  []countChange       `clone:"shadowcopy"` // in event order
 
 	outages   map[string][]int // by partition, the first idle event of each interruption that has one
 	uncounted map[string]bool  // the partitions whose current interruption has had no idle event
@@ -97,6 +97,12 @@ func (c *Counts) add(s Status, n int) {
 	if s.Delayed {
 		c.Delayed += n
 	}
+}
+
+// countChange holds the counts from one event on.
+type countChange struct {
+	Counts
+	event int
 }
 
 // change is the status of a partition from one event on.
@@ -153,7 +159,8 @@ func (h *History) Slide(t *trace.Trace) {
 
 // record stores the new status of the partitions that an event affected.
 func (h *History) record(event int) {
-	count := h.Count(event - 1)
+	before := h.Count(event - 1)
+	count := before
 	for _, partition := range h.cluster.takeAffected() {
 		previous, status := h.at(partition, event), h.cluster.status(partition)
 		if status.Exists && (status.Writable || previous.down()) {
@@ -174,7 +181,9 @@ func (h *History) record(event int) {
 		count.add(previous.Status, -1)
 		count.add(status, 1)
 	}
-	h.counts = append(h.counts, count)
+	if count != before {
+		h.counts = append(h.counts, countChange{count, event})
+	}
 }
 
 // LastDeletion returns the last event after from, and up to to, at which a partition was deleted. If
@@ -193,10 +202,11 @@ func (h *History) LastDeletion(partition string, from, to int) int {
 
 // Count counts the partitions just after an event.
 func (h *History) Count(event int) Counts {
-	if event < -1 {
+	next := sort.Search(len(h.counts), func(i int) bool { return h.counts[i].event > event })
+	if next == 0 {
 		return Counts{}
 	}
-	return h.counts[event+1]
+	return h.counts[next-1].Counts
 }
 
 // At returns the status of a partition just after an event. The index -1 is the initial state.

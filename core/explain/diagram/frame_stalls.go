@@ -38,7 +38,7 @@ func (l stallLogs) of(producer string, t *trace.Trace) *stallLog {
 type stallLog struct {
 	producer string
 	tracker  *incident.Tracker
-	changes  []stallChange
+	changes  []stallChange `clone:"shadowcopy"`
 }
 
 // stallChange holds the decisive link of a stall from an event on. The link is zero if there is no stall.

@@ -226,7 +226,12 @@ func (x *indexer) sortInitialSessions() {
 func (x *indexer) listNames() {
 	slices.SortStableFunc(x.notifications, func(a, b *notification) int { return cmp.Compare(a.number, b.number) })
 	x.nodes = slices.SortedFunc(maps.Keys(x.nodeSet), compareNumbered)
-	x.allPartitions = slices.SortedFunc(maps.Keys(x.partitionSet), compareNumbered)
+	if len(x.allPartitions) < len(x.partitionSet) { // the sets only grow
+		x.allPartitions = slices.SortedFunc(maps.Keys(x.partitionSet), compareNumbered)
+	}
+	if len(x.allZnodes) == len(x.znodeSet) {
+		return
+	}
 	x.allZnodes = slices.SortedFunc(maps.Keys(x.znodeSet), compareNumbered)
 	x.children = map[string][]string{}
 	for _, znode := range x.allZnodes {

@@ -26,7 +26,7 @@ type replica struct{ partition, broker string }
 // past holds the latest cause of each of these facts, whether or not the fact still holds.
 type past struct {
 	// commands holds, for each event, the command that it directly follows from, or nil.
-	commands []*trace.Event
+	commands []*trace.Event          `clone:"shadowcopy"`
 	requests map[string]*trace.Event // the latest admin request by its entity, or direct one by its znode
 	sent     map[string]Cause        // the latest admin request, by API
 	faults   map[string]Cause        // by the path of their state; see faultKey
@@ -427,17 +427,23 @@ func (t *Tracker) fault(node state.Node) Cause {
 	return cause
 }
 
+// Building a path allocates, and these are compared with every change.
+var (
+	anyCzxid, anyData, anyMzxid = anyZnode.Czxid(), anyZnode.Data(), anyZnode.Mzxid()
+	anyExpiry                   = anySession.ExpiresAtMS()
+)
+
 func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	switch path := diff.Path; {
-	case anyZnode.Czxid().Matches(path) && diff.After == nil:
+	case anyCzxid.Matches(path) && diff.After == nil:
 		t.rememberDeletion(event, anyZnode.Keys(path)[0])
-	case anyZnode.Czxid().Matches(path):
+	case anyCzxid.Matches(path):
 		t.rememberCreation(anyZnode.Keys(path)[0])
-	case anyZnode.Data().Matches(path):
-		t.rememberData(event, anyZnode.Keys(path)[0], anyZnode.Data().Decode(diff.Before))
-	case anyZnode.Mzxid().Matches(path) && diff.After != nil:
+	case anyData.Matches(path):
+		t.rememberData(event, anyZnode.Keys(path)[0], anyData.Decode(diff.Before))
+	case anyMzxid.Matches(path) && diff.After != nil:
 		t.rememberWrite(event, anyZnode.Keys(path)[0])
-	case anySession.ExpiresAtMS().Matches(path) && diff.Before == nil:
+	case anyExpiry.Matches(path) && diff.Before == nil:
 		broker := state.Session(anySession.Keys(path)[0]).Client().Get(t.doc)
 		t.past.silenced[broker] = t.whySilent(broker)
 	case state.UncheckedSinceMS.Matches(path) && diff.After == nil:

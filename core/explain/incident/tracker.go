@@ -23,7 +23,7 @@ const settleMS = 50
 
 // Tracker finds the incidents of a trace, one event at a time. It is not safe for concurrent use.
 type Tracker struct {
-	events       []*trace.Event
+	events       []*trace.Event  `clone:"shadowcopy"`
 	doc          *trace.Document // the state after the event with the index position
 	position     int
 	dropped      int // how many events a trace.Window has dropped
@@ -98,7 +98,7 @@ func (t *Tracker) Extend(extended *trace.Trace) {
 func (t *Tracker) Slide(slid *trace.Trace) {
 	t.settle()
 	t.events, t.dropped, t.position = slid.Events, t.dropped+t.position, 0
-	t.doc = trace.NewCursor(slid).Doc() // the old one still has room for everything that was ever deleted
+	t.doc = trace.NewCursor(slid).Doc()
 	t.prune()
 	t.availability.Slide(slid)
 }
@@ -116,6 +116,9 @@ func (t *Tracker) Doc() *trace.Document { return t.doc }
 
 // Availability returns the history of the whole trace.
 func (t *Tracker) Availability() *availability.History { return t.availability }
+
+// LastChange returns the last event that has changed more than the routine of producing and replicating records.
+func (t *Tracker) LastChange() Moment { return t.changed }
 
 // Now returns the moment of the last event that the tracker has passed.
 func (t *Tracker) Now() Moment { return t.momentAt(t.position) }

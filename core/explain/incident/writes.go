@@ -30,7 +30,7 @@ type writer struct {
 	retry          Cause           // of its latest retry
 	commands       map[int64]Cause // for single writes, by their first record
 	latest         map[Kind]*record
-	acknowledged   []acknowledgment
+	acknowledged   []acknowledgment `clone:"shadowcopy"`
 }
 
 // acknowledgment is a batch that a producer counts as written.

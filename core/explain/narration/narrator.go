@@ -35,13 +35,13 @@ import (
 // If the cluster is still busy at the end, or nothing came of the last command, that final outcome
 // is provisional: it is the only step that appending a command can remove.
 func Narrate(t *trace.Trace, from int, text *locale.Catalog) []Step {
-	return NewTranscript(text).Update(t, from)
+	return (&Transcript{text: text}).Update(t, from)
 }
 
 // Narrator narrates a trace that may still be growing.
 type Narrator struct {
 	text       phrases
-	events     []*trace.Event
+	events     []*trace.Event `clone:"shadowcopy"`
 	incidents  *incident.Tracker
 	history    *availability.History
 	position   int      // index of the last event narrated

@@ -36,22 +36,24 @@ type report struct {
 	faults     []fault
 	totals     map[string]view.RecordTotals // by producer
 
-	recaps     []string
-	hadFault   bool // whether a command could have done harm
-	lostServer bool // whether a ZooKeeper server was stopped, which raises the question of a failover
+	unchangedAt incident.Moment // the cluster's latest change that has been found to leave all this true
+	recaps      []string
+	hadFault    bool // whether a command could have done harm
+	lostServer  bool // whether a ZooKeeper server was stopped, which raises the question of a failover
 }
 
 func (n *Narrator) startReport() {
 	n.reported = report{
-		event:      n.position,
-		moment:     n.incidents.Now(),
-		continuing: map[int]incident.Reason{},
-		controller: n.cluster.controller(),
-		running:    n.running(),
-		elsewhere:  n.cluster.registeredElsewhere(),
-		uninformed: remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !state.Brokers.Exists(n.cluster),
-		faults:     n.faults(nil),
-		totals:     n.totals(),
+		event:       n.position,
+		moment:      n.incidents.Now(),
+		continuing:  map[int]incident.Reason{},
+		controller:  n.cluster.controller(),
+		running:     n.running(),
+		elsewhere:   n.cluster.registeredElsewhere(),
+		uninformed:  remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !state.Brokers.Exists(n.cluster),
+		faults:      n.faults(nil),
+		totals:      n.totals(),
+		unchangedAt: n.incidents.LastChange(),
 	}
 	for _, i := range n.incidents.Since(n.reported.moment.Event) {
 		n.reported.continuing[i.ID] = i.Decisive.Reason
@@ -122,6 +124,9 @@ func (n *Narrator) isOutcomeDue() bool {
 	news := slices.DeleteFunc(slices.Clone(incidents), func(i incident.Incident) bool {
 		return i.Continuing && n.reported.continuing[i.ID] == i.Decisive.Reason
 	})
+	if len(news) == 0 && !n.hasLostTrack(incidents) && !n.hasChanged() {
+		return false
+	}
 	if n.busy() {
 		hasWaited := is[events.ClockAdvanced](n.events[n.position]) && !n.playing
 		waitedMS := n.incidents.Now().TimeMS - n.reported.moment.TimeMS
@@ -130,8 +135,20 @@ func (n *Narrator) isOutcomeDue() bool {
 				hasWaited && (i.DurationMS() >= view.StallMS || i.Records > 0)
 		})
 	}
-	return len(news) > 0 || len(n.changes()) > 0 ||
-		!slices.EqualFunc(n.faults(nil), n.reported.faults, fault.equal) || n.hasLostTrack(incidents)
+	return true
+}
+
+// hasChanged reports whether the last report is out of date. A steady producer ends an episode with every record,
+// so it compares the cluster only if something else has happened.
+func (n *Narrator) hasChanged() bool {
+	if n.incidents.LastChange() == n.reported.unchangedAt {
+		return len(n.reported.recaps)+len(n.recordChanges()) > 0
+	}
+	if len(n.changes()) > 0 || !slices.EqualFunc(n.faults(nil), n.reported.faults, fault.equal) {
+		return true
+	}
+	n.reported.unchangedAt = n.incidents.LastChange()
+	return false
 }
 
 func (n *Narrator) outcome() Step {

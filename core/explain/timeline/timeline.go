@@ -10,6 +10,7 @@ import (
 	"slices"
 	"sort"
 
+	"controllerscope/core/explain/checkpoint"
 	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
@@ -34,7 +35,7 @@ type Builder struct {
 	text      *locale.Catalog
 	trace     *trace.Trace
 	incidents *incident.Tracker
-	changes   []change          // in event order, starting with the initial state
+	changes   []change          `clone:"shadowcopy"` // in event order, starting with the initial state
 	results   map[string]string // by steady producer, what became of its latest acknowledged record
 }
 
@@ -70,6 +71,13 @@ func (b *Builder) Extend(t *trace.Trace) {
 			b.changes = append(b.changes, next)
 		}
 	}
+}
+
+// Save returns a function that makes the builder forget the events that are added from now on. It can be called
+// repeatedly, but not after one that an earlier Save has returned.
+func (b *Builder) Save() (restore func()) {
+	saved := checkpoint.Copy(b)
+	return func() { *b = *checkpoint.Copy(saved) }
 }
 
 // Slot returns the slot for the events after index from, up to and including index to.
