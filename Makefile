@@ -157,7 +157,7 @@ test-all: site/node_modules ## everything: full matrices, soak tests, the long f
 	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci STRICT=1 GO_TEST="$(GO_TEST) -p 1"
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
-	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons/load ./wasm \
+	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons/load ./wasm ./wasm/api \
 		$(addprefix ./headless/internal/,grading kafkawire zookeeper/zkserver)
 	$(GO) run ./site/tools/pagetiming site/dist $(OLD)
 

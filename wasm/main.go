@@ -8,6 +8,7 @@ package main
 import (
 	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 
 	"github.com/hack-pad/safejs"
 
@@ -16,12 +17,18 @@ import (
 
 const usageError = `{"error":"want exactly one argument, a JSON string"}`
 
-// gcPercent trades memory for fewer garbage collections. WebAssembly has one thread, so each
-// collection delays the command that triggers it.
-const gcPercent = 300
+// tuneGC lets about the same amount of garbage collect, whatever the size of the heap. WebAssembly has one
+// thread, so each collection delays a command, but it also never returns memory to the browser.
+func tuneGC() {
+	const garbageBytes, minPercent, maxPercent = 48 << 20, 50, 300
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	percent := 100 * garbageBytes / max(1, live[0].Value.Uint64())
+	debug.SetGCPercent(int(min(max(percent, minPercent), maxPercent)))
+}
 
 func main() {
-	debug.SetGCPercent(gcPercent)
+	tuneGC()
 	if err := register(api.New()); err != nil {
 		panic(err)
 	}
@@ -54,6 +61,7 @@ func register(a *api.API) error {
 			if err != nil {
 				return usageError
 			}
+			defer tuneGC()
 			return a.Call(method, request)
 		})
 		if err != nil {

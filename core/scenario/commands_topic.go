@@ -3,6 +3,9 @@ package scenario
 import (
 	"errors"
 	"math"
+	"regexp"
+	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
@@ -135,4 +138,40 @@ func electLeadersRequest(_ ClusterState, line *script.Line) (AdminRequest, error
 		}
 	}
 	return toController(r, joinArgs(args))
+}
+
+var defaultPartitions = regexp.MustCompile(`\bnum\.partitions=(\d+)`)
+
+// RequestedPartitions returns the size of the topic that a command asks for, directly or by setting
+// num.partitions, and 0 for other commands. Creating a topic is a single action, so no limit of
+// Options can stop it halfway.
+func RequestedPartitions(line *script.Line) int {
+	count := 0
+	switch line.Command {
+	case "kafka-topics":
+		words := strings.Fields(strings.ReplaceAll(strings.Join(line.Shell.Args, " "), "=", " "))
+		for i := 1; i < len(words); i++ {
+			switch strings.TrimLeft(words[i-1], "-") {
+			case "partitions":
+				n, _ := strconv.Atoi(words[i]) // the tool reports a bad number
+				count = max(count, n)
+			case "replica-assignment":
+				count = max(count, strings.Count(strings.Join(words[i:], ""), ",")+1)
+			}
+		}
+	case "topic create", "topic add-partitions":
+		for _, arg := range line.Args {
+			if arg.Kind == script.Shape {
+				count += int(arg.Ints[0])
+			} else if arg.Kind == script.List {
+				count++
+			}
+		}
+	default:
+		for _, match := range defaultPartitions.FindAllStringSubmatch(line.String(), -1) {
+			n, _ := strconv.Atoi(match[1]) // the largest int if it overflows
+			count = max(count, n)
+		}
+	}
+	return count
 }

@@ -112,6 +112,13 @@ func (f *Failure) Error() string {
 	return fmt.Sprintf("%s:%d: %s: %s%s%s", f.Line.File, f.Line.Number, f.Line, f.Reason, at, f.Values)
 }
 
+// EventLimitError ends a run whose trace has grown beyond Options.MaxEvents, which is its value.
+type EventLimitError int
+
+func (e EventLimitError) Error() string {
+	return fmt.Sprintf("more than %d trace events; use a shorter script or raise the limit", int(e))
+}
+
 // failure returns a Failure with the current values of the paths in the line's expression.
 func (r *Run) failure(line *script.Line, event *trace.Event, reason string) *Failure {
 	return &Failure{Line: line, Event: event, Reason: reason, Values: line.Expr.Explain(r.Scope())}
@@ -234,7 +241,7 @@ func (r *Run) Append(text string) error {
 func (r *Run) recoverable(err error) bool {
 	var failure *Failure
 	var limitErr sim.ActionLimitError
-	if errors.As(err, &failure) || errors.As(err, &limitErr) {
+	if errors.As(err, &failure) || errors.As(err, &limitErr) || errors.As(err, new(EventLimitError)) {
 		return false
 	}
 	return r.simulation == nil || r.simulation.Err() == nil
@@ -276,8 +283,7 @@ func (r *Run) execute(line *script.Line) error {
 		return r.violated
 	}
 	if r.options.MaxEvents > 0 && r.EventCount() > r.options.MaxEvents {
-		return withPosition(line,
-			fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxEvents))
+		return withPosition(line, EventLimitError(r.options.MaxEvents))
 	}
 	return nil
 }

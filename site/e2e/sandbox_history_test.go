@@ -145,3 +145,23 @@ func TestUndoingATopicRestoresThePicture(t *testing.T) {
 	p.changeRun(func() { p.click(undoButton) })
 	p.waitFor("#stage:not(:has(.cluster-inside)) [data-id='producer:app']")
 }
+
+func TestFullSandboxOffersItsScriptAndAFreshStart(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	start := p.inputs()
+	p.tryCommand("topic create x 10000x3")
+	p.waitForText(".notice", "too many for a browser")
+
+	// The page would stop the producer during "play 2h" alone.
+	p.tryCommand("play 2h until event.index < 0")
+	p.waitForText(".notice", "as long as a browser can hold")
+	p.clickButton(".narration-pinned button", "Save the script")
+	require.Contains(t, string(p.download(".txt")), "play 2h until event.index < 0")
+	p.click("[data-action=start-over]")
+	p.waitForHistory(1)
+	require.Equal(t, start, p.inputs())
+	require.Empty(t, p.text(".notice"))
+	p.requireNoErrors()
+}

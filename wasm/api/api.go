@@ -50,9 +50,10 @@ type API struct {
 	// Progress, if not nil, is told how many states the model checker has explored during a call.
 	Progress func(states int)
 
-	newStore func() zk.Store
-	catalogs map[string]*locale.Catalog // by language
-	current  *scenario.Run
+	newStore  func() zk.Store
+	maxEvents int                        // of a run
+	catalogs  map[string]*locale.Catalog // by language
+	current   *scenario.Run
 
 	// replay, if not nil, is the current run executed again up to event replayIndex.
 	replay      *scenario.Run
@@ -67,7 +68,7 @@ type API struct {
 
 // New returns an API with no run loaded.
 func New() *API {
-	return &API{newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+	return &API{newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }, maxEvents: maxEvents}
 }
 
 // catalog returns the text of a language. Parsing it takes longer than most calls, so that is done once.
@@ -113,7 +114,7 @@ func (a *API) Call(method, request string) (response string) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			response = encode(errorResponse{Panic: a.describePanic(cause)})
-			*a = API{Progress: a.Progress, newStore: a.newStore}
+			*a = API{Progress: a.Progress, newStore: a.newStore, maxEvents: a.maxEvents}
 		}
 	}()
 	handler, ok := handlers[method]

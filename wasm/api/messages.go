@@ -58,6 +58,8 @@ type runResponse struct {
 	Inputs scenario.Inputs `json:"inputs"`
 	// Failure is set if the script failed, for example on an expectation. The trace ends there.
 	Failure string `json:"failure,omitempty"`
+	// Full reports that the failure is the limit on the number of events.
+	Full bool `json:"full,omitempty"`
 	// Idle reports whether the consequences of the commands have played out.
 	Idle bool `json:"idle"`
 }

@@ -19,6 +19,9 @@ func (a *API) load(request loadRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := checkSize(inputs.Setup + "\n" + inputs.Script); err != nil {
+		return nil, err
+	}
 	if a.current == nil || !reflect.DeepEqual(a.current.Inputs(), inputs) {
 		run, err := a.execute(inputs)
 		if err != nil {
@@ -44,6 +47,9 @@ func (r loadRequest) inputs() (scenario.Inputs, error) {
 }
 
 func (a *API) act(request actRequest) (any, error) {
+	if err := checkSize(request.Command); err != nil {
+		return nil, err
+	}
 	run, err := a.runAt(request.Base)
 	if err != nil {
 		return nil, err
@@ -72,7 +78,7 @@ func newRunResponse(run *scenario.Run) runResponse {
 	response.Inputs.Name = "" // load does not accept a name
 	response.Idle = run.Simulation() == nil || !run.Simulation().Busy()
 	if failure := run.Err(); failure != nil {
-		response.Failure = failure.Error()
+		response.Failure, response.Full = failure.Error(), isFull(failure)
 	}
 	return response
 }
@@ -82,7 +88,7 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 	switch {
 	case a.current == nil:
 		return nil, errNoRun
-	case index == a.current.EventCount()-1 && a.current.Err() == nil:
+	case index == a.current.EventCount()-1 && (a.current.Err() == nil || isFull(a.current.Err())):
 		return a.current, nil
 	case a.replay != nil && a.replayIndex == index:
 		return a.replay, nil
@@ -100,11 +106,11 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 	return run, nil
 }
 
-// execute runs a script and leaves the run open. A script failure, such as an unmet expectation, is
-// not an error here, because the user needs the trace to see what went wrong.
+// execute runs a script and leaves the run open. A script failure, such as an unmet expectation or too many
+// events, is not an error here, because the user needs the trace to see what went wrong.
 func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
 	a.lastRun, a.lastInputs = nil, inputs
-	options := scenario.Options{Store: a.newStore(), Record: true}
+	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents}
 	if a.current != nil {
 		options.Earlier = a.current.Trace()
 	}
@@ -141,5 +147,5 @@ func closeRun(run *scenario.Run) {
 
 func isScriptFailure(err error) bool {
 	_, ok := errors.AsType[*scenario.Failure](err)
-	return ok
+	return ok || isFull(err)
 }

@@ -21,6 +21,9 @@ export type Status =
 
 export const status = signal<Status>({ phase: 'off' });
 export const busy = signal(false);
+/** Whether the simulator has been replaying a run for long enough that the reader would notice. */
+export const replaying = signal(false);
+const noticeableMs = 80;
 
 let worker: Worker | undefined;
 const trustWorkerURL = scriptURLPolicy('simulator-worker');
@@ -140,7 +143,8 @@ async function call<M extends keyof Methods>(op: M, args: Methods[M][0]): Promis
   return result;
 }
 
-let loaded: api.Inputs | undefined;
+/** The simulator's current run. */
+let loaded: Pick<api.ActResponse, 'inputs' | 'eventCount'> | undefined;
 let lastTask: Promise<unknown> = Promise.resolve();
 
 /** Runs tasks one at a time, so that no caller replaces the loaded run while another uses it. */
@@ -150,12 +154,30 @@ function exclusive<T>(task: () => Promise<T>): Promise<T> {
   return result;
 }
 
+/** Awaits a call that runs a script from its start. */
+async function replay<T>(response: Promise<T>): Promise<T> {
+  const timer = setTimeout(() => {
+    replaying.value = true;
+  }, noticeableMs);
+  try {
+    return await response;
+  } finally {
+    clearTimeout(timer);
+    replaying.value = false;
+  }
+}
+
+/** Awaits a call about an event of the current run. Only the last event needs no replay. */
+function atEvent<T>(event: number, response: Promise<T>): Promise<T> {
+  return event === loaded!.eventCount - 1 ? response : replay(response);
+}
+
 /** Executes a run and makes it the current one. */
 export function openRun(run: api.Inputs): Promise<api.LoadResponse> {
   return exclusive(async () => {
     loaded = undefined;
     const result = await call('load', run);
-    loaded = result.inputs;
+    loaded = { inputs: result.inputs, eventCount: result.eventCount };
     return result;
   });
 }
@@ -241,25 +263,26 @@ export async function readSubmission(file: string): Promise<api.Submission | und
 
 /** Makes `run` the current run, without transferring its trace. */
 async function ensureLoaded(run: api.Inputs): Promise<void> {
+  const current = loaded?.inputs;
   if (
-    loaded?.script === run.script &&
-    loaded.seed === run.seed &&
-    loaded.setup === run.setup &&
-    loaded.tree === run.tree &&
-    JSON.stringify(loaded.props) === JSON.stringify(run.props)
+    current?.script === run.script &&
+    current.seed === run.seed &&
+    current.setup === run.setup &&
+    current.tree === run.tree &&
+    JSON.stringify(current.props) === JSON.stringify(run.props)
   ) {
     return;
   }
   loaded = undefined;
-  loaded = (await call('load', { ...run, omitTrace: true })).inputs;
+  loaded = await replay(call('load', { ...run, omitTrace: true }));
 }
 
 /** Runs a command after event `base`. The new events are available from `traceAfter`. */
 export function execute(run: api.Inputs, base: number, command: string): Promise<api.ActResponse> {
   return exclusive(async () => {
     await ensureLoaded(run);
-    const result = await call('act', { base, command });
-    loaded = result.inputs;
+    const result = await atEvent(base, call('act', { base, command }));
+    loaded = result;
     return result;
   });
 }
@@ -299,7 +322,7 @@ export function availableActions(
 ): Promise<api.ActionsResponse> {
   return exclusive(async () => {
     await ensureLoaded(run);
-    return call('actions', { at: eventIndex, ...options });
+    return atEvent(eventIndex, call('actions', { at: eventIndex, ...options }));
   });
 }
 

@@ -50,6 +50,8 @@ export interface RunResponse {
   inputs: Inputs;
   /** `failure` is set if the script failed, for example on an expectation. The trace ends there. */
   failure?: string;
+  /** `full` reports that the failure is the limit on the number of events. */
+  full?: boolean;
   /** `idle` reports whether the consequences of the commands have played out. */
   idle: boolean;
 }
@@ -267,6 +269,9 @@ export interface Inputs {
   /** `props` holds the server.properties of the brokers in Tree. */
   props?: Record<string, string>;
 }
+
+/** EventLimitError ends a run whose trace has grown beyond Options.MaxEvents, which is its value. */
+export type EventLimitError = number;
 
 /**
  * Operation is an entry in a menu. Its script only starts things. Following it with "until idle"

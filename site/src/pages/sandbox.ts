@@ -12,13 +12,19 @@ import { diagnosisSlots } from '../features/diagnosis/findings.ts';
 import { playerLayout } from '../features/player/layout.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menu-item.ts';
-import { openLink, playFromStartOffer, rememberRun } from '../features/sandbox/open-link.ts';
+import {
+  fullRunOffer,
+  openLink,
+  playFromStartOffer,
+  rememberRun,
+} from '../features/sandbox/open-link.ts';
 import { shareSession } from '../features/sandbox/share.ts';
 import { sandboxSlots } from '../features/sandbox/slots.ts';
 import { addToolShortcuts } from '../features/sandbox/tools.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
 import { watchReader } from '../session/clock.ts';
+import { currentEntry } from '../session/session.ts';
 import { showError } from '../state/notice.ts';
 import { onFileDrop } from '../ui/file-input.ts';
 
@@ -30,7 +36,7 @@ function layout(): TemplateResult {
     title: t('sandbox.title'),
     isListed: true,
     sharesFromHeader: true,
-    pinned: playFromStartOffer(),
+    pinned: currentEntry.value?.full ? fullRunOffer() : playFromStartOffer(),
     ...slots,
     ...diagnosisSlots(showDumpDialog, slots.belowStage),
   });

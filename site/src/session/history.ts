@@ -4,6 +4,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import * as engine from '../engine/client.ts';
 import { Recording } from '../engine/recording.ts';
+import { t } from '../lib/i18n.ts';
 import { errorMessage } from '../state/notice.ts';
 import { type Command, tick, untilIdle, withTick } from './script.ts';
 
@@ -22,6 +23,8 @@ export interface HistoryEntry extends Command {
   /** The index of the entry's first event. */
   from: number;
   failure: string;
+  /** Whether the failure is that the run has as many events as a browser can hold. */
+  full: boolean;
   /** Whether nothing more will happen without a command or a periodic timer. */
   idle: boolean;
 }
@@ -32,20 +35,16 @@ export interface Replay {
   error?: string;
 }
 
+type RunEnd = Pick<HistoryEntry, 'inputs' | 'eventCount' | 'failure' | 'full' | 'idle'>;
+
+function endOf(run: engine.LoadResponse | engine.ActResponse): RunEnd {
+  const { inputs, eventCount, idle, failure = '', full = false } = run;
+  return { inputs, eventCount, idle, full, failure: full ? t('engine.full') : failure };
+}
+
 export function rootEntry(run: engine.LoadResponse): HistoryEntry {
-  const { inputs, eventCount, idle, failure = '' } = run;
   const recording = signal<Recording | undefined>(new Recording(run.trace, true));
-  return {
-    script: '',
-    followUp: '',
-    inputs,
-    eventCount,
-    recording,
-    base: -1,
-    from: 0,
-    failure,
-    idle,
-  };
+  return { script: '', followUp: '', recording, base: -1, from: 0, ...endOf(run) };
 }
 
 export function lastEvent(entry: HistoryEntry): number {
@@ -85,6 +84,7 @@ export async function extend(
   command: Command,
   begun?: (entry: HistoryEntry) => Promise<void>,
 ): Promise<HistoryEntry> {
+  if (parent.full && base === lastEvent(parent)) throw new Error(parent.failure);
   const entry = { ...parent, ...command, parent, base };
   entry.recording = signal(undefined);
   const lines = await engine.splitScript(`${command.script}\n${command.followUp}`);
@@ -92,10 +92,7 @@ export async function extend(
     const after = i === 0 ? base : lastEvent(entry);
     const result = await engine.execute(entry.inputs, after, line);
     if (i === 0) entry.from = result.from;
-    entry.inputs = result.inputs;
-    entry.eventCount = result.eventCount;
-    entry.failure = result.failure ?? '';
-    entry.idle = result.idle;
+    Object.assign(entry, endOf(result));
     if (entry.failure) break;
     if (i === 0) await begun?.(entry);
   }
@@ -121,9 +118,10 @@ export async function advanceClock(entry: HistoryEntry, merge: boolean): Promise
   const ticked = await run(entry, tick);
   const end = ticked.idle || ticked.failure ? ticked : await run(ticked, untilIdle);
   await loadRecording(end);
-  const { inputs, eventCount, recording, failure, idle } = end;
+  const { inputs, eventCount, recording, failure, full, idle } = end;
   const followUp = withTick(merge ? entry.followUp : '') + (end === ticked ? '' : `\n${untilIdle}`);
-  return { ...(merge ? entry : ticked), inputs, eventCount, recording, failure, idle, followUp };
+  const start = merge ? entry : ticked;
+  return { ...start, inputs, eventCount, recording, failure, full, idle, followUp };
 }
 
 /** An entry in a link. `parent` is an index into the list, or -1 for the root. */

@@ -89,7 +89,7 @@ globalThis.measure = (() => {
     return performance.now() - start;
   }
 
-  /** Crashes the controller in the running sandbox, and times one part: menu, echo, crash or outcome. */
+  /** Crashes the controller in the running sandbox, and times one part: menu, echo, crash, resume or outcome. */
   async function crashAt(seconds, part) {
     await runUntil(seconds);
     const menu = await click('[data-id="broker:0"]', () => text('[data-item=crash]'));
@@ -97,7 +97,19 @@ globalThis.measure = (() => {
     if (part === 'echo')
       return click('[data-item=crash]', () => text('.last-command')?.includes('crash'));
     if (part === 'crash') return click('[data-item=crash]', () => text('.cluster-node.is-down'));
+    if (part === 'resume') return click('[data-item=crash]', () => /crash/.test(headline()));
     return click('[data-item=crash]', () => headline().includes('Outcome'));
+  }
+
+  /** Crashes the home page's controller, and times one part: crash or resume. */
+  async function crashAtHome(part) {
+    await waitFor(isAnimating);
+    await new Promise((resolve) => setTimeout(resolve, 3000));
+    const shown = {
+      crash: () => text('.cluster-node.is-down'),
+      resume: () => /crash/.test(text('.demo-caption b')),
+    };
+    return click('[data-command="broker crash"]', shown[part]);
   }
 
   /** Returns the frames per second while records flow in the sandbox. */
@@ -113,6 +125,7 @@ globalThis.measure = (() => {
     command,
     killAfterRestarts,
     crashAt,
+    crashAtHome,
     sandboxFrameRate,
   };
 })();

@@ -19,7 +19,7 @@ import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { decodeRunLink, isOutdatedLink } from '../share/run-link.ts';
 import { loadRun, openDefaultCluster, presets } from './clusters.ts';
-import { finalHash, historyFragment } from './share.ts';
+import { finalHash, historyFragment, saveScript } from './share.ts';
 
 /** Browsers limit how often a page may change its history entry. */
 const clockSaveMs = 900;
@@ -68,6 +68,23 @@ export function playFromStartOffer(): Content {
   return html`<button class="primary" data-action="play-from-start" @click=${acceptOffer}>
     ${icon('run')} ${t('sandbox.playFromStart')}
   </button>`;
+}
+
+function startOver(): void {
+  notice.value = '';
+  history.replaceState(null, '', location.pathname + location.search);
+  openDefaultCluster();
+  document.querySelector<HTMLElement>('[data-action="play"]')?.focus();
+}
+
+/** Offers the script and a fresh start, if the run has reached the limit on its length. */
+export function fullRunOffer(): Content {
+  const entry = currentEntry.value;
+  if (!entry?.full) return nothing;
+  return html`<p class="button-row">
+    <button class="primary" data-action="start-over" @click=${startOver}>${t('home.reset')}</button>
+    <button class="box" @click=${() => saveScript(entry)}>${t('sandbox.saveFullScript')}</button>
+  </p>`;
 }
 
 /** Keeps the reader's work across a reload, the browser's Back button and a change of language. */

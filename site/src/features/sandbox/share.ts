@@ -22,6 +22,10 @@ export async function historyFragment(): Promise<string> {
   return encodeRunLink(linked, await finalHash(entries.at(-1)!));
 }
 
+export function saveScript({ inputs }: HistoryEntry): void {
+  downloadText('sandbox.txt', inputs.setup + inputs.script);
+}
+
 /** A link that would be too long drops the history, or else is not offered. */
 async function shareEntry(entry: HistoryEntry): Promise<void> {
   if (entry.inputs.tree) {
@@ -33,12 +37,10 @@ async function shareEntry(entry: HistoryEntry): Promise<void> {
   const shortURL = page + (await encodeRunLink({ run: entry.inputs }, await finalHash(entry)));
   const url = [fullURL, shortURL].find(({ length }) => length <= maxURLLength);
   if (url && pageConfig.name === 'sandbox') history.replaceState(null, '', url);
-  const saveScript = (): void =>
-    downloadText('sandbox.txt', entry.inputs.setup + entry.inputs.script);
   openShareDialog('sandbox', url ? [{ label: t('sandbox.copyLink'), text: () => url }] : [], {
     message: url === fullURL ? '' : t(url ? 'sandbox.withoutHistory' : 'sandbox.tooLong'),
     caution: t('share.secrets'),
-    files: [[t('sandbox.saveScript'), saveScript]],
+    files: [[t('sandbox.saveScript'), () => saveScript(entry)]],
   });
 }
 

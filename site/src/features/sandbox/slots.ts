@@ -40,10 +40,10 @@ import { toolPanel, toolsButton, undoButton } from './tools.ts';
 /** The diagram draws every replica up to this size, and counts beyond it. */
 const drawnInFull = { brokers: 5, partitions: 6 };
 
-/** Reports that the run in the page's address is being replayed, which can take several seconds. */
+/** Reports a replay, as for a link or Undo, which can take several seconds. */
 function replayStatus(): Content {
-  const isReplaying = !session.value && working.value && engine.status.value.phase === 'ready';
-  return isReplaying ? loadingStatus(t('sandbox.replaying')) : nothing;
+  const isOpening = !session.value && working.value && engine.status.value.phase === 'ready';
+  return isOpening || engine.replaying.value ? loadingStatus(t('sandbox.replaying')) : nothing;
 }
 
 /** Shows the script that is about to run, or else the one that led to an event, unless that is a topic's. */
@@ -90,7 +90,7 @@ function suggestedOperations(): engine.Operation[] {
 }
 
 function suggestions(): Content {
-  if (pendingScript.value || !player.step.value) return nothing;
+  if (pendingScript.value || !player.step.value || currentEntry.value?.full) return nothing;
   if (player.steps.value.some(({ main }, i) => main && i > player.index.value)) {
     return html`<button class="text-button" @click=${skipToOutcome}>
       ${t('sandbox.skipToOutcome')}

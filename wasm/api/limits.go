@@ -1,0 +1,39 @@
+package api
+
+// This file limits a run to what a browser can hold, and a command to what a reader will wait for.
+
+import (
+	"errors"
+	"fmt"
+
+	"controllerscope/core/scenario"
+)
+
+const (
+	// maxEvents is about 70 minutes of the sandbox's default cluster, and takes about 400 MB.
+	maxEvents = 100_000
+	// maxPartitions applies to a new topic. One of this size takes a few seconds, and cannot be interrupted.
+	maxPartitions = 1000
+)
+
+// checkSize refuses a script that creates too large a topic. It leaves syntax errors to the run.
+func checkSize(text string) error {
+	parsed, err := scenario.Parse("script", text)
+	if err != nil {
+		return nil
+	}
+	for _, line := range parsed.Commands() {
+		if count := scenario.RequestedPartitions(line); count > maxPartitions {
+			return fmt.Errorf("%s: %d partitions are too many for a browser, where the limit is %d; "+
+				`for a larger topic, put the commands in a file and use "controllerscope run -f FILE"`,
+				line.Command, count, maxPartitions)
+		}
+	}
+	return nil
+}
+
+// isFull reports whether a run has ended because it has too many events.
+func isFull(err error) bool {
+	_, ok := errors.AsType[scenario.EventLimitError](err)
+	return ok
+}
