@@ -152,11 +152,11 @@ func TestFullSandboxOffersItsScriptAndAFreshStart(t *testing.T) {
 	p.openSandbox("sandbox/")
 	start := p.inputs()
 	p.tryCommand("topic create x 10000x3")
-	p.waitForText(".notice", "too many for a browser")
+	p.waitForText(".command-output", "too many for a browser")
 
 	// The page would stop the producer during "play 2h" alone.
 	p.tryCommand("play 2h until event.index < 0")
-	p.waitForText(".notice", "as long as a browser can hold")
+	p.waitForText(".notice", "too much of the browser's memory")
 	p.clickButton(".narration-pinned button", "Save the script")
 	require.Contains(t, string(p.download(".txt")), "play 2h until event.index < 0")
 	p.click("[data-action=start-over]")

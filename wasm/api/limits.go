@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// maxEvents is about 70 minutes of the sandbox's default cluster, and takes about 400 MB.
+	// maxEvents is about 75 minutes of the sandbox's default cluster. Each event takes about 3 kB.
 	maxEvents = 100_000
 	// maxPartitions applies to a new topic. One of this size takes a few seconds, and cannot be interrupted.
 	maxPartitions = 1000
