@@ -20,11 +20,13 @@ type Config struct {
 	// controller unless the cluster has one. By default, they listen on free ports of the loopback interface.
 	Brokers []kafka.BrokerID
 	// Properties are Kafka's server.properties for all of them, such as "zookeeper.session.timeout.ms".
+	// An invalid value is an error. As in Kafka, an unknown name is not: it is ignored, here without a warning.
+	// So are broker.id and zookeeper.connect. Several brokers can share "listeners" only if its port is 0.
 	Properties map[string]string
 	// OnEvent, if set, is called with each trace event in order, on one goroutine. These are the events that
 	// "controllerscope cluster --json" prints. They come in bursts, up to a few seconds late, and the first
-	// before Start returns. OnEvent must not modify them or call Stop. If it falls about 20,000 events behind,
-	// the cluster shuts down with [ErrSlowReader].
+	// before Start returns. OnEvent must not modify them or call Stop. Up to 20,000 events are buffered for it.
+	// If a burst does not fit within 5 seconds, the cluster shuts down with [ErrSlowReader].
 	OnEvent func(*trace.Event)
 }
 
@@ -39,6 +41,7 @@ type Cluster struct {
 
 // Start starts the brokers and returns when they are running. When ctx ends, they perform a controlled shutdown.
 // In any case, call [Cluster.Stop] before the program exits, or they stay registered until their sessions expire.
+// If Start fails, or ctx ends before it returns, it stops the brokers that it has started.
 //
 // As in Kafka, topics and configs remain in ZooKeeper for the next start; "controllerscope clean" removes them.
 //
@@ -86,7 +89,7 @@ func (c Config) settings(connect string) (settings live.Config, err error) {
 	}
 	maps.Copy(settings.Props, c.Properties)
 	settings.ZK, err = zkreal.ParseAddress(connect)
-	return settings, errors.Join(err, live.CheckBrokerIDs(settings.Brokers))
+	return settings, errors.Join(err, settings.Check())
 }
 
 // Run executes script commands, one per line, up to the first that fails. What they print, such as the table of

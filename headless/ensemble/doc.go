@@ -5,9 +5,10 @@
 //   - [NewStore] supplies the ZooKeeper for a simulation of [controllerscope/core/scenario], as
 //     "controllerscope run --zk" does. Time is simulated, so a session timeout takes no real time.
 //
-// Both take a connect string, HOST:PORT[,HOST:PORT...][/CHROOT]. The chroot defaults to /controllerscope.
-// Nothing outside it is changed, apart from creating its missing ancestors, and a chroot that holds another
-// application's znodes is refused. Connections use neither TLS nor authentication.
+// Both take a connect string, HOST:PORT[,HOST:PORT...][/CHROOT]. The chroot defaults to /controllerscope,
+// but HOST:PORT/, with a trailing slash, selects ZooKeeper's root. Nothing outside the chroot is changed, apart
+// from creating its missing ancestors, and a chroot that holds another application's znodes is refused.
+// Connections use neither TLS nor authentication.
 //
 // # Importing
 //

@@ -89,6 +89,16 @@ func TestOpeningFailsWithDistinctErrors(t *testing.T) {
 		assert.ErrorIs(t, err, want)
 		_, err = ensemble.Start(t.Context(), connect, ensemble.Config{})
 		assert.ErrorIs(t, err, want)
+		assert.NotContains(t, err.Error(), "--zk", "a Go program has no such flag")
+	}
+	for key, value := range map[string]string{
+		"zookeeper.session.timeout.ms": "x",
+		"listeners":                    "PLAINTEXT://127.0.0.1:9092", // for three brokers
+		"advertised.listeners":         "nonsense",
+	} {
+		_, err := ensemble.Start(t.Context(), zookeeper, ensemble.Config{Properties: map[string]string{key: value}})
+		require.ErrorIs(t, err, ensemble.ErrInvalid, key)
+		assert.NotContains(t, err.Error(), "--")
 	}
 	_, err := ensemble.Start(t.Context(), zookeeper, ensemble.Config{Brokers: []kafka.BrokerID{1, 1}})
 	assert.ErrorIs(t, err, ensemble.ErrInvalid)

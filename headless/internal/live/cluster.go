@@ -77,6 +77,15 @@ func CheckBrokerIDs(ids []kafka.BrokerID) error {
 	return nil
 }
 
+// Check returns an error if the broker IDs or properties are invalid, or if two brokers want the same address.
+func (config Config) Check() error {
+	c := &Cluster{config: config}
+	for _, id := range config.Brokers {
+		c.machine(id)
+	}
+	return cmp.Or(CheckBrokerIDs(config.Brokers), checkListeners(c.machines))
+}
+
 // Cluster is a set of brokers in one OS process. It is safe for concurrent use. Call Stop to release
 // its resources.
 type Cluster struct {
@@ -112,7 +121,7 @@ func Open(config Config) (*Cluster, error) {
 }
 
 func (c *Cluster) open() (err error) {
-	if err := checkListeners(c.machines); err != nil {
+	if err := c.config.Check(); err != nil {
 		return err
 	}
 	if len(c.ZooKeeper.Servers) == 0 {

@@ -95,8 +95,8 @@ func checkListeners(machines []*machine) error {
 		for _, e := range slices.Concat(bound, advertised) {
 			address := e.HostPort()
 			if owner, taken := owners[address]; taken && owner != m.id && e.Port != 0 {
-				return fmt.Errorf("brokers %d and %d cannot share the address %s; run one broker per process "+
-					"(--brokers %[1]d), or use port 0 in listeners and advertised.listeners", owner, m.id, address)
+				return fmt.Errorf("brokers %d and %d cannot share the address %s; run one broker per process, "+
+					"or use port 0 in listeners and advertised.listeners", owner, m.id, address)
 			}
 			owners[address] = m.id
 		}

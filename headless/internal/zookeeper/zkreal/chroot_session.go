@@ -74,7 +74,7 @@ func (cs *chrootSession) connect() error {
 		case len(rejections) > 0:
 			return rejections[0]
 		}
-		return fmt.Errorf("%w at %s: %v; check --zk and the state of the servers", ErrUnavailable,
+		return fmt.Errorf("%w at %s: %v; check the address and the state of the servers", ErrUnavailable,
 			strings.Join(servers, ","), cause)
 	}
 }
