@@ -245,6 +245,7 @@ const (
 // Stop shuts down all brokers gracefully and waits for them. The controller goes last so that it
 // can serve the others' controlled shutdown requests. A broker that cannot finish is killed, and
 // the error then wraps zkreal.ErrUnavailable. It also reports events that the recorder could not pass on.
+// Only the session of a broker that was killed or crashed is left to expire.
 func (c *Cluster) Stop() error {
 	c.mu.Lock()
 	c.stopped = true
@@ -260,18 +261,32 @@ func (c *Cluster) Stop() error {
 			b.Kill() // a controlled shutdown needs ZooKeeper, whose data is about to be discarded
 		}
 	}
+	stop := func(b *Broker) error { return cmp.Or(b.stopAndWait(), c.closeAbandonedSession(b)) }
 	var all sync.WaitGroup
 	errs := make([]error, len(brokers)+1)
 	for i, b := range brokers {
 		if b != last {
-			all.Go(func() { errs[i] = b.stopAndWait() })
+			all.Go(func() { errs[i] = stop(b) })
 		}
 	}
 	all.Wait()
 	if last != nil {
-		errs[len(brokers)] = last.stopAndWait()
+		errs[len(brokers)] = stop(last)
 	}
 	return errors.Join(errors.Join(errs...), c.Recorder.finish(), c.closeEmulator())
+}
+
+// closeAbandonedSession closes the session of a broker that has exited without doing so. As in Kafka, that happens
+// if it is stopped during its startup, or halts. Its registration would make the next start fail with NodeExists.
+func (c *Cluster) closeAbandonedSession(b *Broker) error {
+	session, reason := b.zk.latest(), b.ExitReason()
+	if session == nil || session.ended.Load() || reason == killed || reason == crashed || c.servers.lacksMajority() {
+		return nil
+	}
+	if err := zkreal.Expire(c.ZooKeeper, session.inner); err != nil {
+		return fmt.Errorf("broker %s: %w", b.name, err)
+	}
+	return nil
 }
 
 func (b *Broker) stopAndWait() error {

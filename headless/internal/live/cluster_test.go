@@ -5,9 +5,11 @@ package live
 
 import (
 	"bytes"
+	"io"
 	"maps"
 	"net"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -307,4 +309,44 @@ func TestStartErrors(t *testing.T) {
 	closed := zkreal.Address{Servers: []string{free.Addr().String()}}
 	_, err = Open(Config{Brokers: []kafka.BrokerID{1}, ZK: closed, Record: untouched})
 	require.ErrorIs(t, err, zkreal.ErrUnavailable)
+}
+
+// As in Kafka, a broker that halts, or is stopped during its startup, exits without closing its session.
+func TestStopClosesAbandonedSessions(t *testing.T) {
+	t.Parallel()
+	other := startCluster(t, Config{Brokers: []kafka.BrokerID{9}})
+	c, err := Open(Config{ZK: other.ZooKeeper, Props: other.config.Props})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = c.Stop() })
+	require.NoError(t, c.StartBrokers(t.Context(), 1, 2))
+	require.NoError(t, c.Execute(t.Context(), "broker crash 1\nlogdir fail 2 0", io.Discard))
+	eventually(t, "broker 2 halts", c.broker(2).hasExited)
+
+	// Broker 3 is stopped right after it has registered. If it is too quick to be caught, it is restarted.
+	for caught := false; !caught; {
+		b, err := c.launch(3)
+		require.NoError(t, err)
+		b.Inspect(func(s *server.Server) {
+			isStopping := false
+			b.beforeUnlock = func() {
+				if s.Epoch() != 0 && !isStopping {
+					isStopping, caught = true, s.State() != server.Running
+					s.Stop()
+				}
+				b.checkExited()
+			}
+			b.beforeUnlock()
+			b.wake.Broadcast()
+		})
+		eventually(t, "broker 3 exits", b.hasExited)
+	}
+
+	registered := func() string {
+		var listing strings.Builder
+		require.NoError(t, other.Execute(t.Context(), "ls /brokers/ids", &listing))
+		return strings.TrimSpace(listing.String())
+	}
+	require.Equal(t, "[1, 2, 3, 9]", registered())
+	require.NoError(t, c.Stop())
+	assert.Equal(t, "[1, 9]", registered(), "only the crashed broker's session is left to expire")
 }

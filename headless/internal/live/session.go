@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"controllerscope/core/kafka/env"
@@ -177,6 +178,7 @@ type session struct {
 	owner     zk.Owner
 	timeoutMS int32                  // as requested, until the server has granted one
 	opened    bool                   // has connected at least once
+	ended     atomic.Bool            // has expired, or was closed while connected
 	watches   map[watchKey]int64     // watches known to be set on the server, and at which zxid
 	fired     map[watchKey]time.Time // watches that fired while a batch was in flight
 	inFlight  int                    // number of batches in flight
@@ -216,6 +218,7 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 func (s *session) Close() {
 	// Traced first, because other brokers see the effects before the response arrives.
 	if s.inner.State() == zk.Connected {
+		s.ended.Store(true)
 		s.traceState(events.SessionClosed{Client: s.process.name}, state.SessionClosed)
 	}
 	s.process.block(s.inner.Close)
@@ -280,6 +283,7 @@ func (s *session) StateChanged(next zk.State) {
 		case next == zk.Disconnected && s.opened:
 			s.traceState(events.SessionDisconnected{Client: client}, state.SessionDisconnected)
 		case next == zk.Expired:
+			s.ended.Store(true)
 			s.traceState(events.SessionExpiryReceived{Client: client}, state.SessionExpired)
 		}
 		s.owner.StateChanged(next)
