@@ -47,6 +47,28 @@ func TestUnreadOutputAllowsCleanShutdown(t *testing.T) {
 	}
 }
 
+// The error about the incomplete output cannot be printed either, which must not keep the process from exiting.
+func TestUnreadPipeForBothStreamsAllowsExit(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
+	defer cancel()
+	zookeeper := serveEmulator(t)
+	cmd := exec.CommandContext(ctx, binary, "cluster", "--json", "--brokers", "1", "--zk", zookeeper)
+	cmd.Stdin = strings.NewReader("echo " + strings.Repeat("x", 2_000_000) + "\n") // more than a pipe holds
+	output, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	cmd.Stderr = cmd.Stdout
+	require.NoError(t, cmd.Start())
+	for chunk := make([]byte, 1000); !strings.Contains(string(chunk), "xxxxxxxx"); {
+		_, err = io.ReadFull(output, chunk)
+		require.NoError(t, err)
+	}
+	require.NoError(t, cmd.Process.Signal(syscall.SIGTERM))
+	_ = cmd.Wait() // the exit status is read from ProcessState
+	assert.Equal(t, 3, cmd.ProcessState.ExitCode())
+	assert.False(t, observe(t, zookeeper).registered(1))
+}
+
 func TestJSONHasOnlyTheRecordedEvents(t *testing.T) {
 	t.Parallel()
 	record := filepath.Join(t.TempDir(), "trace.jsonl")

@@ -30,7 +30,8 @@ func (a *app) useConsole(ctx context.Context, shutDown func(), json bool) (*term
 	wrap := func(w io.Writer, file *os.File) io.Writer {
 		return console.Wrap(&stickyWriter{writer: clusterOutput{w, ctx.Done(), shutDown}}, file)
 	}
-	a.stderr = terminal.NewEscaper(wrap(a.stderr, os.Stderr))
+	a.rawStderr = wrap(a.rawStderr, os.Stderr) // so that the final error message cannot block the exit either
+	a.stderr = terminal.NewEscaper(a.rawStderr)
 	if !json {
 		a.stdout = wrap(a.stdout, os.Stdout)
 		return console, nil

@@ -30,6 +30,8 @@ type app struct {
 	stderr io.Writer      // escapes control characters, because errors quote untrusted input
 	style  terminal.Style // for stdout
 
+	rawStderr io.Writer // what stderr writes to, for text that has colors
+
 	isInteractive bool       // whether stdin and stdout are terminals
 	width         func() int // the columns at which to wrap stdout, which the user may resize
 
@@ -40,7 +42,7 @@ type app struct {
 // Ctrl+C on the commands that shut down gracefully.
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	output := &stickyWriter{writer: stdout}
-	a := &app{stdout: output, stderr: terminal.NewEscaper(stderr), style: terminal.StyleFor(stdout)}
+	a := &app{stdout: output, stderr: terminal.NewEscaper(stderr), rawStderr: stderr, style: terminal.StyleFor(stdout)}
 	a.isInteractive = terminal.IsInteractive(stdout)
 	a.width = func() int { return terminal.Width(stdout) }
 	root := a.rootCommand()
@@ -49,12 +51,12 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 
 	prefix := terminal.StyleFor(stderr).Red("controllerscope:")
 	if err != nil && err.Error() != "" {
-		fmt.Fprintln(stderr, prefix, terminal.Escape(err.Error()))
+		fmt.Fprintln(a.rawStderr, prefix, terminal.Escape(err.Error()))
 	}
 	// Truncated output, on a full disk for example, must not pass for a complete result.
 	hasSeenEnough := a.allowsClosedPipe && errors.Is(output.err, syscall.EPIPE)
 	if output.err != nil && !hasSeenEnough && exitCode(err) != exitEnvironment {
-		fmt.Fprintln(stderr, prefix, "output is incomplete:", output.err)
+		fmt.Fprintln(a.rawStderr, prefix, "output is incomplete:", output.err)
 		return exitEnvironment
 	}
 	return exitCode(err)
