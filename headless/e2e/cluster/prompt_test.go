@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"os"
 	"os/exec"
+	"os/signal"
 	"regexp"
 	"strings"
 	"syscall"
@@ -34,6 +35,7 @@ type window struct {
 	t       *testing.T
 	cmd     *exec.Cmd
 	pty     *os.File
+	tty     *os.File // the command's end
 	screen  vt10x.Terminal
 	initial *term.State
 }
@@ -44,7 +46,7 @@ func openWindow(t *testing.T, command string) *window {
 	primary, secondary, err := pty.Open()
 	require.NoError(t, err)
 	require.NoError(t, pty.Setsize(primary, &pty.Winsize{Cols: columns, Rows: rows}))
-	w := &window{t: t, pty: primary, screen: vt10x.New(vt10x.WithSize(columns, rows))}
+	w := &window{t: t, pty: primary, tty: secondary, screen: vt10x.New(vt10x.WithSize(columns, rows))}
 	w.initial, err = term.GetState(int(primary.Fd()))
 	require.NoError(t, err)
 	w.cmd = exec.CommandContext(t.Context(), "bash", "-c", command, "bash",
@@ -150,4 +152,22 @@ func TestUnreadableInput(t *testing.T) {
 			w.requireCleanExit()
 		})
 	}
+}
+
+func TestClosingTheTerminalShutsDownCleanly(t *testing.T) {
+	t.Parallel()
+	if signal.Ignored(syscall.SIGHUP) {
+		t.Skip("the cluster would inherit that SIGHUP is ignored")
+	}
+	zookeeper := serveEmulator(t)
+	w := openWindow(t, `exec "$1" cluster --zk `+zookeeper)
+	w.press("", emptyPrompt)
+	o := observe(t, zookeeper)
+	require.Equal(t, 3, o.brokerCount())
+	require.NoError(t, w.pty.Close())
+	// The terminal hangs up only when the screen's pending read returns, so give it something to read.
+	_, _ = w.tty.WriteString("\n")
+	defer time.AfterFunc(waitTimeout, func() { _ = w.cmd.Process.Kill() }).Stop()
+	require.NoError(t, w.cmd.Wait())
+	assert.Zero(t, o.brokerCount())
 }

@@ -49,8 +49,8 @@ server.properties of another machine, add --listen-base: it overrides their
 listeners.
 
 Script commands are read from -f and then from standard input; type "help" for
-a list. The end of the input does not stop the cluster. "quit" or Ctrl+C starts
-a controlled shutdown; a second Ctrl+C exits immediately.
+a list. The end of the input does not stop the cluster. "quit", Ctrl+C, SIGTERM
+or SIGHUP starts a controlled shutdown; a second Ctrl+C exits immediately.
 
 With --json, standard output has only the trace events, one per line, and the
 rest goes to standard error. The cluster shuts down if their reader closes the

@@ -54,7 +54,8 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		fmt.Fprintln(a.rawStderr, prefix, terminal.Escape(err.Error()))
 	}
 	// Truncated output, on a full disk for example, must not pass for a complete result.
-	hasSeenEnough := a.allowsClosedPipe && errors.Is(output.err, syscall.EPIPE)
+	hasSeenEnough := a.allowsClosedPipe && errors.Is(output.err, syscall.EPIPE) ||
+		a.isInteractive && errors.Is(output.err, syscall.EIO) // the terminal has been closed
 	if output.err != nil && !hasSeenEnough && exitCode(err) != exitEnvironment {
 		fmt.Fprintln(a.rawStderr, prefix, "output is incomplete:", output.err)
 		return exitEnvironment
@@ -131,12 +132,16 @@ func (w *stickyWriter) Write(data []byte) (n int, err error) {
 	return n, w.err
 }
 
-// withInterrupt returns a context that the first SIGINT or SIGTERM cancels. The default handler of SIGINT is
-// then restored, so another Ctrl+C ends a shutdown that hangs. SIGTERM stays caught, because it often comes
-// twice: timeout(1), for one, sends it to both the process and its group.
+// withInterrupt returns a context that the first SIGINT, SIGTERM or SIGHUP cancels. The default handler of SIGINT
+// is then restored, so another Ctrl+C ends a shutdown that hangs. The others stay caught, because they often come
+// twice: timeout(1) signals both the process and its group, and a hangup comes from both the shell and the kernel.
 func withInterrupt(parent context.Context) (context.Context, context.CancelFunc) {
-	signal.Notify(make(chan os.Signal, 1), syscall.SIGTERM)
-	ctx, stop := signal.NotifyContext(parent, os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
+		signals = append(signals, syscall.SIGHUP)
+	}
+	signal.Notify(make(chan os.Signal, 1), signals...)
+	ctx, stop := signal.NotifyContext(parent, append(signals, os.Interrupt)...)
 	context.AfterFunc(ctx, stop)
 	return ctx, stop
 }

@@ -62,10 +62,6 @@ func (r *runner) withEnsemble(
 func (r *runner) withRealZooKeeper(ctx context.Context, run func(context.Context) error) (err error) {
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
-	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
-		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
-		defer stop()
-	}
 	signal.Ignore(syscall.SIGPIPE) // "| head" would leave the znodes behind
 	r.allowsClosedPipe = true
 	if r.ensemble != 0 {
