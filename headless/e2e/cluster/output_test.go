@@ -125,6 +125,7 @@ func TestJSONReaderCannotStrandTheBrokers(t *testing.T) {
 			assert.Equal(t, c.code, cmd.ProcessState.ExitCode(), stderr)
 			assert.Equal(t, c.code != 0, strings.Contains(stderr.String(), "controllerscope:"), stderr)
 			assert.Contains(t, stderr.String(), c.message)
+			assert.Equal(t, c.code != 0, strings.Contains(stderr.String(), "Shutting down because the reader"), stderr)
 			assert.False(t, observe(t, zookeeper).registered(1))
 		})
 	}

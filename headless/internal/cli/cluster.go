@@ -54,7 +54,8 @@ or SIGHUP starts a controlled shutdown; a second Ctrl+C exits immediately.
 
 With --json, standard output has only the trace events, one per line, and the
 rest goes to standard error. The cluster shuts down if their reader closes the
-pipe, or with exit code 3 if it falls 20,000 events behind.`,
+pipe. Events come in bursts, and up to 20,000 are buffered. If a burst does not
+fit within 5 seconds, the cluster shuts down with exit code 3.`,
 		Example: `  controllerscope cluster
 
   # Watch and control the cluster in a browser
@@ -144,6 +145,9 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	err = (&prompt{app: a, cluster: cluster, console: console, ui: ui}).operate(ctx, config, commands)
 	stop() // from here on, Ctrl+C exits immediately
 	log.beginShutdown()
+	if printer != nil && printer.isBehind.Load() {
+		fmt.Fprintf(a.stderr, "Shutting down because %v.\n", live.ErrSlowReader)
+	}
 	stopErr := cluster.Stop()
 	if printer != nil {
 		stopErr = cmp.Or(stopErr, printer.wait())

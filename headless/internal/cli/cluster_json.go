@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -24,11 +25,15 @@ type eventPrinter struct {
 	shutDown func()
 	done     chan struct{}
 	err      error
+	isBehind atomic.Bool // the reader is too slow, which has started the shutdown
 }
 
 // start prints the events until the cluster has stopped. It shuts the cluster down if nobody reads them.
 func (p *eventPrinter) start(recorder *live.Recorder) {
-	events := recorder.Subscribe(p.shutDown)
+	events := recorder.Subscribe(func() {
+		p.isBehind.Store(true)
+		p.shutDown()
+	})
 	p.done = make(chan struct{})
 	go func() {
 		defer close(p.done)
