@@ -44,6 +44,9 @@ By default they use an embedded ZooKeeper, which real clients can connect to.
 "--ensemble 3" starts three real ZooKeeper servers instead, and stops them at
 the end. It needs Java, and downloads ZooKeeper unless $ZOOKEEPER_HOME is set.
 
+The brokers listen on ports 9092, 9093 and so on if those are all free.
+Otherwise they pick free ports, as does a single broker with --zk.
+
 Processes that share a --zk address form one cluster. To use the
 server.properties of another machine, add --listen-base: it overrides their
 listeners.
@@ -83,7 +86,7 @@ fit within 5 seconds, the cluster shuts down with exit code 3.`,
 	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run (default 0,1,2)")
 	flags.IntVar(&opts.ensemble, "ensemble", 0, "start `N` real ZooKeeper servers: 1, 3, 5 or 7")
 	opts.zk.register(flags, "use")
-	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
+	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N")
 	flags.BoolVar(&opts.json, "json", false, "print one JSON object per trace event, and the rest on standard error")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper or --ensemble on `HOST:PORT`")
