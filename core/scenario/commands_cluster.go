@@ -19,9 +19,9 @@ var clusterCommands = []command{
 	{
 		name:   "cluster",
 		params: []script.Param{optionsParam},
-		help: "Defines the cluster and must come first. The keys brokers, racks, logdirs and " +
-			"servers set its topology, and any other key is a server.properties entry for all " +
-			"brokers.",
+		help: "Defines the cluster and must come first. The key brokers lists the broker IDs, as in " +
+			"brokers=0,1,2; racks and logdirs list a value for each broker; and servers is the number of " +
+			"ZooKeeper servers. Any other key is a server.properties entry for all brokers.",
 		run: (*Run).defineCluster,
 	},
 }

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/input"
+	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/lessons/load/prose"
@@ -383,6 +384,9 @@ func (r *runner) simulateOn(
 	}
 	run, err := scenario.Start(inputs, options)
 	if err != nil {
+		if syntax, ok := errors.AsType[*script.Error](err); ok && live.Supports(syntax.UnknownCommand) {
+			syntax.Message = syntax.UnknownCommand + ` works only in real time ("controllerscope cluster")`
+		}
 		return nil, simulationError(locate(err))
 	}
 	if observe != nil {

@@ -189,6 +189,13 @@ func TestRunNarratesUpToAnImpossibleCommand(t *testing.T) {
 	assert.Contains(t, stderr, "script.txt:4: broker start 0: ")
 }
 
+func TestRunExplainsCommandsOfALiveCluster(t *testing.T) {
+	t.Parallel()
+	code, _, stderr := runCLI("run", "-f", tempFile(t, "script.txt", "status\n"))
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, `:1:1: status works only in real time ("controllerscope cluster")`)
+}
+
 func TestRunLooksAround(t *testing.T) {
 	t.Parallel()
 	const cluster = "cluster brokers=1,2,3\nbroker start 1\nuntil idle\nbroker start 2\nbroker start 3\nuntil idle\n"

@@ -148,7 +148,8 @@ func (in *invocation) crash(b *Broker) error {
 func (in *invocation) bounce(b *Broker) (err error) {
 	controller := in.cluster.Controller()
 	if controller == nil || controller == b {
-		return errors.New(`a bounce requires another broker in this process to be the controller; try "broker restart"`)
+		return fmt.Errorf(`a bounce requires another broker in this process to be the controller; `+
+			`try "broker restart %d"`, b.ID)
 	}
 	if err := in.pause(controller); err != nil {
 		return err
