@@ -96,3 +96,32 @@ func TestNewDeploymentReplacesCache(t *testing.T) {
 	p.load("about/")
 	require.Equal(t, "Another about", p.visibleText("h1"))
 }
+
+func TestOfflineCopyIsUsedWhenTheNetworkHangs(t *testing.T) {
+	t.Parallel()
+	var hangs atomic.Bool
+	var waits atomic.Int64
+	done := make(chan struct{})
+	defer close(done)
+	p := newPage(t, pageOptions{serviceWorker: true, intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+		if !hangs.Load() {
+			return false
+		}
+		if r.URL.Path == "/lessons/10-bounce/" || r.URL.Path == "/glossary/" {
+			waits.Add(1)
+		}
+		select {
+		case <-done:
+		case <-r.Context().Done():
+		}
+		return true
+	}})
+	p.load("")
+	p.waitUntil("navigator.serviceWorker.controller !== null")
+	hangs.Store(true)
+	p.execute("fetch('lessons/10-bounce/').then(() => fetch('glossary/')).then(() => { globalThis.fetched = true })")
+	p.waitUntil("globalThis.fetched === true")
+	require.EqualValues(t, 1, waits.Load(), "only the first request may wait for the network")
+	p.visit("lessons/10-bounce/?path=full")
+	p.showDetails()
+}

@@ -29,6 +29,12 @@ const assetPrefix = `${scope}a/`;
 /** A live cluster's stream must bypass the worker, which the browser may stop at any time. */
 const livePrefix = `${scope}live/api/`;
 
+/** How long a request that has an offline copy waits for the network. */
+const networkTimeoutMs = 3000;
+/** How long the copies are then used at once, so that each request does not wait in turn. */
+const skipNetworkMs = 30_000;
+let skipsNetworkUntil = 0;
+
 async function download(url: string): Promise<Response> {
   const response = await fetch(url, {
     cache: url.startsWith(assetPrefix) ? 'default' : 'no-cache',
@@ -55,18 +61,29 @@ async function deleteOldCaches(): Promise<void> {
   await worker.clients.claim();
 }
 
+/** Rejects unless the whole response arrives in time. */
+async function fetchInTime(request: Request): Promise<Response> {
+  const controller = new AbortController();
+  const timer = setTimeout(() => {
+    skipsNetworkUntil = Date.now() + skipNetworkMs;
+    controller.abort();
+  }, networkTimeoutMs);
+  try {
+    const response = await fetch(request, { signal: controller.signal });
+    await response.clone().arrayBuffer();
+    return response;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 async function respond(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName);
-  if (request.url.startsWith(assetPrefix)) return (await cache.match(request)) ?? fetch(request);
-  try {
-    return await fetch(request);
-  } catch (e) {
-    const cached = await cache.match(request.url.replace(/index\.html$/, ''), {
-      ignoreSearch: true,
-    });
-    if (cached) return cached;
-    throw e;
-  }
+  const { origin, pathname } = new URL(request.url);
+  const cached = await cache.match(origin + pathname.replace(/index\.html$/, ''));
+  if (!cached) return fetch(request);
+  if (request.url.startsWith(assetPrefix) || Date.now() < skipsNetworkUntil) return cached;
+  return fetchInTime(request).catch(() => cached);
 }
 
 worker.addEventListener('install', (e) => e.waitUntil(install()));
