@@ -268,3 +268,39 @@ func TestSandboxClockStops(t *testing.T) {
 	require.Regexp(t, `\nplay 12\d500ms\n$`, p.requireMatchesNativeRun().Script)
 	p.requireNoErrors()
 }
+
+func TestRunGoesOnFromTheOpeningAfterDetailsHasGoneBeforeIt(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	rewind := func(event int) {
+		p.showDetails()
+		p.execute(fmt.Sprintf("controllerscopePage.player.goToEvent(%d)", event))
+	}
+	crashAfter := func(event int) string {
+		rewind(event)
+		p.runCommand("broker crash 1")
+		return p.inputs()
+	}
+	for name, open := range map[string]func(){
+		"sandbox": func() { p.openSandbox("sandbox/") },
+		"lesson": func() {
+			p.visitStep(sampleLesson, 3)
+			p.click("[data-action=try]")
+			p.waitFor(".suggestion")
+		},
+	} {
+		open()
+		opening := p.eventIndex()
+		want := crashAfter(opening)
+		for _, event := range []int{opening - 1, -1} {
+			p.changeRun(func() { p.execute("document.activeElement.blur()"); p.press("u") })
+			require.Equal(t, want, crashAfter(event), name)
+		}
+		rewind(opening - 1)
+		p.execute("controllerscopePage.player.play()")
+		p.waitUntil(fmt.Sprintf("controllerscopePage.at() >= %d || %s !== null", opening, query(".notice span")))
+		require.Empty(t, p.words(".notice"), name)
+		p.execute("controllerscopePage.player.pause(); sessionStorage.clear()")
+	}
+	p.requireNoErrors()
+}

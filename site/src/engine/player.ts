@@ -132,6 +132,8 @@ export class Player {
   private readonly selectedEvent = signal<number | undefined>(undefined);
   /** The index of the current trace event: the step's last, unless the reader chose another. */
   readonly cursor = computed(() => this.selectedEvent.value ?? this.step.value?.to ?? -1);
+  /** The event from which the run can go on. Details can also show those before the first step. */
+  readonly playhead = computed(() => Math.max(this.cursor.value, this.steps.value[0]?.to ?? -1));
   private readonly beatTimeMs = signal<number | undefined>(undefined);
   /** The virtual time on the screen, if it is known. */
   readonly timeMs = computed(() => this.beatTimeMs.value ?? this.step.value?.slot?.timeMs);
@@ -291,6 +293,10 @@ export class Player {
     if (this.recalled.value) this.showPosition();
     this.playing.value = true;
     if (this.beats) this.view.value = 'cluster';
+    if (this.beats && this.cursor.value < this.playhead.value) {
+      this.enter(0, false);
+      return;
+    }
     // The beats start once the scene is drawn. There may be none to replace the old picture.
     if (this.beats && this.phase.value === 'loading') return;
     if (this.phase.value === 'animating') this.setFrozen(false);

@@ -73,8 +73,9 @@ export const unshownCommand = signal<number | undefined>(undefined);
  */
 export const insertionPoint = computed(() => {
   const [entry, playing] = [currentEntry.value, player.playing.value];
-  if (session.value?.beats) return (playing ? unshownCommand.value : undefined) ?? cursor.value;
-  return (playing || session.value?.run) && entry ? lastEvent(entry) : cursor.value;
+  const shown = player.playhead.value;
+  if (session.value?.beats) return (playing ? unshownCommand.value : undefined) ?? shown;
+  return (playing || session.value?.run) && entry ? lastEvent(entry) : shown;
 });
 
 const [queueLength, inputsQueued] = [signal(0), signal(0)];
