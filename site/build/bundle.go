@@ -21,6 +21,7 @@ import (
 const (
 	workerEntry        = "src/engine/worker.ts"
 	serviceWorkerEntry = "src/features/offline/service-worker.ts"
+	loadGuardEntry     = "src/app/load-guard.ts"
 	appStyleEntry      = "src/app/index.css"
 	staticStyleEntry   = "src/pages/static.css"
 )
@@ -83,6 +84,8 @@ func bundle(site string, testHooks bool) (*render.Assets, error) {
 			continue
 		case workerEntry:
 			a.Worker = name
+		case loadGuardEntry:
+			a.LoadGuard = name
 		case appStyleEntry:
 			a.AppStyle = name
 		case staticStyleEntry:
@@ -107,7 +110,7 @@ func bundle(site string, testHooks bool) (*render.Assets, error) {
 func entryPoints(site string, testHooks bool) ([][]string, error) {
 	pages, err := fs.Glob(os.DirFS(site), "src/pages/*.ts")
 	var lesson []string
-	others := []string{workerEntry, serviceWorkerEntry, appStyleEntry, staticStyleEntry}
+	others := []string{workerEntry, serviceWorkerEntry, loadGuardEntry, appStyleEntry, staticStyleEntry}
 	for _, entry := range pages {
 		withHooks := path.Join("src/testing/pages", path.Base(entry))
 		if _, err := os.Stat(filepath.Join(site, withHooks)); testHooks && err == nil {

@@ -41,10 +41,9 @@ func TestBlockedEngineIsReported(t *testing.T) {
 			p.visit("lessons/10-bounce/")
 			p.click("[data-action=try]")
 			p.waitFor(".narration .error")
-			require.Regexp(t,
-				`^The simulator could not start \(.+\)\. Lessons still play from recordings\.$`,
+			require.Equal(t, "The simulator could not start. Lessons still play from recordings.",
 				p.visibleText(".narration .error"))
-			require.Equal(t, []string{"Try again", "Copy report"},
+			require.Equal(t, []string{"Try again", "Reload", "Copy report"},
 				eval[[]string](p, "e2e.all('.narration .error + .button-row button').map(b => b.innerText)"))
 			p.click("[data-action=leave]")
 			p.press("ArrowRight")
@@ -92,7 +91,9 @@ func TestMissingWASMFileIsReported(t *testing.T) {
 	}})
 	p.visit("lessons/10-bounce/")
 	p.click("[data-action=try]")
-	p.waitForText(".narration .error", "HTTP 404")
+	p.waitForText(".narration .error", "The simulator could not start.")
+	require.Equal(t, "Try again Reload Read as one page Copy report", p.words(".engine-recovery"))
+	require.NotContains(t, p.visibleText("body"), "404")
 }
 
 func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
@@ -158,6 +159,7 @@ func TestCorruptLessonTraceIsReported(t *testing.T) {
 			repaired.Store(true)
 			p.clickButton("#stage button", "Try again")
 			p.waitForText("#stage", "/brokers/ids")
+			require.Empty(t, p.words(".notice"))
 		})
 	}
 }

@@ -54,6 +54,7 @@ func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
 	p.load("")
 	p.clickButton(homeButton, "Crash broker 1")
 	p.waitForText(homeCaption, "The simulator could not start")
+	require.Equal(t, "Try again Reload Copy report", p.words(".engine-recovery"))
 	online.Store(true)
 	p.clickButton(".demo button", "Try again")
 	p.waitForText(".demo [data-target='broker:1']", "Restart broker 1")

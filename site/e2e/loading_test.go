@@ -21,6 +21,7 @@ func TestFirstRenderShowsClusterView(t *testing.T) {
 		require.GreaterOrEqual(t, eval[int](p, "e2e.firstRender.brokers"), 3)
 		require.ElementsMatch(t, []string{
 			"index",
+			"load-guard",
 			"lesson",
 			"12-shutdown-en",
 			"strings-en",

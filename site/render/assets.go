@@ -14,6 +14,7 @@ import (
 type Assets struct {
 	Worker, Wasm          string
 	AppStyle, StaticStyle string
+	LoadGuard             string            // the script that notices when the others fail to load
 	Fonts                 []string          // which pages preload
 	Scripts               map[string]Script // by page name
 	Details               map[string]string // data for the Details view, by language

@@ -62,7 +62,8 @@ func (b *builder) home(lang string) (data homeData, err error) {
 	file.Cluster.translate(lang)
 	data.Cluster = homeCluster{file.Cluster, opening, maps.Clone(words)}
 	maps.DeleteFunc(data.Cluster.Strings, func(key, _ string) bool {
-		return !strings.HasPrefix(key, "home.") && !strings.HasPrefix(key, "engine.")
+		isForFailures := strings.HasPrefix(key, "engine.") || key == "error.download" || key == "shell.reload"
+		return !strings.HasPrefix(key, "home.") && !isForFailures
 	})
 	for _, l := range b.lessons {
 		if l.ID == file.Question.Lesson {

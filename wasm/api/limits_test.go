@@ -27,7 +27,8 @@ func TestSessionEndsAtTheEventLimit(t *testing.T) {
 	assert.Equal(t, full.runResponse, act(p.last(), "broker crash 0").runResponse, "nothing more can be added")
 	assert.False(t, act(limit/2, "broker crash 0").Full, "an earlier moment has room")
 
-	reloaded, err := decode[runResponse](p.call("load", loadRequest{Script: full.Inputs.Script, Seed: 1, OmitTrace: true}))
+	reload := loadRequest{Script: full.Inputs.Script, Seed: 1, OmitTrace: true}
+	reloaded, err := decode[runResponse](p.call("load", reload))
 	require.NoError(t, err)
 	assert.Equal(t, full.runResponse, *reloaded)
 }

@@ -18,8 +18,8 @@ import (
 	"controllerscope/core/scenario"
 )
 
-const sandboxScript = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
-	"topic create orders [0,2,1] [1,0,2]\nuntil idle\nproducer start app orders-0 acks=all\nplay 2500ms\n"
+const sandboxScript = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\n" +
+	"until idle\ntopic create orders [0,2,1] [1,0,2]\nuntil idle\nproducer start app orders-0 acks=all\nplay 2500ms\n"
 
 // page is the state of a sandbox.
 type page struct {
@@ -174,8 +174,9 @@ func TestBranchIsPresentedLikeAFreshRun(t *testing.T) {
 				}
 				same("trace", traceRequest{After: max(-1, p.last()-1000)})
 				same("narrate", narrateRequest{p.opening, english})
-				require.Equal(t, encode(narration.Narrate(fresh.api.current.Trace(), p.opening, fresh.api.catalogs[english])),
-					encode(p.api.presented.steps.Update(p.api.current.Trace(), p.opening)), script)
+				want := narration.Narrate(fresh.api.current.Trace(), p.opening, fresh.api.catalogs[english])
+				got := p.api.presented.steps.Update(p.api.current.Trace(), p.opening)
+				require.Equal(t, encode(want), encode(got), script)
 				for _, show := range shows {
 					from := max(p.opening, p.last()-random.IntN(1000))
 					same("scene", sceneRequest{from, min(p.last(), from+300), show, english})

@@ -20,7 +20,9 @@ func TestGoalsNeedTheirPartitionsIntact(t *testing.T) {
 	for name, c := range map[string]struct{ commands, reason string }{
 		"recreated":        {"topic delete orders; topic create orders [2,3,1]", deleted},
 		"deletion pending": {"hold 0; topic delete orders", deleted},
-		"state deleted":    {"zk delete /brokers/topics/orders/partitions/0/state; zk delete /controller", "state znode"},
+		"state deleted": {
+			"zk delete /brokers/topics/orders/partitions/0/state; zk delete /controller", "state znode",
+		},
 		"dropped":          {"reassign orders-0 [2,3]", dropped},
 		"drop pending":     {"hold net.0>2.fetch; reassign orders-0 [2,0]", dropped},
 		"copy pending":     {"reassign orders-0 [2,3]; broker stop 1; reassign orders-0 [2,3,1]", dropped},

@@ -25,7 +25,8 @@ func (b *Builder) Save() (restore func()) {
 		}
 	}
 	b.cursor.Seek(last)
-	cursor, availability, stalls := checkpoint.Copy(b.cursor), checkpoint.Copy(b.availability), checkpoint.Copy(&b.stalls)
+	cursor, availability := checkpoint.Copy(b.cursor), checkpoint.Copy(b.availability)
+	stalls := checkpoint.Copy(&b.stalls)
 	saved, restoreValues := b.indexer.copy(), b.indexer.saveValues()
 	return func() {
 		b.cursor, b.availability = checkpoint.Copy(cursor), checkpoint.Copy(availability)

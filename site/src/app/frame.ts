@@ -6,6 +6,7 @@ import { t } from '../lib/i18n.ts';
 import { notice } from '../state/notice.ts';
 import { closeButton } from '../ui/controls.ts';
 import { panicCard } from '../ui/engine-status.ts';
+import { recoveryButtons } from '../ui/load-failure.ts';
 import type { Content } from '../ui/template.ts';
 import { type HeaderSlots, header } from './header.ts';
 
@@ -20,11 +21,14 @@ function skipLink(): TemplateResult {
   return html`<a class="skip" href="#stage" @click=${skip}>${t('shell.skip')}</a>`;
 }
 
-export function noticeBar(): TemplateResult {
+function noticeBar(): TemplateResult {
   const dismiss = (): void => {
     notice.value = '';
   };
-  const content = html`<span>${notice.value}</span>${closeButton(dismiss)}`;
+  const isDownload = notice.value === t('error.download');
+  const recovery = isDownload ? html`<p class="button-row">${recoveryButtons()}</p>` : nothing;
+  const content = html`<div><span>${notice.value}</span>${recovery}</div>
+    ${closeButton(dismiss)}`;
   return html`<div class="notice" role="alert">${notice.value ? content : nothing}</div>`;
 }
 

@@ -14,7 +14,8 @@ import { initPresenterMode } from '../features/presenter/mode.ts';
 import { onSearchShortcut } from '../features/search/open.ts';
 import { enableOffline } from '../lib/offline.ts';
 import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
-import { errorMessage } from '../state/notice.ts';
+import { errorMessage, showError } from '../state/notice.ts';
+import { confirmLoad, showLoadFailure } from '../ui/load-failure.ts';
 import { toggleReducedMotion } from '../ui/reduced-motion.ts';
 import { restoreTheme, toggleTheme } from '../ui/theme.ts';
 import { errorPage } from './frame.ts';
@@ -33,8 +34,18 @@ function initKeyboard(): void {
   if (!isEmbedded) onSearchShortcut(showSearch);
 }
 
+let isMounted = false;
+
+/** Reports the error that ended a page's startup, which may be before there is a notice bar. */
+export function showStartupError(error: unknown): void {
+  if (isMounted) showError(error);
+  else showLoadFailure(error);
+}
+
 /** Renders a layout, or the error that it throws. Resolves once it is on the screen. */
 export async function mount(layout: () => TemplateResult): Promise<void> {
+  isMounted = true;
+  confirmLoad();
   initKeyboard();
   followSteps();
   keepStepsInView();

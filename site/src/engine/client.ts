@@ -8,6 +8,7 @@ import type { Screen } from '../gen/exercise.ts';
 import type { Summary as LogSummary } from '../gen/logs.ts';
 import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
+import { DownloadError } from '../lib/fetch.ts';
 import { scriptURLPolicy } from '../lib/trusted-types.ts';
 import type { StateDocument } from './document.ts';
 import { callOnce, type Monitor, type WorkerResponse } from './isolated.ts';
@@ -84,25 +85,28 @@ export function restart(): void {
   worker?.terminate();
   worker = undefined;
   // A request that never settled would block the command queue forever.
-  rejectPendingRequests('the simulator was restarted');
+  rejectPendingRequests(new Error('the simulator was restarted'));
   loaded = undefined;
   lastTask = Promise.resolve();
   start(urls.worker, urls.wasm);
 }
 
-function rejectPendingRequests(reason: string): void {
-  for (const call of pendingRequests.values()) call.reject(new Error(reason));
+function rejectPendingRequests(error: Error): void {
+  for (const call of pendingRequests.values()) call.reject(error);
   pendingRequests.clear();
   busy.value = false;
 }
 
 function fail(reason: string): void {
-  rejectPendingRequests(reason);
+  // The request to initialize is among those rejected, and must not replace the reason.
+  if (status.value.phase === 'failed') return;
+  rejectPendingRequests(new DownloadError(reason));
   status.value = { phase: 'failed', reason };
 }
 
 function send(op: string, args: unknown): Promise<string> {
-  const target = worker;
+  const [target, current] = [worker, status.peek()];
+  if (current.phase === 'failed') return Promise.reject(new DownloadError(current.reason));
   if (!target) return Promise.reject(new Error('the simulator has not been started'));
   const id = ++lastRequestID;
   busy.value = true;

@@ -2,6 +2,7 @@
 // memory or time cannot harm the page or its simulator.
 
 import { stallLimitMs, timeLimitMs } from '../gen/limits.ts';
+import { DownloadError } from '../lib/fetch.ts';
 
 /** Why the code was stopped. The kinds are those of a Tester in core/course/exercise. */
 export interface Stopped {
@@ -53,7 +54,7 @@ export function callOnce(
       timer = setTimeout(() => resolve({ kind: 'timeout' }), delay);
     };
     monitor?.signal.addEventListener('abort', () => reject(monitor.signal.reason));
-    worker.onerror = (e) => reject(new Error(e.message || 'worker'));
+    worker.onerror = (e) => reject(new DownloadError(e.message));
     worker.onmessage = ({ data: { id, json, error, states } }: MessageEvent<WorkerResponse>) => {
       if (states !== undefined) {
         restartTimer();
@@ -62,7 +63,7 @@ export function callOnce(
         // Go exits without a response if it cannot get memory.
         resolve(json ? orPanic(json) : explain(error ?? outOfMemory));
       } else if (error !== undefined) {
-        reject(new Error(error));
+        reject(new DownloadError(error));
       } else {
         deadline = performance.now() + timeLimitMs;
         restartTimer();

@@ -1,11 +1,34 @@
-// Wrappers around fetch that treat HTTP errors as failures.
+// Downloads whose failures, including HTTP errors, all become a DownloadError.
 
-export async function fetchText(url: string): Promise<string> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
-  return response.text();
+import { t } from './i18n.ts';
+
+/** Its message is for the reader. The address and the status are in its cause. */
+export class DownloadError extends Error {
+  constructor(cause: unknown) {
+    super(t('error.download'), { cause });
+  }
 }
 
-export async function fetchJSON<T>(url: string): Promise<T> {
-  return JSON.parse(await fetchText(url));
+/** Handles the rejection of a download, such as a dynamic import. */
+export function failDownload(cause: unknown): never {
+  throw new DownloadError(cause);
+}
+
+async function fetchOK(url: string): Promise<Response> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+  return response;
+}
+
+export function fetchText(url: string): Promise<string> {
+  return fetchOK(url)
+    .then((response) => response.text())
+    .catch(failDownload);
+}
+
+/** Invalid JSON is a failed download too: some hosts answer for a missing file with a page. */
+export function fetchJSON<T>(url: string): Promise<T> {
+  return fetchOK(url)
+    .then((response) => response.json())
+    .catch(failDownload);
 }

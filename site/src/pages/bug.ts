@@ -2,9 +2,9 @@
 
 import './bug.css';
 import { html } from 'lit-html';
+import { showStartupError } from '../app/start.ts';
 import type { PlayerStep } from '../engine/player.ts';
 import { fetchSteps, pageText, startPlayer } from '../features/player/prebuilt.ts';
-import { showError } from '../state/notice.ts';
 import { player } from '../state/player.ts';
 import { slot } from '../ui/static-page.ts';
 import { sideBySide } from '../views/cluster/side-by-side.ts';
@@ -34,8 +34,12 @@ async function loadStory(): Promise<void> {
   player.load([...steps, summary]);
 }
 
-loadStory().catch(showError);
-void startPlayer(() => {
-  if (player.index.value === 0) return { above: html`${introduction}` };
-  return player.atEnd.value ? { stage: html`${comparison}`, pinned: html`${onward}` } : {};
-});
+async function main(): Promise<void> {
+  await loadStory();
+  await startPlayer(() => {
+    if (player.index.value === 0) return { above: html`${introduction}` };
+    return player.atEnd.value ? { stage: html`${comparison}`, pinned: html`${onward}` } : {};
+  });
+}
+
+main().catch(showStartupError);

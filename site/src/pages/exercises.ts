@@ -1,6 +1,6 @@
 // Entry point of the exercises page. The URL fragment is EXERCISE or EXERCISE/PART.
 
-import { startPage, startWorkers } from '../app/start.ts';
+import { showStartupError, startPage, startWorkers } from '../app/start.ts';
 import { keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { keepWorkInView } from '../features/exercise/fit.ts';
@@ -8,7 +8,6 @@ import { exerciseLayout } from '../features/exercise/layout.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
 import { saveFailed } from '../features/exercise/storage.ts';
 import { followLinkedPath } from '../features/route/path.ts';
-import { showError } from '../state/notice.ts';
 
 import '../features/exercise/exercise.css';
 
@@ -32,4 +31,4 @@ async function main(): Promise<void> {
   openLocation();
 }
 
-main().catch(showError);
+main().catch(showStartupError);

@@ -9,6 +9,7 @@ import type { Lesson } from '../gen/lesson.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { addCatalog, type Catalog, t } from '../lib/i18n.ts';
 import { appRoot, pageConfig } from '../lib/page-config.ts';
+import { showLoadFailure } from '../ui/load-failure.ts';
 import { initStaticPage } from '../ui/static-page.ts';
 
 /** The page comes with the next lesson of the full course, which the reader's path may skip. */
@@ -40,4 +41,4 @@ async function main(): Promise<void> {
 initStaticPage();
 followLinkedPath();
 // If a download fails, the captions still describe the figures.
-main().catch(console.warn);
+main().catch(showLoadFailure);

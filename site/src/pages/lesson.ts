@@ -1,10 +1,8 @@
 // Entry point of a lesson page. Playing a lesson needs only its JSON file. The simulator loads after
 // the first paint, and traces load when the reader asks for details.
 
-import { render } from 'lit-html';
-import { noticeBar } from '../app/frame.ts';
 import { loadUIStrings } from '../app/messages.ts';
-import { mount, startWorkers } from '../app/start.ts';
+import { mount, showStartupError, startWorkers } from '../app/start.ts';
 import { initTaskCue } from '../features/lesson/cue.ts';
 import { buildEntries } from '../features/lesson/entries.ts';
 import { lessonLayout } from '../features/lesson/layout.ts';
@@ -19,9 +17,9 @@ import { setShareHandler } from '../features/share/action.ts';
 import { initEmbedding } from '../features/share/embed.ts';
 import type { Lesson } from '../gen/lesson.ts';
 import { fetchJSON } from '../lib/fetch.ts';
-import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
+import { isEmbedded, pageConfig } from '../lib/page-config.ts';
 import { currentLesson, openLesson } from '../state/lesson.ts';
-import { notice, showError } from '../state/notice.ts';
+import { notice } from '../state/notice.ts';
 import { restoreTheme } from '../ui/theme.ts';
 
 async function main(): Promise<void> {
@@ -46,8 +44,4 @@ async function main(): Promise<void> {
   startWorkers();
 }
 
-main().catch((error: unknown) => {
-  showError(error);
-  // The failure may have happened before the render loop started.
-  if (!appRoot.hasChildNodes()) render(noticeBar(), appRoot);
-});
+main().catch(showStartupError);

@@ -1,14 +1,13 @@
 // Entry point of the page that shows a running cluster, which `controllerscope cluster --ui` serves.
 
 import { effect } from '@preact/signals-core';
-import { startPage } from '../app/start.ts';
+import { showStartupError, startPage } from '../app/start.ts';
 import { addShortcuts } from '../features/keyboard/shortcuts.ts';
 import { checkToken, inControl, takeToken } from '../features/live/api.ts';
 import { showCommandLine } from '../features/live/commands.ts';
 import { liveLayout } from '../features/live/layout.ts';
 import { timeline, watchCluster } from '../features/live/stream.ts';
 import { diagram } from '../features/player/layout.ts';
-import { showError } from '../state/notice.ts';
 
 import '../features/live/layout.css';
 
@@ -34,4 +33,4 @@ async function main(): Promise<void> {
   watchCluster();
 }
 
-main().catch(showError);
+main().catch(showStartupError);

@@ -4,6 +4,7 @@
 import './map.css';
 import { signal } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
+import { showStartupError } from '../app/start.ts';
 import { diagram, type PlayerSlots } from '../features/player/layout.ts';
 import { fetchSteps, pageText, startPlayer } from '../features/player/prebuilt.ts';
 import { replaceFragment } from '../lib/fragment.ts';
@@ -165,4 +166,4 @@ async function main(): Promise<void> {
   openLinkedEntry();
 }
 
-void main();
+main().catch(showStartupError);

@@ -1,7 +1,7 @@
 // Entry point of the sandbox, where readers experiment on a simulated cluster.
 
 import { html, type TemplateResult } from 'lit-html';
-import { startPage, startWorkers } from '../app/start.ts';
+import { showStartupError, startPage, startWorkers } from '../app/start.ts';
 import {
   exampleFragment,
   openExampleDump,
@@ -25,7 +25,6 @@ import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
 import { watchReader } from '../session/clock.ts';
 import { currentEntry } from '../session/session.ts';
-import { showError } from '../state/notice.ts';
 import { onFileDrop } from '../ui/file-input.ts';
 
 function layout(): TemplateResult {
@@ -59,4 +58,4 @@ async function main(): Promise<void> {
   rememberRun();
 }
 
-main().catch(showError);
+main().catch(showStartupError);

@@ -1,18 +1,19 @@
 // Values that are downloaded the first time that a view asks for them.
 
 import { signal } from '@preact/signals-core';
-import { showError } from './notice.ts';
+import { errorMessage, notice, showError } from './notice.ts';
 
 /** The number of downloads in progress. */
 export let pendingDownloads = 0;
 
 const retries = signal(0);
 
-/** Whether a download has failed since the last retry. */
-export const downloadFailed = signal(false);
+/** The message of the download that has failed since the last retry, if any. */
+export const downloadFailure = signal('');
 
 export function retryDownloads(): void {
-  downloadFailed.value = false;
+  if (notice.value === downloadFailure.value) notice.value = '';
+  downloadFailure.value = '';
   retries.value++;
 }
 
@@ -25,7 +26,7 @@ export function lazy<T>(load: () => Promise<T>): () => T | undefined {
     try {
       result.value = await load();
     } catch (error) {
-      downloadFailed.value = true;
+      downloadFailure.value = errorMessage(error);
       showError(error);
     }
     pendingDownloads--;

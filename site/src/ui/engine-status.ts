@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../engine/client.ts';
 import { t } from '../lib/i18n.ts';
+import { notice } from '../state/notice.ts';
+import { recoveryButtons } from './load-failure.ts';
 import type { Content } from './template.ts';
 
 export function loadingStatus(message: string): TemplateResult {
@@ -10,8 +12,13 @@ export function loadingStatus(message: string): TemplateResult {
     <progress class="loading-bar" aria-label=${message}></progress>`;
 }
 
-/** Renders the error with buttons to retry and to copy a bug report. */
-function loadFailure(message: string, reason: string): TemplateResult {
+function retry(): void {
+  if (notice.value === t('error.download')) notice.value = '';
+  engine.restart();
+}
+
+/** Renders the error with its buttons. Only the bug report has the technical reason. */
+function loadFailure(reason: string): TemplateResult {
   const report = [
     `core: ${reason}`,
     navigator.userAgent,
@@ -19,10 +26,11 @@ function loadFailure(message: string, reason: string): TemplateResult {
     `Worker: ${typeof Worker}`,
     location.pathname,
   ].join('\n');
-  return html`<p class="error" role="alert">${message}</p>
-    <p class="button-row">
-      <button class="box" @click=${engine.restart}>${t('engine.retry')}</button
-      ><button class="box" @click=${() => void navigator.clipboard?.writeText(report)}>
+  return html`<p class="error" role="alert">${t('engine.failed')}</p>
+    <p class="button-row engine-recovery">
+      <button class="box" @click=${retry}>${t('engine.retry')}</button>
+      ${recoveryButtons()}
+      <button class="box" @click=${() => void navigator.clipboard?.writeText(report)}>
         ${t('engine.copyReport')}
       </button>
     </p>`;
@@ -31,9 +39,7 @@ function loadFailure(message: string, reason: string): TemplateResult {
 /** Reports that the simulator failed to load or, if the reader is `waiting` for it, is loading. */
 export function engineStatus(waiting: boolean): Content {
   const status = engine.status.value;
-  if (status.phase === 'failed') {
-    return loadFailure(t('engine.failed', { why: status.reason }), status.reason);
-  }
+  if (status.phase === 'failed') return loadFailure(status.reason);
   return waiting && status.phase === 'loading' ? loadingStatus(t('engine.loading')) : nothing;
 }
 

@@ -4,11 +4,13 @@ import { onSearchShortcut, openSearch } from '../features/search/open.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { addCatalog, hasTemplate } from '../lib/i18n.ts';
 import { enableOffline } from '../lib/offline.ts';
+import { confirmLoad, showLoadFailure } from './load-failure.ts';
 import { restoreTheme, toggleTheme } from './theme.ts';
 import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
 
 /** Enables the top bar, the print button, glossary tooltips and offline support. */
 export function initStaticPage(): void {
+  confirmLoad();
   restoreTheme();
   for (const button of document.querySelectorAll<HTMLButtonElement>('[data-action="theme"]')) {
     button.hidden = false;
@@ -43,8 +45,8 @@ function initSearch(): void {
     try {
       if (!hasTemplate('search.title')) addCatalog(await fetchJSON(strings!));
       await openSearch(home!);
-    } catch {
-      alert(button.dataset.error);
+    } catch (error) {
+      showLoadFailure(error);
     }
   };
   button.hidden = false;

@@ -2,6 +2,7 @@
 
 import { nothing } from 'lit-html';
 import { AsyncDirective, directive, type ElementPart } from 'lit-html/async-directive.js';
+import { failDownload } from '../../lib/fetch.ts';
 import { showError } from '../../state/notice.ts';
 import type { Editor, EditorOptions, LineMark } from './editor.ts';
 
@@ -27,7 +28,7 @@ class CodeField extends AsyncDirective {
 
   private async load(host: Element): Promise<void> {
     this.isLoading = true;
-    const { createEditor } = await import('./editor.ts');
+    const { createEditor } = await import('./editor.ts').catch(failDownload);
     if (!this.isConnected) return;
     this.editor = createEditor(host, this.props);
     this.sync(this.editor);

@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { pageFrame } from '../../app/frame.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
-import { engineStatus } from '../../ui/engine-status.ts';
+import { engineStatus, loadingStatus } from '../../ui/engine-status.ts';
 import { scrollCue } from '../../ui/scroll-cue.ts';
 import type { Content } from '../../ui/template.ts';
 import type { Selection } from '../../views/cluster/part.ts';
-import { playerLayout } from '../player/layout.ts';
+import { diagram, playerLayout } from '../player/layout.ts';
 import { openMenu } from '../sandbox/menus.ts';
 import type { Entry } from './catalog.ts';
 import { terminal } from './commands.ts';
@@ -42,14 +42,26 @@ function select(selection: Selection, anchor: SVGElement): void {
 }
 
 function loadingPage({ title, description }: Entry): TemplateResult {
+  const status = engineStatus(true);
   return pageFrame(
     { title },
     html`<main class="exercise-loading" id="stage" tabindex="-1">
       <h1>${title}</h1>
       <p>${description}</p>
-      <div role="status">${engineStatus(true)}</div>
+      <div role="status">
+        ${status === nothing ? loadingStatus(t('exercise.preparing')) : status}
+      </div>
     </main>`,
   );
+}
+
+/** Shows that another part is on its way, or the first picture of this one. */
+function openingProgress(): Content {
+  const lacksPicture = player.phase.value === 'loading' && !diagram.shownScene.value;
+  if (!opening.value && !lacksPicture) return nothing;
+  return html`<div class="exercise-progress" role="status">
+    ${loadingStatus(t('exercise.preparing'))}
+  </div>`;
 }
 
 /** Returns what takes the place of the cluster diagram, if anything. */
@@ -79,6 +91,7 @@ export function exerciseLayout(): TemplateResult {
     besidePosition: stepThroughButton(current),
     stage: stage(current),
     belowStage: takesCommands(current) ? terminal() : nothing,
+    overlay: openingProgress(),
     picture,
     diagramPrompt: picture && diagramPrompt(current),
     onSelect: picture ? undefined : select,

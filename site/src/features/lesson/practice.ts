@@ -9,7 +9,7 @@ import { fetchJSON } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
 import { lessonAssetURL } from '../../lib/page-config.ts';
 import { returnToLesson } from '../../state/lesson.ts';
-import { showError } from '../../state/notice.ts';
+import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { plainText } from '../player/authored.ts';
 import { feedback } from './feedback.ts';
@@ -64,7 +64,10 @@ async function startPractice(file: string): Promise<void> {
 
 /** Renders a button that opens the next variant in a file. */
 export function practiceButton(file: string): TemplateResult {
-  const start = (): void => void startPractice(file).catch(showError);
+  const start = (): void => {
+    notice.value = '';
+    startPractice(file).catch(showError);
+  };
   return html`<button class="box" data-action="practice" @click=${start}>
     ${t('practice.start')}
   </button>`;

@@ -3,6 +3,7 @@
 import { effect, signal, untracked } from '@preact/signals-core';
 import { html } from 'lit-html';
 import { loadTraceMessages } from '../../app/messages.ts';
+import { failDownload } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
 import { lazy, retryDownloads } from '../../state/lazy.ts';
@@ -12,7 +13,10 @@ import type { PlayerSlots } from '../player/layout.ts';
 import { currentSlider, stateOf } from './slider.ts';
 
 const sandboxModule = lazy(async () => {
-  const [module] = await Promise.all([import('../sandbox/detour.ts'), loadTraceMessages()]);
+  const [module] = await Promise.all([
+    import('../sandbox/detour.ts').catch(failDownload),
+    loadTraceMessages(),
+  ]);
   return module;
 });
 

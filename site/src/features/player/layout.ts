@@ -8,8 +8,10 @@ import { pageFrame } from '../../app/frame.ts';
 import { loadTraceMessages } from '../../app/messages.ts';
 import { type View, views } from '../../engine/player.ts';
 import type { Scene } from '../../gen/diagram.ts';
+import { failDownload } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
-import { downloadFailed, lazy, retryDownloads } from '../../state/lazy.ts';
+import { downloadFailure, lazy, retryDownloads } from '../../state/lazy.ts';
+import { notice } from '../../state/notice.ts';
 import { currentRecording, currentSnapshot, player } from '../../state/player.ts';
 import { narrationHidden, presenterMode } from '../../state/presenter.ts';
 import { isPhone, isStacked } from '../../state/viewport.ts';
@@ -85,7 +87,10 @@ afterRender.push(() => {
 });
 
 const traceViews = lazy(async () => {
-  const [module] = await Promise.all([import('../../views/trace-views.ts'), loadTraceMessages()]);
+  const [module] = await Promise.all([
+    import('../../views/trace-views.ts').catch(failDownload),
+    loadTraceMessages(),
+  ]);
   return module;
 });
 
@@ -133,11 +138,16 @@ function failureMessage(retry: () => void): TemplateResult {
   </p>`;
 }
 
+function retryScene(): void {
+  notice.value = '';
+  player.replay();
+}
+
 function traceView(view: 'details' | 'code'): Content {
   const [module, snapshot] = [traceViews(), currentSnapshot.value];
   const content = snapshot && module?.[view](snapshot);
   if (content) return content;
-  return downloadFailed.value ? failureMessage(retryDownloads) : loadingMessage();
+  return downloadFailure.value ? failureMessage(retryDownloads) : loadingMessage();
 }
 
 function stageContent(slots: PlayerSlots): Content | HTMLElement {
@@ -145,7 +155,7 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
   if (!slots.picture) {
     if (!player.step.value) return nothing;
     if (player.view.value !== 'cluster') return traceView(player.view.value);
-    if (player.phase.value === 'failed') return failureMessage(() => player.replay());
+    if (player.phase.value === 'failed') return failureMessage(retryScene);
   }
   if (isStacked()) diagram.sizing = 'content';
   else diagram.sizing = presenterMode.value || slots.shrinksDiagram ? 'fit' : 'fill';

@@ -4,6 +4,7 @@ import { batch, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
+import { recoveryButtons } from '../../ui/load-failure.ts';
 import { inputValue } from '../../ui/template.ts';
 import { type Answer, answers, loadIndex } from './answer.ts';
 import type { Result } from './result.ts';
@@ -103,6 +104,7 @@ function content(home: string): TemplateResult {
       @keydown=${onKeyDown}
     />
     <p class="meta" role="status">${status}</p>
+    ${status === t('search.failed') ? html`<p>${recoveryButtons()}</p>` : nothing}
     <div
       id="search-results"
       role="listbox"
