@@ -303,12 +303,12 @@ func (r *runner) adviseWaiting(run *scenario.Run, runErr error) error {
 		out = r.stdout
 	}
 	advise := func(key string) { fmt.Fprintln(out, prose.Wrap(r.catalog.Format(key), r.width())) }
-	const cause = "Earlier commands had not played out yet."
+	const advice = "Earlier commands had not played out yet. Add `until idle` "
 	switch wait := run.MissingWait(); {
 	case wait == scenario.WaitBeforeLastLine:
-		return fmt.Errorf("%w\n%s Add `until idle` before this line.", runErr, cause)
+		return fmt.Errorf("%w\n%s", runErr, advice+"before this line.")
 	case wait == scenario.WaitBetweenCommands && runErr != nil:
-		return fmt.Errorf("%w\n%s Add `until idle` after each one.", runErr, cause)
+		return fmt.Errorf("%w\n%s", runErr, advice+"after each one.")
 	case runErr != nil, r.upto != "": // the output stops before the script does
 		return runErr
 	case wait == scenario.WaitBetweenCommands:
