@@ -20,7 +20,7 @@ const usageError = `{"error":"want exactly one argument, a JSON string"}`
 // tuneGC lets about the same amount of garbage collect, whatever the size of the heap. WebAssembly has one
 // thread, so each collection delays a command, but it also never returns memory to the browser.
 func tuneGC() {
-	const garbageBytes, minPercent, maxPercent = 48 << 20, 50, 300
+	const garbageBytes, minPercent, maxPercent = 48 << 20, 50, 1000
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	percent := 100 * garbageBytes / max(1, live[0].Value.Uint64())

@@ -178,6 +178,26 @@ test('continuous playback reaches a step with its main event, and an event after
   assert.equal(player.playing.value, false);
 });
 
+test('playback continues a preview, but skips nothing that the preview lacked', async () => {
+  const stages = [{ atMs: 0 }, { atMs: 200 }] as NonNullable<Scene['stages']>;
+  const beat = { scene: { start: {}, durationMs: 1000, stages }, to: 12, timeMs: 0, silenceMs: 0 };
+  for (const [to, fromMs] of [
+    [12, 400],
+    [15, 200],
+  ] as const) {
+    const [player, display] = setUp({}, {});
+    player.beats = async () => ({ ...beat, to });
+    player.preview(beat);
+    display.progress = 0.4;
+    player.playFrom(player.steps.value, 10, 0);
+    await settle();
+    assert.equal(display.calls.at(-1), `play from ${fromMs} until Infinity`);
+    display.finish();
+    await settle();
+    assert.equal(display.calls.at(-1), 'play undefined', 'the next beat starts at its beginning');
+  }
+});
+
 const moment = { id: 'cause', event: 5, scene: async () => ({ start: { caption: 'cause' } }) };
 
 test('a recalled moment leaves the position alone, and any other move ends it', async () => {

@@ -158,6 +158,8 @@ export class Player {
   private overdue = false;
   /** The beat that the display is animating, if any. */
   private beat: Beat | undefined;
+  /** The beat that `preview` has started, until playback takes it over. */
+  private previewed: Beat | undefined;
   /** Whether a recall has interrupted automatic playback. */
   private playsAfterRecall = false;
   /** Whether freezing the animation has. */
@@ -201,6 +203,23 @@ export class Player {
       this.playing.value = true;
       void this.playBeats();
     });
+  }
+
+  /** Starts the first beat of a command whose consequences are not known yet. `playFrom` continues it. */
+  preview(beat: Beat): void {
+    const display = this.display!;
+    display.speed = this.speed.peek();
+    this.previewed = beat;
+    void display.play(beat.scene);
+  }
+
+  /** Ends the preview, and returns how much of a beat it has already shown. */
+  private takeOverPreview({ to, scene }: Beat): number {
+    const previewed = this.previewed;
+    this.previewed = undefined;
+    const shownMs = (previewed?.scene.durationMs ?? 0) * this.display!.progress;
+    // If the beat has grown, only its first stage is certain to be the same.
+    return previewed?.to === to ? shownMs : Math.min(shownMs, scene.stages?.[1]?.atMs ?? shownMs);
   }
 
   /** The virtual time that has visibly passed since the cursor, while no event happens. */
@@ -438,7 +457,9 @@ export class Player {
     const display = this.display!;
     display.speed = this.speed.peek();
     this.shown = beat;
-    const played = display.play(beat.scene);
+    const shownMs = this.takeOverPreview(beat);
+    let played = display.play(beat.scene);
+    if (shownMs > 0 && display.playing) played = display.playFrom(shownMs, Infinity);
     // The events after a silence have not happened until it is over.
     if (beat.silenceMs === 0 || !display.playing) this.reach(beat.to, beat.timeMs);
     if (!display.playing) {
@@ -458,7 +479,7 @@ export class Player {
 
   private async draw(animate: boolean): Promise<void> {
     const generation = ++this.generation;
-    this.beat = undefined;
+    this.beat = this.previewed = undefined;
     this.recalled.value = undefined;
     const [step, display] = [this.step.peek(), this.display];
     if (display?.playing) display.finish();

@@ -215,9 +215,9 @@ export function beatAfter(entry: HistoryEntry, after: number): Promise<Beat> {
 
 /** Shows what a command does at once, since simulating its consequences takes a noticeable time. */
 async function showFirstEffect(owner: Session, entry: HistoryEntry): Promise<void> {
-  const { scene } = await beatAfter(entry, entry.base);
+  const beat = await beatAfter(entry, entry.base);
   // Playback will start with the same picture.
-  if (session.value === owner && scene.stages?.[0]?.atMs === 0) player.display?.show(scene, 0);
+  if (session.value === owner && beat.scene.stages?.[0]?.atMs === 0) player.preview(beat);
 }
 
 async function append(

@@ -89,27 +89,31 @@ globalThis.measure = (() => {
     return performance.now() - start;
   }
 
-  /** Crashes the controller in the running sandbox, and times one part: menu, echo, crash, resume or outcome. */
+  /** Clicks a button that crashes the controller, and times one part of what follows. */
+  function crash(button, part) {
+    const down = () => document.querySelectorAll('.cluster-node.is-down').length;
+    const before = down(); // the home page has other pictures
+    const conditions = {
+      echo: () => text('.last-command')?.includes('crash'),
+      crash: () => down() > before,
+      motion: () => down() > before && isAnimating(),
+      title: () => text('#headline, .demo-caption b').includes('crashes'),
+      outcome: () => headline().includes('Outcome'),
+    };
+    return click(button, conditions[part]);
+  }
+
+  /** Times the menu of the running sandbox's controller, or a part of its crash. */
   async function crashAt(seconds, part) {
     await runUntil(seconds);
     const menu = await click('[data-id="broker:0"]', () => text('[data-item=crash]'));
-    if (part === 'menu') return menu;
-    if (part === 'echo')
-      return click('[data-item=crash]', () => text('.last-command')?.includes('crash'));
-    if (part === 'crash') return click('[data-item=crash]', () => text('.cluster-node.is-down'));
-    if (part === 'resume') return click('[data-item=crash]', () => /crash/.test(headline()));
-    return click('[data-item=crash]', () => headline().includes('Outcome'));
+    return part === 'menu' ? menu : crash('[data-item=crash]', part);
   }
 
-  /** Crashes the home page's controller, and times one part: crash or resume. */
   async function crashAtHome(part) {
     await waitFor(isAnimating);
     await new Promise((resolve) => setTimeout(resolve, 3000));
-    const shown = {
-      crash: () => text('.cluster-node.is-down'),
-      resume: () => /crash/.test(text('.demo-caption b')),
-    };
-    return click('[data-command="broker crash"]', shown[part]);
+    return crash('[data-command="broker crash"]', part);
   }
 
   /** Returns the frames per second while records flow in the sandbox. */
