@@ -215,6 +215,97 @@
           reassignment.
         zh: 不会：新增的 Broker 分不到已有分区，宕机 Broker 的副本也不会在别处补齐。均衡数据、下线 Broker、增加副本数，都要通过分区重分配完成。
 
+- title: {en: What clients see when a broker fails, zh: Broker 故障时客户端看到的现象}
+  questions:
+    - id: producer-stalls
+      step: 12-shutdown#kill
+      question:
+        en: Why does my producer hang or time out when a broker dies?
+        zh: Broker 宕机后，生产者为什么会卡住或超时？
+      answer:
+        en: >-
+          A crashed broker stays the leader of its partitions until its ZooKeeper session expires, 18 seconds by
+          default. The producer retries until there is a new leader. A send fails with a `TimeoutException` only if that
+          takes longer than `delivery.timeout.ms`, two minutes by default.
+        zh: 宕机的 Broker 在 ZooKeeper 会话过期前（默认 18 秒）仍是其分区的 Leader。生产者会不断重试，直到选出新 Leader。只有等待超过 `delivery.timeout.ms`（默认两分钟），发送才会以 `TimeoutException` 失败。
+    - id: follower-dies
+      step: 08-states#shrink
+      question:
+        en: Why do my writes stall when the dead broker was only a follower?
+        zh: 宕机的只是 Follower，为什么写入也会卡住？
+      answer:
+        en: >-
+          With `acks=all`, the leader waits for every replica in the ISR, and the dead follower stays in it until its
+          session expires. Consumers wait too, because they can read only what the whole ISR has.
+        zh: 使用 `acks=all` 时，Leader 要等 ISR 中的所有副本，而宕机的 Follower 在会话过期前仍在 ISR 中。消费者也得等，因为它只能读到 ISR 所有成员都有的消息。
+    - id: not-enough-replicas
+      step: 17-lost-write#min-isr
+      question:
+        en: Why do I get NotEnoughReplicasException while the leader is up?
+        zh: Leader 还在，为什么报 NotEnoughReplicasException？
+      answer:
+        en: >-
+          Followers have died or fallen behind, so the ISR is smaller than `min.insync.replicas`, and the leader rejects
+          writes with `acks=all`. They succeed again once enough followers have caught up. If the minimum equals the
+          replication factor, every broker restart causes this.
+        zh: 有 Follower 宕机或落后，ISR 的副本数少于 `min.insync.replicas`，Leader 因此拒绝 `acks=all` 的写入。等足够多的 Follower 追平后，写入即可恢复。如果该值等于副本因子，每次重启 Broker 都会出现这个错误。
+    - id: consumer-stops
+      step: 08-states#election-fails
+      question:
+        en: Why does my consumer stop when one broker dies, although the topic is replicated?
+        zh: Topic 有多个副本，为什么一个 Broker 宕机，消费者就停了？
+      answer:
+        en: >-
+          A consumer group also needs its coordinator, which is the leader of one partition of `__consumer_offsets`. If
+          that topic has a single replica, as it does with the sample `server.properties`, the controller has no other
+          replica to elect, and the group waits for the broker to return. Changing `offsets.topic.replication.factor`
+          later has no effect: it takes a reassignment to add replicas.
+        zh: 消费者组还需要 Group Coordinator，也就是 `__consumer_offsets` 某个分区的 Leader。如果这个 Topic 只有一个副本（示例 `server.properties` 就是这样配置的），Controller 就没有其他副本可选，消费者组只能等这个 Broker 恢复。事后修改 `offsets.topic.replication.factor` 不起作用，增加副本要靠重分配。
+    - id: broker-hangs
+      step: 08-states#dead
+      question:
+        en: Why is there no failover when a broker hangs and my requests time out?
+        zh: Broker 卡死、请求一直超时，为什么没有故障转移？
+      answer:
+        en: >-
+          For the controller, a broker is alive for as long as its ZooKeeper session is. A separate thread sends the
+          heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. Killing the
+          process ends the session, and the controller then elects new leaders.
+        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后会话才会结束，Controller 随后选出新的 Leader。
+    - id: not-leader
+      step: 14-reassignment#leader
+      question:
+        en: Why does my client log NOT_LEADER_OR_FOLLOWER during a restart or a reassignment?
+        zh: 重启或重分配期间，客户端为什么报 NOT_LEADER_OR_FOLLOWER？
+      answer:
+        en: >-
+          The controller has moved the partition's leader, and the client sent a request to the old one. The client
+          refreshes its metadata and retries, so a short burst of these warnings is normal. A producer with `retries=0`
+          fails those sends instead.
+        zh: Controller 更换了分区的 Leader，而客户端把请求发给了原来的 Leader。客户端会刷新元数据并重试，所以短时间内出现这类警告是正常的。如果生产者设置了 `retries=0`，这些消息就会发送失败。
+    - id: broker-moves
+      step: 09-broker-joins#announced
+      question:
+        en: Why can't clients connect after a broker has moved to a new host or IP address?
+        zh: Broker 换了主机或 IP 地址后，客户端为什么连不上？
+      answer:
+        en: >-
+          Clients use the address that the broker has registered from its `advertised.listeners`, which the controller
+          passes on to every broker. So that setting must have the new address. A running client learns it from any
+          broker that it can still reach, and needs a restart if all of them have moved.
+        zh: 客户端使用的是 Broker 根据 `advertised.listeners` 注册的地址，Controller 会把它通知给所有 Broker，所以这项配置必须改成新地址。运行中的客户端可以从任何一个还连得上的 Broker 得知新地址；如果所有 Broker 的地址都变了，就需要重启客户端。
+    - id: empty-disk
+      step: 17-lost-write#last-copy
+      question:
+        en: What happens to my data when a broker comes back with an empty disk?
+        zh: Broker 换了空磁盘再启动，数据会怎样？
+      answer:
+        en: >-
+          If it has the same `broker.id`, it keeps its replicas, and copies each from the partition's leader before it
+          rejoins the ISR. But where it was the last member of the ISR, the controller elects it without looking at its
+          log. The other replicas then truncate theirs, and consumers find their offsets out of range.
+        zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它是某个分区 ISR 中的最后一个成员，Controller 不检查日志就会选它为 Leader。其他副本随后截断自己的日志，消费者则会遇到 offset 越界。
+
 - title: {en: Leaders and replicas, zh: Leader 与副本}
   questions:
     - id: new-leader
