@@ -198,6 +198,26 @@ test('playback continues a preview, but skips nothing that the preview lacked', 
   }
 });
 
+test('the reader cannot move among steps that are about to be replaced', () => {
+  const [player] = setUp({}, {}, {});
+  player.stale = true;
+  player.goTo(2);
+  player.next();
+  player.goToEvent(25);
+  assert.equal(player.index.value, 0);
+  player.load(player.steps.value, 1);
+  player.next();
+  assert.equal(player.index.value, 2);
+});
+
+test('with a running clock, an event before the first step selects that step', () => {
+  const [player] = setUp({ from: 10 }, {});
+  player.beats = async () => undefined;
+  player.goTo(1);
+  player.goToEvent(3);
+  assert.deepEqual([player.index.value, player.cursor.value, player.playhead.value], [0, 3, 10]);
+});
+
 const moment = { id: 'cause', event: 5, scene: async () => ({ start: { caption: 'cause' } }) };
 
 test('a recalled moment leaves the position alone, and any other move ends it', async () => {

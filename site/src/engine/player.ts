@@ -144,6 +144,11 @@ export class Player {
   /** If set, automatic playback is continuous: it shows beats, and does not wait for reading. */
   beats: BeatSource | undefined;
   onError: ((error: unknown) => void) | undefined;
+  /**
+   * Whether the steps are about to be replaced. The reader cannot move among them meanwhile, because
+   * drawing one would make the simulator replay the run that it has just left.
+   */
+  stale = false;
   /** Whether more steps may arrive. Automatic playback then waits at the end instead of stopping. */
   openEnded = false;
   /** Returns how long automatic playback stays on a step's still frame, at normal speed. */
@@ -167,6 +172,7 @@ export class Player {
 
   /** Replaces the steps and shows the still frame of one of them. */
   load(steps: readonly PlayerStep[], index = 0): void {
+    this.stale = false;
     batch(() => {
       this.steps.value = steps;
       this.goTo(index);
@@ -196,6 +202,7 @@ export class Player {
 
   /** Replaces the steps, and plays continuously from an event without showing a still frame first. */
   playFrom(steps: readonly PlayerStep[], event: number, timeMs: number): void {
+    this.stale = false;
     batch(() => {
       this.steps.value = steps;
       this.recalled.value = undefined;
@@ -234,6 +241,7 @@ export class Player {
 
   /** Shows the still frame of a step. */
   goTo(index: number): void {
+    if (this.stale) return;
     this.pause();
     this.enter(index, false);
   }
@@ -244,6 +252,7 @@ export class Player {
 
   /** Finishes a moving animation, or else reveals the rest of the step, or else animates the next. */
   next(): void {
+    if (this.stale) return;
     this.pause();
     const wasMoving = this.display?.playing && (this.beats || !this.frozen.value);
     if (this.display?.playing) this.display.finish();
@@ -259,6 +268,7 @@ export class Player {
   }
 
   replay(): void {
+    if (this.stale) return;
     this.pause();
     this.view.value = 'cluster';
     this.enter(this.index.value, true);
@@ -385,10 +395,12 @@ export class Player {
   /** Moves the cursor to an event of the current run, and to the step that covers it, if any. */
   goToEvent(event: number): void {
     const current = this.step.value;
-    if (!current) return;
+    if (!current || this.stale) return;
     const covers = ({ run, from, to }: PlayerStep): boolean =>
       run === current.run && (event === to || (from < event && event < to));
-    const index = covers(current) ? -1 : this.steps.value.findIndex(covers);
+    // A running clock goes on from the first step, if the event is before it.
+    const isEarly = this.beats && event < this.steps.value[0]!.to;
+    const index = isEarly ? 0 : covers(current) ? -1 : this.steps.value.findIndex(covers);
     batch(() => {
       this.pause();
       if (index >= 0) this.enter(index, false);

@@ -2,6 +2,7 @@
 // the run, extends it a second at a time with ordinary script lines.
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
+import * as engine from '../engine/client.ts';
 import { Pace } from '../engine/pace.ts';
 import type { Beat, BeatSource, PlayerStep } from '../engine/player.ts';
 import { notice, showError } from '../state/notice.ts';
@@ -64,6 +65,10 @@ export function watchReader(): void {
     if (player.playing.value) leftAlone.value = false;
     // A reader who has stepped to the end has had the pause, so Play must go on from there.
     else if (player.atEnd.value) stopsAtEnd = false;
+  });
+  effect(() => {
+    // Heartbeats would go on without a simulator, as if the cluster were running.
+    if (engine.status.value.phase === 'failed' && player.playing.value) player.pause();
   });
   effect(() => {
     const [isHeld, { display }] = [held.value, player];

@@ -107,6 +107,7 @@ export function enqueue(task: () => Promise<unknown>): Promise<boolean> {
       showError(error);
       return false;
     } finally {
+      player.stale = false;
       inputsQueued.value--;
     }
   });
@@ -274,6 +275,7 @@ async function perform(
   let after = base ?? insertionPoint.value;
   const silenceMs = base === undefined ? player.silenceShownMs : 0;
   const added: HistoryEntry[] = [];
+  player.stale = true;
   try {
     for await (const given of commands) {
       const parent = added.at(-1) ?? entryAt(branch, after);
@@ -366,6 +368,7 @@ export function undo(): void {
     // A topic has chosen its own picture, which would hide the rest of the cluster.
     if (topicOf(commandEntry(entry), owner.opening)) pinnedShow.value = undefined;
     historyEntries.value = historyEntries.value.slice(0, position);
+    player.stale = true;
     await present();
   });
 }
