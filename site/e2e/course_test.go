@@ -175,8 +175,11 @@ func (i instructor) read(name string) string {
 	return string(data)
 }
 
+// write replaces a file in one step. The preview could otherwise see two changes, and reload the page twice.
 func (i instructor) write(name, text string) {
-	require.NoError(i.t, os.WriteFile(filepath.Join(i.dir, name), []byte(text), 0o600))
+	draft := filepath.Join(i.dir, "draft")
+	require.NoError(i.t, os.WriteFile(draft, []byte(text), 0o600))
+	require.NoError(i.t, os.Rename(draft, filepath.Join(i.dir, name)))
 }
 
 func (i instructor) edit(name, old, replacement string) {

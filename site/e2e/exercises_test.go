@@ -187,9 +187,8 @@ func TestExercisePracticeExplainsMistakes(t *testing.T) {
 
 	require.False(t, p.exists(submitButton), "practice has nothing to hand in")
 	p.click("[data-action=variant]")
-	p.waitForPart(sampleExercise, "bounce")
-	p.openPart(sampleExercise, "failover")
-	require.Zero(t, p.count(".move-list button > span"))
+	p.waitForCount(".move-list button > span", 0)
+	p.waitForPart(sampleExercise, "failover")
 	p.requireNoErrors()
 }
 
@@ -277,7 +276,7 @@ func TestUndoReturnsFromTheFeedbackToThePicture(t *testing.T) {
 	p.openPart("16-purge", "missed")
 	p.runCommand("config set topics/orders retention.ms=7200000")
 	p.click(checkButton)
-	p.waitForText(".mistake", "use Undo")
+	p.waitForText(".mistake", "found a notification")
 	p.click("[data-action=undo]")
 	p.waitForCommands()
 	p.requireUncovered(`#stage [data-id="broker:0"]`)

@@ -56,7 +56,7 @@ func TestNoBrokenLinks(t *testing.T) {
 			readByScript := strings.HasPrefix(fragment, "s=") || fragment == "example-dump"
 			if topic, ok := strings.CutPrefix(fragment, "topic="); ok {
 				require.Contains(t, html.UnescapeString(pages[target]), `"id":`+quote(topic), "%s: %s", path, m[1])
-			} else if strings.Contains(m[1], "exercises/?resume#") {
+			} else if strings.HasSuffix(target, "exercises/") && fragment != "" {
 				require.NotNil(t, course.Exercise(fragment), "%s: %s", path, m[1])
 			} else if fragment != "" && !readByScript {
 				require.Contains(t, ids[target], fragment, "%s: %s", path, m[1])

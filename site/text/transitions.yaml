@@ -132,8 +132,8 @@ transitions:
     label: {en: "leader died, or deleting topic", zh: Leader 宕机，或删除 Topic}
     triggers:
       en: >-
-        The leader's broker or log directory fails, or the topic's deletion starts. Also when any other
-        broker or log directory fails while the leader is in a controlled shutdown that it cannot complete.
+        The leader's broker or log directory fails, another one fails while the leader is stuck in a controlled
+        shutdown, or the topic's deletion starts.
       zh: Leader 所在的 Broker 或日志目录故障，或 Topic 开始删除；或 Leader 的受控关闭迟迟无法完成，其间又有其他 Broker 或日志目录故障。
     setup: |
       topic create orders [1,2]
@@ -252,8 +252,7 @@ transitions:
     label: {en: creation is done, zh: 创建完成}
     triggers:
       en: >-
-        Partition creation finishes, a reassignment completes, the new replica's broker starts, or the
-        controller rechecks that broker's replicas after a log directory failure.
+        Partition creation or a reassignment finishes, or the replica's broker starts or reports a failed log directory.
       zh: 分区创建完毕、重分配完成、新副本所在的 Broker 启动，或日志目录故障后 Controller 重新检查该 Broker 的副本。
     script: |
       topic create orders [1,2]
