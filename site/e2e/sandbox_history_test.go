@@ -148,17 +148,22 @@ func TestUndoingATopicRestoresThePicture(t *testing.T) {
 
 func TestFullSandboxOffersItsScriptAndAFreshStart(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{})
+	// Reaching the limit takes minutes on a busy machine, and package api tests it. Here, one command is the last.
+	p := newPage(t, pageOptions{script: `e2e.captureExports();
+		const parse = JSON.parse;
+		JSON.parse = (text) => {
+			const value = parse(text);
+			return value?.inputs?.script.includes('topic create last') ? {...value, full: true} : value;
+		};`})
 	p.openSandbox("sandbox/")
 	start := p.inputs()
 	p.tryCommand("topic create x 10000x3")
 	p.waitForText(".command-output", "too many for a browser")
 
-	// The page would stop the producer during "play 2h" alone.
-	p.tryCommand("play 2h until event.index < 0")
+	p.tryCommand("topic create last 1x1")
 	p.waitForText(".notice", "too much of the browser's memory")
 	p.clickButton(".narration-pinned button", "Save the script")
-	require.Contains(t, string(p.download(".txt")), "play 2h until event.index < 0")
+	require.Contains(t, string(p.download(".txt")), "topic create last 1x1")
 	p.click("[data-action=start-over]")
 	p.waitForHistory(1)
 	require.Equal(t, start, p.inputs())
