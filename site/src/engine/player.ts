@@ -398,9 +398,9 @@ export class Player {
     if (!current || this.stale) return;
     const covers = ({ run, from, to }: PlayerStep): boolean =>
       run === current.run && (event === to || (from < event && event < to));
+    let index = covers(current) ? -1 : this.steps.value.findIndex(covers);
     // A running clock goes on from the first step, if the event is before it.
-    const isEarly = this.beats && event < this.steps.value[0]!.to;
-    const index = isEarly ? 0 : covers(current) ? -1 : this.steps.value.findIndex(covers);
+    if (this.beats && event < this.steps.value[0]!.to) index = 0;
     batch(() => {
       this.pause();
       if (index >= 0) this.enter(index, false);
