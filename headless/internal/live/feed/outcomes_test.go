@@ -185,5 +185,5 @@ func TestNonReplicaInISRIsAProblem(t *testing.T) {
 	l := startWithOrders(t, nil)
 	l.run(`zk set /brokers/topics/orders/partitions/0/state ` +
 		`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0,7]}`)
-	assert.Contains(t, l.readProblem("`isr-in-assignment`"), "orders-0")
+	assert.Contains(t, l.readProblem("a broker that is not a replica"), "orders-0")
 }
