@@ -127,7 +127,7 @@ var alarmClaims = []claim{
 	{`^The deletion`, func(m moment, topic string, _ int) bool { return m.has("/admin/delete_topics/" + topic) }},
 	{`^The reassignment`, func(m moment, name string, _ int) bool { return m.partition(name).isMoving }},
 	{`^The shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
-	{"`isr-in-assignment`", func(m moment, _ string, _ int) bool {
+	{`a broker that is not a replica`, func(m moment, _ string, _ int) bool {
 		return m.hasPartition(partition.hasStrayISR)
 	}},
 	{`for a response from`, func(m moment, _ string, _ int) bool {
