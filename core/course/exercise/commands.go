@@ -3,6 +3,7 @@ package exercise
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka/tools"
@@ -76,7 +77,19 @@ func isFree(line *script.Line) bool {
 // isOversized reports whether a command could make a single action of the simulation expensive.
 // The other limits are only checked between actions.
 func isOversized(line *script.Line) bool {
-	return scenario.RequestedPartitions(line) > maxPartitions || expensiveConfig.MatchString(line.String())
+	if line.Command == "kafka-topics" {
+		return slices.ContainsFunc(line.Shell.Args, func(arg string) bool {
+			if strings.HasPrefix(arg, "-") {
+				_, arg, _ = strings.Cut(arg, "=")
+			}
+			count, _ := strconv.Atoi(arg)
+			// --replica-assignment gives the count as the length of a list.
+			return max(count, strings.Count(arg, ",")+1) > maxPartitions
+		})
+	}
+	return expensiveConfig.MatchString(line.String()) || slices.ContainsFunc(line.Args, func(arg script.Arg) bool {
+		return arg.Kind == script.Shape && arg.Ints[0]*arg.Ints[1] > 3*maxPartitions
+	})
 }
 
 var expensiveConfig = regexp.MustCompile(`num\.partitions|password\.encoder\.iterations`)
