@@ -135,7 +135,8 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 		for _, id := range t.Tokens {
 			moved = append(moved, labels[id])
 		}
-		change := text.Format("panel.transition", "from", t.From, "to", t.To, "cause", t.Cause)
+		key := pick(t.Cause == "", "panel.transition.plain", "panel.transition")
+		change := text.Format(key, "from", t.From, "to", t.To, "cause", t.Cause)
 		phrases = append(phrases, panelPhrase(text, change, m.nameAll(slices.Compact(moved))...))
 	}
 	if f := m.Failure; f != nil {

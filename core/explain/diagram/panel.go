@@ -55,6 +55,6 @@ type Token struct {
 type Transition struct {
 	From   string   `json:"from"`
 	To     string   `json:"to"`
-	Cause  string   `json:"cause"`  // such as "leader died"
+	Cause  string   `json:"cause"`  // such as "leader died"; empty if none is known to concern the tokens
 	Tokens []string `json:"tokens"` // IDs, in the order in which they moved
 }

@@ -137,6 +137,7 @@ func (d *drawer) edgeLabels() map[string][]string {
 		moves := d.edgeUses[edge].upTo(d.from)
 		for _, move := range slices.Backward(moves[max(0, len(moves)-window):]) {
 			switch cause, known := d.builder.causeOf(move), labels[edge]; {
+			case cause == "":
 			case known == nil:
 				labels[edge] = []string{cause}
 			case len(known) == 1 && known[0] != cause:
@@ -149,7 +150,7 @@ func (d *drawer) edgeLabels() map[string][]string {
 
 // causeOf returns the reason for a move. It remembers them, because going back to an old state takes long.
 func (b *Builder) causeOf(move *trace.Event) string {
-	if b.moveCauses[move.Index] == "" {
+	if _, isKnown := b.moveCauses[move.Index]; !isKnown {
 		s := &selection{index: b.index, wording: b.wording, openBroker: move.Process()}
 		b.moveCauses[move.Index] = b.snapshot(s, move.Index, past{}).reasonForMove()
 	}
@@ -287,18 +288,22 @@ func (s *selection) isShownMove(event *trace.Event) bool {
 }
 
 // reasonForMove explains the transition that the snapshot's own event reports. It takes the first reason
-// that the catalog has for the edge, or else for the new state.
+// that the catalog has for the edge, or else for the new state. Failing that, only a move that always has the same
+// cause gets one, and any other gets "".
 func (s *snapshot) reasonForMove() string {
 	move := s.trace.Events[s.event]
 	from, to := events.Transition(move.Data)
+	onEdge, inState := "panel.cause."+EdgeID(from, to), "panel.cause."+to
+	var keys []string
 	for _, reason := range s.possibleReasons(move) {
-		for _, subject := range []string{EdgeID(from, to), to} {
-			if key := "panel.cause." + subject + "." + reason; s.text.Has(key) {
-				return s.text.Format(key)
-			}
+		keys = append(keys, onEdge+"."+reason, inState+"."+reason)
+	}
+	for _, key := range append(keys, onEdge, inState) {
+		if s.text.Has(key) {
+			return s.text.Format(key)
 		}
 	}
-	return s.text.Format("panel.cause." + pick(s.text.Has("panel.cause."+EdgeID(from, to)), EdgeID(from, to), to))
+	return ""
 }
 
 // possibleReasons returns the circumstances of a move, the most telling first. Each concerns the partition or

@@ -3,6 +3,7 @@ package diagram
 // These tests open the controller in simulated runs, and compare its parts with values worked out by hand.
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -133,6 +134,9 @@ func TestTransitionsHaveTheirOwnCause(t *testing.T) {
 		{ReplicaStates, moving, "reassign cancel orders-0", "move canceled, move canceled, assumed deleted, removed"},
 		{ReplicaStates, moving, "reassign orders-0 [1]", "move canceled, move canceled, assumed deleted, removed"},
 		{PartitionStates, stuck, "logdir fail 0 0", "leader is shutting down"},
+		// The second plan drops the leader, but it takes an unrelated failure to make the partition Offline.
+		{PartitionStates, "topic create orders [1]; hold net.0>0; reassign orders-0 [2,0]; broker kill 1; " +
+			"reassign orders-0 [1,0]", "broker kill 2", "no cause"},
 		{PartitionStates, "topic create orders [1,2]", "logdir fail 1 0", "disk failed, leader elected"},
 		{ReplicaStates, "fix.deletion-waits on; topic create orders [1]; hold net.0>2; reassign orders-0 [2]",
 			"topic delete orders; release net.0>2", "caught up, reassigned, reassigned, assumed deleted, removed, " +
@@ -142,7 +146,7 @@ func TestTransitionsHaveTheirOwnCause(t *testing.T) {
 		var causes []string
 		for _, move := range openScene(t, recorded, c.part, -1, len(recorded.Events)-1).Still().Inside.ExpandedPart().
 			Machine.Transitions {
-			causes = append(causes, move.Cause)
+			causes = append(causes, cmp.Or(move.Cause, "no cause"))
 		}
 		assert.Equal(t, c.want, strings.Join(causes, ", "), c.script)
 	}

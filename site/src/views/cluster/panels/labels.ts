@@ -25,7 +25,7 @@ function fitIn(slot: Slot, content: string, font: Font): (TextBlock & Rect) | un
   };
 }
 
-/** An edge that is `current` has its latest cause, in bold. Any other has the machine's label for it. */
+/** An edge that is `current` has its latest cause, if any, in bold. Any other has the machine's label. */
 export function placeLabels(
   machine: Machine,
   current: Transition[],
@@ -35,6 +35,7 @@ export function placeLabels(
   const edges = new Set([...current.map(edgeId), ...Object.keys(machine.labels ?? {})]);
   const labels = [...edges].flatMap((edge) => {
     const cause = current.findLast((transition) => edgeId(transition) === edge)?.cause;
+    if (cause === '') return [];
     const [texts, font] = cause ? [[cause], BOLD] : [machine.labels?.[edge] ?? [], REGULAR];
     const slot = slots.get(edge);
     const label = slot && texts.map((content) => fitIn(slot, content, font)).find(Boolean);
