@@ -199,9 +199,10 @@ func (s snapshot) writesChildOf(call events.ZkCall, parent string) bool {
 	return ok && !strings.Contains(name, "/") && call.Code == zk.OK && s.isBroker(call.Client)
 }
 
-// isByOperator reports whether a request comes from a command such as "zk set", unlike one by a broker or tool.
+// isByOperator reports whether a request comes from a command such as "zk set" or from ZooKeeper's shell, unlike
+// one by a broker or one of Kafka's tools.
 func (s snapshot) isByOperator(call events.ZkCall) bool {
-	return call.Client == view.Operator && !s.toolRunning
+	return call.Client == view.Operator && (!s.toolRunning || s.toolIsShell)
 }
 
 // notifiesNobody reports whether the write that has just been applied is known to fire no watch. A real-time

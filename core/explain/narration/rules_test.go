@@ -135,6 +135,8 @@ func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
 		{withLogs, "zk create /x; zk set /x a; zk delete /x; run", "The change fires no watch", "error"},
 		{withLogs, "hold client.0; zk create /x; run", "The change fires no watch", "error"},
 		{withLogs, "broker crash 2; zk create /x; run", "The change fires no watch", "error"},
+		{withLogs, "zookeeper-shell localhost:2181 create /x; run", "The change fires no watch", "error"},
+		{withLogs, "zookeeper-shell localhost:2181 create /admin/delete_topics/logs; run", "deleted", "no watch"},
 		{withLogs, "zk delete /x; run", "changes nothing", "no watch"},
 		{withLogs, "zk create /admin/delete_topics/logs; run", "uses ZooKeeper directly", "no watch"},
 		{withLogs, "hold client.0; zk create /admin/delete_topics/logs; run", "uses ZooKeeper directly", "no watch"},

@@ -12,6 +12,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -24,6 +25,7 @@ type snapshot struct {
 	*trace.Document
 	writes           *writeWatcher
 	toolRunning      bool         // whether a Kafka command-line tool has started and not exited
+	toolIsShell      bool         // whether the latest tool is ZooKeeper's shell
 	reconnecting     string       // the broker that the last command lets reconnect to ZooKeeper
 	forgedRole       bool         // whether the script has sent LeaderAndIsr, so that a stale leader may never have led
 	previous, latest *trace.Event // the last two events applied, or nil
@@ -75,7 +77,7 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 	case events.SendAdminRequest:
 		s.forgedRole = s.forgedRole || e.API == request.LeaderAndIsrAPI
 	case events.RunTool:
-		s.toolRunning, s.toolSilent = true, true
+		s.toolRunning, s.toolSilent, s.toolIsShell = true, true, tools.IsZooKeeperShell(e.Tool)
 	case events.ToolPrinted:
 		s.toolSilent = s.toolSilent && e.Line == ""
 	case events.ToolExited:
