@@ -149,14 +149,17 @@ func RequestedPartitions(line *script.Line) int {
 	count := 0
 	switch line.Command {
 	case "kafka-topics":
-		words := strings.Fields(strings.ReplaceAll(strings.Join(line.Shell.Args, " "), "=", " "))
+		var words []string
+		for _, arg := range line.Shell.Args {
+			words = append(words, strings.SplitN(arg, "=", 2)...)
+		}
 		for i := 1; i < len(words); i++ {
 			switch strings.TrimLeft(words[i-1], "-") {
 			case "partitions":
 				n, _ := strconv.Atoi(words[i]) // the tool reports a bad number
 				count = max(count, n)
 			case "replica-assignment":
-				count = max(count, strings.Count(strings.Join(words[i:], ""), ",")+1)
+				count = max(count, strings.Count(words[i], ",")+1)
 			}
 		}
 	case "topic create", "topic add-partitions":

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,6 +43,8 @@ func TestLargeTopicsAreRefused(t *testing.T) {
 		"topic create x 5000x1 5000x1",
 		tool + "--create --topic x --partitions 10000",
 		tool + "--alter --topic orders --partitions=10000",
+		tool + "--create --topic x --replica-assignment 0" + strings.Repeat(",0", 9999) +
+			" --config cleanup.policy=compact,delete",
 	} {
 		assert.Regexp(t, "10000 partitions .* limit is 1000.*controllerscope run -f",
 			call(t, p.api, "act", actRequest{Base: p.last(), Command: command}).Error, command)
