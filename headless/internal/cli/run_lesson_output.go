@@ -32,7 +32,6 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 	p.printHeadings(step.Step)
 	p.printRoot(now)
 	p.printClusterState(step)
-	p.printIfVerbose(now.trace.Events[run.printed : step.To+1])
 	printedTo := run.printed - 1
 	run.printed = step.To + 1
 	n, total := p.lesson.Position(step.Step)
@@ -44,6 +43,7 @@ func (p *lessonPlayer) printStep(step lesson.ResolvedStep) error {
 		p.printLabel(p.catalog.Format("terminal.command"))
 		p.printBlock(stepIndent+"$ ", step.Command)
 	}
+	p.printIfVerbose(now.trace.Events[printedTo+1 : step.To+1])
 	if step.Slider == nil { // which is about other runs
 		p.printChanges(step, printedTo, scenes)
 		p.printMachines(step, scenes)

@@ -89,7 +89,7 @@ func TestRunVerbosePrintsEvents(t *testing.T) {
 	t.Parallel()
 	out := mustRun(t, "run", "-v", "--only", "unguarded", sampleLesson)
 	assertGolden(t, "lesson-verbose", out)
-	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n1/1  `, out)
+	assert.Regexp(t, `(?s)\n1/1  .* SetGuard .*  !! leader-role-applied orders-0`, out, "events follow their heading")
 }
 
 // What -v and -vv print must work in a script: a rerun can wait for any printed event.
