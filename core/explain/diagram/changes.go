@@ -229,7 +229,7 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 		// The scene that restarts a broker has said so. That it then runs is no news.
 		hasSettled := node.Status == "" && d.start.Nodes[i].Status == d.format("status.restarted")
 		if p := d.lastChange(node.ID); p != nil && !hasSettled {
-			add(cmp.Or(node.Status, d.format("status.running")), b.changeEvent(d, p, node.ID))
+			add(cmp.Or(node.Status, d.text.Format("change.running")), b.changeEvent(d, p, node.ID))
 		}
 		if node.State == "down" {
 			continue // that its replicas are offline goes without saying

@@ -111,7 +111,7 @@ func TestTheReasonForAWaitFollowsAFailover(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{
-		"no response from broker 1", "broker 1's session has expired", "broker 0 has yet to take over",
+		"no response from broker 1", "broker 1's session has expired", "broker 0 has yet to get its role",
 		"broker 1 is no longer the leader", "sending to broker 0",
 	}, slices.Compact(reasons))
 }
