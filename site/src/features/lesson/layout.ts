@@ -44,7 +44,15 @@ function stepSlots(lesson: Lesson): Partial<PlayerSlots> {
   // Below the diagram, the bottom of the screen belongs to the step's text.
   const isSummary = lessonEntry.value?.anchor === 'summary';
   const [pinned, below]: [Content, Content] = isSummary ? [links, nothing] : [nothing, links];
-  return { besidePosition: cue, pinned, below: html`${below} ${onePage}`, headerNote, scrubber };
+  // Only a few lines of that text are in view, so the first step offers the one-page form before them.
+  const isFirst = lessonStep.value === lesson.steps[0] && !isSummary;
+  return {
+    besidePosition: html`${isFirst ? onePage : nothing} ${cue}`,
+    pinned,
+    below: html`${below} ${isFirst ? nothing : onePage}`,
+    headerNote,
+    scrubber,
+  };
 }
 
 /** The short path skips lessons, so it counts its own instead of showing their numbers. */
