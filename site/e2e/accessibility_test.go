@@ -3,12 +3,18 @@ package e2e
 // These tests run axe-core on the lesson pages and check that a lesson works by keyboard alone.
 
 import (
+	"bytes"
 	"fmt"
+	"image/color"
+	"image/png"
+	"math"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -81,6 +87,34 @@ func TestQuestionsAndMenusAreAccessible(t *testing.T) {
 		}
 		p.requireNoErrors()
 	}
+}
+
+// Forced colors remove backgrounds without changing the layout, so only the pixels show what is left.
+func TestSliderAndPrimaryButtonShowWithForcedColors(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	_, err := chromedp.Call(p.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "forced-colors", Value: "active"}}})
+	require.NoError(t, err)
+	p.visit("lessons/10-bounce/#s=how-long")
+	p.waitFor(".slider input")
+	data, err := chromedp.Run(p.ctx, chromedp.CaptureScreenshot())
+	require.NoError(t, err)
+	screen, err := png.Decode(bytes.NewReader(data))
+	require.NoError(t, err)
+	gray := func(x, y float64) float64 {
+		return float64(color.GrayModel.Convert(screen.At(int(x), int(y))).(color.Gray).Y)
+	}
+
+	const contrast = 100.0 // of 255
+	slider := p.bounds(".slider input")
+	x, y := slider.center()
+	background := gray(x, y-9)
+	assert.Greater(t, math.Abs(gray(x, y)-background), contrast, "the track")
+	assert.Greater(t, math.Abs(gray(slider.Left+19, y-7)-background), contrast, "the thumb")
+	button := p.bounds("[data-action=next].primary")
+	x, _ = button.center()
+	assert.Greater(t, math.Abs(gray(x, button.Top+1)-gray(x, button.Top-3)), contrast, "the button")
 }
 
 //tier:quick

@@ -185,3 +185,44 @@ func TestLessonListsOfferTheHandout(t *testing.T) {
 	p.click(".outline-lesson .one-page-link")
 	p.waitUntil("location.pathname === '/a/b/lessons/00-intro/text/'")
 }
+
+func TestFirstStepOffersTheHandoutWhereTheTextIsShort(t *testing.T) {
+	t.Parallel()
+	const link = ".step-progress .one-page-link"
+	zoomedLaptop := viewport{683, 350}
+	for i, size := range []viewport{shortPhone, smallPhone, zoomedLaptop} {
+		p := newPage(t, pageOptions{viewport: size})
+		for _, prefix := range sample([]string{"", "zh/"}, 2, i) {
+			p.visit(prefix + "lessons/08-states/")
+			p.requireUncovered(link)
+			require.GreaterOrEqual(t, p.bounds(link).Height, 44.0)
+			require.Empty(t, eval[[]string](p, "e2e.overflowing('.step-progress > *')"))
+			p.next()
+			require.False(t, p.exists(link))
+		}
+	}
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/08-states/")
+	require.False(t, p.exists(".narration .one-page-link"))
+}
+
+func TestHandoutBeginsOnTheFirstScreen(t *testing.T) {
+	t.Parallel()
+	const sentenceBottom = `{
+		const paragraph = document.querySelector('.handout-narration h3 + p');
+		const texts = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
+		let end = -1;
+		while (end < 0 && texts.nextNode()) end = texts.currentNode.data.search(/[.?](\s|$)/);
+		const range = document.createRange();
+		range.setStart(texts.currentNode, end);
+		range.setEnd(texts.currentNode, end + 1);
+		range.getBoundingClientRect().bottom }`
+	for _, size := range []viewport{shortPhone, shortLaptop} {
+		p := newPage(t, pageOptions{viewport: size})
+		for _, path := range []string{statesHandout, "lessons/07-topic/text/"} { // whose sentence ends lowest
+			p.load(path)
+			p.waitFor("figure svg")
+			require.Less(t, eval[float64](p, sentenceBottom), float64(size.height), "%s at %v", path, size)
+		}
+	}
+}
