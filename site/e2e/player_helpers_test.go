@@ -52,12 +52,18 @@ func builtLesson(t *testing.T, id, lang string) (l lessonjson.Lesson) {
 	return l
 }
 
+// swapLesson shows another lesson in the open lesson page.
+func (p *page) swapLesson(prefix, id string) {
+	p.t.Helper()
+	eval[bool](p, "controllerscopePage.swapLesson("+quote(lessonFile(p.t, prefix, id))+").then(() => true)")
+	p.waitForRender()
+}
+
 // everyLesson shows one lesson after another in the open lesson page, and yields its English document.
 func (p *page) everyLesson(prefix string) iter.Seq[lessonjson.Lesson] {
 	return func(yield func(lessonjson.Lesson) bool) {
 		for _, id := range load.LessonIDs() {
-			eval[bool](p, "controllerscopePage.swapLesson("+quote(lessonFile(p.t, prefix, id))+").then(() => true)")
-			if p.waitForRender(); !yield(builtLesson(p.t, id, "en")) {
+			if p.swapLesson(prefix, id); !yield(builtLesson(p.t, id, "en")) {
 				return
 			}
 		}

@@ -1,13 +1,21 @@
 package e2e
 
-// These tests cover presenter mode: shortcuts, polls, the pointer highlight and speaker notes.
+// These tests cover presenter mode: shortcuts, magnification, polls, the pointer highlight and speaker notes.
 
 import (
+	"cmp"
+	"fmt"
 	"math"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/lessons/load"
+	"controllerscope/site/render/lessonjson"
 )
 
 func TestPresenterShortcuts(t *testing.T) {
@@ -24,6 +32,8 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.press("h")
 	require.Equal(t, "What is happening here?", p.text("#headline"))
 	require.False(t, p.exists(".step-text"))
+	require.EqualValues(t, projector.width, p.bounds("#stage").Width)
+	p.requireAccessible("projector without narration")
 	p.press("b")
 	require.EqualValues(t, projector.height, p.bounds(".blank").Height)
 	p.press("ArrowRight") // The first key only restores the screen.
@@ -31,6 +41,113 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.press("Escape")
 	require.Equal(t, "Title 3", p.text("#headline"))
 	require.True(t, eval[bool](p, "!document.documentElement.dataset.theme"))
+	p.requireNoErrors()
+}
+
+// picture is what e2e.picture measures of a step's diagram.
+type picture struct {
+	Parts      map[string][]string // the words in each, by ID
+	Run        string              // and the kind of picture
+	Scale      float64
+	LabelSizes []float64 // in pixels on the screen
+	RecordRows int
+}
+
+// pictures returns the diagrams of the open lesson by anchor, and checks that a magnified run has one scale.
+func (p *page) pictures(l lessonjson.Lesson) map[string]picture {
+	p.t.Helper()
+	pictures := eval[map[string]picture](p, "e2e.pictures("+mustJSON(p.t, lessonAnchors(l))+")")
+	scales := map[string]float64{}
+	for anchor, picture := range pictures {
+		scale := max(1, picture.Scale)
+		scales[picture.Run] = cmp.Or(scales[picture.Run], scale)
+		assert.InDelta(p.t, scales[picture.Run], scale, 0.005, "the scale changes in %s, step %s", l.ID, anchor)
+	}
+	return pictures
+}
+
+func medianLabelSize(pictures map[string]picture) float64 {
+	var sizes []float64
+	for _, picture := range pictures {
+		sizes = append(sizes, picture.LabelSizes...)
+	}
+	slices.Sort(sizes)
+	return math.Round(10*sizes[len(sizes)/2]) / 10
+}
+
+func assertNothingIsLost(t *testing.T, name string, originals, magnified map[string]picture) {
+	t.Helper()
+	for anchor, original := range originals {
+		for id, words := range original.Parts {
+			got := magnified[anchor].Parts[id]
+			want, have := strings.Join(words, ""), strings.Join(got, "")
+			// More room can bring a longer wording, or join the lines of a name.
+			if len(have) <= len(want) && have != want {
+				assert.ElementsMatch(t, words, got, "%s, step %s, part %q", name, anchor, id)
+			}
+		}
+		assert.LessOrEqual(t, magnified[anchor].RecordRows, original.RecordRows, "%s, step %s", name, anchor)
+	}
+}
+
+func TestPresenterModeMagnifiesWithoutLosingAnything(t *testing.T) {
+	t.Parallel()
+	course, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit(sampleLessonPath)
+	for _, id := range course.ShortPath {
+		l := builtLesson(t, id, "en")
+		p.resize(laptop)
+		p.swapLesson("", id)
+		onLaptop := p.pictures(l)
+		p.resize(smallProjector)
+		plain := p.pictures(l)
+		p.press("p")
+		besideText := p.pictures(l)
+		p.press("h")
+		alone := p.pictures(l)
+		p.press("p")
+
+		// The text leaves the diagram less room than a laptop has, even before it is magnified.
+		assertNothingIsLost(t, id, plain, besideText)
+		assertNothingIsLost(t, id+" without text", onLaptop, alone)
+		assert.GreaterOrEqual(t, medianLabelSize(besideText), medianLabelSize(plain), id)
+		assert.Greater(t, medianLabelSize(alone), medianLabelSize(besideText), id)
+		if id == "00-intro" {
+			assert.InDelta(t, 1, onLaptop[l.Steps[0].ID].Scale, 0.01, "a laptop does not magnify")
+			assert.GreaterOrEqual(t, medianLabelSize(besideText), 18.0)
+			assert.GreaterOrEqual(t, medianLabelSize(alone), 21.0)
+		}
+	}
+	p.requireNoErrors()
+}
+
+func TestMagnifiedDiagramKeepsItsControls(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: smallProjector})
+	p.visit("lessons/00-intro/?present=1#s=3")
+	require.Greater(t, eval[picture](p, "e2e.picture()").Scale, 1.2)
+	require.True(t, p.exists(".cluster-buttons button"))
+	require.Empty(t, eval[[]string](p, "e2e.buttonProblems()"))
+	p.goTo(0)
+	p.focus(".phrase")
+	id := eval[string](p, "document.activeElement.dataset.part")
+	part := p.bounds(fmt.Sprintf(".cluster-diagram [data-id^=%q]", id))
+	require.InDelta(t, part.Left, p.bounds(".cluster-highlight").Left, 8)
+	require.InDelta(t, part.Top, p.bounds(".cluster-highlight").Top, 8)
+
+	p.visit("lessons/10-bounce/?present=1")
+	p.press("h")
+	p.openAnchor("how-long")
+	scale := eval[picture](p, "e2e.picture()").Scale
+	require.Greater(t, scale, 1.1)
+	p.press("PageDown")
+	for _, position := range []int{0, 9} {
+		p.dragSlider(position)
+		require.Equal(t, scale, eval[picture](p, "e2e.picture()").Scale)
+		require.Empty(t, eval[[]string](p, "e2e.stepProblems()"))
+	}
 	p.requireNoErrors()
 }
 

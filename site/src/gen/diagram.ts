@@ -666,7 +666,7 @@ export interface Token {
 export interface Transition {
   from: string;
   to: string;
-  /** such as "leader died" */
+  /** such as "leader died"; empty if none is known to concern the tokens */
   cause: string;
   /** IDs, in the order in which they moved */
   tokens: string[];

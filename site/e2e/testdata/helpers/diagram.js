@@ -278,6 +278,36 @@ Object.assign(e2e, {
     return corners.join(' ');
   },
 
+  /** Measures the diagram, so that it can be compared with the same one at another size. */
+  picture() {
+    const texts = e2e.all('.cluster-diagram text');
+    const parts = {};
+    for (const text of texts) {
+      const id = text.closest('[data-id]')?.dataset.id ?? '';
+      (parts[id] ??= []).push(...text.textContent.split(/[\s·]+/).filter(Boolean));
+    }
+    const { run, scene } = controllerscopePage.player.step.value;
+    const scale = texts[0].getScreenCTM().a;
+    const tops = e2e.all('.cluster-log .cluster-box').map((box) => Math.round(rectOf(box).top));
+    return {
+      parts,
+      run: [run, Boolean(scene.start.time), Boolean(scene.start.inside)].join(),
+      scale,
+      labelSizes: texts.map((text) => text.getAttribute('font-size') * scale),
+      recordRows: new Set(tops).size,
+    };
+  },
+
+  /** Measures the diagram of each step by its anchor, except for a summary that compares two. */
+  async pictures(anchors) {
+    const pictures = {};
+    for (const anchor of anchors) {
+      await e2e.openAnchor(anchor);
+      if (!document.querySelector('.side-by-side')) pictures[anchor] = e2e.picture();
+    }
+    return pictures;
+  },
+
   /** Returns the readability problems of the player's current step. */
   async stepProblems() {
     const figures = e2e.all('.side-by-side figure');

@@ -158,7 +158,8 @@ function stageContent(slots: PlayerSlots): Content | HTMLElement {
     if (player.phase.value === 'failed') return failureMessage(retryScene);
   }
   if (isStacked()) diagram.sizing = 'content';
-  else diagram.sizing = presenterMode.value || slots.shrinksDiagram ? 'fit' : 'fill';
+  else if (presenterMode.value) diagram.sizing = 'projector';
+  else diagram.sizing = slots.shrinksDiagram ? 'fit' : 'fill';
   diagram.annotations = {
     // A menu would act on the present.
     onSelect: player.recalled.value ? undefined : slots.onSelect,
@@ -238,9 +239,25 @@ function menu(slots: PlayerSlots): TemplateResult {
   return html`${slots.menu} ${share} ${isPhone() ? speed : presenterMenu()}`;
 }
 
+/**
+ * Reports whether the stage takes the place of the hidden narration. Only prepared steps, which have a scrubber,
+ * can do without that column. A simulation has its controls there.
+ */
+function isStageAlone(slots: PlayerSlots): boolean {
+  return narrationHidden.value && slots.scrubber !== undefined && !isStacked();
+}
+
+/** Asks about the picture from the header, where the question takes none of its height. */
+function stageQuestion(): TemplateResult {
+  return html`<div class="stage-question">
+    <p>${positionLabel(player)}</p>
+    <h1 id="headline" tabindex="-1">${t('presenter.whatHappens')}</h1>
+  </div>`;
+}
+
 function headerControls(slots: PlayerSlots): TemplateResult {
   const share = slots.sharesFromHeader ? headerShareButton() : nothing;
-  return html`${slots.headerNote}${viewSwitch()}${share}`;
+  return html`${isStageAlone(slots) ? stageQuestion() : slots.headerNote}${viewSwitch()}${share}`;
 }
 
 /** Renders the whole page. */
@@ -249,7 +266,7 @@ export function playerLayout(slots: PlayerSlots): TemplateResult {
   return pageFrame(
     { title, isListed, titleMenu, controls: headerControls(slots), menu: menu(slots) },
     html`<main class="player" data-showing=${player.view.value}>
-        ${slots.aside ?? narration(slots)}
+        ${isStageAlone(slots) ? nothing : (slots.aside ?? narration(slots))}
         <div class="player-visuals">
           ${recallLabel()}
           <section

@@ -6,11 +6,11 @@ import { signal } from '@preact/signals-core';
 import type { Scene } from '../../gen/diagram.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { type Annotations, annotated, roomKey, withControls } from './annotations.ts';
-import { type Fitted, Fitter, type Sizing } from './fitting.ts';
+import { Fitter, type Sizing } from './fitting.ts';
 import { clamp } from './geometry.ts';
 import { highlightPointedMarks, revealSubject } from './highlight.ts';
 import { Playback } from './playback.ts';
-import { renderScene, ZOOM_MS } from './render.ts';
+import { type Fitted, renderScene, ZOOM_MS } from './render.ts';
 import { isOpen, type Layout } from './room.ts';
 import { forgetWidths } from './text.ts';
 

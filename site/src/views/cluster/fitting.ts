@@ -2,22 +2,19 @@
 
 import { clamp, type Size } from './geometry.ts';
 import { layoutAbridged, layoutScene, roomFor, roomToGrow } from './layout.ts';
-import { framesOf, isOpen, type Layout, type Room, type Scene, showsMachines } from './room.ts';
+import { type FitInto, largestScale, roomAt, scalesAbove } from './magnify.ts';
+import type { Fitted } from './render.ts';
+import { framesOf, isOpen, type Room, type Scene, showsMachines } from './room.ts';
 import { layoutTime, type TimeLayout } from './time/layout.ts';
 import { isPhone } from './widths.ts';
 
 /**
  * "fill" takes the parent's height and scales up on large screens. It scales a prepared scene down rather than
- * scroll it, and "fit" does so with any.
+ * scroll it, and "fit" does so with any. "projector" is like "fit", but magnifies a run as far as it loses nothing.
  * "content" sets its own height. "thumbnail" scales the whole picture to the parent.
  * "paper" has a fixed width, and is as short as possible.
  */
-export type Sizing = 'fill' | 'fit' | 'content' | 'thumbnail' | 'paper';
-
-/** A scene that is ready to be drawn, in one of the two views. */
-export type Fitted = { scene: Scene; scale: number } & (
-  { cluster: Layout; time?: undefined } | { time: TimeLayout; cluster?: undefined }
-);
+export type Sizing = 'fill' | 'fit' | 'projector' | 'content' | 'thumbnail' | 'paper';
 
 /** The size that scenes are written for. A larger area, such as a projector, magnifies them. */
 const DESIGN_SIZE: Size = { width: 976, height: 650 };
@@ -45,10 +42,13 @@ export class Fitter {
   sizing: Sizing = 'fill';
   /** The positions that the next scene inherits, and what they were measured for. */
   #shared: { room: Room; size: string; runStart: Scene['start'] | undefined } | undefined;
+  /** A projector's scales, by the first frame of the scenes that share one, and then by the size. */
+  #scales = new WeakMap<Scene['start'], Map<string, number>>();
 
-  /** Forgets the shared positions, as when a font has changed the widths of text. */
+  /** Forgets the shared positions and scales, as when a font has changed the widths of text. */
   reset(): void {
     this.#shared = undefined;
+    this.#scales = new WeakMap();
   }
 
   /** `run` holds all the scenes of the scene's run, or none if they are not known in advance. */
@@ -68,11 +68,13 @@ export class Fitter {
     const height = this.#fills ? element.clientHeight : CONTENT_HEIGHT;
     const widthScale = width / DESIGN_SIZE.width;
     const least = isWide && widthScale >= MIN_PHONE_SHRINK ? Math.min(1, widthScale) : 1;
-    const scale = Math.max(least, Math.min(widthScale, height / DESIGN_SIZE.height));
-    const available = { width: width / scale, height: height / scale };
+    const usual = Math.max(least, Math.min(widthScale, height / DESIGN_SIZE.height));
     const peers = run.filter(
       (other) => !other.start.time === !scene.start.time && isOpen(other) === isOpen(scene),
     );
+    const magnifies = this.sizing === 'projector' && peers.length > 0;
+    const scale = magnifies ? this.#magnified(scene, peers, { width, height }, usual) : usual;
+    const available = roomAt({ width, height }, scale);
     const fitted = scene.start.time
       ? this.#fitTime(scene, peers, available)
       : this.#fitCluster(scene, peers, available);
@@ -80,7 +82,32 @@ export class Fitter {
   }
 
   get #fills(): boolean {
-    return this.sizing === 'fill' || this.sizing === 'fit';
+    return this.sizing === 'fill' || this.#neverScrolls;
+  }
+
+  get #neverScrolls(): boolean {
+    return this.sizing === 'fit' || this.sizing === 'projector';
+  }
+
+  /** Returns the scale, at least the `usual` one, that a scene and its peers have on a projector. */
+  #magnified(scene: Scene, peers: Scene[], area: Size, usual: number): number {
+    // A slider's other runs are not known here. On an axis as long as a laptop's, they all keep their words.
+    if (scene.hasSlider && scene.start.time) {
+      const fits = (scale: number) => this.#fitTime(scene, [], roomAt(area, scale)).scale === 1;
+      return scalesAbove(usual, area, DESIGN_SIZE.width).find(fits) ?? usual;
+    }
+    // The trials must not disturb the positions that this fitter shares among its scenes.
+    const fitInto: FitInto = (size, scenes) => {
+      const trial = new Fitter();
+      trial.sizing = 'fit';
+      return (of) =>
+        of.start.time ? trial.#fitTime(of, [], size) : trial.#fitCluster(of, scenes, size);
+    };
+    const [runStart, key] = [peers[0]!.start, `${area.width}x${area.height} ${usual}`];
+    const scales = this.#scales.get(runStart) ?? new Map<string, number>();
+    if (!scales.has(key)) scales.set(key, largestScale(peers, area, usual, DESIGN_SIZE, fitInto));
+    this.#scales.set(runStart, scales);
+    return scales.get(key)!;
   }
 
   #fitTime(scene: Scene, peers: Scene[], { width, height }: Size): Fitted {
@@ -96,7 +123,7 @@ export class Fitter {
     const alike = scene.hasSlider || peers.length === 0 ? [scene] : peers;
     const allFit = (share: number) => alike.every((of) => layOut(of, share).height <= height);
     const stretch = (this.#fills && STRETCHES.find(allFit)) || 0;
-    const scale = this.sizing === 'fit' ? shrinkFactor(layOut(scene, 0), height, MIN_SHRINK) : 1;
+    const scale = this.#neverScrolls ? shrinkFactor(layOut(scene, 0), height, MIN_SHRINK) : 1;
     return { scene, scale, time: layOut(scene, stretch, scale) };
   }
 
@@ -111,8 +138,7 @@ export class Fitter {
     }
     // The picture of a running cluster stays complete, and scrolls if it has to.
     const abridges = runStart && !this.#fills && isPhone(available.width);
-    const shrinks =
-      abridges || this.sizing === 'fit' || (this.#fills && (runStart || isOpen(scene)));
+    const shrinks = abridges || this.#neverScrolls || (this.#fills && (runStart || isOpen(scene)));
     const layOut = abridges ? layoutAbridged : layoutScene;
     const height = this.#fills ? available.height : innerHeight - CHROME_HEIGHT;
     const cluster = layOut(scene, available, this.#shared.room, height, MIN_PHONE_SHRINK);

@@ -4,7 +4,6 @@ import { html, nothing, render } from 'lit-html';
 import type { Annotations } from './annotations.ts';
 import { drawButtons, placeAt } from './buttons.ts';
 import { drawScene } from './draw.ts';
-import type { Fitted } from './fitting.ts';
 import { ease, type Size } from './geometry.ts';
 import { drawBadges, drawHighlight, placeHighlight } from './highlight.ts';
 import type { DrawOptions } from './part.ts';
@@ -17,6 +16,11 @@ import { drawSlider } from './time/slider.ts';
 const SLIDE_MS = 350;
 /** The time before a scene in which the controller opens or closes. */
 export const ZOOM_MS = 600;
+
+/** A scene that is ready to be drawn, in one of the two views. */
+export type Fitted = { scene: Scene; scale: number } & (
+  { cluster: Layout; time?: undefined } | { time: TimeLayout; cluster?: undefined }
+);
 
 /** Everything besides the scene that a picture depends on. */
 export interface View extends Annotations, Pick<DrawOptions, 'onPart'> {
@@ -53,10 +57,18 @@ function timeView(scene: Scene, layout: TimeLayout, scale: number, view: View) {
 function entrance(layout: Layout, { previous = layout, timeMs }: View) {
   const zooms = isOpen(previous.scene) !== isOpen(layout.scene);
   const progress = ease(zooms ? 1 + timeMs / ZOOM_MS : timeMs / SLIDE_MS);
-  const nodesTop = previous.nodesTop + (layout.nodesTop - previous.nodesTop) * progress;
+  // Both span the page's element, so they are drawn at different scales if their widths differ.
+  const ratio = layout.width / previous.width;
+  const from = previous.nodesTop * ratio;
+  const nodesTop = from + (layout.nodesTop - from) * progress;
   // A controller closes in the last frame of the previous scene, less its messages.
   return zooms && timeMs < 0 && isOpen(previous.scene)
-    ? { layout: { ...previous, upperMessages: [] }, timeMs: Infinity, nodesTop, zoom: 1 - progress }
+    ? {
+        layout: { ...previous, upperMessages: [] },
+        timeMs: Infinity,
+        nodesTop: nodesTop / ratio,
+        zoom: 1 - progress,
+      }
     : { layout, timeMs, nodesTop, zoom: zooms ? progress : 1 };
 }
 
@@ -78,7 +90,7 @@ function clusterView({ buttons = [] }: Scene, fitted: Layout, scale: number, vie
   );
   const groups = layout.buttons.filter(({ fromMs = -Infinity }) => fromMs <= view.timeMs);
   return [
-    picture(scene, layout, scale, options, content),
+    picture(scene, layout, scale * (fitted.width / layout.width), options, content),
     drawButtons(groups, buttons, nodesTop, scale),
     drawBadges(prompt?.badges),
     prompt?.content && controller
