@@ -97,11 +97,11 @@ export class Fitter {
       return scalesAbove(usual, area, DESIGN_SIZE.width).find(fits) ?? usual;
     }
     // The trials must not disturb the positions that this fitter shares among its scenes.
-    const fitInto: FitInto = (size, scenes) => {
+    const fitInto: FitInto = (size) => {
       const trial = new Fitter();
       trial.sizing = 'fit';
       return (of) =>
-        of.start.time ? trial.#fitTime(of, [], size) : trial.#fitCluster(of, scenes, size);
+        of.start.time ? trial.#fitTime(of, [], size) : trial.#fitCluster(of, peers, size);
     };
     const [runStart, key] = [peers[0]!.start, `${area.width}x${area.height} ${usual}`];
     const scales = this.#scales.get(runStart) ?? new Map<string, number>();

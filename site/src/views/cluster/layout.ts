@@ -188,6 +188,13 @@ function widened(scene: Scene, available: Size): Size {
   return { ...available, width: Math.max(available.width, columnsOf(scene) * minColumn.tight) };
 }
 
+/** Returns the least height that a scene needs above the top of its brokers, and below it. */
+export function leastHeights(scene: Scene, width: number): { above: number; below: number } {
+  const metrics = width / columnsOf(scene) < minColumn.compact ? narrow : compact;
+  const { nodesTop, height } = layoutWith(withoutDimmed(scene), width, emptyRoom(metrics));
+  return { above: nodesTop, below: height - nodesTop };
+}
+
 /** Returns the room that suits scenes whose controller is open, given their layouts in an empty one. */
 function openRoom(layouts: Layout[], height: number, mustFit: boolean): Room | undefined {
   const most = (of: (layout: Layout) => number): number => Math.max(...layouts.map(of));

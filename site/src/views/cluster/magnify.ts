@@ -3,6 +3,8 @@
 // what is drawn instead of predicting it.
 
 import type { Size } from './geometry.ts';
+import { leastHeights } from './layout.ts';
+import { roomy } from './metrics.ts';
 import { type Fitted, renderScene } from './render.ts';
 import type { Scene } from './room.ts';
 
@@ -14,8 +16,8 @@ const STEP = 1.04;
 /** Separators come and go with line breaks, so they do not count as text. */
 const SEPARATORS = /[\s·]/g;
 
-/** Returns a function that fits any of the scenes into a size, in the room that they share. */
-export type FitInto = (size: Size, scenes: Scene[]) => (scene: Scene) => Fitted;
+/** Returns a function that fits any scene of a run into a size, in the room that they share. */
+export type FitInto = (size: Size) => (scene: Scene) => Fitted;
 
 interface Drawing {
   /** The number of characters in each part. Unlike a list of words, it allows for a longer wording. */
@@ -58,9 +60,22 @@ function keepsAll({ lengths, rows }: Drawing, of: Drawing): boolean {
   );
 }
 
-/** Returns the number of places that the brokers have in the course of a run. */
-function brokerPlaces(run: Fitted[]): number {
-  return new Set(run.map(({ cluster }) => cluster?.nodesTop)).size;
+/**
+ * Returns a test for whether scenes may fit in a size with their brokers in one place. It is much quicker than
+ * fitting them, because it starts with those that have ruled out other sizes.
+ */
+function heightCheck(scenes: Scene[]): (size: Size) => boolean {
+  const order = scenes.filter(({ start }) => !start.time);
+  return ({ width, height }) => {
+    let [above, below] = [0, 0];
+    for (const [i, scene] of order.entries()) {
+      const least = leastHeights(scene, width);
+      if (least.above > above || least.below > below) order.unshift(...order.splice(i, 1));
+      [above, below] = [Math.max(above, least.above), Math.max(below, least.below)];
+      if (above + below > height) return false;
+    }
+    return true;
+  };
 }
 
 /** Returns the room that an area has for a picture that is drawn at a scale. */
@@ -88,30 +103,26 @@ export function largestScale(
   fitInto: FitInto,
 ): number {
   const sheet = document.createElement('div');
-  const onLaptop = scenes.map(fitInto(laptop, scenes));
+  const onLaptop = fitInto(laptop);
   const originals: Drawing[] = [];
   const losesNothing = (fitted: Fitted, i: number): boolean => {
-    originals[i] ??= drawingOf(onLaptop[i]!, sheet);
+    originals[i] ??= drawingOf(onLaptop(scenes[i]!), sheet);
     return keepsAll(drawingOf(fitted, sheet), originals[i]);
   };
   // A cluster that is short of room changes to smaller type, which can undo a small magnification.
-  const typeSize = ({ cluster }: Fitted): number => cluster?.metrics.text ?? 1;
-  const usualType = usual * typeSize(fitInto(roomAt(area, usual), scenes)(scenes[0]!));
-
-  // Laying out a long run takes a while, so the scene that was too tall for the last scale is tried alone first.
-  let tallest: Scene | undefined;
+  const hasLargerType = ({ cluster }: Fitted, scale: number): boolean => {
+    if (!cluster || scale * cluster.metrics.text > usual * roomy.text) return true;
+    const { metrics } = fitInto(roomAt(area, usual))(scenes[0]!).cluster!;
+    return scale * cluster.metrics.text > usual * metrics.text;
+  };
+  const mayFit = heightCheck(scenes);
   const suits = (scale: number): boolean => {
     const size = roomAt(area, scale);
-    if (tallest && fitInto(size, [tallest])(tallest).scale < 1) return false;
-    const run = scenes.map(fitInto(size, scenes));
-    const least = Math.min(...run.map((fitted) => fitted.scale));
-    if (least < 1) tallest = scenes[run.findIndex((fitted) => fitted.scale === least)];
-    return (
-      least === 1 &&
-      scale * typeSize(run[0]!) > usualType &&
-      brokerPlaces(run) <= brokerPlaces(onLaptop) &&
-      run.every(losesNothing)
-    );
+    if (!mayFit(size)) return false;
+    const run = scenes.map(fitInto(size));
+    const staysPut = (fitted: Fitted): boolean =>
+      fitted.scale === 1 && fitted.cluster?.nodesTop === run[0]!.cluster?.nodesTop;
+    return run.every(staysPut) && hasLargerType(run[0]!, scale) && run.every(losesNothing);
   };
   // A loss can disappear at a larger scale, with the change to smaller type, so bisection would not do.
   return scalesAbove(usual, area).find(suits) ?? usual;
