@@ -20,6 +20,8 @@ const (
 	pauseMS = 900
 	// maxLocalChanges limits the stages without messages, which a long range has too many of.
 	maxLocalChanges = 16
+	// maxRacers is the largest cluster in which the losers of a race arrive one by one. More need to share a label.
+	maxRacers = 5
 	// sessionEnd is the local change when a session expires or is closed.
 	sessionEnd = "session end"
 )
@@ -171,8 +173,23 @@ func (s *sequencer) arrivesWith(m *movement, current *phase) bool {
 	if m.arrives.side == at && !m.isReply && cause != nil && cause.arrives >= first.arrives.event {
 		return false
 	}
+	// The losers of a race do not depend on each other, but ZooKeeper still applies their requests one at a time.
+	if len(s.nodes) <= maxRacers && slices.ContainsFunc(current.arriving, m.competesWith) {
+		return false
+	}
 	// Something that has left in the meantime must not seem to wait for this arrival.
 	return len(current.leaving) == 0 || m.kind == first.kind && s.left[m] == s.left[first]
+}
+
+// competesWith reports whether two movements are requests to create the same znode.
+func (m *movement) competesWith(other *movement) bool {
+	created := func(m *movement) string {
+		if len(m.transfers) == 0 || m.isReply || m.transfers[0].operation != "create" {
+			return ""
+		}
+		return m.transfers[0].znode
+	}
+	return created(m) != "" && created(m) == created(other)
 }
 
 // isBusy reports whether the latest phases are a long run of local changes in one instant. More of them
