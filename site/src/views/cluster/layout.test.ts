@@ -66,6 +66,22 @@ test('labels stay apart and on the screen of a phone', () => {
   }
 });
 
+test('a request with its response beside it keeps clear of the next', () => {
+  const messages = brokers.flatMap((id, i) => {
+    const request = { ...message(id, 'zookeeper', 'create /controller'), number: i + 1 };
+    const response = message('zookeeper', id, 'NodeExists');
+    return [request, { ...response, kind: 'response' as const, request: request.id }];
+  });
+  for (let width = 700; width <= 1100; width += 5) {
+    const placed = layoutScene({ start: frame, messages }, { ...laptop, width }).upperMessages;
+    for (const [i, { label }] of placed.slice(1).entries()) {
+      const before = placed[i]!.label;
+      const gap = label.x - before.x - before.width;
+      assert.ok(label.y !== before.y || gap >= 8, `${gap} px at a width of ${width}`);
+    }
+  }
+});
+
 test('identical messages share one long label across their arrows on a phone', () => {
   const messages = brokers.map((id) => message(id, 'zookeeper', 'read /config/topics/orders'));
   const scene = { start: frame, messages };

@@ -23,6 +23,8 @@ import type { TimedMessage } from './turns.ts';
 const ARROW_ROOM = 19;
 const NARROW_ARROW_ROOM = 14;
 const LABEL_GAP = 4;
+/** The space beside a label with two halves, which would otherwise seem to go on into its neighbor. */
+const PAIR_CLEARANCE = 14;
 
 /** How far from its middle a node has two wires, as a share of its width: among others, and if it alone has any. */
 const [WIRE_OFFSET, LONE_WIRE_OFFSET] = [0.25, 0.38];
@@ -62,7 +64,7 @@ function placeArrows(messages: Message[], endpoints: Map<string, Endpoint>): Arr
   });
 }
 
-type StackedLabel = Rect & { wording: string };
+type StackedLabel = Rect & { wording: string; clearance: number };
 
 /**
  * Places a label at x, below the placed labels that it would overlap, and adds it to them. Labels
@@ -73,14 +75,18 @@ function stack<T extends Size>(
   label: T,
   x: number,
   wording = '',
+  clearance = 0,
 ): T & Rect {
-  const inTheWay = placed.filter((other) => other.x < x + label.width && x < other.x + other.width);
+  const inTheWay = placed.filter((other) => {
+    const gap = Math.max(other.x - x - label.width, x - other.x - other.width);
+    return gap < Math.max(clearance, other.clearance);
+  });
   const below = (other: Rect): number => other.y + other.height + LABEL_GAP;
   let y = Math.max(0, ...inTheWay.filter((other) => other.wording !== wording).map(below));
   for (const other of inTheWay.sort((a, b) => a.y - b.y)) {
     if (other.y < y + label.height + LABEL_GAP) y = Math.max(y, below(other));
   }
-  const rect = { ...label, x, y, wording };
+  const rect = { ...label, x, y, wording, clearance };
   placed.push(rect);
   return rect;
 }
@@ -245,7 +251,8 @@ function routeTurn(
       const label = messageLabel(message, room.width, metrics, isStacked);
       label.width = Math.max(label.width, spread + 2 * ARROW_ROOM);
       const bounds = label.width <= room.width ? room : span;
-      return stack(placed, label, around(x, label.width, bounds).x, message.text);
+      const clearance = label.response?.isBeside ? PAIR_CLEARANCE : 0;
+      return stack(placed, label, around(x, label.width, bounds).x, message.text, clearance);
     };
     // A button stays above its sender, so that the choices stand side by side even on a phone.
     const placeButton = ({ message, node, x }: Arrow) => {
