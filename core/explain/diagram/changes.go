@@ -53,7 +53,7 @@ func (b *Builder) Changes(from, to int, show Show) []Change {
 		}
 		changes = append(changes, keep(s.notificationFacts(b.animateTime(s, false).Still().Time), isNews)...)
 	}
-	return slices.Concat(changes, s.recordChanges(scene), s.producerChanges(scene))
+	return slices.Concat(changes, b.subjectFacts(s, scene), s.recordChanges(scene), s.producerChanges(scene))
 }
 
 func sortChanges(changes []Change) {
@@ -228,6 +228,10 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 		}
 		// The scene that restarts a broker has said so. That it then runs is no news.
 		hasSettled := node.Status == "" && d.start.Nodes[i].Status == d.format("status.restarted")
+		// A broker that wakes up may go straight on to another status, which would not say so.
+		if d.start.Nodes[i].State == "paused" && node.State == "up" && node.Status != "" {
+			add(d.text.Format("change.resumes"), d.resumeEvent(d.nodes[i]))
+		}
 		if p := d.lastChange(node.ID); p != nil && !hasSettled {
 			add(cmp.Or(node.Status, d.text.Format("change.running")), b.changeEvent(d, p, node.ID))
 		}
@@ -241,6 +245,16 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 		}
 	}
 	return changes
+}
+
+// resumeEvent returns the event of the scene at which a broker's pause ends.
+func (s *selection) resumeEvent(broker string) int {
+	for _, event := range s.events() {
+		if e, ok := event.Data.(events.ResumeBroker); ok && plain(e.Broker) == broker {
+			return event.Index
+		}
+	}
+	return s.from
 }
 
 // lastChange returns the phase in which an item takes its final value, or nil if it had that value at the start.

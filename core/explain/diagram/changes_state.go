@@ -69,6 +69,38 @@ func (s *snapshot) storedAssignment(partition string) []kafka.BrokerID {
 	return stored.Partitions[int32(n)].Replicas
 }
 
+// subjectFacts lists the emphasized znodes and fields as they are at the end of a scene, where its changes do not
+// tell. No change has the details of a znode, such as its owner, or the values in a closed controller.
+func (b *Builder) subjectFacts(s *selection, scene Scene) (facts []Change) {
+	add := func(actor string, item Item) {
+		if slices.Contains(scene.Subjects, item.ID) {
+			facts = append(facts, Change{Actor: actor, Text: withCommas(s.describeItems([]Item{item}))})
+		}
+	}
+	still, end := scene.Still(), b.snapshot(s, s.to, past{})
+	if still.ZooKeeper != nil {
+		calls := keep(s.selectTransfers(), (*transfer).usesZooKeeper)
+		for _, item := range still.ZooKeeper.Znodes {
+			znode := strings.TrimPrefix(item.ID, ZnodePrefix)
+			isCalled := slices.ContainsFunc(calls, func(t *transfer) bool { return t.concerns(znode) })
+			if !item.Changed && !isCalled || end.znodeNote(znode) != "" {
+				add(s.title(ZooKeeperID), item)
+			}
+		}
+	}
+	for _, node := range still.Nodes {
+		for _, item := range keep(node.Fields, func(item Item) bool { return !item.Changed }) {
+			add(node.Title, item)
+		}
+		if node.Controller != nil {
+			for _, item := range node.Controller.Fields {
+				add(b.actor(node.Controller.ID, s.to), item)
+			}
+		}
+	}
+	return facts
+}
+
 // Records lists the records after an event in the logs that a Show draws.
 func (b *Builder) Records(event int, show Show) []Change {
 	s := b.selection(event, event, show)

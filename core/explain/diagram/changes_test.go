@@ -106,3 +106,13 @@ func TestTransitionsAreCountedAndKeepTheirOrder(t *testing.T) {
 		"a-0, a-1, a-2: OfflinePartition → OnlinePartition",
 	}, partitions)
 }
+
+func TestASubjectIsListedUnlessItsChangeIs(t *testing.T) {
+	show := Show{
+		Znodes: words("/controller /controller_epoch /brokers/ids"), Messages: []string{},
+		Subjects: words("znode:/controller znode:/brokers/ids"),
+	}
+	lines := changeLines(t, withOrders, "broker kill 1; run", show)
+	assert.Equal(t, []string{"Controller | finds that broker 1 has died", "ZooKeeper | /controller: broker 0"},
+		lines[len(lines)-2:])
+}
