@@ -34,6 +34,7 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	p.visit(lostWriteSlider)
 	p.dragSlider(20)
 	require.False(t, p.exists(".slider-regions, "+lost), "the picture must not give the answer away")
+	require.Equal(t, "cut off from the cluster for 23 s", p.text("[data-id='broker:1:notes']"), "but it is given")
 	p.focus("#slider")
 	p.typeKeys(strings.Repeat(kb.ArrowLeft, 16))
 	p.click("[data-action=guess]")

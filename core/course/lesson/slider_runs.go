@@ -25,7 +25,7 @@ type SliderRun struct {
 	Inputs scenario.Inputs
 	Last   int // the index of its last event
 	Region int // index into Slider.Regions
-	// Setup is the still picture before any time has passed, which gives no result away. Scene plays the whole run.
+	// Setup is the still picture of what is given, which gives no result away. Scene plays the whole run.
 	Setup, Scene diagram.Scene
 	// Measures holds the numbers that the picture shows. All runs have the same labels.
 	Measures []diagram.Measure
@@ -88,11 +88,7 @@ func (s *Slider) run(variant, value int, show diagram.Show, catalog *locale.Cata
 	if err := run.scenes.Check(-1, -1, diagram.Show{Rows: show.Rows, Axis: show.Axis}); err != nil {
 		return run, source.InField("show", err)
 	}
-	setup := run.scenes.ZeroEvent()
-	for setup < run.Last && t.TimeAt(setup+1) == t.TimeAt(setup) {
-		setup++
-	}
-	run.Setup, run.Scene = run.scenes.Scene(setup, setup, show), run.scenes.Scene(-1, run.Last, show)
+	run.Setup, run.Scene = run.scenes.Premise(show), run.scenes.Scene(-1, run.Last, show)
 	run.Measures = run.Scene.Measures()
 	if s.Contrast != nil {
 		alone := diagram.Show{Rows: []string{s.Contrast.Row}, Axis: show.Axis, Partitions: show.Partitions}

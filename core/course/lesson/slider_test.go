@@ -115,7 +115,14 @@ func TestSliderSetupGivesNoResultAway(t *testing.T) {
 	_, runs, err := runSample(t, "", "")
 	require.NoError(t, err)
 	kept, replaced := runs[0][0], runs[0][3]
-	assert.Equal(t, kept.Setup, replaced.Setup)
+	// They differ only in the pause, which is given.
+	pause := &replaced.Setup.Start.Time.Rows[2].Lanes[0].Bars[0]
+	assert.Equal(t, "paused for 19 s", pause.Texts[0])
+	*pause = kept.Setup.Start.Time.Rows[2].Lanes[0].Bars[0]
+	assert.Equal(t, kept.Setup.Start, replaced.Setup.Start)
+	assert.Empty(t, replaced.Setup.Stages)
+	assert.Equal(t, strings.Join(kept.Setup.Description, "\n"),
+		strings.ReplaceAll(strings.Join(replaced.Setup.Description, "\n"), "19 s", "16 s"))
 	assert.NotEqual(t, kept.Scene.Description, replaced.Scene.Description)
 }
 

@@ -8,11 +8,10 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/kafka/zkdata"
 )
 
-// timedChanges merges the changes of a scene's lanes with its other changes, and gives each its time. If the scene
-// begins its run, the values from which the lanes start come first.
+// timedChanges merges the changes of a scene's lanes with its other changes, and gives each its time. The values
+// from which the lanes start come first: all of them if the scene begins its run, or else those of its subjects.
 func (b *Builder) timedChanges(s *selection, others []Change) []Change {
 	p := b.planTime(s)
 	b.findSpans(p)
@@ -21,8 +20,8 @@ func (b *Builder) timedChanges(s *selection, others []Change) []Change {
 	for _, row := range p.rows {
 		for _, lane := range keep(row.lanes, func(lane *laneSource) bool { return lane.sample != nil }) {
 			changes = append(changes, p.laneChanges(row, lane)...)
-			if s.from < 0 {
-				initial = append(initial, p.sentence(row, lane, "initially."+lane.spans[0].key, lane.spans[0], 0)...)
+			if first := lane.at(s.from); s.from < 0 || slices.Contains(s.show.Subjects, lane.ID) {
+				initial = append(initial, p.sentence(row, lane, "initially."+first.key, first, 0)...)
 			}
 		}
 	}
@@ -80,12 +79,12 @@ var anyControllerEpoch = state.Broker(state.Any).ControllerEpoch()
 
 // epochChanges lists the brokers that learn of a new controller epoch, if the scene follows that epoch.
 func (s *selection) epochChanges() (changes []Change) {
-	if !s.hasRow(ZnodePrefix + zkdata.ControllerEpochPath) {
+	if !s.followsSeenEpochs() {
 		return nil
 	}
 	for _, event := range s.events() {
 		for _, diff := range event.Diff {
-			if epoch := plain(diff.After); anyControllerEpoch.Matches(diff.Path) && isKnown(epoch) && epoch != "0" {
+			if epoch := plain(diff.After); anyControllerEpoch.Matches(diff.Path) && isControllerEpoch(epoch) {
 				broker := processID(anyControllerEpoch.Keys(diff.Path)[0])
 				text := s.text.Format("change.hearsEpoch", "epoch", epoch)
 				changes = append(changes, Change{Actor: s.title(broker), Text: text, event: event.Index})

@@ -44,6 +44,7 @@ type Show struct {
 	// "cached-broker:BROKER", which adds what it believes of that broker, and "controller", for the times without
 	// one. "broker:BROKER" (or "broker:*") shows a broker's role
 	// for the Partitions or, with "notifications", its read position, its clock and the configs that Brokers lists.
+	// If Brokers has "controller-epoch", it shows the highest one that the broker has seen instead of that role.
 	// "producer:NAME" shows a producer's records and waits.
 	Rows []string `yaml:"rows" json:"rows,omitzero"`
 	// Axis holds the ends of that axis in seconds or minutes, as in [-4s, 20s]. Zero is the run's first command,

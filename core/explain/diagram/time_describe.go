@@ -53,6 +53,9 @@ func (w wording) when(ms int64, view *TimeView) string {
 func (w wording) describeBar(bar Bar, view *TimeView) string {
 	hasStart := bar.FromMS > view.FromMS
 	key, text := pick(hasStart, "time.describe.span", "time.describe.until"), bar.Texts[0]
+	if bar.IsOngoing && bar.ToMS < view.NowMS { // a premise does not say what becomes of it
+		return w.format("time.describe.at", "text", text, "time", w.when(bar.ToMS, view))
+	}
 	if bar.IsOngoing {
 		key = pick(hasStart, "time.describe.since", "time.describe.throughout")
 		text = cmp.Or(cmp.Or(bar.Growing...), text)

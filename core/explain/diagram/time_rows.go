@@ -287,7 +287,16 @@ func (p *timePlan) isMarked(event *trace.Event) bool {
 		events.Is[events.RecordsLost](event.Data) && len(p.rowsOf(ProducerPrefix)) > 0
 }
 
-// sampleRoles returns what a broker believes that it is, for the scene's partitions or else for all.
+// followsSeenEpochs reports whether the brokers' rows show the highest controller epoch that each has seen.
+func (s *selection) followsSeenEpochs() bool {
+	return slices.Contains(s.show.Brokers, "controller-epoch")
+}
+
+// isControllerEpoch reports whether a broker has had a number from a controller. The first one has epoch 1.
+func isControllerEpoch(number string) bool { return isKnown(number) && number != "0" }
+
+// sampleRoles returns what a broker believes that it is, for the scene's partitions or else for all. If the scene
+// follows the controller epochs that brokers have seen, those take the place of any role but the controller's.
 func (s *snapshot) sampleRoles(broker string) laneValue {
 	if !s.isUp(broker) {
 		return laneValue{key: pick(s.downStatus(broker) == "crashed", "crashed", "down"), style: "gap"}
@@ -308,6 +317,9 @@ func (s *snapshot) sampleRoles(broker string) laneValue {
 		return laneValue{key: "role.both", style: "controller"}
 	case isController:
 		return laneValue{key: "role.controller", arg: epoch, style: "controller"}
+	case s.followsSeenEpochs():
+		seen := plain(state.Broker(broker).ControllerEpoch().Get(s.doc))
+		return pick(isControllerEpoch(seen), laneValue{key: "seenEpoch", arg: seen, style: "plain"}, laneValue{})
 	case leads > 0:
 		return laneValue{key: "role.leader", style: "leader"}
 	case follows > 0 && len(lagging) == len(hosted):

@@ -280,3 +280,30 @@ func TestAMissedConfigIsListedBesideTheStoredOne(t *testing.T) {
 	})
 	assert.Equal(t, []Lookup{{Path: "/config/topics/orders"}}, b.Lookups(-1, last, show))
 }
+
+func TestARowCanShowTheControllerEpochThatABrokerHasSeen(t *testing.T) {
+	show := Show{Rows: words("broker:*"), Axis: words("-4s 30s"), Brokers: words("controller-epoch")}
+	view := timeScene(t, ordersOnAll, "broker pause 0\nclock 25s", show).Still().Time
+	assert.Equal(t, []string{"controller, epoch 1", "18 replaced controller, epoch 1"}, barsIn(t, view, "replica:0"))
+	assert.Equal(t, []string{"has seen controller epoch 1", "18 controller, epoch 2"}, barsIn(t, view, "replica:1"))
+	assert.Equal(t, []string{"has seen controller epoch 1", "18 has seen controller epoch 2"},
+		barsIn(t, view, "replica:2"))
+}
+
+// The start at 5 s fails, because the crashed process still has its session. That is a result, like the expiry.
+func TestAPremiseHasOnlyWhatTheScriptImposes(t *testing.T) {
+	show := Show{Rows: words("session:2 broker:1 broker:2"), Axis: words("-4s 30s"), Partitions: words("orders")}
+	recorded := settledTrace(t, ordersOnAll,
+		"broker crash 2\nclock 2s\nbroker pause 1\nclock 3s\nbroker start 2\nclock 1s\nbroker resume 1\nclock 20s")
+	scene := builderFor(t, recorded, "en").Premise(show)
+	assert.Empty(t, scene.Stages)
+	assert.Equal(t, []string{
+		"ZooKeeper, broker 2's session: heartbeats keep it alive (until 0 s).",
+		"Broker 1: orders-0.",
+		"Broker 1: paused for 4 s (from 2 s to 6 s).",
+		"Broker 1: follower (at 0 s).",
+		"Broker 2: orders-0.",
+		"Broker 2: old process (until 0 s).",
+		"Broker 2: ★ acts as the leader (until 0 s); crashed (from 0 s to 5 s).",
+	}, scene.Description)
+}

@@ -722,6 +722,7 @@ export interface Show {
    * "cached-broker:BROKER", which adds what it believes of that broker, and "controller", for the times without
    * one. "broker:BROKER" (or "broker:*") shows a broker's role
    * for the Partitions or, with "notifications", its read position, its clock and the configs that Brokers lists.
+   * If Brokers has "controller-epoch", it shows the highest one that the broker has seen instead of that role.
    * "producer:NAME" shows a producer's records and waits.
    */
   rows?: string[];
