@@ -37,10 +37,11 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
-      broker crash 0
       producer start app orders-0 every=4s acks=all
-      clock +10s
-      clock +9s until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
+      clock +1s
+      broker crash 0
+      clock +1s               # which ends before the next write, so that the question is still open
+      clock +18s until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
       hold zk.2
       hold zk.1
       until idle
@@ -115,7 +116,7 @@ runs:
       - id: gap
         section: replacement
         from: event.name = CrashBroker
-        at: producer[app].acknowledged = 3
+        at: event.name = ClockAdvanced
         show:
           details: []
           brokers: []
@@ -123,8 +124,19 @@ runs:
           messages: []
           subjects: ['znode:/controller']
         claims:
-          - not broker[0].up and zk[/controller].data.brokerid = 0 and broker[2].log[orders-0] = 3
-          - writes[orders-0].ok and not controller[1].isActive and not controller[2].isActive
+          - not broker[0].up and zk[/controller].data.brokerid = 0 and broker[2].log[orders-0] = 1
+          - not controller[1].isActive and not controller[2].isActive
+          - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
+        question:
+          correct: [succeed]
+          when: event.name = SessionExpired
+          options:
+            - id: succeed
+              key: producer[app].acknowledged = 5 and broker[2].log[orders-0] = 5
+            - id: fail
+              key: producer[app].acknowledged = 1
+            - id: unreplicated
+              key: broker[2].log[orders-0] < broker[1].log[orders-0]
       - id: expiry
         at: event.name = Release and event.args.name = zk.1
         show:
@@ -132,6 +144,7 @@ runs:
           subjects: ['znode:/controller']
         claims:
           - not zk[/controller] and zk[/controller_epoch].data = 1
+          - writes[orders-0].ok and producer[app].acknowledged = 5 and producer[app].pending = 0
         source: KafkaController.processReelect
         articles: [election-triggers]
         question:
@@ -217,7 +230,7 @@ runs:
             clock 14s
           show:
             rows: ['session:0', 'znode:/controller', 'broker:0', 'broker:1']
-            axis: [-4s, 23s]
+            axis: [-7s, 23s]
             partitions: [orders]
             messages: []
           moves: session:0
@@ -248,12 +261,14 @@ runs:
       - id: overlap
         at: event.name = ClockAdvanced
         show:
-          rows: ['session:0', 'znode:/controller_epoch', 'broker:0', 'broker:1']
+          rows: ['session:0', 'znode:/controller_epoch', 'broker:*']
           axis: [-4s, 31s]
           partitions: []
+          brokers: [controller-epoch]
           messages: []
         claims:
           - controller[0].isActive and controller[1].isActive and context[0].epoch = 1 and context[1].epoch = 2
+          - broker[2].controllerEpoch = 2
         question:
           correct: [rejects]
           options:
@@ -268,7 +283,6 @@ runs:
         at: event.name = RequestCompleted and event.args.error = STALE_CONTROLLER_EPOCH
         show:
           rows: []
-          brokers: [controller-epoch]
           messages: [LeaderAndIsr @2]
           subjects: ['field:2:controller-epoch']
         claims:

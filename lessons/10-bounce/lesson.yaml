@@ -34,6 +34,18 @@ runs:
       clock 7500ms
     steps:
       - id: healthy
+        from: event.name = ClockAdvanced
+        show:
+          znodes: [/brokers/ids, /brokers/ids/2]
+          controller: [broker-epochs]
+          partitions: [orders-1]
+          hide: [leader-epoch]
+          subjects: ['znode:/brokers/ids/2', 'cache:0:broker-epochs']
+        defines: [bounce]
+        claims:
+          - producer[app].leader = 2
+          - context[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid and broker[2].epoch = zk[/brokers/ids/2].czxid
+      - id: busy
         at: event.name = ClockAdvanced
         show:
           rows: &rows
@@ -44,17 +56,10 @@ runs:
             - broker:2
             - producer:app
           axis: [-4s, 18s]
-          partitions: [orders-1]
-          hide: [leader-epoch]
+          znodes: []
+          controller: []
           messages: []
-        defines: [bounce]
-        claims:
-          - producer[app].leader = 2
-          - context[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid and broker[2].epoch = zk[/brokers/ids/2].czxid
-      - id: busy
-        at: event.name = ClockAdvanced
-        show:
-          messages: []
+          subjects: ['watch:/brokers/ids']
         source: ControllerEventThread.doWork
         claims:
           - exists(watch[/brokers/ids])
@@ -276,7 +281,7 @@ runs:
             clock 43s
           show:
             rows: ['znode:/brokers/ids/2', 'cached-broker:2', 'broker:2']
-            axis: [-4s, 44s]
+            axis: [-12s, 44s]
             messages: [watch /brokers/ids, read /brokers/ids @0 response, LeaderAndIsr @2]
           moves: znode:/brokers/ids/2
           ties: [10, 18, 28]

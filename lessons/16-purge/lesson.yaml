@@ -220,7 +220,7 @@ runs:
           axis: [-16m, 22m]
           brokers: ['config:topics/orders:retention.ms']
           details: [stale]
-          messages: [write /config/changes/* @2 request]
+          messages: [write /config/changes/* @2 request, read /config/changes @1 response]
         happens:
           - event.name = ZkDelete and event.entity = /config/changes/config_change_0000000004 and event.args.client = '2'
         claims:

@@ -188,7 +188,7 @@ runs:
           setup: *cluster
           script: |
             producer start app orders-0 acks={acks}
-            clock +3500ms
+            clock +7500ms
             broker isolate 1
             clock +{value}s
             clock +100ms # so that at 18 s, the reconnection doesn't race with the failover
@@ -196,7 +196,7 @@ runs:
             clock +5s
           show:
             rows: ['session:1', 'broker:1', 'broker:2', 'producer:app']
-            axis: [-4s, 33s]
+            axis: [-8s, 33s]
             messages: []
           moves: broker:1:notes
           contrast: {variant: all, row: 'producer:app'}

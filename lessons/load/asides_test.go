@@ -23,7 +23,7 @@ func runOnDefaultCluster(t *testing.T, script string) {
 	recordRun(t, &lesson.Lesson{ID: t.Name()}, lesson.Run{ID: "main", Setup: setup, Script: script})
 }
 
-// See the step "gap" of 03-election.
+// See the step "expiry" of 03-election.
 func TestCommitWaitsForFailoverIfControllerWasFollower(t *testing.T) {
 	runOnDefaultCluster(t, `
 		topic create orders [1,2,0]

@@ -75,9 +75,11 @@ func (p *lessonPlayer) printChanges(step lesson.ResolvedStep, printedTo int, sce
 }
 
 // isRecap reports whether a step turns from the picture of the cluster to a time axis, which shows the whole run.
+// If the axis's zero is still to come, there is nothing to go over again.
 func (p *lessonPlayer) isRecap(step lesson.ResolvedStep) bool {
 	i := slices.IndexFunc(p.run.steps, func(s lesson.ResolvedStep) bool { return s.Number == step.Number })
-	return i > 0 && step.From >= 0 && step.Show.HasFixedAxis() && !p.run.steps[i-1].Show.HasFixedAxis()
+	hasPast := step.From >= max(0, p.run.scenes.ZeroEvent())
+	return i > 0 && hasPast && step.Show.HasFixedAxis() && !p.run.steps[i-1].Show.HasFixedAxis()
 }
 
 // printMachines prints the states in the machines that a step shows. The step that introduces the controller's

@@ -103,8 +103,9 @@ func TestBounceListsEachStepsOwnEvents(t *testing.T) {
 	t.Parallel()
 	out := mustRun(t, "run", "bounce", "--only", "main", "--zk", serveTree(t, "zktree/1\n")+"/lab")
 	steps := printedSteps(out)
-	assert.Regexp(t, `ZooKeeper has /brokers/ids/2, with broker epoch \d+ .* get -s \S*/brokers/ids/2 cZxid`,
-		singleSpaced(steps[1]))
+	assert.Regexp(t, `ZooKeeper /brokers/ids/2: broker epoch \d+ Controller Cached broker epochs: .* broker 2: \d+ `+
+		`.* get -s \S*/brokers/ids/2 cZxid`, singleSpaced(steps[1]))
+	assert.Contains(t, singleSpaced(steps[2]), "change. ZooKeeper has a watch on /brokers/ids 0 s Controller becomes")
 	assert.Contains(t, singleSpaced(steps[5]), "10 s Controller returns to its events after 10 s "+
 		"lists /brokers/ids → brokers: [0, 1, 2] watches /brokers/ids")
 	const stop = "2 s Broker 2 begins to shut down ZooKeeper deletes /brokers/ids/2"
@@ -137,8 +138,13 @@ func TestAMessageOnItsWayIsSentOnce(t *testing.T) {
 func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
 	t.Parallel()
 	for lesson, phrases := range map[string][]string{
-		"2":  {"sends “UpdateMetadata” to Broker 2, where it waits to be processed"},
-		"3":  {"Broker 2 gets a request with controller epoch 2"},
+		"2": {"sends “UpdateMetadata” to Broker 2, where it waits to be processed"},
+		"3": {
+			"ZooKeeper /controller: broker 0, ephemeral, owned by Broker 0, watched by 1, 2",
+			"Broker 0 crashed ZooKeeper /controller: broker 0",
+			"Broker 2 gets a request with controller epoch 2",
+			"Broker 0 resumes after its pause",
+		},
 		"4":  {"Broker 2 Controller epoch: 1 → 2 Controller 1 writes"},
 		"6":  {"drops BrokerChange from its queue queues Expire", "Broker 0 no no The first that passes"},
 		"8":  {"deletes /brokers/topics/orders deletes /admin/delete_topics/orders"},
@@ -148,6 +154,7 @@ func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
 		"14": {"leader 1, ISR [1,2], leader epoch 0 → 1", "resumes the reassignment of orders-0 writes"},
 		"15": {"max.message.bytes=3000000 creates /config/changes/config_change_0000000001"},
 		"16": {
+			"Broker 1 lists /config/changes → notifications: none",
 			"no notifications in /config/changes Broker 0 last read: #4",
 			"Broker 2 last read: #4; clock 20 min fast",
 			"because no broker knows that. Broker 0 creates /config/changes/config_change_0000000003",
