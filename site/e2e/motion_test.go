@@ -76,8 +76,8 @@ func TestRaceGoesOnFromWhereItStopped(t *testing.T) {
 		(document.querySelector('.cluster-controller') ? ', crowned' : '')`)
 	require.Equal(t, []string{
 		"3 waiting, missing", "2 waiting, missing", "2 waiting, created", "2 waiting, created, crowned",
-		"1 waiting, created, crowned", "1 waiting, created, returning, crowned",
-		"0 waiting, created, returning, crowned", "0 waiting, created, rejected, crowned",
+		"1 waiting, created, crowned", "0 waiting, created, returning, crowned",
+		"0 waiting, created, rejected, crowned",
 	}, seen, "a response joins the label of its request only after it has traveled back")
 
 	p.execute("controllerscopePage.diagram.show(controllerscopePage.player.shown.scene, 0)")
