@@ -73,9 +73,14 @@ func (s *snapshot) storedAssignment(partition string) []kafka.BrokerID {
 // tell. No change has the details of a znode, such as its owner, or the values in a closed controller.
 func (b *Builder) subjectFacts(s *selection, scene Scene) (facts []Change) {
 	add := func(actor string, item Item) {
-		if slices.Contains(scene.Subjects, item.ID) {
-			facts = append(facts, Change{Actor: actor, Text: withCommas(s.describeItems([]Item{item}))})
+		if !slices.Contains(scene.Subjects, item.ID) {
+			return
 		}
+		// After a comma, a list of watchers would seem to continue the owner.
+		semicolon := s.format("describe.separator")
+		value := withCommas(s.format("labeled", "label", item.Label, "value", item.Value))
+		text := joinNonEmpty(semicolon, value, strings.ReplaceAll(item.Note, separator, semicolon))
+		facts = append(facts, Change{Actor: actor, Text: text})
 	}
 	still, end := scene.Still(), b.snapshot(s, s.to, past{})
 	if still.ZooKeeper != nil {

@@ -140,7 +140,7 @@ func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
 	for lesson, phrases := range map[string][]string{
 		"2": {"sends “UpdateMetadata” to Broker 2, where it waits to be processed"},
 		"3": {
-			"ZooKeeper /controller: broker 0, ephemeral, owned by Broker 0, watched by 1, 2",
+			"ZooKeeper /controller: broker 0; ephemeral, owned by Broker 0; watched by 1, 2",
 			"Broker 0 crashed ZooKeeper /controller: broker 0",
 			"Broker 2 gets a request with controller epoch 2",
 			"Broker 0 resumes after its pause",
