@@ -160,7 +160,10 @@ func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
 			"because no broker knows that. Broker 0 creates /config/changes/config_change_0000000003",
 		},
 		"17": {"Broker 1 orders-0: follower sends “Fetch: from offset 8”"},
-		"18": {"ZooKeeper loses its quorum Broker 0 disconnected", "restarts every session's timeout Broker 0 running"},
+		"18": {
+			"ZooKeeper loses its quorum Broker 0 disconnected",
+			"restarts every session's timeout Broker 0 is now running normally",
+		},
 	} {
 		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
