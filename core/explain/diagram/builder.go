@@ -146,8 +146,8 @@ func (b *Builder) animate(s *selection, isContinuous bool) (scene Scene, d *draf
 			scene = d.fit(fastestPace)
 		}
 	}
-	d.addMessages(&scene, b.stateAt(s.to))
-	d.addFlows(&scene)
+	arrows := d.addMessages(&scene, b.stateAt(s.to))
+	d.addFlows(&scene, arrows)
 
 	if s.hides("elapsed-time") {
 		scene.OmitElapsedTime()

@@ -112,11 +112,12 @@ func (b *Builder) Records(event int, show Show) []Change {
 	return s.recordFacts(b.scene(s, false).Start)
 }
 
-// recordChanges is like Records at the end of a scene, but returns nothing if the scene has changed no log.
+// recordChanges is like Records at the end of a scene, but returns nothing if the scene has changed no log,
+// unless it compares them.
 func (s *selection) recordChanges(scene Scene) []Change {
 	before, after := s.recordFacts(scene.Start), s.recordFacts(scene.Still())
 	isSame := slices.EqualFunc(before, after, func(a, b Change) bool { return a.Text == b.Text })
-	return pick(isSame, nil, after)
+	return pick(isSame && !s.comparesLogs, nil, after)
 }
 
 // recordFacts returns a line for each group of replicas that have the same records.

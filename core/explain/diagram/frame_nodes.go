@@ -204,7 +204,7 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 	}
 	item.Note = s.replicaNote(broker, partition, role)
 	showsAllLogs := s.logPartition == "" && slices.Contains(s.show.Brokers, "offsets")
-	if showsAllLogs && s.isControllerOpen() { // which leaves room only for their number
+	if showsAllLogs && s.isControllerOpen() && !s.comparesLogs { // a number takes less room
 		records := s.format("replica.records", "count", s.logEnd(broker, partition))
 		item.Note = joinNonEmpty(separator, records, item.Note)
 	} else if partition == s.logPartition || showsAllLogs {

@@ -11,8 +11,9 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// addMessages gives a scheduled scene the messages for its arrows. end is the state at its end.
-func (d *draft) addMessages(scene *Scene, end *trace.Document) {
+// addMessages gives a scheduled scene the messages for its arrows, and returns the arrow of each. end is the state
+// at its end.
+func (d *draft) addMessages(scene *Scene, end *trace.Document) (arrows []*arrow) {
 	requests := map[*exchange]string{} // IDs
 	for _, a := range d.arrows {
 		message := d.message(a, scene.framesFrom(a.motion.Legs[0].StartMS), end)
@@ -25,7 +26,7 @@ func (d *draft) addMessages(scene *Scene, end *trace.Document) {
 		} else if message.Request = requests[a.exchange]; message.Request == "" && a.verb == "read" {
 			message.Text = d.labeled(d.text.Format("part.zk.read", "count", 1), message.Text)
 		}
-		scene.Messages = append(scene.Messages, message)
+		scene.Messages, arrows = append(scene.Messages, message), append(arrows, a)
 		if message.Outcome == "pending" {
 			for _, trip := range message.Trips {
 				scene.InFlight = append(scene.InFlight, trip.Key)
@@ -33,15 +34,16 @@ func (d *draft) addMessages(scene *Scene, end *trace.Document) {
 		}
 	}
 	d.addOperator(scene, d.arrows)
+	return arrows
 }
 
-// addFlows gives a scheduled scene its flows, and numbers them along with its messages.
-func (d *draft) addFlows(scene *Scene) {
+// addFlows gives a scheduled scene its flows, and numbers them along with its messages, which have these arrows.
+func (d *draft) addFlows(scene *Scene, arrows []*arrow) {
 	for _, f := range d.flows {
 		f.Kept = !d.isContinuous && (f.Kind == "metadata" || f.Kind == "rejection")
 		scene.Flows = append(scene.Flows, f.Flow)
 	}
-	numberArrivals(scene, d.flows)
+	numberArrivals(scene, arrows, d.flows)
 	for i, f := range scene.Flows {
 		if f.Number > 0 {
 			scene.Flows[i].Text, scene.Flows[i].Kept = d.flowText(f), f.Kept || d.hasDetail("write-path")
@@ -132,18 +134,41 @@ func (s *selection) addOperator(scene *Scene, arrows []*arrow) {
 	}
 }
 
+func (m Motion) arrivalMS() int { return m.Legs[len(m.Legs)-1].EndMS }
+
+// countedArrivals returns the time by which each arrow is numbered. A request that takes several arrows has one
+// number, so it counts when it has reached its last receiver, and the responses to it count only after that.
+func countedArrivals(arrows []*arrow) []int {
+	times, requested := make([]int, len(arrows)), map[*exchange]int{}
+	for i, a := range arrows {
+		times[i] = a.motion.arrivalMS()
+		for rest := a.rest; rest != nil; rest = rest.rest {
+			if rest.label == a.label && slices.Contains(arrows, rest) {
+				times[i] = max(times[i], rest.motion.arrivalMS())
+			}
+		}
+		if ms, isResponse := requested[a.exchange]; isResponse {
+			times[i] = max(times[i], ms+1)
+		} else if a.isControl() {
+			for _, t := range a.batch {
+				requested[t.exchange] = times[i]
+			}
+		}
+	}
+	return times
+}
+
 // numberArrivals numbers the messages that arrive, the flows that are kept, and those of the last journey if
 // that follows all messages.
-func numberArrivals(scene *Scene, flows []*flow) {
+func numberArrivals(scene *Scene, arrows []*arrow, flows []*flow) {
 	var numbered []*Motion
 	var times []int
-	arrivalMS := func(m *Motion) int { return m.Legs[len(m.Legs)-1].EndMS }
 	add := func(m *Motion, ms int) { numbered, times = append(numbered, m), append(times, ms) }
 	latestMS := 0
-	for i := range scene.Messages {
+	for i, ms := range countedArrivals(arrows) {
 		if m := &scene.Messages[i]; m.Outcome != "pending" && m.Request == "" {
-			add(&m.Motion, arrivalMS(&m.Motion))
-			latestMS = max(latestMS, arrivalMS(&m.Motion))
+			add(&m.Motion, ms)
+			latestMS = max(latestMS, m.arrivalMS())
 		}
 	}
 	journey := 0
@@ -151,8 +176,8 @@ func numberArrivals(scene *Scene, flows []*flow) {
 		journey = max(journey, f.journey)
 	}
 	for i, f := range flows {
-		if m := &scene.Flows[i].Motion; f.Kept || f.journey == journey && journey > 0 && arrivalMS(m) >= latestMS {
-			add(m, arrivalMS(m))
+		if m := &scene.Flows[i].Motion; f.Kept || f.journey == journey && journey > 0 && m.arrivalMS() >= latestMS {
+			add(m, m.arrivalMS())
 		}
 	}
 	order := slices.Compact(slices.Sorted(slices.Values(times)))

@@ -8,7 +8,8 @@ type Motion struct {
 	// midway, the message waits.
 	Legs []Leg `json:"legs"`
 	// Number is the position in the order of arrival, from 1, for the still frame. Things that arrive
-	// together share a number. It is 0 if the order is obvious, for a pending message, and for most flows.
+	// together share a number, as do the messages that carry one request to several brokers. It is 0 if the order
+	// is obvious, for a pending message, and for most flows.
 	Number int `json:"number,omitempty"`
 	// Trips lists what it stands for in the trace: one trip or, for a batch, several.
 	Trips []Trip `json:"-" ts:"-"`

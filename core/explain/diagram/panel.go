@@ -17,6 +17,8 @@ type Machine struct {
 	// States holds those that the run needs, and Edges its transitions as "FROM>TO", using state IDs.
 	States []MachineState `json:"states"`
 	Edges  []string       `json:"edges"`
+	// Partial reports whether the run has states for deletion, which a later scene adds.
+	Partial bool `json:"partial,omitempty"`
 	// Labels holds the causes of edges that the scene need not take, by edge. Each has versions, the longest first.
 	Labels map[string][]string `json:"labels,omitempty" ts:"{ [edge: string]: string[] }"`
 	// Failure is the transition that an election has failed to make, if there has been none since.

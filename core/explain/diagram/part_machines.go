@@ -114,11 +114,13 @@ func (s *snapshot) fitToRun(m *Machine, move func(*trace.Event) string) {
 	hasBegunDeleting := slices.ContainsFunc(m.Edges, func(edge string) bool {
 		return isForDeletion(edge) && len(s.edgeUses[edge].upTo(s.to)) > 0
 	})
+	isEarly := func(edge string) bool { return s.hasDetail(EarlierCauses) && isForDeletion(edge) && !hasBegunDeleting }
+	m.Partial = !s.show.Unfolded &&
+		slices.ContainsFunc(m.Edges, func(edge string) bool { return s.edgeUses[edge] != nil && isEarly(edge) })
 	m.reduce(func(edge string) bool {
 		short := StateLabel(edge)
-		isEarly := s.hasDetail(EarlierCauses) && isForDeletion(edge) && !hasBegunDeleting
 		isBasic := short == "Online>Offline" || short == "Offline>Online"
-		return s.show.Unfolded || isBasic || s.edgeUses[edge] != nil && !isEarly
+		return s.show.Unfolded || isBasic || s.edgeUses[edge] != nil && !isEarly(edge)
 	})
 	m.Labels = maps.Clone(s.past.edgeLabels)
 	maps.DeleteFunc(m.Labels, func(edge string, _ []string) bool { return !slices.Contains(m.Edges, edge) })

@@ -138,6 +138,10 @@ func (s *snapshot) activity(begun []visit) string {
 	}
 	isCurrent := s.isHandling(v)
 	text := s.text.Format(pick(isCurrent, "part.handling", "part.handled"), "name", v.taken.Entity)
+	// A scene that ends with a comparison has no other result, so it is stated even if the cache is not in view.
+	if v.kind == comparesCache && len(begun) == len(s.visits) && !slices.Contains(s.followedParts, Cache) {
+		return s.labeled(text, s.findingsCaption(v.events[0]))
+	}
 	// A broker that has bounced looks healthy, so nothing else would explain what the other parts do to it.
 	compared := s.brokerChanges[s.openBroker].latest(v.events[0].Index)
 	found, _ := compared.Data.(events.BrokersChanged)

@@ -31,6 +31,8 @@ type arrow struct {
 	label     string
 	repeated  bool // an earlier arrow looks the same
 	motion    Motion
+	// rest has the controller's same request for the brokers whose channels had another one to deliver first.
+	rest *arrow
 }
 
 // batchKey is equal for transfers that can share an arrow.
@@ -108,9 +110,12 @@ func (p *planner) merge(transfers []*transfer) []*arrow {
 		}
 		a := open[key]
 		repeats := members[member{a, t.to, t.znode}] && (t.verb != request.UpdateMetadataAPI || t.kind != "request")
-		if a == nil || repeats || !p.inOneBurst(a.arrives, t.arrives) || isTooLate(t, a) {
-			a = &arrow{transfer: t}
-			open[key], arrows = a, append(arrows, a)
+		if isSame := a != nil && !repeats && p.inOneBurst(a.arrives, t.arrives); !isSame || isTooLate(t, a) {
+			next := &arrow{transfer: t}
+			if isSame && t.isControl() && t.kind == "request" {
+				a.rest = next
+			}
+			a, open[key], arrows = next, next, append(arrows, next)
 		}
 		members[member{a, t.to, t.znode}], arrowOf[t] = true, a
 		a.batch = append(a.batch, t)

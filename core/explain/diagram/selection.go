@@ -58,6 +58,7 @@ type selection struct {
 	tableField                 string   // the cached field that is drawn as a table, such as "brokers", or ""
 	itemFields                 []string // the other cached fields
 	comparesRead               bool     // whether the table has a second row, for what the controller reads
+	comparesLogs               bool     // whether the brokers below it have their records, and not just a count
 	visits                     []visit  // the route of its events through the parts
 }
 
@@ -112,6 +113,7 @@ func (s *selection) resolve(start *trace.Document, end endState) {
 		s.filledParts = s.show.filledParts()
 		s.followedParts = pick(len(s.show.namedParts()) > 0, s.show.namedParts(), s.filledParts)
 		s.makeRoom()
+		s.comparesLogs = slices.Contains(s.show.Brokers, "offsets") && s.haveUnequalLogs(start)
 		s.tableField, s.itemFields = s.cacheEntries(start, end)
 		s.comparesRead = s.latestListing(s.to, nil) != nil
 		s.visits = s.findVisits()
@@ -151,6 +153,19 @@ func (s *selection) makeRoom() {
 	}
 	s.rows, s.logPartition, s.writePartitions = s.drawn, "", nil
 	s.producers = s.producers[:min(len(s.producers), 1)]
+}
+
+// haveUnequalLogs reports whether the replicas of a drawn partition differ in how many records they have.
+func (s *selection) haveUnequalLogs(doc *trace.Document) bool {
+	return slices.ContainsFunc(s.drawn, func(partition string) bool {
+		var ends []int64
+		for _, broker := range s.nodes {
+			if end, hasLog := state.Broker(broker).Log(partition).Lookup(doc); hasLog {
+				ends = append(ends, end)
+			}
+		}
+		return len(slices.Compact(ends)) > 1
+	})
 }
 
 // withDimmed returns the drawn partitions and, if there are few, those that earlier steps have shown.

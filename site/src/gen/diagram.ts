@@ -280,7 +280,8 @@ export interface Motion {
   legs: Leg[];
   /**
    * `number` is the position in the order of arrival, from 1, for the still frame. Things that arrive
-   * together share a number. It is 0 if the order is obvious, for a pending message, and for most flows.
+   * together share a number, as do the messages that carry one request to several brokers. It is 0 if the order
+   * is obvious, for a pending message, and for most flows.
    */
   number?: number;
 }
@@ -619,6 +620,8 @@ export interface Machine {
   /** `states` holds those that the run needs, and Edges its transitions as "FROM>TO", using state IDs. */
   states: MachineState[];
   edges: string[];
+  /** `partial` reports whether the run has states for deletion, which a later scene adds. */
+  partial?: boolean;
   /** `labels` holds the causes of edges that the scene need not take, by edge. Each has versions, the longest first. */
   labels?: { [edge: string]: string[] };
   /** `failure` is the transition that an election has failed to make, if there has been none since. */
