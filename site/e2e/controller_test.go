@@ -3,6 +3,7 @@ package e2e
 // These tests cover what the reader can do with the open controller.
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -42,6 +43,17 @@ func TestSelectingAPartExpandsItInALesson(t *testing.T) {
 	assert.Equal(t, []string{"1"}, p.texts(".inside-miniature [data-pointed]"))
 	p.requireAccessible("open controller")
 	p.requireNoErrors()
+}
+
+func TestAPhoneShowsEveryRecordBelowTheMachines(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: shortPhone})
+	for _, prefix := range []string{"", "zh/"} {
+		p.visit(prefix + "lessons/08-states/#s=stays-offline")
+		assert.Equal(t, "AABCABCDE", strings.Join(p.texts(".cluster-log .cluster-record"), ""), prefix)
+		assert.Equal(t, 1, eval[int](p, "new Set(e2e.all('.cluster-record rect').map((r) => r.y.baseVal.value)).size"),
+			"the records are level")
+	}
 }
 
 func TestRequestsLeaveTheirOwnQueues(t *testing.T) {

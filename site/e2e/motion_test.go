@@ -37,6 +37,20 @@ func stepNumber(t *testing.T, lesson, id string) int {
 	return i + 1
 }
 
+func TestTheMachinesMakeWayForTheDeletionStates(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{script: steppedClock, viewport: laptop})
+	p.visitStep("08-states", stepNumber(t, "08-states", "deleting")-1)
+	p.click("[data-action=skip]")
+	// Each entry has the type size, and whether the deletion states are there.
+	seen := p.watchNextStep(`[
+		Math.round(14 * document.querySelector('[data-state=OnlineReplica] text').getScreenCTM().a),
+		e2e.all('[data-state=ReplicaDeletionStarted]').length > 0,
+	].join(' ')`)
+	require.Equal(t, []string{"18 false", "17 false", "16 false", "15 false", "14 false", "14 true"}, seen)
+	p.requireNoErrors()
+}
+
 func TestWritesResumeInOrder(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: steppedClock})

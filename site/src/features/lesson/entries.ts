@@ -9,7 +9,7 @@ import { isEmbedded, lessonAssetURL } from '../../lib/page-config.ts';
 import { lazy } from '../../state/lazy.ts';
 import { type LessonEntry, mainPathLength } from '../../state/lesson.ts';
 import { presenterMode } from '../../state/presenter.ts';
-import { stillScene } from '../../views/cluster/still.ts';
+import { summaryScene } from '../../views/cluster/still.ts';
 import { plainText } from '../player/authored.ts';
 import { showSecondSlide } from '../presenter/mode.ts';
 import { advancePoll, isPending } from '../presenter/poll.ts';
@@ -78,7 +78,7 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     title: t(lesson.summary.html ? 'lesson.summary' : 'lesson.end'),
     text: plainText(lesson.summary.html),
     body: () => summaryBody(lesson),
-    scene: stillScene(pictured.step.scene),
+    scene: summaryScene(pictured.step.scene),
     waitsForReader: () => true,
   };
 }

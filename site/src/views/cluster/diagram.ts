@@ -9,8 +9,9 @@ import { type Annotations, annotated, roomKey, withControls } from './annotation
 import { Fitter, type Sizing } from './fitting.ts';
 import { clamp } from './geometry.ts';
 import { highlightPointedMarks, revealSubject } from './highlight.ts';
+import { makesWay } from './inside/make-way.ts';
 import { Playback } from './playback.ts';
-import { type Fitted, renderScene, ZOOM_MS } from './render.ts';
+import { type Fitted, MAKE_WAY_MS, renderScene, ZOOM_MS } from './render.ts';
 import { isOpen, type Layout } from './room.ts';
 import { forgetWidths } from './text.ts';
 
@@ -134,11 +135,16 @@ export class Diagram {
   play(scene: Scene, leadInMs = 0): Promise<boolean> {
     const zooms = this.#scene !== undefined && isOpen(this.#scene) !== isOpen(scene);
     const isStill = !(scene.durationMs || zooms) || prefersReducedMotion();
-    return this.#play(
-      scene,
-      isStill ? Infinity : -Math.max(leadInMs, zooms ? ZOOM_MS : 0),
-      Infinity,
-    );
+    if (isStill) return this.#play(scene, Infinity, Infinity);
+    const fromMs = -Math.max(leadInMs, zooms ? ZOOM_MS : 0);
+    const played = this.#play(scene, fromMs, Infinity);
+    // Only the new layout tells whether the machines have to move.
+    const [from, to] = [this.#previous, this.#fitted?.cluster].map((l) => l?.controller?.machines);
+    if (makesWay(from, to)) {
+      this.#playback.timeMs = Math.min(fromMs, -MAKE_WAY_MS);
+      this.#draw();
+    }
+    return played;
   }
 
   /** Like `play`, for the current scene from one moment until another, at which the picture stays. */

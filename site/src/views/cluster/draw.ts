@@ -5,6 +5,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { drawFlows } from './flows.ts';
 import { between } from './geometry.ts';
+import type { Change } from './inside/controller.ts';
 import { drawArrows, drawLabel, isDrawn, type PlacedMessage } from './messages.ts';
 import { type DrawOptions, part } from './part.ts';
 import type { Layout } from './room.ts';
@@ -34,7 +35,12 @@ export function drawScene(
   layout: Layout,
   time: number,
   nodesTop: number,
-  { clock, ageSeconds, zoom }: { clock: number; ageSeconds: number; zoom: number },
+  {
+    clock,
+    ageSeconds,
+    zoom,
+    way,
+  }: { clock: number; ageSeconds: number; zoom: number } & Pick<Change, 'way'>,
   options: DrawOptions,
 ): SVGTemplateResult {
   const { scene } = layout;
@@ -78,6 +84,7 @@ export function drawScene(
     travel,
     progress: change,
     decision,
+    way,
   };
   const inside = controller?.draw(within, { ...neck!, y: nodesTop }, options) ?? nothing;
   const labeled = sessions.filter(({ session }) => !controller || session.state === 'silent');

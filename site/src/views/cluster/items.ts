@@ -10,7 +10,7 @@ import { isKind } from './ids.ts';
 import type { Metrics } from './metrics.ts';
 import { drawMark, markWidth } from './panels/tokens.ts';
 import { type DrawOptions, part } from './part.ts';
-import { drawLog, logHeight } from './records.ts';
+import { type DrawnLog, drawLog, logHeight } from './records.ts';
 import { box, text } from './shapes.ts';
 import { lineHeight, type TextBlock, wrap } from './text.ts';
 
@@ -111,7 +111,7 @@ export function stackItems(
 }
 
 /** An item that may be drawn with less than it has. Menus and screen readers get the `original`. */
-export type DrawnItem = Item & { original?: Item };
+export type DrawnItem = Item & { original?: Item; log?: DrawnLog };
 
 function drawItem(
   item: DrawnItem,

@@ -29,6 +29,12 @@ const MIN_GAP = 26;
 const BUTTONS_WIDTH = 190;
 const BRIEF_GAP = 8;
 
+/** Reports whether brokers need their whole width for their records. */
+function isCrowded({ start }: Scene, columnWidth: number): boolean {
+  const hasLog = ({ replicas = [] }: Node): boolean => replicas.some(({ log }) => log);
+  return columnWidth < minColumn.replicaLabels && start.nodes!.some(hasLog);
+}
+
 /**
  * A single replica shows only its role in a narrow broker, or if a machine names its partition. It has a mark only
  * if tokens are drawn.
@@ -39,13 +45,16 @@ function simplifier(scene: Scene, columnWidth: number) {
   const hasLabels =
     (columnWidth >= minColumn.replicaLabels && !(showsMachines(scene) && replicas[0]?.mark)) ||
     replicas.some(({ label }) => label !== replicas[0]!.label);
-  const hasMarks =
+  const hasTokens =
     frames.some(({ inside }) => !inside?.expanded) || scene.promptHeight || showsMachines(scene);
+  // A mark would make some roles wrap, and the records below them would not be level.
+  const hasMarks = hasTokens && !isCrowded(scene, columnWidth);
   const simplify = (original: Item): DrawnItem => ({
     ...original,
     original,
     label: hasLabels ? original.label : '',
     mark: (hasMarks && original.mark) || '',
+    log: original.log && { ...original.log, tight: true },
   });
   return (nodes: Node[] = []) =>
     nodes.map((node) => ({ ...node, replicas: (node.replicas ?? []).map(simplify) }));
@@ -59,7 +68,8 @@ function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
   const width = span.width - (isBeside ? PRODUCER_WIDTH + 28 : 0);
   const simplify = simplifier(scene, width / count);
   const versions = versionsByID(framesOf(scene).map((frame) => simplify(frame.nodes)));
-  const nodeMetrics = width / count < minColumn.narrow ? tight : metrics;
+  const isTight = width / count < minColumn.narrow || isCrowded(scene, width / count);
+  const nodeMetrics = isTight ? tight : metrics;
   const full = layoutNodes(versions, { ...span, width }, nodeMetrics, scene.buttons ?? []);
   const nodes: typeof full = {
     ...full,

@@ -8,7 +8,7 @@ import { layoutClock } from './clock.ts';
 import { center, type Point, type Rect, type Span } from './geometry.ts';
 import { ICON_ROOM, icon } from './icons.ts';
 import { idOf, isKind, nameOf } from './ids.ts';
-import { drawItems, drawLogs, stackItems, versionsByID } from './items.ts';
+import { type DrawnItem, drawItems, drawLogs, stackItems, versionsByID } from './items.ts';
 import { type Metrics, tight } from './metrics.ts';
 import { type DrawOptions, part } from './part.ts';
 import { BLOCK_HEIGHT } from './records.ts';
@@ -90,16 +90,22 @@ function layoutController(versions: Controller[], span: Span, y: number, metrics
 function nodeHeading(node: Node, span: Span, metrics: Metrics) {
   const font = { size: metrics.text, bold: true };
   const inner = inset(span, metrics.padding + 3);
-  const indent = inner.width >= minBox.icon && isKind(node.id, 'broker') ? ICON_ROOM : 0;
-  const rest = { x: inner.x + indent, width: inner.width - indent };
-  const title = heading(node.title, metrics.title, node.status ?? '', font, rest);
+  const after = (indent: number): Span => ({ x: inner.x + indent, width: inner.width - indent });
+  const titleIn = (room: Span) => heading(node.title, metrics.title, node.status ?? '', font, room);
+  // A second line would push this broker's records below those that they are compared with.
+  const needsIconRoom =
+    node.replicas?.some(({ log }: DrawnItem) => log?.tight) &&
+    titleIn(inner).height < titleIn(after(ICON_ROOM)).height;
+  const hasIcon = inner.width >= minBox.icon && isKind(node.id, 'broker') && !needsIconRoom;
+  const rest = after(hasIcon ? ICON_ROOM : 0);
+  const title = titleIn(rest);
   const rack = wrap(node.rack ?? '', { size: 14 }, rest.width);
   return {
     height: title.height + rack.height,
     draw(y: number) {
       const at = { x: inner.x, y: y + lineHeight({ size: metrics.title }) / 2 };
       return [
-        indent ? icon(node.state === 'down' ? ServerOff : Server, at) : nothing,
+        hasIcon ? icon(node.state === 'down' ? ServerOff : Server, at) : nothing,
         title.draw(y, 'cluster-status'),
         text(rack, { x: rest.x, y: y + title.height }, 'start', 'cluster-secondary'),
       ];

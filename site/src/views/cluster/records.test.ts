@@ -7,14 +7,15 @@ import { layoutColumns } from './records.ts';
 
 const [laptop, phone] = [260, 112];
 
+const logOf = (labels: string): Log => ({
+  records: [...labels].map((label, offset) => ({ offset, label, state: 'committed' })),
+  longest: 0,
+  count: '',
+  text: '',
+});
+
 /** Returns the offsets to draw for logs that are written as one letter for each record. */
 function offsets(width: number, ...logs: string[]): number[] {
-  const logOf = (labels: string): Log => ({
-    records: [...labels].map((label, offset) => ({ offset, label, state: 'committed' })),
-    longest: 0,
-    count: '',
-    text: '',
-  });
   return [...layoutColumns(logs.map(logOf), width).lefts.keys()];
 }
 
@@ -31,4 +32,10 @@ test('the first offset at which logs differ is in view, and so are their ends', 
   const logs = ['ABCDEFGHIJKL', 'ABCMNOPQRSTUVWXYZ'];
   assert.deepEqual(offsets(laptop, ...logs), [2, 3, 4, 10, 11, 12, 15, 16]);
   assert.deepEqual(offsets(phone, ...logs), [3, 11, 15, 16]);
+});
+
+test('a tight log gives up the room for an ellipsis rather than its first record', () => {
+  const log = logOf('ABCDE');
+  assert.deepEqual(offsets(91, 'ABCDE'), [1, 2, 3, 4]);
+  assert.deepEqual([...layoutColumns([{ ...log, tight: true }], 91).lefts.keys()], [0, 1, 2, 3, 4]);
 });

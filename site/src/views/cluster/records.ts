@@ -21,6 +21,9 @@ const MARGIN = 6;
 const WATERMARK_OVERHANG = 3;
 const LABEL_FONT = { size: 14, bold: true };
 
+/** A log that is `tight` has no height to spare, as below an open controller. It saves lines by using all its width. */
+export type DrawnLog = Log & { tight?: boolean };
+
 /** Returns the width of a block that has room for any of the labels. */
 function blockWidth(labels: string[], least = BLOCK_WIDTH): number {
   return Math.max(least, ...labels.map((label) => textWidth(label, LABEL_FONT) + 4));
@@ -94,7 +97,7 @@ export interface Columns {
  * Chooses the offsets to draw in a width. These are the last ones if they include the key offsets, and
  * otherwise the ones nearest to those, with gaps in between.
  */
-export function layoutColumns(replicas: Log[], width: number): Columns {
+export function layoutColumns(replicas: DrawnLog[], width: number): Columns {
   const logs = replicas.map(({ records = [] }) => records);
   const { block, pitch } = blockSizes(logs.flat(), width);
   const keys = keyOffsets(logs);
@@ -111,14 +114,23 @@ export function layoutColumns(replicas: Log[], width: number): Columns {
       lefts.set(offset, x);
       x += pitch;
     }
-    if (x - pitch + block <= width || count === 1) return { lefts, blockWidth: block };
+    const excess = x - pitch + block - width;
+    if (excess <= 0 || count === 1) return { lefts, blockWidth: block };
+    // Logs that are drawn whole can do without the room for an ellipsis.
+    const isWhole = count >= latest.length && offsets.at(-1) === latest.length - 1;
+    if (replicas[0]?.tight && isWhole && excess <= ELLIPSIS_WIDTH)
+      return {
+        lefts: new Map(offsets.map((offset) => [offset, offset * pitch])),
+        blockWidth: block,
+      };
   }
 }
 
 /** Records are counted only if the blocks do not say it all. */
-function summary({ records = [], longest, count, note }: Log, width: number) {
+function summary({ records = [], longest, count, note, tight }: DrawnLog, width: number) {
   const { pitch, block } = blockSizes(records, width);
-  const allFit = longest <= MAX_BLOCKS && ELLIPSIS_WIDTH + (longest - 1) * pitch + block <= width;
+  const indent = tight ? 0 : ELLIPSIS_WIDTH;
+  const allFit = longest <= MAX_BLOCKS && indent + (longest - 1) * pitch + block <= width;
   const facts = allFit && !note ? [] : [count, note];
   return wrap(facts.filter(Boolean).join(' · '), { size: 14 }, width - 4);
 }

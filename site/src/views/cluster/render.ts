@@ -6,6 +6,7 @@ import { drawButtons, placeAt } from './buttons.ts';
 import { drawScene } from './draw.ts';
 import { ease, type Size } from './geometry.ts';
 import { drawBadges, drawHighlight, placeHighlight } from './highlight.ts';
+import { makesWay } from './inside/make-way.ts';
 import type { DrawOptions } from './part.ts';
 import { isOpen, type Layout, type Scene } from './room.ts';
 import { drawTime } from './time/draw.ts';
@@ -16,6 +17,8 @@ import { drawSlider } from './time/slider.ts';
 const SLIDE_MS = 350;
 /** The time before a scene in which the controller opens or closes. */
 export const ZOOM_MS = 600;
+/** The time before a scene in which the state machines make way for the deletion states. */
+export const MAKE_WAY_MS = 1200;
 
 /** A scene that is ready to be drawn, in one of the two views. */
 export type Fitted = { scene: Scene; scale: number } & (
@@ -81,11 +84,16 @@ function clusterView({ buttons = [] }: Scene, fitted: Layout, scale: number, vie
     onPart: controller && view.onPart,
     onNode: prompt?.onNode,
   };
+  const from = view.previous?.controller?.machines;
+  const way =
+    timeMs < 0 && makesWay(from, controller?.machines)
+      ? { from: from!, progress: 1 + timeMs / MAKE_WAY_MS }
+      : undefined;
   const content = drawScene(
     layout,
     timeMs,
     nodesTop,
-    { clock: view.clockMs, ageSeconds, zoom },
+    { clock: view.clockMs, ageSeconds, zoom, way },
     options,
   );
   const groups = layout.buttons.filter(({ fromMs = -Infinity }) => fromMs <= view.timeMs);

@@ -65,9 +65,14 @@ function layoutPart(versions: Part[], width: number): Contents<Part> {
 }
 
 /** Makes room for the contents of the part with an index in every frame of a scene. */
-export function layoutContents(frames: Inside[], index: number, width: number): Contents {
+export function layoutContents(
+  frames: Inside[],
+  index: number,
+  width: number,
+  subjects?: string[],
+): Contents {
   const own = ({ parts }: Inside): Part => parts[index]!;
-  if (own(frames[0]!).machine) return layoutMachines(frames, own(frames[0]!).id, width);
+  if (own(frames[0]!).machine) return layoutMachines(frames, own(frames[0]!).id, width, subjects);
   const contents = layoutPart(frames.map(own), width);
   return {
     ...contents,

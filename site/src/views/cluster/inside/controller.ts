@@ -14,6 +14,7 @@ import { box, roundedPath, text } from '../shapes.ts';
 import { wrap } from '../text.ts';
 import { isPhone, minBox } from '../widths.ts';
 import { layoutContents } from './contents.ts';
+import { drawMakingWay, type PlacedMachine } from './make-way.ts';
 import { channelRect, drawMiniature } from './miniatures.ts';
 import { type Contents, layoutParts, STRIP_HEIGHT } from './parts-layout.ts';
 import { drawCaption, drawToken, drawTrack, tokenAt } from './route.ts';
@@ -32,6 +33,8 @@ export interface Change {
   progress: number;
   /** Takes the place of the caption, once the scene is at rest. */
   decision: Decision | undefined;
+  /** Before the scene, the machines may be on their way from their places in the previous one. */
+  way?: { from: PlacedMachine[]; progress: number } | undefined;
 }
 
 export interface ControllerLayout {
@@ -43,6 +46,8 @@ export interface ControllerLayout {
   /** The column of each part, by ID. It is as tall as the controller. */
   columns: Map<string, Rect>;
   hasTabs: boolean;
+  /** The state machines at the start of the scene, if they stand side by side without tabs. */
+  machines: PlacedMachine[] | undefined;
   /** Returns the part of the card from which the requests of a state machine leave, if that is drawn there. */
   machinePort(id: string): Rect | undefined;
   /** Returns the column of the queue of requests for a broker, if it is drawn. */
@@ -107,7 +112,12 @@ export function layoutController(
   {
     promptHeight,
     isBrief,
-  }: { promptHeight?: ((width: number) => number) | undefined; isBrief?: boolean },
+    subjects,
+  }: {
+    promptHeight?: ((width: number) => number) | undefined;
+    isBrief?: boolean;
+    subjects?: string[];
+  },
 ): ControllerLayout {
   const margin = isPhone(span.width - 16) ? 4 : 8;
   const inner = { x: span.x + margin, width: span.width - 2 * margin };
@@ -118,7 +128,7 @@ export function layoutController(
   for (const [i, id] of ids.entries()) {
     if (!versions.some(({ expanded }) => expanded === id)) continue;
     const room = promptHeight && { height: promptHeight(inner.width), draw: () => nothing };
-    contents.set(id, room || layoutContents(versions, i, inner.width));
+    contents.set(id, room || layoutContents(versions, i, inner.width, subjects));
   }
   const arrangement = layoutParts(versions[0]!, inner);
   // Machines that need the room take that of the tabs, and their own titles lead to the overview.
@@ -151,15 +161,21 @@ export function layoutController(
     return { x: card.x + (panel.x || panel.width - PORT_WIDTH), width: PORT_WIDTH };
   };
 
+  const machines = (hasTabs ? undefined : contents.get(versions[0]!.expanded))?.machines?.map(
+    (placed) => ({ ...placed, at: { x: card.x + placed.at.x, y: card.y + placed.at.y } }),
+  );
+
   const drawMachineButton = (of: Part, { expanded }: Inside, options: DrawOptions) => {
     const panel = contents.get(expanded)!.panels!.get(of.id);
     if (!panel) return nothing;
     const at = { x: card.x + panel.x + 3, y: card.y + panel.y + 3 };
+    const scale = machines?.[0]?.scale ?? 1;
+    const title = { width: MACHINE_TITLE.width * scale, height: MACHINE_TITLE.height * scale };
     const selection = { kind: 'part', part: of, isExpanded: true } as const;
     return part({ id: of.id, className: 'inside-part is-tab is-expanded', selection }, options, [
       svg`<title>${of.about}</title>`,
       box({ ...at, width: panel.width - 6, height: panel.height - 6 }, 9, 'inside-extent'),
-      box({ ...at, ...MACHINE_TITLE }, 9, 'inside-part-box'),
+      box({ ...at, ...title }, 9, 'inside-part-box'),
     ]);
   };
 
@@ -268,6 +284,7 @@ export function layoutController(
     card,
     columns: new Map(ids.map((id, i) => [id, column((!hasTabs && portOf(id)) || columnOf(i))])),
     hasTabs,
+    machines,
     machinePort: (id) => portOf(id) && { ...card, ...portOf(id) },
     queueFor(nodeID) {
       const { channels = [], id } = versions[0]!.parts.at(-1)!;
@@ -281,11 +298,13 @@ export function layoutController(
         : undefined;
     },
     draw(change, neck, options) {
-      const { after, progress } = change;
+      const { after, progress, way } = change;
+      const drawn = drawContents(change, options);
       return svg`<g class="cluster-inside">
         ${guard([after, neck.y, rect], () => drawShell(after, neck, options))}
         ${guard([after, rect, progress, options.onPart], () => ids.map((_, i) => drawPart(change, i, options)))}
-        ${drawContents(change, options)} ${drawRoute(change)} ${drawActivity(after)}
+        ${way ? drawMakingWay(way.from, machines!, after, way.progress, drawn) : drawn}
+        ${drawRoute(change)} ${drawActivity(after)}
       </g>`;
     },
   };

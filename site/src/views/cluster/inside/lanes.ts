@@ -31,16 +31,36 @@ export interface Lanes {
 }
 
 /**
+ * Joins the messages that carry one request to different brokers, so that they take one lane and one label. Each key
+ * stands for the messages in its value, and has all their receivers.
+ */
+function byRequest(messages: Message[]): Map<Message, Message[]> {
+  const requests: Message[][] = [];
+  const look = ({ from, part, kind, text, number, outcome }: Message): string =>
+    [from, part, kind, text, number, outcome].join();
+  for (const message of messages) {
+    const joins = (other: Message): boolean =>
+      look(other) === look(message) && !other.to.some((id) => message.to.includes(id));
+    const request = message.kind === 'request' && requests.find((same) => same.every(joins));
+    if (request) request.push(message);
+    else requests.push([message]);
+  }
+  return new Map(requests.map((same) => [{ ...same[0]!, to: same.flatMap(({ to }) => to) }, same]));
+}
+
+/**
  * `endOf` returns the column of the part or the broker at one end of a message, given the ID of the other end.
  * It returns nothing for ZooKeeper.
  */
 export function routeLanes(
-  messages: Message[],
+  all: Message[],
   endOf: (message: Message, id: string, other: string) => Rect | undefined,
   avoid: Span,
   span: Span,
   metrics: Metrics,
 ): Lanes {
+  const requests = byRequest(all);
+  const messages = [...requests.keys()];
   const key = ({ from, to, part }: Message): string => `${from}>${to} ${part}`;
   const groups = [...new Set(messages.map(key))].map((k) => messages.filter((m) => key(m) === k));
   // The same short message from several brokers takes one lane, with a label above each sender.
@@ -123,10 +143,16 @@ export function routeLanes(
           ...leg(first.from, sources[i]!).reverse(),
           ...leg(id, to[i]!),
         ]);
-        return group.map((message, i) => {
+        return group.flatMap((request, i) => {
           const label = { ...labels[i]!, y: labels[i]!.y + shift };
           const x = clamp(from, span.x + label.width / 2, span.x + span.width - label.width / 2);
-          return { message, routes, label, origin: { x, y: center(label).y } };
+          return requests.get(request)!.map((message, j) => ({
+            message,
+            routes: message.to.map((id) => routes[first.to.indexOf(id)]!),
+            label,
+            origin: { x, y: center(label).y },
+            sharesLabel: j > 0,
+          }));
         });
       }),
   };

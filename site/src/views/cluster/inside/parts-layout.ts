@@ -7,6 +7,7 @@ import { BOLD, largest, REGULAR } from '../panels/body.ts';
 import type { DrawOptions } from '../part.ts';
 import { lineHeight, wrap } from '../text.ts';
 import { isPhone } from '../widths.ts';
+import type { PlacedMachine } from './make-way.ts';
 import { type Stops, TOKEN_HEIGHT } from './route.ts';
 
 const MIN_MINIATURE_HEIGHT = 104;
@@ -24,6 +25,8 @@ export interface Contents<Model = Inside> {
   queues?: Span[];
   /** The places of the state machines, by the ID of their part, if they have titles of their own. */
   panels?: Map<string, Rect> | undefined;
+  /** The machines themselves, if they stand side by side. */
+  machines?: PlacedMachine[] | undefined;
   /** Whether they leave no room for the titles of the other parts. */
   isTall?: boolean;
   /** Draws the part at the origin, `progress` (0 to 1) of the way through a change. */

@@ -30,6 +30,7 @@ export const spacings = {
   figure: { state: 38, upperGap: 56, lowerGap: 62 },
   few: { state: 42, upperGap: 48, lowerGap: 56 },
   many: { state: 36, upperGap: 28, lowerGap: 36 },
+  enlarged: { state: 30, upperGap: 26, lowerGap: 38 },
   phone: { state: 28, upperGap: 22, lowerGap: 36 },
   unlabeled: { state: 36, upperGap: 20, lowerGap: 18 },
 };
@@ -41,7 +42,9 @@ const WIDTHS = { state: 168, maxState: 230, labels: 98, between: 92 };
 /** The same where two columns share a phone. Their names then take two lines. */
 const CRAMPED = { state: 144, labels: 26, stateHeight: 36 };
 const MARGIN = 8;
-const TITLE_HEIGHT = 22;
+const [TITLE_WIDTH, TITLE_HEIGHT] = [82, 22];
+/** The least room beside a column, for an edge that passes it. */
+const SIDE_ROOM = 30;
 /** Half the distance between two opposite arrows, and the size of a loop. */
 const [PAIR, LOOP] = [10, 18];
 /** The distance of a label from its edge, and of a horizontal edge from the top or bottom of its state. */
@@ -75,7 +78,7 @@ function edgePlans(box: (label: string) => Rect, axis: number, width: number, na
   const inner = right + Math.min(WIDTHS.between, Math.abs(second.x - right)) / 2;
   // A label reaches as far as the next vertical line.
   const limit = names.includes('DeletionStarted>DeletionSuccessful') ? secondAxis : outerRight;
-  const innerLimit = names.includes('New>Offline') ? inner : limit;
+  const innerLimit = names.includes('New>Offline') ? inner : limit - MARGIN / 2;
   const top = (label: string): number => box(label).y;
   const low = (label: string): number => top(label) + height - INSET;
   const path = (...points: [number, number][]): Route => points.map(([x, y]) => ({ x, y }));
@@ -197,13 +200,17 @@ export function arrangeColumn(
   const room = isCentered
     ? width - 2 * WIDTHS.labels
     : (width - WIDTHS.labels - WIDTHS.between - MARGIN) / 2;
-  const stateWidth = isCramped ? CRAMPED.state : clamp(room, WIDTHS.state, WIDTHS.maxState);
-  const left = isCentered ? (width - stateWidth) / 2 : (isCramped ? CRAMPED : WIDTHS).labels;
+  const stateWidth = isCramped
+    ? CRAMPED.state
+    : Math.min(clamp(room, WIDTHS.state, WIDTHS.maxState), width - 2 * SIDE_ROOM);
+  const isBesideTitle = machine.title && TITLE_WIDTH + stateWidth + SIDE_ROOM <= width;
+  const centered = Math.max((width - stateWidth) / 2, isBesideTitle ? TITLE_WIDTH : 0);
+  const left = isCentered ? centered : (isCramped ? CRAMPED : WIDTHS).labels;
 
   const namesOf = (of: Machine): string[] => of.edges.map((edge) => nameOfEdge(of, edge));
   const uses = (name: string): boolean => peers.flatMap(namesOf).includes(name);
   // The title is in the top left corner, unless a state or a label needs that.
-  const needsTitleRow = isCramped || (uses('Online>Online') && rows[0] !== 0);
+  const needsTitleRow = left < TITLE_WIDTH || (uses('Online>Online') && rows[0] !== 0);
   const minOnlineTop = uses('DeletionIneligible>Online')
     ? MARGIN + TITLE_HEIGHT + TWO_LINES + LOOP
     : 0;

@@ -25,6 +25,11 @@ function fitIn(slot: Slot, content: string, font: Font): (TextBlock & Rect) | un
   };
 }
 
+/** Reports whether any version of a label has room beside its edge. */
+export function fitsBeside(edge: string, texts: string[], { slots }: Arrangement): boolean {
+  return slots.has(edge) && texts.some((content) => fitIn(slots.get(edge)!, content, REGULAR));
+}
+
 /** An edge that is `current` has its latest cause, if any, in bold. Any other has the machine's label. */
 export function placeLabels(
   machine: Machine,
