@@ -77,7 +77,6 @@ runs:
         at: event.name = LiveBrokersRemoved
         show:
           znodes: [/brokers/ids]
-          controller: [cache]
           hide: [leader-epoch]
           messages: [watch /brokers/ids, read /brokers/ids]
         command: kill -9 "$BROKER_1_PID"
@@ -90,7 +89,6 @@ runs:
         at: event.name = PartitionStateChanged
         show:
           znodes: [*state]
-          controller: *both
           messages: []
         source: KafkaController.onBrokerFailure
         defines: [offline-partition]
@@ -103,6 +101,7 @@ runs:
           controller: [partition-states]
           hide: []
           messages: [*save]
+          subjects: ['part:partition-states']
         source: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection
         articles: [partition-back-online]
         claims:
@@ -112,7 +111,6 @@ runs:
       - id: online
         at: producer[app].acknowledged = 3
         show:
-          znodes: []
           controller: *both
           hide: [elapsed-time]
           messages: [LeaderAndIsr, UpdateMetadata @0]
@@ -152,7 +150,6 @@ runs:
       - id: shrink
         at: producer[app].acknowledged = 5
         show:
-          znodes: [*state]
           messages: [*save, LeaderAndIsr request]
         source: ZkReplicaStateMachine.removeReplicasFromIsr
         defines: [under-replicated-partition]

@@ -175,6 +175,7 @@ runs:
           znodes: [/brokers/topics/orders/partitions/1/state]
           controller: [partition-states]
           messages: [write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
+          subjects: ['part:partition-states']
         source: KafkaController.onBrokerFailure
         claims:
           - not 2 in context[0].liveBrokerEpochs
