@@ -225,7 +225,8 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 	case events.ZkCreate, events.ZkSetData, events.ZkDelete:
 		call := e.(events.ZkRequest).Call()
 		if call.Code != zk.OK {
-			return when(s.isClient(call.Client) || s.isByOperator(call) && !s.toolRunning, // the shell prints its errors
+			// ZooKeeper's shell prints its own errors.
+			return when(s.isClient(call.Client) || s.isByOperator(call) && !s.toolRunning,
 				rule{key: "zk.rejected", show: showZnode}.per("path", "code"))
 		}
 		return when(s.isByOperator(call) && s.notifiesNobody(), rule{key: "zk.unwatched", show: showZnode}.per("path"))
