@@ -121,6 +121,7 @@ runs:
           details: []
           brokers: []
           partitions: [orders-0]
+          hide: [producer]          # whose progress would answer the question
           messages: []
           subjects: ['znode:/controller']
         claims:
@@ -140,6 +141,7 @@ runs:
       - id: expiry
         at: event.name = Release and event.args.name = zk.1
         show:
+          hide: []
           messages: [watch /controller, write /controller request]
           subjects: ['znode:/controller']
         claims:
