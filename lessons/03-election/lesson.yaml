@@ -37,10 +37,9 @@ runs:
       until idle
       topic create orders [1,2]
       until idle
+      broker crash 0
       producer start app orders-0 every=4s acks=all
       clock +1s
-      broker crash 0
-      clock +1s               # which ends before the next write, so that the question is still open
       clock +18s until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
       hold zk.2
       hold zk.1
@@ -135,7 +134,7 @@ runs:
             - id: succeed
               key: producer[app].acknowledged = 5 and broker[2].log[orders-0] = 5
             - id: fail
-              key: producer[app].acknowledged = 1
+              key: producer[app].acknowledged = 0
             - id: unreplicated
               key: broker[2].log[orders-0] < broker[1].log[orders-0]
       - id: expiry
