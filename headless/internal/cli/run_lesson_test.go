@@ -207,7 +207,8 @@ func TestRealZooKeeperIsAtEachStep(t *testing.T) {
 				if title == "A restart that is too quick to see" {
 					_, stat, err := conn.Get(chroot + r.root + "/brokers/ids/2")
 					require.NoError(t, err)
-					require.Contains(t, r.screen, fmt.Sprintf("cached epoch: %d\n", stat.Czxid))
+					cached := fmt.Sprintf("Cached broker epochs: .* broker 2: %d In zkCli", stat.Czxid)
+					require.Regexp(t, cached, singleSpaced(r.screen))
 				}
 			}
 			r.requireExit(exitOK)
