@@ -230,7 +230,9 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 		hasSettled := node.Status == "" && d.start.Nodes[i].Status == d.format("status.restarted")
 		// A broker that wakes up may go straight on to another status, which would not say so.
 		if d.start.Nodes[i].State == "paused" && node.State == "up" && node.Status != "" {
-			add(d.text.Format("change.resumes"), d.resumeEvent(d.nodes[i]))
+			if event, resumes := d.resumeEvent(d.nodes[i]); resumes { // or else it was restarted
+				add(d.text.Format("change.resumes"), event)
+			}
 		}
 		if p := d.lastChange(node.ID); p != nil && !hasSettled {
 			add(cmp.Or(node.Status, d.text.Format("change.running")), b.changeEvent(d, p, node.ID))
@@ -247,14 +249,14 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 	return changes
 }
 
-// resumeEvent returns the event of the scene at which a broker's pause ends.
-func (s *selection) resumeEvent(broker string) int {
+// resumeEvent returns the event of the scene at which a broker's pause ends, if there is one.
+func (s *selection) resumeEvent(broker string) (index int, found bool) {
 	for _, event := range s.events() {
 		if e, ok := event.Data.(events.ResumeBroker); ok && plain(e.Broker) == broker {
-			return event.Index
+			return event.Index, true
 		}
 	}
-	return s.from
+	return 0, false
 }
 
 // lastChange returns the phase in which an item takes its final value, or nil if it had that value at the start.

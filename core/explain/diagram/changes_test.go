@@ -116,3 +116,9 @@ func TestASubjectIsListedUnlessItsChangeIs(t *testing.T) {
 	assert.Equal(t, []string{"Controller | finds that broker 1 has died", "ZooKeeper | /controller: broker 0"},
 		lines[len(lines)-2:])
 }
+
+func TestAPausedBrokerThatIsRestartedDoesNotResume(t *testing.T) {
+	const paused, resumes = withOrders + "; broker pause 1", "Broker 1 | resumes after its pause"
+	show := Show{Messages: []string{}}
+	assert.NotContains(t, changeLines(t, paused, "broker kill 1; run; start 1; run", show), resumes)
+}
