@@ -235,7 +235,8 @@ func (b *Builder) nodeChanges(d *draft) (changes []Change) {
 			}
 		}
 		if p := d.lastChange(node.ID); p != nil && !hasSettled {
-			add(cmp.Or(node.Status, d.text.Format("change.running")), b.changeEvent(d, p, node.ID))
+			running := joinNonEmpty(" → ", d.start.Nodes[i].Status, d.format("status.running"))
+			add(cmp.Or(node.Status, running), b.changeEvent(d, p, node.ID))
 		}
 		if node.State == "down" {
 			continue // that its replicas are offline goes without saying

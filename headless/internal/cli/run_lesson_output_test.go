@@ -165,7 +165,7 @@ func TestStepsPrintTheEventsThatTheirProseIsAbout(t *testing.T) {
 		"17": {"Broker 1 orders-0: follower sends “Fetch: from offset 8”"},
 		"18": {
 			"ZooKeeper loses its quorum Broker 0 disconnected",
-			"restarts every session's timeout Broker 0 is now running normally",
+			"restarts every session's timeout Broker 0 disconnected → running",
 		},
 	} {
 		t.Run(lesson, func(t *testing.T) {
