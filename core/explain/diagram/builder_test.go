@@ -164,6 +164,25 @@ func wholeScene(t *testing.T, setup, script string, show Show) Scene {
 	return builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show)
 }
 
+func TestReplicasAreCountedBeyondSixPartitions(t *testing.T) {
+	brokers := func(partitions int) []Node {
+		setup := fmt.Sprintf("%s; topic create orders%s; run", threeBrokers, strings.Repeat(" [0,1]", partitions))
+		return wholeScene(t, setup, "", Show{Partitions: words("*")}).Start.Nodes
+	}
+	six := brokers(6)
+	assert.Len(t, six[0].Replicas, 6)
+	assert.Empty(t, six[0].Fields)
+
+	var counts []string
+	for _, broker := range brokers(7) {
+		assert.Empty(t, broker.Replicas, broker.ID)
+		for _, field := range broker.Fields {
+			counts = append(counts, strings.TrimPrefix(field.ID, FieldPrefix)+"="+field.Value)
+		}
+	}
+	assert.Equal(t, words("0:leaders=7 0:followers=0 1:leaders=0 1:followers=7 2:leaders=0 2:followers=0"), counts)
+}
+
 // messageLines returns a line for each group of messages that arrive together.
 func messageLines(scene Scene) []string {
 	var lines []string

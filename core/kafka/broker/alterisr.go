@@ -89,11 +89,14 @@ func (a *alterISRManager) shutdown(b *Broker) {
 // send submits all queued proposals unless a request is in flight or a retry is scheduled. It
 // mirrors DefaultAlterIsrManager.maybePropagateIsrChanges.
 func (a *alterISRManager) send(b *Broker) {
-	if b.config.ISRs != nil && !b.stopped {
+	if b.stopped {
+		return
+	}
+	if b.config.ISRs != nil {
 		b.writeISRs()
 		return
 	}
-	if a.inFlight || a.cancel != nil || len(a.unsent) == 0 || b.stopped {
+	if a.inFlight || a.cancel != nil || len(a.unsent) == 0 {
 		return
 	}
 	if !a.connect(b) {

@@ -344,6 +344,22 @@ func TestAlterIsrTimeout(t *testing.T) {
 	require.Len(t, h.proposals(), 2)
 }
 
+// A replay can hand a recorded proposal to a broker that is already shutting down.
+func TestStoppedBrokerSendsNoAlterIsr(t *testing.T) {
+	for _, stopped := range []bool{false, true} {
+		h, leader, _ := leaderAndFollower(t, t0)
+		h.deliverAll()
+		require.Len(t, h.proposals(), 1, "the follower has joined the ISR")
+		want := 2
+		if stopped {
+			leader.Shutdown()
+			want = 1
+		}
+		leader.ProposeISR([]request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2}, ZkVersion: 1}})
+		require.Len(t, h.proposals(), want, "stopped: %v", stopped)
+	}
+}
+
 // append writes records with acks=1.
 func (b *testBroker) append(tp kafka.TopicPartition, records int64) (code kafka.Error) {
 	r := request.Produce{TopicPartition: tp, Batch: kafka.Batch{Records: records}, Acks: kafka.AcksLeader}

@@ -56,3 +56,31 @@ func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
 	require.False(t, state.Channel("1", "2").Exists(cluster.doc))
 	require.Equal(t, []string{"r13", "r15"}, firstTraced[events.ChannelClosed](cluster).Dropped)
 }
+
+func TestBounceDiscardsRequestsQueuedOnTheOldChannel(t *testing.T) {
+	cluster, one, two, _ := threeBrokers(t, "a", ids(2, 1))
+	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
+		if to == 2 {
+			return request.ControlResponse{}, errors.New("the connection broke")
+		}
+		return successResponse(r), nil
+	}
+	cluster.createTopic("b", ids(2, 1))
+	queued := state.Requests.At("1>2").Names(cluster.doc)
+	require.Len(t, queued, 2, "the new topic's LeaderAndIsr and UpdateMetadata")
+
+	var epochs []int64 // those in the requests that reach the restarted broker
+	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
+		if to == 2 {
+			epochs = append(epochs, r.(request.ControlRequest).Header().BrokerEpoch)
+		}
+		return successResponse(r), nil
+	}
+	cluster.clearLogs()
+	bounce(cluster, two)
+	require.Empty(t, one.timers, "the old channel's retry is canceled")
+	require.Equal(t, queued, firstTraced[events.ChannelClosed](cluster).Dropped)
+	require.Empty(t, state.Requests.At("1>2").Names(cluster.doc))
+	epoch := one.controller.ctx.liveBrokerEpochs[2]
+	require.Equal(t, []int64{epoch, epoch, epoch}, epochs, "only the three requests of its startup arrive")
+}

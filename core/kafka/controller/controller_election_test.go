@@ -155,3 +155,24 @@ func TestIllegalStateForcesElection(t *testing.T) {
 	require.True(t, one.controller.IsActive(), "Reelect makes it the controller again")
 	require.Equal(t, int32(2), one.controller.Epoch())
 }
+
+func TestControllerMoveIsSkippedIfAnotherBrokerHasTakenOver(t *testing.T) {
+	cluster := newTestCluster(t)
+	one := cluster.start(1)
+	one.controller.batch.addUpdateMetadata(ids(1), nil)
+	cluster.clearLogs()
+	// /controller names broker 2 by the time that broker 1 reads it to give up its role.
+	cluster.beforeZk = func(*testBroker, []zk.Op) {
+		cluster.beforeZk = nil
+		cluster.apply(zk.Op{
+			Kind: zk.Set, Path: "/controller", Data: zkdata.EncodeController(2, 0), Version: zk.AnyVersion,
+		})
+	}
+	var err error
+	one.Go("test", func() { err = one.controller.sendUpdateMetadataRequest(ids(1), nil) })
+	cluster.run()
+	require.ErrorContains(t, err, "illegal state")
+	require.Equal(t, []events.ControllerMoveSkipped{{Controller: 2}}, traced[events.ControllerMoveSkipped](cluster))
+	require.NotContains(t, strings.Join(cluster.zkRequests, "\n"), "delete /controller")
+	require.Equal(t, kafka.BrokerID(2), one.controller.ActiveControllerID())
+}
