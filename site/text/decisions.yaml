@@ -383,7 +383,7 @@
 - event: TopicConfigSkipped
   code: [{in: dynconfig.Manager.Apply, mark: ['if entityType == zkdata.ConfigTypeTopics']}]
 - event: ConfigApplied
-  code: [{in: dynconfig.Manager.Apply, mark: ['applies, err :=', 'event.Changes =', 'if h :=']}]
+  code: [{in: dynconfig.Manager.Apply, mark: ['applies, err :=', 'change :=', 'if h :=']}]
 - event: NotificationsListed
   code: [{in: dynconfig.listener.processNotifications, mark: ['if number > l.last', 'purged, err :=']}]
 - event: LogConfigReloaded

@@ -37,28 +37,17 @@ func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlRespons
 func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if err := validateStopReplica(x, p); err != kafka.NONE {
-		if b.trace.Enabled() {
-			b.trace.Read(b.path.Replica(x.TopicPartition.String()).LeaderEpoch().Path)
-			b.trace.Emit(x.TopicPartition.String(), events.StopReplicaRejected{
-				LeaderEpoch: x.LeaderEpoch, CurrentEpoch: p.leaderEpoch, Error: err,
-			})
-		}
+		b.traceStopRejection(x, p, err)
 		return err
 	}
 	if p != nil {
 		b.stopFetching(p)
 	}
-	var event events.Event = events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch}
-	if b.disk.Logs[x.TopicPartition] == nil {
-		event = events.ReplicaNotFound{LeaderEpoch: x.LeaderEpoch}
-	} else if x.Delete {
-		event = events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch}
-	}
 	if x.Delete {
-		return b.deleteReplica(x.TopicPartition, p, event)
+		return b.deleteReplica(x.TopicPartition, p, b.stopEvent(x))
 	}
 	if b.trace.Enabled() {
-		b.trace.Emit(x.TopicPartition.String(), event)
+		b.trace.Emit(x.TopicPartition.String(), b.stopEvent(x))
 	}
 	return kafka.NONE
 }
@@ -102,4 +91,24 @@ func (b *Broker) deleteReplica(tp kafka.TopicPartition, p *partition, event even
 		b.trace.Emit(name, event)
 	}
 	return kafka.NONE
+}
+
+// stopEvent returns the trace event for an entry that has been accepted, but not yet carried out.
+func (b *Broker) stopEvent(x request.StopReplicaPartition) events.Event {
+	switch {
+	case b.disk.Logs[x.TopicPartition] == nil:
+		return events.ReplicaNotFound{LeaderEpoch: x.LeaderEpoch}
+	case x.Delete:
+		return events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch}
+	}
+	return events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch}
+}
+
+func (b *Broker) traceStopRejection(x request.StopReplicaPartition, p *partition, err kafka.Error) {
+	if b.trace.Enabled() {
+		b.trace.Read(b.path.Replica(x.TopicPartition.String()).LeaderEpoch().Path)
+		b.trace.Emit(x.TopicPartition.String(), events.StopReplicaRejected{
+			LeaderEpoch: x.LeaderEpoch, CurrentEpoch: p.leaderEpoch, Error: err,
+		})
+	}
 }

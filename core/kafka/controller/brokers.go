@@ -81,6 +81,7 @@ func (c *Controller) processBrokerChange() error {
 // epoch, the zxid that created the registration (czxid). Zxids only increase, so an epoch higher
 // than the cached one proves that the broker registered again.
 func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (change env.BrokerChange) {
+	// Not in Kafka: a programming task can replace the comparison with the student's own.
 	if classify := c.env.Rules().ClassifyBrokers; classify != nil {
 		return classify(c.ctx.liveBrokerEpochs, brokerEpochs(current))
 	}

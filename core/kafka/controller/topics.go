@@ -191,9 +191,7 @@ func (c *Controller) processTopicDeletion() error {
 	reassigning := filter(known, c.ctx.topicsBeingReassigned().has)
 	c.deletionManager.markTopicIneligibleForDeletion(reassigning, events.EarlierReassignment)
 	c.deletionManager.enqueue(known)
-	if queued := filter(known, c.ctx.isTopicQueuedUpForDeletion); len(queued) > 0 {
-		c.trace.deletionQueued(queued)
-	}
+	c.trace.deletionQueued(c.ctx, known)
 	return c.deletionManager.resumeDeletions()
 }
 

@@ -46,8 +46,10 @@ func (t *tracer) deletionRequested(known, unknown []string) {
 	t.Emit(zkdata.DeleteTopicsPath, events.DeletionRequested{Topics: known, Unknown: unknown})
 }
 
-func (t *tracer) deletionQueued(topics []string) {
-	t.Emit(zkdata.DeleteTopicsPath, events.DeletionQueued{Topics: topics})
+func (t *tracer) deletionQueued(ctx *controllerContext, requested []string) {
+	if queued := filter(requested, ctx.isTopicQueuedUpForDeletion); len(queued) > 0 {
+		t.Emit(zkdata.DeleteTopicsPath, events.DeletionQueued{Topics: queued})
+	}
 }
 
 func (t *tracer) deletionStarted(topics []string) {

@@ -154,17 +154,14 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 	if err != nil || !applies {
 		return err
 	}
-	event := env.TraceEvent{Entity: entityType + "/" + entity}
+	name := entityType + "/" + entity
 	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
 		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The
 		// handler still runs, because the controller may have to start an unclean election.
-		event.Data = events.TopicConfigSkipped{Topic: entity}
+		m.trace(name, events.TopicConfigSkipped{Topic: entity})
 	} else {
-		event.Data = events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}
-		event.Changes = []state.Change{m.store(entityType, entity, config)}
-	}
-	if m.env.Tracing() {
-		m.env.Trace(event)
+		change := m.store(entityType, entity, config)
+		m.trace(name, events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}, change)
 	}
 	if h := m.handlers[entityType]; h != nil {
 		return h(entity, config)
@@ -247,4 +244,10 @@ func (m *Manager) Dump(d *state.Changes) {
 		}
 	}
 	m.listener.dump(d)
+}
+
+func (m *Manager) trace(entity string, data events.Event, changes ...state.Change) {
+	if m.env.Tracing() {
+		m.env.Trace(env.TraceEvent{Data: data, Entity: entity, Changes: changes})
+	}
 }

@@ -125,7 +125,12 @@ func (p *Producer) updateMetadata(from kafka.BrokerID, response request.Metadata
 		b := p.batches[len(p.batches)-1]
 		b.blocked, b.blockedMS = false, p.env.Now()-b.createdMS
 	}
-	if m.leader != before {
+	p.traceLeaderChange(from, before)
+}
+
+// traceLeaderChange records the leader that broker from has reported, if it differs from the one before.
+func (p *Producer) traceLeaderChange(from, before kafka.BrokerID) {
+	if m := &p.metadata; m.leader != before {
 		p.trace.Read(state.Broker(from.String()).Metadata().Partition(p.Partition.String()).Path)
 		p.trace.Stage(state.Producer(p.Name).Leader().Set(m.leader))
 		p.trace.Emit(p.Partition.String(),

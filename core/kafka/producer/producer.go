@@ -280,6 +280,11 @@ func (p *Producer) completeOrRetry(b *batch, code kafka.Error, timeout string) {
 		return
 	}
 	b.retryAtMS = p.env.Now() + p.config.RetryBackoffMS
+	p.traceRetry(b, code, timeout)
+}
+
+// traceRetry records a retry unless it repeats the previous one, as most do during an outage.
+func (p *Producer) traceRetry(b *batch, code kafka.Error, timeout string) {
 	retry := events.ProduceRetried{
 		Producer: p.Name, Acks: p.config.Acks, Broker: b.broker, Error: code, Timeout: timeout,
 	}
