@@ -236,7 +236,7 @@ func (c *cluster) readPlan() {
 	entries, err := zkdata.DecodePartitionReassignment(node.Data)
 	usable := err == nil && len(entries) > 0
 	for _, entry := range entries {
-		if !validReplicas(entry.Replicas) || entry.Boxed().Check() != nil {
+		if !validReplicas(entry.Replicas) {
 			usable = false
 		} else if c.partition(entry.TopicPartition) != nil {
 			c.plan[entry.TopicPartition] = entry.Replicas

@@ -170,6 +170,9 @@ func TestAdminOperations(t *testing.T) {
 			"brokerDown[4] offline[t-0] stuckReassignment[t-0]"},
 		{"ignored plan", withTopic().plan("[1,3]"), "planPending reassigning[t-0]"},
 		{"malformed plan", withTopic().plan("["), "badPlan"},
+		{"quoted replica in a plan", withTopic().plan(`[1,"3"]`), "badPlan"},
+		{"fraction in a plan", withTopic().plan("[1,3.0]"), "badPlan"},
+		{"null in a plan", withTopic().plan("[1,null]"), "badPlan"},
 		{"election", base().set("/admin/preferred_replica_election", `{"partitions":[]}`), "staleElection"},
 	})
 }

@@ -9,24 +9,13 @@ import "slices"
 // Removing are subsets of it (KIP-455). It mirrors kafka.controller.ReplicaAssignment.
 type ReplicaAssignment struct {
 	Replicas, Adding, Removing []BrokerID
-
-	// boxed is nil unless a reassignment plan brought in replicas that are not integers. The lists
-	// above then hold only the elements that refer to a broker. See BoxedReplica.
-	boxed *BoxedAssignment
 }
 
 // IsReassigning reports whether replicas are being added or removed.
-func (a ReplicaAssignment) IsReassigning() bool {
-	return len(a.Adding)+len(a.Removing) > 0 || a.boxed != nil && len(a.boxed.Adding) > 0
-}
+func (a ReplicaAssignment) IsReassigning() bool { return len(a.Adding)+len(a.Removing) > 0 }
 
 // IsAdding reports whether a reassignment is adding a replica on the broker.
-func (a ReplicaAssignment) IsAdding(id BrokerID) bool {
-	if a.boxed != nil {
-		return slices.ContainsFunc(a.boxed.Adding, BoxedReplica(id.String()).equal)
-	}
-	return slices.Contains(a.Adding, id)
-}
+func (a ReplicaAssignment) IsAdding(id BrokerID) bool { return slices.Contains(a.Adding, id) }
 
 // Origin returns the replicas that the partition had before the reassignment.
 func (a ReplicaAssignment) Origin() []BrokerID { return Without(a.Replicas, a.Adding) }
@@ -36,16 +25,20 @@ func (a ReplicaAssignment) Target() []BrokerID { return Without(a.Replicas, a.Re
 
 // ReassignTo returns the assignment for a move to target: the target replicas, followed by the
 // remaining origin replicas. It replaces any reassignment in progress, so passing Origin cancels
-// one.
+// one. It mirrors ReplicaAssignment.reassignTo.
 func (a ReplicaAssignment) ReassignTo(target []BrokerID) ReplicaAssignment {
-	return a.Boxed().ReassignTo(Box(target))
+	origin := a.Origin()
+	all := make([]BrokerID, 0, len(target)+len(origin))
+	for _, b := range slices.Concat(target, origin) {
+		if !slices.Contains(all, b) {
+			all = append(all, b)
+		}
+	}
+	return ReplicaAssignment{Replicas: all, Adding: Without(all, origin), Removing: Without(all, target)}
 }
 
 // Completed returns the assignment that remains once the reassignment has finished.
 func (a ReplicaAssignment) Completed() ReplicaAssignment {
-	if a.boxed != nil {
-		return BoxedAssignment{Replicas: a.boxed.Target()}.assignment()
-	}
 	return ReplicaAssignment{Replicas: a.Target()}
 }
 
@@ -61,10 +54,6 @@ func (a ReplicaAssignment) RemoveReplica(b BrokerID) ReplicaAssignment {
 
 // Equal reports whether both assignments have the same three lists in the same order.
 func (a ReplicaAssignment) Equal(o ReplicaAssignment) bool {
-	if a.boxed != nil || o.boxed != nil {
-		x, y := a.Boxed(), o.Boxed()
-		return x.Replicas.Equal(y.Replicas) && x.Adding.Equal(y.Adding) && x.Removing.Equal(y.Removing)
-	}
 	return slices.Equal(a.Replicas, o.Replicas) && slices.Equal(a.Adding, o.Adding) &&
 		slices.Equal(a.Removing, o.Removing)
 }

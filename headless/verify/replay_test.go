@@ -93,7 +93,7 @@ func TestReplayReportsProgressAndInconclusiveSteps(t *testing.T) {
 
 func TestReplayExplainsElectionLoop(t *testing.T) {
 	t.Parallel()
-	code, out, _ := replay("-v", filepath.Join(recordingsDir, "divergent", "plan-with-strings.json.gz"))
+	code, out, _ := replay("-v", filepath.Join(recordingsDir, "divergent", "election-loop.json.gz"))
 	require.Equal(t, exitFailed, code)
 	require.Regexp(t, `step 6 .*: inconclusive: .* election loop; .* not compared.*\n5 passed, 0 failed, 1 inc`, out)
 }

@@ -193,16 +193,12 @@ func (ctx *controllerContext) updatePreferredReplicaImbalanceMetric(
 		return nil
 	}
 	change := 0
-	var err error
 	for _, p := range []*cachedPartition{old, updated} {
 		if !p.hasAssignment || !p.hasLeadership {
 			continue
 		}
 		if len(p.assignment.Replicas) == 0 {
 			return noPreferredReplica(p.TopicPartition)
-		}
-		if err = p.assignment.CheckPreferred(); err != nil {
-			break // the old assignment may already have been subtracted
 		}
 		if hasPreferredLeader(p.assignment, p.leadership) {
 			continue
@@ -217,7 +213,7 @@ func (ctx *controllerContext) updatePreferredReplicaImbalanceMetric(
 		ctx.preferredReplicaImbalanceCount += change
 		ctx.publishCounts()
 	}
-	return err
+	return nil
 }
 
 // cleanPreferredReplicaImbalanceMetric subtracts a topic's partitions from the imbalance count. It
@@ -225,9 +221,6 @@ func (ctx *controllerContext) updatePreferredReplicaImbalanceMetric(
 func (ctx *controllerContext) cleanPreferredReplicaImbalanceMetric(topic string) {
 	before := ctx.preferredReplicaImbalanceCount
 	for _, p := range ctx.partitions[topic] {
-		if p.assignment.CheckPreferred() != nil {
-			continue // it was never counted
-		}
 		if p.hasLeadership && len(p.assignment.Replicas) > 0 && !hasPreferredLeader(p.assignment, p.leadership) {
 			ctx.preferredReplicaImbalanceCount--
 		}

@@ -83,7 +83,7 @@ func (ctx *controllerContext) partitionsWithOfflineLeader() []kafka.TopicPartiti
 // Topics queued for deletion are excluded.
 func (ctx *controllerContext) partitionLeadersOnBroker(b kafka.BrokerID) []kafka.TopicPartition {
 	return filter(partitionsOf(ctx.partitionsByLeader[b]), func(tp kafka.TopicPartition) bool {
-		return !ctx.isTopicQueuedUpForDeletion(tp.Topic) && len(ctx.assignment(tp).Boxed().Replicas) > 1
+		return !ctx.isTopicQueuedUpForDeletion(tp.Topic) && len(ctx.assignment(tp).Replicas) > 1
 	})
 }
 
@@ -166,19 +166,4 @@ func (ctx *controllerContext) checkReplicaStates(topic string) error {
 		}
 	}
 	return nil
-}
-
-// checkTopicReplicas returns the error that ControllerContext.replicasForTopic throws if a replica
-// ID is not an integer, or nil.
-func (ctx *controllerContext) checkTopicReplicas(topic string) error {
-	var first *cachedPartition // the lowest number, so that the error does not depend on map order
-	for _, p := range ctx.partitions[topic] {
-		if p.assignment.CheckReplicas() != nil && (first == nil || p.Partition < first.Partition) {
-			first = p
-		}
-	}
-	if first == nil {
-		return nil
-	}
-	return first.assignment.CheckReplicas()
 }

@@ -71,8 +71,7 @@ func (c *Controller) doControlledShutdown(
 	for _, tp := range hosted {
 		info, ok := ctx.leadership(tp)
 		switch {
-		case !ok || len(ctx.assignment(tp).Boxed().Replicas) < 2 ||
-			c.deletionManager.isTopicQueuedUpForDeletion(tp.Topic):
+		case !ok || len(ctx.assignment(tp).Replicas) < 2 || c.deletionManager.isTopicQueuedUpForDeletion(tp.Topic):
 			// There is nothing to hand over, or no other replica to take it.
 		case info.Leader == id:
 			led = append(led, tp)

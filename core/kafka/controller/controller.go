@@ -276,9 +276,7 @@ func (c *Controller) sendUpdateMetadataRequest(
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)
 	}
-	if err := c.batch.addUpdateMetadata(brokers, partitions); err != nil {
-		return err
-	}
+	c.batch.addUpdateMetadata(brokers, partitions)
 	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
 		return c.handleIllegalState(err)
 	}

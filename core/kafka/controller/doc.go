@@ -37,7 +37,7 @@
 //
 // # What to skip on a first reading
 //
-// Four kinds of calls have no counterpart in Kafka's source:
+// Three kinds of calls have no counterpart in Kafka's source:
 //
 //   - Calls whose names start with "fix" change nothing unless a script turns on that fix; see
 //     fixes.go. Likewise, a script can skip one of Kafka's checks where env.Guard is called.
@@ -45,6 +45,4 @@
 //     decision, and are implemented in the trace*.go files.
 //   - Calls on ctx.order return their argument unchanged by default. They reproduce the iteration
 //     order of Scala's collections for comparison with real Kafka; see scala_order.go.
-//   - Boxed, CheckReplicas and CheckPreferred reproduce the exceptions that Kafka throws after an
-//     operator has stored a replica ID that is not an integer; see [kafka.BoxedReplica].
 package controller

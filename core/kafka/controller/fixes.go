@@ -100,7 +100,7 @@ func (c *Controller) fixRetargetShrinksFirst(tp kafka.TopicPartition, a kafka.Re
 		return nil
 	}
 	current := c.ctx.assignment(tp)
-	unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
+	unneeded := kafka.Without(current.Replicas, a.Replicas)
 	if current.Equal(a) || len(unneeded) == 0 {
 		return nil
 	}

@@ -112,7 +112,7 @@ func (c *Controller) electionNeeded(tp kafka.TopicPartition, t electionType) (bo
 	if len(a.Replicas) == 0 {
 		return false, noPreferredReplica(tp)
 	}
-	return info.Leader != a.Replicas[0], a.CheckPreferred()
+	return info.Leader != a.Replicas[0], nil
 }
 
 // onReplicaElection elects leaders for partitions. Only an admin client's request overrides

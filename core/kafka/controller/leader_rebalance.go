@@ -76,9 +76,6 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 	preferring := map[kafka.BrokerID][]kafka.TopicPartition{}
 	for _, tp := range ctx.allPartitions() {
 		if a := ctx.assignment(tp); !c.deletionManager.isTopicQueuedUpForDeletion(tp.Topic) && len(a.Replicas) > 0 {
-			if err := a.CheckPreferred(); err != nil {
-				return err
-			}
 			preferring[a.Replicas[0]] = append(preferring[a.Replicas[0]], tp)
 		}
 	}

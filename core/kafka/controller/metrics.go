@@ -61,7 +61,7 @@ func (c *Controller) updateMetrics() {
 		topicsToDelete:            len(ctx.topicsToBeDeleted),
 	}
 	for topic := range ctx.topicsToBeDeleted {
-		if n := ctx.countDeletion(topic); n.err != nil || n.stateless {
+		if ctx.countDeletion(topic).stateless {
 			// Kafka throws at this point, so the remaining gauges keep their values.
 			g.replicasToDelete = c.gauges.replicasToDelete
 			g.topicsIneligible, g.replicasIneligible = c.gauges.topicsIneligible, c.gauges.replicasIneligible
@@ -99,10 +99,9 @@ func (c *Controller) publishGauges(g gauges) {
 
 // deletionCount summarizes the deletion progress of one topic's replicas.
 type deletionCount struct {
-	remaining  int   // not yet deleted
-	ineligible int   // in ReplicaDeletionIneligible
-	stateless  bool  // some replica has no state; see checkReplicaStates
-	err        error // from checkTopicReplicas
+	remaining  int  // not yet deleted
+	ineligible int  // in ReplicaDeletionIneligible
+	stateless  bool // some replica has no state; see checkReplicaStates
 }
 
 // countDeletion returns the deletion progress of topic. The result is cached, because the metrics
@@ -124,7 +123,6 @@ func (ctx *controllerContext) countDeletion(topic string) deletionCount {
 		n.remaining++
 		return false
 	})
-	n.err = ctx.checkTopicReplicas(topic)
 	ctx.deletionCounts[topic] = n
 	return n
 }

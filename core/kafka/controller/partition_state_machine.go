@@ -200,9 +200,6 @@ func (m *partitionStateMachine) initializeLeaderAndIsrForPartitions(
 	states := map[kafka.TopicPartition]kafka.Leadership{}
 	var toCreate []kafka.TopicPartition
 	for _, tp := range partitions {
-		if err := ctx.assignment(tp).CheckReplicas(); err != nil {
-			return nil, err
-		}
 		live := filter(ctx.assignment(tp).Replicas, func(b kafka.BrokerID) bool {
 			return ctx.isReplicaOnline(b, tp)
 		})
@@ -244,9 +241,7 @@ func (m *partitionStateMachine) initializeLeaderAndIsrForPartitions(
 		if err := ctx.putLeadership(tp, states[tp]); err != nil {
 			return nil, err
 		}
-		if err := m.batch.addLeaderAndIsr(states[tp].ISR, tp, states[tp], ctx.assignment(tp), true); err != nil {
-			return nil, err
-		}
+		m.batch.addLeaderAndIsr(states[tp].ISR, tp, states[tp], ctx.assignment(tp), true)
 	}
 	m.trace.leadershipStored(m.batch)
 	return created, nil

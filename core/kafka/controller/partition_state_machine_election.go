@@ -95,9 +95,6 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		if _, done := results[c.tp]; done {
 			continue // its config could not be read
 		}
-		if err := m.ctx.assignment(c.tp).CheckReplicas(); err != nil {
-			return nil, err
-		}
 		chosen, strategy := m.chooseLeader(s, c, unclean[c.tp])
 		if !chosen.Elected {
 			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, strategy, unclean[c.tp]}}
@@ -209,9 +206,7 @@ func (m *partitionStateMachine) storeElectedLeaders(
 			return nil, err
 		}
 		tp := f.TopicPartition
-		if err := m.batch.addLeaderAndIsr(recipients[tp], tp, info, ctx.assignment(tp), false); err != nil {
-			return nil, err
-		}
+		m.batch.addLeaderAndIsr(recipients[tp], tp, info, ctx.assignment(tp), false)
 	}
 	m.trace.leadershipStored(m.batch)
 	for _, tp := range written.PartitionsToRetry {

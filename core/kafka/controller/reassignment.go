@@ -63,9 +63,6 @@ func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.Re
 
 // completeReassignment is phase B of onPartitionReassignment.
 func (c *Controller) completeReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
-	if err := a.Boxed().Adding.Check(); err != nil {
-		return err
-	}
 	if err := c.replicaStateMachine.handleStateChanges(replicasOf(tp, a.Adding), kafka.OnlineReplica); err != nil {
 		return err
 	}
@@ -81,7 +78,7 @@ func (c *Controller) completeReassignment(tp kafka.TopicPartition, a kafka.Repli
 	if err := c.moveReassignedPartitionLeaderIfRequired(tp, completed); err != nil {
 		return err
 	}
-	if err := c.stopRemovedReplicas(tp, a.Boxed().Removing); err != nil {
+	if err := c.stopRemovedReplicas(tp, a.Removing); err != nil {
 		return err
 	}
 
@@ -119,7 +116,7 @@ func (c *Controller) updateCurrentReassignment(
 		if err != nil {
 			return err
 		}
-		unneeded := current.Boxed().Replicas.Without(a.Boxed().Replicas)
+		unneeded := kafka.Without(current.Replicas, a.Replicas)
 		if err := c.stopRemovedReplicas(tp, unneeded); err != nil {
 			return err
 		}
@@ -168,7 +165,7 @@ func (c *Controller) isReassignmentComplete(
 		return false, nil
 	}
 	info, found, err := c.zk.GetTopicPartitionState(tp)
-	return found && len(a.Boxed().Target().Without(kafka.Box(info.ISR))) == 0, err
+	return found && len(kafka.Without(a.Target(), info.ISR)) == 0, err
 }
 
 // updateLeaderEpochAndSendRequest sends a changed assignment to its replicas. Brokers ignore a
@@ -184,15 +181,8 @@ func (c *Controller) updateLeaderEpochAndSendRequest(
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)
 	}
-	if err := a.Boxed().Origin().Check(); err != nil {
-		return err
-	}
-	if err := c.batch.addLeaderAndIsr(a.Origin(), tp, info, a, false); err != nil {
-		return err
-	}
-	if err := c.batch.addLeaderAndIsr(a.Adding, tp, info, a, true); err != nil {
-		return err
-	}
+	c.batch.addLeaderAndIsr(a.Origin(), tp, info, a, false)
+	c.batch.addLeaderAndIsr(a.Adding, tp, info, a, true)
 	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
 		return c.handleIllegalState(err)
 	}
@@ -254,17 +244,14 @@ func (c *Controller) moveReassignedPartitionLeaderIfRequired(
 // stopRemovedReplicas stops and deletes replicas that are no longer assigned. Unlike topic
 // deletion, it does not wait for confirmation, so a broker that is down keeps its copy of the log.
 // It mirrors KafkaController.stopRemovedReplicasOfReassignedPartition.
-func (c *Controller) stopRemovedReplicas(tp kafka.TopicPartition, removed kafka.BoxedReplicas) error {
-	if err := removed.Check(); err != nil {
-		return err
-	}
+func (c *Controller) stopRemovedReplicas(tp kafka.TopicPartition, removed []kafka.BrokerID) error {
 	for _, target := range []kafka.ReplicaState{
 		kafka.OfflineReplica,
 		kafka.ReplicaDeletionStarted,
 		kafka.ReplicaDeletionSuccessful,
 		kafka.NonExistentReplica,
 	} {
-		if err := c.replicaStateMachine.handleStateChanges(replicasOf(tp, removed.IDs()), target); err != nil {
+		if err := c.replicaStateMachine.handleStateChanges(replicasOf(tp, removed), target); err != nil {
 			return err
 		}
 	}
@@ -283,7 +270,7 @@ func (c *Controller) removePartitionFromReassigningPartitions(
 	}
 	c.unregisterReassignmentIsrChangeHandler(tp)
 	err := c.maybeRemoveFromZkReassignment(func(e zkdata.PartitionReplicas) bool {
-		return e.TopicPartition == tp && e.Boxed().Equal(a.Boxed().Replicas)
+		return e.TopicPartition == tp && slices.Equal(e.Replicas, a.Replicas)
 	})
 	if err != nil {
 		return err

@@ -196,7 +196,7 @@ func (c *Controller) startZkReassignments() (set[kafka.TopicPartition], error) {
 			return nil, fmt.Errorf("%s: replicas of %s: %w",
 				zkdata.ReassignPartitionsPath, e.TopicPartition, zkdata.ErrNullInPlan)
 		}
-		reassignments[e.TopicPartition] = c.ctx.assignment(e.TopicPartition).Boxed().ReassignTo(e.Boxed())
+		reassignments[e.TopicPartition] = c.ctx.assignment(e.TopicPartition).ReassignTo(e.Replicas)
 	}
 	results := map[kafka.TopicPartition]request.PartitionResult{}
 	if err := c.maybeTriggerPartitionReassignment(reassignments, results); err != nil {

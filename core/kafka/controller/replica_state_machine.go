@@ -126,7 +126,7 @@ func (m *replicaStateMachine) doHandleStateChanges(
 	}
 	switch target {
 	case kafka.NewReplica:
-		return m.toNew(valid)
+		m.toNew(valid)
 	case kafka.OnlineReplica:
 		return m.toOnline(valid)
 	case kafka.OfflineReplica:
@@ -145,7 +145,7 @@ func (m *replicaStateMachine) doHandleStateChanges(
 
 // toNew starts replicas as followers if their partition already has a leader, as it does during a
 // reassignment. The current leader cannot become a new replica.
-func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
+func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) {
 	ctx := m.ctx
 	var moved []kafka.PartitionReplica
 	for _, r := range replicas {
@@ -156,10 +156,7 @@ func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 		}
 		if ok {
 			a := ctx.assignment(r.TopicPartition)
-			err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, true)
-			if err != nil {
-				return err
-			}
+			m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, true)
 		}
 		moved = append(moved, r)
 	}
@@ -167,7 +164,6 @@ func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 	for _, r := range moved {
 		m.transition(r, kafka.NewReplica)
 	}
-	return nil
 }
 
 // toOnline sends each replica the current leader and ISR. Replicas in NewReplica change state
@@ -178,10 +174,7 @@ func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error 
 		a := ctx.assignment(r.TopicPartition)
 		if ctx.replicaState(r) != kafka.NewReplica {
 			if info, ok := ctx.leadership(r.TopicPartition); ok {
-				err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, false)
-				if err != nil {
-					return err
-				}
+				m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, false)
 			}
 		} else if !slices.Contains(a.Replicas, r.Replica) {
 			m.trace.replicaNotAssigned(ctx, r)
@@ -221,9 +214,7 @@ func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.Parti
 		if ok && !ctx.isTopicQueuedUpForDeletion(tp.Topic) {
 			a := ctx.assignment(tp)
 			others := kafka.Without(a.Replicas, []kafka.BrokerID{b})
-			if err := m.batch.addLeaderAndIsr(others, tp, info, a, false); err != nil {
-				return err
-			}
+			m.batch.addLeaderAndIsr(others, tp, info, a, false)
 		}
 	}
 	m.trace.batchUpdated(m.batch)
@@ -233,9 +224,7 @@ func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.Parti
 		}
 	}
 	if len(uninitialized) > 0 {
-		if err := m.batch.addUpdateMetadata(ctx.liveOrShuttingDownBrokerIDs(), uninitialized); err != nil {
-			return err
-		}
+		m.batch.addUpdateMetadata(ctx.liveOrShuttingDownBrokerIDs(), uninitialized)
 		m.trace.batchUpdated(m.batch)
 	}
 	for _, tp := range uninitialized {
@@ -260,9 +249,6 @@ func (m *replicaStateMachine) toNonExistent(replicas []kafka.PartitionReplica) e
 	ctx := m.ctx
 	for _, r := range replicas {
 		a := ctx.assignment(r.TopicPartition)
-		if err := a.CheckReplicas(); err != nil {
-			return err
-		}
 		if err := ctx.putAssignment(r.TopicPartition, a.RemoveReplica(r.Replica)); err != nil {
 			return err
 		}
@@ -313,7 +299,6 @@ func (m *replicaStateMachine) doRemoveReplicasFromIsr(
 		return nil, nil
 	}
 	var updates []zkclient.PartitionLeaderAndIsr
-	read := 0 // number of usable states; affects only ordering
 	for i, tp := range partitions {
 		info, ok, err := decodeState(tp, responses[i])
 		switch {
@@ -332,20 +317,18 @@ func (m *replicaStateMachine) doRemoveReplicasFromIsr(
 					tp, info.ControllerEpoch, ctx.epoch))
 		case !slices.Contains(info.ISR, b):
 			// Typically the election that preceded this call has already removed b.
-			read++
 			done[tp] = kafka.Leadership{LeaderAndIsr: info.LeaderAndIsr, ControllerEpoch: ctx.epoch}
 			if err := ctx.putLeadership(tp, done[tp]); err != nil {
 				return nil, err
 			}
 		default:
-			read++
 			shrunk := withoutReplica(info.LeaderAndIsr, b)
 			updates = append(updates, zkclient.PartitionLeaderAndIsr{TopicPartition: tp, LeaderAndIsr: shrunk})
 			m.trace.isrShrunk(tp, b, info.LeaderAndIsr, shrunk)
 		}
 	}
 	m.trace.alreadyOutOfIsr(b)
-	updates = ctx.orderShrinkUpdates(updates, read)
+	updates = ctx.orderShrinkUpdates(updates, partitions, done)
 	written, err := m.zk.UpdateLeaderAndIsr(updates, ctx.epoch, ctx.epochZkVersion)
 	if err != nil {
 		return nil, err

@@ -100,7 +100,7 @@ func (b *requestBatch) addLeaderAndIsr(
 	info kafka.Leadership,
 	a kafka.ReplicaAssignment,
 	isNew bool,
-) error {
+) {
 	for _, to := range brokers {
 		if to < 0 {
 			continue
@@ -111,9 +111,6 @@ func (b *requestBatch) addLeaderAndIsr(
 			b.leaderAndIsr[to] = pending
 		}
 		b.trace.markChanged(b, request.LeaderAndIsrAPI, to)
-		if err := b.checkReplicas(a); err != nil {
-			return err // as in Kafka, the empty request remains and blocks the next batch
-		}
 		pending.put(tp, request.LeaderAndIsrPartition{
 			TopicPartition:  tp,
 			ControllerEpoch: info.ControllerEpoch,
@@ -122,7 +119,7 @@ func (b *requestBatch) addLeaderAndIsr(
 			IsNew:           isNew || pending.entries[tp].IsNew,
 		})
 	}
-	return b.addUpdateMetadata(b.ctx.liveOrShuttingDownBrokerIDs(), []kafka.TopicPartition{tp})
+	b.addUpdateMetadata(b.ctx.liveOrShuttingDownBrokerIDs(), []kafka.TopicPartition{tp})
 }
 
 // addStopReplica adds a partition to the StopReplica request for each of brokers, replacing an
@@ -160,9 +157,7 @@ func (b *requestBatch) addStopReplica(
 // addUpdateMetadata adds recipients and partitions to the UpdateMetadata request. It skips
 // partitions that have no cached leader and ISR. It mirrors
 // AbstractControllerBrokerRequestBatch.addUpdateMetadataRequestForBrokers.
-func (b *requestBatch) addUpdateMetadata(
-	brokers []kafka.BrokerID, partitions []kafka.TopicPartition,
-) error {
+func (b *requestBatch) addUpdateMetadata(brokers []kafka.BrokerID, partitions []kafka.TopicPartition) {
 	for _, to := range brokers {
 		if to >= 0 {
 			b.metadataBrokers.add(to)
@@ -179,9 +174,6 @@ func (b *requestBatch) addUpdateMetadata(
 			l = kafka.LeaderAndIsr{Leader: kafka.LeaderDuringDelete, ISR: l.ISR}
 		}
 		a := b.ctx.assignment(tp)
-		if err := b.checkReplicas(a); err != nil {
-			return err
-		}
 		offline := filter(a.Replicas, func(r kafka.BrokerID) bool {
 			return !b.ctx.isReplicaOnline(r, tp)
 		})
@@ -193,17 +185,6 @@ func (b *requestBatch) addUpdateMetadata(
 			Offline:         offline,
 		})
 	}
-	return nil
-}
-
-// checkReplicas returns an error if a replica ID is not an integer. The batch is then abandoned, so
-// its contents are traced here.
-func (b *requestBatch) checkReplicas(a kafka.ReplicaAssignment) error {
-	err := a.CheckReplicas()
-	if err != nil {
-		b.trace.batchUpdated(b)
-	}
-	return err
 }
 
 // sendRequestsToBrokers hands the pending requests to the channels and returns without waiting for

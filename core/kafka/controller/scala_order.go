@@ -48,9 +48,17 @@ func (ctx *controllerContext) orderProposedUpdates(updates stateUpdates) stateUp
 }
 
 // orderShrinkUpdates orders ISR shrinks, which Kafka filters from an immutable copy of a
-// mutable.HashMap with mapSize entries.
-func (ctx *controllerContext) orderShrinkUpdates(updates stateUpdates, mapSize int) stateUpdates {
+// mutable.HashMap. That map also holds those of the attempted partitions that are done without a write.
+func (ctx *controllerContext) orderShrinkUpdates(
+	updates stateUpdates, attempted []kafka.TopicPartition, done map[kafka.TopicPartition]kafka.Leadership,
+) stateUpdates {
 	return ctx.reorder(updates, func(partitions []kafka.TopicPartition) []kafka.TopicPartition {
+		mapSize := len(updates)
+		for _, tp := range attempted {
+			if _, ok := done[tp]; ok {
+				mapSize++
+			}
+		}
 		return ctx.order.PartitionSubset(mapSize, kafka.PartitionOrder(ctx.order, partitions, nil))
 	})
 }

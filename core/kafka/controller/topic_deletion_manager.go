@@ -103,9 +103,6 @@ func (m *topicDeletionManager) resumeDeletions() error {
 	ctx := m.ctx
 	var retry, start []string
 	for _, t := range ctx.orderedTopicsToBeDeleted() {
-		if err := ctx.countDeletion(t).err; err != nil {
-			return err
-		}
 		if err := ctx.checkReplicaStates(t); err != nil {
 			return err
 		}
@@ -247,7 +244,7 @@ func (m *topicDeletionManager) completeDeleteTopic(topic string) error {
 	}
 	m.ctx.removeTopic(topic)
 	m.fixClearIneligible(topic)
-	if m.config.PruneDeletedPartitions {
+	if m.config.PruneDeletedPartitions { // not in Kafka; it saves memory and changes no decision
 		m.ctx.prunePartitions(topic)
 	}
 	m.trace.deletionCompleted(topic)

@@ -18,7 +18,8 @@ func (c *Client) ReassignPartitionsInProgress() (bool, error) {
 }
 
 // GetPartitionReassignment returns the plan in /admin/reassign_partitions. A malformed plan is
-// traced and treated as empty, except that zkdata.ErrNullInPlan is returned to the caller.
+// traced and treated as empty, except that zkdata.ErrNullInPlan is returned to the caller. Unlike
+// in Kafka, a replica ID that is not an integer makes a plan malformed.
 func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ReassignPartitionsPath)
 	if err != nil || !found {

@@ -15,16 +15,7 @@ type PartitionReplicas struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID // nil if the field is missing or null
 
-	boxed     kafka.BoxedReplicas // nil unless some replica is not an integer
 	nullTopic bool
-}
-
-// Boxed returns the replicas including any elements that are not broker IDs.
-func (e PartitionReplicas) Boxed() kafka.BoxedReplicas {
-	if e.boxed != nil {
-		return e.boxed
-	}
-	return kafka.Box(e.Replicas)
 }
 
 // EncodePartitionReassignment encodes /admin/reassign_partitions, preserving the order of entries.
@@ -36,7 +27,7 @@ func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 			topic = quote(e.Topic)
 		}
 		if e.Replicas != nil {
-			replicas = formatReplicas(e.Boxed())
+			replicas = formatReplicas(e.Replicas)
 		}
 		return fmt.Sprintf(`{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
 	})
@@ -101,7 +92,6 @@ func bindPartitionReplicas(text string) (*PartitionReplicas, error) {
 		return nil, nil
 	}
 	e := &PartitionReplicas{nullTopic: true}
-	var replicas kafka.BoxedReplicas
 	err := bindObject(text, func(name, value string) (err error) {
 		switch name {
 		case "topic":
@@ -110,18 +100,12 @@ func bindPartitionReplicas(text string) (*PartitionReplicas, error) {
 		case "partition":
 			e.Partition, err = bindInt(value)
 		case "replicas":
-			replicas, err = bindList(value, bindReplica)
+			e.Replicas, err = bindList(value, bindReplica)
 		default:
 			err = errUnknownField
 		}
 		return err
 	})
-	if replicas != nil {
-		e.Replicas = replicas.IDs()
-	}
-	if !replicas.AllInts() {
-		e.boxed = replicas
-	}
 	return e, err
 }
 

@@ -219,6 +219,9 @@ func TestDecodePartitionReassignment(t *testing.T) {
 		`{"partitions":[7]}`:               `field "partitions": entry 1: expected a JSON object`,
 		`{"partitions":[{"log_dirs":[]}]}`: `field "partitions": entry 1: field "log_dirs": unknown field`,
 		`{"partitions":[{"replicas":7}]}`:  `field "partitions": entry 1: field "replicas": expected a list`,
+
+		`{"partitions":[{"replicas":[1,"2"]}]}`: `field "partitions": entry 1: field "replicas": entry 2: ` +
+			`expected a 32-bit integer`,
 	} {
 		got, err := DecodePartitionReassignment([]byte(in))
 		require.EqualError(t, err, "/admin/reassign_partitions: "+want, in)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
@@ -96,71 +95,15 @@ func bindInt(text string) (int32, error) {
 	return 0, errors.New("expected a 32-bit integer")
 }
 
-// bindReplica accepts any value; see kafka.BoxedReplica.
-func bindReplica(text string) (kafka.BoxedReplica, error) {
-	text, err := bindUntyped(text)
-	return kafka.BoxedReplica(text), err
-}
-
-// bindUntyped returns a value as Jackson writes it after binding it to java.lang.Object.
-func bindUntyped(text string) (string, error) {
+// bindReplica accepts only integers, which is a deliberate difference from Kafka. Type erasure lets
+// Jackson put any value in a List[Int], such as "4" or 4.0. Kafka copies it into the topic's znode,
+// and throws a ClassCastException wherever it later needs the number. The recordings plan-* in
+// headless/verify/kafkaplay/testdata/divergent show the consequences.
+func bindReplica(text string) (kafka.BrokerID, error) {
 	value, _, err := firstValue(text)
-	switch value := value.(type) {
-	case []any:
-		items, err := bindList(text, bindUntyped)
-		return "[" + strings.Join(items, ",") + "]", err
-	case map[string]any:
-		return bindUntypedObject(text)
-	case string:
-		return quote(value), nil
-	case json.Number:
-		if strings.ContainsAny(text, ".eE") {
-			f, _ := value.Float64() // overflows to infinity, as in Java
-			return formatDouble(f), nil
-		}
-		if text == "-0" {
-			return "0", nil
-		}
+	if err != nil {
+		return 0, err
 	}
-	return text, err
-}
-
-// bindUntypedObject is bindUntyped for objects. Jackson binds them to a LinkedHashMap, so a
-// repeated field keeps its first position and its last value.
-func bindUntypedObject(text string) (string, error) {
-	var names []string
-	values := map[string]string{}
-	err := bindObject(text, func(name, value string) (err error) {
-		if _, seen := values[name]; !seen {
-			names = append(names, name)
-		}
-		values[name], err = bindUntyped(value)
-		return err
-	})
-	return formatObject(names, func(name string) string { return values[name] }), err
-}
-
-// formatDouble mirrors Java's Double.toString, with infinities quoted as Jackson quotes them.
-func formatDouble(f float64) string {
-	withFraction := func(digits string) string {
-		if strings.Contains(digits, ".") {
-			return digits
-		}
-		return digits + ".0"
-	}
-	switch size := math.Abs(f); {
-	case math.IsInf(f, 1):
-		return `"Infinity"`
-	case math.IsInf(f, -1):
-		return `"-Infinity"`
-	case size == 0 || 1e-3 <= size && size < 1e7:
-		return withFraction(strconv.FormatFloat(f, 'f', -1, 64))
-	}
-	mantissa, padded, _ := strings.Cut(strconv.FormatFloat(f, 'E', -1, 64), "E")
-	exponent, _ := strconv.Atoi(padded)
-	return withFraction(mantissa) + "E" + strconv.Itoa(exponent)
-}
-
-func formatReplicas(list kafka.BoxedReplicas) string {
-	return formatList(list, func(r kafka.BoxedReplica) string { return string(r) })
+	id, err := asInt32(value)
+	return kafka.BrokerID(id), err
 }

@@ -24,10 +24,10 @@ type TopicAssignment struct {
 // EncodeTopic encodes a version 3 topic znode. It omits topic_id if id is zero. It mirrors
 // TopicZNode.encode.
 func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []byte {
-	type lists = map[string]kafka.BoxedReplicas
+	type lists = map[string][]kafka.BrokerID
 	replicas, adding, removing := lists{}, lists{}, lists{}
-	for partition, assignment := range partitions {
-		key, a := strconv.Itoa(int(partition)), assignment.Boxed()
+	for partition, a := range partitions {
+		key := strconv.Itoa(int(partition))
 		replicas[key] = a.Replicas
 		if len(a.Adding) > 0 {
 			adding[key] = a.Adding
@@ -44,11 +44,13 @@ func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []
 		formatReplicaMap(adding), formatReplicaMap(removing))
 }
 
-func formatReplicaMap(lists map[string]kafka.BoxedReplicas) string {
+func formatReplicaMap(lists map[string][]kafka.BrokerID) string {
 	return formatObject(kafka.HashOrderedKeys(lists), func(partition string) string {
 		return formatReplicas(lists[partition])
 	})
 }
+
+func formatReplicas(ids []kafka.BrokerID) string { return formatList(ids, kafka.BrokerID.String) }
 
 // DecodeTopic decodes a topic znode of any version. Invalid JSON yields a topic with no ID or
 // partitions, but valid JSON of the wrong shape is an error. It mirrors TopicZNode.decode.
@@ -116,7 +118,7 @@ func optionalReplicas(o object, partition string) ([]kafka.BrokerID, error) {
 func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 	return fmt.Appendf(nil,
 		`{"controller_epoch":%d,"leader":%d,"version":1,"leader_epoch":%d,"isr":%s}`,
-		l.ControllerEpoch, l.Leader, l.LeaderEpoch, formatList(l.ISR, kafka.BrokerID.String))
+		l.ControllerEpoch, l.Leader, l.LeaderEpoch, formatReplicas(l.ISR))
 }
 
 // DecodeTopicPartitionState decodes a partition state znode whose data version is zkVersion.

@@ -10,8 +10,8 @@ import (
 // These tests check the verdicts for a recording in which real Kafka never left an election loop.
 
 const (
-	loopRecording = "divergent/plan-with-strings"
-	loopCause     = 3 // index of the first step that writes a reassignment plan
+	loopRecording = "divergent/election-loop"
+	loopCause     = 4 // index of the step that requests the preferred leader election
 	loopStep      = 5 // index of the step that deletes /controller
 )
 
@@ -65,7 +65,7 @@ func TestWrongResultInElectionLoopIsReported(t *testing.T) {
 func TestMismatchAfterElectionLoopIsInconclusive(t *testing.T) {
 	rec := readRecording(t, loopRecording)
 	rec.Steps = append(rec.Steps,
-		Step{Do: "zk delete /admin/reassign_partitions", Result: "ok", Controller: 1, ControllerEpoch: 600})
+		Step{Do: "zk delete /admin/preferred_replica_election", Result: "ok", Controller: 1, ControllerEpoch: 600})
 	report, attempts := playCountingAttempts(t, rec, Options{Budget: 1})
 	require.Equal(t, []int{5, 0, 2}, []int{report.Passed(), report.Failed(), report.Inconclusive()})
 	require.Equal(t, []int{loopStep + 2}, failedSteps(report))
