@@ -1,5 +1,5 @@
-// Command screenshot makes the README's pictures: a lesson's leader failover, the state machines and a
-// diagnosis. Run it through "make screenshot".
+// Command screenshot makes the pictures of the README (a lesson's leader failover and the state machines) and of
+// the diagnosis guide. Run it through "make screenshot".
 package main
 
 import (
