@@ -2,6 +2,9 @@ package main
 
 // This file reads the declarations in core/kafka, with the Kafka classes and methods that their doc
 // comments cite.
+//
+// The wording of those comments matters: a function's counterparts in the Code view and the name index are the
+// names in its sentence "It mirrors Class.method". After citing a new name, run "make kafka-lines".
 
 import (
 	"fmt"

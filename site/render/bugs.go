@@ -2,6 +2,14 @@ package render
 
 // This file builds the bug gallery and each bug's page. A bug is a folder in text/bugs, written like a
 // lesson and named after the guard or fix that it demonstrates.
+//
+// Its description is the symptom, its summary gives the cause and the background, and its one prerequisite is
+// the lesson that the story needs. It has the runs "broken" and "fixed", in that order and each in a section of
+// the same name. They may differ only in the switch, so that the comparison is fair. The broken run starts with
+// the step "setup". The first claim of its last step states the symptom, which the fixed run's last step denies.
+//
+// The last step of "broken" is also the gallery's picture, and the page ends with both last steps side by side.
+// Choose their "show" so that the harm is evident, and write them so that they can be read alone.
 
 import (
 	"errors"

@@ -81,6 +81,7 @@ func (w PartWork) Started() bool {
 const MaxSubmissionBytes = 1 << 20
 
 const (
+	// Nothing converts old submissions, so raise submissionFormat when a command or an answer changes its meaning.
 	submissionFormat = 5
 	maxNameLength    = 80 // in runes
 	// These bound the grader's work on a part, including attempts at earlier versions.

@@ -1,5 +1,8 @@
 // Package searchjson defines the file that the search dialog fetches, an array of [Document]. The
 // site's TypeScript types are generated from it.
+//
+// Unlike the site's other data, the file has no content hash in its name, so a page from one release may
+// fetch the file of another. Keep changes to the format compatible.
 package searchjson
 
 // Document is a place on the site that a search can find. All its text is plain.

@@ -1,4 +1,7 @@
 // Type-checked access to the arguments of trace events and to paths in the state document.
+//
+// Use these functions and `snapshot.state` instead of plain strings, so that a misspelling or a
+// rename in Go fails type checking.
 
 import type { State } from '../gen/state.ts';
 import type { EventArgs, EventName, TraceEvent, Value } from '../gen/trace.ts';

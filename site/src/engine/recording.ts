@@ -5,6 +5,7 @@ import type { Trace, TraceEvent, Value } from '../gen/trace.ts';
 import { t } from '../lib/i18n.ts';
 import { StateDocument } from './document.ts';
 
+/** It must equal schemaVersion in core/trace/json.go. */
 const schemaVersion = 3;
 
 /** Parses a trace. Throws an error with a translated message if it is invalid. */

@@ -1,4 +1,7 @@
 // Downloads whose failures, including HTTP errors, all become a DownloadError.
+//
+// End every dynamic import with `.catch(failDownload)`. Otherwise, a reader who has lost the
+// connection sees the browser's own error instead of our message and its Reload link.
 
 import { t } from './i18n.ts';
 

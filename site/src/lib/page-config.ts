@@ -1,4 +1,6 @@
 // Reads the URLs and data that site/render passes to an interactive page as attributes of #app.
+//
+// Build URLs from `pageConfig`, and never start one with "/": the site may be under any path.
 
 interface NavLink {
   Name: string;

@@ -1,4 +1,7 @@
 // A button at the bottom edge of a scrolling pane, shown while the pane has more content below.
+//
+// End every pane that can scroll with `scrollCue()`. Many systems hide their scroll bars, so a
+// reader could otherwise miss the rest of its content.
 
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../lib/i18n.ts';

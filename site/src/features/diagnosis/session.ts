@@ -1,4 +1,6 @@
 // Runs the sandbox on the dump of a real cluster, showing one finding of its diagnosis at a time.
+//
+// A dump may be confidential, so never store a run that has `inputs.tree` or put it in a link.
 
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';

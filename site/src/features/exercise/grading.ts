@@ -1,4 +1,7 @@
 // Has the simulator grade saved work, and saves what that work has earned.
+//
+// Every result from the grader must go through `keepPoints`. It saves the attempt's best solution
+// for grading, and its score for when the part has changed and the page can no longer replay it.
 
 import * as engine from '../../engine/client.ts';
 import { markPassed } from '../../state/progress.ts';

@@ -1,4 +1,5 @@
-// Plays a built-in exercise's solution in practice. It is only a playback, and never part of the student's work.
+// Plays a built-in exercise's solution in practice. It is only a playback, and never part of the
+// student's work, so it must bypass grading.ts, which would save its points.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';

@@ -1,4 +1,8 @@
 // Keeps the URL fragment (#s=ID) and the current step in sync, so that a link reopens the same step.
+//
+// Other sites keep these links, so a step is named by its ID, which survives a reordering. A number
+// and "summary" are accepted too. The other parameters are v (the view), h (hide saved answers),
+// note (unfold a note), and value and variant (a slider's selection).
 
 import { effect, signal } from '@preact/signals-core';
 import { views } from '../../engine/player.ts';

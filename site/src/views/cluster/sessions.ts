@@ -1,4 +1,5 @@
 // Draws a ZooKeeper session as a line with heartbeats, and a ring that drains once they have stopped.
+// Heartbeats are not in the trace. They only illustrate that a session is connected.
 
 import { nothing, svg } from 'lit-html';
 import type { Session } from '../../gen/diagram.ts';

@@ -1,5 +1,10 @@
 // Renders the tables of the Details view. A table follows the search box, marks the rows that the
 // step changed, and starts with its most relevant rows if it is long.
+//
+// To add a table, return another `Table` from one of the *-tables.ts files, and add its labels to
+// the ui catalogs. If it needs a value that takes Kafka's rules to compute, add that to Summary in
+// core/trace/view, so that the rule exists only once. A table must also work without the summary,
+// which is missing until the simulator has loaded.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
