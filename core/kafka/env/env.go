@@ -65,8 +65,8 @@ type Timer struct {
 }
 
 // Guards are safety mechanisms of Kafka 2.8.2 that a script can disable to show why they exist.
-// Each guard and fix needs an entry in the bug gallery, site/text/bugs. A guard also needs a caption,
-// scene.caption.guardOff.NAME.
+// Each guard, like each of the GalleryFixes, needs an entry in the bug gallery, site/text/bugs. A guard
+// also needs a caption, scene.caption.guardOff.NAME.
 //
 // Kafka has no such switch, so it is read in a statement of its own, "if !x.env.Guard(...)", which the
 // site's Code view folds.
