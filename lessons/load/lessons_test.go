@@ -27,13 +27,26 @@ func recordRun(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 	return started.Trace()
 }
 
+// builtInTraces saves running a built-in lesson for each test that reads it. The key is LESSON/RUN.
+var builtInTraces = map[string]*trace.Trace{}
+
+// builtInTrace is recordRun for a built-in lesson. The caller must not change the trace, or be a parallel test.
+func builtInTrace(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
+	t.Helper()
+	key := l.ID + "/" + r.ID
+	if builtInTraces[key] == nil {
+		builtInTraces[key] = recordRun(t, l, r)
+	}
+	return builtInTraces[key]
+}
+
 // forEachRun calls f in a subtest with the trace of each run of each lesson.
 func forEachRun(t *testing.T, f func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace)) {
 	for _, name := range LessonIDs() {
 		l, err := BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
-			t.Run(name+"/"+r.ID, func(t *testing.T) { f(t, l, r, recordRun(t, l, r)) })
+			t.Run(name+"/"+r.ID, func(t *testing.T) { f(t, l, r, builtInTrace(t, l, r)) })
 		}
 	}
 }

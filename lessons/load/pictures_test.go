@@ -25,7 +25,7 @@ func stepScene(t *testing.T, name, id string) diagram.Scene {
 	i := slices.IndexFunc(l.Steps(), func(step lesson.Step) bool { return step.ID == id })
 	require.GreaterOrEqual(t, i, 0, "no step %s", id)
 	run := l.Runs[l.Steps()[i].RunIndex]
-	recorded := recordRun(t, l, run)
+	recorded := builtInTrace(t, l, run)
 	steps, err := l.Resolve(run, recorded)
 	require.NoError(t, err)
 	step := steps[slices.IndexFunc(steps, func(step lesson.ResolvedStep) bool { return step.ID == id })]
@@ -86,8 +86,7 @@ func TestSlidersShowWhatIsGivenAndNoResult(t *testing.T) {
 		l, err := BuiltInLesson(name)
 		require.NoError(t, err)
 		i := slices.IndexFunc(l.Steps(), func(step lesson.Step) bool { return step.Slider != nil })
-		runs, err := l.RunSlider(l.Steps()[i], "en")
-		require.NoError(t, err)
+		runs := builtInSliderRuns(t, l, l.Steps()[i])
 		view := runs[0][len(runs[0])-1].Setup.Still().Time
 		var given []string
 		for _, row := range view.Rows {

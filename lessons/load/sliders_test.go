@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
 )
 
@@ -55,8 +56,7 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 				if step.Slider == nil {
 					continue
 				}
-				runs, err := l.RunSlider(step, "en")
-				require.NoError(t, err)
+				runs := builtInSliderRuns(t, l, step)
 				for _, row := range l.Table(step, runs, "en") {
 					got = append(got, fmt.Sprintf("%s: %s %v", row.Values, row.Region, row.Measures))
 				}
@@ -68,4 +68,19 @@ func TestSlidersChangeWhereKafkasTimersExpire(t *testing.T) {
 			assert.Equal(t, want, got)
 		})
 	}
+}
+
+// builtInSliders is like builtInTraces. The key is LESSON/STEP.
+var builtInSliders = map[string]lesson.SliderRuns{}
+
+// builtInSliderRuns returns the runs for all values of a step's slider, in English.
+func builtInSliderRuns(t *testing.T, l *lesson.Lesson, step lesson.Step) lesson.SliderRuns {
+	t.Helper()
+	key := l.ID + "/" + step.ID
+	if builtInSliders[key] == nil {
+		runs, err := l.RunSlider(step, "en")
+		require.NoError(t, err)
+		builtInSliders[key] = runs
+	}
+	return builtInSliders[key]
 }

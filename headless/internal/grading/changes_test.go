@@ -93,7 +93,7 @@ func TestWorkOnAMissingVersionIsUngraded(t *testing.T) {
 }
 
 func TestMissingBuiltInVersionNamesItsRelease(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	c, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	s := exercise.NewSubmission("Ada", "", "")
 	s.Work["15-config"] = c.Exercise("15-config").Variant("", "Ada").EmptyWork()
@@ -190,7 +190,7 @@ func TestAnswersEditedAfterCheckAreListed(t *testing.T) {
 }
 
 func TestTimeoutOnCodeThatPassedIsUngraded(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	c, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	e := c.Exercise("write-controller")
 	file := func(student string, attempt exercise.PartWork) lms.File {

@@ -15,7 +15,11 @@ import (
 	"controllerscope/lessons/load"
 )
 
-var loadTestCourse = sync.OnceValues(func() (*course.Course, error) { return load.Course("testdata/course") })
+// Loading a course is slow, so the tests share these and must not change them.
+var (
+	loadTestCourse    = sync.OnceValues(func() (*course.Course, error) { return load.Course("testdata/course") })
+	loadBuiltInCourse = sync.OnceValues(load.BuiltInCourse)
+)
 
 // testOptions returns options for the test course. The roster may be empty.
 func testOptions(t *testing.T, roster string) Options {

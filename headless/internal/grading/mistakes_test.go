@@ -17,7 +17,6 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
-	"controllerscope/lessons/load"
 )
 
 // attempt is a student's correct answers to a part, for a test to spoil.
@@ -37,7 +36,7 @@ func (a attempt) omit(question, broker string) {
 }
 
 func gradeClass(t *testing.T, path, language string, size int, spoil func(attempt)) *Results {
-	builtIn, err := load.BuiltInCourse()
+	builtIn, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	catalog, err := locale.Load(language)
 	require.NoError(t, err)
@@ -209,7 +208,7 @@ func TestReplacingALiveLeaderIsAMisconception(t *testing.T) {
 }
 
 func TestRuleStepsExist(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	c, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	r := &Results{options: Options{Course: c}}
 	for move := range ruleSteps {

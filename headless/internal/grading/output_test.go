@@ -20,7 +20,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/lessons/load"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -90,7 +89,7 @@ func TestStatistics(t *testing.T) {
 }
 
 func TestReportCountsElectionsByViolation(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	c, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	e := c.Exercise("write-election")
 	var files []lms.File
@@ -148,7 +147,7 @@ func TestCoincidencesAreNotMistakenForVariables(t *testing.T) {
 }
 
 func TestAnswersGetOnlyVariablesOfTheCorrectAnswersKind(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	c, err := loadBuiltInCourse()
 	require.NoError(t, err)
 	variant := c.Exercise("15-config").Variant("fall", "Ada")
 	work, err := variant.SolveDraw("forecast", 0)
