@@ -33,14 +33,13 @@ BUILD_SITE := $(GO) build -tags disklessons -buildvcs=false -o out/build-site ./
 
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine. Many tests mostly wait, so more of them run at once than a small machine has cores.
-# "make check" runs go vet.
+# "make check" runs go vet. Package headless/testkit/testsize explains the tag.
 GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
+SLOW_TEST = $(GO_TEST) -tags slow
 
-# "make test" and "make test-ci" divide the Go tests between them, so that CI runs each one once. Packages
-# and tests declare their tiers; see headless/tools/tier. run_tests runs the tests of tier $(2) in the
-# packages of tier $(1), with the flags $(3). The lessons and the browser take longest, so they start first.
-run_tests = tests=$$($(GO) run ./headless/tools/tier $(1) $(2) ./lessons/load ./site/... ./wasm ./...) && \
-	$(GO_TEST) $(3) $$tests
+# The slow tests that "make test" runs too: ten browser journeys, and the lessons on real ZooKeeper.
+JOURNEYS := '^(TestJourney|TestLessonsOnOneServer$$)'
+
 # The packages that have goroutines, for the race detector.
 RACE_PACKAGES := ./site/serve ./headless/ensemble $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
 
@@ -117,9 +116,9 @@ check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .
 	@! perl -CSD -nle 's/\t/    /g; print "$$ARGV:$$.: over 120 columns" if length > 120;' \
 		-e 'close ARGV if eof' $(GO_FILES) | grep .
-	$(GO) vet ./...
+	$(GO) vet -tags slow ./...
 	GOOS=js GOARCH=wasm $(GO) vet -trimpath ./wasm
-	$(STATICCHECK) ./...
+	$(STATICCHECK) -tags slow ./...
 	$(ACTIONLINT) .github/workflows/*.yml
 	npm run --prefix site check
 
@@ -127,30 +126,30 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 	@gofmt -w $(GO_FILES)
 	npm run --prefix site format
 
-# Go's test cache does not see the site's sources, so the browser tests run with -count=1.
+# Go's test cache does not see the site's sources, so the browser tests run with -count=1. The packages that
+# take longest are named first, so that they start first. Under test-all, only test-slow takes the full samples.
 test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
 test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; with STRICT=1, none is skipped
 	@$(SETUP) test
 	@$(MAKE) --no-print-directory test-site
 	@echo "[1/3] TypeScript unit tests"
 	@npm test --silent --prefix site
-	@echo "[2/3] Go unit tests, and every lesson and exercise"
-	@$(call run_tests,quick,quick)
-	@echo "[3/3] The basic Kafka recordings, the lessons on real ZooKeeper, and browser journeys"
-	@$(call run_tests,slow,quick,-count=1)
+	@echo "[2/3] Go unit tests, every lesson and exercise, and the basic Kafka recordings"
+	@CONTROLLERSCOPE_TEST_ALL= $(GO_TEST) ./lessons/load ./...
+	@echo "[3/3] Browser journeys, and the lessons on real ZooKeeper"
+	@$(SLOW_TEST) -count=1 -run $(JOURNEYS) ./site/e2e ./headless/e2e/scenarios
 	@$(SETUP) -report test
 
-test-ci: test-slow test-race ## the tests that "make test" leaves out, and the race detector
+test-ci: test-slow test-race ## the slow tests, larger samples of the quick ones, and the race detector
 
 test-slow: test-site ## the first half of test-ci
 	@$(SETUP) test-ci
 	@echo "The browser tests take longest, so they start first. Results follow in several minutes."
-	@$(call run_tests,slow,slow,-count=1)
-	@$(call run_tests,quick,slow)
+	@$(SLOW_TEST) -count=1 -skip $(JOURNEYS) ./site/... ./wasm ./...
 	@$(SETUP) -report test-ci
 
 test-race: ## the second half of test-ci
-	CGO_ENABLED=1 $(GO_TEST) -race -short $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(SLOW_TEST) -race -short $(RACE_PACKAGES)
 
 test-all: site/node_modules ## everything: full matrices, soak tests, the long fuzz search, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
@@ -166,10 +165,10 @@ fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 
 fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
-	$(GO_TEST) -run 'Recordings$$|^TestStoreConformance$$|^TestExperiments$$' \
+	$(SLOW_TEST) -run 'Recordings$$|^TestStoreConformance$$|^TestExperiments$$' \
 		$(addprefix ./headless/verify/,kafkaplay producers) ./headless/e2e/zookeeper -update
 	@echo "The fuzzer's long search takes about 100 minutes of CPU time."
-	CONTROLLERSCOPE_TEST_ALL=1 $(GO_TEST) -run '^TestLongSearch$$' ./headless/verify -update
+	CONTROLLERSCOPE_TEST_ALL=1 $(SLOW_TEST) -run '^TestLongSearch$$' ./headless/verify -update
 
 RECORDINGS := headless/verify/kafkaplay/testdata
 SCENARIOS ?= $(RECORDINGS)/*.yaml $(RECORDINGS)/extended/*.yaml
@@ -186,6 +185,6 @@ experiments: ## rerun the producer experiments on real Kafka and compare; EXPERI
 	$(GO) run ./headless/verify record -o $(PRODUCERS)/testdata $(EXPERIMENTS)
 	$(GO_TEST) ./$(PRODUCERS) -update
 
-screenshot: site/node_modules ## regenerate the pictures in the README
+screenshot: site/node_modules ## regenerate the pictures in the README and the guides
 	$(BUILD_SITE) -fast
 	$(GO) run ./site/tools/screenshot

@@ -1,6 +1,5 @@
-//go:build !js
+//go:build slow && !js
 
-//tier:slow builds the WASM and runs it in Node.js
 package main_test
 
 import (
@@ -8,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -20,6 +18,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/testkit/need"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmbuild"
 	"controllerscope/wasm/wasmtest"
@@ -79,10 +78,7 @@ func loadCall(t *testing.T, inputs scenario.Inputs) call {
 }
 
 func randomRuns(t *testing.T) []scenario.Inputs {
-	seeds := uint64(3)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 50
-	}
+	seeds := testsize.Pick[uint64](3, 3, 50)
 	var runs []scenario.Inputs
 	for seed := range seeds {
 		script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))

@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/invariant"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // base returns brokers 1 to 3 with a topic that no report may mention.
@@ -291,10 +292,7 @@ func TestUnrelatedPropsKeepTheMinISRNote(t *testing.T) {
 
 // Damaged trees must not crash the rules, and every finding must be usable.
 func TestRandomDamage(t *testing.T) {
-	rounds := 15
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		rounds = 200
-	}
+	rounds := testsize.Pick(15, 15, 200)
 	token := regexp.MustCompile(`-?\d+|\[[^\[\]]*\]`)
 	junk := strings.Fields(`-2 -1 0 1 4 2147483647 [] [9] [1,1] [-1] [3,2] ["1"] null {`)
 	for seed := range uint64(rounds) {

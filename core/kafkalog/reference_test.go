@@ -3,7 +3,6 @@ package kafkalog
 import (
 	"archive/zip"
 	"io/fs"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -13,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests check the table itself. The site's build checks its links.
@@ -72,7 +73,7 @@ func TestPrometheusNames(t *testing.T) {
 // A pattern is in the source of 2.8.2 and 3.9.1 exactly if its versions say so, and in the source of
 // the version that it names. A metric is in both.
 func TestAgainstKafkaSource(t *testing.T) {
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" || testing.Short() {
+	if !testsize.IsExhaustive() || testing.Short() {
 		t.Skip("downloads Kafka's source with Maven: set CONTROLLERSCOPE_TEST_ALL and omit -short")
 	}
 	v28 := sourceLines(t, "2.8.2", "kafka_2.13", "kafka-clients")

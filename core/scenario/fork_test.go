@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // forkAt returns the inputs of a branch that replays r through trace event i and then executes line.
@@ -49,7 +50,7 @@ until idle
 			events, cursor := whole.Trace().Events, trace.NewCursor(whole.Trace())
 			stride := 1
 			switch {
-			case !exhaustive:
+			case !testsize.IsExhaustive():
 				stride = 41
 			case in.Seed == 3:
 				stride = 31 // a long script

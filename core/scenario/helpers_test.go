@@ -4,7 +4,6 @@ package scenario_test
 
 import (
 	"fmt"
-	"os"
 	"reflect"
 	"regexp"
 	"testing"
@@ -17,11 +16,12 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
-// lessonRuns returns the inputs of the lessons' runs. Unless exhaustive is set, it returns about
-// one in six, with an offset derived from the test's name so that tests cover different lessons.
+// lessonRuns returns the inputs of the lessons' runs. Unless the test run is exhaustive, it returns
+// a sample, with an offset derived from the test's name so that tests cover different lessons.
 func lessonRuns(t testing.TB) []scenario.Inputs {
 	t.Helper()
 	var out []scenario.Inputs
@@ -32,10 +32,7 @@ func lessonRuns(t testing.TB) []scenario.Inputs {
 			out = append(out, l.Inputs(r))
 		}
 	}
-	if exhaustive {
-		return out
-	}
-	const stride = 6
+	stride := testsize.Pick(18, 6, 1)
 	var sampled []scenario.Inputs
 	for i := len(t.Name()) % stride; i < len(out); i += stride {
 		sampled = append(sampled, out[i])
@@ -83,9 +80,6 @@ func runToEnd(t testing.TB, in scenario.Inputs) *scenario.Run {
 }
 
 func eventJSON(e *trace.Event) string { return string(e.AppendJSON(nil)) }
-
-// exhaustive is true under "make test-all". Otherwise the long runs are sampled.
-var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
 
 // runScript runs a script and compares the state document with a full dump at every tenth trace
 // event and at each admin response.

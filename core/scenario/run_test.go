@@ -14,15 +14,11 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // randomSeeds returns the number of random scripts to test.
-func randomSeeds() uint64 {
-	if !exhaustive {
-		return 2
-	}
-	return 50
-}
+func randomSeeds() uint64 { return testsize.Pick[uint64](1, 2, 50) }
 
 func lessonAndRandomRuns(t *testing.T) []scenario.Inputs {
 	all := lessonRuns(t)

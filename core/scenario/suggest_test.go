@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // isNoOp reports whether a suggestion is marked illegal only because it would have no effect.
@@ -29,10 +30,7 @@ func TestSuggestionsMatchExecution(t *testing.T) {
 
 func checkSuggestions(t *testing.T, in scenario.Inputs) {
 	whole := runToEnd(t, withoutNever(in))
-	stride := 97
-	if !exhaustive {
-		stride = 293
-	}
+	stride := testsize.Pick(293, 293, 97)
 	for i := 5; i < whole.EventCount(); i += stride {
 		prefix, err := whole.At(i)
 		require.NoError(t, err)
@@ -41,7 +39,7 @@ func checkSuggestions(t *testing.T, in scenario.Inputs) {
 		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
 		shared := runToEnd(t, prefix) // reusable, since rejected commands change nothing
 		for n, o := range options {
-			if !exhaustive && n%3 != i%3 {
+			if !testsize.IsExhaustive() && n%3 != i%3 {
 				continue
 			}
 			if !o.Legal && !isNoOp(o.Reason) {

@@ -11,6 +11,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // Tests for the cluster's behavior when znodes contain malformed data.
@@ -67,7 +68,7 @@ func TestCorruptZnodes(t *testing.T) {
 		t.Run(path, func(t *testing.T) {
 			for i, data := range corruptPayloads {
 				// The sample covers every path and every payload at least once.
-				if !exhaustive() && i%len(paths) != pathIndex {
+				if !testsize.IsExhaustive() && i%len(paths) != pathIndex {
 					continue
 				}
 				s, r := uncheckedCluster(t, shortSession)

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // Tests that a controller election has exactly one winner under any interleaving.
@@ -71,7 +72,8 @@ func knowsController(s *sim.Simulation, process string) bool {
 // transactions change nothing, and all brokers learn the result. The full search takes about 6,400
 // runs.
 func TestElectionInterleavings(t *testing.T) {
-	x := &explorer{t: t, seen: map[uint64]bool{}, finished: knowsController, maxRuns: iterations(50, math.MaxInt)}
+	maxRuns := testsize.Pick(12, 50, math.MaxInt)
+	x := &explorer{t: t, seen: map[uint64]bool{}, finished: knowsController, maxRuns: maxRuns}
 	x.setup = func() (*sim.Simulation, *zkmem.Store) { return newElectionRace(t, nil) }
 	x.explore(nil)
 	t.Logf("%d runs, %d states, %d distinct schedules", x.runs, len(x.seen), len(x.schedules))
@@ -90,7 +92,7 @@ func TestElectionInterleavings(t *testing.T) {
 		require.NoError(t, s.Close())
 	}
 	require.NotEmpty(t, winners)
-	if !exhaustive() {
+	if !testsize.IsExhaustive() {
 		return // only the full search is sure to reach every outcome
 	}
 	assert.Len(t, winners, 3, "each broker can win")
@@ -185,7 +187,7 @@ func electionHistory(r *trace.Recorder) (out []string) {
 // still find the winner.
 func TestElectionInRandomOrders(t *testing.T) {
 	rng := uint64(7)
-	for range iterations(20, 150) {
+	for range testsize.Pick(5, 20, 150) {
 		r := trace.NewRecorder()
 		s := sim.New(sim.Config{Setup: threeBrokers(nil), Seed: 1, Store: zkmem.New(zkmem.Options{})})
 		startCandidates(t, s)

@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -15,6 +14,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // Cluster fixtures and assertions shared by the simulation tests.
@@ -27,7 +27,7 @@ var noControlledShutdown = map[string]string{"controlled.shutdown.enable": "fals
 func checkedCluster(t *testing.T, props map[string]string) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	s, r := checkedSimulation(t, threeBrokers(props))
-	if !exhaustive() {
+	if !testsize.IsExhaustive() {
 		// Dumping after every event is slow, and TestThreeBrokersAndATopic covers this setup.
 		check := r.Sink
 		r.Sink = nil
@@ -149,30 +149,23 @@ func countEvents[T events.Event](r *trace.Recorder, thread string) int {
 	return len(eventsSince(r, 0, func(e *trace.Event) bool { return is[T](e) && e.Thread == thread }))
 }
 
-// exhaustive reports whether long tests run in full instead of being sampled.
-func exhaustive() bool { return os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" }
-
-// iterations returns full in an exhaustive run and sampled otherwise.
-func iterations(sampled, full int) int {
-	if exhaustive() {
-		return full
-	}
-	return sampled
-}
-
 // threeBrokers returns a setup with brokers 0, 1 and 2.
 func threeBrokers(props map[string]string) sim.Setup {
 	return sim.Setup{Brokers: []sim.BrokerSetup{{ID: 0}, {ID: 1}, {ID: 2}}, Props: props}
 }
 
 // checkedSimulation returns a simulation that compares the traced state document with a full dump
-// after every trace event.
+// after every trace event or, in a quick run, after every tenth.
 func checkedSimulation(t *testing.T, setup sim.Setup) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	r := trace.NewRecorder()
 	s := sim.New(sim.Config{Setup: setup, Seed: 1, Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Check = sim.NewChecker().Check
+	stride := testsize.Pick(10, 1, 1)
 	r.Sink = func(e *trace.Event) {
+		if e.Index%stride != 0 {
+			return
+		}
 		var full state.Changes
 		s.Dump(&full)
 		if d, differs := r.Doc().FirstDifference(trace.NewDocument(full...)); differs {

@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // Tests for the script commands that reorder, drop, delay and duplicate pending actions.
@@ -45,7 +46,7 @@ func TestConnectionsAreFIFO(t *testing.T) {
 		rng = rng*6364136223846793005 + 1442695040888963407
 		return int(rng>>33) % n
 	}
-	for range iterations(4, 20) {
+	for range testsize.Pick(2, 4, 20) {
 		s, _ := uncheckedCluster(t, shortSession)
 		s.SendToController(createOrders(), "again")
 		last := map[string]int{}

@@ -19,6 +19,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/ensemble"
 	"controllerscope/headless/internal/zookeeper/zkserver"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -44,8 +45,8 @@ func start(t *testing.T, ctx context.Context, connect string, config ensemble.Co
 	return cluster
 }
 
-//tier:slow compiles another module
 func TestExamplesInAnotherModule(t *testing.T) {
+	testsize.SkipIfQuick(t, "compiles another module")
 	t.Parallel()
 	servers := zkensemble.ForTest(t, zkensemble.Options{Servers: 1})
 	dir := t.TempDir()
@@ -163,8 +164,8 @@ func TestContextShutsTheClusterDown(t *testing.T) {
 	assert.NoError(t, cluster.Stop())
 }
 
-//tier:slow fills the buffer, and waits in real time
 func TestSlowReaderShutsTheClusterDown(t *testing.T) {
+	testsize.SkipIfQuick(t, "fills the buffer, and waits in real time")
 	t.Parallel()
 	resume := make(chan struct{})
 	cluster := start(t, t.Context(), serveEmulator(t), ensemble.Config{

@@ -1,3 +1,5 @@
+//go:build slow
+
 package main
 
 // These tests back the claim on the Fidelity page: with one fix or guard off, the fuzzer finds that bug, and with
@@ -6,7 +8,6 @@ package main
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/site/fidelity"
 )
 
@@ -80,7 +82,7 @@ func TestShortSearchFindsNothing(t *testing.T) {
 
 // This takes about 100 minutes of CPU time.
 func TestLongSearch(t *testing.T) {
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" {
+	if !testsize.IsExhaustive() {
 		t.Skip("slow: set CONTROLLERSCOPE_TEST_ALL=1")
 	}
 	report, minimized := search(t, "", 1, longSearch)

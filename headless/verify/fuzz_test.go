@@ -1,3 +1,5 @@
+//go:build slow
+
 package main
 
 import (
@@ -16,9 +18,6 @@ import (
 // The output of the fuzz command is itself a script that reproduces the finding.
 func TestFuzzPrintsReproducer(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("slow: shrinks a script twice")
-	}
 	args := []string{"fuzz", "--seed", "7", "--runs", "1", "--switch", "guard.broker-epoch off"}
 	code, out, stderr := verify(args...)
 	require.Equal(t, exitFailed, code, stderr)
@@ -40,9 +39,6 @@ func TestFuzzPrintsReproducer(t *testing.T) {
 // Only "check recovery" shows that something has not happened.
 func TestFuzzReproducesALivenessViolation(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("slow: shrinks a script")
-	}
 	_, out, _ := verify("fuzz", "--seed", "2148", "--runs", "1", "--switch", "fix.rebalance-during-reassignment off")
 	incidents, err := json.Marshal(incident.Find(runScript(t, out, 2148)))
 	require.NoError(t, err)

@@ -1,4 +1,5 @@
-//tier:slow fuzzes and replays recordings
+//go:build slow
+
 package main
 
 import (

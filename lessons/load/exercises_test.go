@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/locale"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -26,7 +27,7 @@ import (
 func TestExercises(t *testing.T) {
 	forEachExercise(t, func(t *testing.T, e *exercise.Exercise) {
 		assert.Len(t, e.Texts, len(lesson.Languages()))
-		require.NoError(t, e.Verify(2))
+		require.NoError(t, e.Verify(testsize.Pick(1, 2, 2)))
 		gradeSamples(t, e)
 	})
 }
@@ -49,12 +50,9 @@ func TestPublicSolutionsAreTheVerifiedOnes(t *testing.T) {
 	})
 }
 
-//tier:slow solves more variants of each exercise
 func TestExercisesInMoreVariants(t *testing.T) {
-	variants := 6
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		variants = 100
-	}
+	testsize.SkipIfQuick(t, "solves more variants of each exercise")
+	variants := testsize.Pick(6, 6, 100)
 	forEachExercise(t, func(t *testing.T, e *exercise.Exercise) {
 		// A programming task has no variants.
 		if slices.ContainsFunc(e.Parts, func(p exercise.Part) bool { return p.Kind != exercise.Program }) {
@@ -77,11 +75,8 @@ func forEachExercise(t *testing.T, test func(*testing.T, *exercise.Exercise)) {
 	}
 }
 
-//tier:slow generates 100 variants of each exercise
 func TestCopyingDoesNotPay(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: generates 100 variants")
-	}
+	testsize.SkipIfQuick(t, "generates 100 variants of each exercise")
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	for _, e := range c.Exercises {
@@ -151,7 +146,7 @@ func TestGoalPartsNameTheirOwnSettings(t *testing.T) {
 
 // gradeSamples logs a few model solutions for the author to read.
 func gradeSamples(t *testing.T, e *exercise.Exercise) {
-	for _, student := range []string{"Ada", "Grace", "Edsger"} {
+	for _, student := range []string{"Ada", "Grace", "Edsger"}[:testsize.Pick(1, 3, 3)] {
 		variant := e.Variant("", student)
 		work, err := variant.Solve()
 		require.NoError(t, err)

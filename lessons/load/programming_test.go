@@ -22,6 +22,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -364,10 +365,7 @@ func TestErrorNamesItsLineAndCall(t *testing.T) {
 // Whatever a function answers, the simulator must go on, the replay must be exact, and the narration
 // must not give Kafka's reasons for the function's decisions.
 func TestRandomAnswers(t *testing.T) {
-	seeds := uint64(1)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 20
-	}
+	seeds := testsize.Pick[uint64](1, 1, 20)
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { testRandomAnswers(t, rand.New(rand.NewPCG(seed, 0))) })
 	}

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests run axe-core on the lesson pages and check that a lesson works by keyboard alone.
@@ -117,7 +119,6 @@ func TestSliderAndPrimaryButtonShowWithForcedColors(t *testing.T) {
 	assert.Greater(t, math.Abs(gray(x, button.Top+1)-gray(x, button.Top-3)), contrast, "the button")
 }
 
-//tier:quick
 func TestJourneyLessonByKeyboardWithoutEngine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{intercept: withPolicy(t, "script-src 'self'")})

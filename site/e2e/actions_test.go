@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the learner's turn in a lesson: actions, choices, marked phrases, and the cue for a
@@ -59,7 +61,6 @@ func TestActionWorksByPointerKeyboardAndNext(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestJourneyThroughAChoice(t *testing.T) {
 	t.Parallel()
 	p := openSampleStep(t, "stopped")

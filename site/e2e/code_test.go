@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the Code view, and the ways into it.

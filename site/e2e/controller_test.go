@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover what the reader can do with the open controller.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This test follows an instructor who has only the release binary, from a new course to a gradebook.

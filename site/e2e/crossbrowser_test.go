@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These smoke tests play one lesson in Firefox and WebKit. They run only in "make test-all".
@@ -18,6 +20,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/site/serve"
 )
 
@@ -47,7 +50,7 @@ func TestWebKit(t *testing.T) {
 // the report that the script posts.
 func runSmokeTest(t *testing.T, name string, command func(program, url string) *exec.Cmd) {
 	t.Helper()
-	if !exhaustive {
+	if !testsize.IsExhaustive() {
 		t.Skip("browsers other than Chromium run in make test-all")
 	}
 	setUp(t)

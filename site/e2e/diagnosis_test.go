@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests diagnose the dumps of real clusters in the sandbox.
@@ -26,7 +28,6 @@ func (p *page) dropFile(name, text string) {
 		document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));`)
 }
 
-//tier:quick
 func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {

@@ -1,5 +1,7 @@
 // Package e2e tests the built site in a real browser. It needs "npm ci" in site/ and Chrome or
-// Chromium; set CHROME to choose the executable. Package need says how to turn the tests on.
+// Chromium; set CHROME to choose the executable. The tests have the build tag "slow", and package need
+// says how to turn them on. To reuse the site that "make test-site" builds, set CONTROLLERSCOPE_TEST_SITE
+// to the absolute path of out/test-site.
 //
 // The site is built once and all tests share one browser. Each test opens its own tab on its own
 // server port, and so has its own localStorage. Screenshots go to out/screens.
@@ -8,7 +10,7 @@
 // and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
 // scripts in testdata/helpers run before every page and define the global e2e object.
 //
-// About ten journeys are marked //tier:quick, and "make test" runs only those. "make test-ci" runs the rest.
+// "make test" runs only the ten tests whose names start with TestJourney, and "make test-ci" runs the rest.
 // A browser test is slow, so test a rule in a unit test, and only its wiring here.
 //
 // By default the tests sample their matrices of lessons, viewports, languages and themes. With

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file has the helpers that read elements and simulate user input.

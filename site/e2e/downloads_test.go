@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests check what a page says while its scripts and data are slow, and when they fail to load.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests work on the election project in the browser.
@@ -12,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/modelcheck"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -120,7 +123,7 @@ func TestCounterexampleRowsShowTheCluster(t *testing.T) {
 
 // The limit on states must come before the one on memory, or the page would disagree with the grader.
 func TestLargestElectionSearchFitsInMemory(t *testing.T) {
-	if !exhaustive {
+	if !testsize.IsExhaustive() {
 		t.Skip("takes a few minutes: set CONTROLLERSCOPE_TEST_ALL")
 	}
 	for name, want := range map[string][2]string{

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover embedding a lesson in another page's iframe.

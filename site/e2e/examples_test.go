@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the pages that play prebuilt steps: the map of the controller and the bugs.
@@ -51,7 +53,6 @@ func TestMapPlaysTransitionsInItsMachines(t *testing.T) {
 	p.requireAccessible("a transition")
 }
 
-//tier:quick
 func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})

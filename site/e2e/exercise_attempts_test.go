@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 import (
@@ -51,7 +53,6 @@ func (p *page) submitDialog() string {
 	return text
 }
 
-//tier:quick
 func TestJourneyCheckingEndsAnAttempt(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{})

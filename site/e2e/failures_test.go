@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests check how the site degrades when the WASM engine, a trace, a link or localStorage is

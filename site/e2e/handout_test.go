@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests read a lesson as one page, with and without JavaScript.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the home page: its playable cluster and its links.
@@ -14,8 +16,6 @@ import (
 const homeCaption, homeButton = ".demo-caption", ".demo .cluster-buttons button"
 
 // With reduced motion, playback stops at each outcome, so the test cannot miss one.
-//
-//tier:quick
 func TestJourneyHomeCluster(t *testing.T) {
 	t.Parallel()
 	p, release := newPageWithoutSimulator(t)

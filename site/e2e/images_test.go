@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This test covers the images in an instructor's lessons and exercises.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This test follows the lab guide with a real three-server ensemble, the real zkCli and a browser.

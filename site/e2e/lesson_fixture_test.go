@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file defines a lesson that uses every feature of the lesson page, so that the page's tests

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover a lesson's narration, summary and menus.

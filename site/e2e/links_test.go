@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests check the site's internal links, its links to lesson steps and its short links.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file starts "controllerscope cluster --ui" and drives its page.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the live cluster page: control, playback, and a server that comes and goes.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover how a lesson page loads: its first render, its base path and its security

@@ -1,4 +1,5 @@
-//tier:slow drives a browser
+//go:build slow
+
 package e2e
 
 // This file builds the site and starts the browser that all tests share.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests watch the diagram play, frame by frame. Package motiontest checks the schedules against

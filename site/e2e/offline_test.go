@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the service worker: browsing offline and picking up a new deployment.
@@ -20,7 +22,6 @@ func dropConnection(w http.ResponseWriter) bool {
 	return true
 }
 
-//tier:quick
 func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 	t.Parallel()
 	for _, prefix := range sample([]string{"/", "/a/b/"}, 2, 1) {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests check that links and saved work from an earlier release get a clear message in

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file defines page, the browser tab that the tests drive, with navigation and waiting.

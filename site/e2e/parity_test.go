@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests play runs forward and backward in the browser and check at every event that the page
@@ -15,6 +17,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -48,7 +51,7 @@ func TestLessonEventsMatchEngine(t *testing.T) {
 func TestRandomScriptsMatchEngine(t *testing.T) {
 	t.Parallel()
 	generator := fuzz.Generator{Commands: 2}
-	if exhaustive {
+	if testsize.IsExhaustive() {
 		generator.Commands = 6
 	}
 	for _, seed := range sample([]uint64{1, 2, 3}, 3, 0) {

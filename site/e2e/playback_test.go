@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the player's controls, its layout and the switch to the Details view.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file has the helpers that drive the player, and that run scenarios natively for comparison

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover presenter mode: shortcuts, magnification, polls, the pointer highlight and speaker notes.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the cards of an outcome's problems, and the replay of their causes.

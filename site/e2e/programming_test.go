@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests work on the programming tasks in the browser.
@@ -124,7 +126,6 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	require.Contains(t, results.Problems[0].Message, "too much memory")
 }
 
-//tier:quick
 func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 	t.Parallel()
 	p := newExercisePage(t, pageOptions{})

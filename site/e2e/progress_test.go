@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover saving, exporting and importing the reader's progress through the lessons.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover answering, skipping and saving a lesson's questions.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests check that every step of the lessons, the bugs, the map and the sandbox's suggested runs is readable
@@ -17,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
@@ -33,7 +36,8 @@ func TestEveryStepIsReadable(t *testing.T) {
 				p := newPage(t, pageOptions{viewport: size})
 				p.visit(prefix + sampleLessonPath)
 				for l := range p.everyLesson(prefix) {
-					if size != laptop || exhaustive || prefix == "" && slices.Contains(course.ShortPath, l.ID) {
+					isSampled := prefix == "" && slices.Contains(course.ShortPath, l.ID)
+					if size != laptop || isSampled || testsize.IsExhaustive() {
 						p.assertLessonIsReadable(l, size == laptop)
 					}
 				}

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests follow a reader from the home page through lessons and exercises, on both paths.

@@ -1,16 +1,15 @@
+//go:build slow
+
 package e2e
 
 import (
-	"os"
 	"time"
+
+	"controllerscope/headless/testkit/testsize"
 )
 
 // This file sets how thorough the browser tests are: how many combinations they try and how long
 // they wait before reporting a hang.
-
-// exhaustive is true under "make test-all". Otherwise the tests sample their matrices of lessons,
-// window sizes, languages and themes.
-var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
 
 // hangTimeout limits a single wait for the browser. It only turns a hang into a useful failure,
 // so it is far longer than any wait takes on a slow machine.
@@ -20,7 +19,7 @@ const hangTimeout = 2 * time.Minute
 // index of an outer loop as the offset covers the diagonal of a matrix: every value of each
 // dimension is tested, but not every combination.
 func sample[T any](items []T, n, offset int) []T {
-	if exhaustive {
+	if testsize.IsExhaustive() {
 		return items
 	}
 	var picked []T

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the sandbox's running clock, its log and its topics.
@@ -33,7 +35,6 @@ func pauseAt(condition string) string {
 		}))`
 }
 
-//tier:quick
 func TestJourneySandboxRunsAndReproducesItsRun(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This file has the helpers that act on a live simulation in the sandbox, an exercise or a lesson.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the sandbox's command history and the links that encode it.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the sandbox's first screen and the menus of brokers, messages and values.

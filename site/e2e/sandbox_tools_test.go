@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the entries of the sandbox's Tools menu.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the search dialog on the static and the interactive pages.
@@ -39,7 +41,6 @@ func (p *page) search(text string) {
 	p.waitFor(selectedResult)
 }
 
-//tier:quick
 func TestJourneySearchByKeyboard(t *testing.T) {
 	t.Parallel()
 	var downloads atomic.Int32

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover lesson steps with a slider.

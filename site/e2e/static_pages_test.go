@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the pages that are rendered at build time, such as Articles and Glossary.

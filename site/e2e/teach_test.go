@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover the form that makes assignment links.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // These tests cover "Try it yourself", which opens the sandbox on a lesson's step.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package e2e
 
 // This test checks that the WASM engine in the browser returns the same bytes as the native engine.
@@ -15,6 +17,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmtest"
 )
@@ -53,7 +56,7 @@ func TestWASMMatchesNativeEngine(t *testing.T) {
 	all, err := wasmtest.LessonRuns()
 	require.NoError(t, err)
 	seeds := uint64(3)
-	if exhaustive {
+	if testsize.IsExhaustive() {
 		seeds = 50
 	}
 	for seed := range seeds {

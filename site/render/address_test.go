@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover what crawlers read: each page's head, and the sitemap.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests check that the bug gallery is complete, its pictures show the harm and its comparisons are fair.

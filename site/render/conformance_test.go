@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the Fidelity page's summary of how the simulation compares with real Kafka.

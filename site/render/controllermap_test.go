@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover "The controller on one page", and the names that link to it.

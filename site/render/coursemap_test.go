@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // This test covers the list of lessons on the Lessons page.

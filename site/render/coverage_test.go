@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests check that the lessons cover what the other pages promise.

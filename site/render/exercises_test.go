@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // This test passes the narration of every part of an exercise through the page's own filter.

@@ -1,4 +1,5 @@
-//tier:slow renders every lesson and page
+//go:build slow
+
 package render
 
 import (

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the data of the home page.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the JSON and the handout that the build generates for a lesson.
@@ -119,9 +121,6 @@ func TestPrintedFigures(t *testing.T) {
 
 // The first step waits for the lesson's JSON, which holds the scenes of all steps.
 func TestEveryLessonRendersWithinBudget(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: compresses every lesson")
-	}
 	const maxCompressedBytes = 24 << 10
 	b := testBuilder(t)
 	for _, l := range b.lessons {

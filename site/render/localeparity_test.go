@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // This test checks that the front end formats templates as package locale does.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests check the schedules that the site's pages play against the traces that they come from.

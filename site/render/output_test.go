@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests check that writing a site neither destroys other files nor stops halfway.

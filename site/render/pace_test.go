@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests play the simulator's beats with the site's pacing rules, and add up their durations to find

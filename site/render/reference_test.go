@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the Glossary and Source articles pages and their links to lesson steps.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests generate the sites of instructors' courses.
@@ -161,9 +163,6 @@ func TestImages(t *testing.T) {
 }
 
 func TestCachedBuildEqualsFreshBuild(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: builds a course many times")
-	}
 	c, inMemory, dir := newTestCourse(t, "en"), Options{Cache: &Cache{}}, t.TempDir()
 	onDisk := func() Options { return Options{Cache: &Cache{Dir: dir}} } // as in a new process
 	untouched := func() (*recordedStep, os.FileInfo) {
@@ -195,9 +194,6 @@ func TestCachedBuildEqualsFreshBuild(t *testing.T) {
 
 // As with "make run" and then "make test", the build that fills the cache has other scripts.
 func TestSavedCourseEqualsFreshBuild(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: builds the whole course")
-	}
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	version := func(style string, cache *Cache) string {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the order of a course's lessons and exercises.

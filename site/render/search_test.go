@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests cover the text that search indexes, and the page of names that it links to.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // This test checks the page's rules for saving and scoring work against the grader. The student is
@@ -19,6 +21,7 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -91,7 +94,7 @@ func TestPointsNeverFall(t *testing.T) {
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
 	editions, seeds := sampleEditions(t), uint64(4)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+	if testsize.IsExhaustive() {
 		seeds = 100
 	}
 	for seed := range seeds {

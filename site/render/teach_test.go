@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // This test covers the class plan and the speaker notes that quote it.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // The front end decodes traces and follows causal chains in TypeScript, so that lessons work

@@ -1,3 +1,5 @@
+//go:build slow
+
 package render
 
 // These tests check that the map shows every legal transition.

@@ -5,8 +5,6 @@ package api
 
 import (
 	"fmt"
-	"os"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,6 +15,7 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -109,9 +108,8 @@ const producing = setup + "topic create orders [1,0,2] [2,0,1]\nuntil idle\n"
 
 func TestRandomRunsShowCausesFirst(t *testing.T) {
 	// With seed 72, a controller shuts down during a request to its own broker. Seed 84 pipelines writes.
-	sample := []uint64{0, 1, 2, 3, 4, 5, 72, 84}
 	for seed := range uint64(120) {
-		if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" && !slices.Contains(sample, seed) {
+		if seed >= testsize.Pick[uint64](1, 6, 120) && seed != 72 && seed != 84 {
 			continue
 		}
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

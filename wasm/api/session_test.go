@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/scenario"
+	"controllerscope/headless/testkit/testsize"
 )
 
 const sandboxScript = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\n" +
@@ -144,7 +145,7 @@ func TestBranchIsPresentedLikeAFreshRun(t *testing.T) {
 		{Controller: []string{"*", "partition-states", "replica-states"}, Details: []string{"earlier-causes"}},
 		{Rows: []string{"notifications", "broker:*"}},
 	}
-	for seed := range uint64(4) {
+	for seed := range testsize.Pick[uint64](1, 4, 4) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 0))

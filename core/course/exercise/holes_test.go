@@ -13,16 +13,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
-//tier:slow simulates each part hundreds of times
 func TestHarmNeverPays(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: searches the commands of every part")
-	}
+	testsize.SkipIfQuick(t, "simulates each part hundreds of times")
 	runs, variants := 200, uint64(1)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+	if testsize.IsExhaustive() {
 		runs, variants = 2000, 2
 	}
 	c, err := load.BuiltInCourse()

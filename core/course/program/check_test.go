@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
+	"controllerscope/headless/testkit/testsize"
 )
 
 func TestKafkaRulesPass(t *testing.T) {
@@ -22,7 +23,7 @@ func TestKafkaRulesPass(t *testing.T) {
 // A scenario that cannot run is just not shown, so nothing else would reveal a mistake in its script.
 // Harm must come from the student's answers, and never from the scenario itself.
 func TestScenariosAreHarmlessWithKafkaRules(t *testing.T) {
-	const stride = 211 // a prime, so that the sample does not follow the period of an inner loop
+	stride := testsize.Pick(1009, 211, 211) // primes, so that the sample does not follow the period of an inner loop
 	for _, name := range Functions() {
 		inputs := functions[name].inputs()
 		for i := 0; i < len(inputs); i += stride {

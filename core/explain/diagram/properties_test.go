@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
+	"controllerscope/headless/testkit/testsize"
 )
 
 var showEverything = Show{
@@ -52,10 +52,7 @@ func randomTrace(t *testing.T, seed uint64) *trace.Trace {
 }
 
 func TestRandomScenesAreWellFormed(t *testing.T) {
-	seeds := uint64(2)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 16
-	}
+	seeds := testsize.Pick[uint64](2, 2, 16)
 	for seed := range seeds {
 		recorded, random := randomTrace(t, seed), rand.New(rand.NewPCG(seed, 0))
 		language := []string{"en", "zh"}[seed%2]
@@ -198,7 +195,7 @@ func rolesIn(frame Frame) []string {
 
 func TestMalformedTracesDoNotPanic(t *testing.T) {
 	junk := []any{"", "x", int64(-7), true, []any{"x", []any{}}, state.Record{}}
-	for seed := range uint64(3) {
+	for seed := range testsize.Pick[uint64](1, 3, 3) {
 		recorded, random := randomTrace(t, seed), rand.New(rand.NewPCG(seed, 0))
 		for _, event := range recorded.Events {
 			other := recorded.Events[random.IntN(len(recorded.Events))]

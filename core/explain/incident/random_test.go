@@ -4,10 +4,10 @@ package incident_test
 // the simulator's own counts, probe writes, and runs of the same script with commands left out.
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -22,11 +22,12 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
+	"controllerscope/headless/testkit/testsize"
 )
 
 var (
 	firstSeed = flag.Uint64("incident.seed", 0, "the seed of the first random script")
-	scripts   = flag.Uint64("incident.scripts", 12, "the number of random scripts")
+	scripts   = flag.Uint64("incident.scripts", 0, "the number of random scripts; 0 leaves it to package testsize")
 )
 
 // The partition a-0 is on brokers 1 to 3, and the controller may be any of 0 to 3. Brokers 4 and 5 have
@@ -161,10 +162,7 @@ func describe(i incident.Incident) string {
 
 func forRandomPlans(t *testing.T, check func(t *testing.T, p plan, seed uint64) []string) {
 	t.Parallel()
-	count := *scripts
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		count = 1000
-	}
+	count := cmp.Or(*scripts, testsize.Pick[uint64](3, 12, 1000))
 	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
 		p := randomPlan(seed)
 		for _, problem := range check(t, p, seed) {

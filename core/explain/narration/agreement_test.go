@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // account is what a reader learns about the cluster.
@@ -175,7 +176,7 @@ var directWrites = list{
 }
 
 func TestAccountsAgreeOnRandomScripts(t *testing.T) {
-	scripts := scriptCount(12, 500)
+	scripts := testsize.Pick[uint64](3, 12, 500)
 	commands := slices.Concat(moreCommands, directWrites, directWrites)
 	for seed := *firstSeed; seed < *firstSeed+scripts; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

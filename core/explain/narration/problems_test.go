@@ -19,6 +19,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // constants returns the values of the string constants of a type in a file of package incident.
@@ -131,7 +132,7 @@ func TestProblemsAreTheSameInBothLanguages(t *testing.T) {
 		}
 		return lines
 	}
-	for seed := *firstSeed; seed < *firstSeed+scriptCount(6, 200); seed++ {
+	for seed := *firstSeed; seed < *firstSeed+testsize.Pick[uint64](2, 6, 200); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			run := record(t, randomScript(t, seed, moreCommands))
 			english, chinese := Narrate(run, -1, load(t, "en")), Narrate(run, -1, load(t, "zh"))

@@ -19,12 +19,13 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 var placeholder = regexp.MustCompile(`\{[A-Za-z]+\}`)
 
 func forRandomRuns(t *testing.T, check func(*testing.T, *trace.Trace)) {
-	for seed := range scriptCount(4, 60) {
+	for seed := range testsize.Pick[uint64](1, 4, 60) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 			require.NoError(t, err)

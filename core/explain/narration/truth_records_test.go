@@ -20,6 +20,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
+	"controllerscope/headless/testkit/testsize"
 )
 
 const defaultSandbox = `cluster brokers=0,1,2
@@ -68,8 +69,8 @@ func randomClicks(t *testing.T, seed uint64, commands, waits list) *scenario.Run
 	return run
 }
 
-//tier:slow checks the narration of random scripts
 func TestPrintedCountsAreTotals(t *testing.T) {
+	testsize.SkipIfQuick(t, "checks the narration of random scripts")
 	checked := map[string]int{}
 	check := func(t *testing.T, run *scenario.Run) {
 		steps := Narrate(run.Trace(), -1, load(t, "en"))
@@ -84,7 +85,7 @@ func TestPrintedCountsAreTotals(t *testing.T) {
 			check(t, run)
 		})
 	}
-	for seed := *firstSeed; seed < *firstSeed+scriptCount(15, 1000); seed++ {
+	for seed := *firstSeed; seed < *firstSeed+testsize.Pick[uint64](15, 15, 1000); seed++ {
 		t.Run(fmt.Sprint("clicks with seed ", seed), func(t *testing.T) {
 			check(t, randomClicks(t, seed, clicks, list{"until idle; play 3s"}))
 		})

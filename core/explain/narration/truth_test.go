@@ -9,7 +9,6 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -26,17 +25,10 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 var firstSeed = flag.Uint64("truth.seed", 0, "the seed of the first random script")
-
-// scriptCount returns how many random scripts a test runs.
-func scriptCount(usually, all uint64) uint64 {
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		return all
-	}
-	return usually
-}
 
 // claim is a kind of statement, and the way to verify it.
 type claim struct {
@@ -59,9 +51,9 @@ type check struct {
 	from, to int // the events at which it may hold
 }
 
-//tier:slow checks the narration of random scripts
 func TestNarrationIsTrue(t *testing.T) {
-	scripts := scriptCount(20, 2000)
+	testsize.SkipIfQuick(t, "checks the narration of random scripts")
+	scripts := testsize.Pick[uint64](20, 20, 2000)
 	checked := map[*claim]int{}
 	for _, input := range inputs {
 		t.Run(input.name, func(t *testing.T) { verify(t, scenario.Inputs{Script: readInput(t, input.name)}, checked) })

@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // probe holds what happened to writes to one partition.
@@ -48,9 +49,9 @@ var writeClaims = []struct {
 	}},
 }
 
-//tier:slow checks the narration of random scripts
 func TestClaimsAboutWritesAreTrue(t *testing.T) {
-	scripts, checked := scriptCount(10, 2000), map[string]int{}
+	testsize.SkipIfQuick(t, "checks the narration of random scripts")
+	scripts, checked := testsize.Pick[uint64](10, 10, 2000), map[string]int{}
 	for _, input := range inputs {
 		t.Run(input.name, func(t *testing.T) {
 			verifyWrites(t, scenario.Inputs{Script: readInput(t, input.name)}, checked)

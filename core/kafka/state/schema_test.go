@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -30,7 +31,7 @@ func TestStateDescribesLessons(t *testing.T) {
 }
 
 func TestStateDescribesRandomScripts(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range testsize.Pick[uint64](5, 20, 20) {
 		script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		checkRun(t, scenario.Inputs{Name: "random", Script: script, Seed: seed})

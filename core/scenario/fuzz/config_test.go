@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests run random scripts to check that config changes reach every broker, and that a wrong
@@ -13,7 +14,7 @@ import (
 
 // Without clock skew, every broker ends up with the dynamic configs that are stored in ZooKeeper.
 func TestConfigsReachEveryBroker(t *testing.T) {
-	for seed := range sample(5, 40) {
+	for seed := range testsize.Pick[uint64](2, 5, 40) {
 		lost, err := fuzz.ConfigFuzzer{NewStore: emulator}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 		require.Nil(t, lost, "seed %d", seed)

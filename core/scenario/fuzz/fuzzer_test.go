@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests check that the fuzzer finds nothing with all fixes on, notices when a fix or one of Kafka's
@@ -20,7 +21,7 @@ func newFuzzer(switches ...string) fuzz.Fuzzer {
 
 func TestFuzzerFindsNothingWithAllFixes(t *testing.T) {
 	coverage := fuzz.Coverage{}
-	for seed := range uint64(100) {
+	for seed := range testsize.Pick[uint64](25, 100, 100) {
 		result, err := newFuzzer().Try(seed)
 		require.NoError(t, err)
 		require.Empty(t, result.Violations, "seed %d:\n%s\n%s", seed, result.Script, result.FirstEvent)

@@ -3,7 +3,6 @@
 package fuzz_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,14 +11,6 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
-
-// sample returns full if CONTROLLERSCOPE_TEST_ALL is set, and quick otherwise.
-func sample(quick, full uint64) uint64 {
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		return full
-	}
-	return quick
-}
 
 func emulator() zk.Store { return zkmem.New(zkmem.Options{}) }
 

@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
+	"controllerscope/headless/testkit/testsize"
 )
 
 const runningCluster = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n" +
@@ -36,7 +37,7 @@ func TestRandomFaultLevels(t *testing.T) {
 	severeCommands := []string{"broker stop", "broker kill", "broker crash", "drop", "duplicate",
 		"zk delete /controller"}
 	seen := map[string]int{}
-	for seed := uint64(1); seed <= sample(10, 20); seed++ {
+	for seed := uint64(1); seed <= testsize.Pick[uint64](10, 10, 20); seed++ {
 		mild, severe := injectFaults(t, "light", seed, 24), injectFaults(t, "heavy", seed, 24)
 		require.NotEqual(t, mild, severe)
 		require.Equal(t, severe, injectFaults(t, "heavy", seed, 24))

@@ -1,4 +1,5 @@
-//tier:slow starts live clusters and Kafka clients
+//go:build slow
+
 package clients
 
 // This file starts the cluster that each test points its clients at.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package clients
 
 // These tests use franz-go's admin client, kadm, and its producer and consumer.

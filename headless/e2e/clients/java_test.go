@@ -1,3 +1,5 @@
+//go:build slow
+
 package clients
 
 // These tests run the command-line tools of Kafka 2.8.2.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package clients
 
 // These tests run kcat, which is built on librdkafka.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This file checks what the log of a process says against the history in ZooKeeper.

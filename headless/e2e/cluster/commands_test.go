@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // These tests give the cluster command its input through pipes and script files.

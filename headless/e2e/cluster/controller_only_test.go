@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // These tests run --controller-only without Java: a second process with three of our own brokers

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This test runs broker processes through random faults and admin commands on a real ZooKeeper ensemble.
@@ -22,6 +24,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -79,7 +82,7 @@ func TestFaultsOnEnsemble(t *testing.T) {
 	t.Log("seed", seed)
 	r := &faultRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), processes: map[int]*brokerProcess{}}
 	series := slices.Clone(faults[:shortFaults])
-	if r.brokers = 3; os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+	if r.brokers = 3; testsize.IsExhaustive() {
 		series, r.brokers = slices.Repeat(faults, 4), 4
 	}
 	r.random.Shuffle(len(series), func(i, j int) { series[i], series[j] = series[j], series[i] })

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This file rebuilds the history of a cluster from ZooKeeper's transaction logs, and checks it. It shares no

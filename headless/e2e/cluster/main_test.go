@@ -1,4 +1,5 @@
-//tier:slow starts processes and waits in real time
+//go:build slow
+
 package cluster
 
 import (

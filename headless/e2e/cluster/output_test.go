@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This file tests --json, and clusters whose standard output is a pipe that nobody reads.

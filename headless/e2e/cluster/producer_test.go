@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This file tests what the log says about producers. Package clients tests what they see.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // These tests type into the cluster's prompt through a pseudoterminal and read an emulated screen.

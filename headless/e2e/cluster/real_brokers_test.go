@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // These tests put three real Kafka 2.8.2 brokers and real clients under --controller-only.

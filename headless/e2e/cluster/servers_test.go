@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // These tests cover "cluster --ensemble", and what a cluster says about real ZooKeeper servers.

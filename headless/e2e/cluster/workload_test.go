@@ -1,3 +1,5 @@
+//go:build slow
+
 package cluster
 
 // This file keeps Kafka's Java producer and franz-go's writing to real brokers, and checks that

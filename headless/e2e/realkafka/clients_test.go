@@ -1,3 +1,5 @@
+//go:build slow
+
 package realkafka
 
 // This test runs Kafka's own producer and consumer against real brokers that use the ZooKeeper

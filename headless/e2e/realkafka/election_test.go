@@ -1,3 +1,5 @@
+//go:build slow
+
 package realkafka
 
 // This test reproduces the bug gallery's missed-election on real Kafka and real ZooKeeper.

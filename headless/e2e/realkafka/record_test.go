@@ -1,4 +1,5 @@
-//tier:slow starts real Kafka
+//go:build slow
+
 package realkafka
 
 import (

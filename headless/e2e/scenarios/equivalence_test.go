@@ -1,4 +1,5 @@
-//tier:slow starts real ZooKeeper
+//go:build slow
+
 package scenarios
 
 import (
@@ -15,6 +16,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 	"controllerscope/lessons/load"
 )
@@ -87,16 +89,12 @@ func (target *deployment) playLessons(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestLessonsOnOneServer(t *testing.T) { standalone.playLessons(t) }
 
 func TestLessonsOnThreeServers(t *testing.T) { ensemble.playLessons(t) }
 
 func TestFuzzedScriptsMatchEmulator(t *testing.T) {
-	seeds := uint64(3)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 20
-	}
+	seeds := testsize.Pick[uint64](3, 3, 20)
 	for seed := range seeds {
 		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)

@@ -1,8 +1,9 @@
+//go:build slow
+
 package zookeeper
 
 import (
 	"fmt"
-	"os"
 	"sync"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -35,7 +37,7 @@ func connectTo(t *testing.T, timeout time.Duration, servers ...string) *gozk.Con
 // skipUnlessExhaustive skips tests that only confirm how ZooKeeper itself behaves. They are slow
 // and depend on real timing, and no change to our code can affect them.
 func skipUnlessExhaustive(t *testing.T) {
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" {
+	if !testsize.IsExhaustive() {
 		t.Skip("runs in make test-all")
 	}
 }

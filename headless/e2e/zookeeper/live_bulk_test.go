@@ -1,3 +1,5 @@
+//go:build slow
+
 package zookeeper
 
 // These tests cover the large batches that a real-time session sends without go-zookeeper.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package zookeeper
 
 // This file provides the helpers that disconnect ZooKeeper clients and expire their sessions.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package zookeeper
 
 // These tests run several simulations in one run root, while another client meddles with it.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package zookeeper
 
 // These tests check which run roots a later run removes, on the emulator's server and on a real one.

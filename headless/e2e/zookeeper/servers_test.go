@@ -1,4 +1,5 @@
-//tier:slow starts real ZooKeeper
+//go:build slow
+
 package zookeeper
 
 import (

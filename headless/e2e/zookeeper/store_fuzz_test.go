@@ -1,9 +1,10 @@
+//go:build slow
+
 package zookeeper
 
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // This test sends random requests, disconnects and session expirations to a real ZooKeeper through
@@ -186,10 +188,7 @@ func runHistory(t *testing.T, address string, seed uint64, steps int) {
 
 // With CONTROLLERSCOPE_TEST_ALL, this is a soak test of about 100,000 steps.
 func TestRandomHistories(t *testing.T) {
-	seeds := uint64(4)
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		seeds = 170
-	}
+	seeds := testsize.Pick[uint64](4, 4, 170)
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Run("standalone", func(t *testing.T) { runHistory(t, standalone(t).Connect(), seed, 400) })

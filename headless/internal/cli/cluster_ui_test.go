@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 // This test covers the checks of cluster --ui. The browser tests in site/e2e cover the rest.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 // These tests create, edit, check and build an instructor's course.

@@ -21,7 +21,6 @@ import (
 // These tests stage incidents on real Kafka and run the printed checks in a shell, with Kafka's
 // own tools. With -update, the first saves a dump of each incident for the tests of package diagnosis.
 
-//tier:quick
 func TestDiagnoseOnRealKafka(t *testing.T) {
 	t.Parallel()
 	c := stageCluster(t, "controlled.shutdown.enable=false")
@@ -72,8 +71,6 @@ func (c stagedCluster) blockElections() {
 }
 
 // The last in-sync replica of two partitions loses its disk. Only one of them gets another leader first.
-//
-//tier:quick
 func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
 	t.Parallel()
 	// A broker exits when its only log directory fails, so it needs two.
@@ -107,7 +104,6 @@ func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
 	assert.Empty(t, c.consume("control"), "restarting first loses every record, as the warning says")
 }
 
-//tier:quick
 func TestDiagnoseLostTopicIDOnRealKafka(t *testing.T) {
 	t.Parallel()
 	c := stageCluster(t)

@@ -24,7 +24,6 @@ import (
 // exampleLog has the controller.log and state-change.log of a real cluster whose replicas all failed.
 var exampleLog = filepath.Join(repositoryRoot, "core/kafkalog/testdata/offline-partition.log")
 
-//tier:quick
 func TestDiagnoseLogs(t *testing.T) {
 	unknown := tempFile(t, "server.log", "[2026-12-27 20:31:00,000] WARN \x1b]0;title\a Plugin failed, password=x\n")
 	assertGolden(t, "logs", mustRun(t, "diagnose", exampleLog, unknown))
@@ -67,8 +66,6 @@ func TestInterruptEndsAnOpenPipe(t *testing.T) {
 }
 
 // The rotated logs in a support bundle are compressed, and would be skipped as junk.
-//
-//tier:quick
 func TestDiagnoseRejectsTar(t *testing.T) {
 	var archive bytes.Buffer
 	writer := gzip.NewWriter(&archive)
@@ -79,7 +76,6 @@ func TestDiagnoseRejectsTar(t *testing.T) {
 	assert.Contains(t, stderr, "logs.tgz: unpack this tar archive first")
 }
 
-//tier:quick
 func TestDiagnoseReadsGzippedLogs(t *testing.T) {
 	var archive bytes.Buffer
 	writer := gzip.NewWriter(&archive)
@@ -98,7 +94,6 @@ func TestDiagnoseReadsGzippedLogs(t *testing.T) {
 	assert.Equal(t, 2*3, summary.Findings[0].Count)
 }
 
-//tier:quick
 func TestDiagnoseRejectsMissingFilesBeforeReading(t *testing.T) {
 	for file, want := range map[string]string{"missing.log": "no such file", t.TempDir(): "is a directory"} {
 		code, stdout, stderr := runCLI("diagnose", exampleLog, file)
@@ -108,7 +103,6 @@ func TestDiagnoseRejectsMissingFilesBeforeReading(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestDiagnoseTellsLogsFromOtherFiles(t *testing.T) {
 	const line = "[2026-12-27 20:31:00,000] WARN Plugin failed (kafka.server.KafkaServer)\n"
 	utf16 := func(text string) string { return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") }
@@ -144,7 +138,6 @@ func TestDiagnoseTellsLogsFromOtherFiles(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestDiagnoseRejectsDumpOptionsForLogs(t *testing.T) {
 	new(app).diagnoseCommand().Flags().VisitAll(func(flag *pflag.Flag) {
 		if flag.Name != "json" && flag.Name != "lang" && flag.Name != "zk" {
@@ -159,10 +152,9 @@ func TestDiagnoseRejectsDumpOptionsForLogs(t *testing.T) {
 	assert.Contains(t, stderr, kafkaTreeFile+" is not a log; specify one dump, or only logs")
 }
 
-//tier:quick
 func TestDiagnoseReadsStandardInput(t *testing.T) {
 	t.Parallel()
-	binary := filepath.Join(newExampleDir(t), "controllerscope")
+	binary := linkBinary(t, t.TempDir())
 	for _, file := range []string{exampleLog, repositoryRoot + "/site/text/example.tree"} {
 		wantCode, want, _ := runCLI("diagnose", file)
 		for _, args := range [][]string{{"diagnose"}, {"diagnose", "-"}} {
@@ -175,7 +167,6 @@ func TestDiagnoseReadsStandardInput(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestDiagnoseDoesNotWaitSilentlyOnATerminal(t *testing.T) {
 	t.Parallel()
 	r := startReader(t, "diagnose")

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/verify/kafkaplay"
 )
 
@@ -29,14 +29,13 @@ var harmlessStep = regexp.MustCompile(`^(start|topic|elect) `)
 
 const topicOnUnknownBroker = "topic create bad [1,7]"
 
-//tier:quick
 func TestDiagnoseHealthyRecordings(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob(recordingsDir + "/*.json.gz")
 	require.NoError(t, err)
 	checked := 0
 	for i, file := range files {
-		if i%8 != 0 && os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" {
+		if i%8 != 0 && !testsize.IsExhaustive() {
 			continue
 		}
 		recording, err := kafkaplay.Read(file, readFile(t, file))

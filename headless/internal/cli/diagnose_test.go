@@ -35,7 +35,6 @@ const (
 	failedDisk    = kafka39Dir + "failed-log-dir-last-isr/cluster.tree"
 )
 
-//tier:quick
 func TestDiagnoseOutput(t *testing.T) {
 	t.Parallel()
 	var transcript strings.Builder
@@ -58,7 +57,6 @@ func TestDiagnoseOutput(t *testing.T) {
 	assertGolden(t, "diagnose", shorten.Replace(transcript.String()))
 }
 
-//tier:quick
 func TestDiagnoseExitCodes(t *testing.T) {
 	t.Chdir(kafka39Dir)
 	for command, want := range map[string]int{
@@ -175,7 +173,6 @@ func checkShortReport(t *testing.T, report *diagnosis.Report, layout reportLayou
 	}
 }
 
-//tier:quick
 func TestDiagnoseNeverCallsIncompleteDumpHealthy(t *testing.T) {
 	t.Parallel()
 	const mark = "# incomplete: cannot read /admin or list its children: denied by its ACL\n"
@@ -223,7 +220,6 @@ func diagnoseJSON(t require.TestingT, args ...string) (report diagnosis.Report) 
 	return report
 }
 
-//tier:quick
 func TestDiagnoseHostileDump(t *testing.T) {
 	t.Parallel()
 	const znode = "/brokers/ids/'\"; $(echo a) `echo b` \\"
@@ -303,7 +299,6 @@ func recordOpcodes(t *testing.T, server string) (address string, stop func() []j
 	}
 }
 
-//tier:quick
 func TestDiagnoseExplainsWrongFileInChinese(t *testing.T) {
 	t.Parallel()
 	code, _, stderr := runCLI("diagnose", tempFile(t, "snapshot.0", "ZKSN"), "--lang", "zh")

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 import (
@@ -58,9 +60,6 @@ var servers = map[string]struct{ freePortFlag, readyOutput string }{
 
 func TestHelpExamples(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("slow: runs every example")
-	}
 	for _, cmd := range allCommands() {
 		if cmd.Example != "" {
 			t.Run(cmd.CommandPath(), func(t *testing.T) { runExamples(t, parseExamples(cmd.Example)) })
@@ -70,9 +69,6 @@ func TestHelpExamples(t *testing.T) {
 
 func TestReadmeExamples(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("slow: runs every example")
-	}
 	seen := map[string]bool{} // a translation usually has the same commands
 	err := fs.WalkDir(os.DirFS(repositoryRoot), ".", func(file string, entry fs.DirEntry, err error) error {
 		switch filepath.Base(file) {
@@ -175,9 +171,7 @@ func (w *outputWatcher) Write(data []byte) (int, error) {
 
 func newExampleDir(t *testing.T) string {
 	dir := t.TempDir()
-	binary, err := os.Executable()
-	require.NoError(t, err)
-	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "controllerscope")))
+	linkBinary(t, dir)
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "site"), 0o700))
 	for _, name := range []string{"core", "headless", "lessons", "site/text"} {
 		require.NoError(t, os.Symlink(filepath.Join(packageDir, repositoryRoot, name), filepath.Join(dir, name)))

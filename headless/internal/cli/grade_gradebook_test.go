@@ -25,7 +25,6 @@ func gradeExport(t *testing.T, roster string, flags ...string) (code int, stdout
 	return code, stdout, string(readFile(t, "out/gradebook.csv"))
 }
 
-//tier:quick
 func TestGradeKeepsExcusedAndReportsLate(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "export/ada_11_500_a.json", solvedSubmission(t, "Ada"))
@@ -40,7 +39,6 @@ func TestGradeKeepsExcusedAndReportsLate(t *testing.T) {
 	assert.Contains(t, stdout, "3 of 3 graded, 2 problems")
 }
 
-//tier:quick
 func TestGradeReportsColumnAndScale(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada Lovelace"))
@@ -79,7 +77,6 @@ func TestGradeReportsColumnAndScale(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestGradeGermanMoodleWorksheet(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "export/Jörg Groß_5_assignsubmission_file/a.json", solvedSubmission(t, "Jörg Groß"))
@@ -112,7 +109,6 @@ func TestGradeGermanMoodleWorksheet(t *testing.T) {
 	assert.Contains(t, string(feedback), "Eva Late (eva@x.de)\nScore: 1/3")
 }
 
-//tier:quick
 func TestGradeLatestBlackboardAttempt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "export/Lab_ada_attempt_2026-09-30-23-00-00_z.json",

@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -62,7 +63,6 @@ func writeExampleSubmission(t *testing.T, dir, command string) {
 	writeFile(t, dir, "roster.csv", []byte("Name,ID\nAda,1\n"))
 }
 
-//tier:quick
 func TestGradeCanvasExport(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const header = "Student,ID,SIS User ID,Lab (7)\nPoints Possible,,,30\n"
@@ -81,7 +81,6 @@ func TestGradeCanvasExport(t *testing.T) {
 	assert.Equal(t, []struct{ Points int }{{1}, {1}}, results.Students)
 }
 
-//tier:quick
 func TestGradeWithAttemptsAndWithdrawals(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -96,7 +95,6 @@ func TestGradeWithAttemptsAndWithdrawals(t *testing.T) {
 	assert.Contains(t, stderr, "--attempts: invalid number of attempts 0")
 }
 
-//tier:quick
 func TestGradeAfterAnEdit(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "submission/ada.json", solvedSubmission(t, "Ada"))
@@ -115,7 +113,6 @@ func TestGradeAfterAnEdit(t *testing.T) {
 	assert.Contains(t, stderr, "--earlier: submission: no course.yaml")
 }
 
-//tier:quick
 func TestGradeAsAutograder(t *testing.T) {
 	for wantOutput, test := range map[string]struct {
 		file  []byte
@@ -152,6 +149,7 @@ func documented(t *testing.T, file, pattern string) string {
 
 // TestDocumentedAutograder runs the guide's run_autograder on work from the recommended link.
 func TestDocumentedAutograder(t *testing.T) {
+	testsize.SkipIfQuick(t, "solves and grades a whole assignment")
 	t.Parallel()
 	recipe := documented(t, "lessons/docs/teaching.md", "(?s)`run_autograder`:\\s+```bash\n(.*?)```")
 	link, err := url.ParseQuery(documented(t, "README.md", "`exercises/\\?(.*?)`"))
@@ -171,9 +169,7 @@ func TestDocumentedAutograder(t *testing.T) {
 		for _, name := range []string{"source", "submission", "results"} {
 			require.NoError(t, os.Mkdir(filepath.Join(dir, name), 0o700))
 		}
-		binary, err := os.Executable()
-		require.NoError(t, err)
-		require.NoError(t, os.Symlink(binary, filepath.Join(dir, "source/controllerscope")))
+		linkBinary(t, filepath.Join(dir, "source"))
 		writeFile(t, dir, "submission/ada.json", s.JSON())
 		writeFile(t, dir, "submission_metadata.json", []byte(`{"users": [{"name": "Ada"}]}`))
 		shell := exec.CommandContext(t.Context(), "sh", "-c", strings.ReplaceAll(script, "/autograder", "."))
@@ -206,7 +202,6 @@ func TestDocumentedAutograder(t *testing.T) {
 	}
 }
 
-//tier:quick
 func TestGradeEmptyFolderWithRoster(t *testing.T) {
 	t.Parallel()
 	out := filepath.Join(t.TempDir(), "grades")

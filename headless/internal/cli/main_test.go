@@ -1,4 +1,3 @@
-//tier:slow starts servers and runs every documented example
 package cli
 
 import (
@@ -11,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	gozk "github.com/go-zookeeper/zk"
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -39,6 +39,16 @@ func TestMain(m *testing.M) {
 		os.Exit(Main())
 	}
 	m.Run()
+}
+
+// linkBinary makes the test binary available in dir as the real program, and returns its path.
+func linkBinary(t *testing.T, dir string) string {
+	t.Helper()
+	binary, err := os.Executable()
+	require.NoError(t, err)
+	link := filepath.Join(dir, "controllerscope")
+	require.NoError(t, os.Symlink(binary, link))
+	return link
 }
 
 // runCLI runs a command line in this process.
@@ -114,4 +124,17 @@ func recordTrace(t *testing.T, script string) (file, printed string) {
 	t.Helper()
 	file = filepath.Join(t.TempDir(), "trace.json")
 	return file, mustRun(t, "run", "-f", tempFile(t, "script.txt", script), "--record", file)
+}
+
+type discardLogger struct{}
+
+func (discardLogger) Printf(string, ...any) {}
+
+// connect opens a session that lasts until the end of the test.
+func connect(t *testing.T, server string) *gozk.Conn {
+	t.Helper()
+	conn, _, err := gozk.Connect([]string{server}, time.Minute, gozk.WithLogger(discardLogger{}))
+	require.NoError(t, err)
+	t.Cleanup(conn.Close)
+	return conn
 }

@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 import (
@@ -18,23 +20,11 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/input"
 	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
 // These tests cover run --zk and clean on a real ZooKeeper, including outages and interrupts.
-
-type discardLogger struct{}
-
-func (discardLogger) Printf(string, ...any) {}
-
-// connect opens a session that lasts until the end of the test.
-func connect(t *testing.T, server string) *gozk.Conn {
-	t.Helper()
-	conn, _, err := gozk.Connect([]string{server}, time.Minute, gozk.WithLogger(discardLogger{}))
-	require.NoError(t, err)
-	t.Cleanup(conn.Close)
-	return conn
-}
 
 // children returns the children of a znode, or nil if it does not exist.
 func children(t *testing.T, server, path string) []string {
@@ -179,7 +169,7 @@ func TestRunSurvivesLossOfOneServer(t *testing.T) {
 	script := longScript(t, 300)
 	want := mustRun(t, "run", "-f", script, "--record", "emulated.json")
 	moments := []string{"/controller"}
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+	if testsize.IsExhaustive() {
 		moments = append(moments, "/brokers", "/brokers/ids/1")
 	}
 	for _, moment := range moments {

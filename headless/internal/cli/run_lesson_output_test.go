@@ -1,3 +1,5 @@
+//go:build slow
+
 package cli
 
 // These tests check that the built-in lessons make sense without their pictures.

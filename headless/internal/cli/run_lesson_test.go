@@ -1,10 +1,11 @@
+//go:build slow
+
 package cli
 
 // These tests step through lessons on a pseudoterminal, while a client of their own reads the real ZooKeeper.
 // They quote only the sample lesson, so that editing the course does not break them.
 
 import (
-	"bufio"
 	"fmt"
 	"os"
 	"os/exec"
@@ -17,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/creack/pty"
 	gozk "github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -32,74 +32,7 @@ import (
 	"controllerscope/lessons/load/prose"
 )
 
-// reader is someone at a terminal that plays a lesson.
-type reader struct {
-	t      *testing.T
-	cmd    *exec.Cmd
-	pty    *os.File
-	output *bufio.Reader
-	screen string // what has been printed since the last key
-	root   string // the latest run root that has been printed
-	ended  bool
-}
-
-var (
-	promptPattern = regexp.MustCompile(`(q: quit|and exit) $|Ctrl\+D\.\n$`)
-	rootPattern   = regexp.MustCompile(`/run-\d{10}`)
-	titlePattern  = regexp.MustCompile(`(?m)^\d+/\d+  (.*)$`)
-)
-
-func startReader(t *testing.T, args ...string) *reader { return startReaderAt(t, 80, args...) }
-
-// startReaderAt uses a terminal with a number of columns.
-func startReaderAt(t *testing.T, columns uint16, args ...string) *reader {
-	r := &reader{t: t, cmd: exec.Command(filepath.Join(newExampleDir(t), "controllerscope"), args...)}
-	r.cmd.Env = append(os.Environ(), "TERM=dumb")
-	var err error
-	r.pty, err = pty.StartWithSize(r.cmd, &pty.Winsize{Rows: 24, Cols: columns})
-	require.NoError(t, err)
-	deadline := time.AfterFunc(waitTimeout, func() { _ = r.cmd.Process.Kill() })
-	t.Cleanup(func() {
-		deadline.Stop()
-		r.pty.Close()
-	})
-	r.output = bufio.NewReader(r.pty)
-	r.press("")
-	return r
-}
-
-// press types keys, and returns the output up to the next prompt or the exit.
-func (r *reader) press(keys string) string {
-	_, err := r.pty.WriteString(keys)
-	require.NoError(r.t, err)
-	for r.screen = ""; !r.ended && !promptPattern.MatchString(r.screen[max(0, len(r.screen)-10):]); {
-		char, _, err := r.output.ReadRune()
-		if r.ended = err != nil; !r.ended && char != '\r' {
-			r.screen += string(char)
-		}
-	}
-	if root := rootPattern.FindString(r.screen); root != "" {
-		r.root = root
-	}
-	return r.screen
-}
-
-// skipTo presses Enter until some text appears.
-func (r *reader) skipTo(text string) {
-	for !strings.Contains(r.screen, text) {
-		require.False(r.t, r.ended, "no %q before the end:\n%s", text, r.screen)
-		r.press("\n")
-	}
-}
-
-func (r *reader) requireExit(code int) {
-	require.True(r.t, r.ended, r.screen)
-	_ = r.cmd.Wait()
-	require.Equal(r.t, code, r.cmd.ProcessState.ExitCode(), r.screen)
-}
-
-// unwrapped returns the screen as one line.
-func (r *reader) unwrapped() string { return strings.Join(strings.Fields(r.screen), " ") }
+var titlePattern = regexp.MustCompile(`(?m)^\d+/\d+  (.*)$`)
 
 // readTree describes each znode below path by its data, its version and whether it is ephemeral.
 func readTree(t *testing.T, conn *gozk.Conn, root, path string, tree map[string]string) map[string]string {

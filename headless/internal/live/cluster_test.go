@@ -1,4 +1,5 @@
-//tier:slow waits in real time
+//go:build slow
+
 package live
 
 // These tests run real-time clusters through startup, topic creation, failover and shutdown.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package live
 
 // These tests run script commands on real-time clusters.

@@ -1,3 +1,5 @@
+//go:build slow
+
 package live
 
 // These tests check which addresses brokers bind and advertise.

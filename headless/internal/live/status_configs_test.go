@@ -1,3 +1,5 @@
+//go:build slow
+
 package live
 
 // These tests make a broker miss a config change, and check what status says about it.

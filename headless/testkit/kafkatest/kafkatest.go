@@ -5,12 +5,12 @@ package kafkatest
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
 	"time"
 
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -37,7 +37,7 @@ type Kafka struct {
 // ForTest installs Kafka if necessary. It skips the test unless CONTROLLERSCOPE_TEST_ALL is set.
 func ForTest(t testing.TB) *Kafka {
 	t.Helper()
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" || testing.Short() {
+	if !testsize.IsExhaustive() || testing.Short() {
 		t.Skip("needs real Kafka: set CONTROLLERSCOPE_TEST_ALL and omit -short")
 	}
 	installation, err := Install()

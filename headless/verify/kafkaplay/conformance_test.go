@@ -1,4 +1,3 @@
-//tier:slow replays recordings
 package kafkaplay
 
 import (
@@ -9,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/site/fidelity"
 )
 
@@ -17,12 +17,12 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
-//tier:quick
 func TestBasicRecordings(t *testing.T) {
 	replaySuite(t, "kafka-basic", ".", basicRecordings)
 }
 
 func TestExtendedRecordings(t *testing.T) {
+	testsize.SkipIfQuick(t, "replays over a hundred recordings")
 	replaySuite(t, "kafka-extended", "extended", extendedRecordings)
 }
 
@@ -32,12 +32,9 @@ func replaySuite(t *testing.T, suite, dir string, stepCounts map[string]int) {
 	require.NoError(t, err)
 	require.Len(t, files, len(stepCounts))
 	var rows []fidelity.Row
-	for i, file := range files {
+	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".json.gz")
 		t.Run(name, func(t *testing.T) {
-			if testing.Short() && dir == "extended" && i%10 != 0 {
-				t.Skip("-short replays a sample")
-			}
 			options := Options{exactGauges: true, exactOrder: unordered[name] == ""}
 			recording := readRecording(t, filepath.Join(dir, name))
 			report, err := Play(recording, options)
@@ -82,9 +79,7 @@ func checkPublished(t *testing.T, suite string, rows []fidelity.Row, recordings 
 // TestDivergentRecordings pins and publishes the outcome of the recordings that are known not to
 // replay in full. site/text/fidelity.yaml explains each of them.
 func TestDivergentRecordings(t *testing.T) {
-	if testing.Short() {
-		t.Skip("searching for schedules that do not exist is slow")
-	}
+	testsize.SkipIfQuick(t, "searches for schedules that do not exist")
 	files, err := filepath.Glob("testdata/divergent/*.json.gz")
 	require.NoError(t, err)
 	var rows []fidelity.Row

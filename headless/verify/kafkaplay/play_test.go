@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests replay recordings of real Kafka, mostly altered ones, on the simulation. They check
@@ -35,6 +37,7 @@ func failedSteps(r Report) []int {
 
 // TestAlteredRecordingFails changes one recorded value at a time and expects a failure at its path.
 func TestAlteredRecordingFails(t *testing.T) {
+	testsize.SkipIfQuick(t, "searches for schedules that do not exist")
 	for _, c := range []struct {
 		name  string
 		alter func(s *Step)

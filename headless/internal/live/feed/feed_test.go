@@ -1,3 +1,5 @@
+//go:build slow
+
 package feed
 
 // These tests read the narration of real-time clusters.

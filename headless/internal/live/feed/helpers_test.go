@@ -1,4 +1,5 @@
-//tier:slow waits in real time
+//go:build slow
+
 package feed
 
 // This file runs real-time clusters whose feeds the tests read.

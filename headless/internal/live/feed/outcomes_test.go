@@ -1,3 +1,5 @@
+//go:build slow
+
 package feed
 
 // These tests cover outcomes that a real-time cluster can easily get wrong.

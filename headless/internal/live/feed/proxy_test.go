@@ -1,3 +1,5 @@
+//go:build slow
+
 package feed
 
 // This file puts a slow or broken network between a cluster and ZooKeeper.

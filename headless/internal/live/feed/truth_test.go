@@ -1,3 +1,5 @@
+//go:build slow
+
 package feed
 
 // These tests compare the narration with ZooKeeper, which they read without the cluster's delay.
@@ -26,6 +28,7 @@ import (
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/internal/zookeeper/zkserver"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -257,10 +260,7 @@ func TestOutcomeDoesNotWaitForAControllerThatIsCutOff(t *testing.T) {
 // Set CONTROLLERSCOPE_TEST_SEED to repeat the faults and delays of a run, though not their timing.
 func TestNarrationAgreesWithZooKeeperUnderRandomFaults(t *testing.T) {
 	t.Parallel()
-	rounds := 4
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		rounds = 30
-	}
+	rounds := testsize.Pick(4, 4, 30)
 	seed, err := strconv.ParseUint(os.Getenv("CONTROLLERSCOPE_TEST_SEED"), 10, 64)
 	if err != nil {
 		seed = rand.Uint64()

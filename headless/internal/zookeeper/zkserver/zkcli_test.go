@@ -1,3 +1,5 @@
+//go:build slow
+
 package zkserver
 
 // This test runs zkCli, ZooKeeper's Java shell, against the emulator and a real server.
@@ -48,8 +50,6 @@ quit
 `
 
 // zkCli prints the same output for the emulator as for a real server.
-//
-//tier:slow starts real ZooKeeper
 func TestZkCliMatchesRealServer(t *testing.T) {
 	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
 	s := newServer(t)

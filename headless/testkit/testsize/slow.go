@@ -1,0 +1,5 @@
+//go:build slow
+
+package testsize
+
+const hasSlowTag = true

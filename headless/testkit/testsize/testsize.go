@@ -1,0 +1,35 @@
+// Package testsize decides how thorough a test run is. There are three sizes:
+//
+//	quick       go test ./...                 Small samples of random scripts and variants.
+//	slow        go test -tags slow ./...      Larger samples, and the slow tests. CI runs this size.
+//	exhaustive  CONTROLLERSCOPE_TEST_ALL=1    With the tag, full matrices and soak tests, as in "make test-all".
+//
+// A test file that has only slow tests starts with "//go:build slow", which also saves compiling it.
+package testsize
+
+import (
+	"os"
+	"testing"
+)
+
+// IsExhaustive reports whether tests run in full instead of being sampled.
+func IsExhaustive() bool { return os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" }
+
+// Pick returns the value for the size of this run, such as a number of random scripts.
+func Pick[T any](quick, slow, exhaustive T) T {
+	switch {
+	case IsExhaustive():
+		return exhaustive
+	case hasSlowTag:
+		return slow
+	}
+	return quick
+}
+
+// SkipIfQuick skips a slow test that shares its file with quick ones.
+func SkipIfQuick(t testing.TB, reason string) {
+	t.Helper()
+	if Pick(true, false, false) {
+		t.Skipf("%s: run it with -tags slow", reason)
+	}
+}
