@@ -37,12 +37,14 @@
 //
 // # What to skip on a first reading
 //
-// Three kinds of calls have no counterpart in Kafka's source:
+// Four kinds of calls have no counterpart in Kafka's source:
 //
-//   - Calls whose names start with "fix" change nothing unless a script turns on that fix; see
-//     fixes.go. Likewise, a script can skip one of Kafka's checks where env.Guard is called.
+//   - Calls whose names start with "fix" change nothing unless a simulation's script turns on that
+//     fix; see fixes.go. Likewise, a script can skip one of Kafka's checks where env.Guard is called.
 //   - Calls on a trace field record what happened, much like log statements. They never affect a
-//     decision, and are implemented in the trace*.go files.
-//   - Calls on ctx.order return their argument unchanged by default. They reproduce the iteration
-//     order of Scala's collections for comparison with real Kafka; see scala_order.go.
+//     decision, and are implemented in the trace*.go files. OwnedBy also serves only the trace.
+//   - Calls with "order" in their name or receiver return their argument unchanged by default. They
+//     reproduce the iteration order of Scala's collections for comparison with real Kafka; see
+//     scala_order.go.
+//   - Where env.Rules is called, a programming task can replace a decision with the student's own.
 package controller

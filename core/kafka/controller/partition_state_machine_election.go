@@ -66,10 +66,10 @@ func (m *partitionStateMachine) electLeaderForPartitions(
 // doElectLeaderForPartitions makes one attempt, adds the outcomes to results, and returns the
 // partitions to retry. It mirrors ZkPartitionStateMachine.doElectLeaderForPartitions.
 //
-// It reads the ISR from ZooKeeper instead of the cache because, before AlterIsr, leaders shrink the
-// ISR there without involving the controller. Electing from a stale ISR could choose a replica that
-// lacks acknowledged records. For the same reason, the write succeeds only if the znode still has
-// the version that was read.
+// It reads the ISR from ZooKeeper instead of the cache because, before protocol version 2.7,
+// leaders shrink the ISR there without involving the controller. Electing from a stale ISR could
+// choose a replica that lacks acknowledged records. For the same reason, the write succeeds only if
+// the znode still has the version that was read.
 func (m *partitionStateMachine) doElectLeaderForPartitions(
 	partitions []kafka.TopicPartition, s *electionStrategy, results electionOutcomes,
 ) ([]kafka.TopicPartition, error) {
@@ -158,6 +158,7 @@ func (m *partitionStateMachine) chooseLeader(
 	ctx := m.ctx
 	online := func(b kafka.BrokerID) bool { return ctx.isReplicaOnline(b, c.tp) }
 	a := ctx.assignment(c.tp)
+	// Not in Kafka: a programming task can replace the offline strategy with the student's own.
 	if choose := m.env.Rules().ChooseLeader; choose != nil && s.kind == events.OfflineStrategy {
 		leader, decided := choose(env.OfflinePartition{
 			TopicPartition: c.tp, Replicas: a.Replicas, ISR: c.state.ISR, Live: filter(a.Replicas, online),

@@ -52,6 +52,7 @@ func (m *replicaStateMachine) startup() error {
 			ctx.putReplicaState(r, kafka.OnlineReplica)
 			online = append(online, r)
 		} else {
+			// Kafka uses this state for any replica that is down, in case its topic is being deleted.
 			ctx.putReplicaState(r, kafka.ReplicaDeletionIneligible)
 			offline = append(offline, r)
 		}
@@ -192,7 +193,8 @@ func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error 
 }
 
 // toOffline stops the replicas on broker b, removes b from their ISRs, and notifies the remaining
-// replicas. Leaders can then acknowledge acks=all writes without waiting for b to time out.
+// replicas. Leaders can then acknowledge acks=all writes without waiting for b to time out. If b is
+// dead, the batch drops its StopReplica request.
 func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.PartitionReplica) error {
 	ctx := m.ctx
 	var initialized, uninitialized []kafka.TopicPartition
@@ -358,7 +360,7 @@ func withoutReplica(l kafka.LeaderAndIsr, b kafka.BrokerID) kafka.LeaderAndIsr {
 	if len(l.ISR) > 1 {
 		l.ISR = kafka.Without(l.ISR, []kafka.BrokerID{b})
 	}
-	l.LeaderEpoch++
+	l.LeaderEpoch++ // even if the leader stays, since brokers ignore a state whose epoch is not newer
 	return l
 }
 

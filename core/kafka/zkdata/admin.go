@@ -35,8 +35,9 @@ func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 }
 
 // DecodePartitionReassignment decodes /admin/reassign_partitions, preserving the order of entries.
-// If a partition is repeated, its last entry wins. Kafka treats any error other than ErrNullInPlan
-// as an empty plan. It mirrors ReassignPartitionsZNode.decode.
+// If a partition is repeated, its last entry wins. After any error other than ErrNullInPlan, the plan
+// counts as empty. It mirrors ReassignPartitionsZNode.decode. Unlike Kafka, it also rejects replica
+// IDs that are not integers.
 func DecodePartitionReassignment(data []byte) ([]PartitionReplicas, error) {
 	entries, err := decodePartitionReassignment(data)
 	return entries, withPath(ReassignPartitionsPath, err)
