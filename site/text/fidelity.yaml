@@ -12,9 +12,9 @@ divergences:
     zh: Broker 重启时，启动线程和通知监听线程会同时读取配置。模型中这两个线程的读请求交错顺序与录制不同，最终的节点数据和请求一致。
   election-loop:
     en: >-
-      Every new controller fails on a preferred leader election for a leaderless partition, and resigns. The model enters
-      the same loop. Kafka was still looping when the recording ended, so the last step's state cannot be compared.
-    zh: 每个新 Controller 都在为没有 Leader 的分区做优先副本选举时出错并卸任。模型会进入同样的循环。录制结束时 Kafka 仍在循环，因此无法比较最后一步的状态。
+      A preferred leader election for a partition that has never had a leader makes every new controller resign, in the
+      model too. Kafka was still looping when the recording ended, so the last step's state cannot be compared.
+    zh: 对从未有过 Leader 的分区发起优先副本选举，会导致每个新 Controller 都卸任，模型也是如此。录制结束时 Kafka 仍在循环，因此无法比较最后一步的状态。
   election-storm:
     en: >-
       A preferred leader election for a leaderless partition makes every new controller resign. The model
@@ -27,37 +27,39 @@ divergences:
     zh: Controller 不断尝试连接一个手工注册的 Broker，真实集群始终不会空闲。相关步骤仅凭命令结果计为通过，其状态由另一个测试单独比较。
   plan-float-replicas:
     en: >-
-      A reassignment plan has broker IDs such as 2.0. Kafka writes them to the topic's znode as they are. The model
-      ignores the plan.
-    zh: 重分配方案中的 Broker ID 写成了 2.0 这样的小数。Kafka 把它们原样写入 Topic 节点，模型则忽略该方案。
+      Reassignment plans have replica IDs such as 2.0. Kafka writes them to the topic's znode, and the reassignments fail.
+      The model ignores the first plan, which stays in ZooKeeper and blocks the others.
+    zh: 重分配方案中的副本 ID 写成了 2.0 这样的小数。Kafka 把它们写入 Topic 节点，重分配随后失败。模型忽略第一个方案，该方案留在 ZooKeeper 中，后面的方案因此无法提交。
   plan-quoted-replica:
     en: >-
-      A plan has the broker ID "4" in quotes. Kafka takes it for a new replica, writes it to the topic's znode, fails, and
+      A plan has the replica ID "4" in quotes. Kafka treats it as a new replica, writes it to the topic's znode, fails, and
       deletes the plan. The model ignores the plan.
-    zh: 方案中的 Broker ID 写成了带引号的 "4"。Kafka 把它当作新副本写入 Topic 节点，随后出错并删除方案。模型则忽略该方案。
+    zh: 方案中的副本 ID 写成了带引号的 "4"。Kafka 把它当作新副本写入 Topic 节点，随后出错并删除方案。模型则忽略该方案。
   plan-quoted-second-replica:
     en: >-
-      The quoted ID follows a valid one. Kafka writes it to the topic's znode and raises the leader epoch before it fails.
-      The model ignores the plan.
-    zh: 带引号的 ID 排在一个合法 ID 之后。Kafka 先把它写入 Topic 节点并递增 Leader epoch，然后才出错。模型则忽略该方案。
+      A plan has a valid replica ID and then one in quotes. Kafka writes both to the topic's znode, and raises the leader
+      epoch before it fails. The model ignores the plan.
+    zh: 方案中先是一个合法的副本 ID，后面跟着一个带引号的。Kafka 先把两者写入 Topic 节点并递增 Leader epoch，然后才出错。模型则忽略该方案。
   plan-quoted-then-broker-failure:
     en: >-
-      In Kafka, quoted IDs stay in the controller's cache, and later reassignments of the partition fail with
-      UNKNOWN_SERVER_ERROR. The model ignores the plan.
-    zh: 在 Kafka 中，带引号的 ID 会留在 Controller 的缓存里，该分区之后的重分配会以 UNKNOWN_SERVER_ERROR 失败。模型则忽略该方案。
+      In Kafka, a plan's quoted replica IDs stay in the controller's cache. The controller then fails while it handles a
+      broker's crash and restart, and finally resigns. The model ignores the plan.
+    zh: 在 Kafka 中，方案里带引号的副本 ID 会留在 Controller 的缓存中。之后 Controller 处理 Broker 的宕机和重启时都会出错，最终卸任。模型则忽略该方案。
   plan-quoted-then-delete:
-    en: In Kafka, a topic that has received a quoted ID cannot be deleted. The model ignores the plan, and deletes the topic.
-    zh: 在 Kafka 中，写入了带引号 ID 的 Topic 无法删除。模型则忽略该方案，Topic 能正常删除。
+    en: >-
+      In Kafka, a topic cannot be deleted once a plan has given it a quoted replica ID. The model ignores the plan, and
+      deletes the topic.
+    zh: 在 Kafka 中，Topic 一旦被方案写入了带引号的副本 ID，就无法删除。模型则忽略该方案，Topic 能正常删除。
   plan-untyped-replicas:
     en: >-
-      Plans list fractions, large numbers, booleans, lists, objects and null as replicas. Kafka writes them to the topic's
-      znode. The model ignores these plans.
-    zh: 方案把小数、过大的整数、布尔值、列表、对象和 null 列为副本。Kafka 把它们写入 Topic 节点，模型则忽略这些方案。
+      The replicas in these plans are fractions, integers beyond 32 bits, booleans, lists, objects and null. Kafka writes
+      them to the topic's znode. The model ignores the first plan, which stays in ZooKeeper and blocks the others.
+    zh: 这些方案把小数、超过 32 位的整数、布尔值、列表、对象和 null 列为副本，Kafka 会把它们写入 Topic 节点。模型忽略第一个方案，该方案留在 ZooKeeper 中，后面的方案因此无法提交。
   plan-with-strings:
     en: >-
-      Once Kafka has written quoted IDs to a topic's znode, every new controller fails to load it and resigns. The model
-      ignores the plan, so its failover succeeds.
-    zh: Kafka 把带引号的 ID 写入 Topic 节点之后，每个新 Controller 都因无法加载该节点而卸任。模型忽略了该方案，因此故障转移能够成功。
+      Once Kafka has written a plan's quoted replica IDs to a topic's znode, every new controller fails to load it and
+      resigns. The model ignores the plan, so its failover succeeds.
+    zh: Kafka 把方案中带引号的副本 ID 写入 Topic 节点之后，每个新 Controller 都因无法加载该节点而卸任。模型忽略了该方案，因此故障转移能够成功。
   k04-preferred-partial-isr: &order
     en: An election for all partitions sends the same ZooKeeper requests as Kafka, but in a different order.
     zh: 对全部分区发起选举时，发出的 ZooKeeper 请求与 Kafka 相同，但顺序不同。
