@@ -127,7 +127,7 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 	npm run --prefix site format
 
 # Go's test cache does not see the site's sources, so the browser tests run with -count=1. The packages that
-# take longest are named first, so that they start first. Under test-all, only test-slow takes the full samples.
+# take longest are named first, so that they start first. Under test-all, test-slow repeats step 2 with full samples.
 test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
 test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; with STRICT=1, none is skipped
 	@$(SETUP) test

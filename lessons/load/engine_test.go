@@ -52,6 +52,7 @@ func behavior(t *testing.T, e *exercise.Exercise, part string, catalog *locale.C
 }
 
 func TestEngineVersion(t *testing.T) {
+	t.Parallel()
 	const file = "testdata/engine.json"
 	var recorded engineRecord
 	data, err := os.ReadFile(file)

@@ -86,7 +86,7 @@ func assertGolden(t *testing.T, name, got string) {
 	if *update {
 		require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
 	}
-	assert.Equal(t, string(readFile(t, file)), got, "if the change is intended, run the test with -update")
+	assert.Equal(t, string(readFile(t, file)), got, "if the change is intended, run the test with -tags slow -update")
 }
 
 // assertOneError checks that stderr is a single error message on a single line.

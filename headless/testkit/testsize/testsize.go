@@ -5,6 +5,7 @@
 //	exhaustive  CONTROLLERSCOPE_TEST_ALL=1    With the tag, full matrices and soak tests, as in "make test-all".
 //
 // A test file that has only slow tests starts with "//go:build slow", which also saves compiling it.
+// At any size, package need decides whether the tests that need more than Go are run.
 package testsize
 
 import (
