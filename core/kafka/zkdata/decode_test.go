@@ -221,7 +221,7 @@ func TestDecodePartitionReassignment(t *testing.T) {
 		`{"partitions":[{"replicas":7}]}`:  `field "partitions": entry 1: field "replicas": expected a list`,
 
 		`{"partitions":[{"replicas":[1,"2"]}]}`: `field "partitions": entry 1: field "replicas": entry 2: ` +
-			`expected a 32-bit integer`,
+			`expected a 32-bit integer (unlike this model, Kafka accepts such a plan and fails on it later)`,
 	} {
 		got, err := DecodePartitionReassignment([]byte(in))
 		require.EqualError(t, err, "/admin/reassign_partitions: "+want, in)

@@ -105,5 +105,8 @@ func bindReplica(text string) (kafka.BrokerID, error) {
 		return 0, err
 	}
 	id, err := asInt32(value)
-	return kafka.BrokerID(id), err
+	if err != nil {
+		return 0, fmt.Errorf("%w (unlike this model, Kafka accepts such a plan and fails on it later)", err)
+	}
+	return kafka.BrokerID(id), nil
 }
