@@ -130,6 +130,7 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 # take longest are named first, so that they start first. Under test-all, test-slow repeats step 2 with full samples.
 test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
 test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; with STRICT=1, none is skipped
+	@echo "Checking the tools that the tests need..."
 	@$(SETUP) test
 	@$(MAKE) --no-print-directory test-site
 	@echo "[1/3] TypeScript unit tests"

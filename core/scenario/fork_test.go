@@ -48,10 +48,9 @@ until idle
 			t.Parallel()
 			whole := runToEnd(t, in)
 			events, cursor := whole.Trace().Events, trace.NewCursor(whole.Trace())
-			stride := 1
+			stride := testsize.Pick(163, 41, 1)
 			switch {
 			case !testsize.IsExhaustive():
-				stride = 41
 			case in.Seed == 3:
 				stride = 31 // a long script
 			case n%10 != 0:

@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests cover the menus that the sandbox shows for brokers and messages.
@@ -97,7 +98,7 @@ func TestEveryMessageCanBeDelayed(t *testing.T) {
 		return nil
 	}
 	r := runOnSmallCluster(t, "broker crash 0\nuntil idle\n")
-	for _, event := range r.Trace().Events {
+	for _, event := range testsize.Sample(r.Trace().Events) {
 		for _, kind := range kinds(event.Data) {
 			menu := r.MessageMenu(event.Index, kind)
 			require.NotEmpty(t, menu.Operations, "%s at event %d (%s)", kind, event.Index, event.Name())

@@ -194,7 +194,7 @@ func TestFailureShowsTheSmallestCall(t *testing.T) {
 
 func TestEveryMistakeIsPlayed(t *testing.T) {
 	for _, part := range programmingTasks(t).Parts {
-		for _, code := range part.Mistakes {
+		for _, code := range testsize.Sample(part.Mistakes) {
 			for _, item := range present(t, part.ID, code).Items {
 				if item.Met {
 					continue

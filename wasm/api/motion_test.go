@@ -75,7 +75,7 @@ func TestExercisesShowCausesFirst(t *testing.T) {
 	require.NoError(t, err)
 	catalog, err := locale.Load("en")
 	require.NoError(t, err)
-	for _, e := range course.Exercises {
+	for _, e := range testsize.Sample(course.Exercises) {
 		t.Run(e.ID, func(t *testing.T) {
 			t.Parallel()
 			variant := e.Variant("", "Ada")

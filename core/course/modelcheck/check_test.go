@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/course/program"
 	"controllerscope/core/zk"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // mistakes has the verdict on each wrong program. The first line of its file says what is wrong with it.
@@ -62,8 +63,16 @@ func programs(t testing.TB, prefix string) map[string]string {
 	return sources
 }
 
+func samplePrograms(t testing.TB, prefix string) map[string]string {
+	all, sample := programs(t, prefix), map[string]string{}
+	for _, name := range testsize.Sample(slices.Sorted(maps.Keys(all))) {
+		sample[name] = all[name]
+	}
+	return sample
+}
+
 func TestCorrectProgramsPass(t *testing.T) {
-	for name, source := range programs(t, "right") {
+	for name, source := range samplePrograms(t, "right") {
 		reported := 0
 		result := Check(source, Stages, func(states int) { reported = states })
 		assert.Equal(t, Result{Bounds: Bounds{4, 2, 2}, States: result.States}, result, name)
@@ -143,10 +152,10 @@ func TestReductionsLoseNothing(t *testing.T) {
 		assert.True(t, maps.Equal(wantClusters, gotClusters), "%s %v", name, bounds)
 		saved += all - reduced
 	}
-	for name, source := range programs(t, "wrong") {
+	for name, source := range samplePrograms(t, "wrong") {
 		compare(name, source, mistakes[name].bounds)
 	}
-	for name, source := range programs(t, "right") {
+	for name, source := range samplePrograms(t, "right") {
 		compare(name, source, Bounds{stageElect, 3, 0})
 		compare(name, source, Bounds{stageLosses, 2, 1})
 	}

@@ -10,13 +10,14 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // TestRestoreUndoesEverything fails if the index gains a field that Save does not know about.
 func TestRestoreUndoesEverything(t *testing.T) {
 	text, err := locale.Load("en")
 	require.NoError(t, err)
-	for seed := range uint64(3) {
+	for seed := range testsize.Pick[uint64](1, 3, 3) {
 		script, err := fuzz.Generator{Commands: 12}.Script(seed+1, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		script += "\nproducer start saved t0-0 acks=all\nconfig set topics/t0 retention.ms=1\nplay 3s\n"

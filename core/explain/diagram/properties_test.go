@@ -52,7 +52,7 @@ func randomTrace(t *testing.T, seed uint64) *trace.Trace {
 }
 
 func TestRandomScenesAreWellFormed(t *testing.T) {
-	seeds := testsize.Pick[uint64](2, 2, 16)
+	seeds := testsize.Pick[uint64](1, 2, 16)
 	for seed := range seeds {
 		recorded, random := randomTrace(t, seed), rand.New(rand.NewPCG(seed, 0))
 		language := []string{"en", "zh"}[seed%2]

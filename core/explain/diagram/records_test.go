@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/testkit/testsize"
 )
 
 var showOrders = Show{Partitions: words("orders-0"), Writes: words("orders-0")}
@@ -235,7 +236,7 @@ func TestCutLinksAndRacks(t *testing.T) {
 // The drawn logs are compared with the brokers' own, which the diagram never sees.
 func TestLogsMatchTheDisksAfterRandomFaults(t *testing.T) {
 	var compared int
-	for seed := range uint64(40) {
+	for seed := range testsize.Pick[uint64](20, 40, 40) {
 		script, err := new(fuzz.Generator).Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err, "seed %d", seed)
 		if !strings.Contains(script, "produce") {

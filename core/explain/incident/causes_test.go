@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/explain/incident"
+	"controllerscope/headless/testkit/testsize"
 )
 
 func TestCauses(t *testing.T) {
@@ -267,7 +268,7 @@ func TestASingleFaultIsNeverUnexplained(t *testing.T) {
 		`zk set /brokers/topics/t/partitions/0/state {"controller_epoch":1,"leader":0,"leader_epoch":1,"isr":[1]}`+
 			"; until idle",
 		"elect preferred t-0; until event.name = RecordQueued; delay net.producer-app>1.produce 20s")
-	for _, fault := range singles {
+	for _, fault := range testsize.Sample(singles) {
 		p := plan{setup: strings.ReplaceAll(setup+fault+"; clock 70s", "; ", "\n")}
 		for _, i := range p.run(t).incidents {
 			assert.True(t, i.Cause.IsKnown(), "%s: %s", fault, describe(i))

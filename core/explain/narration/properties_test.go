@@ -145,10 +145,10 @@ func TestRulesDeclareWhatTheirTextStates(t *testing.T) {
 		}
 	}
 	forRandomRuns(t, check)
-	for _, input := range inputs {
+	for _, input := range testsize.Sample(inputs) {
 		check(t, record(t, scenario.Inputs{Script: readInput(t, input.name)}))
 	}
-	for _, example := range examples {
+	for _, example := range testsize.Sample(examples) {
 		check(t, simulate(t, example.setup, example.script))
 	}
 }

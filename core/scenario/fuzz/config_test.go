@@ -22,7 +22,7 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 }
 
 func TestLongConfigScript(t *testing.T) {
-	lost, err := fuzz.ConfigFuzzer{NewStore: emulator, Commands: 800}.Try(1)
+	lost, err := fuzz.ConfigFuzzer{NewStore: emulator, Commands: testsize.Pick(200, 800, 800)}.Try(1)
 	require.NoError(t, err)
 	require.Nil(t, lost)
 }

@@ -27,6 +27,16 @@ func Pick[T any](quick, slow, exhaustive T) T {
 	return quick
 }
 
+// Sample returns every third item in a quick run, and otherwise all of them. It is for a test that checks one
+// property on many inputs, and not for a table in which each case has its own point.
+func Sample[T any](items []T) []T {
+	var sample []T
+	for i := 0; i < len(items); i += Pick(3, 1, 1) {
+		sample = append(sample, items[i])
+	}
+	return sample
+}
+
 // SkipIfQuick skips a slow test that shares its file with quick ones.
 func SkipIfQuick(t testing.TB, reason string) {
 	t.Helper()

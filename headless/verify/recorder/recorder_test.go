@@ -16,6 +16,8 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"controllerscope/headless/testkit/testsize"
 )
 
 // These tests cover the parts of the Kafka recorder that need no cluster: scenario files, command
@@ -28,7 +30,7 @@ func TestEveryRecordingHasItsScenario(t *testing.T) {
 		files, err := filepath.Glob(filepath.Join("../kafkaplay/testdata", dir, "*.json.gz"))
 		require.NoError(t, err)
 		require.NotEmpty(t, files)
-		for _, file := range files {
+		for _, file := range testsize.Sample(files) {
 			t.Run(filepath.Base(file), func(t *testing.T) {
 				text, recording := readRecording(t, file)
 				require.True(t, text == formatRecording(recording), "formatRecording changes the layout")
