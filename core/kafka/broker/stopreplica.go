@@ -44,10 +44,10 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 		b.stopFetching(p)
 	}
 	if x.Delete {
-		return b.deleteReplica(x.TopicPartition, p, b.stopEvent(x))
+		return b.deleteReplica(x.TopicPartition, p, b.stopReplicaEvent(x))
 	}
 	if b.trace.Enabled() {
-		b.trace.Emit(x.TopicPartition.String(), b.stopEvent(x))
+		b.trace.Emit(x.TopicPartition.String(), b.stopReplicaEvent(x))
 	}
 	return kafka.NONE
 }
@@ -93,8 +93,9 @@ func (b *Broker) deleteReplica(tp kafka.TopicPartition, p *partition, event even
 	return kafka.NONE
 }
 
-// stopEvent returns the trace event for an entry that has been accepted, but not yet carried out.
-func (b *Broker) stopEvent(x request.StopReplicaPartition) events.Event {
+// stopReplicaEvent returns the trace event for an accepted StopReplica entry. Call it before deleting
+// the log, because it reports whether one exists.
+func (b *Broker) stopReplicaEvent(x request.StopReplicaPartition) events.Event {
 	switch {
 	case b.disk.Logs[x.TopicPartition] == nil:
 		return events.ReplicaNotFound{LeaderEpoch: x.LeaderEpoch}
