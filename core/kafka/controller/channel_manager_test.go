@@ -41,14 +41,19 @@ func TestChannelRetriesTheSameRequest(t *testing.T) {
 	require.Len(t, cluster.sentTo(3), 1, "other brokers are not blocked")
 }
 
-func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
-	cluster, one, two, _ := threeBrokers(t, "a", ids(2, 1))
+// makeUnreachable makes every request to a broker fail, so that the requests for it stay queued.
+func (cluster *testCluster) makeUnreachable(id kafka.BrokerID) {
 	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
-		if to == 2 {
+		if to == id {
 			return request.ControlResponse{}, errors.New("the connection broke")
 		}
 		return successResponse(r), nil
 	}
+}
+
+func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
+	cluster, one, two, _ := threeBrokers(t, "a", ids(2, 1))
+	cluster.makeUnreachable(2)
 	cluster.createTopic("b", ids(2, 1))
 	cluster.kill(two)
 	require.Empty(t, one.timers, "the retry timer is canceled")
@@ -59,12 +64,7 @@ func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
 
 func TestBounceDiscardsRequestsQueuedOnTheOldChannel(t *testing.T) {
 	cluster, one, two, _ := threeBrokers(t, "a", ids(2, 1))
-	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
-		if to == 2 {
-			return request.ControlResponse{}, errors.New("the connection broke")
-		}
-		return successResponse(r), nil
-	}
+	cluster.makeUnreachable(2)
 	cluster.createTopic("b", ids(2, 1))
 	queued := state.Requests.At("1>2").Names(cluster.doc)
 	require.Len(t, queued, 2, "the new topic's LeaderAndIsr and UpdateMetadata")
