@@ -47,9 +47,9 @@ divergences:
     zh: 在 Kafka 中，方案里带引号的副本 ID 会留在 Controller 的缓存中。之后 Controller 处理 Broker 的宕机和重启时都会出错，最终卸任。模型则忽略该方案。
   plan-quoted-then-delete:
     en: >-
-      In Kafka, a topic cannot be deleted once a plan has given it a quoted replica ID. The model ignores the plan, and
+      In Kafka, deleting a topic fails after a plan has given it a quoted replica ID. The model ignores the plan, and
       deletes the topic.
-    zh: 在 Kafka 中，Topic 一旦被方案写入了带引号的副本 ID，就无法删除。模型则忽略该方案，Topic 能正常删除。
+    zh: 在 Kafka 中，方案给 Topic 写入带引号的副本 ID 之后，删除该 Topic 会失败。模型则忽略该方案，Topic 能正常删除。
   plan-untyped-replicas:
     en: >-
       The replicas in these plans are fractions, integers beyond 32 bits, booleans, lists, objects and null. Kafka writes
