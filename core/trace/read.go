@@ -66,25 +66,34 @@ func read(data []byte) (*Trace, error) {
 // offset at which that object ends.
 func readFirstObject(data []byte) (in *inputTrace, end int64, err error) {
 	in = &inputTrace{}
-	decoder := newDecoder(data)
+	// Go 1.26 counts leading white space in the offset of a type error, and Go 1.27 does not.
+	object := bytes.TrimLeft(data, " \t\r\n")
+	start := int64(len(data) - len(object))
+	decoder := newDecoder(object)
 	err = decoder.Decode(in)
-	end = decoder.InputOffset()
-	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		end = syntax.Offset
-	} else if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		end = mismatch.Offset
-	}
 	switch {
 	case err == nil:
-		return in, end, nil
+		return in, start + decoder.InputOffset(), nil
 	case isBlank(data):
 		return nil, 0, errors.New("the file is empty; record the trace again")
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return nil, 0, errors.New("the file is truncated; record the trace again")
-	case bytes.TrimSpace(data)[0] != '{':
-		err = errors.New("not a trace: want a JSON object")
+	case object[0] != '{':
+		return nil, 0, fmt.Errorf("line %d: not a trace: want a JSON object", lineAt(data, start))
 	}
-	return nil, 0, fmt.Errorf("line %d: %w", lineAt(data, end), JSONError(err))
+	return nil, 0, fmt.Errorf("line %d: %w", lineAt(data, start+errorOffset(err)), JSONError(err))
+}
+
+// errorOffset returns the offset of the last byte that the decoder read before it failed, or 0 if
+// err has no position. That byte may be a newline, which belongs to the line that it ends.
+func errorOffset(err error) int64 {
+	var read int64
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		read = syntax.Offset
+	} else if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		read = mismatch.Offset
+	}
+	return max(read-1, 0)
 }
 
 func lineAt(data []byte, offset int64) int {
