@@ -25,7 +25,7 @@ import (
 const hashEveryState = `(() => {
   const { player, length, dump } = controllerscopePage;
   const events = [...Array(length()).keys()];
-  return Promise.all([...events, ...events.toReversed()].map((event) => {
+  return Promise.all([...events, ...[...events].reverse()].map((event) => {
     player.goToEvent(event);
     return e2e.sha256(dump());
   }));

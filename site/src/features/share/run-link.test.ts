@@ -1,7 +1,7 @@
 // Tests for encoding sandbox runs in links.
 
 import assert from 'node:assert/strict';
-import { Duplex } from 'node:stream';
+import { type Duplex, Readable, Writable } from 'node:stream';
 import { test } from 'node:test';
 import { createDeflateRaw, createInflateRaw } from 'node:zlib';
 import { decodeRunLink, encodeRunLink, type LinkedRun } from './run-link.ts';
@@ -10,7 +10,8 @@ import { decodeRunLink, encodeRunLink, type LinkedRun } from './run-link.ts';
 function webStream(create: () => Duplex) {
   return class {
     constructor() {
-      Object.assign(this, Duplex.toWeb(create()));
+      const stream = create();
+      Object.assign(this, { readable: Readable.toWeb(stream), writable: Writable.toWeb(stream) });
     }
   };
 }

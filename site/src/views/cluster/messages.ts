@@ -134,7 +134,7 @@ function drawRoute(route: Route, message: Message, time: number): unknown {
 /** Draws a response on the wire of its request, until it has arrived. */
 function drawReturn(route: Route, response: Message, time: number): unknown {
   if (statusAt(response, time) === 'unsent' || progressAt(response, time) === 1) return nothing;
-  return svg`<g class="${classOf(response, time)} is-returning">${drawRoute(route.toReversed(), response, time)}</g>`;
+  return svg`<g class="${classOf(response, time)} is-returning">${drawRoute([...route].reverse(), response, time)}</g>`;
 }
 
 /** Draws a message's arrows as they are `time` milliseconds into the scene. */

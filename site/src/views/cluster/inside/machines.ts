@@ -65,7 +65,7 @@ function twoStates(versions: Machine[]): Machine | undefined {
   const usual = machine.states.filter(({ style }) => style).map(({ id }) => id);
   const ids = [...used].every((id) => usual.includes(id)) ? usual : [...used];
   const states = machine.states.filter(({ id }) => ids.includes(id));
-  const needed = [...moves.map(edgeId), ids.join('>'), ids.toReversed().join('>')];
+  const needed = [...moves.map(edgeId), ids.join('>'), [...ids].reverse().join('>')];
   const reduced = {
     ...machine,
     states,

@@ -79,7 +79,7 @@ function placeTokens(machine: Machine, tokens: Token[], rect: Rect, room: number
   const line = (groups: Token[][]) => {
     let right = rect.x + rect.width - GAP;
     const height = Math.min(20, rect.height - 1);
-    return groups.toReversed().map((group) => {
+    return [...groups].reverse().map((group) => {
       const pill = merge(machine, group, Infinity);
       right -= pill.width + GAP;
       return { ...pill, x: right + GAP, y: center(rect).y - height / 2, height };
@@ -107,7 +107,7 @@ function drawEdge({ cause }: Transition, from: Rect | undefined, to: Rect | unde
   const label = wrap(cause, REGULAR);
   const at = { x: from.x + 26, y: top + (EDGE_HEIGHT - label.height) / 2 };
   return svg`<g class="panel-taken">
-    ${arrow(from.y < to.y ? route : route.toReversed())}
+    ${arrow(from.y < to.y ? route : [...route].reverse())}
     ${label.width <= from.width - 26 ? text(label, at) : nothing}
   </g>`;
 }

@@ -94,7 +94,7 @@ function drawBars(lane: Lane, rect: Rect, { scale, metrics }: LaneContext) {
     </g>`;
   };
   // From right to left, so that a dashed slope lies on top of the bar after it.
-  return [bars.toReversed().map(drawBar), marks.map(drawNote)];
+  return [[...bars].reverse().map(drawBar), marks.map(drawNote)];
 }
 
 function drawRecords({ marks = [] }: Lane, rect: Rect, { scale }: LaneContext) {
