@@ -9,7 +9,7 @@ on:
 permissions:
   contents: read
 
-# The Linux jobs add up to .ci/run. STRICT=1 makes a missing tool a failure instead of a skip.
+# The jobs named linux add up to .ci/run. STRICT=1 makes a missing tool a failure instead of a skip.
 jobs:
   linux:
     runs-on: ubuntu-latest # includes Java and Chrome
@@ -27,6 +27,22 @@ jobs:
         if: matrix.target == 'test' || matrix.target == 'test-slow'
         run: sudo apt-get update && sudo apt-get install -y kcat fonts-wqy-microhei
       - run: make ${{ matrix.target }} STRICT=1
+
+  # The oldest versions that go.mod and the README allow. latest.yml covers the newest.
+  minimum:
+    runs-on: ubuntu-latest # includes Java and Chrome
+    timeout-minutes: 45
+    env:
+      CHROME: /usr/bin/google-chrome
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+        with:
+          go-version: "1.26.0"
+          node-version: "18.19.0"
+      - name: Install kcat, and a Chinese font for the layout tests
+        run: sudo apt-get update && sudo apt-get install -y kcat fonts-wqy-microhei
+      - run: make test STRICT=1
 
   macos:
     runs-on: macos-latest # includes Java and Chrome

@@ -1,14 +1,21 @@
 name: Set up Go and Node.js
 description: Installs the toolchains that every job needs, and restores their caches.
+inputs:
+  go-version:
+    description: A version of Go, as actions/setup-go takes it. Releases are built with the default.
+    default: "1.26"
+  node-version:
+    description: A version of Node.js, as actions/setup-node takes it. Releases are built with the default.
+    default: "22"
 runs:
   using: composite
   steps:
     - uses: actions/setup-go@v6
       with:
-        go-version: "1.26"
+        go-version: ${{ inputs.go-version }}
         check-latest: true # go.mod has the oldest release, which lacks security fixes
     - uses: actions/setup-node@v5
       with:
-        node-version: 22
+        node-version: ${{ inputs.node-version }}
         cache: npm
         cache-dependency-path: site/package-lock.json
