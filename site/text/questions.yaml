@@ -1,4 +1,5 @@
-# The Common questions page. Word a question as people ask it, and answer it in two or three sentences.
+# The Common questions page. Word a question as people ask it, and answer it in two or three sentences, unless it
+# takes more to state the conditions of an action or an outcome.
 
 - title: {en: The controller, zh: Controller}
   questions:
@@ -201,8 +202,8 @@
         en: >-
           A restarted broker returns as a follower, and must catch up and rejoin the ISR, so leadership is unbalanced
           for a while. By default, the controller checks every five minutes, and moves leaders back to their preferred
-          replicas if a broker's imbalance is over 10%.
-        zh: 重启后的 Broker 先当 Follower，追平数据才能回到 ISR，所以 Leader 分布会暂时不均衡。Controller 默认每五分钟检查一次，某个 Broker 的不均衡比例超过 10% 时，就把 Leader 还给优先副本。
+          replicas if a broker's imbalance is over 10% and no reassignment is in progress.
+        zh: 重启后的 Broker 先当 Follower，追平数据才能回到 ISR，所以 Leader 分布会暂时不均衡。Controller 默认每五分钟检查一次，某个 Broker 的不均衡比例超过 10%，且没有正在进行的重分配时，就把 Leader 还给优先副本。
     - id: new-broker
       step: 14-reassignment#empty-broker
       question:
@@ -225,9 +226,10 @@
       answer:
         en: >-
           A crashed broker stays the leader of its partitions until its ZooKeeper session expires, 18 seconds by
-          default. The producer retries until there is a new leader. A send fails with a `TimeoutException` only if that
-          takes longer than `delivery.timeout.ms`, two minutes by default.
-        zh: 宕机的 Broker 在 ZooKeeper 会话过期前（默认 18 秒）仍是其分区的 Leader。生产者会不断重试，直到选出新 Leader。只有等待超过 `delivery.timeout.ms`（默认两分钟），发送才会以 `TimeoutException` 失败。
+          default. The producer retries until there is a new leader. A send fails with a `TimeoutException` if that
+          takes longer than `delivery.timeout.ms`, two minutes by default. It also does so after waiting
+          `max.block.ms`, one minute by default, for metadata or for space in the producer's buffer.
+        zh: 宕机的 Broker 在 ZooKeeper 会话过期前（默认 18 秒）仍是其分区的 Leader。生产者会不断重试，直到选出新 Leader。如果等待超过 `delivery.timeout.ms`（默认两分钟），发送就会以 `TimeoutException` 失败。等待元数据或缓冲区空间超过 `max.block.ms`（默认一分钟）时也是如此。
     - id: follower-dies
       step: 08-states#shrink
       question:
@@ -246,9 +248,9 @@
       answer:
         en: >-
           Followers have died or fallen behind, so the ISR is smaller than `min.insync.replicas`, and the leader rejects
-          writes with `acks=all`. They succeed again once enough followers have caught up. If the minimum equals the
-          replication factor, every broker restart causes this.
-        zh: 有 Follower 宕机或落后，ISR 的副本数少于 `min.insync.replicas`，Leader 因此拒绝 `acks=all` 的写入。等足够多的 Follower 追平后，写入即可恢复。如果该值等于副本因子，每次重启 Broker 都会出现这个错误。
+          writes with `acks=all`. They succeed again once enough followers have caught up and the controller has added
+          them to the ISR. If the minimum equals the replication factor, every broker restart causes this.
+        zh: 有 Follower 宕机或落后，ISR 的副本数少于 `min.insync.replicas`，Leader 因此拒绝 `acks=all` 的写入。等足够多的 Follower 追平，并由 Controller 加回 ISR 后，写入即可恢复。如果该值等于副本因子，每次重启 Broker 都会出现这个错误。
     - id: consumer-stops
       step: 08-states#election-fails
       question:
@@ -259,8 +261,8 @@
           A consumer group also needs its coordinator, which is the leader of one partition of `__consumer_offsets`. If
           that topic has a single replica, as it does with the sample `server.properties`, the controller has no other
           replica to elect, and the group waits for the broker to return. Changing `offsets.topic.replication.factor`
-          later has no effect: it takes a reassignment to add replicas.
-        zh: 消费者组还需要 Group Coordinator，也就是 `__consumer_offsets` 某个分区的 Leader。如果这个 Topic 只有一个副本（示例 `server.properties` 就是这样配置的），Controller 就没有其他副本可选，消费者组只能等这个 Broker 恢复。事后修改 `offsets.topic.replication.factor` 不起作用，增加副本要靠重分配。
+          later has no effect: it takes a reassignment to add replicas, which can finish only while that broker is up.
+        zh: 消费者组还需要 Group Coordinator，也就是 `__consumer_offsets` 某个分区的 Leader。如果这个 Topic 只有一个副本（示例 `server.properties` 就是这样配置的），Controller 就没有其他副本可选，消费者组只能等这个 Broker 恢复。事后修改 `offsets.topic.replication.factor` 不起作用，增加副本要靠重分配，而且这个 Broker 在线时才能完成。
     - id: broker-hangs
       step: 08-states#dead
       question:
@@ -269,9 +271,11 @@
       answer:
         en: >-
           For the controller, a broker is alive for as long as its ZooKeeper session is. A separate thread sends the
-          heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. Killing the
-          process ends the session, and the controller then elects new leaders.
-        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后会话才会结束，Controller 随后选出新的 Leader。
+          heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. If you kill
+          it, the controller elects new leaders once the session has expired, but only from the ISR. A hung leader
+          serves no fetches, so it may have shrunk the ISR to itself. Such partitions stay offline until it returns,
+          so restart it with its disk intact.
+        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。卡死的 Leader 不处理拉取请求，可能已经把 ISR 收缩到只剩自己。这些分区在它恢复之前会一直离线，所以应保留磁盘上的数据，重启这个 Broker。
     - id: not-leader
       step: 14-reassignment#leader
       question:
@@ -302,9 +306,10 @@
       answer:
         en: >-
           If it has the same `broker.id`, it keeps its replicas, and copies each from the partition's leader before it
-          rejoins the ISR. But where it was the last member of the ISR, the controller elects it without looking at its
-          log. The other replicas then truncate theirs, and consumers find their offsets out of range.
-        zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它是某个分区 ISR 中的最后一个成员，Controller 不检查日志就会选它为 Leader。其他副本随后截断自己的日志，消费者则会遇到 offset 越界。
+          rejoins the ISR. But where it is still in the ISR, as the last member or after the whole cluster has crashed,
+          it can become the leader, because the controller doesn't look at its log. The other replicas then truncate
+          theirs, and consumers find their offsets out of range.
+        zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它仍在某个分区的 ISR 中（它是最后一个成员，或者整个集群曾同时宕机），就可能成为 Leader，因为 Controller 不检查日志。其他副本随后截断自己的日志，消费者则会遇到 offset 越界。
 
 - title: {en: Leaders and replicas, zh: Leader 与副本}
   questions:
