@@ -119,7 +119,7 @@ type Incident struct {
 	// Cause covers the whole incident, in the order of time.
 	Cause Cause `json:"cause"`
 	// Decisive is the link of Cause that says best how the commands did harm: the one that holds now, or
-	// after the end, the last one that held for a while.
+	// after the end, the last one that held for a while. It is zero if none is known to hold.
 	Decisive Link `json:"decisive"`
 }
 

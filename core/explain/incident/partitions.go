@@ -147,6 +147,13 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
 }
 
+// hasWorkingReplica reports whether any replica of a partition is online, on a broker that responds.
+func (t *Tracker) hasWorkingReplica(partition string) bool {
+	return slices.ContainsFunc(state.Names(t.past.assigned[partition].Replicas...), func(broker string) bool {
+		return t.whyOffline(replica{partition, broker}) == nil && t.whyUnresponsive(broker) == nil
+	})
+}
+
 // storedConfig returns the value that ZooKeeper holds for a topic, or else for all brokers, or "".
 func (t *Tracker) storedConfig(topic, key string) string {
 	for _, znode := range []string{

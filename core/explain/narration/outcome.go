@@ -122,7 +122,7 @@ func (n *Narrator) isOutcomeDue() bool {
 		return false
 	}
 	news := slices.DeleteFunc(slices.Clone(incidents), func(i incident.Incident) bool {
-		return i.Continuing && n.reported.continuing[i.ID] == i.Decisive.Reason
+		return i.Continuing && (i.Decisive.Reason == "" || n.reported.continuing[i.ID] == i.Decisive.Reason)
 	})
 	if len(news) == 0 && !n.hasLostTrack(incidents) && !n.hasChanged() {
 		return false
