@@ -41,6 +41,23 @@ var inputs = []struct {
 		},
 	},
 	{
+		name:  "deleteall",
+		says:  list{"The controller drops topic t from its cache", "sends no request to the brokers"},
+		never: list{"fires no watch"},
+	},
+	{
+		name: "plan-deleted",
+		says: list{
+			"sends `delete /admin/reassign_partitions`", "does not cancel the move of t-0",
+			"The new controller resumes the reassignment",
+		},
+	},
+	{
+		name:    "isr-without-a-replica",
+		says:    list{"No replica was left to elect", "Broker 2 starts"},
+		outcome: list{"were killed and the operator sent `set /brokers/topics/t/partitions/0/state` to ZooKeeper.\n"},
+	},
+	{
 		name:    "unnoticed-follower-restart",
 		says:    list{"orders-0 has a stalled follower", "it takes a write to make the leader remove it"},
 		outcome: list{"orders-0 could not commit records for 15 s", "did not notice that broker 1 had restarted"},

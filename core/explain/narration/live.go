@@ -28,6 +28,9 @@ func (s snapshot) liveRule(event *trace.Event) rule {
 		if e.Path == zkdata.ControllerPath {
 			return rule{key: "outside.controller", show: showWrite}
 		}
+		if moving := s.uncanceledMoves(event); len(moving) > 0 {
+			return rule{key: "outside.uncanceled", about: moving, note: "planDeleted", show: showDeletedPlan}
+		}
 		return when(!matches(e.Path, "/config/changes/*", "/*_notification/*"),
 			rule{key: "outside.delete", show: showWrite})
 	case events.RemoteCreate:

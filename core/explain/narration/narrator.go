@@ -185,7 +185,7 @@ func (n *Narrator) collect(end int) []*group {
 	for n.position < end {
 		n.position++
 		event := n.incidents.Next()
-		n.cluster.note(event, n.events[n.position+1:])
+		n.cluster.note(event, n.events[n.position+1:end+1])
 		n.reported.note(event)
 		if r := n.cluster.ruleFor(event); r.key != "" {
 			groups.add(r, event)

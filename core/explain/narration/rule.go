@@ -205,18 +205,6 @@ func (s snapshot) isByOperator(call events.ZkCall) bool {
 	return call.Client == view.Operator && (!s.toolRunning || s.toolIsShell)
 }
 
-// notifiesNobody reports whether the write that has just been applied is known to fire no watch. A real-time
-// cluster does not see the watches of other processes. A watch can also fire late: when a lagging server
-// applies the write, or when a client reconnects and sets its watches again.
-func (s snapshot) notifiesNobody() bool {
-	mayReconnect := func(id string) bool {
-		client := state.Session(id).Client().Get(s)
-		return state.Session(id).State().Get(s) == state.SessionDisconnected && (s.isUp(client) || s.isClient(client))
-	}
-	return !s.firesWatch && !s.isLive() && !state.LaggingServers.Exists(s) &&
-		!slices.ContainsFunc(state.Sessions.Names(s), mayReconnect)
-}
-
 // term returns "old" for a controller that has been replaced, "new" for one whose predecessor does not
 // know that yet, and otherwise "".
 func (s snapshot) term(broker string) string {

@@ -229,7 +229,7 @@ func (s snapshot) sessionRule(event *trace.Event) rule {
 			return when(s.isClient(call.Client) || s.isByOperator(call) && !s.toolRunning,
 				rule{key: "zk.rejected", show: showZnode}.per("path", "code"))
 		}
-		return when(s.isByOperator(call) && s.notifiesNobody(), rule{key: "zk.unwatched", show: showZnode}.per("path"))
+		return when(s.isByOperator(call), s.manualWriteRule(event))
 	}
 	return rule{}
 }
@@ -452,6 +452,8 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 			key: "topic.new", about: e.New, through: is[events.AssignmentsCached],
 			show: showWatch(zkdata.TopicsPath, "topics"),
 		})
+	case events.TopicsRemoved:
+		return rule{key: "topic.dropped", about: e.Topics, show: showWatch(zkdata.TopicsPath, "topics")}
 	case events.TopicModified:
 		return when(len(e.Added) > 0 && !e.QueuedForDeletion, rule{
 			key: "topic.grown", about: names(e.Added...), through: is[events.AssignmentsCached],

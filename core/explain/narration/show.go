@@ -176,6 +176,11 @@ var (
 		Controller: list{"reassignments"},
 		Messages:   list{"write /brokers/topics/* request"},
 	}
+	showDeletedPlan = diagram.Show{
+		Znodes:     list{zkdata.ReassignPartitionsPath},
+		Controller: list{"reassignments"},
+		Messages:   list{"write " + zkdata.ReassignPartitionsPath + " request"},
+	}
 	showNotifications = diagram.Show{
 		Znodes:   list{"/config/changes"},
 		Messages: list{"write /config/changes/* request"},

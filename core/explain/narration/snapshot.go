@@ -41,6 +41,9 @@ type snapshot struct {
 	firesWatch   bool               // whether the latest event triggers a watch
 	deletedLogs  map[brokerLog]bool // those that have not been created again
 	recreatesLog bool               // whether the latest event creates one of them again
+
+	shell      shellWrites
+	sentWrites []string // the paths of the commands such as "zk set" that ZooKeeper has yet to serve
 }
 
 type brokerLog struct{ broker, partition string }
@@ -52,8 +55,8 @@ func newSnapshot(doc *trace.Document) snapshot {
 	}
 }
 
-// note takes note of an event that has just been applied to the document. Of the following ones, it looks
-// only at the watches that it fires, which the simulator records in the same action.
+// note takes note of an event that has just been applied to the document. Of the following ones in its
+// episode, it looks only at the watches that it fires, and at whether a shell goes on writing.
 func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 	s.previous, s.latest = s.latest, event
 	s.firesWatch = len(following) > 0 && is[events.WatchFired](following[0])
@@ -100,6 +103,7 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 	case events.ExpireSession:
 		s.reconnecting = e.Broker.String()
 	}
+	s.noteShell(event, following)
 }
 
 // where returns the children of a node that pass a test, in display order.

@@ -125,6 +125,15 @@ var claims = []*claim{
 				})
 		})
 	}},
+	{anyOutcome, `^LIST ha(s|ve)( had)? no working leader`, func(w *world, m []string) bool {
+		blamesReplicas := slices.ContainsFunc(w.step.Problems, func(p Problem) bool {
+			return strings.HasPrefix(p.Title, m[0]) && strings.Contains(p.Text, "No replica was left to elect")
+		})
+		return !blamesReplicas || !slices.ContainsFunc(w.partition(m[1]).replicas, func(b kafka.BrokerID) bool {
+			isLeaving := w.isShuttingDown(b) || strings.Contains(w.inputs.Script, "request shutdown "+b.String())
+			return w.isInService(b, m[1]) && w.isReady(b) && !isLeaving
+		})
+	}},
 	{"", `sees replicas of LIST online, but none that is in sync`, func(w *world, m []string) bool {
 		p := w.partition(m[1])
 		return w.any(func(controller kafka.BrokerID) bool {
@@ -233,6 +242,13 @@ var claims = []*claim{
 	// ZooKeeper
 	{"", "^No broker or client is notified of the change to `(.*)`", func(w *world, m []string) bool {
 		return w.store.unwatched[m[1]]
+	}},
+	{"", `drops topics? LIST from its cache`, func(w *world, m []string) bool {
+		return !w.exists("/brokers/topics/" + m[1])
+	}},
+	{"", `does not cancel the move of LIST`, func(w *world, m []string) bool {
+		p := w.partition(m[1])
+		return !w.exists("/admin/reassign_partitions") && len(p.adding)+len(p.removing) > 0
 	}},
 
 	// Configs

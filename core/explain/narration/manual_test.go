@@ -1,0 +1,81 @@
+package narration
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestCommandFiresNoWatchAtMostOnce(t *testing.T) {
+	const trees = withLogs + "; zk create /x; zk create /x/a; zk create /x/b; zk create /y; zk create /y/a; run"
+	for script, want := range map[string]int{
+		"deleteall /x": 1,
+		"zookeeper-shell localhost:2181 deleteall /x":  1, // which, unlike the prompt, has its own session
+		"deleteall /x; deleteall /y":                   2,
+		"deleteall /x &; clock 5ms; run":               1,
+		"deleteall /x; zk set /y a; set /y/a b":        3,
+		"zk create-seq /x/s; set /y b":                 2,
+		"zk set /x a; zk set /y a":                     2,
+		"deleteall /brokers/topics/logs":               0, // the last write fires one
+		"deleteall /brokers/topics/logs; deleteall /x": 1,
+		"deleteall /brokers/topics/logs &; get /x &":   0,
+
+		"zookeeper-shell localhost:2181 <<EOF;create /admin/delete_topics/logs;create /z;EOF": 0, // the first does
+	} {
+		text := narrateAfter(t, trees, script+"; run")
+		assert.Equal(t, want, strings.Count(text, "fires no watch"), "%s\n%s", script, text)
+	}
+}
+
+func TestManualRepairsAreExplainedOnlyIfTheRunShowsThem(t *testing.T) {
+	const plan = `zk create /admin/reassign_partitions {"version":1,"partitions":` +
+		`[{"topic":"t","partition":0,"replicas":[2]}]}; run; `
+	const setup = threeBrokers + "topic create t [1]; run"
+	const deletePlan, uncanceled = "zk delete /admin/reassign_partitions; run", "does not cancel the move of t-0"
+	for _, test := range []struct {
+		script, sentence string
+		isSaid           bool
+	}{
+		{"broker kill 2; run; " + plan + deletePlan, uncanceled, true},
+		{"broker kill 2; run; " + plan + "delete /admin/reassign_partitions; run", uncanceled, true},
+		{"hold 0; " + plan + deletePlan + "; release 0; run", uncanceled, false}, // it has not begun
+		{plan + deletePlan, uncanceled, false},                                   // it has ended
+		{"deleteall /brokers/topics/t; run", "drops topic t", true},
+		{"hold 0; deleteall /brokers/topics/t; run", "drops topic t", false},
+		{"topic delete t; run", "drops topic t", false},
+	} {
+		text := narrateAfter(t, setup, test.script)
+		assert.Equal(t, test.isSaid, strings.Contains(text, test.sentence), "%s\n%s", test.script, text)
+	}
+}
+
+func TestOutageBlamesMissingReplicasOnlyWhileTheyAreMissing(t *testing.T) {
+	const setup = threeBrokers + "topic create t [1]; run"
+	const znode, noReplica = "/brokers/topics/t/partitions/0/state", "No replica was left to elect"
+	edit := func(fields string) string {
+		return "zk set " + znode + ` {"controller_epoch":1,"version":1,"leader_epoch":5,` + fields + "}"
+	}
+	for _, damage := range []string{
+		edit(`"leader":-1,"isr":[2]`), edit(`"leader":2,"isr":[2]`), "zk delete " + znode,
+	} {
+		script := "broker kill 1; clock 5s; " + damage + "; run; start 1; clock 5s"
+		steps := Narrate(simulate(t, setup, script), -1, load(t, "en"))
+		outcome := steps[len(steps)-1]
+		assert.Contains(t, plainText(steps...), noReplica, damage)
+		assert.Contains(t, plainText(outcome), "t-0 has had no working leader", damage)
+		assert.NotContains(t, plainText(outcome), noReplica, damage)
+		assert.Contains(t, outcome.Problems[0].Text, znode, damage)
+	}
+
+	// Between a replica's return and its election, there is nothing new to report.
+	const comeback = "broker crash 1; clock 4ms; start 1; run; start 1; clock 51ms; clock 1s"
+	text := narrateAfter(t, setup, comeback)
+	assert.NotContains(t, text, "Still in progress")
+	assert.Contains(t, text, "t-0 had no working leader for 18 s")
+}
+
+// narrateAfter returns the narration of a script, without that of its setup.
+func narrateAfter(t *testing.T, setup, script string) string {
+	return plainText(Narrate(simulate(t, setup, script), len(simulate(t, setup, "").Events)-1, load(t, "en"))...)
+}
