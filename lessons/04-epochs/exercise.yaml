@@ -87,12 +87,19 @@ parts:
             when: event.name = PartitionStateChangeFailed and SESSIONEXPIRED in event.args.error
           - id: held
             end: hold[{controller}.controller] and broker[{controller}].up
+      # A failover counts too, once the old leader is back. It can pass through leader -1.
       - id: moved
         ever:
-          - >-
-            before.zk[/brokers/topics/orders/partitions/0/state].data.leader = {a}
+          - &moved >-
+            before.zk[/brokers/topics/orders/partitions/0/state].data.leader != {b}
             and zk[/brokers/topics/orders/partitions/0/state].data.leader = {b}
-            and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1 and broker[{a}].up
+            and zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch > 1
+          - count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 2
+        misses:
+          - id: shrunk
+            when: *moved
+          - id: rejected
+            when: event.name = ControllerMoved
       - id: available
         never: writes[orders-0].outages > 0
     par: 3
@@ -114,6 +121,10 @@ parts:
         zk expire {controller}
         release {controller}
         elect preferred orders-0
+      - | # leaves the old leader down
+        zk delete /controller
+        release {controller}
+        broker stop {a}
       - | # moves the leader by taking both replicas down
         zk delete /controller
         release {controller}

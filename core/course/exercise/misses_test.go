@@ -40,6 +40,7 @@ func attempt(t *testing.T, path, commands string) *exercise.Screen {
 }
 
 func TestFeedbackSaysHowAGoalWasMissed(t *testing.T) {
+	const fenced = "zk delete /controller; release 0"
 	const unnoticed = "hold 0; broker stop 2; broker start 2"
 	const change = "hold 0.config; config set topics/orders retention.ms=720000; clock +16m"
 	for _, c := range []struct {
@@ -60,7 +61,11 @@ func TestFeedbackSaysHowAGoalWasMissed(t *testing.T) {
 		{"10-bounce/unnoticed", "broker stop 1; " + unnoticed + "; broker start 1; release 0",
 			2, "repaired", "Every broker must be running"},
 		{"04-epochs/fence", "release 0; zk delete /controller; broker stop 1; broker start 1",
-			0, "moved", "The successor hasn't moved"},
+			0, "moved", "The move counts only if the successor makes it"},
+		{"04-epochs/fence", fenced, 2, "moved", "The successor hasn't moved"},
+		{"04-epochs/fence", fenced + "; broker stop 2", 2, "moved", "The successor hasn't moved"},
+		{"04-epochs/fence", fenced + "; broker stop 1", 2, "moved", "Broker 2 became the leader, but broker 1"},
+		{"04-epochs/fence", fenced + "; broker kill 1", 2, "moved", "Broker 2 became the leader, but broker 1"},
 		{"10-bounce/unnoticed", unnoticed, 0, "missed", "The controller's thread is still held"},
 		{"10-bounce/unnoticed", unnoticed + "; release 0; zk delete /brokers/ids/2",
 			2, "repaired", "A broker is running without a registration"},
