@@ -2,7 +2,7 @@
 
 package e2e
 
-// These tests cover the form that makes assignment links.
+// These tests cover the lecture plan, and the form that makes assignment links.
 
 import (
 	"fmt"
@@ -12,6 +12,35 @@ import (
 
 	"github.com/stretchr/testify/require"
 )
+
+func TestClickerFollowsTheLecturePlan(t *testing.T) {
+	t.Parallel()
+	for lang, home := range map[string]string{"en": "", "zh": "zh/"} {
+		p := newPage(t, pageOptions{viewport: smallProjector})
+		p.reduceMotion()
+		p.load(home + "teach/")
+		const links = ".definitions dt a"
+		plan := eval[[]string](p, "e2e.all("+quote(links)+").map(a => a.pathname.split('/').at(-2))")
+		require.Len(t, plan, 5)
+		p.click(links)
+		p.waitForLesson(plan[0])
+		p.press("p")
+		for i, id := range plan[:len(plan)-1] {
+			for presses := 0; !p.exists(".lesson-summary"); presses++ {
+				require.Less(t, presses, 100, "the clicker is stuck in %s", id)
+				p.press("PageDown")
+			}
+			if len(builtLesson(t, id, lang).Summary.Notes) > 0 {
+				p.press("PageDown") // The notes are a second slide.
+			}
+			p.press("PageDown")
+			p.waitUntil("!location.pathname.includes("+quote(id)+")", query(lessonRendered)+" !== null")
+			require.Equal(t, "/"+home+"lessons/"+plan[i+1]+"/", eval[string](p, "location.pathname"))
+			p.waitFor("[data-presenting]")
+		}
+		p.requireNoErrors()
+	}
+}
 
 // setLinkField sets a field of the form, as typing or choosing would.
 func (p *page) setLinkField(name, value string) {

@@ -1,5 +1,6 @@
 # The plans on the For instructors page. A lecture block names a lesson or has a title of its
 # own. The advice also appears in that lesson's speaker notes. The minutes must add up.
+# The lecture's links select the short path, so its lessons must be those of shortPath in course.yaml.
 minutes: 90
 blocks:
   - minutes: 12
