@@ -33,6 +33,7 @@ var (
 	brokerPath = regexp.MustCompile(`[.[](leader|isr|broker|brokerid|controller|activeControllerId|offline|` +
 		`client|unassigned|adding|removing|(adding_|removing_)?replicas|partitions)\]?([.[]\d+\]?)*\s*$`)
 	brokerOption = regexp.MustCompile(`(?i)^broker[- ]?(\d+)$`)
+	brokerStart  = regexp.MustCompile(`broker start \S+`)
 )
 
 // brokerAnswers maps the words of normalized answers to broker IDs or none. It returns nil if the
@@ -63,17 +64,24 @@ func (r *run) brokerAnswers(key *answerKey) map[string]string {
 	return ids
 }
 
-// asksForBrokerVariable reports whether a question's value is a variable of the kind that names the
-// brokers to start.
+// asksForBrokerVariable reports whether a question's value is one of the brokerVariables.
 func (r *run) asksForBrokerVariable(id string) bool {
-	part := r.exercise.Parts[slices.IndexFunc(r.exercise.Parts, func(p Part) bool { return p.ID == r.id })]
-	return slices.ContainsFunc(part.Questions, func(q Question) bool {
+	return slices.ContainsFunc(r.asWritten().Questions, func(q Question) bool {
 		value := cmp.Or(q.Value, q.Set)
 		return q.ID == id && strings.Trim(placeholder.ReplaceAllString(value, ""), "[], ") == "" &&
-			slices.ContainsFunc(ofKindsIn(value, r.variables()), func(v variable) bool {
-				return strings.Contains(part.Setup+part.Script, "broker start "+v.symbol)
-			})
+			len(ofKindsIn(value, r.brokerVariables())) > 0
 	})
+}
+
+// brokerVariables returns the variables of the kind that names the brokers to start.
+func (p *instance) brokerVariables() []variable {
+	part := p.asWritten()
+	return ofKindsIn(strings.Join(brokerStart.FindAllString(part.Setup+part.Script, -1), " "), p.variables())
+}
+
+// asWritten returns the part with its placeholders.
+func (p *instance) asWritten() Part {
+	return p.exercise.Parts[slices.IndexFunc(p.exercise.Parts, func(part Part) bool { return part.ID == p.id })]
 }
 
 // brokerChoices returns [Item.Brokers].

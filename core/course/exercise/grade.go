@@ -85,6 +85,7 @@ type Result struct {
 	failure *Failure // of a programming task
 
 	misconceptions []Misconception
+	asksForBrokers bool // set only for a wrong answer
 }
 
 // Grade replays a student's work and scores the best attempt at each part. Only the first limit
@@ -156,6 +157,7 @@ func (p *instance) grade(work PartWork) (PartReport, error) {
 	if err == nil && report.Points < report.MaxPoints { // full marks get no feedback
 		for i, result := range report.Results {
 			report.Results[i].misconceptions = r.misconceptions(result)
+			report.Results[i].asksForBrokers = result.key != nil && !result.Met && r.brokerAnswers(result.key) != nil
 		}
 		_, err = r.tryChoices(report.Results)
 	}

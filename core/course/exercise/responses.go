@@ -26,7 +26,8 @@ type Response struct {
 	Skipped bool
 	// Literal is the answer, and Symbolic the same with the variables that have its values, such as
 	// "Broker {a}" for "Broker 2". The student's answer gets only variables of the same kind as those in the
-	// correct one. Both are empty for a goal.
+	// correct one. Both are empty for a goal. Literal.Got is also empty for a wrong answer with a broker ID
+	// that depends on the variant, because that ID is another broker for the next student.
 	Literal, Symbolic Answer
 	// Misconceptions describes a wrong choice of brokers, or a wrong number.
 	Misconceptions []Misconception
@@ -44,7 +45,7 @@ func (r *Report) Responses(language string, catalog *locale.Catalog) []PartRespo
 		p := *part.instance
 		p.values = Values{}
 		w := newWording(&p, p.exercise.Text(language), catalog)
-		variables := part.instance.variables()
+		variables, brokers := part.instance.variables(), symbolsByValue(part.instance.brokerVariables(), w.Task)
 		return PartResponses{part.ID, w.Title, w.Task, transform(part.Results, func(result Result) Response {
 			response := Response{ID: result.ID, Met: result.Met, Misconceptions: result.misconceptions}
 			if result.key == nil {
@@ -59,6 +60,9 @@ func (r *Report) Responses(language string, catalog *locale.Catalog) []PartRespo
 				}
 				response.Skipped = strings.TrimSpace(result.answer) == ""
 				response.Literal = Answer{w.canonical(&key, result.answer, nil), w.canonical(&key, key.want, nil)}
+				if result.asksForBrokers && w.canonical(&key, result.answer, brokers) != response.Literal.Got {
+					response.Literal.Got = ""
+				}
 				want := w.canonical(&key, key.want, symbolsByValue(variables, w.Task))
 				got := w.canonical(&key, result.answer, symbolsByValue(ofKindsIn(want, variables), w.Task))
 				response.Symbolic = Answer{got, want}

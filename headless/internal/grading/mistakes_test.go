@@ -164,17 +164,17 @@ func TestChoicesAreGroupedByTheAnswerGiven(t *testing.T) {
 
 // The only other live broker is the first controller, which has restarted. Students may choose it for its
 // ID, its past or its restart.
-func TestAWrongLiveBrokerIsGivenNoRole(t *testing.T) {
-	want, got := map[string]int{}, map[string]int{}
+func TestAWrongLiveBrokerGetsNoRow(t *testing.T) {
 	q := gradeClass(t, "03-election/succession", "en", 12, func(a attempt) {
 		a.answers["winner"] = a.find(`broker start (\d)`)
-		want[a.answers["winner"]]++
+		if a.student < 2 {
+			a.answers["winner"] = "none"
+		}
 	}).mostMissed()[0]
-	assert.Empty(t, q.Misconceptions)
-	for _, row := range q.WrongAnswers {
-		got[row.Got] = row.Count
-	}
-	assert.Equal(t, want, got)
+	assert.Equal(t, 12, q.Wrong)
+	assert.Equal(t, []misconception{{"nobody", "", 2}}, q.Misconceptions)
+	assert.Empty(t, q.WrongAnswers)
+	assert.Contains(t, q.Review.URL, "lessons/03-election/#s=")
 }
 
 func TestAnEmptiedISRLinksToTheStepThatKeepsItsLastMember(t *testing.T) {
