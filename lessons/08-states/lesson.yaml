@@ -84,6 +84,7 @@ runs:
         articles: [dead-brokers, broker-leaves]
         claims:
           - not zk[/brokers/ids/1] and writes[orders-0].downSeconds = 18
+          - 1 in before.context[0].liveBrokerEpochs and not 1 in context[0].liveBrokerEpochs
           - context[0].partitionStates[orders-0] = OnlinePartition
       - id: offline
         at: event.name = PartitionStateChanged
