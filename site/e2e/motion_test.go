@@ -76,6 +76,24 @@ func TestWritesResumeInOrder(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestBrokersStayInViewAsTheyMoveUpAfterTheRace(t *testing.T) {
+	t.Parallel()
+	for _, size := range []viewport{shortLaptop, smallProjector} {
+		p := newPage(t, pageOptions{script: steppedClock, viewport: size})
+		p.visitStep("03-election", stepNumber(t, "03-election", "winner"))
+		if size == smallProjector {
+			p.press("p")
+		}
+		seen := p.watchNextStep(`((broker, diagram) => {
+			const { x, y } = broker.querySelector('text').getBoundingClientRect();
+			if (diagram.scrollHeight > diagram.clientHeight) return 'scrolls';
+			return document.elementsFromPoint(x, y + 20).some((e) => broker.contains(e)) ? 'in view' : 'cut off';
+		})(document.querySelector('[data-id="broker:1"]'), controllerscopePage.diagram.element)`)
+		require.Equal(t, []string{"in view"}, seen, size)
+		p.requireNoErrors()
+	}
+}
+
 func TestRaceGoesOnFromWhereItStopped(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: steppedClock})

@@ -5,8 +5,8 @@ package e2e
 // These tests check that every step of the lessons, the bugs, the map and the sandbox's suggested runs is readable
 // on a laptop and on a phone: no text is clipped, covered or under 14 px (12 px on a phone or in a short window),
 // no word is broken, and the step's subjects and messages are in view. A lesson shows all that a step changes or
-// marks without scrolling, and no button covers text. On a laptop, the brokers also stay put within a run, and a
-// presenter never has to scroll.
+// marks without scrolling, and no button covers text. On a laptop, the brokers also stay put within a run, except
+// after the election race, and a presenter never has to scroll.
 
 import (
 	"cmp"
@@ -53,6 +53,9 @@ func (p *page) assertLessonIsReadable(l lessonjson.Lesson, brokersStayPut bool) 
 	for _, anchor := range lessonAnchors(l) {
 		p.openAnchor(anchor)
 		assert.Empty(p.t, eval[[]string](p, "e2e.lessonProblems()"), "%s, step %s", l.ID, anchor)
+		if l.ID == "03-election" && anchor == "standby" {
+			clear(brokerCorners) // The race is over.
+		}
 		if !brokersStayPut || p.exists(".side-by-side, .time-axis") {
 			continue
 		}
@@ -61,6 +64,28 @@ func (p *page) assertLessonIsReadable(l lessonjson.Lesson, brokersStayPut bool) 
 		corners := eval[string](p, "e2e.brokerCorners()")
 		brokerCorners[run] = cmp.Or(brokerCorners[run], corners)
 		assert.Equal(p.t, brokerCorners[run], corners, "the brokers move in %s, step %s", l.ID, anchor)
+	}
+}
+
+func TestTheElectionRaceHasRoomForItsRequests(t *testing.T) {
+	t.Parallel()
+	for _, size := range []viewport{laptop, smallProjector} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.visit("lessons/03-election/")
+		if size == smallProjector {
+			p.press("p")
+		}
+		const broker = `[data-id="broker:0"] > .cluster-box`
+		p.openAnchor("standby")
+		title := p.bounds(`[data-id="broker:0"] text`).Height
+		for _, anchor := range []string{"no-controller", "race", "winner"} {
+			p.openAnchor(anchor)
+			gap := p.bounds(broker).Top - p.bounds("[data-id=zookeeper] .cluster-box").Bottom
+			assert.Greater(t, gap, 280.0, "%v, step %s", size, anchor)
+			assert.InDelta(t, title, p.bounds(`[data-id="broker:0"] text`).Height, 0.1, "%v, step %s", size, anchor)
+			assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%v, step %s", size, anchor)
+		}
+		p.requireNoErrors()
 	}
 }
 

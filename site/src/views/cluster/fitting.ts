@@ -1,5 +1,6 @@
 // Chooses the size at which a scene is laid out, and the scale at which that layout is drawn.
 
+import { requestTarget } from './buttons.ts';
 import { clamp, type Size } from './geometry.ts';
 import { layoutAbridged, layoutScene, roomFor, roomToGrow } from './layout.ts';
 import { type FitInto, largestScale, roomAt, scalesAbove } from './magnify.ts';
@@ -36,6 +37,18 @@ const STRETCHES = [1, 0.8, 0.6, 0.5, 0.4, 0.3, 0.2, 0.1];
 
 function shrinkFactor(needed: Size, height: number, least: number): number {
   return needed.height <= height ? 1 : clamp(height / Math.ceil(needed.height + 1), least, 1);
+}
+
+/**
+ * Returns the scenes up to the outcome of a race between requests, if `scene` is one of them. Their subject is the
+ * wires to ZooKeeper, so they leave no room for what later scenes add below the brokers.
+ */
+function raceOf(scene: Scene, peers: Scene[]): Scene[] | undefined {
+  const choice = peers.findIndex(({ messages = [], buttons = [] }) =>
+    messages.some((message) => buttons.some(({ target }) => target === requestTarget(message))),
+  );
+  const race = choice < 0 ? [] : peers.slice(0, choice + 2);
+  return race.some(({ start }) => start === scene.start) ? race : undefined;
 }
 
 export class Fitter {
@@ -77,7 +90,7 @@ export class Fitter {
     const available = roomAt({ width, height }, scale);
     const fitted = scene.start.time
       ? this.#fitTime(scene, peers, available)
-      : this.#fitCluster(scene, peers, available);
+      : this.#fitCluster(scene, peers, available, this.#fills ? raceOf(scene, peers) : undefined);
     return { ...fitted, scale: scale * fitted.scale };
   }
 
@@ -127,14 +140,18 @@ export class Fitter {
     return { scene, scale, time: layOut(scene, stretch, scale) };
   }
 
-  #fitCluster(scene: Scene, peers: Scene[], available: Size): Fitted {
+  #fitCluster(scene: Scene, peers: Scene[], available: Size, race?: Scene[]): Fitted {
     const [size, runStart] = [
-      `${available.width}x${available.height} ${isOpen(scene)}`,
+      `${available.width}x${available.height} ${isOpen(scene)} ${Boolean(race)}`,
       peers[0]?.start,
     ];
     if (this.#shared?.size !== size || this.#shared.runStart !== runStart) {
       const room = runStart ? roomFor(peers, available, this.#fills) : roomToGrow(scene, available);
-      this.#shared = { room, size, runStart };
+      this.#shared = {
+        room: race ? roomFor(race, available, true, room.metrics) : room,
+        size,
+        runStart,
+      };
     }
     // The picture of a running cluster stays complete, and scrolls if it has to.
     const abridges = runStart && !this.#fills && isPhone(available.width);

@@ -220,10 +220,10 @@ function openRoom(layouts: Layout[], height: number, mustFit: boolean): Room | u
 }
 
 /**
- * Returns the room that suits scenes of the same zoom level, with the largest type in which they fit. With `fills`,
- * they spread over the whole height.
+ * Returns the room that suits scenes of the same zoom level, with the given `type` or else the largest in which they
+ * fit. With `fills`, they spread over the whole height.
  */
-export function roomFor(scenes: Scene[], available: Size, fills = false): Room {
+export function roomFor(scenes: Scene[], available: Size, fills = false, type?: Metrics): Room {
   const size = widened(scenes[0]!, available);
   /** With `mustFit`, it gives up at the first scene that is too tall, since a long run takes a while. */
   const measure = (metrics: Metrics, mustFit = false): Room | undefined => {
@@ -257,6 +257,7 @@ export function roomFor(scenes: Scene[], available: Size, fills = false): Room {
     );
     return { ...empty, nodesTop, nodesHeight, producersTop };
   };
+  if (type) return measure(type)!;
   const columnWidth = size.width / columnsOf(scenes[0]!);
   if (scenes[0]!.buttons?.some(({ isPermanent }) => isPermanent)) {
     // The buttons must stay under the pointer, so every scene gets the room that the busiest one needs.
