@@ -53,6 +53,22 @@ func TestTheMachinesMakeWayForTheDeletionStates(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestAnElectionTakesTimeOnlyWhereItsTableIsDrawn(t *testing.T) {
+	t.Parallel()
+	for size, stops := range map[viewport][]string{
+		laptop: {"Broker 3 chosen", "write orders-0 state", "orders-0 Online"},
+		phone:  {"write orders-0 state", "orders-0 Online"},
+	} {
+		p := newPage(t, pageOptions{script: steppedClock, viewport: size})
+		p.visitStep("08-states", stepNumber(t, "08-states", "elected")-1)
+		// The table would fill in between these times.
+		seen := p.watchNextStep(`((ms) => String(500 < ms && ms < 2200))(controllerscopePage.diagram.timeMs.value)`)
+		require.Equal(t, size == laptop, slices.Contains(seen, "true"), size)
+		require.Equal(t, stops, eval[[]string](p, "e2e.all('.scrubber li').map((stop) => stop.title)"))
+		p.requireNoErrors()
+	}
+}
+
 func TestWritesResumeInOrder(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: steppedClock})

@@ -67,7 +67,10 @@ function bar(stops: Stop[], position: number): TemplateResult {
 export function newScrubber(diagram: Diagram): HTMLElement {
   const element = document.createElement('div');
   element.className = 'scrubber';
-  const stops = computed(() => (diagram.shownScene.value ? stopsOf(diagram.shownScene.value) : []));
+  const stops = computed(() => {
+    const scene = diagram.shownScene.value;
+    return scene ? stopsOf(scene, diagram.skipped.value?.toMs) : [];
+  });
   const fitLabels = (): void => {
     element.classList.remove('is-crowded');
     const labels = [...element.querySelectorAll('span')];

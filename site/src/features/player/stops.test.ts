@@ -18,8 +18,8 @@ const scene: Scene = {
 test('each stop has an equal share of the bar, and the last one is the end', () => {
   const stops = stopsOf(scene);
   assert.deepEqual(stops, [
-    { timeMs: 1000, label: 'read' },
-    { timeMs: 5000, label: 'write' },
+    { startMs: 0, timeMs: 1000, label: 'read' },
+    { startMs: 1000, timeMs: 5000, label: 'write' },
   ]);
   const times = [0, 500, 1000, 3000, 5000];
   const positions = [0, 0.5, 1, 1.5, 2];
@@ -35,8 +35,16 @@ test('each stop has an equal share of the bar, and the last one is the end', () 
   assert.deepEqual([timeAt(stops, -1), timeAt(stops, 3)], [0, 5000]);
 });
 
+test('a skipped opening has no share of the bar', () => {
+  const stops = stopsOf(scene, 1001);
+  assert.deepEqual(stops, [{ startMs: 1001, timeMs: 5000, label: 'write' }]);
+  assert.deepEqual([positionAt(stops, 500), timeAt(stops, 0)], [0, 1001]);
+});
+
 test('a scene without labels can still be dragged through, unless nothing moves', () => {
-  assert.deepEqual(stopsOf({ start: {}, durationMs: 400 }), [{ timeMs: 400, label: '' }]);
+  assert.deepEqual(stopsOf({ start: {}, durationMs: 400 }), [
+    { startMs: 0, timeMs: 400, label: '' },
+  ]);
   assert.deepEqual(stopsOf({ start: {} }), []);
 });
 

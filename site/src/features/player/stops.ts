@@ -5,6 +5,8 @@ import type { Moment, Scene } from '../../gen/diagram.ts';
 import { clamp } from '../../views/cluster/geometry.ts';
 
 export interface Stop {
+  /** The time at which its share of the bar begins. */
+  startMs: number;
   timeMs: number;
   label: string;
 }
@@ -14,23 +16,26 @@ export function lastFrameOf({ endMs }: Moment): number {
   return endMs - 1;
 }
 
-/** Returns no stops if nothing moves. Otherwise the last one is the end of the scene. */
-export function stopsOf({ moments = [], durationMs = 0 }: Scene): Stop[] {
+/** Returns the stops after `fromMs`, or none if nothing moves. The last one is the end of the scene. */
+export function stopsOf({ moments = [], durationMs = 0 }: Scene, fromMs = 0): Stop[] {
   if (durationMs === 0) return [];
-  const stops = moments.flatMap((m) => (m.stop ? { timeMs: lastFrameOf(m), label: m.stop } : []));
-  return [...stops.slice(0, -1), { timeMs: durationMs, label: stops.at(-1)?.label ?? '' }];
+  const main = moments.filter(({ stop, endMs }) => stop && endMs > fromMs);
+  const times = [fromMs, ...main.slice(0, -1).map(lastFrameOf), durationMs];
+  return times
+    .slice(1)
+    .map((timeMs, i) => ({ startMs: times[i]!, timeMs, label: main[i]?.stop ?? '' }));
 }
 
 export function positionAt(stops: Stop[], timeMs: number): number {
   const i = stops.findIndex((stop) => timeMs < stop.timeMs);
   if (i < 0) return stops.length;
-  const startMs = stops[i - 1]?.timeMs ?? 0;
+  const { startMs } = stops[i]!;
   return i + Math.max(0, timeMs - startMs) / (stops[i]!.timeMs - startMs);
 }
 
 export function timeAt(stops: Stop[], position: number): number {
   const i = clamp(Math.floor(position), 0, stops.length - 1);
-  const startMs = stops[i - 1]?.timeMs ?? 0;
+  const { startMs } = stops[i]!;
   return startMs + clamp(position - i, 0, 1) * (stops[i]!.timeMs - startMs);
 }
 

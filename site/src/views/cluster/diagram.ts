@@ -14,6 +14,7 @@ import { Playback } from './playback.ts';
 import { type Fitted, MAKE_WAY_MS, renderScene, ZOOM_MS } from './render.ts';
 import { isOpen, type Layout } from './room.ts';
 import { forgetWidths } from './text.ts';
+import { type Interval, openingElection } from './timeline.ts';
 
 export class Diagram {
   /** Insert this into the page. It takes its parent's width. */
@@ -21,21 +22,22 @@ export class Diagram {
 
   /**
    * The scenes of the current run, if they are known in advance. The brokers then have the same place
-   * in all of them. Otherwise they stay where the previous scene had them, if there is room.
+   * in all of them, except in a race (see fitting.ts). Otherwise they stay where the previous scene had
+   * them, if there is room.
    */
   run: readonly Scene[] = [];
 
   /** The scene and the position in it, for controls that follow the animation. */
   readonly shownScene = signal<Scene | undefined>(undefined);
   readonly timeMs = signal(Infinity);
+  /** The opening of the scene, if this layout does not draw it. Playback jumps over it. */
+  readonly skipped = signal<Interval | undefined>(undefined);
 
   /** Is told the ID of the part that the reader expands, which is empty for the overview. */
   onExpand: ((id: string) => void) | undefined;
 
   readonly #fitter = new Fitter();
-  readonly #playback: Playback = new Playback(() =>
-    this.#playback.timeMs < this.duration ? this.#draw() : this.finish(),
-  );
+  readonly #playback: Playback = new Playback(() => this.#advance());
   #annotations: Annotations = {};
   /** The ID of the part that the reader has expanded, or an empty one if they have asked for the overview. */
   #selectedPart: string | undefined;
@@ -194,6 +196,8 @@ export class Diagram {
     if (!this.#scene || (this.run.length > 0 && this.element.clientWidth === 0)) return;
     const run = this.run.includes(this.#scene) ? this.run.map((s) => this.#annotated(s)) : [];
     this.#fitted = this.#fitter.fit(this.#current(), run, this.element);
+    const omitsElection = this.#fitted.cluster?.controller?.omitsElection;
+    this.skipped.value = omitsElection ? openingElection(this.#scene) : undefined;
     this.#draw();
     revealSubject(this.element);
   }
@@ -208,6 +212,13 @@ export class Diagram {
 
   #current() {
     return withControls(this.#annotated(this.#scene!), this.#selectedPart, this.#annotations);
+  }
+
+  #advance(): void {
+    const [{ timeMs }, skipped] = [this.#playback, this.skipped.peek()];
+    if (skipped && timeMs >= skipped.fromMs) this.#playback.timeMs = Math.max(timeMs, skipped.toMs);
+    if (this.#playback.timeMs < this.duration) this.#draw();
+    else this.finish();
   }
 
   #draw(timeMs = this.#playback.timeMs): void {

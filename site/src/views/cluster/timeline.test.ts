@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Motion, Scene } from '../../gen/diagram.ts';
-import { momentAt, progressAt, statusAt } from './timeline.ts';
+import type { Frame, Message, Motion, Scene } from '../../gen/diagram.ts';
+import { momentAt, openingElection, progressAt, statusAt } from './timeline.ts';
 
 test('a frame appears at its time, after the wait and before its panels change', () => {
   const [start, frame] = [{ caption: 'start' }, { caption: 'later' }];
@@ -67,4 +67,18 @@ test('a message waits between its legs', () => {
 test('a message from the previous scene is midway from the start', () => {
   const motion: Motion = { legs: [{ startMs: 300, endMs: 800, from: 'midway', to: 'receiver' }] };
   assert.deepEqual([statusAt(motion, -500), progressAt(motion, -500, 0.8)], ['waiting', 0.8]);
+});
+
+test('an election opens a scene only if nothing else happens during it', () => {
+  const start = { inside: { parts: [{}] } } as Frame;
+  const chosen = { inside: { caption: 'Chooses 3', parts: [{ table: {} }] } } as Frame;
+  const opening = (frame: Frame, sentMs: number) =>
+    openingElection({
+      start,
+      stages: [{ startMs: 0, atMs: 400, moveMs: 400, endMs: 2000, frame }],
+      messages: [{ legs: [{ startMs: sentMs }] } as Message],
+    });
+  assert.deepEqual(opening(chosen, 2000), { fromMs: 400, toMs: 2000 });
+  assert.equal(opening(chosen, 0), undefined);
+  assert.equal(opening({ ...chosen, caption: '18 s later' }, 2000), undefined);
 });

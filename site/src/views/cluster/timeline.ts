@@ -40,6 +40,28 @@ export function momentAt({ start, stages = [] }: Scene, time: number): Moment {
   };
 }
 
+/** A part of a scene's time. */
+export interface Interval {
+  fromMs: number;
+  toMs: number;
+}
+
+/** Returns the time at the start of a scene in which nothing happens but an election, if there is any. */
+export function openingElection({
+  start,
+  stages = [],
+  messages = [],
+}: Scene): Interval | undefined {
+  const [first] = stages;
+  const rest = (frame: Frame): string =>
+    JSON.stringify({ ...frame, inside: { ...frame.inside, caption: undefined } }, (key, value) =>
+      key === 'table' ? undefined : value,
+    );
+  if (!first || rest(first.frame) !== rest(start)) return undefined;
+  const isAlone = messages.every(({ legs }) => legs[0]!.startMs >= first.endMs);
+  return isAlone ? { fromMs: first.atMs, toMs: first.endMs } : undefined;
+}
+
 export type Status = 'unsent' | 'moving' | 'waiting' | 'ended';
 
 export function statusAt({ legs }: Motion, time: number): Status {

@@ -46,6 +46,8 @@ export interface ControllerLayout {
   /** The column of each part, by ID. It is as tall as the controller. */
   columns: Map<string, Rect>;
   hasTabs: boolean;
+  /** Whether the scene has an election whose table is not drawn. */
+  omitsElection: boolean;
   /** The state machines at the start of the scene, if they stand side by side without tabs. */
   machines: PlacedMachine[] | undefined;
   /** Returns the part of the card from which the requests of a state machine leave, if that is drawn there. */
@@ -284,6 +286,7 @@ export function layoutController(
     card,
     columns: new Map(ids.map((id, i) => [id, column((!hasTabs && portOf(id)) || columnOf(i))])),
     hasTabs,
+    omitsElection: Boolean(contents.get(versions[0]!.expanded)?.omitsElection),
     machines,
     machinePort: (id) => portOf(id) && { ...card, ...portOf(id) },
     queueFor(nodeID) {

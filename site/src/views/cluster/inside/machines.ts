@@ -174,6 +174,7 @@ export function layoutMachines(
     height,
     panels: machines[0]?.shape.title ? panels : undefined,
     machines: isWide ? machines : undefined,
+    omitsElection: elections.length > 0 && !hasTable,
     isTall: isWide && rowsOf([...shapes.values()]).length > 3,
     draw: (before, after, progress) => [
       machines.map((placed) => {

@@ -29,6 +29,8 @@ export interface Contents<Model = Inside> {
   machines?: PlacedMachine[] | undefined;
   /** Whether they leave no room for the titles of the other parts. */
   isTall?: boolean;
+  /** Whether they leave no room for the table of the scene's election. */
+  omitsElection?: boolean;
   /** Draws the part at the origin, `progress` (0 to 1) of the way through a change. */
   draw(before: Model, after: Model, progress: number, options: DrawOptions): unknown;
 }
