@@ -17,6 +17,8 @@ var (
 		"added brokers: ", "deleted brokers: ", "bounced brokers: ", "(id: ", "node ", "replica ",
 		"new leader ", "leaderid=", "replicaid=",
 	}
+	// writerCues introduce the broker that logs a line of KafkaServer. The second is that of versions before 1.0.
+	writerCues    = []string{"[kafkaserver id=", "[kafka server "}
 	partitionCues = []string{
 		"partition ", "partition=", "partitions ", "callback for ", "truncating ", "offset in ", "epochs for ",
 	}
@@ -24,7 +26,11 @@ var (
 )
 
 // brokerCuesOf returns the cues for a message. One that is identified by a list of brokers is only about those.
+// A failed start is about the broker that logs it, although its exception may name another.
 func brokerCuesOf(message *Message) []string {
+	if message.ID == "startup-failed" {
+		return writerCues
+	}
 	if m := newMatcher(message.Patterns[0], message, 0); m.last == '#' {
 		return m.fragments[len(m.fragments)-1:]
 	}
