@@ -8,7 +8,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -18,6 +20,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/ensemble"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/internal/zookeeper/zkserver"
 	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
@@ -194,6 +197,23 @@ func TestContextEndsASimulation(t *testing.T) {
 	var listing strings.Builder
 	require.NoError(t, root.Run(t.Context(), "ls /", &listing))
 	assert.NotContains(t, listing.String(), "run-")
+}
+
+func TestSecondShutdownDoesNotReconnect(t *testing.T) {
+	t.Parallel()
+	address, err := zkreal.ParseAddress(serveEmulator(t))
+	require.NoError(t, err)
+	var dials atomic.Int32
+	store, err := zkreal.NewStore(address, func(network, server string, timeout time.Duration) (net.Conn, error) {
+		dials.Add(1)
+		return net.DialTimeout(network, server, timeout)
+	})
+	require.NoError(t, err)
+	_, err = scenario.Start(scenario.Inputs{Script: "nonsense"}, scenario.Options{Store: store})
+	require.Error(t, err)
+	before := dials.Load()
+	assert.NoError(t, store.Shutdown())
+	assert.Equal(t, before, dials.Load())
 }
 
 func TestSimulationNoticesAnotherClient(t *testing.T) {

@@ -39,6 +39,8 @@ type Store struct {
 
 var _ zk.Store = (*Store)(nil)
 
+var errShutDown = errors.New("the store has been shut down")
+
 // NewStore claims the chroot of a, as Prepare does, removes the abandoned run roots in it, and creates a new one.
 func NewStore(a Address, dial Dialer) (*Store, error) {
 	cs, err := openChrootSession(dial, a)
@@ -99,6 +101,7 @@ func (s *Store) Requests() int { return s.requests }
 
 // Shutdown calls Verify unless the run has failed, closes all sessions and removes the run root. If
 // the ensemble is unavailable, a later run removes it. The Store of an [Owner] leaves the cleanup to that.
+// After the cleanup, another call only repeats its result.
 func (s *Store) Shutdown() error {
 	var verifyErr error
 	if s.err == nil {
@@ -113,6 +116,7 @@ func (s *Store) Shutdown() error {
 // removeRun closes all sessions and removes the run root.
 func (s *Store) removeRun() error {
 	defer s.admin.close()
+	s.err = cmp.Or(s.err, errShutDown) // another request would reconnect, and nothing would close that session
 	err := s.closeSessions()
 	if err == nil {
 		err = s.admin.removeRun(s.root)
