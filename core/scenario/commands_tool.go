@@ -14,8 +14,12 @@ import (
 // This file implements the script commands that run Kafka's command-line tools and define the
 // files that they read.
 
+// TopicQueries are what people type to see the topics. None of them is a command.
+var TopicQueries = []string{"topics", "topic list", "topics list", "topic describe", "topics describe"}
+
 var toolCommands = []command{
-	toolCommand("kafka-topics", "Creates, lists, describes, alters or deletes topics with Kafka's tool."),
+	toolCommand("kafka-topics", "Creates, lists, describes, alters or deletes topics with Kafka's tool.").
+		suggestedFor(TopicQueries, "--bootstrap-server localhost:9092 --describe"),
 	toolCommand("kafka-configs", "Describes or alters dynamic configs and quotas with Kafka's tool."),
 	toolCommand("kafka-leader-election", "Triggers a preferred or unclean leader election with Kafka's tool."),
 	toolCommand("kafka-reassign-partitions", "Plans, starts, checks or cancels reassignments with Kafka's tool."),
@@ -34,6 +38,11 @@ func toolCommand(name, help string) command {
 
 func shellCommand(name, usage, help string, run handler) command {
 	return command{name: name, params: []script.Param{one(usage, script.Raw)}, shell: true, help: help, run: run}
+}
+
+func (c command) suggestedFor(guesses []string, args string) command {
+	c.suggestFor, c.suggestArgs = guesses, args
+	return c
 }
 
 // toolStartupMS is roughly how long a JVM takes to start. Tutorials rely on this delay: by the time

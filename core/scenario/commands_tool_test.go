@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,6 +16,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
 )
 
 const toolCluster = `cluster auto.leader.rebalance.enable=false password.encoder.secret=secret
@@ -143,5 +145,24 @@ func TestCompleteTools(t *testing.T) {
 		"kafka-leader-election --path-to-json-file ":         {"plan.json"},
 	} {
 		assert.Equal(t, want, r.Complete(line), line)
+	}
+}
+
+func TestGuessesAtListingTopicsPointToAWorkingCommand(t *testing.T) {
+	for _, guess := range []string{"topics", "topic list", "topic describe orders", "list topics"} {
+		_, err := scenario.ParseLine("", 1, guess)
+		require.Error(t, err)
+		_, hint, _ := strings.Cut(err.Error(), "did you mean ")
+		hint, _, _ = strings.Cut(hint, "?")
+		run, err := scenario.Start(scenario.Inputs{
+			Setup:  "cluster brokers=0,1\nstart 1\nuntil idle\ntopic create orders [1]\nuntil idle",
+			Script: hint,
+		}, scenario.Options{Record: true})
+		require.NoError(t, err, guess)
+		require.NoError(t, run.Finish(), guess)
+		assert.True(t, slices.ContainsFunc(run.Trace().Events, func(event *trace.Event) bool {
+			printed, ok := event.Data.(events.ToolPrinted)
+			return ok && strings.Contains(printed.Line, "Leader: 1")
+		}), guess)
 	}
 }

@@ -95,7 +95,7 @@ var zookeeperCommands = []command{
 	},
 	{
 		name:       "zk lose-quorum",
-		suggestFor: "stop",
+		suggestFor: []string{"zk stop"},
 		help:       "Takes down the ZooKeeper quorum. No requests are served and no sessions expire.",
 		run: func(r *Run, _ *script.Line) error {
 			return r.simulation.LoseQuorum()
@@ -103,7 +103,7 @@ var zookeeperCommands = []command{
 	},
 	{
 		name:       "zk regain-quorum",
-		suggestFor: "start",
+		suggestFor: []string{"zk start"},
 		help:       "Restores the ZooKeeper quorum.",
 		run: func(r *Run, _ *script.Line) error {
 			return r.simulation.RegainQuorum()

@@ -41,7 +41,8 @@ type command struct {
 	shell  bool
 	help   string
 
-	suggestFor string // see script.Command.SuggestFor
+	suggestFor  []string // see script.Command.SuggestFor
+	suggestArgs string
 
 	// Exactly one of these is set. Commands that only send a Kafka or ZooKeeper request set request
 	// or op, so that other callers, such as a live cluster, can send it themselves.
@@ -62,13 +63,14 @@ func indexRegistry() (script.Grammar, map[string]command) {
 	for _, c := range registry {
 		byName[c.name] = c
 		syntax = append(syntax, script.Command{
-			Name:       c.name,
-			Params:     c.params,
-			Dotted:     c.dotted,
-			Repeat:     c.repeat,
-			Shell:      c.shell,
-			Help:       c.help,
-			SuggestFor: c.suggestFor,
+			Name:        c.name,
+			Params:      c.params,
+			Dotted:      c.dotted,
+			Repeat:      c.repeat,
+			Shell:       c.shell,
+			Help:        c.help,
+			SuggestFor:  c.suggestFor,
+			SuggestArgs: c.suggestArgs,
 		})
 	}
 	return syntax, byName

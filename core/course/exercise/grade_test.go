@@ -41,6 +41,7 @@ func TestCommands(t *testing.T) {
 		"longer than prefix":  {"bounce", "hold 01", 0, 0, exercise.Forbidden},
 		"late syntax error":   {"restore", fix + "broker nonsense", 3, 2, exercise.Invalid},
 		"unknown command":     {"restore", "stop 1", 0, 0, exercise.Unknown},
+		"guess at a tool":     {"restore", "topic list", 0, 0, exercise.Unknown},
 		"endless script":      {"restore", fix + strings.Repeat("run;", 1000), 0, 2, exercise.OverBudget},
 		"huge topic":          {"restore", "topic create big 100000x3", 0, 0, exercise.OverBudget},
 		"huge topic by tool":  {"restore", topics + "--create --topic t --partitions=99999", 0, 0, exercise.OverBudget},

@@ -16,7 +16,8 @@ type Error struct {
 	Source    string // the offending line
 	Width     int    // number of runes to underline, at least 1
 	Message   string
-	// UnknownCommand is the first word of the line, if no command starts with it.
+	// UnknownCommand is the first word of the line, if no command starts with it. It is the first two, as in
+	// "topic list", if they stand for a command that starts differently.
 	UnknownCommand string
 
 	closer string // the quote or heredoc delimiter that a later line could still supply

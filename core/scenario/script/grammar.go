@@ -21,8 +21,10 @@ type Command struct {
 	Repeat bool // the parameters may repeat as a group, as in "reassign a-0 [1] b-0 [2]"
 	Shell  bool // the command has shell syntax (see Line.Shell), and Params only give its usage
 	Help   string
-	// SuggestFor is a subcommand that does not exist, but that people type when they mean this one.
-	SuggestFor string
+	// SuggestFor lists commands of one or two words that do not exist, but that people type when they mean this
+	// one. The suggestion ends with SuggestArgs.
+	SuggestFor  []string
+	SuggestArgs string
 }
 
 // Param describes one parameter of a command. A parameter that has a Keyword, or is of kind

@@ -123,15 +123,16 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 			return &p.grammar[i], nil
 		default:
 			subcommands = append(subcommands, next)
-			if found && command.SuggestFor == second.text {
+			if found && slices.Contains(command.SuggestFor, first.text+" "+second.text) {
 				suggestion = next
 			}
 		}
 	}
-	switch {
-	case oneWord != nil:
+	if oneWord != nil {
 		return oneWord, nil
-	case len(subcommands) > 0:
+	}
+	meant := p.grammar.meantBy(first.text, second.text)
+	if len(subcommands) > 0 && (suggestion != "" || meant == "") {
 		if nearest, isClose := spelling.Nearest(second.text, subcommands); isClose && suggestion == "" {
 			suggestion = nearest
 		}
@@ -142,18 +143,57 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s",
 			spelling.OrList(subcommands), first.text)
 	}
-	words := p.grammar.firstWords()
-	hint := "expected " + spelling.OrList(words)
-	// In English the verb comes first, as in "create topic".
-	swapped := second.text + " " + first.text
-	if slices.ContainsFunc(p.grammar, func(command Command) bool { return command.Name == swapped }) {
-		hint = "did you mean " + swapped + "?"
-	} else if nearest, isClose := spelling.Nearest(first.text, words); isClose {
-		hint = "did you mean " + nearest + "?"
+	unknown, words := first, p.grammar.firstWords()
+	if len(subcommands) > 0 {
+		unknown.text, unknown.to = first.text+" "+second.text, second.to
 	}
-	err = errorAt(p.source, first.from, first.to, "unknown command %q; %s", first.text, hint)
-	err.UnknownCommand = first.text
+	if nearest, isClose := spelling.Nearest(first.text, words); isClose && meant == "" {
+		meant = nearest
+	}
+	hint := "expected " + spelling.OrList(words)
+	if meant = cmp.Or(meant, p.grammar.Suggest(p.source)); meant != "" {
+		hint = "did you mean " + meant + "?"
+	}
+	err = errorAt(p.source, unknown.from, unknown.to, "unknown command %q; %s", unknown.text, hint)
+	err.UnknownCommand = unknown.text
 	return nil, err
+}
+
+// Suggest returns the command that a line with an unknown one probably means, or "". It ignores misspellings.
+func (g Grammar) Suggest(source string) string {
+	p := &lineParser{grammar: g, source: source, line: &Line{}}
+	first, _, _ := p.peek()
+	p.pos = first.to
+	second, _, _ := p.peek()
+	if meant := g.meantBy(first.text, second.text); meant != "" {
+		return meant
+	}
+	// The first word may be missing, as in "kill 1". Prefer a command that accepts the arguments.
+	var fallback string
+	for i, command := range g {
+		if strings.HasSuffix(command.Name, " "+first.text) {
+			if p.pos = first.to; p.params(&g[i]) == nil {
+				return command.Name
+			}
+			fallback = cmp.Or(fallback, command.Name)
+		}
+	}
+	return fallback
+}
+
+// meantBy returns the command that the first two words of a line stand for, or "". The second may be empty.
+func (g Grammar) meantBy(first, second string) string {
+	typed := strings.TrimSpace(first + " " + second)
+	swapped := second + " " + first // in English the verb comes first, as in "create topic"
+	for _, command := range g {
+		if command.Name == swapped {
+			return swapped
+		}
+		if slices.Contains(command.SuggestFor, typed) || slices.Contains(command.SuggestFor, swapped) {
+			return strings.TrimSpace(command.Name + " " + command.SuggestArgs)
+		}
+	}
+	return ""
 }
 
 // params consumes the arguments for each of the command's parameters.

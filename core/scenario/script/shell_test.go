@@ -107,6 +107,13 @@ func TestUnsupportedLinesPointToAnEquivalent(t *testing.T) {
 		"> bin/zookeeper-server-start.sh config/zookeeper.properties": "already running",
 		"zookeeper-server-stop":                                       `"zk lose-quorum"`,
 		"create topic t":                                              `"create"; did you mean topic create?`,
+		"kill 1":                                                      `"kill"; did you mean broker kill?`,
+		"stop 1":                                                      `"stop"; did you mean broker stop?`,
+		"stop app":                                                    `"stop"; did you mean producer stop?`,
+		"create foo":                                                  `"create"; did you mean topic create?`,
+		"topic list":                                                  `"topic list"; did you mean kafka-topics --`,
+		"topics create t 1x1":                                         `"topics"; did you mean topic?`,
+		"brokers":                                                     `"brokers"; did you mean broker?`,
 		"ls /\nbrokr kill 1\nls /":                                    "did you mean broker?",
 	} {
 		_, err := scenario.Parse("f", text)

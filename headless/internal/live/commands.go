@@ -49,7 +49,11 @@ var extraCommands = script.Grammar{
 	},
 	{Name: "controller take", Help: "With --controller-only, takes the controller role from Kafka."},
 	{Name: "controller yield", Help: "With --controller-only, hands the controller role to a Kafka broker."},
-	{Name: "status", Help: "Lists the controller, the brokers, the partitions and any stale configs."},
+	{
+		Name:       "status",
+		Help:       "Lists the controller, the brokers, the partitions and any stale configs.",
+		SuggestFor: scenario.TopicQueries,
+	},
 	{
 		Name:   "help",
 		Params: []script.Param{{Name: "COMMAND", Kinds: []script.Kind{script.Raw}, Optional: true}},
@@ -127,6 +131,14 @@ func supportedCommands() script.Grammar {
 	return slices.DeleteFunc(slices.Clone(grammar), func(c script.Command) bool { return !Supports(c.Name) })
 }
 
+// suggestedCommands returns the commands that an error may point to. It leaves out those that need a flag, and
+// Kafka's tools, which need an address.
+func suggestedCommands() script.Grammar {
+	return slices.DeleteFunc(supportedCommands(), func(c script.Command) bool {
+		return c.Shell || strings.HasPrefix(c.Help, "With --")
+	})
+}
+
 // maxErrors limits the errors that Parse reports for a file that is not a script.
 const maxErrors = 20
 
@@ -157,7 +169,11 @@ func syntaxError(err script.Error, firstLine int) error {
 	if redacted := redact.Text(err.Source); redacted != err.Source {
 		err.Source, err.Message = redacted, "invalid syntax; quote a value that contains spaces"
 	} else if err.UnknownCommand != "" {
-		err.Message = fmt.Sprintf(`unknown command %q (see "help")`, err.UnknownCommand)
+		var hint string
+		if meant := suggestedCommands().Suggest(err.Source); meant != "" {
+			hint = "; did you mean " + meant + "?"
+		}
+		err.Message = fmt.Sprintf(`unknown command %q%s (see "help")`, err.UnknownCommand, hint)
 	}
 	return &err
 }

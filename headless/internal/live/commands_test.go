@@ -159,6 +159,23 @@ func TestCommandErrors(t *testing.T) {
 	assert.True(t, c.Status()[0].Running, "an invalid script must not run at all")
 }
 
+func TestGuessesPointToACommandThatWorks(t *testing.T) {
+	for text, want := range map[string]string{
+		"topic list":            `"topic list"; did you mean status?`,
+		"topic describe orders": `"topic describe"; did you mean status?`,
+		"topics":                `"topics"; did you mean status?`,
+		"kill 1":                `"kill"; did you mean broker kill?`,
+		"stop 1":                `"stop"; did you mean broker stop?`,
+		"restart 1":             `"restart"; did you mean broker restart?`,
+		"create topic foo":      `"create"; did you mean topic create?`,
+		"isolate 1":             `"isolate"`, // it needs the simulator
+		"yield":                 `"yield"`,   // it needs --controller-only
+	} {
+		_, err := Parse("", 1, text)
+		assert.ErrorContains(t, err, "unknown command "+want+` (see "help")`)
+	}
+}
+
 func TestRejectedConfigAddsNoBroker(t *testing.T) {
 	t.Parallel()
 	c, _ := start(t, 1)
