@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -85,6 +86,75 @@ func TestJSONHasOnlyTheRecordedEvents(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(events, `"name":"ControllerElected"`))
 	for _, text := range []string{"Bootstrap servers", "Broker 0 becomes the controller", "REGISTRATION"} {
 		assert.Contains(t, stderr, text)
+	}
+}
+
+// quitUnread returns a cluster that has stopped its broker after "quit", with more events than a pipe holds.
+func quitUnread(t *testing.T, args ...string) (*exec.Cmd, io.ReadCloser) {
+	ctx, cancel := context.WithTimeout(t.Context(), 3*waitTimeout)
+	t.Cleanup(cancel)
+	zookeeper := serveEmulator(t)
+	cmd := exec.CommandContext(ctx, binary,
+		append([]string{"cluster", "--json", "--brokers", "1", "--zk", zookeeper}, args...)...)
+	cmd.Stdin = strings.NewReader("topic create orders 100x1\nuntil idle\nquit\n")
+	stdout, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	stderr, err := cmd.StderrPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	for lines := bufio.NewScanner(stderr); !strings.HasPrefix(lines.Text(), "Shutting down."); {
+		require.True(t, lines.Scan())
+	}
+	go io.Copy(io.Discard, stderr)
+	o := observe(t, zookeeper)
+	eventually(t, "the shutdown", func() bool { return !o.registered(1) })
+	return cmd, stdout
+}
+
+func TestQuitWaitsForTheReaderOfJSON(t *testing.T) {
+	t.Parallel()
+	record := filepath.Join(t.TempDir(), "trace.jsonl")
+	cmd, stdout := quitUnread(t, "--record", record)
+
+	// Once a later cluster has given up on its reader, the first has been blocked for longer than the timeout.
+	later, _ := quitUnread(t)
+	require.NoError(t, later.Process.Signal(syscall.SIGTERM))
+	_ = later.Wait() // the exit status is read from ProcessState
+	require.Equal(t, 3, later.ProcessState.ExitCode())
+
+	printed, err := io.ReadAll(stdout)
+	require.NoError(t, err)
+	require.NoError(t, cmd.Wait())
+	recorded, err := os.ReadFile(record)
+	require.NoError(t, err)
+	_, events, _ := strings.Cut(string(recorded), "\n")
+	assert.True(t, events == string(printed), "got %d of %d bytes", len(printed), len(events))
+}
+
+func TestWaitForTheReaderOfJSONCanBeEnded(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		signal os.Signal
+		want   string
+	}{
+		"closed pipe": {nil, "exit status 0"},
+		"hangup":      {syscall.SIGHUP, "exit status 3"},
+		"interrupt":   {syscall.SIGINT, "signal: interrupt"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if c.signal != nil && signal.Ignored(c.signal) {
+				t.Skip("the cluster would inherit that the signal is ignored")
+			}
+			cmd, stdout := quitUnread(t)
+			if c.signal == nil {
+				require.NoError(t, stdout.Close())
+			} else {
+				require.NoError(t, cmd.Process.Signal(c.signal))
+			}
+			_ = cmd.Wait() // the exit status is read from ProcessState
+			assert.Equal(t, c.want, cmd.ProcessState.String())
+		})
 	}
 }
 

@@ -58,7 +58,9 @@ or SIGHUP starts a controlled shutdown; a second Ctrl+C exits immediately.
 With --json, standard output has only the trace events, one per line, and the
 rest goes to standard error. The cluster shuts down if their reader closes the
 pipe. Events come in bursts, and up to 20,000 are buffered. If a burst does not
-fit within 5 seconds, the cluster shuts down with exit code 3.`,
+fit within 5 seconds, the cluster shuts down with exit code 3. After "quit", it
+stops the brokers and then waits for the reader to take the remaining events.
+Ctrl+C, SIGTERM, SIGHUP or closing the pipe ends that wait.`,
 		Example: `  controllerscope cluster
 
   # Watch and control the cluster in a browser
@@ -104,6 +106,14 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	ctx, shutDown := context.WithCancel(ctx)
 	defer shutDown()
 	console, printer := a.useConsole(ctx, shutDown, opts.json)
+	var stopErr error
+	hasStopped := false
+	defer func() { // last, so that Ctrl+C during a long wait for the reader leaves nothing running
+		if hasStopped && printer != nil {
+			stopErr = cmp.Or(stopErr, printer.wait())
+		}
+		err = errors.Join(err, withExitCode(exitEnvironment, stopErr))
+	}()
 	config, commands, err := a.liveConfig(opts)
 	if err != nil {
 		return err
@@ -145,17 +155,18 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 		return err
 	}
 	ui.start(log.feed, cluster)
-	err = (&prompt{app: a, cluster: cluster, console: console, ui: ui}).operate(ctx, config, commands)
+	operator := &prompt{app: a, cluster: cluster, console: console, ui: ui}
+	err = operator.operate(ctx, config, commands)
+	if printer != nil && operator.hasQuit {
+		printer.bePatient()
+	}
 	stop() // from here on, Ctrl+C exits immediately
 	log.beginShutdown()
 	if printer != nil && printer.isBehind.Load() {
 		fmt.Fprintf(a.stderr, "Shutting down because %v.\n", live.ErrSlowReader)
 	}
-	stopErr := cluster.Stop()
-	if printer != nil {
-		stopErr = cmp.Or(stopErr, printer.wait())
-	}
-	return errors.Join(err, withExitCode(exitEnvironment, stopErr))
+	stopErr, hasStopped = cluster.Stop(), true
+	return err
 }
 
 // liveConfig returns the cluster's configuration and its script. Flags override the script's cluster

@@ -37,7 +37,7 @@ func (a *app) useConsole(ctx context.Context, shutDown func(), json bool) (*term
 		return console, nil
 	}
 	// The console writes one thing at a time, so a full pipe must bypass it or it would block standard error too.
-	printer := &eventPrinter{out: clusterOutput{a.stdout, ctx.Done(), shutDown}, shutDown: shutDown}
+	printer := newEventPrinter(ctx, a.stdout, shutDown)
 	if a.isInteractive {
 		printer.out = wrap(a.stdout, os.Stdout)
 	}
@@ -45,8 +45,8 @@ func (a *app) useConsole(ctx context.Context, shutDown func(), json bool) (*term
 	return console, printer
 }
 
-// clusterOutput stops the cluster if its reader is gone, and abandons a blocked write once the
-// cluster is stopping. It must not be used after an error.
+// clusterOutput stops the cluster if its reader is gone, and abandons a blocked write once stopping
+// is closed. It must not be used after an error.
 type clusterOutput struct {
 	writer   io.Writer
 	stopping <-chan struct{}

@@ -23,6 +23,7 @@ type prompt struct {
 	console   *terminal.Console
 	ui        *clusterUI
 	linesRead int
+	hasQuit   bool // whether the user has ended operate
 }
 
 // operate starts the brokers, runs the script and then the user's commands, and returns when it is
@@ -36,8 +37,9 @@ func (p *prompt) operate(ctx context.Context, config live.Config, commands []*sc
 	if err == nil {
 		err = p.serve(ctx)
 	}
+	p.hasQuit = errors.Is(err, live.ErrQuit)
 	switch {
-	case errors.Is(err, live.ErrQuit), ctx.Err() != nil:
+	case p.hasQuit, ctx.Err() != nil:
 		return nil
 	case errors.Is(err, live.ErrConditionFalse):
 		return withExitCode(exitFailed, err)

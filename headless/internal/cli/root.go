@@ -136,12 +136,16 @@ func (w *stickyWriter) Write(data []byte) (n int, err error) {
 // is then restored, so another Ctrl+C ends a shutdown that hangs. The others stay caught, because they often come
 // twice: timeout(1) signals both the process and its group, and a hangup comes from both the shell and the kernel.
 func withInterrupt(parent context.Context) (context.Context, context.CancelFunc) {
-	signals := []os.Signal{syscall.SIGTERM}
-	if !signal.Ignored(syscall.SIGHUP) { // as it is under nohup
-		signals = append(signals, syscall.SIGHUP)
-	}
+	signals := terminationSignals()
 	signal.Notify(make(chan os.Signal, 1), signals...)
 	ctx, stop := signal.NotifyContext(parent, append(signals, os.Interrupt)...)
 	context.AfterFunc(ctx, stop)
 	return ctx, stop
+}
+
+func terminationSignals() []os.Signal {
+	if signal.Ignored(syscall.SIGHUP) { // as it is under nohup
+		return []os.Signal{syscall.SIGTERM}
+	}
+	return []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
 }
