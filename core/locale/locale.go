@@ -185,3 +185,11 @@ func (c *Catalog) Duration(ms int64) string {
 	}
 	return c.Format("duration.minutesSeconds", "minutes", seconds/60, "seconds", seconds%60)
 }
+
+// ObservedDuration is like Duration, but says "at least" if the start of that time was not seen.
+func (c *Catalog) ObservedDuration(ms int64, startUnseen bool) string {
+	if startUnseen {
+		return c.Format("duration.atLeast", "duration", c.Duration(ms))
+	}
+	return c.Duration(ms)
+}

@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/configdef"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
@@ -115,6 +116,7 @@ var (
 		state.IsolatedBroker(state.Any).Node, state.CutLink(state.Any, state.Any).Node,
 		state.BrokerConfig(state.Any, minISRKey).Node, state.Hold(state.Any).Node,
 	}
+	gapInputs = []state.Node{state.Unverified.Node, state.UncheckedSinceMS.Node, state.TopicsUnread.Node}
 )
 
 // set applies a change of the state document if it can affect availability.
@@ -146,6 +148,7 @@ func (c *cluster) set(diff trace.Diff) {
 		defer c.indexZnode(znodeInput.Keys(path)[0]) // reads the new value
 	case anyConfig.Matches(path):
 		c.affect("topic/" + anyConfig.Keys(path)[1])
+	case find(gapInputs) >= 0: // for learnsLate
 	default:
 		return
 	}
@@ -205,6 +208,19 @@ func (c *cluster) status(partition string) Status {
 		status.Writable, status.Delayed = true, waiting
 	}
 	return status
+}
+
+// learnsLate reports whether an outage that shows with an event may have begun well before it. A real-time cluster
+// sees its own brokers fail at once, but knows the rest only from reading ZooKeeper.
+func (c *cluster) learnsLate(event *trace.Event, previous, status Status) bool {
+	if !previous.Exists {
+		isRead := events.Is[events.RemoteStateChecked](event.Data) || events.Is[events.ZkGetData](event.Data)
+		return isRead && remote.IsLive(c.doc)
+	}
+	sinceMS, isUnchecked := state.UncheckedSinceMS.Lookup(c.doc)
+	followsGap := state.Unverified.Get(c.doc) || state.TopicsUnread.Get(c.doc) ||
+		isUnchecked && remote.IsLongGap(sinceMS, event.TimeMS)
+	return followsGap && (status.Remote || status.Reason == NoLeader)
 }
 
 // Fetches reports whether a follower's fetches reach a leader and are accepted.

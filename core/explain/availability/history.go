@@ -43,6 +43,8 @@ type Status struct {
 	Reason string
 	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
 	DownMS int64
+	// StartUnseen reports that a real-time cluster learned of that outage late, so DownMS is a lower bound.
+	StartUnseen bool
 }
 
 // Interruption classifies the times at which writes do not simply succeed, by what a producer sees.
@@ -164,7 +166,9 @@ func (h *History) record(event int) {
 	for _, partition := range h.cluster.takeAffected() {
 		previous, status := h.at(partition, event), h.cluster.status(partition)
 		if status.Exists && (status.Writable || previous.down()) {
-			status.DownMS = previous.DownMS
+			status.DownMS, status.StartUnseen = previous.DownMS, previous.StartUnseen
+		} else if status.down() && event >= 0 {
+			status.StartUnseen = h.cluster.learnsLate(h.events[event], previous.Status, status)
 		}
 		if status.Reason == NotLeader && previous.Exists {
 			// Producers keep trying the old leader until the new one has taken over.

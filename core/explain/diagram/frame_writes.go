@@ -40,19 +40,20 @@ func (s *snapshot) partitionWrites(partition string) Writes {
 	}
 	before := s.availability.At(partition, s.from)
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
+	length := func(ms int64) string { return s.text.ObservedDuration(ms, status.StartUnseen) }
 	switch downMS := status.DownMS + s.nowMS - s.timeAt(s.event); {
 	case !status.Exists:
 		writes.Text = s.writesText("missing")
 	case status.Writable && status.Delayed:
 		writes.State, writes.Text = "delayed", s.writesText("delayed")
 	case status.Writable && recovered && !state.RemoteBrokers.Exists(s.doc):
-		writes.State, writes.Text = "recovered", s.writesText("recovered", "time", s.text.Duration(status.DownMS))
+		writes.State, writes.Text = "recovered", s.writesText("recovered", "time", length(status.DownMS))
 	case status.Writable:
 		writes.State, writes.Text = "ok", s.writesText("ok")
 	case downMS < pauseMS:
 		writes.Text = s.writesText("failing", "reason", reason)
 	default:
-		writes.Text = s.writesText("failingFor", "time", s.text.Duration(downMS), "reason", reason)
+		writes.Text = s.writesText("failingFor", "time", length(downMS), "reason", reason)
 	}
 	return writes
 }

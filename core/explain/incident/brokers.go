@@ -217,10 +217,14 @@ func (t *Tracker) whyUnheard(broker, purpose string) Cause {
 	return cause.or(func() Cause { return t.whyUninformed(broker) }) // it does not know whom to ask
 }
 
+// knowsController is false if a real-time cluster cannot read ZooKeeper, unless the reason is a lost quorum.
+func (t *Tracker) knowsController() bool {
+	return !state.Unverified.Get(t.doc) || state.QuorumLost.Get(t.doc)
+}
+
 // controllerConditions finds a missing controller, zombie controllers, and brokers that reject the controller.
 func (t *Tracker) controllerConditions() (conditions []condition) {
-	// A real-time cluster that cannot read ZooKeeper knows nothing, unless the reason is a lost quorum.
-	if state.Unverified.Get(t.doc) && !state.QuorumLost.Get(t.doc) || !state.Brokers.Exists(t.doc) {
+	if !t.knowsController() || !state.Brokers.Exists(t.doc) {
 		return nil
 	}
 	cause := t.whyNoControl()

@@ -101,6 +101,9 @@ type Incident struct {
 	ID int `json:"id"`
 	Key
 	Start Moment `json:"start"`
+	// StartUnseen is set if a real-time cluster could not read ZooKeeper when the incident began, or was not yet
+	// running. Start is then when it found out, and the duration is a lower bound.
+	StartUnseen bool `json:"startUnseen,omitempty"`
 	// End is the present while the incident continues.
 	End        Moment `json:"end"`
 	Continuing bool   `json:"continuing"`

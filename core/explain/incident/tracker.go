@@ -40,6 +40,8 @@ type Tracker struct {
 	// changed is the last event that can have changed a condition. They are up to date if isSettled.
 	changed   Moment
 	isSettled bool
+	// Whether a real-time cluster has been unable to check the conditions of the controller, or the others.
+	missedController, missedOthers bool
 }
 
 // record is an incident, and what it takes to update it.
@@ -213,11 +215,19 @@ func (t *Tracker) settle() {
 	}
 	t.isSettled = true
 	conditions := t.controllerConditions()
+	startUnseen := map[Key]bool{}
+	for _, c := range conditions {
+		startUnseen[c.Key] = t.missedController
+	}
 	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	if isInformed {
-		conditions = slices.Concat(conditions, t.partitionConditions(), t.configConditions(), t.blockedWork(),
-			t.invariantConditions())
+		others := slices.Concat(t.partitionConditions(), t.configConditions(), t.blockedWork(), t.invariantConditions())
+		for _, c := range others {
+			startUnseen[c.Key] = t.missedOthers
+		}
+		conditions = append(conditions, others...)
 	}
+	t.missedController, t.missedOthers = !t.knowsController(), !isInformed
 	conditions = append(conditions, t.stallConditions()...)
 	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
 	holds := map[Key]bool{}
@@ -225,6 +235,7 @@ func (t *Tracker) settle() {
 		if holds[c.Key] = true; t.open[c.Key] == nil {
 			r := t.begin(c.Key, t.boundary(c.Key))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
+			r.StartUnseen = startUnseen[c.Key] || c.Kind == Outage && t.wasFoundDown(c.Subject)
 		}
 		if t.explain(t.open[c.Key], c.cause); c.Kind == Outage {
 			t.open[c.Key].Spared = t.servedProducer(c.Subject)
@@ -243,15 +254,19 @@ func (t *Tracker) settle() {
 	}
 }
 
-// maxUncheckedMS is the longest gap in a real-time cluster's view of ZooKeeper that an incident can span.
-const maxUncheckedMS = 2000
-
 // endGap drops the lasting incidents after a long gap, in which they may have ended or been interrupted.
 // Those that hold now begin anew.
 func (t *Tracker) endGap(sinceMS int64) {
-	if t.Now().TimeMS-sinceMS > maxUncheckedMS {
+	if remote.IsLongGap(sinceMS, t.Now().TimeMS) {
 		maps.DeleteFunc(t.open, func(_ Key, r *record) bool { return r.isLasting })
+		t.missedController, t.missedOthers = true, true
 	}
+}
+
+// wasFoundDown reports whether a partition has had its present interruption since a real-time cluster first read it.
+func (t *Tracker) wasFoundDown(partition string) bool {
+	began := t.availability.Began(partition, t.position)
+	return t.availability.At(partition, began).StartUnseen && !t.availability.At(partition, began-1).Exists
 }
 
 // boundary returns when a condition has just begun or ended. Where that decides the fate of a write, it is

@@ -180,9 +180,9 @@ func (p phrases) title(s *story) string {
 		request = p.refusedRequest(s)
 	}
 	names := pick(slices.Equal(s.subjects, list{"*"}), p.format("list.allPartitions"), p.list(s.subjects))
+	duration := p.catalog.ObservedDuration(s.DurationMS(), s.StartUnseen)
 	return capitalize(p.format(p.inTense(key, s), "count", count, "names", names, "brokers", p.brokers(s.brokers),
-		"duration", p.catalog.Duration(s.DurationMS()), "error", clip(s.Error), "from", p.source(s.Producer),
-		"request", request))
+		"duration", duration, "error", clip(s.Error), "from", p.source(s.Producer), "request", request))
 }
 
 // inTense returns the variant of a title's template for a story that continues or has just begun, if it has one.

@@ -120,16 +120,16 @@ func plot(i incident.Incident) string {
 	for _, link := range i.Cause.Commands() {
 		cause += fmt.Sprint(" ", link.Event)
 	}
-	seconds := (i.DurationMS() + 500) / 1000
+	length := fmt.Sprint((i.DurationMS()+500)/1000, i.StartUnseen)
 	switch i.Kind {
 	case incident.LostRecords, incident.Duplicates, incident.FailedWrites: // the reader wants one total
 		return fmt.Sprint(key.Kind, key.Producer, i.Records == 0)
 	case incident.Malfunction:
 		return fmt.Sprint(key)
 	case incident.ReducedRedundancy:
-		key.Subject, seconds = "", 0
+		key.Subject, length = "", ""
 	case incident.MissedConfig, incident.RejectedController:
-		key.Broker, seconds = "", 0
+		key.Broker, length = "", ""
 	case incident.StaleLeader, incident.StalledWrites, incident.Outage, incident.RejectedWrites,
 		incident.BlockedDeletion, incident.BlockedReassignment, incident.RefusedRequest:
 		if i.Decisive.Reason == incident.AwaitsFollower { // its sentence does not name the leader
@@ -138,7 +138,7 @@ func plot(i incident.Incident) string {
 		key.Subject, cause = "", fmt.Sprint(cause, i.Decisive.Broker, i.Decisive.Peers, i.Decisive.Value, i.Spared,
 			i.Idle)
 	}
-	return fmt.Sprint(key, cause, i.Continuing, seconds)
+	return fmt.Sprint(key, cause, i.Continuing, length)
 }
 
 // isBlamedElsewhere reports whether another incident already names the bug that has struck.

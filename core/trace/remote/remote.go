@@ -51,3 +51,7 @@ func IsUnchecked(doc *trace.Document) bool { return state.UncheckedSinceMS.Exist
 func IsOutdated(doc *trace.Document) bool {
 	return state.RemoteBrokers.Exists(doc) && state.Unverified.Get(doc) || state.TopicsUnread.Get(doc)
 }
+
+// IsLongGap reports whether the znodes have been unchecked for so long that a problem may have begun or ended
+// unseen. sinceMS is the value of state.UncheckedSinceMS.
+func IsLongGap(sinceMS, nowMS int64) bool { return nowMS-sinceMS > 2000 }

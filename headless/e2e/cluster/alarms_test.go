@@ -185,7 +185,7 @@ var (
 	namePattern     = regexp.MustCompile(`\bt\d+(-\d+)?`)
 	brokersPattern  = regexp.MustCompile(`[Bb]rokers? \d(,? (and )?\d\b)*`)
 	emptySentence   = regexp.MustCompile("[^.]*(cannot tell|``)[^.]*")
-	durationPattern = regexp.MustCompile(` for ([\d.]+ (ms|s|min)\b ?)+`)
+	durationPattern = regexp.MustCompile(` for (at least )?([\d.]+ (ms|s|min)\b ?)+`)
 )
 
 // isTrue reports whether a claim has held for as long as its sentence says, at some time between from and to.
@@ -196,7 +196,7 @@ func (c claim) isTrue(sentence string, moments []moment, from, to time.Time) boo
 			brokers = append(brokers, broker)
 		}
 	}
-	units := strings.NewReplacer("for", "", "min", "m", " ", "")
+	units := strings.NewReplacer("for", "", "at least", "", "min", "m", " ", "")
 	length, _ := time.ParseDuration(units.Replace(durationPattern.FindString(sentence)))
 	for _, name := range orZero(names) {
 		for _, broker := range orZero(brokers) {

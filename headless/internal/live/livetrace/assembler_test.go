@@ -8,12 +8,17 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/explain/narration"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -222,5 +227,64 @@ func TestOutageIsMeasuredOnlyBetweenSnapshots(t *testing.T) {
 			gotMS = append(gotMS, i.DurationMS())
 		}
 		assert.Equal(t, c.wantMS, gotMS, name)
+	}
+}
+
+func TestOutageKnowsWhetherItsStartWasSeen(t *testing.T) {
+	up := func(timeMS int64) *Survey { return surveyOf(1, timeMS, timeMS) }
+	down := func(timeMS int64) *Survey { return surveyOf(-1, timeMS, timeMS) }
+	unreadable := &Survey{SinceMS: 1000, TimeMS: 1000}
+	for name, c := range map[string]struct {
+		surveys    []*Survey
+		wantUnseen bool
+	}{
+		"watched throughout":  {[]*Survey{up(10), down(5000)}, false},
+		"begins after a gap":  {[]*Survey{up(10), unreadable, up(3000), down(5000)}, false},
+		"begins in a gap":     {[]*Survey{up(10), unreadable, down(5000)}, true},
+		"begins in a suspend": {[]*Survey{up(10), surveyOf(-1, 1000, 5000)}, true},
+		"precedes the trace":  {[]*Survey{down(5000)}, true},
+		"follows an unseen":   {[]*Survey{down(10), up(3000), down(5000)}, false},
+	} {
+		a := New()
+		assembled := a.Header(trace.Trace{})
+		for _, survey := range append(c.surveys, up(9000)) {
+			assembled.Events = append(assembled.Events, a.Assemble(nil, nil, survey)...)
+		}
+		incidents := incident.Find(assembled)
+		if assert.NotEmpty(t, incidents, name) {
+			last := incidents[len(incidents)-1]
+			assert.EqualValues(t, 4000, last.DurationMS(), name)
+			assert.Equal(t, c.wantUnseen, last.StartUnseen, name)
+		}
+		status := availability.Measure(assembled).At("t-0", len(assembled.Events)-1)
+		assert.Equal(t, c.wantUnseen, status.StartUnseen, name)
+	}
+}
+
+func TestOutageWithUnseenStartLastsAtLeast(t *testing.T) {
+	for language, want := range map[string]struct{ continuing, drawn, finished string }{
+		"en": {
+			"t-0 has had no working leader for at least 4 s", "unavailable for at least 4 s",
+			"t-0 had no working leader for at least 7 s",
+		},
+		"zh": {"t-0 已有至少 4 秒没有可用的 Leader", "已至少 4 秒不可用", "t-0 有至少 7 秒没有可用的 Leader"},
+	} {
+		text, err := locale.Load(language)
+		require.NoError(t, err)
+		a := New()
+		assembled := a.Header(trace.Trace{})
+		narrate := func(surveys ...*Survey) string {
+			for _, survey := range surveys {
+				assembled.Events = append(assembled.Events, a.Assemble(nil, nil, survey)...)
+			}
+			return fmt.Sprint(narration.Narrate(assembled, -1, text))
+		}
+		unreadable := &Survey{SinceMS: 1000, TimeMS: 1000}
+		told := narrate(surveyOf(1, 10, 10), unreadable, surveyOf(-1, 5000, 5000), surveyOf(-1, 9000, 9000))
+		assert.Contains(t, told, want.continuing)
+		last := len(assembled.Events) - 1
+		scene := diagram.NewBuilder(assembled, text).Scene(last, last, diagram.Show{Writes: []string{"t-0"}})
+		assert.Contains(t, fmt.Sprint(scene.Still().Writes), want.drawn)
+		assert.Contains(t, narrate(surveyOf(1, 12_000, 12_000)), want.finished)
 	}
 }
