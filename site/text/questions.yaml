@@ -65,8 +65,9 @@
         en: >-
           If the controller fails, its ZooKeeper session ends and another broker takes over, so it is not a single point
           of failure. While the controller is down, producers and consumers can still use partitions with no replica on
-          its broker. But no leader or ISR can change, so the others may have to wait.
-        zh: 它的 ZooKeeper 会话结束后，另一个 Broker 就会接任，所以它不是单点故障。在此期间，在宕机 Broker 上没有副本的分区照常工作。但 Leader 和 ISR 都无法变更，其余分区可能只好等待。
+          its broker. But no leader or ISR can change, so the others may have to wait, including those of
+          `__consumer_offsets`, where consumer groups commit their offsets.
+        zh: 它的 ZooKeeper 会话结束后，另一个 Broker 就会接任，所以它不是单点故障。在此期间，在宕机 Broker 上没有副本的分区照常工作。但 Leader 和 ISR 都无法变更，其余分区可能只好等待，包括消费者组用来提交 offset 的 `__consumer_offsets`。
     - id: two-controllers
       step: 03-election#overlap
       question:
@@ -273,9 +274,9 @@
           For the controller, a broker is alive for as long as its ZooKeeper session is. A separate thread sends the
           heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. If you kill
           it, the controller elects new leaders once the session has expired, but only from the ISR. A hung leader
-          serves no fetches, so it may have shrunk the ISR to itself. Such partitions stay offline until it returns,
-          so restart it with its disk intact.
-        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。卡死的 Leader 不处理拉取请求，可能已经把 ISR 收缩到只剩自己。这些分区在它恢复之前会一直离线，所以应保留磁盘上的数据，重启这个 Broker。
+          serves no fetches, so it may have shrunk the ISR to itself. By default, such partitions stay offline until
+          it returns, so restart it with its disk intact once the session has expired.
+        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。卡死的 Leader 不处理拉取请求，可能已经把 ISR 收缩到只剩自己。默认情况下，这样的分区在它恢复之前会一直离线，所以应保留磁盘上的数据，等会话过期后重启这个 Broker。
     - id: not-leader
       step: 14-reassignment#leader
       question:
@@ -296,8 +297,9 @@
         en: >-
           Clients use the address that the broker has registered from its `advertised.listeners`, which the controller
           passes on to every broker. So that setting must have the new address. A running client learns it from any
-          broker that it can still reach, and needs a restart if all of them have moved.
-        zh: 客户端使用的是 Broker 根据 `advertised.listeners` 注册的地址，Controller 会把它通知给所有 Broker，所以这项配置必须改成新地址。运行中的客户端可以从任何一个还连得上的 Broker 得知新地址；如果所有 Broker 的地址都变了，就需要重启客户端。
+          broker that it can still reach, and needs a restart if all their addresses have changed, with a
+          `bootstrap.servers` that leads to the new ones.
+        zh: 客户端使用的是 Broker 根据 `advertised.listeners` 注册的地址，Controller 会把它通知给所有 Broker，所以这项配置必须改成新地址。运行中的客户端可以从任何一个还连得上的 Broker 得知新地址；如果所有 Broker 的地址都变了，就要让 `bootstrap.servers` 指向新地址，再重启客户端。
     - id: empty-disk
       step: 17-lost-write#last-copy
       question:
@@ -308,8 +310,8 @@
           If it has the same `broker.id`, it keeps its replicas, and copies each from the partition's leader before it
           rejoins the ISR. But where it is still in the ISR, as the last member or after the whole cluster has crashed,
           it can become the leader, because the controller doesn't look at its log. The other replicas then truncate
-          theirs, and consumers find their offsets out of range.
-        zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它仍在某个分区的 ISR 中（它是最后一个成员，或者整个集群曾同时宕机），就可能成为 Leader，因为 Controller 不检查日志。其他副本随后截断自己的日志，消费者则会遇到 offset 越界。
+          theirs, so the records are lost, and consumers find their offsets out of range or reset.
+        zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它仍在某个分区的 ISR 中（它是最后一个成员，或者整个集群曾同时宕机），就可能成为 Leader，因为 Controller 不检查日志。其他副本随后截断自己的日志，消息就此丢失，消费者则会遇到 offset 越界或被重置。
 
 - title: {en: Leaders and replicas, zh: Leader 与副本}
   questions:
@@ -374,8 +376,9 @@
         en: >-
           It depends on the partition's replicas, not on the size of the cluster: `acks=all` needs at least
           `min.insync.replicas` in the ISR. A replication factor of 3 with a minimum of 2 tolerates one failure. After
-          a second, the leader rejects such writes but still serves reads.
-        zh: 这取决于分区的副本数，与集群大小无关：`acks=all` 要求 ISR 中至少有 `min.insync.replicas` 个副本。三副本、最小值为 2 时，可以容忍一台宕机。再坏一台，Leader 就会拒绝这类写入，但仍可读取。
+          a second, the leader rejects such writes but still serves reads. If `__consumer_offsets` is below its
+          minimum too, consumer groups can't commit offsets or rebalance.
+        zh: 这取决于分区的副本数，与集群大小无关：`acks=all` 要求 ISR 中至少有 `min.insync.replicas` 个副本。三副本、最小值为 2 时，可以容忍一台宕机。再坏一台，Leader 就会拒绝这类写入，但仍可读取。如果 `__consumer_offsets` 也低于最小值，消费者组就无法提交 offset 或再平衡。
     - id: epochs
       step: 10-bounce#rejected
       question:
