@@ -147,11 +147,21 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 	return cause.then(t.link(NoneInSync, "", state.Names(stored.ISR...)...))
 }
 
-// hasWorkingReplica reports whether any replica of a partition is online, on a broker that responds.
-func (t *Tracker) hasWorkingReplica(partition string) bool {
-	return slices.ContainsFunc(state.Names(t.past.assigned[partition].Replicas...), func(broker string) bool {
-		return t.whyOffline(replica{partition, broker}) == nil && t.whyUnresponsive(broker) == nil
+// withReplicaBack updates a continuing incident whose decisive link is NoReplica, if a replica works again. Its
+// record keeps that link until it knows another, and needs it once the incident is over.
+func (t *Tracker) withReplicaBack(i Incident) Incident {
+	working := slices.DeleteFunc(slices.Clone(t.past.assigned[i.Subject].Replicas), func(id kafka.BrokerID) bool {
+		return t.whyOffline(replica{i.Subject, id.String()}) != nil || t.whyUnresponsive(id.String()) != nil
 	})
+	if len(working) == 0 {
+		return i
+	}
+	i.Decisive = Link{}
+	// An in-sync replica is about to be elected. Otherwise an edit of the partition's state may be what rules it out.
+	if slices.Equal(kafka.Without(working, t.past.stored[i.Subject].ISR), working) {
+		i.Cause = i.Cause.Merge(t.past.written[view.StateZnode(i.Subject)])
+	}
+	return i
 }
 
 // storedConfig returns the value that ZooKeeper holds for a topic, or else for all brokers, or "".

@@ -194,10 +194,8 @@ func (t *Tracker) continuing() (incidents []Incident) {
 	for _, r := range t.open {
 		incident := r.Incident
 		incident.End = t.Now()
-		// A record keeps its decisive link until it knows another, and needs it once the incident is over. But this one
-		// no longer holds. Either an election is about to succeed, or an edit of the partition's state prevents that.
-		if r.isLasting && r.Decisive.Reason == NoReplica && t.hasWorkingReplica(r.Subject) {
-			incident.Cause, incident.Decisive = r.Cause.Merge(t.past.written[view.StateZnode(r.Subject)]), Link{}
+		if r.isLasting && r.Decisive.Reason == NoReplica {
+			incident = t.withReplicaBack(incident)
 		}
 		// Every change takes a moment. While the cluster is at work on one, a young condition is part of that.
 		isPassing := r.isLasting && !incident.Cause.IsKnown() && incident.DurationMS() < view.StallMS
