@@ -23,8 +23,9 @@ var brokerCommands = []command{
 		run:    onBroker((*sim.Simulation).StartBroker),
 	},
 	{
-		name:   "broker stop",
-		params: []script.Param{brokerParam},
+		name:       "broker stop",
+		suggestFor: []string{"broker shutdown"},
+		params:     []script.Param{brokerParam},
 		help: "Stops broker N gracefully, like SIGTERM: it runs a controlled shutdown, if " +
 			"enabled, and closes its ZooKeeper session.",
 		run: onBroker((*sim.Simulation).StopBroker),

@@ -47,11 +47,12 @@ var topicCommands = []command{
 		request: cancelReassignmentRequest,
 	},
 	{
-		name:    "reassign",
-		params:  []script.Param{partitionParam, one("[ids]", script.List)},
-		repeat:  true,
-		help:    "Reassigns partitions to the given replicas (AlterPartitionReassignments).",
-		request: reassignRequest,
+		name:       "reassign",
+		suggestFor: []string{"partition move"},
+		params:     []script.Param{partitionParam, one("[ids]", script.List)},
+		repeat:     true,
+		help:       "Reassigns partitions to the given replicas (AlterPartitionReassignments).",
+		request:    reassignRequest,
 	},
 	{
 		name:    "elect preferred",

@@ -159,7 +159,7 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	return nil, err
 }
 
-// Suggest returns the command that a line with an unknown one probably means, or "". It ignores misspellings.
+// Suggest returns the commands that a line with an unknown one may mean, or "". It ignores misspellings.
 func (g Grammar) Suggest(source string) string {
 	p := &lineParser{grammar: g, source: source, line: &Line{}}
 	first, _, _ := p.peek()
@@ -168,17 +168,15 @@ func (g Grammar) Suggest(source string) string {
 	if meant := g.meantBy(first.text, second.text); meant != "" {
 		return meant
 	}
-	// The first word may be missing, as in "kill 1". Prefer a command that accepts the arguments.
-	var fallback string
-	for i, command := range g {
-		if strings.HasSuffix(command.Name, " "+first.text) {
-			if p.pos = first.to; p.params(&g[i]) == nil {
-				return command.Name
-			}
-			fallback = cmp.Or(fallback, command.Name)
+	// The first word may be missing, as in "kill 1".
+	endsWithIt := func(name string) bool { return strings.HasSuffix(name, " "+first.text) }
+	var meant []string
+	for _, command := range g {
+		if endsWithIt(command.Name) || slices.ContainsFunc(command.SuggestFor, endsWithIt) {
+			meant = append(meant, command.suggestion())
 		}
 	}
-	return fallback
+	return spelling.OrList(meant)
 }
 
 // meantBy returns the command that the first two words of a line stand for, or "". The second may be empty.
@@ -190,11 +188,13 @@ func (g Grammar) meantBy(first, second string) string {
 			return swapped
 		}
 		if slices.Contains(command.SuggestFor, typed) || slices.Contains(command.SuggestFor, swapped) {
-			return strings.TrimSpace(command.Name + " " + command.SuggestArgs)
+			return command.suggestion()
 		}
 	}
 	return ""
 }
+
+func (c Command) suggestion() string { return strings.TrimSpace(c.Name + " " + c.SuggestArgs) }
 
 // params consumes the arguments for each of the command's parameters.
 func (p *lineParser) params(command *Command) *Error {

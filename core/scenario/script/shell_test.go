@@ -108,13 +108,13 @@ func TestUnsupportedLinesPointToAnEquivalent(t *testing.T) {
 		"zookeeper-server-stop":                                       `"zk lose-quorum"`,
 		"create topic t":                                              `"create"; did you mean topic create?`,
 		"kill 1":                                                      `"kill"; did you mean broker kill?`,
-		"stop 1":                                                      `"stop"; did you mean broker stop?`,
-		"stop app":                                                    `"stop"; did you mean producer stop?`,
-		"create foo":                                                  `"create"; did you mean topic create?`,
 		"topic list":                                                  `"topic list"; did you mean kafka-topics --`,
 		"topics create t 1x1":                                         `"topics"; did you mean topic?`,
 		"brokers":                                                     `"brokers"; did you mean broker?`,
 		"ls /\nbrokr kill 1\nls /":                                    "did you mean broker?",
+
+		"stop 1":     "did you mean broker stop, producer stop or zk lose-quorum?",
+		"shutdown 1": "did you mean broker stop or request shutdown?",
 	} {
 		_, err := scenario.Parse("f", text)
 		if assert.ErrorContains(t, err, want) {
