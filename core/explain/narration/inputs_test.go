@@ -41,9 +41,10 @@ var inputs = []struct {
 		},
 	},
 	{
-		name:  "deleteall",
-		says:  list{"The controller drops topic t from its cache", "sends no request to the brokers"},
-		never: list{"fires no watch"},
+		name:    "deleteall",
+		says:    list{"The controller drops topic t from its cache", "sends no request to the brokers"},
+		outcome: list{"The controller has dropped topic t from its cache"},
+		never:   list{"fires no watch"},
 	},
 	{
 		name: "plan-deleted",

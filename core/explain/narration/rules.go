@@ -453,7 +453,7 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 			show: showWatch(zkdata.TopicsPath, "topics"),
 		})
 	case events.TopicsRemoved:
-		return rule{key: "topic.dropped", about: e.Topics, show: showWatch(zkdata.TopicsPath, "topics")}
+		return rule{key: "topic.dropped", about: e.Topics, show: showDroppedTopic}
 	case events.TopicModified:
 		return when(len(e.Added) > 0 && !e.QueuedForDeletion, rule{
 			key: "topic.grown", about: names(e.Added...), through: is[events.AssignmentsCached],

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
@@ -24,6 +25,7 @@ const (
 const (
 	eachSubject = "{subject}"
 	stateZnode  = "{state}"   // the state znode of each subject, which is a partition
+	topicZnode  = "{topic}"   // likewise, the znode of its topic
 	eventZnode  = "{znode}"   // the znode that the event names
 	eventBroker = "{process}" // the broker on which the event happened
 )
@@ -73,9 +75,11 @@ func expand(patterns, subjects []string, event *trace.Event) []string {
 	expanded := patterns[:0:0]
 	for _, pattern := range patterns {
 		for _, subject := range subjects {
+			topic, _ := kafka.SplitPartition(subject)
 			entry := strings.NewReplacer(
 				eachSubject, subject,
 				stateZnode, view.StateZnode(subject),
+				topicZnode, zkdata.TopicPath(topic),
 				eventZnode, znodeOf(event),
 				eventBroker, process(event),
 			).Replace(pattern)
@@ -170,6 +174,14 @@ var (
 		Controller: list{"deletions"},
 		Messages:   list{"write /admin/delete_topics/* request", "write /brokers/topics/* request"},
 	}
+	showDroppedTopic = diagram.Show{
+		Znodes:     list{"/brokers/topics"},
+		Controller: list{"topics"},
+		Messages: list{
+			"write /brokers/topics/" + eachSubject + " request", "watch /brokers/topics @" + eventBroker,
+			"read /brokers/topics response",
+		},
+	}
 	showResumption   = diagram.Show{Znodes: list{stateZnode}, Controller: list{"reassignments"}, Messages: list{}}
 	showReassignment = diagram.Show{
 		Znodes:     list{stateZnode},
@@ -177,7 +189,7 @@ var (
 		Messages:   list{"write /brokers/topics/* request"},
 	}
 	showDeletedPlan = diagram.Show{
-		Znodes:     list{zkdata.ReassignPartitionsPath},
+		Znodes:     list{zkdata.ReassignPartitionsPath, topicZnode},
 		Controller: list{"reassignments"},
 		Messages:   list{"write " + zkdata.ReassignPartitionsPath + " request"},
 	}
