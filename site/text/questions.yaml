@@ -228,8 +228,8 @@
         en: >-
           A crashed broker stays the leader of its partitions until its ZooKeeper session expires, 18 seconds by
           default. The producer retries until there is a new leader. A send fails with a `TimeoutException` if that
-          takes longer than `delivery.timeout.ms`, two minutes by default. It also does so after waiting
-          `max.block.ms`, one minute by default, for metadata or for space in the producer's buffer.
+          takes longer than `delivery.timeout.ms`, two minutes by default. It fails in the same way if it has to wait
+          longer than `max.block.ms`, one minute by default, for metadata or for space in the producer's buffer.
         zh: 宕机的 Broker 在 ZooKeeper 会话过期前（默认 18 秒）仍是其分区的 Leader。生产者会不断重试，直到选出新 Leader。如果等待超过 `delivery.timeout.ms`（默认两分钟），发送就会以 `TimeoutException` 失败。等待元数据或缓冲区空间超过 `max.block.ms`（默认一分钟）时也是如此。
     - id: follower-dies
       step: 08-states#shrink
@@ -273,10 +273,11 @@
         en: >-
           For the controller, a broker is alive for as long as its ZooKeeper session is. A separate thread sends the
           heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. If you kill
-          it, the controller elects new leaders once the session has expired, but only from the ISR. A hung leader
-          serves no fetches, so it may have shrunk the ISR to itself. By default, such partitions stay offline until
-          it returns, so restart it with its disk intact once the session has expired.
-        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。卡死的 Leader 不处理拉取请求，可能已经把 ISR 收缩到只剩自己。默认情况下，这样的分区在它恢复之前会一直离线，所以应保留磁盘上的数据，等会话过期后重启这个 Broker。
+          it, the controller elects new leaders once the session has expired, but only from the ISR. Followers can't
+          fetch from a hung leader, so its periodic check for lag may have shrunk the ISR to the leader alone. By
+          default, such partitions stay offline until it returns, so restart it with its disk intact once the session
+          has expired.
+        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。Follower 无法从卡死的 Leader 拉取消息，Leader 定期检查副本是否落后时，可能已经把 ISR 收缩到只剩自己。默认情况下，这样的分区在它恢复之前会一直离线，所以应保留磁盘上的数据，等会话过期后重启这个 Broker。
     - id: not-leader
       step: 14-reassignment#leader
       question:
@@ -308,8 +309,8 @@
       answer:
         en: >-
           If it has the same `broker.id`, it keeps its replicas, and copies each from the partition's leader before it
-          rejoins the ISR. But where it is still in the ISR, as the last member or after the whole cluster has crashed,
-          it can become the leader, because the controller doesn't look at its log. The other replicas then truncate
+          rejoins the ISR. But it is still in the ISR if it was the last member, or if the whole cluster crashed at once.
+          It can then become the leader, because the controller doesn't look at its log. The other replicas truncate
           theirs, so the records are lost, and consumers find their offsets out of range or reset.
         zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它仍在某个分区的 ISR 中（它是最后一个成员，或者整个集群曾同时宕机），就可能成为 Leader，因为 Controller 不检查日志。其他副本随后截断自己的日志，消息就此丢失，消费者则会遇到 offset 越界或被重置。
 
