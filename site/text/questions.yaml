@@ -298,8 +298,8 @@
         en: >-
           Clients use the address that the broker has registered from its `advertised.listeners`, which the controller
           passes on to every broker. So that setting must have the new address. A running client learns it from any
-          broker that it can still reach, and needs a restart if all their addresses have changed, with a
-          `bootstrap.servers` that leads to the new ones.
+          broker that it can still reach. If every broker's address has changed, point `bootstrap.servers` to the new
+          ones and restart the client.
         zh: 客户端使用的是 Broker 根据 `advertised.listeners` 注册的地址，Controller 会把它通知给所有 Broker，所以这项配置必须改成新地址。运行中的客户端可以从任何一个还连得上的 Broker 得知新地址；如果所有 Broker 的地址都变了，就要让 `bootstrap.servers` 指向新地址，再重启客户端。
     - id: empty-disk
       step: 17-lost-write#last-copy
@@ -309,9 +309,9 @@
       answer:
         en: >-
           If it has the same `broker.id`, it keeps its replicas, and copies each from the partition's leader before it
-          rejoins the ISR. But it is still in the ISR if it was the last member, or if the whole cluster crashed at once.
-          It can then become the leader, because the controller doesn't look at its log. The other replicas truncate
-          theirs, so the records are lost, and consumers find their offsets out of range or reset.
+          rejoins the ISR. But it is still in the ISR if it was the last member, or if the whole cluster crashed at
+          once. It can then become the leader, because the controller doesn't look at its log. The other replicas
+          truncate theirs, so the records are lost, and consumers find their offsets out of range or reset.
         zh: 只要 `broker.id` 不变，副本就仍然分配给它；它先从各分区的 Leader 复制数据，再重新加入 ISR。但如果它仍在某个分区的 ISR 中（它是最后一个成员，或者整个集群曾同时宕机），就可能成为 Leader，因为 Controller 不检查日志。其他副本随后截断自己的日志，消息就此丢失，消费者则会遇到 offset 越界或被重置。
 
 - title: {en: Leaders and replicas, zh: Leader 与副本}
