@@ -246,7 +246,7 @@ var claims = []*claim{
 	{"", `drops topics? LIST from its cache`, func(w *world, m []string) bool {
 		return !w.exists("/brokers/topics/" + m[1])
 	}},
-	{"", `does not cancel the move of LIST`, func(w *world, m []string) bool {
+	{"", `does not cancel the move of LIST, because`, func(w *world, m []string) bool {
 		p := w.partition(m[1])
 		return !w.exists("/admin/reassign_partitions") && len(p.adding)+len(p.removing) > 0
 	}},
