@@ -14,8 +14,11 @@ import (
 // This file implements the script commands that run Kafka's command-line tools and define the
 // files that they read.
 
-// TopicQueries are what people type to see the topics. None of them is a command.
-var TopicQueries = []string{"topics", "topic list", "topics list", "topic describe", "topics describe"}
+// People type these to see the topics or the brokers. None of them is a command.
+var (
+	TopicQueries  = []string{"topics", "topic list", "topics list", "topic describe", "topics describe"}
+	BrokerQueries = []string{"broker list", "brokers list"}
+)
 
 var toolCommands = []command{
 	toolCommand("kafka-topics", "Creates, lists, describes, alters or deletes topics with Kafka's tool.").
@@ -25,7 +28,7 @@ var toolCommands = []command{
 	toolCommand("kafka-reassign-partitions", "Plans, starts, checks or cancels reassignments with Kafka's tool."),
 	shellCommand(tools.ZooKeeperShell, "HOST:PORT [COMMAND]",
 		"Runs ls, get, stat, set, create, delete or deleteall in the ZooKeeper shell. These also work on their own.",
-		(*Run).runTool),
+		(*Run).runTool).suggestedFor(BrokerQueries, "localhost:2181 ls /brokers/ids"),
 	shellCommand(tools.ZkCli, "-server HOST:PORT [COMMAND]", "Alias for zookeeper-shell.", (*Run).runTool),
 	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.",
 		onFiles(Files.Cat)),

@@ -148,8 +148,12 @@ func TestCompleteTools(t *testing.T) {
 	}
 }
 
-func TestGuessesAtListingTopicsPointToAWorkingCommand(t *testing.T) {
-	for _, guess := range []string{"topics", "topic list", "topic describe orders", "list topics"} {
+func TestGuessesAtListingPointToAWorkingCommand(t *testing.T) {
+	const topics, brokers = "Leader: 1", "[1]"
+	for guess, want := range map[string]string{
+		"topics": topics, "topic list": topics, "topic describe orders": topics, "list topics": topics,
+		"broker list": brokers, "list brokers": brokers,
+	} {
 		_, err := scenario.ParseLine("", 1, guess)
 		require.Error(t, err)
 		_, hint, _ := strings.Cut(err.Error(), "did you mean ")
@@ -162,7 +166,7 @@ func TestGuessesAtListingTopicsPointToAWorkingCommand(t *testing.T) {
 		require.NoError(t, run.Finish(), guess)
 		assert.True(t, slices.ContainsFunc(run.Trace().Events, func(event *trace.Event) bool {
 			printed, ok := event.Data.(events.ToolPrinted)
-			return ok && strings.Contains(printed.Line, "Leader: 1")
+			return ok && strings.Contains(printed.Line, want)
 		}), guess)
 	}
 }

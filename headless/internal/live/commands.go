@@ -52,7 +52,7 @@ var extraCommands = script.Grammar{
 	{
 		Name:       "status",
 		Help:       "Lists the controller, the brokers, the partitions and any stale configs.",
-		SuggestFor: scenario.TopicQueries,
+		SuggestFor: slices.Concat(scenario.TopicQueries, scenario.BrokerQueries),
 	},
 	{
 		Name:   "help",
@@ -134,8 +134,9 @@ func supportedCommands() script.Grammar {
 // suggestedCommands returns the commands that an error may point to. It leaves out those that need a flag, and
 // Kafka's tools, which need an address.
 func suggestedCommands() script.Grammar {
+	needFlag := []string{"zk stop", "zk start", "controller take", "controller yield"}
 	return slices.DeleteFunc(supportedCommands(), func(c script.Command) bool {
-		return c.Shell || strings.HasPrefix(c.Help, "With --")
+		return c.Shell || slices.Contains(needFlag, c.Name)
 	})
 }
 

@@ -164,6 +164,7 @@ func TestGuessesPointToACommandThatWorks(t *testing.T) {
 		"topic list":            `"topic list"; did you mean status?`,
 		"topic describe orders": `"topic describe"; did you mean status?`,
 		"topics":                `"topics"; did you mean status?`,
+		"broker list":           `"broker list"; did you mean status?`,
 		"kill 1":                `"kill"; did you mean broker kill?`,
 		"stop 1":                `"stop"; did you mean broker stop?`,
 		"restart 1":             `"restart"; did you mean broker restart?`,
