@@ -68,7 +68,7 @@ parts:
       - id: deleted
         ever:
           - not exists(broker[{c}].log[orders-1])
-          - before.zk[/admin/delete_topics/orders] and not zk[/admin/delete_topics/orders]
+          - before.zk[/brokers/topics/orders] and not zk[/brokers/topics/orders]
       - id: recreated
         end: >-
           writes[orders-0].ok and broker[{c}].log[orders-1] != 3 and

@@ -172,8 +172,17 @@ parts:
       - id: outage
         points: 2
         never: writes[orders-0].reason = min-isr or writes[orders-0].reason = no-leader
+      # The cluster default applies unless the topic or a broker overrides it.
       - id: minimum
-        still: zk[/config/topics/orders].data.config[min.insync.replicas] >= 2
+        still: >-
+          zk[/config/topics/orders].data.config[min.insync.replicas] >= 2 or
+          not zk[/config/topics/orders].data.config[min.insync.replicas] and
+          zk[/config/brokers/<default>].data.config[min.insync.replicas] >= 2 and not (
+          zk[/config/brokers/{a}].data.config[min.insync.replicas] = 1 or
+          zk[/config/brokers/{b}].data.config[min.insync.replicas] = 1 or
+          zk[/config/brokers/{c}].data.config[min.insync.replicas] = 1 or
+          zk[/config/brokers/{d}].data.config[min.insync.replicas] = 1 or
+          zk[/config/brokers/{e}].data.config[min.insync.replicas] = 1)
       - id: size
         still: count(zk[/brokers/topics/orders].data.partitions[0]) <= 3
     solution: reassign orders-0 [{a},{c},{e}]
@@ -184,6 +193,15 @@ parts:
       - | # accepts writes with a single copy
         reassign orders-0 [{a},{c},{e}]
         config set topics/orders min.insync.replicas=1
+      - | # the topic's override wins over the cluster default
+        reassign orders-0 [{a},{c},{e}]
+        config set brokers/<default> min.insync.replicas=2
+        config set topics/orders min.insync.replicas=1
+      - | # so does a broker's
+        reassign orders-0 [{a},{c},{e}]
+        config set brokers/<default> min.insync.replicas=2
+        config set brokers/{a} min.insync.replicas=1
+        kafka-configs --bootstrap-server localhost:9092 --alter --topic orders --delete-config min.insync.replicas
       - | # more replicas instead of better placed ones
         reassign orders-0 [{a},{b},{c},{d}]
         config set topics/orders min.insync.replicas=2

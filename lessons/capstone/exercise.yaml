@@ -37,10 +37,12 @@ parts:
       - id: retired
         never: broker[{retired}].up
       # Deleting a topic's znode by hand leaves its logs behind, but nobody can read them.
+      # A deletion whose marker was removed does not set "deleted", but its partitions have no leader.
       - id: records
         points: 2
         never: >-
-          event.name = RecordsLost and (not event.args.deleted or event.entity in [orders-0, clicks-0]) or
+          event.name = RecordsLost and
+          (not event.args.deleted and event.args.leader >= 0 or event.entity in [orders-0, clicks-0]) or
           not zk[/brokers/topics/orders] or not zk[/brokers/topics/clicks]
     cases:
       - id: last-replica

@@ -28,12 +28,19 @@ func TestRightAnswersEarnFullMarks(t *testing.T) {
 		path, commands, _ := strings.Cut(line, " ")
 		t.Run(fmt.Sprintf("%s/line-%d", path, i+1), func(t *testing.T) {
 			t.Parallel()
-			id, part, _ := strings.Cut(path, "/")
+			id, rest, _ := strings.Cut(path, "/")
+			part, caseID, _ := strings.Cut(rest, "/")
 			e, err := load.Exercise(os.DirFS("../../../lessons/"+id), id)
 			require.NoError(t, err)
 			// SolveDraw fills in the variables of the solution.
 			index := slices.IndexFunc(e.Parts, func(p exercise.Part) bool { return p.ID == part })
 			e.Parts[index].Solution = strings.ReplaceAll(commands, "; ", "\n")
+			if cases := e.Parts[index].Cases; len(cases) > 0 {
+				cases = slices.DeleteFunc(cases, func(c exercise.Case) bool { return c.ID != caseID })
+				require.Len(t, cases, 1, "no case %q", caseID)
+				cases[0].Solution = ""
+				e.Parts[index].Cases = cases
+			}
 			for n := range testsize.Pick(2, 8, 50) {
 				variant := e.Variant("", fmt.Sprint("Student ", i+n))
 				work, err := variant.SolveDraw(part, 0)
