@@ -52,6 +52,7 @@ type record struct {
 	closed    int // the event at which the tracker learned of its end, or corrected its totals
 
 	history         Cause                  // every obstacle so far, of which Cause may have only the present ones
+	latest          Cause                  // the chain last given to explain, even if it is empty or has no root
 	blamedMS        map[*trace.Event]int64 // when each command first stood in the way
 	decisiveSinceMS int64
 	lasting         Link // the latest of the earlier decisive links that held for a while
@@ -194,6 +195,11 @@ func (t *Tracker) continuing() (incidents []Incident) {
 	for _, r := range t.open {
 		incident := r.Incident
 		incident.End = t.Now()
+		// A root is a fact about the past, but any other link can stop holding. The record keeps it all the same,
+		// because it may be what explains the incident once that is over.
+		if r.isLasting && !r.Decisive.IsRoot() && !slices.ContainsFunc(r.latest, r.Decisive.repeats) {
+			incident.Decisive = Link{}
+		}
 		if r.isLasting && r.Decisive.Reason == NoReplica {
 			incident = t.withReplicaBack(incident)
 		}
@@ -305,6 +311,7 @@ func (t *Tracker) add(key Key, cause Cause) *record {
 
 // explain adds what causes an incident now to what has caused it before.
 func (t *Tracker) explain(r *record, cause Cause) {
+	r.latest = cause
 	if !cause.IsKnown() && !r.Cause.IsKnown() {
 		cause = t.lastResort(r.Key, cause)
 	}

@@ -164,3 +164,41 @@ func TestWhyIsOfferedOnlyIfItAddsSomething(t *testing.T) {
 		assert.Equal(t, want, problems[i].HasMore, "the expiry of a session is news: %v", problems[i])
 	}
 }
+
+func TestContinuingProblemGivesAReasonOnlyWhileItHolds(t *testing.T) {
+	const deleteState = "zk delete /brokers/topics/t/partitions/0/state; "
+	for _, test := range []struct {
+		before, then, reason string
+		stillHolds           bool
+	}{{
+		"topic create t [1]; run; broker kill 1; run; reassign t-0 [2]; run", "elect unclean t-0; run; clock 10m",
+		"New replicas need a working leader", false,
+	}, {
+		"topic create t [1,2]; run; broker crash 1; clock 3s", deleteState + "clock 1m",
+		"Kafka counts broker 1 as alive", false,
+	}, {
+		"topic create t [1]; run; zk lose-quorum; clock 3s; topic create u [1]; clock 3s",
+		"broker pause 0; zk regain-quorum; clock 10s",
+		"Without a quorum", false,
+	}, {
+		"topic create t [1,2]; run; " + deleteState + "clock 3s", "topic create u [0]; clock 1m",
+		"ZooKeeper no longer names broker 1 as the leader", true,
+	}} {
+		lastOutcome := func(script string) string {
+			steps := Narrate(simulate(t, threeBrokers+"run", script), -1, load(t, "en"))
+			steps = slices.DeleteFunc(steps, func(s Step) bool { return len(s.Problems) == 0 })
+			require.NotEmpty(t, steps, script)
+			var text string
+			for _, problem := range steps[len(steps)-1].Problems {
+				if problem.Severity != "ended" {
+					text += problem.Title + ": " + problem.Text + "\n"
+				}
+			}
+			return text
+		}
+		assert.Contains(t, lastOutcome(test.before), test.reason)
+		text := lastOutcome(test.before + "; " + test.then)
+		assert.NotEmpty(t, text, test.then)
+		assert.Equal(t, test.stillHolds, strings.Contains(text, test.reason), "%s\n%s", test.then, text)
+	}
+}
