@@ -54,6 +54,8 @@ const (
 	Rebalanced      Reason = "rebalanced"        // likewise, by auto.leader.rebalance.enable
 	Unclean         Reason = "unclean"           // Broker was elected from outside the ISR
 	UncleanEnabled  Reason = "unclean-enabled"   // likewise, by unclean.leader.election.enable
+	SetByHand       Reason = "set-by-hand"       // an edit of the state znode has replaced Peers with Broker
+	UncleanByHand   Reason = "unclean-by-hand"   // such an edit has made Broker the leader from outside the ISR
 	NoReplica       Reason = "no-replica"        // no replica is available to lead
 	NoneInSync      Reason = "none-in-sync"      // those that are available are not in the ISR, which is Peers
 	Unmanaged       Reason = "unmanaged"         // the topic's znode does not list the partition

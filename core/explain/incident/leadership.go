@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // rememberState works out why a partition's leader and ISR have just changed.
@@ -19,6 +21,9 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	// A custom rule that elects an offline replica remains the reason why nobody leads.
 	if stored.Leader >= 0 && (decision != CustomRule || t.whyOffline(replica{partition, leader}) == nil) {
 		delete(p.decisions, partition)
+	}
+	if t.isStateEdit(t.events[t.position]) {
+		decision = SetByHand
 	}
 	if !existed { // replicas that are offline now start outside the ISR
 		old = kafka.LeaderAndIsr{Leader: kafka.NoLeader, ISR: p.assigned[partition].Replicas}
@@ -43,7 +48,7 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 				return join(p.leftISR[replica{partition, leader}], p.reassigned[partition]).Commands()
 			}).then(t.link(Rebalanced, leader, oldLeader))
 		case stored.Leader >= 0:
-			cause = cause.or(func() Cause { return t.whyWritten(r) }).then(t.link(Elected, leader, oldLeader))
+			cause = join(cause.or(func() Cause { return t.whyWritten(r) }), t.howReplaced(oldLeader, leader, decision))
 		default:
 			cause = cause.or(func() Cause { return t.whyWritten(r) })
 		}
@@ -52,14 +57,34 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	endsVacancy := existed && old.Leader < 0 && stored.Leader >= 0
 	if last := p.lastLeader[partition]; endsVacancy && last != "" && last != leader {
 		r := replica{partition, last}
-		p.deposed[r] = p.deposed[r].then(t.link(Elected, leader, last))
+		p.deposed[r] = join(p.deposed[r], t.howReplaced(last, leader, decision))
 	}
 	if stored.LeaderEpoch != old.LeaderEpoch {
 		p.newEpoch[partition] = changes.Commands().or(t.blame)
 	}
-	if existed && stored.Leader >= 0 && !slices.Contains(old.ISR, stored.Leader) {
+	if existed && stored.Leader >= 0 && stored.Leader != old.Leader && !slices.Contains(old.ISR, stored.Leader) {
 		p.unclean[partition] = t.whyUnclean(replica{partition, leader}, old.ISR, decision)
 	}
+}
+
+// isStateEdit reports whether an event that changes a partition's state znode is known to be a write by hand.
+// In a real-time cluster, it can also be a read or a notification that reveals the work of a controller elsewhere.
+func (t *Tracker) isStateEdit(event *trace.Event) bool {
+	switch event.Data.(type) {
+	case events.ZkSetData, events.ZkMulti:
+		return t.isByHand(event)
+	case events.RemoteSetData:
+		return view.HasLocalController(t.doc)
+	}
+	return false
+}
+
+// howReplaced says whether an election or an edit has just replaced a leader.
+func (t *Tracker) howReplaced(oldLeader, leader string, decision Reason) Cause {
+	if decision == SetByHand {
+		return t.blame().then(t.link(SetByHand, leader, oldLeader))
+	}
+	return Cause{t.link(Elected, leader, oldLeader)}
 }
 
 // whyWritten explains a change of a partition's state that the present state of a replica does not. The
@@ -74,11 +99,14 @@ func (t *Tracker) whyWritten(r replica) Cause {
 	return t.past.unregistered[r.broker].or(t.blame)
 }
 
-// whyUnclean explains the election of a replica from outside the ISR.
+// whyUnclean explains how a replica from outside the ISR has become the leader.
 func (t *Tracker) whyUnclean(elected replica, isr []kafka.BrokerID, decision Reason) Cause {
 	cause := t.whyOutOfISR(elected)
 	for _, broker := range state.Names(isr...) {
 		cause = join(cause, t.whyOffline(replica{elected.partition, broker}))
+	}
+	if decision == SetByHand {
+		return join(cause, t.blame()).then(t.link(UncleanByHand, elected.broker))
 	}
 	if command := t.past.commands[t.position]; command != nil && events.Is[events.SendAdminRequest](command.Data) {
 		cause = join(cause, t.blame())

@@ -92,6 +92,10 @@ func (s snapshot) uncanceledMoves(event *trace.Event) (partitions []string) {
 	if !event.Changes(znode.Node) || znode.Exists(s) {
 		return nil
 	}
+	// A controller that cancels a move deletes the plan first. In another process, that looks like any other deletion.
+	if s.isLive() && !view.HasLocalController(s.Document) {
+		return nil
+	}
 	data := znode.Data().Get(trace.PriorState{Doc: s.Document, Event: event})
 	plan, _ := zkdata.DecodePartitionReassignment([]byte(data)) // a malformed plan has started nothing
 	stored := view.StoredAssignments(s.Document)

@@ -1,10 +1,18 @@
 package narration
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 func TestCommandFiresNoWatchAtMostOnce(t *testing.T) {
@@ -78,6 +86,56 @@ func TestOutageBlamesMissingReplicasOnlyWhileTheyAreMissing(t *testing.T) {
 	text := narrateAfter(t, setup, comeback)
 	assert.NotContains(t, text, "Still in progress")
 	assert.Contains(t, text, "t-0 had no working leader for 18 s")
+}
+
+func TestLeaderSetByHandIsNotElected(t *testing.T) {
+	const setup = threeBrokers + "topic create t [1,2]; run"
+	const outOfSync = "broker kill 2; run; produce t-0 3; run; broker kill 1; run; start 2; run; "
+	const edit = `set /brokers/topics/t/partitions/0/state {"controller_epoch":1,"version":1,"leader_epoch":9,`
+	const failover = "; run; zk delete /controller; run"
+	const unclean = "A manual edit of the partition's state znode made broker 2 the leader"
+	for script, want := range map[string]string{
+		outOfSync + edit + `"leader":2,"isr":[2]}`:         unclean,
+		outOfSync + "zk " + edit + `"leader":2,"isr":[2]}`: unclean,
+		outOfSync + edit + `"leader":2,"isr":[1]}`:         unclean, // the next controller writes the znode again
+
+		"lag 2 t-0; produce t-0 3; clock 1s; " + edit + `"leader":2,"isr":[1,2]}`: "named broker 2 as the leader",
+	} {
+		var why string
+		for _, step := range Narrate(simulate(t, setup, script+failover), -1, load(t, "en")) {
+			for _, problem := range step.Problems {
+				if strings.Contains(problem.Title, "lost") {
+					assert.Contains(t, problem.Cause+problem.Text, "the operator", script)
+					why += fmt.Sprint(problem.Why)
+				}
+			}
+		}
+		assert.Contains(t, why, want, script)
+		assert.NotContains(t, why, "elect", script)
+	}
+}
+
+// The write of a simulated election is replaced by each event through which a real-time cluster can learn of one.
+func TestControllerInAnotherProcessStillElects(t *testing.T) {
+	const script = "topic create t [1,2]; run; broker kill 2; run; produce t-0 3; run; broker kill 1; run; " +
+		"start 2; run; elect unclean t-0; run"
+	znode := view.StateZnode("t-0")
+	for _, seen := range []events.Event{
+		events.RemotePartitionChanged{Leader: 2},
+		events.RemoteSetData{Path: znode},
+		events.ZkGetData{ZkCall: events.ZkCall{Client: view.Operator, Path: znode}},
+	} {
+		run := simulate(t, threeBrokers+"run", script)
+		for _, event := range slices.Backward(run.Events) {
+			if event.Changes(state.Znode(znode).Node) {
+				elsewhere := trace.Diff{Path: state.RemoteBroker("0").Path, After: true}
+				event.Data, event.Diff = seen, append(slices.Clip(event.Diff), elsewhere)
+				break
+			}
+		}
+		loss := slices.MinFunc(incident.Find(run), incident.Compare)
+		assert.Equal(t, incident.Unclean, loss.Decisive.Reason, "%T", seen)
+	}
 }
 
 // narrateAfter returns the narration of a script, without that of its setup.

@@ -80,6 +80,12 @@ func CurrentController(doc *trace.Document) (broker string, role ControllerRole)
 	return broker, role
 }
 
+// HasLocalController reports whether the active controller runs in the process that records the trace.
+func HasLocalController(doc *trace.Document) bool {
+	broker, role := CurrentController(doc)
+	return role == Active && !remote.IsBroker(doc, broker)
+}
+
 // LacksController reports whether a cluster is known to have no current controller. It is false
 // before any broker has started, and while a real-time trace may have missed an election.
 func LacksController(doc *trace.Document) bool {

@@ -189,3 +189,28 @@ func TestNonReplicaInISRIsAProblem(t *testing.T) {
 		`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0,7]}`)
 	assert.Contains(t, l.readProblem("a broker that is not a replica"), "orders-0")
 }
+
+func TestDeletedPlanIsExplainedOnlyByTheControllersProcess(t *testing.T) {
+	t.Parallel()
+	const znode, uncanceled = "/admin/reassign_partitions", "does not cancel the move"
+	startMove := func() *lab {
+		l := startLab(t, live.Config{Brokers: []kafka.BrokerID{1}}, nil)
+		l.run("topic create t [1]\nuntil idle\nzk create " + znode +
+			` {"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,9]}]}`)
+		l.readUntil("The reassignment of t-0 is blocked")
+		return l
+	}
+	alone := startMove()
+	require.NoError(t, alone.outsideClient().Delete(znode, -1))
+	alone.readUntil(uncanceled)
+
+	// The former controller still watches the plan when its successor deletes it.
+	first := startMove()
+	second := first.join(2)
+	second.readUntil("Outcome")
+	first.run("broker pause 1")
+	second.run("zk delete /controller\nuntil controller[2].isActive")
+	first.run("broker resume 1\nuntil zk[/controller].data.brokerid = 2")
+	second.run("until idle\nreassign cancel t-0")
+	assert.NotContains(t, first.readUntil("deletes "+znode).String(), uncanceled)
+}
