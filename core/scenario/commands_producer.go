@@ -35,7 +35,7 @@ var producerCommands = []command{
 		name:   "produce",
 		params: []script.Param{partitionParam, optional(one("COUNT", script.Int)), optional(optionsParam)},
 		help: "Sends COUNT records (default 1) in one request, without retries. It goes to the leader " +
-			"with acks=1, unless broker=N or acks=0|all is given.",
+			"that ZooKeeper names, with acks=1, unless broker=N or acks=0|all is given.",
 		request: produceRequest,
 	},
 }

@@ -272,12 +272,12 @@
       answer:
         en: >-
           For the controller, a broker is alive for as long as its ZooKeeper session is. A separate thread sends the
-          heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. If you kill
-          it, the controller elects new leaders once the session has expired, but only from the ISR. Followers can't
-          fetch from a hung leader, so its periodic check for lag may have shrunk the ISR to the leader alone. By
-          default, such partitions stay offline until it returns, so restart it with its disk intact once the session
-          has expired.
-        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。Follower 无法从卡死的 Leader 拉取消息，Leader 定期检查副本是否落后时，可能已经把 ISR 收缩到只剩自己。默认情况下，这样的分区在它恢复之前会一直离线，所以应保留磁盘上的数据，等会话过期后重启这个 Broker。
+          heartbeats, so a broker whose disk or request threads are stuck keeps its session and its leaders. If you stop
+          it with `kill -9`, the controller elects new leaders once the session has expired, but only from the ISR.
+          Followers can't fetch from a hung leader, so its periodic check for lag may have shrunk the ISR to the leader
+          alone. By default, such partitions stay offline until it returns, so restart it with its disk intact once the
+          session has expired.
+        zh: 在 Controller 看来，只要 ZooKeeper 会话还在，Broker 就是存活的。心跳由单独的线程发送，所以即使磁盘或请求处理线程卡住，Broker 仍保有会话，也仍是 Leader。用 `kill -9` 杀掉进程后，Controller 要等会话过期才选举新 Leader，而且只从 ISR 中选。Follower 无法从卡死的 Leader 拉取消息，Leader 定期检查副本是否落后时，可能已经把 ISR 收缩到只剩自己。默认情况下，这样的分区在它恢复之前会一直离线，所以应保留磁盘上的数据，等会话过期后重启这个 Broker。
     - id: not-leader
       step: 14-reassignment#leader
       question:
