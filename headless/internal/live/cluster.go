@@ -261,7 +261,9 @@ func (c *Cluster) Stop() error {
 			b.Kill() // a controlled shutdown needs ZooKeeper, whose data is about to be discarded
 		}
 	}
-	stop := func(b *Broker) error { return cmp.Or(b.stopAndWait(), c.closeAbandonedSession(b)) }
+	stop := func(b *Broker) error {
+		return cmp.Or(b.stopAndWait(connectionCheckInterval), c.closeAbandonedSession(b))
+	}
 	var all sync.WaitGroup
 	errs := make([]error, len(brokers)+1)
 	for i, b := range brokers {
@@ -289,9 +291,9 @@ func (c *Cluster) closeAbandonedSession(b *Broker) error {
 	return nil
 }
 
-func (b *Broker) stopAndWait() error {
+func (b *Broker) stopAndWait(checkInterval time.Duration) error {
 	b.Stop()
-	check := time.NewTimer(connectionCheckInterval)
+	check := time.NewTimer(checkInterval)
 	limit := time.NewTimer(shutdownTimeout)
 	defer check.Stop()
 	defer limit.Stop()
@@ -300,8 +302,8 @@ func (b *Broker) stopAndWait() error {
 		case <-b.done:
 			return nil
 		case <-check.C:
-			if b.zk.connected() {
-				check.Reset(connectionCheckInterval)
+			if b.zk.connected() || b.zk.closedWhileConnected() {
+				check.Reset(checkInterval)
 				continue
 			}
 		case <-limit.C:

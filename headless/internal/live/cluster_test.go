@@ -312,6 +312,15 @@ func TestStartErrors(t *testing.T) {
 	require.ErrorIs(t, err, zkreal.ErrUnavailable)
 }
 
+func TestClosingASessionIsNotADisconnection(t *testing.T) {
+	t.Parallel()
+	c, _ := start(t, 1, 2, 3)
+	for _, b := range c.Brokers() {
+		// The checks are so frequent that some fall between the request to close the session and the exit.
+		assert.NoError(t, b.stopAndWait(time.Nanosecond))
+	}
+}
+
 // As in Kafka, a broker that halts, or is stopped during its startup, exits without closing its session.
 func TestStopClosesAbandonedSessions(t *testing.T) {
 	t.Parallel()

@@ -148,6 +148,13 @@ func (c *connector) connected() bool {
 	return s != nil && s.State() == zk.Connected
 }
 
+// closedWhileConnected reports whether the broker has closed its latest session, or is doing so, as the last step
+// of a healthy shutdown.
+func (c *connector) closedWhileConnected() bool {
+	s := c.latest()
+	return s != nil && s.State() == zk.ClosedState && s.ended.Load()
+}
+
 // abort breaks all connections, as a crash would, and leaves any open session to expire. The caller
 // must hold the process lock.
 func (c *connector) abort() {
