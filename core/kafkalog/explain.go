@@ -104,6 +104,7 @@ const (
 func (r *Reference) Explain(language string, logs ...io.Reader) (Summary, error) {
 	s := summarizer{
 		reference: r, recognized: map[string]*evidence{}, unrecognized: map[string]*tally{}, kinds: map[string]int{},
+		refused: nameSet{limit: maxCountedNames},
 	}
 	var problems []error
 	for i, log := range logs {
@@ -124,6 +125,7 @@ type summarizer struct {
 	recognized   map[string]*evidence // by ID
 	unrecognized map[string]*tally    // by level and wording
 	kinds        map[string]int       // the size of unrecognized, by level, with all fatal records as FATAL
+	refused      nameSet              // the brokers that have logged that their registration already exists
 }
 
 func (s *summarizer) add(rec record) {
@@ -157,6 +159,7 @@ func (s *summarizer) add(rec record) {
 		if warns {
 			s.summary.RecognizedWarnings++
 		}
+		message = s.attributeFailedStart(message, text, lower)
 		e := s.recognized[message.ID]
 		if e == nil {
 			e = newEvidence(message, rec)
@@ -186,6 +189,29 @@ func (s *summarizer) add(rec record) {
 		}
 		s.unrecognized[key].add(rec, text, lower)
 	}
+}
+
+const (
+	startupFailed      = "startup-failed"
+	registrationExists = "registration-exists"
+)
+
+// attributeFailedStart returns the message that a record counts as. A start that fails with NodeExistsException
+// has found its ID registered (KafkaZkClient.registerBroker). A whole log says so in an earlier line. In an
+// excerpt without that line, the failed start takes its place, so the refusal is counted once either way.
+func (s *summarizer) attributeFailedStart(message *Message, text, lower string) *Message {
+	switch {
+	case message.ID == registrationExists:
+		s.refused.add(findNames(text, lower, brokerCues, parseBroker))
+	case message.ID == startupFailed && strings.Contains(text, "NodeExistsException"):
+		brokers := findNames(text, lower, writerCues, parseBroker)
+		// "Exiting Kafka" can repeat the exception, and names no broker.
+		isRepeat := len(brokers) == 0 && s.recognized[registrationExists] != nil
+		if !isRepeat && !slices.ContainsFunc(brokers, s.refused.has) {
+			return s.reference.Message(registrationExists)
+		}
+	}
+	return message
 }
 
 // wording returns the start of a message without the fields that have digits, which usually are values.

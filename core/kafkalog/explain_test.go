@@ -52,6 +52,35 @@ func TestLines(t *testing.T) {
 	}
 }
 
+func TestRefusedRegistrationCountsOncePerStart(t *testing.T) {
+	const (
+		exception = "\norg.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists"
+		refusal   = "ERROR Error while creating ephemeral at /brokers/ids/7, node already exists"
+		failure   = "ERROR [KafkaServer id=7] Fatal error during KafkaServer startup. Prepare to shutdown" + exception
+		exit      = "ERROR Exiting Kafka due to fatal exception during startup." + exception
+	)
+	other := strings.ReplaceAll(failure, "7", "8")
+	for _, test := range []struct {
+		lines, want []string
+	}{
+		{[]string{failure}, []string{"1 registration-exists [7]"}},
+		{[]string{exit}, []string{"1 registration-exists []"}},
+		{[]string{failure, exit, failure, exit}, []string{"2 registration-exists [7]", "2 startup-failed []"}},
+		{[]string{refusal, failure, exit}, []string{"1 registration-exists [7]", "2 startup-failed [7]"}},
+		{[]string{refusal, other, failure}, []string{"2 registration-exists [7 8]", "1 startup-failed [7]"}},
+		{
+			[]string{failure, strings.ReplaceAll(other, "NodeExists", "Marshalling")},
+			[]string{"1 registration-exists [7]", "1 startup-failed [8]"},
+		},
+	} {
+		var got []string
+		for _, f := range explain(t, test.lines...).Findings {
+			got = append(got, fmt.Sprintf("%d %s %s", f.Count, f.ID, f.Brokers.Shown))
+		}
+		assert.ElementsMatch(t, test.want, got, test.lines)
+	}
+}
+
 func TestLayouts(t *testing.T) {
 	quoted := func(text string) string {
 		data, _ := json.Marshal(text)

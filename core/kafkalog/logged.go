@@ -151,7 +151,7 @@ func messagesOf(event events.Event) (ids []string) {
 	case events.BrokerRegistered:
 		log("registered")
 	case events.BrokerShutDown:
-		logIf(strings.Contains(e.Error, zk.NodeExists.Error()), "registration-exists")
+		logIf(strings.Contains(e.Error, zk.NodeExists.Error()), registrationExists)
 	case events.ZkClientDisconnected:
 		log("zookeeper-connecting")
 	case events.ZkClientExpired:

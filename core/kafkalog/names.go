@@ -28,8 +28,11 @@ var (
 // brokerCuesOf returns the cues for a message. One that is identified by a list of brokers is only about those.
 // A failed start is about the broker that logs it, although its exception may name another.
 func brokerCuesOf(message *Message) []string {
-	if message.ID == "startup-failed" {
+	switch message.ID {
+	case startupFailed:
 		return writerCues
+	case registrationExists: // see attributeFailedStart
+		return slices.Concat(brokerCues, writerCues)
 	}
 	if m := newMatcher(message.Patterns[0], message, 0); m.last == '#' {
 		return m.fragments[len(m.fragments)-1:]
