@@ -245,6 +245,14 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 	require.Positive(t, cues, "no task was below the fold")
 }
 
+func TestOptionsFitInAShortLaptopWindow(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: shortLaptop})
+	p.visit("lessons/10-bounce/#s=in-sync")
+	p.requireUncovered(".answer-option:last-of-type")
+	require.Equal(t, "16px", eval[string](p, "getComputedStyle(document.querySelector('.narration-content')).fontSize"))
+}
+
 // If the fold falls between two paragraphs or two answers, nothing else shows that the step goes on.
 func TestPartlyHiddenStepsHaveACueOnAPhone(t *testing.T) {
 	t.Parallel()
