@@ -5,6 +5,7 @@ ifeq ($(shell command -v $(GO)),)
 $(error Missing: Go. See https://go.dev/doc/install)
 endif
 
+MODULE := $(shell awk '$$1 == "module" { print $$2 }' go.mod)
 FOLDERS := core headless lessons site wasm
 FIND_SOURCES := find go.mod $(FOLDERS) \( -name node_modules -o -path 'site/dist*' \) -prune -o
 GO_FILES = $$($(FIND_SOURCES) -name '*.go' -print)
@@ -16,7 +17,7 @@ ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 # These are environment variables, so that the builds inside tests share Go's cache. Releases and
 # measurements get full optimization.
 OWN_GOFLAGS := $(shell $(GO) env GOFLAGS)
-export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags=controllerscope/...=-dwarf=false -l'
+export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags=$(MODULE)/...=-dwarf=false -l'
 export CGO_ENABLED := 0
 release bench fuzz fidelity: GOFLAGS := $(OWN_GOFLAGS)
 

@@ -57,7 +57,7 @@ func addOnOf(pkg string) string {
 // anything, so they are left out.
 func importers(t *testing.T) map[string][]string {
 	skipped := []string{"node_modules", "testdata", "testkit", "out", "dist", ".git"}
-	found := map[string][]string{}
+	module, found := modulePath(t), map[string][]string{}
 	err := filepath.WalkDir("..", func(file string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -73,7 +73,7 @@ func importers(t *testing.T) map[string][]string {
 		}
 		pkg := strings.TrimPrefix(path.Dir(filepath.ToSlash(file)), "../")
 		for _, spec := range parsed.Imports {
-			imported, ok := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "controllerscope/")
+			imported, ok := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module+"/")
 			if ok && !slices.Contains(found[imported], pkg) {
 				found[imported] = append(found[imported], pkg)
 			}

@@ -6,6 +6,8 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
+	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -51,15 +53,23 @@ func layerOf(path string) int {
 	return slices.Index(layers, folder)
 }
 
+func modulePath(t *testing.T) string {
+	info, ok := debug.ReadBuildInfo()
+	require.True(t, ok)
+	require.NotEmpty(t, info.Main.Path)
+	return info.Main.Path
+}
+
 func TestImportsFollowLayers(t *testing.T) {
+	module := modulePath(t)
 	for path, file := range sourceFiles(t) {
 		require.NotEqual(t, -1, layerOf(path), "%s is not in a layer", path)
 		for _, spec := range file.Imports {
 			imported := strings.Trim(spec.Path.Value, `"`)
-			if below, ok := strings.CutPrefix(imported, "controllerscope/core/"); ok {
+			if below, ok := strings.CutPrefix(imported, module+"/core/"); ok {
 				assert.LessOrEqual(t, layerOf(below), layerOf(path), "%s imports %s", path, imported)
 			} else {
-				assert.NotRegexp(t, `^(controllerscope|github\.com/go-zookeeper)/`, imported, path)
+				assert.NotRegexp(t, `^(`+regexp.QuoteMeta(module)+`|github\.com/go-zookeeper)/`, imported, path)
 			}
 		}
 	}

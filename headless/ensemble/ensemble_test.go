@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -63,11 +64,13 @@ func TestExamplesInAnotherModule(t *testing.T) {
 	sums, err := os.ReadFile("../../go.sum") // which spares the checksum database
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o600))
+	info, ok := debug.ReadBuildInfo()
+	require.True(t, ok)
 
 	var output []byte
 	for _, args := range [][]string{
 		{"mod", "init", "example.com/mine"},
-		{"mod", "edit", "-replace", "controllerscope=" + checkout},
+		{"mod", "edit", "-replace", info.Main.Path + "=" + checkout},
 		{"run", "-mod=mod", "."},
 	} {
 		cmd, stderr := exec.CommandContext(t.Context(), "go", args...), new(strings.Builder)

@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -111,8 +112,11 @@ func (b schemaBuilder) properties(typ reflect.Type) schema {
 
 // fieldComments returns the comments on a struct's fields, by field name.
 func (b schemaBuilder) fieldComments(typ reflect.Type) map[string]string {
-	names, err := filepath.Glob(strings.Replace(typ.PkgPath(), "controllerscope", "../..", 1) + "/*.go")
+	info, ok := debug.ReadBuildInfo()
+	require.True(b.t, ok)
+	names, err := filepath.Glob("../.." + strings.TrimPrefix(typ.PkgPath(), info.Main.Path) + "/*.go")
 	require.NoError(b.t, err)
+	require.NotEmpty(b.t, names, "no source files for %s", typ)
 	comments := map[string]string{}
 	for _, name := range names {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)

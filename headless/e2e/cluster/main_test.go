@@ -36,7 +36,7 @@ func testMain(m *testing.M) int {
 		binary = filepath.Join(dir, "controllerscope")
 		var out []byte
 		if out, err = exec.Command("go", "build", "-o", binary,
-			"controllerscope/headless").CombinedOutput(); err != nil {
+			"../..").CombinedOutput(); err != nil {
 			err = fmt.Errorf("%w: %s", err, out)
 		}
 	}

@@ -57,7 +57,7 @@ func buildRecorder(t *testing.T) string {
 	t.Helper()
 	kafkatest.ForTest(t)
 	binary := filepath.Join(t.TempDir(), "verify")
-	run(t, "go", "build", "-o", binary, "controllerscope/headless/verify")
+	run(t, "go", "build", "-o", binary, "../../verify")
 	return binary
 }
 

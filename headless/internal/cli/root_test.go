@@ -76,7 +76,7 @@ func TestLessonsAreListedAndCompleted(t *testing.T) {
 
 func TestBinaryLinksNoDevelopmentPackages(t *testing.T) {
 	t.Parallel()
-	out, err := exec.Command("go", "list", "-deps", "controllerscope/headless").Output()
+	out, err := exec.Command("go", "list", "-deps", "../..").Output()
 	require.NoError(t, err)
 	require.Contains(t, string(out), "github.com/spf13/cobra")
 	for _, dependency := range lines(string(out)) {

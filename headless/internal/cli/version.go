@@ -13,7 +13,7 @@ import (
 )
 
 // version overrides the version that the Go toolchain records in the binary. Release builds set it
-// with -ldflags "-X controllerscope/headless/internal/cli.version=v1.2.3".
+// with -ldflags "-X MODULE/headless/internal/cli.version=v1.2.3".
 var version string
 
 // buildInfo is the output of the version command.

@@ -8,6 +8,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"crypto/sha256"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	"path"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -166,7 +168,11 @@ func writeZip(w io.Writer, site fs.FS) error {
 // compile builds the binary with additional environment variables and flags for "go build".
 func compile(binary, version string, env []string, flags ...string) error {
 	fmt.Println("Building", filepath.Base(binary))
-	ldflags := "-ldflags=-s -w -X controllerscope/headless/internal/cli.version=" + version
+	info, ok := debug.ReadBuildInfo()
+	if !ok || info.Main.Path == "" {
+		return errors.New(`no module path in the build information (run "make release" or "make install")`)
+	}
+	ldflags := "-ldflags=-s -w -X " + info.Main.Path + "/headless/internal/cli.version=" + version
 	cmd := exec.Command("go", slices.Concat([]string{"build"}, flags,
 		[]string{ldflags, "-tags=withsite", "-o", binary, "./headless"})...)
 	cmd.Env = append(os.Environ(), env...)
