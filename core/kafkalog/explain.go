@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -104,7 +105,7 @@ const (
 func (r *Reference) Explain(language string, logs ...io.Reader) (Summary, error) {
 	s := summarizer{
 		reference: r, recognized: map[string]*evidence{}, unrecognized: map[string]*tally{}, kinds: map[string]int{},
-		refused: nameSet{limit: maxCountedNames},
+		failedStarts: map[string]*evidence{},
 	}
 	var problems []error
 	for i, log := range logs {
@@ -123,9 +124,9 @@ type summarizer struct {
 	log          int                  // the index of the log that is being read
 	startup      startup              // of that log
 	recognized   map[string]*evidence // by ID
+	failedStarts map[string]*evidence // the records of startupFailed again, by the ID of their cause
 	unrecognized map[string]*tally    // by level and wording
 	kinds        map[string]int       // the size of unrecognized, by level, with all fatal records as FATAL
-	refused      nameSet              // the brokers that have logged that their registration already exists
 }
 
 func (s *summarizer) add(rec record) {
@@ -159,7 +160,6 @@ func (s *summarizer) add(rec record) {
 		if warns {
 			s.summary.RecognizedWarnings++
 		}
-		message = s.attributeFailedStart(message, text, lower)
 		e := s.recognized[message.ID]
 		if e == nil {
 			e = newEvidence(message, rec)
@@ -169,6 +169,11 @@ func (s *summarizer) add(rec record) {
 		names := e.add(rec, text, lower)
 		e.trackLoop(s.log, rec, names)
 		s.startup.add(e, rec, names)
+		if message.ID == startupFailed {
+			cause := s.causeOfFailedStart(rec, text)
+			cause.noteWording(rec, match.severity, isFatal)
+			cause.add(rec, text, lower)
+		}
 	case warns:
 		level := rec.level
 		if isFatal {
@@ -196,22 +201,21 @@ const (
 	registrationExists = "registration-exists"
 )
 
-// attributeFailedStart returns the message that a record counts as. A start that fails with NodeExistsException
-// has found its ID registered (KafkaZkClient.registerBroker). A whole log says so in an earlier line. In an
-// excerpt without that line, the failed start takes its place, so the refusal is counted once either way.
-func (s *summarizer) attributeFailedStart(message *Message, text, lower string) *Message {
-	switch {
-	case message.ID == registrationExists:
-		s.refused.add(findNames(text, lower, brokerCues, parseBroker))
-	case message.ID == startupFailed && strings.Contains(text, "NodeExistsException"):
-		brokers := findNames(text, lower, writerCues, parseBroker)
-		// "Exiting Kafka" can repeat the exception, and names no broker.
-		isRepeat := len(brokers) == 0 && s.recognized[registrationExists] != nil
-		if !isRepeat && !slices.ContainsFunc(brokers, s.refused.has) {
-			return s.reference.Message(registrationExists)
-		}
+// causeOfFailedStart returns the entry of failedStarts that a record belongs to, creating it if necessary.
+func (s *summarizer) causeOfFailedStart(rec record, text string) *evidence {
+	// The exception from KafkaZkClient.registerBroker has no path, unlike one about another znode.
+	isRefused := strings.Contains(text, "NodeExistsException") &&
+		(!strings.Contains(text, "NodeExists for /") || strings.Contains(text, "/brokers/ids/"))
+	// Later versions log the same exception again as they exit.
+	isRepeat := strings.Contains(text, "Exiting Kafka") && s.failedStarts[registrationExists] != nil
+	id := startupFailed
+	if isRefused && !isRepeat {
+		id = registrationExists
 	}
-	return message
+	if s.failedStarts[id] == nil {
+		s.failedStarts[id] = newEvidence(s.reference.Message(id), rec)
+	}
+	return s.failedStarts[id]
 }
 
 // wording returns the start of a message without the fields that have digits, which usually are values.
@@ -226,6 +230,11 @@ func wording(message string) string {
 }
 
 func (s *summarizer) finish(language string) Summary {
+	// A whole log has a line of its own for each refused registration. An excerpt may have only the failed start.
+	if s.recognized[registrationExists] == nil && s.failedStarts[registrationExists] != nil {
+		delete(s.recognized, startupFailed)
+		maps.Copy(s.recognized, s.failedStarts)
+	}
 	summary := s.summary
 	for id, e := range s.recognized {
 		if !e.Fatal && e.isPartOf(s.recognized) {

@@ -67,7 +67,8 @@ func TestRefusedRegistrationCountsOncePerStart(t *testing.T) {
 		{[]string{exit}, []string{"1 registration-exists []"}},
 		{[]string{failure, exit, failure, exit}, []string{"2 registration-exists [7]", "2 startup-failed []"}},
 		{[]string{refusal, failure, exit}, []string{"1 registration-exists [7]", "2 startup-failed [7]"}},
-		{[]string{refusal, other, failure}, []string{"2 registration-exists [7 8]", "1 startup-failed [7]"}},
+		{[]string{exit, failure, refusal}, []string{"1 registration-exists [7]", "2 startup-failed [7]"}},
+		{[]string{failure + " for /feature"}, []string{"1 startup-failed [7]"}},
 		{
 			[]string{failure, strings.ReplaceAll(other, "NodeExists", "Marshalling")},
 			[]string{"1 registration-exists [7]", "1 startup-failed [8]"},

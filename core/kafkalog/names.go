@@ -31,7 +31,7 @@ func brokerCuesOf(message *Message) []string {
 	switch message.ID {
 	case startupFailed:
 		return writerCues
-	case registrationExists: // see attributeFailedStart
+	case registrationExists: // see causeOfFailedStart
 		return slices.Concat(brokerCues, writerCues)
 	}
 	if m := newMatcher(message.Patterns[0], message, 0); m.last == '#' {
