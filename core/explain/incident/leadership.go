@@ -47,8 +47,10 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 			cause = p.deposed[replica{partition, leader}].Commands().or(func() Cause {
 				return join(p.leftISR[replica{partition, leader}], p.reassigned[partition]).Commands()
 			}).then(t.link(Rebalanced, leader, oldLeader))
+		case decision == SetByHand && stored.Leader >= 0:
+			cause = join(cause, t.blame()).then(t.link(SetByHand, leader, oldLeader))
 		case stored.Leader >= 0:
-			cause = join(cause.or(func() Cause { return t.whyWritten(r) }), t.howReplaced(oldLeader, leader, decision))
+			cause = cause.or(func() Cause { return t.whyWritten(r) }).then(t.link(Elected, leader, oldLeader))
 		default:
 			cause = cause.or(func() Cause { return t.whyWritten(r) })
 		}
@@ -56,19 +58,24 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	}
 	endsVacancy := existed && old.Leader < 0 && stored.Leader >= 0
 	if last := p.lastLeader[partition]; endsVacancy && last != "" && last != leader {
-		r := replica{partition, last}
-		p.deposed[r] = join(p.deposed[r], t.howReplaced(last, leader, decision))
+		r, how := replica{partition, last}, Elected
+		if decision == SetByHand {
+			how = SetByHand
+		}
+		p.deposed[r] = p.deposed[r].then(t.link(how, leader, last))
 	}
 	if stored.LeaderEpoch != old.LeaderEpoch {
 		p.newEpoch[partition] = changes.Commands().or(t.blame)
 	}
-	if existed && stored.Leader >= 0 && stored.Leader != old.Leader && !slices.Contains(old.ISR, stored.Leader) {
+	// An edit can leave the leader outside the ISR. A later write that only keeps it there has elected nobody.
+	isKept := stored.Leader == old.Leader && !slices.Contains(stored.ISR, stored.Leader)
+	if existed && stored.Leader >= 0 && !isKept && !slices.Contains(old.ISR, stored.Leader) {
 		p.unclean[partition] = t.whyUnclean(replica{partition, leader}, old.ISR, decision)
 	}
 }
 
 // isStateEdit reports whether an event that changes a partition's state znode is known to be a write by hand.
-// In a real-time cluster, it can also be a read or a notification that reveals the work of a controller elsewhere.
+// isByHand is not enough: a real-time cluster learns of a remote controller's writes from reads and notifications.
 func (t *Tracker) isStateEdit(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ZkSetData, events.ZkMulti:
@@ -77,14 +84,6 @@ func (t *Tracker) isStateEdit(event *trace.Event) bool {
 		return view.HasLocalController(t.doc)
 	}
 	return false
-}
-
-// howReplaced says whether an election or an edit has just replaced a leader.
-func (t *Tracker) howReplaced(oldLeader, leader string, decision Reason) Cause {
-	if decision == SetByHand {
-		return t.blame().then(t.link(SetByHand, leader, oldLeader))
-	}
-	return Cause{t.link(Elected, leader, oldLeader)}
 }
 
 // whyWritten explains a change of a partition's state that the present state of a replica does not. The

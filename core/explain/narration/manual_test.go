@@ -103,6 +103,7 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 	} {
 		var why string
 		for _, step := range Narrate(simulate(t, setup, script+failover), -1, load(t, "en")) {
+			assert.NotContains(t, plainText(step), "elected", script)
 			for _, problem := range step.Problems {
 				if strings.Contains(problem.Title, "lost") {
 					assert.Contains(t, problem.Cause+problem.Text, "the operator", script)
@@ -113,6 +114,9 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 		assert.Contains(t, why, want, script)
 		assert.NotContains(t, why, "elect", script)
 	}
+
+	election := outOfSync + edit + `"leader":2,"isr":[1]}; run; elect unclean t-0; run`
+	assert.Contains(t, narrateAfter(t, setup, election), "An unclean election made broker 2 the leader")
 }
 
 // The write of a simulated election is replaced by each event through which a real-time cluster can learn of one.
