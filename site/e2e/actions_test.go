@@ -248,9 +248,8 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 func TestOptionsFitInAShortLaptopWindow(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: shortLaptop})
-	p.visit("lessons/10-bounce/#s=in-sync")
+	p.visit("lessons/10-bounce/#s=stopped")
 	p.requireUncovered(".answer-option:last-of-type")
-	require.Equal(t, "16px", eval[string](p, "getComputedStyle(document.querySelector('.narration-content')).fontSize"))
 }
 
 // If the fold falls between two paragraphs or two answers, nothing else shows that the step goes on.

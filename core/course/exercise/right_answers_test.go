@@ -35,7 +35,7 @@ func TestRightAnswersEarnFullMarks(t *testing.T) {
 			// SolveDraw fills in the variables of the solution.
 			index := slices.IndexFunc(e.Parts, func(p exercise.Part) bool { return p.ID == part })
 			e.Parts[index].Solution = strings.ReplaceAll(commands, "; ", "\n")
-			if cases := e.Parts[index].Cases; len(cases) > 0 {
+			if cases := e.Parts[index].Cases; len(cases) > 0 || caseID != "" {
 				cases = slices.DeleteFunc(cases, func(c exercise.Case) bool { return c.ID != caseID })
 				require.Len(t, cases, 1, "no case %q", caseID)
 				cases[0].Solution = ""
