@@ -148,8 +148,7 @@ func (c *connector) connected() bool {
 	return s != nil && s.State() == zk.Connected
 }
 
-// closedWhileConnected reports whether the broker has closed its latest session, or is doing so, as the last step
-// of a healthy shutdown.
+// closedWhileConnected reports whether the broker began to close its latest session while that was connected.
 func (c *connector) closedWhileConnected() bool {
 	s := c.latest()
 	return s != nil && s.State() == zk.ClosedState && s.ended.Load()
