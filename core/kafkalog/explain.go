@@ -170,7 +170,7 @@ func (s *summarizer) add(rec record) {
 		e.trackLoop(s.log, rec, names)
 		s.startup.add(e, rec, names)
 		if message.ID == startupFailed {
-			cause := s.causeOfFailedStart(rec, text)
+			cause := s.causeOfFailedStart(rec, text, lower)
 			cause.noteWording(rec, match.severity, isFatal)
 			cause.add(rec, text, lower)
 		}
@@ -202,12 +202,14 @@ const (
 )
 
 // causeOfFailedStart returns the entry of failedStarts that a record belongs to, creating it if necessary.
-func (s *summarizer) causeOfFailedStart(rec record, text string) *evidence {
+func (s *summarizer) causeOfFailedStart(rec record, text, lower string) *evidence {
 	// The exception from KafkaZkClient.registerBroker has no path, unlike one about another znode.
 	isRefused := strings.Contains(text, "NodeExistsException") &&
 		(!strings.Contains(text, "NodeExists for /") || strings.Contains(text, "/brokers/ids/"))
-	// Later versions log the same exception again as they exit.
-	isRepeat := strings.Contains(text, "Exiting Kafka") && s.failedStarts[registrationExists] != nil
+	// KafkaServer logs the exception with the broker's ID. In some versions, its caller logs it again without one.
+	earlier := s.failedStarts[registrationExists]
+	isRepeat := earlier != nil && len(earlier.brokers.names) > 0 &&
+		len(findNames(text, lower, writerCues, parseBroker)) == 0
 	id := startupFailed
 	if isRefused && !isRepeat {
 		id = registrationExists

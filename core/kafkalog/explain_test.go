@@ -64,7 +64,7 @@ func TestRefusedRegistrationCountsOncePerStart(t *testing.T) {
 		lines, want []string
 	}{
 		{[]string{failure}, []string{"1 registration-exists [7]"}},
-		{[]string{exit}, []string{"1 registration-exists []"}},
+		{[]string{exit, exit}, []string{"2 registration-exists []"}},
 		{[]string{failure, exit, failure, exit}, []string{"2 registration-exists [7]", "2 startup-failed []"}},
 		{[]string{refusal, failure, exit}, []string{"1 registration-exists [7]", "2 startup-failed [7]"}},
 		{[]string{exit, failure, refusal}, []string{"1 registration-exists [7]", "2 startup-failed [7]"}},
