@@ -12,6 +12,7 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -221,12 +222,30 @@ func (r *run) harms(last int) []string {
 		}
 	}
 	doc := r.query.State(r.query.Last())
+	var lost int64
 	for _, producer := range state.Producers.Names(doc) {
-		if view.Totals(doc, producer).Lost > 0 {
-			found["records are lost"] = true
-		}
+		lost += view.Totals(doc, producer).Lost
+	}
+	if lost > 0 && lost > r.lostToPendingDeletions() {
+		found["records are lost"] = true
 	}
 	return slices.Sorted(maps.Keys(found))
+}
+
+// lostToPendingDeletions counts the lost records of the topics that were marked for deletion when the student began,
+// and have been deleted since. The simulator counts them as lost if the marker is removed first.
+func (r *run) lostToPendingDeletions() (records int64) {
+	for _, event := range r.trace.Events[r.begin:] {
+		if e, ok := event.Data.(events.RecordsLost); ok && !e.Deleted {
+			topic, _ := kafka.SplitPartition(event.Entity)
+			isGone := "not exists(zk[/brokers/topics/" + topic + "])"
+			if view.IsBeingDeleted(r.query.State(r.begin), event.Entity) &&
+				len(r.query.Matches(isGone, event.Index, r.query.Last())) > 0 {
+				records += e.Records
+			}
+		}
+	}
+	return records
 }
 
 // candidates returns the broker commands, elections, reassignments and deletions that the part allows, and the one
