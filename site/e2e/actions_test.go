@@ -249,7 +249,8 @@ func TestOptionsFitInAShortLaptopWindow(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: shortLaptop})
 	p.visit("lessons/10-bounce/#s=stopped")
-	p.requireUncovered(".answer-option:last-of-type")
+	p.waitForCount(".answer-option", 3)
+	p.requireUncovered(".answer-option:not(:has(~ .answer-option))")
 }
 
 // If the fold falls between two paragraphs or two answers, nothing else shows that the step goes on.
