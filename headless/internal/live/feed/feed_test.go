@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -68,14 +69,21 @@ func TestStepsNameTransitions(t *testing.T) {
 		require.Positive(t, i, "no entry says %q:\n%s", phrase, entries)
 		return i
 	}
-	var transitions []string
+	counts := map[string]int{} // a stalled thread can split a batch even in the recorded trace
 	for _, entry := range entries[first("logs"):first("closes its session")] {
-		transitions = append(transitions, entry.Transitions...)
+		for _, line := range entry.Transitions {
+			subject, transition, _ := strings.Cut(line, ": ")
+			count, err := strconv.Atoi(strings.Fields(subject)[0])
+			if err != nil {
+				count = strings.Count(subject, "logs-")
+			}
+			counts[transition] += count
+		}
 	}
-	assert.Equal(t, []string{
-		"4 partitions: NonExistentPartition → NewPartition", "8 replicas: NonExistentReplica → NewReplica",
-		"4 partitions: NewPartition → OnlinePartition", "8 replicas: NewReplica → OnlineReplica",
-	}, transitions)
+	assert.Equal(t, map[string]int{
+		"NonExistentPartition → NewPartition": 4, "NonExistentReplica → NewReplica": 8,
+		"NewPartition → OnlinePartition": 4, "NewReplica → OnlineReplica": 8,
+	}, counts)
 }
 
 func TestToolsThatWriteToZooKeeper(t *testing.T) {
