@@ -75,7 +75,7 @@ func TestStepsNameTransitions(t *testing.T) {
 			subject, transition, _ := strings.Cut(line, ": ")
 			count, err := strconv.Atoi(strings.Fields(subject)[0])
 			if err != nil {
-				count = strings.Count(subject, "logs-")
+				count = strings.Count(subject, ",") + 1 // as in "logs-3 on brokers 1, 2"
 			}
 			counts[transition] += count
 		}
