@@ -69,21 +69,38 @@ func TestStepsNameTransitions(t *testing.T) {
 		require.Positive(t, i, "no entry says %q:\n%s", phrase, entries)
 		return i
 	}
-	counts := map[string]int{} // a stalled thread can split a batch even in the recorded trace
+	var transitions []string
 	for _, entry := range entries[first("logs"):first("closes its session")] {
-		for _, line := range entry.Transitions {
-			subject, transition, _ := strings.Cut(line, ": ")
-			count, err := strconv.Atoi(strings.Fields(subject)[0])
-			if err != nil {
-				count = strings.Count(subject, ",") + 1 // as in "logs-3 on brokers 1, 2"
-			}
-			counts[transition] += count
-		}
+		transitions = append(transitions, entry.Transitions...)
 	}
-	assert.Equal(t, map[string]int{
-		"NonExistentPartition → NewPartition": 4, "NonExistentReplica → NewReplica": 8,
-		"NewPartition → OnlinePartition": 4, "NewReplica → OnlineReplica": 8,
-	}, counts)
+	assert.Equal(t, []string{
+		"4 partitions: NonExistentPartition → NewPartition", "8 replicas: NonExistentReplica → NewReplica",
+		"4 partitions: NewPartition → OnlinePartition", "8 replicas: NewReplica → OnlineReplica",
+	}, joinSplitBatches(transitions))
+}
+
+// joinSplitBatches merges consecutive lines about the same transition. Under heavy load, a batch can be split even
+// in the recorded trace.
+func joinSplitBatches(lines []string) (joined []string) {
+	previous, total := "", 0
+	for _, line := range lines {
+		subject, transition, _ := strings.Cut(line, ": ")
+		count, err := strconv.Atoi(strings.Fields(subject)[0])
+		if err != nil {
+			count = strings.Count(subject, ",") + 1 // as in "logs-3 on brokers 1, 2"
+		}
+		if transition != previous {
+			joined, previous, total = append(joined, line), transition, count
+			continue
+		}
+		noun := "partitions"
+		if strings.HasSuffix(transition, "Replica") {
+			noun = "replicas"
+		}
+		total += count
+		joined[len(joined)-1] = strconv.Itoa(total) + " " + noun + ": " + transition
+	}
+	return joined
 }
 
 func TestToolsThatWriteToZooKeeper(t *testing.T) {
