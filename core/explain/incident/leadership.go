@@ -16,7 +16,7 @@ import (
 
 // rememberState works out why a partition's leader and ISR have just changed.
 func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr, existed bool) {
-	p, leader, oldLeader := &t.past, stored.Leader.String(), old.Leader.String()
+	p, leader := &t.past, stored.Leader.String()
 	decision := p.decisions[partition]
 	// A custom rule that elects an offline replica remains the reason why nobody leads.
 	if stored.Leader >= 0 && (decision != CustomRule || t.whyOffline(replica{partition, leader}) == nil) {
@@ -24,7 +24,11 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	}
 	if t.isStateEdit(t.events[t.position]) {
 		decision = SetByHand
+		if !existed { // deleting the znode and creating it again is an edit in two steps
+			old, existed = p.erased[partition]
+		}
 	}
+	oldLeader := old.Leader.String()
 	if !existed { // replicas that are offline now start outside the ISR
 		old = kafka.LeaderAndIsr{Leader: kafka.NoLeader, ISR: p.assigned[partition].Replicas}
 	}
@@ -78,9 +82,9 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 // isByHand is not enough: a real-time cluster learns of a remote controller's writes from reads and notifications.
 func (t *Tracker) isStateEdit(event *trace.Event) bool {
 	switch event.Data.(type) {
-	case events.ZkSetData, events.ZkMulti:
+	case events.ZkCreate, events.ZkSetData, events.ZkMulti:
 		return t.isByHand(event)
-	case events.RemoteSetData:
+	case events.RemoteCreate, events.RemoteSetData:
 		return view.HasLocalController(t.doc)
 	}
 	return false

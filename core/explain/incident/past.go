@@ -60,6 +60,7 @@ type past struct {
 
 	// By partition.
 	stored      map[string]kafka.LeaderAndIsr
+	erased      map[string]kafka.LeaderAndIsr // the last state, while its znode is missing or invalid
 	assigned    map[string]kafka.ReplicaAssignment
 	lastLeader  map[string]string // the one that was deposed last
 	decisions   map[string]Reason // the rule or the setting that is behind the next change of its state
@@ -111,6 +112,7 @@ func newPast() past {
 		proposing: map[string]bool{}, lagging: map[replica]Cause{}, deposed: map[replica]Cause{},
 		leftISR: map[replica]Cause{}, keptOut: map[replica]Cause{}, damaged: map[replica]Cause{},
 		rejected: map[replica]rejection{}, strays: map[replica]*stray{}, failedCheck: map[replica]string{},
+		erased: map[string]kafka.LeaderAndIsr{},
 	}
 }
 
@@ -172,6 +174,7 @@ func (t *Tracker) prune() {
 // forgetPartitions drops what has happened to partitions that have been deleted.
 func (p *past) forgetPartitions(isDeleted func(partition string) bool) {
 	deleteKeys(p.stored, isDeleted)
+	deleteKeys(p.erased, isDeleted)
 	deleteKeys(p.lastLeader, isDeleted)
 	deleteKeys(p.decisions, isDeleted)
 	deleteKeys(p.proposing, isDeleted)
@@ -528,6 +531,9 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		t.decodeZnode(znode)
 		if stored, exists := t.past.stored[partition]; exists {
 			t.rememberState(partition, old, stored, existed)
+			delete(t.past.erased, partition)
+		} else if existed {
+			t.past.erased[partition] = old
 		}
 		return
 	}

@@ -91,13 +91,19 @@ func TestOutageBlamesMissingReplicasOnlyWhileTheyAreMissing(t *testing.T) {
 func TestLeaderSetByHandIsNotElected(t *testing.T) {
 	const setup = threeBrokers + "topic create t [1,2]; run"
 	const outOfSync = "broker kill 2; run; produce t-0 3; run; broker kill 1; run; start 2; run; "
-	const edit = `set /brokers/topics/t/partitions/0/state {"controller_epoch":1,"version":1,"leader_epoch":9,`
+	const znode = "/brokers/topics/t/partitions/0/state"
+	const arguments = znode + ` {"controller_epoch":1,"version":1,"leader_epoch":9,`
+	const edit, recreate = "set " + arguments, "delete " + znode + "; run; create " + arguments
+	const mistype = "set " + znode + " oops; run; "
 	const failover = "; run; zk delete /controller; run"
 	const unclean = "A manual edit of the partition's state znode made broker 2 the leader"
 	for script, want := range map[string]string{
 		outOfSync + edit + `"leader":2,"isr":[2]}`:         unclean,
 		outOfSync + "zk " + edit + `"leader":2,"isr":[2]}`: unclean,
 		outOfSync + edit + `"leader":2,"isr":[1]}`:         unclean, // the next controller writes the znode again
+
+		outOfSync + recreate + `"leader":2,"isr":[2]}`:       unclean,
+		outOfSync + mistype + edit + `"leader":2,"isr":[2]}`: unclean,
 
 		"lag 2 t-0; produce t-0 3; clock 1s; " + edit + `"leader":2,"isr":[1,2]}`: "named broker 2 as the leader",
 	} {
@@ -127,6 +133,7 @@ func TestControllerInAnotherProcessStillElects(t *testing.T) {
 	for _, seen := range []events.Event{
 		events.RemotePartitionChanged{Leader: 2},
 		events.RemoteSetData{Path: znode},
+		events.RemoteCreate{Path: znode},
 		events.ZkGetData{ZkCall: events.ZkCall{Client: view.Operator, Path: znode}},
 	} {
 		run := simulate(t, threeBrokers+"run", script)
