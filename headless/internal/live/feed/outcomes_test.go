@@ -214,3 +214,13 @@ func TestDeletedPlanIsExplainedOnlyByTheControllersProcess(t *testing.T) {
 	second.run("until idle\nreassign cancel t-0")
 	assert.NotContains(t, first.readUntil("deletes "+znode).String(), uncanceled)
 }
+
+func TestLeaderSetByAnotherClientNamesTheEdit(t *testing.T) {
+	t.Parallel()
+	const znode = "/brokers/topics/orders/partitions/0/state"
+	l := startWithOrders(t, nil)
+	_, err := l.outsideClient().Set(znode,
+		[]byte(`{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":9,"isr":[1,2,0]}`), -1)
+	require.NoError(t, err)
+	assert.Contains(t, l.readProblem("stale leader"), "Another ZooKeeper client changed `"+znode+"`")
+}

@@ -288,3 +288,39 @@ func TestOutageWithUnseenStartLastsAtLeast(t *testing.T) {
 		assert.Contains(t, narrate(surveyOf(1, 12_000, 12_000)), want.finished)
 	}
 }
+
+func TestSurveyBlamesAClientOnlyIfNoControllerCanHaveSetTheLeader(t *testing.T) {
+	const znode = "/brokers/topics/t/partitions/0/state"
+	finds := func(leader int, zxid int64) *Survey {
+		data := fmt.Appendf(nil, `{"controller_epoch":1,"leader":%d,"version":1,"leader_epoch":0,"isr":[1,2]}`, leader)
+		read := call(zk.Get, znode, zk.Result{Zxid: zxid, Data: data, Stat: zk.Stat{Czxid: 2, Mzxid: zxid, Version: 1}})
+		return &Survey{Reads: []*Call{}, Topics: []*Call{read.Call}}
+	}
+	only := func(data events.Event) observed {
+		return observed{{TraceEvent: env.TraceEvent{Data: data, IDs: ownSession}}}
+	}
+	resign := func() *Observation { return call(zk.Delete, "/controller", zk.Result{Zxid: 3}) }
+	for name, c := range map[string]struct {
+		burst      observed
+		unanswered []zk.Op
+		leader     int
+		isEdit     bool
+	}{
+		"the controller has not written":  {leader: 2, isEdit: true},
+		"the leader may have written":     {leader: 1},
+		"the response is outstanding":     {leader: 2, unanswered: []zk.Op{{Kind: zk.Set, Path: znode}}},
+		"the controller has crashed":      {leader: 2, burst: only(events.ProcessExited{Broker: 0})},
+		"the controller is disconnected":  {leader: 2, burst: only(events.SessionDisconnected{})},
+		"the controller may be elsewhere": {leader: 2, burst: observed{resign()}},
+		"the write precedes the controller": {
+			leader: 2, burst: observed{resign(), call(zk.Create, "/controller", zk.Result{Zxid: 6})},
+		},
+	} {
+		a := withController()
+		a.Assemble(nil, nil, finds(1, 2))
+		assembled := a.Assemble(c.burst, c.unanswered, finds(c.leader, 5))
+		last := assembled[len(assembled)-1]
+		require.True(t, last.Changes(state.Znode(znode).Node), name)
+		assert.Equal(t, c.isEdit, events.Is[events.RemoteSetData](last.Data), name)
+	}
+}

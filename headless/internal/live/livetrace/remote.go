@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -75,8 +76,11 @@ func (a *Assembler) checkOthers(survey *Survey) {
 	untold = nil
 	for _, read := range survey.Topics {
 		if topic, number, isState := zkdata.SplitStatePath(read.Op.Path); isState {
-			changes := a.corrections(read)
 			stored, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, read.Result.Data, 0)
+			if ok && err == nil && a.isLeaderEdit(read, topic+"-"+number, stored.Leader) {
+				a.explainContent(read.Op.Path, read.Result)
+			}
+			changes := a.corrections(read)
 			if isNews && len(changes) > 0 && ok && err == nil {
 				changed := events.RemotePartitionChanged{Leader: stored.Leader, ISR: stored.ISR}
 				a.recordOutside(topic+"-"+number, changed, changes)
@@ -86,6 +90,19 @@ func (a *Assembler) checkOthers(survey *Survey) {
 		}
 	}
 	a.recordChecked(true, untold)
+}
+
+// isLeaderEdit reports whether a read of a state znode finds a leader that no controller has chosen. That is
+// certain only if it was written under a controller in this process, which still gets the responses to its writes.
+func (a *Assembler) isLeaderEdit(read *Call, partition string, leader kafka.BrokerID) bool {
+	mzxid, session := read.Result.Stat.Mzxid, a.owner(zkdata.ControllerPath)
+	if mzxid <= a.zxid(state.Znode(read.Op.Path).Mzxid()) ||
+		mzxid <= a.zxid(state.Znode(zkdata.ControllerPath).Czxid()) ||
+		!a.isConnected(session) || countdown(session).Exists(a.doc) {
+		return false
+	}
+	known, ok := view.StoredState(a.doc, partition)
+	return !ok || known.Leader != leader
 }
 
 func (a *Assembler) isOwnEphemeral(znode string) bool {
