@@ -48,3 +48,18 @@ func TestEveryCommonQuestionLeadsToAStep(t *testing.T) {
 		}
 	}
 }
+
+// After SIGTERM, KafkaServer.shutdown waits for the stuck request threads before it closes the session.
+func TestHungBrokerNeedsSIGKILL(t *testing.T) {
+	groups, err := testBuilder(t).commonQuestions("en")
+	require.NoError(t, err)
+	answers := map[string]localized{}
+	for _, group := range groups {
+		for _, q := range group.Questions {
+			answers[q.ID] = q.Answer
+		}
+	}
+	for _, lang := range []string{"en", "zh"} {
+		assert.Contains(t, answers["broker-hangs"][lang], "`kill -9`", lang)
+	}
+}
