@@ -36,7 +36,9 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	for _, broker := range state.Names(kafka.Without(old.ISR, stored.ISR)...) {
 		r := replica{partition, broker}
 		cause := t.whyOffline(r).thenIfKnown(t.link(LeftISR, broker))
-		if stored.LeaderEpoch == old.LeaderEpoch && existed { // the leader has asked for it
+		if decision == SetByHand {
+			cause = t.whyOffline(r).or(t.blame)
+		} else if stored.LeaderEpoch == old.LeaderEpoch && existed { // the leader has asked for it
 			cause = t.whyNotFetching(r, oldLeader).thenIfKnown(t.link(FellBehind, broker))
 		}
 		p.leftISR[r] = cause.or(func() Cause { return t.whyWritten(r).thenIfKnown(t.link(LeftISR, broker)) })

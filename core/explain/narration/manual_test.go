@@ -125,6 +125,23 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 	assert.Contains(t, narrateAfter(t, setup, election), "An unclean election made broker 2 the leader")
 }
 
+func TestISRShrunkByHandIsBlamedOnTheEdit(t *testing.T) {
+	const znode = "/brokers/topics/t/partitions/0/state"
+	for _, write := range []string{"set ", "delete " + znode + "; clock 1s; create "} {
+		run := simulate(t, threeBrokers+"topic create t [1,2]; run", "lag 2 t-0; produce t-0 3; clock 1s; "+
+			write+znode+` {"controller_epoch":1,"version":1,"leader_epoch":0,"leader":1,"isr":[1]}; clock 1s`)
+		steps := Narrate(run, -1, load(t, "en"))
+		var why string
+		for _, problem := range steps[len(steps)-1].Problems {
+			if strings.Contains(problem.Title, "under-replicated") {
+				why += fmt.Sprint(problem.Why)
+			}
+		}
+		assert.Contains(t, why, "The operator ran", write)
+		assert.NotRegexp(t, "leader shrank|controller left", why, write)
+	}
+}
+
 // The write of a simulated election is replaced by each event through which a real-time cluster can learn of one.
 func TestControllerInAnotherProcessStillElects(t *testing.T) {
 	const script = "topic create t [1,2]; run; broker kill 2; run; produce t-0 3; run; broker kill 1; run; " +
