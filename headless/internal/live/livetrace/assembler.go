@@ -75,7 +75,9 @@ type Assembler struct {
 	terminated map[string]bool // the sessions that a command is ending
 
 	hasSurveyed bool // whether any survey has been a snapshot
-	compactedAt int  // event index
+	// hasUncertainWrites is set from a write without a response until a survey has shown its result.
+	hasUncertainWrites bool
+	compactedAt        int // event index
 }
 
 // New returns an assembler for a cluster that has not started yet.
@@ -103,6 +105,7 @@ func (a *Assembler) Doc() *trace.Document { return a.doc }
 // ZooKeeper requests that are still waiting for a response. survey is nil if none was taken.
 func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op, survey *Survey) []*trace.Event {
 	a.burst = newBurst(observations, unanswered, survey)
+	a.hasUncertainWrites = a.hasUncertainWrites || len(a.burst.uncertain) > 0
 	for _, a.current = range observations {
 		a.awaitSurvey()
 		a.add(a.current)

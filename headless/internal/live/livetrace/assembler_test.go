@@ -301,6 +301,7 @@ func TestSurveyBlamesAClientOnlyIfNoControllerCanHaveSetTheLeader(t *testing.T) 
 	}
 	resign := func() *Observation { return call(zk.Delete, "/controller", zk.Result{Zxid: 3}) }
 	for name, c := range map[string]struct {
+		earlier    observed // a burst without a survey
 		burst      observed
 		unanswered []zk.Op
 		leader     int
@@ -312,12 +313,16 @@ func TestSurveyBlamesAClientOnlyIfNoControllerCanHaveSetTheLeader(t *testing.T) 
 		"the controller has crashed":      {leader: 2, burst: only(events.ProcessExited{Broker: 0})},
 		"the controller is disconnected":  {leader: 2, burst: only(events.SessionDisconnected{})},
 		"the controller may be elsewhere": {leader: 2, burst: observed{resign()}},
+		"an earlier response was lost": {
+			leader: 2, earlier: observed{call(zk.Set, znode, zk.Result{Err: zk.ConnectionLoss})},
+		},
 		"the write precedes the controller": {
 			leader: 2, burst: observed{resign(), call(zk.Create, "/controller", zk.Result{Zxid: 6})},
 		},
 	} {
 		a := withController()
-		a.Assemble(nil, nil, finds(1, 2))
+		a.Assemble(nil, []zk.Op{{Kind: zk.Create, Path: znode}}, finds(1, 2)) // the survey settles this write
+		a.Assemble(c.earlier, nil, nil)
 		assembled := a.Assemble(c.burst, c.unanswered, finds(c.leader, 5))
 		last := assembled[len(assembled)-1]
 		require.True(t, last.Changes(state.Znode(znode).Node), name)

@@ -49,6 +49,12 @@ func (a *Assembler) hasOwnController() bool {
 	return state.Sessions.Has(a.doc, a.owner(zkdata.ControllerPath))
 }
 
+// hasConnectedController is like hasOwnController, but not for one that has crashed, is paused or is cut off.
+func (a *Assembler) hasConnectedController() bool {
+	session := a.owner(zkdata.ControllerPath)
+	return a.isConnected(session) && !countdown(session).Exists(a.doc)
+}
+
 // checkOthers records what a survey shows of the topics, and of the brokers in other processes.
 func (a *Assembler) checkOthers(survey *Survey) {
 	for _, read := range survey.Reads {
@@ -78,7 +84,7 @@ func (a *Assembler) checkOthers(survey *Survey) {
 		if topic, number, isState := zkdata.SplitStatePath(read.Op.Path); isState {
 			stored, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, read.Result.Data, 0)
 			if ok && err == nil && a.isLeaderEdit(read, topic+"-"+number, stored.Leader) {
-				a.explainContent(read.Op.Path, read.Result)
+				a.explainContent(read.Op.Path, read.Result) // which leaves nothing to correct
 			}
 			changes := a.corrections(read)
 			if isNews && len(changes) > 0 && ok && err == nil {
@@ -92,13 +98,13 @@ func (a *Assembler) checkOthers(survey *Survey) {
 	a.recordChecked(true, untold)
 }
 
-// isLeaderEdit reports whether a read of a state znode finds a leader that no controller has chosen. That is
-// certain only if it was written under a controller in this process, which still gets the responses to its writes.
+// isLeaderEdit reports whether a read of a state znode finds a leader that no controller has chosen. The write
+// must date from the term of a controller in this process, all of whose own writes are in the trace. A change of
+// the ISR alone proves nothing, because leaders can write that themselves.
 func (a *Assembler) isLeaderEdit(read *Call, partition string, leader kafka.BrokerID) bool {
-	mzxid, session := read.Result.Stat.Mzxid, a.owner(zkdata.ControllerPath)
-	if mzxid <= a.zxid(state.Znode(read.Op.Path).Mzxid()) ||
-		mzxid <= a.zxid(state.Znode(zkdata.ControllerPath).Czxid()) ||
-		!a.isConnected(session) || countdown(session).Exists(a.doc) {
+	mzxid := read.Result.Stat.Mzxid
+	if mzxid <= a.zxid(state.Znode(read.Op.Path).Mzxid()) || a.hasUncertainWrites || !a.hasConnectedController() ||
+		mzxid <= a.zxid(state.Znode(zkdata.ControllerPath).Czxid()) {
 		return false
 	}
 	known, ok := view.StoredState(a.doc, partition)

@@ -88,6 +88,9 @@ func (a *Assembler) check(survey *Survey) {
 		}
 		a.checkOthers(survey)
 		a.hasSurveyed = true
+		if !survey.TooLarge && a.hasConnectedController() { // otherwise its write may be unread, or still on its way
+			a.hasUncertainWrites = false
+		}
 		unread := survey.TooLarge && state.RemoteBrokers.Exists(a.doc) && !a.hasOwnController()
 		if unread != state.TopicsUnread.Get(a.doc) {
 			changes.Add(state.TopicsUnread.SetIf(unread, true))
