@@ -37,7 +37,7 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 		r := replica{partition, broker}
 		cause := t.whyOffline(r).thenIfKnown(t.link(LeftISR, broker))
 		if decision == SetByHand {
-			cause = t.whyOffline(r).or(t.blame)
+			cause = join(t.whyOffline(r), t.blame())
 		} else if stored.LeaderEpoch == old.LeaderEpoch && existed { // the leader has asked for it
 			cause = t.whyNotFetching(r, oldLeader).thenIfKnown(t.link(FellBehind, broker))
 		}

@@ -140,6 +140,12 @@ func TestISRShrunkByHandIsBlamedOnTheEdit(t *testing.T) {
 		assert.Contains(t, why, "The operator ran", write)
 		assert.NotRegexp(t, "leader shrank|controller left", why, write)
 	}
+
+	// Without the edit, broker 1 would lead again when it returns.
+	text := narrateAfter(t, threeBrokers+"topic create t [1,2]; run", "broker kill 2; run; broker kill 1; run; set "+
+		znode+` {"controller_epoch":1,"version":1,"leader_epoch":9,"leader":2,"isr":[2]}; run; `+
+		"zk delete /controller; run; start 1; run")
+	assert.Regexp(t, `were killed and the operator ran`, text)
 }
 
 // The write of a simulated election is replaced by each event through which a real-time cluster can learn of one.
