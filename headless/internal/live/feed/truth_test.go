@@ -320,7 +320,8 @@ func TestObserverSeesWhatNoBrokerWatches(t *testing.T) {
 	offline := `{"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":1,"isr":[1]}`
 	_, err := client.Set("/brokers/topics/orders/partitions/0/state", []byte(offline), -1)
 	require.NoError(t, err)
-	assert.Empty(t, l.readProblem("no working leader"))
+	assert.Equal(t, "Another ZooKeeper client changed `/brokers/topics/orders/partitions/0/state`.",
+		l.readProblem("no working leader"))
 
 	l.run("broker crash 0\nbroker crash 1\nbroker crash 2")
 	l.readUntil("Broker 2 crashes")
