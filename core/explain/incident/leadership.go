@@ -70,6 +70,9 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 		}
 		p.deposed[r] = p.deposed[r].then(t.link(how, leader, last))
 	}
+	if stored.Leader >= 0 && stored.Leader != old.Leader {
+		t.rememberSuccessor(partition, leader, decision)
+	}
 	if stored.LeaderEpoch != old.LeaderEpoch {
 		p.newEpoch[partition] = changes.Commands().or(t.blame)
 	}
@@ -77,6 +80,20 @@ func (t *Tracker) rememberState(partition string, old, stored kafka.LeaderAndIsr
 	isKept := stored.Leader == old.Leader && !slices.Contains(stored.ISR, stored.Leader)
 	if existed && stored.Leader >= 0 && !isKept && !slices.Contains(old.ISR, stored.Leader) {
 		p.unclean[partition] = t.whyUnclean(replica{partition, leader}, old.ISR, decision)
+	}
+}
+
+// rememberSuccessor notes whether an edit has replaced a partition's last leader with one that has fewer records.
+// Such an edit explains their loss, but not why the last leader was deposed, which may have happened before.
+func (t *Tracker) rememberSuccessor(partition, leader string, decision Reason) {
+	last := t.past.lastLeader[partition]
+	if last == "" || last == leader {
+		return
+	}
+	delete(t.past.namedByHand, partition)
+	endOffset := func(broker string) int64 { return state.Broker(broker).Log(partition).Get(t.doc) }
+	if decision == SetByHand && endOffset(leader) < endOffset(last) {
+		t.past.namedByHand[partition] = t.blame().then(t.link(SetByHand, leader, last))
 	}
 }
 

@@ -64,6 +64,7 @@ type past struct {
 	assigned    map[string]kafka.ReplicaAssignment
 	lastLeader  map[string]string // the one that was deposed last
 	decisions   map[string]Reason // the rule or the setting that is behind the next change of its state
+	namedByHand map[string]Cause  // an edit has replaced its leader with one that has fewer records
 	unclean     map[string]Cause
 	interrupted map[string]Cause
 	reassigned  map[string]Cause
@@ -112,7 +113,7 @@ func newPast() past {
 		proposing: map[string]bool{}, lagging: map[replica]Cause{}, deposed: map[replica]Cause{},
 		leftISR: map[replica]Cause{}, keptOut: map[replica]Cause{}, damaged: map[replica]Cause{},
 		rejected: map[replica]rejection{}, strays: map[replica]*stray{}, failedCheck: map[replica]string{},
-		erased: map[string]kafka.LeaderAndIsr{},
+		erased: map[string]kafka.LeaderAndIsr{}, namedByHand: map[string]Cause{},
 	}
 }
 
@@ -178,7 +179,7 @@ func (p *past) forgetPartitions(isDeleted func(partition string) bool) {
 	deleteKeys(p.lastLeader, isDeleted)
 	deleteKeys(p.decisions, isDeleted)
 	deleteKeys(p.proposing, isDeleted)
-	for _, causes := range []map[string]Cause{p.unclean, p.interrupted, p.reassigned, p.newEpoch} {
+	for _, causes := range []map[string]Cause{p.namedByHand, p.unclean, p.interrupted, p.reassigned, p.newEpoch} {
 		deleteKeys(causes, isDeleted)
 	}
 	isOfDeleted := func(r replica) bool { return isDeleted(r.partition) }

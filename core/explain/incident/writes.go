@@ -446,6 +446,7 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	if leader.String() == a.broker {
 		deposed = since(deposed)
 	}
+	named := since(t.past.namedByHand[partition])
 	stray := t.whyStray(replica{partition, leader.String()}, a.offset)
 	switch damaged := since(t.past.damaged[replica{partition, leader.String()}]); {
 	case leader.String() != a.broker && t.past.misled[replica{partition, a.broker}] != nil:
@@ -457,12 +458,12 @@ func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgm
 	case damaged != nil:
 		return join(deposed, damaged)
 	case a.Acks == kafka.AcksNone:
-		return join(a.exposure, deposed, t.blame()).or(func() Cause { return t.past.interrupted[partition] }).
+		return join(a.exposure, deposed, named, t.blame()).or(func() Cause { return t.past.interrupted[partition] }).
 			then(t.link(Unconfirmed, ""))
 	case a.Acks == kafka.AcksLeader:
-		return join(a.exposure, deposed).then(t.link(Unreplicated, a.broker))
+		return join(a.exposure, deposed, named).then(t.link(Unreplicated, a.broker))
 	}
-	return a.exposure // otherwise acks=all has not kept its promise, which takes a bug or an interference
+	return join(named, a.exposure) // otherwise acks=all has not kept its promise, which takes a bug or an interference
 }
 
 // undo takes records out of the latest incidents that match a key in everything but the broker.

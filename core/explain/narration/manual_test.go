@@ -94,6 +94,7 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 	const znode = "/brokers/topics/t/partitions/0/state"
 	const arguments = znode + ` {"controller_epoch":1,"version":1,"leader_epoch":9,`
 	const edit, recreate = "set " + arguments, "delete " + znode + "; run; create " + arguments
+	const isrFirst = edit + `"leader":-1,"isr":[2]}; run; ` + edit + `"leader":2,"isr":[2]}`
 	const mistype = "set " + znode + " oops; run; "
 	const failover = "; run; zk delete /controller; run"
 	const unclean = "A manual edit of the partition's state znode made broker 2 the leader"
@@ -106,13 +107,18 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 		outOfSync + mistype + edit + `"leader":2,"isr":[2]}`: unclean,
 
 		"lag 2 t-0; produce t-0 3; clock 1s; " + edit + `"leader":2,"isr":[1,2]}`: "named broker 2 as the leader",
+
+		outOfSync + isrFirst: "named broker 2 as the leader",
+		outOfSync + isrFirst + "; run; " + edit + `"leader":2,"isr":[2]}`:   "named broker 2 as the leader",
+		outOfSync + isrFirst + "; run; " + isrFirst:                         "named broker 2 as the leader",
+		strings.Replace(outOfSync, "t-0 3", "t-0 3 acks=all", 1) + isrFirst: "named broker 2 as the leader",
 	} {
 		var why string
 		for _, step := range Narrate(simulate(t, setup, script+failover), -1, load(t, "en")) {
 			assert.NotContains(t, plainText(step), "elected", script)
 			for _, problem := range step.Problems {
 				if strings.Contains(problem.Title, "lost") {
-					assert.Contains(t, problem.Cause+problem.Text, "the operator", script)
+					assert.Regexp(t, "[Tt]he operator", problem.Cause+problem.Text, script)
 					why += fmt.Sprint(problem.Why)
 				}
 			}
@@ -123,6 +129,36 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 
 	election := outOfSync + edit + `"leader":2,"isr":[1]}; run; elect unclean t-0; run`
 	assert.Contains(t, narrateAfter(t, setup, election), "An unclean election made broker 2 the leader")
+
+	// Broker 2 has every record when it is named, so the edit has no part in the later loss.
+	harmless := "; produce t-0 3 acks=all; run; broker kill 2; run; broker kill 1; run; start 2; run; " + isrFirst
+	text := narrateAfter(t, setup+harmless+failover+"; start 1; clock 1m",
+		"broker kill 1; run; broker kill 2; run; broker wipe 2; start 2; run")
+	assert.Contains(t, text, "Broker 1 was killed and broker 2's disk was erased.")
+
+	// The edit moves the leadership between two brokers that never got the records.
+	run := simulate(t, threeBrokers+"topic create t [1,2,0]; run", "broker pause 1; produce t-0 3 acks=0; "+
+		"clock 25s; "+edit+`"leader":0,"isr":[0,2]}`+failover+"; broker kill 1; run")
+	loss := slices.MinFunc(incident.Find(run), incident.Compare)
+	assert.Equal(t, incident.Unconfirmed, loss.Decisive.Reason)
+	for _, link := range loss.Cause {
+		assert.NotEqual(t, incident.SetByHand, link.Reason)
+	}
+}
+
+func TestLeaderThatWasAlreadyStaleIsNotBlamedOnAnEdit(t *testing.T) {
+	run := simulate(t, threeBrokers+"topic create t [1,2]; run", "broker kill 2; run; zk cut 1; clock 30s; "+
+		"start 2; run; set /brokers/topics/t/partitions/0/state "+
+		`{"controller_epoch":1,"version":1,"leader_epoch":9,"leader":2,"isr":[2]}; clock 5s`)
+	steps := Narrate(run, -1, load(t, "en"))
+	var why string
+	for _, problem := range steps[len(steps)-1].Problems {
+		if strings.Contains(problem.Title, "stale leader") {
+			why += fmt.Sprint(problem.Why)
+		}
+	}
+	assert.Contains(t, why, "cut off")
+	assert.NotContains(t, why, "The operator ran")
 }
 
 func TestISRShrunkByHandIsBlamedOnTheEdit(t *testing.T) {
