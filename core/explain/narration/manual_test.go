@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/events"
@@ -109,16 +110,15 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 		"lag 2 t-0; produce t-0 3; clock 1s; " + edit + `"leader":2,"isr":[1,2]}`: "named broker 2 as the leader",
 
 		outOfSync + isrFirst: "named broker 2 as the leader",
-		outOfSync + isrFirst + "; run; " + edit + `"leader":2,"isr":[2]}`:   "named broker 2 as the leader",
-		outOfSync + isrFirst + "; run; " + isrFirst:                         "named broker 2 as the leader",
-		strings.Replace(outOfSync, "t-0 3", "t-0 3 acks=all", 1) + isrFirst: "named broker 2 as the leader",
+		outOfSync + isrFirst + "; run; " + edit + `"leader":2,"isr":[2]}`: "named broker 2 as the leader",
+		outOfSync + isrFirst + "; run; " + isrFirst:                       "named broker 2 as the leader",
 	} {
 		var why string
 		for _, step := range Narrate(simulate(t, setup, script+failover), -1, load(t, "en")) {
 			assert.NotContains(t, plainText(step), "elected", script)
 			for _, problem := range step.Problems {
 				if strings.Contains(problem.Title, "lost") {
-					assert.Regexp(t, "[Tt]he operator", problem.Cause+problem.Text, script)
+					assert.Contains(t, problem.Cause+problem.Text, "the operator", script)
 					why += fmt.Sprint(problem.Why)
 				}
 			}
@@ -129,6 +129,14 @@ func TestLeaderSetByHandIsNotElected(t *testing.T) {
 
 	election := outOfSync + edit + `"leader":2,"isr":[1]}; run; elect unclean t-0; run`
 	assert.Contains(t, narrateAfter(t, setup, election), "An unclean election made broker 2 the leader")
+
+	// With acks=all, the edit is the whole cause.
+	acksAll := strings.Replace(outOfSync, "t-0 3", "t-0 3 acks=all", 1) + isrFirst + failover
+	assert.NotContains(t, narrateAfter(t, setup, acksAll), "elected")
+	lost := finalProblem(t, simulate(t, setup, acksAll), "lost")
+	assert.Contains(t, lost.Cause+lost.Text, "The operator ran")
+	assert.Contains(t, fmt.Sprint(lost.Why), "named broker 2 as the leader")
+	assert.NotContains(t, fmt.Sprint(lost.Why), "elect")
 
 	// Broker 2 has every record when it is named, so the edit has no part in the later loss.
 	harmless := "; produce t-0 3 acks=all; run; broker kill 2; run; broker kill 1; run; start 2; run; " + isrFirst
@@ -150,13 +158,7 @@ func TestLeaderThatWasAlreadyStaleIsNotBlamedOnAnEdit(t *testing.T) {
 	run := simulate(t, threeBrokers+"topic create t [1,2]; run", "broker kill 2; run; zk cut 1; clock 30s; "+
 		"start 2; run; set /brokers/topics/t/partitions/0/state "+
 		`{"controller_epoch":1,"version":1,"leader_epoch":9,"leader":2,"isr":[2]}; clock 5s`)
-	steps := Narrate(run, -1, load(t, "en"))
-	var why string
-	for _, problem := range steps[len(steps)-1].Problems {
-		if strings.Contains(problem.Title, "stale leader") {
-			why += fmt.Sprint(problem.Why)
-		}
-	}
+	why := fmt.Sprint(finalProblem(t, run, "stale leader").Why)
 	assert.Contains(t, why, "cut off")
 	assert.NotContains(t, why, "The operator ran")
 }
@@ -166,13 +168,7 @@ func TestISRShrunkByHandIsBlamedOnTheEdit(t *testing.T) {
 	for _, write := range []string{"set ", "delete " + znode + "; clock 1s; create "} {
 		run := simulate(t, threeBrokers+"topic create t [1,2]; run", "lag 2 t-0; produce t-0 3; clock 1s; "+
 			write+znode+` {"controller_epoch":1,"version":1,"leader_epoch":0,"leader":1,"isr":[1]}; clock 1s`)
-		steps := Narrate(run, -1, load(t, "en"))
-		var why string
-		for _, problem := range steps[len(steps)-1].Problems {
-			if strings.Contains(problem.Title, "under-replicated") {
-				why += fmt.Sprint(problem.Why)
-			}
-		}
+		why := fmt.Sprint(finalProblem(t, run, "under-replicated").Why)
 		assert.Contains(t, why, "The operator ran", write)
 		assert.NotRegexp(t, "leader shrank|controller left", why, write)
 	}
@@ -206,6 +202,16 @@ func TestControllerInAnotherProcessStillElects(t *testing.T) {
 		loss := slices.MinFunc(incident.Find(run), incident.Compare)
 		assert.Equal(t, incident.Unclean, loss.Decisive.Reason, "%T", seen)
 	}
+}
+
+// finalProblem returns the only problem of a run's last step whose title contains a phrase.
+func finalProblem(t *testing.T, run *trace.Trace, phrase string) Problem {
+	t.Helper()
+	steps := Narrate(run, -1, load(t, "en"))
+	isOther := func(p Problem) bool { return !strings.Contains(p.Title, phrase) }
+	problems := slices.DeleteFunc(steps[len(steps)-1].Problems, isOther)
+	require.Len(t, problems, 1)
+	return problems[0]
 }
 
 // narrateAfter returns the narration of a script, without that of its setup.
