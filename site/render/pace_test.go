@@ -31,8 +31,10 @@ for (const line of readFileSync(0, 'utf8').split('\n')) {
     !isHome && isPassing(steps, steps.indexOf(step)) ? step.title : [step.title, ...step.text].join(' ');
   const [pace, shown] = [new Pace(textOf), steps.map((step) => ({ text: textOf(step), ms: 0 }))];
   for (const beat of beats) {
-    const current = shown[steps.findLastIndex(({ main }) => main.event <= beat.to)];
-    current.ms += pace.apply(beat, after, steps).scene.durationMs;
+    const current = steps.findLastIndex(({ main }) => main.event <= beat.to);
+    const { scene, outcome } = pace.apply(beat, after, steps);
+    shown[outcome ? current - 1 : current].ms += scene.durationMs + (outcome?.delayMs ?? 0);
+    shown[current].ms += outcome?.holdMs ?? 0;
     after = beat.to;
   }
   console.log(JSON.stringify(shown));
@@ -113,9 +115,9 @@ func TestSandboxLogCanBeReadDuringAFailover(t *testing.T) {
 	for _, lang := range []string{"en", "zh"} {
 		entries := recordPlayback(t, presets[0], "broker crash 0", lang).shown(t)
 		require.Greater(t, len(entries), 10)
-		// The burst follows the crash and the producer's wait. Its last title comes with the outcome, which stays.
+		// The burst follows the crash and the producer's wait. The outcome after it stays.
 		var needed, given float64
-		for _, entry := range entries[2 : len(entries)-2] {
+		for _, entry := range entries[2 : len(entries)-1] {
 			assert.GreaterOrEqual(t, entry.MS, 1500, entry.Text)
 			needed, given = needed+secondsToRead(entry.Text), given+float64(entry.MS)/1000
 		}

@@ -24,14 +24,29 @@ export class Pace<S extends Step> {
     this.textOf = textOf;
   }
 
-  /** Prolongs the beat that follows event `after`, if the next step would otherwise come too soon. */
+  /**
+   * Prolongs the beat that follows event `after`, if the next step would otherwise come too soon. An
+   * outcome appears at the end of its beat, so it is such a step too.
+   */
   apply(beat: Beat, after: number, steps: readonly S[]): Beat {
-    const latest = steps.findLast(({ main }) => main && main.event <= beat.to);
+    const reached = steps.filter(({ main }) => main && after < main.event && main.event <= beat.to);
+    const outcome = reached.at(-1)?.kind === 'outcome' ? reached.pop() : undefined;
+    const latest = reached.at(-1);
     const next = steps.find(({ main }) => main && main.event > beat.to);
-    if (latest && latest.main!.event > after) this.unreadMs = readingTimeMs(this.textOf(latest));
-    const isLast = next !== undefined && next.main!.timeMs - beat.timeMs < burstMs;
+    const isNextNear = next !== undefined && next.main!.timeMs - beat.timeMs < burstMs;
+    if (latest) this.unreadMs = readingTimeMs(this.textOf(latest));
+    // A step that follows a silence is not shown during its beat, which leaves all of it to read.
+    const delayMs = outcome && latest && beat.silenceMs > 0 ? this.unreadMs : 0;
+    const isLast = outcome ? delayMs === 0 : isNextNear;
     const durationMs = Math.max(beat.scene.durationMs ?? 0, isLast ? this.unreadMs : 0);
-    this.unreadMs -= durationMs;
-    return { ...beat, scene: { ...beat.scene, durationMs } };
+    const paced = { ...beat, scene: { ...beat.scene, durationMs } };
+    if (!outcome) {
+      this.unreadMs -= durationMs;
+      return paced;
+    }
+    const readingMs = readingTimeMs(this.textOf(outcome));
+    const holdMs = isNextNear ? readingMs : 0;
+    this.unreadMs = readingMs - holdMs;
+    return { ...paced, outcome: { delayMs, holdMs } };
   }
 }

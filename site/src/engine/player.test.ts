@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import type { Scene } from '../gen/diagram.ts';
-import { type Display, Player, type PlayerStep, readingTimeMs } from './player.ts';
+import { type Beat, type Display, Player, type PlayerStep, readingTimeMs } from './player.ts';
 
 class FakeDisplay implements Display {
   run = [];
@@ -176,6 +176,56 @@ test('continuous playback reaches a step with its main event, and an event after
   await settle();
   assert.deepEqual([...position(), player.silenceShownMs], [1, 20, 19_000, 0]);
   assert.equal(player.playing.value, false);
+});
+
+/** Plays one beat, which covers the second step and leads to an outcome. */
+async function playToOutcome(beat: Partial<Beat>, isStill = false): Promise<[Player, FakeDisplay]> {
+  const main = (event: number): Partial<PlayerStep> => ({ main: { event, timeMs: 0 } });
+  const [player, display] = setUp(main(10), main(18), { ...main(20), kind: 'outcome', to: 20 });
+  if (isStill) display.play = async () => true;
+  const scene = { start: {}, durationMs: 2000 };
+  const beats = [{ scene, to: 20, timeMs: 0, silenceMs: 0, ...beat }];
+  player.beats = async () => beats.shift();
+  player.setSpeed(2);
+  player.play();
+  await settle();
+  return [player, display];
+}
+
+test('an outcome appears when its beat ends, even if the reader pauses or skips that', async () => {
+  const [player] = await playToOutcome({});
+  assert.deepEqual([player.index.value, player.cursor.value], [1, 20]);
+  player.togglePlayback();
+  await settle();
+  assert.equal(player.index.value, 1);
+  player.next();
+  await settle();
+  assert.equal(player.index.value, 2);
+});
+
+test('with reduced motion, the step before an outcome stays for its beat, or while paused', async (t) => {
+  const timeouts = captureTimeouts(t);
+  const [player] = await playToOutcome({}, true);
+  assert.deepEqual([player.index.value, timeouts[0]!.delay], [1, 1000]);
+  player.togglePlayback();
+  timeouts[0]!.run();
+  await settle();
+  assert.equal(player.index.value, 1);
+  player.togglePlayback();
+  assert.equal(player.index.value, 2);
+});
+
+test('after a silence, a step and then its outcome each stay for their time', async (t) => {
+  const timeouts = captureTimeouts(t);
+  const outcome = { delayMs: 1500, holdMs: 4000 };
+  const [player, display] = await playToOutcome({ silenceMs: 18_000, outcome });
+  assert.equal(player.index.value, 0);
+  display.finish();
+  await settle();
+  assert.deepEqual([player.index.value, timeouts[0]!.delay], [1, 750]);
+  timeouts[0]!.run();
+  await settle();
+  assert.deepEqual([player.index.value, timeouts[1]!.delay, player.playing.value], [2, 2000, true]);
 });
 
 test('playback continues a preview, but skips nothing that the preview lacked', async () => {

@@ -73,6 +73,11 @@ export interface Beat {
   timeMs: number;
   /** The virtual time that passes before its first event. */
   silenceMs: number;
+  /**
+   * If it leads to an outcome, how long its last picture stays before that appears, and how long
+   * afterward.
+   */
+  outcome?: { delayMs: number; holdMs: number };
 }
 
 /**
@@ -203,6 +208,7 @@ export class Player {
   /** Replaces the steps, and plays continuously from an event without showing a still frame first. */
   playFrom(steps: readonly PlayerStep[], event: number, timeMs: number): void {
     this.stale = false;
+    if (this.beat?.to === event) this.display!.finish();
     batch(() => {
       this.steps.value = steps;
       this.recalled.value = undefined;
@@ -288,7 +294,7 @@ export class Player {
     if (!this.recalled.value) this.playsAfterRecall = this.playing.value;
     batch(() => {
       this.pause();
-      if (this.beat) this.reach(this.beat.to, this.beat.timeMs);
+      if (this.beat) this.approach(this.beat);
       this.beat = undefined;
       // With a clock, Play returns to the present instead of resuming this.
       this.phase.value = this.beats ? 'still' : 'animating';
@@ -446,11 +452,30 @@ export class Player {
     });
   }
 
+  /** Like `reach` for the end of a beat, but stops short of an outcome that is new to the reader. */
+  private approach({ to, timeMs }: Beat): void {
+    const before = this.index.peek();
+    batch(() => {
+      this.reach(to, timeMs);
+      if (this.index.peek() > before && this.step.peek()!.kind === 'outcome') {
+        const steps = this.steps.peek().slice(0, this.index.peek());
+        this.index.value = steps.findLastIndex(({ main }) => main);
+      }
+    });
+  }
+
+  /** Moves on to the outcome at the cursor, if the player has stopped short of it. */
+  private revealOutcome(): void {
+    const next = this.steps.peek()[this.index.peek() + 1];
+    if (next?.kind === 'outcome' && next.to <= this.cursor.peek()) this.index.value++;
+  }
+
   private async playBeats(): Promise<void> {
     const generation = ++this.generation;
     const wanted = (): boolean => generation === this.generation && this.playing.peek();
     this.beat = undefined;
     this.phase.value = 'still';
+    this.revealOutcome();
     try {
       while (wanted()) {
         const beat = await this.beats?.(wanted);
@@ -473,20 +498,31 @@ export class Player {
     let played = display.play(beat.scene);
     if (shownMs > 0 && display.playing) played = display.playFrom(shownMs, Infinity);
     // The events after a silence have not happened until it is over.
-    if (beat.silenceMs === 0 || !display.playing) this.reach(beat.to, beat.timeMs);
-    if (!display.playing) {
-      // With reduced motion, the still frame stays for as long as the animation would have taken.
-      const durationMs = (beat.scene.durationMs ?? 0) / this.speed.peek();
-      await new Promise((resolve) => setTimeout(resolve, durationMs));
-      return;
+    if (beat.silenceMs === 0 || !display.playing) this.approach(beat);
+    // With reduced motion, the still frame stays for as long as the animation would have taken.
+    let stillMs = beat.scene.durationMs ?? 0;
+    if (display.playing) {
+      this.beat = beat;
+      this.phase.value = 'animating';
+      await played;
+      if (generation !== this.generation) return;
+      this.beat = undefined;
+      this.phase.value = 'still';
+      this.approach(beat);
+      stillMs = beat.outcome?.delayMs ?? 0;
     }
-    this.beat = beat;
-    this.phase.value = 'animating';
-    await played;
-    if (generation !== this.generation) return;
-    this.beat = undefined;
-    this.phase.value = 'still';
-    this.reach(beat.to, beat.timeMs);
+    // A reader who pauses at a still picture keeps its step. One who has pressed Next does not wait.
+    if (this.playing.peek() && stillMs > 0) {
+      await this.wait(stillMs);
+      if (generation !== this.generation || !this.playing.peek()) return;
+    }
+    this.revealOutcome();
+    if (beat.outcome?.holdMs) await this.wait(beat.outcome.holdMs);
+  }
+
+  /** Waits for a time that is given for normal speed. */
+  private wait(ms: number): Promise<void> {
+    return new Promise((resolve) => setTimeout(resolve, ms / this.speed.peek()));
   }
 
   private async draw(animate: boolean): Promise<void> {
