@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	worstProblem = ".problem-card:nth-child(1 of .problem-card)"
-	withChain    = ".problem-card:nth-child(1 of :has(summary))" // the first that offers "Why?"
+	firstProblem = ".problems:first-child > :nth-child(1 of .problem-card)"
+	withChain    = ".problems:first-child > :nth-child(1 of :has(summary))" // the first that offers "Why?"
 	currentCause = ".cause[aria-current]"
 )
 
@@ -34,7 +34,8 @@ func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {
 	const newController = "#stage [data-id='controller:1']"
 	p.runCommand("broker crash 0")
 	p.waitFor(newController)
-	p.waitForText("#live", p.text(worstProblem+" .problem-text"))
+	p.waitForText("#live", "under-replicated")
+	require.Regexp(t, `under-replicated.*Broker 1 is now the controller.*had no working leader`, p.text("#live"))
 	position := p.eventIndex()
 
 	p.focus(withChain + " summary")
@@ -73,7 +74,27 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.runCommand("broker isolate 0")
 		p.runCommand("broker crash 1")
 		p.execute("document.querySelector('.player').scrollTop = 0") // from the command line back to the diagram
-		p.requireUncovered(worstProblem + "[data-severity=critical]")
+		p.requireUncovered(firstProblem + "[data-severity=critical]")
 		p.requireNoErrors()
 	}
+}
+
+func TestFoldedWarningsLeaveTheResultInView(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.openSandbox("sandbox/")
+	p.runCommand("broker isolate 0")
+	p.requireUncovered(".log-outcome .step-text > p")
+	require.Equal(t, 3, p.count("[data-severity=warning] > .problem-fold:not([open])"))
+
+	p.focus(".problem-fold > summary")
+	p.typeKeys(kb.Enter)
+	p.requireUncovered(".problem-fold[open] .problem-text")
+	p.requireAccessible("folded warnings")
+	p.click(".problem-fold[open] details > summary")
+	p.click(".problem-fold[open] button.cause")
+	p.waitFor(".recall-label")
+	p.click(".problem-fold[open] > summary")
+	p.waitForCount(".recall-label", 0)
+	p.requireNoErrors()
 }

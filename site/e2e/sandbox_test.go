@@ -64,7 +64,7 @@ func TestSandboxKeepsAClickMadeBeforeTheSimulatorLoads(t *testing.T) {
 	p.waitForText("#headline", "The controller, broker 0, crashes")
 	p.clickButton(".text-button", "Skip to the outcome")
 	p.waitForText(".suggestion", "Start broker 0")
-	require.Regexp(t, `(?s)18.s.*Broker 1 is now the controller`, p.text(".log-outcome"))
+	require.Regexp(t, `(?s)Broker 1 is now the controller.*18.s`, p.text(".log-outcome"))
 	p.pauseClock()
 	p.requireMatchesNativeRun()
 	p.requireNoErrors()

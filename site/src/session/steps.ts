@@ -44,6 +44,8 @@ export interface StepOptions {
   beats?: BeatSource;
   /** Edits the narration, for example to leave out the answer to a question. */
   adapt?: (steps: engine.NarratedStep[]) => engine.NarratedStep[];
+  /** Folds the warnings of a long outcome to their titles. */
+  foldsWarnings?: boolean;
 }
 
 export function openingStep(
@@ -88,7 +90,7 @@ export function topicShow(entry: HistoryEntry, opening: Opening | undefined): Sh
 /** The fields of `overrides` replace those that each step's diagram would show. */
 export async function stepsOf(
   entry: HistoryEntry,
-  { opening, beats, adapt }: StepOptions,
+  { opening, beats, adapt, foldsWarnings }: StepOptions,
   overrides?: Show,
 ): Promise<PlayerStep[]> {
   const start = narrationStart(entry, opening);
@@ -106,7 +108,12 @@ export async function stepsOf(
   const fetchScene = ({ from, to, show }: Step): Promise<Scene> =>
     engine.scene(entry.inputs, from, to, { ...show, ...overrides, closed });
   const recording = (): Recording | undefined => entry.recording.value;
-  const steps = narratedSteps(adapt?.(narration) ?? narration, recording, fetchScene);
+  const steps = narratedSteps(
+    adapt?.(narration) ?? narration,
+    recording,
+    fetchScene,
+    foldsWarnings,
+  );
   if (opening?.at !== start) return steps;
   const scene = opening.scene && !overrides ? opening.scene : steps[0]!.scene;
   const first = openingStep({ ...opening, slot: steps[0]!.slot }, scene, recording);

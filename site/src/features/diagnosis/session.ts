@@ -38,7 +38,7 @@ async function show(shown: Diagnosis): Promise<void> {
   const steps = await stepsOf(root, { opening });
   batch(() => {
     latest.value = shown;
-    openSession({ opening, openScript }, [root], steps);
+    openSession({ opening, openScript, foldsWarnings: true }, [root], steps);
   });
 }
 

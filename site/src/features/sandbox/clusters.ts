@@ -6,7 +6,13 @@ import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
 import { pacedBeats, startClock } from '../../session/clock.ts';
 import { deserialize, lastEvent, rootEntry } from '../../session/history.ts';
-import { enqueue, openImmediately, openSession, pinShow } from '../../session/session.ts';
+import {
+  enqueue,
+  openImmediately,
+  openSession,
+  pinShow,
+  type Session,
+} from '../../session/session.ts';
 import {
   type Opening,
   type Suggestion,
@@ -65,9 +71,13 @@ function openingOf(preset: Preset, at: number): Opening {
   };
 }
 
+function sandboxSession(opening: Opening | undefined): Session {
+  return { opening, openScript, beats: pacedBeats(), foldsWarnings: true };
+}
+
 export function openDefaultCluster(): void {
   const opening = { ...openingOf(presets[0]!, data.opening.at), ...data.opening };
-  openImmediately(inputsOf(presets[0]!), { opening, openScript, beats: pacedBeats() });
+  openImmediately(inputsOf(presets[0]!), { ...sandboxSession(opening), opening });
   startClock();
 }
 
@@ -78,11 +88,7 @@ export async function loadRun({ run, history = [] }: LinkedRun): Promise<void> {
   const preset = presets.find(
     (preset) => preset.script === run.script && inputsOf(preset).setup === run.setup,
   );
-  const opened = {
-    opening: preset && openingOf(preset, lastEvent(root)),
-    openScript,
-    beats: pacedBeats(),
-  };
+  const opened = sandboxSession(preset && openingOf(preset, lastEvent(root)));
   openSession(opened, entries, await stepsOf(entries.at(-1)!, opened));
   const show = topicShow(entries.at(-1)!, opened.opening);
   if (show) pinShow(show);

@@ -46,7 +46,10 @@ function open(
 ): void {
   // With a history entry of its own, the browser's Back button returns to the step.
   history.pushState(null, '', `${location.hash}&try`);
-  openImmediately(inputs, { opening: { ...opening, label: t('sandbox.title') } });
+  openImmediately(inputs, {
+    opening: { ...opening, label: t('sandbox.title') },
+    foldsWarnings: true,
+  });
 }
 
 export function detourSlots(): Partial<PlayerSlots> {

@@ -5,24 +5,32 @@ import type { NarratedStep } from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Problem, Scene, Step } from '../../gen/diagram.ts';
+import { arrangeCards } from './cards.ts';
 import { problemCards, problemsText, type SceneAt } from './problems.ts';
 import { withCode } from './prose.ts';
 
-/** Without `sceneAt`, the causes of the problems cannot be replayed. */
+/**
+ * Puts the paragraphs between the problems that continue and those that have finished. Without
+ * `sceneAt`, the causes of the problems cannot be replayed.
+ */
 export function narratedText(
   title: string,
   paragraphs: string[],
   problems: Problem[] = [],
   sceneAt?: SceneAt,
+  foldsWarnings = false,
 ): Pick<PlayerStep, 'title' | 'text' | 'body'> {
+  const { continuing, finished } = arrangeCards(problems, foldsWarnings);
+  const spoken = [...problemsText(continuing), ...paragraphs, ...problemsText(finished)];
   return {
     title: title.replaceAll('`', ''),
-    text: [...problemsText(problems), ...paragraphs].join(' ').replaceAll('`', ''),
+    text: spoken.join(' ').replaceAll('`', ''),
     body: () => {
       const marked = new Set<string>();
       return html`<div class="step-text">
-        ${problemCards(problems, marked, sceneAt)}
+        ${problemCards(continuing, marked, sceneAt)}
         ${paragraphs.map((text) => html`<p>${withCode(text, marked)}</p>`)}
+        ${problemCards(finished, marked, sceneAt)}
       </div>`;
     },
   };
@@ -33,6 +41,7 @@ export function narratedSteps(
   steps: readonly NarratedStep[],
   recording: () => Recording | undefined,
   fetchScene: (step: Step) => Promise<Scene>,
+  foldsWarnings = false,
 ): PlayerStep[] {
   const sceneAt: SceneAt = (event) => {
     const first = steps[0]!;
@@ -42,7 +51,7 @@ export function narratedSteps(
     return () => fetchScene(steps.find(({ from, to }) => from < event && event <= to) ?? alone);
   };
   return steps.map((step, i) => ({
-    ...narratedText(step.title, step.text, step.problems, sceneAt),
+    ...narratedText(step.title, step.text, step.problems, sceneAt, foldsWarnings),
     scene: (inFlight) => fetchScene({ ...step, show: { ...step.show, inFlight } }),
     from: step.from,
     to: step.to,

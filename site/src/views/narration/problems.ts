@@ -1,4 +1,4 @@
-// The problems of an outcome, as a ranked list of cards. "Why?" opens a problem's chain of causes,
+// The problems of an outcome, as lists of cards. "Why?" opens a problem's chain of causes,
 // whose links replay their moments on the diagram.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -9,6 +9,7 @@ import { pageConfig } from '../../lib/page-config.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
+import type { Card } from './cards.ts';
 import { withCode } from './prose.ts';
 
 /** Returns the scene around a trace event, or undefined if the player's steps don't reach it. */
@@ -18,18 +19,12 @@ function severityName({ severity }: Problem): string {
   return t(`player.severity.${severity}`);
 }
 
-/** Returns the cause that a problem shares with the following ones, if it is the first of them. */
-function heading(problems: Problem[], rank: number): string {
-  const { cause = '' } = problems[rank]!;
-  return cause === problems[rank - 1]?.cause ? '' : cause;
-}
-
-/** Returns what the cards say while their chains are closed. */
-export function problemsText(problems: Problem[]): string[] {
-  return problems.map((problem, rank) => {
+/** Returns what the cards say, including the folded ones, while their chains are closed. */
+export function problemsText(cards: Card[]): string[] {
+  return cards.map(({ problem, heading }) => {
     const { title, text } = problem;
     const card = t('player.problem', { severity: severityName(problem), title, text });
-    return `${heading(problems, rank)} ${card}`.trim();
+    return `${heading} ${card}`.trim();
   });
 }
 
@@ -85,23 +80,40 @@ function bugLink(id: string | undefined): Content {
   </p>`;
 }
 
-/** Renders problems in the given order. `marked` is as in `withCode`. */
-export function problemCards(problems: Problem[], marked: Set<string>, sceneAt?: SceneAt): Content {
-  if (problems.length === 0) return nothing;
-  const card = (problem: Problem, rank: number): TemplateResult =>
-    html`<li class="problem-card" data-severity=${problem.severity} ?data-effect=${!!problem.cause}>
-      <p class="problem-title">
-        <span role="img" aria-label=${severityName(problem)} title=${severityName(problem)}>
-          ${icon(problem.severity)}
-        </span>
-        <b>${withCode(problem.title)}</b>
-      </p>
-      ${problem.text ? html`<p class="problem-text">${withCode(problem.text, marked)}</p>` : nothing}
-      ${bugLink(problem.bug)} ${problem.hasMore ? chain(problem.why ?? [], rank, sceneAt) : nothing}
-    </li>`;
-  const cause = (text: string): Content =>
-    text ? html`<li class="problem-cause">${withCode(text, marked)}</li>` : nothing;
+function cardContent(
+  { problem, rank, isFolded }: Card,
+  marked: Set<string>,
+  sceneAt?: SceneAt,
+): TemplateResult {
+  const { severity, text, bug, hasMore, why = [] } = problem;
+  const name = severityName(problem);
+  const title = html`<span role="img" aria-label=${name} title=${name}>${icon(severity)}</span>
+    <b>${withCode(problem.title)}</b>`;
+  // A mention that is out of sight must not count as a broker's first.
+  const explanation = withCode(text, isFolded ? new Set(marked) : marked);
+  const rest = html`${text ? html`<p class="problem-text">${explanation}</p>` : nothing}
+  ${bugLink(bug)} ${hasMore ? chain(why, rank, sceneAt) : nothing}`;
+  if (isFolded && (text || bug || hasMore)) {
+    return html`<details class="problem-fold" @toggle=${handleToggle}>
+      <summary class="problem-title">${title} ${icon('chevron')}</summary>
+      ${rest}
+    </details>`;
+  }
+  return html`<p class="problem-title">${title}</p>
+    ${rest}`;
+}
+
+/** Renders cards in the given order. `marked` is as in `withCode`. */
+export function problemCards(cards: Card[], marked: Set<string>, sceneAt?: SceneAt): Content {
+  if (cards.length === 0) return nothing;
+  const items = (card: Card): TemplateResult => {
+    const { heading, problem } = card;
+    return html`${heading ? html`<li class="problem-cause">${withCode(heading, marked)}</li>` : nothing}
+      <li class="problem-card" data-severity=${problem.severity} ?data-effect=${!!problem.cause}>
+        ${cardContent(card, marked, sceneAt)}
+      </li>`;
+  };
   return html`<ol class="problems">
-    ${problems.map((problem, rank) => [cause(heading(problems, rank)), card(problem, rank)])}
+    ${cards.map(items)}
   </ol>`;
 }
