@@ -88,7 +88,7 @@ func TestSandboxShowsAnOutageAsOne(t *testing.T) {
 	p.runCommand("broker crash 0")
 	p.waitForText(".problem-card[data-severity=ended]", "had no working leader for 18 s")
 	require.Equal(t, eval[string](p, "getComputedStyle("+query(".log-time")+").color"),
-		eval[string](p, "getComputedStyle("+query(".problem-title .icon")+").color"), "it is gray, not green")
+		eval[string](p, "getComputedStyle("+query("[data-severity=ended] .icon")+").color"), "it is gray, not green")
 
 	p.goTo(2) // while the dead controller's session runs down
 	p.click("[data-action=controller]")
@@ -178,11 +178,25 @@ func TestSandboxTopicPlaysToItsOutcomeAndPauses(t *testing.T) {
 	p.load("sandbox/")
 	p.waitUntil("globalThis.controllerscopePage?.player.timeMs.value > 3000")
 	p.commitValue(".speed-select", "4")
+	p.execute(`const {player, diagram} = controllerscopePage;
+		player.step.subscribe(({kind}) => { if (kind === 'outcome') globalThis.wasEarly ??= diagram.playing })`)
 	p.clickButton(".topics button", "Controller election")
 	p.waitForText(".log .passing #headline", "Broker 1 becomes the controller")
 	p.waitForText("[data-action=play]", "Play")
 	require.True(t, p.exists(".log-outcome #headline"))
-	require.Regexp(t, `\nbroker kill 0\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
+	require.False(t, eval[bool](p, "wasEarly"), "the outcome must wait for the picture")
+	require.Regexp(t, `\nbroker crash 0\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
+
+	run := p.inputs()
+	p.waitUntil("history.state === " + quote(eval[string](p, "controllerscopePage.link()")))
+	require.Equal(t, "Lesson: Controller election", p.text(".topic-lesson"))
+	p.click(".topic-lesson")
+	p.waitUntil("location.pathname.endsWith('/lessons/03-election/')")
+	p.execute("history.back()")
+	p.waitUntil("globalThis.controllerscopePage?.inputs?.() === "+quote(run), "controllerscopePage.ready()")
+	p.changeRun(func() { p.clickButton(".suggestion", "Broker bounce") })
+	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findIndex((s) => /registered again/.test(s.title))"))
+	p.waitForText("#stage", "has bounced")
 	p.requireNoErrors()
 }
 

@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"controllerscope/core/explain/diagram"
@@ -61,6 +62,15 @@ type presetSuggestion struct {
 	ID     string `yaml:"id" json:"id,omitempty"`
 	Before string `yaml:"before" json:"-"`
 	Base   int    `yaml:"-" json:"base,omitempty"`
+	// LessonID names the lesson that explains a topic. Lesson is nil if the course omits it.
+	LessonID string       `yaml:"lesson" json:"-"`
+	Lesson   *topicLesson `yaml:"-" json:"lesson,omitempty"`
+}
+
+// topicLesson links to a lesson. Href is relative to the language root.
+type topicLesson struct {
+	Href  string `json:"href"`
+	Title string `json:"title"`
 }
 
 // repeatedCommand keeps a large preset short. The page appends Times copies of Command to the
@@ -84,6 +94,9 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 				return sandboxData{}, err
 			}
 			topic.Base = len(t.Events) - 1
+			if topic.Lesson, err = b.topicLesson(topic.LessonID, lang); err != nil {
+				return sandboxData{}, fmt.Errorf("presets.yaml: topic %q: %w", topic.Label, err)
+			}
 		}
 	}
 	example, err := site.Content.ReadFile("text/example.tree")
@@ -96,6 +109,15 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 	}
 	opening, err := presets[0].opening(lang)
 	return sandboxData{Presets: presets, Opening: opening, ExampleDump: string(example), LessonTitles: titles}, err
+}
+
+// topicLesson returns the link to a lesson, or nil if the course omits it. An unknown ID is an error.
+func (b *builder) topicLesson(id, lang string) (*topicLesson, error) {
+	href, err := b.resolver("")("lesson", id)
+	if href == "" {
+		return nil, err
+	}
+	return &topicLesson{Href: href, Title: b.course.Lesson(id).Texts[lang].Title}, nil
 }
 
 // translate fills in the texts for a language.

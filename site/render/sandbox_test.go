@@ -4,6 +4,7 @@ package render
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -38,6 +39,27 @@ func TestPresetsRun(t *testing.T) {
 			require.NoError(t, err)
 		})
 	}
+}
+
+func TestTopicsLinkToTheirLessons(t *testing.T) {
+	b := testBuilder(t)
+	election := func() *topicLesson {
+		data, err := b.sandbox("en")
+		require.NoError(t, err)
+		return data.Presets[0].Topics[0].Lesson
+	}
+	assert.Equal(t, &topicLesson{Href: "lessons/03-election/", Title: "Controller election"}, election())
+
+	shorter := *b.course
+	b.course = &shorter
+	shorter.Lessons = slices.DeleteFunc(slices.Clone(shorter.Lessons), func(l *lesson.Lesson) bool {
+		return l.ID == "03-election"
+	})
+	_, err := b.sandbox("en")
+	assert.EqualError(t, err, `presets.yaml: topic "Controller election": broken link lesson:03-election`)
+
+	shorter.Omitted = []string{"03-election"}
+	assert.Nil(t, election())
 }
 
 func TestTopicsShowCausesFirst(t *testing.T) {

@@ -6,7 +6,8 @@
 # and may have a `show` of its own.
 # Each of the `topics` is a button that runs its script on the cluster as it was before any producer
 # started, or `before` another command, and draws it with its `show`. Only its last outcome is shown, so
-# that one must make its point. With an `id`, the link sandbox/#topic=ID opens it.
+# that one must make its point. It then leads to its `lesson`, and to the next topic. With an `id`, the
+# link sandbox/#topic=ID opens it.
 - id: orders
   title: {en: A running cluster, zh: 一个运行中的集群}
   about:
@@ -25,16 +26,19 @@
     play 2500ms
   topics:
     - label: {en: Controller election, zh: Controller 选举}
-      script: broker kill 0
+      lesson: 03-election
+      script: broker crash 0
     - label: {en: Broker bounce, zh: Broker 快速重启}
+      lesson: 10-bounce
       show:
         znodes: [/brokers/ids/*]
-        controller: ['*', broker-epochs]
+        controller: ['*', cache, broker-epochs]
         partitions: [orders-1]
         writes: []
       script: broker bounce 2
     - label: {en: State machines, zh: 状态机}
       id: state-machines
+      lesson: 08-states
       before: topic create
       show:
         znodes: [/brokers/topics/orders/partitions/0/state]
@@ -45,6 +49,7 @@
         brokers: []
       script: topic create orders [1,2]
     - label: {en: Notification purge, zh: 通知清理}
+      lesson: 16-purge
       show: {rows: [notifications, 'broker:*']}
       script: |-
         config set topics/orders retention.ms=90000
@@ -52,6 +57,7 @@
         clock 16m
         config set topics/orders retention.ms=60000
     - label: {en: Lose a record, zh: 丢失消息}
+      lesson: 17-lost-write
       script: |-
         producer start app orders-0 acks=1
         play 2500ms

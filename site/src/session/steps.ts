@@ -19,6 +19,8 @@ export interface Topic extends Suggestion {
   base: number;
   /** Names it in a link. */
   id?: string;
+  /** The lesson that explains it, unless the course omits that. `href` is relative to the home page. */
+  lesson?: { href: string; title: string };
 }
 
 /** A first step that invites the reader to act. The events before it are not narrated. */

@@ -36,7 +36,7 @@ function lessonLink(id = ''): Content {
   const title = lessonTitles[id];
   if (!title) return nothing; // an instructor's course may leave it out
   return html`<a href="${pageConfig.home}lessons/${id}/" target="_blank">
-    ${t('diagnosis.lesson', { title })}
+    ${t('sandbox.lesson', { title })}
   </a>`;
 }
 

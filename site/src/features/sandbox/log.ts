@@ -90,7 +90,10 @@ export function log(echo: (event: number) => Content): TemplateResult {
       () => html`<li aria-current=${current}>${titleButton(step, i)}</li>`,
     );
   };
-  return html`<h2 class="log-title" id="log-title">${t('sandbox.log')}</h2>
+  return html`<div class="log-title">
+      <h2 id="log-title">${t('sandbox.log')}</h2>
+      ${last > 0 ? html`<p>${t('sandbox.logHint')}</p>` : nothing}
+    </div>
     <ol class="log" tabindex="0" aria-labelledby="log-title">
       ${steps.slice(0, last + 1).map(entry)}
     </ol>

@@ -6,6 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import { compareNatural, countKeys } from '../../engine/document.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
+import { pageConfig } from '../../lib/page-config.ts';
 import { brokerMenu } from '../../session/available.ts';
 import { leftAlone, startClock } from '../../session/clock.ts';
 import { commandEntry, entryAt, type HistoryEntry, lastEvent } from '../../session/history.ts';
@@ -96,7 +97,27 @@ function suggestions(): Content {
       ${t('sandbox.skipToOutcome')}
     </button>`;
   }
-  const isFirst = !currentEntry.value || !commandEntry(currentEntry.value).parent;
+  const command = currentEntry.value && commandEntry(currentEntry.value);
+  const topic = command && topicOf(command, session.value?.opening);
+  return topic ? afterTopic(topic) : suggestedCommands(!command?.parent);
+}
+
+/** Leads on from a topic that has played. Its outcome may have pushed the other topics out of view. */
+function afterTopic(topic: Topic): TemplateResult {
+  const topics = session.value!.opening!.topics!;
+  const [next, { lesson }] = [topics[topics.indexOf(topic) + 1], topic];
+  const tryNext = next
+    ? html`<h2>${t('sandbox.tryNext')}</h2>
+        <button class="suggestion" @click=${() => chooseTopic(next)}>${next.label}</button>`
+    : suggestedCommands(false);
+  if (!lesson) return html`${tryNext}`;
+  return html`${tryNext}
+    <a class="topic-lesson" href=${pageConfig.home + lesson.href}
+      >${t('sandbox.lesson', lesson)}</a
+    >`;
+}
+
+function suggestedCommands(isFirst: boolean): Content {
   const opening = isFirst ? session.value?.opening : undefined;
   if (opening?.topics) return nothing;
   if (opening?.suggestion) {
