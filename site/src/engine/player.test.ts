@@ -212,7 +212,18 @@ test('with reduced motion, the step before an outcome stays for its beat, or whi
   await settle();
   assert.equal(player.index.value, 1);
   player.togglePlayback();
+  await settle();
   assert.equal(player.index.value, 2);
+});
+
+test('an outcome that the next second withdraws is never shown', async () => {
+  const [player, display] = await playToOutcome({});
+  const kinds: PlayerStep['kind'][] = [];
+  player.step.subscribe((step) => kinds.push(step?.kind));
+  player.beats = async () => void player.extend(player.steps.value.slice(0, 2));
+  display.finish();
+  await settle();
+  assert.deepEqual([kinds, player.playing.value], [[undefined], false]);
 });
 
 test('after a silence, a step and then its outcome each stay for their time', async (t) => {

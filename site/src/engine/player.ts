@@ -73,11 +73,13 @@ export interface Beat {
   timeMs: number;
   /** The virtual time that passes before its first event. */
   silenceMs: number;
-  /**
-   * If it leads to an outcome, how long its last picture stays before that appears, and how long
-   * afterward.
-   */
-  outcome?: { delayMs: number; holdMs: number };
+  /** Set if the beat leads to an outcome. */
+  outcome?: {
+    /** How long the step before it stays after the animation. */
+    delayMs: number;
+    /** How long the outcome stays before the next beat. */
+    holdMs: number;
+  };
 }
 
 /**
@@ -208,11 +210,12 @@ export class Player {
   /** Replaces the steps, and plays continuously from an event without showing a still frame first. */
   playFrom(steps: readonly PlayerStep[], event: number, timeMs: number): void {
     this.stale = false;
+    // The outcome of an interrupted beat may follow, so the picture has to get there first.
     if (this.beat?.to === event) this.display!.finish();
     batch(() => {
       this.steps.value = steps;
       this.recalled.value = undefined;
-      this.reach(event, timeMs);
+      this.approach({ to: event, timeMs });
       this.playing.value = true;
       void this.playBeats();
     });
@@ -442,25 +445,18 @@ export class Player {
     else void this.draw(false);
   }
 
-  /** Moves the cursor to an event, and to the latest step that has happened by then. */
-  private reach(event: number, timeMs: number): void {
-    const index = this.steps.value.findLastIndex(({ main }) => main && main.event <= event);
+  /**
+   * Moves the cursor to the end of a beat, and to the latest step that has happened by then. It stops
+   * short of a new outcome, which would contradict the picture for as long as the beat plays.
+   */
+  private approach({ to, timeMs }: Pick<Beat, 'to' | 'timeMs'>): void {
+    const steps = this.steps.peek();
+    let index = steps.findLastIndex(({ main }) => main && main.event <= to);
+    if (index > this.index.peek() && steps[index]!.kind === 'outcome') index--;
     batch(() => {
       this.index.value = Math.max(0, index);
-      this.selectedEvent.value = event;
+      this.selectedEvent.value = to;
       this.beatTimeMs.value = timeMs;
-    });
-  }
-
-  /** Like `reach` for the end of a beat, but stops short of an outcome that is new to the reader. */
-  private approach({ to, timeMs }: Beat): void {
-    const before = this.index.peek();
-    batch(() => {
-      this.reach(to, timeMs);
-      if (this.index.peek() > before && this.step.peek()!.kind === 'outcome') {
-        const steps = this.steps.peek().slice(0, this.index.peek());
-        this.index.value = steps.findLastIndex(({ main }) => main);
-      }
     });
   }
 
@@ -475,11 +471,12 @@ export class Player {
     const wanted = (): boolean => generation === this.generation && this.playing.peek();
     this.beat = undefined;
     this.phase.value = 'still';
-    this.revealOutcome();
     try {
       while (wanted()) {
         const beat = await this.beats?.(wanted);
         if (!wanted()) return;
+        // Not before, because the outcome at the end of a run may be withdrawn when the run grows.
+        this.revealOutcome();
         if (beat) await this.showBeat(beat, generation);
         else this.pause();
       }
@@ -511,13 +508,15 @@ export class Player {
       this.approach(beat);
       stillMs = beat.outcome?.delayMs ?? 0;
     }
-    // A reader who pauses at a still picture keeps its step. One who has pressed Next does not wait.
-    if (this.playing.peek() && stillMs > 0) {
-      await this.wait(stillMs);
-      if (generation !== this.generation || !this.playing.peek()) return;
+    if (!this.playing.peek()) {
+      this.revealOutcome(); // The reader has pressed Next, or has let the beat run out.
+      return;
     }
-    this.revealOutcome();
-    if (beat.outcome?.holdMs) await this.wait(beat.outcome.holdMs);
+    if (stillMs > 0) await this.wait(stillMs);
+    if (beat.outcome?.holdMs && generation === this.generation && this.playing.peek()) {
+      this.revealOutcome();
+      await this.wait(beat.outcome.holdMs);
+    }
   }
 
   /** Waits for a time that is given for normal speed. */
