@@ -71,13 +71,13 @@ function openingOf(preset: Preset, at: number): Opening {
   };
 }
 
-function sandboxSession(opening: Opening | undefined): Session {
-  return { opening, openScript, beats: pacedBeats(), foldsWarnings: true };
+function sandboxSession(): Session {
+  return { openScript, beats: pacedBeats(), foldsWarnings: true };
 }
 
 export function openDefaultCluster(): void {
   const opening = { ...openingOf(presets[0]!, data.opening.at), ...data.opening };
-  openImmediately(inputsOf(presets[0]!), { ...sandboxSession(opening), opening });
+  openImmediately(inputsOf(presets[0]!), { ...sandboxSession(), opening });
   startClock();
 }
 
@@ -88,7 +88,7 @@ export async function loadRun({ run, history = [] }: LinkedRun): Promise<void> {
   const preset = presets.find(
     (preset) => preset.script === run.script && inputsOf(preset).setup === run.setup,
   );
-  const opened = sandboxSession(preset && openingOf(preset, lastEvent(root)));
+  const opened = { ...sandboxSession(), opening: preset && openingOf(preset, lastEvent(root)) };
   openSession(opened, entries, await stepsOf(entries.at(-1)!, opened));
   const show = topicShow(entries.at(-1)!, opened.opening);
   if (show) pinShow(show);

@@ -38,8 +38,11 @@ function handleToggle(e: Event): void {
 
 /** Ends the replay of a cause, and returns the focus to its "Why?". */
 export function carryOn(): void {
-  document.querySelector<HTMLElement>('summary:has(~ .causes [aria-current])')?.focus();
+  const why = document.querySelector<HTMLElement>('summary:has(~ .causes [aria-current])');
+  why?.focus();
   player.endRecall();
+  // On a phone, the cards above it return with the next frame.
+  requestAnimationFrame(() => why?.scrollIntoView({ block: 'nearest' }));
 }
 
 function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
