@@ -21,10 +21,15 @@ const (
 // requireUncovered checks that the top and the bottom of an element can be seen without scrolling.
 func (p *page) requireUncovered(selector string) {
 	p.t.Helper()
-	p.waitUntil(fmt.Sprintf(`(() => {
+	p.waitUntil(isUncovered(selector))
+}
+
+// isUncovered returns the condition of requireUncovered, in JavaScript.
+func isUncovered(selector string) string {
+	return fmt.Sprintf(`(() => {
 		const element = %s, {left, width, top, bottom} = element.getBoundingClientRect();
 		return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 3, y)));
-	})()`, query(selector)))
+	})()`, query(selector))
 }
 
 func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {

@@ -24,7 +24,8 @@ import (
 	"controllerscope/site/render/lessonjson"
 )
 
-// This checks every lesson at the two smallest sizes. The third, at which brokers must stay put, gets a sample.
+// This checks every lesson at the two smallest sizes. The third, at which brokers must stay put, gets a sample,
+// and there every question's options must be in view.
 func TestEveryStepIsReadable(t *testing.T) {
 	t.Parallel()
 	course, err := load.BuiltInCourse()
@@ -40,9 +41,23 @@ func TestEveryStepIsReadable(t *testing.T) {
 					if size != laptop || isSampled || testsize.IsExhaustive() {
 						p.assertLessonIsReadable(l, size == laptop)
 					}
+					if size == laptop {
+						p.assertOptionsAreInView(l)
+					}
 				}
 				p.requireNoErrors()
 			})
+		}
+	}
+}
+
+func (p *page) assertOptionsAreInView(l lessonjson.Lesson) {
+	p.t.Helper()
+	for _, step := range l.Steps {
+		if step.Question != nil {
+			p.openAnchor(step.ID)
+			isInView := eval[bool](p, isUncovered(".answer-option:last-of-type, .answer-value"))
+			assert.True(p.t, isInView, "an option is hidden in %s, step %s", l.ID, step.ID)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// The narration of a lesson step: its text, command, question, action and collapsible notes.
+// The narration of a lesson step: its text, question, action, command and collapsible notes.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Question, Step } from '../../gen/lesson.ts';
@@ -65,10 +65,12 @@ export function stepBody(step: Step): TemplateResult {
   const text = step.slider ? sliderText(step.slider, introduction) : introduction;
   // An audience cannot scroll, so a poll follows the text and takes its place.
   const collapsed = question && presenterMode.value;
-  return html`${newRunBanner(step)} ${collapsed ? note(t('player.narration'), text) : text}
-  ${command && !collapsed ? realCommand(command) : nothing}
+  const commandBox = command && !collapsed ? realCommand(command) : nothing;
+  // The command would push a question's options out of view.
+  const [early, late] = question ? [nothing, commandBox] : [commandBox, nothing];
+  return html`${newRunBanner(step)} ${collapsed ? note(t('player.narration'), text) : text} ${early}
   ${question ? questionCard(question, questionContent(step.id, question)) : nothing}
-  ${yourTurn(step)} ${rejoinBox(step)}
+  ${yourTurn(step)} ${rejoinBox(step)} ${late}
   ${notes?.map((aside, i) => note(aside.title, authoredText(aside.html), i + 1 === linked))}
   ${kafkaNote(step)}`;
 }
