@@ -47,7 +47,6 @@ runs:
       - id: connect
         at: event.name = ZkGetData and event.entity = /cluster/id
         show:
-          writes: []
           panels: [broker-states]
           messages: [read /cluster/id request]
           subjects: ['broker:2']
@@ -115,7 +114,6 @@ runs:
         at: writes[orders-0].ok
         show:
           panels: []
-          writes: [orders-0]
           messages: [LeaderAndIsr @2]
           subjects: ['replica:2:orders-0', 'writes:orders-0']
         claims:

@@ -167,6 +167,7 @@ runs:
       - id: replaced
         at: event.name = ControllerElected
         show:
+          znodes: [/controller, /controller_epoch, /brokers/topics/orders/partitions/0/state]
           messages: [write /controller request]
           subjects: ['controller:0']
         claims:
@@ -188,6 +189,7 @@ runs:
         from: event.name = Release and event.args.name = '0.controller'
         at: event.name = ControllerMoved
         show:
+          znodes: [/controller_epoch, /brokers/topics/orders/partitions/0/state]
           messages: [write /brokers/topics/orders/partitions/0/state]
           subjects: ['znode:/controller_epoch']
         happens:

@@ -129,7 +129,7 @@ runs:
         at: event.name = LogTruncated
         show:
           brokers: []
-          messages: [write /brokers/ids/1 request, watch /brokers/ids, LeaderAndIsr @1, Fetch @1]
+          messages: [LeaderAndIsr @1, Fetch @1]
           subjects: ['replica:1:orders-0']
         claims:
           - before.broker[1].log[orders-0] = 8 and broker[1].log[orders-0] = 4

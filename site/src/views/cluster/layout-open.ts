@@ -36,15 +36,23 @@ function isCrowded({ start }: Scene, columnWidth: number): boolean {
 }
 
 /**
- * A single replica shows only its role in a narrow broker, or if a machine names its partition. It has a mark only
- * if tokens are drawn.
+ * Reports whether replicas show their partition's name. Several partitions need it. If a machine names the only one,
+ * the name shares its row with a mark, and so takes a wide broker or roles that are short enough not to wrap.
  */
-function simplifier(scene: Scene, columnWidth: number) {
+function namesPartitions(scene: Scene, columnWidth: number, wraps: () => boolean): boolean {
+  const replicas = framesOf(scene).flatMap(({ nodes = [] }) =>
+    nodes.flatMap((node) => node.replicas ?? []),
+  );
+  if (replicas.some(({ label }) => label !== replicas[0]!.label)) return true;
+  if (!showsMachines(scene) || !replicas[0]?.mark) return columnWidth >= minColumn.replicaLabels;
+  return (
+    columnWidth >= minColumn.markedReplicaLabels || (columnWidth >= minColumn.roomy && !wraps())
+  );
+}
+
+/** Without labels, a replica shows only its role. It has a mark only if tokens are drawn. */
+function simplifier(scene: Scene, columnWidth: number, hasLabels: boolean) {
   const frames = framesOf(scene);
-  const replicas = frames.flatMap(({ nodes = [] }) => nodes.flatMap((node) => node.replicas ?? []));
-  const hasLabels =
-    (columnWidth >= minColumn.replicaLabels && !(showsMachines(scene) && replicas[0]?.mark)) ||
-    replicas.some(({ label }) => label !== replicas[0]!.label);
   const hasTokens =
     frames.some(({ inside }) => !inside?.expanded) || scene.promptHeight || showsMachines(scene);
   // A mark would make some roles wrap, and the records below them would not be level.
@@ -66,11 +74,16 @@ function layoutBrokers(scene: Scene, span: Span, { metrics }: Room) {
   const isBeside =
     producers.length > 0 && (span.width - PRODUCER_WIDTH) / count >= minColumn.producerBeside;
   const width = span.width - (isBeside ? PRODUCER_WIDTH + 28 : 0);
-  const simplify = simplifier(scene, width / count);
-  const versions = versionsByID(framesOf(scene).map((frame) => simplify(frame.nodes)));
   const isTight = width / count < minColumn.narrow || isCrowded(scene, width / count);
   const nodeMetrics = isTight ? tight : metrics;
-  const full = layoutNodes(versions, { ...span, width }, nodeMetrics, scene.buttons ?? []);
+  const arrange = (hasLabels: boolean) => {
+    const simplify = simplifier(scene, width / count, hasLabels);
+    const versions = versionsByID(framesOf(scene).map((frame) => simplify(frame.nodes)));
+    const full = layoutNodes(versions, { ...span, width }, nodeMetrics, scene.buttons ?? []);
+    return { simplify, versions, full };
+  };
+  const wraps = (): boolean => arrange(true).full.height > arrange(false).full.height;
+  const { simplify, versions, full } = arrange(namesPartitions(scene, width / count, wraps));
   const nodes: typeof full = {
     ...full,
     draw: (current, options) => full.draw(simplify(current), options),

@@ -28,6 +28,7 @@ export const minColumn = {
   roomy: 240,
   queueGaps: 130,
   replicaLabels: 170,
+  markedReplicaLabels: 290,
   producerBeside: 175,
   wideGaps: 220,
 };
