@@ -82,6 +82,17 @@ func TestHomeShowsItsButtonsFirstAndThenTheSubjects(t *testing.T) {
 
 // TestNavigationStaysPut compares the headers of the pages in the navigation bar, of which Go renders some and
 // scripts the others.
+func TestHomeClusterFitsALaptop(t *testing.T) {
+	t.Parallel()
+	for size, lowest := range map[viewport]string{laptop: ".demo", shortLaptop: ".demo [data-id='producer:app']"} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.reduceMotion()
+		p.load("")
+		p.waitFor(".demo [data-id='producer:app']")
+		require.LessOrEqual(t, p.bounds(lowest).Bottom, float64(size.height), lowest)
+	}
+}
+
 func TestNavigationStaysPut(t *testing.T) {
 	t.Parallel()
 	const links = `e2e.all('.site-nav a').filter(a => a.offsetWidth > 0 && a.scrollWidth <= a.clientWidth)
