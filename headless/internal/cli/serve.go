@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"controllerscope/headless/internal/live/liveui"
 	"controllerscope/site/embedded"
 	"controllerscope/site/serve"
 )
@@ -74,7 +75,8 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 	}
 	fmt.Fprintln(a.stderr, "Press Ctrl+C to stop.")
 
-	server := &http.Server{Handler: handler}
+	// Without a timeout, a client that never finishes its request would keep its connection for good.
+	server := &http.Server{Handler: handler, ReadTimeout: liveui.ReadTimeout}
 	context.AfterFunc(ctx, func() { server.Close() })
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return withExitCode(exitEnvironment, err)

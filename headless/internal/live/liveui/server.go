@@ -43,8 +43,10 @@ type Config struct {
 	LAN     bool // whether the listener accepts other machines
 }
 
+// ReadTimeout is how long a browser may take to send a request.
+const ReadTimeout = 10 * time.Second
+
 const (
-	readTimeout = 10 * time.Second
 	// writeTimeout applies to one event or one result, and fileTimeout to a file of the site.
 	writeTimeout = 30 * time.Second
 	fileTimeout  = 5 * time.Minute
@@ -91,7 +93,7 @@ func Start(listener net.Listener, config Config) *Server {
 	mux.Handle("POST /live/api/execute", s.authorize(action(s.execute)))
 	s.http = &http.Server{
 		Handler:        s.checkHost(mux),
-		ReadTimeout:    readTimeout,
+		ReadTimeout:    ReadTimeout,
 		WriteTimeout:   fileTimeout,
 		MaxHeaderBytes: maxHeaderBytes,
 	}
