@@ -52,6 +52,25 @@ func TestLines(t *testing.T) {
 	}
 }
 
+func TestUnauthorizedControllerIsNotAnUnauthorizedClient(t *testing.T) {
+	const refusal = "\norg.apache.kafka.common.errors.ClusterAuthorizationException: Request … is not authorized."
+	for _, wording := range []string{
+		"ERROR [KafkaApi-4] Error when handling request: clientId=5, correlationId=0, api=%s, version=7, body={}",
+		"ERROR [KafkaApi-4] Unexpected error handling request RequestHeader(apiKey=%s, apiVersion=8, clientId=5)",
+	} {
+		isFound := func(api, exception string) bool {
+			return explain(t, fmt.Sprintf(wording, api)+exception).only().ID == "controller-not-authorized"
+		}
+		for _, api := range []string{"LEADER_AND_ISR", "UPDATE_METADATA", "STOP_REPLICA"} {
+			assert.True(t, isFound(api, refusal), api)
+			assert.False(t, isFound(api, "\njava.lang.IllegalStateException"), api)
+		}
+		for _, api := range []string{"METADATA", "ALTER_PARTITION_REASSIGNMENTS", "CONTROLLED_SHUTDOWN"} {
+			assert.False(t, isFound(api, refusal), api)
+		}
+	}
+}
+
 func TestRefusedRegistrationCountsOncePerStart(t *testing.T) {
 	const (
 		exception = "\norg.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists"
