@@ -27,7 +27,7 @@ type flow struct {
 	Flow
 	movement movement
 	records  int64
-	// journey counts the journeys up to this flow'p. It is 0 for a batch.
+	// journey counts the journeys up to this flow's. It is 0 for a batch.
 	journey int
 }
 
