@@ -90,6 +90,11 @@ func TestHomeClusterFitsALaptop(t *testing.T) {
 		p.load("")
 		p.waitFor(".demo [data-id='producer:app']")
 		require.LessOrEqual(t, p.bounds(lowest).Bottom, float64(size.height), lowest)
+
+		before := p.bounds(homeButton)
+		p.clickButton(homeButton, "Crash broker 0")
+		p.waitForText(homeCaption, "had no working leader")
+		require.InDelta(t, before.Top, p.bounds(homeButton).Top, 1, "the buttons must stay under the pointer")
 	}
 }
 

@@ -2,7 +2,7 @@
 
 import { requestTarget } from './buttons.ts';
 import { clamp, type Size } from './geometry.ts';
-import { layoutAbridged, layoutScene, roomFor, roomToGrow } from './layout.ts';
+import { layoutAbridged, layoutScene, roomFor, roomToGrow, steadyScale } from './layout.ts';
 import { type FitInto, largestScale, roomAt, scalesAbove } from './magnify.ts';
 import type { Fitted } from './render.ts';
 import { framesOf, isOpen, type Room, type Scene, showsMachines } from './room.ts';
@@ -81,7 +81,8 @@ export class Fitter {
     const height = this.#fills ? element.clientHeight : CONTENT_HEIGHT;
     const widthScale = width / DESIGN_SIZE.width;
     const least = isWide && widthScale >= MIN_PHONE_SHRINK ? Math.min(1, widthScale) : 1;
-    const usual = Math.max(least, Math.min(widthScale, height / DESIGN_SIZE.height));
+    const designed = Math.max(least, Math.min(widthScale, height / DESIGN_SIZE.height));
+    const usual = Math.min(designed, Math.max(MIN_SHRINK, steadyScale(scene, height)));
     const peers = run.filter(
       (other) => !other.start.time === !scene.start.time && isOpen(other) === isOpen(scene),
     );

@@ -44,8 +44,11 @@ const MAX_SHARED_NODES_HEIGHT = 140;
 
 /** Room for a message from ZooKeeper, in case one of the scenes that are not known yet has one. */
 const SPARE_LINK_HEIGHT = 76;
-/** Room above the brokers for ZooKeeper and the messages of a controller election. */
-const FAILOVER_NODES_TOP = 224;
+/**
+ * The room for a failover: above the brokers for ZooKeeper and an election, and from their top down for the new
+ * controller's requests and a producer.
+ */
+const FAILOVER = { above: 224, leastAbove: 192, below: 356 };
 
 /** The room to leave for a dimmed replica, before the wires get any. */
 const DIMMED_HEIGHT = 34;
@@ -219,6 +222,15 @@ function openRoom(layouts: Layout[], height: number, mustFit: boolean): Room | u
   };
 }
 
+function hasPermanentButtons({ buttons = [] }: Scene): boolean {
+  return buttons.some(({ isPermanent }) => isPermanent);
+}
+
+/** Returns the largest scale at which a scene's permanent buttons, if any, need not move to make room. */
+export function steadyScale(scene: Scene, height: number): number {
+  return hasPermanentButtons(scene) ? height / (FAILOVER.leastAbove + FAILOVER.below) : Infinity;
+}
+
 /**
  * Returns the room that suits scenes of the same zoom level, with the given `type` or else the largest in which they
  * fit. With `fills`, they spread over the whole height.
@@ -259,10 +271,11 @@ export function roomFor(scenes: Scene[], available: Size, fills = false, type?: 
   };
   if (type) return measure(type)!;
   const columnWidth = size.width / columnsOf(scenes[0]!);
-  if (scenes[0]!.buttons?.some(({ isPermanent }) => isPermanent)) {
+  if (hasPermanentButtons(scenes[0]!)) {
     // The buttons must stay under the pointer, so every scene gets the room that the busiest one needs.
     const metrics = columnWidth < minColumn.compact ? narrow : compact;
-    return { ...emptyRoom(metrics), nodesTop: FAILOVER_NODES_TOP };
+    const nodesTop = clamp(size.height - FAILOVER.below, FAILOVER.leastAbove, FAILOVER.above);
+    return { ...emptyRoom(metrics), nodesTop };
   }
   if (columnWidth < minColumn.compact) return measure(narrow)!;
   return (columnWidth >= minColumn.roomy && measure(roomy, true)) || measure(compact)!;
