@@ -200,6 +200,22 @@ func TestSandboxTopicPlaysToItsOutcomeAndPauses(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestSandboxShowsAnOutcomeBehindAMenu(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.commitValue(".speed-select", "4")
+	p.execute(`const {player} = controllerscopePage;
+		const stop = player.index.subscribe((i) => queueMicrotask(() => {
+			if (player.steps.value[i + 1]?.kind !== 'outcome') return;
+			stop();
+			document.querySelector('[data-action=tools]').click();
+		}))`)
+	p.tryCommand("broker kill 1")
+	p.waitFor(".log-outcome")
+	require.True(t, p.exists(":popover-open"))
+}
+
 func TestSandboxOpensAStepWherePlaybackPauses(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

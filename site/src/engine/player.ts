@@ -461,7 +461,7 @@ export class Player {
   }
 
   /** Moves on to the outcome at the cursor, if the player has stopped short of it. */
-  private revealOutcome(): void {
+  revealOutcome(): void {
     const next = this.steps.peek()[this.index.peek() + 1];
     if (next?.kind === 'outcome' && next.to <= this.cursor.peek()) this.index.value++;
   }

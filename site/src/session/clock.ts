@@ -120,6 +120,8 @@ async function fetchBeat(): Promise<Beat | undefined> {
 async function nextBeat(wanted: () => boolean): Promise<Beat | undefined> {
   let result: { beat: Beat | undefined } | undefined;
   while (!result && wanted()) {
+    // The beat has ended, so its outcome need not wait for a menu to close.
+    if (openOverlays.value > 0) player.revealOutcome();
     await released();
     // The reader may act before the task's turn comes.
     result = await enqueueInBackground(async () =>
