@@ -56,7 +56,7 @@ func (p *page) assertOptionsAreInView(l lessonjson.Lesson) {
 	for _, step := range l.Steps {
 		if step.Question != nil {
 			p.openAnchor(step.ID)
-			isInView := eval[bool](p, isUncovered(".answer-option:not(:has(~ .answer-option)), .answer-value"))
+			isInView := eval[bool](p, isUncovered(".answer-option:not(:has(~ .answer-option)), .answer-value input"))
 			assert.True(p.t, isInView, "an option is hidden in %s, step %s", l.ID, step.ID)
 		}
 	}
