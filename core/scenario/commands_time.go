@@ -71,16 +71,21 @@ func (r *Run) advanceClock(line *script.Line) error {
 		if r.recorder == nil {
 			return errNotRecorded
 		}
-		// The expression is checked after each event, but "play" may not begin with one.
-		r.until, r.reached = line.Expr, line.Command == "play" && line.Expr.True(r.Scope())
+		// The expression is checked after each event, but "play" or a resumed line may not begin with one.
+		r.until, r.reached = line.Expr, (line.Command == "play" || r.resuming) && line.Expr.True(r.Scope())
 		defer func() { r.until = nil }()
 		stop = func() bool { return r.reached || r.aborted() }
 	}
-	if line.Command == "play" {
-		previous := len(r.executed) - 2 // this line is the last
-		return r.simulation.Play(line.Int("TIME"), r.isPlainPlay(previous), r.actionLimit(), stop)
+	ms, last := line.Int("TIME"), len(r.executed)-1 // this line is the last
+	switch {
+	case line.Command == "play" && r.resuming:
+		return r.simulation.Play(ms-r.elapsedMS(), true, r.actionLimit(), stop)
+	case line.Command == "play":
+		return r.simulation.Play(ms, r.isPlainPlay(last-1), r.actionLimit(), stop)
+	case r.resuming:
+		return r.simulation.ResumeClock(ms, r.elapsedMS(), r.executed[last].start, r.actionLimit(), stop)
 	}
-	return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), stop)
+	return r.simulation.AdvanceClock(ms, r.actionLimit(), stop)
 }
 
 // isPlainPlay reports whether there is an executed line with index i that is "play TIME".
@@ -135,6 +140,7 @@ func (r *Run) untilTrue(line *script.Line) error {
 	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
 		return err
 	}
+	r.executed[len(r.executed)-1].passedIdle = !r.reached
 	stop := func() bool { return r.reached || r.aborted() }
 	if err := r.simulation.RunWhileProducing(maxProducingMS, r.actionLimit(), stop); err != nil {
 		return err

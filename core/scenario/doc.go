@@ -7,7 +7,8 @@
 //
 // A run is a deterministic function of its inputs. Its state includes suspended coroutines, which
 // cannot be copied, so there are no snapshots. To branch from an earlier point, [Run.At] derives
-// a script that replays the run up to that point.
+// a script that replays the run up to that point, and [Run.Continue] lets such a replay go on
+// to a later one.
 //
 // Each script command is declared once, with its syntax, help text and handler, in one of the
 // commands_*.go files. Package script provides the parser and knows no specific commands.

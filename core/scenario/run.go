@@ -70,6 +70,7 @@ type Run struct {
 	options    Options
 	remaining  []*script.Line // commands not yet executed
 	executed   []executedLine
+	resuming   bool  // whether the next line takes up the last executed one; see Continue
 	err        error // the error that ended the run
 	simulation *sim.Simulation
 	recorder   *trace.Recorder
@@ -87,12 +88,16 @@ type Run struct {
 	violated error          // the first of them that failed
 }
 
-// executedLine records where in the trace a script line ran, so that At can cut the script there.
+// executedLine records where in the trace a script line ran, so that At can cut the script there, and
+// Continue can take it up again.
 type executedLine struct {
-	line       *script.Line
-	start      int            // event count before the line ran
-	controller kafka.BrokerID // "broker bounce" only: the paused controller
-	resume     int            // "broker bounce" only: event count when the controller resumed
+	line         *script.Line
+	start        int            // event count before the line ran
+	startMS      int64          // virtual time before it ran
+	startActions int            // action count before it ran
+	passedIdle   bool           // "until EXPR" only: whether it went on after the simulation was idle
+	controller   kafka.BrokerID // "broker bounce" only: the paused controller
+	resume       int            // "broker bounce" only: event count when the controller resumed
 }
 
 // Failure is the error for a failed "expect", "never" or "until". Other errors from a run indicate
@@ -207,7 +212,15 @@ func (r *Run) Advance() (more bool, err error) {
 	}
 	line := r.remaining[0]
 	r.remaining = r.remaining[1:]
-	r.executed = append(r.executed, executedLine{line: line, start: r.EventCount()})
+	if r.resuming {
+		r.err = r.resume(line)
+		return true, r.err
+	}
+	e := executedLine{line: line, start: r.EventCount()}
+	if r.simulation != nil {
+		e.startMS, e.startActions = r.simulation.Now(), r.simulation.ActionCount()
+	}
+	r.executed = append(r.executed, e)
 	r.err = r.execute(line)
 	return true, r.err
 }

@@ -284,13 +284,22 @@ func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error
 	if ms < 0 {
 		return errBackward
 	}
-	event := env.TraceEvent{Data: events.AdvanceClock{MS: ms}, Thread: "admin", Entity: "clock"}
 	startEvent := -1
-	sim.command(event, func() { startEvent = sim.context.last() })
-	if err := sim.advance(ms, limit, stop); err != nil || stop != nil && stop() {
+	sim.command(clockEvent(events.AdvanceClock{MS: ms}), func() { startEvent = sim.context.last() })
+	return sim.ResumeClock(ms, 0, startEvent, limit, stop)
+}
+
+func clockEvent(data events.Event) env.TraceEvent {
+	return env.TraceEvent{Data: data, Thread: "admin", Entity: "clock"}
+}
+
+// ResumeClock does the rest of an AdvanceClock that began with the trace event startEvent, and ended early after
+// elapsedMS of its ms.
+func (sim *Simulation) ResumeClock(ms, elapsedMS int64, startEvent, limit int, stop func() bool) error {
+	if err := sim.advance(ms-elapsedMS, limit, stop); err != nil || stop != nil && stop() {
 		return err
 	}
-	event.Data = events.ClockAdvanced{MS: ms}
+	event := clockEvent(events.ClockAdvanced{MS: ms})
 	sim.withContext(&causalContext{causes: []int{startEvent}}, func() { sim.emit(event) })
 	sim.recordIdle()
 	return nil

@@ -47,6 +47,9 @@ func (sim *Simulation) finishAction() {
 	}
 }
 
+// ActionCount returns the number of actions that have run since tracing began.
+func (sim *Simulation) ActionCount() int { return len(sim.executed) }
+
 // FindDelivery returns the action of one of the given kinds that delivers a message. The trace event
 // is the message's arrival or, if it comes from ZooKeeper or has yet to arrive, its departure. FindDelivery
 // reports false if the message was lost or is still queued behind another one.

@@ -129,6 +129,14 @@ func (r *Recorder) shareLast() {
 	}
 }
 
+// ShareWith replaces Earlier with the events of t, or with nil if the recorder has not shared them so far.
+func (r *Recorder) ShareWith(t *Trace) {
+	r.Earlier = nil
+	if shared := len(r.events) - 1; SharedEvents(&Trace{Events: r.events}, t) >= shared {
+		r.Earlier = t.Events
+	}
+}
+
 // SharedEvents returns the number of events that two traces share; see [Recorder.Earlier].
 func SharedEvents(a, b *Trace) int {
 	return sort.Search(min(len(a.Events), len(b.Events)), func(i int) bool { return a.Events[i] != b.Events[i] })

@@ -1,0 +1,76 @@
+// This file tests which scripts an open run can continue with.
+
+package scenario_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/scenario"
+)
+
+// producing returns the inputs of a script on a cluster whose producer causes about 20 events a second.
+func producing(script string) scenario.Inputs {
+	return scenario.Inputs{Name: "script", Seed: 1, Script: script, Setup: "broker start 0\nuntil idle\n" +
+		"broker start 1\nuntil idle\ntopic create t [0,1]\nuntil idle\nproducer start app t-0\nuntil idle"}
+}
+
+func TestContinue(t *testing.T) {
+	const crash, at40 = "broker crash 0\n", " until event.index >= 40"
+	for _, c := range []struct {
+		done, script string
+		want         bool
+	}{
+		{"", crash, true},
+		{crash, crash + "until idle", true},
+		{"play 9s" + at40, "play 12s\nplay 1s", true},
+		{"play 9s" + at40, "play 9s until event.index >= 90", true},
+		{"play 9s" + at40, "play 8s" + at40, true},
+		{"play 5s", "play 9s", true},
+		{"clock 9s" + at40, "clock 9s", true},
+		{"clock 9s" + at40, "clock 9s" + at40 + " # stops at once", true},
+		{crash + at40, crash + "until idle", true},
+		{crash + at40, crash + "until event.index >= 900", true},
+
+		{crash + "until idle", crash, false},
+		{crash, "broker crash 1", false},
+		{crash, "\n" + crash, false},
+		{"play 9s" + at40, "play 1s", false},
+		{"play 9s" + at40, "play 9s until event.index >= 20", false},
+		{"play 9s" + at40, "play 9s until event.name = RecordsAcknowledged", false},
+		{"play 9s" + at40, "clock 9s", false},
+		{"play 9s", "play 9s" + at40, false},
+		{"play 5s\n" + crash, "play 9s\n" + crash, false},
+		{"clock 9s" + at40, "clock 12s", false},
+		{"clock 1s" + at40, "clock 1s", false},
+		{at40, "until idle", false}, // it has gone on in an idle cluster
+		{crash + "until idle", crash + "run", false},
+		{"expect false", "expect false\n" + crash, false},
+	} {
+		t.Run(c.done+" to "+c.script, func(t *testing.T) {
+			fresh := start(t, producing(c.script), scenario.Options{})
+			wantErr := fresh.Finish()
+			run := start(t, producing(c.done), scenario.Options{})
+			_ = run.Finish() // one case fails on purpose
+			require.Equal(t, c.want, run.Continue(producing(c.script), fresh.Trace()))
+			if c.want {
+				require.Equal(t, wantErr, run.Finish())
+				require.Equal(t, string(fresh.Trace().JSON()), string(run.Trace().JSON()))
+				require.Equal(t, fresh.Simulation().Now(), run.Simulation().Now())
+			}
+		})
+	}
+}
+
+func TestContinuedCommandCannotEvadeTheActionLimit(t *testing.T) {
+	half := start(t, producing("play 60s"), scenario.Options{})
+	require.NoError(t, half.Finish())
+	options := scenario.Options{MaxActions: half.Simulation().ActionCount() * 3 / 2}
+	require.ErrorContains(t, start(t, producing("play 120s"), options).Finish(), "did not become idle")
+
+	run := start(t, producing("play 60s"), options)
+	require.NoError(t, run.Finish())
+	require.True(t, run.Continue(producing("play 120s"), half.Trace()))
+	require.ErrorIs(t, run.Finish(), scenario.ErrStartAfresh)
+}
