@@ -27,6 +27,18 @@ func tuneGC() {
 	debug.SetGCPercent(int(min(max(percent, minPercent), maxPercent)))
 }
 
+// collectEarly collects garbage if that will soon be due. After 30 minutes in the sandbox, a collection takes about
+// 400 ms, and preparing a spare run could otherwise leave it to the reader's next command.
+func collectEarly() {
+	heap := []metrics.Sample{
+		{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}, {Name: "/gc/heap/goal:bytes"},
+	}
+	metrics.Read(heap)
+	if live, used, goal := heap[0].Value.Uint64(), heap[1].Value.Uint64(), heap[2].Value.Uint64(); used > (live+goal)/2 {
+		runtime.GC()
+	}
+}
+
 func main() {
 	tuneGC()
 	if err := register(api.New()); err != nil {
@@ -52,6 +64,7 @@ func register(a *api.API) error {
 			_, _ = listener.Invoke(states) // a failure must not end the check
 		}
 	}
+	a.Idle = collectEarly
 	for _, method := range api.Methods() {
 		function, err := safejs.FuncOf(func(_ safejs.Value, args []safejs.Value) any {
 			if len(args) != 1 {

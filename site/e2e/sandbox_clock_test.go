@@ -272,7 +272,11 @@ func TestSandboxClockStops(t *testing.T) {
 	p := newPage(t, pageOptions{script: `globalThis.work = 0;
 		const [frame, timeout, post] = [requestAnimationFrame, setTimeout, Worker.prototype.postMessage];
 		globalThis.requestAnimationFrame = (f) => (work++, frame(f));
-		Worker.prototype.postMessage = function (m) { work++; post.call(this, m) };
+		Worker.prototype.postMessage = function (m) {
+			work++;
+			globalThis.prepares ||= m.op === 'prepare';
+			post.call(this, m);
+		};
 		globalThis.setTimeout = (f, ms) => timeout(f, ms <= 3000 ? 0 : ms);
 		globalThis.isQuiet = () => new Promise((resolve) => {
 			const before = work;
@@ -282,6 +286,7 @@ func TestSandboxClockStops(t *testing.T) {
 	p.waitUntil("globalThis.controllerscopePage?.diagram.playing === true")
 	p.pauseClock()
 	p.waitUntil("isQuiet()")
+	require.False(t, eval[bool](p, "prepares"), "a young session needs no spare run")
 
 	setHidden := func(hidden bool) {
 		p.execute(fmt.Sprintf(`Object.defineProperty(document, 'hidden', {value: %t, configurable: true});
@@ -297,6 +302,7 @@ func TestSandboxClockStops(t *testing.T) {
 	p.waitForText(".sandbox-guide", "left alone")
 	require.Equal(t, "Play", p.text("[data-action=play]"))
 	require.Regexp(t, `\nplay 12\d500ms\n$`, p.requireMatchesNativeRun().Script)
+	p.waitUntil("prepares", "isQuiet()")
 	p.requireNoErrors()
 }
 

@@ -5,6 +5,7 @@
 //
 //   - load runs a script and makes it the current run.
 //   - act branches from an event of the current run by executing a script command there.
+//   - prepare does a slice of the work that a later replay would have to do.
 //   - trace returns the events of the current run that the client does not have yet.
 //   - actions lists the pending actions and the available commands at an event.
 //   - intercept lists the ways to delay or drop a message of the cluster diagram.
@@ -44,11 +45,13 @@ import (
 // API holds the current run. It is not safe for concurrent use.
 //
 // A simulation cannot be rewound, so going back to an earlier event means running the script again
-// up to that point. API keeps its runs open to avoid that where it can. Runs are deterministic, so
-// the responses are the same either way.
+// up to that point. API keeps up to three more runs open, so that such a replay can go on from one of
+// them. Runs are deterministic, so the responses are the same either way.
 type API struct {
 	// Progress, if not nil, is told how many states the model checker has explored during a call.
 	Progress func(states int)
+	// Idle, if not nil, is called when prepare has nothing left to do. Nobody is waiting for that call.
+	Idle func()
 
 	newStore  func() zk.Store
 	maxEvents int                        // of a run
@@ -58,6 +61,12 @@ type API struct {
 	// replay, if not nil, is the current run executed again up to event replayIndex.
 	replay      *scenario.Run
 	replayIndex int
+	// spare, if not nil, is a beginning of the current run, which prepare extends. It stays before the latest
+	// command, so it also serves Undo after a menu has taken replay past that.
+	spare *scenario.Run
+	// previous, if not nil, is the run from which the current one has branched. Undo may return to it before the
+	// spare, which the branch has used up, is ready again.
+	previous *scenario.Run
 
 	presented *presentation // the latest subject of narrate or scene, or nil
 
@@ -89,6 +98,7 @@ func (a *API) catalog(language string) (*locale.Catalog, error) {
 var handlers = map[string]func(*API, string) (any, error){
 	"load":      jsonHandler((*API).load),
 	"act":       jsonHandler((*API).act),
+	"prepare":   jsonHandler((*API).prepare),
 	"trace":     jsonHandler((*API).trace),
 	"actions":   jsonHandler((*API).actions),
 	"intercept": jsonHandler((*API).intercept),
@@ -114,7 +124,7 @@ func (a *API) Call(method, request string) (response string) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			response = encode(errorResponse{Panic: a.describePanic(cause)})
-			*a = API{Progress: a.Progress, newStore: a.newStore, maxEvents: a.maxEvents}
+			*a = API{Progress: a.Progress, Idle: a.Idle, newStore: a.newStore, maxEvents: a.maxEvents}
 		}
 	}()
 	handler, ok := handlers[method]

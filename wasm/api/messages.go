@@ -32,6 +32,16 @@ type actRequest struct {
 	Command string `json:"command"`
 }
 
+// prepareRequest asks for a slice of work on the spare run, which is to stop at event At or shortly before it.
+type prepareRequest struct {
+	At int `json:"at"`
+}
+
+type prepareResponse struct {
+	// Done reports that the spare needs no more slices.
+	Done bool `json:"done"`
+}
+
 // traceRequest asks for the trace of the current run, without its initial state and the events up
 // to and including After.
 type traceRequest struct {

@@ -27,7 +27,8 @@ func (a *API) load(request loadRequest) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		a.setCurrent(run)
+		discard(&a.previous)
+		closeRun(a.setCurrent(run))
 	}
 	response := loadResponse{runResponse: newRunResponse(a.current)}
 	if !request.OmitTrace {
@@ -59,7 +60,10 @@ func (a *API) act(request actRequest) (any, error) {
 	if err := run.Append(request.Command); err != nil && !isScriptFailure(err) {
 		return nil, err
 	}
-	a.setCurrent(run)
+	if replaced := a.setCurrent(run); replaced != nil {
+		closeRun(a.previous)
+		a.previous = replaced
+	}
 	return actResponse{newRunResponse(run), commandEvent}, nil
 }
 
@@ -109,34 +113,50 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 // execute runs a script and leaves the run open. A script failure, such as an unmet expectation or too many
 // events, is not an error here, because the user needs the trace to see what went wrong.
 func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
+	run := a.takeRun(inputs)
+	if run == nil {
+		discard(&a.spare) // it is too far ahead, or belongs to another cluster
+		var err error
+		if run, err = a.start(inputs); err != nil {
+			return nil, err
+		}
+	}
+	a.lastRun, a.lastInputs = run, inputs
+	err := run.Finish()
+	if err == nil || isScriptFailure(err) {
+		return run, nil
+	}
+	closeRun(run)
+	if errors.Is(err, scenario.ErrStartAfresh) {
+		return a.execute(inputs) // with one open run less
+	}
+	return nil, err
+}
+
+// start returns a new run that has executed only its setup.
+func (a *API) start(inputs scenario.Inputs) (*scenario.Run, error) {
 	a.lastRun, a.lastInputs = nil, inputs
 	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents}
 	if a.current != nil {
 		options.Earlier = a.current.Trace()
 	}
-	run, err := scenario.Start(inputs, options)
-	if err != nil {
-		return nil, err
-	}
-	a.lastRun = run
-	if err := run.Finish(); err != nil && !isScriptFailure(err) {
-		closeRun(run)
-		return nil, err
-	}
-	return run, nil
+	return scenario.Start(inputs, options)
 }
 
-// setCurrent makes run the current run and closes all others.
-func (a *API) setCurrent(run *scenario.Run) {
-	for _, old := range []*scenario.Run{a.current, a.replay} {
-		if old != run {
-			closeRun(old)
-		}
+// setCurrent makes run the current run, and closes any other replay. It returns the run that it has replaced, if
+// any, which is still open.
+func (a *API) setCurrent(run *scenario.Run) (replaced *scenario.Run) {
+	if a.replay != run {
+		closeRun(a.replay)
 	}
-	if run != a.current && a.presented != nil && !a.presented.rewind(run.Trace()) {
+	if a.replay = nil; run == a.current {
+		return nil
+	}
+	if a.presented != nil && !a.presented.rewind(run.Trace()) {
 		a.presented = nil
 	}
-	a.current, a.replay = run, nil
+	replaced, a.current = a.current, run
+	return replaced
 }
 
 func closeRun(run *scenario.Run) {

@@ -21,6 +21,7 @@ export type Status =
   | { phase: 'panic'; panic: api.PanicReport };
 
 export const status = signal<Status>({ phase: 'off' });
+/** Whether the page is waiting for the simulator. Preparing a spare run does not count. */
 export const busy = signal(false);
 /** Whether the simulator has been replaying a run for long enough that the reader would notice. */
 export const replaying = signal(false);
@@ -31,7 +32,7 @@ const trustWorkerURL = scriptURLPolicy('simulator-worker');
 let lastRequestID = 0;
 const pendingRequests = new Map<
   number,
-  { resolve: (json: string) => void; reject: (e: Error) => void }
+  { op: string; resolve: (json: string) => void; reject: (e: Error) => void }
 >();
 let urls = { worker: '', wasm: '' };
 
@@ -58,7 +59,7 @@ export function start(workerURL: string, wasmURL: string): void {
   worker.onmessage = (e: MessageEvent<WorkerResponse>) => {
     const call = pendingRequests.get(e.data.id);
     pendingRequests.delete(e.data.id);
-    busy.value = pendingRequests.size > 0;
+    updateBusy();
     if (e.data.error !== undefined) call?.reject(new Error(e.data.error));
     else call?.resolve(e.data.json ?? '{}');
   };
@@ -91,6 +92,10 @@ export function restart(): void {
   start(urls.worker, urls.wasm);
 }
 
+function updateBusy(): void {
+  busy.value = [...pendingRequests.values()].some(({ op }) => op !== 'prepare');
+}
+
 function rejectPendingRequests(error: Error): void {
   for (const call of pendingRequests.values()) call.reject(error);
   pendingRequests.clear();
@@ -109,9 +114,9 @@ function send(op: string, args: unknown): Promise<string> {
   if (current.phase === 'failed') return Promise.reject(new DownloadError(current.reason));
   if (!target) return Promise.reject(new Error('the simulator has not been started'));
   const id = ++lastRequestID;
-  busy.value = true;
   return new Promise((resolve, reject) => {
-    pendingRequests.set(id, { resolve, reject });
+    pendingRequests.set(id, { op, resolve, reject });
+    updateBusy();
     target.postMessage({ id, op, args: JSON.stringify(args) });
   });
 }
@@ -120,6 +125,7 @@ function send(op: string, args: unknown): Promise<string> {
 interface Methods {
   load: [api.LoadRequest, api.LoadResponse];
   act: [api.ActRequest, api.ActResponse];
+  prepare: [api.PrepareRequest, api.PrepareResponse];
   trace: [api.TraceRequest, Trace];
   actions: [api.ActionsRequest, api.ActionsResponse];
   intercept: [api.InterceptRequest, api.MessageMenu];
@@ -158,7 +164,7 @@ function exclusive<T>(task: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** Awaits a call that runs a script from its start. */
+/** Awaits a call that may have to run a script from its start. */
 async function replay<T>(response: Promise<T>): Promise<T> {
   const timer = setTimeout(() => {
     replaying.value = true;
@@ -289,6 +295,11 @@ export function execute(run: api.Inputs, base: number, command: string): Promise
     loaded = result;
     return result;
   });
+}
+
+/** Brings the spare of whichever run is current a little closer to an event. Reports whether it is ready. */
+export async function prepareSpare(at: number): Promise<boolean> {
+  return (await call('prepare', { at })).done;
 }
 
 /** Returns a trace that holds only the events after the given one; see Recording.branch. */

@@ -243,6 +243,14 @@ export class Player {
     return Math.floor((this.beat?.silenceMs ?? 0) * (this.display?.progress ?? 0));
   }
 
+  /** The real time for which the current beat has been moving, and will be. Undefined if none is. */
+  get beatTime(): { elapsedMs: number; remainingMs: number } | undefined {
+    if (!this.beat || !this.playing.peek()) return undefined;
+    const totalMs = (this.beat.scene.durationMs ?? 0) / this.speed.peek();
+    const elapsedMs = totalMs * this.display!.progress;
+    return { elapsedMs, remainingMs: totalMs - elapsedMs };
+  }
+
   /** Returns the messages on the screen that a scene must continue if it starts after an event. */
   inFlightAfter(event: number): string[] {
     return (this.shown?.to === event && this.shown.scene.inFlight) || [];

@@ -24,6 +24,16 @@ export interface ActRequest {
   command: string;
 }
 
+/** PrepareRequest asks for a slice of work on the spare run, which is to stop at event At or shortly before it. */
+export interface PrepareRequest {
+  at: number;
+}
+
+export interface PrepareResponse {
+  /** `done` reports that the spare needs no more slices. */
+  done: boolean;
+}
+
 /**
  * TraceRequest asks for the trace of the current run, without its initial state and the events up
  * to and including After.

@@ -25,6 +25,7 @@ import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
 import { watchReader } from '../session/clock.ts';
 import { currentEntry } from '../session/session.ts';
+import { keepSpareRun } from '../session/spare.ts';
 import { onFileDrop } from '../ui/file-input.ts';
 
 function layout(): TemplateResult {
@@ -50,6 +51,7 @@ async function main(): Promise<void> {
   await startPage(layout);
   addToolShortcuts();
   watchReader();
+  keepSpareRun();
   setShareHandler(shareSession);
   addEventListener('hashchange', openFragment);
   onFileDrop(openFiles);
