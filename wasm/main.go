@@ -34,7 +34,8 @@ func collectEarly() {
 		{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}, {Name: "/gc/heap/goal:bytes"},
 	}
 	metrics.Read(heap)
-	if live, used, goal := heap[0].Value.Uint64(), heap[1].Value.Uint64(), heap[2].Value.Uint64(); used > (live+goal)/2 {
+	live, used, goal := heap[0].Value.Uint64(), heap[1].Value.Uint64(), heap[2].Value.Uint64()
+	if used > (live+goal)/2 {
 		runtime.GC()
 	}
 }
