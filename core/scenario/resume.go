@@ -61,12 +61,13 @@ func (r *Run) Continue(inputs Inputs, earlier *trace.Trace) bool {
 // canResume reports whether the last executed line has done the first part of another line.
 func (r *Run) canResume(e executedLine, line *script.Line) bool {
 	done, wanted := loopOf(e.line), loopOf(line)
-	if done.command == "" || done.command != wanted.command || done.lastEvent > wanted.lastEvent || e.passedIdle {
+	// An "until" that has gone on in an idle cluster is past the moment at which "until idle" stops.
+	if done.command == "" || done.command != wanted.command || done.stopIndex > wanted.stopIndex || e.passedIdle {
 		return false
 	}
 	switch done.command {
 	case "until":
-		return done.lastEvent < math.MaxInt // or else it has already checked the idle cluster
+		return done.stopIndex < math.MaxInt // a finished "until idle" would report its violations twice
 	case "play":
 		return r.elapsedMS() <= line.Int("TIME")
 	}
@@ -78,7 +79,7 @@ func (r *Run) canResume(e executedLine, line *script.Line) bool {
 // loop describes a line that can be resumed. It is zero for any other.
 type loop struct {
 	command   string
-	lastEvent int // the index at which it stops early, or math.MaxInt
+	stopIndex int // it stops after the action that emits this event; math.MaxInt if there is no such condition
 }
 
 func loopOf(line *script.Line) loop {
@@ -115,17 +116,21 @@ func (r *Run) resume(line *script.Line) error {
 func (r *Run) elapsedMS() int64 { return r.simulation.Now() - r.executed[len(r.executed)-1].startMS }
 
 // ResumePoints returns the events nearest to event i, one not after it and one not before it, for which a run of
-// At can Continue with this run's script. Both are i unless its line has to run whole.
+// At can Continue with this run's script. In the middle of a loop, both are i.
 func (r *Run) ResumePoints(i int) (before, after int) {
 	next := sort.Search(len(r.executed), func(n int) bool { return r.executed[n].start > i })
 	e, end := r.executed[next-1], r.EventCount()
 	if next < len(r.executed) {
 		end = r.executed[next].start
-	} else if r.err != nil { // it would fail again
-		return e.start - 1, end - 1
 	}
-	if i == end-1 || loopOf(e.line).command != "" && !e.passedIdle {
+	hasFailed := next == len(r.executed) && r.err != nil // a run that fails cannot go on
+	switch loop := loopOf(e.line); {
+	case i == end-1 && !hasFailed:
 		return i, i
+	case loop.command == "" || e.passedIdle || hasFailed:
+		return e.start - 1, end - 1
+	case i > loop.stopIndex: // a cut here would wait for a later event than the line does
+		return max(loop.stopIndex, e.start-1), end - 1
 	}
-	return e.start - 1, end - 1
+	return i, i
 }

@@ -3,6 +3,7 @@
 package scenario_test
 
 import (
+	"maps"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,6 +61,32 @@ func TestContinue(t *testing.T) {
 				require.Equal(t, fresh.Simulation().Now(), run.Simulation().Now())
 			}
 		})
+	}
+}
+
+// A run that could not go on from a resume point would be prepared again and again.
+func TestRunCanContinueFromEveryResumePoint(t *testing.T) {
+	const script = "broker kill 1\nuntil event.index >= 16\nuntil idle\nbroker start 1\nuntil idle\n" +
+		"broker bounce 1\nclock 1s\nplay 1s until broker[0].up = false\nuntil event.index >= 400"
+	whole := start(t, producing(script), scenario.Options{})
+	require.NoError(t, whole.Finish())
+	starts := maps.Collect(whole.ExecutedLines())
+	require.Greater(t, starts[3], 16+2, "the second line must stop in an action that emits further events")
+	checked := map[int]bool{-1: true}
+	for i := range whole.EventCount() {
+		before, after := whole.ResumePoints(i)
+		require.True(t, before <= i && i <= after, "event %d", i)
+		if checked[before] {
+			continue
+		}
+		checked[before] = true
+		inputs, err := whole.At(before)
+		require.NoError(t, err)
+		run := start(t, inputs, scenario.Options{})
+		require.NoError(t, run.Finish())
+		require.True(t, run.Continue(whole.Inputs(), whole.Trace()), inputs.Script)
+		require.NoError(t, run.Finish())
+		require.Equal(t, whole.Hash(), run.Hash(), inputs.Script)
 	}
 }
 

@@ -199,6 +199,11 @@ func TestCommandsDoNotReplayTheSession(t *testing.T) {
 	}
 }
 
+func TestSpareStaysBeforeALongLineThatMustRunWhole(t *testing.T) {
+	p := openPage(t, sandboxScript+"play 3m until broker[0].up = false\nplay 5s")
+	assert.Less(t, p.simulated(func() { assert.True(t, p.prepare(p.last(), 10)) }), maxSliceEvents)
+}
+
 // TestBranchIsPresentedLikeAFreshRun opens menus and acts at random moments of a run, undoes some of it, and prepares
 // a spare run in between. Each response must be that of an API that has no other run.
 func TestBranchIsPresentedLikeAFreshRun(t *testing.T) {

@@ -10,8 +10,13 @@ import (
 	"controllerscope/core/scenario"
 )
 
-// sliceEvents is how many events one call of prepare simulates. They take about 20 ms in a browser.
-const sliceEvents = 200
+const (
+	// sliceEvents is how many events one call of prepare simulates. They take about 20 ms in a browser.
+	sliceEvents = 200
+	// maxSliceEvents limits a slice that has to run a line whole. A longer one would stall playback, so the spare
+	// stays before that line.
+	maxSliceEvents = 2000
+)
 
 func (a *API) prepare(request prepareRequest) (any, error) {
 	if a.current == nil {
@@ -36,10 +41,14 @@ func (a *API) advanceSpare(event int) (done bool, err error) {
 		return true, nil
 	}
 	spare, reached := a.spare, 0
-	if a.spare = nil; spare != nil {
+	if spare != nil {
 		reached = spare.EventCount()
 	}
 	_, next := a.current.ResumePoints(min(reached+sliceEvents, goal))
+	if next-reached > maxSliceEvents {
+		return true, nil
+	}
+	a.spare = nil
 	inputs, err := a.current.At(next)
 	if err != nil || spare != nil && !spare.Continue(inputs, a.current.Trace()) {
 		closeRun(spare) // it has gone too far or another way, so the next slice starts over
