@@ -42,7 +42,7 @@ export function carryOn(): void {
   why?.focus();
   player.endRecall();
   // On a phone, the cards above it return with the next frame.
-  requestAnimationFrame(() => why?.parentElement!.scrollIntoView({ block: 'nearest' }));
+  requestAnimationFrame(() => why?.parentElement?.scrollIntoView({ block: 'nearest' }));
 }
 
 function chain(links: Link[], rank: number, sceneAt?: SceneAt): Content {
