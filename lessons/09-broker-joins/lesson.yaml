@@ -100,7 +100,7 @@ runs:
         show:
           znodes: [/brokers/ids]
           brokers: [metadata]
-          controller: []
+          controller: [request-queues]
           messages: [UpdateMetadata request]
           subjects: ['field:2:metadata']
         source: KafkaController.sendUpdateMetadataRequest
@@ -114,6 +114,7 @@ runs:
           znodes: [/brokers/topics/orders/partitions/0/state]
           brokers: [offsets]
           details: [addresses, high-watermark]
+          controller: []
           messages: [LeaderAndIsr]
           subjects: ['replica:2:orders-0']
         source: ReplicaManager.makeFollowers
