@@ -27,8 +27,8 @@ func singleSpaced(text string) string { return strings.Join(strings.Fields(text)
 func TestEveryLessonStandsWithoutItsPictures(t *testing.T) {
 	t.Parallel()
 	unseen := regexp.MustCompile(`(?i)\b(tokens?|lanes?|bars?|tabs?|colou?rs?|purple|red|click|drag|hover|slider|` +
-		`buttons?|pictures?|diagrams?|drawn|arrows?|cards?)\b|★|图中|图上|箭头|卡片|方块|泳道|紫色|红色|点击|拖动|滑块|按钮|` +
-		`(哪些|个|们的|分区的|副本 \d 的)标记(会移动|表示|不必|都|要等| —)`)
+		`buttons?|pictures?|diagrams?|drawn|arrows?|cards?|wedges?)\b|★|图中|图上|箭头|卡片|方块|泳道|紫色|红色|点击|拖动|滑块|按钮|` +
+		`斜坡|(哪些|个|们的|分区的|副本 \d 的)标记(会移动|表示|不必|都|要等| —)`)
 	// One note is about the website by its title, and Kafka has tokens of its own.
 	exempt := regexp.MustCompile(`(?s)(How to read the website's diagrams|怎么看网站上的图).*?\n\n|delegation\s+tokens`)
 	for _, name := range load.LessonIDs() {
