@@ -18,7 +18,7 @@ func orders(replicasAndConfig string) string {
 // Each entry quotes its lesson, so that a change to the sentence leads here. A producer sends its first record
 // when it starts, so "clock 2500ms" makes three.
 var statementsAboutWrites = []struct{ lesson, quote, script string }{{
-	"11-leader-election", "record, which survives if the winner's log is intact", orders("[1,2,0]") + `
+	"11-leader-election", "so it survives if the winner's log is intact", orders("[1,2,0]") + `
 	producer start app orders-0 acks=all
 	clock 2500ms
 	lag 2 orders-0
