@@ -26,8 +26,6 @@ type logsData struct {
 	Links map[string]*titledLink
 }
 
-type titledLink struct{ Href, Title string }
-
 func (b *builder) logs(lang string) (logsData, error) {
 	data := logsData{logReference(), map[string]*titledLink{}}
 	titles, err := b.titlesByURL(lang)

@@ -74,6 +74,12 @@ func (b *builder) proseResolver(p page, images map[string][]byte) prose.Resolver
 	}
 }
 
+// titledLink is a link and the title of its target. Href is relative to the language root.
+type titledLink struct {
+	Href  string `json:"href"`
+	Title string `json:"title"`
+}
+
 // findTarget returns the URL of a link's target, relative to the language root. The URL is empty if
 // the course omits the target.
 func (b *builder) findTarget(scheme, target string) (href string, found bool) {

@@ -63,14 +63,8 @@ type presetSuggestion struct {
 	Before string `yaml:"before" json:"-"`
 	Base   int    `yaml:"-" json:"base,omitempty"`
 	// LessonID names the lesson that explains a topic. Lesson is nil if the course omits it.
-	LessonID string       `yaml:"lesson" json:"-"`
-	Lesson   *topicLesson `yaml:"-" json:"lesson,omitempty"`
-}
-
-// topicLesson links to a lesson. Href is relative to the language root.
-type topicLesson struct {
-	Href  string `json:"href"`
-	Title string `json:"title"`
+	LessonID string      `yaml:"lesson" json:"-"`
+	Lesson   *titledLink `yaml:"-" json:"lesson,omitempty"`
 }
 
 // repeatedCommand keeps a large preset short. The page appends Times copies of Command to the
@@ -112,12 +106,12 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 }
 
 // topicLesson returns the link to a lesson, or nil if the course omits it. An unknown ID is an error.
-func (b *builder) topicLesson(id, lang string) (*topicLesson, error) {
+func (b *builder) topicLesson(id, lang string) (*titledLink, error) {
 	href, err := b.resolver("")("lesson", id)
 	if href == "" {
 		return nil, err
 	}
-	return &topicLesson{Href: href, Title: b.course.Lesson(id).Texts[lang].Title}, nil
+	return &titledLink{Href: href, Title: b.course.Lesson(id).Texts[lang].Title}, nil
 }
 
 // translate fills in the texts for a language.

@@ -43,12 +43,12 @@ func TestPresetsRun(t *testing.T) {
 
 func TestTopicsLinkToTheirLessons(t *testing.T) {
 	b := testBuilder(t)
-	election := func() *topicLesson {
+	election := func() *titledLink {
 		data, err := b.sandbox("en")
 		require.NoError(t, err)
 		return data.Presets[0].Topics[0].Lesson
 	}
-	assert.Equal(t, &topicLesson{Href: "lessons/03-election/", Title: "Controller election"}, election())
+	assert.Equal(t, &titledLink{Href: "lessons/03-election/", Title: "Controller election"}, election())
 
 	shorter := *b.course
 	b.course = &shorter
