@@ -8,14 +8,18 @@ import (
 	"archive/zip"
 	"bufio"
 	"bytes"
+	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -52,15 +56,20 @@ func TestCourseWithReleaseBinary(t *testing.T) {
 	require.Contains(t, i.read("grades/gradebook.csv"), "Ada Lovelace,1815,10")
 }
 
-// previewEdits breaks and then rewrites a step while its page is open.
+// previewEdits breaks a step while its page is open, and rewrites it after the server's read timeout has passed.
 func (i instructor) previewEdits() {
 	const text = "course/20-failover/en.md"
-	p := newTab(i.t, i.serve("--course", "course"), pageOptions{serviceWorker: true})
+	base := i.serve("--course", "course")
+	stalled := i.beginRequest(base)
+	p := newTab(i.t, base, pageOptions{serviceWorker: true})
 	p.visit("lessons/20-failover/")
 	p.next()
 	require.False(i.t, p.exists("[hreflang]"))
 	i.edit(text, "loses power", "[fails](term:typo)")
 	p.waitForText(".preview-problems", "20-failover/en.md:12: broken link term:typo")
+	require.NoError(i.t, stalled.SetReadDeadline(time.Now().Add(time.Minute)))
+	_, err := io.ReadAll(stalled)
+	require.NoError(i.t, err, "the server must hang up on a request that never ends")
 	i.edit(text, "[fails](term:typo)", "catches fire")
 	p.waitForText(".step-text", "catches fire")
 	require.Equal(i.t, 1, p.stepIndex())
@@ -166,9 +175,21 @@ func (i instructor) serve(args ...string) string {
 	require.NoError(i.t, err)
 	require.NoError(i.t, cmd.Start())
 	i.t.Cleanup(func() { cmd.Wait() })
-	url, err := bufio.NewReader(out).ReadString('\n')
+	line, err := bufio.NewReader(out).ReadString('\n')
 	require.NoError(i.t, err)
-	return strings.TrimSpace(url)
+	return strings.TrimSpace(line)
+}
+
+// beginRequest sends a server the first line of a request, and nothing more.
+func (i instructor) beginRequest(base string) net.Conn {
+	address, err := url.Parse(base)
+	require.NoError(i.t, err)
+	conn, err := net.Dial("tcp", address.Host)
+	require.NoError(i.t, err)
+	i.t.Cleanup(func() { conn.Close() })
+	_, err = io.WriteString(conn, "GET / HTTP/1.1\r\n")
+	require.NoError(i.t, err)
+	return conn
 }
 
 func (i instructor) read(name string) string {

@@ -80,8 +80,6 @@ func TestHomeShowsItsButtonsFirstAndThenTheSubjects(t *testing.T) {
 	}
 }
 
-// TestNavigationStaysPut compares the headers of the pages in the navigation bar, of which Go renders some and
-// scripts the others.
 func TestHomeClusterFitsALaptop(t *testing.T) {
 	t.Parallel()
 	for size, lowest := range map[viewport]string{laptop: ".demo", shortLaptop: ".demo [data-id='producer:app']"} {
@@ -98,6 +96,8 @@ func TestHomeClusterFitsALaptop(t *testing.T) {
 	}
 }
 
+// TestNavigationStaysPut compares the headers of the pages in the navigation bar, of which Go renders some and
+// scripts the others.
 func TestNavigationStaysPut(t *testing.T) {
 	t.Parallel()
 	const links = `e2e.all('.site-nav a').filter(a => a.offsetWidth > 0 && a.scrollWidth <= a.clientWidth)
