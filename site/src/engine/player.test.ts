@@ -239,6 +239,13 @@ test('after a silence, a step and then its outcome each stay for their time', as
   assert.deepEqual([player.index.value, timeouts[1]!.delay, player.playing.value], [2, 2000, true]);
 });
 
+test('with reduced motion, a step after a silence stays long enough to be read', async (t) => {
+  const timeouts = captureTimeouts(t);
+  const outcome = { delayMs: 2700, holdMs: 0 };
+  const [player] = await playToOutcome({ silenceMs: 18_000, outcome }, true);
+  assert.deepEqual([player.index.value, timeouts[0]!.delay], [1, 1350]);
+});
+
 test('playback continues a preview, but skips nothing that the preview lacked', async () => {
   const stages = [{ atMs: 0 }, { atMs: 200 }] as NonNullable<Scene['stages']>;
   const beat = { scene: { start: {}, durationMs: 1000, stages }, to: 12, timeMs: 0, silenceMs: 0 };

@@ -504,8 +504,9 @@ export class Player {
     if (shownMs > 0 && display.playing) played = display.playFrom(shownMs, Infinity);
     // The events after a silence have not happened until it is over.
     if (beat.silenceMs === 0 || !display.playing) this.approach(beat);
+    const delayMs = beat.outcome?.delayMs ?? 0;
     // With reduced motion, the still frame stays for as long as the animation would have taken.
-    let stillMs = beat.scene.durationMs ?? 0;
+    let stillMs = Math.max(beat.scene.durationMs ?? 0, delayMs);
     if (display.playing) {
       this.beat = beat;
       this.phase.value = 'animating';
@@ -514,7 +515,7 @@ export class Player {
       this.beat = undefined;
       this.phase.value = 'still';
       this.approach(beat);
-      stillMs = beat.outcome?.delayMs ?? 0;
+      stillMs = delayMs;
     }
     if (!this.playing.peek()) {
       this.revealOutcome(); // The reader has pressed Next, or has let the beat run out.
