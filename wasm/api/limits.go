@@ -12,6 +12,9 @@ import (
 const (
 	// maxEvents is about 75 minutes of the sandbox's default cluster. Each event takes about 3 kB.
 	maxEvents = 100_000
+	// maxBranchEvents is how far a run may grow past its branch point before the run that it has left is closed.
+	// Keeping both therefore takes at most about 10 MB more than the longer one.
+	maxBranchEvents = 3000
 	// maxPartitions applies to a new topic. One of this size takes a few seconds, and cannot be interrupted.
 	maxPartitions = 1000
 )

@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
 )
 
 // This file implements the API methods that simulate a script ("load"), continue the simulation
@@ -63,6 +64,9 @@ func (a *API) act(request actRequest) (any, error) {
 	if replaced := a.setCurrent(run); replaced != nil {
 		closeRun(a.previous)
 		a.previous = replaced
+	}
+	if a.previous != nil && run.EventCount()-trace.SharedEvents(run.Trace(), a.previous.Trace()) > maxBranchEvents {
+		discard(&a.previous)
 	}
 	return actResponse{newRunResponse(run), commandEvent}, nil
 }

@@ -199,6 +199,14 @@ func TestCommandsDoNotReplayTheSession(t *testing.T) {
 	}
 }
 
+func TestAbandonedRunIsReleased(t *testing.T) {
+	p := openPage(t, sandboxScript+"play 10s")
+	p.call("act", actRequest{Base: p.last() - 100, Command: "play 1s"})
+	require.NotNil(t, p.api.previous)
+	p.call("act", actRequest{Base: p.last(), Command: "play 3m"})
+	assert.True(t, p.api.previous == nil)
+}
+
 func TestSpareStaysBeforeALongLineThatMustRunWhole(t *testing.T) {
 	p := openPage(t, sandboxScript+"play 3m until broker[0].up = false\nplay 5s")
 	assert.Less(t, p.simulated(func() { assert.True(t, p.prepare(p.last(), 10)) }), maxSliceEvents)
