@@ -7,11 +7,12 @@ package scenario
 // both versions are the same loop over the simulation's actions, and the new one does not stop sooner:
 //
 //	the run has executed               the script has
+//	play 9s                            play 12s
 //	play 9s until event.index >= 40    play 9s, play 12s, or either "until event.index >= 50"
 //	clock 9s until event.index >= 40   clock 9s, or that "until event.index >= 50"
 //	until event.index >= 40            until idle, or until event.index >= 50
 //
-// These are the forms that At gives to a line that it cuts. The new line then takes up the loop where the old one
+// The conditions are those that At gives to a line that it cuts. The new line takes up the loop where the old one
 // left it. Any other line, such as a bounce or a tool, does more than loop and has to run whole.
 
 import (
@@ -116,7 +117,8 @@ func (r *Run) resume(line *script.Line) error {
 func (r *Run) elapsedMS() int64 { return r.simulation.Now() - r.executed[len(r.executed)-1].startMS }
 
 // ResumePoints returns the events nearest to event i, one not after it and one not before it, for which a run of
-// At can Continue with this run's script. In the middle of a loop, both are i.
+// At can Continue with this run's script. In the middle of a loop, both are i. If i is in a line that has failed,
+// there is no such event after it, and after is the run's last.
 func (r *Run) ResumePoints(i int) (before, after int) {
 	next := sort.Search(len(r.executed), func(n int) bool { return r.executed[n].start > i })
 	e, end := r.executed[next-1], r.EventCount()

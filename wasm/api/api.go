@@ -61,11 +61,11 @@ type API struct {
 	// replay, if not nil, is the current run executed again up to event replayIndex.
 	replay      *scenario.Run
 	replayIndex int
-	// spare, if not nil, is a beginning of the current run, which prepare extends. It stays before the latest
-	// command, so it also serves Undo after a menu has taken replay past that.
+	// spare, if not nil, is a beginning of the current run, which prepare extends. The page keeps it before a
+	// recent command, so it also serves Undo after a menu has taken replay past that.
 	spare *scenario.Run
-	// previous, if not nil, is the run from which the current one has branched. Undo may return to it before the
-	// spare, which the branch has used up, is ready again.
+	// previous, if not nil, is the run from which the current one has recently branched. Undo may return to it
+	// before the spare, which the branch has used up, is ready again.
 	previous *scenario.Run
 
 	presented *presentation // the latest subject of narrate or scene, or nil
