@@ -88,6 +88,28 @@ func TestForkInsideTool(t *testing.T) {
 	}
 }
 
+// These tools defer the closing of their ZooKeeper session, which then happens while their thread is terminated.
+func TestRunCanBeClosedInsideTool(t *testing.T) {
+	for _, tool := range []string{
+		"kafka-topics.sh --zookeeper localhost:2181 --create --topic t --partitions 1 --replication-factor 1",
+		"zookeeper-shell.sh localhost:2181 get /controller",
+	} {
+		whole := runToEnd(t, scenario.Inputs{Setup: "cluster brokers=0\nstart 0\nuntil idle", Script: tool})
+		require.Equal(t, 1, countEvents[events.SessionClosed](whole), tool)
+		for i := range whole.EventCount() {
+			inputs, err := whole.At(i)
+			require.NoError(t, err)
+			run, err := scenario.Start(inputs, scenario.Options{Record: true})
+			require.NoError(t, err)
+			require.NoError(t, run.Finish())
+			count := run.EventCount()
+			require.NotPanics(t, func() { require.NoError(t, run.Close()) }, "%s, at event %d", tool, i)
+			require.Zero(t, run.Simulation().Threads(), "%s, at event %d", tool, i)
+			require.Equal(t, count, run.EventCount(), "%s, at event %d", tool, i)
+		}
+	}
+}
+
 func TestToolFiles(t *testing.T) {
 	const alter = "kafka-configs --zookeeper x --alter --client app --add-config-file "
 	for _, commands := range []string{
