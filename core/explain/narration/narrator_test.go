@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -129,6 +130,36 @@ func TestOutcomeTellsPartitionsTogetherAndTheWorstFirst(t *testing.T) {
 		"b-0 had no working leader for 18 s", "a-0 and a-1 had a stalled follower for 18 s",
 		"a-0, a-1 and b-0 are under-replicated without broker 1", "Broker 2 now leads b-0.",
 	}, statements(steps[len(steps)-1]))
+}
+
+// Latency makes the brokers purge in separate steps.
+func TestOutcomeCountsEachPurgedNotificationOnce(t *testing.T) {
+	const change = "config set topics/logs retention.ms=1; run;"
+	for _, test := range []struct {
+		name, setup string
+		want        list
+	}{{
+		"brokers race for the same znode",
+		change + change + "clock 16m; latency 0 4ms 0ms; latency 1 5ms 0ms; latency 2 6ms 0ms",
+		list{"2 old notifications were purged."},
+	}, {
+		"each broker purges another znode", // by broker 0's clock, only the first has expired
+		change + "clock 10m;" + change + "clock 16m; skew 0 -5m; latency 1 10ms 0ms; latency 2 20ms 0ms",
+		list{"2 old notifications were purged."},
+	}, {
+		"two clocks are fast", // they also take the new notification for expired
+		change + change + "skew 1 +20m; skew 2 +20m; latency 1 5ms 0ms; latency 2 6ms 0ms",
+		list{
+			"By broker 1's clock, 3 notifications expired too early.",
+			"By broker 2's clock, 3 notifications expired too early.",
+		},
+	}} {
+		steps := Narrate(simulate(t, withLogs+";"+test.setup, change), -1, load(t, "en"))
+		got := slices.DeleteFunc(statements(steps[len(steps)-1]), func(sentence string) bool {
+			return !strings.Contains(sentence, "notification")
+		})
+		assert.Equal(t, test.want, got, "%s:\n%s", test.name, plainText(steps...))
+	}
 }
 
 func TestSimulatorNotationIsHidden(t *testing.T) {

@@ -51,6 +51,8 @@ type rule struct {
 	note string
 	// recap overrides the key of the sentence that the next outcome recalls the step with.
 	recap string
+	// tally, if it is set, makes the steps with the same value share one recap, about their distinct subjects.
+	tally string
 	// controller is the broker that {theController} stands for. It defaults to the event's process.
 	controller string
 	// term is "old" or "new" if "the controller" would not identify that broker. It is set by ruleFor.
