@@ -226,6 +226,31 @@ func TestCauses(t *testing.T) {
 	}
 }
 
+func TestAcceptedRequestIsBlamedOnlyUntilItsBrokerIsDeposed(t *testing.T) {
+	const (
+		setup = "cluster brokers=0,1,2; broker start 0; until idle; broker start 1; broker start 2; until idle; " +
+			"topic create t [1,2]; until idle; decide request accept; "
+		confirm = "request leader-and-isr 1 t-0 [1,2] 0 0; until idle; "
+		isolate = "producer start p t-0 acks=1; play 3s; broker isolate 1; play 30s; broker reconnect 1; play 20s"
+	)
+	for script, isBlamed := range map[string]bool{
+		confirm + isolate: false,
+		confirm + "topic delete t; until idle; topic create t [1,2]; until idle; " + isolate:     false,
+		"request leader-and-isr 2 t-0 [2,1] 0 0; until idle; produce t-0 3 broker=2; until idle": true,
+	} {
+		incidents := plan{setup: strings.ReplaceAll(setup+script, "; ", "\n")}.run(t).incidents
+		i := slices.IndexFunc(incidents, func(i incident.Incident) bool { return i.Kind == incident.LostRecords })
+		require.GreaterOrEqual(t, i, 0, script)
+		cause := incidents[i].Cause
+		isCustom := func(link incident.Link) bool { return link.Reason == incident.CustomRule }
+		assert.Equal(t, isBlamed, slices.ContainsFunc(cause, isCustom), script)
+		if !isBlamed {
+			require.Len(t, cause.Commands(), 1, script)
+			assert.Equal(t, "IsolateBroker", cause.Commands()[0].Name, script)
+		}
+	}
+}
+
 func TestEachDirectRequestIsBlamedForItsOwnEffect(t *testing.T) {
 	r := plan{setup: `cluster brokers=0
 broker start 0
