@@ -47,6 +47,20 @@ func TestSelectingAPartExpandsItInALesson(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestOnlyKeyboardFocusIsOutlinedInTheDiagram(t *testing.T) {
+	t.Parallel()
+	const outline = "getComputedStyle(document.activeElement).outlineStyle"
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.visit("lessons/08-states/#s=elected")
+	p.waitForExpanded("partition-states")
+	p.clickWithMouse("[data-id='part:cache']")
+	p.waitFor("[data-id='part:cache']:focus")
+	assert.Equal(t, "none", eval[string](p, outline))
+	p.typeKeys(kb.Tab)
+	p.waitFor(".cluster-diagram :focus-visible")
+	assert.Equal(t, "solid", eval[string](p, outline))
+}
+
 func TestAPhoneShowsEveryRecordBelowTheMachines(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: shortPhone})
