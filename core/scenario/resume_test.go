@@ -64,6 +64,24 @@ func TestContinue(t *testing.T) {
 	}
 }
 
+func TestContinueRefusesOtherInputs(t *testing.T) {
+	for name, change := range map[string]func(*scenario.Inputs){
+		"name":       func(in *scenario.Inputs) { in.Name = "other" },
+		"seed":       func(in *scenario.Inputs) { in.Seed++ },
+		"setup":      func(in *scenario.Inputs) { in.Setup += "\nbroker kill 1" },
+		"tree":       func(in *scenario.Inputs) { in.Tree = "/brokers" },
+		"properties": func(in *scenario.Inputs) { in.Props = map[string]string{"num.partitions": "2"} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			run, longer := runToEnd(t, producing("play 1s")), producing("play 2s")
+			other, earlier := longer, runToEnd(t, longer).Trace()
+			change(&other)
+			require.False(t, run.Continue(other, earlier))
+			require.True(t, run.Continue(longer, earlier), "the script alone is no reason to refuse")
+		})
+	}
+}
+
 // A run that could not go on from a resume point would be prepared again and again.
 func TestRunCanContinueFromEveryResumePoint(t *testing.T) {
 	const script = "broker kill 1\nuntil event.index >= 16\nuntil idle\nbroker start 1\nuntil idle\n" +
