@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
+	"syscall"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 
 	"controllerscope/headless/internal/zookeeper/zklocal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
@@ -37,16 +40,35 @@ If there is neither, it downloads ZooKeeper.`,
 			if err != nil {
 				return withExitCode(exitEnvironment, err)
 			}
-			// JLine needs the terminal itself.
-			shell.Stdin, shell.Stdout, shell.Stderr = os.Stdin, os.Stdout, os.Stderr
-			err = shell.Run()
-			if _, exited := errors.AsType[*exec.ExitError](err); exited {
-				return withExitCode(exitFailed, fmt.Errorf("zkCli: %w", err))
-			}
-			return withExitCode(exitEnvironment, err)
+			return runShell(shell)
 		},
 	}
 	cmd.Flags().StringVar(&address, "zk", "", "connect to `ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT])")
 	cmd.Flags().SetInterspersed(false) // as in "get -s /controller"
 	return cmd
+}
+
+// runShell runs ZooKeeper's shell on this process's terminal. Ctrl+C kills the shell while JLine has echo
+// turned off, so this process outlives it and restores the terminal.
+func runShell(shell *exec.Cmd) error {
+	interrupts := make(chan os.Signal, 1)
+	signal.Notify(interrupts, os.Interrupt)
+	defer signal.Stop(interrupts)
+	stdin := int(os.Stdin.Fd())
+	saved, _ := term.GetState(stdin) // nil if it is not a terminal
+
+	shell.Stdin, shell.Stdout, shell.Stderr = os.Stdin, os.Stdout, os.Stderr
+	err := shell.Run()
+	exit, failed := errors.AsType[*exec.ExitError](err)
+	if !failed {
+		return withExitCode(exitEnvironment, err)
+	}
+	// The shell can be gone before our copy of the signal arrives.
+	if len(interrupts) == 0 && exit.Sys().(syscall.WaitStatus).Signal() != syscall.SIGINT {
+		return withExitCode(exitFailed, fmt.Errorf("zkCli: %w", err))
+	}
+	if saved != nil {
+		_ = term.Restore(stdin, saved) // fails only if the terminal is gone
+	}
+	return &exitError{code: exitInterrupted}
 }
