@@ -40,7 +40,7 @@ If there is neither, it downloads ZooKeeper.`,
 			if err != nil {
 				return withExitCode(exitEnvironment, err)
 			}
-			return runShell(shell)
+			return runShell(shell, len(args) == 1)
 		},
 	}
 	cmd.Flags().StringVar(&address, "zk", "", "connect to `ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT])")
@@ -48,15 +48,15 @@ If there is neither, it downloads ZooKeeper.`,
 	return cmd
 }
 
-// runShell runs ZooKeeper's shell on this process's terminal. Ctrl+C kills the shell while JLine has echo
-// turned off, so this process outlives it and restores the terminal.
-func runShell(shell *exec.Cmd) error {
-	interrupts := make(chan os.Signal, 1)
-	signal.Notify(interrupts, os.Interrupt)
-	defer signal.Stop(interrupts)
-	stdin := int(os.Stdin.Fd())
-	saved, _ := term.GetState(stdin) // nil if it is not a terminal
-
+// runShell runs ZooKeeper's shell on this process's terminal. A signal that kills the shell at its prompt leaves
+// echo turned off, so in that case this process outlives Ctrl+C and restores the terminal.
+func runShell(shell *exec.Cmd, hasPrompt bool) error {
+	interrupts, stdin := make(chan os.Signal, 1), int(os.Stdin.Fd())
+	if saved, err := term.GetState(stdin); hasPrompt && err == nil {
+		signal.Notify(interrupts, os.Interrupt)
+		defer signal.Stop(interrupts)
+		defer term.Restore(stdin, saved)
+	}
 	shell.Stdin, shell.Stdout, shell.Stderr = os.Stdin, os.Stdout, os.Stderr
 	err := shell.Run()
 	exit, failed := errors.AsType[*exec.ExitError](err)
@@ -64,11 +64,9 @@ func runShell(shell *exec.Cmd) error {
 		return withExitCode(exitEnvironment, err)
 	}
 	// The shell can be gone before our copy of the signal arrives.
-	if len(interrupts) == 0 && exit.Sys().(syscall.WaitStatus).Signal() != syscall.SIGINT {
-		return withExitCode(exitFailed, fmt.Errorf("zkCli: %w", err))
+	if len(interrupts) > 0 || exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGINT {
+		fmt.Fprintln(os.Stderr) // ends the line of its prompt
+		return &exitError{code: exitInterrupted}
 	}
-	if saved != nil {
-		_ = term.Restore(stdin, saved) // fails only if the terminal is gone
-	}
-	return &exitError{code: exitInterrupted}
+	return withExitCode(exitFailed, fmt.Errorf("zkCli: %w", err))
 }

@@ -82,6 +82,7 @@ func TestZkCliReadsAPipeVerbatim(t *testing.T) {
 	cmd, terminal, _ := startZkCli(t, strings.NewReader(`back\\slash`+"\nquit\n"))
 	screen, _ := io.ReadAll(terminal) // on Linux, it ends with EIO
 	_ = cmd.Wait()
+	assert.True(t, cmd.ProcessState.Exited(), "it had to be killed")
 	assert.Contains(t, string(screen), `Command not found back\\slash`)
 	assert.NotContains(t, string(screen), "WARNING")
 }
