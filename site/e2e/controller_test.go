@@ -51,7 +51,7 @@ func TestOnlyKeyboardFocusIsOutlinedInTheDiagram(t *testing.T) {
 	t.Parallel()
 	const outline = "getComputedStyle(document.activeElement).outlineStyle"
 	p := newPage(t, pageOptions{viewport: laptop})
-	p.visit("lessons/08-states/#s=elected")
+	p.visit("lessons/08-states/#s=handed-over")
 	p.waitForExpanded("partition-states")
 	p.clickWithMouse("[data-id='part:cache']")
 	p.waitFor("[data-id='part:cache']:focus")
