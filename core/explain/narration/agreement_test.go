@@ -87,8 +87,13 @@ func requireTold(t *testing.T, a account, step Step) {
 	active := strings.Join(subjects(said, `^Broker (\d+) is the controller`), "")
 	require.Equal(t, pick(a.defect == "", a.controller, ""), active, text)
 	if a.defect != "" && !strings.Contains(text, "Without a quorum") { // which leaves no controller working anyway
-		// The chain also has any earlier controller that had the same defect.
-		require.Contains(t, subjects(links, map[string]string{
+		// A long chain is cut, so only the problem's text may have the sentence. Both can also name an earlier
+		// controller that had the same defect.
+		told := slices.Clone(links)
+		for _, problem := range step.Problems {
+			told = append(told, sentencesOf(problem.Text)...)
+		}
+		require.Contains(t, subjects(told, map[string]string{
 			"outdated epoch": `^ZooKeeper rejects broker (\d+)'s writes because its epoch is outdated`,
 			"not elected":    `names broker (\d+), which never won an election`,
 		}[a.defect]), a.controller, text)

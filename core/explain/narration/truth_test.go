@@ -277,9 +277,13 @@ func statements(step Step) (all list) {
 		all = append(all, problem.Title)
 	}
 	for _, paragraph := range step.Text {
-		all = append(all, strings.Split(strings.ReplaceAll(paragraph, ". ", ".\n"), "\n")...)
+		all = append(all, sentencesOf(paragraph)...)
 	}
 	return all
+}
+
+func sentencesOf(paragraph string) list {
+	return strings.Split(strings.ReplaceAll(paragraph, ". ", ".\n"), "\n")
 }
 
 // items returns the names in a list such as "a, b and c" or "a, b and 3 more".
