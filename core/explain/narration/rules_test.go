@@ -95,6 +95,23 @@ func TestRetriesAreFolded(t *testing.T) {
 	assert.Equal(t, 3, strings.Count(text, "Attempt "), text)
 }
 
+func TestRejectedStopReplicaIsToldOnce(t *testing.T) {
+	const moving = withLogs + "; hold net.0>1.fetch; reassign logs-0 [0,2]; run"
+	const fenced = "logs-0 is not newer than the broker's own, so broker 0 returns `FENCED_LEADER_EPOCH`"
+	for _, test := range []struct{ setup, script, says string }{
+		{moving, "reassign cancel logs-0; run; expect broker[0].replica[logs-0]", fenced},
+		{withLogs, "logdir fail 1; run", "Broker 1 has no usable log for logs-0, so it returns `KAFKA_STORAGE_ERROR`"},
+	} {
+		text := plainText(Narrate(simulate(t, test.setup, test.script), -1, load(t, "en"))...)
+		assert.Equal(t, 1, strings.Count(text, "rejects a StopReplica request"), text)
+		assert.Contains(t, text, test.says)
+	}
+	for _, script := range []string{"broker stop 1", "broker bounce 1", "topic delete logs", "reassign logs-0 [0,2]"} {
+		text := plainText(Narrate(simulate(t, withLogs, script+"; run"), -1, load(t, "en"))...)
+		assert.NotContains(t, text, "rejects a StopReplica request", script)
+	}
+}
+
 func TestLoopsAreToldOnce(t *testing.T) {
 	run := &trace.Trace{}
 	for i := range 12 {

@@ -200,6 +200,14 @@ var claims = []*claim{
 		log := w.run.Simulation().Log(id(m[1]), tp)
 		return m[2] == "deletes its" && log == nil || m[2] != "deletes its" && log != nil && log.EndOffset == 0
 	}},
+	{"StopReplica", `leader epochs? for LIST (?:is|are) not newer .* broker (\d+)`, func(w *world, m []string) bool {
+		tp, _ := kafka.ParseTopicPartition(m[1])
+		role := w.replica(id(m[2]), m[1]).Role
+		return w.run.Simulation().Log(id(m[2]), tp) != nil && role != "" && role != state.RoleOffline
+	}},
+	{"StopReplica", `^Broker (\d+) has no usable logs? for LIST, so it`, func(w *world, m []string) bool {
+		return w.replica(id(m[1]), m[2]).Role == state.RoleOffline
+	}},
 	{"", `^The deletion of topics? LIST is complete`, func(w *world, m []string) bool {
 		return !w.exists("/admin/delete_topics/" + m[1])
 	}},
