@@ -146,6 +146,7 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 	for i, size := range []viewport{laptop, phone, smallProjector} {
 		for _, prefix := range sample([]string{"", "zh/"}, 2, i) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
+				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
 				if p.visit(prefix + sampleLessonPath); size == smallProjector {
 					p.press("p")

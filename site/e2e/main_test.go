@@ -58,6 +58,14 @@ func setUp(t *testing.T) {
 	require.NoError(t, shared.err)
 }
 
+// needFont is like [need.Tool] for the font of a test that measures text. prefix is "" or "zh/".
+func needFont(t *testing.T, prefix string) {
+	t.Helper()
+	if prefix == "zh/" {
+		need.Tool(t, chrome.FindChineseFont)
+	}
+}
+
 // buildSite builds the site, unless CONTROLLERSCOPE_TEST_SITE names a build made with -test-hooks.
 func buildSite() error {
 	if shared.dir = os.Getenv("CONTROLLERSCOPE_TEST_SITE"); shared.dir != "" {

@@ -34,6 +34,7 @@ func TestEveryStepIsReadable(t *testing.T) {
 		for _, prefix := range []string{"", "zh/"} {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
+				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
 				p.visit(prefix + sampleLessonPath)
 				for l := range p.everyLesson(prefix) {
@@ -114,6 +115,7 @@ func TestEveryExampleIsReadable(t *testing.T) {
 		for _, prefix := range []string{"", "zh/"} {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
+				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
 				p.reduceMotion() // or the map would play by itself
 				for _, path := range bugs {
@@ -139,6 +141,7 @@ func TestSandboxIsReadable(t *testing.T) {
 	for i, size := range []viewport{laptop, phone} {
 		for _, prefix := range sample([]string{"zh/", ""}, 2, i) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
+				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
 				p.openSandbox(prefix + "sandbox/")
 				for n := range p.count(".topics button") {
@@ -179,8 +182,9 @@ func TestLiveClusterIsReadable(t *testing.T) {
 	control := cluster.open(cluster.controlPath, pageOptions{})
 	control.runLive("topic create orders 3x3\nuntil idle\nzk delete /controller\nuntil idle\nbroker kill 1\nuntil idle")
 	control.waitForLive("[data-id='broker:1'].is-down", "")
-	for _, size := range []viewport{laptop, phone} {
-		for _, prefix := range []string{"", "zh/"} {
+	for _, prefix := range []string{"", "zh/"} {
+		needFont(t, prefix)
+		for _, size := range []viewport{laptop, phone} {
 			p := cluster.open(prefix+cluster.controlPath, pageOptions{viewport: size})
 			for i := range p.stepCount() {
 				p.goTo(i)
@@ -196,6 +200,7 @@ func TestEveryStepFitsASmallProjector(t *testing.T) {
 	for prefix, ask := range map[string]string{"": "Ask the question", "zh/": "提问"} {
 		t.Run(prefix+"lessons", func(t *testing.T) {
 			t.Parallel()
+			needFont(t, prefix)
 			p := newPage(t, pageOptions{viewport: smallProjector})
 			p.visit(prefix + sampleLessonPath)
 			p.press("p")
@@ -222,17 +227,20 @@ func TestEveryStepFitsASmallProjector(t *testing.T) {
 func TestEverySliderIsReadable(t *testing.T) {
 	t.Parallel()
 	for i, size := range []viewport{smallProjector, phone} {
-		p := newPage(t, pageOptions{viewport: size})
 		for _, prefix := range sample([]string{"zh/", ""}, 2, i) {
-			for _, id := range load.LessonIDs() {
-				for _, step := range builtLesson(t, id, "en").Steps {
-					if step.Slider != nil {
-						first := step.Slider.Values[0].Number
-						p.visit(fmt.Sprintf("%slessons/%s/#s=%s&value=%d", prefix, id, step.ID, first))
-						p.assertSliderIsReadable(prefix+id, step.Slider, size == smallProjector)
+			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
+				needFont(t, prefix)
+				p := newPage(t, pageOptions{viewport: size})
+				for _, id := range load.LessonIDs() {
+					for _, step := range builtLesson(t, id, "en").Steps {
+						if step.Slider != nil {
+							first := step.Slider.Values[0].Number
+							p.visit(fmt.Sprintf("%slessons/%s/#s=%s&value=%d", prefix, id, step.ID, first))
+							p.assertSliderIsReadable(prefix+id, step.Slider, size == smallProjector)
+						}
 					}
 				}
-			}
+			})
 		}
 	}
 }

@@ -23,7 +23,7 @@ import (
 	"controllerscope/site/tools/chrome"
 )
 
-// A requirement is a program that some tests run.
+// A requirement is a program or a font that some tests need.
 type requirement struct {
 	name, tests string
 	find        func() error
@@ -34,8 +34,11 @@ type requirement struct {
 var (
 	java  = requirement{"Java", "the tests on real ZooKeeper", zkensemble.FindJava, "default-jre-headless", "temurin"}
 	quick = []requirement{java, {"Chrome or Chromium", "the browser tests", findChrome,
-		"chromium-headless-shell fonts-wqy-microhei", "google-chrome"}}
-	ci = append(slices.Clip(quick), requirement{"kcat", "the tests with kcat", need.OnPath("kcat"), "kcat", "kcat"})
+		"chromium-headless-shell", "google-chrome"}}
+	ci = append(slices.Clip(quick), []requirement{
+		{"kcat", "the tests with kcat", need.OnPath("kcat"), "kcat", "kcat"},
+		{"a Chinese font", "the layout tests in Chinese", chrome.FindChineseFont, "fontconfig fonts-wqy-microhei", ""},
+	}...)
 	// "make test-all" runs only on Linux.
 	all = append(slices.Clip(ci), []requirement{
 		{"Firefox", "the test in Firefox", need.OnPath("firefox-esr"), "firefox-esr", ""},
