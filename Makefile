@@ -24,7 +24,7 @@ release bench fuzz fidelity: GOFLAGS := $(OWN_GOFLAGS)
 # Collecting garbage less often saves the compiler and the tests about a sixth of their time.
 quick-site test-site build site install release check test test-slow test-race: export GOGC ?= 400
 
-# A test that lacks Java, kcat or a browser is skipped and reported. With STRICT=1, as in CI, it fails.
+# A test that lacks Java, kcat, a browser or a font is skipped and reported. With STRICT=1, as in CI, it fails.
 export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter-out 0,$(STRICT)),required,optional)
 SETUP := $(GO) run ./headless/tools/setup
 
