@@ -98,10 +98,11 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	g.facts, g.marks, s.latest = append(g.facts, fact), append(g.marks, fact), fact
 	g.subjects, g.brokers = append(g.subjects, r.subjects(fact)...), append(g.brokers, r.brokers...)
 	g.args[fact], g.rule.note = r.args, cmp.Or(g.rule.note, r.note)
-	if ofPartition {
-		s.about[fact.Entity] = g
-	} else {
+	switch {
+	case !ofPartition:
 		s.barrier = g.position
+	case !r.gathered: // a gathered group keeps moving, and would split the phases of the other partitions
+		s.about[fact.Entity] = g
 	}
 	if r.awaits != nil {
 		w := cmp.Or(s.writes[fact.Thread], &write{failed: map[string]bool{}})

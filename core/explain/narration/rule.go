@@ -324,6 +324,13 @@ func (s snapshot) isAddedAgain(event *trace.Event, e events.ReplicaStateChangeIn
 	return isStarted && e.To == kafka.NewReplica && slices.Contains(names(adding...), broker)
 }
 
+// isRoutineRejection reports whether a StopReplica request that a broker rejects is part of its controlled shutdown.
+// KafkaController.doControlledShutdown sends one before it raises the leader epoch, so any up-to-date follower
+// rejects it. That does no harm, since the broker is about to stop all of its replicas.
+func (s snapshot) isRoutineRejection(broker string) bool {
+	return s.brokerState(broker) >= server.PendingControlledShutdown && !s.askedToDelete[broker]
+}
+
 // emptyLogNote points out that a partition's next leader has no records, if another broker has some.
 func (s snapshot) emptyLogNote(leader kafka.BrokerID, partition string) string {
 	hasRecords := func(broker string) bool { return state.Broker(broker).Log(partition).Get(s) > 0 }

@@ -100,13 +100,25 @@ func TestRejectedStopReplicaIsToldOnce(t *testing.T) {
 	const fenced = "logs-0 is not newer than the broker's own, so broker 0 returns `FENCED_LEADER_EPOCH`"
 	for _, test := range []struct{ setup, script, says string }{
 		{moving, "reassign cancel logs-0; run; expect broker[0].replica[logs-0]", fenced},
+		{moving + "; hold net.0>0.shutdown; broker stop 0", "reassign cancel logs-0; clock 1s", fenced},
+		{
+			threeBrokers + "topic create t [1] [1] [1]; run; hold net.2>1.fetch; reassign t-0 [2] t-1 [2] t-2 [2]; run",
+			"reassign cancel t-0 t-1 t-2; run", "leader epochs for t-0, t-1 and t-2 are not newer",
+		},
 		{withLogs, "logdir fail 1; run", "Broker 1 has no usable log for logs-0, so it returns `KAFKA_STORAGE_ERROR`"},
 	} {
 		text := plainText(Narrate(simulate(t, test.setup, test.script), -1, load(t, "en"))...)
 		assert.Equal(t, 1, strings.Count(text, "rejects a StopReplica request"), text)
+		assert.LessOrEqual(t, strings.Count(text, "ends the reassignment"), 1, text)
 		assert.Contains(t, text, test.says)
 	}
-	for _, script := range []string{"broker stop 1", "broker bounce 1", "topic delete logs", "reassign logs-0 [0,2]"} {
+}
+
+// Broker 2 is a follower, so it rejects the first StopReplica request of its controlled shutdown.
+func TestRoutineOperationsTellOfNoRejection(t *testing.T) {
+	for _, script := range []string{
+		"broker stop 1", "broker stop 2", "broker bounce 2", "topic delete logs", "reassign logs-0 [0,2]",
+	} {
 		text := plainText(Narrate(simulate(t, withLogs, script+"; run"), -1, load(t, "en"))...)
 		assert.NotContains(t, text, "rejects a StopReplica request", script)
 	}

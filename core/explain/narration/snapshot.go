@@ -41,6 +41,8 @@ type snapshot struct {
 	firesWatch   bool               // whether the latest event triggers a watch
 	deletedLogs  map[brokerLog]bool // those that have not been created again
 	recreatesLog bool               // whether the latest event creates one of them again
+	// askedToDelete holds, by broker, whether the latest StopReplica request to reach it has a delete flag.
+	askedToDelete map[string]bool
 
 	shell      shellWrites
 	sentWrites []string // the paths of the commands such as "zk set" that ZooKeeper has yet to serve
@@ -50,7 +52,7 @@ type brokerLog struct{ broker, partition string }
 
 func newSnapshot(doc *trace.Document) snapshot {
 	return snapshot{
-		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{},
+		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{}, askedToDelete: map[string]bool{},
 		handling: map[string]string{}, accepted: map[string]string{}, deletedLogs: map[brokerLog]bool{},
 	}
 }
@@ -77,6 +79,10 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 			topic, _ := kafka.SplitPartition(log.partition)
 			return topic == e.Topic
 		})
+	case events.ControlRequestDelivered:
+		if e.API == request.StopReplicaAPI {
+			s.askedToDelete[e.To.String()] = s.hasDeleteFlag(event)
+		}
 	case events.SendAdminRequest:
 		s.forgedRole = s.forgedRole || e.API == request.LeaderAndIsrAPI
 	case events.RunTool:
@@ -104,6 +110,13 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 		s.reconnecting = e.Broker.String()
 	}
 	s.noteShell(event, following)
+}
+
+// hasDeleteFlag reports whether the StopReplica request that an event delivers asks to delete any replica.
+func (s snapshot) hasDeleteFlag(delivery *trace.Event) bool {
+	_, id, _ := strings.Cut(delivery.Entity, " ")
+	summary := request.Summarize(state.Request(delivery.Thread, id).Body().Get(s))
+	return slices.ContainsFunc(summary.Partitions, func(p request.PartitionSummary) bool { return p.Delete })
 }
 
 // where returns the children of a node that pass a test, in display order.
