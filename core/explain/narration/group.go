@@ -39,6 +39,8 @@ type group struct {
 	unstored int // how many facts are decisions that ZooKeeper is not known to have stored
 	// repeats holds the groups that a step about loops counts instead of telling them.
 	repeats []*group
+	// isOutdated is set for a gathered group once a later fact has changed one of its replicas.
+	isOutdated bool
 }
 
 // round returns what a group has in common with its counterparts in the other rounds of a loop.
@@ -65,10 +67,15 @@ type grouper struct {
 	newest  *group
 	barrier int // the position before which groups take no more facts
 	latest  *trace.Event
+
+	gathered map[brokerLog]*group // by replica, the group of its latest gathered fact
 }
 
 func newGrouper() *grouper {
-	return &grouper{stories: map[string][]*group{}, writes: map[string]*write{}, about: map[string]*group{}}
+	return &grouper{
+		stories: map[string][]*group{}, writes: map[string]*write{}, about: map[string]*group{},
+		gathered: map[brokerLog]*group{},
+	}
 }
 
 // add puts a fact in the first group with the same story that does not precede its possible causes.
@@ -76,6 +83,9 @@ func newGrouper() *grouper {
 // Partitions are independent of each other, so one that is late can join the others in an earlier
 // group, and a reassignment of many partitions has the same few phases as that of one. A fact never
 // moves ahead of one about the same partition, of one that is not about a partition, or of a pause.
+//
+// A gathered group moves to its latest fact instead. If it is about partitions, it never moves past a change
+// to one of its replicas, a fact that is not about a partition, or a pause.
 func (s *grouper) add(r rule, fact *trace.Event) {
 	story, ofPartition := r.story(fact), isPartition(fact.Entity)
 	if s.newest != nil && (!ofPartition || fact.TimeMS-s.latest.TimeMS >= pauseMS) {
@@ -85,9 +95,10 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	if previous := s.about[fact.Entity]; previous != nil {
 		earliest = max(earliest, previous.position)
 	}
-	if r.gathered && len(s.stories[story]) > 0 {
-		s.newest = s.stories[story][0]
-		s.newest.position = fact.Index
+	if groups := s.stories[story]; r.gathered && len(groups) > 0 {
+		if g := groups[len(groups)-1]; !ofPartition || g.position > s.barrier && !g.isOutdated {
+			s.newest, g.position, earliest = g, fact.Index, fact.Index
+		}
 	}
 	i, _ := slices.BinarySearchFunc(s.stories[story], earliest, func(g *group, i int) int { return g.position - i })
 	if i == len(s.stories[story]) {
@@ -98,11 +109,16 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	g.facts, g.marks, s.latest = append(g.facts, fact), append(g.marks, fact), fact
 	g.subjects, g.brokers = append(g.subjects, r.subjects(fact)...), append(g.brokers, r.brokers...)
 	g.args[fact], g.rule.note = r.args, cmp.Or(g.rule.note, r.note)
-	switch {
+	switch replica := (brokerLog{fact.Process(), fact.Entity}); {
 	case !ofPartition:
 		s.barrier = g.position
-	case !r.gathered: // a gathered group keeps moving, and would split the phases of the other partitions
+	case r.gathered: // in s.about, a group that keeps moving would split the phases of the other partitions
+		s.gathered[replica] = g
+	default:
 		s.about[fact.Entity] = g
+		if earlier := s.gathered[replica]; earlier != nil && fact.Changes(anyReplica.Node) {
+			earlier.isOutdated = true
+		}
 	}
 	if r.awaits != nil {
 		w := cmp.Or(s.writes[fact.Thread], &write{failed: map[string]bool{}})

@@ -34,6 +34,14 @@ var inputs = []struct {
 		never: list{"illegal", "Ineligible"},
 	},
 	{
+		name: "rejected-then-deleted",
+		says: list{"t-0 and u-0 are not newer", "Broker 2 deletes its log of t-0"},
+	},
+	{
+		name: "rejected-before-and-after-failover",
+		says: list{"rejects a StopReplica request", "becomes the controller", "rejects a StopReplica request"},
+	},
+	{
 		name: "second-plan-unseen",
 		says: list{
 			"sends `delete /admin/reassign_partitions`", "sends `create /admin/reassign_partitions`",

@@ -37,7 +37,7 @@ type rule struct {
 	retried bool
 	// takesTurns is set if, in a loop of elections, each round tells the story of another broker and epoch.
 	takesTurns bool
-	// gathered is set if one step, in the place of the last fact, tells all of an episode's facts.
+	// gathered is set if one step, in the place of the last fact, tells an episode's facts; see grouper.add.
 	gathered bool
 	// args holds the names and values of placeholders that the event itself does not provide.
 	args []any
@@ -326,7 +326,7 @@ func (s snapshot) isAddedAgain(event *trace.Event, e events.ReplicaStateChangeIn
 
 // isRoutineRejection reports whether a StopReplica request that a broker rejects is part of its controlled shutdown.
 // KafkaController.doControlledShutdown sends one before it raises the leader epoch, so any up-to-date follower
-// rejects it. That does no harm, since the broker is about to stop all of its replicas.
+// rejects it. Whatever the error, that does no harm, since the broker is about to stop all of its replicas.
 func (s snapshot) isRoutineRejection(broker string) bool {
 	return s.brokerState(broker) >= server.PendingControlledShutdown && !s.askedToDelete[broker]
 }

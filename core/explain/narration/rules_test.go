@@ -103,7 +103,7 @@ func TestRejectedStopReplicaIsToldOnce(t *testing.T) {
 		{moving + "; hold net.0>0.shutdown; broker stop 0", "reassign cancel logs-0; clock 1s", fenced},
 		{
 			threeBrokers + "topic create t [1] [1] [1]; run; hold net.2>1.fetch; reassign t-0 [2] t-1 [2] t-2 [2]; run",
-			"reassign cancel t-0 t-1 t-2; run", "leader epochs for t-0, t-1 and t-2 are not newer",
+			"reassign cancel t-0 t-1 t-2; run", "epochs sent for t-0, t-1 and t-2 are not newer",
 		},
 		{withLogs, "logdir fail 1; run", "Broker 1 has no usable log for logs-0, so it returns `KAFKA_STORAGE_ERROR`"},
 	} {

@@ -200,7 +200,7 @@ var claims = []*claim{
 		log := w.run.Simulation().Log(id(m[1]), tp)
 		return m[2] == "deletes its" && log == nil || m[2] != "deletes its" && log != nil && log.EndOffset == 0
 	}},
-	{"StopReplica", `leader epochs? for LIST (?:is|are) not newer .* broker (\d+)`, func(w *world, m []string) bool {
+	{"StopReplica", ` for LIST (?:is|are) not newer .* broker (\d+)`, func(w *world, m []string) bool {
 		tp, _ := kafka.ParseTopicPartition(m[1])
 		role := w.replica(id(m[2]), m[1]).Role
 		return w.run.Simulation().Log(id(m[2]), tp) != nil && role != "" && role != state.RoleOffline
