@@ -126,7 +126,12 @@ func (sim *Simulation) DuplicateAction(id string) error {
 		for sim.exchanges[x.channel+"/"+copyID] != nil {
 			copyID += "'"
 		}
-		network{x.from}.Send(x.conn, copyID, x.request, func(request.Response, error) {})
+		copied := x.request
+		if fetch, ok := copied.(request.Fetch); ok {
+			fetch.Duplicate = true
+			copied = fetch
+		}
+		network{x.from}.Send(x.conn, copyID, copied, func(request.Response, error) {})
 	})
 	return nil
 }

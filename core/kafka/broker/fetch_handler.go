@@ -25,6 +25,12 @@ type fetchSession struct {
 // HandleFetch records a follower's position and calls reply once there is something to return. It
 // does not block. It mirrors KafkaApis.handleFetchRequest and ReplicaManager.fetchMessages.
 func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
+	if r.Duplicate {
+		// FetchManager.newContext gives a repeated full fetch a session of its own, and rejects a repeated
+		// incremental one for its session epoch. Neither affects the session that the follower uses.
+		reply(request.FetchResponse{})
+		return
+	}
 	s := b.sessions[r.ReplicaID]
 	if s == nil || r.Full {
 		s = &fetchSession{

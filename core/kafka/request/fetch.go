@@ -11,6 +11,8 @@ type Fetch struct {
 	ReplicaID  kafka.BrokerID
 	Full       bool // starts a new fetch session
 	Partitions []FetchPartition
+	// Duplicate marks a copy of an earlier request. It stands in for Kafka's session ID and epoch.
+	Duplicate bool
 }
 
 // FetchPartition requests the records starting at Offset. LastEpoch is the leader epoch of the
