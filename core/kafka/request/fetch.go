@@ -11,7 +11,8 @@ type Fetch struct {
 	ReplicaID  kafka.BrokerID
 	Full       bool // starts a new fetch session
 	Partitions []FetchPartition
-	// Duplicate marks a copy of an earlier request. It stands in for Kafka's session ID and epoch.
+	// Duplicate marks a copy of an earlier request. Kafka recognizes one by its session ID and epoch,
+	// which are not modeled.
 	Duplicate bool
 }
 
