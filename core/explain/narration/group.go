@@ -84,8 +84,9 @@ func newGrouper() *grouper {
 // group, and a reassignment of many partitions has the same few phases as that of one. A fact never
 // moves ahead of one about the same partition, of one that is not about a partition, or of a pause.
 //
-// A gathered group moves to its latest fact instead. If it is about partitions, it never moves past a change
-// to one of its replicas, a fact that is not about a partition, or a pause.
+// A gathered group moves to its latest fact instead. If it is about partitions, it never moves past a fact
+// that is not about a partition, or a pause. It keeps its order with the changes to its replicas, but other
+// facts about its partitions can move ahead of it.
 func (s *grouper) add(r rule, fact *trace.Event) {
 	story, ofPartition := r.story(fact), isPartition(fact.Entity)
 	if s.newest != nil && (!ofPartition || fact.TimeMS-s.latest.TimeMS >= pauseMS) {
@@ -94,6 +95,10 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	earliest := s.barrier
 	if previous := s.about[fact.Entity]; previous != nil {
 		earliest = max(earliest, previous.position)
+	}
+	replica := brokerLog{fact.Process(), fact.Entity}
+	if previous := s.gathered[replica]; previous != nil && fact.Changes(anyReplica.Node) {
+		earliest, previous.isOutdated = max(earliest, previous.position), true
 	}
 	if groups := s.stories[story]; r.gathered && len(groups) > 0 {
 		if g := groups[len(groups)-1]; !ofPartition || g.position > s.barrier && !g.isOutdated {
@@ -109,16 +114,13 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	g.facts, g.marks, s.latest = append(g.facts, fact), append(g.marks, fact), fact
 	g.subjects, g.brokers = append(g.subjects, r.subjects(fact)...), append(g.brokers, r.brokers...)
 	g.args[fact], g.rule.note = r.args, cmp.Or(g.rule.note, r.note)
-	switch replica := (brokerLog{fact.Process(), fact.Entity}); {
+	switch {
 	case !ofPartition:
 		s.barrier = g.position
 	case r.gathered: // in s.about, a group that keeps moving would split the phases of the other partitions
 		s.gathered[replica] = g
 	default:
 		s.about[fact.Entity] = g
-		if earlier := s.gathered[replica]; earlier != nil && fact.Changes(anyReplica.Node) {
-			earlier.isOutdated = true
-		}
 	}
 	if r.awaits != nil {
 		w := cmp.Or(s.writes[fact.Thread], &write{failed: map[string]bool{}})

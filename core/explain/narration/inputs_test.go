@@ -38,6 +38,10 @@ var inputs = []struct {
 		says: list{"t-0 and u-0 are not newer", "Broker 2 deletes its log of t-0"},
 	},
 	{
+		name: "rejected-by-slow-broker",
+		says: list{"Broker 0 deletes its log of t-0", "its log stay on the broker", "Broker 2 deletes its log of t-0"},
+	},
+	{
 		name: "rejected-before-and-after-failover",
 		says: list{"rejects a StopReplica request", "becomes the controller", "rejects a StopReplica request"},
 	},
