@@ -57,19 +57,22 @@ until idle
 				stride = 17 // forking at every event is quadratic, so only every tenth run does
 			}
 			for i := -1; i < len(events); i += stride {
-				forked, err := whole.At(i)
-				require.NoError(t, err)
-				r := runToEnd(t, forked)
-				require.Greater(t, r.EventCount(), i, "%s", forked.Script)
-				requirePrefix(t, events, r.Trace().Events, forked.Script)
-				cursor.Seek(r.EventCount() - 1)
-				d, differs := cursor.Doc().FirstDifference(r.Doc())
-				require.False(t, differs, "%s at %d: %s", in.Name, i, d.Text())
-				if i%8 == 0 {
-					again, err := whole.At(r.EventCount() - 1)
+				// A subtest releases its runs when it ends. All of them together would take gigabytes.
+				t.Run(strconv.Itoa(i), func(t *testing.T) {
+					forked, err := whole.At(i)
 					require.NoError(t, err)
-					require.Equal(t, r.EventCount(), runToEnd(t, again).EventCount(), "%s", again.Script)
-				}
+					r := runToEnd(t, forked)
+					require.Greater(t, r.EventCount(), i, "%s", forked.Script)
+					requirePrefix(t, events, r.Trace().Events, forked.Script)
+					cursor.Seek(r.EventCount() - 1)
+					d, differs := cursor.Doc().FirstDifference(r.Doc())
+					require.False(t, differs, d.Text())
+					if i%8 == 0 {
+						again, err := whole.At(r.EventCount() - 1)
+						require.NoError(t, err)
+						require.Equal(t, r.EventCount(), runToEnd(t, again).EventCount(), "%s", again.Script)
+					}
+				})
 			}
 		})
 	}

@@ -3,6 +3,7 @@
 package scenario_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -23,41 +24,42 @@ func TestSuggestionsMatchExecution(t *testing.T) {
 	for _, in := range append(lessonRuns(t), randomRun(t, 4)) {
 		t.Run(in.Name, func(t *testing.T) {
 			t.Parallel()
-			checkSuggestions(t, in)
+			whole := runToEnd(t, withoutNever(in))
+			for i := 5; i < whole.EventCount(); i += testsize.Pick(293, 293, 97) {
+				// A subtest releases its runs when it ends. All of them together would take gigabytes.
+				t.Run(strconv.Itoa(i), func(t *testing.T) { checkSuggestions(t, whole, i) })
+			}
 		})
 	}
 }
 
-func checkSuggestions(t *testing.T, in scenario.Inputs) {
-	whole := runToEnd(t, withoutNever(in))
-	stride := testsize.Pick(293, 293, 97)
-	for i := 5; i < whole.EventCount(); i += stride {
-		prefix, err := whole.At(i)
-		require.NoError(t, err)
-		here := runToEnd(t, prefix)
-		options := here.Suggestions()
-		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
-		shared := runToEnd(t, prefix) // reusable, since rejected commands change nothing
-		for n, o := range options {
-			if !testsize.IsExhaustive() && n%3 != i%3 {
-				continue
-			}
-			if !o.Legal && !isNoOp(o.Reason) {
-				require.ErrorContains(t, shared.Append(o.Line), o.Reason, "%s at %d: %s", in.Name, i, o.Line)
-				continue
-			}
-			require.NoError(t, runToEnd(t, prefix).Append(o.Line), "%s at %d: %s", in.Name, i, o.Line)
-			if o.Legal {
-				require.Empty(t, o.Reason)
-			}
+// checkSuggestions tries what is suggested after event i of a run.
+func checkSuggestions(t *testing.T, whole *scenario.Run, i int) {
+	prefix, err := whole.At(i)
+	require.NoError(t, err)
+	here := runToEnd(t, prefix)
+	options := here.Suggestions()
+	require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
+	shared := runToEnd(t, prefix) // reusable, since rejected commands change nothing
+	for n, o := range options {
+		if !testsize.IsExhaustive() && n%3 != i%3 {
+			continue
 		}
-		for _, c := range here.PendingActions() {
-			r := runToEnd(t, prefix)
-			require.NoError(t, r.Append(c.Line), "%s at %d", in.Name, i)
-			if c.Droppable {
-				r = runToEnd(t, prefix)
-				require.NoError(t, r.Append("drop"+c.Line[len("deliver"):]))
-			}
+		if !o.Legal && !isNoOp(o.Reason) {
+			require.ErrorContains(t, shared.Append(o.Line), o.Reason, o.Line)
+			continue
+		}
+		require.NoError(t, runToEnd(t, prefix).Append(o.Line), o.Line)
+		if o.Legal {
+			require.Empty(t, o.Reason)
+		}
+	}
+	for _, c := range here.PendingActions() {
+		r := runToEnd(t, prefix)
+		require.NoError(t, r.Append(c.Line), c.Line)
+		if c.Droppable {
+			r = runToEnd(t, prefix)
+			require.NoError(t, r.Append("drop"+c.Line[len("deliver"):]))
 		}
 	}
 }
