@@ -40,6 +40,7 @@ type group struct {
 	// repeats holds the groups that a step about loops counts instead of telling them.
 	repeats []*group
 	// isOutdated is set for a gathered group once a later fact has changed one of its replicas.
+	// It then takes no more facts.
 	isOutdated bool
 }
 
@@ -101,7 +102,10 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 		earliest, previous.isOutdated = max(earliest, previous.position), true
 	}
 	if groups := s.stories[story]; r.gathered && len(groups) > 0 {
-		if g := groups[len(groups)-1]; !ofPartition || g.position > s.barrier && !g.isOutdated {
+		switch g := groups[len(groups)-1]; {
+		case g.isOutdated:
+			earliest = fact.Index
+		case !ofPartition || g.position > s.barrier:
 			s.newest, g.position, earliest = g, fact.Index, fact.Index
 		}
 	}

@@ -35,7 +35,7 @@ var inputs = []struct {
 	},
 	{
 		name: "rejected-then-deleted",
-		says: list{"t-0 and u-0 are not newer", "Broker 2 deletes its log of t-0"},
+		says: list{"t-0 is not newer", "Broker 2 deletes its log of t-0", "u-0 is not newer"},
 	},
 	{
 		name: "rejected-by-slow-broker",
