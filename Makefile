@@ -169,7 +169,7 @@ fidelity: export CONTROLLERSCOPE_TEST_TOOLS := required
 fidelity: ## regenerate the conformance results on the Fidelity page
 	$(SLOW_TEST) -run 'Recordings$$|^TestStoreConformance$$|^TestExperiments$$' \
 		$(addprefix ./headless/verify/,kafkaplay producers) ./headless/e2e/zookeeper -update
-	@echo "The fuzzer's long search takes about 100 minutes of CPU time."
+	@echo "The fuzzer's long search takes two to three hours of CPU time."
 	CONTROLLERSCOPE_TEST_ALL=1 $(SLOW_TEST) -run '^TestLongSearch$$' ./headless/verify -update
 
 RECORDINGS := headless/verify/kafkaplay/testdata

@@ -80,7 +80,7 @@ func TestShortSearchFindsNothing(t *testing.T) {
 	require.Zero(t, report.Failed, minimized)
 }
 
-// This takes about 100 minutes of CPU time.
+// This takes two to three hours of CPU time.
 func TestLongSearch(t *testing.T) {
 	if !testsize.IsExhaustive() {
 		t.Skip("slow: set CONTROLLERSCOPE_TEST_ALL=1")
