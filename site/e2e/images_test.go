@@ -41,7 +41,7 @@ func TestImagesWorkOfflineUnderASubPath(t *testing.T) {
 	}))
 	p := newTab(t, origin+"/a/b/", pageOptions{serviceWorker: true})
 	p.load("")
-	p.waitUntil("navigator.serviceWorker.controller !== null")
+	p.waitForOfflineCopy()
 	offline.Store(true)
 
 	p.visit("lessons/20-failover/")

@@ -143,7 +143,7 @@ func TestLiveClusterStopsAndRestarts(t *testing.T) {
 	cluster := startCluster(t, embeddedZooKeeper...)
 	p := cluster.open(cluster.controlPath, pageOptions{serviceWorker: true})
 	p.visit("") // The home page installs the service worker, which must not get in the way.
-	p.waitUntil("navigator.serviceWorker.controller !== null")
+	p.waitForOfflineCopy()
 	p.visit("live/")
 	p.runLive("topic create orders [1]")
 	p.waitForLive("", "orders-0")

@@ -22,6 +22,24 @@ func dropConnection(w http.ResponseWriter) bool {
 	return true
 }
 
+// waitForOfflineCopy waits until a service worker controls the page and no newer one is installing.
+// Caching the whole site can take minutes on a busy machine, so it waits for a few megabytes at a
+// time, each with its own hangTimeout.
+func (p *page) waitForOfflineCopy() {
+	p.t.Helper()
+	const batchBytes = 4 << 20
+	isInstalled := func() bool {
+		return eval[bool](p, `navigator.serviceWorker.controller !== null &&
+			navigator.serviceWorker.ready.then(registration => registration.installing === null)`)
+	}
+	storedBytes := func() int { return eval[int](p, "navigator.storage.estimate().then(({usage}) => usage)") }
+	for !isInstalled() {
+		target := storedBytes() + batchBytes
+		p.poll("the service worker to cache more of the site (it stops if a download fails or the disk is nearly full)",
+			func() bool { return isInstalled() || storedBytes() >= target })
+	}
+}
+
 func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 	t.Parallel()
 	for _, prefix := range sample([]string{"/", "/a/b/"}, 2, 1) {
@@ -35,7 +53,7 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 			},
 		})
 		p.load("")
-		p.waitUntil("navigator.serviceWorker.controller !== null")
+		p.waitForOfflineCopy()
 		p.requireNoErrors()
 		heading := p.visibleText("h1")
 		offline.Store(true)
@@ -78,15 +96,14 @@ func TestNewDeploymentReplacesCache(t *testing.T) {
 			return false
 		}})
 	p.load("")
-	p.waitUntil("navigator.serviceWorker.controller !== null")
+	p.waitForOfflineCopy()
 	require.Len(t, eval[[]string](p, "caches.keys()"), 1)
 	deployed.Store(true)
 	p.load("about/")
 	require.Equal(t, "Another about", p.visibleText("h1"),
 		"pages must come from the network when it is available")
 	eval[int](p, "navigator.serviceWorker.getRegistration().then(r => r.update()).then(() => 1)")
-	p.waitUntil(`navigator.serviceWorker.getRegistration().then(r =>
-		r.waiting !== null || r.active?.state === 'activated' && r.installing === null)`)
+	p.waitForOfflineCopy()
 	require.Zero(t, fetched.Load(), "unchanged assets must be reused")
 	p.poll("the new cache to replace the old one", func() bool {
 		p.navigate("about:blank") // The new worker activates only while no page uses the old one.
@@ -118,7 +135,7 @@ func TestOfflineCopyIsUsedWhenTheNetworkHangs(t *testing.T) {
 		return true
 	}})
 	p.load("")
-	p.waitUntil("navigator.serviceWorker.controller !== null")
+	p.waitForOfflineCopy()
 	hangs.Store(true)
 	p.execute("fetch('lessons/10-bounce/').then(() => fetch('glossary/')).then(() => { globalThis.fetched = true })")
 	p.waitUntil("globalThis.fetched === true")
