@@ -5,6 +5,7 @@ package serve
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"io/fs"
 	"mime"
 	"net"
@@ -12,6 +13,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Policy is the Content Security Policy of every page. site/render also puts it in a meta tag for
@@ -49,6 +51,13 @@ var contentTypes = map[string]string{
 	".txt":   "text/plain; charset=utf-8",
 }
 
+// NewServer returns a server that limits how long and how large a request may be, so that a client
+// cannot hold memory by never finishing one. It does not limit the time of a response: on a crowded
+// network, the WASM can take more than five minutes.
+func NewServer(handler http.Handler) *http.Server {
+	return &http.Server{Handler: handler, ReadTimeout: 10 * time.Second, MaxHeaderBytes: 64 << 10}
+}
+
 // Handler serves the files of site, except dotfiles. For a directory on disk, pass a Dir.
 func Handler(site fs.FS) http.Handler {
 	site = withoutDotfiles{site}
@@ -76,15 +85,16 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 	header.Set("Referrer-Policy", "no-referrer")
 	header.Set("Vary", "Accept-Encoding")
 	status := http.StatusOK
-	data, encoding, err := readEncoded(site, name, r.Header.Get("Accept-Encoding"))
+	file, encoding, err := openEncoded(site, name, r)
 	if err != nil {
 		status, name = http.StatusNotFound, "404.html"
-		data, encoding, err = readEncoded(site, name, r.Header.Get("Accept-Encoding"))
+		file, encoding, err = openEncoded(site, name, r)
 	}
 	if err != nil {
 		http.Error(w, "page not found: "+r.URL.Path, http.StatusNotFound)
 		return
 	}
+	defer file.Close()
 	contentType := contentTypes[path.Ext(name)]
 	if contentType == "" {
 		contentType = mime.TypeByExtension(path.Ext(name))
@@ -101,10 +111,10 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 	} else {
 		header.Set("Cache-Control", "no-cache")
 	}
-	header.Set("Content-Length", strconv.Itoa(len(data)))
+	header.Set("Content-Length", strconv.FormatInt(file.size, 10))
 	w.WriteHeader(status)
 	if r.Method == http.MethodGet {
-		w.Write(data)
+		file.send(w)
 	}
 }
 
@@ -117,18 +127,59 @@ func frameAncestors(r *http.Request) string {
 	return "'self'"
 }
 
-// readEncoded returns a precompressed copy of a file if the client accepts one, and otherwise the
+// Accepts reports whether a request's Accept-Encoding header names an encoding without refusing it.
+func Accepts(r *http.Request, encoding string) bool {
+	for item := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
+		if name, parameters, _ := mime.ParseMediaType(item); name == encoding {
+			weight, _ := strconv.ParseFloat(cmp.Or(parameters["q"], "1"), 64)
+			return weight > 0
+		}
+	}
+	return false
+}
+
+// openEncoded opens a precompressed copy of a file if the client accepts one, and otherwise the
 // file itself with an empty encoding.
-func readEncoded(site fs.FS, name, acceptEncoding string) (data []byte, encoding string, err error) {
+func openEncoded(site fs.FS, name string, r *http.Request) (file sizedFile, encoding string, err error) {
 	for _, format := range []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}} {
-		if strings.Contains(acceptEncoding, format.name) {
-			if data, err := fs.ReadFile(site, name+format.ext); err == nil {
-				return data, format.name, nil
+		if Accepts(r, format.name) {
+			if file, err := openSized(site, name+format.ext); err == nil {
+				return file, format.name, nil
 			}
 		}
 	}
-	data, err = fs.ReadFile(site, name)
-	return data, "", err
+	file, err = openSized(site, name)
+	return file, "", err
+}
+
+// sizedFile is an open file, other than a directory, with its size in bytes.
+type sizedFile struct {
+	fs.File
+	size int64
+}
+
+func openSized(site fs.FS, name string) (sizedFile, error) {
+	file, err := site.Open(name)
+	if err != nil {
+		return sizedFile{}, err
+	}
+	info, err := file.Stat()
+	if err != nil || info.IsDir() {
+		file.Close()
+		return sizedFile{}, cmp.Or(err, fs.ErrNotExist)
+	}
+	return sizedFile{file, info.Size()}, nil
+}
+
+// send streams the file. If reading fails, the response is shorter than its Content-Length, which clients
+// treat as an error. The last byte waits for the end of the file, where a zip file verifies its checksum.
+func (f sizedFile) send(w io.Writer) {
+	if _, err := io.CopyN(w, f.File, f.size-1); err != nil {
+		return
+	}
+	if last, err := io.ReadAll(f.File); err == nil {
+		w.Write(last)
+	}
 }
 
 // Listen listens on the loopback interface, or on all interfaces if lan is set. If the port is

@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"controllerscope/headless/internal/live/liveui"
 	"controllerscope/site/embedded"
 	"controllerscope/site/serve"
 )
@@ -75,8 +74,7 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 	}
 	fmt.Fprintln(a.stderr, "Press Ctrl+C to stop.")
 
-	// Without a timeout, a client that never finishes its request would keep its connection for good.
-	server := &http.Server{Handler: handler, ReadTimeout: liveui.ReadTimeout}
+	server := serve.NewServer(handler)
 	context.AfterFunc(ctx, func() { server.Close() })
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return withExitCode(exitEnvironment, err)

@@ -43,17 +43,13 @@ type Config struct {
 	LAN     bool // whether the listener accepts other machines
 }
 
-// ReadTimeout is how long a browser may take to send a request.
-const ReadTimeout = 10 * time.Second
-
 const (
 	// writeTimeout applies to one event or one result, and fileTimeout to a file of the site.
 	writeTimeout = 30 * time.Second
 	fileTimeout  = 5 * time.Minute
 	// closeTimeout is how long viewers get to receive the last steps.
-	closeTimeout   = time.Second
-	maxHeaderBytes = 64 << 10
-	maxViewers     = 500
+	closeTimeout = time.Second
+	maxViewers   = 500
 )
 
 // Server is a running web server.
@@ -91,12 +87,8 @@ func Start(listener net.Listener, config Config) *Server {
 	mux.Handle("POST /live/api/menu", s.authorize(action(s.menu)))
 	mux.Handle("POST /live/api/complete", s.authorize(action(s.complete)))
 	mux.Handle("POST /live/api/execute", s.authorize(action(s.execute)))
-	s.http = &http.Server{
-		Handler:        s.checkHost(mux),
-		ReadTimeout:    ReadTimeout,
-		WriteTimeout:   fileTimeout,
-		MaxHeaderBytes: maxHeaderBytes,
-	}
+	s.http = serve.NewServer(s.checkHost(mux))
+	s.http.WriteTimeout = fileTimeout
 	go s.http.Serve(listener)
 	return s
 }
