@@ -153,9 +153,16 @@ func TestServerLimitsHeadersButNotDownloads(t *testing.T) {
 }
 
 func TestDirectoryRedirectsToTrailingSlash(t *testing.T) {
-	w := get(t, "/lessons/x", "")
-	require.Equal(t, 301, w.Code)
-	require.Equal(t, "/lessons/x/", w.Header().Get("Location"))
+	for url, want := range map[string]string{
+		"/lessons/x":                           "/lessons/x/",
+		"/lessons/x?class=a%20b&path=//c/../d": "/lessons/x/?class=a%20b&path=//c/../d",
+		"//example.org/../lessons/x?a":         "/lessons/x/?a",
+		"//example.org/..?a":                   "/?a",
+	} {
+		w := get(t, url, "")
+		require.Equal(t, 301, w.Code, url)
+		require.Equal(t, want, w.Header().Get("Location"), url)
+	}
 	require.Equal(t, "lesson", get(t, "/lessons/x/", "").Body.String())
 }
 
