@@ -12,6 +12,7 @@ package liveui
 
 import (
 	"cmp"
+	"compress/gzip"
 	"context"
 	"errors"
 	"io"
@@ -19,6 +20,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"controllerscope/site/serve"
 )
 
 const heartbeatInterval = 10 * time.Second
@@ -30,6 +33,7 @@ func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	setContentType(w, "text/event-stream")
+	w.Header().Set("Vary", "Accept-Encoding")
 	if r.Method == http.MethodHead {
 		return
 	}
@@ -41,6 +45,13 @@ func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 	select {
 	case viewers <- struct{}{}:
 		defer func() { <-viewers }()
+		// Consecutive scenes are much alike, so gzip saves over 90%. A compressor takes almost a
+		// megabyte, which is why only a viewer with a slot gets one.
+		if serve.Accepts(r, "gzip") {
+			w.Header().Set("Content-Encoding", "gzip")
+			stream.compressor = gzip.NewWriter(w)
+			defer stream.compressor.Close()
+		}
 		stream.send(encodeEvent("hello", s.hello))
 		s.follow(r.Context(), stream, language, s.lastReceived(r))
 	default:
@@ -81,18 +92,27 @@ func (s *Server) follow(ctx context.Context, stream *eventStream, language strin
 
 // eventStream writes events until the first error, which flush returns.
 type eventStream struct {
-	response http.ResponseWriter
-	err      error
+	response   http.ResponseWriter
+	compressor *gzip.Writer // writes to response; nil if the stream is not compressed
+	err        error
 }
 
 func (e *eventStream) send(event []byte) {
-	if e.err == nil {
-		http.NewResponseController(e.response).SetWriteDeadline(time.Now().Add(writeTimeout))
+	if e.err != nil {
+		return
+	}
+	http.NewResponseController(e.response).SetWriteDeadline(time.Now().Add(writeTimeout))
+	if e.compressor != nil {
+		_, e.err = e.compressor.Write(event)
+	} else {
 		_, e.err = e.response.Write(event)
 	}
 }
 
 func (e *eventStream) flush() error {
+	if e.err == nil && e.compressor != nil {
+		e.err = e.compressor.Flush()
+	}
 	if e.err != nil {
 		return e.err
 	}

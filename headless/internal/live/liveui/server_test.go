@@ -4,6 +4,7 @@ package liveui
 
 import (
 	"bufio"
+	"compress/gzip"
 	"net/http"
 	"strings"
 	"testing"
@@ -95,6 +96,32 @@ data: "stopped"
 	})
 }
 
+func TestCompressionHoldsNothingBack(t *testing.T) {
+	// timeline returns each line of a stream with the time at which it arrived.
+	timeline := func(encoding string) (lines []string) {
+		withServer(t, false, func(t *testing.T, f fixture) {
+			start := time.Now()
+			response := f.request("GET", api+"events", "", "Accept-Encoding", encoding)
+			require.Equal(t, encoding, response.Header.Get("Content-Encoding"))
+			body, err := response.Body, error(nil)
+			if encoding == "gzip" {
+				body, err = gzip.NewReader(body)
+				require.NoError(t, err)
+			}
+			scanner := bufio.NewScanner(body)
+			for scanner.Scan() {
+				line := strings.ReplaceAll(scanner.Text(), f.hello.Run, "RUN")
+				lines = append(lines, time.Since(start).String()+" "+line)
+			}
+			require.NoError(t, scanner.Err())
+		})
+		return lines
+	}
+	compressed := timeline("gzip")
+	assert.Subset(t, compressed, []string{"1s id: RUN-1", "13s event: sync", `1h0m0s data: "stopped"`})
+	assert.Equal(t, timeline(""), compressed)
+}
+
 func TestStalledViewerHoldsNothingUp(t *testing.T) {
 	withServer(t, false, func(t *testing.T, f fixture) {
 		start := time.Now()
@@ -115,7 +142,8 @@ func TestStalledViewersLoseTheirSlots(t *testing.T) {
 		for range maxViewers {
 			f.request("GET", api+"events", "")
 		}
-		assert.Equal(t, "event: end\ndata: \"full\"\n\n", f.readAll(f.request("GET", api+"events", "")))
+		refused := f.request("GET", api+"events", "", "Accept-Encoding", "gzip")
+		assert.Equal(t, "event: end\ndata: \"full\"\n\n", f.readAll(refused), "needs no compressor")
 		time.Sleep(writeTimeout + heartbeatInterval)
 		assert.Contains(t, f.readAll(f.request("GET", api+"events", "")), "event: step")
 	})
