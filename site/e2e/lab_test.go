@@ -73,6 +73,7 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	instructor.runLive("until idle")
 	oldEpoch := guide.readBrokerEpoch()
 	instructor.runLive(guide.next("script"))
+	student.waitForStep("Broker 2 restarts before the controller notices")
 	student.waitForStep("The controller notices that broker 2 registered again")
 	require.Greater(t, guide.readBrokerEpoch(), oldEpoch)
 	instructor.runLive("until 2 in zk[" + labPartitionState + "].data.isr\nuntil idle")

@@ -64,6 +64,17 @@ func TestExplanations(t *testing.T) {
 	paused := func() *Observation {
 		return &Observation{TraceEvent: env.TraceEvent{Data: events.PauseBroker{Broker: 0}}}
 	}
+	bounce := func() observed {
+		return observed{
+			{TraceEvent: env.TraceEvent{Data: events.KillBroker{Broker: 0}}},
+			{TraceEvent: env.TraceEvent{Data: events.ProcessExited{Broker: 0}}},
+			{TraceEvent: env.TraceEvent{Data: events.StartBroker{Broker: 0}}},
+		}
+	}
+	overtaken := func(s *Survey) *Survey {
+		s.Overtaken = true
+		return s
+	}
 	// The owner of /controller has session 1.
 	finds := func(owner zk.SessionID, openSessions ...[]int64) *Survey {
 		registration := call(zk.Get, "/brokers/ids/0", zk.Result{Zxid: 9, Stat: zk.Stat{EphemeralOwner: owner}})
@@ -123,6 +134,16 @@ func TestExplanations(t *testing.T) {
 		"the owner is silent, and no server lists the sessions": {
 			burst: observed{paused(), at(17_000, deleted())}, survey: finds(2),
 			want: []events.Event{events.PauseBroker{}, events.RemoteEphemeralDeleted{}, events.WatchFired{}},
+		},
+		"a killed broker's session ends before it starts again": {
+			burst: bounce(), survey: overtaken(finds(2)),
+			want: []events.Event{
+				events.KillBroker{}, events.ProcessExited{}, events.SessionExpired{}, events.StartBroker{},
+			},
+		},
+		"a kill has failed to end the session": {
+			burst: bounce(), survey: overtaken(finds(1)),
+			want: []events.Event{events.KillBroker{}, events.ProcessExited{}, events.StartBroker{}},
 		},
 		"only the survey sees a deletion": {
 			survey: &Survey{Reads: noController}, want: []events.Event{events.RemoteDelete{}},

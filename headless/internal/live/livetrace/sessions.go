@@ -2,7 +2,7 @@ package livetrace
 
 // This file follows the brokers' sessions as ZooKeeper sees them. ZooKeeper does not announce that
 // a session has expired, and its broker finds out only on reconnecting. So the question comes up when
-// one of its ephemeral znodes is found missing.
+// one of its ephemeral znodes is found missing, or when its broker starts again.
 
 import (
 	"slices"
@@ -21,6 +21,8 @@ import (
 func (a *Assembler) followSessions(o *Observation) {
 	var changes state.Changes
 	switch e := o.Data.(type) {
+	case events.StartBroker:
+		a.explainStart(e.Broker)
 	case events.ProcessExited:
 		changes = append(a.startCountdown(e.Broker), a.abandonRequests(e.Broker.String())...)
 	case events.PauseBroker:
@@ -133,6 +135,16 @@ func (a *Assembler) fateOf(session string) sessionFate {
 		return sessionEnded
 	default:
 		return survey.listedFate(session)
+	}
+}
+
+// explainStart records the end of a broker's old session, which the start command has waited for. If the
+// controller is paused, as in a bounce, no broker has noticed it yet.
+func (a *Assembler) explainStart(broker kafka.BrokerID) {
+	for _, session := range a.sessionsOf(broker.String()) {
+		if len(a.ephemeralsOf(session)) > 0 && a.fateOf(session) == sessionEnded {
+			a.recordExpiration(session)
+		}
 	}
 }
 
