@@ -5,6 +5,8 @@ package e2e
 // These tests cover the service worker: browsing offline and picking up a new deployment.
 
 import (
+	"compress/gzip"
+	"io"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -67,6 +69,48 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 		p.search("会话过期")
 		p.load("lessons/10-bounce/text/index.html")
 		require.Contains(t, p.visibleText("h1"), "10")
+	}
+}
+
+// TestSimulatorLoadsBeforeTheOfflineCopy stops the compressed WASM halfway, and then completes or drops it.
+func TestSimulatorLoadsBeforeTheOfflineCopy(t *testing.T) {
+	t.Parallel()
+	for path, completes := range map[string]bool{"exercises/#10-bounce": true, "": false} {
+		release := make(chan struct{})
+		p := newPage(t, pageOptions{
+			script: `navigator.serviceWorker = {register: async () => { globalThis.registered = true }};`,
+			intercept: func(w http.ResponseWriter, r *http.Request) bool {
+				if !strings.HasSuffix(r.URL.Path, ".wasm") {
+					return false
+				}
+				wasm := readSiteFile(t, r.URL.Path)
+				w.Header().Set("Content-Type", "application/wasm")
+				w.Header().Set("Content-Encoding", "gzip")
+				body, _ := gzip.NewWriterLevel(w, gzip.BestSpeed)
+				io.WriteString(body, wasm[:len(wasm)/2])
+				body.Flush()
+				http.NewResponseController(w).Flush()
+				select {
+				case <-release:
+				case <-t.Context().Done():
+				}
+				if !completes {
+					return dropConnection(w)
+				}
+				io.WriteString(body, wasm[len(wasm)/2:])
+				body.Close()
+				return true
+			},
+		})
+		p.load(path)
+		if path == "" {
+			p.clickButton(homeButton, "Crash broker 0") // Only a reader who is waiting sees the progress.
+		}
+		p.waitFor(`progress[max="100"][value="50"]`)
+		require.False(t, eval[bool](p, "'registered' in globalThis"), path)
+		close(release)
+		p.waitUntil("globalThis.registered === true")
+		require.Equal(t, !completes, p.exists(".engine-recovery"), path)
 	}
 }
 

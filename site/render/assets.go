@@ -32,6 +32,9 @@ type Assets struct {
 	Files Files `json:"-"`
 }
 
+// WasmBytes returns the uncompressed size of the WASM engine, or 0 if there is none.
+func (a *Assets) WasmBytes() int { return len(a.Files[a.Wasm]) }
+
 // Script is the bundled form of src/pages/NAME.ts.
 type Script struct {
 	File    string

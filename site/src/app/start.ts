@@ -1,7 +1,6 @@
 // Startup code shared by the interactive pages.
 
 import type { TemplateResult } from 'lit-html';
-import * as engine from '../engine/client.ts';
 import { initGlossaryTerms } from '../features/glossary/terms.ts';
 import { showShortcutHelp } from '../features/keyboard/help.ts';
 import { addShortcuts, handleShortcut } from '../features/keyboard/shortcuts.ts';
@@ -12,8 +11,7 @@ import { initPhrases } from '../features/player/phrases.ts';
 import { playerShortcuts } from '../features/player/shortcuts.ts';
 import { initPresenterMode } from '../features/presenter/mode.ts';
 import { onSearchShortcut } from '../features/search/open.ts';
-import { enableOffline } from '../lib/offline.ts';
-import { appRoot, isEmbedded, pageConfig } from '../lib/page-config.ts';
+import { appRoot, isEmbedded } from '../lib/page-config.ts';
 import { errorMessage, showError } from '../state/notice.ts';
 import { confirmLoad, showLoadFailure } from '../ui/load-failure.ts';
 import { toggleReducedMotion } from '../ui/reduced-motion.ts';
@@ -73,11 +71,4 @@ export async function startPage(layout: () => TemplateResult): Promise<void> {
   restoreTheme();
   await Promise.all([loadUIStrings(), loadTraceMessages()]);
   void mount(layout);
-}
-
-/** Starts the simulator and the service worker. Both download a lot, so call this last. */
-export function startWorkers(): void {
-  if (!pageConfig.wasm) return; // A lesson preview is built without them.
-  enableOffline(pageConfig.siteRoot);
-  engine.start(pageConfig.worker, pageConfig.wasm);
 }

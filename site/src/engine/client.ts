@@ -21,6 +21,8 @@ export type Status =
   | { phase: 'panic'; panic: api.PanicReport };
 
 export const status = signal<Status>({ phase: 'off' });
+/** How much of the WASM file has been downloaded, in bytes after decompression. */
+export const downloadedBytes = signal(0);
 /** Whether the page is waiting for the simulator. Preparing a spare run does not count. */
 export const busy = signal(false);
 /** Whether the simulator has been replaying a run for long enough that the reader would notice. */
@@ -48,6 +50,7 @@ export function start(workerURL: string, wasmURL: string): void {
   // The URLs are relative to the page, but a worker would resolve them against its own.
   const absolute = (url: string): string => new URL(url, location.href).href;
   urls = { worker: absolute(workerURL), wasm: absolute(wasmURL) };
+  downloadedBytes.value = 0;
   status.value = { phase: 'loading' };
   try {
     worker = newWorker();
@@ -57,6 +60,10 @@ export function start(workerURL: string, wasmURL: string): void {
   }
   worker.onerror = (e) => fail(e.message || 'worker');
   worker.onmessage = (e: MessageEvent<WorkerResponse>) => {
+    if (e.data.bytes !== undefined) {
+      downloadedBytes.value = e.data.bytes;
+      return;
+    }
     const call = pendingRequests.get(e.data.id);
     pendingRequests.delete(e.data.id);
     updateBusy();
@@ -71,15 +78,24 @@ export function start(workerURL: string, wasmURL: string): void {
   );
 }
 
-/** Resolves once the simulator is ready, which may take a retry by the reader. */
-export async function ready(): Promise<void> {
+async function reach(...phases: Status['phase'][]): Promise<void> {
   let unsubscribe: (() => void) | undefined;
   await new Promise<void>((resolve) => {
     unsubscribe = effect(() => {
-      if (status.value.phase === 'ready') resolve();
+      if (phases.includes(status.value.phase)) resolve();
     });
   });
   unsubscribe?.();
+}
+
+/** Resolves once the simulator is ready, which may take a retry by the reader. */
+export function ready(): Promise<void> {
+  return reach('ready');
+}
+
+/** Resolves once the simulator has loaded or failed to load. */
+export function settled(): Promise<void> {
+  return reach('ready', 'failed', 'panic');
 }
 
 export function restart(): void {

@@ -14,8 +14,9 @@ export interface WorkerResponse {
   id: number;
   json?: string;
   error?: string;
-  /** Set in a progress report, which has no other fields. */
+  /** A progress report has only one of these, and no other fields. */
   states?: number;
+  bytes?: number;
 }
 
 /** Lets a caller follow and cancel a test. */
@@ -55,7 +56,9 @@ export function callOnce(
     };
     monitor?.signal.addEventListener('abort', () => reject(monitor.signal.reason));
     worker.onerror = (e) => reject(new DownloadError(e.message));
-    worker.onmessage = ({ data: { id, json, error, states } }: MessageEvent<WorkerResponse>) => {
+    worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => {
+      const { id, json, error, states, bytes } = data;
+      if (bytes !== undefined) return;
       if (states !== undefined) {
         restartTimer();
         monitor?.onProgress(states);

@@ -1,6 +1,7 @@
 // The web worker that hosts the simulator. A request is {id, op, args}, and its response is
 // {id, json} or {id, error}. The Go program exports one function per op on the global
-// `controllerscope` object; each takes and returns a JSON string. The model checker also sends {states}.
+// `controllerscope` object; each takes and returns a JSON string. Progress is reported as {bytes} during the
+// download, and as {states} by the model checker.
 
 import 'wasm_exec';
 import { memoryLimit, softMemoryLimit } from '../gen/limits.ts';
@@ -21,6 +22,16 @@ interface WorkerScope {
 
 const scope = globalThis as unknown as WorkerScope;
 
+/** Reports how much of a response has arrived, in bytes after decompression. */
+async function reportDownload(response: Response): Promise<void> {
+  const reader = response.body!.getReader();
+  let bytes = 0;
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    bytes += chunk.value.length;
+    scope.postMessage({ bytes });
+  }
+}
+
 /** Downloads and compiles the module, even if the host serves it with the wrong MIME type. */
 async function instantiate(
   url: string,
@@ -28,6 +39,8 @@ async function instantiate(
 ): Promise<WebAssembly.Instance> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`core.wasm: HTTP ${response.status}`);
+  // Browsers cache the compiled code only for the original response. That one also reports any error.
+  reportDownload(response.clone()).catch(() => undefined);
   if (response.headers.get('content-type')?.startsWith('application/wasm')) {
     return (await WebAssembly.instantiateStreaming(response, imports)).instance;
   }

@@ -26,6 +26,8 @@ export const pageConfig = {
   code: attributes.code!,
   worker: attributes.worker!,
   wasm: attributes.wasm!,
+  /** The size of that file. A response's Content-Length is the compressed size. */
+  wasmBytes: Number(attributes.wasmBytes),
   // Lesson pages only.
   lesson: attributes.lesson!,
 };

@@ -1,6 +1,7 @@
 // Entry point of the exercises page. The URL fragment is EXERCISE or EXERCISE/PART.
 
-import { showStartupError, startPage, startWorkers } from '../app/start.ts';
+import { showStartupError, startPage } from '../app/start.ts';
+import { startWorkers } from '../app/workers.ts';
 import { keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { keepWorkInView } from '../features/exercise/fit.ts';

@@ -2,7 +2,8 @@
 // the first paint, and traces load when the reader asks for details.
 
 import { loadUIStrings } from '../app/messages.ts';
-import { mount, showStartupError, startWorkers } from '../app/start.ts';
+import { mount, showStartupError } from '../app/start.ts';
+import { startWorkers } from '../app/workers.ts';
 import { initTaskCue } from '../features/lesson/cue.ts';
 import { buildEntries } from '../features/lesson/entries.ts';
 import { lessonLayout } from '../features/lesson/layout.ts';

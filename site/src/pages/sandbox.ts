@@ -1,7 +1,8 @@
 // Entry point of the sandbox, where readers experiment on a simulated cluster.
 
 import { html, type TemplateResult } from 'lit-html';
-import { showStartupError, startPage, startWorkers } from '../app/start.ts';
+import { showStartupError, startPage } from '../app/start.ts';
+import { startWorkers } from '../app/workers.ts';
 import {
   exampleFragment,
   openExampleDump,

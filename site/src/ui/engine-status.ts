@@ -1,15 +1,28 @@
 // Loading, failure and panic messages for the simulator.
 
+import { computed } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../engine/client.ts';
 import { t } from '../lib/i18n.ts';
+import { pageConfig } from '../lib/page-config.ts';
 import { notice } from '../state/notice.ts';
 import { recoveryButtons } from './load-failure.ts';
 import type { Content } from './template.ts';
 
-export function loadingStatus(message: string): TemplateResult {
+/** It is in whole percent, so that the page is not redrawn for every packet. */
+const downloadedPercent = computed(() =>
+  Math.ceil((100 * engine.downloadedBytes.value) / pageConfig.wasmBytes),
+);
+
+/** Renders a message with a progress bar, which is indeterminate until `percent` is above zero. */
+export function loadingStatus(message: string, percent = 0): TemplateResult {
   return html`<p class="hint">${message}</p>
-    <progress class="loading-bar" aria-label=${message}></progress>`;
+    <progress
+      class="loading-bar"
+      aria-label=${message}
+      max="100"
+      value=${percent || nothing}
+    ></progress>`;
 }
 
 function retry(): void {
@@ -40,7 +53,8 @@ function loadFailure(reason: string): TemplateResult {
 export function engineStatus(waiting: boolean): Content {
   const status = engine.status.value;
   if (status.phase === 'failed') return loadFailure(status.reason);
-  return waiting && status.phase === 'loading' ? loadingStatus(t('engine.loading')) : nothing;
+  if (!waiting || status.phase !== 'loading') return nothing;
+  return loadingStatus(t('engine.loading'), downloadedPercent.value);
 }
 
 /** Shows a simulator panic with the inputs that reproduce it. */

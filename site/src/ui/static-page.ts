@@ -8,8 +8,11 @@ import { confirmLoad, showLoadFailure } from './load-failure.ts';
 import { restoreTheme, toggleTheme } from './theme.ts';
 import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
 
-/** Enables the top bar, the print button, glossary tooltips and offline support. */
-export function initStaticPage(): void {
+/**
+ * Enables the top bar, the print button, glossary tooltips and offline support. A page that has the
+ * simulator leaves offline support to `startWorkers`.
+ */
+export function initStaticPage({ hasSimulator = false } = {}): void {
   confirmLoad();
   restoreTheme();
   for (const button of document.querySelectorAll<HTMLButtonElement>('[data-action="theme"]')) {
@@ -23,7 +26,7 @@ export function initStaticPage(): void {
   });
   initSearch();
   if (document.querySelector('a.term')) initTermTooltips();
-  enableOffline(document.body.dataset.root ?? '');
+  if (!hasSimulator) enableOffline(document.body.dataset.root ?? '');
 }
 
 export function initPrintButtons(): void {
