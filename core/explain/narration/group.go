@@ -32,6 +32,7 @@ type group struct {
 	args     map[*trace.Event][]any // of each fact's rule
 	subjects []string
 	brokers  []string
+	noted    []string // the subjects of the facts that have the rule's note
 	// marks are the events that its step should include: the facts and the events that they await.
 	marks []*trace.Event
 	// position orders the groups. It is the index of the first fact, or of the event that it awaits.
@@ -118,6 +119,9 @@ func (s *grouper) add(r rule, fact *trace.Event) {
 	g.facts, g.marks, s.latest = append(g.facts, fact), append(g.marks, fact), fact
 	g.subjects, g.brokers = append(g.subjects, r.subjects(fact)...), append(g.brokers, r.brokers...)
 	g.args[fact], g.rule.note = r.args, cmp.Or(g.rule.note, r.note)
+	if r.note != "" && r.note == g.rule.note {
+		g.noted = append(g.noted, r.subjects(fact)...)
+	}
 	switch {
 	case !ofPartition:
 		s.barrier = g.position
@@ -189,7 +193,7 @@ func (s *grouper) finish(told map[string]int, looped map[string]bool) []*group {
 	elections, rounds := len(slices.DeleteFunc(slices.Clone(s.all), isOther)), map[string]int{}
 	for _, g := range s.all {
 		g.rule.takesTurns = g.rule.takesTurns && elections > maxRepeats
-		g.subjects, g.brokers = sortNames(g.subjects), sortNames(g.brokers)
+		g.subjects, g.brokers, g.noted = sortNames(g.subjects), sortNames(g.brokers), sortNames(g.noted)
 		rounds[g.round()]++
 	}
 	var groups, repeats []*group

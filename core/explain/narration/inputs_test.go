@@ -39,7 +39,16 @@ var inputs = []struct {
 	},
 	{
 		name: "rejected-by-slow-broker",
-		says: list{"Broker 0 deletes its log of t-0", "its log stay on the broker", "Broker 2 deletes its log of t-0"},
+		says: list{"Broker 0 deletes its log of t-0", "t-0 is not newer", "Broker 2 deletes its log of t-0"},
+	},
+	{
+		name:  "only-stop-rejected",
+		says:  list{"t-0 is not newer", "Broker 2 deletes its log of t-0"},
+		never: list{"stay on the broker"},
+	},
+	{
+		name: "one-deletion-rejected",
+		says: list{"t-0 and u-0 are not newer", "The replica of t-0 and its log stay", "Broker 2 deletes its log of u-0"},
 	},
 	{
 		name: "rejected-before-and-after-failover",

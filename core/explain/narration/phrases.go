@@ -119,8 +119,12 @@ func (p phrases) describe(g *group, end int) wording {
 		}
 		return sentences
 	}
+	note := optional(g.rule.note)
+	if some := g.rule.note + ".some"; len(g.noted) < len(g.subjects) && p.has(some) {
+		note = list{p.about(some, g.noted, args...)}
+	}
 	w := wording{title: p.about(key+".title", listed, args...), facts: list{}}
-	w.facts = append(w.facts, slices.Concat(optional(key+".text"), p.examples(key, g, end), optional(g.rule.note))...)
+	w.facts = append(w.facts, slices.Concat(optional(key+".text"), p.examples(key, g, end), note)...)
 	w.facts = append(w.facts, p.counts(g.repeats)...)
 	w.explanations = optional(key+".explanation", g.rule.note+".explanation")
 	switch recap := cmp.Or(g.rule.recap, key+".recap"); {

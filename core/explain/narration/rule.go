@@ -47,7 +47,8 @@ type rule struct {
 	// through selects later events that the step includes unless another step has begun.
 	through filter
 	// note is the key of a sentence that is added to the text. With the suffix ".explanation" in the
-	// catalog, it is an explanation; see phrases.describe.
+	// catalog, it is an explanation; see phrases.describe. With ".some", it replaces the sentence if only some of
+	// the step's subjects have the note.
 	note string
 	// recap overrides the key of the sentence that the next outcome recalls the step with.
 	recap string
@@ -328,7 +329,13 @@ func (s snapshot) isAddedAgain(event *trace.Event, e events.ReplicaStateChangeIn
 // KafkaController.doControlledShutdown sends one before it raises the leader epoch, so any up-to-date follower
 // rejects it. Whatever the error, that does no harm, since the broker is about to stop all of its replicas.
 func (s snapshot) isRoutineRejection(broker string) bool {
-	return s.brokerState(broker) >= server.PendingControlledShutdown && !s.askedToDelete[broker]
+	return s.brokerState(broker) >= server.PendingControlledShutdown && len(s.toDelete[broker]) == 0
+}
+
+// logStaysNote points out that a broker keeps a log, if the fenced request was to delete it. A broker that has
+// rejected the request to stop a replica can still accept the one to delete it, which has a later leader epoch.
+func (s snapshot) logStaysNote(event *trace.Event, e events.StopReplicaRejected) string {
+	return pick(e.Error == kafka.FENCED_LEADER_EPOCH && s.toDelete[event.Process()][event.Entity], "logStays", "")
 }
 
 // emptyLogNote points out that a partition's next leader has no records, if another broker has some.

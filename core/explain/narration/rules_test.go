@@ -97,7 +97,8 @@ func TestRetriesAreFolded(t *testing.T) {
 
 func TestRejectedStopReplicaIsToldOnce(t *testing.T) {
 	const moving = withLogs + "; hold net.0>1.fetch; reassign logs-0 [0,2]; run"
-	const fenced = "logs-0 is not newer than the broker's own, so broker 0 returns `FENCED_LEADER_EPOCH`"
+	const fenced = "logs-0 is not newer than the broker's own, so broker 0 returns `FENCED_LEADER_EPOCH`.\n" +
+		"  The replica and its log stay on the broker."
 	for _, test := range []struct{ setup, script, says string }{
 		{moving, "reassign cancel logs-0; run; expect broker[0].replica[logs-0]", fenced},
 		{moving + "; hold net.0>0.shutdown; broker stop 0", "reassign cancel logs-0; clock 1s", fenced},

@@ -41,8 +41,8 @@ type snapshot struct {
 	firesWatch   bool               // whether the latest event triggers a watch
 	deletedLogs  map[brokerLog]bool // those that have not been created again
 	recreatesLog bool               // whether the latest event creates one of them again
-	// askedToDelete holds, by broker, whether the latest StopReplica request to reach it has a delete flag.
-	askedToDelete map[string]bool
+	// toDelete holds, by broker, the set of partitions that the latest StopReplica request to reach it asks to delete.
+	toDelete map[string]map[string]bool
 
 	shell      shellWrites
 	sentWrites []string // the paths of the commands such as "zk set" that ZooKeeper has yet to serve
@@ -52,8 +52,9 @@ type brokerLog struct{ broker, partition string }
 
 func newSnapshot(doc *trace.Document) snapshot {
 	return snapshot{
-		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{}, askedToDelete: map[string]bool{},
+		Document: doc, writes: newWriteWatcher(), deposed: map[string][]string{},
 		handling: map[string]string{}, accepted: map[string]string{}, deletedLogs: map[brokerLog]bool{},
+		toDelete: map[string]map[string]bool{},
 	}
 }
 
@@ -81,7 +82,7 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 		})
 	case events.ControlRequestDelivered:
 		if e.API == request.StopReplicaAPI {
-			s.askedToDelete[e.To.String()] = s.hasDeleteFlag(event)
+			s.toDelete[e.To.String()] = s.deleteFlags(event)
 		}
 	case events.SendAdminRequest:
 		s.forgedRole = s.forgedRole || e.API == request.LeaderAndIsrAPI
@@ -112,11 +113,16 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 	s.noteShell(event, following)
 }
 
-// hasDeleteFlag reports whether the StopReplica request that an event delivers asks to delete any replica.
-func (s snapshot) hasDeleteFlag(delivery *trace.Event) bool {
+// deleteFlags returns the set of partitions that have the delete flag in the StopReplica request of a delivery.
+func (s snapshot) deleteFlags(delivery *trace.Event) map[string]bool {
 	_, id, _ := strings.Cut(delivery.Entity, " ")
-	summary := request.Summarize(state.Request(delivery.Thread, id).Body().Get(s))
-	return slices.ContainsFunc(summary.Partitions, func(p request.PartitionSummary) bool { return p.Delete })
+	flags := map[string]bool{}
+	for _, p := range request.Summarize(state.Request(delivery.Thread, id).Body().Get(s)).Partitions {
+		if p.Delete {
+			flags[p.Partition] = true
+		}
+	}
+	return flags
 }
 
 // where returns the children of a node that pass a test, in display order.
