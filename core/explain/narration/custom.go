@@ -32,7 +32,7 @@ func (s snapshot) customRule(event *trace.Event) (r rule, isCustom bool) {
 		// The usual case is told as "the replicas take up their roles".
 		return when(!e.Accepted || !sent.AreCurrent(own), r), true
 	case events.CustomPurgeCheck:
-		purged := rule{key: "custom.purged", through: is[events.ScanCompleted], show: showNotifications}
+		purged := rule{key: "custom.purged", raced: true, through: is[events.ScanCompleted], show: showNotifications}
 		return when(e.Purge, purged.merged()), true
 	case events.BrokersChanged:
 		return rule{}, s.previous != nil && is[events.CustomBrokerChange](s.previous)

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -130,6 +131,23 @@ func TestOutcomeTellsPartitionsTogetherAndTheWorstFirst(t *testing.T) {
 		"b-0 had no working leader for 18 s", "a-0 and a-1 had a stalled follower for 18 s",
 		"a-0, a-1 and b-0 are under-replicated without broker 1", "Broker 2 now leads b-0.",
 	}, statements(steps[len(steps)-1]))
+}
+
+func TestPurgeNamesAndCountsNotifications(t *testing.T) {
+	const change = "config set topics/logs retention.ms=1; run;"
+	sentence := func(number int) string {
+		return fmt.Sprintf("Brokers 0, 1 and 2 ask ZooKeeper to delete `/config/changes/config_change_%010d`, "+
+			"which is 16 min old.", number)
+	}
+	for count, want := range map[int]list{
+		1: {sentence(0)},
+		3: {sentence(0), sentence(1), sentence(2)},
+		5: {sentence(0), sentence(1) + " (And 3 more.)"},
+	} {
+		run := simulate(t, withLogs+";"+strings.Repeat(change, count)+"clock 16m", change)
+		text := plainText(Narrate(run, -1, load(t, "en"))...)
+		assert.Equal(t, want, regexp.MustCompile(`Broker.* ZooKeeper to delete.*`).FindAllString(text, -1))
+	}
 }
 
 // Latency makes the brokers purge in separate steps.

@@ -172,6 +172,10 @@ func (p phrases) examples(prefix string, g *group, end int) []string {
 	if !p.has(key) {
 		return nil
 	}
+	var racers map[string][]string
+	if g.rule.raced {
+		facts, racers = races(facts, end)
+	}
 	limit := cmp.Or(g.rule.examples, maxExamples)
 	if len(facts) == limit+1 {
 		limit++ // the last one takes little more room than saying that it is left out
@@ -179,12 +183,33 @@ func (p phrases) examples(prefix string, g *group, end int) []string {
 	limit = min(limit, countBefore(facts, end+1))
 	var sentences []string
 	for _, fact := range facts[:limit] {
-		sentences = append(sentences, p.format(key, p.arguments(fact, g.args[fact])...))
+		args := p.arguments(fact, g.args[fact])
+		if g.rule.raced {
+			sentences = append(sentences, p.about(key, sortNames(racers[fact.Entity]), args...))
+		} else {
+			sentences = append(sentences, p.format(key, args...))
+		}
 	}
 	if rest := len(facts) - limit; rest > 0 {
 		sentences[limit-1] = p.format("list.omitted", "sentence", sentences[limit-1], "rest", rest)
 	}
 	return slices.Compact(sentences)
+}
+
+// races returns the first fact about each entity and, by entity, the processes of the facts up to index end.
+func races(facts []*trace.Event, end int) (first []*trace.Event, racers map[string][]string) {
+	racers = map[string][]string{}
+	for _, fact := range facts {
+		processes, isKnown := racers[fact.Entity]
+		if !isKnown {
+			first = append(first, fact)
+		}
+		if fact.Index <= end {
+			processes = append(processes, process(fact))
+		}
+		racers[fact.Entity] = processes
+	}
+	return first, racers
 }
 
 // millis is a duration among the args of a rule.

@@ -60,6 +60,8 @@ type rule struct {
 	term string
 	// examples overrides how many events are described individually.
 	examples int
+	// raced is set if several processes do the same to one entity, which is then described and counted once.
+	raced bool
 	// show is a template for the step's diagram; see group.show.
 	show diagram.Show
 }

@@ -51,7 +51,8 @@ func TestRulesHaveTextThatFitsTheirEvents(t *testing.T) {
 				for _, key := range keysIn(clause) {
 					fact := emptyEvent(t, eventName)
 					args := map[*trace.Event][]any{fact: {"age", millis(1), "limit", millis(1)}}
-					w := text.describe(&group{rule: rule{key: key}, facts: []*trace.Event{fact}, args: args}, 0)
+					r := rule{key: key, raced: is[events.NotificationPurged](fact)}
+					w := text.describe(&group{rule: r, facts: []*trace.Event{fact}, args: args}, 0)
 					sentences := slices.Concat(w.facts, w.explanations, list{w.recap})
 					assertPresentable(t, Step{Title: w.title, Text: sentences})
 					checked++
