@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
@@ -250,6 +251,7 @@ func (in *invocation) endSession(b *Broker) error {
 	defer b.zk.setCut(wasCut)
 	err := zkreal.Expire(in.cluster.ZooKeeper, session.inner)
 	if err != nil {
+		in.cluster.Recorder.observe(&cursor{}, &livetrace.Observation{NotEnded: session.ids().Session})
 		// The command's step says that the session ends, and only its sender sees the error.
 		in.cluster.Recorder.announce(Notice{Key: "sessionNotEnded", Args: []any{"broker", b.ID}, Warning: true})
 	}

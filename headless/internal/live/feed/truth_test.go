@@ -211,6 +211,18 @@ func TestKillThatLeavesTheSessionOpenIsCorrected(t *testing.T) {
 	assert.NotZero(t, l.owner(1))
 }
 
+func TestFailedKillIsNoExpirationIfAClientDeletesTheRegistration(t *testing.T) {
+	t.Parallel()
+	l := startDistantLab(t, startEmulator(t))
+	l.run("broker pause 0")
+	l.network.down.Store(true)
+	require.ErrorIs(t, l.Execute(t.Context(), "broker kill 1", io.Discard), zkreal.ErrUnavailable)
+	l.network.down.Store(false)
+	require.NoError(t, l.direct.Delete("/brokers/ids/1", -1))
+	l.run("broker start 1")
+	assert.NotContains(t, l.readUntil("Broker 1 registers").String(), "session expires")
+}
+
 func TestCountdownIsHiddenWithoutZooKeeper(t *testing.T) {
 	t.Parallel()
 	l := startDistantLab(t, startEmulator(t))

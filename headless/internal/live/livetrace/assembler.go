@@ -37,6 +37,7 @@ type Observation struct {
 	Call         *Call
 	Notification *Notification
 	Request      request.ControlRequest // received from another process
+	NotEnded     string                 // a session that a command has failed to end; there is no event
 
 	position int // in its burst
 	recorded bool
@@ -141,6 +142,8 @@ func (a *Assembler) add(o *Observation) {
 			a.checkOthers(a.burst.survey) // so that a controller's decisions come before their effects
 		}
 		a.record(o)
+	case o.NotEnded != "":
+		delete(a.terminated, o.NotEnded)
 	case o.isDelivery() && a.isAbandoned(o):
 		o.Changes = nil // no response would ever remove the request from the state document
 		a.record(o)
