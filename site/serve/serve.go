@@ -52,11 +52,19 @@ var contentTypes = map[string]string{
 	".txt":   "text/plain; charset=utf-8",
 }
 
-// NewServer returns a server that limits how long and how large a request may be, so that a client
-// cannot hold memory by never finishing one. It does not limit the time of a response: on a crowded
-// network, the WASM can take more than five minutes.
+// StallTimeout is how long a client may accept nothing of a response. There is no limit on a
+// download's total time, because on a crowded network the WASM can take more than five minutes.
+const StallTimeout = 5 * time.Minute
+
+// NewServer returns a server on which a client cannot hold memory by never finishing a request, or
+// by never reading the response.
 func NewServer(handler http.Handler) *http.Server {
-	return &http.Server{Handler: handler, ReadTimeout: 10 * time.Second, MaxHeaderBytes: 64 << 10}
+	return &http.Server{
+		Handler:        handler,
+		ReadTimeout:    10 * time.Second,
+		WriteTimeout:   StallTimeout, // Handler renews it
+		MaxHeaderBytes: 64 << 10,
+	}
 }
 
 // Handler serves the files of site, except dotfiles. For a directory on disk, pass a Dir.
@@ -116,7 +124,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 	header.Set("Content-Length", strconv.FormatInt(file.size, 10))
 	w.WriteHeader(status)
 	if r.Method == http.MethodGet {
-		file.send(w)
+		file.send(renewingWriter{w})
 	}
 }
 
@@ -176,12 +184,20 @@ func openSized(site fs.FS, name string) (sizedFile, error) {
 // send streams the file. If reading fails, the response is shorter than its Content-Length, which clients
 // treat as an error. The last byte waits for the end of the file, where a zip file verifies its checksum.
 func (f sizedFile) send(w io.Writer) {
-	if _, err := io.CopyN(w, f.File, f.size-1); err != nil {
+	if _, err := io.CopyN(w, f.File, max(0, f.size-1)); err != nil {
 		return
 	}
 	if last, err := io.ReadAll(f.File); err == nil {
 		w.Write(last)
 	}
+}
+
+// renewingWriter gives each write its own StallTimeout.
+type renewingWriter struct{ response http.ResponseWriter }
+
+func (w renewingWriter) Write(p []byte) (int, error) {
+	http.NewResponseController(w.response).SetWriteDeadline(time.Now().Add(StallTimeout))
+	return w.response.Write(p)
 }
 
 // Listen listens on the loopback interface, or on all interfaces if lan is set. If the port is

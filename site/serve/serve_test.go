@@ -144,12 +144,11 @@ func TestDamagedFileDoesNotLookComplete(t *testing.T) {
 	}
 }
 
-func TestServerLimitsHeadersButNotDownloads(t *testing.T) {
+func TestServerLimitsHeaders(t *testing.T) {
 	response, err := http.Get(startServer(t, site) + "/?" + strings.Repeat("x", 100_000))
 	require.NoError(t, err)
 	defer response.Body.Close()
 	require.Equal(t, http.StatusRequestHeaderFieldsTooLarge, response.StatusCode)
-	require.Zero(t, NewServer(nil).WriteTimeout)
 }
 
 func TestDirectoryRedirectsToTrailingSlash(t *testing.T) {

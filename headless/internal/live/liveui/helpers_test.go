@@ -20,6 +20,7 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/live/feed"
+	"controllerscope/site/serve"
 )
 
 type pipeListener chan net.Conn
@@ -64,7 +65,7 @@ func (c *fakeCluster) Execute(ctx context.Context, text string, out io.Writer) e
 	c.executed = append(c.executed, text)
 	switch text {
 	case "wait":
-		time.Sleep(2 * fileTimeout)
+		time.Sleep(2 * serve.StallTimeout)
 	case "flood":
 		io.WriteString(out, strings.Repeat("x", maxOutputBytes+7))
 	case "fail":
@@ -84,7 +85,7 @@ type fixture struct {
 func withServer(t *testing.T, lan bool, test func(*testing.T, fixture)) {
 	synctest.Test(t, func(t *testing.T) {
 		f := fixture{t: t, listener: make(pipeListener), cluster: &fakeCluster{}}
-		site := fstest.MapFS{"live/index.html": {}}
+		site := fstest.MapFS{"live/index.html": {}, "large": {Data: make([]byte, 1_000_000)}}
 		f.Server = Start(f.listener,
 			Config{Site: site, Page: "live/", Feed: timedFeed{time.Now()}, Cluster: f.cluster, LAN: lan})
 		defer f.Close()

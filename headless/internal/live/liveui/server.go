@@ -44,9 +44,8 @@ type Config struct {
 }
 
 const (
-	// writeTimeout applies to one event or one result, and fileTimeout to a file of the site.
+	// writeTimeout applies to one event or one result.
 	writeTimeout = 30 * time.Second
-	fileTimeout  = 5 * time.Minute
 	// closeTimeout is how long viewers get to receive the last steps.
 	closeTimeout = time.Second
 	maxViewers   = 500
@@ -88,7 +87,6 @@ func Start(listener net.Listener, config Config) *Server {
 	mux.Handle("POST /live/api/complete", s.authorize(action(s.complete)))
 	mux.Handle("POST /live/api/execute", s.authorize(action(s.execute)))
 	s.http = serve.NewServer(s.checkHost(mux))
-	s.http.WriteTimeout = fileTimeout
 	go s.http.Serve(listener)
 	return s
 }

@@ -5,6 +5,7 @@ package liveui
 import (
 	"bufio"
 	"compress/gzip"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -12,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/site/serve"
 )
 
 func TestHostIsCheckedOnEveryRequest(t *testing.T) {
@@ -146,5 +149,18 @@ func TestStalledViewersLoseTheirSlots(t *testing.T) {
 		assert.Equal(t, "event: end\ndata: \"full\"\n\n", f.readAll(refused), "needs no compressor")
 		time.Sleep(writeTimeout + heartbeatInterval)
 		assert.Contains(t, f.readAll(f.request("GET", api+"events", "")), "event: step")
+	})
+}
+
+func TestDownloadMayBeSlowButNotStall(t *testing.T) {
+	withServer(t, false, func(t *testing.T, f fixture) {
+		slow, stalled := f.request("GET", "http://localhost/large", ""), f.request("GET", "http://localhost/large", "")
+		for range 10 {
+			time.Sleep(serve.StallTimeout / 2)
+			_, err := io.CopyN(io.Discard, slow.Body, 100_000)
+			require.NoError(t, err)
+		}
+		_, err := io.ReadAll(stalled.Body)
+		assert.ErrorIs(t, err, io.ErrUnexpectedEOF)
 	})
 }
