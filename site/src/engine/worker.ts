@@ -39,7 +39,8 @@ async function instantiate(
 ): Promise<WebAssembly.Instance> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`core.wasm: HTTP ${response.status}`);
-  // Browsers cache the compiled code only for the original response. That one also reports any error.
+  // Count the bytes of a clone, because browsers cache compiled code only for the original response.
+  // If the download fails, compiling the original throws the error.
   reportDownload(response.clone()).catch(() => undefined);
   if (response.headers.get('content-type')?.startsWith('application/wasm')) {
     return (await WebAssembly.instantiateStreaming(response, imports)).instance;

@@ -9,9 +9,9 @@ import { notice } from '../state/notice.ts';
 import { recoveryButtons } from './load-failure.ts';
 import type { Content } from './template.ts';
 
-/** It is in whole percent, so that the page is not redrawn for every packet. */
+/** How much of the simulator has arrived. Rounding keeps the page from being redrawn for every packet. */
 const downloadedPercent = computed(() =>
-  Math.ceil((100 * engine.downloadedBytes.value) / pageConfig.wasmBytes),
+  Math.round((100 * engine.downloadedBytes.value) / pageConfig.wasmBytes),
 );
 
 /** Renders a message with a progress bar, which is indeterminate until `percent` is above zero. */

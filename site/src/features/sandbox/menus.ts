@@ -10,6 +10,7 @@ import { brokerMenu } from '../../session/available.ts';
 import { loadRecording } from '../../session/history.ts';
 import { currentEntry, enqueue, isAllowed, runOperation, session } from '../../session/session.ts';
 import { currentSnapshot, cursor, player } from '../../state/player.ts';
+import { engineStatus } from '../../ui/engine-status.ts';
 import { closePopover, openPopover } from '../../ui/popover.ts';
 import type { Content } from '../../ui/template.ts';
 import type { PartButton } from '../../views/cluster/buttons.ts';
@@ -23,8 +24,9 @@ import { fullValue } from './value.ts';
 import { reasons } from './why.ts';
 
 function loading(): TemplateResult {
-  const failed = engine.status.value.phase === 'failed';
-  return html`<p>${t(failed ? 'sandbox.unavailable' : 'shell.loading')}</p>`;
+  const { phase } = engine.status.value;
+  if (phase === 'loading') return html`${engineStatus(true)}`;
+  return html`<p>${t(phase === 'failed' ? 'sandbox.unavailable' : 'shell.loading')}</p>`;
 }
 
 function operationItems(operations: engine.Operation[], base?: number): TemplateResult {
