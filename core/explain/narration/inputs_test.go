@@ -48,7 +48,7 @@ var inputs = []struct {
 	},
 	{
 		name: "one-deletion-rejected",
-		says: list{"t-0 and u-0 are not newer", "The replica of t-0 and its log stay", "Broker 2 deletes its log of u-0"},
+		says: list{"t-0 and u-0 are not newer", "The replica of t-0 and its log stay", "2 deletes its log of u-0"},
 	},
 	{
 		name: "rejected-before-and-after-failover",
