@@ -3,7 +3,7 @@
 package e2e
 
 // These tests cover the learner's turn in a lesson: actions, choices, marked phrases, and the cue for a
-// task below the fold.
+// task below the fold. See also reading_test.go.
 
 import (
 	"fmt"
@@ -129,12 +129,12 @@ func TestActionWaitsForItsQuestion(t *testing.T) {
 	}
 }
 
-// Once a phone has scrolled to the feedback, the cue above the step's title is out of view.
 func TestActionIsInViewAfterAWrongAnswer(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: shortPhone})
 	p.visit("lessons/10-bounce/#s=stopped")
-	p.clickButton(".task-cue", "Question below")
+	p.reduceMotion()
+	p.clickButton(mainButton, "Question below")
 	p.clickButton(".answer-option", "The new broker, right away")
 	p.waitUntil("document.activeElement.matches('.answer-feedback')")
 	p.requireUncovered(".answer-verdict")
@@ -219,8 +219,9 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 		return !!e && e.contains(document.elementFromPoint(box.left + 12, box.top + box.height / 2));
 	})(%s)`
 	cues := 0
-	for _, size := range []viewport{laptop, phone} {
+	for size, cue := range map[viewport]string{laptop: ".task-cue", phone: mainCue} {
 		p := newPage(t, pageOptions{viewport: size})
+		p.reduceMotion()
 		p.visit(sampleLessonPath)
 		for l := range p.everyLesson("") {
 			for _, step := range l.Steps {
@@ -233,9 +234,9 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 					if !p.exists(task) || eval[bool](p, isVisible) {
 						continue
 					}
-					p.waitUntil(fmt.Sprintf(onTop, query(".task-cue")))
+					p.waitUntil(fmt.Sprintf(onTop, query(cue)))
 					p.poll(l.ID+": the cue leads to the task of "+step.ID, func() bool {
-						p.execute(query(".task-cue") + "?.click()")
+						p.execute(query(cue) + "?.click()")
 						return eval[bool](p, isVisible)
 					})
 					cues++
@@ -254,20 +255,14 @@ func TestOptionsFitInAShortLaptopWindow(t *testing.T) {
 	p.requireUncovered(".answer-option:not(:has(~ .answer-option))")
 }
 
-// If the fold falls between two paragraphs or two answers, nothing else shows that the step goes on.
-func TestPartlyHiddenStepsHaveACueOnAPhone(t *testing.T) {
+// If the fold falls between two paragraphs, nothing else shows that the step goes on.
+func TestPresenterKeepsASeparateCueOnAPhone(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ step, cue, last string }{
-		{"08-states/#s=elected", "More", ".narration-content > .step-text > p:last-of-type"},
-		{"10-bounce/?present=1#s=registered", "More", ".narration-content > .step-text > p:last-of-type"},
-		{"10-bounce/#s=in-sync", "Question below", "[data-action=skip]"},
-		{"10-bounce/#s=how-long", "Your turn", "[data-action=guess]"},
-	} {
-		p := newPage(t, pageOptions{viewport: shortPhone})
-		p.visit("lessons/" + c.step)
-		p.clickButton(".task-cue", c.cue)
-		p.waitForCount(".task-cue", 0)
-		p.requireUncovered(c.last)
-		p.requireNoErrors()
-	}
+	p := newPage(t, pageOptions{viewport: shortPhone})
+	p.visit("lessons/10-bounce/?present=1#s=registered")
+	require.False(t, p.exists(mainCue))
+	p.clickButton(".task-cue", "More")
+	p.waitForCount(".task-cue", 0)
+	p.requireUncovered(lastParagraph)
+	p.requireNoErrors()
 }

@@ -1,12 +1,17 @@
-// A button that points to the step's question, action or text while that is below the fold.
+// Points to the step's question, action or text while that is below the fold. In the stacked layout, the main
+// button does so until the reader has seen it all. Otherwise, and for a presenter, the cue is a button of its own.
 
 import { signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
+import type { PlayerStep } from '../../engine/player.ts';
 import { t } from '../../lib/i18n.ts';
+import { player } from '../../state/player.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import { isStacked } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
+import type { Cue } from '../player/controls.ts';
+import { markSeen, scrollToUnread, unreadParts } from './unread.ts';
 
 /** Each kind of task, the most important first, and its parts, the last of which must be in view. */
 const tasks = [
@@ -29,13 +34,39 @@ const tasks = [
   },
 ];
 
-const hiddenTask = signal<(typeof tasks)[number] | undefined>(undefined);
+type Task = (typeof tasks)[number];
 
-function findHiddenTask(): void {
+const hiddenTask = signal<Task | undefined>(undefined);
+
+/** The step in the document. The player is ahead of it until the next frame. */
+let rendered: PlayerStep | undefined;
+
+function isCueInMainButton(): boolean {
+  return isStacked() && !presenterMode.value;
+}
+
+function taskBelowFold(): Task | undefined {
   const fold = document.querySelector('.player')?.getBoundingClientRect().bottom ?? Infinity;
-  hiddenTask.value = tasks.find(({ selector, parts, applies = () => true }) => {
+  return tasks.find(({ selector, parts, applies = () => true }) => {
     const last = [...document.querySelectorAll(`${selector} :is(${parts})`)].at(-1);
     return applies() && last && Math.floor(last.getBoundingClientRect().bottom) > fold;
+  });
+}
+
+/** Feedback and a slider's results count as text. The log of "Try it yourself" is not a step to read through. */
+function unreadTask(): Task | undefined {
+  const unread = rendered && !player.beats ? unreadParts(rendered) : [];
+  if (unread.length === 0) return undefined;
+  return (
+    tasks.find(({ selector }) => unread.some((part) => part.closest(selector))) ?? tasks.at(-1)
+  );
+}
+
+function findHiddenTask(): void {
+  hiddenTask.value = isCueInMainButton() ? unreadTask() : taskBelowFold();
+  // Until the frame is painted, a new step may still have the previous one's picture and scroll position.
+  setTimeout(() => {
+    if (rendered && rendered === player.step.value && isCueInMainButton()) markSeen(rendered);
   });
 }
 
@@ -43,16 +74,31 @@ export function initTaskCue(): void {
   // The diagram's height, and with it the narration's position, can change without a render.
   const observer = new ResizeObserver(findHiddenTask);
   afterRender.push(() => {
+    rendered = player.step.value;
     for (const area of document.querySelectorAll('.player, #stage')) observer.observe(area);
-    findHiddenTask();
+    // The callbacks that follow scroll to the start of a new step.
+    queueMicrotask(findHiddenTask);
   });
   for (const type of ['scroll', 'toggle']) document.addEventListener(type, findHiddenTask, true);
 }
 
+/** Returns what the main button does instead of Next, if anything. */
+export function mainButtonCue(): Cue | undefined {
+  const task = hiddenTask.value;
+  if (!task || !isCueInMainButton()) return undefined;
+  const follow = (): void => {
+    // Otherwise, Next would seem to do nothing, because it would finish an animation that is out of view.
+    if (player.display?.playing) player.display.finish();
+    scrollToUnread(rendered!);
+  };
+  return { label: task.label(), follow };
+}
+
 export function taskCue(): TemplateResult | undefined {
   const task = hiddenTask.value;
+  if (!task || isCueInMainButton()) return undefined;
   // Beside the diagram, a presenter's text shrinks to fit, and the cue would take the room that it needs.
-  if (!task || (presenterMode.value && !isStacked())) return undefined;
+  if (presenterMode.value && !isStacked()) return undefined;
   const reveal = (): void => {
     const element = document.querySelector(task.selector)!;
     // The button is about to go, so it hands over the focus. An input would open a phone's keyboard.

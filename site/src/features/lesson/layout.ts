@@ -14,7 +14,7 @@ import { speakerNotesButton } from '../presenter/notes.ts';
 import { isOnShortPath } from '../route/path.ts';
 import { positionOn } from '../route/route.ts';
 import { diagramButtons } from './action.ts';
-import { taskCue } from './cue.ts';
+import { mainButtonCue, taskCue } from './cue.ts';
 import { onePageLink, outline } from './outline.ts';
 import { currentSlider } from './slider.ts';
 import { diagramSlider } from './slider-control.ts';
@@ -71,6 +71,7 @@ export function lessonLayout(lesson: Lesson): TemplateResult {
     diagramButtons,
     diagramSlider: slider && diagramSlider(slider, 'slider'),
     shrinksDiagram: slider !== undefined,
+    cue: mainButtonCue(),
     ...stepSlots(lesson),
     ...tryItSlots(),
   });

@@ -25,8 +25,14 @@ export function backButton(player: Player): TemplateResult {
   </button>`;
 }
 
-/** Renders Next and, unless a log offers the same for every step, Replay. */
-export function stepButtons(player: Player, isMainAction = true): TemplateResult {
+/** Leads to a part of the step that the reader has not seen. */
+export interface Cue {
+  label: string;
+  follow: () => void;
+}
+
+/** Renders Next, or a cue in the same button, and, unless a log offers the same for every step, Replay. */
+export function stepButtons(player: Player, isMainAction = true, cue?: Cue): TemplateResult {
   const nextLabel =
     player.phase.value === 'animating' ? undefined : player.step.value?.nextLabel?.();
   const isLast = player.atEnd.value && !player.step.value?.leave;
@@ -36,10 +42,11 @@ export function stepButtons(player: Player, isMainAction = true): TemplateResult
   return html`<button
       class=${isMainAction && !player.beats ? 'primary' : 'box'}
       data-action="next"
-      aria-disabled=${isLast && player.phase.value !== 'animating'}
-      @click=${() => player.next()}
+      ?data-cue=${cue !== undefined}
+      aria-disabled=${isLast && !cue && player.phase.value !== 'animating'}
+      @click=${cue?.follow ?? (() => player.next())}
     >
-      ${nextLabel ?? t('player.next')} ${icon('arrow')}
+      ${cue?.label ?? nextLabel ?? t('player.next')} ${icon(cue ? 'chevron' : 'arrow')}
     </button>
     ${player.beats ? nothing : replay}`;
 }

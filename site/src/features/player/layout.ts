@@ -22,7 +22,14 @@ import type { Annotations } from '../../views/cluster/annotations.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { presenterMenu, presenterOverlay } from '../presenter/mode.ts';
 import { headerShareButton, shareButton } from '../share/action.ts';
-import { backButton, playButton, positionLabel, speedSelect, stepButtons } from './controls.ts';
+import {
+  backButton,
+  type Cue,
+  playButton,
+  positionLabel,
+  speedSelect,
+  stepButtons,
+} from './controls.ts';
 import { logNote } from './notes.ts';
 import { highlightedPart } from './phrases.ts';
 import { clockTime, timeline } from './timeline.ts';
@@ -64,6 +71,8 @@ export interface PlayerSlots {
   shrinksDiagram?: boolean;
   /** Takes the place of the Back button. */
   back?: TemplateResult | undefined;
+  /** Takes the place of Next. */
+  cue?: Cue | undefined;
   /** Buttons at the end of the footer or, on narrow screens, after the narration. */
   actions?: Content;
   /** Popovers and other content that positions itself. */
@@ -225,8 +234,8 @@ function footer(slots: PlayerSlots): TemplateResult {
     aria-label=${t('player.controls')}
     ?inert=${!player.step.value}
   >
-    ${slots.back ?? backButton(player)} ${stepButtons(player, !slots.aside)} ${playButton(player)}
-    ${isPhone() || slots.scrubber ? nothing : speedSelect(player)}
+    ${slots.back ?? backButton(player)} ${stepButtons(player, !slots.aside, slots.cue)}
+    ${playButton(player)} ${isPhone() || slots.scrubber ? nothing : speedSelect(player)}
     ${slots.scrubber ?? timeline(player)} ${isStacked() ? nothing : actions(slots)}
   </nav>`;
 }

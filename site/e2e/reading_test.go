@@ -1,0 +1,120 @@
+//go:build slow
+
+package e2e
+
+// These tests check that a step's text reaches a reader on a phone, and one whose browser translates the page.
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	mainButton    = "[data-action=next]"
+	mainCue       = mainButton + "[data-cue]"
+	lastParagraph = ".narration-content > .step-text > p:last-of-type"
+	playerScroll  = "document.querySelector('.player').scrollTop"
+)
+
+// openOnPhone opens a step with reduced motion, so that a scroll ends at once.
+func openOnPhone(t *testing.T, size viewport, step string) *page {
+	p := newPage(t, pageOptions{viewport: size})
+	p.reduceMotion()
+	p.visit("lessons/" + step)
+	return p
+}
+
+// readOn presses the main button until it is no longer a cue, and checks that no press scrolls more than a screen.
+func (p *page) readOn() {
+	p.t.Helper()
+	title := p.text("#headline")
+	for p.waitFor(mainCue); p.exists(mainCue); {
+		before := eval[float64](p, playerScroll)
+		p.click(mainCue)
+		p.waitUntil(fmt.Sprintf("%s !== %v", playerScroll, before))
+		p.waitForPaint()
+		require.InDelta(p.t, before, eval[float64](p, playerScroll), p.bounds(".player").Height)
+	}
+	require.Equal(p.t, title, p.text("#headline"))
+}
+
+// waitForPaint waits for the browser to paint and deliver scroll events, and for the page to react.
+func (p *page) waitForPaint() {
+	p.t.Helper()
+	eval[bool](p, `new Promise((resolve) =>
+		new IntersectionObserver((_, observer) => {
+			observer.disconnect();
+			setTimeout(resolve, 0, true);
+		}).observe(document.body))`)
+	p.waitForRender()
+}
+
+func TestMainButtonReadsOnBeforeItMovesOn(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ step, cue, last, next string }{
+		{"08-states/#s=elected", "More", lastParagraph, "Next"},
+		{"10-bounce/#s=in-sync", "Question below", "[data-action=skip]", "Next"},
+		{"10-bounce/#s=how-long", "Your turn", "[data-action=guess]", "Show the results"},
+		{"10-bounce/?path=full#s=summary", "More", ".lesson-summary > :last-child > :last-child", "Next"},
+	} {
+		p := openOnPhone(t, shortPhone, c.step)
+		p.waitForText(mainButton, c.cue)
+		require.False(t, p.exists(".task-cue"))
+		p.readOn()
+		p.requireUncovered(c.last)
+		p.execute(playerScroll + " = 0")
+		p.waitForPaint()
+		require.Equal(t, c.next, p.text(mainButton), "a look back at the picture does not undo the reading")
+		p.requireNoErrors()
+	}
+}
+
+func TestNextStepStartsUnreadWithItsPicture(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, smallPhone, "08-states/#s=elected")
+	p.readOn()
+	index := p.stepIndex()
+	p.execute(query(mainButton) + ".click(); document.querySelector('.player').dispatchEvent(new Event('scroll'))")
+	p.waitForPaint()
+	require.Equal(t, index+1, p.stepIndex())
+	require.True(t, p.exists(mainCue), "a late scroll event must not count for the new step")
+	require.Greater(t, p.bounds("#headline").Top, float64(smallPhone.height/2), "the picture comes first")
+}
+
+func TestKeysDoNotWaitForUnreadText(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, smallPhone, "08-states/#s=elected")
+	p.waitFor(mainCue)
+	p.press("ArrowRight")
+	require.Equal(t, "Who is told", p.text("#headline"))
+}
+
+func TestStepThatFitsTakesNoExtraTap(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, viewport{390, 1600}, "08-states/#s=elected")
+	index := p.stepIndex()
+	p.click(mainButton)
+	require.Equal(t, index+1, p.stepIndex())
+}
+
+func TestMainButtonLeadsToWhatAppearsWithinAStep(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, smallPhone, "10-bounce/#s=how-long")
+	p.readOn()
+	p.dragSlider(3)
+	p.clickButton(mainButton, "Show the results")
+	p.waitForPaint()
+	p.readOn()
+	p.requireUncovered(".slider-readout p")
+
+	p = openOnPhone(t, viewport{320, 480}, "10-bounce/#s=stopped")
+	p.readOn()
+	p.clickButton(".answer-option", "The new broker, right away")
+	p.waitForPaint()
+	p.waitForText(mainButton, "Your turn")
+	p.readOn()
+	p.requireUncovered(".step-action p")
+	require.Equal(t, "Do it for me", p.text(mainButton))
+}
