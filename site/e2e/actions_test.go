@@ -72,6 +72,7 @@ func TestJourneyThroughAChoice(t *testing.T) {
 		require.Equal(t, "Another choice: step 1 of 2", p.text(".step-position"))
 		p.click("[data-action=next]")
 		p.waitForText(".step-action", "this time with “Restart broker 2”")
+		p.waitForText("#live", "this time with “Restart broker 2”")
 	}
 	takeAlternative()
 	link := eval[string](p, "location.hash")

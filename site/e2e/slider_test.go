@@ -43,6 +43,8 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	p.waitForText(".slider-result", "You guessed 7\u00a0s.")
 	require.Equal(t, "Not quite.", p.text(".slider-result .answer-verdict"))
 	require.Contains(t, p.text(".slider-result"), "The answer is 18\u00a0s or 19\u00a0s.")
+	p.waitForText("#live", "You guessed 7\u00a0s.")
+	require.Equal(t, p.text(".slider-result"), p.text("#live"))
 
 	p.dragSlider(20)
 	require.Equal(t, 23, p.count(lost), "the picture follows at once")

@@ -95,13 +95,19 @@ export function yourTurn(step: Step): Content {
   </div>`;
 }
 
-/** Tells the reader at the end of an alternative where Next leads, and offers the other choices. */
-export function rejoinBox(step: Step): Content {
-  const steps = lessonSteps();
-  if (!step.origin || steps[steps.indexOf(step) + 1]?.run === step.run) return nothing;
+/** Says where Next leads at the end of an alternative. For any other of the lesson's steps, it is empty. */
+export function rejoinText(step: Step, steps: Step[]): string {
+  if (!step.origin || steps[steps.indexOf(step) + 1]?.run === step.run) return '';
   const { label } = steps[step.origin - 1]!.action!.buttons[0]!;
+  return t('lesson.rejoin', { label });
+}
+
+/** Renders that text, and offers the other choices. */
+export function rejoinBox(step: Step): Content {
+  const text = rejoinText(step, lessonSteps());
+  if (!text) return nothing;
   return html`<div class="step-action">
-    <p>${t('lesson.rejoin', { label })}</p>
+    <p>${text}</p>
     <p class="step-buttons">
       <button
         class="box"

@@ -13,7 +13,7 @@ import { summaryScene } from '../../views/cluster/still.ts';
 import { plainText } from '../player/authored.ts';
 import { showSecondSlide } from '../presenter/mode.ts';
 import { advancePoll, isPending } from '../presenter/poll.ts';
-import { offersAction, skipToAction } from './action.ts';
+import { offersAction, rejoinText, skipToAction } from './action.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
@@ -23,7 +23,7 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
   return lazy(async () => parseRecording(await fetchText(lessonAssetURL(run.trace))));
 }
 
-function stepEntry(step: Step): LessonEntry {
+function stepEntry(step: Step, lesson: Lesson): LessonEntry {
   const { title, scene, run, from, to, question, action } = step;
   const markup = [step.html, (question ?? action)?.html].join(' ');
   return {
@@ -31,7 +31,7 @@ function stepEntry(step: Step): LessonEntry {
     question,
     anchor: step.id,
     title,
-    text: `${step.newRun ?? ''} ${plainText(markup)}`.trim(),
+    text: `${step.newRun ?? ''} ${plainText(markup)} ${rejoinText(step, lesson.steps)}`.trim(),
     body: () => stepBody(step),
     nextLabel: () => {
       if (isPending(question)) return t('presenter.ask');
@@ -87,8 +87,8 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
   const recordings = lesson.runs.map(lazyRecording);
   const entries: LessonEntry[] = lesson.steps.map((step, i) =>
     step.slider
-      ? sliderEntry(stepEntry(step), step.slider, i)
-      : { ...stepEntry(step), recording: recordings[step.run] },
+      ? sliderEntry(stepEntry(step, lesson), step.slider, i)
+      : { ...stepEntry(step, lesson), recording: recordings[step.run] },
   );
   const main = entries.filter(({ step }) => !step.origin);
   const alternatives = entries.filter(({ step }) => step.origin);

@@ -6,6 +6,7 @@ import type { Slider } from '../../gen/lesson.ts';
 import { lazy } from '../../state/lazy.ts';
 import { lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
+import { announce } from '../player/attention.ts';
 import { returnToDiagram } from '../player/fit.ts';
 import { fetchRuns, SliderState } from './slider-state.ts';
 
@@ -25,11 +26,15 @@ export function currentSlider(): SliderState | undefined {
   return slider && stateOf(slider);
 }
 
-/** Brings a slider's results into view. Reports whether they were hidden. */
+/** Brings a slider's results into view, and announces the verdict and the answer. Reports whether they were hidden. */
 export function revealResults(state: SliderState, isGuess: boolean): boolean {
   if (state.isRevealed.value) return false;
   returnToDiagram();
   state.reveal(isGuess);
+  requestAnimationFrame(() => {
+    const result = document.querySelector('.slider-result');
+    if (result) announce(result.textContent);
+  });
   return true;
 }
 

@@ -11,19 +11,26 @@ import { positionLabel } from './controls.ts';
 /** Steps that the reader passes more quickly than this are not announced. */
 const announceDelayMs = 400;
 
-function announceStep(): (() => void) | undefined {
+let announcement: ReturnType<typeof setTimeout> | undefined;
+
+/** Has screen readers read a text, unless another follows at once. */
+export function announce(text: string): void {
+  clearTimeout(announcement);
+  announcement = setTimeout(() => {
+    document.getElementById('live')!.textContent = text;
+  }, announceDelayMs);
+}
+
+function announceStep(): void {
   const step = player.step.value;
-  if (!step) return undefined;
+  clearTimeout(announcement);
+  if (!step) return;
   const narration = narrationHidden.value ? [] : [step.title, step.text];
   const inPassing =
     player.beats && player.playing.peek() && isPassing(player.steps.peek(), player.index.peek());
   // Only a new step is announced, and not a change in the number of steps.
   const position = untracked(() => positionLabel(player));
-  const text = inPassing ? step.title : [position, ...narration].filter(Boolean).join('. ');
-  const timer = setTimeout(() => {
-    document.getElementById('live')!.textContent = text;
-  }, announceDelayMs);
-  return () => clearTimeout(timer);
+  announce(inPassing ? step.title : [position, ...narration].filter(Boolean).join('. '));
 }
 
 export function followSteps(): void {
