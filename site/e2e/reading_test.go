@@ -118,3 +118,19 @@ func TestMainButtonLeadsToWhatAppearsWithinAStep(t *testing.T) {
 	p.requireUncovered(".step-action p")
 	require.Equal(t, "Do it for me", p.text(mainButton))
 }
+
+// Chrome's translator replaces each text node with <font><font>TEXT</font></font>.
+func TestTranslatedTitleFollowsTheStep(t *testing.T) {
+	t.Parallel()
+	p := openSampleStep(t, "busy")
+	p.execute(`for (const node of [...document.getElementById('headline').childNodes]) {
+		if (!(node instanceof Text) || !node.data.trim()) continue;
+		const font = document.createElement('font');
+		font.appendChild(document.createElement('font')).textContent = 'Translated';
+		node.replaceWith(font);
+	}`)
+	require.Equal(t, "Translated", p.text("#headline"))
+	p.press("ArrowRight")
+	require.Equal(t, "Broker 2 stops", p.text("#headline"))
+	p.requireNoErrors()
+}

@@ -12,6 +12,7 @@ import { playerShortcuts } from '../features/player/shortcuts.ts';
 import { initPresenterMode } from '../features/presenter/mode.ts';
 import { onSearchShortcut } from '../features/search/open.ts';
 import { appRoot, isEmbedded } from '../lib/page-config.ts';
+import { allowPageTranslation } from '../lib/page-translation.ts';
 import { errorMessage, showError } from '../state/notice.ts';
 import { confirmLoad, showLoadFailure } from '../ui/load-failure.ts';
 import { toggleReducedMotion } from '../ui/reduced-motion.ts';
@@ -44,6 +45,7 @@ export function showStartupError(error: unknown): void {
 export async function mount(layout: () => TemplateResult): Promise<void> {
   isMounted = true;
   confirmLoad();
+  allowPageTranslation();
   initKeyboard();
   followSteps();
   keepStepsInView();

@@ -4,6 +4,7 @@ import { onSearchShortcut, openSearch } from '../features/search/open.ts';
 import { fetchJSON } from '../lib/fetch.ts';
 import { addCatalog, hasTemplate } from '../lib/i18n.ts';
 import { enableOffline } from '../lib/offline.ts';
+import { allowPageTranslation } from '../lib/page-translation.ts';
 import { confirmLoad, showLoadFailure } from './load-failure.ts';
 import { restoreTheme, toggleTheme } from './theme.ts';
 import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
@@ -14,6 +15,7 @@ import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
  */
 export function initStaticPage({ hasSimulator = false } = {}): void {
   confirmLoad();
+  allowPageTranslation();
   restoreTheme();
   for (const button of document.querySelectorAll<HTMLButtonElement>('[data-action="theme"]')) {
     button.hidden = false;
