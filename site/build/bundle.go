@@ -26,6 +26,10 @@ const (
 	staticStyleEntry   = "src/pages/static.css"
 )
 
+// targets has the oldest browsers that can run the player, which are the first with the Popover API. Not all of
+// them support nested CSS rules in full, so esbuild flattens those.
+const targets = "es2022,chrome114,edge114,firefox125,safari17,ios17"
+
 // metafile is the part of esbuild's report that maps sources to outputs.
 type metafile struct {
 	Outputs map[string]struct {
@@ -134,7 +138,7 @@ func esbuild(site, out string, entries []string, meta *metafile) error {
 	}
 	report := filepath.Join(out, "metafile.json")
 	args := []string{
-		"--bundle", "--splitting", "--minify", "--format=esm", "--target=es2022", "--conditions=production",
+		"--bundle", "--splitting", "--minify", "--format=esm", "--target=" + targets, "--conditions=production",
 		"--charset=utf8", "--legal-comments=eof", "--loader:.woff2=file", "--log-level=error",
 		"--entry-names=[name]-[hash]", "--chunk-names=chunk-[hash]", "--asset-names=[name]-[hash]",
 		"--alias:wasm_exec=" + filepath.Join(goroot, "lib", "wasm", "wasm_exec.js"),

@@ -31,6 +31,18 @@ func readThemes(t *testing.T) map[string]map[string]rgb {
 	return out
 }
 
+func TestOldBrowsersGetTheLightTheme(t *testing.T) {
+	css, err := os.ReadFile(filepath.Join("..", "src", "ui", "tokens.css"))
+	require.NoError(t, err)
+	current, old, _ := strings.Cut(string(css), "@supports not (color: light-dark(")
+	fallback := map[string]rgb{}
+	for _, m := range regexp.MustCompile(`--([\w-]+): (#[0-9a-f]{6});`).FindAllStringSubmatch(old, -1) {
+		fallback[m[1]] = parseColor(t, m[2])
+	}
+	require.Equal(t, readThemes(t)["light"], fallback)
+	require.Len(t, fallback, strings.Count(current, "light-dark("))
+}
+
 func parseColor(t *testing.T, text string) rgb {
 	t.Helper()
 	n, err := strconv.ParseUint(strings.TrimPrefix(text, "#"), 16, 32)

@@ -119,6 +119,9 @@ type page struct {
 	Data  any // specific to the template
 }
 
+// HasPlayer reports whether a script draws the whole page, unlike a page of text.
+func (p page) HasPlayer() bool { return p.Stylesheet == p.AppStyle }
+
 // ReferencePages returns the pages that the Reference page lists.
 func (page) ReferencePages() []sitePage {
 	return slices.DeleteFunc(slices.Clone(sitePages), func(s sitePage) bool { return !s.Reference })

@@ -3,17 +3,25 @@
 // The message is visible in the HTML, so that it needs no script. This one runs before the first paint
 // and hides it until a download actually fails, which is why a slow load never shows it. It is a
 // classic script without imports, because browsers refuse to load modules from file: addresses.
+//
+// It also notices a browser that is too old for the player, so it must use no recent syntax itself.
 
 {
   const state = document.documentElement.dataset;
   const isFile = location.protocol === 'file:';
-  state.load = 'ok';
+  const canPlay = 'popover' in HTMLElement.prototype && CSS.supports('selector(:has(a))');
+  const isOutdated = !canPlay && document.currentScript!.hasAttribute('data-player');
+  state.load = isOutdated ? 'outdated' : 'ok';
 
   // The error events of elements do not bubble.
   addEventListener(
     'error',
     ({ target }) => {
-      if (target instanceof Element && target.matches('script, link[rel=stylesheet]')) {
+      if (
+        !isOutdated &&
+        target instanceof Element &&
+        target.matches('script, link[rel=stylesheet]')
+      ) {
         state.load = isFile ? 'file' : 'failed';
       }
     },

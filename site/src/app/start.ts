@@ -14,9 +14,9 @@ import { onSearchShortcut } from '../features/search/open.ts';
 import { appRoot, isEmbedded } from '../lib/page-config.ts';
 import { allowPageTranslation } from '../lib/page-translation.ts';
 import { errorMessage, showError } from '../state/notice.ts';
-import { confirmLoad, showLoadFailure } from '../ui/load-failure.ts';
+import { confirmLoad, requireSupportedBrowser, showLoadFailure } from '../ui/load-failure.ts';
 import { toggleReducedMotion } from '../ui/reduced-motion.ts';
-import { restoreTheme, toggleTheme } from '../ui/theme.ts';
+import { hasThemes, restoreTheme, toggleTheme } from '../ui/theme.ts';
 import { errorPage } from './frame.ts';
 import { showSearch } from './header.ts';
 import { loadTraceMessages, loadUIStrings } from './messages.ts';
@@ -25,7 +25,7 @@ import { startRendering } from './render.ts';
 function initKeyboard(): void {
   addShortcuts(
     ...playerShortcuts,
-    { keys: ['d'], description: 'shell.theme', run: toggleTheme },
+    { keys: ['d'], description: 'shell.theme', when: hasThemes, run: toggleTheme },
     { keys: ['m'], description: 'shortcut.motion', run: toggleReducedMotion },
     { keys: ['?'], description: 'shortcut.title', run: showShortcutHelp },
   );
@@ -71,6 +71,7 @@ export async function mount(layout: () => TemplateResult): Promise<void> {
 /** Starts a page that has no lesson, such as the sandbox. */
 export async function startPage(layout: () => TemplateResult): Promise<void> {
   restoreTheme();
+  requireSupportedBrowser();
   await Promise.all([loadUIStrings(), loadTraceMessages()]);
   void mount(layout);
 }

@@ -21,10 +21,12 @@ import { fetchJSON } from '../lib/fetch.ts';
 import { isEmbedded, pageConfig } from '../lib/page-config.ts';
 import { currentLesson, openLesson } from '../state/lesson.ts';
 import { notice } from '../state/notice.ts';
+import { requireSupportedBrowser } from '../ui/load-failure.ts';
 import { restoreTheme } from '../ui/theme.ts';
 
 async function main(): Promise<void> {
   restoreTheme();
+  requireSupportedBrowser();
   followLinkedPath();
   const [lesson] = await Promise.all([fetchJSON<Lesson>(pageConfig.lesson), loadUIStrings()]);
   openLesson(lesson, buildEntries(lesson));

@@ -9,9 +9,18 @@ export function confirmLoad(): void {
   document.documentElement.dataset.load ??= 'ok';
 }
 
+function isOutdated(): boolean {
+  return document.documentElement.dataset.load === 'outdated';
+}
+
+/** Throws if the guard has found the browser too old for the player. The page already says so. */
+export function requireSupportedBrowser(): void {
+  if (isOutdated()) throw new Error('the player needs the Popover API and :has()');
+}
+
 export function showLoadFailure(error: unknown): void {
   console.warn(error);
-  document.documentElement.dataset.load = 'failed';
+  if (!isOutdated()) document.documentElement.dataset.load = 'failed';
   document.querySelector('.load-failure')!.scrollIntoView();
 }
 

@@ -2,6 +2,11 @@
 
 const storageKey = 'controllerscope.theme';
 
+/** Reports whether there is a dark theme to switch to; see tokens.css. */
+export function hasThemes(): boolean {
+  return CSS.supports('color', 'light-dark(white, black)');
+}
+
 export function toggleTheme(): void {
   const root = document.documentElement;
   const dark = root.dataset.theme

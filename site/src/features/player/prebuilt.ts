@@ -9,6 +9,7 @@ import type { LogLine } from '../../gen/logs.ts';
 import { fetchJSON } from '../../lib/fetch.ts';
 import { enableOffline } from '../../lib/offline.ts';
 import { pageConfig } from '../../lib/page-config.ts';
+import { requireSupportedBrowser } from '../../ui/load-failure.ts';
 import { restoreTheme } from '../../ui/theme.ts';
 import { authoredText, plainText } from './authored.ts';
 import { diagram, type PlayerSlots, playerLayout } from './layout.ts';
@@ -36,6 +37,7 @@ export async function fetchSteps(url: string): Promise<(PlayerStep & { scene: Sc
 /** Replaces the page's text with the player. */
 export async function startPlayer(slots: () => Partial<PlayerSlots>): Promise<void> {
   restoreTheme();
+  requireSupportedBrowser();
   await loadUIStrings();
   const [title, scrubber] = [pageText.querySelector('h1')!.textContent, newScrubber(diagram)];
   pageText.remove();
