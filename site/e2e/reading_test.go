@@ -83,6 +83,14 @@ func TestNextStepStartsUnreadWithItsPicture(t *testing.T) {
 	require.Greater(t, p.bounds("#headline").Top, float64(smallPhone.height/2), "the picture comes first")
 }
 
+func TestMainButtonReturnsToTextThatWasScrolledPast(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, smallPhone, "10-bounce/?path=full#s=summary")
+	p.execute(playerScroll + " = 10000")
+	p.readOn()
+	require.Equal(t, "Next", p.text(mainButton))
+}
+
 func TestKeysDoNotWaitForUnreadText(t *testing.T) {
 	t.Parallel()
 	p := openOnPhone(t, smallPhone, "08-states/#s=elected")

@@ -53,9 +53,10 @@ function taskBelowFold(): Task | undefined {
   });
 }
 
-/** Feedback and a slider's results count as text. The log of "Try it yourself" is not a step to read through. */
+/** Feedback and a slider's results count as text. A running simulation has a log instead of steps to read. */
 function unreadTask(): Task | undefined {
-  const unread = rendered && !player.beats ? unreadParts(rendered) : [];
+  const unread =
+    rendered && !player.beats && document.querySelector('.player') ? unreadParts(rendered) : [];
   if (unread.length === 0) return undefined;
   return (
     tasks.find(({ selector }) => unread.some((part) => part.closest(selector))) ?? tasks.at(-1)
@@ -87,6 +88,7 @@ export function mainButtonCue(): Cue | undefined {
   const task = hiddenTask.value;
   if (!task || !isCueInMainButton()) return undefined;
   const follow = (): void => {
+    player.pause();
     // Otherwise, Next would seem to do nothing, because it would finish an animation that is out of view.
     if (player.display?.playing) player.display.finish();
     scrollToUnread(rendered!);

@@ -15,6 +15,7 @@ const readable = [
   '.answer-feedback > ul > li',
   '.slider-result',
   '.step-action p',
+  '.lesson-score',
 ].join();
 
 /** An edge counts as seen if this many pixels of its part are in view, which is about one line. */
@@ -48,8 +49,8 @@ function view(): Element {
 /** Returns where text can be seen. At the summary, the onward links cover the bottom of the view. */
 function screenBounds(): Record<Edge, number> {
   const { top, bottom } = view().getBoundingClientRect();
-  const pinned = view().querySelector('.narration-pinned')?.getBoundingClientRect();
-  return { top, bottom: Math.min(bottom, pinned?.top ?? Infinity) };
+  const pinned = view().querySelector<HTMLElement>('.narration-pinned');
+  return { top, bottom: bottom - (pinned?.offsetHeight ?? 0) };
 }
 
 /** Returns how far the view scrolls before the text moves, because it sticks out over a tall diagram. */
@@ -81,8 +82,13 @@ function isSeen(step: PlayerStep, part: Element, edge: Edge): boolean {
   return seen.get(step)?.has(keyOf(part, edge)) || edgesInView(part).includes(edge);
 }
 
-/** Returns the parts of the rendered step that the reader has not seen in full, in order. */
+/**
+ * Returns the parts of the rendered step that the reader has not seen in full, in order. There are none
+ * if the screen is too short to page through them, as at a summary on a small phone that is held sideways.
+ */
 export function unreadParts(step: PlayerStep): Element[] {
+  const { top, bottom } = screenBounds();
+  if (bottom - top < 2 * overlap) return [];
   return parts().filter((part) => !isSeen(step, part, 'top') || !isSeen(step, part, 'bottom'));
 }
 
