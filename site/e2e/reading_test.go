@@ -85,10 +85,13 @@ func TestNextStepStartsUnreadWithItsPicture(t *testing.T) {
 
 func TestMainButtonReturnsToTextThatWasScrolledPast(t *testing.T) {
 	t.Parallel()
-	p := openOnPhone(t, smallPhone, "10-bounce/?path=full#s=summary")
-	p.execute(playerScroll + " = 10000")
-	p.readOn()
-	require.Equal(t, "Next", p.text(mainButton))
+	for _, size := range []viewport{smallPhone, {568, 320}} { // The second is shorter than a paragraph.
+		p := openOnPhone(t, size, "16-purge/?path=full#s=summary")
+		p.waitForPaint()
+		p.execute(playerScroll + " = 10000")
+		p.readOn()
+		require.Equal(t, "Next", p.text(mainButton))
+	}
 }
 
 func TestKeysDoNotWaitForUnreadText(t *testing.T) {

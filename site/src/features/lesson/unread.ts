@@ -39,7 +39,7 @@ function keyOf(part: Element, edge: Edge): string {
 }
 
 function parts(): Element[] {
-  return [...document.querySelectorAll(readable)];
+  return [...document.querySelectorAll(readable)].filter((part) => part.clientHeight > 0);
 }
 
 function view(): Element {
@@ -63,9 +63,10 @@ function stickyDistance(): number {
 
 function edgesInView(part: Element): Edge[] {
   const [box, { top, bottom }] = [part.getBoundingClientRect(), screenBounds()];
+  const line = Math.min(lineHeight, box.height);
   const edges: Edge[] = [];
-  if (box.top >= top - 1 && box.top + lineHeight <= bottom + 1) edges.push('top');
-  if (box.bottom <= bottom + 1 && box.bottom - lineHeight >= top - 1) edges.push('bottom');
+  if (box.top >= top - 1 && box.top + line <= bottom + 1) edges.push('top');
+  if (box.bottom <= bottom + 1 && box.bottom - line >= top - 1) edges.push('bottom');
   return edges;
 }
 
@@ -100,11 +101,10 @@ export function scrollToUnread(step: PlayerStep): void {
   const { top, bottom } = screenBounds();
   const start = first.getBoundingClientRect();
   const end = (last.closest('.step-question, .step-action') ?? last).getBoundingClientRect();
-  let distance = end.bottom + margin - bottom;
-  // Only a part that is too tall for the screen may lose its first lines, once they have been seen.
-  if (start.height + 2 * margin <= bottom - top || !isSeen(step, first, 'top')) {
-    distance = Math.min(distance, start.top - margin - top);
-  }
+  // A part that is too tall for the screen may lose its first lines, once they have been seen.
+  const isContinued = start.height + 2 * margin > bottom - top && isSeen(step, first, 'top');
+  const keptInView = isContinued ? start.bottom - overlap : start.top - margin;
+  const distance = Math.min(end.bottom + margin - bottom, keptInView - top);
   const limit = bottom - top - overlap;
   view().scrollBy({
     top: Math.max(-limit, Math.min(distance + stickyDistance(), limit)),
