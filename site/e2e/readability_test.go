@@ -310,7 +310,7 @@ func TestLessonCheckFindsDefects(t *testing.T) {
 		document.querySelector('.narration-content').style.translate = '0 -100px';
 		Object.assign(document.querySelector('[data-action=next]').style, {translate: '0 -170px', zIndex: 2});`)
 	problems := strings.Join(eval[[]string](p, "e2e.lessonProblems()"), "\n")
-	for _, want := range []string{"/state is not drawn", "broker:1 is covered", `"Next" covers`} {
+	for _, want := range []string{"/state is not drawn", "broker:1 is covered", `"More" covers`} {
 		assert.Contains(t, problems, want)
 	}
 }

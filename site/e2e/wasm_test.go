@@ -28,7 +28,7 @@ const workerPage = `<!doctype html>
 <script>
   const worker = new Worker(%s, { type: 'module' });
   const pending = [];
-  worker.onmessage = ({ data }) => pending[data.id - 1](data.json);
+  worker.onmessage = ({ data }) => pending[data.id - 1]?.(data.json); // A progress report has no ID.
   const call = (op, args) =>
     new Promise((resolve) => worker.postMessage({ id: pending.push(resolve), op, args }));
   const ready = call('init', JSON.stringify({ wasm: %s }));
