@@ -130,6 +130,25 @@ func TestMainButtonLeadsToWhatAppearsWithinAStep(t *testing.T) {
 	require.Equal(t, "Do it for me", p.text(mainButton))
 }
 
+func TestReplayReturnsToTheDiagram(t *testing.T) {
+	t.Parallel()
+	for name, replay := range map[string]func(*page){
+		"button":   func(p *page) { p.click("[data-action=replay]") },
+		"key":      func(p *page) { p.press("r") },
+		"scrubber": func(p *page) { p.typeInto(".scrubber input", 0, "1") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := openOnPhone(t, shortPhone, "10-bounce/#s=stopped")
+			arrival := p.bounds("#stage")
+			p.readOn()
+			replay(p)
+			p.waitForPaint()
+			require.Equal(t, arrival, p.bounds("#stage"))
+			require.False(t, p.exists(mainCue), "what has been read stays read")
+		})
+	}
+}
+
 // Chrome's translator replaces each text node with <font><font>TEXT</font></font>.
 func TestTranslatedTitleFollowsTheStep(t *testing.T) {
 	t.Parallel()

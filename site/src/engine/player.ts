@@ -151,6 +151,8 @@ export class Player {
   /** If set, automatic playback is continuous: it shows beats, and does not wait for reading. */
   beats: BeatSource | undefined;
   onError: ((error: unknown) => void) | undefined;
+  /** Is called after `replay` has started the animation, which may be out of view. */
+  onReplay: (() => void) | undefined;
   /**
    * Whether the steps are about to be replaced. The reader cannot move among them meanwhile, because
    * drawing one would make the simulator replay the run that it has just left.
@@ -289,6 +291,7 @@ export class Player {
     this.pause();
     this.view.value = 'cluster';
     this.enter(this.index.value, true);
+    this.onReplay?.();
   }
 
   /** Animates the current step again after its scene has changed. Automatic playback goes on. */

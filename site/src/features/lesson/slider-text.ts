@@ -9,7 +9,6 @@ import { icon } from '../../ui/icons.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { returnToDiagram } from '../player/fit.ts';
 import { sliderAnswer } from './answers.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { readout, variantSwitch } from './slider-control.ts';
@@ -73,11 +72,7 @@ function table({ label, headings: measured, variants, rows }: Slider): TemplateR
 /** With reduced motion, the step's bar goes through the run instead. */
 function watchButton(): Content {
   if (prefersReducedMotion()) return nothing;
-  const watch = (): void => {
-    returnToDiagram();
-    player.replay();
-  };
-  return html`<button class="action-button box" data-action="watch" @click=${watch}>
+  return html`<button class="action-button box" data-action="watch" @click=${() => player.replay()}>
     ${icon('run')} ${t('slider.watch')}
   </button>`;
 }

@@ -127,7 +127,7 @@ function fit(): void {
   scrollToKeyParts(view, view.clientHeight - opening);
 }
 
-/** Brings the diagram back into view, after the reader has scrolled to a button that changes it. */
+/** Brings the diagram back into view, for a reader who has scrolled on and then changes or replays it. */
 export function returnToDiagram(): void {
   requestAnimationFrame(() => {
     scrolledAt = undefined;
@@ -136,6 +136,7 @@ export function returnToDiagram(): void {
 }
 
 export function keepStepsInView(): void {
+  player.onReplay = returnToDiagram;
   let shown: unknown;
   afterRender.push(() => {
     const current = player.recalled.value ?? player.step.value;

@@ -9,6 +9,7 @@ import { player } from '../../state/player.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { afterRender, classNames, cssVars, inputValue } from '../../ui/template.ts';
 import type { Diagram } from '../../views/cluster/diagram.ts';
+import { returnToDiagram } from './fit.ts';
 import { positionAt, type Stop, stopsOf, timeAt } from './stops.ts';
 
 /** The share of the way between two stops that an arrow key covers. */
@@ -17,8 +18,10 @@ const keyStep = 0.25;
 const snapDistance = 5;
 
 function bar(stops: Stop[], position: number): TemplateResult {
-  const seek = (to: number): void =>
+  const seek = (to: number): void => {
     void player.seek(timeAt(stops, prefersReducedMotion() ? Math.round(to) : to));
+    returnToDiagram();
+  };
   const drag = (e: PointerEvent): void => {
     const track = e.currentTarget as HTMLElement;
     if (e.type === 'pointerdown' && e.button === 0) {
