@@ -149,6 +149,18 @@ func TestReplayReturnsToTheDiagram(t *testing.T) {
 	}
 }
 
+func TestMoreScrollsWhileTheControllerCloses(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: shortPhone})
+	p.visitStep("07-topic", stepNumber(t, "07-topic", "roles")-1)
+	p.execute("controllerscopePage.player.advance(); controllerscopePage.player.togglePlayback()")
+	p.waitForPaint()
+	height := p.bounds("#stage").Height
+	p.clickButton(mainButton, "More")
+	require.NotEqual(t, height, p.bounds("#stage").Height, "the test needs a last frame of another height")
+	p.waitUntil(isUncovered(lastParagraph))
+}
+
 // Chrome's translator replaces each text node with <font><font>TEXT</font></font>.
 func TestTranslatedTitleFollowsTheStep(t *testing.T) {
 	t.Parallel()

@@ -11,6 +11,7 @@ import { isStacked } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
 import type { Cue } from '../player/controls.ts';
+import { fit } from '../player/fit.ts';
 import { markSeen, scrollToUnread, unreadParts } from './unread.ts';
 
 /** Each kind of task, the most important first, and its parts, the last of which must be in view. */
@@ -91,6 +92,8 @@ export function mainButtonCue(): Cue | undefined {
     player.pause();
     // Otherwise, Next would seem to do nothing, because it would finish an animation that is out of view.
     if (player.display?.playing) player.display.finish();
+    // The last frame can have another height. Fitting it any later would undo the scroll.
+    fit();
     scrollToUnread(rendered!);
   };
   return { label: task.label(), follow };

@@ -106,7 +106,8 @@ function shrinkToFit(narration: HTMLElement): void {
 /** The height of the picture when the page was scrolled to the current step's key parts, if it has been. */
 let scrolledAt: number | undefined;
 
-function fit(): void {
+/** Pins the step's opening, and scrolls to the key parts if the step or the diagram's height is new. */
+export function fit(): void {
   const headline = document.getElementById('headline');
   const narration = headline?.closest<HTMLElement>('.narration-content');
   // A log keeps its own place, but its outcome is pinned like a step.
