@@ -161,6 +161,13 @@ func TestMoreScrollsWhileTheControllerCloses(t *testing.T) {
 	p.waitUntil(isUncovered(lastParagraph))
 }
 
+func TestShortScreenPinsOnlyTheTitle(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, viewport{844, 340}, "08-states/#s=elected")
+	p.requireUncovered("#headline")
+	require.InDelta(t, p.bounds(".player").Bottom, p.bounds("#headline").Bottom, 10)
+}
+
 // Chrome's translator replaces each text node with <font><font>TEXT</font></font>.
 func TestTranslatedTitleFollowsTheStep(t *testing.T) {
 	t.Parallel()

@@ -26,12 +26,15 @@ const textScales = [1, 0.95, 0.9, 0.85, 0.8, 0.76];
 /** The room around what is brought into view. */
 const margin = 8;
 
+/** A view that is shorter than this, in pixels, needs the height of a pinned sentence for the diagram. */
+const minHeightForSentence = 300;
+
 /**
  * Returns the bottom edge of what must be in view: the chain of causes that is being replayed, or else
- * the worst problem, a slider's result, the first sentence or the title. The title is enough if it fits in the
- * `room` below the whole diagram.
+ * the worst problem, a slider's result, the first sentence or the title. The title is enough on a short screen,
+ * or if it fits in the `room` below the whole diagram.
  */
-function openingBottom(narration: HTMLElement, room: number): number {
+function openingBottom(narration: HTMLElement, room: number, isShort: boolean): number {
   const step = narration.querySelector('.log-outcome') ?? narration;
   const card =
     step.querySelector('.problem-card:has([aria-current])') ?? step.querySelector('.problem-card');
@@ -40,7 +43,7 @@ function openingBottom(narration: HTMLElement, room: number): number {
   const range = document.createRange();
   range.selectNodeContents(step.querySelector('#headline, .outcome-title')!);
   const titleBottom = range.getBoundingClientRect().bottom;
-  if (titleBottom - narration.getBoundingClientRect().top <= room) return titleBottom;
+  if (isShort || titleBottom - narration.getBoundingClientRect().top <= room) return titleBottom;
   const block = step.querySelector('.step-text :is(p, li)');
   const texts = block && document.createTreeWalker(block, NodeFilter.SHOW_TEXT);
   while (texts?.nextNode()) {
@@ -61,7 +64,8 @@ function pinOpening(narration: HTMLElement): number {
   const pinned = document.querySelector<HTMLElement>('.narration-pinned')?.offsetHeight ?? 0;
   const view = narration.closest('.player')!;
   const room = view.clientHeight - diagram.element.offsetHeight - pinned - margin;
-  const opening = Math.ceil(openingBottom(narration, room) - top) + margin + pinned;
+  const isShort = view.clientHeight < minHeightForSentence;
+  const opening = Math.ceil(openingBottom(narration, room, isShort) - top) + margin + pinned;
   narration.style.setProperty('--overhang', `${Math.min(0, opening - height)}px`);
   diagram.element.style.setProperty('--opening', `${opening}px`);
   return opening;
