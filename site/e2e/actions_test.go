@@ -149,6 +149,9 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
+				if size == phone {
+					p.reduceMotion()
+				}
 				if p.visit(prefix + sampleLessonPath); size == smallProjector {
 					p.press("p")
 				}
@@ -163,6 +166,9 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 							}
 							p.openAnchor("summary") // A phone has scrolled to the text.
 							p.openAnchor(step.ID)
+						}
+						if size == phone {
+							p.readAndReturn()
 						}
 						p.waitForCount(diagramButton, len(step.Action.Buttons))
 						assert.Empty(t, eval[[]string](p, "e2e.buttonProblems()"), "%s, step %s", l.ID, step.ID)

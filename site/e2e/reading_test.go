@@ -40,6 +40,16 @@ func (p *page) readOn() {
 	require.Equal(p.t, title, p.text("#headline"))
 }
 
+// readAndReturn reads whatever is left of a step, and returns to its diagram.
+func (p *page) readAndReturn() {
+	p.t.Helper()
+	if p.waitForPaint(); p.exists(mainCue) {
+		p.readOn()
+	}
+	p.click("[data-action=replay]")
+	p.waitForPaint()
+}
+
 // waitForPaint waits for the browser to paint and deliver scroll events, and for the page to react.
 func (p *page) waitForPaint() {
 	p.t.Helper()
@@ -147,6 +157,25 @@ func TestReplayReturnsToTheDiagram(t *testing.T) {
 			require.False(t, p.exists(mainCue), "what has been read stays read")
 		})
 	}
+}
+
+func TestActionWaitsForItsText(t *testing.T) {
+	t.Parallel()
+	const step = "08-states/#s=healthy"
+	p := openOnPhone(t, shortPhone, step)
+	p.waitForPaint()
+	require.Equal(t, "More", p.text(mainButton))
+	require.False(t, p.exists(diagramButton))
+	picture := p.bounds(".cluster-diagram > svg")
+	p.readAndReturn()
+	p.waitForText(diagramButton, "Crash broker 1")
+	require.Equal(t, picture, p.bounds(".cluster-diagram > svg"))
+
+	p.visit("lessons/" + step)
+	p.click("[data-action=to-diagram]") // without scrolling to it, like a screen reader
+	p.waitFor(diagramButton + ":focus")
+
+	openOnPhone(t, viewport{390, 1600}, step).waitFor(diagramButton)
 }
 
 func TestMoreScrollsWhileTheControllerCloses(t *testing.T) {

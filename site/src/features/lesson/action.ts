@@ -14,6 +14,7 @@ import type { Content } from '../../ui/template.ts';
 import { type PartButton, requestTarget } from '../../views/cluster/buttons.ts';
 import { authoredText } from '../player/authored.ts';
 import { isRevealed } from '../presenter/poll.ts';
+import { actionWaitsForText, stopWaitingForText } from './cue.ts';
 import { answers } from './storage.ts';
 
 const tried = signal<readonly Button[]>([]);
@@ -61,18 +62,25 @@ function actionButton(button: Button, scene: Scene, isChoice: boolean): Template
   </button>`;
 }
 
-export function diagramButtons(scene: Scene): PartButton[] {
-  const step = lessonSteps().find((candidate) => candidate.scene === scene);
-  if (!step?.action) return [];
-  const { buttons } = step.action;
-  return buttons.map((button) => ({
-    ...button,
-    content: offersAction(step) ? actionButton(button, scene, buttons.length > 1) : undefined,
-  }));
+/** Returns a function that lists the buttons of a scene. Those that are not offered yet keep their room. */
+export function diagramButtons(): (scene: Scene) => PartButton[] {
+  // A render must read this itself, because a diagram that has just appeared asks for its buttons only afterward.
+  const waitsForText = actionWaitsForText();
+  return (scene) => {
+    const step = lessonSteps().find((candidate) => candidate.scene === scene);
+    if (!step?.action) return [];
+    const { buttons } = step.action;
+    const isOffered = offersAction(step) && !waitsForText;
+    return buttons.map((button) => ({
+      ...button,
+      content: isOffered ? actionButton(button, scene, buttons.length > 1) : undefined,
+    }));
+  };
 }
 
 /** Focuses the action's first button. Only the cluster view has it, and only once the animation is over. */
 function goToButtons(): void {
+  stopWaitingForText(); // A screen reader gets here without scrolling.
   player.setView('cluster');
   requestAnimationFrame(async () => {
     await player.seek(Infinity);

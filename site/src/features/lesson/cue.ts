@@ -1,5 +1,6 @@
 // Points to the step's question, action or text while that is below the fold. In the stacked layout, the main
-// button does so until the reader has seen it all. Otherwise, and for a presenter, the cue is a button of its own.
+// button does so until the reader has seen it all, and the buttons on the diagram wait for the text. Otherwise,
+// and for a presenter, the cue is a button of its own.
 
 import { signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
@@ -13,6 +14,10 @@ import { afterRender } from '../../ui/template.ts';
 import type { Cue } from '../player/controls.ts';
 import { fit } from '../player/fit.ts';
 import { markSeen, scrollToUnread, unreadParts } from './unread.ts';
+
+const stepText = '.narration-content > .step-text';
+/** The "Your turn" box of a step that has buttons on the diagram. */
+const actionBox = '.step-action:has([data-action=to-diagram])';
 
 /** Each kind of task, the most important first, and its parts, the last of which must be in view. */
 const tasks = [
@@ -28,7 +33,7 @@ const tasks = [
   },
   // Beside the diagram, the narration's shadow says as much.
   {
-    selector: '.narration-content > .step-text',
+    selector: stepText,
     parts: 'p',
     label: () => t('shell.more'),
     applies: isStacked,
@@ -39,11 +44,33 @@ type Task = (typeof tasks)[number];
 
 const hiddenTask = signal<Task | undefined>(undefined);
 
+/** The latest step whose action has stopped waiting for the text. */
+const introducedStep = signal<PlayerStep | undefined>(undefined);
+
 /** The step in the document. The player is ahead of it until the next frame. */
 let rendered: PlayerStep | undefined;
 
 function isCueInMainButton(): boolean {
   return isStacked() && !presenterMode.value;
+}
+
+/** Reports whether the diagram must hold back its buttons, which would lead away from a text that is still unread. */
+export function actionWaitsForText(): boolean {
+  return isCueInMainButton() && introducedStep.value !== player.step.value;
+}
+
+/** Lets the diagram offer the current step's buttons. */
+export function stopWaitingForText(): void {
+  introducedStep.value = player.step.value;
+}
+
+function isAnyIn(parts: Element[], selector: string): boolean {
+  return parts.some((part) => part.closest(selector));
+}
+
+/** Either the text or the "Your turn" box introduces an action. Reports whether both are among the unread parts. */
+function lacksIntroduction(unread: Element[]): boolean {
+  return isAnyIn(unread, stepText) && isAnyIn(unread, actionBox);
 }
 
 function taskBelowFold(): Task | undefined {
@@ -59,16 +86,20 @@ function unreadTask(): Task | undefined {
   const unread =
     rendered && !player.beats && document.querySelector('.player') ? unreadParts(rendered) : [];
   if (unread.length === 0) return undefined;
-  return (
-    tasks.find(({ selector }) => unread.some((part) => part.closest(selector))) ?? tasks.at(-1)
-  );
+  const due = lacksIntroduction(unread)
+    ? unread.filter((part) => !part.closest(actionBox))
+    : unread;
+  return tasks.find(({ selector }) => isAnyIn(due, selector)) ?? tasks.at(-1);
 }
 
 function findHiddenTask(): void {
   hiddenTask.value = isCueInMainButton() ? unreadTask() : taskBelowFold();
   // Until the frame is painted, a new step may still have the previous one's picture and scroll position.
   setTimeout(() => {
-    if (rendered && rendered === player.step.value && isCueInMainButton()) markSeen(rendered);
+    if (!rendered || rendered !== player.step.value || !isCueInMainButton()) return;
+    markSeen(rendered);
+    const hasAction = document.querySelector(actionBox) !== null;
+    if (hasAction && !lacksIntroduction(unreadParts(rendered))) stopWaitingForText();
   });
 }
 

@@ -68,7 +68,7 @@ export function lessonLayout(lesson: Lesson): TemplateResult {
     titleMenu: outline(lesson),
     stage: summaryComparison(lesson),
     menu: html`${onePageLink(lesson)}${speakerNotesButton()}`,
-    diagramButtons,
+    diagramButtons: diagramButtons(),
     diagramSlider: slider && diagramSlider(slider, 'slider'),
     shrinksDiagram: slider !== undefined,
     cue: mainButtonCue(),
