@@ -114,8 +114,8 @@ func TestSimulatorLoadsBeforeTheOfflineCopy(t *testing.T) {
 	}
 }
 
-// TestNewDeploymentReplacesCache checks that new pages appear at once, that unchanged assets are
-// reused, and that the old cache is deleted once no page uses it.
+// TestNewDeploymentReplacesCache checks that new pages appear at once, even if the host lets browsers cache
+// the old ones, that unchanged assets are reused, and that the old cache is deleted once no page uses it.
 func TestNewDeploymentReplacesCache(t *testing.T) {
 	t.Parallel()
 	var deployed, offline atomic.Bool
@@ -130,6 +130,10 @@ func TestNewDeploymentReplacesCache(t *testing.T) {
 			case deployed.Load() && r.URL.Path == "/about/":
 				w.Header().Set("Content-Type", "text/html")
 				w.Write([]byte("<!doctype html><title>new</title><h1>Another about</h1>"))
+				return true
+			case r.URL.Path == "/about/":
+				w.Header().Set("Cache-Control", "max-age=600") // as on GitHub Pages
+				w.Write([]byte(readSiteFile(t, "about/index.html")))
 				return true
 			case deployed.Load() && r.URL.Path == "/offline.js":
 				w.Header().Set("Content-Type", "text/javascript")

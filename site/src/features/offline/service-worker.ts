@@ -69,7 +69,8 @@ async function fetchInTime(request: Request): Promise<Response> {
     controller.abort();
   }, networkTimeoutMs);
   try {
-    const response = await fetch(request, { signal: controller.signal });
+    // The HTTP cache may still have a page whose scripts an update has removed.
+    const response = await fetch(request, { signal: controller.signal, cache: 'no-cache' });
     await response.clone().arrayBuffer();
     return response;
   } finally {
