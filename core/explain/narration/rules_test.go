@@ -148,6 +148,10 @@ func TestStepsSayWhatTheSimulatorKnows(t *testing.T) {
 	for _, test := range []struct{ setup, script, says, never string }{
 		{withLogs, "zk cut 1; clock 5s; zk heal 1; run", "is still registered", "expired\n"},
 		{withLogs, "zk cut 1; clock 20s; zk heal 1; run", "learns that its session expired", "still registered"},
+		{withLogs, "broker isolate 1; clock 5s; broker crash 1", "won't notice until", "not registered"},
+		{withLogs, "broker isolate 0; clock 30s; broker crash 0", "was not registered", "won't notice"},
+		{withLogs, "zk lose-quorum; broker crash 1", "stays registered", "won't notice"},
+		{withLogs, "zk cut 1; clock 30s; zk lose-quorum; broker crash 1", "was not registered", "stays registered"},
 		{withLogs, "net cut 1 2; broker isolate 2; net heal 1 2", "Nothing gets through yet", "now arrive"},
 		{
 			withLogs, "hold net.0>1; topic delete logs; run; broker kill 2; run",
