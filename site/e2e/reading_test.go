@@ -159,6 +159,19 @@ func TestReplayReturnsToTheDiagram(t *testing.T) {
 	}
 }
 
+func TestReplayKeepsThePlaceInALessonsSandbox(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, shortPhone, "08-states/#s=elected")
+	p.click("[data-action=try]")
+	p.waitFor(".suggestion")
+	p.waitFor(".player-stage:not([aria-busy=true])")
+	p.waitForPaint()
+	p.execute(playerScroll + " = 10000")
+	p.click("[data-action=replay]")
+	p.waitForPaint()
+	require.Negative(t, p.bounds("#stage").Top)
+}
+
 func TestActionWaitsForItsText(t *testing.T) {
 	t.Parallel()
 	const step = "08-states/#s=healthy"

@@ -31,8 +31,8 @@ const minHeightForSentence = 300;
 
 /**
  * Returns the bottom edge of what must be in view: the chain of causes that is being replayed, or else
- * the worst problem, a slider's result, the first sentence or the title. The title is enough on a short screen,
- * or if it fits in the `room` below the whole diagram.
+ * the worst problem, a slider's result, the first sentence or the title. The title goes without the sentence on
+ * a short screen, or if it fits in the `room` below the whole diagram.
  */
 function openingBottom(narration: HTMLElement, room: number, isShort: boolean): number {
   const step = narration.querySelector('.log-outcome') ?? narration;
@@ -141,7 +141,10 @@ export function returnToDiagram(): void {
 }
 
 export function keepStepsInView(): void {
-  player.onReplay = returnToDiagram;
+  player.onReplay = () => {
+    // Only prepared steps have a scrubber. In a simulation, the reader stays at its controls.
+    if (document.querySelector('.scrubber')) returnToDiagram();
+  };
   let shown: unknown;
   afterRender.push(() => {
     const current = player.recalled.value ?? player.step.value;
