@@ -103,6 +103,14 @@ func TestLoadChangesNothingInHealthyCluster(t *testing.T) {
 	}
 }
 
+func TestLoadedBrokerRestartsWithALaterMessageFormat(t *testing.T) {
+	r := load(t, withData(kafkaTree, "/config/topics/t",
+		`{"version":1,"config":{"message.format.version":"3.0-IV1","retention.ms":"5"}}`))
+	assert.Equal(t, "5", r.Simulation().Server(1).Config().Config("topics", "t")["retention.ms"])
+	r.do("broker stop 2", "broker start 2")
+	assert.True(t, state.Broker("2").Up().Get(r.Doc()))
+}
+
 func TestLoadedIncidentLastsUntilBrokerStarts(t *testing.T) {
 	for _, x := range []struct{ file, controller, request, remedy string }{
 		{"deletion-stuck.tree", "1", "/admin/delete_topics/doomed", "broker start 3"},

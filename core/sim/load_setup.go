@@ -35,7 +35,7 @@ func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
 	}
 	maps.Copy(props, given)
 	for _, key := range []string{"inter.broker.protocol.version", "log.message.format.version"} {
-		if release, _ := kafka.ParseRelease(configdef.String(props[key])); release > kafka.SimulatedRelease {
+		if isLaterRelease(props[key]) {
 			props[key] = kafka.LatestAPIVersion().String() // the nearest that we simulate
 		}
 	}
@@ -47,6 +47,12 @@ func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
 		props[dynconfig.ProtocolMap] = c.protocolMap()
 	}
 	return Setup{Props: props, Brokers: c.brokerSetups(listener)}, server.CheckProps(props)
+}
+
+// isLaterRelease reports whether a protocol or message format version is newer than the simulated Kafka.
+func isLaterRelease(version string) bool {
+	release, _ := kafka.ParseRelease(configdef.String(version))
+	return release > kafka.SimulatedRelease
 }
 
 // brokerSetups returns the brokers. One that is dead or has an unusable registration gets a made-up

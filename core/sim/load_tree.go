@@ -62,6 +62,7 @@ func decodeCluster(tree zktree.Tree) *dumpedCluster {
 		c.addTopic(path.Base(node.Path), node.Data)
 	}
 	for _, node := range tree {
+		node = withSimulatedMessageFormat(node)
 		if isReadAtStartup(node) {
 			c.beforeStartup = append(c.beforeStartup, node)
 		}
@@ -75,6 +76,20 @@ func decodeCluster(tree zktree.Tree) *dumpedCluster {
 		return kafka.ComparePartitions(a.TopicPartition, b.TopicPartition)
 	})
 	return c
+}
+
+// withSimulatedMessageFormat replaces a topic's message format from a later Kafka release with the
+// nearest that we simulate. The simulated brokers would reject the whole config, and fail to restart.
+func withSimulatedMessageFormat(node zk.SnapshotNode) zk.SnapshotNode {
+	const key = "message.format.version"
+	if !strings.HasPrefix(node.Path, zkdata.ConfigEntityTypePath(zkdata.ConfigTypeTopics)+"/") {
+		return node
+	}
+	if config, _ := zkdata.DecodeConfig(node.Path, node.Data); isLaterRelease(config[key]) {
+		config[key] = kafka.LatestAPIVersion().String()
+		node.Data = zkdata.EncodeConfig(config)
+	}
+	return node
 }
 
 // isReadAtStartup reports whether a znode is one that brokers remember from their startup.

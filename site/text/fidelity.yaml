@@ -25,6 +25,11 @@ divergences:
       The controller keeps trying to reach a broker that was registered by hand, so the real cluster never
       becomes idle. The affected steps count as passed on the command's result alone. A separate test compares their state.
     zh: Controller 不断尝试连接一个手工注册的 Broker，真实集群始终不会空闲。相关步骤仅凭命令结果计为通过，其状态由另一个测试单独比较。
+  invalid-config-new-log:
+    en: >-
+      A broker gets its first replica of a topic whose stored config is invalid. Kafka fails the whole LeaderAndIsr request
+      with UNKNOWN_SERVER_ERROR, so the reassignment stalls. The model creates the log, and the reassignment completes.
+    zh: 某个 Topic 保存的配置不合法，而 Broker 首次分到它的副本。Kafka 对整个 LeaderAndIsr 请求返回 UNKNOWN_SERVER_ERROR，重分配因此卡住。模型则照常创建日志，重分配能够完成。
   plan-float-replicas:
     en: >-
       Reassignment plans have replica IDs such as 2.0. Kafka writes them to the topic's znode, and the reassignments fail.

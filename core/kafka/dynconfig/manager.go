@@ -146,7 +146,8 @@ func (m *Manager) processNotification(data []byte) error {
 	return m.Apply(n.entityType, n.entity, config)
 }
 
-// Apply stores a config and calls its handler, unless the config is for another broker. It mirrors
+// Apply stores a config and calls its handler, unless the config is for another broker. If a topic
+// config or quota has an invalid value, it returns an error and the old config stays. It mirrors
 // ConfigHandler.processConfigChanges, ClientIdConfigHandler and UserConfigHandler. The last two need
 // no Handler, because quotas are looked up in the stored configs.
 func (m *Manager) Apply(entityType, entity string, config map[string]string) error {
@@ -160,11 +161,28 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 		// handler still runs, because the controller may have to start an unclean election.
 		m.trace(name, events.TopicConfigSkipped{Topic: entity})
 	} else {
+		if err := validateStored(entityType, config); err != nil {
+			return err
+		}
 		change := m.store(entityType, entity, config)
 		m.trace(name, events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}, change)
 	}
 	if h := m.handlers[entityType]; h != nil {
 		return h(entity, config)
+	}
+	return nil
+}
+
+// validateStored checks the values of a config from ZooKeeper, which may have been written by hand.
+// Unknown names are ignored. So are a broker's invalid entries; see [DecodeBrokerConfig].
+func validateStored(entityType string, config map[string]string) error {
+	switch entityType {
+	case zkdata.ConfigTypeTopics:
+		return ValidateLogConfig(config)
+	case zkdata.ConfigTypeClients, zkdata.ConfigTypeUsers:
+		return validateNumbers(config, slices.Sorted(maps.Keys(quotaConfigs))...)
+	case zkdata.ConfigTypeIPs:
+		return validateNumbers(config, ConnectionRate)
 	}
 	return nil
 }

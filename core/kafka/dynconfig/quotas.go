@@ -155,13 +155,36 @@ func (m *Manager) Quota(user, clientID, key string) (value float64, entity strin
 	return 0, "", false
 }
 
-// appliedQuota parses a stored quota as QuotaConfigHandler.updateQuotaConfig does, without ConfigDef.
+// appliedQuota parses a stored quota or replication throttle as Kafka's config handlers do. They do
+// not use ConfigDef, so an integer may be negative, but not surrounded by spaces.
 func appliedQuota(key, text string) (value float64, ok bool) {
-	if quotaBits[key] == 0 {
+	parse := configdef.ToLong
+	switch bits, isQuota := quotaBits[key]; {
+	case isQuota && bits == 0:
 		return configdef.Double(text)
+	case bits == 32:
+		parse = configdef.ToInt
 	}
-	n, ok := configdef.ToLong(text)
+	n, ok := parse(text)
 	return float64(n), ok
+}
+
+// validateNumbers returns an error for the first of the keys whose value appliedQuota cannot parse.
+func validateNumbers(config map[string]string, keys ...string) error {
+	for _, key := range keys {
+		text, isSet := config[key]
+		if _, ok := appliedQuota(key, text); isSet && !ok {
+			return fmt.Errorf("%s: invalid number %q", key, text)
+		}
+	}
+	return nil
+}
+
+// ValidateReplicationRates returns an error if a replication throttle in a broker's stored config is
+// not a number. It mirrors BrokerConfigHandler.processConfigChanges.
+func ValidateReplicationRates(config map[string]string) error {
+	return validateNumbers(config, "leader.replication.throttled.rate", "follower.replication.throttled.rate",
+		"replica.alter.log.dirs.io.max.bytes.per.second")
 }
 
 // ReplicationRate returns a replication throttle in bytes per second. found is false if there is no

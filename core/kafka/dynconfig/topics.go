@@ -77,6 +77,10 @@ func ValidateTopicConfig(config map[string]string) error {
 	return nil
 }
 
+// ValidateLogConfig validates a stored topic config, as a broker does before it uses it for a log.
+// Unlike [ValidateTopicConfig], it checks only the value of each known name. It mirrors LogConfig.fromProps.
+func ValidateLogConfig(config map[string]string) error { return topicConfigs.validate(config) }
+
 // AllowsUncleanElection returns a topic's unclean.leader.election.enable, and whether the topic overrides the
 // broker's. It mirrors LogConfig.uncleanLeaderElectionEnable.
 func AllowsUncleanElection(config map[string]string) (allowed, isSet bool, err error) {

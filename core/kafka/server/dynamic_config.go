@@ -87,10 +87,15 @@ func (s *Server) brokerConfigChanged(entity string, config map[string]string) er
 	s.controller.SetUncleanLeaderElection(configdef.IsTrue(after[dynconfig.UncleanLeaderElection]))
 	for _, key := range []string{dynconfig.Listeners, dynconfig.AdvertisedListeners, dynconfig.ProtocolMap} {
 		if before[key] != after[key] {
-			return s.updateRegistration(endpoints)
+			err = s.updateRegistration(endpoints)
+			break
 		}
 	}
-	return nil
+	if err != nil || entity == zkdata.DefaultEntity {
+		return err
+	}
+	// Kafka parses the replication throttles last, so the rest has taken effect even if they are invalid.
+	return dynconfig.ValidateReplicationRates(config)
 }
 
 // initDynamicConfig applies the layers that were read at startup.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -117,7 +118,8 @@ func (s *Server) reencodePasswords(perBroker map[string]string) (map[string]stri
 }
 
 // recoverLogs enters RECOVERY, even after a clean shutdown, and reads each topic's config in turn.
-// It mirrors LogManager.startup.
+// An invalid one fails the startup, even on a broker without a log of that topic. It mirrors
+// LogManager.startup.
 func (s *Server) recoverLogs() error {
 	s.setState(Recovery)
 	topics, err := s.zk.GetAllTopicsInCluster(false)
@@ -125,8 +127,12 @@ func (s *Server) recoverLogs() error {
 		return err
 	}
 	for _, topic := range s.settings.order.NameSet(topics) {
-		if _, err := s.readTopicConfig(topic); err != nil {
+		config, err := s.readTopicConfig(topic)
+		if err != nil {
 			return err
+		}
+		if err := dynconfig.ValidateLogConfig(config); err != nil {
+			return fmt.Errorf("config of topic %s: %w", topic, err)
 		}
 	}
 	return nil
