@@ -56,8 +56,8 @@ var (
 	countedNumber = regexp.MustCompile(`(\d)\s*[个個次条台份号](?:\s*(?:broker|znode|节点|分区|副本|记录|消息|请求|通知))?`)
 )
 
-// narrow converts the full-width form of an ASCII character, which Chinese input methods can produce.
-func narrow(r rune) rune {
+// Narrow converts the full-width form of an ASCII character, which Chinese input methods can produce.
+func Narrow(r rune) rune {
 	if unicode.IsSpace(r) {
 		return ' '
 	}
@@ -69,7 +69,7 @@ func narrow(r rune) rune {
 
 // normalize removes the differences that do not affect grading.
 func (k *answerKey) normalize(answer string) string {
-	answer = strings.ToLower(strings.Map(narrow, answer))
+	answer = strings.ToLower(strings.Map(Narrow, answer))
 	answer = labeledNumber.ReplaceAllString(countedNumber.ReplaceAllString(answer, "$1 "), "$1")
 	words := strings.FieldsFunc(answer, func(r rune) bool {
 		return unicode.IsSpace(r) || strings.ContainsRune(`,、。[]"'`, r)

@@ -35,6 +35,7 @@ var numbers = regexp.MustCompile(`-?\d+`)
 // Grade checks a typed answer: a value, or the letter of an option, from A. Anything else is not a valid
 // answer to a choice.
 func (p Prompt) Grade(typed string) (isCorrect, isValid bool) {
+	typed = strings.Map(exercise.Narrow, typed)
 	if p.Kind == Value {
 		return slices.ContainsFunc(p.Correct, func(want string) bool {
 			// "broker 1" is as good as "1", and "0 1" as "[0,1]".

@@ -23,6 +23,26 @@ test('a number may be labeled', () => {
   assert.ok(!isCorrect(question('value', '1'), 'broker 11'));
 });
 
+test('a number may have full-width characters, a final period and a measure word', () => {
+  const two = question('value', '2');
+  for (const answer of [
+    '２',
+    '2。',
+    '2.',
+    '２．',
+    '2个',
+    '２ 次。',
+    '2 个 Broker.',
+    'Ｂｒｏｋｅｒ　２',
+  ]) {
+    assert.ok(isCorrect(two, answer), answer);
+  }
+  for (const answer of ['2.5', '2。5', '.2', '－２', '2万', '2个以上', '2个2']) {
+    assert.ok(!isCorrect(two, answer), answer);
+  }
+  assert.ok(isCorrect(question('value', '[1,2]'), '1号、2号'));
+});
+
 test('a saved answer is invalid once its options have changed', () => {
   assert.ok(isValidAnswer(question('choice', 'a'), 'b'));
   assert.ok(!isValidAnswer(question('choice', 'a'), 'a,b'));

@@ -2,10 +2,20 @@
 
 import type { Option, Question, Slider } from '../../gen/lesson.ts';
 
-/** Ignores case, brackets, quotes, list separators and the label in "broker 1", as exercises do. */
+/** These words do not change a number's value. Exercises have the same, in core/course/exercise/questions.go. */
+const label = /\b(?:brokers?|epoch)\s*(?=\d)/g;
+const measureWord =
+  /(\d)\s*[个個次条台份号](?:\s*(?:broker|znode|节点|分区|副本|记录|消息|请求|通知))?/g;
+
+/** Ignores case, character width, brackets, quotes, list separators, a final period and those words. */
 function normalize(answer: string): string {
-  const bare = answer.toLowerCase().replace(/\b(?:brokers?|epoch)\s*(?=\d)/g, '');
-  const words = bare.match(/[^\s,，、[\]{}"']+/g) ?? [];
+  const bare = answer
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/\.\s*$/, '')
+    .replace(measureWord, '$1 ')
+    .replace(label, '');
+  const words = bare.match(/[^\s,、。[\]{}"']+/g) ?? [];
   return words.join();
 }
 
