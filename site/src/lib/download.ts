@@ -1,5 +1,8 @@
 // Downloads generated content as a file.
 
+/** Safari may read a file only after it has asked the user whether to download it. */
+const urlLifetimeMs = 60_000;
+
 export function downloadText(name: string, text: string): void {
   downloadBlob(name, new Blob([text]));
 }
@@ -9,5 +12,5 @@ export function downloadBlob(name: string, bytes: Blob): void {
   link.href = URL.createObjectURL(bytes);
   link.download = name;
   link.click();
-  URL.revokeObjectURL(link.href);
+  setTimeout(() => URL.revokeObjectURL(link.href), urlLifetimeMs);
 }

@@ -1,6 +1,7 @@
 // Entry point of the lesson index: shows, exports and imports the reader's progress.
 
 import { showProgress } from '../features/route/resume.ts';
+import { downloadBlob } from '../lib/download.ts';
 import { interpolate } from '../lib/i18n.ts';
 import { exportProgress, importProgress, savedPath } from '../state/progress.ts';
 import { initStaticPage, slot } from '../ui/static-page.ts';
@@ -16,11 +17,8 @@ function initImportExport(): void {
   const file = box.querySelector('input')!;
   box.hidden = false;
   box.querySelector('[data-action="export"]')!.addEventListener('click', () => {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([exportProgress()], { type: 'application/json' }));
-    link.download = 'controllerscope-progress.json';
-    link.click();
-    URL.revokeObjectURL(link.href);
+    const progress = new Blob([exportProgress()], { type: 'application/json' });
+    downloadBlob('controllerscope-progress.json', progress);
   });
   box.querySelector('[data-action="import"]')!.addEventListener('click', () => file.click());
   file.addEventListener('change', () => {

@@ -4,6 +4,7 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { t } from '../../lib/i18n.ts';
+import { isComposing } from '../../lib/input-method.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 
 const maxCompletions = 8;
@@ -89,7 +90,7 @@ export class Prompt {
   }
 
   private handleKey(e: KeyboardEvent): void {
-    if (e.isComposing || e.shiftKey) return;
+    if (isComposing(e) || e.shiftKey) return;
     const oneLine = !this.text.value.includes('\n');
     const [firstCompletion] = this.completions.value;
     if (e.key === 'Enter') void this.submit(e);

@@ -3,6 +3,7 @@
 import { batch, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
+import { isComposing } from '../../lib/input-method.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { recoveryButtons } from '../../ui/load-failure.ts';
 import { inputValue } from '../../ui/template.ts';
@@ -46,7 +47,7 @@ function takeLines(home: string, e: Event, inserted?: string | null): void {
 }
 
 function onKeyDown(e: KeyboardEvent): void {
-  if (e.isComposing) return; // An input method uses these keys to choose characters.
+  if (isComposing(e)) return;
   const links = document.querySelectorAll<HTMLElement>('#search-results a');
   if (e.key === 'Enter') {
     links[selected.value]?.click();
