@@ -3,7 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { SliderRange, SliderVariant } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
-import { type Content, classNames, cssVars, inputValue } from '../../ui/template.ts';
+import { dragListener, isUndecided } from '../../ui/drag.ts';
+import { type Content, classNames, cssVars } from '../../ui/template.ts';
 import type { AxisSlider } from '../../views/cluster/time/slider.ts';
 import { authoredText } from '../player/authored.ts';
 import type { SliderState } from './slider-state.ts';
@@ -19,11 +20,29 @@ function regions(state: SliderState): TemplateResult {
   return html`<p class="slider-regions" aria-hidden="true">${state.variant.ranges.map(region)}</p>`;
 }
 
+/** Returns the position whose thumb would be nearest to a pointer on the input. */
+function positionUnder(e: MouseEvent): number {
+  const input = e.currentTarget as HTMLInputElement;
+  const { left, width } = input.getBoundingClientRect();
+  const x = ((e.clientX - left) / width) * input.offsetWidth; // without the diagram's zoom
+  const thumb = parseFloat(getComputedStyle(input).getPropertyValue('--thumb'));
+  const share = (x - thumb / 2) / (input.offsetWidth - thumb);
+  return Math.round(Math.max(0, Math.min(share, 1)) * Number(input.max));
+}
+
 function control(state: SliderState, id: string): TemplateResult {
   const { label, values } = state.slider;
   const [position, guess] = [state.position.value, state.shownGuess];
   const value = values[position]!.text;
   const region = state.isRevealed.value ? state.slider.regions[state.range.region]!.title : '';
+  // The browser handles a mouse. Chrome would also move the thumb to a finger that is about to scroll, and sends
+  // no click after a tap.
+  const drag = dragListener((e) => (state.position.value = positionUnder(e)));
+  const onInput = (e: Event): void => {
+    const input = e.target as HTMLInputElement;
+    if (isUndecided(input)) input.valueAsNumber = state.position.value;
+    else state.position.value = input.valueAsNumber;
+  };
   return html`<div class="slider" ${cssVars({ '--count': values.length })}>
     <label for=${id}>${label} <b>${value}</b> <span aria-hidden="true">${region}</span></label>
     ${region ? regions(state) : nothing}
@@ -34,7 +53,10 @@ function control(state: SliderState, id: string): TemplateResult {
       max=${values.length - 1}
       aria-valuetext=${region ? `${value}. ${region}` : value}
       .value=${String(position)}
-      @input=${(e: Event) => (state.position.value = Number(inputValue(e)))}
+      @input=${onInput}
+      @pointerdown=${(e: PointerEvent) => e.pointerType !== 'mouse' && drag(e)}
+      @pointermove=${drag}
+      @pointerup=${drag}
     />
   </div>`;
 }

@@ -6,6 +6,7 @@ import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
+import { dragListener } from '../../ui/drag.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { afterRender, classNames, cssVars, inputValue } from '../../ui/template.ts';
 import type { Diagram } from '../../views/cluster/diagram.ts';
@@ -22,18 +23,12 @@ function bar(stops: Stop[], position: number): TemplateResult {
     void player.seek(timeAt(stops, prefersReducedMotion() ? Math.round(to) : to));
     returnToDiagram();
   };
-  const drag = (e: PointerEvent): void => {
-    const track = e.currentTarget as HTMLElement;
-    if (e.type === 'pointerdown' && e.button === 0) {
-      track.setPointerCapture(e.pointerId);
-      track.querySelector('input')!.focus({ preventScroll: true });
-    }
-    if (!track.hasPointerCapture(e.pointerId)) return;
-    const { left, width } = track.getBoundingClientRect();
+  const drag = dragListener((e) => {
+    const { left, width } = (e.currentTarget as Element).getBoundingClientRect();
     const to = ((e.clientX - left) / width) * stops.length;
     const isNearStop = (Math.abs(to - Math.round(to)) * width) / stops.length < snapDistance;
     seek(isNearStop ? Math.round(to) : to);
-  };
+  });
   const current = Math.max(0, Math.ceil(position) - 1);
   const stop = ({ label }: Stop, i: number): TemplateResult =>
     html`<li
@@ -49,6 +44,7 @@ function bar(stops: Stop[], position: number): TemplateResult {
     ${cssVars({ '--position': position / stops.length, '--stops': stops.length })}
     @pointerdown=${drag}
     @pointermove=${drag}
+    @click=${drag}
     @mousedown=${(e: Event) => e.preventDefault()}
   >
     <ol aria-hidden="true">

@@ -7,6 +7,7 @@ import type { Player, PlayerStep } from '../../engine/player.ts';
 import type { Span, Status } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { isPhone } from '../../state/viewport.ts';
+import { dragListener } from '../../ui/drag.ts';
 import { classNames, cssVars, inputValue } from '../../ui/template.ts';
 import { positionLabel } from './controls.ts';
 
@@ -86,7 +87,7 @@ export function timeline(player: Player): TemplateResult {
     steps.some(({ slot }) => slot?.spans.some((span) => span[name])),
   );
 
-  const stepAt = (e: PointerEvent): number => {
+  const stepAt = (e: MouseEvent): number => {
     const { left, width } = (e.currentTarget as Element).getBoundingClientRect();
     let rest = ((e.clientX - left) / width) * total;
     const found = widths.findIndex((width) => {
@@ -95,18 +96,15 @@ export function timeline(player: Player): TemplateResult {
     });
     return found < 0 ? steps.length - 1 : found;
   };
-  const press = (e: PointerEvent): void => {
-    if (e.button !== 0) return;
-    const track = e.currentTarget as HTMLElement;
-    track.setPointerCapture(e.pointerId);
-    track.querySelector('input')!.focus({ preventScroll: true });
-    player.goTo(stepAt(e));
-  };
+  const drag = dragListener((e) => {
+    const i = stepAt(e);
+    if (e.type !== 'pointermove' || i !== player.index.value) player.goTo(i);
+  });
   const move = (e: PointerEvent): void => {
     const [track, i] = [e.currentTarget as HTMLElement, stepAt(e)];
     // The rows of a later step would give away what happens.
     track.title = describe(steps[i], i <= index ? rows : []);
-    if (track.hasPointerCapture(e.pointerId) && i !== player.index.value) player.goTo(i);
+    drag(e);
   };
   const mark = ({ marker }: PlayerStep, i: number): TemplateResult => {
     const classes = { reached: i <= index, current: i === index, optional: marker === 'optional' };
@@ -121,8 +119,9 @@ export function timeline(player: Player): TemplateResult {
       class="timeline-track"
       ?data-room-ahead=${playhead < lastRoomAhead[isPhone() ? 'phone' : 'wider']}
       ${cssVars({ '--playhead': playhead })}
-      @pointerdown=${press}
+      @pointerdown=${drag}
       @pointermove=${move}
+      @click=${drag}
       @mousedown=${(e: Event) => e.preventDefault()}
     >
       <div class="timeline-rows" aria-hidden="true">
