@@ -49,7 +49,8 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
   const edit = (e: Event): void => {
     studentName.value = inputValue(e);
   };
-  return html`<p class="class-code">
+  return html`<p class="browser-advice">${t('exercise.useOwnBrowser')}</p>
+    <p class="class-code">
       <b>${classLabel(classCode)}</b>
       ${classCode ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
