@@ -29,6 +29,9 @@ const margin = 8;
 /** A view that is shorter than this, in pixels, needs the height of a pinned sentence for the diagram. */
 const minHeightForSentence = 300;
 
+/** A reader who has scrolled no more than this many pixels past a diagram's end is still looking at it. */
+const maxOvershoot = 48;
+
 /**
  * Returns the bottom edge of what must be in view: the chain of causes that is being replayed, or else
  * the worst problem, a slider's result, the first sentence or the title. The title goes without the sentence on
@@ -109,6 +112,8 @@ function shrinkToFit(narration: HTMLElement): void {
 
 /** The height of the picture when the page was scrolled to the current step's key parts, if it has been. */
 let scrolledAt: number | undefined;
+/** The height that the pinned opening leaves for the diagram. */
+let diagramRoom = Infinity;
 
 /** Pins the step's opening, and scrolls to the key parts if the step or the diagram's height is new. */
 export function fit(): void {
@@ -122,14 +127,15 @@ export function fit(): void {
   }
   if (narration.querySelector('.lesson-summary')) return;
   if (scrolledAt === undefined) centerCurrentCause(narration);
+  const view = narration.closest<HTMLElement>('.player')!;
   const opening = pinOpening(narration);
+  diagramRoom = view.clientHeight - opening;
   const height = diagram.element.offsetHeight;
   const isNew = height !== scrolledAt;
   scrolledAt = height;
   // A running clock must not take the scrolling away from the reader.
   if (!isNew || !height || (player.beats && !player.recalled.value)) return;
-  const view = narration.closest<HTMLElement>('.player')!;
-  scrollToKeyParts(view, view.clientHeight - opening);
+  scrollToKeyParts(view, diagramRoom);
 }
 
 /** Brings the diagram back into view, for a reader who has scrolled on and then changes or replays it. */
@@ -140,10 +146,17 @@ export function returnToDiagram(): void {
   });
 }
 
+/** Returns to the diagram, unless a tall one fills the view. The reader has then chosen which part to watch. */
+export function uncoverDiagram(): void {
+  const { height, bottom } = diagram.element.getBoundingClientRect();
+  const shown = bottom - document.querySelector('.player')!.getBoundingClientRect().top;
+  if (height <= diagramRoom || shown < diagramRoom - maxOvershoot) returnToDiagram();
+}
+
 export function keepStepsInView(): void {
   player.onReplay = () => {
     // Only prepared steps have a scrubber. In a simulation, the reader stays at its controls.
-    if (document.querySelector('.scrubber')) returnToDiagram();
+    if (document.querySelector('.scrubber')) uncoverDiagram();
   };
   let shown: unknown;
   afterRender.push(() => {

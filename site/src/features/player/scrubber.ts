@@ -10,7 +10,7 @@ import { dragListener } from '../../ui/drag.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { afterRender, classNames, cssVars, inputValue } from '../../ui/template.ts';
 import type { Diagram } from '../../views/cluster/diagram.ts';
-import { returnToDiagram } from './fit.ts';
+import { uncoverDiagram } from './fit.ts';
 import { positionAt, type Stop, stopsOf, timeAt } from './stops.ts';
 
 /** The share of the way between two stops that an arrow key covers. */
@@ -21,7 +21,7 @@ const snapDistance = 5;
 function bar(stops: Stop[], position: number): TemplateResult {
   const seek = (to: number): void => {
     void player.seek(timeAt(stops, prefersReducedMotion() ? Math.round(to) : to));
-    returnToDiagram();
+    uncoverDiagram();
   };
   const drag = dragListener((e) => {
     const { left, width } = (e.currentTarget as Element).getBoundingClientRect();
