@@ -154,9 +154,41 @@ func TestReplayReturnsToTheDiagram(t *testing.T) {
 			replay(p)
 			p.waitForPaint()
 			require.Equal(t, arrival, p.bounds("#stage"))
-			require.False(t, p.exists(mainCue), "what has been read stays read")
+			require.Equal(t, "Question below", p.text(mainButton))
+			p.readOn()
+			p.requireUncovered("[data-action=skip]")
 		})
 	}
+}
+
+func TestMainButtonDoesNotReturnToASkippedOrAnsweredQuestion(t *testing.T) {
+	t.Parallel()
+	for _, button := range []string{"[data-action=skip]", ".answer-option"} {
+		p := openOnPhone(t, shortPhone, "10-bounce/#s=stopped")
+		p.readOn()
+		p.click(button)
+		p.readAndReturn()
+		p.waitForPaint()
+		require.Greater(t, p.bounds(".step-question").Top, p.bounds(".player").Bottom)
+		require.Equal(t, "Do it for me", p.text(mainButton))
+	}
+}
+
+func TestReplayKeepsThePlaceInATallDiagram(t *testing.T) {
+	t.Parallel()
+	p := openOnPhone(t, viewport{390, 664}, "08-states/#s=deleting")
+	p.waitForPaint()
+	arrival := eval[float64](p, playerScroll)
+	p.execute(playerScroll + " += 80")
+	p.click("[data-action=replay]")
+	p.typeInto(".scrubber input", 0, "1")
+	p.waitForPaint()
+	require.Equal(t, arrival+80, eval[float64](p, playerScroll))
+
+	p.execute(playerScroll + " = 10000")
+	p.click("[data-action=replay]")
+	p.waitForPaint()
+	require.Equal(t, arrival, eval[float64](p, playerScroll))
 }
 
 func TestReplayKeepsThePlaceInALessonsSandbox(t *testing.T) {

@@ -11,6 +11,8 @@ export interface PlayerStep {
   title: string;
   /** The narration as plain text, for screen readers and for estimating the reading time. */
   text: string;
+  /** Returns what screen readers get instead of `text`, which does not say that there is something to do. */
+  spokenText?: (() => string) | undefined;
   /** Returns the template that goes below the title. */
   body: () => unknown;
   /** The scene, or a function that fetches it, given the messages that the one before leaves in flight. */

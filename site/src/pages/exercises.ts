@@ -4,7 +4,7 @@ import { showStartupError, startPage } from '../app/start.ts';
 import { startWorkers } from '../app/workers.ts';
 import { keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
-import { keepWorkInView } from '../features/exercise/fit.ts';
+import { focusNewTasks, keepWorkInView } from '../features/exercise/fit.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
 import { saveFailed } from '../features/exercise/storage.ts';
@@ -25,6 +25,7 @@ async function main(): Promise<void> {
   addEventListener('beforeunload', (e) => {
     if (saveFailed.value) e.preventDefault();
   });
+  focusNewTasks();
   keepWorkInView();
   addCommandShortcuts();
   startWorkers();

@@ -1,4 +1,5 @@
-// Scrolls an exercise on a phone, where the task and the goals leave room for only a part of the rest.
+// Directs the student to an exercise's task. On a phone, it also scrolls, because the task and the goals leave
+// room for only a part of the rest.
 
 import { player } from '../../state/player.ts';
 import { afterRender } from '../../ui/template.ts';
@@ -30,5 +31,15 @@ export function keepWorkInView(): void {
     const selector = !isSame && subject(current);
     if (!selector) return;
     requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block: 'end' }));
+  });
+}
+
+/** Starts a screen reader at the task whenever a part opens. The step's headline comes after it. */
+export function focusNewTasks(): void {
+  let focused: View['variant'] | undefined;
+  afterRender.push(() => {
+    const variant = view.value?.variant; // Every opening has its own.
+    if (variant !== focused) document.getElementById('task-title')?.focus({ preventScroll: true });
+    focused = variant;
   });
 }

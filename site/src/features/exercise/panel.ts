@@ -115,7 +115,7 @@ function practiceContext(current: View): TemplateResult {
 
 export function task({ screen }: View): TemplateResult {
   return html`<section class="exercise-task" tabindex="0" aria-labelledby="task-title">
-    <h2 id="task-title">${screen.title}</h2>
+    <h2 id="task-title" tabindex="-1">${screen.title}</h2>
     ${authoredText(screen.task)} ${screen.program ? nothing : scrollCue()}
   </section>`;
 }

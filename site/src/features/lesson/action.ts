@@ -15,10 +15,10 @@ import { type PartButton, requestTarget } from '../../views/cluster/buttons.ts';
 import { authoredText } from '../player/authored.ts';
 import { isRevealed } from '../presenter/poll.ts';
 import { actionWaitsForText, stopWaitingForText } from './cue.ts';
+import { isSkipped, markSkipped } from './question.ts';
 import { answers } from './storage.ts';
 
 const tried = signal<readonly Button[]>([]);
-const skippedQuestions = signal<readonly Step[]>([]);
 
 function lessonSteps(): Step[] {
   return currentLesson.value!.steps;
@@ -29,13 +29,14 @@ export function offersAction(step: Step): boolean {
   const { id, question, action } = step;
   if (!action || !question) return Boolean(action);
   if (presenterMode.value) return isRevealed(question);
-  return Boolean(answers.value[id]) || skippedQuestions.value.includes(step);
+  return Boolean(answers.value[id]) || isSkipped(question);
 }
 
-/** Offers an action that is waiting for the step's question. Reports whether there is one. */
+/** Skips the step's question, and offers an action that was waiting for it. Reports whether there is one. */
 export function skipToAction(step: Step): boolean {
-  if (!step.action || offersAction(step)) return false;
-  skippedQuestions.value = [...skippedQuestions.value, step];
+  const isWaiting = step.action && !offersAction(step);
+  if (step.question) markSkipped(step.question);
+  if (!isWaiting) return false;
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.step-action')?.focus());
   return true;
 }
@@ -94,9 +95,14 @@ function goToButtons(): void {
 export function yourTurn(step: Step): Content {
   const { action } = step;
   if (!action || !offersAction(step)) return nothing;
-  return html`<div class="step-action" role="group" aria-labelledby="your-turn" tabindex="-1">
+  return html`<div
+    class="step-action"
+    role="group"
+    aria-labelledby="your-turn instruction"
+    tabindex="-1"
+  >
     <h2 id="your-turn">${t('lesson.yourTurn')}</h2>
-    ${authoredText(action.html)}
+    <div id="instruction">${authoredText(action.html)}</div>
     <button class="text-button" data-action="to-diagram" @click=${goToButtons}>
       ${t('lesson.toDiagram')}
     </button>

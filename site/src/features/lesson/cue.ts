@@ -13,7 +13,7 @@ import { icon } from '../../ui/icons.ts';
 import { afterRender } from '../../ui/template.ts';
 import type { Cue } from '../player/controls.ts';
 import { fit } from '../player/fit.ts';
-import { markSeen, scrollToUnread, unreadParts } from './unread.ts';
+import { forgetHiddenQuestion, markSeen, scrollToUnread, unreadParts } from './unread.ts';
 
 const stepText = '.narration-content > .step-text';
 /** The "Your turn" box of a step that has buttons on the diagram. */
@@ -83,8 +83,9 @@ function taskBelowFold(): Task | undefined {
 
 /** Feedback and a slider's results count as text. A running simulation has a log instead of steps to read. */
 function unreadTask(): Task | undefined {
-  const unread =
-    rendered && !player.beats && document.querySelector('.player') ? unreadParts(rendered) : [];
+  if (!rendered || player.beats || !document.querySelector('.player')) return undefined;
+  forgetHiddenQuestion(rendered);
+  const unread = unreadParts(rendered);
   if (unread.length === 0) return undefined;
   const due = lacksIntroduction(unread)
     ? unread.filter((part) => !part.closest(actionBox))

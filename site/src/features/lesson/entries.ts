@@ -14,6 +14,7 @@ import { plainText } from '../player/authored.ts';
 import { showSecondSlide } from '../presenter/mode.ts';
 import { advancePoll, isPending } from '../presenter/poll.ts';
 import { offersAction, rejoinText, skipToAction } from './action.ts';
+import { spokenQuestion } from './question.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
 import { answers } from './storage.ts';
@@ -23,15 +24,32 @@ function lazyRecording(run: Run): LessonEntry['recording'] {
   return lazy(async () => parseRecording(await fetchText(lessonAssetURL(run.trace))));
 }
 
+function spokenTurn(instruction: string): string {
+  return t('lesson.spokenTurn', { instruction: plainText(instruction) });
+}
+
+/** Says what is left for the reader to do in a step, if anything. */
+function spokenTask(step: Step): string {
+  const { id, question, action, slider } = step;
+  if (slider) return stateOf(slider).isRevealed.value ? '' : spokenTurn(slider.html);
+  if (action && offersAction(step)) return spokenTurn(action.html);
+  return question && (presenterMode.value || !answers.value[id]) ? spokenQuestion(question) : '';
+}
+
 function stepEntry(step: Step, lesson: Lesson): LessonEntry {
-  const { title, scene, run, from, to, question, action } = step;
-  const markup = [step.html, (question ?? action)?.html].join(' ');
+  const { title, scene, run, from, to, question, action, slider } = step;
+  const textWith = (task: string): string =>
+    [step.newRun, plainText(step.html), task, rejoinText(step, lesson.steps)]
+      .filter(Boolean)
+      .join(' ');
+  const prompt = plainText((question ?? action ?? slider)?.html ?? '');
   return {
     step,
     question,
     anchor: step.id,
     title,
-    text: `${step.newRun ?? ''} ${plainText(markup)} ${rejoinText(step, lesson.steps)}`.trim(),
+    text: textWith(prompt),
+    spokenText: () => textWith(spokenTask(step) || prompt),
     body: () => stepBody(step),
     nextLabel: () => {
       if (isPending(question)) return t('presenter.ask');
@@ -53,7 +71,6 @@ function sliderEntry(entry: LessonEntry, slider: Slider, index: number): LessonE
   return {
     ...entry,
     slider,
-    text: `${entry.text} ${plainText(slider.html)}`,
     nextLabel: () => (state.isRevealed.value ? undefined : t('slider.skip')),
     // A reader who has moved the slider has made a guess. A presenter's remote cannot drag it.
     reveal: () =>
@@ -77,6 +94,7 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     label: t('lesson.complete'),
     title: t(lesson.summary.html ? 'lesson.summary' : 'lesson.end'),
     text: plainText(lesson.summary.html),
+    spokenText: undefined,
     body: () => summaryBody(lesson),
     scene: summaryScene(pictured.step.scene),
     waitsForReader: () => true,

@@ -1,15 +1,37 @@
 // A question in the narration column: its prompt, followed by the inputs or the feedback.
 
+import { signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
 import type { Question } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
-import { authoredText } from '../player/authored.ts';
+import { authoredText, plainText } from '../player/authored.ts';
 import { focusFeedback } from './feedback.ts';
 import { questionForm } from './question-form.ts';
 
+const skipped = signal<ReadonlySet<Question>>(new Set());
+
+export function isSkipped(question: Question): boolean {
+  return skipped.value.has(question);
+}
+
+export function markSkipped(question: Question): void {
+  skipped.value = new Set(skipped.value).add(question);
+}
+
+/** Returns a question as it is announced. Without its label, a listener would take it for a rhetorical one. */
+export function spokenQuestion({ kind, options, html: prompt }: Question): string {
+  return t(`question.spoken.${kind}`, { n: options.length, prompt: plainText(prompt) });
+}
+
 export function questionCard(question: Question, content: TemplateResult): TemplateResult {
-  return html`<div class="step-question" role="group" aria-labelledby="prompt" tabindex="-1">
+  return html`<div
+    class="step-question"
+    role="group"
+    aria-labelledby="prompt"
+    tabindex="-1"
+    ?data-skipped=${isSkipped(question)}
+  >
     <div id="prompt">${authoredText(question.html)}</div>
     ${content}
   </div>`;

@@ -20,10 +20,17 @@ function askForGuess(state: SliderState): TemplateResult {
     revealResults(state, true);
     document.getElementById('slider')?.focus({ preventScroll: true });
   };
-  return html`<div class="step-action" role="group" aria-labelledby="your-turn" tabindex="-1">
+  return html`<div
+    class="step-action"
+    role="group"
+    aria-labelledby="your-turn instruction"
+    tabindex="-1"
+  >
     <h2 id="your-turn">${t('slider.guessFirst')}</h2>
-    ${authoredText(prompt)}
-    <p>${t('slider.move')}</p>
+    <div id="instruction">
+      ${authoredText(prompt)}
+      <p>${t('slider.move')}</p>
+    </div>
     <p class="step-buttons">
       <button class="primary" data-action="guess" @click=${guess}>
         ${t('slider.guess', { value: values[state.position.value]!.text })}

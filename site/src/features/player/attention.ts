@@ -25,7 +25,9 @@ function announceStep(): void {
   const step = player.step.value;
   clearTimeout(announcement);
   if (!step) return;
-  const narration = narrationHidden.value ? [] : [step.title, step.text];
+  // Answering a question changes this text, but must not repeat the step.
+  const text = untracked(() => step.spokenText?.() ?? step.text);
+  const narration = narrationHidden.value ? [] : [step.title, text];
   const inPassing =
     player.beats && player.playing.peek() && isPassing(player.steps.peek(), player.index.peek());
   // Only a new step is announced, and not a change in the number of steps.
