@@ -111,6 +111,15 @@ func TestLoadedBrokerRestartsWithALaterMessageFormat(t *testing.T) {
 	assert.True(t, state.Broker("2").Up().Get(r.Doc()))
 }
 
+func TestLoadedBrokerHasTheValidPartOfAConfig(t *testing.T) {
+	r := load(t, withData(kafkaTree, "/config/topics/t",
+		`{"version":1,"config":{"min.insync.replicas":"2","retention.ms":"7d"}}`))
+	assert.Equal(t, map[string]string{"min.insync.replicas": "2"},
+		r.Simulation().Server(1).Config().Config("topics", "t"))
+	r.do("broker stop 2", "broker start 2")
+	assert.Contains(t, state.Broker("2").ExitReason().Get(r.Doc()), "retention.ms")
+}
+
 func TestLoadedIncidentLastsUntilBrokerStarts(t *testing.T) {
 	for _, x := range []struct{ file, controller, request, remedy string }{
 		{"deletion-stuck.tree", "1", "/admin/delete_topics/doomed", "broker start 3"},

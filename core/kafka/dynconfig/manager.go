@@ -161,8 +161,8 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 		// handler still runs, because the controller may have to start an unclean election.
 		m.trace(name, events.TopicConfigSkipped{Topic: entity})
 	} else {
-		if err := validateStored(entityType, config); err != nil {
-			return err
+		if err := ValidateStored(entityType, config); err != nil {
+			return fmt.Errorf("config of %s: %w", name, err)
 		}
 		change := m.store(entityType, entity, config)
 		m.trace(name, events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}, change)
@@ -173,9 +173,9 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 	return nil
 }
 
-// validateStored checks the values of a config from ZooKeeper, which may have been written by hand.
-// Unknown names are ignored. So are a broker's invalid entries; see [DecodeBrokerConfig].
-func validateStored(entityType string, config map[string]string) error {
+// ValidateStored checks the values of a topic config or quota from ZooKeeper, which may have been
+// written by hand. It ignores unknown names. Broker configs are left to their [Handler].
+func ValidateStored(entityType string, config map[string]string) error {
 	switch entityType {
 	case zkdata.ConfigTypeTopics:
 		return ValidateLogConfig(config)

@@ -158,7 +158,7 @@ func (m *Manager) Quota(user, clientID, key string) (value float64, entity strin
 // appliedQuota parses a stored quota or replication throttle as Kafka's config handlers do. They do
 // not use ConfigDef, so an integer may be negative, but not surrounded by spaces.
 func appliedQuota(key, text string) (value float64, ok bool) {
-	parse := configdef.ToLong
+	parse := configdef.ToLong // also for a throttle, which is not in quotaBits
 	switch bits, isQuota := quotaBits[key]; {
 	case isQuota && bits == 0:
 		return configdef.Double(text)

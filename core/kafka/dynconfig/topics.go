@@ -82,13 +82,10 @@ func ValidateTopicConfig(config map[string]string) error {
 func ValidateLogConfig(config map[string]string) error { return topicConfigs.validate(config) }
 
 // AllowsUncleanElection returns a topic's unclean.leader.election.enable, and whether the topic overrides the
-// broker's. It mirrors LogConfig.uncleanLeaderElectionEnable.
+// broker's. Any invalid value in the config is an error. It mirrors LogConfig.uncleanLeaderElectionEnable.
 func AllowsUncleanElection(config map[string]string) (allowed, isSet bool, err error) {
 	text, isSet := config[UncleanLeaderElection]
-	if isSet {
-		_, err = boolean.parse(UncleanLeaderElection, text)
-	}
-	return configdef.IsTrue(text), isSet, err
+	return configdef.IsTrue(text), isSet, ValidateLogConfig(config)
 }
 
 // throttledReplicas accepts "*" or a list of partition:broker pairs. As in Kafka, it tolerates

@@ -132,7 +132,7 @@ func (s *Server) recoverLogs() error {
 			return err
 		}
 		if err := dynconfig.ValidateLogConfig(config); err != nil {
-			return fmt.Errorf("config of topic %s: %w", topic, err)
+			return fmt.Errorf("config of topics/%s: %w", topic, err)
 		}
 	}
 	return nil

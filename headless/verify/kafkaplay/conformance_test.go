@@ -246,6 +246,7 @@ var extendedRecordings = map[string]int{
 	"h26-quotas-and-restart":                            15,
 	"h26-quotas-and-restart-2":                          15,
 	"h27-isr-order":                                     6,
+	"invalid-config-election":                           6,
 	"invalid-quotas":                                    16,
 	"invalid-topic-config":                              7,
 	"k01-two-die-deleting-reassigning":                  15,
