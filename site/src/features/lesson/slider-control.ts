@@ -35,11 +35,11 @@ function control(state: SliderState, id: string): TemplateResult {
   const [position, guess] = [state.position.value, state.shownGuess];
   const value = values[position]!.text;
   const region = state.isRevealed.value ? state.slider.regions[state.range.region]!.title : '';
-  // The browser handles a mouse. Chrome would also move the thumb to a finger that is about to scroll, and sends
-  // no click after a tap.
+  // This is only for fingers; the browser handles a mouse. Chrome sends a range input no click after a tap.
   const drag = dragListener((e) => (state.position.value = positionUnder(e)));
   const onInput = (e: Event): void => {
     const input = e.target as HTMLInputElement;
+    // Chrome moves the thumb to a finger at once, even if that is about to scroll.
     if (isUndecided(input)) input.valueAsNumber = state.position.value;
     else state.position.value = input.valueAsNumber;
   };
