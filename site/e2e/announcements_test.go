@@ -14,7 +14,7 @@ func TestAnnouncementNamesTheTask(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	for _, c := range []struct{ step, label, prompt string }{
-		{"03-election/#s=expiry", "Question with a field for your answer: ", "#prompt"},
+		{"03-election/#s=expiry", "Short-answer question: ", "#prompt"},
 		{"08-states/#s=healthy", "Your turn: ", "#instruction"},
 		{"10-bounce/#s=how-long", "Your turn: ", "#instruction > .step-text"},
 		{"10-bounce/#s=stopped", "Question with 3 choices: ", "#prompt"},
