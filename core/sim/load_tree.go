@@ -192,9 +192,9 @@ func (c *dumpedCluster) addState(node zk.SnapshotNode) bool {
 func (c *dumpedCluster) addConfig(entity string, node zk.SnapshotNode) bool {
 	entityType, name, _ := strings.Cut(entity, "/")
 	values, err := zkdata.DecodeConfig(node.Path, node.Data)
-	// A running broker has kept the config from before an invalid value was written. The rest is the best guess at it.
+	// Running brokers still use the previous config, which the dump lacks. The valid entries are closest to it.
 	maps.DeleteFunc(values, func(key, value string) bool {
-		return dynconfig.ValidateStored(entityType, map[string]string{key: value}) != nil
+		return dynconfig.ValidateStored(entityType, name, map[string]string{key: value}) != nil
 	})
 	if len(values) > 0 {
 		c.configs = append(c.configs, entityConfig{entityType, name, values})

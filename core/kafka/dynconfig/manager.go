@@ -161,8 +161,8 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 		// handler still runs, because the controller may have to start an unclean election.
 		m.trace(name, events.TopicConfigSkipped{Topic: entity})
 	} else {
-		if err := ValidateStored(entityType, config); err != nil {
-			return fmt.Errorf("config of %s: %w", name, err)
+		if err := ValidateStored(entityType, entity, config); err != nil {
+			return err
 		}
 		change := m.store(entityType, entity, config)
 		m.trace(name, events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}, change)
@@ -174,15 +174,20 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 }
 
 // ValidateStored checks the values of a topic config or quota from ZooKeeper, which may have been
-// written by hand. It ignores unknown names. Broker configs are left to their [Handler].
-func ValidateStored(entityType string, config map[string]string) error {
+// written by hand. It ignores unknown names, and leaves broker configs to their [Handler]. The error
+// names the entity. For a topic, it mirrors LogConfig.fromProps.
+func ValidateStored(entityType, entity string, config map[string]string) error {
+	var err error
 	switch entityType {
 	case zkdata.ConfigTypeTopics:
-		return ValidateLogConfig(config)
+		err = topicConfigs.validate(config)
 	case zkdata.ConfigTypeClients, zkdata.ConfigTypeUsers:
-		return validateNumbers(config, slices.Sorted(maps.Keys(quotaConfigs))...)
+		err = validateNumbers(config, slices.Sorted(maps.Keys(quotaConfigs))...)
 	case zkdata.ConfigTypeIPs:
-		return validateNumbers(config, ConnectionRate)
+		err = validateNumbers(config, ConnectionRate)
+	}
+	if err != nil {
+		return fmt.Errorf("config of %s/%s: %w", entityType, entity, err)
 	}
 	return nil
 }

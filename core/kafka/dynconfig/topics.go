@@ -77,15 +77,11 @@ func ValidateTopicConfig(config map[string]string) error {
 	return nil
 }
 
-// ValidateLogConfig validates a stored topic config, as a broker does before it uses it for a log.
-// Unlike [ValidateTopicConfig], it checks only the value of each known name. It mirrors LogConfig.fromProps.
-func ValidateLogConfig(config map[string]string) error { return topicConfigs.validate(config) }
-
 // AllowsUncleanElection returns a topic's unclean.leader.election.enable, and whether the topic overrides the
 // broker's. Any invalid value in the config is an error. It mirrors LogConfig.uncleanLeaderElectionEnable.
 func AllowsUncleanElection(config map[string]string) (allowed, isSet bool, err error) {
 	text, isSet := config[UncleanLeaderElection]
-	return configdef.IsTrue(text), isSet, ValidateLogConfig(config)
+	return configdef.IsTrue(text), isSet, topicConfigs.validate(config)
 }
 
 // throttledReplicas accepts "*" or a list of partition:broker pairs. As in Kafka, it tolerates

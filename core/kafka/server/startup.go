@@ -131,8 +131,8 @@ func (s *Server) recoverLogs() error {
 		if err != nil {
 			return err
 		}
-		if err := dynconfig.ValidateLogConfig(config); err != nil {
-			return fmt.Errorf("config of topics/%s: %w", topic, err)
+		if err := dynconfig.ValidateStored(zkdata.ConfigTypeTopics, topic, config); err != nil {
+			return err
 		}
 	}
 	return nil
