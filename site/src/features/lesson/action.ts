@@ -91,22 +91,28 @@ function goToButtons(): void {
   });
 }
 
-/** Renders the instruction, and a shortcut to the buttons for readers who cannot see or point at them. */
-export function yourTurn(step: Step): Content {
-  const { action } = step;
-  if (!action || !offersAction(step)) return nothing;
+/** Renders a task's box. Its name includes the instruction, so that a screen reader speaks that on focus. */
+export function turnBox(title: string, instruction: Content, controls: Content): TemplateResult {
   return html`<div
     class="step-action"
     role="group"
     aria-labelledby="your-turn instruction"
     tabindex="-1"
   >
-    <h2 id="your-turn">${t('lesson.yourTurn')}</h2>
-    <div id="instruction">${authoredText(action.html)}</div>
-    <button class="text-button" data-action="to-diagram" @click=${goToButtons}>
-      ${t('lesson.toDiagram')}
-    </button>
+    <h2 id="your-turn">${title}</h2>
+    <div id="instruction">${instruction}</div>
+    ${controls}
   </div>`;
+}
+
+/** Renders the instruction, and a shortcut to the buttons for readers who cannot see or point at them. */
+export function yourTurn(step: Step): Content {
+  const { action } = step;
+  if (!action || !offersAction(step)) return nothing;
+  const shortcut = html`<button class="text-button" data-action="to-diagram" @click=${goToButtons}>
+    ${t('lesson.toDiagram')}
+  </button>`;
+  return turnBox(t('lesson.yourTurn'), authoredText(action.html), shortcut);
 }
 
 /** Says where Next leads at the end of an alternative. For any other of the lesson's steps, it is empty. */

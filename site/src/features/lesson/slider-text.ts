@@ -9,6 +9,7 @@ import { icon } from '../../ui/icons.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
+import { turnBox } from './action.ts';
 import { sliderAnswer } from './answers.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { readout, variantSwitch } from './slider-control.ts';
@@ -20,23 +21,14 @@ function askForGuess(state: SliderState): TemplateResult {
     revealResults(state, true);
     document.getElementById('slider')?.focus({ preventScroll: true });
   };
-  return html`<div
-    class="step-action"
-    role="group"
-    aria-labelledby="your-turn instruction"
-    tabindex="-1"
-  >
-    <h2 id="your-turn">${t('slider.guessFirst')}</h2>
-    <div id="instruction">
-      ${authoredText(prompt)}
-      <p>${t('slider.move')}</p>
-    </div>
-    <p class="step-buttons">
-      <button class="primary" data-action="guess" @click=${guess}>
-        ${t('slider.guess', { value: values[state.position.value]!.text })}
-      </button>
-    </p>
-  </div>`;
+  const instruction = html`${authoredText(prompt)}
+    <p>${t('slider.move')}</p>`;
+  const button = html`<p class="step-buttons">
+    <button class="primary" data-action="guess" @click=${guess}>
+      ${t('slider.guess', { value: values[state.position.value]!.text })}
+    </button>
+  </p>`;
+  return turnBox(t('slider.guessFirst'), instruction, button);
 }
 
 /** Gives the verdict on the guess, if there is one, and the answer. */
