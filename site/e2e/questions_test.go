@@ -107,6 +107,8 @@ func TestPracticeVariants(t *testing.T) {
 	p.click("[data-action=practice]")
 	p.click("[data-action=skip]")
 	require.Equal(t, []string{"Feedback C"}, p.explanations())
+	p.click("[data-action=back]")
+	require.True(t, p.exists(".step-question[data-skipped]"), "the main button must not lead back to it")
 
 	p.click("[data-action=return]")
 	require.Equal(t, "Title 3", p.text("#headline"))

@@ -13,7 +13,7 @@ import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { plainText } from '../player/authored.ts';
 import { feedback } from './feedback.ts';
-import { askQuestion, questionCard, spokenQuestion } from './question.ts';
+import { askQuestion, markSkipped, questionCard, spokenQuestion } from './question.ts';
 
 /** How many variants of each file the reader has seen. */
 const attempts = new Map<string, number>();
@@ -41,6 +41,10 @@ function practiceSteps(file: string, { question, before, after }: PracticeVarian
       spokenText: () => spokenQuestion(question),
       scene: before,
       body: () => body(askQuestion(question, onAnswer)),
+      reveal: () => {
+        markSkipped(question);
+        return false;
+      },
       waitsForReader: () => true,
     },
     {
