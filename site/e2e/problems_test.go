@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
@@ -103,7 +102,7 @@ func TestFoldedWarningsLeaveTheResultInView(t *testing.T) {
 	p.click(".problem-fold[open] > summary")
 	p.waitForCount(".recall-label", 0)
 
-	require.NoError(t, chromedp.Do(p.ctx, chromedp.EmulateViewport(phone.width, phone.height, chromedp.EmulateTouch)))
+	p.useTouchScreen(phone)
 	p.waitUntil("e2e.all('.problem-fold > summary').filter((title) => title.offsetHeight >= 44).length === 3")
 	p.requireNoErrors()
 }
