@@ -1,8 +1,8 @@
-// Tells an input method's keys from those that are meant for the page.
+// Detects the keys that belong to an input method.
 
 /**
- * Reports whether an input method is using a key to choose characters. Safari ends the composition before it
- * sends the Enter that ended it, which only the legacy key code then gives away.
+ * Reports whether an input method is using a key to choose characters. In Safari, the Enter that ends a
+ * composition does not have `isComposing` set, but its key code is 229.
  */
 export function isComposing(e: KeyboardEvent): boolean {
   return e.isComposing || e.keyCode === 229;

@@ -1,7 +1,7 @@
 // Follows a pointer along a horizontal track. A mouse acts as soon as it is pressed. A finger may only mean to
 // scroll the page, so it acts once it has tapped or moved sideways.
 
-/** A finger that moves less than this many pixels taps. By then, a browser has decided whether it scrolls. */
+/** The shortest drag, in pixels. It exceeds the distance at which browsers decide whether a touch scrolls. */
 const minDrag = 16;
 
 /** Where the latest finger landed. It is undefined for a mouse, and once the finger has tapped or begun to drag. */

@@ -38,7 +38,7 @@ export function keepWorkInView(): void {
 export function focusNewTasks(): void {
   let focused: View['variant'] | undefined;
   afterRender.push(() => {
-    const variant = view.value?.variant; // Every opening has its own.
+    const variant = view.value?.variant; // openLocation creates a new object for each part.
     if (variant !== focused) document.getElementById('task-title')?.focus({ preventScroll: true });
     focused = variant;
   });
