@@ -34,21 +34,33 @@ func newHeadings(row []string) headings {
 	return h
 }
 
-// findHeader returns the row that has the most kinds of identityHeadings, and how many that is. Without any,
-// it is the first row that has text. There must be a row.
+// findHeader returns the row of headings, and how many kinds of identityHeadings it has. Without any, it is the
+// first row that has text. There must be a row.
+//
+// A title may have such headings too, as in "Name,Prof. King,Email,king@example.edu". A later row shows it to
+// be a title by having more of them, as many in a wider or separate table, or one where a student would be.
 func findHeader(rows [][]string) (header, known int) {
 	header = max(0, slices.IndexFunc(rows, hasText))
 	for i, row := range rows[:min(len(rows), maxTitleRows+1)] {
-		h := headings(slices.Compact(slices.Sorted(slices.Values(newHeadings(row)))))
-		count := len(h.columns(identityHeadings...))
-		// A title may have a heading too, as in "Email,prof@example.edu", and so may a student's role.
-		followsTitle := count == known && count > len(h.columns("student", "学生")) &&
+		h := newHeadings(row)
+		kinds := headings(slices.Compact(slices.Sorted(slices.Values(h))))
+		count := len(kinds.columns(identityHeadings...))
+		isRole := count == len(kinds.columns("student", "学生"))
+		if known > 0 && (isRole || slices.Equal(row, rows[header])) {
+			continue // a student, or the same headings above another section
+		}
+		startsTable := count == known && known > 0 &&
 			(filledCells(row) > filledCells(rows[header]) || !hasText(rows[i-1]))
-		if count > known || followsTitle {
+		if count > known || startsTable || h.sharesIdentityColumn(newHeadings(rows[header])) {
 			header, known = i, count
 		}
 	}
 	return header, known
+}
+
+func (h headings) sharesIdentityColumn(other headings) bool {
+	columns := other.columns(identityHeadings...)
+	return slices.ContainsFunc(h.columns(identityHeadings...), func(i int) bool { return slices.Contains(columns, i) })
 }
 
 func filledCells(row []string) int {

@@ -55,7 +55,7 @@ func ReadRoster(file io.Reader) (*Roster, error) {
 		if row := rows[i]; len(row) > len(r.header) && hasText(row[len(r.header):]) {
 			return nil, fmt.Errorf(
 				"row %d has more cells than the headings in row %d (quote names that contain a comma)", i+1, header+1)
-		} else if hasText(row) {
+		} else if hasText(row) && !slices.Equal(row, r.header) {
 			body = append(body, pad(row, len(r.header)))
 		}
 	}
