@@ -11,17 +11,17 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// spelling says which differences a key keeps. No key keeps case or full-width forms.
-type spelling int
+// strictness says which differences a key keeps. No key keeps case or full-width forms.
+type strictness int
 
 const (
-	exact spelling = iota
-	plain          // also without accents, letters such as ł and ß, or an identifier's leading zeros
+	exact strictness = iota
+	plain            // also without accents, letters such as ł and ß, or an identifier's leading zeros
 )
 
-var spellings = [...]spelling{exact, plain}
+var strictnesses = [...]strictness{exact, plain}
 
-func (s spelling) idKeys(ids ...string) []string {
+func (s strictness) idKeys(ids ...string) []string {
 	var keys []string
 	for _, id := range ids {
 		key := strings.ToLower(strings.TrimSpace(norm.NFKC.String(id)))
@@ -37,7 +37,7 @@ func (s spelling) idKeys(ids ...string) []string {
 
 // nameKeys returns the rotations of a name's words, without spaces. "Ada Lovelace" thus shares a
 // key with "Lovelace, Ada" and with Canvas's "lovelaceada", and "张三" with Moodle's "三 张".
-func (s spelling) nameKeys(name string) []string {
+func (s strictness) nameKeys(name string) []string {
 	const maxRotations = 10
 	parts := s.words(name)
 	keys := make([]string, min(len(parts), maxRotations))
@@ -48,7 +48,7 @@ func (s spelling) nameKeys(name string) []string {
 }
 
 // words splits a name into lowercase words without punctuation.
-func (s spelling) words(name string) []string {
+func (s strictness) words(name string) []string {
 	words := strings.FieldsFunc(strings.ToLower(norm.NFKD.String(name)), func(r rune) bool {
 		return !unicode.In(r, unicode.Letter, unicode.Number, unicode.Mark)
 	})

@@ -6,8 +6,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/agnivade/levenshtein"
 	"github.com/gosimple/unidecode"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // Outline is a name prepared for [Closest].
@@ -32,7 +33,7 @@ func (o Outline) distance(other Outline) (int, bool) {
 	letters := len(o.keys[0]) + len(other.keys[0])
 	least := letters
 	for _, key := range other.keys {
-		least = min(least, levenshtein.ComputeDistance(o.keys[0], key))
+		least = min(least, spelling.Distance(o.keys[0], key))
 	}
 	return least, least <= letters/4 // half the average length
 }
