@@ -1,8 +1,8 @@
 // Package input turns a user's file into text. Nothing else does, so every parser can expect UTF-8 without a
-// byte order mark, and of a bounded size.
+// byte order mark, of a bounded size, and with lines that end in LF or CRLF.
 //
 // A file may be compressed with gzip, and may be UTF-8 or UTF-16 with a byte order mark. Without a mark, its
-// bytes are passed on as they are, unless its kind says otherwise.
+// bytes are not decoded, unless its kind says otherwise.
 package input
 
 import (
@@ -54,7 +54,8 @@ func (k Kind) NewReader(source io.Reader) io.Reader {
 
 // Decode is like NewReader for a stream that must not be read ahead, and so cannot be compressed.
 func (k Kind) Decode(source io.Reader) io.Reader {
-	return transform.NewReader(source, unicode.BOMOverride(cmp.Or(k.unmarked, encoding.Nop).NewDecoder()))
+	decoder := unicode.BOMOverride(cmp.Or(k.unmarked, encoding.Nop).NewDecoder())
+	return transform.NewReader(source, transform.Chain(decoder, lineEnds{}))
 }
 
 // unpacker decompresses its source, if necessary. It reads nothing before it is read itself.

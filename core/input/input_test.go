@@ -42,6 +42,21 @@ func TestFileWithoutAMark(t *testing.T) {
 	}
 }
 
+func TestCarriageReturnEndsALine(t *testing.T) {
+	for file, want := range map[string]string{
+		"a\rb\r":                             "a\nb\n",
+		"a\r\nb\r\r\nc\n\rd":                 "a\r\nb\n\r\nc\n\nd",
+		"\xff\xfe\x0d\x4e\r\x00\r\x00\n\x00": "不\n\r\n",
+		strings.Repeat("a\r\nb\r", 5000):     strings.Repeat("a\r\nb\n", 5000), // crosses the buffers at every offset
+	} {
+		for _, source := range []io.Reader{strings.NewReader(file), iotest.OneByteReader(strings.NewReader(file))} {
+			got, err := io.ReadAll(Script.Decode(source))
+			require.NoError(t, err)
+			assert.Equal(t, want, string(got))
+		}
+	}
+}
+
 // endless counts the bytes that are read from it.
 type endless int
 
