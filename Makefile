@@ -113,6 +113,7 @@ generate: ## regenerate the typed paths, TypeScript types and reference from the
 kafka-lines: ## look up the cited classes and methods in Kafka's source, for the site's links (needs Maven)
 	$(BUILD_SITE) -kafka-lines
 
+# Building the site rewrites site/src/gen, so under "make test" it is too late to find that the committed files are stale.
 check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .
 	@! perl -CSD -nle 's/\t/    /g; print "$$ARGV:$$.: over 120 columns" if length > 120;' \
@@ -122,6 +123,7 @@ check: site/node_modules ## check formatting and types, and run the linters
 	$(GO) run $(STATICCHECK) -tags slow ./...
 	$(GO) run -exec 'env GOOS=js GOARCH=wasm' $(STATICCHECK) ./wasm
 	$(ACTIONLINT) .github/workflows/*.yml
+	$(GO_TEST) -run '^TestGeneratedTypesAreUpToDate$$' ./site/build
 	npm run --prefix site check
 
 fmt: site/node_modules ## format Go, TypeScript and CSS
