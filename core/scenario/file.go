@@ -43,14 +43,22 @@ func (in Inputs) File() string {
 }
 
 // ReadFile returns the inputs that the text of a script file describes. It reports invalid directives, and leaves
-// other syntax errors to Start.
+// other syntax errors to Start, unless there are so many that the file is hardly a script.
 func ReadFile(name, text string) (Inputs, error) {
 	inputs := Inputs{Name: name, Script: text, Seed: DefaultSeed}
 	lines := strings.SplitAfter(text, "\n")
 	seen, hasCommand := map[string]bool{}, false
 	setupStart := 0 // an index into lines
+	errorCount := 0
 	// Only the parser can tell a comment from a line of a heredoc.
 	for line, err := range grammar.Lines(name, text) {
+		if err != nil {
+			// Describing an error is slow, and a log that was given by mistake has one on every line.
+			if errorCount++; errorCount == script.MaxErrors {
+				_, err = Parse(name, text)
+				return Inputs{}, err
+			}
+		}
 		if err != nil || line.Command != "" {
 			hasCommand = true
 			continue

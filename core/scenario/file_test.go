@@ -53,3 +53,9 @@ func TestFileErrorsNameTheLineInTheFile(t *testing.T) {
 		assert.ErrorContains(t, err, want)
 	}
 }
+
+func TestLogIsRefusedAtItsStart(t *testing.T) {
+	_, err := scenario.ReadFile("server.log", strings.Repeat("[2026-03-02 04:12:42,000] INFO started\n", 100))
+	assert.ErrorContains(t, err, "server.log:1:1: unknown command")
+	assert.ErrorContains(t, err, "too many errors; stopped at line 20")
+}

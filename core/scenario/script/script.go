@@ -41,18 +41,18 @@ type Arg struct {
 // Option is a key=value argument.
 type Option struct{ Key, Value string }
 
-// maxErrors limits the syntax errors that Parse reports, since a file that is not a script has one
+// MaxErrors limits the syntax errors that Parse reports, since a file that is not a script has one
 // on every line.
-const maxErrors = 20
+const MaxErrors = 20
 
 // Parse parses a script. The file name is used in error messages. The returned error
-// joins one *Error per invalid line, up to maxErrors.
+// joins one *Error per invalid line, up to MaxErrors.
 func (g Grammar) Parse(file, text string) (*Script, error) {
 	s := &Script{}
 	var errs []error
 	for line, err := range g.Lines(file, text) {
 		if err != nil {
-			if errs = append(errs, err); len(errs) == maxErrors {
+			if errs = append(errs, err); len(errs) == MaxErrors {
 				errs = append(errs, fmt.Errorf("too many errors; stopped at line %d", err.(*Error).Line))
 				break
 			}

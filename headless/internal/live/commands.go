@@ -140,9 +140,6 @@ func suggestedCommands() script.Grammar {
 	})
 }
 
-// maxErrors limits the errors that Parse reports for a file that is not a script.
-const maxErrors = 20
-
 // Parse returns the commands in text, which starts at the given line of a file, and checks that they
 // work in real time. It accepts a leading cluster command, which the caller must turn into a Config.
 func Parse(file string, firstLine int, text string) (lines []*script.Line, err error) {
@@ -157,7 +154,7 @@ func Parse(file string, firstLine int, text string) (lines []*script.Line, err e
 			}
 			lines = append(lines, line)
 		}
-		if len(errs) == maxErrors {
+		if len(errs) == script.MaxErrors {
 			break
 		}
 	}
