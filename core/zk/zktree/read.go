@@ -53,7 +53,8 @@ func Read(file, text string) (Tree, error) {
 	sawHeader := false
 	for line := range strings.Lines(text) {
 		r.line++
-		line = strings.TrimRight(line, "\r\n")
+		// A terminal pads the lines that are copied from it. Data that ends in a space is written in quotes.
+		line = strings.TrimRight(line, " \t\r\n")
 		switch {
 		case strings.TrimSpace(line) == "" || line[0] == '#':
 		case !sawHeader && strings.TrimSpace(line) != Format:

@@ -10,9 +10,9 @@
 //
 // Parents precede their children. The creates field counts the children ever created, which is also
 // the next sequence number. The owner field is the session ID of an ephemeral znode. The data field
-// extends to the end of the line; if it is absent, the data is null. Unprintable data and paths
-// containing spaces are written as Go string literals. ACLs and the remaining Stat fields are not
-// stored.
+// extends to the end of the line; if it is absent, the data is null. Data that is unprintable or
+// starts or ends with a space, and paths containing spaces, are written as Go string literals. ACLs
+// and the remaining Stat fields are not stored.
 package zktree
 
 import (

@@ -39,7 +39,7 @@ func TestRoundTrip(t *testing.T) {
 	crlf, err := Read("small", strings.ReplaceAll(sampleTree, "\n", "\r\n"))
 	require.NoError(t, err)
 	assert.Equal(t, tree, crlf)
-	padded, err := Read("small", strings.Replace(sampleTree, "\n", " \n  \n", 1))
+	padded, err := Read("small", strings.ReplaceAll(sampleTree, "\n", " \n  \n"))
 	require.NoError(t, err)
 	assert.Equal(t, tree, padded)
 }
