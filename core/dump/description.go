@@ -90,6 +90,7 @@ func ParseDescription(file, text string) (*Description, error) {
 	for i, line := range lines {
 		line = strings.TrimRight(line, " \r")
 		switch {
+		case !mayMatch(line):
 		case d.addPartition(line):
 		case d.addTopic(line, i+1 < len(lines) && isEntryOrBlank(lines[i+1])):
 		case entryStart.MatchString(line):
@@ -107,6 +108,13 @@ func ParseDescription(file, text string) (*Description, error) {
 	}
 	d.TimedOut = d.Failed && strings.Contains(text, "TimeoutException")
 	return d, nil
+}
+
+// mayMatch reports whether a line could be an entry or the tool's error. The patterns would take half a minute to
+// reject a large log that was given by mistake.
+func mayMatch(line string) bool {
+	return strings.Contains(line, "Topic:") || strings.Contains(line, "topic command") ||
+		strings.Contains(line, "Exception in thread") || strings.Contains(line, ".TopicCommand")
 }
 
 func isEntryOrBlank(line string) bool {

@@ -113,7 +113,7 @@ func (a *app) diagnoseFiles(cmd *cobra.Command, opts diagnoseOptions, names []st
 	defer stop()
 	files := make([]sampledFile, len(names))
 	for i, name := range names {
-		files[i] = sampleFile(ctx, name, opened[i])
+		files[i] = sampleFile(name, untilDone(ctx, opened[i]))
 	}
 
 	notLog := slices.IndexFunc(files, func(f sampledFile) bool { return !dump.MayBeLog(f.sample) })

@@ -46,9 +46,9 @@ func (a *app) openFile(name string) (io.ReadCloser, error) {
 
 func stdinIsTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
 
-// sampleFile reads the start of an open file. The file ends early if ctx does.
-func sampleFile(ctx context.Context, name string, file io.Reader) sampledFile {
-	contents := namedReader{scriptName(name), input.Log.NewReader(untilDone(ctx, file))}
+// sampleFile reads the start of an open file.
+func sampleFile(name string, file io.Reader) sampledFile {
+	contents := namedReader{scriptName(name), input.Log.NewReader(file)}
 	sample, _ := io.ReadAll(io.LimitReader(contents, dump.SampleBytes)) // the next read repeats an error
 	if name == "-" {
 		name = scriptName(name)
@@ -83,8 +83,9 @@ func untilDone(ctx context.Context, source io.Reader) io.Reader {
 
 // parseDump reads the rest of the file as a dump.
 func (f sampledFile) parseDump() (dump.Dump, error) {
-	// The start is enough to refuse another kind of file, which may be huge.
-	if _, err := dump.Parse(f.name, f.sample); !dump.HasHeader(f.sample) {
+	// The start is enough to refuse another kind of file, which may be huge. A short sample may end at a read error.
+	if len(f.sample) == dump.SampleBytes && !dump.HasHeader(f.sample) {
+		_, err := dump.Parse(f.name, f.sample)
 		return dump.Dump{}, err
 	}
 	text, err := input.Dump.ReadBytes(f.contents)

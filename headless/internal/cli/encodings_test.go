@@ -72,6 +72,7 @@ func TestHugeFilesAreRefused(t *testing.T) {
 	writeFile(t, ".", "huge", nil)
 	require.NoError(t, os.Truncate("huge", 1<<31)) // a sparse file takes no space
 	for command, want := range map[string]string{
+		"run --load huge":                    "huge looks like a binary file, not a dump",
 		"run -f huge":                        "huge: the file is larger than 16 MiB, which is the limit for a script",
 		"check write-controller/leader huge": "the limit for a file of code",
 		"grade . --roster huge":              "the limit for a roster",

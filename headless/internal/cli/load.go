@@ -3,11 +3,11 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
-	"controllerscope/core/input"
 )
 
 // This file reads the dump of a cluster for the commands that simulate it.
@@ -51,9 +51,10 @@ func (f *loadFlags) selectCluster(whole dump.Dump) (dump.Dump, error) {
 
 // readDump reads a file that the dump command wrote.
 func readDump(file string) (dump.Dump, error) {
-	text, err := readText(input.Dump, file)
+	opened, err := os.Open(file)
 	if err != nil {
 		return dump.Dump{}, err
 	}
-	return dump.Parse(file, text)
+	defer opened.Close()
+	return sampleFile(file, opened).parseDump()
 }

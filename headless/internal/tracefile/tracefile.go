@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"regexp"
 
 	"controllerscope/core/input"
 	"controllerscope/core/scenario"
@@ -15,7 +16,8 @@ import (
 // large, so that a log or an archive given by mistake is refused early.
 var asRecorded = input.Kind{Name: "a recorded trace", MaxBytes: 4 << 30}
 
-const recordedStart = `{"schema":`
+// recordedStart includes the version's first digit, because Kafka Connect's JSON starts with the same key.
+var recordedStart = regexp.MustCompile(`^\{"schema":\d`)
 
 // Read reads a trace file. If the trace was recorded by this version of the simulator, its setup and script
 // must parse too, because it can be rerun from them.
@@ -25,8 +27,8 @@ func Read(name string) (*trace.Trace, error) {
 		return nil, err
 	}
 	defer file.Close()
-	kind, start := input.Trace, make([]byte, len(recordedStart))
-	if _, err := file.ReadAt(start, 0); err == nil && string(start) == recordedStart {
+	kind, start := input.Trace, make([]byte, 16)
+	if _, err := file.ReadAt(start, 0); err == nil && recordedStart.Match(start) {
 		kind = asRecorded
 	}
 	data, err := kind.Read(file)
