@@ -9,6 +9,7 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"compress/flate"
 	"compress/gzip"
 	"errors"
 	"fmt"
@@ -76,7 +77,8 @@ func (u *unpacker) Read(p []byte) (n int, err error) {
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		return n, pathErr.Err
 	}
-	if err == io.ErrUnexpectedEOF || err == gzip.ErrHeader || err == gzip.ErrChecksum {
+	_, isCorrupt := errors.AsType[flate.CorruptInputError](err)
+	if isCorrupt || err == io.ErrUnexpectedEOF || err == gzip.ErrHeader || err == gzip.ErrChecksum {
 		return n, errGzip
 	}
 	return n, err

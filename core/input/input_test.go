@@ -89,6 +89,7 @@ func TestArchives(t *testing.T) {
 		packed[:len(packed)/2]:       "truncated or damaged",
 		packed[:len(packed)-1]:       "truncated or damaged",
 		packed[:len(packed)-1] + "x": "truncated or damaged",
+		packed[:10] + "\xff":         "truncated or damaged",
 		"PK\x03\x04":                 "unpack this zip archive first",
 	} {
 		_, err := Script.Read(strings.NewReader(file))
