@@ -104,3 +104,8 @@ func TestTraceEventDoesNotModifyItsArgument(t *testing.T) {
 	assert.Equal(t, event(Placeholder), TraceEvent(original))
 	assert.Equal(t, event("x"), original)
 }
+
+func TestMaskHidesTheEndOfAVeryLongLine(t *testing.T) {
+	head := strings.Repeat("中", 32<<10)
+	assert.Equal(t, head+"***", Mask(head+"文ab", false))
+}

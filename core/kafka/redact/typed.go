@@ -4,6 +4,7 @@ package redact
 
 import (
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"strings"
 	"unicode/utf8"
@@ -104,14 +105,19 @@ func (r *Redactor) Prose(line string) string {
 	return r.Text(line[:start] + r.Secret(line[start:]))
 }
 
+// searchedRunes is how much of a line Mask searches for secrets. It hides the rest unseen.
+const searchedRunes = 32 << 10
+
 // Mask replaces everything from the first possible secret in an invalid command with one asterisk per rune, so
 // that an error can still point at a column. The argument plugins is as for SecretSetting.
 func Mask(line string, plugins bool) string {
-	start := firstSecret(line, plugins)
-	if i := strings.Index(Text(line), Placeholder); i >= 0 {
+	// The search takes a second per megabyte, and a binary file that was given by mistake can be one long line.
+	head := fmt.Sprintf("%.*s", searchedRunes, line)
+	start := firstSecret(head, plugins)
+	if i := strings.Index(Text(head), Placeholder); i >= 0 {
 		start = min(start, i)
 	}
-	if match := missingEquals.FindStringIndex(line); match != nil {
+	if match := missingEquals.FindStringIndex(head); match != nil {
 		start = min(start, match[1])
 	}
 	return line[:start] + strings.Repeat("*", utf8.RuneCountInString(line[start:]))
