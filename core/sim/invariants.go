@@ -54,6 +54,8 @@ type Checker struct {
 	topics map[string]cachedTopic
 	// unchecked holds the partitions whose znodes have changed since the controller was last between events.
 	unchecked map[kafka.TopicPartition]bool
+	// isWaiting is set while unchecked waits for the end of an event, which can write thousands of znodes.
+	isWaiting bool
 }
 
 // cachedTopic holds the data of a topic znode and its decoded assignment.
@@ -64,7 +66,7 @@ type cachedTopic struct {
 
 // NewChecker returns a Checker for one trace.
 func NewChecker() *Checker {
-	return &Checker{map[string]cachedTopic{}, map[kafka.TopicPartition]bool{}}
+	return &Checker{topics: map[string]cachedTopic{}, unchecked: map[kafka.TopicPartition]bool{}}
 }
 
 // Check returns the sorted names of the invariants that an event violates. It examines only the
@@ -83,8 +85,10 @@ func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 			violations = append(violations, checkSingleController(d, doc)...)
 		}
 	}
-	if len(c.unchecked) > 0 && !view.IsControllerBusy(doc) {
-		violations = append(violations, c.checkAcrossZnodes(doc)...)
+	if len(c.unchecked) > 0 && (!c.isWaiting || slices.ContainsFunc(busyInputs, event.Changes)) {
+		if c.isWaiting = view.IsControllerBusy(doc); !c.isWaiting {
+			violations = append(violations, c.checkAcrossZnodes(doc)...)
+		}
 	}
 	slices.Sort(violations)
 	return slices.Compact(violations)
@@ -93,6 +97,7 @@ func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 var (
 	anyZnodeData       = state.Znode(state.Any).Data()
 	anyControllerEpoch = state.Context(state.Any).Epoch()
+	busyInputs         = append([]state.Node{state.Controller(state.Any).CurrentEvent().Node}, view.ControllerInputs...)
 )
 
 // checkNode checks a znode whose data has changed.
@@ -171,6 +176,7 @@ func checkSingleController(d trace.Diff, doc *trace.Document) []string {
 // by the affected partition or path. It ignores the state of partitions that are being deleted.
 func CheckSettled(doc *trace.Document) []string {
 	var violations []string
+	primary := view.PrimaryController(doc)
 	for _, path := range state.Znodes.Names(doc) {
 		tp, ok := parseStatePath(path)
 		if !ok {
@@ -181,7 +187,8 @@ func CheckSettled(doc *trace.Document) []string {
 			continue
 		}
 		leader := current.Leader.String()
-		shouldLead := isLive(doc, leader) && isCachedLeader(doc, tp, current.Leader) && !isBeingDeleted(doc, path)
+		shouldLead := isLive(doc, leader) && isCachedLeader(doc, tp, current.Leader) &&
+			!isBeingDeleted(doc, primary, path)
 		if shouldLead && state.Broker(leader).Replica(tp.String()).Role().Get(doc) != state.RoleLeader {
 			violations = append(violations, "leader-role-applied "+tp.String())
 		}
@@ -192,7 +199,7 @@ func CheckSettled(doc *trace.Document) []string {
 		}
 		cache := view.CompareCache(doc, controller)
 		for _, path := range slices.Sorted(maps.Keys(cache)) {
-			if cache[path].Stale && !isBeingDeleted(doc, path) {
+			if cache[path].Stale && !isBeingDeleted(doc, primary, path) {
 				violations = append(violations, "context-equals-zookeeper "+path)
 			}
 		}
@@ -200,11 +207,11 @@ func CheckSettled(doc *trace.Document) []string {
 	return violations
 }
 
-// isBeingDeleted reports whether a znode is the state of a partition that the controller is deleting. It no
+// isBeingDeleted reports whether a znode is the state of a partition that a controller is deleting. It no
 // longer maintains the leader and the ISR of such a partition.
-func isBeingDeleted(doc *trace.Document, path string) bool {
+func isBeingDeleted(doc *trace.Document, controller, path string) bool {
 	tp, ok := parseStatePath(path)
-	return ok && state.Context(view.PrimaryController(doc)).TopicsToBeDeleted().Has(doc, tp.Topic) &&
+	return ok && state.Context(controller).TopicsToBeDeleted().Has(doc, tp.Topic) &&
 		!view.IsDeletionPostponed(doc, tp.Topic)
 }
 
