@@ -20,6 +20,8 @@ type Document struct {
 	hash   Hash
 	leaves int
 	writer int // index of the event that changes are attributed to, or noEvent
+
+	discarded []Diff // a buffer for the diffs that nobody asks for
 }
 
 // owner is compared by address, which takes a size other than zero.
@@ -102,25 +104,31 @@ func (d *Document) Walk(visit func(path state.Path, value any) bool, prefix ...s
 	}
 }
 
-// Set stores value at path. A nil value removes path and everything below it.
+// Set stores value at path. A nil value removes path and everything below it. The path is not retained.
 func (d *Document) Set(value any, path ...string) {
-	var discarded [1]Diff // spares an allocation in the usual case of one leaf
-	d.update(&d.root, path, value, discarded[:0])
+	d.Redo(Diff{Path: sanitizePath(slices.Clone(path)), After: sanitize(value, path)})
+}
+
+// Redo makes a change that another document has reported, and shares its path and value.
+func (d *Document) Redo(diff Diff) {
+	d.discarded = d.update(&d.root, diff.Path, diff.After, d.discarded[:0])
 }
 
 // Change applies change and appends one entry to diffs for each leaf that actually changed. Storing
 // a value first removes any subtree at its path and any leaf above it. Invalid UTF-8 is replaced
-// with U+FFFD, and a value of an unsupported type causes a panic. The path is not retained.
+// with U+FFFD, and a value of an unsupported type causes a panic. The path must not be modified afterward.
 func (d *Document) Change(change state.Change, diffs []Diff) []Diff {
-	return d.update(&d.root, change.Path, change.After, diffs)
+	return d.update(&d.root, sanitizePath(change.Path), sanitize(change.After, change.Path), diffs)
 }
 
-// update implements Change for a path relative to n.
+// update implements Change for a path at or below n.
 func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []Diff {
-	if len(path) == 0 {
-		return d.replace(n, sanitize(value, n.path), diffs)
+	depth := len(n.path)
+	if len(path) == depth {
+		return d.replace(n, value, diffs)
 	}
-	child := n.children[path[0]]
+	name := path[depth]
+	child := n.children[name]
 	if child == nil {
 		if value == nil {
 			return diffs
@@ -128,18 +136,18 @@ func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []D
 		if n.value != nil {
 			diffs = d.replace(n, nil, diffs)
 		}
-		child = n.addChild(path[0])
+		child = n.addChild(slices.Clip(path[:depth+1]))
 	}
 	if child.owner != d.owner {
 		child = child.copyFor(d.owner)
-		n.children[toValidUTF8(path[0])] = child
+		n.children[name] = child
 	}
-	updated := d.update(child, path[1:], value, diffs)
+	updated := d.update(child, path, value, diffs)
 	if len(updated) > len(diffs) {
 		n.lastWriter = d.writer
 	}
 	if child.isEmpty() {
-		n.removeChild(path[0], d.writer != noEvent)
+		n.removeChild(name, d.writer != noEvent)
 	}
 	return updated
 }
@@ -147,7 +155,7 @@ func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []D
 // replace removes the children of n and sets its value, which may be nil.
 func (d *Document) replace(n *node, value any, diffs []Diff) []Diff {
 	for _, name := range n.names() {
-		diffs = d.update(n, state.Path{name}, nil, diffs)
+		diffs = d.update(n, n.children[name].path, nil, diffs)
 	}
 	if equal(n.value, value) {
 		return diffs
@@ -173,14 +181,14 @@ func (d *Document) Compact(before int) { d.root.compact(before) }
 // Apply makes the changes of event. The document must be in the state just before it.
 func (d *Document) Apply(event *Event) {
 	for _, diff := range event.Diff {
-		d.Set(diff.After, diff.Path...)
+		d.Redo(diff)
 	}
 }
 
 // Revert undoes the changes of event. The document must be in the state just after it.
 func (d *Document) Revert(event *Event) {
 	for _, diff := range slices.Backward(event.Diff) {
-		d.Set(diff.Before, diff.Path...)
+		d.Redo(Diff{Path: diff.Path, After: diff.Before})
 	}
 }
 

@@ -47,17 +47,13 @@ func (n *node) lookup(name string) *node {
 	return n.tombstones[name]
 }
 
-// addChild returns the named child, restoring or creating it as needed. The caller must store a
+// addChild returns the child with the given path, restoring or creating it as needed. The caller must store a
 // value at or below it.
-func (n *node) addChild(name string) *node {
-	name = toValidUTF8(name)
+func (n *node) addChild(path state.Path) *node {
+	name := path[len(n.path)]
 	child := n.lookup(name)
 	if child == nil {
-		child = &node{
-			owner:    n.owner,
-			path:     slices.Clip(slices.Concat(n.path, state.Path{name})),
-			pathHash: hashString(n.pathHash, name),
-		}
+		child = &node{owner: n.owner, path: path, pathHash: hashString(n.pathHash, name)}
 	}
 	if n.children == nil {
 		n.children = map[string]*node{}

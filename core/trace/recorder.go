@@ -35,6 +35,7 @@ type Recorder struct {
 	count   int // includes discarded events
 	ids     idSequence
 	hash    runningHash
+	diffs   []Diff // a buffer, so that each event allocates its diffs once
 }
 
 // NewRecorder returns a recorder with an empty state document.
@@ -164,9 +165,11 @@ func (r *Recorder) allCauses(direct []int, reads []state.Path) []int {
 }
 
 func (r *Recorder) apply(event *Event, changes []state.Change) {
+	r.diffs = r.diffs[:0]
 	for _, change := range changes {
-		event.Diff = r.doc.Change(change, event.Diff)
+		r.diffs = r.doc.Change(change, r.diffs)
 	}
+	event.Diff = append(event.Diff, r.diffs...)
 }
 
 // AddViolations adds violated invariants to the last event. It serves invariants that can only be

@@ -89,7 +89,7 @@ func verifyEvent(event *Event, doc *Document) error {
 			return fmt.Errorf("%s is %s, but the diff expects %s",
 				PathText(diff.Path), ValueText(current), ValueText(diff.Before))
 		}
-		doc.Set(diff.After, diff.Path...)
+		doc.Redo(diff)
 	}
 	if doc.Hash() != event.Hash {
 		return fmt.Errorf("hash mismatch: recorded %s, computed %s", event.Hash, doc.Hash())

@@ -37,6 +37,17 @@ func sanitize(value any, path state.Path) any {
 	return state.MapStrings(value, toValidUTF8)
 }
 
+// sanitizePath is like sanitize for a path.
+func sanitizePath(path state.Path) state.Path {
+	for i, name := range path {
+		if !utf8.ValidString(name) {
+			path = slices.Clone(path)
+			path[i] = toValidUTF8(name)
+		}
+	}
+	return path
+}
+
 func isValidUTF8(value any, path state.Path) bool {
 	valid := true
 	switch value := value.(type) {
