@@ -70,7 +70,8 @@ func (t *Tracer) Emit(entity string, data events.Event) { t.EmitWithIDs(entity, 
 // EmitWithIDs is like Emit for an event that has identifiers.
 func (t *Tracer) EmitWithIDs(entity string, data events.Event, ids IDs) {
 	if t.Enabled() {
-		t.Sink.Trace(TraceEvent{Data: events.Clone(data), Entity: entity, Changes: t.changes, Reads: t.reads, IDs: ids})
-		t.changes, t.reads = nil, nil
+		changes := append(state.Changes(nil), t.changes...) // a copy costs less than growing the buffer anew
+		t.Sink.Trace(TraceEvent{Data: events.Clone(data), Entity: entity, Changes: changes, Reads: t.reads, IDs: ids})
+		t.changes, t.reads = t.changes[:0], nil
 	}
 }

@@ -12,6 +12,8 @@
 //	change := role.Set(state.RoleFollower)
 package state
 
+import "slices"
+
 // Path addresses a value or subtree of the state document.
 type Path []string
 
@@ -39,9 +41,9 @@ type Reader interface {
 type Node struct{ Path Path }
 
 func (n Node) child(name string) Node {
-	path := make(Path, len(n.Path)+1)
-	path[copy(path, n.Path)] = name
-	return Node{path}
+	// With a constant capacity, the paths on the way to a leaf stay on the stack. Few leaves are deeper.
+	const usualDepth = 5
+	return Node{slices.Clip(append(append(make(Path, 0, usualDepth), n.Path...), name))}
 }
 
 // Exists reports whether doc has a value at or below the node.
