@@ -296,23 +296,25 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 			return err
 		}
 	}
+	wait := run.MissingWait()
+	run = nil // lets the simulated cluster be collected while its trace is narrated
 	r.printRun(tr)
 	if r.treeFile != "" && r.narrates() {
 		r.printLoadNotes(tr)
 	}
-	return supersede(r.adviseWaiting(run, runErr), r.finish(tr))
+	return supersede(r.adviseWaiting(tr, wait, runErr), r.finish(tr))
 }
 
 // adviseWaiting says where a script lacks "until idle". The prompt of a cluster and the sandbox let each command play
 // out, so a first script usually has none. It returns the error of the run, with the advice that concerns it.
-func (r *runner) adviseWaiting(run *scenario.Run, runErr error) error {
+func (r *runner) adviseWaiting(tr *trace.Trace, wait scenario.MissingWait, runErr error) error {
 	out := r.stderr // standard output is for the JSON or the answer
 	if r.narrates() {
 		out = r.stdout
 	}
 	advise := func(key string) { fmt.Fprintln(out, prose.Wrap(r.catalog.Format(key), r.width())) }
 	const advice = "Earlier commands had not played out yet. Add `until idle` "
-	switch wait := run.MissingWait(); {
+	switch {
 	case wait == scenario.WaitBeforeLastLine:
 		return fmt.Errorf("%w\n%s", runErr, advice+"before this line.")
 	case wait == scenario.WaitBetweenCommands && runErr != nil:
@@ -322,7 +324,7 @@ func (r *runner) adviseWaiting(run *scenario.Run, runErr error) error {
 	case wait == scenario.WaitBetweenCommands:
 		advise("terminal.script.tooEarly")
 	}
-	if events := run.Trace().Events; len(events) > 0 && !events[len(events)-1].Idle {
+	if events := tr.Events; len(events) > 0 && !events[len(events)-1].Idle {
 		advise("terminal.script.pending")
 	}
 	return nil
