@@ -56,9 +56,6 @@ func readCSV(data []byte) (rows [][]string, d dialect, err error) {
 	if !utf8.ValidString(text) || strings.Contains(text, "\x00") { // a legacy code page cannot be told from another
 		return nil, d, errors.New(`not UTF-8 or UTF-16 text (in Excel, save it as "CSV UTF-8")`)
 	}
-	if !strings.Contains(text, "\n") { // Excel's "CSV (Macintosh)"
-		text = strings.ReplaceAll(text, "\r", "\n")
-	}
 	d.encoding, d.crlf = encodingOf(data), strings.Contains(text, "\r\n")
 	if line := separatorLine.FindStringSubmatch(text); line != nil {
 		d.separator, d.declared, text = rune(line[1][0]), true, line[2]+text[len(line[0]):]
