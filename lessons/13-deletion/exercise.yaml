@@ -115,11 +115,6 @@ parts:
         topic create orders 1x3 config min.insync.replicas=3
         broker stop {b}
         broker start {b}
-      - | # leaves the new topic without a recorded leader until the next failover
-        broker start {c}
-        topic create orders 1x3
-        zk delete /brokers/topics/orders/partitions/0/state
-        zk delete /controller
       - | # makes the controller forget the topic, which leaves a log behind
         zk delete /admin/delete_topics/orders
         zk delete /brokers/topics/orders/partitions/0/state

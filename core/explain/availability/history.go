@@ -26,7 +26,8 @@ const (
 
 // Status is the availability of a partition at one moment.
 type Status struct {
-	// Exists is false before the partition gets its first leader and after it is deleted.
+	// Exists is false before the partition gets its first leader and after it is deleted. If its znodes were
+	// deleted by hand, the brokers do not know that, and it can still be writable.
 	Exists   bool
 	Writable bool
 	// Delayed reports that the partition is writable, but that acknowledgments wait for a follower
@@ -39,6 +40,9 @@ type Status struct {
 	Broker int
 	// StaleLeader is a running broker that acts as the leader although ZooKeeper does not name it, if any.
 	StaleLeader string
+	// Advertised is set to StaleLeader if only that broker acknowledges writes, and a broker's metadata names it.
+	// The partition is writable if every broker's does. Otherwise it depends on which one a client asks.
+	Advertised string
 	// Reason says why an existing partition is not writable.
 	Reason string
 	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
@@ -73,6 +77,9 @@ func (s Status) Interruption() Interruption {
 	return Leaderless
 }
 
+// IsPresent reports whether the partition exists, or producers can write to it as if it did.
+func (s Status) IsPresent() bool { return s.Exists || s.Writable }
+
 func (s Status) down() bool { return s.Exists && !s.Writable }
 
 // History holds the status of every partition at every event of a trace.
@@ -84,13 +91,14 @@ type History struct {
 
 	outages   map[string][]int // by partition, the first idle event of each interruption that has one
 	uncounted map[string]bool  // the partitions whose current interruption has had no idle event
+	counted   map[string]bool  // those that have had one, and have not been back to normal since
 }
 
-// Counts holds how many partitions exist, and how many of those are not writable or are delayed.
+// Counts holds how many partitions are present, and how many of those are not writable or are delayed.
 type Counts struct{ Existing, Down, Delayed int }
 
 func (c *Counts) add(s Status, n int) {
-	if s.Exists {
+	if s.IsPresent() {
 		c.Existing += n
 	}
 	if s.down() {
@@ -117,7 +125,7 @@ type change struct {
 func Measure(t *trace.Trace) *History {
 	h := &History{
 		cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{},
-		outages: map[string][]int{}, uncounted: map[string]bool{},
+		outages: map[string][]int{}, uncounted: map[string]bool{}, counted: map[string]bool{},
 	}
 	h.record(-1)
 	h.Extend(t)
@@ -144,7 +152,7 @@ func (h *History) countOutages(event int) {
 		return
 	}
 	for partition := range h.uncounted { // order is irrelevant
-		h.outages[partition] = append(h.outages[partition], event)
+		h.outages[partition], h.counted[partition] = append(h.outages[partition], event), true
 	}
 	clear(h.uncounted)
 }
@@ -179,7 +187,10 @@ func (h *History) record(event int) {
 		}
 		if status.Interruption() == "" {
 			delete(h.uncounted, partition)
-		} else if previous.Interruption() == "" {
+			if !status.Exists || status.Advertised == "" {
+				delete(h.counted, partition)
+			}
+		} else if !h.counted[partition] {
 			h.uncounted[partition] = true
 		}
 		count.add(previous.Status, -1)
@@ -230,12 +241,13 @@ func (h *History) Began(partition string, event int) int {
 }
 
 // Outages returns how many interruptions of a partition, up to an event, have lasted until the cluster was idle.
-// That leaves out those that the cluster ends by itself, such as a change of leader.
+// That leaves out those that the cluster ends by itself, such as a change of leader. Two count as one if only a
+// stale leader has served the partition between them.
 func (h *History) Outages(partition string, event int) int {
 	return sort.SearchInts(h.outages[partition], event+1)
 }
 
-// Partitions returns the sorted names of the partitions that exist at any point.
+// Partitions returns the sorted names of the partitions that a broker has led, or that exist, at any point.
 func (h *History) Partitions() []string { return slices.Sorted(maps.Keys(h.changes)) }
 
 // at returns the change in effect after an event, with its durations brought up to that event.

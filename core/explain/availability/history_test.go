@@ -71,6 +71,30 @@ func TestStatus(t *testing.T) {
 	}
 }
 
+func TestLeaderThatZooKeeperHasDropped(t *testing.T) {
+	const noLeader = `zk set /brokers/topics/orders/partitions/0/state ` +
+		`{"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":0,"isr":[1,2]}` + "\nrun\n"
+	serving := availability.Status{Exists: true, Writable: true, Broker: 1, StaleLeader: "1", Advertised: "1"}
+	failing := availability.Status{Exists: true, Broker: -1, StaleLeader: "1", Reason: availability.NoLeader}
+	partial, erased := failing, serving
+	partial.Advertised, erased.Exists = "1", false
+	for script, want := range map[string]availability.Status{
+		noLeader:                    serving,
+		noLeader + "broker pause 2": failing,
+		"broker stop 2\nrun\nzk cut 1\nclock 20s":                 partial,
+		"broker stop 2\nrun\nzk cut 1\nclock 20s\nbroker pause 0": serving,
+		"deleteall /brokers/topics/orders\nrun":                   erased,
+	} {
+		run := record(t, script)
+		got := availability.Measure(run).At("orders-0", len(run.Events)-1)
+		got.DownMS = 0
+		assert.Equal(t, want, got, script)
+	}
+	const stall = "lag 2 orders-0\nrun\n"
+	record(t, noLeader+stall+"catch-up 2 orders-0\nrun\nexpect writes[orders-0].ok\n"+stall+
+		"expect not writes[orders-0].ok and writes[orders-0].outages = 1")
+}
+
 func TestDeletedPartition(t *testing.T) {
 	run := record(t, "topic delete orders\nrun")
 	history := availability.Measure(run)

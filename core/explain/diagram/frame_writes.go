@@ -31,7 +31,7 @@ func (s *snapshot) writeStatuses() []Writes {
 func (s *snapshot) partitionWrites(partition string) Writes {
 	status := s.availability.At(partition, s.event)
 	writes := Writes{ID: WritesPrefix + partition, Label: s.writesText("label", "name", partition), State: "failing"}
-	if broker := strconv.Itoa(status.Broker); status.Exists && s.nodeSet[broker] {
+	if broker := strconv.Itoa(status.Broker); status.IsPresent() && s.nodeSet[broker] {
 		writes.Node = processID(broker)
 	}
 	reason := s.format("reason.other")
@@ -42,7 +42,9 @@ func (s *snapshot) partitionWrites(partition string) Writes {
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
 	length := func(ms int64) string { return s.text.ObservedDuration(ms, status.StartUnseen) }
 	switch downMS := status.DownMS + s.nowMS - s.timeAt(s.event); {
-	case !status.Exists:
+	case !status.Writable && status.Advertised != "":
+		writes.Text = s.writesText("partial")
+	case !status.IsPresent():
 		writes.Text = s.writesText("missing")
 	case status.Writable && status.Delayed:
 		writes.State, writes.Text = "delayed", s.writesText("delayed")

@@ -273,7 +273,7 @@ func (t *Tracker) settle() {
 			r.StartUnseen = startUnseen[c.Key] || c.Kind == Outage && t.wasFoundDown(c.Subject)
 		}
 		if t.explain(t.open[c.Key], c.cause); c.Kind == PartialOutage {
-			t.open[c.Key].Spared = t.servedProducer(c.Subject)
+			t.open[c.Key].Spared, _ = t.servedProducer(c.Subject)
 		}
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {

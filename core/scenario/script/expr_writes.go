@@ -44,7 +44,7 @@ func (outageReason) Values() []string {
 }
 
 // writes is a state document with one leaf writes[PARTITION] for each partition that has had a
-// leader and has not been deleted.
+// leader and has not been deleted, or that a stale leader still serves.
 type writes struct {
 	history  *availability.History
 	doc      state.Reader // at the same event
@@ -53,7 +53,7 @@ type writes struct {
 }
 
 func (w writes) Get(path ...string) any {
-	if len(path) == 3 && path[2] == minISRField && w.history.At(path[1], w.event).Exists {
+	if len(path) == 3 && path[2] == minISRField && w.history.At(path[1], w.event).IsPresent() {
 		if size := availability.LowestMinISR(w.doc, path[1]); size > 0 {
 			return int64(size)
 		}
@@ -62,7 +62,7 @@ func (w writes) Get(path ...string) any {
 		return nil
 	}
 	s := w.history.At(path[1], w.event)
-	if !s.Exists {
+	if !s.IsPresent() {
 		return nil
 	}
 	seconds := (s.DownMS + 500) / 1000 // rounded as in the diagram
@@ -86,6 +86,6 @@ func (w writes) Count(path ...string) int {
 
 func (w writes) Names(path ...string) []string {
 	return slices.DeleteFunc(w.history.Partitions(), func(partition string) bool {
-		return len(path) != 1 || !w.history.At(partition, w.event).Exists
+		return len(path) != 1 || !w.history.At(partition, w.event).IsPresent()
 	})
 }
