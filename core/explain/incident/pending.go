@@ -39,6 +39,13 @@ func (t *Tracker) isDormant(key Key, znode string) bool {
 	return isIdle && (state.Watches.Has(t.doc, znode) || state.Znode(znode).Version().Get(t.doc) > 0)
 }
 
+// mayDelete is false if every broker has delete.topic.enable=false, so that any controller will discard a request.
+func (t *Tracker) mayDelete() bool {
+	isEnabled := func(broker string) bool { return !state.Broker(broker).DeletionDisabled().Get(t.doc) }
+	return state.RemoteBrokers.Exists(t.doc) || !state.Brokers.Exists(t.doc) ||
+		slices.ContainsFunc(state.Brokers.Names(t.doc), isEnabled)
+}
+
 func (t *Tracker) pendingDeletions() (conditions []condition) {
 	held, marked := map[string][]string{}, map[string][]string{} // partitions, by topic
 	if t.cache().TopicsToBeDeleted().Exists(t.doc) {
@@ -48,9 +55,11 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 			}
 		}
 	}
-	for partition := range t.assigned { // they are sorted below
-		if topic := topicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
-			marked[topic] = append(marked[topic], partition)
+	if t.mayDelete() {
+		for partition := range t.assigned { // they are sorted below
+			if topic := topicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
+				marked[topic] = append(marked[topic], partition)
+			}
 		}
 	}
 	for topic, partitions := range marked { // the caller sorts

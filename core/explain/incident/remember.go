@@ -350,7 +350,9 @@ func (t *Tracker) rememberCreation(znode string) {
 
 func (t *Tracker) rememberDeletion(event *trace.Event, znode string) {
 	if t.isByHand(event) {
-		t.past.written[znode] = t.blame()
+		if path.Dir(znode) != zkdata.DeleteTopicsPath { // the controller goes on with the request that it has read
+			t.past.written[znode] = t.blame()
+		}
 		t.rememberEdit(znode)
 	}
 	if broker, ok := strings.CutPrefix(znode, zkdata.BrokerIDsPath+"/"); ok {

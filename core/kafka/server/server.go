@@ -196,7 +196,7 @@ func (s *Server) Start() {
 	path := state.Broker(s.id)
 	minISR, hasMinISR := s.config.Props["min.insync.replicas"]
 	s.setState(Starting, path.Up().Set(true), path.ExitReason().Unset(), path.Crashed().Unset(),
-		path.MinISR().SetIf(hasMinISR, minISR))
+		path.MinISR().SetIf(hasMinISR, minISR), path.DeletionDisabled().SetIf(!s.settings.deleteTopic, true))
 	s.env.Go("startup", s.startup)
 }
 
@@ -312,6 +312,7 @@ func (s *Server) Dump(d *state.Changes) {
 	d.Add(path.State().Set(int64(s.state)),
 		path.Up().Set(s.up),
 		path.MinISR().SetIf(hasMinISR, minISR),
+		path.DeletionDisabled().SetIf(!s.settings.deleteTopic, true),
 		path.Epoch().SetIf(s.epoch != 0, state.TagZxid(s.epoch)),
 		path.ExitReason().SetIf(s.exitReason != "", s.exitReason))
 	s.broker.Dump(d)
