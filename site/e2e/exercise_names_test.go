@@ -63,7 +63,12 @@ func TestTwoStudentsShareABrowser(t *testing.T) {
 	bob.click(".corrected-name button")
 	bob.click("[data-action=remove]")
 	require.Equal(t, []string{"Bob: 1 exercise"}, bob.texts(".removed-names li"))
+	forgotten := newTab(t, ada.base, pageOptions{})
+	followLesson(forgotten)
+	forgotten.click(continueButton)
+	forgotten.waitFor(chosen)
 	bob.click(confirmButton)
+	forgotten.waitUntil(query("#student") + "?.value === ''")
 	bob.waitUntil("!JSON.stringify(localStorage).toLowerCase().includes('bob')")
 
 	require.NoError(t, chromedp.Do(ada.ctx, chromedp.Reload()))

@@ -2,17 +2,17 @@
 
 import { parseJSONObject } from '../../lib/json.ts';
 import * as storage from '../../lib/storage.ts';
-import { keysOfNames } from '../exercise/saved/student.ts';
+import { keysOfNames, removalsKey } from '../exercise/saved/student.ts';
 
 const formatName = 'controllerscope/progress/';
 const format = `${formatName}1`;
 
 /** These belong to the browser, not to the reader's progress. */
-const preferences: storage.Key[] = ['theme', 'characterKeys'];
+const browserKeys: storage.Key[] = ['theme', 'characterKeys', removalsKey];
 
 /** Leaves out the homework of some names, which are in lowercase. */
 export function exportProgress(classmates: string[] = []): string {
-  const omitted = new Set([...preferences, ...keysOfNames(classmates)]);
+  const omitted = new Set([...browserKeys, ...keysOfNames(classmates)]);
   const keys = storage.keys().filter((key) => !omitted.has(key));
   return JSON.stringify({
     format,

@@ -88,8 +88,22 @@ test('removal covers the names that were corrected, in every class, and leaves n
   saveName('Ada');
   assert.deepEqual(ownNames('Ada'), ['ada', 'adda', 'addda']);
   removeNames(ownNames('Ada'));
-  assert.deepEqual({ ...localStorage }, {});
+  assert.deepEqual({ ...localStorage }, { 'controllerscope.exercise.removals': '1' });
   assert.deepEqual(who(), ['', '']);
+});
+
+test("removal takes the name from the student's other tabs, but not a classmate's", () => {
+  const tabs = ['Bob', 'Ada', 'ADA'].map((name) => {
+    const tab = useTab();
+    saveName(name);
+    work(name);
+    return tab;
+  });
+  removeNames(ownNames('Ada'));
+  const names = tabs.map((tab) => useTab(tab) && studentName());
+  assert.deepEqual(names, ['Bob', '', '']);
+  saveName('Ada');
+  assert.equal(studentName(), 'Ada');
 });
 
 test('removal leaves practice, and the work of a classmate who has claimed this name', () => {

@@ -5,12 +5,18 @@ import * as storage from '../../../lib/storage.ts';
 import { practiceClass } from '../link.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
-import { decodeList, encodeList, normalizeName, remember } from './values.ts';
+import { decodeList, encodeList, normalizeName } from './values.ts';
 
 const key = 'exercise.who';
 
+/** Counts the times that work was removed. Other tabs thus learn of it, and no name has to stay behind. */
+export const removalsKey = 'exercise.removals';
+
+/** Forgets a name that a removal, in any tab, has left without homework since this tab was given it. */
 function tabName(): string | undefined {
-  return decodeList(storage.readTab(key))[0];
+  const [name, removals = ''] = decodeList(storage.readTab(key));
+  if (!name || removals === storage.read(removalsKey)) return name;
+  return ownNames(name).flatMap(homeworkOf).length > 0 ? name : undefined;
 }
 
 function lastName(): string {
@@ -39,7 +45,8 @@ export function likelyName(): string {
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
 export function saveName(name: string): void {
-  remember(key, name);
+  storage.writeTab(key, encodeList([name, storage.read(removalsKey)]));
+  storage.write(key, encodeList([name]));
 }
 
 /** Leaves this tab without a name, and without a question about it. */
@@ -87,6 +94,7 @@ export function keysOfNames(names: string[]): storage.Key[] {
 
 export function removeNames(names: string[]): void {
   for (const own of keysOfNames(names)) storage.write(own, '');
+  storage.update(removalsKey, (count) => String(Number(count) + 1));
   declineName();
 }
 
