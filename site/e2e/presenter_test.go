@@ -178,6 +178,29 @@ func TestPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestVotesLastAsLongAsTheLecture(t *testing.T) {
+	t.Parallel()
+	p := openFixture(t, choiceStep, pageOptions{viewport: laptop})
+	reload := func() {
+		require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+		p.waitForText("#headline", "Title 3")
+	}
+	votes := func() []string {
+		p.press("PageDown")
+		return p.texts(".poll output")
+	}
+	p.press("p")
+	p.press("PageDown")
+	p.press("2")
+	reload()
+	require.Equal(t, []string{"0", "1", "0"}, votes())
+	p.press("p")
+	reload()
+	p.press("p")
+	require.Equal(t, []string{"0", "0", "0"}, votes())
+	p.requireNoErrors()
+}
+
 func TestPageDownShowsTheTextTheQuestionAndTheAnswer(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{viewport: smallProjector})

@@ -23,6 +23,7 @@ export type TabKey =
   | 'live.token' // features/live/api.ts
   | 'notes' // features/presenter/notes.ts
   | 'presenter' // features/presenter/mode.ts
+  | 'votes' // features/presenter/poll.ts
   | 'sandbox.replaced' // features/sandbox/replaced.ts
   | 'notes.timer' // pages/notes.ts
   | `exercise.${string}`; // features/exercise/saved

@@ -6,7 +6,9 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import type { Option, Question } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
-import { lessonEntry } from '../../state/lesson.ts';
+import { parseJSONObject } from '../../lib/json.ts';
+import * as storage from '../../lib/storage.ts';
+import { currentLesson, lessonEntry } from '../../state/lesson.ts';
 import { narrationHidden, onSecondSlide, presenterMode } from '../../state/presenter.ts';
 import { cssVars } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
@@ -14,19 +16,29 @@ import { feedback, focusFeedback } from '../lesson/feedback.ts';
 import { plainText } from '../player/authored.ts';
 import { showSecondSlide } from './mode.ts';
 
-const votes = signal<ReadonlyMap<Option, number>>(new Map());
 const revealed = signal<readonly Question[]>([]);
 
 /** The option that the + and − keys adjust. */
 let lastVoted: Option | undefined;
 
+/** The votes are in the tab's storage, so that they survive a reload and a change of language. */
+function savedVotes(): Record<string, unknown> {
+  return parseJSONObject(storage.readTab('votes')) ?? {};
+}
+
+/** Names an option of the question on screen. */
+function voteKey(option: Option): string {
+  return [currentLesson.value?.id, lessonEntry.value?.anchor, option.id].join('/');
+}
+
 function votesFor(option: Option): number {
-  return votes.value.get(option) ?? 0;
+  return Number(savedVotes()[voteKey(option)] ?? 0);
 }
 
 function addVote(option: Option, change: number): void {
   lastVoted = option;
-  votes.value = new Map(votes.value).set(option, Math.max(0, votesFor(option) + change));
+  const count = Math.max(0, votesFor(option) + change);
+  storage.writeTab('votes', JSON.stringify({ ...savedVotes(), [voteKey(option)]: count }));
 }
 
 export function isRevealed(question: Question): boolean {
@@ -109,6 +121,8 @@ function voteByKey(key: string): void {
 }
 
 export function initPolls(): void {
+  // A lesson that opens outside presenter mode is no longer part of the same lecture.
+  if (!presenterMode.value) storage.writeTab('votes', '');
   const when = (): boolean => openPoll() !== undefined;
   addShortcuts(
     { keys: [...'123456'], description: 'shortcut.vote', when, run: voteByKey },
