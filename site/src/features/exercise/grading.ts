@@ -1,6 +1,6 @@
 // Has the simulator grade saved work, and saves what that work has earned.
 //
-// Every result from the grader must go through `keepPoints`. It saves the attempt's best solution
+// Every result from the grader must go through `grade`. It saves the attempt's best solution
 // for grading, and its score for when the part has changed and the page can no longer replay it.
 
 import * as engine from '../../engine/client.ts';
@@ -8,7 +8,7 @@ import { markPassed } from '../../state/progress.ts';
 import { assignment, checking, terms } from './assignment.ts';
 import { currentAttempts } from './rules/record.ts';
 import { bestPoints, type Graded, withPoints } from './rules/scoring.ts';
-import { loadRecord, update, type Variant } from './saved/attempts.ts';
+import { loadRecord, updateAfter, type Variant } from './saved/attempts.ts';
 
 /** A part, with the student's latest attempt. */
 export interface GradedPart extends Graded {
@@ -24,20 +24,18 @@ export function bestScore(current: GradedPart): number {
   return bestPoints(terms, loadRecord(variant, part), [...earlier, current]);
 }
 
-export function keepPoints(variant: Variant, part: string, attempt: Graded): void {
-  update(variant, part, (record) => withPoints(terms, record, attempt));
-}
-
 /** Grades an attempt and saves what it has earned, so that no score that was shown can be lost. */
 export async function grade(
   variant: Variant,
   part: string,
   work: engine.PartWork,
+  grader = engine.presentPart,
 ): Promise<Graded> {
-  const { identity, entry } = variant;
-  const graded = { work, screen: await engine.presentPart(identity, entry.exercise, part, work) };
-  keepPoints(variant, part, graded);
-  return graded;
+  const pending = grader(variant.identity, variant.entry.exercise, part, work);
+  const screen = await updateAfter(variant, part, pending, (record, result) =>
+    withPoints(terms, record, { work, screen: result }),
+  );
+  return { work, screen };
 }
 
 export async function gradePart(variant: Variant, part: string): Promise<GradedPart> {

@@ -19,7 +19,7 @@ import { authoredText } from '../player/authored.ts';
 import { checking } from './assignment.ts';
 import { codeField } from './code-field.ts';
 import { pauseRows, playRows, rowMarks, violation } from './counterexample.ts';
-import { gradeVariant, keepPoints } from './grading.ts';
+import { grade, gradeVariant } from './grading.ts';
 import { loadWork, saveEdit, type Variant } from './saved/attempts.ts';
 import { show, type View, view, withView } from './state.ts';
 
@@ -91,11 +91,8 @@ async function test(asked: View, monitor: Monitor): Promise<void> {
   const code = currentCode(asked);
   if (code !== asked.screen.program!.starter) saveEdit(variant, part, { code }); // It may be another stage's.
   const score = async (id: string): Promise<Screen> => {
-    const { identity, entry } = variant;
     const work = { ...loadWork(variant, id), code };
-    const result = await engine.testCode(identity, entry.exercise, id, work, monitor);
-    keepPoints(variant, id, { work, screen: result });
-    return result;
+    return (await grade(variant, id, work, (...args) => engine.testCode(...args, monitor))).screen;
   };
   const screen = await score(part);
   // The stages share one program, so it earns the earlier ones that it passes, whatever happened in this one.

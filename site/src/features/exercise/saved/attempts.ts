@@ -125,6 +125,23 @@ export function update(
   }
 }
 
+/**
+ * Applies a rule once a result has arrived, and returns the result. Another tab may have removed the part's work
+ * by then, and the rule must not bring any of it back.
+ */
+export async function updateAfter<T>(
+  variant: Variant,
+  part: string,
+  pending: Promise<T>,
+  rule: (record: PartRecord, result: T) => PartWork[],
+): Promise<T> {
+  const isSaved = (): boolean => loadRecord(variant, part).attempts.some(({ hash }) => hash);
+  const wasSaved = isSaved();
+  const result = await pending;
+  if (!wasSaved || isSaved()) update(variant, part, (record) => rule(record, result));
+  return result;
+}
+
 export function saveEdit(variant: Variant, part: string, edit: Edit): void {
   update(variant, part, (record) => applyEdit(record, edit));
 }

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { variantOf } from '../../../testing/attempts.ts';
 import { useBrowser, useTab } from '../../../testing/storage.ts';
+import { applyEdit } from '../rules/record.ts';
 import { rememberExercises } from './assignments.ts';
-import { savedIdentities, saveEdit } from './attempts.ts';
+import { savedIdentities, saveEdit, updateAfter } from './attempts.ts';
 import { claimsOn, identityOf, saveCorrection, savedCorrections } from './corrections.ts';
 import {
   declineName,
@@ -104,6 +105,18 @@ test("removal takes the name from the student's other tabs, but not a classmate'
   assert.deepEqual(names, ['Bob', '', '']);
   saveName('Ada');
   assert.equal(studentName(), 'Ada');
+});
+
+test('a result that arrives after a removal brings no work back', async () => {
+  const saveResult = (student: string): Promise<string> =>
+    updateAfter(variantOf(student, ''), 'one', Promise.resolve('y'), (record, code) =>
+      applyEdit(record, { code }),
+    );
+  work('Ada');
+  const pending = [saveResult('Ada'), saveResult('Bob')];
+  removeNames(['ada']);
+  await Promise.all(pending);
+  assert.deepEqual(savedIdentities(['sample']), [{ student: 'bob', class: '' }]);
 });
 
 test('removal leaves practice, and the work of a classmate who has claimed this name', () => {
