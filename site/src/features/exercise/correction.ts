@@ -1,10 +1,12 @@
 // Lets a student correct their name. The original one keeps selecting the variants and attempts,
 // and the submission records both.
 
+import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { enqueue } from '../../session/session.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
+import { engineStatus } from '../../ui/engine-status.ts';
 import type { Content } from '../../ui/template.ts';
 import { checking, classCode, entries, identityFor } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
@@ -69,9 +71,17 @@ function correct(target: Assignment, original: string, name: string): void {
   focusName();
 }
 
+/** The question before a correction states the points, so it may have to wait for the simulator. */
+const isAsking = signal(false);
+
 function correctionButton(target: Assignment, original: string, name: string): TemplateResult {
   const ask = async (): Promise<void> => {
     if (await confirmCorrection(target, original, name)) correct(target, original, name);
+  };
+  const start = async (): Promise<void> => {
+    isAsking.value = true;
+    await enqueue(ask);
+    isAsking.value = false;
   };
   const [action, label] = hasOwnWork(target, name)
     ? (['rename-instead', 'exercise.renameInstead'] as const)
@@ -80,7 +90,7 @@ function correctionButton(target: Assignment, original: string, name: string): T
     class="text-button"
     data-action=${action}
     aria-haspopup="dialog"
-    @click=${() => requireName() && enqueue(ask)}
+    @click=${() => requireName() && start()}
   >
     ${t(label, { original, name })}
   </button>`;
@@ -124,7 +134,8 @@ export function otherNames(target: Assignment): Content {
   if (names.length === 0) return nothing;
   const text = hasOwnWork(target, name) ? 'exercise.separateNames' : 'exercise.otherNames';
   return html`<p class="other-work other-names">
-    ${t(text, { names: names.join(' / ') })}
-    ${name ? names.map((other) => correctionButton(target, other, name)) : nothing}
-  </p>`;
+      ${t(text, { names: names.join(' / ') })}
+      ${name ? names.map((other) => correctionButton(target, other, name)) : nothing}
+    </p>
+    ${engineStatus(isAsking.value)}`;
 }
