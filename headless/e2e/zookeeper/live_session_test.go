@@ -5,7 +5,9 @@ package zookeeper
 import (
 	"fmt"
 	"net"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -108,6 +110,44 @@ func TestBatchIsInOrder(t *testing.T) {
 			root := l.do(zk.Op{Kind: zk.Children, Path: "/"})[0]
 			assert.Equal(t, []string{"seq"}, root.Children, "the marker should be hidden")
 		})
+	}
+}
+
+// largeWrites counts the writes that hold more than a ping.
+type largeWrites struct {
+	net.Conn
+	count *atomic.Int32
+}
+
+func (w largeWrites) Write(data []byte) (int, error) {
+	if len(data) > 100 {
+		w.count.Add(1)
+	}
+	return w.Conn.Write(data)
+}
+
+func TestBulkInFlightWidensALargeBatch(t *testing.T) {
+	var writes atomic.Int32
+	var width int
+	l := &liveClient{t: t}
+	l.session = zkreal.NewConnector(zkreal.LiveOptions{
+		Address: address(t, prepared(t, standalone(t).Connect()+"/bulk")), Lock: l.Lock, Unlock: l.Unlock,
+		BulkInFlight: func() int { return width },
+		Dial: func(network, address string, timeout time.Duration) (net.Conn, error) {
+			conn, err := net.DialTimeout(network, address, timeout)
+			return largeWrites{conn, &writes}, err
+		},
+	}).Open(l, zk.Options{TimeoutMS: int32(hangTimeout.Milliseconds()), MaxInFlight: 10})
+	t.Cleanup(func() { l.Lock(); l.session.Close(); l.Unlock() })
+	l.await("Connected")
+
+	for _, test := range []struct{ width, writes int }{{0, 40}, {200, 2}} {
+		width = test.width
+		writes.Store(0)
+		for _, result := range l.do(slices.Repeat([]zk.Op{{Kind: zk.Get, Path: "/missing"}}, 400)...) {
+			require.Equal(t, zk.NoNode, result.Err)
+		}
+		assert.EqualValues(t, test.writes, writes.Load())
 	}
 }
 

@@ -64,7 +64,7 @@ func StartBroker(c BrokerConfig) *Broker {
 		ID:        c.ID,
 		disk:      c.Disk,
 		listeners: c.Listeners,
-		zk:        newConnector(p, c.Address),
+		zk:        newConnector(p, c.Address, c.Props),
 		net:       newNetwork(p),
 		done:      make(chan struct{}),
 	}

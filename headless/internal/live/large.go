@@ -21,6 +21,7 @@ import (
 const (
 	maxTracedPartitions = 1000
 	summaryDelayMS      = 1000
+	untracedInFlight    = 200
 )
 
 // clusterSize counts the partitions that the brokers have come across.
@@ -93,6 +94,15 @@ func (r *Recorder) stopTracing(reason Notice) {
 	if !r.off.Swap(true) {
 		r.announce(reason)
 	}
+}
+
+// bulkInFlight implements zkreal.LiveOptions.BulkInFlight for a broker with the given properties. Kafka's default of
+// 10 makes ZooKeeper commit in small groups, and only a trace would show that we use another.
+func (r *Recorder) bulkInFlight(props map[string]string) int {
+	if _, isSet := props["zookeeper.max.in.flight.requests"]; isSet || r.tracing() {
+		return 0
+	}
+	return untracedInFlight
 }
 
 // summarizeAfter schedules a summary if an untraced broker sends or receives new metadata. The caller

@@ -52,7 +52,7 @@ func (in *invocation) operate(body func(*operator) error) error {
 		return err
 	}
 	p := newProcess(operatorName, in.cluster.Recorder)
-	o := &operator{Process: p, command: in, zk: newConnector(p, in.cluster.ZooKeeper), net: newNetwork(p)}
+	o := &operator{Process: p, command: in, zk: newConnector(p, in.cluster.ZooKeeper, nil), net: newNetwork(p)}
 	untraced := zkreal.LiveOptions{Address: in.cluster.ZooKeeper, Lock: p.lock, Unlock: p.unlock}
 	o.directory = o.newClient(zkreal.NewConnector(untraced))
 	defer o.terminate()

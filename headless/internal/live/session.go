@@ -35,10 +35,13 @@ type connector struct {
 	thawed  sync.Cond
 }
 
-func newConnector(p *Process, a zkreal.Address) *connector {
+func newConnector(p *Process, a zkreal.Address, props map[string]string) *connector {
 	c := &connector{process: p, conns: map[net.Conn]struct{}{}}
 	c.thawed.L = &c.mu
-	c.inner = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: p.lock, Unlock: p.unlock, Dial: c.dial})
+	c.inner = zkreal.NewConnector(zkreal.LiveOptions{
+		Address: a, Lock: p.lock, Unlock: p.unlock, Dial: c.dial,
+		BulkInFlight: func() int { return p.recorder.bulkInFlight(props) },
+	})
 	return c
 }
 

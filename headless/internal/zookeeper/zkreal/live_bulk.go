@@ -43,8 +43,11 @@ func (s *liveSession) doBulk(ops []zk.Op, results []zk.Result) {
 	conn := s.established
 	s.mu.Unlock()
 
-	done := 0
-	for group := range slices.Chunk(ops, cmp.Or(cap(s.inFlight), len(ops))) {
+	done, size := 0, cmp.Or(cap(s.inFlight), len(ops))
+	if s.options.BulkInFlight != nil {
+		size = max(size, s.options.BulkInFlight())
+	}
+	for group := range slices.Chunk(ops, size) {
 		if _, code := s.connection(); code != zk.OK || conn == nil {
 			break
 		}

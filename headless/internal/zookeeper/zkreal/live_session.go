@@ -25,6 +25,8 @@ type LiveOptions struct {
 	// Dial defaults to net.DialTimeout. Host names are resolved first, so an in-process
 	// server needs a numeric placeholder address such as 127.0.0.1:2181.
 	Dial Dialer
+	// BulkInFlight, if set, can raise zk.Options.MaxInFlight for a large batch. It is asked before each one.
+	BulkInFlight func() int
 }
 
 // Connector implements zk.Connector in real time. Paths are relative to the chroot.
