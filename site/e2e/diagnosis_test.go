@@ -201,11 +201,11 @@ func TestDumpAsItIsSavedIsDiagnosed(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
-	// drop saves the dump as UTF-16, compresses it, and leaves off the end.
+	// drop saves the dump as UTF-16 with lines that end in CR, compresses it, and leaves off the end.
 	drop := func(missingBytes int) {
 		p.execute(`{
-			const units = Uint16Array.from('\ufeff' + ` + quote(readIncident(t, "deletion-stuck")) + `,
-				(c) => c.charCodeAt(0));
+			const units = Uint16Array.from('\ufeff' + ` + quote(readIncident(t, "deletion-stuck")) + `
+				.replaceAll('\n', '\r'), (c) => c.charCodeAt(0));
 			new Response(new Blob([units]).stream().pipeThrough(new CompressionStream('gzip'))).blob().then((gzip) => {
 				const dataTransfer = new DataTransfer();
 				dataTransfer.items.add(new File([gzip.slice(0, gzip.size - ` + fmt.Sprint(missingBytes) + `)], 'prod'));

@@ -28,7 +28,7 @@ async function decompress(file: Blob): Promise<Blob> {
   throw new FileError('tooLarge');
 }
 
-/** Reads UTF-8, or UTF-16 with a byte order mark, which may be compressed with gzip. */
+/** Reads UTF-8, or UTF-16 with a byte order mark, which may be compressed with gzip. A lone CR becomes LF. */
 export async function readFile(file: Blob): Promise<string> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const plain = first === 0x1f && second === 0x8b ? await decompress(file) : file;
@@ -36,7 +36,7 @@ export async function readFile(file: Blob): Promise<string> {
   // Unlike Blob.text, FileReader goes by the byte order mark.
   const reader = new FileReader();
   return new Promise((resolve, reject) => {
-    reader.onload = () => resolve(reader.result as string);
+    reader.onload = () => resolve((reader.result as string).replace(/\r(?!\n)/g, '\n'));
     reader.onerror = () => reject(reader.error);
     reader.readAsText(plain);
   });
