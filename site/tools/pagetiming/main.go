@@ -61,6 +61,7 @@ var measurements = []measurement{
 	{"after 5 minutes: a click is echoed", "ms", "/sandbox/", "measure.crashAt(300, 'echo')", false},
 	{"after 5 minutes: crash a broker", "ms", "/sandbox/", "measure.crashAt(300, 'crash')", false},
 	{"after 5 minutes: the crash is narrated", "ms", "/sandbox/", "measure.crashAt(300, 'title')", false},
+	{"after 20 minutes: a second crash", "ms", oldSandbox(), "measure.secondCrash()", false},
 	{"home page: crash a broker", "ms", "/", "measure.crashAtHome('crash')", false},
 	{"home page: the animation goes on", "ms", "/", "measure.crashAtHome('motion')", false},
 	{"home page: the crash is narrated", "ms", "/", "measure.crashAtHome('title')", false},
@@ -173,12 +174,20 @@ func largeSandbox() string {
 	for id := range 10 {
 		setup += fmt.Sprintf("broker start %d\nuntil idle\n", id)
 	}
-	setup += "topic create orders 200x3\nuntil idle\n"
+	return sandboxLink(setup+"topic create orders 200x3\nuntil idle\n", "zk create /warm-up\nuntil idle\n")
+}
 
+// oldSandbox returns a share link to the default sandbox after its producer has written for 20 minutes.
+func oldSandbox() string {
+	return sandboxLink("", "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\n"+
+		"until idle\ntopic create orders [0,2,1] [1,0,2]\nuntil idle\nproducer start app orders-0 acks=all\nplay 1200s\n")
+}
+
+func sandboxLink(setup, script string) string {
 	// None of these calls can fail: the level is valid and the output is in memory.
 	var compressed bytes.Buffer
 	w, _ := flate.NewWriter(&compressed, flate.DefaultCompression)
-	_ = json.NewEncoder(w).Encode([]string{setup, "zk create /warm-up\nuntil idle\n"})
+	_ = json.NewEncoder(w).Encode([]string{setup, script})
 	_ = w.Close()
 	return "/sandbox/#v=5&seed=1&k=" + base64.RawURLEncoding.EncodeToString(compressed.Bytes())
 }

@@ -39,24 +39,34 @@ globalThis.measure = (() => {
     return frames / 10;
   }
 
-  /** Enters a sandbox command and returns the milliseconds until its first scene is painted. */
-  async function command(line, typingMs = 2000) {
-    const sceneReady = () => document.querySelector('#stage[aria-busy=false]');
-    await waitFor(() => headline() && sceneReady());
-    press('End');
+  const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+  /** Types a sandbox command, and returns a function that submits it and times its first scene. */
+  async function type(line) {
     press('/');
     await nextPaint();
     const input = document.querySelector('.command-line textarea');
     input.value = line;
     input.dispatchEvent(new Event('input'));
-    await new Promise((resolve) => setTimeout(resolve, typingMs));
+    return async () => {
+      const start = performance.now();
+      input.form.requestSubmit();
+      await waitFor(() => text('.last-command')?.includes(line) && isAnimating());
+      await nextPaint();
+      return performance.now() - start;
+    };
+  }
+
+  /** Enters a command at the end of the run and returns the milliseconds until its first scene. */
+  async function command(line, typingMs = 2000) {
+    const sceneReady = () => document.querySelector('#stage[aria-busy=false]');
+    await waitFor(() => headline() && sceneReady());
+    press('End');
+    const submit = await type(line);
+    await sleep(typingMs);
     press('End');
     await nextPaint();
-    const start = performance.now();
-    input.form.requestSubmit();
-    await waitFor(() => text('.last-command')?.includes(line) && isAnimating());
-    await nextPaint();
-    return performance.now() - start;
+    return submit();
   }
 
   /** Times the same command early or late in a session. */
@@ -110,9 +120,18 @@ globalThis.measure = (() => {
     return part === 'menu' ? menu : crash('[data-item=crash]', part);
   }
 
+  /** Times a second crash while the first one plays. */
+  async function secondCrash() {
+    await command('broker crash 0', 15_000); // a real session has had idle time
+    await sleep(2500);
+    await click('[data-id="broker:1"]', () => text('[data-item=crash]'));
+    await sleep(500);
+    return crash('[data-item=crash]', 'crash');
+  }
+
   async function crashAtHome(part) {
     await waitFor(isAnimating);
-    await new Promise((resolve) => setTimeout(resolve, 3000));
+    await sleep(3000);
     return crash('[data-command="broker crash"]', part);
   }
 
@@ -129,6 +148,7 @@ globalThis.measure = (() => {
     command,
     killAfterRestarts,
     crashAt,
+    secondCrash,
     crashAtHome,
     sandboxFrameRate,
   };
