@@ -51,6 +51,12 @@ func SplitPartition(name string) (topic, number string) {
 	return name[:max(dash, 0)], name[dash+1:]
 }
 
+// TopicOf returns the topic of a partition such as "orders-0"; see [SplitPartition].
+func TopicOf(partition string) string {
+	topic, _ := SplitPartition(partition)
+	return topic
+}
+
 // ParseTopicPartition parses a name such as "orders-0". The topic may itself contain dashes.
 func ParseTopicPartition(s string) (TopicPartition, error) {
 	i := strings.LastIndexByte(s, '-')

@@ -6,6 +6,7 @@ package incident
 import (
 	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/view"
@@ -15,18 +16,8 @@ import (
 func (t *Tracker) rememberEdit(znode string) {
 	t.past.edited[znode] = t.blame()
 	if strings.HasPrefix(znode, zkdata.BrokersPath) || strings.HasPrefix(znode, zkdata.ControllerPath) {
-		t.past.topic(topicOfZnode(znode)).lastEdit = t.blame()
+		t.past.topic(zkdata.TopicOfPath(znode)).lastEdit = t.blame()
 	}
-}
-
-// topicOfZnode returns the topic under /brokers/topics that a znode belongs to, or "".
-func topicOfZnode(znode string) string {
-	rest, isTopic := strings.CutPrefix(znode, zkdata.TopicsPath+"/")
-	if !isTopic {
-		return ""
-	}
-	topic, _, _ := strings.Cut(rest, "/")
-	return topic
 }
 
 // whyAbnormal explains the state of a topic or, for "", of the controller and the brokers.
@@ -70,11 +61,11 @@ func (t *Tracker) topicBehind(key Key, cause Cause) string {
 		if len(cause) == 0 {
 			return ""
 		}
-		return topicOf(cause[len(cause)-1].Name) // see InvalidState
+		return kafka.TopicOf(cause[len(cause)-1].Name) // see InvalidState
 	case BlockedDeletion, DormantDeletion:
 		return key.Subject
 	case MissedConfig:
 		return strings.TrimPrefix(key.Subject, zkdata.ConfigTypeTopics+"/")
 	}
-	return topicOf(key.Subject)
+	return kafka.TopicOf(key.Subject)
 }

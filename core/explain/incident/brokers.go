@@ -19,25 +19,12 @@ import (
 // isLive reports whether the trace is of a real-time cluster, whose brokers may be in other processes.
 func (t *Tracker) isLive() bool { return remote.IsLive(t.doc) }
 
-// isElsewhere reports whether a broker belongs to another process, even if it has never been seen.
-func (t *Tracker) isElsewhere(broker string) bool {
-	return t.isLive() && (remote.IsBroker(t.doc, broker) || !state.Brokers.Has(t.doc, broker))
-}
-
-// controllerAt is the result of view.CurrentController after an event.
-type controllerAt struct {
-	event  int
-	broker string
-	role   view.ControllerRole
-}
-
 // controller is like view.CurrentController. That decodes /controller, which is too costly to repeat for every replica.
 func (t *Tracker) controller() (broker string, role view.ControllerRole) {
-	if c := &t.current; c.role == "" || c.event != t.Now().Event {
-		c.broker, c.role = view.CurrentController(t.doc)
-		c.event = t.Now().Event
+	if t.role == "" {
+		t.current, t.role = view.CurrentController(t.doc)
 	}
-	return t.current.broker, t.current.role
+	return t.current, t.role
 }
 
 // whyUnresponsive explains why a broker is down, paused or in the last phase of its shutdown.
@@ -120,7 +107,7 @@ func (t *Tracker) whyUnregistered(broker string) Cause {
 	cause := join(t.past.broker(broker).unregistered, t.whyStuck(broker, "startup"),
 		t.whyBlocked(state.ThreadRoute(broker, "zk-reinit"))) // which registers it again in a new session
 	switch {
-	case !t.past.broker(broker).hasLeft && !t.isElsewhere(broker):
+	case !t.past.broker(broker).hasLeft && !remote.IsElsewhere(t.doc, broker):
 		return cause.then(t.link(NotJoined, broker))
 	case t.isLive() && !cause.IsKnown():
 		return join(Cause{t.link(CannotTell, broker).withName(Unregistered)}, cause)
@@ -147,8 +134,10 @@ func (t *Tracker) whyReplicaFailed(r replica) Cause {
 // whyUndetected says that the session that owns a broker's znode has yet to expire, if that is so.
 func (t *Tracker) whyUndetected(broker, znode string) Cause {
 	session := state.Session(state.Znode(znode).EphemeralOwner().Get(t.doc))
-	// On a real ZooKeeper, a session that a command has ended lingers for a moment. That is no timeout.
-	if session.ExpiresAtMS().Exists(t.doc) && t.past.broker(broker).sessionEnded == nil {
+	// On a real ZooKeeper, a session that a command has ended lingers for a moment. If it stays for longer, the
+	// command has failed to end it.
+	ended := t.past.broker(broker).sessionEnded
+	if session.ExpiresAtMS().Exists(t.doc) && (ended == nil || t.Now().TimeMS-ended[0].TimeMS >= view.StallMS) {
 		timeoutMS := int64(session.TimeoutMS().Get(t.doc))
 		return t.whyBlocked(state.Route{Kind: state.ToExpiry, Process: broker}).
 			then(t.link(AwaitsExpiry, broker).withValue(timeoutMS))
@@ -179,6 +168,11 @@ func (t *Tracker) whyNoControl() Cause {
 		return t.whyNoElection()
 	}
 	return nil
+}
+
+// whyAwaitsControl explains a wait for the controller's next move, if no controller can make it.
+func (t *Tracker) whyAwaitsControl() Cause {
+	return t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
 }
 
 // whyNotReplaced explains why the broker that holds /controller does not work, and still holds it.

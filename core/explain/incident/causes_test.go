@@ -213,6 +213,9 @@ func TestCauses(t *testing.T) {
 	}, {
 		"topic create u [1,2,3]; topic delete t; until idle; broker pause 2; clock 3s; broker kill 3; clock 5s",
 		incident.StalledWrites, []string{"broker 2"}, incident.AwaitsFollower,
+	}, { // the pause is over long before the controller has anything to do
+		"broker pause 0; zk lose-quorum; clock 100ms; broker resume 0; clock 10s; zk regain-quorum; clock 30s",
+		incident.NoController, []string{"ZooKeeper"}, incident.NoQuorum,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }

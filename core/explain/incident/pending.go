@@ -42,22 +42,21 @@ func (t *Tracker) isDormant(key Key, znode string) bool {
 // mayDelete is false if every broker has delete.topic.enable=false, so that any controller will discard a request.
 func (t *Tracker) mayDelete() bool {
 	isEnabled := func(broker string) bool { return !state.Broker(broker).DeletionDisabled().Get(t.doc) }
-	return state.RemoteBrokers.Exists(t.doc) || !state.Brokers.Exists(t.doc) ||
-		slices.ContainsFunc(state.Brokers.Names(t.doc), isEnabled)
+	return state.RemoteBrokers.Exists(t.doc) || slices.ContainsFunc(state.Brokers.Names(t.doc), isEnabled)
 }
 
 func (t *Tracker) pendingDeletions() (conditions []condition) {
 	held, marked := map[string][]string{}, map[string][]string{} // partitions, by topic
 	if t.cache().TopicsToBeDeleted().Exists(t.doc) {
 		for _, partition := range t.cache().Assignments().Names(t.doc) {
-			if topic := topicOf(partition); t.holdsDeletion(topic) {
+			if topic := kafka.TopicOf(partition); t.holdsDeletion(topic) {
 				held[topic] = append(held[topic], partition)
 			}
 		}
 	}
 	if t.mayDelete() {
 		for partition := range t.assigned { // they are sorted below
-			if topic := topicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
+			if topic := kafka.TopicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
 				marked[topic] = append(marked[topic], partition)
 			}
 		}
@@ -82,7 +81,7 @@ func (t *Tracker) pendingReassignments() (conditions []condition) {
 	requested := map[string]string{}                // by partition, the znode that asks for it
 	for partition, assignment := range t.assigned { // order is irrelevant
 		if assignment.IsReassigning() {
-			requested[partition] = zkdata.TopicPath(topicOf(partition))
+			requested[partition] = zkdata.TopicPath(kafka.TopicOf(partition))
 		}
 	}
 	plan, _ := zkdata.DecodePartitionReassignment([]byte(state.Znode(zkdata.ReassignPartitionsPath).Data().Get(t.doc)))
@@ -148,8 +147,8 @@ func (t *Tracker) isUnderway(partition string) bool {
 		})
 	}
 	return !slices.ContainsFunc(missing, func(broker string) bool {
-		if t.isElsewhere(broker) || t.isElsewhere(t.leaderOf(partition)) { // the trace does not show the fetches
-			return !remote.IsRegistered(t.doc, broker)
+		if remote.IsElsewhere(t.doc, broker) || remote.IsElsewhere(t.doc, t.leaderOf(partition)) {
+			return !remote.IsRegistered(t.doc, broker) // the trace does not show the fetches
 		}
 		return !availability.Fetches(t.doc, broker, t.leaderOf(partition), partition)
 	})
@@ -165,8 +164,7 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 			cause = join(cause, t.whyNotFetching(replica{partition, broker}, leader))
 		}
 		cause = cause.thenIfKnown(t.link(AwaitsISR, "", missing...)).
-			or(func() Cause { return t.whyProposalBlocked(partition, leader) }).
-			or(func() Cause { return t.whyNoControl().thenIfKnown(t.link(NeedsControl, "")) })
+			or(func() Cause { return t.whyProposalBlocked(partition, leader) }).or(t.whyAwaitsControl)
 	}
 	if cause == nil {
 		return nil
@@ -177,12 +175,12 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 // isBeingDeleted reports whether a controller has begun to delete a partition's topic, so that it is no longer
 // expected to have a leader. The request alone changes nothing, and a controller may yet discard it.
 func (t *Tracker) isBeingDeleted(partition string) bool {
-	topic := topicOf(partition)
+	topic := kafka.TopicOf(partition)
 	if t.holdsDeletion(topic) {
 		return !view.IsDeletionPostponed(t.doc, topic)
 	}
 	isOutOfSight := t.isLive() && !view.HasLocalController(t.doc)
-	return view.IsBeingDeleted(t.doc, partition) && (t.past.topic(topic).isAccepted || isOutOfSight)
+	return (t.past.topic(topic).isAccepted || isOutOfSight) && view.IsBeingDeleted(t.doc, partition)
 }
 
 // holdsDeletion reports whether the current controller has queued a topic for deletion.
@@ -201,7 +199,7 @@ func (t *Tracker) whyDeleted(topic string) Cause {
 // whyNotDeleted explains why the deletion of a topic, which has the given partitions, does not finish.
 func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 	controller, _ := t.controller()
-	cause := t.whyNoControl().thenIfKnown(t.link(NeedsControl, ""))
+	cause := t.whyAwaitsControl()
 	var replicas Cause
 	var awaited []string
 	for _, partition := range partitions {
@@ -230,5 +228,5 @@ func (t *Tracker) whyNotDeleted(partitions []string) Cause {
 	if cause = earliest(replicas, cause); cause == nil {
 		return nil
 	}
-	return join(t.past.written[zkdata.DeleteTopicPath(topicOf(partitions[0]))], cause)
+	return join(t.past.written[zkdata.DeleteTopicPath(kafka.TopicOf(partitions[0]))], cause)
 }

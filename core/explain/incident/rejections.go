@@ -11,7 +11,6 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
-	"controllerscope/core/trace"
 )
 
 type stray struct {
@@ -26,23 +25,16 @@ type rejection struct {
 	cause       Cause
 }
 
-// rememberRemoval notes why a topic's znode has just been deleted.
-func (t *Tracker) rememberRemoval(event *trace.Event, topic string) {
-	cause := t.whyDeleted(topic)
-	if t.isByHand(event) && !t.isLive() || cause == nil {
-		cause = t.blame()
-	}
-	removed := t.past.topic(topic)
-	removed.isRemoved, removed.removal = true, cause
-}
-
 // rememberNewTopic separates a topic that has just been created from a deleted one of the same name.
 func (t *Tracker) rememberNewTopic(topic string) {
 	earlier := t.past.topic(topic)
 	if !earlier.isRemoved {
 		return
 	}
-	t.past.forgetTopic(topic)
+	delete(t.past.topics, topic)
+	isOwn := func(znode string) bool { return zkdata.TopicOfPath(znode) == topic }
+	deleteKeys(t.past.written, isOwn)
+	deleteKeys(t.past.edited, isOwn)
 	if marker := zkdata.DeleteTopicPath(topic); !state.Znodes.Has(t.doc, marker) {
 		delete(t.past.written, marker)
 	}
@@ -53,7 +45,7 @@ func (t *Tracker) rememberNewTopic(topic string) {
 	}
 	for _, broker := range state.Brokers.Names(t.doc) {
 		for _, partition := range state.Broker(broker).Logs().Names(t.doc) {
-			if topicOf(partition) == topic {
+			if kafka.TopicOf(partition) == topic {
 				t.past.replica(replica{partition, broker}).stray = &stray{
 					deletion: earlier.removal, endOffset: state.Broker(broker).Log(partition).Get(t.doc),
 				}
@@ -80,7 +72,7 @@ func (t *Tracker) rememberRejection(r replica, e events.LeaderAndIsrRejected) {
 	isRepeated := e.LeaderEpoch == e.CurrentEpoch && own.Leader().Get(t.doc) == stored.Leader
 	isStale := e.Error == kafka.STALE_CONTROLLER_EPOCH // Kafka has no other code for a stale leader epoch
 	hasOtherID := e.Error == kafka.INCONSISTENT_TOPIC_ID
-	s, edited := t.past.replica(r).stray, t.past.topic(topicOf(r.partition)).lastEdit
+	s, edited := t.past.replica(r).stray, t.past.topic(kafka.TopicOf(r.partition)).lastEdit
 	var cause Cause
 	switch {
 	case s != nil && (hasOtherID || isStale && !s.isAdopted):

@@ -3,6 +3,7 @@ package incident
 // This file updates the past with each event.
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -47,8 +48,8 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 	case events.ExpireSession:
 		p.broker(e.Broker.String()).sessionEnded = t.blame()
 	case events.StartBroker:
-		p.broker(e.Broker.String()).stopped = nil
-		delete(p.faults, failedDiskKey(e.Broker.String()))
+		b := p.broker(e.Broker.String())
+		b.stopped, b.failedDisk = nil, nil
 	case events.CutSession:
 		p.broker(e.Broker.String()).disconnected = t.blame()
 	case events.HealSession:
@@ -56,8 +57,8 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 	case events.StopZkServer:
 		p.faults[faultKey(state.ZkServer(e.Server).Node)] = t.blame()
 	case events.BlockLog:
-		p.faults[blockedLogKey(e.Broker.String(), e.Name)] = t.blame()
-		p.faults[blockedLogKey(e.Broker.String(), "")] = t.blame()
+		logs := &p.broker(e.Broker.String()).blockedLogs
+		*logs.at(e.Name), *logs.at("") = t.blame(), t.blame()
 	case events.LagReplica:
 		p.faults[faultKey(state.Broker(e.Broker.String()).Lagging().At(e.Partition.String()).Node)] = t.blame()
 	case events.Hold, events.DelayAction: // it may take effect only later
@@ -69,26 +70,18 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 	case events.SendAdminRequest:
 		p.requests[event.Entity], p.sent[e.API] = event, t.blame()
 		if e.API == request.LeaderAndIsrAPI || e.API == request.AlterIsrAPI { // only brokers send these
-			p.topic(topicOf(e.Resource)).lastEdit = t.blame()
+			p.topic(kafka.TopicOf(e.Resource)).lastEdit = t.blame()
 		}
 	}
 }
 
-func lostReplyKey(broker, znode string) string { return "reply " + broker + " " + znode }
-
-func failedDiskKey(broker string) string { return "disk " + broker }
-
-// blockedLogKey identifies a log that a broker cannot create or, for "", the latest such log.
-func blockedLogKey(broker, log string) string { return "blocked " + broker + " " + log }
-
 func (t *Tracker) rememberExit(broker string) {
-	p := &t.past
-	cause := p.broker(broker).stopped.or(func() Cause { return p.faults[failedDiskKey(broker)] }).or(t.blame)
+	b := t.past.broker(broker)
+	cause := b.stopped.or(func() Cause { return b.failedDisk }).or(t.blame)
 	// A graceful shutdown leaves its session behind only if it cannot reach ZooKeeper.
 	if len(cause) > 0 && cause[0].Name == events.Name(events.StopBroker{}) && remote.IsRegistered(t.doc, broker) {
-		cause = join(p.broker(broker).disconnected, t.fault(state.IsolatedBroker(broker).Node), cause)
+		cause = join(b.disconnected, t.fault(state.IsolatedBroker(broker).Node), cause)
 	}
-	b := p.broker(broker)
 	b.stopped, b.exited, b.processPast = cause, cause, processPast{}
 }
 
@@ -106,13 +99,13 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		p.broker(e.Client).missedVacancy = nil
 		p.broker(e.Client).disconnected = nil // a cut does not apply to the next session
 	case events.LoseZkResponse:
-		p.faults[lostReplyKey(e.Broker.String(), e.Path)] = t.blame()
+		*p.broker(e.Broker.String()).lostReplies.at(e.Path) = t.blame()
 	case events.SessionDisconnected:
-		p.broker(e.Client).dropped = t.blame()
+		b := p.broker(e.Client)
+		b.dropped = t.blame()
 		if lost, ok := t.events[max(0, t.position-1)].Data.(events.ZkResponseLost); ok {
-			key := lostReplyKey(e.Client, lost.Path)
-			p.broker(e.Client).dropped = p.faults[key].or(t.blame) // and not whatever led to the write
-			delete(p.faults, key)
+			b.dropped = b.lostReplies.at(lost.Path).or(t.blame) // and not whatever led to the write
+			delete(b.lostReplies, lost.Path)
 		}
 	case events.EventFinished:
 		if p.failedElection != nil && view.RoleOf(t.doc, broker) == view.Active { // it has survived its failover
@@ -124,7 +117,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.ProcessExited:
 		t.rememberExit(e.Broker.String())
 	case events.LogDirFailed:
-		p.faults[failedDiskKey(broker)] = t.blame().or(func() Cause { return p.faults[blockedLogKey(broker, "")] })
+		p.broker(broker).failedDisk = t.blame().or(func() Cause { return *p.broker(broker).blockedLogs.at("") })
 	case events.FailoverFailed:
 		if t.hasSuccessor(broker) {
 			break
@@ -132,8 +125,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		if p.failedElection == nil || p.failedElection[0].Name != e.Error { // one broker stands for all that fail alike
 			p.failedElection = Cause{t.link(Error, broker).withName(e.Error)}
 		}
-	case events.RemoteEphemeralCreated:
-		p.forgetProcess(e.Broker)
+	case events.RemoteEphemeralCreated: // no command in this process explains that broker's fate
+		delete(p.brokers, e.Broker)
 	case events.ControlledShutdownAttempted:
 		p.broker(broker).shutdown = e.Result
 	case events.NotificationFailed:
@@ -143,7 +136,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.NotificationPurged:
 		p.broker(broker).purgedAgeMS = e.TrueAgeMS(state.ClockSkew(broker).Get(t.doc))
 	case events.PartitionMarkedOffline:
-		cause := p.faults[blockedLogKey(broker, event.Entity)].or(t.blame)
+		cause := p.broker(broker).blockedLogs.at(event.Entity).or(t.blame)
 		p.faults[faultKey(state.Broker(broker).Replica(event.Entity).Role().Node)] = cause
 	case events.ReplicaElectionStarted:
 		for _, partition := range e.Partitions {
@@ -182,7 +175,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 	case events.BrokersChanged:
 		t.rememberUnnoticed(e)
 	case events.ContextInitialized:
-		t.past.forgetUnnoticed()
+		t.rememberUnnoticed(events.BrokersChanged{}) // a new controller has no earlier epochs to go by
 	case events.CustomBrokerChange:
 		p.topic("").deviation = Cause{t.link(CustomRule, "")}
 	case events.ReassignmentAccepted:
@@ -208,11 +201,6 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		t.rememberRole(replica{event.Entity, broker})
 	case events.BecameFollower:
 		t.rememberRole(replica{event.Entity, broker})
-	case events.ZkCreate, events.ZkSetData, events.ZkMulti:
-		call := e.(events.ZkRequest).Call()
-		if topic, number, ok := zkdata.SplitStatePath(call.Path); ok && len(event.Diff) > 1 {
-			p.partition(topic + "-" + number).lastWriter = call.Client
-		}
 	}
 }
 
@@ -225,7 +213,9 @@ func (t *Tracker) hasSuccessor(controller string) bool {
 // rememberUnnoticed notes the brokers that have a new epoch, but that a controller does not treat as changed.
 // That takes a disabled safeguard or a custom rule.
 func (t *Tracker) rememberUnnoticed(e events.BrokersChanged) {
-	t.past.forgetUnnoticed()
+	for _, broker := range t.past.brokers { // order is irrelevant
+		broker.unnoticed = nil
+	}
 	noticed := state.Names(slices.Concat(e.New, e.Dead, e.Bounced)...)
 	for broker, stored := range e.StoredEpochs { // order is irrelevant
 		if cached, ok := e.CachedEpochs[broker]; ok && cached != stored && !slices.Contains(noticed, broker) {
@@ -234,18 +224,6 @@ func (t *Tracker) rememberUnnoticed(e events.BrokersChanged) {
 			t.past.broker(broker).unnoticed = join(t.past.broker(broker).exited, cause).then(t.link(Unnoticed, broker))
 		}
 	}
-}
-
-func (p *past) forgetUnnoticed() {
-	for _, broker := range p.brokers { // order is irrelevant
-		broker.unnoticed = nil
-	}
-}
-
-// forgetProcess notes that a broker runs in another process, so that no command in this one explains its fate.
-func (p *past) forgetProcess(broker string) {
-	b := p.broker(broker)
-	b.stopped, b.exited, b.sessionEnded, b.unregistered, b.hasLeft = nil, nil, nil, nil, false
 }
 
 var (
@@ -343,7 +321,7 @@ func (t *Tracker) rememberCreation(znode string) {
 	if broker, ok := strings.CutPrefix(znode, zkdata.BrokerIDsPath+"/"); ok {
 		t.past.broker(broker).sessionEnded = nil
 	}
-	if topic := topicOfZnode(znode); znode == zkdata.TopicPath(topic) {
+	if topic := zkdata.TopicOfPath(znode); znode == zkdata.TopicPath(topic) {
 		t.rememberNewTopic(topic)
 	}
 }
@@ -362,8 +340,12 @@ func (t *Tracker) rememberDeletion(event *trace.Event, znode string) {
 	if topic := path.Base(znode); znode == zkdata.DeleteTopicPath(topic) || znode == zkdata.TopicPath(topic) {
 		t.past.topic(topic).isAccepted = false
 	}
-	if topic := topicOfZnode(znode); znode == zkdata.TopicPath(topic) {
-		t.rememberRemoval(event, topic)
+	if topic := zkdata.TopicOfPath(znode); znode == zkdata.TopicPath(topic) {
+		removed := t.past.topic(topic)
+		removed.isRemoved, removed.removal = true, t.whyDeleted(topic)
+		if t.isByHand(event) && !t.isLive() || removed.removal == nil {
+			removed.removal = t.blame()
+		}
 	}
 	if n, ok := t.past.notifications[znode]; ok {
 		t.rememberPurge(event, znode, n)
@@ -416,14 +398,8 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		t.past.hasConfigChanges = true
 		old, _ := zkdata.DecodeConfig(znode, []byte(before))
 		config, _ := zkdata.DecodeConfig(znode, []byte(data))
-		for key := range old { // order is irrelevant
-			if _, isKept := config[key]; !isKept {
-				delete(t.past.written, znode+" "+key)
-				t.past.unset[znode+" "+key] = t.blame()
-			}
-		}
-		for key, value := range config { // order is irrelevant
-			if old[key] != value {
+		for _, key := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(config)) { // order is irrelevant
+			if old[key] != config[key] {
 				t.past.written[znode+" "+key] = t.blame()
 			}
 		}

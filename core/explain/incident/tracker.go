@@ -3,9 +3,7 @@ package incident
 // This file follows a trace, and opens and closes its incidents.
 
 import (
-	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"sort"
 
@@ -30,19 +28,19 @@ type Tracker struct {
 	position     int
 	dropped      int // how many events a trace.Window has dropped
 	availability *availability.History
-	current      controllerAt // see Tracker.controller
-	isLoaded     bool         // whether the trace starts with the znodes of an existing cluster
+	current      string              // see Tracker.controller
+	role         view.ControllerRole // of current, or "" if an event has been applied since
+	isLoaded     bool                // whether the trace starts with the znodes of an existing cluster
 
 	stored    map[string]kafka.LeaderAndIsr      // by partition; see decodeZnode
 	assigned  map[string]kafka.ReplicaAssignment // likewise
 	corrupted map[string]bool                    // the topic znodes that have no valid assignment
 
-	past        past
-	writers     map[string]*writer // by producer
-	open        map[Key]*record
-	ended       []*record // in the order of record.closed
-	lastVacancy *record   // the latest NoController that has ended, however brief
-	lastID      int
+	past    past
+	writers map[string]*writer // by producer
+	open    map[Key]*record
+	ended   []*record // in the order of record.closed
+	lastID  int
 
 	// changed is the last event that can have changed a condition. They are up to date if isSettled.
 	changed   Moment
@@ -58,13 +56,16 @@ type record struct {
 	isLasting bool
 	closed    int // the event at which the tracker learned of its end, or corrected its totals
 
-	history         Cause                  // every obstacle so far, of which Cause may have only the present ones
-	latest          Cause                  // the chain last given to explain, even if it is empty or has no root
-	blamedMS        map[*trace.Event]int64 // when each command first stood in the way
-	decisiveSinceMS int64
-	decisiveUntilMS int64 // when the decisive link stopped holding, if it has
-	lasting         Link  // the latest of the earlier decisive links that held for a while
-	lastingMS       int64 // for how long
+	history Cause // every obstacle so far, of which Cause may have only the present ones
+	latest  Cause // the chain last given to explain, even if it is empty or has no root
+
+	// These durations go up to measuredMS.
+	measuredMS int64
+	holding    Cause                  // the commands that have stood in the way since then
+	heldMS     map[*trace.Event]int64 // for how long each command has done so
+	decisiveMS int64                  // for how long the decisive link has held
+	lasting    Link                   // the latest decisive link that was more than a passing phase, or else the first
+	lastingMS  int64
 }
 
 // condition is a problem that holds now.
@@ -87,15 +88,18 @@ func Find(t *trace.Trace) []Incident {
 func NewTracker(t *trace.Trace) *Tracker {
 	tracker := &Tracker{
 		events: t.Events, doc: trace.NewCursor(t).Doc(), position: -1, availability: availability.Measure(t),
-		past: newPast(), writers: map[string]*writer{}, open: map[Key]*record{}, changed: Moment{Event: -1},
+		writers: map[string]*writer{}, open: map[Key]*record{}, changed: Moment{Event: -1},
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
-		corrupted: map[string]bool{},
+		corrupted: map[string]bool{}, past: past{
+			requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
+			written: map[string]Cause{}, edited: map[string]Cause{},
+			notifications: map[string]notification{}, announced: map[string]string{},
+		},
 	}
 	tracker.isLoaded = state.Znodes.Has(tracker.doc, zkdata.BrokersPath)
 	for _, znode := range state.Znodes.Names(tracker.doc) {
 		tracker.decodeZnode(znode)
 	}
-	tracker.findRunningProducers()
 	if tracker.isLoaded {
 		tracker.rememberInitialState()
 	}
@@ -112,7 +116,7 @@ func (t *Tracker) Extend(extended *trace.Trace) {
 func (t *Tracker) Slide(slid *trace.Trace) {
 	t.settle()
 	t.events, t.dropped, t.position = slid.Events, t.dropped+t.position, 0
-	t.doc, t.current = trace.NewCursor(slid).Doc(), controllerAt{}
+	t.doc, t.role = trace.NewCursor(slid).Doc(), ""
 	t.prune()
 	t.availability.Slide(slid)
 }
@@ -154,7 +158,7 @@ func (t *Tracker) Next() *trace.Event {
 		t.settle()
 	}
 	t.openStalls(event.TimeMS)
-	t.position++
+	t.position, t.role = t.position+1, ""
 	t.doc.Apply(event)
 	if changesConditions(event) {
 		t.unsettle()
@@ -192,18 +196,8 @@ func changesConditions(event *trace.Event) bool {
 // Since returns the incidents that continue, or have ended or been corrected after an event, the worst first.
 func (t *Tracker) Since(event int) []Incident {
 	t.settle()
-	first := sort.Search(len(t.ended), func(i int) bool { return t.ended[i].closed > event })
-	incidents := t.continuing()
-	for _, r := range t.ended[first:] {
-		incidents = append(incidents, r.Incident)
-	}
-	slices.SortFunc(incidents, Compare)
-	return incidents
-}
-
-// continuing returns the open incidents, in no particular order.
-func (t *Tracker) continuing() (incidents []Incident) {
-	for _, r := range t.open {
+	var incidents []Incident
+	for _, r := range t.open { // they are sorted below
 		incident := r.Incident
 		incident.End = t.Now()
 		// The record keeps what no longer holds, because it may be what explains the incident once that is over.
@@ -213,15 +207,17 @@ func (t *Tracker) continuing() (incidents []Incident) {
 				incident.Decisive = Link{}
 			}
 		}
-		if r.isLasting && r.Decisive.Reason == NoReplica {
-			incident = t.withReplicaBack(incident)
-		}
 		// Every change takes a moment. While the cluster is at work on one, a young condition is part of that.
 		isPassing := r.isLasting && !incident.Cause.IsKnown() && incident.DurationMS() < view.StallMS
 		if !isPassing || t.position >= 0 && t.events[t.position].Idle {
 			incidents = append(incidents, incident)
 		}
 	}
+	first := sort.Search(len(t.ended), func(i int) bool { return t.ended[i].closed > event })
+	for _, r := range t.ended[first:] {
+		incidents = append(incidents, r.Incident)
+	}
+	slices.SortFunc(incidents, Compare)
 	return incidents
 }
 
@@ -233,11 +229,20 @@ func (t *Tracker) hasLapsed(r *record, l Link) bool {
 	if l.Reason == NotJoined {
 		return remote.IsRegistered(t.doc, l.Broker)
 	}
-	if l.Reason != Command || isRequest(l.Command) || r.Kind == MissedConfig { // their effects stay
+	return t.isRestarted(l) && r.Kind != MissedConfig || t.isLifted(r, l)
+}
+
+// isLifted reports whether a link blames a fault that is known to be out of an incident's way. That excludes the
+// commands whose effects stay.
+func (t *Tracker) isLifted(r *record, l Link) bool {
+	if l.Reason != Command || r.latest.has(l) || r.Kind == MissedConfig || isRequest(l.Command) ||
+		events.Is[events.ProcessEnder](l.Command.Data) {
 		return false
 	}
-	if events.Is[events.ProcessEnder](l.Command.Data) {
-		return t.isRestarted(l)
+	e, isPause := l.Command.Data.(events.PauseBroker)
+	broker := e.Broker.String()
+	if isPause && !view.IsPaused(t.doc, broker) && !t.past.broker(broker).unregistered.has(l) {
+		return true // the broker's session has outlasted it
 	}
 	return r.latest.Current().IsKnown() // something else has taken over
 }
@@ -248,34 +253,15 @@ func (t *Tracker) settle() {
 		return
 	}
 	t.isSettled = true
-	conditions := t.controllerConditions()
-	startUnseen := map[Key]bool{}
-	for _, c := range conditions {
-		startUnseen[c.Key] = t.missedController
-	}
-	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
+	holds, isInformed := map[Key]bool{}, !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	if isInformed {
-		others := slices.Concat(t.partitionConditions(), t.configConditions(), t.pendingDeletions(),
-			t.pendingReassignments(), t.blockedShutdowns(), t.blockedRequests(), t.invariantConditions())
-		for _, c := range others {
-			startUnseen[c.Key] = t.missedOthers
-		}
-		conditions = append(conditions, others...)
+		t.update(holds, t.missedOthers, slices.Concat(t.partitionConditions(), t.configConditions(),
+			t.pendingDeletions(), t.pendingReassignments(), t.blockedShutdowns(), t.blockedRequests(),
+			t.invariantConditions()))
 	}
+	t.update(holds, t.missedController, t.controllerConditions())
+	t.update(holds, false, t.stallConditions())
 	t.missedController, t.missedOthers = !t.knowsController(), !isInformed
-	conditions = append(conditions, t.stallConditions()...)
-	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
-	holds := map[Key]bool{}
-	for _, c := range conditions {
-		if holds[c.Key] = true; t.open[c.Key] == nil {
-			r := t.begin(c.Key, t.boundary(c.Key))
-			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
-			r.StartUnseen = startUnseen[c.Key] || c.Kind == Outage && t.wasFoundDown(c.Subject)
-		}
-		if t.explain(t.open[c.Key], c.cause); c.Kind == PartialOutage {
-			t.open[c.Key].Spared, _ = t.servedProducer(c.Subject)
-		}
-	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		switch r := t.open[key]; {
 		case holds[key] || !r.isLasting && t.mayRecur(r):
@@ -285,6 +271,21 @@ func (t *Tracker) settle() {
 			t.close(r, t.boundary(key))
 		default: // nobody knows whether it has ended
 			delete(t.open, key)
+		}
+	}
+}
+
+// update begins or explains the incident of each condition, and adds its key to holds.
+func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []condition) {
+	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
+	for _, c := range conditions {
+		if holds[c.Key] = true; t.open[c.Key] == nil {
+			r := t.begin(c.Key, t.boundary(c.Key))
+			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
+			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
+		}
+		if t.explain(t.open[c.Key], c.cause); c.Kind == PartialOutage {
+			t.open[c.Key].Spared, _ = t.servedProducer(c.Subject)
 		}
 	}
 }
@@ -318,9 +319,8 @@ func (t *Tracker) boundary(key Key) Moment {
 func (t *Tracker) begin(key Key, start Moment) *record {
 	t.lastID++
 	t.open[key] = &record{
-		Incident:        Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true},
-		blamedMS:        map[*trace.Event]int64{},
-		decisiveSinceMS: start.TimeMS,
+		Incident: Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true},
+		heldMS:   map[*trace.Event]int64{}, measuredMS: start.TimeMS,
 	}
 	if key.Producer != "" {
 		t.writer(key.Producer).latest[key.Kind] = t.open[key]
@@ -342,79 +342,80 @@ func (t *Tracker) add(key Key, cause Cause) *record {
 
 // explain adds what causes an incident now to what has caused it before.
 func (t *Tracker) explain(r *record, cause Cause) {
+	if r.history != nil { // the first explanation reaches back to the start
+		r.measure(t.changed.TimeMS)
+	}
 	r.latest, cause = cause, cause.marked(func(Link) bool { return false })
 	if !cause.IsKnown() && !r.Cause.IsKnown() {
 		cause = t.lastResort(r.Key, cause)
 	}
-	if r.latest.has(r.Decisive) {
-		r.decisiveUntilMS = math.MaxInt64
-	} else {
-		r.decisiveUntilMS = min(r.decisiveUntilMS, t.Now().TimeMS)
+	if cause.IsKnown() || len(cause) > 0 && !r.Cause.IsKnown() { // otherwise it is about to end
+		r.adopt(cause, t.Now().TimeMS)
 	}
-	if len(cause) == 0 {
-		return
+	r.holding = r.history.filter(func(l Link) bool { return l.Reason == Command && !t.isLifted(r, l) })
+}
+
+func (r *record) adopt(cause Cause, nowMS int64) {
+	if r.Cause.IsUnexplained() && nowMS-r.Start.TimeMS < view.StallMS { // the cause took a moment to show
+		r.Cause, r.history, r.Decisive, r.lasting = nil, nil, Link{}, Link{}
 	}
-	if !cause.IsKnown() && r.Cause.IsKnown() { // it is about to end
-		return
-	}
-	if r.Cause.IsUnexplained() && t.Now().TimeMS-r.Start.TimeMS < view.StallMS { // the cause took a moment to show
-		r.Cause, r.history, r.Decisive = nil, nil, Link{}
-	}
-	r.history = r.history.Merge(cause)
 	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
 	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
 		r.Cause = nil
 	}
-	r.Cause = r.Cause.Merge(cause)
-	for _, link := range cause.Commands() {
-		r.blamedMS[link.Command] = cmp.Or(r.blamedMS[link.Command], t.changed.TimeMS)
-	}
+	r.Cause, r.history = r.Cause.Merge(cause), r.history.Merge(cause)
 	if decisive := cause[len(cause)-1]; decisive.Reason != Command || r.Decisive.Reason == "" {
-		r.replaceDecisive(t.Now().TimeMS, decisive)
+		if !decisive.repeats(r.Decisive) {
+			r.decisiveMS = 0
+		}
+		r.Decisive = decisive
 	}
 }
 
 // passingMS is the length of a passing phase, such as a reconnection at the end of an outage.
 const passingMS = 2000
 
-// replaceDecisive sets the decisive link, and remembers the old one unless it was only a passing phase.
-func (r *record) replaceDecisive(nowMS int64, next Link) {
-	if r.Decisive.Reason != "" && !r.Decisive.repeats(next) {
-		if heldMS := min(nowMS, r.decisiveUntilMS) - r.decisiveSinceMS; r.lasting.Reason == "" || heldMS >= passingMS {
-			r.lasting, r.lastingMS = r.Decisive, heldMS
-		}
-		r.decisiveSinceMS = nowMS
+// measure counts the time up to a moment toward the links that have held.
+func (r *record) measure(untilMS int64) {
+	elapsedMS := max(0, untilMS-r.measuredMS)
+	r.measuredMS += elapsedMS
+	for _, link := range r.holding {
+		r.heldMS[link.Command] += elapsedMS
 	}
-	if !r.Decisive.repeats(next) {
-		r.decisiveUntilMS = math.MaxInt64
+	if r.latest.has(r.Decisive) {
+		r.decisiveMS += elapsedMS
 	}
-	r.Decisive = next
+	if r.lasting.Reason == "" || r.decisiveMS >= passingMS {
+		r.lasting, r.lastingMS = r.Decisive, r.decisiveMS
+	} else if r.lasting.repeats(r.Decisive) {
+		r.lastingMS = max(r.lastingMS, r.decisiveMS)
+	}
 }
 
 func (t *Tracker) close(r *record, end Moment) {
 	delete(t.open, r.Key)
 	r.End, r.Continuing, r.closed = end, false, t.Now().Event
 	if r.isLasting {
-		r.replaceDecisive(end.TimeMS, Link{})
-		r.Cause, r.Decisive = r.history, r.lasting
-		if !r.lasting.IsRoot() && r.lastingMS < passingMS && r.DurationMS()-r.lastingMS >= passingMS {
-			r.Decisive = Link{} // it does not explain the rest
-		}
-		// A command that has mattered only just before the end has not prolonged it. Killing a paused leader, for
-		// one, ends an outage.
-		earlier := slices.DeleteFunc(slices.Clone(r.Cause), func(l Link) bool {
-			sinceMS := r.blamedMS[l.Command]
-			return sinceMS-r.Start.TimeMS >= view.StallMS && end.TimeMS-sinceMS < view.StallMS
-		})
-		if earlier.IsKnown() {
-			r.Cause = earlier
-		}
-	}
-	if r.Kind == NoController {
-		t.lastVacancy = r
+		r.measure(end.TimeMS)
+		r.summarize()
 	}
 	if !r.isLasting || r.DurationMS() >= view.StallMS {
 		t.ended = append(t.ended, r)
+	}
+}
+
+// summarize sets the cause of a lasting incident that has ended to what has made it last.
+func (r *record) summarize() {
+	// That leaves out a command that has stood in the way only for a moment. Killing a paused leader, for one, ends
+	// an outage.
+	r.Cause = r.history.filter(func(l Link) bool {
+		heldMS := r.heldMS[l.Command]
+		return l.Reason != Command || heldMS >= view.StallMS || r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS)
+	})
+	wasPassing := !r.lasting.IsRoot() && r.lastingMS < passingMS && r.DurationMS()-r.lastingMS >= passingMS
+	hasLostCause := r.history.IsKnown() && !r.Cause.IsKnown() || r.lasting.IsRoot() && !r.Cause.has(r.lasting)
+	if r.Decisive = r.lasting; wasPassing || hasLostCause {
+		r.Decisive = Link{}
 	}
 }
 

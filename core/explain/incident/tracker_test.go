@@ -18,6 +18,7 @@ func TestBriefMechanismDoesNotExplainLongIncident(t *testing.T) {
 		killed := Cause{{Reason: Command, Command: &trace.Event{}}}
 		tracker.explain(r, killed.then(Link{Reason: NeedsControl}))
 		tracker.position = 1
+		tracker.unsettle()
 		tracker.explain(r, killed)
 		tracker.close(r, Moment{TimeMS: 19_000})
 		assert.Equal(t, want, r.Decisive.Reason, heldMS)

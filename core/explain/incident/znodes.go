@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/view"
@@ -43,9 +42,4 @@ func (t *Tracker) decodeZnode(znode string) {
 	for number := range maps.Keys(decoded.Partitions) { // order is irrelevant
 		t.assigned[topic+"-"+strconv.Itoa(int(number))] = decoded.Partitions[number]
 	}
-}
-
-func topicOf(partition string) string {
-	topic, _ := kafka.SplitPartition(partition)
-	return topic
 }

@@ -48,7 +48,7 @@ func assertWorded(t *testing.T, text string) {
 func TestEveryKindHasATitle(t *testing.T) {
 	kinds := constants(t, "incident.go", "Kind")
 	counted := []incident.Kind{incident.LostRecords, incident.Duplicates, incident.FailedWrites}
-	require.Len(t, incident.Kinds(), len(kinds))
+	require.Len(t, incident.Kinds, len(kinds))
 	forLanguages(t, func(t *testing.T, text phrases) {
 		for _, kind := range kinds {
 			for _, i := range []incident.Incident{

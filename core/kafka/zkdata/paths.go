@@ -104,6 +104,16 @@ func TopicPartitionStatePath(p kafka.TopicPartition) string {
 	return TopicPartitionPath(p) + "/state"
 }
 
+// TopicOfPath returns the topic whose znode, under /brokers/topics, is at or above a path, or "".
+func TopicOfPath(path string) string {
+	rest, isTopic := strings.CutPrefix(path, TopicsPath+"/")
+	if !isTopic {
+		return ""
+	}
+	topic, _, _ := strings.Cut(rest, "/")
+	return topic
+}
+
 // SplitStatePath extracts the topic and partition from a partition state path. It does not check
 // that partition is a number.
 func SplitStatePath(path string) (topic, partition string, ok bool) {

@@ -23,6 +23,11 @@ func IsLive(doc *trace.Document) bool { return state.Live.Exists(doc) }
 // IsBroker reports whether a broker runs, or last ran, in another process.
 func IsBroker(doc *trace.Document, broker string) bool { return state.RemoteBrokers.Has(doc, broker) }
 
+// IsElsewhere reports whether a broker belongs to another process, even if it has never been seen.
+func IsElsewhere(doc *trace.Document, broker string) bool {
+	return IsLive(doc) && (IsBroker(doc, broker) || !state.Brokers.Has(doc, broker))
+}
+
 // IsRegistered reports whether a broker was last known to be registered in ZooKeeper.
 func IsRegistered(doc *trace.Document, broker string) bool {
 	return state.Znodes.Has(doc, zkdata.BrokerIDsPath+"/"+broker)
