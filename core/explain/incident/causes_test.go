@@ -216,6 +216,10 @@ func TestCauses(t *testing.T) {
 	}, { // the pause is over long before the controller has anything to do
 		"broker pause 0; zk lose-quorum; clock 100ms; broker resume 0; clock 10s; zk regain-quorum; clock 30s",
 		incident.NoController, []string{"ZooKeeper"}, incident.NoQuorum,
+	}, { // the leader of the earlier topic serves clients until it has to wait for its follower
+		"deleteall /brokers/topics/t; until idle; kafka-topics --zookeeper localhost:2181 --create --topic t " +
+			"--replica-assignment 1:2; clock 5s; broker crash 2; clock 5s",
+		incident.Outage, []string{"broker 2"}, incident.Command,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }
