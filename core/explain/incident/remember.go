@@ -261,6 +261,13 @@ func (t *Tracker) fault(node state.Node) Cause {
 	return cause
 }
 
+// isInEffect reports whether a link blames a command whose fault is still part of the state.
+func (t *Tracker) isInEffect(l Link) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(t.past.faults)), func(key string) bool { // order is irrelevant
+		return t.past.faults[key].has(l) && state.Node{Path: strings.Fields(key)}.Exists(t.doc)
+	})
+}
+
 // Building a path allocates, and these are compared with every change.
 var (
 	anyCzxid, anyData, anyMzxid = anyZnode.Czxid(), anyZnode.Data(), anyZnode.Mzxid()

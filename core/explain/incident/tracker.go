@@ -244,7 +244,8 @@ func (t *Tracker) isLifted(r *record, l Link) bool {
 	if isPause && !view.IsPaused(t.doc, broker) && !t.past.broker(broker).unregistered.has(l) {
 		return true // the broker's session has outlasted it
 	}
-	return r.latest.Current().IsKnown() // something else has taken over
+	// Something else may have taken over. A producer's records have waited for both, as long as both are in effect.
+	return r.latest.Current().IsKnown() && (r.Producer == "" || !t.isInEffect(l))
 }
 
 // settle brings the open incidents up to date.
