@@ -41,7 +41,7 @@ func (t *Tracker) isDormant(key Key, znode string) bool {
 
 // mayDelete is false if every broker has delete.topic.enable=false, so that any controller will discard a request.
 func (t *Tracker) mayDelete() bool {
-	isEnabled := func(broker string) bool { return !state.Broker(broker).DeletionDisabled().Get(t.doc) }
+	isEnabled := func(broker string) bool { return !t.past.broker(broker).deletionDisabled }
 	return state.RemoteBrokers.Exists(t.doc) || slices.ContainsFunc(state.Brokers.Names(t.doc), isEnabled)
 }
 

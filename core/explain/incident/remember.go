@@ -94,6 +94,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		}
 	}
 	switch e := event.Data.(type) {
+	case events.BrokerRegistered:
+		p.broker(broker).deletionDisabled = e.DeletionDisabled
 	case events.SessionExpiryReceived:
 		p.broker(e.Client).expiredAtMS = event.TimeMS
 		p.broker(e.Client).missedVacancy = nil

@@ -23,6 +23,8 @@ type BrokerStateChanged struct {
 type BrokerRegistered struct {
 	event
 	Epoch string
+
+	DeletionDisabled bool `json:",omitempty"` // it has delete.topic.enable=false
 }
 
 // ControlledShutdownAttempted reports that a broker has asked the controller for a controlled

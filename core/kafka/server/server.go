@@ -196,7 +196,7 @@ func (s *Server) Start() {
 	path := state.Broker(s.id)
 	minISR, hasMinISR := s.config.Props["min.insync.replicas"]
 	s.setState(Starting, path.Up().Set(true), path.ExitReason().Unset(), path.Crashed().Unset(),
-		path.MinISR().SetIf(hasMinISR, minISR), path.DeletionDisabled().SetIf(!s.settings.deleteTopic, true))
+		path.MinISR().SetIf(hasMinISR, minISR))
 	s.env.Go("startup", s.startup)
 }
 
@@ -279,7 +279,8 @@ func (s *Server) register() (int64, error) {
 		s.config.Registered(epoch)
 	}
 	tagged := state.TagZxid(epoch)
-	s.trace("broker "+s.id, events.BrokerRegistered{Epoch: tagged}, state.Broker(s.id).Epoch().Set(tagged))
+	s.trace("broker "+s.id, events.BrokerRegistered{Epoch: tagged, DeletionDisabled: !s.settings.deleteTopic},
+		state.Broker(s.id).Epoch().Set(tagged))
 	return epoch, nil
 }
 
@@ -312,7 +313,6 @@ func (s *Server) Dump(d *state.Changes) {
 	d.Add(path.State().Set(int64(s.state)),
 		path.Up().Set(s.up),
 		path.MinISR().SetIf(hasMinISR, minISR),
-		path.DeletionDisabled().SetIf(!s.settings.deleteTopic, true),
 		path.Epoch().SetIf(s.epoch != 0, state.TagZxid(s.epoch)),
 		path.ExitReason().SetIf(s.exitReason != "", s.exitReason))
 	s.broker.Dump(d)

@@ -501,11 +501,6 @@ func (p BrokerPath) MinISR() Leaf[string] {
 	return Leaf[string]{p.child("minIsr")}
 }
 
-// DeletionDisabled is set if the broker was last started with delete.topic.enable=false.
-func (p BrokerPath) DeletionDisabled() Leaf[bool] {
-	return Leaf[bool]{p.child("deletionDisabled")}
-}
-
 // ExitReason is set if the process terminated on its own.
 func (p BrokerPath) ExitReason() Leaf[string] {
 	return Leaf[string]{p.child("exitReason")}

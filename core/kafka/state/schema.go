@@ -196,8 +196,6 @@ type broker struct {
 	ControllerEpoch int32 `json:"controllerEpoch,omitempty"`
 	// MinISR is the value of min.insync.replicas in server.properties. It is absent if not set there.
 	MinISR string `json:"minIsr,omitempty"`
-	// DeletionDisabled is set if the broker was last started with delete.topic.enable=false.
-	DeletionDisabled bool `json:"deletionDisabled,omitempty"`
 	// ExitReason is set if the process terminated on its own.
 	ExitReason string `json:"exitReason,omitempty"`
 	// Crashed is set from when a fault such as "broker kill" has ended the process until the next one starts.

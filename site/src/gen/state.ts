@@ -196,8 +196,6 @@ export interface Broker {
   controllerEpoch?: number;
   /** `minIsr` is the value of min.insync.replicas in server.properties. It is absent if not set there. */
   minIsr?: string;
-  /** `deletionDisabled` is set if the broker was last started with delete.topic.enable=false. */
-  deletionDisabled?: boolean;
   /** `exitReason` is set if the process terminated on its own. */
   exitReason?: string;
   /** `crashed` is set from when a fault such as "broker kill" has ended the process until the next one starts. */

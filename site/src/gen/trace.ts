@@ -74,7 +74,7 @@ export interface EventArgs {
   BecameLeader: {leaderEpoch: number; isr: number[]; zkVersion: number};
   BlockLog: {broker: number; dir: number; name: string};
   BrokerConfigUpdated: {keys: string[]};
-  BrokerRegistered: {epoch: string};
+  BrokerRegistered: {epoch: string; deletionDisabled?: boolean};
   BrokerRegistrationUpdated: {broker: number};
   BrokerShutDown: {error: string};
   BrokerStateChanged: {state: string; value: number};
