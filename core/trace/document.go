@@ -60,6 +60,9 @@ func (d *Document) Copy() *Document {
 	return copied
 }
 
+// Tree implements state.TreeReader.
+func (d *Document) Tree() state.Tree { return &d.root }
+
 // Get returns the value at path, or nil if path is not a leaf.
 func (d *Document) Get(path ...string) any {
 	if n := d.root.find(path); n != nil {

@@ -39,6 +39,17 @@ func (n *node) find(path state.Path) *node {
 	return n
 }
 
+// Child implements state.Tree.
+func (n *node) Child(name string) state.Tree {
+	if child := n.children[name]; child != nil {
+		return child
+	}
+	return nil
+}
+
+// Value implements state.Tree.
+func (n *node) Value() any { return n.value }
+
 // lookup returns the named child or its tombstone, or nil.
 func (n *node) lookup(name string) *node {
 	if child := n.children[name]; child != nil {

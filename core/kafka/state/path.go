@@ -37,6 +37,16 @@ type Reader interface {
 	Count(path ...string) int      // the number of children
 }
 
+// TreeReader is a Reader that can be read one name at a time. Passing a whole path to an interface moves it to the
+// heap, and explaining a large run takes millions of reads.
+type TreeReader interface{ Tree() Tree }
+
+// Tree is a subtree of a state document.
+type Tree interface {
+	Child(name string) Tree // nil if there is no leaf at or below it
+	Value() any             // nil unless it is a leaf
+}
+
 // Node is a position in the state document. Every path type embeds it.
 type Node struct{ Path Path }
 
@@ -47,7 +57,30 @@ func (n Node) child(name string) Node {
 }
 
 // Exists reports whether doc has a value at or below the node.
-func (n Node) Exists(doc Reader) bool { return doc.Has(n.Path...) }
+func (n Node) Exists(doc Reader) bool {
+	if d, ok := doc.(TreeReader); ok && len(n.Path) > 0 {
+		return n.in(d.Tree()) != nil
+	}
+	return doc.Has(slices.Clone(n.Path)...)
+}
+
+func (n Node) value(doc Reader) any {
+	d, ok := doc.(TreeReader)
+	if !ok {
+		return doc.Get(slices.Clone(n.Path)...)
+	}
+	if leaf := n.in(d.Tree()); leaf != nil {
+		return leaf.Value()
+	}
+	return nil
+}
+
+func (n Node) in(tree Tree) Tree {
+	for i := 0; i < len(n.Path) && tree != nil; i++ {
+		tree = tree.Child(n.Path[i])
+	}
+	return tree
+}
 
 // Unset returns a change that removes the node and everything below it.
 func (n Node) Unset() Change { return Change{Path: n.Path} }
@@ -83,10 +116,10 @@ func (n Node) Keys(path Path) []string {
 type Leaf[T any] struct{ Node }
 
 // Get returns the value in doc, or the zero value if there is none.
-func (l Leaf[T]) Get(doc Reader) T { return l.Decode(doc.Get(l.Path...)) }
+func (l Leaf[T]) Get(doc Reader) T { return l.Decode(l.value(doc)) }
 
 // Lookup is like Get, but also reports whether there is a value.
-func (l Leaf[T]) Lookup(doc Reader) (value T, ok bool) { return Decode[T](doc.Get(l.Path...)) }
+func (l Leaf[T]) Lookup(doc Reader) (value T, ok bool) { return Decode[T](l.value(doc)) }
 
 // Decode converts a value that belongs at this leaf, such as the old value in a trace.Diff.
 func (Leaf[T]) Decode(value any) T {
