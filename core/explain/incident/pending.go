@@ -106,11 +106,10 @@ func (t *Tracker) pendingReassignments() (conditions []condition) {
 	}
 	for _, partition := range pending {
 		if key := (Key{Kind: BlockedReassignment, Subject: partition}); !t.isAssigned(partition) {
-			conditions = append(conditions, condition{key, t.whyEdited(partition)})
-		} else if !t.isBeingDeleted(partition) {
-			if cause := t.whyNotMoved(partition); cause != nil || !t.isUnderway(partition) {
-				conditions = append(conditions, condition{key, cause})
-			}
+			cause := t.whyEdited(partition).or(func() Cause { return t.whyAbnormal(kafka.TopicOf(partition)) })
+			conditions = append(conditions, condition{key, cause})
+		} else if cause := t.whyNotMoved(partition); cause != nil || !t.isUnderway(partition) {
+			conditions = append(conditions, condition{key, cause})
 		}
 	}
 	return conditions

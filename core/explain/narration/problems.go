@@ -54,7 +54,7 @@ func (p phrases) groupByCause(all []*story) (groups [][]*story) {
 func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem {
 	p := n.text
 	problem := Problem{
-		Severity: pick(s.IsCritical(), "critical", pick(s.Continuing, "warning", "ended")),
+		Severity: pick(s.isCritical(), "critical", pick(s.Continuing, "warning", "ended")),
 		HasMore:  p.hasUntoldLinks(s, told),
 	}
 	if count, isAboutRecords := n.countRecords(s); isAboutRecords {

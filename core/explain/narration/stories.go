@@ -70,6 +70,11 @@ func (s *story) add(i incident.Incident) {
 	s.errors = append(s.errors, i.Error)
 }
 
+// isCritical is like IsCritical, but includes the waits, which the story's own incident may not imply.
+func (s *story) isCritical() bool {
+	return s.IsCritical() || slices.ContainsFunc(s.waits, incident.Incident.IsCritical)
+}
+
 // withoutImplied drops the incidents that go without saying, given the others.
 func withoutImplied(incidents []incident.Incident) []incident.Incident {
 	isOffline, hasHarm := map[string]bool{}, false // by partition

@@ -161,7 +161,7 @@ var claims = []*claim{
 	}},
 	{"", `^LIST ha(s|ve) (had )?a stalled follower`, func(w *world, m []string) bool { return !w.hasBacklog(m[1]) }},
 	{"", `^LIST ha(s|ve) been unable to commit`, func(w *world, m []string) bool { return w.hasBacklog(m[1]) }},
-	{"", `^Only some clients can find a working leader for LIST`, func(w *world, m []string) bool {
+	{"", partialOutageTitle, func(w *world, m []string) bool {
 		return !w.hasWorkingLeader(m[1]) && w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
 	}},
 	{"", `^Brokers? (.*) (?:is a stale leader|are stale leaders) of LIST`, func(w *world, m []string) bool {
@@ -176,7 +176,7 @@ var claims = []*claim{
 				len(w.partition(name).outOfSync()) > 0 &&
 					!w.lists(`^LIST ((is|are) under-replicated|rejects? writes|ha\w+ (had )?no working leader)`,
 						name) &&
-					!w.lists(`^Only some clients can find a working leader for LIST`, name))
+					!w.lists(partialOutageTitle, name))
 		})
 	}},
 
@@ -575,3 +575,5 @@ func (w *world) partitions() (names []string) {
 	}
 	return names
 }
+
+const partialOutageTitle = `^(?:Only|For .*, only) some clients (?:can|have been able to) find a working leader for LIST`

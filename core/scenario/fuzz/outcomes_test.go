@@ -171,8 +171,7 @@ func (m moment) checkOperations() (falsehoods []string) {
 		func(string) bool { return false })
 	compare("reassignment", "^The reassignment .* is blocked", "^The next controller will reassign",
 		cache.PartitionsBeingReassigned().Names(m.doc), moving, func(partition string) bool {
-			topic, _ := kafka.SplitPartition(partition)
-			return slices.Contains(deleting, topic) || m.isCopying(cache.Assignment(partition).Get(m.doc), partition)
+			return m.isCopying(cache.Assignment(partition).Get(m.doc), partition)
 		})
 	return falsehoods
 }
