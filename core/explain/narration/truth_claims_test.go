@@ -576,4 +576,5 @@ func (w *world) partitions() (names []string) {
 	return names
 }
 
-const partialOutageTitle = `^(?:Only|For .*, only) some clients (?:can|have been able to) find a working leader for LIST`
+const partialOutageTitle = `^(?:Only|For .*, only) some clients (?:can|have been able to) ` +
+	`find a working leader for LIST`
