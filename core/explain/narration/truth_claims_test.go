@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -170,6 +171,9 @@ var claims = []*claim{
 	{"", `^Outcome$`, func(w *world, _ []string) bool { // and no trouble with a partition goes unmentioned
 		return !slices.ContainsFunc(w.partitions(), func(name string) bool {
 			isStale := w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, name) })
+			if w.cache().TopicsToBeDeleted().Has(w.run.Doc(), kafka.TopicOf(name)) { // even without its marker
+				return false
+			}
 			// A stale leader may do the work, and writes that fail imply that replicas are missing.
 			return !w.isBeingDeleted(name) && (isStale && !w.lists(`stale leaders? of LIST$`, name) ||
 				!isStale && !w.hasWorkingLeader(name) && !w.lists(`^LIST ha\w+ (had )?no working leader`, name) ||
@@ -234,7 +238,7 @@ var claims = []*claim{
 	{"", `^Outcome$`, func(w *world, _ []string) bool { // and no unfinished work goes unmentioned
 		return !slices.ContainsFunc(w.partitions(), func(name string) bool {
 			if topic, _ := kafka.SplitPartition(name); w.isBeingDeleted(name) {
-				return !w.lists(`^The deletion of topics? LIST is blocked`, topic) &&
+				return w.mayDelete() && !w.lists(`^The deletion of topics? LIST is blocked`, topic) &&
 					!w.lists(`^The next controller will delete topics? LIST`, topic)
 			}
 			// The simulation can be idle while a follower waits to retry a leader that has just taken over.
@@ -452,6 +456,15 @@ func (w *world) cache() state.ControllerContextPath {
 func (w *world) isBeingDeleted(partition string) bool {
 	topic, _ := kafka.SplitPartition(partition)
 	return w.exists("/admin/delete_topics/" + topic)
+}
+
+// mayDelete reports whether the script has left deletion enabled on any broker.
+func (w *world) mayDelete() bool {
+	script := w.inputs.Script
+	return !regexp.MustCompile(`(?m)^cluster .*delete.topic.enable=false`).MatchString(script) &&
+		w.any(func(b kafka.BrokerID) bool {
+			return !strings.Contains(script, "broker config "+b.String()+" delete.topic.enable=false")
+		})
 }
 
 func (w *world) configEntities() (entities []string) {
