@@ -171,8 +171,8 @@ func (m moment) checkOperations() (falsehoods []string) {
 		func(string) bool { return false })
 	compare("reassignment", "^The reassignment .* is blocked", "^The next controller will reassign",
 		cache.PartitionsBeingReassigned().Names(m.doc), moving, func(partition string) bool {
-			topic, _ := kafka.SplitPartition(partition) // no controller starts to reassign a topic that is being deleted
-			return slices.Contains(deleting, topic) && !cache.PartitionsBeingReassigned().Has(m.doc, partition) ||
+			isDoomed := slices.Contains(deleting, kafka.TopicOf(partition)) // no controller starts to reassign it
+			return isDoomed && !cache.PartitionsBeingReassigned().Has(m.doc, partition) ||
 				m.isCopying(cache.Assignment(partition).Get(m.doc), partition)
 		})
 	return falsehoods

@@ -180,7 +180,8 @@ func largeSandbox() string {
 // oldSandbox returns a share link to the default sandbox after its producer has written for 20 minutes.
 func oldSandbox() string {
 	return sandboxLink("", "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\n"+
-		"until idle\ntopic create orders [0,2,1] [1,0,2]\nuntil idle\nproducer start app orders-0 acks=all\nplay 1200s\n")
+		"until idle\ntopic create orders [0,2,1] [1,0,2]\nuntil idle\n"+
+		"producer start app orders-0 acks=all\nplay 1200s\n")
 }
 
 func sandboxLink(setup, script string) string {
