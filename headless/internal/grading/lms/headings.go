@@ -38,7 +38,7 @@ func newHeadings(row []string) headings {
 // first row that has text. There must be a row.
 //
 // A title may have such headings too, as in "Name,Prof. King,Email,king@example.edu". A later row shows it to
-// be a title by having more of them, as many in a wider or separate table, or one where a student would be.
+// be a title by having more of them, as many in a wider or separate table, or the same one in the same column.
 func findHeader(rows [][]string) (header, known int) {
 	header = max(0, slices.IndexFunc(rows, hasText))
 	for i, row := range rows[:min(len(rows), maxTitleRows+1)] {
@@ -51,16 +51,19 @@ func findHeader(rows [][]string) (header, known int) {
 		}
 		startsTable := count == known && known > 0 &&
 			(filledCells(row) > filledCells(rows[header]) || !hasText(rows[i-1]))
-		if count > known || startsTable || h.sharesIdentityColumn(newHeadings(rows[header])) {
+		if count > known || startsTable || h.repeatsHeading(newHeadings(rows[header])) {
 			header, known = i, count
 		}
 	}
 	return header, known
 }
 
-func (h headings) sharesIdentityColumn(other headings) bool {
-	columns := other.columns(identityHeadings...)
-	return slices.ContainsFunc(h.columns(identityHeadings...), func(i int) bool { return slices.Contains(columns, i) })
+// repeatsHeading reports whether h has one of other's identityHeadings in the same column. A different one shows
+// nothing, because a student can be called Sid.
+func (h headings) repeatsHeading(other headings) bool {
+	return slices.ContainsFunc(other.columns(identityHeadings...), func(i int) bool {
+		return i < len(h) && h[i] == other[i]
+	})
 }
 
 func filledCells(row []string) int {

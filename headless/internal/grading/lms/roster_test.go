@@ -74,6 +74,8 @@ func TestGradebook(t *testing.T) {
 			"Name,ID\nAda,1\n\nName,ID\nBob,2\n", "Name,ID,Lab\nAda,1,2\nBob,2,\n"},
 		"cells like headings": {"Lab",
 			"Name,ID,Contact\nAda,1,Email\nStudent,2,\n", "Name,ID,Contact,Lab\nAda,1,Email,2\nStudent,2,,\n"},
+		"a name like a heading": {"Lab",
+			"First name,Last name\nAda,King\nSid,Roe\n", "First name,Last name,Lab\nAda,King,2\nSid,Roe,\n"},
 		"separator line": {"Lab", "sep=;\r\nName\r\nKing, Ada\r\n", "sep=;\r\nName;Lab\r\nKing, Ada;2\r\n"},
 		"Macintosh":      {"Lab", "Name\rAda\r", "Name,Lab\nAda,2\n"},
 		"ragged rows":    {"作业", "学号,姓名,班级\n007,张三\n,,\n008,李四,二班,\n", "学号,姓名,班级,作业\n007,张三,,2\n008,李四,二班,\n"},
