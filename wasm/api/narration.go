@@ -130,5 +130,6 @@ func (a *API) newPresentation(language string) (*presentation, error) {
 	}
 	p := &presentation{language: language, trace: a.current.Trace().Prefix(0), steps: narration.NewTranscript(text)}
 	p.scenes, p.timeline = diagram.NewBuilder(p.trace, text), timeline.NewBuilder(p.trace, text)
+	p.scenes.ReadStalls(p.timeline)
 	return p, nil
 }

@@ -95,7 +95,10 @@ type History struct {
 }
 
 // Counts holds how many partitions are present, and how many of those are not writable or are delayed.
-type Counts struct{ Existing, Down, Delayed int }
+type Counts struct {
+	Existing, Down, Delayed int
+	Advertised              int // those of Down to which some clients can write
+}
 
 func (c *Counts) add(s Status, n int) {
 	if s.IsPresent() {
@@ -103,6 +106,9 @@ func (c *Counts) add(s Status, n int) {
 	}
 	if s.down() {
 		c.Down += n
+	}
+	if s.down() && s.Advertised != "" {
+		c.Advertised += n
 	}
 	if s.Delayed {
 		c.Delayed += n

@@ -44,6 +44,7 @@ package diagram
 
 import (
 	"controllerscope/core/explain/availability"
+	"controllerscope/core/explain/stall"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
@@ -55,7 +56,8 @@ type Builder struct {
 	indexer      *indexer // adds events to the index
 	cursor       *trace.Cursor
 	availability *availability.History
-	stalls       stallLogs
+	stalls       *stall.Log     // nil until a frame asks
+	sharedStalls Stalls         // see ReadStalls
 	moveCauses   map[int]string // by event
 }
 
@@ -87,7 +89,7 @@ func (b *Builder) Slide(t *trace.Trace) {
 
 // reset forgets everything but the initial state of t.
 func (b *Builder) reset(t *trace.Trace) {
-	b.cursor, b.stalls, b.moveCauses = trace.NewCursor(t), stallLogs{}, map[int]string{}
+	b.cursor, b.stalls, b.moveCauses = trace.NewCursor(t), nil, map[int]string{}
 	b.indexer = newIndexer(t, b.cursor.Doc())
 	b.index = b.indexer.index
 }
@@ -174,6 +176,6 @@ func (b *Builder) stateAt(event int) *trace.Document {
 func (b *Builder) snapshot(s *selection, event int, past past) *snapshot {
 	return &snapshot{
 		selection: s, event: event, nowMS: s.timeAt(event), doc: b.stateAt(event), past: past,
-		availability: b.availability, stalls: b.stalls, values: itemValues{},
+		availability: b.availability, stall: b.stall, values: itemValues{},
 	}
 }

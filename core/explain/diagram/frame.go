@@ -4,6 +4,7 @@ package diagram
 
 import (
 	"controllerscope/core/explain/availability"
+	"controllerscope/core/explain/incident"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -18,7 +19,7 @@ type snapshot struct {
 	past  past
 
 	availability *availability.History
-	stalls       stallLogs
+	stall        func(producer string, event int) incident.Link
 
 	values itemValues // a second result of frame
 }

@@ -8,29 +8,18 @@ import (
 	"slices"
 
 	"controllerscope/core/explain/checkpoint"
-	"controllerscope/core/kafka/events"
 )
-
-// maxStallLag is the number of events by which a saved stallLog may be behind. A stall would otherwise have to read
-// the whole trace, and following the very end would make every command wait for all of its consequences.
-const maxStallLag = 1500
 
 // Save returns a function that makes the builder forget the events that are added from now on. It can be called
 // repeatedly, but not after one that an earlier Save has returned.
 func (b *Builder) Save() (restore func()) {
-	t, last := b.trace, len(b.trace.Events)-1
-	for _, producer := range b.records.producers {
-		if producer != events.SingleWrites && last >= maxStallLag {
-			b.stalls.of(producer, t).at(t, last-maxStallLag)
-		}
-	}
+	last := len(b.trace.Events) - 1
 	b.cursor.Seek(last)
 	cursor, availability := checkpoint.Copy(b.cursor), checkpoint.Copy(b.availability)
-	stalls := checkpoint.Copy(&b.stalls)
 	saved, restoreValues := b.indexer.copy(), b.indexer.saveValues()
 	return func() {
 		b.cursor, b.availability = checkpoint.Copy(cursor), checkpoint.Copy(availability)
-		b.stalls, b.moveCauses = *checkpoint.Copy(stalls), map[int]string{}
+		b.stalls, b.moveCauses = nil, map[int]string{}
 		b.indexer = saved.copy()
 		b.index, b.indexer.doc = b.indexer.index, b.cursor.Doc()
 		restoreValues()

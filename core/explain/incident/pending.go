@@ -39,10 +39,10 @@ func (t *Tracker) isDormant(key Key, znode string) bool {
 	return isIdle && (state.Watches.Has(t.doc, znode) || state.Znode(znode).Version().Get(t.doc) > 0)
 }
 
-// mayDelete is false if every broker has delete.topic.enable=false, so that any controller will discard a request.
-func (t *Tracker) mayDelete() bool {
+// discarders returns the brokers that have delete.topic.enable=false. As the controller, they discard a request.
+func (t *Tracker) discarders() []string {
 	isEnabled := func(broker string) bool { return !t.past.broker(broker).deletionDisabled }
-	return state.RemoteBrokers.Exists(t.doc) || slices.ContainsFunc(state.Brokers.Names(t.doc), isEnabled)
+	return slices.DeleteFunc(state.Brokers.Names(t.doc), isEnabled)
 }
 
 func (t *Tracker) pendingDeletions() (conditions []condition) {
@@ -54,7 +54,8 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 			}
 		}
 	}
-	if t.mayDelete() {
+	discarders := t.discarders()
+	if state.RemoteBrokers.Exists(t.doc) || len(discarders) < state.Brokers.Count(t.doc) {
 		for partition := range t.assigned { // they are sorted below
 			if topic := kafka.TopicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
 				marked[topic] = append(marked[topic], partition)
@@ -63,7 +64,7 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 	}
 	for topic, partitions := range marked { // the caller sorts
 		if key := (Key{Kind: DormantDeletion, Subject: topic}); t.isDormant(key, zkdata.DeleteTopicsPath) {
-			cause := t.past.written[zkdata.DeleteTopicPath(topic)].then(t.link(LeftoverMarker, ""))
+			cause := t.past.written[zkdata.DeleteTopicPath(topic)].then(t.link(LeftoverMarker, "", discarders...))
 			conditions = append(conditions, condition{key, cause})
 		} else {
 			held[topic] = partitions

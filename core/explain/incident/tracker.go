@@ -29,7 +29,7 @@ type Tracker struct {
 	dropped      int // how many events a trace.Window has dropped
 	availability *availability.History
 	current      string              // see Tracker.controller
-	role         view.ControllerRole // of current, or "" if an event has been applied since
+	role         view.ControllerRole // of current, or "" if an event may have changed it
 	isLoaded     bool                // whether the trace starts with the znodes of an existing cluster
 
 	stored    map[string]kafka.LeaderAndIsr      // by partition; see decodeZnode
@@ -158,7 +158,10 @@ func (t *Tracker) Next() *trace.Event {
 		t.settle()
 	}
 	t.openStalls(event.TimeMS)
-	t.position, t.role = t.position+1, ""
+	t.position++
+	if t.role != "" && (t.isLive() || slices.ContainsFunc(view.ControllerInputs, event.Changes)) {
+		t.role = ""
+	}
 	t.doc.Apply(event)
 	if changesConditions(event) {
 		t.unsettle()
@@ -184,7 +187,7 @@ var routine = []state.Node{
 func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
-		events.IsrShrinkFailed, events.ControlledShutdownAttempted:
+		events.IsrShrinkFailed, events.ControlledShutdownAttempted, events.LeaderAndIsrRejected:
 		return true
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {

@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 )
 
@@ -162,10 +163,16 @@ func (p phrases) isAmong(s statement, statements []statement) bool {
 
 // title returns the title of a story that does not count records.
 func (p phrases) title(s *story) string {
-	key, count, request := "problem."+string(s.Kind), len(s.subjects), ""
+	key, count, brokers, request := "problem."+string(s.Kind), len(s.subjects), s.brokers, ""
 	switch s.Kind {
 	case incident.StalledWrites:
 		key = stallKey(s)
+	case incident.PartialOutage:
+		key = pick(s.Acks == kafka.AcksAll, "problem.no-commits", key)
+	case incident.DormantDeletion:
+		if brokers = s.Decisive.Peers; s.Continuing && len(brokers) > 0 {
+			key += ".unless"
+		}
 	case incident.MissedConfig, incident.StaleLeader, incident.RejectedController:
 		count = len(s.brokers)
 	case incident.Malfunction:
@@ -179,7 +186,7 @@ func (p phrases) title(s *story) string {
 	}
 	names := pick(slices.Equal(s.subjects, list{"*"}), p.format("list.allPartitions"), p.list(s.subjects))
 	duration := p.catalog.ObservedDuration(s.DurationMS(), s.StartUnseen)
-	return capitalize(p.format(p.inTense(key, s), "count", count, "names", names, "brokers", p.brokers(s.brokers),
+	return capitalize(p.format(p.inTense(key, s), "count", count, "names", names, "brokers", p.brokers(brokers),
 		"duration", duration, "error", clip(s.Error), "from", p.source(s.Producer), "request", request))
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"controllerscope/core/explain/checkpoint"
 	"controllerscope/core/explain/incident"
+	"controllerscope/core/explain/stall"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
@@ -34,7 +35,7 @@ const (
 type Builder struct {
 	text      *locale.Catalog
 	trace     *trace.Trace
-	incidents *incident.Tracker
+	incidents *stall.Log
 	changes   []change          `clone:"shadowcopy"` // in event order, starting with the initial state
 	results   map[string]string // by steady producer, what became of its latest acknowledged record
 }
@@ -47,7 +48,7 @@ type change struct {
 
 // NewBuilder returns a builder for t.
 func NewBuilder(t *trace.Trace, text *locale.Catalog) *Builder {
-	b := &Builder{text: text, trace: t, incidents: incident.NewTracker(t), results: map[string]string{}}
+	b := &Builder{text: text, trace: t, incidents: stall.NewLog(t), results: map[string]string{}}
 	b.changes = []change{{-1, b.controller(), b.writes()}}
 	b.Extend(t)
 	return b
@@ -78,6 +79,11 @@ func (b *Builder) Extend(t *trace.Trace) {
 func (b *Builder) Save() (restore func()) {
 	saved := checkpoint.Copy(b)
 	return func() { *b = *checkpoint.Copy(saved) }
+}
+
+// Stall implements diagram.Stalls, since the builder has had to find them anyway.
+func (b *Builder) Stall(producer string, event int) incident.Link {
+	return b.incidents.Stall(producer, event)
 }
 
 // Slot returns the slot for the events after index from, up to and including index to.
@@ -188,7 +194,7 @@ func (b *Builder) writes() (status Status) {
 	switch count := b.incidents.Availability().Count(index); {
 	case status != Status{} || count.Existing == 0 || remote.IsLive(doc): // real-time brokers store no records
 		return status
-	case count.Down == count.Existing:
+	case count.Down == count.Existing && count.Advertised == 0:
 		return b.status("unavailable", true)
 	case count.Down > 0:
 		return b.status("partlyUnavailable", true)

@@ -54,6 +54,12 @@ func TestRows(t *testing.T) {
 	}
 }
 
+func TestStaleLeaderServesSomeClients(t *testing.T) {
+	b, run := build(t, "topic delete orders; run; topic create t [1]; run; zk delete /brokers/ids/1; run")
+	last := len(run.Events) - 1
+	assert.Equal(t, "partly unavailable", b.Slot(last, last).Spans[0].Writes.Text)
+}
+
 func TestWaitsShrink(t *testing.T) {
 	for script, want := range map[string]int{"clock 5ms": 100, "clock 1s": 160, "clock 18s": 400, "clock 16m": 700} {
 		b, run := build(t, script)
