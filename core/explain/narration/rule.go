@@ -80,11 +80,11 @@ func (s snapshot) ruleFor(event *trace.Event) rule {
 }
 
 func (s snapshot) builtInRule(event *trace.Event) rule {
-	for _, find := range []func(*trace.Event) rule{
-		s.commandRule, s.sessionRule, s.controllerRule, s.partitionRule, s.writeRule, s.adminRule, s.liveRule,
-		s.ensembleRule,
+	for _, find := range [...]func(snapshot, *trace.Event) rule{
+		snapshot.commandRule, snapshot.sessionRule, snapshot.controllerRule, snapshot.partitionRule,
+		snapshot.writeRule, snapshot.adminRule, snapshot.liveRule, snapshot.ensembleRule,
 	} {
-		if r := find(event); r.key != "" {
+		if r := find(s, event); r.key != "" {
 			return r
 		}
 	}
