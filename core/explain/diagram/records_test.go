@@ -308,3 +308,8 @@ func TestTheOldSessionStaysInSightAfterAFailedRestart(t *testing.T) {
 	still := sceneOf(t, "broker crash 1", "broker start 1; clock +4s", showOrders).Still()
 	assert.Equal(t, Session{"silent", "expires in {seconds} s", 14, 18}, *still.Nodes[1].Session)
 }
+
+func TestOnlySomeClientsFindAnUnregisteredLeader(t *testing.T) {
+	scene := sceneOf(t, "topic create solo [1]; run", "zk delete /brokers/ids/1; run", Show{Writes: words("solo-0")})
+	assert.Equal(t, "failing for some clients", scene.Still().Writes[0].Text)
+}

@@ -89,6 +89,7 @@ type moment struct {
 var (
 	namePattern   = regexp.MustCompile(`\bt\d+(-\d+)?`)
 	outagePattern = regexp.MustCompile(`ha(?:s|ve) (?:had )?no working leader(?: for (?:(\d+) min)? ?(?:(\d+) s)?)?`)
+	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+) s)?, n|N)o leader (?:can|has been able)`)
 	downPattern   = regexp.MustCompile(`[Bb]rokers? ((?:\d(?:, | and )?)+) ` +
 		`(?:crashed|lost power|w(?:as|ere) (?:killed|asked to shut down))`)
 )
@@ -105,11 +106,15 @@ func (m moment) named(pattern string) (names []string, isComplete bool) {
 	return names, isComplete
 }
 
-// checkWrites looks for a producer's acknowledgment within a time that is said to have had no working leader.
+// checkWrites looks for a producer's acknowledgment within a time that is said to have had no working leader, or
+// none that could commit.
 func (m moment) checkWrites() []string {
 	const slackMS = 1000 // durations are rounded, and a response may have been on its way
 	for _, problem := range m.problems {
 		match := outagePattern.FindStringSubmatch(problem.Title)
+		if match == nil {
+			match = commitPattern.FindStringSubmatch(problem.Title)
+		}
 		if match == nil {
 			continue
 		}
