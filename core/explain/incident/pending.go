@@ -54,8 +54,7 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 			}
 		}
 	}
-	discarders := t.discarders()
-	if state.RemoteBrokers.Exists(t.doc) || len(discarders) < state.Brokers.Count(t.doc) {
+	if state.RemoteBrokers.Exists(t.doc) || len(t.discarders()) < state.Brokers.Count(t.doc) {
 		for partition := range t.assigned { // they are sorted below
 			if topic := kafka.TopicOf(partition); held[topic] == nil && view.IsMarkedForDeletion(t.doc, partition) {
 				marked[topic] = append(marked[topic], partition)
@@ -64,7 +63,9 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 	}
 	for topic, partitions := range marked { // the caller sorts
 		if key := (Key{Kind: DormantDeletion, Subject: topic}); t.isDormant(key, zkdata.DeleteTopicsPath) {
-			cause := t.past.written[zkdata.DeleteTopicPath(topic)].then(t.link(LeftoverMarker, "", discarders...))
+			// One that is down is no candidate, and may come back with other properties.
+			running := slices.DeleteFunc(t.discarders(), func(broker string) bool { return !view.IsUp(t.doc, broker) })
+			cause := t.past.written[zkdata.DeleteTopicPath(topic)].then(t.link(LeftoverMarker, "", running...))
 			conditions = append(conditions, condition{key, cause})
 		} else {
 			held[topic] = partitions

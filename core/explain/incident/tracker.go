@@ -45,6 +45,7 @@ type Tracker struct {
 	// changed is the last event that can have changed a condition. They are up to date if isSettled.
 	changed   Moment
 	isSettled bool
+	settled   int // the event at which they were last brought up to date
 	// Whether a real-time cluster has been unable to check the conditions of the controller, or the others.
 	missedController, missedOthers bool
 }
@@ -88,7 +89,7 @@ func Find(t *trace.Trace) []Incident {
 func NewTracker(t *trace.Trace) *Tracker {
 	tracker := &Tracker{
 		events: t.Events, doc: trace.NewCursor(t).Doc(), position: -1, availability: availability.Measure(t),
-		writers: map[string]*writer{}, open: map[Key]*record{}, changed: Moment{Event: -1},
+		writers: map[string]*writer{}, open: map[Key]*record{}, changed: Moment{Event: -1}, settled: -1,
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
 		corrupted: map[string]bool{}, past: past{
 			requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
@@ -188,7 +189,7 @@ func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
 	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
 		events.IsrShrinkFailed, events.ControlledShutdownAttempted, events.LeaderAndIsrRejected:
-		return true
+		return true // these change a cause, but at most the routine parts of the state
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
 		return view.ChangesOperatorRequest(diff) || anyAwaited.Matches(diff.Path) ||
@@ -277,6 +278,7 @@ func (t *Tracker) settle() {
 			delete(t.open, key)
 		}
 	}
+	t.settled = t.Now().Event
 }
 
 // update begins or explains the incident of each condition, and adds its key to holds.
@@ -288,8 +290,9 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
 		}
-		if t.explain(t.open[c.Key], c.cause); c.Kind == PartialOutage {
-			t.open[c.Key].Spared, _ = t.servedProducer(c.Subject)
+		r := t.open[c.Key]
+		if t.explain(r, c.cause); c.Kind == PartialOutage || c.Kind == Outage && r.Spared == "" {
+			r.Spared, _ = t.servedProducer(c.Subject)
 		}
 	}
 }
@@ -313,7 +316,10 @@ func (t *Tracker) wasFoundDown(partition string) bool {
 // the exact event. Otherwise it is the end of the burst.
 func (t *Tracker) boundary(key Key) Moment {
 	if slices.Contains([]Kind{Outage, PartialOutage, RejectedWrites, StalledWrites}, key.Kind) {
-		if at := t.momentAt(t.availability.Began(key.Subject, t.position)); t.changed.TimeMS-at.TimeMS < view.StallMS {
+		at := t.momentAt(t.availability.Began(key.Subject, t.position))
+		// A stale leader can stop or start committing in the middle of one interruption.
+		isWithin := t.status(key.Subject).Interruption() == availability.Disputed && at.Event <= t.settled
+		if !isWithin && t.changed.TimeMS-at.TimeMS < view.StallMS {
 			return at
 		}
 	}

@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/incident"
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
 )
 
@@ -167,8 +166,8 @@ func (p phrases) title(s *story) string {
 	switch s.Kind {
 	case incident.StalledWrites:
 		key = stallKey(s)
-	case incident.PartialOutage:
-		key = pick(s.Acks == kafka.AcksAll, "problem.no-commits", key)
+	case incident.Outage:
+		key = pick(s.Spared != "", "problem.no-commits", key)
 	case incident.DormantDeletion:
 		if brokers = s.Decisive.Peers; s.Continuing && len(brokers) > 0 {
 			key += ".unless"

@@ -84,6 +84,9 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		key := pick(s.Spared != "", "problem.spared", "problem.advertised")
 		text = append(text, n.text.format(key, "producer", clip(s.Spared), "broker", s.Broker))
 	}
+	if s.Kind == incident.Outage && s.Spared != "" {
+		text = append(text, n.text.format("problem.uncommitted", "producer", clip(s.Spared)))
+	}
 	if s.Idle && s.Continuing {
 		text = append(text, n.text.format("problem.idle"))
 	}

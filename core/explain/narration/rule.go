@@ -80,6 +80,7 @@ func (s snapshot) ruleFor(event *trace.Event) rule {
 }
 
 func (s snapshot) builtInRule(event *trace.Event) rule {
+	// Method values would each hold a copy of s, for every event.
 	for _, find := range [...]func(snapshot, *trace.Event) rule{
 		snapshot.commandRule, snapshot.sessionRule, snapshot.controllerRule, snapshot.partitionRule,
 		snapshot.writeRule, snapshot.adminRule, snapshot.liveRule, snapshot.ensembleRule,
