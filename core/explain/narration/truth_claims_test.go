@@ -162,6 +162,7 @@ var claims = []*claim{
 	}},
 	{"", `^LIST ha(s|ve) (had )?a stalled follower`, func(w *world, m []string) bool { return !w.hasBacklog(m[1]) }},
 	{"", `^LIST ha(s|ve) been unable to commit`, func(w *world, m []string) bool { return w.hasBacklog(m[1]) }},
+	{"", noCommitsTitle, func(w *world, m []string) bool { return !w.hasWorkingLeader(m[1]) }},
 	{"", partialOutageTitle, func(w *world, m []string) bool {
 		return !w.hasWorkingLeader(m[1]) && w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
 	}},
@@ -180,7 +181,7 @@ var claims = []*claim{
 				len(w.partition(name).outOfSync()) > 0 &&
 					!w.lists(`^LIST ((is|are) under-replicated|rejects? writes|ha\w+ (had )?no working leader)`,
 						name) &&
-					!w.lists(partialOutageTitle, name))
+					!w.lists(partialOutageTitle, name) && !w.lists(noCommitsTitle, name))
 		})
 	}},
 
@@ -219,7 +220,10 @@ var claims = []*claim{
 	{"", `^The deletion of topics? LIST is blocked`, func(w *world, m []string) bool {
 		return w.exists("/admin/delete_topics/"+m[1]) || w.cache().TopicsToBeDeleted().Has(w.run.Doc(), m[1])
 	}},
-	{"", `^The next controller will delete topics? LIST`, func(w *world, m []string) bool {
+	{"", "has `delete.topic.enable=false`, like brokers? LIST", func(w *world, m []string) bool {
+		return w.server(id(m[1])) != nil && w.server(id(m[1])).Levels().Static["delete.topic.enable"] == "false"
+	}},
+	{"", `^The next controller will delete topics? LIST(?:$|, unless)`, func(w *world, m []string) bool {
 		return w.exists("/admin/delete_topics/"+m[1]) && !w.cache().TopicsToBeDeleted().Has(w.run.Doc(), m[1])
 	}},
 	{"", `discards the request to delete LIST`, func(w *world, m []string) bool {
@@ -588,6 +592,8 @@ func (w *world) partitions() (names []string) {
 	}
 	return names
 }
+
+const noCommitsTitle = `[Nn]o leader (?:can|has been able to) commit records to LIST`
 
 const partialOutageTitle = `^(?:Only|For .*, only) some clients (?:can|have been able to) ` +
 	`find a working leader for LIST`
