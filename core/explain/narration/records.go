@@ -84,7 +84,7 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		key := pick(s.Spared != "", "problem.spared", "problem.advertised")
 		text = append(text, n.text.format(key, "producer", clip(s.Spared), "broker", s.Broker))
 	}
-	if s.Kind == incident.Outage && s.Spared != "" {
+	if s.Kind == incident.Outage && s.Continuing && n.incidents.IsServedByStaleLeader(s.Spared, s.Subject) {
 		text = append(text, n.text.format("problem.uncommitted", "producer", clip(s.Spared)))
 	}
 	if s.Idle && s.Continuing {
