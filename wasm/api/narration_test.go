@@ -39,9 +39,8 @@ func TestGrowingRunIsPresentedLikeAFinishedOne(t *testing.T) {
 	stepwise := setup + sampleScript + "broker start 2\n" +
 		strings.Repeat("clock 1ms\n", 12) + "broker kill 0\nuntil idle"
 	// The diagram has the reason for a stall from the timeline. Here, that reason changes.
-	stalled := "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
-		"topic create t [1,2,0]\nuntil idle\nproducer start app t-0 acks=all\nbroker pause 2\nclock 3s\n" +
-		"broker pause 1\nclock 3s\nclock 20s"
+	stalled := setup + "topic create t [1,2,0]\nuntil idle\nproducer start app t-0 acks=all\n" +
+		"broker pause 2\nclock 3s\nbroker pause 1\nclock 3s\nclock 20s"
 
 	for _, script := range []string{random, stepwise, stalled} {
 		a, lines := New(), strings.Split(strings.TrimSpace(script), "\n")

@@ -89,7 +89,7 @@ type moment struct {
 var (
 	namePattern   = regexp.MustCompile(`\bt\d+(-\d+)?`)
 	outagePattern = regexp.MustCompile(`ha(?:s|ve) (?:had )?no working leader(?: for (?:(\d+) min)? ?(?:(\d+) s)?)?`)
-	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+) s)?, n|N)o leader (?:can|has been able)`)
+	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+)(?:\.\d+)? s)?, n|N)o leader (?:can|has)`)
 	downPattern   = regexp.MustCompile(`[Bb]rokers? ((?:\d(?:, | and )?)+) ` +
 		`(?:crashed|lost power|w(?:as|ere) (?:killed|asked to shut down))`)
 )
