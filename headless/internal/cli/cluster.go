@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -124,7 +125,9 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := checkWritable("--record", opts.recordFile); err != nil {
+	sources := slices.Concat([]source{scriptSource(opts.scriptFile), standardInput}, // the prompt reads the latter
+		toolSources(commands), sourcesAt("--props", opts.properties...), opts.zk.sources())
+	if err := checkWritable("--record", opts.recordFile, sources); err != nil {
 		return err
 	}
 	ui, err := a.openUI(opts.ui, opts.language)

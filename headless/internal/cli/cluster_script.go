@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario"
@@ -52,6 +53,27 @@ func (a *app) applyClusterCommand(line *script.Line, o clusterOptions, config *l
 		config.Brokers, err = parseBrokerIDs(list)
 	}
 	return err
+}
+
+// toolSources returns the files that a script passes to Kafka's tools. The name of every option that takes one
+// ends in "file" or "config".
+func toolSources(lines []*script.Line) (sources []source) {
+	for _, line := range lines {
+		if line.Shell == nil {
+			continue
+		}
+		for i, arg := range line.Shell.Args {
+			option, file, hasValue := strings.Cut(arg, "=")
+			if !hasValue && i+1 < len(line.Shell.Args) {
+				file = line.Shell.Args[i+1]
+			}
+			takesFile := strings.HasSuffix(option, "file") || strings.HasSuffix(option, "config")
+			if strings.HasPrefix(option, "-") && takesFile {
+				sources = append(sources, source{option, file})
+			}
+		}
+	}
+	return sources
 }
 
 // initialBrokers returns the brokers to start before a script runs. A script that begins a broker's

@@ -61,7 +61,7 @@ func (a *app) dump(opts dumpOptions) error {
 	if err != nil {
 		return err
 	}
-	if err := checkWritable("-o", opts.output); err != nil {
+	if err := checkWritable("-o", opts.output, opts.zk.sources()); err != nil {
 		return err
 	}
 	terminal.ShowProgress(a.stderr, "Reading %s", address)

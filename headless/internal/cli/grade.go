@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -109,6 +110,9 @@ func (g *grader) run(ctx context.Context, paths []string) error {
 	if err := g.checkFlags(); err != nil {
 		return err
 	}
+	if err := g.checkOutput(paths); err != nil {
+		return err
+	}
 	if err := g.loadRoster(); err != nil {
 		return err
 	}
@@ -155,10 +159,42 @@ func (g *grader) checkFlags() error {
 		return errors.New("--gradescope requires --assignment")
 	case g.options.Autograder && (g.rosterFile != "" || g.outputDir != ""):
 		return errors.New("--gradescope grades one student and cannot be combined with --roster or -o")
-	case g.outputDir != "":
-		return outputError("-o", g.outputDir, grading.CheckOutput(g.outputDir))
 	}
-	return checkWritable("--gradescope", g.gradescopeFile)
+	return nil
+}
+
+// checkOutput verifies that --gradescope or -o can be written and leaves every input where it is.
+func (g *grader) checkOutput(paths []string) error {
+	sources := slices.Concat(sourcesAt("submission", paths...),
+		sourcesAt("--course", g.courseDir), sourcesAt("--earlier", g.earlierDirs...))
+	if g.options.Autograder {
+		if !grading.IsGradescopeResults(g.gradescopeFile) {
+			sources = withContents(sources)
+		}
+		return checkWritable("--gradescope", g.gradescopeFile, append(sources, source{"metadata", metadataFile(paths)}))
+	}
+	if g.outputDir == "" {
+		return nil
+	}
+	if !grading.IsGradebook(resolveSymlinks(g.rosterFile)) { // which is read first, and kept in DIR/previous
+		sources = append(sources, source{"--roster", g.rosterFile})
+	}
+	for _, path := range grading.OutputPaths(g.outputDir) {
+		// A submission stays where it is even if this run does not grade it.
+		err := checkKeepsSources(path, append(sources, source{"submission", grading.FindSubmission(path)}))
+		if err == nil && standardStream(path) != nil {
+			err = fmt.Errorf("%s is also the standard output or error; redirect that elsewhere", path)
+		}
+		if err != nil {
+			return outputError("-o", g.outputDir, err)
+		}
+	}
+	return outputError("-o", g.outputDir, grading.CheckOutput(g.outputDir, nil))
+}
+
+// metadataFile returns the file in which Gradescope names the student.
+func metadataFile(paths []string) string {
+	return filepath.Join(paths[0], "..", "submission_metadata.json")
 }
 
 func (g *grader) loadRoster() error {
@@ -202,7 +238,7 @@ func (g *grader) readFiles(paths []string) ([]lms.File, error) {
 		return nil, fmt.Errorf("read submissions: %w", err)
 	}
 	if g.options.Autograder {
-		owner, err := lms.ReadSubmitter(filepath.Join(paths[0], "..", "submission_metadata.json"))
+		owner, err := lms.ReadSubmitter(metadataFile(paths))
 		if errors.Is(err, fs.ErrNotExist) {
 			fmt.Fprintf(g.stderr, "warning: the student's name is not checked: %v\n", err)
 		} else if err != nil {
@@ -247,6 +283,9 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	output, err := results.Output()
 	if err != nil {
 		return "", err
+	}
+	if err := grading.CheckOutput(g.outputDir, output); err != nil { // only now is it known if there is a workbook
+		return "", outputError("-o", g.outputDir, err)
 	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()

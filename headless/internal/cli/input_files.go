@@ -36,6 +36,14 @@ func readScript(file string) (string, error) {
 	return readText(input.Script, file)
 }
 
+// scriptSource returns the source that readScript reads.
+func scriptSource(file string) source {
+	if file == "-" {
+		return standardInput
+	}
+	return source{"-f", file}
+}
+
 // readToolFile reads a file that an option of one of Kafka's tools names.
 func readToolFile(name string) ([]byte, error) {
 	text, err := readText(input.ToolFile, name)

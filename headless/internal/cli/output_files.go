@@ -9,6 +9,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 )
 
 // Permissions of output files. Dumps and traces are private because they describe a cluster in
@@ -18,19 +20,92 @@ const (
 	privateMode fs.FileMode = 0o600
 )
 
-// checkWritable verifies that the file named by a flag can be written, so that a mistyped path is
-// reported before the work is done. It leaves the file untouched and accepts an unset flag.
-func checkWritable(flag, file string) error {
+// source is a file or folder that a command reads.
+type source struct {
+	role string // the flag that names it, or what it is
+	path string // empty if the flag is not set
+}
+
+var standardInput = source{role: "standard input"}
+
+func (s source) String() string { return strings.TrimSpace(s.role + " " + s.path) }
+
+// isWithin reports whether the source is the given file or folder, under any name, or is inside that folder.
+func (s source) isWithin(target fs.FileInfo) bool {
+	if s == standardInput {
+		info, err := os.Stdin.Stat()
+		return err == nil && os.SameFile(info, target)
+	}
+	if s.path == "" {
+		return false
+	}
+	path := resolveSymlinks(s.path)
+	if dir, err := os.Getwd(); err == nil && !filepath.IsAbs(path) {
+		path = filepath.Join(resolveSymlinks(dir), path) // filepath.Abs would apply ".." to a symlink in $PWD
+	}
+	for ; !isSameFile(path, target); path = filepath.Dir(path) {
+		if path == filepath.Dir(path) {
+			return false
+		}
+	}
+	return true
+}
+
+// sourcesAt returns a source for each path.
+func sourcesAt(role string, paths ...string) (sources []source) {
+	for _, path := range paths {
+		sources = append(sources, source{role, path})
+	}
+	return sources
+}
+
+// withContents adds the files in those sources that are folders.
+func withContents(sources []source) []source {
+	all := slices.Clone(sources)
+	for _, s := range sources {
+		// Whatever reads the source reports its errors.
+		_ = fs.WalkDir(os.DirFS(s.path), ".", func(name string, entry fs.DirEntry, err error) error {
+			if err == nil && !entry.IsDir() {
+				all = append(all, source{s.role, filepath.Join(s.path, name)})
+			}
+			return nil
+		})
+	}
+	return all
+}
+
+// checkKeepsSources fails if replacing or moving a file or folder would affect one of the sources. Writing to a
+// device or a pipe replaces nothing, so a terminal may be both input and output.
+func checkKeepsSources(target string, sources []source) error {
+	info, err := os.Stat(target)
+	if err != nil || !info.Mode().IsRegular() && !info.IsDir() {
+		return nil
+	}
+	for _, s := range sources {
+		if s.isWithin(info) {
+			return fmt.Errorf("would replace or move an input (%s); choose another path", s)
+		}
+	}
+	return nil
+}
+
+// checkWritable verifies that the file named by a flag can be written and is none of the command's sources, so
+// that a mistyped path is reported before the work is done. It leaves the file untouched and accepts an unset flag.
+func checkWritable(flag, file string, sources []source) error {
 	if file == "" {
 		return nil
+	}
+	if info, err := os.Stat(file); err == nil && info.IsDir() {
+		return outputError(flag, file, errors.New("is a directory"))
+	}
+	if err := checkKeepsSources(file, sources); err != nil {
+		return outputError(flag, file, err)
 	}
 	if isInherited(file) {
 		return nil
 	}
 	file = resolveSymlinks(file)
 	switch info, err := os.Stat(file); {
-	case err == nil && info.IsDir():
-		return outputError(flag, file, errors.New("is a directory"))
 	case err == nil && info.Mode()&fs.ModeNamedPipe != 0: // opening it would block until it has a reader
 		return nil
 	case err == nil && !info.Mode().IsRegular():

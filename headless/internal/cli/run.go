@@ -5,6 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -113,7 +116,7 @@ or the one selected with --only, and never wait.`,
 				return err
 			}
 			r.hasSeed = cmd.Flags().Changed("seed")
-			if err := r.prepare(); err != nil {
+			if err := r.prepare(args); err != nil {
 				return err
 			}
 			if r.traceFile != "" {
@@ -196,17 +199,17 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 }
 
 // prepare validates and parses the flag values, so that mistakes are reported before anything runs.
-func (r *runner) prepare() (err error) {
+func (r *runner) prepare(args []string) (err error) {
 	if r.limit < 1 {
 		return fmt.Errorf("invalid --limit %d (want 1 or more)", r.limit)
 	}
 	if r.seed > trace.MaxSeed {
 		return fmt.Errorf("invalid --seed %d (want 0 to %d)", r.seed, trace.MaxSeed)
 	}
-	if err = checkWritable("--record", r.recordFile); err != nil {
-		return err
-	}
 	if r.recordFile != "" {
+		if err = checkWritable("--record", r.recordFile, r.sources(args)); err != nil {
+			return err
+		}
 		r.outliveReader() // the trace is written last
 	}
 	if r.ensemble != 0 {
@@ -240,6 +243,32 @@ func (r *runner) prepare() (err error) {
 	}
 	r.catalog, err = locale.Load(r.language)
 	return err
+}
+
+// sources returns what the trace must not replace. That includes any file in a lesson's folder except an
+// earlier trace.
+func (r *runner) sources(args []string) []source {
+	lesson := sourcesAt("lesson", args...)
+	if !isRecordedTrace(r.recordFile) {
+		lesson = withContents(lesson)
+	}
+	return slices.Concat([]source{scriptSource(r.scriptFile), {"--trace", r.traceFile}, {"--load", r.treeFile}},
+		lesson, sourcesAt("--props", r.load.props...), r.zk.sources())
+}
+
+// isRecordedTrace reports whether a regular file starts like one that --record writes.
+func isRecordedTrace(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false // opening a pipe would block
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	const want = `{"schema":`
+	start, _ := io.ReadAll(io.LimitReader(file, int64(len(want))))
+	return string(start) == want
 }
 
 // cutCondition splits the value of --why at the first @ outside brackets. One inside them belongs to

@@ -65,6 +65,14 @@ func (z *zkFlags) securityFlags() *pflag.FlagSet {
 	return flags
 }
 
+// sources returns the files with certificates and credentials.
+func (z zkFlags) sources() []source {
+	return []source{
+		{"--zk-ca", z.caFile}, {"--zk-cert", z.certificateFile}, {"--zk-key", z.keyFile},
+		{"--zk-digest-file", z.digestFile}, {"--zk-sasl-file", z.saslFile},
+	}
+}
+
 // securityArgs returns the TLS and authentication flags that are set, quoted for a shell.
 func (z zkFlags) securityArgs() (args []string) {
 	var bound zkFlags

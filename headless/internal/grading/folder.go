@@ -7,46 +7,129 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
+
+	"controllerscope/core/course/exercise"
+	"controllerscope/headless/internal/grading/lms"
 )
 
 const (
 	previousFolder = "previous"
+	workbookFile   = "gradebook.xlsx"
 
 	// generatorTag in the report shows that a folder holds the output of an earlier run.
 	generatorTag = `<meta name="generator" content="controllerscope grade">`
+	// workbookTag in the report shows that the run wrote a workbook. Without it, a file of that name is the
+	// instructor's, such as gradebook.csv saved by Excel.
+	workbookTag = "<!-- written with " + workbookFile + " -->\n"
 )
 
 // outputNames has the top level of an Output. The report is moved in first and out last, so that what
 // is left even after a power failure is recognized as output.
-var outputNames = []string{reportFile, gradebookFile, scoresFile, problemsFile, feedbackFolder, gradescopeFolder}
-
-func hasOutput(dir string) bool {
-	report, err := os.ReadFile(filepath.Join(dir, reportFile))
-	return err == nil && bytes.Contains(report, []byte(generatorTag))
+var outputNames = []string{
+	reportFile, gradebookFile, workbookFile, scoresFile, problemsFile, feedbackFolder, gradescopeFolder,
 }
 
-// IsOutput reports whether a file or folder was written by an earlier run, whichever folder that wrote to.
+// feedbackName matches the files that an Output has in feedbackFolder.
+var feedbackName = regexp.MustCompile(`^([\pL\pM\pN-]*(_\d+)?\.txt|moodle\.zip)$`)
+
+// wasWritten reports whether the report in dir shows that an earlier run wrote name, one of outputNames.
+func wasWritten(dir, name string) bool {
+	report, err := os.Open(filepath.Join(dir, reportFile))
+	if err != nil {
+		return false
+	}
+	defer report.Close()
+	// This runs for every student's files, so it reads no further than it must.
+	head, _ := io.ReadAll(io.LimitReader(report, 4<<10))
+	if name != workbookFile {
+		return bytes.Contains(head, []byte(generatorTag))
+	}
+	rest, _ := io.ReadAll(report)
+	return bytes.Contains(head, []byte(generatorTag)) && bytes.Contains(append(head, rest...), []byte(workbookTag))
+}
+
+// IsOutput reports whether a file was written by an earlier run, whichever folder that wrote to. A numbered
+// folder in previousFolder is recognized like any other, by its report. No folder is output as a whole, and no
+// name is proof enough, because an instructor may put submissions anywhere.
 func IsOutput(path string) bool {
-	name := filepath.Base(path)
-	if name == previousFolder {
-		return hasOutput(filepath.Dir(path)) || hasOutput(filepath.Join(path, "1"))
+	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
+		return false
 	}
-	return slices.Contains(outputNames, name) && hasOutput(filepath.Dir(path))
+	// Unlike filepath.Dir, this also finds the parent of ".".
+	parent := func(path string) string { return filepath.Join(path, "..") }
+	isNamed := func(path, name string) bool {
+		absolute, err := filepath.Abs(path)
+		return err == nil && filepath.Base(absolute) == name
+	}
+	switch dir, name := parent(path), filepath.Base(path); {
+	case slices.Contains(outputNames, name):
+		return wasWritten(dir, name) && findSubmission(lms.Reader{}, path) == ""
+	case feedbackName.MatchString(name) && isNamed(dir, feedbackFolder):
+		return wasWritten(parent(dir), feedbackFolder) && findSubmission(lms.Reader{}, path) == ""
+	case name == "results.json" && isNamed(parent(dir), gradescopeFolder):
+		return wasWritten(parent(parent(dir)), gradescopeFolder) && IsGradescopeResults(path)
+	}
+	return false
 }
 
-// CheckOutput fails if writing to dir would displace anything but the output of an earlier run.
-func CheckOutput(dir string) error {
-	if hasOutput(dir) {
-		return nil
+// IsGradebook reports whether a file is the gradebook of an earlier run.
+func IsGradebook(path string) bool {
+	name := filepath.Base(path)
+	return (name == gradebookFile || name == workbookFile) && IsOutput(path)
+}
+
+// IsGradescopeResults reports whether a regular file has the contents that Results.Gradescope returns.
+func IsGradescopeResults(path string) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return false // reading a pipe or a terminal would block
 	}
+	var results gradescopeResults
+	data, err := os.ReadFile(path)
+	return err == nil && json.Unmarshal(data, &results) == nil && results.OutputFormat != ""
+}
+
+// OutputPaths returns the files and folders in dir that Write may replace or move.
+func OutputPaths(dir string) []string {
+	var paths []string
 	for _, name := range outputNames {
+		paths = append(paths, filepath.Join(dir, name))
+	}
+	return paths
+}
+
+// FindSubmission returns the path of a file at or below path that Grade would score or list as a problem, or "".
+func FindSubmission(path string) string { return findSubmission(lms.Reader{Skip: IsOutput}, path) }
+
+func findSubmission(reader lms.Reader, path string) string {
+	files, _ := reader.Read(path) // what cannot be opened cannot be graded either
+	for _, f := range files {
+		_, err := exercise.ParseSubmission(f.Data)
+		isOther := f.IsIncidental && errors.Is(err, exercise.ErrNotSubmission)
+		if !isOther && !errors.Is(f.Err, lms.ErrIgnored) {
+			return filepath.FromSlash(f.Path)
+		}
+	}
+	return ""
+}
+
+// CheckOutput fails if writing o to dir would displace anything but the output of an earlier run. If o is nil,
+// it checks the names that every run writes.
+func CheckOutput(dir string, o Output) error {
+	for _, name := range outputNames {
+		if name == workbookFile && o[name] == nil || wasWritten(dir, name) {
+			continue
+		}
 		path := filepath.Join(dir, name)
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
 			return cmp.Or(err, fmt.Errorf(
@@ -58,7 +141,13 @@ func CheckOutput(dir string) error {
 
 // Write saves the files in dir, readable only by the user. If different output is there, it moves that to a
 // new folder, whose path it returns. If it fails or ctx is canceled, dir keeps the output that it had.
+// The caller must have called CheckOutput with o.
 func (o Output) Write(ctx context.Context, dir string) (previous string, err error) {
+	if o[workbookFile] != nil {
+		// This also makes the report differ from that of a run without a workbook, so no stale one stays.
+		o = maps.Clone(o)
+		o[reportFile] = slices.Concat(o[reportFile], []byte(workbookTag))
+	}
 	if o.isIn(dir) {
 		return "", nil
 	}
@@ -128,7 +217,8 @@ type move struct{ from, to string }
 func movesBetween(from, to string) []move {
 	var moves []move
 	for _, name := range outputNames {
-		if _, err := os.Lstat(filepath.Join(from, name)); !errors.Is(err, fs.ErrNotExist) {
+		_, err := os.Lstat(filepath.Join(from, name))
+		if !errors.Is(err, fs.ErrNotExist) && wasWritten(from, name) {
 			moves = append(moves, move{filepath.Join(from, name), filepath.Join(to, name)})
 		}
 	}

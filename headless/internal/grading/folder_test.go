@@ -34,7 +34,7 @@ func outputFor(student string) Output {
 func TestEarlierOutputMovesAsideWhole(t *testing.T) {
 	dir := t.TempDir()
 	write := func(student string) string {
-		require.NoError(t, CheckOutput(dir))
+		require.NoError(t, CheckOutput(dir, nil))
 		previous, err := outputFor(student).Write(t.Context(), dir)
 		require.NoError(t, err)
 		return previous
@@ -57,11 +57,60 @@ func TestEarlierOutputMovesAsideWhole(t *testing.T) {
 		"previous/10/report.html": generatorTag, "previous/10/gradebook.csv": "ada", "previous/10/feedback/ada": "",
 	}, contentsOf(t, dir))
 
-	for name, want := range map[string]bool{"feedback": true, "previous": true, "notes": false, "../feedback": false} {
-		assert.Equal(t, want, IsOutput(filepath.Join(dir, name)), name)
-	}
 	require.NoError(t, os.Remove(filepath.Join(dir, reportFile)))
-	assert.ErrorContains(t, CheckOutput(dir), "would overwrite")
+	assert.ErrorContains(t, CheckOutput(dir, nil), "would overwrite")
+}
+
+func TestOnlyWrittenFilesAreOutput(t *testing.T) {
+	dir, submission := t.TempDir(), submit(t, "Eve")
+	written := format(t, grade(t, testOptions(t, ""), uploadedBy("Ada", submit(t, "Ada")), submission))
+	theirs := Output{
+		"previous/1/a.json": submission.Data, "previous/2/scores.csv": nil, workbookFile: nil,
+		"feedback/bob.txt": submission.Data, "feedback/appeal.pdf": nil,
+		"feedback/Lab_bob_attempt_2026-09-01-08-00-00.txt": nil,
+		"gradescope/bob/results.json":                      submission.Data,
+	}
+	save := func(folder string, files Output) {
+		for name, data := range files {
+			file := filepath.Join(dir, folder, name)
+			require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o700))
+			require.NoError(t, os.WriteFile(file, data, 0o600))
+		}
+	}
+	save(".", written)
+	save("previous/3", written)
+	save(".", theirs)
+	for name := range contentsOf(t, dir) {
+		_, isTheirs := theirs[name]
+		assert.Equal(t, !isTheirs, IsOutput(filepath.Join(dir, name)), name)
+	}
+	for _, folder := range []string{previousFolder, feedbackFolder, gradescopeFolder} {
+		assert.False(t, IsOutput(filepath.Join(dir, folder)), folder)
+	}
+}
+
+func TestWorkbookMovesOnlyIfItWasWritten(t *testing.T) {
+	dir := t.TempDir()
+	plain, withWorkbook, workbook := outputFor("ada"), outputFor("ada"), filepath.Join(dir, workbookFile)
+	withWorkbook[workbookFile] = []byte("scores")
+	write := func(o Output) string {
+		require.NoError(t, CheckOutput(dir, o))
+		previous, err := o.Write(t.Context(), dir)
+		require.NoError(t, err)
+		return previous
+	}
+	assert.Empty(t, write(withWorkbook))
+	assert.Empty(t, write(withWorkbook), "an identical run")
+	assert.True(t, IsGradebook(workbook))
+	assert.Equal(t, filepath.Join(dir, "previous/1"), write(plain))
+	assert.NoFileExists(t, workbook)
+	assert.Equal(t, "scores", contentsOf(t, dir)["previous/1/gradebook.xlsx"])
+
+	require.NoError(t, os.WriteFile(workbook, []byte("mine"), 0o600))
+	assert.False(t, IsGradebook(workbook))
+	assert.Equal(t, filepath.Join(dir, "previous/2"), write(outputFor("bob")))
+	assert.Equal(t, "mine", contentsOf(t, dir)[workbookFile])
+	assert.ErrorContains(t, CheckOutput(dir, withWorkbook), "would overwrite "+workbook)
 }
 
 func TestFailedWriteChangesNothing(t *testing.T) {
