@@ -30,6 +30,7 @@ type grader struct {
 	options                      grading.Options
 	courseDir, class, rosterFile string
 	earlierDirs                  []string
+	rosterOptions                lms.RosterOptions
 	outputDir                    string
 	gradescopeFile               string
 	json                         bool
@@ -68,6 +69,14 @@ make the exit code 1. The rest of the class is still graded.`,
 			if outOf := g.options.OutOf; cmd.Flags().Changed("out-of") && !(0 < outOf && outOf < math.Inf(1)) {
 				return fmt.Errorf("invalid --out-of %v (want a positive number)", outOf)
 			}
+			if row := g.rosterOptions.HeaderRow; cmd.Flags().Changed("header-row") && row < 1 {
+				return fmt.Errorf("invalid --header-row %d (want 1 or more)", row)
+			}
+			for _, flag := range []string{"match-column", "header-row", "column", "out-of", "overwrite"} {
+				if cmd.Flags().Changed(flag) && g.rosterFile == "" && cmd.Flag(flag).Value.String() != "false" {
+					return fmt.Errorf("--%s requires --roster", flag)
+				}
+			}
 			if err := exercise.ValidateAttempts(g.options.Attempts); err != nil && cmd.Flags().Changed("attempts") {
 				return fmt.Errorf("--attempts: %w", err)
 			}
@@ -82,6 +91,9 @@ make the exit code 1. The rest of the class is still graded.`,
 	flags.IntVar(&g.options.Attempts, "attempts", 0, "count `N` attempts at each part (default: from the course)")
 	flags.StringArrayVar(&g.options.Withdraw, "withdraw", nil, "do not count `EXERCISE[/PART[/ID]]`; repeatable")
 	flags.StringVar(&g.rosterFile, "roster", "", "match submissions to the students in this CSV or .xlsx `FILE`")
+	flags.StringArrayVar(&g.rosterOptions.MatchColumns, "match-column", nil,
+		"also match names with the roster's column `HEADING`; repeatable")
+	flags.IntVar(&g.rosterOptions.HeaderRow, "header-row", 0, "the roster's headings are in row `N`")
 	flags.StringVar(&g.options.Column, "column", "", "the roster's column `NAME` for scores (default: the title)")
 	flags.Float64Var(&g.options.OutOf, "out-of", 0, "scale scores to `N` if the roster gives no maximum")
 	flags.BoolVar(&g.options.Overwrite, "overwrite", false, "replace different scores in the roster, as in a regrade")
@@ -149,12 +161,6 @@ func (g *grader) checkFlags() error {
 	switch {
 	case g.options.Jobs < 1:
 		return fmt.Errorf("invalid --jobs %d (want 1 or more)", g.options.Jobs)
-	case g.options.Column != "" && g.rosterFile == "":
-		return errors.New("--column requires --roster")
-	case g.options.OutOf != 0 && g.rosterFile == "":
-		return errors.New("--out-of requires --roster")
-	case g.options.Overwrite && g.rosterFile == "":
-		return errors.New("--overwrite requires --roster")
 	case g.options.Autograder && g.options.Assignment == "":
 		return errors.New("--gradescope requires --assignment")
 	case g.options.Autograder && (g.rosterFile != "" || g.outputDir != ""):
@@ -204,7 +210,7 @@ func (g *grader) loadRoster() error {
 	file, err := os.Open(g.rosterFile)
 	if err == nil {
 		defer file.Close()
-		g.options.Roster, err = lms.ReadRoster(file)
+		g.options.Roster, err = lms.ReadRoster(file, g.rosterOptions)
 	}
 	return outputError("--roster", g.rosterFile, err)
 }
@@ -293,7 +299,7 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	if err != nil {
 		return "", withExitCode(exitEnvironment, outputError("-o", g.outputDir, err))
 	}
-	saved := "Wrote gradebook.csv, report.html and feedback to " + g.outputDir
+	saved := "Wrote " + strings.Join(output.Gradebooks(), ", ") + ", report.html and feedback to " + g.outputDir
 	if previous != "" {
 		saved += "; the earlier output is now in " + previous
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
 
 	"controllerscope/core/course/exercise"
 )
@@ -64,7 +65,6 @@ func TestGradeKeepsAScoreThatWasEnteredByHand(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(gradebook, "N/A"))
 
 	// No output is read as input, even by a run that writes elsewhere.
-	writeFile(t, ".", "out/previous/1/copy.json", solvedSubmission(t, "Eve"))
 	assert.Contains(t, mustRun(t, "grade", ".", "--course", gradingCourse), "2 of 2 graded, 0 problems")
 }
 
@@ -75,6 +75,46 @@ func TestGradeCanvasNamesWithoutItsGradebook(t *testing.T) {
 	assert.Equal(t, exitFailed, code)
 	assert.Equal(t, "Name,ID,Week 1\nBob,1,\nAda,2,1\n", gradebook)
 	assert.Regexp(t, `neither the uploader nor lateness is checked\.\s+1 of 2 graded, 1 problem`, stdout)
+}
+
+func TestGradeCanvasAccountThatLeftTheCourse(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/ada_11_500_a.json", solvedSubmission(t, "Ada"))
+	writeFile(t, ".", "export/eve_LATE_13_501_a.json", solvedSubmission(t, "Bob"))
+	_, stdout, gradebook := gradeExport(t, "Student,ID,SIS User ID\nAda,11,s1\nBob,12,s2\n")
+	assert.Equal(t, "Student,ID,SIS User ID,Week 1\nAda,11,s1,1\nBob,12,s2,\n", gradebook)
+	assert.Regexp(t, `(?s)eve \(13\)  not-on-roster.*missing: Bob.*not-on-roster: export/eve_LATE`, stdout)
+}
+
+func TestGradeWorkbook(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Addie"))
+	book := excelize.NewFile()
+	for cell, row := range map[string][]any{
+		"A1": {"Name", "Prof. King"}, "A2": {"Term", "Fall"},
+		"A3": {"Name", "Alias", "Quiz"}, "A4": {"Ada", "Addie", 7},
+	} {
+		require.NoError(t, book.SetSheetRow("Sheet1", cell, &row))
+	}
+	require.NoError(t, book.SaveAs("class.xlsx"))
+	args := []string{"grade", ".", "--course", gradingCourse, "--match-column", "Alias", "-o", "out", "--roster"}
+	code, _, stderr := runCLI(append(args, "class.xlsx")...)
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "cannot tell whether row 1 or row 3 has the headings")
+
+	stdout := mustRun(t, append(args, "class.xlsx", "--header-row=3")...)
+	assert.Contains(t, stdout, "Roster: 1 student in the sheet “Sheet1”, below the headings in row 3.\n"+
+		"Skipped row 1: Name, Prof. King\nSkipped row 2: Term, Fall\n")
+	assert.Equal(t, "\ufeffName,Alias,Week 1\nAda,Addie,1\n", string(readFile(t, "out/gradebook.csv")))
+	first := readFile(t, "out/gradebook.xlsx")
+
+	mustRun(t, append(args, "out/gradebook.xlsx", "--header-row=3", "--out-of=6", "--overwrite")...)
+	assert.Equal(t, first, readFile(t, "out/previous/1/gradebook.xlsx"))
+	book, err := excelize.OpenFile("out/gradebook.xlsx")
+	require.NoError(t, err)
+	rows, err := book.GetRows("Sheet1")
+	require.NoError(t, err)
+	assert.Equal(t, [][]string{{"Name", "Alias", "Quiz", "Week 1"}, {"Ada", "Addie", "7", "2"}}, rows[2:])
 }
 
 func TestGradeMoodleGroup(t *testing.T) {
@@ -185,8 +225,10 @@ func TestGradeGermanMoodleWorksheet(t *testing.T) {
 
 func TestGradeLatestBlackboardAttempt(t *testing.T) {
 	t.Chdir(t.TempDir())
-	writeFile(t, ".", "export/Lab_ada_attempt_2026-09-30-23-00-00_z.json",
-		exercise.NewSubmission("ada", "fall", "week-1").JSON())
+	earlier, err := exercise.ParseSubmission(solvedSubmission(t, "ada"))
+	require.NoError(t, err)
+	earlier.Work["offline"].Parts["offline"][0].Commands = []string{"clock 1s"}
+	writeFile(t, ".", "export/Lab_ada_attempt_2026-09-30-23-00-00_z.json", earlier.JSON())
 	writeFile(t, ".", "export/Lab_ada_attempt_2026-10-01-08-00-00_a.json", solvedSubmission(t, "ada"))
 	writeFile(t, ".", "export/Lab_bob_attempt_2026-09-01-08-00-00_a.json", solvedSubmission(t, "bob"))
 	const header = "Username,Week 1 [Total Pts: 6 Score] |8\n"

@@ -25,7 +25,6 @@ import (
 
 const (
 	previousFolder = "previous"
-	workbookFile   = "gradebook.xlsx"
 
 	// generatorTag in the report shows that a folder holds the output of an earlier run.
 	generatorTag = `<meta name="generator" content="controllerscope grade">`

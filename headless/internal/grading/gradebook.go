@@ -31,7 +31,7 @@ func (r *Results) selectColumn() error {
 		return fmt.Errorf("roster: column %q is out of %v, not %v (omit --out-of)",
 			column.Heading, column.Maximum, outOf)
 	}
-	r.Column = &column
+	r.Column, r.Roster = &column, &r.options.Roster.Source
 	return nil
 }
 
@@ -88,6 +88,29 @@ func (s *Student) lateFile() string {
 	return ""
 }
 
+// RosterSummary says which part of the roster's file was read, and lists what was not. It is empty without a roster.
+func (r *Results) RosterSummary() []string {
+	if r.Roster == nil {
+		return nil
+	}
+	key := "roster"
+	if r.Roster.Sheet != "" {
+		key = "rosterSheet"
+	}
+	lines := []string{r.text(key, "count", len(r.options.Roster.Students), "sheet", r.Roster.Sheet,
+		"row", r.Roster.HeaderRow)}
+	if others := r.Roster.OtherSheets; len(others) > 0 {
+		lines = append(lines, r.text("otherSheets", "sheets", "“"+strings.Join(others, "”, “")+"”"))
+	}
+	for _, skipped := range r.Roster.Skipped {
+		lines = append(lines, r.text("skippedRow", "row", skipped.Row, "text", skipped.Text))
+	}
+	for i, line := range lines {
+		lines[i] = oneLine(line)
+	}
+	return lines
+}
+
 // ColumnSummary says which column of the gradebook has the scores, and on what scale. It is empty
 // without a roster.
 func (r *Results) ColumnSummary() string {
@@ -107,17 +130,28 @@ func (r *Results) ColumnSummary() string {
 
 // gradebook returns the roster with the totals filled in. Without a roster, it is the score table.
 func (r *Results) gradebook() ([]byte, error) {
-	roster := r.options.Roster
-	if roster == nil {
+	if r.options.Roster == nil {
 		return r.scoreTable()
 	}
+	return r.options.Roster.Gradebook(*r.Column, r.gradebookScores())
+}
+
+// workbook returns nil unless the roster is a workbook.
+func (r *Results) workbook() ([]byte, error) {
+	if r.options.Roster == nil {
+		return nil, nil
+	}
+	return r.options.Roster.Workbook(*r.Column, r.gradebookScores())
+}
+
+func (r *Results) gradebookScores() lms.Scores {
 	scores := lms.Scores{Title: r.Title, MaxPoints: r.MaxPoints, Points: map[int]int{}, Comments: map[int]string{}}
 	for i, s := range r.Students {
 		if s.isInGradebook {
 			scores.Points[i], scores.Comments[i] = *s.Points, r.comment(s)
 		}
 	}
-	return roster.Gradebook(*r.Column, scores)
+	return scores
 }
 
 // comment returns a student's points per exercise, on one line.

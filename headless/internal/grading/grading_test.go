@@ -85,7 +85,7 @@ func TestRosterMatching(t *testing.T) {
 		submit(t, "Grace Hopper"), submit(t, "4"),
 		submit(t, "Alan"))
 	assert.Equal(t, map[string]string{
-		"Lovelace, Ada (1)": "3 duplicate",
+		"Lovelace, Ada (1)": "3",
 		"王伟 (2)":            "- missing",
 		"王伟 (3)":            "3",
 		"王伟":                "3 ambiguous",
@@ -103,28 +103,44 @@ func TestNotOnRosterSuggestsStudentsWithoutAFile(t *testing.T) {
 	options := testOptions(t, "Name,ID\nZoë Müller,1\nZoe Miller,2\nAlan Turing,3\n")
 	problems := grade(t, options, submit(t, "Zoe Mueller"), submit(t, "Zoe Miller")).Problems
 	assert.Regexp(t,
-		`put “Zoe Mueller” in the student’s row.* without a file: Zoë Müller \(1\)\.$`, problems[2].Message)
+		`without a file: Zoë Müller \(1\)\. .* put “Zoe Mueller” in a new column`, problems[2].Message)
 }
 
-func TestMatchThroughAnotherColumnIsListed(t *testing.T) {
-	options := testOptions(t, "Name,Pinyin\n李娜,Li Na\nAda,Ada\n")
-	results := grade(t, options, submit(t, "Li Na"), submit(t, "Ada"))
-	assert.Empty(t, results.Problems)
-	assert.Equal(t, []string{"Matched through the roster’s column “Pinyin”: Li Na → 李娜"}, results.Notes)
+func TestAnotherColumnIsOnlySuggested(t *testing.T) {
+	const roster = "Name,Tutor,Pinyin\n李娜,Li Na,Li Na\nAda,Li Na,\n"
+	files := []lms.File{submit(t, "Li Na"), submit(t, "Ada")}
+	results := grade(t, testOptions(t, roster), files...)
+	assert.Equal(t, map[string]string{"李娜": "- missing", "Ada": "3", "Li Na": "3 not-on-roster"}, outcomes(results))
+	assert.Regexp(t, `“Pinyin” has “Li Na” in the row of 李娜\..* --match-column "Pinyin"\.$`,
+		results.Problems[1].Message)
+	results = grade(t, testOptions(t, roster, "Pinyin"), files...)
+	assert.Equal(t, map[string]string{"李娜": "3", "Ada": "3"}, outcomes(results))
+}
+
+func TestMatchColumnTakesNoUploadersName(t *testing.T) {
+	var files []lms.File
+	for _, id := range []string{"1", "2"} {
+		files = append(files, uploadedBy(id, submit(t, "王伟")))
+	}
+	results := grade(t, testOptions(t, "ID,Name,Alias\n1,王伟,\n2,王伟,王伟\n", "Alias"), files...)
+	assert.Equal(t, map[string]string{"王伟 (1)": "3", "王伟 (2)": "3"}, outcomes(results))
 }
 
 func TestFileFromBeforeACorrectionIsTheSameStudents(t *testing.T) {
-	corrected := func(original, name string) lms.File {
-		file := submit(t, original, func(s *exercise.Submission) { s.OriginalName, s.Student = original, name })
+	corrected := func(original, name string, edits ...edit) lms.File {
+		rename := func(s *exercise.Submission) { s.OriginalName, s.Student = original, name }
+		file := submit(t, original, append(edits, rename)...)
 		file.Path = name + ".json"
 		return file
 	}
-	results := grade(t, testOptions(t, "Name\nAda\nBob\nEve\nMax\nZoe\n"),
+	results := grade(t, testOptions(t, "Name\nAda\nBob\nEve\nMax\nZoe\nSam\n"),
+		submit(t, "Sma"), corrected("Sma", "Sam", skipOffline),
 		submit(t, "Adda", skipOffline), corrected("Adda", "Ada"),
 		submit(t, "Bob"), corrected("Bob", "Eve"),
 		submit(t, "Kim"), corrected("Kim", "Max"), corrected("Kim", "Zoe"))
 	assert.Equal(t, map[string]string{
-		"Ada": "- renamed duplicate duplicate",
+		"Ada": "3 renamed",
+		"Sam": "- renamed duplicate duplicate", // only a file in their own name can count
 		"Bob": "3", "Eve": "- wrong-student",
 		"Kim": "3 not-on-roster", "Max": "- wrong-student", "Zoe": "- wrong-student",
 	}, outcomes(results))

@@ -23,12 +23,12 @@ var (
 )
 
 // testOptions returns options for the test course. The roster may be empty.
-func testOptions(t *testing.T, roster string) Options {
+func testOptions(t *testing.T, roster string, matchColumns ...string) Options {
 	c, err := loadTestCourse()
 	require.NoError(t, err)
 	options := Options{Course: c, Language: "en", Jobs: 4}
 	if roster != "" {
-		options.Roster, err = lms.ReadRoster(strings.NewReader(roster))
+		options.Roster, err = lms.ReadRoster(strings.NewReader(roster), lms.RosterOptions{MatchColumns: matchColumns})
 		require.NoError(t, err)
 	}
 	return options

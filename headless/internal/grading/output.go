@@ -14,6 +14,7 @@ import (
 const (
 	reportFile       = "report.html"
 	gradebookFile    = "gradebook.csv"
+	workbookFile     = "gradebook.xlsx"
 	scoresFile       = "scores.csv"
 	problemsFile     = "problems.csv"
 	feedbackFolder   = "feedback"
@@ -27,11 +28,14 @@ type Output map[string][]byte
 // Output formats all output files.
 func (r *Results) Output() (Output, error) {
 	output := Output{}
-	var errs [5]error
+	var errs [6]error
 	output[reportFile], errs[0] = r.htmlReport()
 	output[gradebookFile], errs[1] = r.gradebook()
 	output[scoresFile], errs[2] = r.scoreTable()
 	output[problemsFile], errs[3] = r.problemTable()
+	if output[workbookFile], errs[5] = r.workbook(); output[workbookFile] == nil {
+		delete(output, workbookFile)
+	}
 	names, byAccount := fileNames{}, map[string][]byte{}
 	roster := r.options.Roster
 	for i, s := range r.Students {
@@ -53,6 +57,14 @@ func (r *Results) Output() (Output, error) {
 		delete(output, moodleFile)
 	}
 	return output, errors.Join(errs[:]...)
+}
+
+// Gradebooks returns the names of the files that have the roster with its scores.
+func (o Output) Gradebooks() []string {
+	if o[workbookFile] == nil {
+		return []string{gradebookFile}
+	}
+	return []string{workbookFile, gradebookFile}
 }
 
 var (

@@ -46,6 +46,31 @@ func (x export) canvasOwner(name string) *Account {
 	return nil
 }
 
+// addUnknownCanvasOwners completes an export that has turned out to be Canvas's. A file of someone who has left the
+// course must not count for whoever is named inside.
+func addUnknownCanvasOwners(entries []entry) {
+	isCanvas := func(e entry) bool { return e.owner != nil && strings.HasPrefix(e.owner.Key, canvasKey) }
+	if !slices.ContainsFunc(entries, isCanvas) {
+		return
+	}
+	for i, e := range entries {
+		if accounts := canvasAccounts(e.path); e.owner == nil && len(accounts) > 0 {
+			entries[i].owner = accounts[0]
+		}
+	}
+}
+
+// areCanvas reports whether the headings are those of Canvas's gradebook, with or without its SIS columns.
+func (h headings) areCanvas() bool {
+	return h.has("id") && (h.has("sisloginid", "sisuserid") || h.has("section") && h.has("currentscore", "finalscore"))
+}
+
+// isCanvasOwnRow recognizes the rows that Canvas puts above the students, and its Student View.
+func (r *Roster) isCanvasOwnRow(p Person) bool {
+	return len(p.IDs) == 0 && len(r.Students) == 0 && r.pointsPossible == 0 ||
+		p.Name == "Student, Test" || p.Name == "Test Student"
+}
+
 // HasCanvasName reports whether the file, or an archive that it is in, is named as Canvas would name it.
 func (f File) HasCanvasName() bool {
 	return slices.ContainsFunc(strings.Split(f.Path, "/"), func(name string) bool {

@@ -42,21 +42,26 @@ type Column struct {
 // worksheet cannot take new columns, so there the default is its grade column. Column fails if the
 // title matches several columns, or one that identifies students.
 func (r *Roster) Column(title string) (Column, error) {
-	matches := r.columnsTitled(title)
+	header, matches := r.header, columnsTitled(r.header, title)
+	for _, row := range r.otherHeaders() {
+		if len(matches) == 0 {
+			header, matches = row, columnsTitled(row, title)
+		}
+	}
 	if len(matches) == 0 && r.worksheet != nil {
-		matches = []int{r.worksheet.grade}
+		header, matches = r.header, []int{r.worksheet.grade}
 	}
 	switch {
 	case len(matches) == 0:
 		return Column{Heading: title, New: true, index: len(r.header), decimalComma: r.usesDecimalComma()}, nil
 	case len(matches) > 1:
-		return Column{}, fmt.Errorf("columns %q and %q both match %q",
-			r.header[matches[0]], r.header[matches[1]], title)
-	case slices.Contains(r.identityColumns(), matches[0]):
-		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores", r.header[matches[0]])
+		return Column{}, fmt.Errorf("columns %q and %q both match %q", header[matches[0]], header[matches[1]], title)
+	case slices.Contains(r.namingColumns(), matches[0]):
+		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores", header[matches[0]])
 	}
-	c := Column{Heading: r.header[matches[0]], index: matches[0]}
-	c.Maximum, _ = parseNumber(r.maximum(c.index))
+	c := Column{Heading: header[matches[0]], index: matches[0]}
+	r.loadCells(matches, r.sheet.Score)
+	c.Maximum, _ = r.parseNumber(r.maximum(c.index))
 	own := []string{r.maximum(c.index)}
 	for _, row := range r.rows {
 		own = append(own, row[c.index])
@@ -65,13 +70,29 @@ func (r *Roster) Column(title string) (Column, error) {
 	return c, nil
 }
 
+// otherHeaders returns the rest of a header that takes several rows: those down to the first student, and the
+// cells above its blank ones.
+func (r *Roster) otherHeaders() [][]string {
+	rows := slices.Clone(r.table[r.Source.HeaderRow:r.rowIndexes[0]])
+	if r.Source.HeaderRow > 1 {
+		above := pad(r.table[r.Source.HeaderRow-2], len(r.header))
+		for i := range above {
+			if i == 0 || r.headings[i] != "" {
+				above[i] = ""
+			}
+		}
+		rows = append(rows, above)
+	}
+	return rows
+}
+
 // usesDecimalComma follows the first decimal number among a column's own cells. Failing that, a semicolon
 // between cells implies a decimal comma, unless the roster's numbers have points.
 func (r *Roster) usesDecimalComma(own ...string) bool {
 	if separators := decimalSeparators(own); separators != "" {
 		return separators[0] == ','
 	}
-	separators := decimalSeparators(append(slices.Concat(r.rows...), r.pointsPossible...))
+	separators := decimalSeparators(slices.Concat(r.table[r.Source.HeaderRow:]...))
 	return r.dialect.separator == ';' && (separators == "" || strings.Contains(separators, ","))
 }
 
@@ -89,9 +110,9 @@ func decimalSeparators(cells []string) string {
 }
 
 // columnsTitled prefers whole headings, so that any one of several similar columns can be chosen.
-func (r *Roster) columnsTitled(title string) []int {
+func columnsTitled(header []string, title string) []int {
 	var whole, decorated []int
-	for i, heading := range r.header {
+	for i, heading := range header {
 		if heading = strings.TrimSpace(heading); strings.EqualFold(heading, title) {
 			whole = append(whole, i)
 		} else if strings.EqualFold(decoratedTitle.ReplaceAllString(heading, "$1$2$3$4"), title) {
@@ -106,8 +127,8 @@ func (r *Roster) columnsTitled(title string) []int {
 
 // maximum returns the full score of a column as the LMS wrote it, or "".
 func (r *Roster) maximum(column int) string {
-	if r.pointsPossible != nil {
-		return r.pointsPossible[column]
+	if r.pointsPossible > 0 {
+		return r.table[r.pointsPossible][column]
 	}
 	if r.worksheet != nil && column == r.worksheet.grade {
 		return r.worksheet.maximum
@@ -122,10 +143,13 @@ func (r *Roster) maximum(column int) string {
 	return ""
 }
 
-func parseNumber(text string) (value float64, ok bool) {
+func (r *Roster) parseNumber(text string) (value float64, ok bool) {
 	match := localizedNumber.FindStringSubmatch(strings.TrimSpace(text))
 	if match == nil {
 		return 0, false
+	}
+	if value, err := strconv.ParseFloat(text, 64); err == nil && r.sheet != nil {
+		return value, true // in a workbook, 2.125 is never two thousand
 	}
 	whole := strings.NewReplacer(",", "", ".", "").Replace(match[1])
 	value, err := strconv.ParseFloat(whole+"."+match[3], 64)

@@ -10,6 +10,7 @@ import (
 	"io"
 	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -47,7 +48,7 @@ func encodingOf(data []byte) encoding.Encoding {
 var separatorLine = regexp.MustCompile(`^(?i)"?sep=([,;\t|])"?[,;\t]*(\r?\n)`)
 
 // readCSV returns the rows, each at the index of the line on which it starts.
-func readCSV(data []byte) (rows [][]string, d dialect, err error) {
+func readCSV(data []byte, options RosterOptions) (rows [][]string, d dialect, err error) {
 	decoded, err := input.Roster.Read(bytes.NewReader(data))
 	if err != nil {
 		return nil, d, err
@@ -60,22 +61,25 @@ func readCSV(data []byte) (rows [][]string, d dialect, err error) {
 	if line := separatorLine.FindStringSubmatch(text); line != nil {
 		d.separator, d.declared, text = rune(line[1][0]), true, line[2]+text[len(line[0]):]
 	} else {
-		d.separator = findSeparator(text)
+		d.separator = findSeparator(text, options)
 	}
 	rows, err = splitCSV(text, d.separator, math.MaxInt)
 	return rows, d, err
 }
 
-// findSeparator returns the separator that gives the most known headings, and then the most columns.
-func findSeparator(text string) rune {
-	best, mostKnown, mostColumns := ',', 0, 0
+// findSeparator returns the separator that gives a row the most known headings, and then the most columns.
+func findSeparator(text string, options RosterOptions) rune {
+	best, most := ',', candidate{}
 	for _, separator := range ",;\t" {
-		rows, _ := splitCSV(text, separator, maxTitleRows+1) // the wrong separator can break quotes
-		if len(rows) == 0 {
-			continue
-		}
-		if header, known := findHeader(rows); cmp.Or(known-mostKnown, len(rows[header])-mostColumns) > 0 {
-			best, mostKnown, mostColumns = separator, known, len(rows[header])
+		// The wrong separator can break quotes.
+		rows, _ := splitCSV(text, separator, cmp.Or(options.HeaderRow, maxTitleRows+1))
+		first := max(0, slices.IndexFunc(rows, hasText), options.HeaderRow-1)
+		for i := first; i < len(rows); i++ {
+			c := options.candidate(rows[i])
+			isBetter := cmp.Or(len(c.known)-len(most.known), len(c.cells)-len(most.cells)) > 0
+			if isBetter && (i == first || c.known != nil) {
+				best, most = separator, c
+			}
 		}
 	}
 	return best

@@ -70,7 +70,7 @@ func TestLayouts(t *testing.T) {
 
 			"de_la_ada_LATE_11_12_13_a.json": "&{{de_la_ada []} canvas:11}",
 			"ada_99_11_504_a.json":           "&{{ada_99 []} canvas:11}",
-			"dropped_99_505_a.json":          "<nil>",
+			"dropped_99_505_a.json":          "&{{dropped []} canvas:99}",
 			"Ada_11_506_a.json":              "<nil>",
 			"ada_011_507_a.json":             "<nil>",
 

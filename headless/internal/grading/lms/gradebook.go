@@ -17,16 +17,30 @@ type Scores struct {
 	Comments  map[int]string // one line each, for a Moodle worksheet
 }
 
-// Gradebook returns the roster with the scores in a column, in the roster's own encoding and dialect.
+// Gradebook returns the roster as CSV with the scores in a column, in the roster's own encoding and dialect.
 // Students without a score keep the value they had.
 func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
+	columns := append(r.keptColumns(), target.index)
+	slices.Sort(columns)
+	columns = slices.Compact(columns)
+	r.loadCells(slices.DeleteFunc(slices.Clone(columns), func(column int) bool {
+		return column == target.index || slices.Contains(r.namingColumns(), column)
+	}), r.sheet.Displayed)
 	// The new column is always appended, and dropped again below unless it is the target.
 	rows := [][]string{append(slices.Clone(r.header), target.Heading)}
-	if r.pointsPossible != nil {
-		rows = append(rows, append(slices.Clone(r.pointsPossible), target.formatNumber(target.Maximum)))
+	rows[0][target.index] = target.Heading
+	for i := r.Source.HeaderRow; i < len(r.table); i++ {
+		if i == r.pointsPossible {
+			rows = append(rows, append(slices.Clone(r.table[i]), target.formatNumber(target.Maximum)))
+		} else if i < r.rowIndexes[0] && r.isInBody(i) && r.sheet == nil && r.keyPrefix == "" { // more headings
+			rows = append(rows, append(slices.Clone(r.table[i]), ""))
+		}
 	}
 	for i, row := range r.rows {
 		row = append(slices.Clone(row), "")
+		if r.sheet != nil && strings.HasPrefix(row[target.index], "=") { // a formula that has no value
+			row[target.index] = ""
+		}
 		if points, ok := scores.Points[i]; ok {
 			row[target.index] = target.Format(points, scores.MaxPoints)
 			if r.worksheet != nil {
@@ -35,7 +49,6 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 		}
 		rows = append(rows, row)
 	}
-	columns := distinct(append(r.keptColumns(), target.index))
 	for i, row := range rows {
 		rows[i] = nil
 		for _, column := range columns {
@@ -49,6 +62,35 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 		}
 	}
 	return r.dialect.format(rows)
+}
+
+// Workbook returns the instructor's workbook with the scores in a column, or nil if the roster is not one.
+func (r *Roster) Workbook(target Column, scores Scores) ([]byte, error) {
+	if r.sheet == nil {
+		return nil, nil
+	}
+	values := map[int]any{}
+	if target.New {
+		values[r.Source.HeaderRow-1] = target.Heading
+	}
+	if target.New && r.pointsPossible > 0 {
+		values[r.pointsPossible] = target.Maximum
+	}
+	for student, points := range scores.Points {
+		score := target.scale(points, scores.MaxPoints)
+		// A cell that has the score already may have it from a formula.
+		if old, ok := r.parseNumber(r.cell(target, student)); !ok || round(old) != score {
+			values[r.rowIndexes[student]] = score
+		}
+	}
+	return r.sheet.Save(target.index, values, r.rowIndexes)
+}
+
+func (r *Roster) cell(c Column, student int) string {
+	if c.New {
+		return ""
+	}
+	return strings.TrimSpace(r.rows[student][c.index])
 }
 
 // Conflict is what writing a score would destroy.
@@ -66,11 +108,8 @@ var blackboardMark = regexp.MustCompile(`(?i)^(ex|excused|exempt(ed)?|[a-f][-+]?
 
 // Conflict returns a student's cell, and how it conflicts with the given score.
 func (r *Roster) Conflict(c Column, student, points, maxPoints int) (string, Conflict) {
-	if c.New {
-		return "", NoConflict
-	}
-	cell := strings.TrimSpace(r.rows[student][c.index])
-	value, isNumber := parseNumber(cell)
+	cell := r.cell(c, student)
+	value, isNumber := r.parseNumber(cell)
 	hasDigit, hasLetter := strings.ContainsFunc(cell, unicode.IsDigit), strings.ContainsFunc(cell, unicode.IsLetter)
 	// Blackboard fills in statuses of its own, and translates them. "Needs Grading(8.00)" has a score too.
 	hasStatus := hasLetter && r.isBlackboard() && !blackboardMark.MatchString(cell)
@@ -92,6 +131,9 @@ func (r *Roster) isBlackboard() bool {
 func (r *Roster) keptColumns() []int {
 	if r.keyPrefix == canvasKey {
 		return append(r.identityColumns(), r.headings.columns("integrationid", "rootaccount", "section")...)
+	}
+	if r.sheet != nil && r.worksheet == nil && !r.isBlackboard() { // the workbook has the rest
+		return append(r.namingColumns(), r.headings.columns("endoflineindicator")...) // for Brightspace
 	}
 	kept := r.identityColumns()
 	for i, heading := range r.header {

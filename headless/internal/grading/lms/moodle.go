@@ -36,21 +36,19 @@ func (x export) isByGroup() bool {
 }
 
 func (r *Roster) isParticipant(account *Account) bool {
-	if r.worksheet == nil { // not by other cells, which may name a student's group
-		return len(r.directory.findByNameOrID(account.Name)) > 0
-	}
 	found := r.Find(account)
-	if len(found) == 0 {
-		return false
+	if len(found) == 0 || r.worksheet == nil {
+		return len(found) > 0
 	}
 	name, identifier := r.Students[found[0]].Name, r.rows[found[0]][0]
+	folder := strings.Join(plainWords(account.Name), "")
 	if name == identifier { // an anonymous worksheet names only the groups
-		return len(r.directory.byCell.find(cellKeys(account.Name))) == 0
+		return !slices.ContainsFunc(r.rows, func(row []string) bool { return newHeadings(row).has(folder) })
 	}
 	// An anonymous folder is named like the identifier. Some sites add to the student's name.
-	folder := strings.Join(plain.words(account.Name), "") + account.ID()
-	return slices.ContainsFunc(append(plain.nameKeys(name), plain.nameKeys(identifier)...), func(key string) bool {
-		return strings.Contains(folder, key)
+	orders := append(rotations(plainWords(name)), rotations(plainWords(identifier))...)
+	return slices.ContainsFunc(orders, func(order string) bool {
+		return strings.Contains(folder+account.ID(), withoutSpaces(order))
 	})
 }
 

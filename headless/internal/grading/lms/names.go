@@ -1,6 +1,6 @@
 package lms
 
-// This file reduces names and identifiers to keys, which are equal for the usual ways of writing one.
+// This file compares the spellings of names and identifiers.
 
 import (
 	"slices"
@@ -11,60 +11,32 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// strictness says which differences a key keeps. No key keeps case or full-width forms.
-type strictness int
-
-const (
-	exact strictness = iota
-	plain            // also without accents, letters such as ł and ß, or an identifier's leading zeros
-)
-
-var strictnesses = [...]strictness{exact, plain}
-
-func (s strictness) idKeys(ids ...string) []string {
-	var keys []string
-	for _, id := range ids {
-		key := strings.ToLower(strings.TrimSpace(norm.NFKC.String(id)))
-		if s == plain { // spreadsheets drop the zeros, and Brightspace adds # to prevent that
-			key = strings.TrimLeft(key, "#0")
-		}
-		if key != "" {
-			keys = append(keys, key)
-		}
-	}
-	return keys
-}
-
-// nameKeys returns the rotations of a name's words, without spaces. "Ada Lovelace" thus shares a
-// key with "Lovelace, Ada" and with Canvas's "lovelaceada", and "张三" with Moodle's "三 张".
-func (s strictness) nameKeys(name string) []string {
-	const maxRotations = 10
-	parts := s.words(name)
-	keys := make([]string, min(len(parts), maxRotations))
-	for i := range keys {
-		keys[i] = strings.Join(slices.Concat(parts[i:], parts[:i]), "")
-	}
-	return keys
-}
-
-// words splits a name into lowercase words without punctuation.
-func (s strictness) words(name string) []string {
-	words := strings.FieldsFunc(strings.ToLower(norm.NFKD.String(name)), func(r rune) bool {
+// words splits text at spaces and punctuation, into lowercase words of normal width.
+func words(text string) []string {
+	return strings.FieldsFunc(strings.ToLower(norm.NFKC.String(text)), func(r rune) bool {
 		return !unicode.In(r, unicode.Letter, unicode.Number, unicode.Mark)
 	})
-	if s == plain {
-		for i, word := range words {
-			words[i] = simplifyLatin(word)
-		}
-	}
-	return words
 }
 
-// simplifyLatin spells the Latin letters of a decomposed word in ASCII. It leaves other scripts alone,
-// because different Chinese names share their pinyin, and the combining marks of some scripts are vowels.
-func simplifyLatin(word string) string {
+// plainWords is like words, without accents.
+func plainWords(text string) []string { return words(withoutAccents(text)) }
+
+// rotations returns the words in their own order, and then with each of the others first. A family name may have
+// several words, so any of these may have it at the other end.
+func rotations(words []string) []string {
+	const maxRotations = 10
+	orders := make([]string, min(len(words), maxRotations))
+	for i := range orders {
+		orders[i] = strings.Join(slices.Concat(words[i:], words[:i]), " ")
+	}
+	return orders
+}
+
+// withoutAccents spells Latin letters in ASCII. It does not romanize other scripts, because different Chinese
+// names share their pinyin, and the combining marks of some scripts are vowels.
+func withoutAccents(text string) string {
 	var simple strings.Builder
-	for _, r := range word {
+	for _, r := range norm.NFD.String(text) {
 		switch {
 		case '\u0300' <= r && r <= '\u036f': // Combining Diacritical Marks
 		case r > unicode.MaxASCII && unicode.Is(unicode.Latin, r):
@@ -76,11 +48,43 @@ func simplifyLatin(word string) string {
 	return simple.String()
 }
 
+func withoutSpaces(text string) string { return strings.ReplaceAll(text, " ", "") }
+
+func withoutZeros(text string) string { return strings.TrimLeft(text, "0 ") }
+
+// skeleton is equal for all spellings that may be alike.
+func skeleton(spelling string) string { return withoutSpaces(withoutAccents(withoutZeros(spelling))) }
+
+// areAlike reports whether two spellings differ only in accents, spaces or leading zeros that one of them leaves
+// out. Keyboards and spreadsheets lose those, but they do not turn Hưng into Hùng, or Lin An into Li Nan.
+func areAlike(a, b string) bool {
+	a, b = withoutZeros(a), withoutZeros(b)
+	differOnOneSide := func(a, b string, simplify func(string) string) bool {
+		return isSimplified(a, b, simplify) || isSimplified(b, a, simplify)
+	}
+	return differOnOneSide(withoutSpaces(a), withoutSpaces(b), withoutAccents) &&
+		differOnOneSide(withoutAccents(a), withoutAccents(b), withoutSpaces)
+}
+
+// isSimplified reports whether simplifying some of the characters in full gives simple.
+func isSimplified(simple, full string, simplify func(string) string) bool {
+	for character := range strings.SplitSeq(full, "") {
+		if !strings.HasPrefix(simple, character) {
+			character = simplify(character)
+		}
+		var ok bool
+		if simple, ok = strings.CutPrefix(simple, character); !ok {
+			return false
+		}
+	}
+	return simple == ""
+}
+
 // IsShortName reports whether name consists of two or more of the words in fullName, as when a
 // middle name is left out. That is enough to confirm an identity, but not to establish one.
 func IsShortName(name, fullName string) bool {
-	short := slices.Compact(plain.words(name))
-	return len(short) >= 2 && containsAll(plain.words(fullName), short)
+	short := slices.Compact(plainWords(name))
+	return len(short) >= 2 && containsAll(plainWords(fullName), short)
 }
 
 func containsAll(all, some []string) bool {

@@ -14,7 +14,7 @@ func TestFindByName(t *testing.T) {
 	for text, want := range map[string][]int{
 		"jose DE LA pena": {0}, "de la Pen\u0303a, José": {0}, "delapeñajosé": {0}, "Ｓ1": {0},
 		"张三": {1}, "张　三": {1}, "三 张": {1},
-		"王伟": {2, 3}, "王伟（s4）": {3}, "s3 王伟": {2}, "Li Yang": {4, 5},
+		"王伟": {2, 3}, "王伟（s4）": {3}, "s3 王伟": {2}, "Li Yang": {4}, "Yang Li": {5},
 		"s3-王伟": {2}, "王伟－s4": {3}, "s3王伟": {2}, "王伟s4": {3}, "s5_Li Yang": {4}, "s2-王伟": nil, "王伟s33": nil,
 		"Peña": nil, "张三 s4": nil, "": nil, "?": nil,
 	} {
@@ -28,6 +28,13 @@ func TestFindByAccount(t *testing.T) {
 	assert.Empty(t, roster.Find(canvasAccounts("lovelaceada_13_1_a.json")[0]), "a namesake")
 	assert.Equal(t, []int{1}, roster.Find(moodleOwner("Grace Hopper_11_assignsubmission_file/a.json")))
 	assert.Equal(t, []int{1}, roster.Find(&Account{Person: Person{"Ada Lovelace", []string{"grace"}}}))
+
+	account := func(id string) *Account {
+		return &Account{Person: Person{"Ada King", []string{id}}, Key: blackboardKey + id}
+	}
+	blackboard := parseRoster(t, "Name,Username,Lab [Total Pts: 5 Score] |7\nAda King,a.king,\nBob,42,\n")
+	assert.Empty(t, blackboard.Find(account("aking")))
+	assert.Equal(t, []int{1}, blackboard.Find(account("0042")))
 
 	namesakes := parseRoster(t, "Name,Benutzername\nAda King,ak1\nAda King,ak2\n")
 	assert.Equal(t, []int{1}, namesakes.Find(&Account{Person: Person{"Ada King", []string{"ak2"}}}))
@@ -46,16 +53,40 @@ func TestFindByOtherSpelling(t *testing.T) {
 	}
 }
 
-func TestFindByAnyCell(t *testing.T) {
-	roster := parseRoster(t, "Name,ID,Group,Note,Quiz\n李娜,1,A,Li Na,8.5\n王伟,2,A,Bob,\n王伟,3,B,,\nBob,4,A,2,\n")
+func TestSpellingsDifferOnOneSideOnly(t *testing.T) {
+	roster := parseRoster(t, "Name\nNguyễn Văn Hùng\nLi Nan\nWang Xiaoming\nSeán O'Brien\nJose Núñez\n")
 	for text, want := range map[string][]int{
-		"li na": {0}, "Na Li": {0}, "B": {2}, "王伟 B": {2},
-		"Bob": {3}, "2": {1}, // a name or an ID comes first
-		"A": nil, "85": nil,
+		"Nguyễn Văn Hung": {0}, "Nguyễn Văn Hưng": nil, "Linan": {1}, "Lin An": nil, "An Lin": nil,
+		"Xiao Ming Wang": {2}, "Sean OBrien": {3}, "José Núñez": {4}, "José Nunez": nil,
 	} {
 		assert.Equal(t, want, roster.FindName(text), text)
 	}
-	assert.Empty(t, parseRoster(t, "Name,Partner\nJosé,Li Na\n李娜,José\n").FindName("Li Na"))
+}
+
+func TestFamilyNameFirstDoesNotSwapStudents(t *testing.T) {
+	roster := parseRoster(t, "Name;ID\nLi, Yang;1\nYang, Li;2\n")
+	for text, want := range map[string][]int{"Li, Yang": {0}, "Yang，Li": {1}, "Li Yang": {0, 1}, "Li Yang 2": {1}} {
+		assert.Equal(t, want, roster.FindName(text), text)
+	}
+}
+
+func TestOnlyNamedColumnsMatch(t *testing.T) {
+	const list = "Name,ID,Group,Alias\n李娜,1,A,Li Na\n王伟,2,A,\n王伟,3,B,王伟\nBob,4,A,\nRob,5,A,Bob\n"
+	for text, want := range map[string][2][]int{ // without and with the columns
+		"li na": {nil, {0}}, "Na Li": {nil, {0}}, "王伟 B": {nil, {2}}, "A": {nil, {0, 1, 3, 4}},
+		"王伟": {{1, 2}, {2}}, "Bob": {{3}, {4}}, "王伟 2": {{1}, {1}},
+	} {
+		got := [2][]int{parseRoster(t, list).FindName(text), parseRoster(t, list, "alias", "Group").FindName(text)}
+		assert.Equal(t, want, got, text)
+	}
+}
+
+func TestNumberUnderAnUnknownHeadingNeedsTheName(t *testing.T) {
+	const list = "Name,Locker\n王伟,1001\n王伟,1002\n"
+	assert.Empty(t, parseRoster(t, list).FindName("1002"))
+	assert.Equal(t, []int{1}, parseRoster(t, list).FindName("1002王伟"))
+	assert.Equal(t, []int{1}, parseRoster(t, list, "Locker").FindName("1002"))
+	assert.Equal(t, []int{1}, parseRoster(t, "Numéro\n1001\n1002\n").FindName("1002"))
 }
 
 func TestClosest(t *testing.T) {

@@ -1,8 +1,9 @@
 package lms
 
-// This file parses class rosters and finds the row of an LMS account.
+// This file parses class rosters.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -11,130 +12,208 @@ import (
 	"strings"
 
 	"controllerscope/core/input"
+	"controllerscope/headless/internal/grading/workbook"
 )
 
 // Roster is a class list: a Canvas or Blackboard gradebook, a Moodle grading worksheet, or any table
 // with a column of names or identifiers.
+//
+// Every row with text is the header, the points possible, one student, or listed in Source.Skipped.
 type Roster struct {
 	Students []Person
+	Source   Source
 
 	dialect        dialect
+	sheet          *workbook.Sheet // nil for a CSV file
+	table          [][]string      // the whole file; from the header on, the rows with text are equally wide
 	header         []string
 	headings       headings // parallel to header
 	idColumns      []int
-	pointsPossible []string   // Canvas's second header row, or nil
+	matchColumns   []int
+	pointsPossible int        // the index in table of Canvas's second header row, or 0
 	worksheet      *worksheet // nil unless the roster is a Moodle grading worksheet
 	rows           [][]string // parallel to Students
+	rowIndexes     []int      // where those are in table
 	directory      Directory
-	keyPrefix      string // canvasKey or moodleKey if the rows have account keys
-	byKey          index  // by Account.ID
+	keyPrefix      string           // canvasKey or moodleKey if the rows have account keys
+	byKey          map[string][]int // by Account.ID
 }
 
-// ReadRoster reads the first sheet of an Excel workbook, or text in UTF-8 or UTF-16 that is separated by
-// commas, semicolons or tabs. It skips any titles above the headings.
-func ReadRoster(file io.Reader) (*Roster, error) {
+// Source says which part of a file was read. Its rows count from 1.
+type Source struct {
+	Sheet       string       `json:"sheet,omitempty"`
+	OtherSheets []string     `json:"otherSheets,omitempty"`
+	HeaderRow   int          `json:"headerRow"`
+	Skipped     []SkippedRow `json:"skipped,omitempty"`
+}
+
+// SkippedRow is a row that has text, but no student.
+type SkippedRow struct {
+	Row  int    `json:"row"`
+	Text string `json:"text"`
+}
+
+// RosterOptions has what the instructor says about a roster.
+type RosterOptions struct {
+	HeaderRow    int      // counting from 1, or 0 to look for it
+	MatchColumns []string // the headings of further columns that identify students
+}
+
+// ReadRoster reads the first visible sheet of an Excel workbook, or text in UTF-8 or UTF-16 that is separated by
+// commas, semicolons or tabs.
+func ReadRoster(file io.Reader, options RosterOptions) (*Roster, error) {
 	data, err := input.Roster.ReadBytes(file)
 	if err != nil {
 		return nil, err
 	}
-	read := readCSV
-	if isZip(data) {
-		read = readWorkbook
+	r := &Roster{dialect: spreadsheetDialect, byKey: map[string][]int{}}
+	if !isZip(data) {
+		if r.table, r.dialect, err = readCSV(data, options); err != nil {
+			return nil, err
+		}
+		return r, r.parse(options)
 	}
-	rows, dialect, err := read(data)
-	if err != nil {
+	if r.sheet, err = workbook.Read(data); err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(rows, hasText) {
-		return nil, errors.New("the file is empty")
+	r.table, r.Source = r.sheet.Rows, Source{Sheet: r.sheet.Name, OtherSheets: r.sheet.Others}
+	if err := r.parse(options); err != nil {
+		return nil, fmt.Errorf("sheet %q: %w", r.sheet.Name, err)
 	}
-	header, _ := findHeader(rows)
-	r := &Roster{dialect: dialect, header: rows[header], headings: newHeadings(rows[header])}
-	var body [][]string
-	for i := header + 1; i < len(rows); i++ {
-		if row := rows[i]; len(row) > len(r.header) && hasText(row[len(r.header):]) {
-			return nil, fmt.Errorf(
-				"row %d has more cells than the headings in row %d (quote names that contain a comma)", i+1, header+1)
-		} else if hasText(row) && !slices.Equal(row, r.header) {
-			body = append(body, pad(row, len(r.header)))
-		}
-	}
-	switch r.idColumns, r.worksheet = r.headings.idColumns(body), r.findWorksheet(body); {
-	case r.worksheet != nil:
-		r.keyPrefix = moodleKey
-	case len(r.identityColumns()) == 0:
-		return nil, errors.New(`there is no heading such as "Name", "Last name", "Student ID" or "Email"`)
-	case r.headings.column("id") >= 0 && r.headings.column("sisloginid", "sisuserid") >= 0:
-		r.keyPrefix = canvasKey
-	}
-	for _, row := range body {
-		r.addRow(row)
-	}
-	if len(r.Students) == 0 {
-		return nil, errors.New("the file lists no students")
-	}
-	r.directory = r.NewDirectory()
 	return r, nil
 }
 
-// pad returns a copy of row that has the given number of cells.
-func pad(row []string, cells int) []string {
-	padded := make([]string, cells)
-	copy(padded, row)
-	return padded
+func (r *Roster) parse(options RosterOptions) error {
+	if !slices.ContainsFunc(r.table, hasText) {
+		return errors.New("it is empty")
+	}
+	header, err := options.findHeader(r.table)
+	if err == nil {
+		err = r.setHeader(header, options)
+	}
+	if err != nil {
+		return err
+	}
+	r.loadCells(r.namingColumns(), r.sheet.Identifier)
+	var body [][]string
+	for i := header + 1; i < len(r.table); i++ {
+		if row := r.table[i]; len(row) > len(r.header) && hasText(row[len(r.header):]) {
+			return fmt.Errorf(
+				"row %d has more cells than the headings in row %d (quote names that contain a comma)", i+1, header+1)
+		} else if r.isInBody(i) {
+			r.table[i] = pad(row, len(r.header))
+			body = append(body, r.table[i])
+		}
+	}
+	if r.idColumns == nil && body != nil {
+		r.idColumns = numberColumn(r.header, body)
+		r.loadCells(r.idColumns, r.sheet.Identifier)
+	}
+	switch r.worksheet = r.findWorksheet(body); {
+	case r.worksheet != nil:
+		r.keyPrefix = moodleKey
+	case len(r.namingColumns()) == 0:
+		return fmt.Errorf(`row %d has no heading such as "Name", "Last name", "Student ID" or "Email" `+
+			`(name the students' column with --match-column HEADING)`, header+1)
+	case r.headings.areCanvas():
+		r.keyPrefix = canvasKey
+	}
+	for i, row := range r.table {
+		if isUsed := i == header || r.isInBody(i) && r.addRow(i); !isUsed && hasText(row) {
+			r.Source.Skipped = append(r.Source.Skipped, SkippedRow{i + 1, strings.Join(filledCells(row), ", ")})
+		}
+	}
+	if len(r.Students) == 0 {
+		return fmt.Errorf("there are no students below the headings in row %d", header+1)
+	}
+	r.directory = r.NewDirectory()
+	return nil
 }
 
-func (r *Roster) addRow(row []string) {
+func (r *Roster) setHeader(index int, options RosterOptions) error {
+	r.header, r.Source.HeaderRow = r.table[index], index+1
+	if r.sheet != nil { // a column needs no heading, because no separator can have gone astray
+		r.header = r.sheet.DisplayedRow(index)
+	}
+	c := options.candidate(r.header)
+	r.headings, r.idColumns = c.headings, c.columns(idHeadings...)
+	for _, column := range c.known {
+		if len(c.columns(c.headings[column])) > 1 {
+			return fmt.Errorf("row %d has the heading %q more than once, so students may be listed side by side "+
+				"(give each student a row, or rename the column that is not theirs)", index+1, r.header[column])
+		}
+	}
+	for i, heading := range newHeadings(options.MatchColumns) {
+		if heading == "" || !c.has(heading) {
+			return fmt.Errorf("row %d has no heading %q, which --match-column names", index+1, options.MatchColumns[i])
+		}
+		r.matchColumns = append(r.matchColumns, c.column(heading))
+	}
+	return nil
+}
+
+// isInBody reports whether a row is below the header, has text, and does not repeat the header for another section.
+func (r *Roster) isInBody(index int) bool {
+	row := r.table[index]
+	return index >= r.Source.HeaderRow && hasText(row) && !isSameRow(row, r.table[r.Source.HeaderRow-1])
+}
+
+// loadCells fills in some of a workbook's columns below the header. The others keep what the file has stored.
+func (r *Roster) loadCells(columns []int, read func(row, column int) string) {
+	for i := r.Source.HeaderRow; r.sheet != nil && i < len(r.table); i++ {
+		for _, column := range columns {
+			if column < len(r.table[i]) {
+				r.table[i][column] = read(i, column)
+			}
+		}
+	}
+}
+
+// addRow reports whether the row has a student or the points possible.
+func (r *Roster) addRow(index int) bool {
+	row := r.table[index]
 	person := r.person(row)
 	switch {
-	case person.Name == "Points Possible":
-		if r.pointsPossible = row; r.headings.column("id") >= 0 {
-			r.keyPrefix = canvasKey
-		}
-		return
-	case r.keyPrefix == canvasKey:
-		// Rows without an ID hold posting policies. The test student is Canvas's Student View.
-		if r.accountID(row) == "" || person.Name == "Student, Test" || person.Name == "Test Student" {
-			return
-		}
+	case person.Name == "Points Possible" && r.pointsPossible == 0:
+		r.pointsPossible = index
+		return true
 	case r.worksheet != nil:
 		person = r.worksheetPerson(row)
-	case person.Name == "":
-		return
+	case person.Name == "", r.keyPrefix == canvasKey && r.isCanvasOwnRow(person):
+		return false
 	}
-	r.byKey.add(len(r.Students), []string{r.accountID(row)})
-	r.Students, r.rows = append(r.Students, person), append(r.rows, row)
-}
-
-func (r *Roster) accountID(row []string) string {
-	if r.worksheet != nil {
-		return participant.FindStringSubmatch(row[0])[1]
-	}
-	return r.headings.cell(row, "id")
+	id := r.accountID(row)
+	r.byKey[id] = append(r.byKey[id], len(r.Students))
+	r.Students, r.rows, r.rowIndexes = append(r.Students, person), append(r.rows, row), append(r.rowIndexes, index)
+	return true
 }
 
 func (r *Roster) person(row []string) Person {
 	first, last := r.headings.cell(row, firstNameHeadings...), r.headings.cell(row, lastNameHeadings...)
-	p := Person{Name: r.headings.cell(row, fullNameHeadings...)}
+	p := Person{Name: cmp.Or(r.headings.cell(row, fullNameHeadings...), r.headings.cell(row, studentHeadings...))}
 	switch {
 	case p.Name == "":
 		p.Name = joinName(first, last)
 	case last == "" && p.Name == r.headings.cell(row, "name") && !hasFirstName(p.Name, first):
 		p.Name = joinName(first, p.Name) // German lists have "Name;Vorname"
 	}
-	for _, column := range r.idColumns {
-		if id := strings.TrimSpace(row[column]); id != "" {
-			p.IDs = append(p.IDs, id)
-		}
-	}
-	if p.Name == "" && len(p.IDs) > 0 {
-		p.Name = p.IDs[0]
-	}
+	p.IDs = filledCellsIn(row, r.idColumns)
+	p.Name = cmp.Or(p.Name, cmp.Or(p.IDs...), cmp.Or(filledCellsIn(row, r.matchColumns)...))
 	return p
 }
 
+func filledCellsIn(row []string, columns []int) []string {
+	var cells []string
+	for _, column := range columns {
+		if cell := strings.TrimSpace(row[column]); cell != "" {
+			cells = append(cells, cell)
+		}
+	}
+	return cells
+}
+
 func hasFirstName(name, first string) bool {
-	all, some := plain.words(name), plain.words(first)
+	all, some := plainWords(name), plainWords(first)
 	return len(all) > len(some) && containsAll(all, some)
 }
 
@@ -147,77 +226,9 @@ func joinName(first, last string) string {
 	return strings.TrimSpace(first + " " + last)
 }
 
-// NewDirectory returns a directory of the students, by their indexes.
-func (r *Roster) NewDirectory() Directory {
-	var d Directory
-	for i, person := range r.Students {
-		d.Add(i, person)
-	}
-	for column := range r.header {
-		if r.listsClassmates(&d, column) {
-			continue
-		}
-		for i, row := range r.rows {
-			d.byCell.add(i, cellKeys(row[column]))
-		}
-	}
-	return d
-}
-
-// listsClassmates reports whether at least half of a column's entries are the names of other students, as in a
-// column of lab partners. The rest are then no names for the students in whose rows they are either.
-func (r *Roster) listsClassmates(d *Directory, column int) bool {
-	entries, classmates := 0, 0
-	for i, row := range r.rows {
-		if keys := plain.nameKeys(row[column]); len(keys) > 0 {
-			entries++
-			if named := d.byName[plain].find(keys); len(named) > 0 && !slices.Contains(named, i) {
-				classmates++
-			}
-		}
-	}
-	return 2*classmates >= entries
-}
-
-// ColumnThatMatched returns the heading of the column through which a text was matched with a student. It
-// reports false if the text is their name or ID.
-func (r *Roster) ColumnThatMatched(text string, student int) (string, bool) {
-	if len(r.directory.findByNameOrID(text)) > 0 {
-		return "", false
-	}
-	keys := cellKeys(text)
-	for column, cell := range r.rows[student] {
-		if slices.ContainsFunc(cellKeys(cell), func(key string) bool { return slices.Contains(keys, key) }) {
-			return r.header[column], true
-		}
-	}
-	return "", false
-}
-
-// FindName returns the indexes of the students that a typed name may mean. See [Directory.Find].
-func (r *Roster) FindName(text string) []int { return r.directory.Find(text) }
-
-// Find returns the indexes of the students that an account may belong to.
-func (r *Roster) Find(account *Account) []int {
-	if r.IsFromSameLMS(account) {
-		return r.byKey[account.ID()]
-	}
-	return r.directory.findPerson(account.Person)
-}
-
-// IsFromSameLMS reports whether the roster lists accounts of this kind by ID, so that names do not matter.
-func (r *Roster) IsFromSameLMS(account *Account) bool {
-	return r.keyPrefix != "" && strings.HasPrefix(account.Key, r.keyPrefix)
-}
-
-// AccountKey returns a student's Account.Key, or "" if the roster does not have it.
-func (r *Roster) AccountKey(student int) string {
-	if r.keyPrefix == "" {
-		return ""
-	}
-	return r.keyPrefix + r.accountID(r.rows[student])
-}
-
 func (r *Roster) identityColumns() []int {
 	return append(r.headings.columns(identityHeadings...), r.idColumns...)
 }
+
+// namingColumns adds the instructor's match columns, which no LMS would import, to the identityColumns.
+func (r *Roster) namingColumns() []int { return append(r.identityColumns(), r.matchColumns...) }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/unicode"
 )
 
@@ -21,9 +20,9 @@ const canvasRoster = `Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7),Homew
 "Student, Test",99,,f00,A,,,
 `
 
-func parseRoster(t *testing.T, text string) *Roster {
+func parseRoster(t *testing.T, text string, matchColumns ...string) *Roster {
 	t.Helper()
-	roster, err := ReadRoster(strings.NewReader(text))
+	roster, err := ReadRoster(strings.NewReader(text), RosterOptions{MatchColumns: matchColumns})
 	require.NoError(t, err)
 	return roster
 }
@@ -76,6 +75,8 @@ func TestGradebook(t *testing.T) {
 			"Name,ID,Contact\nAda,1,Email\nStudent,2,\n", "Name,ID,Contact,Lab\nAda,1,Email,2\nStudent,2,,\n"},
 		"a name like a heading": {"Lab",
 			"First name,Last name\nAda,King\nSid,Roe\n", "First name,Last name,Lab\nAda,King,2\nSid,Roe,\n"},
+		"two rows of headings": {"Lab",
+			"Name,Homework,\n,Quiz,Lab\nAda,1,\n", "Name,Homework,Lab\n,Quiz,Lab\nAda,1,2\n"},
 		"separator line": {"Lab", "sep=;\r\nName\r\nKing, Ada\r\n", "sep=;\r\nName;Lab\r\nKing, Ada;2\r\n"},
 		"Macintosh":      {"Lab", "Name\rAda\r", "Name,Lab\nAda,2\n"},
 		"ragged rows":    {"作业", "学号,姓名,班级\n007,张三\n,,\n008,李四,二班,\n", "学号,姓名,班级,作业\n007,张三,,2\n008,李四,二班,\n"},
@@ -138,29 +139,6 @@ func TestDecimalSeparator(t *testing.T) {
 		column.Maximum = 10
 		assert.Equal(t, want, column.Format(2, 3), roster)
 	}
-}
-
-func TestWorkbook(t *testing.T) {
-	book := excelize.NewFile()
-	for cell, row := range map[string][]any{
-		"A1": {"Class list"}, "A3": {"Name", "Student ID"},
-		"A4": {"张三", 202700000000001}, "A5": {"King, Ada", "007", "a note", 8.1},
-	} {
-		require.NoError(t, book.SetSheetRow("Sheet1", cell, &row))
-	}
-	require.NoError(t, book.SetCellFormula("Sheet1", "D4", "20*0.9"))
-	_, err := book.NewSheet("Other")
-	require.NoError(t, err)
-	data, err := book.WriteToBuffer()
-	require.NoError(t, err)
-	column := Column{Heading: "Lab", Maximum: 3, index: 4}
-	got, err := parseRoster(t, data.String()).Gradebook(column, Scores{MaxPoints: 3, Points: map[int]int{0: 2}})
-	require.NoError(t, err)
-	assert.Equal(t,
-		"\ufeffName,Student ID,,,Lab\n张三,202700000000001,,18,2\n\"King, Ada\",007,a note,8.1,\n", string(got))
-
-	_, err = ReadRoster(strings.NewReader(zipOf(t, contents{"content.xml": ""})))
-	assert.ErrorContains(t, err, "not a readable Excel workbook")
 }
 
 func TestIdentityColumns(t *testing.T) {
@@ -245,12 +223,13 @@ func TestInvalidRosters(t *testing.T) {
 		"Ada\nGrace\n":             "no heading",
 		"Ada,s1001\nGrace,s1002\n": "no heading",
 		"List\n\nName\nA, B\n":     "row 4 has more cells than the headings in row 3",
-		"Name\n":                   "no students",
-		"Name\nLovelace, Ada\n":    "row 2 has more cells",
-		"Name\n\"Ada\n":            "line 2",
-		"Name\n\xd5\xc5\n":         "CSV UTF-8",
+		"学号,姓名,成绩,学号,姓名\n1,A,,2,B\n": `row 1 has the heading "学号" more than once`,
+		"Name\n":                "no students",
+		"Name\nLovelace, Ada\n": "row 2 has more cells",
+		"Name\n\"Ada\n":         "line 2",
+		"Name\n\xd5\xc5\n":      "CSV UTF-8",
 	} {
-		_, err := ReadRoster(strings.NewReader(text))
+		_, err := ReadRoster(strings.NewReader(text), RosterOptions{})
 		assert.ErrorContains(t, err, want)
 	}
 }

@@ -17,8 +17,11 @@ type Outline struct{ words, keys []string }
 // NewOutline romanizes every script, so that 李娜 resembles Li Na. That would be too loose for a match,
 // but the instructor decides on a suggestion.
 func NewOutline(name string) Outline {
-	name = unidecode.Unidecode(name)
-	return Outline{plain.words(name), plain.nameKeys(name)}
+	o := Outline{words: words(unidecode.Unidecode(name))}
+	for _, order := range rotations(o.words) {
+		o.keys = append(o.keys, withoutSpaces(order))
+	}
+	return o
 }
 
 // distance counts the letters by which two names differ, or the words that one of them leaves out.

@@ -1,0 +1,188 @@
+package lms
+
+// These tests cover rosters that are Excel workbooks.
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"github.com/xuri/excelize/v2"
+)
+
+const sheet = "Sheet1"
+
+// newWorkbook takes a cell that starts with = for a formula.
+func newWorkbook(t *testing.T, rows ...[]any) *excelize.File {
+	book := excelize.NewFile()
+	for i, row := range rows {
+		for k, value := range row {
+			cell := fmt.Sprintf("%c%d", 'A'+k, i+1)
+			if formula, ok := strings.CutPrefix(fmt.Sprint(value), "="); ok {
+				require.NoError(t, book.SetCellFormula(sheet, cell, formula))
+			} else {
+				require.NoError(t, book.SetCellValue(sheet, cell, value))
+			}
+		}
+	}
+	return book
+}
+
+func saved(t *testing.T, book *excelize.File) string {
+	data, err := book.WriteToBuffer()
+	require.NoError(t, err)
+	return data.String()
+}
+
+func setFormat(t *testing.T, book *excelize.File, cell, format string) {
+	style, err := book.NewStyle(&excelize.Style{CustomNumFmt: &format})
+	require.NoError(t, err)
+	require.NoError(t, book.SetCellStyle(sheet, cell, cell, style))
+}
+
+func labColumn(t *testing.T, r *Roster) Column {
+	column, err := r.Column("Lab")
+	require.NoError(t, err)
+	column.Maximum = 3
+	return column
+}
+
+// withScores returns the workbook and the CSV file, given points out of 3.
+func withScores(t *testing.T, r *Roster, points map[int]int) (*excelize.File, string) {
+	column, scores := labColumn(t, r), Scores{MaxPoints: 3, Points: points}
+	data, err := r.Workbook(column, scores)
+	require.NoError(t, err)
+	book, err := excelize.OpenReader(bytes.NewReader(data))
+	require.NoError(t, err)
+	table, err := r.Gradebook(column, scores)
+	require.NoError(t, err)
+	return book, strings.TrimPrefix(string(table), "\ufeff")
+}
+
+// contentsOf returns the cells' formulas, or else their stored values.
+func contentsOf(t *testing.T, book *excelize.File, cells ...string) (all []string) {
+	for _, cell := range cells {
+		text, err := book.GetCellFormula(sheet, cell)
+		if text == "" {
+			text, err = book.GetCellValue(sheet, cell, excelize.Options{RawCellValue: true})
+		}
+		require.NoError(t, err)
+		all = append(all, text)
+	}
+	return all
+}
+
+func TestWorkbookStaysTheInstructors(t *testing.T) {
+	book := newWorkbook(t, []any{"Class list"}, []any{"Name", "Student ID", "Lab", "Total"},
+		[]any{"张三", 202700000000001, nil, 80}, []any{`="King, "&"Ada"`, 42, 2.7, "=C4+80"},
+		[]any{"Bob", "1E5", "=1+2"}, []any{"Eve", nil, `=IF(D6="","",D6)`}, []any{"Zoe", 7, 2.999})
+	require.NoError(t, book.SetCellFormula(sheet, "D3", "C3+80")) // with a saved value
+	require.NoError(t, book.SetCellDefault(sheet, "B6", "2.02700012345E11"))
+	setFormat(t, book, "B3", "0.00E+00")
+	setFormat(t, book, "B4", "0000")
+	setFormat(t, book, "C4", "0")
+	_, err := book.NewSheet("Notes")
+	require.NoError(t, err)
+	r := parseRoster(t, saved(t, book))
+	assert.Equal(t, Source{sheet, []string{"Notes"}, 2, []SkippedRow{{1, "Class list"}}}, r.Source)
+	for student, want := range []Conflict{NoConflict, OtherScore, NoConflict, Mark, NoConflict} {
+		cell, got := r.Conflict(labColumn(t, r), student, 3, 3)
+		assert.Equal(t, want, got, cell)
+	}
+
+	book, table := withScores(t, r, map[int]int{0: 2, 2: 3})
+	assert.Equal(t, "Name,Student ID,Lab\n张三,202700000000001,2\n\"King, Ada\",0042,2.7\nBob,1E5,3\n"+
+		"Eve,202700012345,\nZoe,7,2.999\n", table)
+	assert.Equal(t, []string{"Class list", "202700000000001", "2", "C3+80", "2.7", "1+2"},
+		contentsOf(t, book, "A1", "B3", "C3", "D3", "C4", "C5"))
+	assert.Equal(t, []string{sheet, "Notes"}, book.GetSheetList())
+	total, _ := book.GetCellValue(sheet, "D3")
+	displayed, _ := book.GetCellValue(sheet, "C4")
+	settings, _ := book.GetCalcProps()
+	assert.Equal(t, []any{"", "3", true}, []any{total, displayed, *settings.FullCalcOnLoad})
+}
+
+func TestWorkbookGetsANewColumn(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "ID"}, []any{"Ada", 1, "a note"}, nil, []any{"Bob", 2})
+	_, err := book.NewSheet("Last year")
+	require.NoError(t, err)
+	require.NoError(t, book.MoveSheet("Last year", sheet))
+	book.SetActiveSheet(1)
+	require.NoError(t, book.SetSheetVisible("Last year", false))
+	data := saved(t, book)
+	book, table := withScores(t, parseRoster(t, data), map[int]int{1: 2})
+	assert.Equal(t, "Name,ID,Lab\nAda,1,\nBob,2,2\n", table)
+	assert.Equal(t, []string{"a note", "Lab", "", "2"}, contentsOf(t, book, "C2", "D1", "D2", "D4"))
+	again, _ := withScores(t, parseRoster(t, data), map[int]int{1: 2})
+	assert.Equal(t, saved(t, book), saved(t, again))
+}
+
+func TestWorkbookWithTwoRowsOfHeadings(t *testing.T) {
+	for _, headers := range [][2][]any{
+		{{"Name", "Homework", nil}, {nil, "Quiz", "Lab"}},
+		{{nil, "Quiz", "Lab"}, {"Name"}},
+	} {
+		r := parseRoster(t, saved(t, newWorkbook(t, headers[0], headers[1], []any{"Ada"}, []any{"Bob", nil, 2.4})))
+		book, table := withScores(t, r, map[int]int{0: 2})
+		assert.Equal(t, "Name,Lab\nAda,2\nBob,2.4\n", table)
+		assert.Equal(t, []string{"2", ""}, contentsOf(t, book, "C3", "D3"))
+	}
+}
+
+func TestReplacingAFormulaKeepsItsCopies(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "Raw", "Lab"}, []any{"Ada", 1}, []any{"Bob", 2})
+	shared := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeShared), Ref: new("C2:C3")}
+	require.NoError(t, book.SetCellFormula(sheet, "C2", "B2*0.9", shared))
+	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
+	assert.Equal(t, []string{"2", "B3*0.9"}, contentsOf(t, book, "C2", "C3"))
+}
+
+func TestStudentsDoNotShareAMergedCell(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "Lab"}, []any{"Ada"}, []any{"Bob"})
+	require.NoError(t, book.MergeCell(sheet, "B2", "B3"))
+	r := parseRoster(t, saved(t, book))
+	for student := range r.Students {
+		_, err := r.Workbook(labColumn(t, r), Scores{MaxPoints: 3, Points: map[int]int{student: 2}})
+		assert.ErrorContains(t, err, "cells B2:B3 are merged")
+	}
+}
+
+func TestWorkbookFromAnLMSKeepsWhatItImports(t *testing.T) {
+	for header, want := range map[string]string{
+		"Student,ID,SIS Login ID,Section,Quiz (7)":                   "Student,ID,SIS Login ID,Section,Lab",
+		"Username,Last Access,Quiz [Total Pts: 5 Score] |7":          "Username,Last Access,Lab",
+		"Username,Notes,End-of-Line Indicator":                       "Username,End-of-Line Indicator,Lab",
+		"Identifier,Full name,Grade,Maximum grade,Last modified (x)": "Identifier,Full name,Grade,Maximum grade,Last m",
+	} {
+		var cells []any
+		for heading := range strings.SplitSeq(header, ",") {
+			cells = append(cells, heading)
+		}
+		_, table := withScores(t, parseRoster(t, saved(t, newWorkbook(t, cells, []any{"Participant 5", 1}))), nil)
+		assert.True(t, strings.HasPrefix(table, want), table)
+	}
+}
+
+func TestInvalidWorkbooks(t *testing.T) {
+	far := ""
+	for row := range 200 {
+		far += fmt.Sprintf(`<row r="%d"><c r="XFD%[1]d"/></row>`, row+1)
+	}
+	withPart := func(name, content string) string {
+		book := newWorkbook(t)
+		book.Pkg.Store(name, []byte(content))
+		return saved(t, book)
+	}
+	for want, file := range map[string]string{
+		"not a readable Excel workbook": zipOf(t, contents{"content.xml": ""}),
+		"extends to column XFD":         withPart("xl/worksheets/sheet2.xml", far),
+		"has macros":                    withPart("xl/vbaProject.bin", ""),
+		`sheet "Sheet1": it is empty`:   saved(t, newWorkbook(t)),
+	} {
+		_, err := ReadRoster(strings.NewReader(file), RosterOptions{})
+		assert.ErrorContains(t, err, want)
+	}
+}
