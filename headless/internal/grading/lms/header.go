@@ -44,7 +44,8 @@ func (o RosterOptions) findHeader(rows [][]string) (int, error) {
 		c := o.candidate(row)
 		isStudent, isWider := header.readsAsStudent(c), len(filledCells(row)) > len(filledCells(header.cells))
 		hasMore, isNamedTable := len(c.known) > len(header.known), isWider && c.has(fullNameHeadings...)
-		startsTable := isNamedTable || !isStudent && (hasMore || isWider || i > 0 && !hasText(rows[i-1]))
+		startsTable := isNamedTable ||
+			!isStudent && (len(c.known) > 1 || hasMore || isWider || i > 0 && !hasText(rows[i-1]))
 		switch {
 		case len(c.known) == 0, c.labelsAddress(), isSameRow(row, header.cells), isStudent && !hasMore && !isNamedTable:
 			hasStudents = hasStudents || isStudent
@@ -77,14 +78,15 @@ func (c candidate) labelsAddress() bool {
 }
 
 // mayBeStudent reports whether the first candidate, in row i, may be a student in a table whose headings are unknown.
-// That takes words that students' cells have too, and a student number or a similar row next to it.
+// That takes words that students' cells have too, and a student number or a similar row.
 func (c candidate) mayBeStudent(rows [][]string, i int) bool {
 	if len(c.columns(nameLikeHeadings...))+len(c.columns("email")) < len(c.known) {
 		return false
 	}
 	isRepeated := i+1 < len(rows) && pad(rows[i+1], len(c.cells))[c.known[0]] == c.cells[c.known[0]]
-	isBelowTable := i > 0 && len(filledCells(rows[i-1])) >= max(2, len(filledCells(c.cells)))
-	return isRepeated || isBelowTable || slices.ContainsFunc(c.cells, studentNumber.MatchString)
+	isAsWide := func(row []string) bool { return len(filledCells(row)) >= max(2, len(filledCells(c.cells))) }
+	return isRepeated || slices.ContainsFunc(rows[:i], isAsWide) ||
+		slices.ContainsFunc(c.cells, studentNumber.MatchString)
 }
 
 // isSameRow ignores empty cells at the end.

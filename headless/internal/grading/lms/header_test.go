@@ -27,6 +27,7 @@ func TestNoStudentVanishes(t *testing.T) {
 		"Student,Role\nAda,Student\nBob,Student":                  "Ada Bob",
 		"Name,ID,Quiz\nPoints Possible,,10\nAda,,7\nBob,1002,":    "Ada Bob",
 		"Student,ID,SIS Login ID\nPoints Possible\nAda\nBob,1":    "Ada Bob",
+		"学号,姓名\nStudent ID,Name\n1,Ada":                           "Ada",
 		"Student #,Student,Group\n1001,Ada,A":                     "Ada",
 		"Course,CS1\nEmail,king@x.edu\nTerm,Fall\nName,ID\nAda,1": "Ada",
 		"Name,Prof. King\nEmail,king@x.edu\n\nName,ID\nAda,1":     "Ada",
@@ -45,6 +46,7 @@ func TestUnclearHeaderIsAskedFor(t *testing.T) {
 		{"Name,Group\nName,A\nBob,B", RosterOptions{HeaderRow: 1}, "Name Bob"},
 		{"Name,Prof. King\nCourse,CS1\nName,ID\nAda,1", RosterOptions{HeaderRow: 3}, "Ada"},
 		{"Nom,Groupe\nAda,A\nSid,B\nBob,C", RosterOptions{1, []string{"Nom"}}, "Ada Sid Bob"},
+		{"Nom,Rôle\n\nAda,Student\nBob,Invité", RosterOptions{1, []string{"Nom"}}, "Ada Bob"},
 		{"Nom,Rôle\n\nAda,Student\nBob,Student", RosterOptions{1, []string{"Nom"}}, "Ada Bob"},
 	} {
 		_, err := ReadRoster(strings.NewReader(test.roster), RosterOptions{})

@@ -74,12 +74,10 @@ type Mention struct {
 // Mentions returns the cells that have the names in a directory, by the names' numbers. They establish nothing,
 // because the column may list lab partners.
 func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
-	mentions, naming := map[int][]Mention{}, r.namingColumns()
-	if !r.headings.has(idHeadings...) {
-		naming = append(r.headings.columns(identityHeadings...), r.matchColumns...)
-	}
+	mentions := map[int][]Mention{}
+	nameParts := r.headings.columns(slices.Concat(firstNameHeadings, lastNameHeadings)...)
 	for column, heading := range r.header {
-		for i := 0; i < len(r.rows) && r.headings[column] != "" && !slices.Contains(naming, column); i++ {
+		for i := 0; i < len(r.rows) && r.headings[column] != "" && !slices.Contains(nameParts, column); i++ {
 			for number := range unmatched.matchName(r.rows[i][column]) {
 				mentions[number] = append(mentions[number], Mention{strings.TrimSpace(heading), i})
 			}

@@ -133,7 +133,7 @@ func (r *Roster) parse(options RosterOptions) error {
 func (r *Roster) setHeader(index int, options RosterOptions) error {
 	r.header, r.Source.HeaderRow = r.table[index], index+1
 	if r.sheet != nil { // a column needs no heading, because no separator can have gone astray
-		r.header = r.sheet.DisplayedRow(index)
+		r.header = r.sheet.Headings(index)
 	}
 	c := options.candidate(r.header)
 	r.headings, r.idColumns = c.headings, c.columns(idHeadings...)

@@ -78,7 +78,7 @@ func contentsOf(t *testing.T, book *excelize.File, cells ...string) (all []strin
 func TestWorkbookStaysTheInstructors(t *testing.T) {
 	book := newWorkbook(t, []any{"Class list"}, []any{"Name", "Student ID", "Lab", "Total"},
 		[]any{"张三", 202700000000001, nil, 80}, []any{`="King, "&"Ada"`, 42, 2.7, "=C4+80"},
-		[]any{"Bob", "1E5", "=1+2"}, []any{"Eve", nil, `=IF(D6="","",D6)`}, []any{"Zoe", 7, 2.999})
+		[]any{"Bob", "1E+5", "=1+2"}, []any{"Eve", nil, `=IF(D6="","",D6)`}, []any{"Zoe", 7, 2.999})
 	require.NoError(t, book.SetCellFormula(sheet, "D3", "C3+80")) // with a saved value
 	require.NoError(t, book.SetCellDefault(sheet, "B6", "2.02700012345E11"))
 	setFormat(t, book, "B3", "0.00E+00")
@@ -94,7 +94,7 @@ func TestWorkbookStaysTheInstructors(t *testing.T) {
 	}
 
 	book, table := withScores(t, r, map[int]int{0: 2, 2: 3})
-	assert.Equal(t, "Name,Student ID,Lab\n张三,202700000000001,2\n\"King, Ada\",0042,2.7\nBob,1E5,3\n"+
+	assert.Equal(t, "Name,Student ID,Lab\n张三,202700000000001,2\n\"King, Ada\",0042,2.7\nBob,1E+5,3\n"+
 		"Eve,202700012345,\nZoe,7,2.999\n", table)
 	assert.Equal(t, []string{"Class list", "202700000000001", "2", "C3+80", "2.7", "1+2"},
 		contentsOf(t, book, "A1", "B3", "C3", "D3", "C4", "C5"))
@@ -118,6 +118,21 @@ func TestWorkbookGetsANewColumn(t *testing.T) {
 	assert.Equal(t, []string{"a note", "Lab", "", "2"}, contentsOf(t, book, "C2", "D1", "D2", "D4"))
 	again, _ := withScores(t, parseRoster(t, data), map[int]int{1: 2})
 	assert.Equal(t, saved(t, book), saved(t, again))
+}
+
+func TestNewColumnIsNeitherMergedNorHidden(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "Notes"}, []any{"Ada"})
+	require.NoError(t, book.MergeCell(sheet, "B1", "C1"))
+	require.NoError(t, book.SetColVisible(sheet, "D", false))
+	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
+	assert.Equal(t, []string{"Lab", "2"}, contentsOf(t, book, "E1", "E2"))
+}
+
+func TestIdentifiersKeepTheirSavedValues(t *testing.T) {
+	book := newWorkbook(t, []any{"ID"}, []any{1001})
+	require.NoError(t, book.SetCellFormula(sheet, "A2", "[1]Registry!A1"))
+	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
+	assert.Equal(t, "1001", namesIn(parseRoster(t, saved(t, book))))
 }
 
 func TestWorkbookWithTwoRowsOfHeadings(t *testing.T) {

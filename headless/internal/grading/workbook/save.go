@@ -5,7 +5,10 @@ package workbook
 import (
 	"errors"
 	"fmt"
+	"html"
+	"io"
 	"maps"
+	"regexp"
 	"slices"
 
 	"github.com/xuri/excelize/v2"
@@ -22,15 +25,32 @@ func (s *Sheet) Save(column int, values map[int]any, rows []int) ([]byte, error)
 	for _, row := range slices.Sorted(maps.Keys(values)) {
 		errs = append(errs, s.book.SetCellValue(s.Name, address(row, column), values[row]))
 	}
-	// Excel obeys the flag. LibreOffice ignores it, but calculates the formulas that have no saved value.
-	settings, err := s.book.GetCalcProps()
-	settings.FullCalcOnLoad = new(true)
-	errs = append(errs, err, restoreFormulas(), s.book.UpdateLinkedValue(), s.book.SetCalcProps(&settings))
+	errs = append(errs, restoreFormulas(), s.book.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
+	errs = append(errs, s.book.Write(io.Discard)) // which turns the changed sheet back into XML
+	s.dropSavedResults()
 	file, err := s.book.WriteToBuffer()
 	if err := errors.Join(append(errs, err)...); err != nil {
 		return nil, err
 	}
 	return file.Bytes(), nil
+}
+
+// savedResult captures a cell up to the end of its formula, its address, and the value that was saved with it.
+var savedResult = regexp.MustCompile(
+	`(<c [^>]*?\br="(\w+)"[^>]*>\s*<f\b[^>]*(?:/>|>[^<]*</f>))\s*<v\b[^>]*>([^<]*)</v>`)
+
+// dropSavedResults keeps LibreOffice and previews, which ignore FullCalcOnLoad, from showing stale totals. Unlike
+// excelize's UpdateLinkedValue, it spares the labels, so that the workbook can be read again without a spreadsheet.
+func (s *Sheet) dropSavedResults() {
+	for name, content := range s.book.Pkg.Range {
+		s.book.Pkg.Store(name, savedResult.ReplaceAllFunc(content.([]byte), func(cell []byte) []byte {
+			match := savedResult.FindSubmatch(cell)
+			if s.labels[string(match[2])] == plainNumber(html.UnescapeString(string(match[3]))) {
+				return cell
+			}
+			return match[1]
+		}))
+	}
 }
 
 func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {
@@ -45,7 +65,7 @@ func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {
 			}
 			isBelow := func(other int) bool { return row < other && other < bottom }
 			if column != left || row != top || slices.ContainsFunc(rows, isBelow) {
-				return fmt.Errorf("sheet %q: cells %s:%s are merged, so they cannot take one student's score",
+				return fmt.Errorf("sheet %q: cells %s:%s are merged, so they cannot take a score (unmerge them)",
 					s.Name, area.GetStartAxis(), area.GetEndAxis())
 			}
 		}

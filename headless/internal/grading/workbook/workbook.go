@@ -29,6 +29,8 @@ type Sheet struct {
 
 	book  *excelize.File
 	width int
+	// labels has the stored values of the headings and identifiers that were read, by address.
+	labels map[string]string
 }
 
 // Read opens a workbook. It calculates no formula.
@@ -42,7 +44,7 @@ func Read(data []byte) (*Sheet, error) {
 	if err := checkParts(book); err != nil {
 		return nil, err
 	}
-	s := &Sheet{book: book}
+	s := &Sheet{book: book, labels: map[string]string{}}
 	for _, name := range book.GetSheetList() {
 		if isVisible, _ := book.GetSheetVisible(name); isVisible && s.Name == "" {
 			s.Name = name
@@ -155,11 +157,27 @@ func (s *Sheet) Displayed(row, column int) string {
 	return displayed
 }
 
-// DisplayedRow returns a row that is as wide as the sheet.
-func (s *Sheet) DisplayedRow(row int) []string {
-	cells := make([]string, s.width)
-	for column := range s.Rows[row] {
-		cells[column] = s.Displayed(row, column)
+// Headings returns a row as it is displayed, followed by blanks up to the first column that is free for more.
+func (s *Sheet) Headings(row int) []string {
+	free := s.width
+	merged, _ := s.book.GetMergeCells(s.Name, true) // Save reports an error
+	for _, area := range merged {
+		left, _, _ := excelize.CellNameToCoordinates(area.GetStartAxis())
+		if right, _, _ := excelize.CellNameToCoordinates(area.GetEndAxis()); left > 1 { // not a title or a divider
+			free = max(free, right)
+		}
+	}
+	const maxHidden = 100 // some hide all the rest
+	for column := free; column < free+maxHidden; column++ {
+		name, _ := excelize.ColumnNumberToName(column + 1)
+		if isVisible, _ := s.book.GetColVisible(s.Name, name); isVisible {
+			free = column
+			break
+		}
+	}
+	cells := make([]string, free)
+	for column, stored := range s.Rows[row] {
+		cells[column], s.labels[address(row, column)] = s.Displayed(row, column), stored
 	}
 	return cells
 }
@@ -167,9 +185,11 @@ func (s *Sheet) DisplayedRow(row int) []string {
 // Identifier is like Displayed, but a number has all of its digits. A format may only put something before them,
 // such as zeros.
 func (s *Sheet) Identifier(row, column int) string {
+	s.labels[address(row, column)] = s.Rows[row][column]
 	value, displayed := s.value(row, column), s.Displayed(row, column)
-	if _, err := strconv.ParseFloat(value, 64); err != nil || strings.Contains(value, ".") ||
-		strings.HasSuffix(displayed, value) {
+	kind, _ := s.book.GetCellType(s.Name, address(row, column))
+	isText := kind == excelize.CellTypeSharedString || kind == excelize.CellTypeInlineString
+	if isText || strings.Trim(value, "0123456789") != "" || strings.HasSuffix(displayed, value) {
 		return displayed
 	}
 	return value
