@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -301,6 +302,34 @@ func TestSpeakerNotes(t *testing.T) {
 	p.waitFor(".blank")
 	notes.requireNoErrors()
 	p.requireNoErrors()
+}
+
+func TestNotesFollowTheClickerThroughTheFullCourse(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{script: recordOpenedURL})
+	p.reduceMotion()
+	p.visit("lessons/10-bounce/?path=full&present=1#s=how-long")
+	notes := p.openNotes()
+	notes.waitForText(".solution li", "The answer is 10")
+
+	notes.click(searchButton)
+	notes.waitFor(searchField + ":focus")
+	notes.typeKeys("bph")
+	require.Equal(t, "bph", eval[string](notes, query(searchField)+".value"))
+	notes.typeKeys(kb.Escape)
+	notes.waitForCount(searchField, 0)
+
+	p.openAnchor("summary")
+	next := builtLesson(t, "11-leader-election", "en").Title
+	notes.waitForText(".speaker h1", "Summary")
+	require.Equal(t, []string{"Next lesson: " + next}, notes.texts(".ahead li"))
+	notes.press("PageDown")
+	p.waitFor(":root[data-presenting][data-second-slide]")
+	notes.press("PageDown")
+	notes.waitForText(".lesson-position", next)
+
+	p.load("about/")
+	notes.waitUntil("!" + query(".lesson-position") + ".textContent.includes('Step')")
 }
 
 func TestLectureSurvivesSmallAccidents(t *testing.T) {

@@ -168,6 +168,30 @@ func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestSearchFindsAPastedException(t *testing.T) {
+	t.Parallel()
+	const (
+		name      = "NotLeaderOrFollowerException"
+		exception = "org.apache.kafka.common.errors." + name + ": For requests intended only for the leader"
+		frame     = "\n\tat com.example.Sender.run(Sender.java:12)"
+	)
+	p := newPage(t, pageOptions{})
+	p.load("about/")
+	for text, want := range map[string][]string{
+		name + frame:      {"NOT_LEADER_OR_FOLLOWER"},
+		exception + frame: {"NOT_LEADER_OR_FOLLOWER"},
+		"INFO Sending a batch\n" + exception + frame:    {"NOT_LEADER_OR_FOLLOWER"},
+		"ERROR The plugin failed\n" + exception + frame: {"NOT_LEADER_OR_FOLLOWER", "Not in the reference"},
+		"java.util.concurrent.TimeoutException" + frame: {"Not in the reference"},
+	} {
+		p.search("controller")
+		p.pasteIntoSearch(text)
+		p.waitUntil(query(searchField) + ".value === ''")
+		p.waitFor(selectedResult)
+		assert.Equal(t, want, p.texts("#search-results b"), text)
+	}
+}
+
 func TestSearchPutsAFatalErrorRightAfterDataLoss(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

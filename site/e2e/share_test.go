@@ -118,6 +118,21 @@ func TestExportImageTraceAndMarkdown(t *testing.T) {
 	}
 }
 
+func TestExportedImageHasTheSlidersPosition(t *testing.T) {
+	t.Parallel()
+	// The page draws the picture from an SVG image, which has the markup that counts.
+	const keepImage = `const { decode } = HTMLImageElement.prototype;
+		HTMLImageElement.prototype.decode = function () { window.drawn = this.src; return decode.call(this); };`
+	p := newPage(t, pageOptions{script: "e2e.captureExports();" + keepImage})
+	p.visit("lessons/16-purge/#s=how-wrong&value=18")
+	p.waitForText(".slider label", "18")
+	p.openShareDialog()
+	p.clickShareButton("Image (PNG)")
+	png := p.download("16-purge.png")
+	require.NoError(t, os.WriteFile(filepath.Join(screenshotDir(t), "share-slider.png"), png, 0o644))
+	require.Regexp(t, `<input [^>]*value="17"`, eval[string](p, "decodeURIComponent(drawn)"), "the 18th position")
+}
+
 // crashBrokerAndShare changes the displayed run and checks that the copied link reproduces it.
 func (p *page) crashBrokerAndShare(label string) {
 	p.t.Helper()

@@ -176,6 +176,9 @@ func TestHandoutListsASlidersRegions(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.load("lessons/16-purge/text/")
-	require.Equal(t, []string{"1–14 min", "15–20 min"}, p.texts(".handout-slider th[scope=row]"))
+	for _, answer := range []string{".handout-step details:not([open])", ".handout-answers"} {
+		require.Equal(t, []string{"1–14 min", "15–20 min"}, p.texts(answer+" .handout-slider th[scope=row]"))
+	}
+	require.Equal(t, 2, p.count(".handout-slider"), "nothing else gives away the answer")
 	require.Contains(t, p.texts(".handout-slider th[scope=col]"), "Result")
 }

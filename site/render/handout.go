@@ -93,7 +93,7 @@ func newHandout(r *lessonRenderer, interactive lessonData) handout {
 		sections := &h.Optional
 		if s.Number <= l.MainPathLength() {
 			sections = &h.MainPath
-			if s.Question != nil {
+			if s.Question != nil || s.Slider != nil {
 				h.Questions = append(h.Questions, step)
 			}
 		}

@@ -1,6 +1,7 @@
 // Entry point of the speaker notes window. It follows the tab that opened it (?tab=ID) and forwards keys to it.
 
 import { initStaticPage } from '../app/static-page.ts';
+import { isForShortcut } from '../features/keyboard/key-owner.ts';
 import { connectNotes, type PresenterStatus } from '../features/presenter/channel.ts';
 import { parseJSONObject } from '../lib/json.ts';
 import * as storage from '../lib/storage.ts';
@@ -13,6 +14,7 @@ const root = document.querySelector<HTMLElement>('.speaker')!;
 const labels = root.dataset as Record<string, string>;
 const notes = JSON.parse(labels.notes!) as Record<string, Notes>;
 const element = (selector: string): HTMLElement => root.querySelector<HTMLElement>(selector)!;
+const waitingText = element('.lesson-position').textContent;
 const remote = connectNotes(new URLSearchParams(location.search).get('tab') ?? '', showStatus);
 
 function fillList(into: HTMLElement, items: string[]): void {
@@ -36,7 +38,11 @@ const forwardedKeys = new Set([
   ...'abhprv123456+=-',
 ]);
 
-function showStatus(status: PresenterStatus): void {
+function showStatus(status: PresenterStatus | undefined): void {
+  if (!status) {
+    element('.lesson-position').textContent = waitingText;
+    return;
+  }
   element('.lesson-position').textContent = status.position;
   element('h1').textContent = status.title;
   element('.sentence').textContent = status.text;
@@ -117,7 +123,7 @@ for (const b of root.querySelectorAll<HTMLButtonElement>('[data-key]')) {
 }
 
 addEventListener('keydown', (e) => {
-  if (e.ctrlKey || e.altKey || e.metaKey || !forwardedKeys.has(e.key)) return;
+  if (!isForShortcut(e) || !forwardedKeys.has(e.key)) return;
   remote.press({ key: e.key });
   e.preventDefault();
 });

@@ -1,7 +1,7 @@
 // The summary at the end of a lesson's main path, and the links that lead on from it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Lesson } from '../../gen/lesson.ts';
+import type { Lesson, RouteItem } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
 import { lessonEntry } from '../../state/lesson.ts';
@@ -84,8 +84,19 @@ function goDeeperButton(): TemplateResult {
   </button>`;
 }
 
+/** A lecture goes from lesson to lesson, and leaves the exercises for homework. */
 function itemsAhead({ route, id }: Lesson): Route {
-  return itemsAfter(route, chosenPath.value, 'lesson', id);
+  const ahead = itemsAfter(route, chosenPath.value, 'lesson', id);
+  return presenterMode.value ? ahead.filter(({ kind }) => kind !== 'exercise') : ahead;
+}
+
+function labelOf(next: RouteItem | undefined): string {
+  return next ? t(`route.next.${next.kind}`, { title: next.title }) : t('lesson.all');
+}
+
+/** Says where `goOnward` leads. */
+export function onwardLabel(lesson: Lesson): string {
+  return labelOf(itemsAhead(lesson)[0]);
 }
 
 /** Opens the next item on the reader's path. */
@@ -95,7 +106,8 @@ export function goOnward(lesson: Lesson): void {
 
 /**
  * Renders the ways to continue, at the summary and after the last optional step. The next item on
- * the path comes first. That is the lesson's exercise in the full course, while the short path only offers it.
+ * the path comes first. That is the lesson's exercise in the full course, while the short path and a lecture
+ * only offer it.
  */
 export function onwardLinks(lesson: Lesson): Content {
   const atEnd = player.atEnd.value;
@@ -104,9 +116,7 @@ export function onwardLinks(lesson: Lesson): Content {
   const exercise = lesson.route.find(({ kind, id }) => kind === 'exercise' && id === lesson.id);
   const next = ahead.find((item) => item !== exercise);
   const onward = (style: LinkStyle): TemplateResult =>
-    next
-      ? link(style, next.href, t(`route.next.${next.kind}`, { title: next.title }))
-      : link(style, 'lessons/', t('lesson.all'));
+    link(style, next?.href ?? 'lessons/', labelOf(next));
   const links =
     exercise && exercise === ahead[0]
       ? [link('primary', exercise.href, t('lesson.exercise')), onward('text-button')]

@@ -23,7 +23,7 @@ function openTab(t: TestContext, id: string, firstTitle: string) {
 
 function openNotes(t: TestContext, id: string) {
   const title = signal('');
-  const { press, close } = connectNotes(id, (status) => (title.value = status.title));
+  const { press, close } = connectNotes(id, (status) => (title.value = status?.title ?? 'waiting'));
   t.after(close);
   return { title, press };
 }
@@ -46,6 +46,7 @@ test("a notes window goes on with the tab's next page", options, async (t) => {
   const first = openTab(t, 'a', 'first');
   await becomes(notes.title, 'first');
   first.close();
+  await becomes(notes.title, 'waiting');
   const next = openTab(t, 'a', 'next');
   await becomes(notes.title, 'next');
   notes.press({ key: 'End' });

@@ -23,6 +23,8 @@ export interface KeyPress {
 type Message =
   | { kind: 'status'; status: PresenterStatus | undefined }
   | { kind: 'key'; press: KeyPress }
+  // The tab has gone to another page, which may not be a lesson.
+  | { kind: 'left' }
   // The notes window asks for the status.
   | { kind: 'hello' }
   // A duplicated tab inherits the ID with the storage. So each page claims it, and gives way to a tab that objects.
@@ -70,12 +72,17 @@ export function connectTab(id: string, tab: Tab): () => void {
   });
   const sendStatus = (): void => channel.send({ kind: 'status', status: tab.status() });
   const stopSending = effect(sendStatus);
+  let isConnected = true;
   const disconnect = (): void => {
+    isConnected = false;
     stopSending();
     channel.close();
   };
   channel.send({ kind: 'claim' });
-  return disconnect;
+  return () => {
+    if (isConnected) channel.send({ kind: 'left' });
+    disconnect();
+  };
 }
 
 export interface Remote {
@@ -83,10 +90,13 @@ export interface Remote {
   close(): void;
 }
 
-/** Connects a notes window to its tab, which answers with its status. */
-export function connectNotes(id: string, show: (status: PresenterStatus) => void): Remote {
+/** Connects a notes window to its tab, which answers with its status. There is none once it has left. */
+export function connectNotes(id: string, show: (status?: PresenterStatus) => void): Remote {
   const channel = openChannel(id, (message) => {
     if (message.kind === 'status' && message.status) show(message.status);
+    if (message.kind !== 'left') return;
+    show();
+    channel.send({ kind: 'hello' }); // The next page may have been quicker.
   });
   channel.send({ kind: 'hello' });
   return { press: (press) => channel.send({ kind: 'key', press }), close: channel.close };

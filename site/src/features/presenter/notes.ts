@@ -1,33 +1,47 @@
 // The lesson window's side of the speaker notes.
 
 import { html, nothing } from 'lit-html';
+import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
 import * as storage from '../../lib/storage.ts';
-import { currentLesson, lessonEntry } from '../../state/lesson.ts';
+import { currentLesson, type LessonEntry, lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
 import { presenterMode } from '../../state/presenter.ts';
 import type { Content } from '../../ui/template.ts';
 import { addShortcuts, KeyButtonEvent } from '../keyboard/shortcuts.ts';
-import { correctOptions } from '../lesson/answers.ts';
+import { correctOptions, sliderAnswer } from '../lesson/answers.ts';
+import { onwardLabel } from '../lesson/summary.ts';
 import { plainText } from '../player/authored.ts';
 import { positionLabel } from '../player/controls.ts';
 import { connectTab, type KeyPress, type PresenterStatus } from './channel.ts';
 
 const upcomingSteps = 3;
 
+function answersTo({ question, slider }: LessonEntry): string[] {
+  if (slider) return [sliderAnswer(slider, 0, 0)];
+  const correct = question ? correctOptions(question) : [];
+  return correct.map((option) => plainText(`${option.html} — ${option.feedback}`));
+}
+
+/** Lists where Next leads, which from the summary is past the optional steps. */
+function upcoming(lesson: Lesson): string[] {
+  const steps = player.steps.value.slice(player.index.value);
+  const last = steps.findIndex(({ leave }) => leave);
+  const titles = steps.slice(1, last < 0 ? undefined : last + 1).map(({ title }) => title);
+  return [...titles, ...(last < 0 ? [] : [onwardLabel(lesson)])].slice(0, upcomingSteps);
+}
+
 function presenterStatus(): PresenterStatus | undefined {
   const [lesson, entry, step] = [currentLesson.value, lessonEntry.value, player.step.value];
   if (!lesson || !step) return undefined;
-  const correct = entry?.question ? correctOptions(entry.question) : [];
-  const next = player.index.value + 1;
   return {
     lesson: lesson.id,
     position: `${lesson.number}. ${lesson.title} · ${positionLabel(player)}`,
     title: step.title,
     text: step.text,
-    answers: correct.map((option) => plainText(`${option.html} — ${option.feedback}`)),
-    upcoming: player.steps.value.slice(next, next + upcomingSteps).map(({ title }) => title),
+    answers: entry ? answersTo(entry) : [],
+    upcoming: upcoming(lesson),
   };
 }
 

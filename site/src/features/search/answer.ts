@@ -49,20 +49,39 @@ function searchSite(home: string, query: string): Promise<Answer> {
   return findDocuments(urls.chinese, query, 'zh').catch(() => findDocuments(home, query));
 }
 
+function errorResults(index: SearchIndex, errors: Map<string, Document>): Result[] {
+  return [...errors].map(([name, found]) => documentResult(found, index.search(name).pattern));
+}
+
 /**
  * Looks up a line that is not in the reference. Documents that share only some of its words are
  * unrelated, except those of the exceptions and error codes that it names.
  */
 async function findUnknownLine(home: string, line: string): Promise<Answer> {
   const index = await loadIndex(home);
-  const errors = line.match(/\b[A-Z]\w+Exception\b|\b[A-Z]+(_[A-Z]+)+\b/g) ?? [];
-  const results = [line, ...new Set(errors)].flatMap((query) => {
-    const { complete, pattern } = index.search(query);
-    const related =
-      query === line ? complete : complete.filter(({ kind }) => kind === 'error').slice(0, 1);
-    return related.map((found) => documentResult(found, pattern));
-  });
+  const { complete, pattern } = index.search(line);
+  const results = [
+    ...complete.map((found) => documentResult(found, pattern)),
+    ...errorResults(index, index.errorsIn(line)),
+  ];
   return { status: t('search.unknownLine'), results: results.slice(0, maxShown), home };
+}
+
+/** Lists the messages in a log, and the entries for the exceptions and error codes that it names. */
+async function findInLog(home: string, log: string, summary: Summary): Promise<Answer> {
+  const index = await loadIndex(home);
+  const errors = index.errorsIn(log);
+  // A record without a level is only an exception, so that entry leaves nothing of it unexplained.
+  const unrecognized = (summary.unrecognized ?? []).filter(
+    ({ level, fatal, example }) => level || fatal || index.errorsIn(example).size === 0,
+  );
+  const results = logResults({ ...summary, unrecognized }, errorResults(index, errors));
+  let status = logStatus(summary);
+  if (summary.lines === 1 && summary.findings?.length === 1) status = t('search.recognized');
+  if (errors.size > 0 && errors.size === results.length) {
+    status = t('search.found', { count: errors.size });
+  }
+  return { status, results, home };
 }
 
 function explain(text: string): Promise<Summary> {
@@ -82,9 +101,7 @@ export async function* answers(home: string, query: string): AsyncGenerator<Answ
 
   const summary = await (isLog ? explain(query) : explain(query).catch(() => undefined));
   if (summary && (hasLines || summary.findings)) {
-    const results = logResults(summary);
-    const status = hasLines || results.length > 1 ? logStatus(summary) : t('search.recognized');
-    yield { status, results, home };
+    yield await findInLog(home, query, summary);
   } else if (isLog) {
     yield await findUnknownLine(home, query);
   }

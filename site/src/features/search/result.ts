@@ -64,9 +64,10 @@ function findingResult(finding: Finding, details: Content): Result {
 
 /**
  * Unrecognized fatal errors come right after data loss, and the other unrecognized warnings before the
- * harmless messages, since they may be the worst.
+ * harmless messages, since they may be the worst. The entries for `errors` explain those warnings, so
+ * they precede them.
  */
-export function logResults(summary: Summary): Result[] {
+export function logResults(summary: Summary, errors: Result[]): Result[] {
   const { lines, findings = [], unrecognized = [], moreUnrecognized: count } = summary;
   const unknown = unrecognized.map((o, i) => ({
     href: 'logs/',
@@ -78,10 +79,12 @@ export function logResults(summary: Summary): Result[] {
   const serious = findings.filter(({ severity }) => severity !== 'harmless').length;
   const losses = findings.filter(({ severity }) => severity === 'loss').length;
   const fatal = unrecognized.filter((o) => o.fatal).length;
+  if (unknown.length === 0) return [...known, ...errors];
   return [
     ...known.slice(0, losses),
     ...unknown.slice(0, fatal),
     ...known.slice(losses, serious),
+    ...errors,
     ...unknown.slice(fatal),
     ...known.slice(serious),
   ];

@@ -157,3 +157,24 @@ test('an excerpt shows whole words around the match', () => {
   assert.match(excerpt(text, pattern), /^…(before )+NOT_LEADER_OR_FOLLOWER( after)+…$/);
   assert.equal(excerpt('Short text.', pattern), 'Short text.');
 });
+
+test('pasted text finds the errors that it names exactly', () => {
+  const errors = new SearchIndex([
+    step('Timeouts', 'A client gets a TimeoutException.'),
+    { ...step('REQUEST_TIMED_OUT', 'TimeoutException: The request timed out.'), kind: 'error' },
+    step('Expiry', 'The client throws SessionExpiredException, and MAX_VALUE is no limit.'),
+  ]);
+  const titles = (text: string): string[] =>
+    [...errors.errorsIn(text).values()].map((d) => d.title);
+  assert.deepEqual(titles('org.apache.kafka.common.errors.TimeoutException: REQUEST_TIMED_OUT.'), [
+    'REQUEST_TIMED_OUT',
+  ]);
+  assert.deepEqual(
+    titles('Caused by: org.apache.zookeeper.KeeperException$SessionExpiredException'),
+    ['Expiry'],
+  );
+  assert.deepEqual(
+    titles('java.util.concurrent.TimeoutException\nTimeOutedException MAX_VALUE'),
+    [],
+  );
+});

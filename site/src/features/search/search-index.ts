@@ -66,6 +66,12 @@ const kindWeights: Record<Document['kind'], number> = {
 /** Only the start of a long query is searched, because every word takes time. */
 const maxQueryLength = 400;
 
+/** Captures a class's package, if it has one, and the name of an exception or an error code. */
+const errorName = /(?<![\w.$])((?:\w+[.$])*)([A-Z]\w+Exception|[A-Z]+(?:_[A-Z]+)+)(?![\w$])/g;
+
+/** A whole log can name hundreds, and each takes a search. */
+const maxErrorNames = 20;
+
 /** A similar number is no match: KIP-50 is not KIP-500. */
 function isLatinWord(term: string): boolean {
   return /^[a-z]/.test(term);
@@ -134,6 +140,27 @@ export class SearchIndex {
     const words = query.split(/\s+/).map(squeeze);
     const isNamed = (name: string): boolean => words.some((word) => word.includes(squeeze(name)));
     return this.#documents.filter((d) => d.kind === 'metric' && d.synonyms?.some(isNamed));
+  }
+
+  /**
+   * Finds the exceptions and error codes in pasted text, by their exact names. A class from another
+   * package is not Kafka's, even if it is called TimeoutException.
+   */
+  errorsIn(text: string): Map<string, Document> {
+    const names = new Set<string>();
+    for (const [, qualifier, name] of text.matchAll(errorName)) {
+      if (!/^[a-z]/.test(qualifier!) || /\b(kafka|zookeeper)\./.test(qualifier!)) names.add(name!);
+    }
+    const found = new Map<string, Document>();
+    for (const name of [...names].slice(0, maxErrorNames)) {
+      const having = this.search(name).complete.filter((document) =>
+        this.#squeezed.get(document)!.all.includes(squeeze(name)),
+      );
+      const code = having.find(({ kind }) => kind === 'error');
+      const best = code ?? (name.endsWith('Exception') ? having[0] : undefined);
+      if (best && ![...found.values()].includes(best)) found.set(name, best);
+    }
+    return found;
   }
 
   #startingWith(prefix: string): string[] {

@@ -33,6 +33,25 @@ async function withFonts(sheet: CSSStyleSheet): Promise<string> {
   return rules;
 }
 
+/** Returns a copy whose markup has the state of its controls, which a control otherwise keeps in properties. */
+function copyWithState(stage: HTMLElement): HTMLElement {
+  const copy = stage.cloneNode(true) as HTMLElement;
+  const controls = 'input, option, textarea';
+  const copies = copy.querySelectorAll(controls);
+  stage.querySelectorAll(controls).forEach((control, i) => {
+    const copied = copies[i]!;
+    if (control instanceof HTMLInputElement) {
+      copied.setAttribute('value', control.value);
+      copied.toggleAttribute('checked', control.checked);
+    } else if (control instanceof HTMLOptionElement) {
+      copied.toggleAttribute('selected', control.selected);
+    } else if (control instanceof HTMLTextAreaElement) {
+      copied.textContent = control.value;
+    }
+  });
+  return copy;
+}
+
 async function toSVG(stage: HTMLElement): Promise<{ text: string; width: number; height: number }> {
   const width = stage.clientWidth;
   const height = Math.max(stage.clientHeight, stage.scrollHeight);
@@ -55,7 +74,7 @@ async function toSVG(stage: HTMLElement): Promise<{ text: string; width: number;
   Object.assign(body.style, { fontFamily, fontSize, lineHeight });
   const app = document.createElementNS(xhtmlNamespace, 'div');
   app.id = 'app';
-  const copy = stage.cloneNode(true) as HTMLElement;
+  const copy = copyWithState(stage);
   copy.style.width = `${width}px`;
   copy.style.height = `${height}px`;
   for (const e of copy.querySelectorAll('.sr-only')) e.remove();
