@@ -186,19 +186,45 @@ func TestVotesLastAsLongAsTheLecture(t *testing.T) {
 		require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
 		p.waitForText("#headline", "Title 3")
 	}
-	votes := func() []string {
-		p.press("PageDown")
-		return p.texts(".poll output")
-	}
 	p.press("p")
 	p.press("PageDown")
 	p.press("2")
 	reload()
-	require.Equal(t, []string{"0", "1", "0"}, votes())
+	p.press("3") // The poll is still open.
+	require.Equal(t, []string{"0", "1", "1"}, p.texts(".poll output"))
+	p.press("a")
+	reload()
+	require.Equal(t, []string{"Feedback B"}, p.explanations())
 	p.press("p")
 	reload()
 	p.press("p")
-	require.Equal(t, []string{"0", "0", "0"}, votes())
+	p.press("PageDown")
+	require.Equal(t, []string{"0", "0", "0"}, p.texts(".poll output"))
+	require.Empty(t, p.explanations())
+	p.requireNoErrors()
+}
+
+func TestPresenterModeIgnoresThePresentersOwnWork(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{viewport: laptop})
+	p.reduceMotion()
+	p.visit(sampleLessonPath + "#s=how-long")
+	p.dragSlider(2)
+	p.click("[data-action=guess]")
+	p.waitFor(".answer-verdict")
+	p.press("p")
+	p.press("PageDown")
+	p.dragSlider(7)
+	shown := p.text(".slider-readout h2")
+	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+	p.waitForText(".slider-readout h2", shown)
+	require.False(t, p.exists(".answer-verdict"))
+
+	const ownWork = ".lesson-score, " + unreadLink + ", .score-line " + startOverButton
+	p.openAnchor("summary")
+	require.Zero(t, p.count(ownWork))
+	p.press("p")
+	p.waitForCount(ownWork, 3)
 	p.requireNoErrors()
 }
 

@@ -5,55 +5,149 @@ package e2e
 // These tests cover saving, exporting and importing the reader's progress through the lessons.
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons/load"
+	"controllerscope/site/render/lessonjson"
 )
+
+const (
+	sampleCard      = "[data-lesson='" + sampleLesson + "'] "
+	startOverButton = "[data-action=start-over]"
+	unreadLink      = ".unread-step a"
+)
+
+// readToSummary steps forward through the open lesson.
+func (p *page) readToSummary() {
+	p.t.Helper()
+	for !p.exists(".lesson-summary") {
+		p.next()
+	}
+}
+
+// requireProgress opens the list of lessons, and checks the sample lesson's card.
+func (p *page) requireProgress(want string) {
+	p.t.Helper()
+	p.load("lessons/")
+	require.Equal(p.t, want, p.text(sampleCard+"[data-slot=progress]"))
+}
 
 func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 	t.Parallel()
-	p := openFixture(t, plainStep, pageOptions{})
-	p.goTo(choiceStep - 1)
-	p.click(".answer-option[value=b]")
+	third := builtLesson(t, sampleLesson, "en").Steps[2]
+	answer := ".answer-option[value=" + quote(third.Question.Correct[0]) + "]"
+	p := newPage(t, pageOptions{})
+	p.visit(sampleLessonPath)
+	p.next()
+	p.next()
+	p.click(answer)
 	p.click("a[hreflang=zh]")
 	p.waitForText(".step-position", "第 3 步")
 	require.Equal(t, "回答正确。", p.text(".answer-verdict"))
 	p.load("zh/lessons/")
-	require.Contains(t, p.visibleText("[data-lesson='10-bounce']"), "第 3 步")
+	require.Contains(t, p.visibleText(sampleCard), "第 3 步")
 	require.Equal(t, 1, p.count("[data-slot=progress]:not(:empty)"))
 	p.load("lessons/")
-	p.click("[data-slot=resume]")
-	p.waitUntil("location.pathname === '/lessons/10-bounce/'", "location.hash.startsWith('#s=step3')")
+	p.click(resumeLink)
+	p.waitForText("#headline", third.Title)
 	p.requireNoErrors()
 }
 
-func TestSavedPositionOpensItsStep(t *testing.T) {
+func TestProgressIsTheStepsThatWereRead(t *testing.T) {
+	t.Parallel()
+	const completedMarks = ".short-path [data-completed]:not([hidden])"
+	steps := builtLesson(t, sampleLesson, "en").Steps[:loadLesson(t, sampleLesson).MainPathLength()]
+	p := newPage(t, pageOptions{})
+	p.reduceMotion()
+	p.visit(sampleLessonPath)
+	for i := range steps {
+		p.goTo(i + 1) // as a drag along the timeline does
+	}
+	p.requireProgress("")
+
+	p.visitStep(sampleLesson, len(steps))
+	p.next()
+	require.Equal(t, "To complete this lesson, continue from step 1: "+steps[0].Title, p.text(unreadLink))
+	p.requireAccessible("a summary that was reached early")
+	p.click(unreadLink)
+	p.waitForText("#headline", steps[0].Title)
+	p.press("ArrowRight")
+	p.waitForText("#headline", steps[1].Title)
+	p.requireProgress(fmt.Sprintf("Step 2 of %d", len(steps)))
+	require.Zero(t, p.count(completedMarks))
+
+	p.click(sampleCard + ".card-link")
+	p.waitForText("#headline", steps[1].Title)
+	p.readToSummary()
+	require.False(t, p.exists(unreadLink))
+	p.requireProgress("Completed")
+	require.Equal(t, []string{"Completed"}, p.texts(completedMarks))
+	require.Equal(t, sampleLesson, eval[string](p, query(completedMarks)+".dataset.completed"))
+	p.requireNoErrors()
+}
+
+func TestEveryChoiceOfAnActionReadsItsStep(t *testing.T) {
+	t.Parallel()
+	l := builtLesson(t, sampleLesson, "en")
+	action := slices.IndexFunc(l.Steps, func(s lessonjson.Step) bool {
+		return s.Action != nil && len(s.Action.Buttons) > 1
+	})
+	require.GreaterOrEqual(t, action, 0, "the sample lesson offers no choice")
+	for _, button := range l.Steps[action].Action.Buttons {
+		p := newPage(t, pageOptions{})
+		p.reduceMotion()
+		p.visit(sampleLessonPath)
+		for range action {
+			p.next()
+		}
+		if l.Steps[action].Question != nil {
+			p.click("[data-action=skip]")
+		}
+		p.clickButton(".cluster-buttons button", button.Label)
+		p.waitForText("#headline", l.Steps[button.Next-1].Title)
+		p.openAnchor("summary")
+		require.Contains(t, p.text(unreadLink), l.Steps[action+1].Title, button.Label)
+	}
+}
+
+func TestStartOverAsksAndThenClearsTheLesson(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, plainStep, pageOptions{})
-	p.load("lessons/")
-	// The step has moved since it was saved.
-	p.execute("localStorage['controllerscope.places'] = " +
-		"JSON.stringify({last: '10-bounce', at: {'10-bounce': {step: 'step4', n: 2, of: 6}}})")
-	p.load("lessons/")
-	p.click("[data-slot=resume]")
-	p.waitForText("#headline", "Title 4")
+	p.next()
+	p.next()
+	p.click(".answer-option[value=b]")
+	p.readToSummary()
+	p.click(".score-line " + startOverButton)
+	p.click("[data-action=cancel]")
+	p.waitForCount(".modal", 0)
+	require.Equal(t, "Correct answers: 1 of 1.", p.text(".lesson-score"))
+	require.False(t, p.exists(unreadLink))
+
+	p.click(".header-title")
+	p.click(".lesson-outline " + startOverButton)
+	p.click("[data-action=confirm]")
+	p.waitForText("#headline", "Title 1")
+	p.goTo(choiceStep - 1)
+	require.True(t, p.exists("button.answer-option"), "the question must be open again")
+	p.requireProgress("")
 	p.requireNoErrors()
 }
 
 func TestExportAndImportProgress(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
+	p.visit("lessons/08-states/")
+	p.next()
+	p.next()
 	p.load("lessons/")
-	p.execute(`localStorage['controllerscope.places'] = JSON.stringify({
-		last: '08-states',
-		at: {'08-states': {step: 'third', n: 3, of: 21}},
-	})`)
 	p.execute("localStorage['controllerscope.characterKeys'] = 'off'")
 	p.click("[data-action=export]")
 	text := string(p.download(".json"))
-	require.Contains(t, text, `"format":"controllerscope/progress/1"`)
+	require.Contains(t, text, `"format":"controllerscope/progress/2"`)
 	require.NotContains(t, text, "characterKeys")
 	importFile := func(text string) {
 		p.upload("input[type=file]", "progress.json", text)
@@ -69,34 +163,20 @@ func TestExportAndImportProgress(t *testing.T) {
 
 func TestProgressOnlyGrows(t *testing.T) {
 	t.Parallel()
-	const card = "[data-lesson='" + sampleLesson + "'] "
-	p := openFixture(t, valueStep, pageOptions{script: "e2e.captureExports()"})
-	requireProgress := func(want string) {
-		t.Helper()
-		p.load("lessons/")
-		require.Equal(t, want, p.text(card+"[data-slot=progress]"))
-	}
-	for _, anchor := range []string{"summary", "step5"} {
-		p.openAnchor(anchor)
-	}
-	requireProgress("")
-
-	p.visitStep(sampleLesson, plainStep)
+	p := openFixture(t, plainStep, pageOptions{script: "e2e.captureExports()"})
 	p.next()
-	requireProgress("Step 2 of 4")
+	p.load("lessons/")
 	p.click("[data-action=export]")
 	earlier := string(p.download(".json"))
-	p.click(card + ".card-link")
-	p.waitForText("#headline", "Title 2")
-	p.goTo(choiceStep - 1)
+	p.visitStep(sampleLesson, annotatedStep)
+	p.next()
 	p.click(".answer-option[value=b]")
-	p.goTo(valueStep - 1)
-	p.goTo(valueStep)
-	requireProgress("Completed")
+	p.readToSummary()
+	p.requireProgress("Completed")
 
 	p.upload("input[type=file]", "progress.json", earlier)
 	p.waitForText("[data-slot=message]", "Progress imported")
-	requireProgress("Completed")
+	p.requireProgress("Completed")
 	require.JSONEq(t, `{"step3":"b"}`, p.savedAnswers(sampleLesson))
 
 	p.execute(`localStorage.clear();

@@ -60,8 +60,8 @@ func TestFollowingTheShortPath(t *testing.T) {
 		p.click(onwardLink)
 	}
 	p.waitForLesson(third)
-	p.goTo(1)
-	p.goTo(2)
+	p.next()
+	p.next()
 
 	p.visit("zh/")
 	require.Equal(t, "练习已通过", p.text("[data-lesson='"+second+"'] [data-slot=progress]"))

@@ -12,6 +12,7 @@ type courseMap struct {
 	Units     []courseUnit
 	ShortPath *coursePath
 	Route     []lessonjson.RouteItem
+	MainPaths map[string][]string
 	// ExercisesFile has the exercises' definitions, which importing a progress file needs to merge work on them.
 	ExercisesFile string
 }
@@ -44,7 +45,7 @@ func (b *builder) courseMap(lang string) (course courseMap, err error) {
 	if paths := b.paths(lang); len(paths) > 1 {
 		course.ShortPath = &paths[0]
 	}
-	course.Route = b.route(lang)
+	course.Route, course.MainPaths = b.route(lang), b.mainPaths()
 	exercises, err := b.exercises(lang)
 	course.ExercisesFile = b.files.AddHashed("exercises-"+lang+".json", toJSON(exercises.Entries))
 	return course, err

@@ -33,6 +33,7 @@ type homeData struct {
 	Paths         []coursePath
 	Pictures      map[string]string // by lesson, the file with its scene, relative to the site root
 	Route         []lessonjson.RouteItem
+	MainPaths     map[string][]string
 	Assignments   []homeCard
 }
 
@@ -51,7 +52,7 @@ func (b *builder) home(lang string) (data homeData, err error) {
 	if err := readYAML("home.yaml", &file); err != nil {
 		return data, err
 	}
-	data.Paths, data.Route = b.paths(lang), b.route(lang)
+	data.Paths, data.Route, data.MainPaths = b.paths(lang), b.route(lang), b.mainPaths()
 	opening, err := cached(b, "home cluster "+lang, nil, func(*builder) (sandboxOpening, error) {
 		return file.Cluster.opening(lang)
 	})

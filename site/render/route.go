@@ -37,6 +37,18 @@ func (b *builder) route(lang string) []lessonjson.RouteItem {
 	})
 }
 
+// mainPaths returns the IDs of the steps before each lesson's summary, by lesson. They are not part of the
+// route, on which every lesson's recording depends.
+func (b *builder) mainPaths() map[string][]string {
+	paths := map[string][]string{}
+	for _, l := range b.lessons {
+		for _, step := range l.Steps()[:l.MainPathLength()] {
+			paths[l.ID] = append(paths[l.ID], step.ID)
+		}
+	}
+	return paths
+}
+
 // exercisePath returns the URL, relative to the language root, that resumes work on an exercise.
 func exercisePath(id string) string { return "exercises/?resume#" + id }
 

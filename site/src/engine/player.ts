@@ -155,6 +155,8 @@ export class Player {
   onError: ((error: unknown) => void) | undefined;
   /** Is called after `replay` has started the animation, which may be out of view. */
   onReplay: (() => void) | undefined;
+  /** Called before the player steps forward from the current step. A jump does not call it. */
+  onStepForward: (() => void) | undefined;
   /**
    * Whether the steps are about to be replaced. The reader cannot move among them meanwhile, because
    * drawing one would make the simulator replay the run that it has just left.
@@ -267,6 +269,12 @@ export class Player {
     this.enter(index, false);
   }
 
+  /** Like `goTo`, for a control that moves step by step, so that going to the next one is not a jump. */
+  stepTo(index: number): void {
+    if (index === this.index.value + 1) this.onStepForward?.();
+    this.goTo(index);
+  }
+
   back(): void {
     this.goTo(this.index.value - 1);
   }
@@ -284,8 +292,12 @@ export class Player {
 
   /** Animates the next step, even if the current one has not finished. */
   advance(): void {
-    if (this.atEnd.value) this.overdue = true;
-    else this.enter(this.index.value + 1, true);
+    if (this.atEnd.value) {
+      this.overdue = true;
+      return;
+    }
+    this.onStepForward?.();
+    this.enter(this.index.value + 1, true);
   }
 
   replay(): void {

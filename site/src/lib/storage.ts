@@ -10,8 +10,9 @@ import { signal } from '@preact/signals-core';
 export type Key =
   | 'theme' // ui/theme.ts
   | 'characterKeys' // features/keyboard/character-keys.ts
+  | 'places' // state/places.ts
   | (
-      | 'places'
+      | 'reading'
       | 'passed'
       | 'route'
       | `answers.${string}` // state/progress.ts
@@ -23,6 +24,7 @@ export type TabKey =
   | 'live.token' // features/live/api.ts
   | 'notes' // features/presenter/notes.ts
   | 'presenter' // features/presenter/mode.ts
+  | 'slide' // features/presenter/poll.ts
   | 'votes' // features/presenter/poll.ts
   | 'sandbox.replaced' // features/sandbox/replaced.ts
   | 'notes.timer' // pages/notes.ts

@@ -10,8 +10,9 @@ import { syncLocation } from '../features/lesson/location.ts';
 import { shareLesson } from '../features/lesson/share.ts';
 import { initSliders } from '../features/lesson/slider.ts';
 import { trackProgress } from '../features/lesson/storage.ts';
+import { restorePresenterMode } from '../features/presenter/mode.ts';
 import { initSpeakerNotes } from '../features/presenter/notes.ts';
-import { initPolls } from '../features/presenter/poll.ts';
+import { initPolls, initSlides } from '../features/presenter/poll.ts';
 import { followLinkedPath } from '../features/route/path.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { initEmbedding } from '../features/share/embed.ts';
@@ -30,7 +31,10 @@ async function main(): Promise<void> {
   followLinkedPath();
   const [lesson] = await Promise.all([fetchJSON<Lesson>(pageConfig.lesson), loadUIStrings()]);
   openLesson(lesson, buildEntries(lesson));
+  // A link's slider value must go to the presenter's slider, not to the one with their own guess.
+  if (!isEmbedded) restorePresenterMode();
   const linkNotice = syncLocation();
+  if (!isEmbedded) initSlides();
   trackProgress();
   setShareHandler(() => shareLesson(lesson));
   initTaskCue();

@@ -3,7 +3,7 @@
 import { effect } from '@preact/signals-core';
 import { initStaticPage } from '../app/static-page.ts';
 import { initProgressFileButtons } from '../features/progress-file/buttons.ts';
-import { showProgress } from '../features/route/resume.ts';
+import { mainPaths, showProgress } from '../features/route/resume.ts';
 import { isAvailable } from '../lib/storage.ts';
 import { savedPath } from '../state/progress.ts';
 
@@ -11,5 +11,5 @@ initStaticPage();
 
 if (isAvailable()) {
   effect(() => showProgress(savedPath() ?? 'full'));
-  initProgressFileButtons();
+  initProgressFileButtons(mainPaths);
 }

@@ -33,7 +33,7 @@ function spokenTask(step: Step): string {
   const { id, question, action, slider } = step;
   if (slider) return stateOf(slider).isRevealed.value ? '' : spokenTurn(slider.html);
   if (action && offersAction(step)) return spokenTurn(action.html);
-  return question && (presenterMode.value || !answers.value[id]) ? spokenQuestion(question) : '';
+  return question && !answers.value[id] ? spokenQuestion(question) : '';
 }
 
 function stepEntry(step: Step, lesson: Lesson): LessonEntry {
@@ -61,7 +61,7 @@ function stepEntry(step: Step, lesson: Lesson): LessonEntry {
     from,
     to,
     kafkaMethod: step.source?.method,
-    waitsForReader: () => Boolean(question) && (presenterMode.value || !answers.value[step.id]),
+    waitsForReader: () => Boolean(question) && !answers.value[step.id],
   };
 }
 

@@ -12,7 +12,6 @@ import { goToAnchor, lessonEntry, returnToLesson } from '../../state/lesson.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { fragmentParameter, linkHidesAnswers } from './link.ts';
-import { arrive } from './place.ts';
 import { currentSlider } from './slider.ts';
 
 /** The note that the latest link asks to unfold (note=N, from 1), as a search result does. */
@@ -47,7 +46,7 @@ function openFragment(): string {
  */
 export function syncLocation(): string {
   const linkNotice = openFragment();
-  addEventListener('hashchange', () => (notice.value = arrive(openFragment)));
+  addEventListener('hashchange', () => (notice.value = openFragment()));
   effect(() => {
     if (lessonEntry.value) replaceFragment(stepFragment());
   });

@@ -7,6 +7,7 @@ import { pageConfig } from '../../lib/page-config.ts';
 import { goToEntry, type LessonEntry, lessonEntries, lessonEntry } from '../../state/lesson.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
+import { startOverButton } from './progress-controls.ts';
 
 /** Renders the title of the section that starts at an entry, if one does. */
 function sectionHeading({ sections }: Lesson, { step }: LessonEntry, index: number): Content {
@@ -59,7 +60,7 @@ export function outline(lesson: Lesson): TemplateResult {
   return html`<div class="lesson-outline">
     <nav aria-label=${t('lesson.outline')}>
       <h2>${t('lesson.outline')}</h2>
-      ${onePageLink(lesson)} ${steps}
+      ${onePageLink(lesson)} ${steps} ${startOverButton(lesson)}
     </nav>
     <nav aria-label=${t('lesson.all')}>
       <h2>${t('lesson.all')}</h2>

@@ -8,18 +8,25 @@ import { isEmbedded } from '../../lib/page-config.ts';
 import { refresh } from '../../lib/storage.ts';
 import { currentLesson } from '../../state/lesson.ts';
 import { notice } from '../../state/notice.ts';
+import { presenterMode } from '../../state/presenter.ts';
 import { saveAnswer, savedAnswers } from '../../state/progress.ts';
 import { fitsStep, isCorrectIn } from './answers.ts';
 import { linkHidesAnswers } from './link.ts';
-import { recordAnswerIn, trackSteps } from './place.ts';
+import { trackSteps } from './reading.ts';
 
 const usesStorage = !linkHidesAnswers && !isEmbedded;
+
+/** Reports whether the page shows the reader's saved progress. A presenter's is not for the audience. */
+export function showsProgress(): boolean {
+  return usesStorage && !presenterMode.value;
+}
 
 /** The answers of a page that saves none. */
 const answersInPage = signal<Record<string, string>>({});
 
-/** Answers by step ID. */
+/** Answers by step ID. In presenter mode, there are none. */
 export const answers = computed<Record<string, string>>(() => {
+  if (presenterMode.value) return {};
   const lesson = currentLesson.value;
   if (!usesStorage || !lesson) return answersInPage.value;
   const saved = savedAnswers(lesson.id);
@@ -41,7 +48,6 @@ export function setAnswer(step: Step, answer: string): void {
   }
   const lesson = currentLesson.value!;
   if (!saveAnswer(lesson.id, step.id, answer)) notice.value = t('error.storage');
-  recordAnswerIn(lesson, step);
 }
 
 export function score(lesson: Lesson): { right: number; wrong: number } {

@@ -15,6 +15,7 @@ import { note } from '../player/notes.ts';
 import { choosePath, chosenPath, isOnShortPath } from '../route/path.ts';
 import { hasShortPath, itemsAfter, positionOn, type Route } from '../route/route.ts';
 import { linkedNote } from './location.ts';
+import { startOverButton, unreadLink } from './progress-controls.ts';
 import { score } from './storage.ts';
 
 const comparisons = new WeakMap<Lesson['summary'], HTMLElement>();
@@ -64,11 +65,13 @@ function summaryNotes({ route, summary }: Lesson): TemplateResult[] {
 export function summaryBody(lesson: Lesson): TemplateResult {
   const { right, wrong } = score(lesson);
   const text = t('question.score', { right, of: right + wrong });
-  return html`<div class="lesson-summary">
-      ${authoredText(lesson.summary.html)} ${summaryNotes(lesson)}
-    </div>
-    ${right + wrong > 0 ? html`<p class="lesson-score">${text}</p>` : nothing}
-    ${pathPosition(lesson)}`;
+  const scoreLine = html`<div class="score-line">
+    <p class="lesson-score">${text}</p>
+    ${startOverButton(lesson)}
+  </div>`;
+  return html`${unreadLink(lesson)}
+    <div class="lesson-summary">${authoredText(lesson.summary.html)} ${summaryNotes(lesson)}</div>
+    ${right + wrong > 0 ? scoreLine : nothing} ${pathPosition(lesson)}`;
 }
 
 type LinkStyle = 'primary' | 'text-button';

@@ -135,7 +135,7 @@ export function timeline(player: Player): TemplateResult {
         .value=${live(String(index + 1))}
         aria-label=${t('player.steps')}
         aria-valuetext="${positionLabel(player)}: ${describe(steps[index], rows)}"
-        @input=${(e: Event) => player.goTo(Number(inputValue(e)) - 1)}
+        @input=${(e: Event) => player.stepTo(Number(inputValue(e)) - 1)}
       />
     </div>
     ${timeMs === undefined ? nothing : html`<span class="timeline-time">${clockTime(timeMs)}</span>`}

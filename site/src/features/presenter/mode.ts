@@ -5,7 +5,6 @@ import { batch, effect, type Signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import * as storage from '../../lib/storage.ts';
-import { lessonEntry } from '../../state/lesson.ts';
 import {
   narrationHidden,
   onSecondSlide,
@@ -114,14 +113,19 @@ function restoreMode(): void {
 function followLinkedMode(): void {
   const url = new URL(location.href);
   if (url.searchParams.get('present') !== '1') return;
-  presenterMode.value = true;
+  storage.writeTab('presenter', storage.readTab('presenter') || 'on');
   url.searchParams.delete('present');
   history.replaceState(history.state, '', url);
 }
 
-function keepModeInTab(): void {
-  restoreMode();
+/** Sets the switches as the tab or its link has them. A page calls it early if what it opens depends on them. */
+export function restorePresenterMode(): void {
   followLinkedMode();
+  restoreMode();
+}
+
+function keepModeInTab(): void {
+  restorePresenterMode();
   effect(() => storage.writeTab('presenter', currentMode()));
   // Back can bring a page out of the browser's cache, in the mode that it had then.
   addEventListener('pageshow', restoreMode);
@@ -131,9 +135,6 @@ export function initPresenterMode(): void {
   halo.className = 'halo';
   keepModeInTab();
   effect(() => (presenterMode.value ? enterPresenterMode() : undefined));
-  lessonEntry.subscribe(() => {
-    onSecondSlide.value = false;
-  });
   onSecondSlide.subscribe((on) =>
     document.documentElement.toggleAttribute('data-second-slide', on),
   );

@@ -1,7 +1,7 @@
 // A show-of-hands poll: the presenter counts the votes for each option before revealing the answer.
 // Polls neither use nor change the presenter's own saved answers.
 
-import { signal } from '@preact/signals-core';
+import { computed, effect, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import type { Option, Question } from '../../gen/lesson.ts';
@@ -26,9 +26,14 @@ function savedVotes(): Record<string, unknown> {
   return parseJSONObject(storage.readTab('votes')) ?? {};
 }
 
+/** Names the step on screen. */
+function stepKey(): string {
+  return `${currentLesson.value?.id}/${lessonEntry.value?.anchor}`;
+}
+
 /** Names an option of the question on screen. */
 function voteKey(option: Option): string {
-  return [currentLesson.value?.id, lessonEntry.value?.anchor, option.id].join('/');
+  return `${stepKey()}/${option.id}`;
 }
 
 function votesFor(option: Option): number {
@@ -118,6 +123,33 @@ function voteByKey(key: string): void {
   if (option && question.kind === 'choice' && question.options.includes(option)) {
     addVote(option, key === '-' ? -1 : 1);
   }
+}
+
+/** What a tab keeps of the second slide on screen. It is "" on a first slide and outside presenter mode. */
+const currentSlide = computed(() => {
+  if (!presenterMode.value || !onSecondSlide.value) return '';
+  const question = lessonEntry.value?.question;
+  return JSON.stringify({ step: stepKey(), isRevealed: question && isRevealed(question) });
+});
+
+function restoreSlide(): void {
+  const saved = parseJSONObject(storage.readTab('slide'));
+  if (!presenterMode.value || saved?.step !== stepKey()) return;
+  onSecondSlide.value = true;
+  const question = lessonEntry.value?.question;
+  if (question && saved.isRevealed) revealed.value = [question];
+}
+
+/** Starts each step on its first slide, except that a reload returns to the poll or answer that was on screen. */
+export function initSlides(): void {
+  lessonEntry.subscribe(() => {
+    onSecondSlide.value = false;
+  });
+  restoreSlide();
+  const save = (): void => storage.writeTab('slide', currentSlide.value);
+  effect(save);
+  // Back can bring this page out of the browser's cache, after another has saved its slide.
+  addEventListener('pageshow', save);
 }
 
 export function initPolls(): void {

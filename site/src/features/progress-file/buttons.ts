@@ -7,6 +7,7 @@ import { interpolate } from '../../lib/i18n.ts';
 import { FileError, readFile } from '../../lib/read-file.ts';
 import { isFull } from '../../lib/storage.ts';
 import { errorMessage } from '../../state/notice.ts';
+import type { MainPaths } from '../../state/progress.ts';
 import { slot } from '../../ui/slot.ts';
 import { likelyName, namesWithHomework, ownNames } from '../exercise/saved/student.ts';
 import { sameName } from '../exercise/saved/values.ts';
@@ -17,12 +18,12 @@ const labels = box.dataset;
 const homework = slot(document, 'exported-homework');
 
 /** Returns what to tell the reader. */
-async function importChosen(file: File): Promise<string> {
+async function importChosen(file: File, paths: MainPaths): Promise<string> {
   try {
     const values = parseProgress(await readFile(file));
     if (typeof values === 'string') return labels[values]!;
     const { importFile } = await import('./import.ts').catch(failDownload);
-    await importFile(values, labels.exercises!);
+    await importFile(values, paths, labels.exercises!);
     return labels.imported!;
   } catch (error) {
     if (error instanceof FileError) return labels.invalidFile!;
@@ -50,7 +51,7 @@ function classmates(): string[] {
   return [...choices].map(({ value }) => value);
 }
 
-export function initProgressFileButtons(): void {
+export function initProgressFileButtons(paths: MainPaths): void {
   effect(offerHomework);
   const [input, message] = [box.querySelector('input')!, slot(box, 'message')];
   box.hidden = false;
@@ -64,6 +65,6 @@ export function initProgressFileButtons(): void {
     input.value = ''; // Otherwise, choosing the same file again would not fire a change event.
     if (!file) return;
     message.textContent = labels.importing!;
-    message.textContent = await importChosen(file);
+    message.textContent = await importChosen(file, paths);
   });
 }

@@ -5,7 +5,9 @@ import * as storage from '../../lib/storage.ts';
 import { keysOfNames, removalsKey } from '../exercise/saved/student.ts';
 
 const formatName = 'controllerscope/progress/';
-const format = `${formatName}1`;
+/** Version 2 adds the steps that were read, which an earlier release would drop without saying so. */
+const format = `${formatName}2`;
+const readableFormats: unknown[] = [`${formatName}1`, format];
 
 /** These belong to the browser, not to the reader's progress. */
 const browserKeys: storage.Key[] = ['theme', 'characterKeys', removalsKey];
@@ -23,7 +25,7 @@ export function exportProgress(classmates: string[] = []): string {
 /** Returns a file's values, or else why it cannot be read. */
 export function parseProgress(text: string): storage.Source | 'invalidFile' | 'otherVersion' {
   const file = parseJSONObject(text) ?? {};
-  if (file.format !== format)
+  if (!readableFormats.includes(file.format))
     return String(file.format).startsWith(formatName) ? 'otherVersion' : 'invalidFile';
   if (typeof file.kept !== 'object' || file.kept === null) return 'invalidFile';
   const values = new Map(Object.entries(file.kept));

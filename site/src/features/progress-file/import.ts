@@ -4,6 +4,7 @@ import * as engine from '../../engine/client.ts';
 import { startOnDemand } from '../../engine/on-demand.ts';
 import { fetchJSON } from '../../lib/fetch.ts';
 import type { Source } from '../../lib/storage.ts';
+import type { MainPaths } from '../../state/progress.ts';
 import type { Entry } from '../exercise/catalog.ts';
 import type { Simulator } from '../exercise/saved/merge.ts';
 import { importProgress } from './merge.ts';
@@ -20,6 +21,10 @@ const simulator: Simulator = {
   },
 };
 
-export async function importFile(file: Source, exercisesURL: string): Promise<void> {
-  await importProgress(file, await fetchJSON<Entry[]>(exercisesURL), simulator);
+export async function importFile(
+  file: Source,
+  paths: MainPaths,
+  exercisesURL: string,
+): Promise<void> {
+  await importProgress(file, paths, await fetchJSON<Entry[]>(exercisesURL), simulator);
 }

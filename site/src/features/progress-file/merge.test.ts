@@ -1,20 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as storage from '../../lib/storage.ts';
+import { currentLesson, lessonEntry } from '../../state/lesson.ts';
+import { player } from '../../state/player.ts';
 import {
   markPassed,
-  reach,
+  markRead,
   saveAnswer,
   savedAnswers,
   savedProgress,
 } from '../../state/progress.ts';
 import { entry, variantOf } from '../../testing/attempts.ts';
+import { anchors, followLink, jumpTo, mainPath as steps } from '../../testing/lesson.ts';
 import { MemoryStorage, useBrowser, useTab } from '../../testing/storage.ts';
 import { loadWork, saveEdit } from '../exercise/saved/attempts.ts';
 import { identityOf, saveCorrection } from '../exercise/saved/corrections.ts';
 import type { Simulator } from '../exercise/saved/merge.ts';
 import { advancePracticeVariant, practiceIdentity } from '../exercise/saved/practice.ts';
 import { nameToConfirm, saveName, studentName } from '../exercise/saved/student.ts';
+import { trackSteps } from '../lesson/reading.ts';
 import { exportProgress, parseProgress } from './format.ts';
 import { importProgress } from './merge.ts';
 
@@ -26,8 +30,11 @@ const simulator: Simulator = {
     code === 'passes' ? { best: { code } } : {},
 };
 
+const lessons = ['one', 'two'];
+const paths = Object.fromEntries(lessons.map((id) => [id, steps]));
+
 function importText(text: string): Promise<void> {
-  return importProgress(parseProgress(text) as storage.Source, [entry], simulator);
+  return importProgress(parseProgress(text) as storage.Source, paths, [entry], simulator);
 }
 
 /** Returns the file of a new browser in which `work` was done, and switches to another new one. */
@@ -39,33 +46,46 @@ function fileAfter(work: () => void): string {
   return file;
 }
 
-const steps = ['a', 'b', 'c', 'd'];
-const read = (lesson: string, index: number): void => reach({ lesson, steps }, index);
+function read(lesson: string, ids: string): void {
+  for (const id of ids) markRead(lesson, steps, id);
+}
 
-test("an import keeps the furthest place, every completion and this browser's answers", async () => {
+test("an import takes the union of the steps, and keeps this browser's answers", async () => {
   const file = fileAfter(() => {
-    read('done here', 1);
-    read('done there', 4);
-    read('further here', 1);
-    read('further there', 3);
+    read('one', 'cd');
+    read('two', 'ad');
+    read('of another course', 'abcd');
     saveAnswer('x', 'both', 'file');
     saveAnswer('x', 'file', 'file');
     markPassed('there');
   });
-  read('done here', 4);
-  read('done there', 3);
-  read('further here', 2);
-  read('further there', 2);
+  read('one', 'ab');
+  read('two', 'ab');
   saveAnswer('x', 'both', 'here');
   markPassed('here');
   await importText(file);
-  const { at, passed } = savedProgress();
-  assert.deepEqual(
-    Object.values(at).map(({ step }) => step),
-    ['summary', 'summary', 'c', 'd'],
-  );
+  // A completion that the import brings about outlasts a new step too.
+  const progress = savedProgress({ one: [...steps, 'new'] });
+  assert.deepEqual(progress.lessons, {
+    one: { read: steps, completed: true },
+    two: { read: ['a', 'b', 'd'], completed: false },
+    'of another course': { read: steps, completed: true },
+  });
+  assert.equal(progress.last, 'two');
   assert.deepEqual(savedAnswers('x'), { both: 'here', file: 'file' });
-  assert.deepEqual(passed.sort(), ['here', 'there']);
+  assert.deepEqual(progress.passed.sort(), ['here', 'there']);
+});
+
+test('an import of version 1 adds the steps before each place', async () => {
+  useBrowser();
+  read('one', 'd');
+  const place = { step: 'c', n: 3, of: 4, completed: false };
+  const places = JSON.stringify({ last: 'other', at: { one: place, other: place } });
+  await importText(JSON.stringify({ format: 'controllerscope/progress/1', kept: { places } }));
+  assert.deepEqual(savedProgress({ ...paths, other: steps }).lessons, {
+    one: { read: ['d', 'a', 'b'], completed: false },
+    other: { read: ['a', 'b'], completed: false },
+  });
 });
 
 test('an import gives a tab no name, and leads no name away from its work', async () => {
@@ -109,20 +129,18 @@ test('a file that cannot be read says why', () => {
   ]) {
     assert.equal(parseProgress(text), 'invalidFile', text);
   }
-  assert.equal(parseProgress(`{"format":"${format}2"}`), 'otherVersion');
+  assert.equal(parseProgress(`{"format":"${format}3"}`), 'otherVersion');
 });
 
-const lessons = ['one', 'two'];
 const students = ['Ada', 'Bob'];
 
 /** Lists what a browser has, in terms that stay true however much more it gets. */
 function achievements(): string[] {
-  const { at, passed } = savedProgress();
-  const reached = Object.entries(at).flatMap(([id, { n, completed }]) =>
-    [...steps.slice(0, n), ...(completed ? ['summary'] : [])].map(
-      (step) => `reached ${id} ${step}`,
-    ),
-  );
+  const { lessons: begun, passed } = savedProgress(paths);
+  const reached = Object.entries(begun).flatMap(([id, lesson]) => [
+    ...lesson.read.map((step) => `read ${id} ${step}`),
+    ...(lesson.completed ? [`completed ${id}`] : []),
+  ]);
   const answered = lessons.flatMap((id) =>
     Object.keys(savedAnswers(id)).map((step) => `answered ${id} ${step}`),
   );
@@ -150,14 +168,57 @@ function assertHas(wanted: string[], context: string): void {
   );
 }
 
+/** Returns a function that picks values at random. */
+function picker(seed: number): <T>(values: readonly T[]) => T {
+  let state = seed;
+  return (values) => {
+    state = (state * 48271) % 2147483647; // the Lehmer generator
+    return values[Math.floor(state / 7) % values.length]!;
+  };
+}
+
+test('no sequence of links, searches, jumps and imports completes a lesson without a step forward from each step', async () => {
+  trackSteps();
+  const outcomes = new Set<boolean>();
+  for (let seed = 1; seed <= 60; seed++) {
+    const pick = picker(seed);
+    const files = [fileAfter(() => undefined)];
+    const steppedFrom = new Set<string>();
+    followLink('one', 'a');
+    const moves: Record<string, () => unknown> = {
+      'link or search': () => followLink(pick(lessons), pick(anchors)),
+      jump: () => jumpTo(pick(anchors)),
+      drag: () => anchors.slice(0, pick([2, 4, 5])).forEach(jumpTo),
+      back: () => player.back(),
+      next: () => {
+        steppedFrom.add(`${currentLesson.value!.id} ${lessonEntry.value!.anchor}`);
+        player.next();
+      },
+      export: () => files.push(exportProgress()),
+      import: () => importText(pick(files)),
+    };
+    for (let count = 0; count < 80; count++) {
+      const move = pick(Object.keys(moves));
+      await moves[move]!();
+      for (const id of lessons) {
+        const want = steps.filter((step) => steppedFrom.has(`${id} ${step}`));
+        const saved = savedProgress(paths).lessons[id] ?? { read: [], completed: false };
+        assert.deepEqual(
+          [[...saved.read].sort(), saved.completed],
+          [want, want.length === steps.length],
+          `after "${move}", with seed ${seed}`,
+        );
+        outcomes.add(saved.completed);
+      }
+    }
+  }
+  assert.equal(outcomes.size, 2, 'no lesson was completed');
+});
+
 test('no sequence of visits, imports and tabs loses a completion, an answer or a point', async () => {
   let refusals = 0;
   for (let seed = 1; seed <= 60; seed++) {
-    let state = seed;
-    const pick = <T>(values: readonly T[]): T => {
-      state = (state * 48271) % 2147483647; // the Lehmer generator
-      return values[Math.floor(state / 7) % values.length]!;
-    };
+    const pick = picker(seed);
     const browsers = [new MemoryStorage(), new MemoryStorage()];
     const tabs = students.map((student) => {
       useBrowser();
@@ -169,7 +230,7 @@ test('no sequence of visits, imports and tabs loses a completion, an answer or a
     const homework = () => variantOf(studentName());
     const work = () => loadWork(homework(), 'one');
     const actions: Record<string, (browser: MemoryStorage) => unknown> = {
-      step: () => read(pick(lessons), pick([0, 1, 2, 3, 4])),
+      step: () => read(pick(lessons), pick(['a', 'b', 'cd', 'abc'])),
       answer: () => saveAnswer(pick(lessons), pick(steps), pick(['x', 'y'])),
       pass: () => markPassed(pick(lessons)),
       'type a name': () => saveName(pick(students)),

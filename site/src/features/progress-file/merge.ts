@@ -1,7 +1,7 @@
 // Imports a progress file by merging it with what the browser has. Either all of it is saved or none.
 
 import * as storage from '../../lib/storage.ts';
-import { mergeProgress } from '../../state/progress.ts';
+import { type MainPaths, mergeProgress } from '../../state/progress.ts';
 import type { Entry } from '../exercise/catalog.ts';
 import { mergeAssignments } from '../exercise/saved/assignments.ts';
 import { formerEntry, loadParts, savedOwners } from '../exercise/saved/attempts.ts';
@@ -25,12 +25,13 @@ function workIn(file: storage.Source, entries: Entry[]): LoadedWork[] {
 /** Nobody is asked, so where the two differ, the reader goes on with this browser's work. */
 export async function importProgress(
   file: storage.Source,
+  paths: MainPaths,
   entries: Entry[],
   simulator: Simulator,
 ): Promise<void> {
   const attempts = await mergeAttempts(workIn(file, entries), 'saved', simulator);
   storage.atomically(() => {
-    mergeProgress(file);
+    mergeProgress(file, paths);
     mergeLastName(file);
     mergeAssignments(file);
     mergeCorrections(file);

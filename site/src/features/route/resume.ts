@@ -1,33 +1,43 @@
 // Shows the reader's progress on the home page and in the list of lessons, with a link to continue.
 
 import { interpolate } from '../../lib/i18n.ts';
-import { type Path, type Progress, savedProgress } from '../../state/progress.ts';
+import {
+  firstUnread,
+  type MainPaths,
+  type Path,
+  type Progress,
+  savedProgress,
+} from '../../state/progress.ts';
 import { slot } from '../../ui/slot.ts';
 import { itemsOn, type Route, resumeItem } from './route.ts';
 
 const link = slot<HTMLAnchorElement>(document, 'resume');
 const labels = link.dataset;
 const route = JSON.parse(labels.route!) as Route;
+export const mainPaths = JSON.parse(labels.mainPaths!) as MainPaths;
 
-function describe(id: string, { at, passed }: Progress): string {
-  const place = at[id];
+function describe(id: string, { lessons, passed }: Progress): string {
+  const [steps, lesson] = [mainPaths[id]!, lessons[id]];
   if (passed.includes(id)) return labels.passed!;
-  if (!place) return '';
-  const { n, of, completed } = place;
-  return completed ? labels.finished! : interpolate(labels.position!, { n, of });
+  if (!lesson) return '';
+  if (lesson.completed) return labels.finished!;
+  return interpolate(labels.position!, { n: firstUnread(steps, lesson) + 1, of: steps.length });
 }
 
-/** A lesson opens where the reader left off, or at its start once it is completed. */
-function resumeFragment(lesson: string, { at }: Progress): string {
-  const place = at[lesson];
-  return place && !place.completed ? `s=${place.step}` : '';
+/** A lesson opens at its first unread step, or at its start once it is completed. */
+function resumeFragment(id: string, { lessons }: Progress): string {
+  const [steps, lesson] = [mainPaths[id]!, lessons[id]];
+  return lesson && !lesson.completed ? `s=${steps[firstUnread(steps, lesson)]}` : '';
 }
 
 /** Updates the page. Following the link makes `path` the reader's choice. */
 export function showProgress(path: Path): void {
-  const progress = savedProgress();
+  const progress = savedProgress(mainPaths);
   for (const card of document.querySelectorAll<HTMLElement>('[data-lesson]')) {
     slot(card, 'progress').textContent = describe(card.dataset.lesson!, progress);
+  }
+  for (const mark of document.querySelectorAll<HTMLElement>('[data-completed]')) {
+    mark.hidden = !progress.lessons[mark.dataset.completed!]?.completed;
   }
   for (const card of document.querySelectorAll<HTMLAnchorElement>('a[data-resumes]')) {
     card.hash = resumeFragment(card.dataset.resumes!, progress);

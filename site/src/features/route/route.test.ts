@@ -38,7 +38,7 @@ test('a page can end both paths, and is never resumed', () => {
   assert.equal(itemsAfter(ended, 'full', 'exercise', 'capstone')[0]?.id, 'map');
   const progress = {
     last: 'c',
-    at: { c: { step: 'summary', n: 9, of: 9, completed: true } },
+    lessons: { c: { read: [], completed: true } },
     passed: ['c'],
   };
   assert.equal(resumeItem(ended, 'short', progress)?.title, 'lesson a');
@@ -51,12 +51,12 @@ test('a remembered short path does not apply to a course without one', () => {
 
 test('a reader resumes with the first thing that is not done', () => {
   const resume = (path: Path, last: string, finished: string, passed: string): unknown => {
-    const at = Object.fromEntries(
-      [...finished].map((id) => [id, { step: 'summary', n: 9, of: 9, completed: true }]),
+    const completed = Object.fromEntries(
+      [...finished].map((id) => [id, { read: [], completed: true }]),
     );
     const progress = {
       last,
-      at: { [last]: { step: 'second', n: 2, of: 9, completed: false }, ...at },
+      lessons: { [last]: { read: ['first'], completed: false }, ...completed },
       passed: [...passed],
     };
     return resumeItem(route, path, progress)?.title;

@@ -35,9 +35,9 @@ export function itemsAfter(route: Route, path: Path, kind: RouteItem['kind'], id
 }
 
 /** A page has no progress to resume. */
-function isDone({ kind, id }: RouteItem, { at, passed }: Progress): boolean {
+function isDone({ kind, id }: RouteItem, { lessons, passed }: Progress): boolean {
   if (kind === 'page') return true;
-  return kind === 'exercise' ? passed.includes(id) : at[id]?.completed === true;
+  return kind === 'exercise' ? passed.includes(id) : lessons[id]?.completed === true;
 }
 
 /**
