@@ -59,6 +59,7 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	// The program carries over to later stages, also after leaving the page.
 	p.load("about/")
 	p.load("exercises/?assignment=election&class=fall#" + electionExercise + "/loss")
+	p.continueAs("Ada")
 	p.waitForPart(electionExercise, "loss")
 	p.runTests()
 	require.Contains(t, p.text(".solved"), fmt.Sprintf("No violation with 2 brokers and up to 2 faults. "+

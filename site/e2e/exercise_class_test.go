@@ -42,6 +42,7 @@ func TestAssignmentKeepsClassCode(t *testing.T) {
 	require.False(t, p.exists(submitButton))
 	p.requireAccessible("practice on an assigned exercise")
 	p.click(".exercise-context a")
+	p.continueAs("Ada")
 	p.waitFor(noChangeButton + "[aria-pressed=true]")
 
 	// A new tab has no session storage, as on another day.
@@ -50,11 +51,12 @@ func TestAssignmentKeepsClassCode(t *testing.T) {
 	p.click(`a[href*="exercises/?"]`)
 	p.continueAs("Ada")
 	p.waitFor(noChangeButton + "[aria-pressed=true]")
-	require.Equal(t, "?assignment=week-2&class=fall", eval[string](p, "location.search"))
+	require.Contains(t, eval[string](p, "location.search"), "?assignment=week-2&class=fall")
 	require.Equal(t, "fall", p.submission().Class)
 
 	p.load("exercises/")
 	p.click(`li > a[href$="week-2"]`)
+	p.continueAs("Ada")
 	p.waitForAssignment("fall", "1 of")
 	p.click("a[hreflang=zh]")
 	p.waitForAssignment("班级代码：fall", "已开始")
@@ -75,8 +77,7 @@ func TestAssignmentKeepsClassCode(t *testing.T) {
 	other.waitForAssignment("fall", "1 of")
 	other.load(week2 + "&class=spring")
 	other.waitForAssignment("spring", "Not started")
-	p.load(week2)
-	p.waitForAssignment("fall", "1 of")
+	p.waitForText(".class-code", "fall")
 	p.requireNoErrors()
 }
 

@@ -109,7 +109,7 @@ func (p *page) openAssignment(link, student string) {
 	p.typeInto("#student", 0, student)
 }
 
-// continueAs answers the question that a new tab asks in an assignment.
+// continueAs answers the question that an assignment asks when a visit starts.
 func (p *page) continueAs(student string) {
 	p.t.Helper()
 	p.waitForText(continueButton, student)

@@ -184,6 +184,7 @@ func TestAMistakeIsExplainedInThePicture(t *testing.T) {
 		p.click(backButton)
 		p.waitForText(".move-prompt .mistake", harm)
 		p.load("exercises/?assignment=only-08-states#08-states/leader")
+		p.continueAs("Ada")
 		p.waitForText(".move-prompt .mistake", harm)
 		p.requireUncovered(".mistake")
 		p.requireNoErrors()

@@ -218,6 +218,7 @@ func TestImportMergesHomework(t *testing.T) {
 	lab.upload("input[type=file]", "progress.json", string(home.download(".json")))
 	lab.waitForText("[data-slot=message]", "Progress imported")
 	lab.load(week2 + "#" + week2Exercise)
+	lab.continueAs("Ada")
 	lab.waitForText(".exercise-attempts", best)
 	lab.requireNoErrors()
 }

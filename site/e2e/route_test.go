@@ -166,6 +166,7 @@ func TestLessonResumesAssignedExerciseAndStaysOnTheRoute(t *testing.T) {
 
 	p.visit("lessons/" + e.ID + "/#s=summary")
 	p.click(primaryOnward)
+	p.continueAs("Ada")
 	p.waitForPart(e.ID, last)
 	require.True(t, p.exists(submitButton), "the exercise must open in the assignment")
 	p.click(onwardLink)

@@ -2,10 +2,12 @@
 
 import { showStartupError, startPage } from '../app/start.ts';
 import { startWorkers } from '../app/workers.ts';
-import { keepAssignment } from '../features/exercise/assignment.ts';
+import { assignment, hasOtherQuery, keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { focusNewTasks, keepWorkInView } from '../features/exercise/fit.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
+import { askAgain } from '../features/exercise/name-form.ts';
+import { watchPresence } from '../features/exercise/presence.ts';
 import { hasUnsavedWork } from '../features/exercise/saved/attempts.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
 import { followLinkedPath } from '../features/route/path.ts';
@@ -14,6 +16,7 @@ import '../features/exercise/exercise.css';
 
 async function main(): Promise<void> {
   followLinkedPath();
+  if (assignment) watchPresence(askAgain);
   keepAssignment();
   // The Back button can restore this page after a link with another class code was opened.
   addEventListener('pageshow', keepAssignment);
@@ -30,6 +33,8 @@ async function main(): Promise<void> {
   addCommandShortcuts();
   startWorkers();
   addEventListener('hashchange', openLocation);
+  // Chrome reports no hashchange if the query has changed too.
+  addEventListener('popstate', () => hasOtherQuery() && openLocation());
   openLocation();
 }
 

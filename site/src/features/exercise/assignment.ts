@@ -1,6 +1,7 @@
-// The open assignment and its class code, which selects the student's variants and saved work.
-// Only an instructor's link has a code, so the site's own links continue with the one last used.
+// The open assignment, and the class code and limit on attempts of the student who is working on it. The
+// code selects their variants and saved work. An instructor's link sets both, and the site's own links do not.
 
+import { computed, signal } from '@preact/signals-core';
 import type { Identity } from '../../engine/client.ts';
 import {
   type Assignment,
@@ -10,55 +11,35 @@ import {
   maxAttempts,
   practiceEntries,
 } from './catalog.ts';
-import { practiceClass } from './link.ts';
 import { hasShownFullMarks, type Terms } from './rules/scoring.ts';
 import {
   exercisesSeen,
   loadAttemptLimit,
   loadClassCode,
+  loadOwnClassCode,
   rememberExercises,
   saveAttemptLimit,
   saveClassCode,
 } from './saved/assignments.ts';
-import { loadRecord, savedIdentities } from './saved/attempts.ts';
+import { loadRecord } from './saved/attempts.ts';
 import { type Correction, claimsOn, identityOf } from './saved/corrections.ts';
-import { hasEntered, likelyName } from './saved/student.ts';
-import { sameName } from './saved/values.ts';
-
-/** Returns the class codes, in lowercase, under which a student has saved work on an assignment. */
-export function codesWithWork(target: Assignment, name: string): string[] {
-  return savedIdentities(target.exercises)
-    .filter((saved) =>
-      sameName(
-        saved.student,
-        identityOf({ assignment: target.id, class: saved.class, name }).student,
-      ),
-    )
-    .filter((saved) => saved.class !== practiceClass)
-    .map((saved) => saved.class);
-}
-
-/**
- * Returns the code for a link that has none. Work from a loaded file may have a code that no link
- * has had. Without either, a student who goes on to the next assignment is most likely still in the
- * same class.
- */
-function defaultClassCode(target: Assignment): string {
-  const codes = codesWithWork(target, likelyName());
-  const codeOfWork = codes.find((code) => code !== '') ?? codes[0];
-  const codeOfOthers = assignments
-    .filter((other) => !other.class)
-    .map(loadClassCode)
-    .findLast(Boolean);
-  return loadClassCode(target) ?? (target.class || codeOfWork) ?? codeOfOthers ?? '';
-}
+import {
+  codesWithWork,
+  savedAttemptLimit,
+  savedClassCode,
+  saveSettings,
+} from './saved/settings.ts';
+import { hasEntered, likelyName, studentName } from './saved/student.ts';
+import { nameTag } from './saved/values.ts';
 
 /** Returns the assignments that the student has joined, with a class code or a name, or has worked on. */
 export function startedAssignments(): Assignment[] {
+  const name = likelyName();
   const joined = assignments.filter(
-    (other) => loadClassCode(other) !== undefined || hasEntered(other.id),
+    (other) =>
+      (loadOwnClassCode(other, name) ?? loadClassCode(other)) !== undefined || hasEntered(other.id),
   );
-  const workedOn = assignments.filter((other) => codesWithWork(other, likelyName()).length > 0);
+  const workedOn = assignments.filter((other) => codesWithWork(other, name).length > 0);
   return [...new Set([...joined, ...workedOn])];
 }
 
@@ -71,7 +52,7 @@ export function isOpenHomework(entry: Entry, part: string): boolean {
   const isOpenIn = (target: Assignment): boolean => {
     const identity = identityOf({
       assignment: target.id,
-      class: defaultClassCode(target),
+      class: savedClassCode(target, likelyName(), assignments),
       name: likelyName(),
     });
     return !hasShownFullMarks(loadRecord({ entry, identity }, part));
@@ -96,20 +77,53 @@ export const requestedAssignment = query.has('resume')
 
 /** Undefined in practice. */
 export const assignment = assignments.find(({ id }) => id === requestedAssignment);
-export const classCode = assignment ? (query.get('class') ?? defaultClassCode(assignment)) : '';
+
+/**
+ * The page adds what a link leaves out to the URL, so that a bookmark leads to the same work. Those values
+ * are one student's, whose tag is in `classFor` or `attemptsFor`, and do not apply to the next one.
+ */
+type Setting = 'class' | 'attempts';
+
+/** Returns a value that the link sets for everyone. */
+function linked(setting: Setting): string | undefined {
+  return query.has(`${setting}For`) ? undefined : (query.get(setting) ?? undefined);
+}
+
+/** The URL's current query. Its code stays in effect when the student uses another in a different tab. */
+const address = signal(query);
+
+function addedFor(name: string, setting: Setting): string | undefined {
+  const { value } = address;
+  return value.get(`${setting}For`) === nameTag(name)
+    ? (value.get(setting) ?? undefined)
+    : undefined;
+}
 
 function parseLimit(text: string | null | undefined): number | undefined {
   const limit = Number(text);
   return Number.isInteger(limit) && limit >= 1 && limit <= maxAttempts ? limit : undefined;
 }
 
-/** The limit in the instructor's link, which is remembered like its class code. */
-const linkedLimit =
-  assignment &&
-  (parseLimit(query.get('attempts')) ?? parseLimit(loadAttemptLimit(assignment, classCode)));
+const linkedCode = linked('class');
+const linkedLimit = parseLimit(linked('attempts'));
+
+export const classCode = computed(() => {
+  if (!assignment) return '';
+  const name = studentName();
+  return linkedCode ?? addedFor(name, 'class') ?? savedClassCode(assignment, name, assignments);
+});
 
 /** The number of attempts at each part with questions. The grader applies the instructor's own. */
-export const attemptLimit = linkedLimit ?? assignment?.attempts ?? Infinity;
+export const attemptLimit = computed(() => {
+  if (!assignment) return Infinity;
+  const name = studentName();
+  return (
+    linkedLimit ??
+    parseLimit(savedAttemptLimit(assignment, name, classCode.value)) ??
+    parseLimit(addedFor(name, 'attempts')) ??
+    assignment.attempts
+  );
+});
 
 /** Whether an exercise leads to the next lesson, instead of the assignment's next exercise. */
 export const followsRoute = !assignment || query.has('resume');
@@ -117,7 +131,13 @@ export const followsRoute = !assignment || query.has('resume');
 /** Whether the student may see results. */
 export const checking = assignment?.checking ?? true;
 
-export const terms: Terms = { isAssignment: assignment !== undefined, checking, attemptLimit };
+export const terms: Terms = {
+  isAssignment: assignment !== undefined,
+  checking,
+  get attemptLimit() {
+    return attemptLimit.value;
+  },
+};
 
 /** The exercises that the instructor has removed from the assignment or renamed. */
 export const formerExercises = assignment
@@ -126,32 +146,74 @@ export const formerExercises = assignment
 
 /** Returns whose variants and work a name leads to in the open assignment. */
 export function identityFor(name: string): Identity {
-  return identityOf({ assignment: assignment!.id, class: classCode, name });
+  return identityOf({ assignment: assignment!.id, class: classCode.value, name });
 }
 
 /** Returns the corrections that keep a name from being used in the open assignment. */
 export function claimsFor(name: string): Correction[] {
-  return claimsOn({ assignment: assignment!.id, class: classCode, name });
+  return claimsOn({ assignment: assignment!.id, class: classCode.value, name });
 }
 
 export const entries = assignment ? entriesOf(assignment) : practiceEntries;
 
-/** Remembers the assignment, and puts its class code and limit in the URL so that a bookmark leads to the same work. */
-export function keepAssignment(): void {
+/** Sets the query's parameters, and deletes those that are undefined. */
+function updateAddress(values: Record<string, string | undefined>): void {
   const url = new URL(location.href);
-  url.searchParams.delete('resume');
-  if (assignment) {
-    url.searchParams.set('assignment', assignment.id);
-    rememberExercises(assignment);
+  for (const [name, value] of Object.entries(values)) {
+    if (value === undefined) url.searchParams.delete(name);
+    else url.searchParams.set(name, value);
   }
-  // Having no code is remembered only if the link asked for it, with an empty "class".
-  if (assignment && (classCode || query.has('class'))) {
-    url.searchParams.set('class', classCode);
-    saveClassCode(assignment, classCode);
-  }
-  if (assignment && linkedLimit) {
-    url.searchParams.set('attempts', String(linkedLimit));
-    saveAttemptLimit(assignment, classCode, linkedLimit);
-  }
-  history.replaceState(null, '', url);
+  if (url.href !== location.href) history.replaceState(null, '', url);
+  address.value = url.searchParams;
+}
+
+/** Reports whether Back or Forward has led to an address from before the student's values were added or changed. */
+export function hasOtherQuery(): boolean {
+  return String(new URLSearchParams(location.search)) !== String(address.value);
+}
+
+function addToAddress(setting: Setting, name: string, value: string | undefined): void {
+  const tag = value === undefined ? undefined : nameTag(name);
+  updateAddress({ [setting]: value, [`${setting}For`]: tag });
+}
+
+/** Having no code is remembered only if the link asked for it, with an empty "class". */
+function chosenCode(): string | undefined {
+  return classCode.value || linkedCode;
+}
+
+/** Remembers the assignment, and the link's code and limit for a student who has none of their own. */
+export function keepAssignment(): void {
+  updateAddress({ resume: undefined, ...(assignment && { assignment: assignment.id }) });
+  if (!assignment) return;
+  rememberExercises(assignment);
+  // On another computer, a student's bookmark is all that there is to go by.
+  const bookmarked = loadClassCode(assignment) === undefined ? query.get('class') : undefined;
+  const code = bookmarked ?? chosenCode();
+  if (code !== undefined) saveClassCode(assignment, code);
+  if (linkedLimit) saveAttemptLimit(assignment, classCode.value, linkedLimit);
+  const [addedLimit, itsCode] = [parseLimit(query.get('attempts')), query.get('class') ?? ''];
+  if (!linkedLimit && addedLimit && !loadAttemptLimit(assignment, itsCode))
+    saveAttemptLimit(assignment, itsCode, addedLimit);
+}
+
+/** Makes the code and the limit in effect the student's own. Call it once their name is complete. */
+export function keepSettings(): void {
+  const name = studentName();
+  if (!assignment || !name) return;
+  const [code, limit] = [chosenCode(), attemptLimit.value];
+  saveSettings(assignment, name, code, limit);
+  // If the student corrects their name, the new one has no code of its own yet.
+  if (code !== undefined) saveClassCode(assignment, code);
+  if (linkedCode === undefined) addToAddress('class', name, code);
+  if (!linkedLimit)
+    addToAddress('attempts', name, limit === assignment.attempts ? undefined : String(limit));
+}
+
+/** Goes on with a loaded file's code and limit, as far as the link does not set them. */
+export function adoptSettings(target: Assignment, code: string, limit: number): void {
+  const name = studentName();
+  saveSettings(target, name, code, limit);
+  if (linkedCode === undefined) addToAddress('class', name, code);
+  keepSettings();
 }

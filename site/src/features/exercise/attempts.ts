@@ -29,14 +29,14 @@ export function attemptStatus(current: View): Content {
   const { screen, work, earlier } = current;
   if (!isLimited(terms, screen)) return nothing;
   const [n, best] = [earlier.length + 1, bestScore(current)];
-  const facts = [t('exercise.attempt', { n, m: attemptLimit })];
+  const facts = [t('exercise.attempt', { n, m: attemptLimit.value })];
   if (n > 1 || work.checked) facts.push(t('exercise.best', { n: best, m: screen.maxPoints }));
-  if (n > attemptLimit) facts.push(t('exercise.attemptOverLimit'));
+  if (n > attemptLimit.value) facts.push(t('exercise.attemptOverLimit'));
   const canImprove = work.checked && best < screen.maxPoints;
-  if (canImprove && n >= attemptLimit) facts.push(t('exercise.noAttemptsLeft'));
+  if (canImprove && n >= attemptLimit.value) facts.push(t('exercise.noAttemptsLeft'));
   return html`<p class="exercise-attempts">
     <span aria-live="polite">${facts.join(' · ')}</span>
-    ${canImprove && n < attemptLimit ? newAttemptButton(t('exercise.newAttempt')) : nothing}
+    ${canImprove && n < attemptLimit.value ? newAttemptButton(t('exercise.newAttempt')) : nothing}
   </p>`;
 }
 

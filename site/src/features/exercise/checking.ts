@@ -49,11 +49,11 @@ function confirmEnd({ screen, earlier }: View): Promise<boolean> {
   const content = html`<p><b>${t('exercise.endStudent', { name: studentName() })}</b></p>
     <p>
       ${t('exercise.endWarning')}
-      ${t(n < attemptLimit ? 'exercise.endWarningMore' : 'exercise.endWarningLast')}
+      ${t(n < attemptLimit.value ? 'exercise.endWarningMore' : 'exercise.endWarningLast')}
       ${screen.items.some(isGoal) ? t('exercise.endWarningGoals') : nothing}
     </p>
     ${blank > 0 ? html`<p><b>${t('exercise.unanswered', { n: blank })}</b></p>` : nothing}`;
-  const title = t('exercise.endTitle', { n, m: attemptLimit });
+  const title = t('exercise.endTitle', { n, m: attemptLimit.value });
   return confirmDialog(title, content, t('exercise.endAttempt'));
 }
 
@@ -129,7 +129,7 @@ export async function startAttempt(): Promise<void> {
   await withView(async (current) => {
     const { variant, part, work, earlier } = current;
     await requireFresh(current);
-    if (!work.checked || earlier.length + 1 >= attemptLimit) return;
+    if (!work.checked || earlier.length + 1 >= attemptLimit.value) return;
     await addAttempt(variant, part);
     await show(await evaluate(variant, part));
   }, asked);

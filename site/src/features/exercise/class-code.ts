@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
-import { assignment, assignmentLink, classCode, codesWithWork } from './assignment.ts';
+import { assignment, assignmentLink, classCode } from './assignment.ts';
+import { codesWithWork } from './saved/settings.ts';
 import { normalizeName } from './saved/values.ts';
 
 export function classLabel(code: string): string {
@@ -13,7 +14,7 @@ export function classLabel(code: string): string {
 /** Returns the other codes under which a student has work on the open assignment. */
 export function otherCodes(student: string): string[] {
   const codes = assignment ? codesWithWork(assignment, student) : [];
-  return codes.filter((code) => code !== normalizeName(classCode));
+  return codes.filter((code) => code !== normalizeName(classCode.value));
 }
 
 /** Without this, a student who opens a link with another code would think their work is lost. */

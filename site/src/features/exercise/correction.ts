@@ -18,12 +18,12 @@ import { studentName } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
-  return hasWorkUnder({ student, class: classCode }, target.exercises);
+  return hasWorkUnder({ student, class: classCode.value }, target.exercises);
 }
 
 /** Says how much work is saved under a name: its points, if students may see them. */
 async function amountOfWork(student: string): Promise<string> {
-  const identity = { student, class: classCode };
+  const identity = { student, class: classCode.value };
   const parts = entries.flatMap((entry) =>
     entry.exercise.parts.map(({ id }) => ({ variant: { entry, identity }, id })),
   );
@@ -41,7 +41,7 @@ async function amountOfWork(student: string): Promise<string> {
 /** Returns the names that the original has already been corrected to. */
 function claimants(target: Assignment, original: string): string[] {
   return savedCorrections()
-    .filter((saved) => saved.assignment === target.id && sameName(saved.class, classCode))
+    .filter((saved) => saved.assignment === target.id && sameName(saved.class, classCode.value))
     .filter((saved) => sameName(saved.original, original))
     .map(({ name }) => name);
 }
@@ -67,7 +67,7 @@ async function confirmCorrection(
 }
 
 function correct(target: Assignment, original: string, name: string): void {
-  saveCorrection({ assignment: target.id, class: classCode, name, original });
+  saveCorrection({ assignment: target.id, class: classCode.value, name, original });
   focusName();
 }
 
@@ -129,7 +129,7 @@ export function otherNames(target: Assignment): Content {
   const original = identityFor(name).student;
   if (original !== name) return correctedName(target, original, name);
   const names = savedIdentities(target.exercises)
-    .filter((saved) => sameName(saved.class, classCode) && !sameName(saved.student, name))
+    .filter((saved) => sameName(saved.class, classCode.value) && !sameName(saved.student, name))
     .map(({ student }) => student);
   if (names.length === 0) return nothing;
   const text = hasOwnWork(target, name) ? 'exercise.separateNames' : 'exercise.otherNames';

@@ -20,8 +20,8 @@ import { claimedName, otherNames } from './correction.ts';
 import { nameField, nameQuestion, requireName } from './name-form.ts';
 import { removeButton } from './removal.ts';
 import { loadButton } from './resume.ts';
-import { nameToConfirm, studentName } from './saved/student.ts';
-import { navigate, variantOf } from './state.ts';
+import { studentName } from './saved/student.ts';
+import { asksForName, navigate, variantOf } from './state.ts';
 import { formerWorkNotice, progress, submitButton } from './submit.ts';
 
 function exerciseCard(entry: Entry): TemplateResult {
@@ -43,7 +43,7 @@ function rules(): string {
   const kinds = entries.flatMap(({ exercise }) => exercise.parts.map(({ kind }) => kind));
   return [
     kinds.some((kind) => kind !== 'program')
-      ? t('exercise.attemptsLead', { count: attemptLimit })
+      ? t('exercise.attemptsLead', { count: attemptLimit.value })
       : '',
     kinds.includes('program') ? t('exercise.program.scoring') : '',
   ].join(' ');
@@ -52,8 +52,8 @@ function rules(): string {
 function assignmentIntroduction(target: Assignment): TemplateResult {
   return html`<p class="browser-advice">${t('exercise.useOwnBrowser')}</p>
     <p class="class-code">
-      <b>${classLabel(classCode)}</b>
-      ${classCode ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
+      <b>${classLabel(classCode.value)}</b>
+      ${classCode.value ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
     <p>${t('exercise.assignmentLead')} ${checking ? rules() : t('exercise.checkingOff')}</p>
     ${nameField(target)}`;
@@ -67,13 +67,13 @@ function exerciseCards(): TemplateResult {
 
 function homework(target: Assignment): TemplateResult {
   const claims = claimsFor(studentName());
-  if (claims.length > 0) return html`${claimedName(claims)} ${removeButton()}`;
+  if (claims.length > 0) return html`${claimedName(claims)} ${removeButton(target)}`;
   return html`${otherNames(target)} ${otherCodeLinks(studentName())} ${formerWorkNotice()}
     ${exerciseCards()} ${submitButton(target, 'primary')}
     <p class="button-row">
       ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>
     </p>
-    ${removeButton()}`;
+    ${removeButton(target)}`;
 }
 
 function linkTo(target: Assignment): TemplateResult {
@@ -105,7 +105,7 @@ function assignmentLinks(): Content {
 }
 
 function contents(): TemplateResult {
-  if (assignment && nameToConfirm()) return nameQuestion(assignment);
+  if (assignment && asksForName()) return nameQuestion(assignment);
   return html`${assignment ? assignmentIntroduction(assignment) : practiceIntroduction()}
     ${assignment ? homework(assignment) : exerciseCards()}
     <p class="hint">${t('exercise.disclaimer')}</p>`;

@@ -84,7 +84,7 @@ export function exerciseMenu(current: View): TemplateResult {
 function assignmentContext(): TemplateResult {
   const student = studentName();
   const link = html`· <a href="#">${t('exercise.otherCodesLink')}</a>`;
-  return html`${student} · ${classLabel(classCode)}
+  return html`${student} · ${classLabel(classCode.value)}
   ${otherCodes(student).length > 0 ? link : nothing}`;
 }
 

@@ -4,16 +4,27 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import type { Content } from '../../ui/template.ts';
-import { assignments } from './catalog.ts';
+import { type Assignment, assignments } from './catalog.ts';
 import { focusName } from './name-form.ts';
 import { savedCorrections } from './saved/corrections.ts';
-import { homeworkOf, ownNames, removeNames, studentName } from './saved/student.ts';
-import { normalizeName, sameName } from './saved/values.ts';
+import {
+  type AssignmentWork,
+  homeworkByAssignment,
+  namesWithHomework,
+  ownNames,
+  removeNames,
+  studentName,
+} from './saved/student.ts';
+import { normalizeName } from './saved/values.ts';
 
-/** Names are saved in lowercase, but the student's own is known as they typed it. */
-function nameLine(saved: string): TemplateResult {
-  const name = sameName(saved, studentName()) ? studentName() : saved;
-  return html`<li>${t('exercise.removeName', { name, count: homeworkOf(saved).length })}</li>`;
+function titleOf(id: string): string {
+  return assignments.find((other) => other.id === id)?.title ?? id;
+}
+
+function workLine({ name, assignment, count }: AssignmentWork): TemplateResult {
+  return html`<li>
+    ${t('exercise.removeName', { name, assignment: titleOf(assignment), count })}
+  </li>`;
 }
 
 /** Through a correction, the same work may be a classmate's too, whichever of them made it. */
@@ -21,16 +32,18 @@ function correctionNotes(names: string[]): TemplateResult[] {
   return savedCorrections()
     .filter(({ original }) => names.includes(normalizeName(original)))
     .map(({ name, original, assignment: id }) => {
-      const assignment = assignments.find((other) => other.id === id)?.title ?? id;
       const text = names.includes(name) ? 'exercise.removeCorrected' : 'exercise.removeClaimed';
-      return html`<p>${t(text, { name, original, assignment })}</p>`;
+      return html`<p>${t(text, { name, original, assignment: titleOf(id) })}</p>`;
     });
 }
 
-async function remove(names: string[]): Promise<void> {
+async function remove(target: Assignment, name: string): Promise<void> {
+  const names = ownNames(name);
+  const work = homeworkByAssignment(name);
+  const lines = work.length > 0 ? work : [{ name, assignment: target.id, count: 0 }];
   const warning = html`<p>${t('exercise.removeWarning')}</p>
     <ul class="removed-names">
-      ${names.map(nameLine)}
+      ${lines.map(workLine)}
     </ul>
     ${correctionNotes(names)}`;
   if (!(await confirmDialog(t('exercise.remove'), warning, t('exercise.remove')))) return;
@@ -38,11 +51,17 @@ async function remove(names: string[]): Promise<void> {
   focusName();
 }
 
-export function removeButton(): Content {
-  const names = ownNames(studentName());
-  if (names.flatMap(homeworkOf).length === 0) return nothing;
+export function removeButton(target: Assignment): Content {
+  const name = studentName();
+  const names = ownNames(name);
+  if (!namesWithHomework().some((other) => names.includes(other))) return nothing;
   return html`<p class="button-row">
-    <button class="box" data-action="remove" aria-haspopup="dialog" @click=${() => remove(names)}>
+    <button
+      class="box"
+      data-action="remove"
+      aria-haspopup="dialog"
+      @click=${() => remove(target, name)}
+    >
       ${t('exercise.remove')}
     </button>
     <span class="hint">${t('exercise.removeHint')}</span>

@@ -9,7 +9,7 @@ import { enqueue } from '../../session/session.ts';
 import { errorMessage, notice } from '../../state/notice.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import { filePicker, textOf } from '../../ui/file-input.ts';
-import { classCode, entries } from './assignment.ts';
+import { adoptSettings, attemptLimit, classCode, entries } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel } from './class-code.ts';
 import { conflicts, contestedAnswers, hasAnswersOf } from './rules/merge.ts';
@@ -128,12 +128,15 @@ async function load(file: File, target: Assignment): Promise<void> {
   });
   saveName(name);
   enterAssignment(target.id);
+  adoptSettings(target, submission.class, submission.attempts);
   const skipped = titlesOf(merges.filter(({ work, loaded }) => !hasAnswersOf(work, loaded)));
   const lines = [
     t(skipped ? 'exercise.loadedExcept' : 'exercise.loaded', { file: file.name, titles: skipped }),
   ];
-  if (!sameName(submission.class, classCode))
+  if (!sameName(submission.class, classCode.value))
     lines.push(t('exercise.loadedElsewhere', { link: classLabel(submission.class) }));
+  else if (submission.attempts !== attemptLimit.value)
+    lines.push(t('exercise.loadedOtherLimit', { n: submission.attempts, m: attemptLimit.value }));
   notice.value = lines.join(' ');
 }
 

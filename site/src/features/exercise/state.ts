@@ -26,7 +26,15 @@ import { closeDialog } from '../../ui/dialog.ts';
 import { closePopover } from '../../ui/popover.ts';
 import { narratedSteps } from '../../views/narration/narrated.ts';
 import { reply } from '../sandbox/command-line.ts';
-import { assignment, checking, claimsFor, entries, identityFor, terms } from './assignment.ts';
+import {
+  assignment,
+  checking,
+  claimsFor,
+  entries,
+  identityFor,
+  keepSettings,
+  terms,
+} from './assignment.ts';
 import type { Entry } from './catalog.ts';
 import { type GradedPart, grade, gradePart, gradeVariant } from './grading.ts';
 import { adaptNarration, withOutcome } from './narration.ts';
@@ -34,7 +42,7 @@ import { needsNewDraw, revealedDraws, startAttempt } from './rules/record.ts';
 import { isGoal, isLimited, sawAnswers } from './rules/scoring.ts';
 import { hasWork, loadRecord, loadWork, saveEdit, update, type Variant } from './saved/attempts.ts';
 import { practiceIdentity } from './saved/practice.ts';
-import { studentName } from './saved/student.ts';
+import { nameToConfirm, studentName } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 /** The part on the screen, with the student's latest attempt. */
@@ -230,6 +238,7 @@ function partToResume(variant: Variant): string {
 export function openLocation(): void {
   closeDialog();
   closePopover();
+  keepSettings();
   const [id, partID] = location.hash.slice(1).split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
   const variant = entry && variantOf(entry);
@@ -286,11 +295,18 @@ async function reloadIfStale(current: View): Promise<void> {
   await show(await evaluate(current.variant, current.part));
 }
 
-/** Reports whether the tab's name now leads to other work, as when Back restores a page after it was changed. */
+/** Reports whether the tab now has no name, or one that leads to other work. */
 function isSomeoneElses({ variant }: View): boolean {
+  const [shown, current] = [variant.identity, variantOf(variant.entry).identity];
   return (
-    !!assignment && !sameName(variant.identity.student, variantOf(variant.entry).identity.student)
+    !!assignment &&
+    !(sameName(shown.student, current.student) && sameName(shown.class, current.class))
   );
+}
+
+/** Reports whether the tab has to ask who is working before it shows any homework. */
+export function asksForName(): boolean {
+  return !!assignment && nameToConfirm() !== '';
 }
 
 /** Brings the screen up to date with the saved work. */

@@ -15,6 +15,7 @@ import {
   classCode,
   entries,
   formerExercises,
+  keepSettings,
   terms,
 } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
@@ -53,7 +54,34 @@ function hasChanged(variant: Variant): boolean {
   );
 }
 
+function openParts(parts: GradedPart[]): GradedPart[] {
+  return parts.filter((part) => bestScore(part) < part.screen.maxPoints);
+}
+
 /** The points leave out unchecked answers, or this dialog would be a way to check them for free. */
+function score(parts: GradedPart[], maximum: number): string[] {
+  const points = parts.reduce((sum, part) => sum + bestScore(part), 0);
+  const facts = [t('exercise.points', { n: points, m: maximum })];
+  const open = openParts(parts);
+  const outdated = open.flatMap(({ variant, part }) =>
+    outdatedAttempts(terms, loadRecord(variant, part)),
+  );
+  const attempts = [...open.map(({ work }) => work), ...outdated];
+  if (attempts.some(({ checked, answers }) => !checked && Object.keys(answers).length > 0)) {
+    facts.push(t('exercise.plusUnchecked'));
+  }
+  if (outdated.some(({ shown }) => !shown)) facts.push(t('exercise.plusOutdated'));
+  return facts;
+}
+
+/** Sums up the whole assignment: its points, if students may see them. */
+function total(parts: GradedPart[]): string {
+  const maximum = entries.reduce((sum, { points }) => sum + points, 0);
+  if (checking) return score(parts, maximum).join(' · ');
+  const n = parts.filter(({ variant, part }) => hasWork(variant, part)).length;
+  return t('exercise.started', { n, m: parts.length });
+}
+
 function outcome(variant: Variant, parts: GradedPart[]): string {
   if (!checking) {
     const n = parts.flatMap(({ screen, work }) =>
@@ -61,16 +89,8 @@ function outcome(variant: Variant, parts: GradedPart[]): string {
     ).length;
     return n > 0 ? `${progress(variant)} · ${t('exercise.unanswered', { n })}` : progress(variant);
   }
-  const points = parts.reduce((sum, part) => sum + bestScore(part), 0);
-  const facts = [t('exercise.points', { n: points, m: variant.entry.points })];
-  const open = parts.filter((part) => bestScore(part) < part.screen.maxPoints);
-  const outdated = open.flatMap(({ part }) => outdatedAttempts(terms, loadRecord(variant, part)));
-  const attempts = [...open.map(({ work }) => work), ...outdated];
-  if (attempts.some(({ checked, answers }) => !checked && Object.keys(answers).length > 0)) {
-    facts.push(t('exercise.plusUnchecked'));
-  }
-  if (outdated.some(({ shown }) => !shown)) facts.push(t('exercise.plusOutdated'));
-  const untested = open.filter(({ work }) => work.code);
+  const facts = score(parts, variant.entry.points);
+  const untested = openParts(parts).filter(({ work }) => work.code);
   if (untested.length > 0) {
     facts.push(
       t('exercise.plusCode', { titles: untested.map(({ screen }) => screen.title).join(' / ') }),
@@ -116,7 +136,13 @@ function submitForm(id: string, variants: Variant[], isGrading: boolean): Templa
   const { identity } = variants[0]!;
   const student = studentName();
   const renamed = identity.student === student ? {} : { originalName: identity.student };
-  const header = { student, ...renamed, class: classCode, assignment: id, attempts: attemptLimit };
+  const header = {
+    student,
+    ...renamed,
+    class: classCode.value,
+    assignment: id,
+    attempts: attemptLimit.value,
+  };
   const file = `${student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}-${id}.json`;
   const download = async (): Promise<void> => {
     closeDialog();
@@ -126,7 +152,7 @@ function submitForm(id: string, variants: Variant[], isGrading: boolean): Templa
     }));
     downloadText(file, await engine.submissionFile(header, work));
   };
-  return html`<p>${student} · ${classLabel(classCode)}</p>
+  return html`<p>${student} · ${classLabel(classCode.value)}</p>
     ${otherCodeLinks(student)} ${formerWorkNotice()}
     <p>${t('exercise.submissionContents')}</p>
     <button
@@ -141,8 +167,10 @@ function submitForm(id: string, variants: Variant[], isGrading: boolean): Templa
 
 function showSubmission({ id, title }: Assignment): void {
   if (!requireName()) return;
+  keepSettings();
   const variants = entries.map(variantOf);
   const outcomes = signal<string[]>([]);
+  const sum = signal('');
   const graded = signal<GradedPart[]>([]);
   // Downloading closes the dialog, so it has to wait for the warnings. An error must not prevent it.
   const isGrading = signal(true);
@@ -153,6 +181,7 @@ function showSubmission({ id, title }: Assignment): void {
         outcomes.value = [...outcomes.value, outcome(variant, parts)];
         graded.value = [...graded.value, ...parts];
       }
+      sum.value = total(graded.value);
     } finally {
       isGrading.value = false;
     }
@@ -166,6 +195,7 @@ function showSubmission({ id, title }: Assignment): void {
         <ul>
           ${variants.map(row)}
         </ul>
+        <p class="submission-total"><b>${t('exercise.total')}</b> <b>${sum.value}</b></p>
         ${wrongFormNotice(graded.value)} ${submitForm(id, variants, isGrading.value)}
       </div>`,
   );

@@ -8,12 +8,14 @@ import { savedIdentities, saveEdit, updateAfter } from './attempts.ts';
 import { claimsOn, identityOf, saveCorrection, savedCorrections } from './corrections.ts';
 import {
   declineName,
+  homeworkByAssignment,
   nameToConfirm,
   ownNames,
   removeNames,
   saveName,
   studentName,
 } from './student.ts';
+import { nameTag } from './values.ts';
 
 beforeEach(() => void useBrowser());
 
@@ -89,7 +91,10 @@ test('removal covers the names that were corrected, in every class, and leaves n
   saveName('Ada');
   assert.deepEqual(ownNames('Ada'), ['ada', 'adda', 'addda']);
   removeNames(ownNames('Ada'));
-  assert.deepEqual({ ...localStorage }, { 'controllerscope.exercise.removals': '1' });
+  assert.deepEqual(
+    { ...localStorage },
+    { 'controllerscope.exercise.removals': JSON.stringify(['ada', 'adda', 'addda'].map(nameTag)) },
+  );
   assert.deepEqual(who(), ['', '']);
 });
 
@@ -105,6 +110,33 @@ test("removal takes the name from the student's other tabs, but not a classmate'
   assert.deepEqual(names, ['Bob', '', '']);
   saveName('Ada');
   assert.equal(studentName(), 'Ada');
+});
+
+test('removal leaves the tab of a classmate who has no work yet', () => {
+  localStorage.setItem('controllerscope.exercise.removals', '2'); // a count, from an earlier release
+  const [bob, ada] = ['Bob', 'Ada'].map((name) => {
+    const tab = useTab();
+    saveName(name);
+    return tab;
+  });
+  work('Ada');
+  useTab();
+  removeNames(['ada']);
+  assert.deepEqual(
+    [bob, ada].map((tab) => useTab(tab) && studentName()),
+    ['Bob', ''],
+  );
+});
+
+test('homework is listed by assignment, under the corrected name where a correction covers it', () => {
+  rememberExercises({ id: 'week', exercises: ['sample'] });
+  rememberExercises({ id: 'untouched', exercises: ['other'] });
+  work('Adda');
+  correct('Adda', 'Ada');
+  const corrected = { name: 'Ada', assignment: 'week', count: 1 };
+  assert.deepEqual(homeworkByAssignment('Ada'), [corrected]);
+  work('Adda', 'fall');
+  assert.deepEqual(homeworkByAssignment('Ada'), [corrected, { ...corrected, name: 'adda' }]);
 });
 
 test('a result that arrives after a removal brings no work back', async () => {

@@ -1,22 +1,34 @@
-// Who is working in this tab. The computer may be shared, so a tab never inherits a name: it has one only
-// after the name was typed, confirmed or loaded from a file there.
+// Who is working in this tab. The computer may be shared, so a tab works under a name only after it was
+// typed, confirmed or loaded from a file there, and only until that visit ends: see visit.ts.
 
 import * as storage from '../../../lib/storage.ts';
 import { practiceClass } from '../link.ts';
+import { assignmentsSeenWith, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
-import { decodeList, encodeList, normalizeName } from './values.ts';
+import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
 
-/** Counts the times that work was removed. Other tabs thus learn of it, and no name has to stay behind. */
+const confirmedKey = 'exercise.confirmed';
+
+/** Has a tag for each name that was removed. Other tabs thus learn of it, and no name has to stay behind. */
 export const removalsKey = 'exercise.removals';
 
-/** Forgets a name that a removal, in any tab, has left without homework since this tab was given it. */
+function removals(): string[] {
+  return decodeList(storage.read(removalsKey));
+}
+
+/** Forgets a name that has been removed, in any tab, since this tab was given it. */
 function tabName(): string | undefined {
-  const [name, removals = ''] = decodeList(storage.readTab(key));
-  if (!name || removals === storage.read(removalsKey)) return name;
+  const [name, known] = decodeList(storage.readTab(key));
+  if (!name || !removals().slice(Number(known)).includes(nameTag(name))) return name;
+  // The student has started again since, or a classmate's name has the same tag.
   return ownNames(name).flatMap(homeworkOf).length > 0 ? name : undefined;
+}
+
+function confirmedName(): string | undefined {
+  return storage.readTab(confirmedKey) ? tabName() : undefined;
 }
 
 function lastName(): string {
@@ -25,7 +37,7 @@ function lastName(): string {
 
 /** Returns this tab's name as it was typed, or "" if it has none. */
 export function typedName(): string {
-  return tabName() ?? '';
+  return confirmedName() ?? '';
 }
 
 /** Returns the name that this tab works under, or "" if it has none. */
@@ -33,9 +45,9 @@ export function studentName(): string {
   return typedName().trim();
 }
 
-/** Returns the name that the browser had last, while this tab has yet to ask about it, or else "". */
+/** Returns the name that this tab, or else the browser, had last, if the tab has to ask about it, or else "". */
 export function nameToConfirm(): string {
-  return tabName() === undefined ? lastName() : '';
+  return confirmedName() === undefined ? tabName()?.trim() || lastName() : '';
 }
 
 /** Returns a guess at who the reader is. It may lead to an assignment, but never to anyone's work. */
@@ -45,13 +57,22 @@ export function likelyName(): string {
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
 export function saveName(name: string): void {
-  storage.writeTab(key, encodeList([name, storage.read(removalsKey)]));
+  storage.writeTab(key, encodeList([name, String(removals().length)]));
+  storage.writeTab(confirmedKey, 'true');
   storage.write(key, encodeList([name]));
 }
 
 /** Leaves this tab without a name, and without a question about it. */
 export function declineName(): void {
   storage.writeTab(key, encodeList(['']));
+  storage.writeTab(confirmedKey, 'true');
+}
+
+/** Makes this tab ask who is working before it shows any homework. Reports whether it knew until now. */
+export function unconfirmName(): boolean {
+  if (!storage.readTab(confirmedKey)) return false;
+  storage.writeTab(confirmedKey, '');
+  return true;
 }
 
 /** Notes that the student has given their name in an assignment, so that lessons lead back to it. */
@@ -80,21 +101,69 @@ export function homeworkOf(name: string): Owner[] {
   return savedOwners().filter((owner) => owner.student === name && owner.class !== practiceClass);
 }
 
-/** Returns everyone who has homework, in lowercase. */
+/** Returns everyone who has homework, even if only its class code and limit, in lowercase. */
 export function namesWithHomework(): string[] {
   const owners = savedOwners().filter((owner) => owner.class !== practiceClass);
-  return [...new Set(owners.map(({ student }) => student))];
+  return [
+    ...new Set([...owners.map(({ student }) => student), ...ownSettings().map(({ name }) => name)]),
+  ];
+}
+
+/** The number of exercises that have work in an assignment, which is given by its ID. */
+export interface AssignmentWork {
+  name: string;
+  assignment: string;
+  count: number;
+}
+
+/**
+ * Sums up the homework that goes with a name. Work under a name that the student has corrected for it is
+ * listed under the correct one. Work that no correction covers may be a classmate's, so it keeps its name.
+ */
+export function homeworkByAssignment(name: string): AssignmentWork[] {
+  const names = ownNames(name);
+  const lines = new Map<string, AssignmentWork>();
+  for (const owner of names.flatMap(homeworkOf)) {
+    const seen = assignmentsSeenWith(owner.exercise);
+    const isCorrected = savedCorrections().some(
+      (correction) =>
+        names.includes(correction.name) &&
+        sameName(correction.original, owner.student) &&
+        correction.class === owner.class &&
+        seen.includes(correction.assignment),
+    );
+    const shown = isCorrected || sameName(owner.student, name) ? name : owner.student;
+    for (const assignment of seen.length > 0 ? seen : [owner.exercise]) {
+      const id = JSON.stringify([assignment, shown]);
+      lines.set(id, { name: shown, assignment, count: (lines.get(id)?.count ?? 0) + 1 });
+    }
+  }
+  return [...lines.values()].sort((a, b) => a.assignment.localeCompare(b.assignment));
+}
+
+function settingKeys(names: string[]): storage.Key[] {
+  return ownSettings().flatMap((saved) => (names.includes(saved.name) ? [saved.key] : []));
+}
+
+/** Deletes the class codes and limits of a name that has no work, such as a mistyped one. */
+export function forgetUnusedName(name: string): void {
+  if (ownNames(name).flatMap(homeworkOf).length > 0) return;
+  for (const own of settingKeys([normalizeName(name)])) storage.write(own, '');
 }
 
 /** Returns the keys of all that is saved under some names, which are in lowercase. */
 export function keysOfNames(names: string[]): storage.Key[] {
-  const keys = [...names.flatMap(homeworkOf).flatMap(attemptKeys), ...correctionKeys(names)];
+  const keys = [
+    ...names.flatMap(homeworkOf).flatMap(attemptKeys),
+    ...correctionKeys(names),
+    ...settingKeys(names),
+  ];
   return ownNames(lastName()).some((name) => names.includes(name)) ? [...keys, key] : keys;
 }
 
 export function removeNames(names: string[]): void {
   for (const own of keysOfNames(names)) storage.write(own, '');
-  storage.update(removalsKey, (count) => String(Number(count) + 1));
+  storage.update(removalsKey, (saved) => encodeList([...decodeList(saved), ...names.map(nameTag)]));
   declineName();
 }
 

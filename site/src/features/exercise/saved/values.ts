@@ -22,6 +22,17 @@ export function sameName(a: string, b: string): boolean {
   return normalizeName(a) === normalizeName(b);
 }
 
+/**
+ * Returns four hex digits that let a tab recognize a name that it knows, where the name itself must not be
+ * left behind. They are too few to recover it from.
+ */
+export function nameTag(name: string): string {
+  let hash = 0x811c9dc5; // FNV-1a
+  for (const byte of new TextEncoder().encode(normalizeName(name)))
+    hash = Math.imul(hash ^ byte, 0x01000193);
+  return ((hash >>> 16) ^ (hash & 0xffff)).toString(16).padStart(4, '0');
+}
+
 export function encodeList(items: string[]): string {
   return items.length > 0 ? JSON.stringify(items) : '';
 }

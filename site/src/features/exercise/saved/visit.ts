@@ -1,0 +1,43 @@
+// A visit is the time for which a tab can be sure who is working in it. It lasts while homework is on the
+// screen and in use, and the student's confirmation of their name ends with it. Times are as in Date.now.
+
+import * as storage from '../../../lib/storage.ts';
+import { unconfirmName } from './student.ts';
+
+export const idleLimit = 30 * 60 * 1000;
+
+const leftKey = 'exercise.left';
+
+let lastActivity = 0;
+
+/**
+ * Continues the visit if this page has directly replaced a homework page, and ends it otherwise.
+ *
+ * A browser unloads a page only after the navigation away from it has started. If homework was left any
+ * earlier, the tab has shown something else in between, or has been closed and restored. A duplicate of
+ * a tab has no such time at all, because the original has not been left.
+ */
+export function arrive(navigationStart: number, now: number): void {
+  const left = Number(storage.readTab(leftKey));
+  storage.writeTab(leftKey, '');
+  if (left < navigationStart || left > now) unconfirmName();
+  lastActivity = now;
+}
+
+/** Offers the visit to the page that replaces this one. */
+export function leave(now: number): void {
+  endIfIdle(now);
+  storage.writeTab(leftKey, String(now));
+}
+
+/** Ends the visit if the student has been away for too long, and reports whether it did. */
+export function endIfIdle(now: number): boolean {
+  return now - lastActivity >= idleLimit && unconfirmName();
+}
+
+/** Prolongs the visit, unless it is too late: timers do not run while a computer sleeps. */
+export function noteActivity(now: number): boolean {
+  const isInTime = !endIfIdle(now);
+  lastActivity = now;
+  return isInTime;
+}
