@@ -43,6 +43,12 @@ const (
 	NeitherDumpNorLog = "neither"
 )
 
+// Kinds of file that another reader may understand.
+const (
+	Trace   = "trace"
+	Unknown = "unknown"
+)
+
 const truncated = "truncated"
 
 func isLog(kind string) bool {
@@ -66,7 +72,7 @@ var patterns = []struct{ kind, expression string }{
 	{"headless", `(?m)^/\S* version=\d+ creates=\d+`},
 	{"json", `\A\{"(base64|creates)":`},
 	{"log", `"logger(_name|Name)?": ?"(kafka\.|state\.change\.)`}, // in JSON, whose other keys can be anything
-	{"trace", `(?s)\A\s*\{.*"(seed|causes|steps)":`},
+	{Trace, `(?s)\A\s*\{.*"(seed|causes|steps)":`},
 	{"serverLog", `\(kafka\.(server|log|cluster|coordinator)\.`},
 	{"controllerLog", `\(kafka\.controller\.`},
 	{"stateChangeLog", `\(state\.change\.logger\)`},
@@ -93,7 +99,7 @@ func MayBeLog(sample string) bool {
 	}
 	kind := identify(sample)
 	switch kind {
-	case "unknown":
+	case Unknown:
 		return true
 	case DescribeOutput: // a broker that cannot start prints the same exceptions as the tool
 		return !regexp.MustCompile(topicRow).MatchString(sample)
@@ -118,5 +124,5 @@ func identify(text string) string {
 			return pattern.kind
 		}
 	}
-	return "unknown"
+	return Unknown
 }

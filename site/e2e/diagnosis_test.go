@@ -214,7 +214,7 @@ func TestDumpAsItIsSavedIsDiagnosed(t *testing.T) {
 		}`)
 	}
 	drop(100)
-	p.waitForText(".modal .error", "prod is a gzip file that is truncated or damaged")
+	p.waitForText(".notice", "prod is a gzip file that is truncated or damaged")
 	drop(0)
 	p.waitForText(".finding", "Broker 3 is down")
 }

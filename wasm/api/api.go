@@ -5,6 +5,7 @@
 //
 //   - load runs a script and makes it the current run.
 //   - open does the same with a script file or a trace, and export writes a script file.
+//   - identify tells whether a file is for open or for diagnose.
 //   - act branches from an event of the current run by executing a script command there.
 //   - prepare does a slice of the work that a later replay would have to do.
 //   - trace returns the events of the current run that the client does not have yet.
@@ -103,6 +104,7 @@ func (a *API) catalog(language string) (*locale.Catalog, error) {
 var handlers = map[string]func(*API, string) (any, error){
 	"load":      jsonHandler((*API).load),
 	"open":      jsonHandler((*API).open),
+	"identify":  jsonHandler((*API).identify),
 	"export":    jsonHandler((*API).export),
 	"act":       jsonHandler((*API).act),
 	"prepare":   jsonHandler((*API).prepare),

@@ -4,17 +4,59 @@ import (
 	"encoding/json"
 	"errors"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 
-// This file implements the API methods that run a script file or a trace file ("open") and write a
-// script file ("export").
+// This file implements the API methods that recognize a file ("identify"), run a script file or a
+// trace file ("open") and write a script file ("export").
 
 var errNotRepeatable = errors.New("this trace cannot be run again, because it does not begin with a simulated " +
 	`setup, as when it comes from a dump or a live cluster; read it with "controllerscope run --trace"`)
 
 func (*API) export(inputs scenario.Inputs) (any, error) { return runFile{inputs.File()}, nil }
+
+func (*API) identify(request identifyRequest) (any, error) {
+	return identifyResponse{kindOf(request.Sample)}, nil
+}
+
+// kindOf recognizes a file by its content, since its name can be anything.
+func kindOf(sample string) string {
+	_, err := dump.Parse("", sample)
+	other, ok := errors.AsType[*dump.FileError](err)
+	if !ok {
+		return "diagnosis"
+	}
+	isUnknown := other.Kind == dump.Unknown
+	commands, invalid := countCommands(sample)
+	switch {
+	case other.Kind == dump.Trace, isUnknown && trace.IsJSON(sample):
+		return "trace"
+	// A script may contain a properties file, and a tool's output may follow the command that printed it.
+	case commands > invalid, isUnknown && commands > 0:
+		return "script"
+	case isUnknown:
+		return "unknown"
+	}
+	return "diagnosis"
+}
+
+// countCommands counts the commands and the invalid lines of a text. It gives up after many of the latter, because
+// describing an error is slow.
+func countCommands(text string) (commands, invalid int) {
+	for line, err := range scenario.Commands().Lines("", text) {
+		if err != nil {
+			if invalid++; invalid == script.MaxErrors {
+				break
+			}
+		} else if line.Command != "" {
+			commands++
+		}
+	}
+	return commands, invalid
+}
 
 func (a *API) open(file runFile) (any, error) {
 	if trace.IsJSON(file.Text) {

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-// This file tests exporting a run as a script, and opening scripts and traces.
+// This file tests exporting a run as a script, recognizing files, and opening scripts and traces.
 
 type openedFile struct {
 	anyResponse
@@ -42,6 +42,32 @@ func TestExportsOpenAsTheSameRun(t *testing.T) {
 			assert.False(t, opened.Differs)
 			assert.Equal(t, inputs, opened.Inputs)
 			assert.JSONEq(t, want, string(opened.Trace))
+		}
+	}
+}
+
+func TestFilesAreRecognizedByContent(t *testing.T) {
+	const described = "Topic: t\tPartitionCount: 1\n\tTopic: t\tPartition: 0\tLeader: 1\n"
+	for want, texts := range map[string][]string{
+		"script": {
+			scenario.Inputs{Setup: setup, Script: sampleScript, Seed: 7}.File(),
+			"broker kil 0\nbroker kil 1\nuntil idle\n",
+			"cat > f <<EOF\nmin.insync.replicas=2\nEOF\n",
+			"[zk: localhost:2181(CONNECTED) 0] ls /brokers/ids\n",
+		},
+		"trace": {traceOf(t, scenario.Inputs{Setup: setup, Script: sampleScript}), `{"schema":3,"eve`},
+		"diagnosis": {
+			"zktree/1\n/ version=0 crea",
+			"broker.id=1\n",
+			"$ kafka-topics.sh --bootstrap-server x --describe\n" + described,
+			"[2024-01-01 10:00:00,000] INFO Ready (kafka.controller.KafkaController)\n",
+			`{"logger":"kafka.controller.KafkaController"}`,
+			"",
+		},
+		"unknown": {"Dear Ada,\n"},
+	} {
+		for _, text := range texts {
+			assert.Equal(t, want, kindOf(text), "%.80s", text)
 		}
 	}
 }

@@ -31,6 +31,16 @@ type runFile struct {
 	Text string `json:"text"`
 }
 
+// identifyRequest holds the start of a file, of which dump.SampleBytes are enough.
+type identifyRequest struct {
+	Sample string `json:"sample"`
+}
+
+type identifyResponse struct {
+	// Kind is "diagnosis" for a dump, and for the other files that diagnose reads or can explain.
+	Kind string `json:"kind" ts:"'script' | 'trace' | 'diagnosis' | 'unknown'"`
+}
+
 // actRequest executes Command after event Base. The resulting branch becomes the current run.
 type actRequest struct {
 	Base    int    `json:"base"`
@@ -71,6 +81,8 @@ type actResponse struct {
 	runResponse
 	// CommandEvent is the index of the command's first event.
 	CommandEvent int `json:"from"`
+	// Skipped reports that the command did not run, because the run had already failed by event Base.
+	Skipped bool `json:"skipped,omitempty"`
 }
 
 // runResponse describes the current run.

@@ -62,7 +62,7 @@ func (a *API) act(request actRequest) (any, error) {
 		return nil, err
 	}
 	a.lastRun, a.lastInputs = run, run.Inputs()
-	commandEvent := run.EventCount()
+	commandEvent, skipped := run.EventCount(), run.Err() != nil
 	if err := run.Append(scenario.Redact(request.Command, &a.secrets)); err != nil && !isScriptFailure(err) {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (a *API) act(request actRequest) (any, error) {
 	if a.previous != nil && run.EventCount()-trace.SharedEvents(run.Trace(), a.previous.Trace()) > maxBranchEvents {
 		discard(&a.previous)
 	}
-	return actResponse{newRunResponse(run), commandEvent}, nil
+	return actResponse{newRunResponse(run), commandEvent, skipped}, nil
 }
 
 func (a *API) trace(request traceRequest) (any, error) {

@@ -68,6 +68,21 @@ func TestScriptFailureStillReturnsTrace(t *testing.T) {
 	require.Empty(t, branch.Error+branch.Failure)
 }
 
+func TestCommandAfterAFailureIsReportedAsSkipped(t *testing.T) {
+	for script, want := range map[string]bool{
+		"never broker[0].up = false\nbroker kill 0\nuntil idle\n": true,
+		"broker kill 0\nexpect broker[0].up = true\n":             false, // it has no events, so it is left out
+	} {
+		a := New()
+		failed := call(t, a, "load", scriptRequest(script))
+		require.NotEmpty(t, failed.Failure)
+		response, err := a.act(actRequest{Base: failed.EventCount - 1, Command: "broker kill 1"})
+		require.NoError(t, err)
+		require.Equal(t, want, response.(actResponse).Skipped, script)
+		require.Equal(t, want, response.(actResponse).EventCount == failed.EventCount, script)
+	}
+}
+
 func TestLoadStartsFromZooKeeperDump(t *testing.T) {
 	tree := zktree.Tree{zktree.Node("/brokers", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
 		zktree.Node("/brokers/topics", nil, zk.Stat{Cversion: 1, NumChildren: 1}),

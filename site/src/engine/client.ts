@@ -141,6 +141,7 @@ function send(op: string, args: unknown): Promise<string> {
 interface Methods {
   load: [api.LoadRequest, api.LoadResponse];
   open: [api.RunFile, api.OpenResponse];
+  identify: [api.IdentifyRequest, api.IdentifyResponse];
   export: [api.Inputs, api.RunFile];
   act: [api.ActRequest, api.ActResponse];
   prepare: [api.PrepareRequest, api.PrepareResponse];
@@ -218,6 +219,14 @@ export function openRun(run: api.Inputs): Promise<api.LoadResponse> {
 /** Does the same with the text of a script file or a trace. */
 export function openFile(text: string): Promise<api.OpenResponse> {
   return makeCurrent(() => call('open', { text }));
+}
+
+/** As in dump.SampleBytes. Sending all of a large file would take seconds. */
+const sampleLength = 64 << 10;
+
+/** Recognizes a file by its text. */
+export async function identify(text: string): Promise<api.IdentifyResponse['kind']> {
+  return (await call('identify', { sample: text.slice(0, sampleLength) })).kind;
 }
 
 /** Returns the text of a script file that repeats a run. */

@@ -146,8 +146,70 @@ test('the step follows the event cursor within its run', () => {
   assert.deepEqual([player.index.value, player.cursor.value], [1, 11]);
   player.goToEvent(25);
   assert.deepEqual([player.index.value, player.cursor.value], [1, 25]);
-  player.setView('cluster');
-  assert.equal(player.cursor.value, 20);
+});
+
+const sceneAt = async (event: number): Promise<Scene> => ({ start: { caption: `at ${event}` } });
+
+test('no change of view or picture moves the cursor, and the diagram shows its event', async () => {
+  const [player, display] = setUp({}, { sceneAt });
+  player.setView('details');
+  player.goToEvent(13);
+  for (const view of ['code', 'details', 'cluster'] as const) {
+    player.setView(view);
+    assert.deepEqual([player.index.value, player.cursor.value], [1, 13], view);
+  }
+  await settle();
+  player.changePictures([...player.steps.value]);
+  await settle();
+  assert.equal(player.cursor.value, 13);
+  assert.deepEqual(display.calls, ['show 0', 'show at 13', 'show at 13']);
+});
+
+/** Plays past the end of the first step, and halfway into a silence. */
+async function playIntoSilence(): Promise<[Player, FakeDisplay, Beat]> {
+  const main = (event: number): Partial<PlayerStep> => ({ main: { event, timeMs: 0 }, sceneAt });
+  const [player, display] = setUp(main(10), main(18));
+  const scene = { start: { caption: 'beat' }, durationMs: 4000 };
+  const silence = { scene, to: 20, timeMs: 19_000, silenceMs: 18_000 };
+  const beats = [{ scene, to: 15, timeMs: 1000, silenceMs: 0 }, silence];
+  player.beats = async () => beats.shift();
+  player.play();
+  await settle();
+  display.finish();
+  await settle();
+  display.progress = 0.5;
+  return [player, display, silence];
+}
+
+function momentOf(player: Player): unknown[] {
+  return [player.index.value, player.cursor.value, player.timeMs.value, player.silenceShownMs];
+}
+
+test('a countdown waits while the reader looks at other views and pictures, and then goes on', async () => {
+  const [player, display, silence] = await playIntoSilence();
+  for (const view of ['details', 'code', 'cluster'] as const) {
+    player.setView(view);
+    await settle();
+    assert.deepEqual([...momentOf(player), display.speed], [0, 15, 1000, 9000, 0], view);
+  }
+  player.changePictures([...player.steps.value], silence);
+  await settle();
+  assert.deepEqual([...momentOf(player), display.speed], [0, 15, 1000, 9000, 0]);
+  assert.equal(display.calls.at(-1), 'play from 2000 until Infinity');
+  player.play();
+  display.finish();
+  await settle();
+  assert.deepEqual(momentOf(player), [1, 20, 19_000, 0]);
+});
+
+test('recalling a cause does not skip a countdown', async () => {
+  const [player, display] = await playIntoSilence();
+  player.togglePlayback();
+  void player.recall({ id: 'cause', event: 5, scene: () => sceneAt(5) });
+  await settle();
+  player.endRecall();
+  await settle();
+  assert.deepEqual([player.cursor.value, display.calls.at(-1)], [15, 'show at 15']);
 });
 
 test('reading time has a minimum and is longer per Chinese character', () => {

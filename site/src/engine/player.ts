@@ -17,6 +17,8 @@ export interface PlayerStep {
   body: () => unknown;
   /** The scene, or a function that fetches it, given the messages that the one before leaves in flight. */
   scene: Scene | ((inFlight: string[]) => Promise<Scene>);
+  /** Fetches the picture after another event than `to`. A recorded step has only its own. */
+  sceneAt?: (event: number) => Promise<Scene>;
   /** The step covers the trace events after `from`, up to and including `to`. */
   from: number;
   to: number;
@@ -176,6 +178,8 @@ export class Player {
   private overdue = false;
   /** The beat that the display is animating, if any. */
   private beat: Beat | undefined;
+  /** Whether the picture is that of a beat, which can be later than the event at the cursor. */
+  private showsBeat = false;
   /** The beat that `preview` has started, until playback takes it over. */
   private previewed: Beat | undefined;
   /** Whether a recall has interrupted automatic playback. */
@@ -227,6 +231,37 @@ export class Player {
     });
   }
 
+  /**
+   * Takes the same steps with other pictures, and stays at the same moment. In the middle of a
+   * silence, that takes the new picture of its beat.
+   */
+  changePictures(steps: readonly PlayerStep[], silence?: Omit<Beat, 'outcome'>): void {
+    this.stale = false;
+    batch(() => {
+      this.steps.value = steps;
+      this.index.value = Math.min(this.index.peek(), steps.length - 1);
+      this.shown = undefined;
+      if (silence && silence.to === this.beat?.to) {
+        void this.resumeBeat({ ...this.beat, scene: silence.scene });
+      } else if (this.beats && this.playing.peek()) {
+        this.playFrom(steps, this.cursor.peek(), this.timeMs.peek() ?? 0);
+      } else {
+        this.pause();
+        void this.draw(false);
+      }
+    });
+  }
+
+  /** Replaces the beat that is being shown, and goes on from the same point in it. */
+  private async resumeBeat(beat: Beat): Promise<void> {
+    const generation = ++this.generation;
+    const shownMs = (beat.scene.durationMs ?? 0) * this.display!.progress;
+    const shown = this.showBeat(beat, generation, shownMs);
+    this.setFrozen(!this.playing.peek());
+    await shown;
+    if (generation === this.generation && this.playing.peek()) void this.playBeats();
+  }
+
   /** Starts the first beat of a command whose consequences are not known yet. `playFrom` continues it. */
   preview(beat: Beat): void {
     const display = this.display!;
@@ -242,6 +277,11 @@ export class Player {
     const shownMs = (previewed?.scene.durationMs ?? 0) * this.display!.progress;
     // If the beat has grown, only its first stage is certain to be the same.
     return previewed?.to === to ? shownMs : Math.min(shownMs, scene.stages?.[1]?.atMs ?? shownMs);
+  }
+
+  /** Whether the picture is in a wait without events. The cursor is then before the beat, not after it. */
+  get isInSilence(): boolean {
+    return Boolean(this.beat?.silenceMs);
   }
 
   /** The virtual time that has visibly passed since the cursor, while no event happens. */
@@ -322,8 +362,10 @@ export class Player {
     if (!this.recalled.value) this.playsAfterRecall = this.playing.value;
     batch(() => {
       this.pause();
-      if (this.beat) this.approach(this.beat);
+      // The end of a silence has not been shown yet, so there is no picture to return to.
+      if (this.isInSilence) this.shown = undefined;
       this.beat = undefined;
+      this.showsBeat = false;
       // With a clock, Play returns to the present instead of resuming this.
       this.phase.value = this.beats ? 'still' : 'animating';
       this.setFrozen(false);
@@ -354,8 +396,8 @@ export class Player {
   /** Starts automatic playback. At the end, it starts over, unless more steps may arrive. */
   play(): void {
     if (this.recalled.value) this.showPosition();
+    if (this.beats) this.setView('cluster');
     this.playing.value = true;
-    if (this.beats) this.view.value = 'cluster';
     if (this.beats && this.cursor.value < this.playhead.value) {
       this.enter(0, false);
       return;
@@ -415,31 +457,32 @@ export class Player {
     if (this.phase.value === 'still' && !this.beats) this.scheduleAdvance();
   }
 
-  /** Switches views. A step without a trace has only the cluster view. */
+  /** Pauses and switches views. The cursor and the clock stay. A step without a trace has only the cluster view. */
   setView(view: View): void {
     const step = this.step.value;
     if (view === 'code' && this.codeHidden.value) return;
     if (view === this.view.value || (view !== 'cluster' && step && !step.recording)) return;
-    this.view.value = view;
-    // Continuous playback may have gone on past the end of the step.
-    const isPast = this.beats && step && this.cursor.value > step.to;
-    this.goTo(this.index.value + (isPast ? 1 : 0));
+    batch(() => {
+      this.view.value = view;
+      if (this.stale) return;
+      this.pause();
+      if (this.showsBeat) this.setFrozen(true);
+      else void this.draw(false);
+    });
   }
 
   /** Moves the cursor to an event of the current run, and to the step that covers it, if any. */
   goToEvent(event: number): void {
     const current = this.step.value;
     if (!current || this.stale) return;
+    this.pause();
+    if (event === this.cursor.value) return;
     const covers = ({ run, from, to }: PlayerStep): boolean =>
       run === current.run && (event === to || (from < event && event < to));
     let index = covers(current) ? -1 : this.steps.value.findIndex(covers);
     // A running clock goes on from the first step, if the event is before it.
     if (this.beats && event < this.steps.value[0]!.to) index = 0;
-    batch(() => {
-      this.pause();
-      if (index >= 0) this.enter(index, false);
-      this.selectedEvent.value = event;
-    });
+    this.enter(index >= 0 ? index : this.index.value, false, event);
   }
 
   /** Resolves once the scenes requested so far have arrived or failed. */
@@ -447,15 +490,17 @@ export class Player {
     await this.lastFetch;
   }
 
-  private enter(index: number, animate: boolean): void {
+  /** Moves to an event or, by default, to the end of the step. */
+  private enter(index: number, animate: boolean, event?: number): void {
     clearTimeout(this.timer);
     this.overdue = false;
     batch(() => {
       this.index.value = Math.max(0, Math.min(index, this.steps.peek().length - 1));
       const step = this.step.peek();
       if (step && !step.recording) this.view.value = 'cluster';
-      this.selectedEvent.value = undefined;
-      this.beatTimeMs.value = undefined;
+      this.selectedEvent.value = event;
+      const hasOwnTime = this.beats && event !== undefined && event !== step?.to;
+      this.beatTimeMs.value = hasOwnTime ? step?.recording?.()?.timeAt(event) : undefined;
       void this.draw(animate);
     });
   }
@@ -502,7 +547,7 @@ export class Player {
         if (!wanted()) return;
         // Not before, because the outcome at the end of a run may be withdrawn when the run grows.
         this.revealOutcome();
-        if (beat) await this.showBeat(beat, generation);
+        if (beat) await this.showBeat(beat, generation, this.takeOverPreview(beat));
         else this.pause();
       }
     } catch (error) {
@@ -512,11 +557,11 @@ export class Player {
     }
   }
 
-  private async showBeat(beat: Beat, generation: number): Promise<void> {
+  private async showBeat(beat: Beat, generation: number, shownMs: number): Promise<void> {
     const display = this.display!;
     display.speed = this.speed.peek();
     this.shown = beat;
-    const shownMs = this.takeOverPreview(beat);
+    this.showsBeat = true;
     let played = display.play(beat.scene);
     if (shownMs > 0 && display.playing) played = display.playFrom(shownMs, Infinity);
     // The events after a silence have not happened until it is over.
@@ -553,11 +598,21 @@ export class Player {
   private async draw(animate: boolean): Promise<void> {
     const generation = ++this.generation;
     this.beat = this.previewed = undefined;
+    this.showsBeat = false;
     this.recalled.value = undefined;
     const [step, display] = [this.step.peek(), this.display];
     if (display?.playing) display.finish();
     try {
-      if (step && display && this.view.peek() === 'cluster') {
+      const isVisible = step && display && this.view.peek() === 'cluster';
+      const event = this.cursor.peek();
+      if (isVisible && step.sceneAt && event !== step.to) {
+        this.phase.value = 'loading';
+        const scene = await step.sceneAt(event);
+        if (generation !== this.generation) return;
+        this.setFrozen(false);
+        this.shown = { scene, to: event };
+        display.show(scene);
+      } else if (isVisible) {
         const inFlight = this.inFlightAfter(step.from);
         // A scene that was fetched after a jump does not know about them.
         if (inFlight.length > 0) this.fetchedScenes.delete(step);

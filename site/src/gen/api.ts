@@ -23,6 +23,16 @@ export interface RunFile {
   text: string;
 }
 
+/** IdentifyRequest holds the start of a file, of which dump.SampleBytes are enough. */
+export interface IdentifyRequest {
+  sample: string;
+}
+
+export interface IdentifyResponse {
+  /** `kind` is "diagnosis" for a dump, and for the other files that diagnose reads or can explain. */
+  kind: 'script' | 'trace' | 'diagnosis' | 'unknown';
+}
+
 /** ActRequest executes Command after event Base. The resulting branch becomes the current run. */
 export interface ActRequest {
   base: number;
@@ -62,6 +72,8 @@ export interface OpenResponse extends LoadResponse {
 export interface ActResponse extends RunResponse {
   /** `from` is the index of the command's first event. */
   from: number;
+  /** `skipped` reports that the command did not run, because the run had already failed by event Base. */
+  skipped?: boolean;
 }
 
 /** RunResponse describes the current run. */

@@ -5,6 +5,7 @@ import { html } from 'lit-html';
 import { fetchSteps, pageText, startPlayer } from '../app/prebuilt.ts';
 import { showStartupError } from '../app/start.ts';
 import type { PlayerStep } from '../engine/player.ts';
+import { syncAddress } from '../features/bugs/address.ts';
 import { player } from '../state/player.ts';
 import { slot } from '../ui/slot.ts';
 import { sideBySide } from '../views/cluster/side-by-side.ts';
@@ -36,6 +37,7 @@ async function loadStory(): Promise<void> {
 
 async function main(): Promise<void> {
   await loadStory();
+  syncAddress();
   await startPlayer(() => {
     if (player.index.value === 0) return { above: html`${introduction}` };
     return player.atEnd.value ? { stage: html`${comparison}`, pinned: html`${onward}` } : {};

@@ -4,12 +4,14 @@ import { html, type TemplateResult } from 'lit-html';
 import { showStartupError, startPage } from '../app/start.ts';
 import { startWorkers } from '../app/workers.ts';
 import {
-  exampleFragment,
+  hasUnsavedDump,
+  linksToExample,
   openExampleDump,
   openFiles,
   showDumpDialog,
 } from '../features/diagnosis/dialog.ts';
 import { diagnosisSlots } from '../features/diagnosis/findings.ts';
+import { revealStageAfterChangeOf } from '../features/player/attention.ts';
 import { playerLayout } from '../features/player/layout.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menu-item.ts';
@@ -26,14 +28,15 @@ import { addToolShortcuts } from '../features/sandbox/tools.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
 import { watchReader } from '../session/clock.ts';
-import { currentEntry } from '../session/session.ts';
+import { currentEntry, session } from '../session/session.ts';
 import { keepSpareRun } from '../session/spare.ts';
 import { askBeforeLeaving } from '../session/unsaved.ts';
 import { onFileDrop } from '../ui/file-input.ts';
 
 function layout(): TemplateResult {
   const slots = sandboxSlots(
-    html`${menuItem('cluster', showClusterDialog)} ${menuItem('diagnose', showDumpDialog)}`,
+    html`${menuItem('cluster', () => showClusterDialog(openFiles))}
+    ${menuItem('diagnose', showDumpDialog)}`,
   );
   return playerLayout({
     title: t('sandbox.title'),
@@ -47,7 +50,7 @@ function layout(): TemplateResult {
 
 async function openFragment(): Promise<void> {
   await openLink();
-  if (location.hash === exampleFragment) openExampleDump();
+  if (linksToExample()) openExampleDump();
 }
 
 async function main(): Promise<void> {
@@ -56,11 +59,11 @@ async function main(): Promise<void> {
   watchReader();
   keepSpareRun();
   setShareHandler(shareSession);
-  // A dump is never stored.
-  askBeforeLeaving(() => Boolean(currentEntry.value?.inputs.tree));
+  askBeforeLeaving(hasUnsavedDump);
+  revealStageAfterChangeOf(session);
   // Two history entries can hold different runs under one address, which hashchange would miss.
   addEventListener('popstate', openFragment);
-  onFileDrop(openFiles);
+  onFileDrop((...files) => openFiles(files));
   startWorkers();
   await openFragment();
   rememberRun();

@@ -6,7 +6,7 @@ import * as engine from '../engine/client.ts';
 import { Recording } from '../engine/recording.ts';
 import { t } from '../lib/i18n.ts';
 import { errorMessage } from '../state/notice.ts';
-import { type Command, tick, untilIdle, withTick } from './script.ts';
+import { type Command, tick, untilIdle, withoutPosition, withTick } from './script.ts';
 
 /**
  * A command and the run up to its end. The root entry is the cluster that the reader was given. A
@@ -25,6 +25,8 @@ export interface HistoryEntry extends Command {
   failure: string;
   /** Whether the failure is that the run has as many events as a browser can hold. */
   full: boolean;
+  /** Whether the command did not run, because the run had already failed. */
+  skipped?: boolean;
   /** Whether nothing more will happen without a command or a periodic timer. */
   idle: boolean;
 }
@@ -92,9 +94,14 @@ export async function extend(
   const lines = await engine.splitScript(`${script}\n${command.followUp}`);
   for (const [i, line] of lines.entries()) {
     const after = i === 0 ? base : lastEvent(entry);
-    const result = await engine.execute(entry.inputs, after, line);
-    if (i === 0) entry.from = result.from;
+    // The reader never sees the run's script, so a position in it would mean nothing.
+    const result = await engine.execute(entry.inputs, after, line).catch((error: Error) => {
+      error.message = withoutPosition(error.message);
+      throw error;
+    });
+    if (i === 0) [entry.from, entry.skipped] = [result.from, result.skipped ?? false];
     Object.assign(entry, endOf(result));
+    entry.failure = withoutPosition(entry.failure);
     if (entry.failure) break;
     if (i === 0) await begun?.(entry);
   }

@@ -2,7 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupCommands, isWholeRun, linesAfter, withTick } from './script.ts';
+import {
+  groupCommands,
+  isWholeRun,
+  linesAfter,
+  withoutPosition,
+  withTick,
+} from './script.ts';
 
 function followUps(text: string, autoRun: boolean): string[] {
   return groupCommands(text.split('\n'), autoRun).map((command) => command.followUp);
@@ -34,6 +40,11 @@ test('a cluster line, a directive or a trace makes a whole run', () => {
   for (const text of whole) assert.ok(isWholeRun(text), text);
   for (const text of ['', 'clusters', '# cluster\nhold 0', 'zk set /a {}'])
     assert.ok(!isWholeRun(text), text);
+});
+
+test('an error loses its position, and nothing else', () => {
+  assert.equal(withoutPosition('script:12:8: unknown command'), 'unknown command');
+  assert.equal(withoutPosition('script:3: echo script:4: x'), 'echo script:4: x');
 });
 
 test('the seconds of the running clock merge into one line', () => {

@@ -38,21 +38,22 @@ export function linesAfter(lines: string[], count: number): string[] {
   return lines.slice(count + done.filter(({ followUp }) => followUp).length);
 }
 
-/** Reports whether text begins as a trace file does, which no script can. */
-export function isTrace(text: string): boolean {
-  return text.trimStart().startsWith('{');
-}
-
 /** Reports whether text describes a whole run, instead of commands to add to the current one. */
 export function isWholeRun(text: string): boolean {
   const hasDirective = /^\s*#@(seed|end-setup)\b/m.test(text);
-  return isTrace(text) || hasDirective || /^cluster(\s|$)/.test(firstCommand(text));
+  const isTrace = text.trimStart().startsWith('{'); // no script begins that way
+  return isTrace || hasDirective || /^cluster(\s|$)/.test(firstCommand(text));
 }
 
 /** Returns the first line that is neither blank nor a comment. */
 export function firstCommand(text: string): string {
   const lines = text.split('\n').map((line) => line.trim());
   return lines.find((line) => line !== '' && !line.startsWith('#')) ?? '';
+}
+
+/** Removes the line and column from the simulator's error, for a command that is not in a file. */
+export function withoutPosition(error: string): string {
+  return error.replace(/^script:[\d:]+ /, '');
 }
 
 /** Adds a second of the running clock to a script, in its last line if that is the clock's too. */

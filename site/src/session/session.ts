@@ -7,6 +7,7 @@ import { batch, computed, signal, untracked } from '@preact/signals-core';
 import * as engine from '../engine/client.ts';
 import type { Beat, PlayerStep } from '../engine/player.ts';
 import type { Show } from '../gen/diagram.ts';
+import { t } from '../lib/i18n.ts';
 import { notice, showError } from '../state/notice.ts';
 import { cursor, player } from '../state/player.ts';
 import {
@@ -27,9 +28,11 @@ import {
   narrationStart,
   openingStep,
   type StepOptions,
+  type Suggestion,
   stepsOf,
   type Topic,
   topicOf,
+  topicShow,
 } from './steps.ts';
 
 export interface Session extends StepOptions {
@@ -83,6 +86,9 @@ export const followedPartition = signal('');
 /** What stays in view, such as the open controller or the time view of a topic. */
 export const pinnedShow = signal<Show | undefined>(undefined);
 
+/** The picture that a topic or a suggestion has replaced with its own, for Undo. */
+const replacedShows = new WeakMap<HistoryEntry, Show | undefined>();
+
 /** What the reader has chosen to see in every diagram, if anything. */
 export const showOverrides = computed<Show | undefined>(() => {
   const partition = followedPartition.value;
@@ -98,7 +104,7 @@ export const latestEntries = signal<HistoryEntry[]>([]);
 /** Whether the simulation plays out the consequences of each command by itself. */
 export const autoRun = signal(true);
 
-/** The script, or the name of the topic, that is waiting for the simulator, if any. */
+/** The script, or the name of the topic or file, that is waiting for the simulator, if any. */
 export const pendingScript = signal('');
 
 /** The end of the latest command's first step, until continuous playback has begun to show it. */
@@ -292,6 +298,10 @@ async function append(
   const isWatched = isNext && owner.beats && player.view.value === 'cluster';
   const begun = isWatched ? (entry: HistoryEntry) => showFirstEffect(owner, entry) : undefined;
   const entry = await extend(parent, base, command, begun);
+  if (entry.skipped) {
+    const { full, failure } = entry;
+    throw new Error(full ? failure : t('sandbox.stopped', { failure }));
+  }
   if (session.value === owner) historyEntries.value = [...historyEntries.value, entry];
   return entry;
 }
@@ -411,18 +421,42 @@ export async function runScript(script: string): Promise<ScriptResult> {
   return { succeeded, rest };
 }
 
+function operation(script: string): Command {
+  return { script, followUp: autoRun.value && script !== untilIdle ? untilIdle : '' };
+}
+
 /** Runs the script of a button as one history entry. */
 export function runOperation(script: string, base?: number): Promise<boolean> {
-  const followUp = autoRun.value && script !== untilIdle ? untilIdle : '';
-  return runCommands([{ script, followUp }], base);
+  return runCommands([operation(script)], base);
+}
+
+/** Runs a command that comes with its own picture. The picture lasts no longer than the command. */
+async function performWithShow(
+  owner: Session,
+  command: Command,
+  show: Show | undefined,
+  options: PerformOptions = {},
+): Promise<void> {
+  const before = pinnedShow.value;
+  pinnedShow.value = show;
+  const ran = (count: number): void => {
+    if (session.value !== owner) return;
+    if (count > 0) replacedShows.set(currentEntry.value!, before);
+    else pinnedShow.value = before;
+  };
+  await perform(owner, [command], { ...options, ran });
+}
+
+export function runSuggestion({ script, show }: Suggestion): Promise<boolean> {
+  if (!show) return runOperation(script);
+  return enqueueInput(script, (owner) => performWithShow(owner, operation(script), show));
 }
 
 export function runTopic({ label, script, show, base }: Topic): Promise<boolean> {
-  pinnedShow.value = show;
   autoRun.value = true;
   // The current run may have left the root before `base`.
   return enqueueInput(label, (owner) =>
-    perform(owner, [{ script, followUp: untilIdle }], { base, branch: historyEntries.value[0] }),
+    performWithShow(owner, operation(script), show, { base, branch: historyEntries.value[0] }),
   );
 }
 
@@ -468,9 +502,14 @@ export function undo(): void {
     if (undoRestoresSession.value) return restoreReplaced(owner);
     const position = commandIndex.value;
     if (position === 0) return;
-    // A topic has chosen its own picture, which would hide the rest of the cluster.
-    if (topicOf(commandEntry(entry), owner.opening)) pinnedShow.value = undefined;
+    const undone = commandEntry(entry);
     historyEntries.value = historyEntries.value.slice(0, position);
+    if (replacedShows.has(undone)) {
+      pinnedShow.value = replacedShows.get(undone);
+    } else if (topicOf(undone, owner.opening)) {
+      // A replayed history does not say what the reader was looking at.
+      pinnedShow.value = topicShow(currentEntry.value!, owner.opening);
+    }
     player.stale = true;
     await present();
   });
@@ -480,10 +519,8 @@ export function undo(): void {
 function redraw(): void {
   void enqueueEdit(async (owner, entry) => {
     const steps = await stepsOf(entry, owner, showOverrides.value);
-    if (session.value !== owner) return;
-    if (owner.beats && player.playing.value)
-      player.playFrom(steps, cursor.value, player.timeMs.value ?? 0);
-    else player.load(steps, player.index.value);
+    const silence = player.isInSilence ? await beatAfter(entry, cursor.value) : undefined;
+    if (session.value === owner) player.changePictures(steps, silence);
   });
 }
 

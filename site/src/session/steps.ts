@@ -107,17 +107,19 @@ export async function stepsOf(
   if (opening?.show) narration[0]!.show = opening.show;
   // Where a clock runs, only the reader or a topic opens the controller.
   const closed = beats !== undefined && !overrides?.controller?.length;
-  const fetchScene = ({ from, to, show }: Step): Promise<Scene> =>
+  const fetchScene = ({ from, to, show }: Pick<Step, 'from' | 'to' | 'show'>): Promise<Scene> =>
     engine.scene(entry.inputs, from, to, { ...show, ...overrides, closed });
   const recording = (): Recording | undefined => entry.recording.value;
-  const steps = narratedSteps(
-    adapt?.(narration) ?? narration,
-    recording,
-    fetchScene,
-    foldsWarnings,
-  );
+  const adapted = adapt?.(narration) ?? narration;
+  const steps = narratedSteps(adapted, recording, fetchScene, foldsWarnings);
+  for (const [i, step] of adapted.entries()) {
+    const { from, to } = step;
+    steps[i]!.sceneAt = (event) =>
+      fetchScene({ ...step, from: from < event && event < to ? from : event, to: event });
+  }
   if (opening?.at !== start) return steps;
   const scene = opening.scene && !overrides ? opening.scene : steps[0]!.scene;
   const first = openingStep({ ...opening, slot: steps[0]!.slot }, scene, recording);
+  first.sceneAt = steps[0]!.sceneAt!;
   return entry.parent ? [first, ...steps.slice(1)] : [first];
 }

@@ -4,9 +4,9 @@ import { computed, effect } from '@preact/signals-core';
 import { hasCommand } from './history.ts';
 import { currentEntry } from './session.ts';
 
-/** Has the browser ask before it leaves the page, while the reader has acted and `isUnsaved` holds. */
-export function askBeforeLeaving(isUnsaved = (): boolean => true): void {
-  const asks = computed(() => hasCommand(currentEntry.value) && isUnsaved());
+/** Has the browser ask before it leaves the page, while `isUnsaved` holds. By default, that is once the reader has acted. */
+export function askBeforeLeaving(isUnsaved = (): boolean => hasCommand(currentEntry.value)): void {
+  const asks = computed(isUnsaved);
   const ask = (e: Event): void => e.preventDefault();
   effect(() => {
     // A listener that is always there would keep the page out of the browser's back/forward cache.

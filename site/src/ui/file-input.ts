@@ -31,10 +31,11 @@ export function filePicker(label: string, open: Opener, multiple = false): Templ
   </label>`;
 }
 
-/** Dragged text, and files that are dropped on a form field, keep their usual behavior. */
+/** Dragged text, and files that are dropped on a file field, keep their usual behavior. */
 export function onFileDrop(open: Opener): void {
   const accepts = (e: DragEvent): boolean | undefined =>
-    e.dataTransfer?.types.includes('Files') && !(e.target instanceof HTMLInputElement);
+    e.dataTransfer?.types.includes('Files') &&
+    !(e.target instanceof HTMLInputElement && e.target.type === 'file');
   addEventListener('dragover', (e) => accepts(e) && e.preventDefault());
   addEventListener('drop', (e) => {
     if (!accepts(e)) return;

@@ -7,21 +7,34 @@ import { live } from 'lit-html/directives/live.js';
 import * as engine from '../../engine/client.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
-import { enqueue } from '../../session/session.ts';
-import { errorMessage } from '../../state/notice.ts';
+import { hasCommand } from '../../session/history.ts';
+import {
+  currentEntry,
+  enqueue,
+  pendingScript,
+  type Session,
+  session,
+} from '../../session/session.ts';
+import { errorMessage, notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { engineStatus } from '../../ui/engine-status.ts';
-import { filePicker, textOf } from '../../ui/file-input.ts';
+import { filePicker } from '../../ui/file-input.ts';
 import type { Content } from '../../ui/template.ts';
-import { setAddress } from '../sandbox/address.ts';
+import { isAddressed, setAddress } from '../sandbox/address.ts';
 import { openDefaultCluster } from '../sandbox/clusters.ts';
+import { fileOpener } from '../sandbox/open-files.ts';
+import { linkParameters } from '../share/run-link.ts';
 import { plainReport } from './findings.ts';
 import { diagnosis, openDiagnosis } from './session.ts';
 
 /** The URL fragment that opens the example dump. */
-export const exampleFragment = '#example-dump';
+const exampleFragment = '#example-dump';
 
-const example = new File([pageData<{ exampleDump: string }>().exampleDump], 'example.tree');
+const example = { name: 'example.tree', text: pageData<{ exampleDump: string }>().exampleDump };
+
+export function linksToExample(): boolean {
+  return linkParameters(location.hash).has(exampleFragment.slice(1));
+}
 
 /** The files of the latest diagnosis, to which the reader can add. */
 const files = signal<Partial<Record<keyof engine.DiagnoseResponse['used'], engine.TextFile>>>({});
@@ -33,6 +46,16 @@ let diagnosedVersion = '';
 /** The progress of the latest files, or the reason that they are not in the sandbox. */
 const status = signal<Content>(nothing);
 
+/** The session behind the dialog, if the latest dump has findings but no diagram. */
+const behindReport = signal<Session | undefined>(undefined);
+
+/** Reports whether leaving the page would lose a dump, which is never stored, or the commands run on one. */
+export function hasUnsavedDump(): boolean {
+  if (session.value && session.value === behindReport.value) return true;
+  if (!diagnosis.value) return false;
+  return hasCommand(currentEntry.value) || !(isAddressed() && linksToExample());
+}
+
 function sources(): string[] {
   const { dump, describe, properties } = files.value;
   const names = [dump?.name, describe?.name, properties?.name];
@@ -42,16 +65,12 @@ function sources(): string[] {
 function chrootChoice(chroots: string[]): TemplateResult {
   const choose = (path: string): void => {
     chroot = path;
-    openFiles();
+    enqueueDiagnosis();
   };
   const button = (path: string): TemplateResult =>
     html`<button class="suggestion" @click=${() => choose(path)}>${path}</button>`;
   return html`<p>${t('diagnosis.chooseChroot')}</p>
     ${chroots.map(button)}`;
-}
-
-async function read(file: File): Promise<engine.TextFile> {
-  return { name: file.name, text: await textOf(file) };
 }
 
 /** Adds files to the earlier ones, unless they include a new dump, which may be of another cluster. */
@@ -72,8 +91,8 @@ async function diagnoseWith(added: engine.TextFile[]): Promise<engine.DiagnoseRe
   return result;
 }
 
-async function diagnose(added: File[]): Promise<void> {
-  const { illustration, chroots } = await diagnoseWith(await Promise.all(added.map(read)));
+async function diagnose(added: engine.TextFile[]): Promise<void> {
+  const { illustration, chroots } = await diagnoseWith(added);
   if (!illustration) {
     status.value = chroots ? chrootChoice(chroots) : html`<p>${t('diagnosis.needsDump')}</p>`;
     return;
@@ -81,6 +100,7 @@ async function diagnose(added: File[]): Promise<void> {
   // The findings of an earlier dump must not stay behind the dialog, to be taken for these.
   const showPlain = (reason: string): void => {
     if (diagnosis.value) openDefaultCluster();
+    behindReport.value = session.value;
     status.value = plainReport(illustration.report, reason);
   };
   if (illustration.notSimulated) return showPlain(illustration.notSimulated);
@@ -94,22 +114,32 @@ async function diagnose(added: File[]): Promise<void> {
 }
 
 /** Diagnoses with more files. If that fails, the dialog says why and the sandbox keeps its cluster. */
-export function openFiles(...added: File[]): void {
-  showDumpDialog();
+async function diagnoseInDialog(added: engine.TextFile[]): Promise<void> {
+  showProgress();
+  await diagnose(added).catch((error) => {
+    status.value = html`<p class="error">${errorMessage(error)}</p>`;
+  });
+  document.querySelector('.modal[open] .finding-body')?.scrollIntoView();
+}
+
+/** Opens any kind of file that the sandbox takes. */
+export const openFiles = fileOpener(diagnoseInDialog);
+
+function showProgress(): void {
+  if (!document.querySelector('.modal[open] .drop-zone')) showDumpDialog();
+  notice.value = '';
   status.value = html`<p>${t('diagnosis.working')}</p>`;
-  void enqueue(() =>
-    diagnose(added)
-      .catch((error) => {
-        status.value = html`<p class="error">${errorMessage(error)}</p>`;
-      })
-      .then(() => document.querySelector('.modal[open] .finding-body')?.scrollIntoView()),
-  );
+}
+
+function enqueueDiagnosis(...added: engine.TextFile[]): void {
+  showProgress(); // The simulator may still be loading.
+  void enqueue(() => diagnoseInDialog(added));
 }
 
 export function openExampleDump(): void {
   files.value = {};
   chroot = kafkaVersion = '';
-  openFiles(example);
+  enqueueDiagnosis(example);
 }
 
 function versionForm(): TemplateResult {
@@ -118,7 +148,7 @@ function versionForm(): TemplateResult {
   };
   const onSubmit = (e: Event): void => {
     e.preventDefault();
-    openFiles();
+    enqueueDiagnosis();
   };
   return html`<form class="kafka-version" @submit=${onSubmit}>
     <label class="form-field">
@@ -138,18 +168,22 @@ function content(): TemplateResult {
     <pre>kafka-topics.sh --bootstrap-server HOST:9092 --describe > describe.txt 2>&1</pre>
     <p>${t('diagnosis.private')} ${t('sandbox.replacesHistory')}</p>
     <div class="drop-zone">
-      ${filePicker(t('diagnosis.choose'), openFiles, true)}
+      ${filePicker(t('diagnosis.choose'), (...chosen) => openFiles(chosen), true)}
       <button class="box" data-action="example" @click=${openExampleDump}>
         ${t('diagnosis.example')}
       </button>
       ${names.length > 0 ? t('diagnosis.sources', { names: names.join(', ') }) : nothing}
     </div>
     ${versionForm()}
-    <div class="finding-body" role="status">${engineStatus(false)} ${status.value}</div>
+    <div class="finding-body" role="status">
+      ${engineStatus(pendingScript.value !== '')}
+      ${notice.value ? html`<p class="error">${notice.value}</p>` : nothing} ${status.value}
+    </div>
   </div>`;
 }
 
 export function showDumpDialog(): void {
+  notice.value = '';
   status.value = nothing;
   openDialog(t('sandbox.menu.diagnose'), content);
 }

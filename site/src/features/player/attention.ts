@@ -1,10 +1,11 @@
 // Directs the reader to each new step: scrolls to its start, keeps the keyboard focus on the page
 // and announces it to screen readers.
 
-import { effect, untracked } from '@preact/signals-core';
+import { effect, type ReadonlySignal, untracked } from '@preact/signals-core';
 import { isPassing } from '../../engine/pace.ts';
 import { player } from '../../state/player.ts';
 import { narrationHidden } from '../../state/presenter.ts';
+import { isStacked } from '../../state/viewport.ts';
 import { afterRender } from '../../ui/template.ts';
 import { positionLabel } from './controls.ts';
 
@@ -35,7 +36,18 @@ function announceStep(): void {
   announce(inPassing ? step.title : [position, ...narration].filter(Boolean).join('. '));
 }
 
+/** On a narrow screen, the stage scrolls with the text, so what replaces its content may be out of view. */
+export function revealStageAfterChangeOf(subject: ReadonlySignal<unknown>): void {
+  let shown = subject.peek();
+  afterRender.push(() => {
+    if (shown === subject.peek()) return;
+    shown = subject.peek();
+    if (isStacked()) document.getElementById('stage')?.scrollIntoView({ block: 'start' });
+  });
+}
+
 export function followSteps(): void {
+  revealStageAfterChangeOf(player.view);
   effect(announceStep);
   let shown = player.step.value;
   let lastFocused: Element | undefined;

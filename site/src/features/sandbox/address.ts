@@ -1,10 +1,11 @@
 // Keeps the address bar true. It holds a link only until the run is no longer the one in the link.
 
+import { signal } from '@preact/signals-core';
 import { clearAddress, replaceFragment } from '../../lib/fragment.ts';
 import { commandEntry, type HistoryEntry } from '../../session/history.ts';
 import { currentEntry, historyEntries } from '../../session/session.ts';
 
-let addressed: HistoryEntry | undefined;
+const addressed = signal<HistoryEntry | undefined>(undefined);
 
 /** The clock does not outdate a link. The example dump's link stands for the dump, whatever follows. */
 function subject(): HistoryEntry | undefined {
@@ -14,7 +15,7 @@ function subject(): HistoryEntry | undefined {
 
 /** Declares that the address bar describes the current run. */
 export function keepAddress(): void {
-  addressed = subject();
+  addressed.value = subject();
 }
 
 /** Puts a fragment that describes the current run in the address bar. */
@@ -23,6 +24,11 @@ export function setAddress(fragment: string): void {
   keepAddress();
 }
 
+/** Reports whether the address bar was last declared to describe the current run. */
+export function isAddressed(): boolean {
+  return subject() === addressed.value;
+}
+
 export function clearOutdatedAddress(): void {
-  if (location.hash && subject() !== addressed) clearAddress();
+  if (location.hash && subject() !== addressed.peek()) clearAddress();
 }

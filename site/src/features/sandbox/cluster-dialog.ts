@@ -4,13 +4,13 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { t } from '../../lib/i18n.ts';
-import { isTrace, untilIdle } from '../../session/script.ts';
+import { untilIdle } from '../../session/script.ts';
 import { working } from '../../session/session.ts';
-import { notice, showError } from '../../state/notice.ts';
+import { notice } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
-import { textOf } from '../../ui/file-input.ts';
 import { inputValue } from '../../ui/template.ts';
 import { openCluster, openPreset, openScript, type Preset, presets } from './clusters.ts';
+import type { OpenFiles } from './open-files.ts';
 
 const initialSize = { brokers: 5, topics: 1, partitions: 3, replicas: 3, servers: 1 };
 type Size = typeof initialSize;
@@ -83,22 +83,19 @@ function sizeFields(): TemplateResult {
   return html`<div class="field-grid">${fields.map((field) => sizeField(...field))}</div>`;
 }
 
-async function readFile(e: Event): Promise<void> {
-  const { files, form } = e.target as HTMLInputElement;
-  notice.value = '';
-  const text = files?.[0] && (await textOf(files[0]).catch(showError));
-  if (!text) return;
-  // A trace is not for editing, and its megabytes would freeze the field.
-  if (isTrace(text)) await closeOnSuccess(openScript(text));
-  else form!.querySelector('textarea')!.value = text;
-}
-
-function scriptFields(): TemplateResult {
+function scriptFields(openFiles: OpenFiles): TemplateResult {
+  const choose = (e: Event): void => {
+    const { files, form } = e.target as HTMLInputElement;
+    if (!files?.[0]) return;
+    void openFiles([files[0]], (script) => {
+      form!.querySelector('textarea')!.value = script;
+    });
+  };
   return html`<label class="form-field">
       ${t('sandbox.scriptHint')}
       <textarea name="text" rows="5" spellcheck="false" required></textarea>
     </label>
-    <label>${t('sandbox.fromFile')} <input type="file" @change=${readFile} /></label>`;
+    <label>${t('sandbox.fromFile')} <input type="file" @change=${choose} /></label>`;
 }
 
 function section(
@@ -118,15 +115,15 @@ function section(
   </details>`;
 }
 
-function content(): TemplateResult {
+function content(openFiles: OpenFiles): TemplateResult {
   return html`<p role="status">${t(working.value ? 'shell.loading' : 'sandbox.replacesHistory')}</p>
     ${section('size', sizeFields(), openSized)}
-    ${section('script', scriptFields(), (form) => openScript(String(form.get('text'))))}
+    ${section('script', scriptFields(openFiles), (form) => openScript(String(form.get('text'))))}
     ${notice.value ? html`<p class="error" role="alert">${notice.value}</p>` : nothing}
     <div class="preset-list">${presets.map(presetButton)}</div>`;
 }
 
-export function showClusterDialog(): void {
+export function showClusterDialog(openFiles: OpenFiles): void {
   notice.value = '';
-  openDialog(t('sandbox.menu.cluster'), content);
+  openDialog(t('sandbox.menu.cluster'), () => content(openFiles));
 }

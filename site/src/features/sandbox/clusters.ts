@@ -118,11 +118,13 @@ export function openPreset(preset: Preset): Promise<boolean> {
   return openCluster(inputsOf(preset));
 }
 
-/** Does the same with the text of a script file or a trace. */
+/** Plays the text of a script file or a trace from the start. It must run in the sandbox's queue. */
+export async function playScript(text: string): Promise<void> {
+  const loaded = await engine.openFile(text);
+  await playFromStart(loaded);
+  if (loaded.differs) notice.value = t('sandbox.traceDiffers');
+}
+
 export function openScript(text: string): Promise<boolean> {
-  return enqueue(async () => {
-    const loaded = await engine.openFile(text);
-    await playFromStart(loaded);
-    if (loaded.differs) notice.value = t('sandbox.traceDiffers');
-  });
+  return enqueue(() => playScript(text));
 }

@@ -8,7 +8,12 @@ import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatTags } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import { commandEntry, type HistoryEntry, lastEvent } from '../../session/history.ts';
-import { firstCommand, isWholeRun, startsWithWords } from '../../session/script.ts';
+import {
+  firstCommand,
+  isWholeRun,
+  startsWithWords,
+  withoutPosition,
+} from '../../session/script.ts';
 import {
   currentEntry,
   enqueue,
@@ -28,9 +33,11 @@ import { Prompt, promptOutput } from './prompt.ts';
 
 /** The prompt's own reply to the latest input: help, or an error. */
 export const reply = signal('');
-latestEntries.subscribe(() => {
-  reply.value = '';
-});
+for (const subject of [latestEntries, session]) {
+  subject.subscribe(() => {
+    reply.value = '';
+  });
+}
 
 /** Asks about the end of the run unless it is paused, because any other moment takes a replay. */
 async function ask(options: {
@@ -82,9 +89,11 @@ async function interpret(script: string): Promise<ScriptResult> {
 
 async function run(script: string): Promise<string> {
   const { succeeded, rest } = await interpret(script);
-  if (!succeeded && session.value?.beats) {
-    // A terminal prints its errors. The position in the run's script would mean nothing here.
-    reply.value = `${notice.value.replace(/^script:[\d:]+ /, '')}\n${t('sandbox.helpHint')}`;
+  // A terminal prints its errors. A session that runs its own commands also reports on them.
+  if (!succeeded && session.value && !session.value.run) {
+    const error = script.trim().includes('\n') ? notice.value : withoutPosition(notice.value);
+    // After a failed check, no example would run either.
+    reply.value = currentEntry.value?.failure ? error : `${error}\n${t('sandbox.helpHint')}`;
     notice.value = '';
   }
   typedEntries.value = latestEntries.value;

@@ -158,5 +158,5 @@ export function openMenu(selection: Selection, anchor: SVGElement): void {
   } else {
     openPopover(anchor, selection.item.label, itemMenu(selection.item));
   }
-  if (player.silenceShownMs === 0) player.display?.finish();
+  if (!player.isInSilence) player.display?.finish();
 }

@@ -23,7 +23,7 @@ import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
-import { decodeRunLink, type LinkedRun } from '../share/run-link.ts';
+import { decodeRunLink, type LinkedRun, linkParameters, maxLinkBytes } from '../share/run-link.ts';
 import { clearOutdatedAddress, keepAddress } from './address.ts';
 import { openDefaultCluster, presets, showRun } from './clusters.ts';
 import { finalHash, historyFragment, saveScript } from './share.ts';
@@ -47,17 +47,21 @@ async function replayLink(params: URLSearchParams): Promise<void> {
   const isShared = currentFragment() === location.hash;
   const linked = await decodeRunLink(params);
   if (!linked) throw new Error(t('sandbox.badLink'));
+  if (linked === 'tooLarge')
+    throw new Error(t('sandbox.linkTooLarge', { limit: maxLinkBytes >> 20 }));
   await showRun(await engine.openRun(linked.run), linked.history);
   sharedEntry.value = isShared ? currentEntry.value : undefined;
   const expected = params.get('c');
   await loadRecording(currentEntry.value!);
   const actual = finalHash(currentEntry.value!);
-  if (expected && expected !== actual && !wasRedacted(linked)) notice.value = t('sandbox.differs');
+  // A hash that has lost its end says nothing about the version.
+  if (expected && !actual.startsWith(expected) && !wasRedacted(linked))
+    notice.value = t('sandbox.differs');
 }
 
 /** Falls back to the default cluster if the page's URL has no usable run. */
 export async function openLink(): Promise<void> {
-  const params = new URLSearchParams(currentFragment().slice(1));
+  const params = linkParameters(currentFragment());
   if (params.has('k')) await enqueue(() => replayLink(params).finally(keepAddress));
   const topic = presets[0]!.topics?.find(({ id }) => id === params.get('topic'));
   if (topic || !session.value) openDefaultCluster();

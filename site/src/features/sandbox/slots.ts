@@ -19,7 +19,7 @@ import {
   pendingScript,
   pinnedShow,
   pinShow,
-  runOperation,
+  runSuggestion,
   runTopic,
   session,
   undoRestoresSession,
@@ -60,11 +60,10 @@ function scriptEcho(event = cursor.value): Content {
   </div>`;
 }
 
-function suggestion({ label, script, show }: Suggestion): TemplateResult {
+function suggestion(suggested: Suggestion): TemplateResult {
+  const { label, script } = suggested;
   const run = (): void => {
-    if (pendingScript.value) return;
-    if (show) pinnedShow.value = show;
-    void runOperation(script);
+    if (!pendingScript.value) void runSuggestion(suggested);
   };
   return html`<button class="suggestion" title=${script} @click=${run}>${label}</button>`;
 }

@@ -4,7 +4,13 @@ import assert from 'node:assert/strict';
 import { type Duplex, Readable, Writable } from 'node:stream';
 import { test } from 'node:test';
 import { createDeflateRaw, createInflateRaw } from 'node:zlib';
-import { decodeRunLink, encodeRunLink, type LinkedRun } from './run-link.ts';
+import {
+  decodeRunLink,
+  encodeRunLink,
+  type LinkedRun,
+  linkParameters,
+  maxLinkBytes,
+} from './run-link.ts';
 
 /** Adapts a zlib stream to the interface of CompressionStream. */
 function webStream(create: () => Duplex) {
@@ -24,7 +30,7 @@ Object.assign(globalThis, {
 
 const run = { setup: 'cluster brokers=0\n', script: '# 注释\n', seed: 7 };
 
-async function roundTrip(linked: LinkedRun): Promise<LinkedRun | undefined> {
+async function roundTrip(linked: LinkedRun): ReturnType<typeof decodeRunLink> {
   const fragment = await encodeRunLink(linked, 'hash');
   return decodeRunLink(new URLSearchParams(fragment.slice(1)));
 }
@@ -33,7 +39,22 @@ test('a run and its history survive a round trip', async () => {
   const linked: LinkedRun = { run, history: [[-1, -1, '', '']] };
   assert.deepEqual(await roundTrip({ run }), { run });
   assert.deepEqual(await roundTrip(linked), linked);
-  assert.equal((await roundTrip({ run: { ...run, seed: 0 } }))?.run.seed, 0);
+  assert.deepEqual(await roundTrip({ run: { ...run, seed: 0 } }), { run: { ...run, seed: 0 } });
+});
+
+test('the punctuation of a sentence is not part of a link', () => {
+  for (const end of ['', '.', ')', ').', '%3E', '%E3%80%82%E7%84%B6%E5%90%8E', '%']) {
+    assert.equal(String(linkParameters(`#v=5&k=a-_b&c=0f${end}`)), 'v=5&k=a-_b&c=0f');
+    assert.equal(linkParameters(`#v=5&k=a-_${end}`).get('k'), 'a-_');
+    assert.ok(linkParameters(`#example-dump${end}`).has('example-dump'));
+  }
+  assert.equal(String(linkParameters('')), '');
+});
+
+test('a link holds no more than a script may', async () => {
+  const ofLength = (length: number): LinkedRun => ({ run: { ...run, script: '#'.repeat(length) } });
+  assert.equal(typeof (await roundTrip(ofLength(maxLinkBytes - 100))), 'object');
+  assert.equal(await roundTrip(ofLength(maxLinkBytes + 1)), 'tooLarge');
 });
 
 test('corrupt data and cyclic histories are rejected', async () => {

@@ -10,14 +10,35 @@ import type { SerializedEntry } from '../../session/history.ts';
  */
 const linkVersion = 5;
 
+/** The limit of a script (input.Script in Go). A link can unpack to a thousand times its length. */
+export const maxLinkBytes = 16 << 20;
+
+/** Returns undefined as soon as the result exceeds `maxBytes`. */
 async function transform(
   bytes: Uint8Array,
   stream: CompressionStream | DecompressionStream,
-): Promise<Uint8Array> {
-  const result = new Blob([bytes as Uint8Array<ArrayBuffer>])
+  maxBytes = Infinity,
+): Promise<Blob | undefined> {
+  const reader = new Blob([bytes as Uint8Array<ArrayBuffer>])
     .stream()
-    .pipeThrough(stream as unknown as ReadableWritablePair<Uint8Array, Uint8Array>);
-  return new Uint8Array(await new Response(result as BodyInit).arrayBuffer());
+    .pipeThrough(stream)
+    .getReader();
+  const chunks: BlobPart[] = [];
+  for (let size = 0; size <= maxBytes;) {
+    const { done, value } = await reader.read();
+    if (done) return new Blob(chunks);
+    chunks.push(value);
+    size += value.length;
+  }
+  await reader.cancel();
+  return undefined;
+}
+
+/** Parses a sandbox link's fragment, without the punctuation that a sentence may have left at its end. */
+export function linkParameters(fragment: string): URLSearchParams {
+  const pairs = [...new URLSearchParams(fragment.slice(1))];
+  const last = pairs.pop()?.map((text) => /^[\w-]*/.exec(text)![0]);
+  return new URLSearchParams(last ? [...pairs, last] : []);
 }
 
 function encodeBase64URL(bytes: Uint8Array): string {
@@ -47,7 +68,8 @@ export async function encodeRunLink({ run, history }: LinkedRun, hash: string): 
     new TextEncoder().encode(JSON.stringify(payload)),
     new CompressionStream('deflate-raw'),
   );
-  return `#v=${linkVersion}&seed=${seed}&k=${encodeBase64URL(packed)}&c=${hash}`;
+  const encoded = encodeBase64URL(new Uint8Array(await packed!.arrayBuffer()));
+  return `#v=${linkVersion}&seed=${seed}&k=${encoded}&c=${hash}`;
 }
 
 function isHistory(list: unknown): list is SerializedEntry[] {
@@ -67,18 +89,16 @@ function isHistory(list: unknown): list is SerializedEntry[] {
 }
 
 /** Decodes a fragment's parameters, or returns undefined if they are invalid. */
-export async function decodeRunLink(params: URLSearchParams): Promise<LinkedRun | undefined> {
+export async function decodeRunLink(
+  params: URLSearchParams,
+): Promise<LinkedRun | 'tooLarge' | undefined> {
   if (Number(params.get('v')) !== linkVersion) return undefined;
   let payload: unknown;
   try {
-    payload = JSON.parse(
-      new TextDecoder().decode(
-        await transform(
-          decodeBase64URL(params.get('k') ?? ''),
-          new DecompressionStream('deflate-raw'),
-        ),
-      ),
-    );
+    const packed = decodeBase64URL(params.get('k') ?? '');
+    const json = await transform(packed, new DecompressionStream('deflate-raw'), maxLinkBytes);
+    if (!json) return 'tooLarge';
+    payload = JSON.parse(await json.text());
   } catch {
     return undefined;
   }
