@@ -76,7 +76,7 @@ func (r *Run) advanceClock(line *script.Line) error {
 		return errNotRecorded
 	}
 	// The expression is checked after each event, but "play" or a resumed line may not begin with one.
-	r.until, r.reached = line.Expr, (line.Command == "play" || r.resuming) && line.Expr.True(r.Scope())
+	r.until, r.reached = line, (line.Command == "play" || r.resuming) && r.holds(line, r.Scope())
 	defer func() { r.until = nil }()
 	return r.runClock(line, func() bool { return r.reached || r.aborted() })
 }
@@ -142,7 +142,7 @@ func (r *Run) untilTrue(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	r.until, r.reached = line.Expr, line.Expr.True(r.Scope())
+	r.until, r.reached = line, r.holds(line, r.Scope())
 	defer func() { r.until = nil }()
 	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
@@ -55,7 +56,7 @@ func ReadFile(name, text string) (Inputs, error) {
 		if err != nil {
 			// Describing an error is slow, and a log that was given by mistake has one on every line.
 			if errorCount++; errorCount == script.MaxErrors {
-				_, err = Parse(name, text)
+				_, err = Parse(name, new(redact.Redactor).PrivateKeys(text))
 				return Inputs{}, err
 			}
 		}

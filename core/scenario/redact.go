@@ -7,6 +7,8 @@ package scenario
 // only ever sees placeholders, then neither its trace nor its inputs have anything to hide.
 
 import (
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -16,74 +18,76 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// Redacted returns the inputs with placeholders for the secrets in Props, Setup and Script. Start a run with the
-// result if its inputs or its trace may be saved.
-func (in Inputs) Redacted(r *redact.Redactor) Inputs {
+// ErrDependsOnSecret refuses an expression whose verdict would change with the secrets hidden.
+var ErrDependsOnSecret = errors.New("the result depends on the text of a secret, which is replaced before the " +
+	`script runs; compare the secret's whole value, with "=" or "!="`)
+
+// Redacted returns the inputs with placeholders for the secrets in Props, Setup and Script, and the lines of the
+// file that had one. If a run's inputs or trace may be saved, start it with the result, and r as Options.Secrets.
+func (in Inputs) Redacted(r *redact.Redactor) (redacted Inputs, lines []int) {
 	r.Reserve(in.Setup + in.Script)
 	in.Props = maps.Clone(in.Props)
 	for _, key := range slices.Sorted(maps.Keys(in.Props)) {
-		in.Props[key] = r.Config(key, in.Props[key])
+		in.Props[key] = r.Value(key, in.Props[key], redact.Configs)
 	}
-	in.Setup = Redact(in.Setup, r)
-	in.Script = Redact(in.Script, r)
-	return in
+	redactPart := func(text *string, offset int) {
+		var numbers []int
+		*text, numbers = Redact(*text, r)
+		for _, number := range numbers {
+			lines = append(lines, offset+number)
+		}
+	}
+	redactPart(&in.Setup, in.setupOffset)
+	redactPart(&in.Script, in.scriptOffset)
+	return in, lines
 }
 
-// Redact returns script text with placeholders for its secrets. Text without secrets is returned as it is.
-func Redact(text string, r *redact.Redactor) string {
+// Redact returns script text with placeholders for its secrets, and the lines that had one. Text without secrets
+// is returned as it is.
+func Redact(text string, r *redact.Redactor) (redacted string, lines []int) {
 	r.Reserve(text)
 	return grammar.Redact(text, r, func(line *script.Line) { redactArguments(line, r) })
 }
 
 // quotable returns a line as an error may quote it.
-func quotable(line *script.Line) string { return Redact(line.String(), new(redact.Redactor)) }
+func quotable(line *script.Line) string {
+	text, _ := Redact(line.String(), new(redact.Redactor))
+	return text
+}
+
+// holds evaluates the expression of a line. If hiding the secrets has changed the verdict, it ends the run, with an
+// error that does not quote the line: that may have a part of a secret.
+func (r *Run) holds(line *script.Line, scope *script.Scope) bool {
+	if r.violated == nil && line.Expr.DependsOnSecret(scope) {
+		r.violated = fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, line.Command, ErrDependsOnSecret)
+	}
+	return line.Expr.True(scope)
+}
 
 func redactArguments(line *script.Line, r *redact.Redactor) {
+	setsConfigs := slices.Contains([]string{"config set", "broker config", "topic create"}, line.Command)
 	for i, option := range line.Options {
-		if setsConfig(line, option.Key) {
-			line.Options[i].Value = r.Config(option.Key, option.Value)
-		} else {
-			line.Options[i].Value = r.Setting(option.Key, option.Value)
+		syntax := redact.Data
+		if strings.Contains(option.Key, ".") || setsConfigs && option.Key != "broker" {
+			syntax = redact.Configs
 		}
+		line.Options[i].Value = r.Value(option.Key, option.Value, syntax)
 	}
 	for i, arg := range line.Args {
 		if arg.Kind == script.Raw {
-			line.Args[i].Text = string(r.Znode(line.Text("PATH"), []byte(arg.Text)))
+			line.Args[i].Text = r.Text(arg.Text, redact.SyntaxOf(line.Text("PATH")))
 		}
 	}
-	if line.Shell != nil {
-		redactShell(line.Command, line.Shell, r)
-	}
-}
-
-// setsConfig reports whether an option is one of Kafka's configs, rather than the command's own.
-func setsConfig(line *script.Line, key string) bool {
-	switch line.Command {
-	case "cluster":
-		setup, _ := ClusterSetup(line) // an invalid line fails when it runs
-		_, isProperty := setup.Props[key]
-		return isProperty
-	case "config set":
-		return key != "broker"
-	}
-	return line.Command == "broker config" || line.Command == "topic create"
-}
-
-func redactShell(name string, shell *script.Shell, r *redact.Redactor) {
-	command := tools.Command{
-		Name: name, Args: shell.Args, Typed: shell.Typed, Files: map[string]string{tools.Stdin: shell.Input},
-	}
-	if name == "echo" {
-		command.Args = nil
-	}
-	command = command.Redacted(r)
-	shell.Typed, shell.Input = command.Typed, command.Files[tools.Stdin]
-	if name != "echo" {
-		shell.Args = command.Args
-	} else if text := r.File(shell.Echo()); text != shell.Echo() {
-		shell.Args = []string{"-n", text}
-		if line, isWhole := strings.CutSuffix(text, "\n"); isWhole {
-			shell.Args = []string{line}
+	if shell := line.Shell; line.Command == "echo" {
+		if text := r.Text(shell.Echo(), redact.File); text != shell.Echo() {
+			shell.Args = []string{"-n", text}
+			if line, isWhole := strings.CutSuffix(text, "\n"); isWhole {
+				shell.Args = []string{line}
+			}
 		}
+	} else if shell != nil {
+		files := map[string]string{tools.Stdin: shell.Input}
+		command := tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files}.Redacted(r)
+		shell.Args, shell.Typed, shell.Input = command.Args, command.Typed, command.Files[tools.Stdin]
 	}
 }

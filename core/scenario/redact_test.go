@@ -24,18 +24,18 @@ const (
 // Every secret in these scripts contains "hush".
 var scriptsWithSecrets = []string{
 	passwordScript,
-	"config set brokers/0 " + keyPassword + "='hush \"1\"' myplugin=hush2 # was hush3",
+	"config set brokers/0 " + keyPassword + "='hush \"1\"' myplugin=hush2 # was hush2",
 	"config set brokers/0 " + jaasConfig + "='" + loginModule + "'",
 	"config set topics/t my.plugin=hush\nconfig set users/alice bogus=5",
 	"config set users/alice SCRAM-SHA-256=[password=hush]",
 	"topic create u 1x1 config my.plugin=hush",
 	"producer start app t-0 acks=all sasl.jaas.config=hush",
-	"# config set brokers/0 my.plugin=hush\nbroker stop 1 # password: hush",
+	"# config set brokers/0 " + keyPassword + "=hush\nbroker stop 1 # password: hush",
 	`zk create /a {"db":{"password":"hush","pwd":["hush"],"url":"jdbc://me:hush@db"}}`,
-	`zk create /a {"password":"hush"} # hush` + "\nzk create-seq /b 'password=hush' # hush",
+	`zk create /a {"password":"hush"} # pwd=hush` + "\nzk create-seq /b 'password=hush' # hush",
 	`zk set /config/topics/t {"version":1,"config":{"my.plugin":"hush","retention.ms":"5"}}`,
 	`zk set /config/topics/t {"version":1,"config":{"my.plugin":"hush`,
-	`config notify {"config":{"my.plugin":"hush"}}`,
+	`config notify {"config":{"my.secret":"hush"}}`,
 	alterBroker + "--add-config " + keyPassword + "=hush,log.cleaner.threads=2,myplugin=[hush,hush]",
 	alterBroker + "\\\n  --add-config=" + keyPassword + "=hush hush -hush",
 	alterBroker + "--add-config '" + jaasConfig + "=[" + loginModule + "]'",
@@ -50,10 +50,16 @@ var scriptsWithSecrets = []string{
 	"kafka-configs --zookeeper z:2181 --alter --user a --add-config 'SCRAM-SHA-256=[iterations=8192,password=hush]'",
 	"kafka-topics --bootstrap-server k:9092 --create --topic u --config my.plugin=hush",
 	"cat > f <<EOF\n# password=hush\n" + jaasConfig + " = PlainLoginModule required \\\n  password=\"hush\";\n" +
-		"my.plugin hush\nlog.cleaner.threads=2\nEOF\n" + alterBroker + "--add-config-file f",
-	"echo " + keyPassword + "=hush > f\necho -e 'a.b=hush\\nc.d:hush' >> f\n" + alterBroker + "--add-config-file f",
+		"my.secret hush\nlog.cleaner.threads=2\nEOF\n" + alterBroker + "--add-config-file f",
+	"echo " + keyPassword + "=hush > f\necho -e 'a.pwd=hush\\nc.token:hush' >> f\n" + alterBroker + "--add-config-file f",
 	"cat > f <<EOF\nClient {\n  PlainLoginModule required\n  user_a=\"hush\"\n  password=\"hush\";\n};\nEOF",
 	"cat > f <<EOF\n-----BEGIN PRIVATE KEY-----\nhush\n-----END PRIVATE KEY-----\nEOF",
+	"# -----BEGIN RSA PRIVATE KEY-----\n# hushA\n# hushB==\n# -----END RSA PRIVATE KEY-----",
+	"cat > f <<EOF\nkey=-----BEGIN PRIVATE KEY-----\nhush56789012345678\nEOF",
+	`zk create /a {"pem":"-----BEGIN PRIVATE KEY-----\nhush\n-----END PRIVATE KEY-----\n"}`,
+	`zk create /a {"headers":{"Authorization":"Bearer hush"},"jwt":"eyJhush.hush.hush","token":"hush"}`,
+	"kafka-topics --bootstrap-server a:9092,me:hush@k:9092 --list",
+	"zookeeper-shell z:2181 addauth digest me:hush",
 	"cat f\n{\"password\":\n  \"hush\"}",
 	`zookeeper-shell z:2181 create /a '{"password": "hush"}' world:anyone:cdrwa`,
 	"zookeeper-shell z:2181 <<EOF\naddauth digest me:hush\ncreate -e /a password=hush\nEOF",
@@ -82,11 +88,14 @@ func TestRedactedScriptsRunAsTyped(t *testing.T) {
 	const setup = passwordSetup + "topic create t 1x1\nuntil idle\n"
 	for _, text := range scriptsWithSecrets {
 		typed := scenario.Inputs{Setup: setup, Script: text + "\nuntil idle\n"}
-		redacted := typed.Redacted(new(redact.Redactor))
-		assert.Equal(t, redacted, redacted.Redacted(new(redact.Redactor)), "a stored script must stay as it is")
+		secrets := new(redact.Redactor)
+		redacted, _ := typed.Redacted(secrets)
+		again, lines := redacted.Redacted(new(redact.Redactor))
+		assert.Equal(t, redacted, again, "a stored script must stay as it is")
+		assert.Empty(t, lines, text)
 
 		want, wantFailed := outline(start(t, typed, scenario.Options{}))
-		r := start(t, redacted, scenario.Options{})
+		r := start(t, redacted, scenario.Options{Secrets: secrets})
 		got, failed := outline(r)
 		assert.Equal(t, want, got, text)
 		assert.Equal(t, wantFailed, failed, text)
@@ -98,16 +107,69 @@ func TestOnlyEqualSecretsShareAPlaceholder(t *testing.T) {
 	const text = "broker config 0 a.password=1 b.password=(redacted-4)\n" +
 		alterBroker + "\\\n --add-config c.password=two\n" +
 		`zk create   /a {"password":"1","port":1}` + "\nbroker  stop 0\n"
+	redacted, lines := scenario.Redact(text, new(redact.Redactor))
 	assert.Equal(t, "broker config 0 a.password=(redacted-5) b.password=(redacted-4)\n"+
 		alterBroker+"--add-config 'c.password=(redacted-6)'\n\n"+
-		`zk create /a {"password":"(redacted-5)","port":1}`+"\nbroker  stop 0\n",
-		scenario.Redact(text, new(redact.Redactor)))
+		`zk create /a {"password":"(redacted-5)","port":1}`+"\nbroker  stop 0\n", redacted)
+	assert.Equal(t, []int{1, 2, 4}, lines)
+}
+
+func TestOnlyWholeValuesAreReplaced(t *testing.T) {
+	// In want, # is the first placeholder.
+	for text, want := range map[string]string{
+		`zk create /a user=a,password=x,port=1`:                   `zk create /a user=a,password=#,port=1`,
+		`zk create /a password: x, owner: a`:                      `zk create /a password: #, owner: a`,
+		`zk create /a (token=x) and "y"`:                          `zk create /a (token=#) and "y"`,
+		`zk create /a jdbc://db/a?password=x,y&ssl=true`:          `zk create /a jdbc://db/a?password=#&ssl=true`,
+		`zk create /a {"note":"password=","pwd":"a \"b\"","n":1}`: `zk create /a {"note":"password=","pwd":"#","n":1}`,
+		`zk create /a {"pwd":12,"token":12}`:                      `zk create /a {"pwd":"#","token":12}`,
+		`create /a 'secret = "x y" z' world:anyone:cdrwa`:         `create /a 'secret = "#" z' world:anyone:cdrwa`,
+		`zk set /config/topics/t {"config":{"a.pwd":12}}`:         `zk set /config/topics/t {"config":{"a.pwd":["#"]}}`,
+		`broker config 0 a.b=x num.io.threads=2`:                  `broker config 0 a.b=# num.io.threads=2`,
+	} {
+		got, _ := scenario.Redact(text, new(redact.Redactor))
+		assert.Equal(t, strings.ReplaceAll(want, "#", "(redacted-1)"), got)
+	}
+}
+
+func TestRedactedLinesAreThoseOfTheFile(t *testing.T) {
+	inputs, err := scenario.ReadFile("f", "#@seed 2\ncluster a.pwd=x\n#@end-setup\n\n# pwd=y\nbroker start 0\n")
+	require.NoError(t, err)
+	_, lines := inputs.Redacted(new(redact.Redactor))
+	assert.Equal(t, []int{2, 5}, lines)
+}
+
+func TestAnExpressionThatLooksIntoASecretIsRefused(t *testing.T) {
+	const create = `zk create /a {"password":"hush \"1\"","pwd":1234}` + "\n"
+	for text, line := range map[string]string{
+		create + "until idle\nexpect zk[/a].data contains hus":                "3: expect",
+		create + "until idle\nexpect not zk[/a].data.password contains hus":   "3: expect",
+		create + "until idle\nexpect zk[/a].data contains 'ush \\\"'":         "3: expect",
+		create + "until idle\nexpect zk[/a].data.pwd > 1000":                  "3: expect",
+		create + "until idle\nexpect zk[/a].data contains redacted":           "3: expect",
+		create + "until zk[/a].data contains hus":                             "2: until",
+		create + "clock 1s until zk[/a].data contains hus":                    "2: clock",
+		"never zk[/a].data contains hus\n" + create + "until idle\n# the end": "1: never",
+	} {
+		secrets := new(redact.Redactor)
+		inputs, _ := scenario.Inputs{Script: text}.Redacted(secrets)
+		err := start(t, inputs, scenario.Options{Secrets: secrets}).Finish()
+		assert.EqualError(t, err, "script:"+line+": "+scenario.ErrDependsOnSecret.Error(), text)
+	}
 }
 
 func TestScriptsWithoutSecretsAreNotRedacted(t *testing.T) {
 	texts := []string{
 		"cluster  brokers=0,1 racks=a,b\r\nconfig set topics/password retention.mss=5 broker=1 # the key is misspelled",
 		"kafka-configs --zookeeper z:2181 --alter --user CN=alice,OU=ops --add-config producer_byte_rate=5",
+		`zk create /lock {"owner":"a","token":33,"pass":"first","config":{"mode":"a"},"secret":null}`,
+		`zk create /lock "token: 1, owner: a"` + "\n" + `expect not zk[/lock].data contains "token: 2"`,
+		"# first pass: kill the leader\n# the fencing token: an epoch\n# expect zk[/app/token] = 0\n# a.b=c",
+		"create /myapp/config/users/bob ten\nget /myapp/config/users/bob\n{\"a\":\"b\"}",
+		`expect zk[/config/topics/t].data contains '"config":{"retention.ms":"1000"}'`,
+		`expect event.args.arguments contains "ssl.key.password=[hidden]"`,
+		"cat > f <<EOF\nmy.plugin=fast\nsuper.users=User:alice@EXAMPLE.COM\ntoken expired\nEOF",
+		`zk create /b {"listener_security_protocol_map":{"TOKEN":"SSL"},"endpoints":["TOKEN://secret:1"]}`,
 		"echo hello world > f\nproducer start app t-0 acks=all every=2s\nexpect event.args.client = admin",
 	}
 	for _, name := range load.LessonIDs() {
@@ -118,7 +180,9 @@ func TestScriptsWithoutSecretsAreNotRedacted(t *testing.T) {
 		}
 	}
 	for _, text := range texts {
-		assert.Equal(t, text, scenario.Redact(text, new(redact.Redactor)))
+		redacted, lines := scenario.Redact(text, new(redact.Redactor))
+		assert.Equal(t, text, redacted)
+		assert.Empty(t, lines)
 	}
 }
 
@@ -135,6 +199,11 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		"broker stop 1 'password=hush",
 		"confg set brokers/0 my.plugin=hush",
 		keyPassword + "=hush",
+		keyPassword + `="hush"`,
+		keyPassword + `='hu'sh"hush"`,
+		"fix password='hush'",
+		"kafka-topicz --bootstrap-server me:hush@k:9092",
+		"me:hush@k:9092",
 		`zk sett /a {"password":"hush"}`,
 		"zk create-seq /config/users/a 'hush",
 		"broker config 9 password.encoder.secret=hush",
@@ -151,5 +220,20 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		}
 		require.Error(t, err, text)
 		assert.NotContains(t, err.Error(), "hush")
+	}
+}
+
+func BenchmarkRedact(b *testing.B) {
+	partition := `{"topic":"tokens","partition":1,"replicas":[0,1,2],"log_dirs":["any","any","any"]}`
+	for name, text := range map[string]string{
+		"comments": strings.Repeat("# first pass: the controller elects a leader, and sends it to each broker\n", 14_000),
+		"plan":     "cat > f <<EOF\n{\"partitions\":[" + strings.Repeat(partition+",", 9_999) + partition + "]}\nEOF\n",
+	} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				inputs, _ := scenario.ReadFile("f", text)
+				inputs.Redacted(new(redact.Redactor))
+			}
+		})
 	}
 }

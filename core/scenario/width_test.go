@@ -3,6 +3,7 @@ package scenario_test
 // These tests cover lists of brokers that are typed with a Chinese input method.
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -30,10 +31,36 @@ func TestFullWidthListsAreConverted(t *testing.T) {
 	}
 }
 
+func TestEveryKindOfSpaceSeparatesWords(t *testing.T) {
+	for _, plain := range []string{
+		" topic create orders [0, 1] [1,0] config retention.ms=5 ",
+		"until idle",
+		"expect not zk[/a].data.isr in [[0, 1], none] and count(zk[/a]) > 1",
+		"zk create /a data",
+		"$ sudo bin/kafka-topics.sh --zookeeper z:2181 \\ \n  --list > f",
+		"[zk: localhost:2181(CONNECTED)] create -e /a b",
+		"zk ls -R /",
+		"cat > f <<EOF\n EOF ",
+	} {
+		want, err := scenario.ParseLine("script", 1, plain)
+		require.NoError(t, err)
+		for _, space := range []string{"\u00a0", "\u202f", "\u3000"} {
+			typed := strings.ReplaceAll(plain, " ", space)
+			got, err := scenario.ParseLine("script", 1, typed)
+			require.NoError(t, err, "%q", typed)
+			assert.Equal(t, want.String(), got.String())
+		}
+	}
+}
+
 func TestFullWidthDataIsKept(t *testing.T) {
 	for _, typed := range []string{
 		"zk set /a ［0，1］",
 		"client open ［0，1］",
+		"zk set /a 甲\u3000乙",
+		"set /a '甲\u3000乙'",
+		"config set topics/t k='甲\u3000乙'",
+		"expect zk[/a].data = '甲\u3000乙'",
 		"config set topics/t k=［0，1］",
 		"expect zk[/a].data = '［0，1］'",
 		"expect zk[/a].data in [甲，乙]",

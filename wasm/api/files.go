@@ -3,6 +3,7 @@ package api
 import (
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
@@ -95,10 +96,11 @@ func (a *API) openTrace(text string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	repeated := a.current
-	if loaded.Inputs.Setup != inputs.Setup || loaded.Inputs.Script != inputs.Script {
-		// The trace's hash covers the secrets in its script, which the loaded run lacks.
-		repeated, _ = run, run.Finish() // a failure shows in the hash
+	differs := a.current.Hash() != recorded.Hash()
+	if loaded.RedactedLines != nil { // the trace's hash covers the secrets, which the loaded run lacks
+		differs = !slices.EqualFunc(a.current.Trace().Events, recorded.Events, func(a, b *trace.Event) bool {
+			return a.ID == b.ID && a.Name() == b.Name()
+		})
 	}
-	return openResponse{loadResponse: loaded, Differs: repeated.Hash() != recorded.Hash()}, nil
+	return openResponse{loadResponse: loaded, Differs: differs}, nil
 }

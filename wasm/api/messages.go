@@ -66,7 +66,15 @@ type traceRequest struct {
 // loadResponse has no trace if the request had OmitTrace.
 type loadResponse struct {
 	Trace any `json:"trace,omitempty" ts:"Trace,required"`
+	// RedactedLines are the lines of the script or file in which secrets were replaced.
+	RedactedLines []int `json:"redactedLines,omitempty"`
 	runResponse
+}
+
+// redactResponse has script text without secrets, and the lines that had one.
+type redactResponse struct {
+	Text  string `json:"text"`
+	Lines []int  `json:"lines,omitempty"`
 }
 
 // openResponse describes the run of a file.

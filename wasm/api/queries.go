@@ -72,7 +72,8 @@ func (*API) split(request splitRequest) (any, error) {
 }
 
 func (a *API) redact(file runFile) (any, error) {
-	return runFile{scenario.Redact(file.Text, &a.secrets)}, nil
+	text, lines := scenario.Redact(file.Text, &a.secrets)
+	return redactResponse{text, lines}, nil
 }
 
 func (*API) summarize(request summarizeRequest) (any, error) {

@@ -27,7 +27,7 @@ func (a *API) loadInputs(inputs scenario.Inputs, omitTrace bool) (loadResponse, 
 	if err := checkInputs(inputs); err != nil {
 		return loadResponse{}, err
 	}
-	inputs = inputs.Redacted(&a.secrets)
+	inputs, redactedLines := inputs.Redacted(&a.secrets)
 	if a.current == nil || !reflect.DeepEqual(a.current.Inputs(), inputs) {
 		run, err := a.execute(inputs)
 		if err != nil {
@@ -36,7 +36,7 @@ func (a *API) loadInputs(inputs scenario.Inputs, omitTrace bool) (loadResponse, 
 		discard(&a.previous)
 		closeRun(a.setCurrent(run))
 	}
-	response := loadResponse{runResponse: newRunResponse(a.current)}
+	response := loadResponse{runResponse: newRunResponse(a.current), RedactedLines: redactedLines}
 	if !omitTrace {
 		response.Trace = a.current.Trace().JSONValue()
 	}
@@ -63,7 +63,14 @@ func (a *API) act(request actRequest) (any, error) {
 	}
 	a.lastRun, a.lastInputs = run, run.Inputs()
 	commandEvent, skipped := run.EventCount(), run.Err() != nil
-	if err := run.Append(scenario.Redact(request.Command, &a.secrets)); err != nil && !isScriptFailure(err) {
+	command, _ := scenario.Redact(request.Command, &a.secrets)
+	before := a.current.Inputs()
+	if err := run.Append(command); errors.Is(err, scenario.ErrDependsOnSecret) {
+		// The run has ended, and its script may have a part of a secret.
+		discard(&a.replay)
+		_, errUndo := a.loadInputs(before, true)
+		return nil, errors.Join(err, errUndo)
+	} else if err != nil && !isScriptFailure(err) {
 		return nil, err
 	}
 	if replaced := a.setCurrent(run); replaced != nil {
@@ -145,7 +152,7 @@ func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
 // start returns a new run that has executed only its setup.
 func (a *API) start(inputs scenario.Inputs) (*scenario.Run, error) {
 	a.lastRun, a.lastInputs = nil, inputs
-	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents}
+	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents, Secrets: &a.secrets}
 	if a.current != nil {
 		options.Earlier = a.current.Trace()
 	}

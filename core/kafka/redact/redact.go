@@ -1,8 +1,9 @@
 // Package redact removes secrets from dumps, logs, live traces and scripts.
 //
-// Where Kafka stores secrets (configs and delegation tokens), only values known to be harmless
-// are kept, so plugin configs and malformed data cannot leak. Everywhere else, text is kept unless
-// it looks like a credential. Znode names and config keys are always kept.
+// The functions are for output, and fail safe. Where Kafka stores secrets (configs and delegation tokens), they keep
+// only values known to be harmless, so plugin configs and malformed data cannot leak. Everywhere else, they cut text
+// where it looks like a credential. A [Redactor] is for text that is going to run, and replaces only whole values.
+// Znode names and config keys are always kept.
 //
 // No function modifies its argument: brokers and protocol traffic keep the real values.
 package redact
@@ -17,6 +18,9 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 )
+
+// Placeholder replaces a secret in output.
+const Placeholder = "(redacted)"
 
 // password matches the words for a password.
 const password = `(?:pass[._-]?(?:word|phrase|code)|passwd|pwd|(?:_|store|key)pass)`
@@ -64,49 +68,58 @@ var (
 
 // Text redacts free text, such as an error that quotes a znode. The end of a value cannot be
 // found reliably, so everything after the first secret key is dropped.
-func Text(text string) string { return unnumbered.Text(text) }
-
-// Text is like the function [Text].
-func (r *Redactor) Text(text string) string {
+func Text(text string) string {
 	if !strings.ContainsAny(text, "=: ＝：") {
 		return text
 	}
-	text = r.replaceGroup(invalidSecret, text)
+	text = replaceGroup(invalidSecret, text, hideAll)
 	if match := secretStart.FindStringIndex(text); match != nil {
-		text = text[:match[1]] + r.Secret(text[match[1]:])
+		text = text[:match[1]] + Placeholder
 	}
 	for _, pattern := range []*regexp.Regexp{digestHash, digestLogin, urlPassword} {
-		text = r.replaceGroup(pattern, text)
+		text = replaceGroup(pattern, text, hideAll)
 	}
 	return text
 }
 
-// replaceGroup hides the only group of each match.
-func (r *Redactor) replaceGroup(pattern *regexp.Regexp, text string) string {
+func hideAll(string) string { return Placeholder }
+
+// replaceGroup replaces the first group that takes part in each match, if any does.
+func replaceGroup(pattern *regexp.Regexp, text string, replace func(string) string) string {
 	var b strings.Builder
 	copied := 0
 	for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
-		b.WriteString(text[copied:match[2]] + r.Secret(text[match[2]:match[3]]))
-		copied = match[3]
+		if from, to := firstGroup(match); to > 0 {
+			b.WriteString(text[copied:from] + replace(text[from:to]))
+			copied = to
+		}
 	}
 	return b.String() + text[copied:]
+}
+
+func firstGroup(match []int) (from, to int) {
+	for i := 2; i < len(match); i += 2 {
+		if match[i] >= 0 {
+			return match[i], match[i+1]
+		}
+	}
+	return 0, 0
 }
 
 // Properties redacts the entries of a server.properties file.
 func Properties(properties map[string]string) map[string]string {
 	out := make(map[string]string, len(properties))
 	for key, value := range properties {
-		out[key] = unnumbered.Config(key, value)
+		out[key] = configValue(key, value)
 	}
 	return out
 }
 
-// Config redacts the value of a config of any entity type.
-func (r *Redactor) Config(key, value string) string {
-	if dynconfig.IsSensitive(key) && !r.spares(key, value) {
-		return r.Secret(value)
+func configValue(key, value string) string {
+	if dynconfig.IsSensitive(key) {
+		return Placeholder
 	}
-	return r.Text(value)
+	return Text(value)
 }
 
 // TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
@@ -133,35 +146,31 @@ func changedValue(change state.Change) any {
 			config := make(state.Record, len(after))
 			for i, entry := range after {
 				text, _ := entry.Value.(string)
-				config[i] = state.NewField(entry.Name, unnumbered.Config(entry.Name, text))
+				config[i] = state.NewField(entry.Name, configValue(entry.Name, text))
 			}
 			return config
 		}
 	}
-	return traceValue(change.After)
+	return mapStrings(change.After, Text)
 }
 
-// traceValue applies Text to every string in a trace value.
-func traceValue(value any) any {
+// mapStrings returns a copy of a trace value in which replace has been applied to every string.
+func mapStrings(value any, replace func(string) string) any {
 	switch value := value.(type) {
 	case string:
-		return Text(value)
+		return replace(value)
 	case state.Record:
-		return record(value)
+		fields := slices.Clone(value)
+		for i := range fields {
+			fields[i].Value = mapStrings(fields[i].Value, replace)
+		}
+		return fields
 	case []any:
 		items := slices.Clone(value)
 		for i := range items {
-			items[i] = traceValue(items[i])
+			items[i] = mapStrings(items[i], replace)
 		}
 		return items
 	}
 	return value
-}
-
-func record(fields state.Record) state.Record {
-	fields = slices.Clone(fields)
-	for i := range fields {
-		fields[i].Value = traceValue(fields[i].Value)
-	}
-	return fields
 }

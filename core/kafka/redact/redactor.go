@@ -1,16 +1,16 @@
 package redact
 
-// This file chooses the placeholder for each secret.
+// This file chooses the placeholder for each secret of a script.
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
-)
 
-// Placeholder replaces a secret in output.
-const Placeholder = "(redacted)"
+	"controllerscope/core/kafka/zkdata"
+)
 
 // Redactor redacts text that is going to be executed, and so must keep its effect. It matters whether two secrets
 // are equal: a broker can decrypt its passwords only with the right password.encoder.old.secret, and setting the
@@ -20,47 +20,61 @@ const Placeholder = "(redacted)"
 // Redacting text a second time leaves it unchanged. The zero value is ready to use.
 type Redactor struct {
 	placeholders map[string]string // by secret
+	originals    map[string]string // by placeholder, and by the JSON value that consists of one
 	last         int               // the highest number in use
 }
 
-// unnumbered redacts output, in which Placeholder replaces every secret.
-var unnumbered *Redactor
+const anyPlaceholder = `\(redacted(?:-\d{1,9})?\)`
 
-var placeholder = regexp.MustCompile(`\(redacted(?:-(\d{1,9}))?\)`)
-
-func isPlaceholder(text string) bool { return text != "" && placeholder.FindString(text) == text }
+var (
+	placeholder = regexp.MustCompile(anyPlaceholder)
+	replacement = regexp.MustCompile(strings.ReplaceAll(`\["P"\]|"P"|P`, "P", anyPlaceholder))
+	word        = regexp.MustCompile(`(\S+)`)
+)
 
 // Reserve keeps r from giving a new secret one of the placeholders in text.
 func (r *Redactor) Reserve(text string) {
-	for _, match := range placeholder.FindAllStringSubmatch(text, -1) {
-		number, _ := strconv.Atoi(match[1]) // 0 if there is none
+	for _, match := range placeholder.FindAllString(text, -1) {
+		number, _ := strconv.Atoi(strings.Trim(match, "(redacted-)")) // 0 if there is none
 		r.last = max(r.last, number)
 	}
 }
 
 // Secret returns the placeholder for a secret. It keeps the space around it, which Kafka trims.
 func (r *Redactor) Secret(text string) string {
-	if r == unnumbered {
-		return Placeholder
-	}
-	secret := strings.TrimSpace(text)
-	if secret == "" || isPlaceholder(secret) {
+	trimmed := strings.TrimSpace(text)
+	if trimmed == "" || placeholder.FindString(trimmed) == trimmed {
 		return text
 	}
 	if r.placeholders == nil {
-		r.placeholders = map[string]string{}
+		r.placeholders, r.originals = map[string]string{}, map[string]string{}
 	}
+	secret := r.reveal(trimmed) // a part of it may have been replaced already
 	if r.placeholders[secret] == "" {
 		r.last++
-		r.placeholders[secret] = fmt.Sprintf("(redacted-%d)", r.last)
+		name := fmt.Sprintf("(redacted-%d)", r.last)
+		r.placeholders[secret], r.originals[name], r.originals[`"`+name+`"`] = name, secret, zkdata.Quote(secret)
 	}
-	return strings.Replace(text, secret, r.placeholders[secret], 1)
+	return strings.Replace(text, trimmed, r.placeholders[secret], 1)
 }
 
-var plainValue = regexp.MustCompile(`^\s*(-?[\d.]+|true|false|null)\s*$`)
+// Known replaces text, or else each word of it, if that is a secret which r has replaced elsewhere.
+func (r *Redactor) Known(text string) string {
+	known := func(text string) string { return cmp.Or(r.placeholders[text], text) }
+	return replaceGroup(word, known(text), known)
+}
 
-// spares reports whether a value stays although Kafka does not define its key. A number or a boolean usually
-// belongs to a misspelled config, and a placeholder could get the command rejected for another reason.
-func (r *Redactor) spares(key, value string) bool {
-	return r != unnumbered && plainValue.MatchString(value) && !namesCredential(key)
+// HasSecrets reports whether r has replaced anything.
+func (r *Redactor) HasSecrets() bool { return r != nil && r.placeholders != nil }
+
+// Reveal returns a trace value as it would be without r's placeholders. The result must not reach any output.
+func (r *Redactor) Reveal(value any) any { return mapStrings(value, r.reveal) }
+
+func (r *Redactor) reveal(text string) string {
+	return replacement.ReplaceAllStringFunc(text, func(match string) string {
+		if _, found := r.originals[match]; !found && match[0] == '[' {
+			return "[" + r.reveal(match[1:len(match)-1]) + "]"
+		}
+		return cmp.Or(r.originals[match], match)
+	})
 }

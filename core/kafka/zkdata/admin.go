@@ -24,7 +24,7 @@ func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 	list := formatList(entries, func(e PartitionReplicas) string {
 		topic, replicas := "null", "null"
 		if !e.nullTopic {
-			topic = quote(e.Topic)
+			topic = Quote(e.Topic)
 		}
 		if e.Replicas != nil {
 			replicas = formatReplicas(e.Replicas)
@@ -125,7 +125,7 @@ func DecodePreferredReplicaElection(data []byte) ([]kafka.TopicPartition, error)
 
 func encodePartitions(partitions []kafka.TopicPartition) []byte {
 	list := formatList(partitions, func(p kafka.TopicPartition) string {
-		return fmt.Sprintf(`{"topic":%s,"partition":%d}`, quote(p.Topic), p.Partition)
+		return fmt.Sprintf(`{"topic":%s,"partition":%d}`, Quote(p.Topic), p.Partition)
 	})
 	return fmt.Appendf(nil, `{"version":1,"partitions":%s}`, list)
 }

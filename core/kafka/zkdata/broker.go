@@ -38,21 +38,21 @@ func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 	}
 	if info.Version >= 4 {
 		protocols := join(info.Endpoints, func(e kafka.Endpoint) string {
-			return quote(e.Listener) + ":" + quote(e.Protocol)
+			return Quote(e.Listener) + ":" + Quote(e.Protocol)
 		})
 		b = fmt.Appendf(b, `"listener_security_protocol_map":{%s},`, protocols)
 	}
 	endpoints := formatList(info.Endpoints, func(e kafka.Endpoint) string {
-		return quote(connectionString(e))
+		return Quote(connectionString(e))
 	})
 	b = fmt.Appendf(b, `"endpoints":%s,`, endpoints)
 	if info.Rack != "" {
-		b = fmt.Appendf(b, `"rack":%s,`, quote(info.Rack))
+		b = fmt.Appendf(b, `"rack":%s,`, Quote(info.Rack))
 	}
 	host, port := "null", int32(-1)
 	for _, e := range info.Endpoints {
 		if e.Protocol == "PLAINTEXT" {
-			host, port = quote(e.Host), e.Port
+			host, port = Quote(e.Host), e.Port
 			break
 		}
 	}

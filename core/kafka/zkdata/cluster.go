@@ -46,7 +46,7 @@ func DecodeControllerEpoch(data []byte) (int32, error) {
 
 // EncodeClusterID encodes /cluster/id. It mirrors ClusterIdZNode.toJson.
 func EncodeClusterID(id string) []byte {
-	return fmt.Appendf(nil, `{"version":"1","id":%s}`, quote(id))
+	return fmt.Appendf(nil, `{"version":"1","id":%s}`, Quote(id))
 }
 
 // DecodeClusterID decodes /cluster/id. Invalid JSON is an error. It mirrors

@@ -14,7 +14,7 @@ import (
 // order. It mirrors ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {
 	entries := formatObject(kafka.HashOrderedKeys(config), func(key string) string {
-		return quote(config[key])
+		return Quote(config[key])
 	})
 	return fmt.Appendf(nil, `{"version":1,"config":%s}`, entries)
 }

@@ -171,5 +171,5 @@ func TestEncodeTopicWhileReassigning(t *testing.T) {
 
 func TestStringsAreEscapedAsJacksonDoes(t *testing.T) {
 	require.Equal(t, `"a\"b\\c/<>&\b\t\n\f\r\u0001\u001F`+"\u007f\u2028é€😀"+`"`,
-		quote("a\"b\\c/<>&\b\t\n\f\r\x01\x1f\u007f\u2028é€😀"))
+		Quote("a\"b\\c/<>&\b\t\n\f\r\x01\x1f\u007f\u2028é€😀"))
 }

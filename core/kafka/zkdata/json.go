@@ -20,9 +20,9 @@ var errNotJSON = errors.New("invalid JSON")
 
 var errNoData = errors.New("znode has no data")
 
-// quote returns s as a JSON string, escaped as Jackson does it. encoding/json differs: it writes
+// Quote returns s as a JSON string, escaped as Jackson does it. encoding/json differs: it writes
 // lowercase hex digits and always escapes U+2028 and U+2029.
-func quote(s string) string {
+func Quote(s string) string {
 	b := []byte{'"'}
 	for _, r := range s {
 		switch {
@@ -63,7 +63,7 @@ func formatList[T any](items []T, format func(T) string) string {
 
 // formatObject returns a JSON object with its fields in the order of keys. value must return JSON.
 func formatObject(keys []string, value func(key string) string) string {
-	return "{" + join(keys, func(key string) string { return quote(key) + ":" + value(key) }) + "}"
+	return "{" + join(keys, func(key string) string { return Quote(key) + ":" + value(key) }) + "}"
 }
 
 // firstValue decodes the JSON value at the start of text and returns the remaining input. Numbers

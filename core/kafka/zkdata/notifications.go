@@ -45,5 +45,5 @@ func DecodeLogDirEvent(sequence string, data []byte) (id kafka.BrokerID, ok bool
 // "topics/orders" or "users/alice/clients/app-1". It mirrors
 // ConfigEntityChangeNotificationSequenceZNode.encode.
 func EncodeConfigChange(entityPath string) []byte {
-	return fmt.Appendf(nil, `{"version":2,"entity_path":%s}`, quote(entityPath))
+	return fmt.Appendf(nil, `{"version":2,"entity_path":%s}`, Quote(entityPath))
 }

@@ -107,6 +107,9 @@ func (e *Error) masked(command *Command) *Error {
 		word := []rune(source)[e.Col-1:]
 		return strconv.Quote(string(word[:min(e.Width, len(word))]))
 	}
+	if underlined(masked) != underlined(e.Source) && e.UnknownCommand != "" {
+		e.UnknownCommand, _ = strconv.Unquote(underlined(masked))
+	}
 	e.Message, e.Source = strings.ReplaceAll(e.Message, underlined(e.Source), underlined(masked)), masked
 	return e
 }

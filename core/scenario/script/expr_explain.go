@@ -18,10 +18,10 @@ import (
 // indented line, so the result can be appended to an error message.
 func (e *Expr) Explain(scope *Scope) string {
 	safe := *scope
-	if scope.Now != nil {
+	if scope.Now != nil && scope.Secrets == nil {
 		safe.Now = redacted{scope.Now}
 	}
-	if scope.Before != nil {
+	if scope.Before != nil && scope.Secrets == nil {
 		safe.Before = redacted{scope.Before}
 	}
 	if scope.Event != nil {

@@ -45,9 +45,7 @@ type lexer struct {
 
 func (l *lexer) next() (exprToken, *Error) {
 	s := l.source
-	for l.pos < len(s) && strings.IndexByte(" \t\r\n", s[l.pos]) >= 0 {
-		l.pos++
-	}
+	l.pos = len(s) - len(strings.TrimLeft(s[l.pos:], spaces+"\r\n"))
 	t := exprToken{span: span{from: l.pos, to: l.pos}}
 	if l.pos == len(s) || s[l.pos] == '#' {
 		return t, nil
@@ -66,7 +64,7 @@ func (l *lexer) next() (exprToken, *Error) {
 		return t, errorAt(s, t.from, t.from+2, `expected "=" instead of "=="`)
 	case strings.IndexByte("=<>()[],", c) >= 0:
 		l.pos++
-	case isWordByte(c):
+	case l.inWord():
 		return l.word(t)
 	default:
 		return t, errorAt(s, t.from, t.from+1, "expected a path, a value or an operator")
@@ -80,7 +78,7 @@ func (l *lexer) next() (exprToken, *Error) {
 func numberListLength(s string) int {
 	for i, r := range s {
 		switch narrow := spelling.NarrowInList(r); {
-		case i == 0 && narrow == '[', i > 0 && strings.ContainsRune("0123456789, ", narrow):
+		case i == 0 && narrow == '[', i > 0 && strings.ContainsRune("0123456789,"+spaces, narrow):
 		case i > 0 && narrow == ']':
 			return i + utf8.RuneLen(r)
 		default:
@@ -124,7 +122,7 @@ func (l *lexer) quoted(t exprToken) (exprToken, *Error) {
 func (l *lexer) word(t exprToken) (exprToken, *Error) {
 	s := l.source
 	malformed, wantName := false, true
-	for l.pos < len(s) && (isWordByte(s[l.pos]) || s[l.pos] == '[') {
+	for l.pos < len(s) && (l.inWord() || s[l.pos] == '[') {
 		start := l.pos
 		switch s[start] {
 		case '.':
@@ -142,7 +140,7 @@ func (l *lexer) word(t exprToken) (exprToken, *Error) {
 			if !wantName {
 				return t, errorAt(s, start, start+1, "expected . or [ after the bracket")
 			}
-			for l.pos < len(s) && isWordByte(s[l.pos]) && s[l.pos] != '.' {
+			for l.pos < len(s) && l.inWord() && s[l.pos] != '.' {
 				l.pos++
 			}
 			t.segments, t.spans = append(t.segments, s[start:l.pos]), append(t.spans, span{from: start, to: l.pos})
@@ -175,6 +173,10 @@ func (l *lexer) bracket() (string, *Error) {
 		}
 	}
 	return "", errorAt(l.source, l.pos, len(l.source), "unterminated bracket; expected ]")
+}
+
+func (l *lexer) inWord() bool {
+	return isWordByte(l.source[l.pos]) && afterSpace(l.source, l.pos) == l.pos
 }
 
 // isWordByte reports whether c can be part of a bare word.

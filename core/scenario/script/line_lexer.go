@@ -13,14 +13,12 @@ import (
 // peek returns the next word without consuming it, or found = false at the end of the line. It does
 // consume a trailing comment, which it stores in p.line.
 func (p *lineParser) peek() (t token, found bool, err *Error) {
-	for p.pos < len(p.source) && isSpace(p.source[p.pos]) {
-		p.pos++
-	}
+	p.pos = afterSpace(p.source, p.pos)
 	if p.pos == len(p.source) {
 		return token{from: p.pos, to: p.pos}, false, nil
 	}
 	if p.source[p.pos] == '#' {
-		p.line.Comment = strings.TrimRight(p.source[p.pos:], " \t")
+		p.line.Comment = strings.TrimRight(p.source[p.pos:], spaces)
 		p.pos = len(p.source)
 		return token{from: p.pos, to: p.pos}, false, nil
 	}
@@ -30,7 +28,7 @@ func (p *lineParser) peek() (t token, found bool, err *Error) {
 	var text strings.Builder
 	t.from = p.pos
 	i := p.pos
-	for i < len(p.source) && !isSpace(p.source[i]) {
+	for i < len(p.source) && afterSpace(p.source, i) == i {
 		quote := p.source[i]
 		if quote != '\'' && quote != '"' {
 			text.WriteByte(quote)
@@ -67,10 +65,10 @@ func (p *lineParser) list(convert func(rune) rune) (token, bool, *Error) {
 			errorAt(p.source, p.pos, len(p.source), "unterminated list; expected ] before the end of the line")
 	}
 	end := p.pos + n + 1
-	for end < len(p.source) && !isSpace(p.source[end]) {
+	for end < len(p.source) && afterSpace(p.source, end) == end {
 		end++
 	}
-	text := strings.NewReplacer(" ", "", "\t", "").Replace(strings.Map(convert, p.source[p.pos:end]))
+	text := strings.Join(strings.Fields(strings.Map(convert, p.source[p.pos:end])), "")
 	return token{text: text, from: p.pos, to: end}, true, nil
 }
 
@@ -94,4 +92,8 @@ func unclosedQuote(s string, from int) *Error {
 	return errorAt(s, from, len(s), "unterminated string; expected %c before the end of the line", s[from])
 }
 
-func isSpace(c byte) bool { return c == ' ' || c == '\t' }
+// spaces separate words. Web pages have no-break spaces, and Chinese input methods type full-width ones.
+const spaces = " \t\u00a0\u2007\u202f\u3000"
+
+// afterSpace returns the offset of the first character from s[at] on that is not a space.
+func afterSpace(s string, at int) int { return len(s) - len(strings.TrimLeft(s[at:], spaces)) }

@@ -38,7 +38,7 @@ type expectation struct {
 func (g Grammar) ParseLine(file string, number int, source string) (*Line, error) {
 	source = strings.ReplaceAll(source, "\r\n", "\n")
 	line, end, err := g.parseFirst(file, number, source)
-	if rest := strings.TrimLeft(source[end:], " \t\n"); err == nil && rest != "" {
+	if rest := strings.TrimLeft(source[end:], spaces+"\n"); err == nil && rest != "" {
 		lexer := shellLexer{source: source}
 		second := lexer.errorAt(len(source)-len(rest), "expected one command at a time")
 		return nil, second.masked(nil).in(file, number)
@@ -52,7 +52,9 @@ func (g Grammar) parseFirst(file string, number int, source string) (*Line, int,
 	var err *Error
 	text, _, _ := strings.Cut(source, "\n")
 	end := len(text)
-	if program, found := g.findProgram(source); found {
+	if comment := strings.Trim(text, spaces); strings.HasPrefix(comment, "#") {
+		line.Comment = comment
+	} else if program, found := g.findProgram(source); found {
 		end, err = g.parseShell(source, program, line)
 	} else if !g.parseTyped(text, line) {
 		err = (&lineParser{grammar: g, source: text, line: line}).parse()
@@ -155,10 +157,13 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	if meant = cmp.Or(meant, p.grammar.Suggest(p.source)); meant != "" {
 		hint = "did you mean " + meant + "?"
 	}
-	err = errorAt(p.source, unknown.from, unknown.to, "unknown command %q; %s", unknown.text, hint)
+	err = errorAt(p.source, unknown.from, unknown.to, "unknown command %q; %s", p.text(unknown), hint)
 	err.UnknownCommand = unknown.text
 	return nil, err
 }
+
+// text returns a token as it is written, which is how an error must quote it; see [Error.masked].
+func (p *lineParser) text(t token) string { return p.source[t.from:t.to] }
 
 // Suggest returns the commands that a line with an unknown one may mean, or "". It ignores misspellings.
 func (g Grammar) Suggest(source string) string {
@@ -252,7 +257,7 @@ func (p *lineParser) param(param *Param) (taken int, err *Error) {
 			return taken, err
 		}
 		if param.Choices != nil && !slices.Contains(param.Choices, next.text) {
-			return taken, errorAt(p.source, next.from, next.to, "%s", unknown(p.line.Command, next.text, param.Choices))
+			return taken, errorAt(p.source, next.from, next.to, "%s", unknown(p.line.Command, p.text(next), param.Choices))
 		}
 		taken++
 		p.pos = next.to
@@ -283,9 +288,7 @@ func (p *lineParser) accept(param *Param, t token) bool {
 
 // raw consumes the rest of the line verbatim, or a single-quoted string if it starts with one.
 func (p *lineParser) raw(param *Param, command *Command) *Error {
-	for p.pos < len(p.source) && isSpace(p.source[p.pos]) {
-		p.pos++
-	}
+	p.pos = afterSpace(p.source, p.pos)
 	text := strings.TrimRight(p.source[p.pos:], " \t")
 	if text == "" {
 		return p.expected(token{from: p.pos, to: p.pos}, command)

@@ -213,10 +213,10 @@ func formatArg(a Arg, comment bool) string {
 }
 
 func formatOption(o Option) string {
-	if strings.ContainsAny(o.Key, " \t'\"#[") {
+	if strings.ContainsAny(o.Key, spaces+"'\"#[") {
 		return quote(o.Key + "=" + o.Value)
 	}
-	if strings.ContainsAny(o.Value, " \t'\"") {
+	if strings.ContainsAny(o.Value, spaces+"'\"") {
 		return o.Key + "=" + quote(o.Value)
 	}
 	return o.Key + "=" + o.Value
@@ -224,7 +224,7 @@ func formatOption(o Option) string {
 
 // QuoteWord quotes s if it would not otherwise parse as a single argument.
 func QuoteWord(s string) string {
-	if s == "" || strings.ContainsAny(s, " \t'\"") || s[0] == '#' || s[0] == '[' {
+	if s == "" || strings.ContainsAny(s, spaces+"'\"") || s[0] == '#' || s[0] == '[' {
 		return quote(s)
 	}
 	return s

@@ -24,10 +24,11 @@ type Shell struct {
 
 var (
 	// prompt matches "$", ">", "[root@host kafka]#", "user@host:~$", "bash-5.1#" and "C:\kafka>".
-	prompt = regexp.MustCompile(`^\s*([$%] |>|\[[^\]]*\] ?[$#]|(\S+@|bash-|sh-)\S*( \S*)??[$#%] |(PS )?\w:\\[^>]*>)`)
+	prompt = regexp.MustCompile(
+		`^[\s\pZ]*([$%]\pZ|>|\[[^\]]*\]\pZ?[$#]|(\S+@|bash-|sh-)\S*( \S*)??[$#%]\pZ|(PS\pZ)?\w:\\[^>]*>)`)
 	// launcher matches the words that start a command line without being the program of interest.
 	launcher    = regexp.MustCompile(`^(sudo|nohup|sh|bash|docker|docker-compose|podman|kubectl|oc|[A-Z_]+=.*)$`)
-	programPath = regexp.MustCompile(`^("[^"\n]*"|'[^'\n]*'|[^\s\x{a0}<>])+`)
+	programPath = regexp.MustCompile(`^("[^"\n]*"|'[^'\n]*'|[^\s` + spaces + `<>])+`)
 	extension   = regexp.MustCompile(`\.(sh|bat|cmd)$`)
 	// errorRedirection matches redirections of standard error, which are ignored.
 	errorRedirection = regexp.MustCompile(`^2> ?(&1|/dev/null)`)
@@ -193,8 +194,8 @@ func (p *shellParser) heredoc() bool {
 	start := p.pos + 1
 	for p.skip("\n") {
 		end := p.pos
-		margin, found := strings.CutSuffix(strings.TrimRight(p.restOfLine(), " \t"), p.delimiter)
-		if found && strings.Trim(margin, "> \t") == "" {
+		margin, found := strings.CutSuffix(strings.TrimRight(p.restOfLine(), spaces), p.delimiter)
+		if found && strings.Trim(margin, ">"+spaces) == "" {
 			p.line.Shell.Input = strings.ReplaceAll("\n"+p.source[start:end], "\n"+margin, "\n")[1:]
 			return true
 		}

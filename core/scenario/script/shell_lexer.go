@@ -11,7 +11,7 @@ import (
 var (
 	// continuation matches an escaped line break in sh, cmd.exe or PowerShell. Text copied from a
 	// web page often has spaces after the escape character.
-	continuation = regexp.MustCompile("^[\\\\^`][ \t\u00a0]*(\n|$)")
+	continuation = regexp.MustCompile("^[\\\\^`][" + spaces + "]*(\n|$)")
 	plainWord    = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 )
 
@@ -45,7 +45,8 @@ func (l *shellLexer) skipContinuation() bool {
 }
 
 func (l *shellLexer) skipSpace() {
-	for l.skip(" ") || l.skip("\t") || l.skip("\u00a0") || l.skipContinuation() {
+	for l.pos = afterSpace(l.source, l.pos); l.skipContinuation(); {
+		l.pos = afterSpace(l.source, l.pos)
 	}
 }
 
@@ -61,7 +62,7 @@ func (l *shellLexer) word() (string, *Error) {
 	var text strings.Builder
 	for !l.atLineEnd() {
 		switch c, _ := utf8.DecodeRuneInString(l.rest()); {
-		case strings.ContainsRune(" \t\u00a0<>|&;", c):
+		case strings.ContainsRune(spaces+"<>|&;", c):
 			return text.String(), nil
 		case c == '\'' || c == '"':
 			if err := l.quoted(&text); err != nil {

@@ -4,6 +4,7 @@
 package script
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 )
 
 var (
-	zkPrompt = regexp.MustCompile(`^[ \t]*\[(zk|zkshell): [^\]]*\]`)
+	zkPrompt = regexp.MustCompile(`^[\t\pZ]*\[(zk|zkshell):\pZ[^\]]*\]`)
 	// zkCommand matches a command without a prompt, which Kafka's zookeeper-shell.sh does not show.
 	// It needs a path or nothing, so that "create topic t" is still reported as an unknown command.
 	zkCommand = regexp.MustCompile(
@@ -31,7 +32,7 @@ var (
 func (g Grammar) parseTyped(text string, line *Line) bool {
 	command := g.shellCommand(tools.ZooKeeperShell)
 	prompt := zkPrompt.FindString(text)
-	text = strings.TrimSpace(strings.ReplaceAll(text[len(prompt):], "\u00a0", " "))
+	text = strings.TrimSpace(withPlainSpaces(text[len(prompt):]))
 	switch {
 	case command == nil:
 		return false
@@ -47,6 +48,18 @@ func (g Grammar) parseTyped(text string, line *Line) bool {
 		line.Shell = &Shell{Typed: parts[1], Background: parts[2] != ""}
 	}
 	return true
+}
+
+var quotedOrSpace = regexp.MustCompile(`"[^"]*"|'[^']*'|[` + spaces[2:] + `]`)
+
+// withPlainSpaces converts the spaces that the ZooKeeper shell does not know. A full-width one in quotes is data.
+func withPlainSpaces(text string) string {
+	if text = strings.ReplaceAll(text, "\u00a0", " "); !strings.ContainsAny(text, spaces[2:]) {
+		return text
+	}
+	return quotedOrSpace.ReplaceAllStringFunc(text, func(match string) string {
+		return cmp.Or(strings.Trim(match, spaces), " ")
+	})
 }
 
 // formatTyped returns a command of the ZooKeeper shell, with a prompt if it needs one.

@@ -55,7 +55,8 @@ type runner struct {
 	sentences *locale.Catalog // of trace events
 	catalog   *locale.Catalog
 
-	cluster dump.Dump // read from --load
+	cluster dump.Dump        // read from --load
+	secrets *redact.Redactor // has redacted the script; nil for a lesson
 
 	answered  int  // the requests that a real ZooKeeper has answered
 	wasEdited bool // whether another client has made one of its responses differ
@@ -372,7 +373,20 @@ func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 	if r.treeFile != "" {
 		err = r.loadCluster(&inputs)
 	}
-	return inputs.Redacted(new(redact.Redactor)), err
+	r.secrets = new(redact.Redactor)
+	inputs, lines := inputs.Redacted(r.secrets)
+	if err == nil && lines != nil {
+		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n", inputs.Name, lineList(lines))
+	}
+	return inputs, err
+}
+
+// lineList returns "line 3" or "lines 3, 7, 8".
+func lineList(lines []int) string {
+	if len(lines) == 1 {
+		return fmt.Sprint("line ", lines[0])
+	}
+	return "lines " + strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
 }
 
 // readInputs reads a script file, with its setup and seed.
@@ -418,9 +432,11 @@ func (r *runner) simulate(
 	return usableTrace(tr, err)
 }
 
-// usableTrace drops the trace of a run that ZooKeeper or an interrupt has ended.
+// usableTrace drops the trace of a run that ZooKeeper or an interrupt has ended, or whose script may still have a part
+// of a secret.
 func usableTrace(tr *trace.Trace, err error) (*trace.Trace, error) {
-	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage {
+	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage ||
+		errors.Is(err, scenario.ErrDependsOnSecret) {
 		return nil, err
 	}
 	return tr, err
@@ -434,6 +450,7 @@ func (r *runner) simulateOn(
 	var run *scenario.Run
 	options := scenario.Options{
 		Store: store, Record: true, MaxActions: r.limit, MaxTotalActions: r.limit, MaxPartitions: maxTracedPartitions,
+		Secrets: r.secrets,
 	}
 	if observe != nil {
 		options.OnEvent = func(*trace.Event, *trace.Document) { observe(run) }

@@ -240,6 +240,20 @@ func TestRunRedactsLoadedTreeAndScript(t *testing.T) {
 	assert.Contains(t, recording, "password.encoder.secret=(redacted-1)")
 }
 
+func TestRunRefusesToSearchASecret(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	script, file := filepath.Join(dir, "s.txt"), filepath.Join(dir, "trace.json")
+	text := "zk create /a password=CANARY1\nuntil idle # pwd=x\nexpect zk[/a].data contains CANARY\n"
+	require.NoError(t, os.WriteFile(script, []byte(text), 0o600))
+	code, out, stderr := runCLI("run", "-f", script, "--record", file)
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "note: s.txt: replaced the secrets in lines 1, 2 with placeholders\n")
+	assert.Contains(t, stderr, "s.txt:3: expect: the result depends on the text of a secret")
+	assertNoCanary(t, out, stderr)
+	assert.NoFileExists(t, file)
+}
+
 func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {
 	t.Parallel()
 	rejected := func(location string, args ...string) {

@@ -149,7 +149,7 @@ interface Methods {
   actions: [api.ActionsRequest, api.ActionsResponse];
   intercept: [api.InterceptRequest, api.MessageMenu];
   split: [api.SplitRequest, string[]];
-  redact: [api.RunFile, api.RunFile];
+  redact: [api.RunFile, api.RedactResponse];
   narrate: [api.NarrateRequest, api.NarratedStep[]];
   scene: [api.SceneRequest, Scene];
   beat: [api.BeatRequest, api.BeatResponse];
@@ -358,10 +358,10 @@ export function splitScript(script: string): Promise<string[]> {
 }
 
 /** Replaces the secrets in commands for a run with placeholders that the run has for no other secret. */
-export function redactScript(run: api.Inputs, text: string): Promise<string> {
+export function redactScript(run: api.Inputs, text: string): Promise<api.RedactResponse> {
   return exclusive(async () => {
     await ensureLoaded(run);
-    return (await call('redact', { text })).text;
+    return call('redact', { text });
   });
 }
 

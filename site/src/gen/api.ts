@@ -60,6 +60,14 @@ export interface TraceRequest {
 /** LoadResponse has no trace if the request had OmitTrace. */
 export interface LoadResponse extends RunResponse {
   trace: Trace;
+  /** `redactedLines` are the lines of the script or file in which secrets were replaced. */
+  redactedLines?: number[];
+}
+
+/** RedactResponse has script text without secrets, and the lines that had one. */
+export interface RedactResponse {
+  text: string;
+  lines?: number[];
 }
 
 /** OpenResponse describes the run of a file. */

@@ -88,7 +88,7 @@ export async function extend(
 ): Promise<HistoryEntry> {
   if (parent.full && base === lastEvent(parent)) throw new Error(parent.failure);
   // Entries end up in links and in the browser's storage.
-  const script = command.script && (await engine.redactScript(parent.inputs, command.script));
+  const script = command.script && (await engine.redactScript(parent.inputs, command.script)).text;
   const entry = { ...parent, ...command, script, parent, base };
   entry.recording = signal(undefined);
   const lines = await engine.splitScript(`${script}\n${command.followUp}`);

@@ -2,13 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  groupCommands,
-  isWholeRun,
-  linesAfter,
-  withoutPosition,
-  withTick,
-} from './script.ts';
+import { groupCommands, isWholeRun, linesAfter, withoutPosition, withTick } from './script.ts';
 
 function followUps(text: string, autoRun: boolean): string[] {
   return groupCommands(text.split('\n'), autoRun).map((command) => command.followUp);

@@ -23,6 +23,7 @@ import {
   type SerializedEntry,
   serialize,
 } from './history.ts';
+import { redactionNote } from './redaction.ts';
 import { type Command, groupCommands, linesAfter, startsWithWords, untilIdle } from './script.ts';
 import {
   narrationStart,
@@ -410,14 +411,21 @@ export async function runScript(script: string): Promise<ScriptResult> {
   const playOut = autoRun.value;
   const [firstLine = ''] = script.trim().split('\n');
   let rest = script;
+  let redactedLines: number[] | undefined;
   const succeeded = await enqueueInput(firstLine, async (owner) => {
-    const lines = await engine.splitScript(script);
+    // One command may wait for a secret that a later one sets, and a private key spans many lines.
+    const redacted = owner.run
+      ? { text: script }
+      : await engine.redactScript(currentEntry.value!.inputs, script);
+    redactedLines = redacted.lines;
+    const lines = await engine.splitScript(redacted.text);
     const ran = (count: number): void => {
       if (count > 0) rest = linesAfter(lines, count).join('\n');
     };
     await perform(owner, groupCommands(lines, playOut), { ran });
     if (owner.run) rest = '';
   });
+  if (redactedLines) notice.value = `${notice.value}\n${redactionNote(redactedLines)}`.trim();
   return { succeeded, rest };
 }
 

@@ -6,6 +6,7 @@ import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
 import { pacedBeats, startClock } from '../../session/clock.ts';
 import { deserialize, lastEvent, rootEntry, type SerializedEntry } from '../../session/history.ts';
+import { redactionNote } from '../../session/redaction.ts';
 import {
   enqueue,
   openImmediately,
@@ -122,7 +123,11 @@ export function openPreset(preset: Preset): Promise<boolean> {
 export async function playScript(text: string): Promise<void> {
   const loaded = await engine.openFile(text);
   await playFromStart(loaded);
-  if (loaded.differs) notice.value = t('sandbox.traceDiffers');
+  const notes = [
+    loaded.redactedLines && redactionNote(loaded.redactedLines),
+    loaded.differs && t('sandbox.traceDiffers'),
+  ].filter(Boolean);
+  if (notes.length > 0) notice.value = notes.join(' ');
 }
 
 export function openScript(text: string): Promise<boolean> {
