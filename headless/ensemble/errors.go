@@ -23,6 +23,7 @@ var (
 	ErrListen = live.ErrListen
 	// ErrRealBroker indicates that a real Kafka broker is in the same cluster. Our brokers store no records, so they
 	// do not start, or shut down when one joins. To control real brokers, use "cluster --controller-only".
+	// If that broker was in the chroot first, the error is also [ErrForeignChroot].
 	ErrRealBroker = live.ErrRealBroker
 	// ErrRequestFailed indicates that Kafka or ZooKeeper has rejected the request of a command, such as
 	// one to create a topic that exists.

@@ -24,7 +24,7 @@ func recordCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, files []string) error {
 			switch {
 			case printClasspath:
-				kafka, err := kafkatest.Install()
+				kafka, err := kafkatest.Install(kafkatest.Modeled)
 				if err == nil {
 					fmt.Fprintln(cmd.OutOrStdout(), kafka.Classpath())
 				}

@@ -28,6 +28,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/ensemble"
 	"controllerscope/headless/internal/kafkawire"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
@@ -137,7 +138,8 @@ func (c *mixedCluster) awaitAgreement() {
 		endpoint, err := zkdata.ParseEndpoint("PLAINTEXT://" + address)
 		require.NoError(c.t, err)
 		require.EventuallyWithT(c.t, func(t *assert.CollectT) {
-			response, err := kafkawire.Exchange(endpoint, "test", &kmsg.MetadataRequest{Version: 9}, waitTimeout)
+			response, err := kafkawire.Exchange(c.t.Context(), endpoint, "test", &kmsg.MetadataRequest{Version: 9},
+				waitTimeout)
 			require.NoError(t, err)
 			assert.EqualValues(t, c.controller(), response.(*kmsg.MetadataResponse).ControllerID)
 			assert.Len(t, response.(*kmsg.MetadataResponse).Brokers, c.brokerCount())
@@ -292,11 +294,6 @@ func TestRealBrokerStopsTheCluster(t *testing.T) {
 		info := zkdata.DefaultBrokerInfo(kafka.Broker{ID: id, Endpoints: []kafka.Endpoint{at}})
 		o.write(zk.Op{Kind: zk.Create, Path: zkdata.BrokerIDPath(id), Data: zkdata.EncodeBroker(info, 0)})
 	}
-	requireRefusal := func(p *process) {
-		code, stderr := p.wait()
-		require.Equal(t, 3, code, stderr)
-		requireOneLine(t, stderr, "real Kafka broker (broker 7 at 127.0.0.1:", "--controller-only")
-	}
 	early := startProcess(t, "cluster", "--brokers", "1,2", "--zk", zookeeper)
 	early.awaitMatch("Bootstrap servers")
 	register(6, servePeer(t, []byte{0, 0, 0, 0}))
@@ -310,15 +307,40 @@ func TestRealBrokerStopsTheCluster(t *testing.T) {
 		return errors.Is(library.Run(t.Context(), "", nil), ensemble.ErrStopped)
 	})
 	assert.ErrorIs(t, library.Stop(), ensemble.ErrRealBroker)
-	requireRefusal(early)
+	early.requireRefusal(7)
 	assert.Contains(t, early.stdout(), "Broker 7 is a real Kafka broker")
 	assert.ElementsMatch(t, []string{"6", "7"}, o.children(zkdata.BrokerIDsPath))
 
 	late := startProcess(t, "cluster", "--brokers", "3", "--zk", zookeeper)
-	requireRefusal(late)
+	late.requireRefusal(7)
 	assert.Empty(t, late.stdout(), "no broker has started")
 	_, err = ensemble.Start(t.Context(), zookeeper, ensemble.Config{})
 	assert.ErrorIs(t, err, ensemble.ErrRealBroker)
+}
+
+// Kafka has started first, so the chroot is not ours, and --controller-only alone would not help.
+func TestRealBrokerHasTheChrootFirst(t *testing.T) {
+	t.Parallel()
+	zookeeper := serveEmulator(t)
+	o := observe(t, zookeeper)
+	info := zkdata.DefaultBrokerInfo(kafka.Broker{ID: 7, Endpoints: []kafka.Endpoint{servePeer(t, kafkaAPIVersions())}})
+	o.write(zk.Op{Kind: zk.Delete, Path: "/" + zkreal.MarkerNode, Version: zk.AnyVersion})
+	o.write(zk.Op{Kind: zk.Create, Path: "/brokers"})
+	o.write(zk.Op{Kind: zk.Create, Path: zkdata.BrokerIDsPath})
+	o.write(zk.Op{Kind: zk.Create, Path: zkdata.BrokerIDPath(7), Data: zkdata.EncodeBroker(info, 0)})
+	startProcess(t, "cluster", "--zk", zookeeper).requireRefusal(7)
+
+	code, stderr := startProcess(t, "cluster", "--controller-only", "--zk", zookeeper).wait()
+	assert.Equal(t, 2, code)
+	requireOneLine(t, stderr, "choose another chroot, and start Kafka's brokers there after this process")
+}
+
+// requireRefusal waits for the process to exit because of a real broker.
+func (p *process) requireRefusal(id kafka.BrokerID) {
+	p.t.Helper()
+	code, stderr := p.wait()
+	require.Equal(p.t, 3, code, stderr)
+	requireOneLine(p.t, stderr, "real Kafka broker (broker "+id.String()+" at 127.0.0.1:", "--controller-only")
 }
 
 // kafkaAPIVersions returns the frame of an ApiVersions response that only a real broker would send.

@@ -2,7 +2,8 @@
 
 package cluster
 
-// These tests put three real Kafka 2.8.2 brokers and real clients under --controller-only.
+// These tests put three real Kafka 2.8.2 brokers and real clients under --controller-only, and check that our
+// brokers otherwise stay away from a real one.
 
 import (
 	"context"
@@ -72,18 +73,31 @@ func (c *realCluster) awaitKafkaController() {
 
 func TestClusterLeavesRealKafka(t *testing.T) {
 	t.Parallel()
-	realKafka, zookeeper := kafkatest.ForTest(t), serveEmulator(t)
-	start := func() *process { return startProcess(t, "cluster", "--brokers", "5", "--zk", zookeeper) }
-	requireRefusal := func(p *process) {
-		code, stderr := p.wait()
-		require.Equal(t, 3, code, stderr)
-		requireOneLine(t, stderr, "real Kafka broker (broker 1 at ", "--controller-only")
+	for name, c := range map[string]struct {
+		release    string
+		properties []string
+	}{
+		"modeled":         {release: kafkatest.Modeled},
+		"port opens late": {release: kafkatest.Latest}, // KAFKA-14658
+		"named listener": {kafkatest.Latest, []string{"listeners=INTERNAL://$ADDRESS",
+			"listener.security.protocol.map=INTERNAL:PLAINTEXT", "inter.broker.listener.name=INTERNAL"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			realKafka, zookeeper := kafkatest.ReleaseForTest(t, c.release), serveEmulator(t)
+			running := startProcess(t, "cluster", "--brokers", "5", "--zk", zookeeper)
+			running.awaitMatch("Bootstrap servers")
+			realKafka.StartBrokers(zookeeper, []int{1}, c.properties...)
+			running.requireRefusal(1)
+			startProcess(t, "cluster", "--brokers", "5", "--zk", zookeeper).requireRefusal(1)
+		})
 	}
-	running := start()
-	running.awaitMatch("Bootstrap servers")
+}
+
+func TestClusterRefusesTheChrootOfRealKafka(t *testing.T) {
+	t.Parallel()
+	realKafka, zookeeper := kafkatest.ReleaseForTest(t, kafkatest.Latest), serveEmulator(t)
 	realKafka.StartBrokers(zookeeper, []int{1})
-	requireRefusal(running)
-	requireRefusal(start())
+	startProcess(t, "cluster", "--brokers", "5", "--zk", zookeeper).requireRefusal(1)
 }
 
 func TestRealBrokersLoseNoRecords(t *testing.T) {

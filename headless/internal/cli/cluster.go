@@ -117,9 +117,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 			stopErr = cmp.Or(stopErr, printer.wait())
 		}
 		err = errors.Join(err, withExitCode(exitEnvironment, stopErr))
-		if errors.Is(err, live.ErrRealBroker) {
-			err = withExitCode(exitEnvironment, fmt.Errorf("%w; to control real brokers, pass --controller-only", err))
-		}
+		err = adviseOnRealBrokers(err, opts.controllerOnly)
 	}()
 	config, commands, err := a.liveConfig(opts)
 	if err != nil {
@@ -177,6 +175,22 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	}
 	stopErr, hasStopped = cluster.Stop(), true
 	return err
+}
+
+// adviseOnRealBrokers adds the way out to an error that real Kafka brokers have caused, or may have.
+func adviseOnRealBrokers(err error, controllerOnly bool) error {
+	isForeign := errors.Is(err, zkreal.ErrForeignChroot)
+	switch {
+	case isForeign && controllerOnly:
+		return fmt.Errorf("%w, and start Kafka's brokers there after this process", err)
+	case !errors.Is(err, live.ErrRealBroker):
+		return err
+	case isForeign: // --controller-only would refuse this chroot too
+		err = fmt.Errorf("%w; to control real brokers, start with --controller-only in a new chroot before them", err)
+	default:
+		err = fmt.Errorf("%w; to control real brokers, pass --controller-only", err)
+	}
+	return withExitCode(exitEnvironment, err)
 }
 
 // liveConfig returns the cluster's configuration and its script. Flags override the script's cluster

@@ -3,6 +3,7 @@ package kafkawire
 // This file sends single requests that package request does not model.
 
 import (
+	"context"
 	"net"
 	"time"
 
@@ -12,17 +13,18 @@ import (
 )
 
 // Exchange sends msg, in the version that it already has, on a connection of its own and waits for
-// the response.
-func Exchange(to kafka.Endpoint, clientID string, msg kmsg.Request, timeout time.Duration) (kmsg.Response, error) {
-	deadline := time.Now().Add(timeout)
-	conn, err := net.DialTimeout("tcp", to.HostPort(), timeout)
+// the response, until the timeout has passed or ctx ends.
+func Exchange(
+	ctx context.Context, to kafka.Endpoint, clientID string, msg kmsg.Request, timeout time.Duration,
+) (kmsg.Response, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	conn, err := new(net.Dialer).DialContext(ctx, "tcp", to.HostPort())
 	if err != nil {
 		return nil, err
 	}
 	defer conn.Close()
-	if err := conn.SetDeadline(deadline); err != nil {
-		return nil, err
-	}
+	defer context.AfterFunc(ctx, func() { conn.Close() })()
 	formatter := kmsg.NewRequestFormatter(kmsg.FormatterClientID(clientID))
 	if _, err := conn.Write(formatter.AppendRequest(nil, msg, 0)); err != nil {
 		return nil, err
@@ -41,8 +43,8 @@ func Exchange(to kafka.Endpoint, clientID string, msg kmsg.Request, timeout time
 
 // IsRealBroker asks a broker whether it is Kafka or Controllerscope. Every Kafka broker since 0.11
 // advertises WriteTxnMarkers, which is of no use to one that stores no records.
-func IsRealBroker(at kafka.Endpoint, timeout time.Duration) (bool, error) {
-	response, err := Exchange(at, "controllerscope-probe", &kmsg.ApiVersionsRequest{}, timeout)
+func IsRealBroker(ctx context.Context, at kafka.Endpoint, timeout time.Duration) (bool, error) {
+	response, err := Exchange(ctx, at, "controllerscope-probe", &kmsg.ApiVersionsRequest{}, timeout)
 	if err != nil {
 		return false, err
 	}

@@ -33,8 +33,6 @@ type BrokerConfig struct {
 	SkewMS    int64     // how far the wall clock is ahead
 
 	ControllerOnly bool // see package controlleronly
-	// Peers, if set, receives the live brokers of each UpdateMetadata request. It must not block.
-	Peers func([]kafka.Broker)
 }
 
 // Broker is a running broker process.
@@ -83,7 +81,7 @@ func StartBroker(c BrokerConfig) *Broker {
 		b.handler = b.node.Handler(b.server)
 	} else {
 		b.server = server.New(config, p, b.zk, b.net)
-		b.handler = peerReporter{b.server, c.Peers}
+		b.handler = b.server
 	}
 	p.beforeUnlock = b.checkExited
 	p.lock()

@@ -97,12 +97,11 @@ type Cluster struct {
 	config     Config
 	emulator   *zkserver.Server
 	servers    *serverMonitor // nil unless ZooKeeper is a real ensemble
+	peers      *peerMonitor   // nil if the cluster is controller-only
 	usualPorts bool           // see claimsUsualPorts
 
-	adminRequests atomic.Int32                    // sent by commands
-	inShell       atomic.Bool                     // an interactive ZooKeeper shell has been started and not quit
-	peers         atomic.Pointer[map[string]bool] // see checkPeers
-	realBroker    atomic.Pointer[error]           // see checkPeer
+	adminRequests atomic.Int32 // sent by commands
+	inShell       atomic.Bool  // an interactive ZooKeeper shell has been started and not quit
 
 	mu       sync.Mutex // acquired before the lock of any broker
 	machines []*machine
@@ -111,8 +110,8 @@ type Cluster struct {
 }
 
 // Open prepares ZooKeeper and binds the ports; StartBrokers comes next. The error wraps
-// zkreal.ErrUnavailable if ZooKeeper is unreachable, ErrListen if a port cannot be bound, or
-// ErrRealBroker.
+// zkreal.ErrUnavailable if ZooKeeper is unreachable, ErrListen if a port cannot be bound, and
+// zkreal.ErrForeignChroot, ErrRealBroker or both if the chroot is in use.
 func Open(config Config) (*Cluster, error) {
 	c := &Cluster{ZooKeeper: config.ZK, config: config, files: scenario.Files{}}
 	for _, id := range config.Brokers {
@@ -133,13 +132,8 @@ func (c *Cluster) open() (err error) {
 			return fmt.Errorf("embedded ZooKeeper: %w; choose another --zk-listen", err)
 		}
 	}
-	if err := zkreal.Prepare(c.ZooKeeper, nil); err != nil {
+	if err := c.claimChroot(); err != nil {
 		return err
-	}
-	if c.joinsZooKeeper() && !c.config.ControllerOnly {
-		if err := c.checkRegisteredBrokers(); err != nil {
-			return err
-		}
 	}
 	c.usualPorts = c.claimsUsualPorts()
 	for _, m := range c.machines {
@@ -155,6 +149,9 @@ func (c *Cluster) open() (err error) {
 	}
 	if err == nil && (c.config.Ensemble != nil || len(c.ZooKeeper.Servers) > 1) {
 		c.servers = monitorServers(c)
+	}
+	if err == nil && !c.config.ControllerOnly {
+		c.peers = monitorPeers(c)
 	}
 	return err
 }
@@ -277,6 +274,8 @@ func (c *Cluster) Stop() error {
 		return cmp.Or(b.stopAndWait(connectionCheckInterval), c.closeAbandonedSession(b))
 	}
 	var all sync.WaitGroup
+	var realBroker error
+	all.Go(func() { realBroker = c.peers.close() })
 	errs := make([]error, len(brokers)+1)
 	for i, b := range brokers {
 		if b != last {
@@ -287,7 +286,7 @@ func (c *Cluster) Stop() error {
 	if last != nil {
 		errs[len(brokers)] = stop(last)
 	}
-	return errors.Join(c.realBrokerError(), errors.Join(errs...), c.Recorder.finish(), c.closeEmulator())
+	return errors.Join(realBroker, errors.Join(errs...), c.Recorder.finish(), c.closeEmulator())
 }
 
 // closeAbandonedSession closes the session of a broker that has exited without doing so. As in Kafka, that happens

@@ -28,14 +28,6 @@ import (
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
-// waitTimeout bounds every wait. Only a failing test reaches it.
-const waitTimeout = 2 * time.Minute
-
-func eventually(t *testing.T, what string, condition func() bool) {
-	t.Helper()
-	require.Eventually(t, condition, waitTimeout, 5*time.Millisecond, what)
-}
-
 // traceBuffer is an in-memory trace file that is safe for concurrent writes.
 type traceBuffer struct {
 	mu     sync.Mutex

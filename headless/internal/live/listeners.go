@@ -76,7 +76,7 @@ func endpointsOf(props map[string]string) (bound, advertised []kafka.Endpoint, e
 	}
 	bound, advertised, err = server.Listeners(props)
 	for _, e := range bound {
-		if e.Protocol != "PLAINTEXT" {
+		if !isPlaintext(e) {
 			return nil, nil, fmt.Errorf("listeners: %s uses %s, which is not supported; use PLAINTEXT",
 				e.Listener, e.Protocol)
 		}

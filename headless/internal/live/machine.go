@@ -144,7 +144,6 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 		SkewMS:    m.skewMS,
 
 		ControllerOnly: c.config.ControllerOnly,
-		Peers:          c.checkPeers,
 	})
 	m.listeners = nil
 	return m.process, nil

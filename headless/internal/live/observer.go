@@ -1,15 +1,18 @@
 package live
 
-// This file implements the ZooKeeper client against which the recorder checks what the brokers saw.
-// It has a session of its own, only reads, and runs on the recorder's goroutine, not on a broker's.
+// This file implements the ZooKeeper client against which the recorder checks what the brokers saw. The peerMonitor
+// has another. Each has a session of its own, only reads, and runs on its user's goroutine, not on a broker's.
 
 import (
 	"context"
+	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
@@ -25,7 +28,7 @@ const (
 )
 
 // observer surveys ZooKeeper. It watches every znode that it reads, so it notices the changes that no broker
-// here does, and rereads only those. Calls to survey and close must not overlap.
+// here does, and rereads only those. Only close may be called concurrently with other methods.
 type observer struct {
 	address   zkreal.Address
 	connector *zkreal.Connector
@@ -70,7 +73,7 @@ func (o *observer) noticeSuspensions() {
 func (o *observer) connect() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.session == nil || o.session.State() == zk.Expired {
+	if o.session == nil || o.session.State() == zk.Expired && !o.isClosed() {
 		o.session = o.connector.Open(o, zk.Options{TimeoutMS: sessionTimeoutMS})
 	}
 	return o.session.State() == zk.Connected
@@ -136,6 +139,41 @@ func (o *observer) read() (reads, topics []*livetrace.Call) {
 		return reads, nil
 	}
 	return reads, topics
+}
+
+// registration is a broker's znode under /brokers/ids.
+type registration struct {
+	broker kafka.Broker
+	owner  zk.SessionID // 0 unless the znode is ephemeral
+}
+
+// registrationID identifies one version of a registration. It changes when a broker registers again, even if
+// ZooKeeper sends a single notification for the old znode's deletion and the new one's creation.
+type registrationID struct {
+	path  string
+	mzxid int64
+}
+
+// registrations returns the registrations that it can read and decode. It fails if it cannot list them.
+func (o *observer) registrations() (found map[registrationID]registration, ok bool) {
+	o.connect()
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	list, ok := o.readWatched([]zk.Op{{Kind: zk.Children, Path: zkdata.BrokerIDsPath}})
+	if !ok {
+		return nil, false
+	}
+	// One znode's ACL must not hide the others. After a lost connection, StateChanged prompts another call.
+	reads, _ := o.readWatched(readsBelow(list[0]))
+	found = map[registrationID]registration{}
+	for _, read := range reads {
+		id, _ := strconv.Atoi(path.Base(read.Op.Path)) // readsBelow has checked it
+		if info, err := zkdata.DecodeBroker(kafka.BrokerID(id), read.Result.Data); err == nil {
+			stat := read.Result.Stat
+			found[registrationID{read.Op.Path, stat.Mzxid}] = registration{info.Broker, stat.EphemeralOwner}
+		}
+	}
+	return found, true
 }
 
 func isAboutTopics(op zk.Op) bool {
@@ -211,8 +249,19 @@ func (o *observer) openSessions() (lists [][]int64) {
 func (o *observer) close() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	close(o.closed)
-	o.session.Close()
+	if !o.isClosed() {
+		close(o.closed)
+		o.session.Close()
+	}
+}
+
+func (o *observer) isClosed() bool {
+	select {
+	case <-o.closed:
+		return true
+	default:
+		return false
+	}
 }
 
 // The following methods implement zk.Owner.

@@ -44,8 +44,8 @@ func (brokers Brokers) Bootstrap() string {
 }
 
 // StartBrokers starts brokers concurrently on free ports and waits for them. Each property has the
-// form key=value. The defaults are Kafka's, except for a 6-second session timeout and a small
-// buffer for the log cleaner.
+// form key=value, in which $ADDRESS stands for the broker's. The defaults are Kafka's, except for
+// a 6-second session timeout and a small buffer for the log cleaner.
 func (k *Kafka) StartBrokers(zookeeper string, ids []int, properties ...string) Brokers {
 	k.t.Helper()
 	brokers := Brokers{}
@@ -60,6 +60,7 @@ func (k *Kafka) StartBrokers(zookeeper string, ids []int, properties ...string) 
 			"zookeeper.connection.timeout.ms=60000",
 			"log.cleaner.dedupe.buffer.size=2097152",
 		}, properties...), "\n")
+		config = strings.ReplaceAll(config, "$ADDRESS", address)
 		require.NoError(k.t, os.WriteFile(b.path("server.properties"), []byte(config), 0o644))
 		b.launch()
 		k.t.Cleanup(b.Kill)

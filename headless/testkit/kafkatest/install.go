@@ -10,18 +10,31 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
+)
+
+// The releases of Kafka that can be installed.
+const (
+	Modeled = "2.8.2" // the one that Controllerscope reimplements
+	Latest  = "3.9.1" // from the last line that supports ZooKeeper
 )
 
 // ClassArchive names the JVM class data sharing archive that the recorder adds to an installation.
 // Java starts faster with it, and ignores the option if the file is missing.
 const ClassArchive = "classes.jsa"
 
+// completeMarker names the file that is written last.
+const completeMarker = "complete"
+
 // An Installation is a directory in the user's cache that holds the Kafka and ZooKeeper jars, the
-// files of the java directory, and the recorder's compiled Java classes.
+// files of the java directory, and, for the Modeled release, the recorder's compiled Java classes.
 type Installation string
 
 //go:embed java
 var javaFiles embed.FS
+
+// installing keeps parallel tests from removing each other's unfinished installation.
+var installing sync.Mutex
 
 // Path returns the path of a file in the installation.
 func (in Installation) Path(name string) string { return filepath.Join(string(in), name) }
@@ -35,10 +48,12 @@ func (in Installation) Has(name string) bool {
 // Classpath returns the Java class path of Kafka's broker and tools.
 func (in Installation) Classpath() string { return in.Path("libs/*") + ":" + in.Path("recorder.jar") }
 
-// Install downloads Kafka with Maven and compiles the Java files, unless that has been
+// Install downloads a release of Kafka with Maven and compiles the Java files, unless that has been
 // done before. The directory is named after a hash of the embedded files, so editing them results
 // in a new installation.
-func Install() (Installation, error) {
+func Install(release string) (Installation, error) {
+	installing.Lock()
+	defer installing.Unlock()
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
@@ -51,30 +66,32 @@ func Install() (Installation, error) {
 		}
 		hash.Write(data)
 	}
-	dir := filepath.Join(cache, "controllerscope", fmt.Sprintf("kafka-%.4x", hash.Sum(nil)))
+	dir := filepath.Join(cache, "controllerscope", fmt.Sprintf("kafka-%s-%.4x", release, hash.Sum(nil)))
 	in := Installation(dir)
-	if in.Has("recorder.jar") {
+	if in.Has(completeMarker) {
 		return in, nil
 	}
 
-	log.Printf("downloading Kafka 2.8.2 to %s", dir)
+	log.Printf("downloading Kafka %s to %s", release, dir)
 	if err := os.RemoveAll(dir); err != nil {
 		return "", err
 	}
 	if err := os.CopyFS(dir, javaFiles); err != nil {
 		return "", err
 	}
-	for _, args := range [][]string{
-		{"mvn", "-q", "-B", "-f", "java/pom.xml",
-			"dependency:copy-dependencies", "-DoutputDirectory=" + in.Path("libs")},
-		{"javac", "-cp", "libs/*", "-d", "classes", "java/Clients.java", "java/ControllerGauges.java"},
-		{"jar", "cf", "recorder.jar", "-C", "classes", "."},
-	} {
+	commands := [][]string{{"mvn", "-q", "-B", "-f", "java/pom.xml", "-Dkafka.version=" + release,
+		"dependency:copy-dependencies", "-DoutputDirectory=" + in.Path("libs")}}
+	if release == Modeled { // the Java files use its internal classes
+		commands = append(commands,
+			[]string{"javac", "-cp", "libs/*", "-d", "classes", "java/Clients.java", "java/ControllerGauges.java"},
+			[]string{"jar", "cf", "recorder.jar", "-C", "classes", "."})
+	}
+	for _, args := range commands {
 		cmd := exec.Command(args[0], args[1:]...)
 		cmd.Dir, cmd.Stdout, cmd.Stderr = dir, os.Stderr, os.Stderr
 		if err := cmd.Run(); err != nil {
 			return "", fmt.Errorf("run %s: %w (real Kafka needs Maven and a JDK)", args[0], err)
 		}
 	}
-	return in, nil
+	return in, os.WriteFile(in.Path(completeMarker), nil, 0o644)
 }

@@ -1,4 +1,4 @@
-// Package kafkatest runs real Kafka 2.8.2 brokers and command line tools for tests. It needs a JDK
+// Package kafkatest runs real Kafka brokers and command line tools for tests. It needs a JDK
 // and Maven, and downloads Kafka on first use.
 package kafkatest
 
@@ -34,13 +34,19 @@ type Kafka struct {
 	installation Installation
 }
 
-// ForTest installs Kafka if necessary. It skips the test unless CONTROLLERSCOPE_TEST_ALL is set.
+// ForTest installs the Modeled release if necessary. It skips the test unless CONTROLLERSCOPE_TEST_ALL is set.
 func ForTest(t testing.TB) *Kafka {
+	t.Helper()
+	return ReleaseForTest(t, Modeled)
+}
+
+// ReleaseForTest is like ForTest for any release. Only the Modeled one has the tools.
+func ReleaseForTest(t testing.TB, release string) *Kafka {
 	t.Helper()
 	if !testsize.IsExhaustive() || testing.Short() {
 		t.Skip("needs real Kafka: set CONTROLLERSCOPE_TEST_ALL and omit -short")
 	}
-	installation, err := Install()
+	installation, err := Install(release)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -77,8 +77,11 @@ func run(target string, report bool) error {
 			fmt.Println("Skipped", obstacle)
 		}
 	} else if target == "test-all" {
-		_, err := kafkatest.Install()
-		return err
+		for _, release := range []string{kafkatest.Modeled, kafkatest.Latest} {
+			if _, err := kafkatest.Install(release); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

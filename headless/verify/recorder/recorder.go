@@ -42,7 +42,7 @@ func Record(files []string, opts Options) error {
 		}
 		scenarios = append(scenarios, s)
 	}
-	kafka, err := kafkatest.Install()
+	kafka, err := kafkatest.Install(kafkatest.Modeled)
 	if err != nil {
 		return fmt.Errorf("install Kafka: %w", err)
 	}

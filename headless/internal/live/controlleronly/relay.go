@@ -3,6 +3,7 @@ package controlleronly
 // This file serves the clients that pick the node as "any broker", by asking a real one.
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"sync/atomic"
@@ -90,7 +91,8 @@ func (r *Relay) forward(msg kmsg.Request) (kmsg.Response, error) {
 			if i < 0 {
 				continue
 			}
-			if response, err := kafkawire.Exchange(b.Endpoints[i], relayClientID, msg, relayTimeout); err == nil {
+			response, err := kafkawire.Exchange(context.Background(), b.Endpoints[i], relayClientID, msg, relayTimeout)
+			if err == nil {
 				r.preferred.Store(int32(b.ID))
 				return response, nil
 			}

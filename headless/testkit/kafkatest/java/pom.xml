@@ -1,4 +1,4 @@
-<!-- The jars that the recorder downloads. Kafka 2.8.2 depends on ZooKeeper 3.5.9. -->
+<!-- The jars that install.go downloads. It sets kafka.version. Kafka 2.8.2 depends on ZooKeeper 3.5.9. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>controllerscope</groupId>
@@ -8,7 +8,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>2.8.2</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
