@@ -3,6 +3,7 @@ package cli
 // This file implements the check command, which tests a file for a programming exercise.
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -55,7 +56,7 @@ func (a *app) check(courseDir, name, file, language string) error {
 	if err != nil {
 		return err
 	}
-	code += "\n" // empty code would not be tested at all
+	code = cmp.Or(code, "\n") // empty code would not be tested at all
 	variant := e.Variant("", "").WithTester(isolate.Test)
 	for _, id := range parts {
 		part, err := variant.TestCode(id, code, language, catalog)

@@ -4,9 +4,12 @@ package cli
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/course/program"
 )
 
 func electionFile(name string) string {
@@ -29,6 +32,15 @@ func TestCheckNamesAMissingHandler(t *testing.T) {
 `)
 	_, stdout, _ := runCLI("check", "write-election/crash", file)
 	assert.Regexp(t, "`on_watch[^`]*`"+`\s+would\s+start`, stdout)
+}
+
+func TestCheckAcceptsCodeUpToTheLimit(t *testing.T) {
+	solution := string(readFile(t, electionFile("wrong-late-watch")))
+	longest := solution + strings.Repeat("#", program.MaxBytes-len(solution))
+	mustRun(t, "check", "write-election/elect", tempFile(t, "longest.star", longest))
+	code, stdout, _ := runCLI("check", "write-election/elect", tempFile(t, "longer.star", longest+"#"))
+	assert.Equal(t, exitFailed, code)
+	assert.Regexp(t, `16\s+Ki?B`, stdout)
 }
 
 func TestCheckReportsBadInput(t *testing.T) {
