@@ -49,9 +49,10 @@ func (e *TooLargeError) Error() string {
 }
 
 // NewReader returns the text of a file as a stream, which has no limit. Once a read fails, all later ones do.
-func (k Kind) NewReader(source io.Reader) io.Reader {
-	return k.Decode(&unpacker{source: bufio.NewReader(source)})
-}
+func (k Kind) NewReader(source io.Reader) io.Reader { return k.Decode(Decompress(source)) }
+
+// Decompress is like NewReader, but leaves the text in its own encoding.
+func Decompress(source io.Reader) io.Reader { return &unpacker{source: bufio.NewReader(source)} }
 
 // Decode is like NewReader for a stream that must not be read ahead, and so cannot be compressed.
 func (k Kind) Decode(source io.Reader) io.Reader {

@@ -60,6 +60,19 @@ func TestEveryFileMayHaveAByteOrderMark(t *testing.T) {
 	}
 }
 
+func TestGradebookKeepsTheEncodingOfACompressedRoster(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, "export", "ada.json", solvedSubmission(t, "李娜"))
+	for _, e := range []encoding.Encoding{unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)} {
+		roster, err := e.NewEncoder().Bytes([]byte("Name\n李娜\n"))
+		require.NoError(t, err)
+		_, _, want := gradeExport(t, string(roster))
+		_, _, got := gradeExport(t, string(compressed(t, roster)))
+		assert.Equal(t, want, got)
+		assert.Equal(t, string(roster[:3]), got[:3])
+	}
+}
+
 func TestTraceWhoseScriptHadAByteOrderMarkOpens(t *testing.T) {
 	t.Parallel()
 	file, printed := recordTrace(t, startScript)

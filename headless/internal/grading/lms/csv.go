@@ -33,12 +33,13 @@ var spreadsheetDialect = dialect{encoding: unicode.UTF8BOM, separator: ','}
 
 // encodingOf returns the encoding in which to write a file back.
 func encodingOf(data []byte) encoding.Encoding {
+	start, _ := io.ReadAll(io.LimitReader(input.Decompress(bytes.NewReader(data)), 3)) // readCSV has read it all
 	switch {
-	case bytes.HasPrefix(data, []byte("\xff\xfe")):
+	case bytes.HasPrefix(start, []byte("\xff\xfe")):
 		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case bytes.HasPrefix(data, []byte("\xfe\xff")):
+	case bytes.HasPrefix(start, []byte("\xfe\xff")):
 		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
-	case bytes.HasPrefix(data, []byte("\ufeff")):
+	case bytes.HasPrefix(start, []byte("\ufeff")):
 		return unicode.UTF8BOM
 	}
 	return unicode.UTF8
