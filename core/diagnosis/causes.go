@@ -133,7 +133,10 @@ var (
 // failoverBlockers are the causes that a running controller survives, but a new one may not.
 var failoverBlockers = []*cause{badEpoch, badBrokerName, badBroker, badTopic, duplicateTopicID, badState, badPlan}
 
-// undoneWork are the causes that consist of work that a responsive controller finishes within seconds.
+// undoneWork are the causes that consist of work that a responsive controller finishes within seconds. A controller
+// can hang and keep its session, so these are the only signs of that: a partition that awaits an election, an
+// unregistered broker in the ISR of one that has a leader, a request that has not been acted on, and a backlog of ISR
+// change notifications.
 var undoneWork = []*cause{
 	controllerStalled, deletionPending, planPending, staleDeletion, staleElection, notificationBacklog,
 }

@@ -80,6 +80,9 @@ func (p *eventPrinter) start(recorder *live.Recorder) {
 }
 
 // wait returns once the remaining events are printed. The cluster must have stopped.
+//
+// After "quit", the reader may take any time, until SIGTERM or SIGHUP leaves it blockedWriteTimeout in all. In any
+// other shutdown, that limit applies to each write.
 func (p *eventPrinter) wait() error {
 	if p.isPatient {
 		select {

@@ -46,6 +46,7 @@ func (s *Survey) findsOwner(session string) bool {
 }
 
 // listedFate looks a session up in the servers' lists. A follower may still list one that has ended.
+// The lists are newer than the event, so a deletion in the last second before an expiry can pass for the expiry.
 func (s *Survey) listedFate(session string) sessionFate {
 	fate := sessionUnknown
 	for _, ids := range s.OpenSessions() {
