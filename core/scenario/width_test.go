@@ -53,6 +53,24 @@ func TestEveryKindOfSpaceSeparatesWords(t *testing.T) {
 	}
 }
 
+func TestUnusualSpacesInPastedSessions(t *testing.T) {
+	for _, text := range []string{
+		"zookeeper-shell z:2181 <<EOF\ncreate /a b\nEOF",
+		`zkCli.sh -server z:2181 <<< "create /a b"`,
+		"create /a b\nCreated /a\nstat /a\ncZxid = 0x1",
+		"root@k:~# kafka-topics.sh --zookeeper z:2181 --list 2> /dev/null # all ",
+		"zk create /a b ",
+	} {
+		want, err := scenario.Parse("script", text)
+		require.NoError(t, err)
+		for _, space := range []string{"\u00a0", "\u3000"} {
+			got, err := scenario.Parse("script", strings.ReplaceAll(text, " ", space))
+			require.NoError(t, err)
+			assert.Equal(t, want.String(), strings.ReplaceAll(got.String(), "#"+space, "# "))
+		}
+	}
+}
+
 func TestFullWidthDataIsKept(t *testing.T) {
 	for _, typed := range []string{
 		"zk set /a ［0，1］",

@@ -289,7 +289,7 @@ func (p *lineParser) accept(param *Param, t token) bool {
 // raw consumes the rest of the line verbatim, or a single-quoted string if it starts with one.
 func (p *lineParser) raw(param *Param, command *Command) *Error {
 	p.pos = afterSpace(p.source, p.pos)
-	text := strings.TrimRight(p.source[p.pos:], " \t")
+	text := strings.TrimRight(p.source[p.pos:], spaces)
 	if text == "" {
 		return p.expected(token{from: p.pos, to: p.pos}, command)
 	}

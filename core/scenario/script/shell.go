@@ -24,14 +24,15 @@ type Shell struct {
 
 var (
 	// prompt matches "$", ">", "[root@host kafka]#", "user@host:~$", "bash-5.1#" and "C:\kafka>".
-	prompt = regexp.MustCompile(
-		`^[\s\pZ]*([$%]\pZ|>|\[[^\]]*\]\pZ?[$#]|(\S+@|bash-|sh-)\S*( \S*)??[$#%]\pZ|(PS\pZ)?\w:\\[^>]*>)`)
+	prompt = regexp.MustCompile(strings.ReplaceAll(
+		`^[\s\pZ]*([$%]\pZ|>|\[[^\]]*\]\pZ?[$#]|(\S+@|bash-|sh-)\S*(\pZ\S*)??[$#%]\pZ|(PS\pZ)?\w:\\[^>]*>)`,
+		`\S`, `[^\s\pZ]`))
 	// launcher matches the words that start a command line without being the program of interest.
 	launcher    = regexp.MustCompile(`^(sudo|nohup|sh|bash|docker|docker-compose|podman|kubectl|oc|[A-Z_]+=.*)$`)
 	programPath = regexp.MustCompile(`^("[^"\n]*"|'[^'\n]*'|[^\s` + spaces + `<>])+`)
 	extension   = regexp.MustCompile(`\.(sh|bat|cmd)$`)
 	// errorRedirection matches redirections of standard error, which are ignored.
-	errorRedirection = regexp.MustCompile(`^2> ?(&1|/dev/null)`)
+	errorRedirection = regexp.MustCompile(`^2>\pZ?(&1|/dev/null)`)
 )
 
 // findProgram reports whether source starts with a shell command or any other Kafka tool. If so, it
@@ -115,6 +116,8 @@ func (p *shellParser) parse() (first *Error) {
 	}
 	if shell := p.line.Shell; p.line.Command == "cat" && len(shell.Args) == 1 && shell.Output == "" {
 		p.listing()
+	} else if tools.IsZooKeeperShell(p.line.Command) {
+		shell.Input = withPlainSpaces(shell.Input)
 	}
 	return first
 }
@@ -124,7 +127,7 @@ func (p *shellParser) element() (err *Error) {
 	shell, start := p.line.Shell, p.pos
 	switch rest := p.rest(); {
 	case rest[0] == '#':
-		p.line.Comment = strings.TrimRight(p.restOfLine(), " \t")
+		p.line.Comment = strings.TrimRight(p.restOfLine(), spaces)
 	case errorRedirection.MatchString(rest):
 		p.skip(errorRedirection.FindString(rest))
 	case p.skip("<<<"):

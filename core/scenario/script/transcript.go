@@ -74,7 +74,7 @@ func formatTyped(text string) string {
 // shell, which ends at the given offset. If isGet is set, the output may start with any one line.
 func (g Grammar) skipOutput(source string, end int, isGet bool) int {
 	for l := (shellLexer{source, end}); l.skip("\n"); {
-		text := l.restOfLine()
+		text := withPlainSpaces(l.restOfLine())
 		_, isProgram := g.findProgram(text)
 		// Data can be told from a misspelled command only by the Stat or prompt that follows it.
 		isData := isGet && afterData.MatchString(l.rest()) && g.isUnknown(text)
