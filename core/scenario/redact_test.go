@@ -60,6 +60,12 @@ var scriptsWithSecrets = []string{
 	`zk create /a {"headers":{"Authorization":"Bearer hush"},"jwt":"eyJhush.hush.hush","token":"hush"}`,
 	"kafka-topics --bootstrap-server a:9092,me:hush@k:9092 --list",
 	"zookeeper-shell z:2181 addauth digest me:hush",
+	"[zk: z:2181] addauth  digest  张三:hush:hush\\hush\n[zk: z:2181] addauth digest \"me:hush\"",
+	"kafka-topics --zookeeper z:2181 --list --password 'hush hush'",
+	"# keytool -keypass hush -srcstorepass \"hush hush\"",
+	"cat > f <<EOF\n> -----BEGIN PRIVATE KEY-----\n> hush\n> ...\n> hush=\n> -----END PRIVATE KEY-----\n> EOF",
+	"get -s /config/brokers/0\n{\"a\":\"hush\"}\nzookeeper-shell z:2181 get /config/brokers/0\n{\"a\":\"hush\"}",
+	"zk create /a root:123hush@db token=12-hush token=12:hush password=“hush hush”",
 	"cat f\n{\"password\":\n  \"hush\"}",
 	`zookeeper-shell z:2181 create /a '{"password": "hush"}' world:anyone:cdrwa`,
 	"zookeeper-shell z:2181 <<EOF\naddauth digest me:hush\ncreate -e /a password=hush\nEOF",
@@ -125,6 +131,10 @@ func TestOnlyWholeValuesAreReplaced(t *testing.T) {
 		`zk create /a {"pwd":12,"token":12}`:                      `zk create /a {"pwd":"#","token":12}`,
 		`create /a 'secret = "x y" z' world:anyone:cdrwa`:         `create /a 'secret = "#" z' world:anyone:cdrwa`,
 		`zk set /config/topics/t {"config":{"a.pwd":12}}`:         `zk set /config/topics/t {"config":{"a.pwd":["#"]}}`,
+		`zk create /a 密码 password：x，用户 a`:                         `zk create /a 密码 password：#，用户 a`,
+		`zk create /a root:123456@tcp(db)/a root:123456@db:3306`:  `zk create /a root:#@tcp(db)/a root:#@db:3306`,
+		`create /a "run --password x'y"`:                          `create /a "run --password #"`,
+		`zk create /a {auth:"digest me:x:y",n:1}`:                 `zk create /a {auth:"digest me:#",n:1}`,
 		`broker config 0 a.b=x num.io.threads=2`:                  `broker config 0 a.b=# num.io.threads=2`,
 	} {
 		got, _ := scenario.Redact(text, new(redact.Redactor))
@@ -147,6 +157,7 @@ func TestAnExpressionThatLooksIntoASecretIsRefused(t *testing.T) {
 		create + "until idle\nexpect zk[/a].data contains 'ush \\\"'":         "3: expect",
 		create + "until idle\nexpect zk[/a].data.pwd > 1000":                  "3: expect",
 		create + "until idle\nexpect zk[/a].data contains redacted":           "3: expect",
+		`zk create /a {"pwd":"a\z"}` + "\nuntil zk[/a].data.pwd":              "2: until",
 		create + "until zk[/a].data contains hus":                             "2: until",
 		create + "clock 1s until zk[/a].data contains hus":                    "2: clock",
 		"never zk[/a].data contains hus\n" + create + "until idle\n# the end": "1: never",
@@ -170,6 +181,10 @@ func TestScriptsWithoutSecretsAreNotRedacted(t *testing.T) {
 		`expect event.args.arguments contains "ssl.key.password=[hidden]"`,
 		"cat > f <<EOF\nmy.plugin=fast\nsuper.users=User:alice@EXAMPLE.COM\ntoken expired\nEOF",
 		`zk create /b {"listener_security_protocol_map":{"TOKEN":"SSL"},"endpoints":["TOKEN://secret:1"]}`,
+		"# is token=33? (token=34): `token=35`\n# A 拿到 token=33，B 拿到token=34后写入。\n# token：递增的 ID",
+		"zk create /lock token=33|owner=a\n# expect zk[/lock].data.token != none\nzk create /owner pid:42@host1",
+		"create /password=a password= world:anyone:cdrwa\nzkCli -server z:2181 set /a password= -v 1",
+		"# after -----BEGIN PRIVATE KEY-----\nbroker stop 0\n# before -----END PRIVATE KEY-----",
 		"echo hello world > f\nproducer start app t-0 acks=all every=2s\nexpect event.args.client = admin",
 	}
 	for _, name := range load.LessonIDs() {

@@ -33,6 +33,13 @@ func SyntaxOf(path string) Syntax {
 	return Data
 }
 
+const (
+	wordPart = `(?:[^\s"'\\]|["']\w|\\[^\s"'])` // anything but a space or a closing quote
+	aclLogin = `:[^\s:"']+:([^\s:"']*[^\s:"'\\])`
+	// notLogin matches what only resembles user:password@host: a principal, or a lock's owner such as pid:42@host.
+	notLogin = `(?:User|mailto|sasl):[^\s,]*|[\w.-]+:[\d:]+@[\w.-]+(?:[^\w.:/(-]|$)`
+)
+
 var (
 	configZnodePath = regexp.MustCompile(`^(?:/kafka)?/config/(?:` + strings.Join(zkdata.ConfigTypes(), "|") + `)/`)
 
@@ -42,24 +49,26 @@ var (
 		pattern *regexp.Regexp
 	}{
 		{"=:", digestHash},
-		{"digest", regexp.MustCompile(`\bdigest[:\s][\w.@-]+:([^\s:"'\\]+)`)},
-		{"auth:", regexp.MustCompile(`\bauth:[\w.@-]+:([^\s:"'\\]+)`)},
+		{"digest", regexp.MustCompile(`\bdigest(?:` + aclLogin + `|[\s\pZ]+["']?[^\s:]+:(` + wordPart + `+))`)},
+		{"auth:", regexp.MustCompile(`\bauth` + aclLogin)},
 		{"@", urlPassword},
-		{"@", regexp.MustCompile(`(?:^|[\s"'=,])(?:(?:User|mailto|sasl):[^\s,]*|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
-		{"-pass", regexp.MustCompile(`(?i)(?:^|\s)--?[\w-]*` + password + `s?\s+([^\s"'=-]\S*)`)},
-		{"-storepass", regexp.MustCompile(`-(?:storepass|keypass)\s+(\S+)`)},
+		{"@", regexp.MustCompile(`(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
+		{"-pass", passwordOption}, {"storepass", passwordOption}, {"keypass", passwordOption},
 		{"LoginModule", regexp.MustCompile(`\buser_[\w-]+="([^"\n]*)`)},
 		{"Bearer ", regexp.MustCompile(`(?:^|[=:"']\s*)Bearer ([\w.~+/=-]+)`)},
 		{"Basic ", regexp.MustCompile(`\bAuthorization\W+Basic ([\w+/=]+)`)},
 		{"eyJ", regexp.MustCompile(`\b(eyJ[\w-]+\.[\w-]+\.[\w-]*)`)}, // a JSON web token
 	}
+	passwordOption = regexp.MustCompile(`(?i)(?:^|\s)--?[\w-]*` + password +
+		`s?(?:\f([^\f=-][^\f]*)|\s+(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'=-]` + wordPart + `*)))`)
+	// If a sentence or a command follows the BEGIN line, a comment only mentions it.
 	privateKey = regexp.MustCompile(`BEGIN [A-Z ]*PRIVATE KEY-----` +
-		`(?:((?:[\w\s+/=\\#:,()]|-\w)+)-----END|((?:(?:[\s\\#]|\\n)*[\w+/=]{16,})+))`)
+		`(?:[\s#]*[a-z]+ [\w/-]|((?:[\w\s+/=\\#:,()>.…]|-\w)+)-----END|((?:(?:[\s\\#]|\\n)*[\w+/=]{16,})+))`)
 	keyLine = regexp.MustCompile(`\\[nr]|` + anyPlaceholder + `|([\w+/=]+)`)
 
 	// A value without quotes ends at a space, a closing quote or the next key, before any punctuation.
-	value = regexp.MustCompile(`^(?:\\"((?:[^\\\n]|\\[^"])*)|"((?:[^"\\\n\f]|\\.)*)|'([^'\n\f]*)|` +
-		`(\S+?)(?:[,;&][\w.-]+=|[,;\])}]*(?:\s|\\?["'](?:\W|$)|$)))`)
+	value = regexp.MustCompile(`^(?:\\"((?:[^\\\n]|\\[^"])*)|"((?:[^"\\\n\f]|\\.)*)|'([^'\n\f]*)|“([^”\n\f]*)|` +
+		`(\S+?)(?:[,;&][\w.-]+=|[,;\])}]*(?:[\s，。；]|\\?["'](?:\W|$)|$)))`)
 	property     = regexp.MustCompile(`(?m)^[ \t]*([\w.-]+)([ \t]*[=:]|[ \t])((?:.*\\\n)*.*)`)
 	continuation = regexp.MustCompile(`\\\n[ \t]*`)
 
@@ -68,7 +77,9 @@ var (
 	passAsWord  = regexp.MustCompile(`(?i)(?:^|[ -])pass(?:es)?\d*$`)
 	sentence    = regexp.MustCompile(`^\pL+ \pL`)
 	number      = regexp.MustCompile(`^\s*(?:-?[\d.]+|0x[[:xdigit:]]+)\s*$`)
-	constant    = regexp.MustCompile(`^\s*(?:true|false|null|\[hidden\]?)\s*$`)
+	notToken    = regexp.MustCompile(`^[^A-Za-z]*(?:$|\d[\pZ|]|\p{Han})`) // a number within text, or Chinese prose
+	nextItem    = regexp.MustCompile(`^(?:[\w.]+[=:][\w"']|-)`)
+	constant    = regexp.MustCompile(`^\s*(?:true|false|null|none|\[hidden\]?)\s*$`)
 )
 
 // hasCredentialWord rules out most text far faster than secretKey does.
@@ -131,8 +142,10 @@ func IsSecret(key, value string, syntax Syntax) bool {
 	if !isHidden && !namesCredential(key) || constant.MatchString(value) {
 		return false
 	}
-	return !number.MatchString(value) ||
-		!tokenKey.MatchString(key) && (namesCredential(key) || credentialWord.MatchString(key))
+	if tokenKey.MatchString(key) {
+		return !number.MatchString(value) && !notToken.MatchString(value)
+	}
+	return !number.MatchString(value) || namesCredential(key) || credentialWord.MatchString(key)
 }
 
 // Value redacts the value of a key, where the caller has parsed both.
@@ -191,7 +204,12 @@ func (r *Redactor) Text(text string, syntax Syntax) string {
 			continue
 		}
 		from, to := p.secret(text[p.value:], syntax)
-		b.WriteString(text[:p.value+from] + r.Secret(text[p.value+from:p.value+to]))
+		secret := text[p.value+from : p.value+to]
+		name := r.Secret(secret)
+		if name != secret && text[p.value] == '"' { // its escapes stay as typed, and may make the JSON invalid
+			r.originals[`"`+name+`"`] = `"` + secret + `"`
+		}
+		b.WriteString(text[:p.value+from] + name)
 		text = text[p.value+to:]
 	}
 	return b.String() + text
@@ -206,8 +224,10 @@ func (p pair) secret(rest string, syntax Syntax) (from, to int) {
 	switch {
 	case syntax != Configs && !namesCredential(p.key), strings.HasPrefix(rest, "(redacted"):
 		return 0, 0
-	case strings.Contains(p.key, "/") && p.separator != "=": // a znode, as in "/app/token: no data"
-		return 0, 0
+	case strings.Contains(p.key, "/") && (p.separator != "=" || p.key[0] == '/' && p.key[1] != '/'):
+		return 0, 0 // a znode, as in "/app/token: no data"
+	case (p.separator == "= " || p.separator == "=\f") && nextItem.MatchString(rest):
+		return 0, 0 // an empty value, as in "password= user=a"
 	case !isQuoted && strings.Contains(p.separator, ":") && !passwordKey.MatchString(p.key) &&
 		(p.separator == ":" || !strings.ContainsAny(p.key, "._") && sentence.MatchString(rest)):
 		return 0, 0 // a host or a listener, as in "TOKEN:SSL", or prose, as in "the token: a number"

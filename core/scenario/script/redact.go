@@ -68,7 +68,8 @@ func finishLine(source, parsed string, line *Line, r *redact.Redactor) bool {
 	// Parsing drops a prompt, environment variables and pasted output.
 	syntax := redact.Data
 	if line.Shell != nil {
-		syntax = redact.SyntaxOf(strings.TrimPrefix(line.Shell.Typed, "get "))
+		_, path, _ := strings.Cut(parsed, " /")
+		syntax = redact.SyntaxOf("/" + path)
 		source = strings.Replace(source, line.Shell.Input, "", 1) // it has been searched
 	}
 	return (line.Shell != nil || line.Command == "") && new(redact.Redactor).Text(source, syntax) != source
@@ -117,8 +118,6 @@ func (e *Expr) redacted(r *redact.Redactor) *Expr {
 func redactLiteral(r *redact.Redactor, path []string, value string, isSearch bool) string {
 	syntax, keys := redact.Data, []string(nil)
 	switch {
-	case value == "none":
-		return value
 	case len(path) > 2 && path[0] == "zk" && path[2] == "data":
 		syntax, keys = redact.SyntaxOf(path[1]), path[3:]
 	case len(path) == 5 && path[0] == "config": // config[BROKER][TYPE][NAME][KEY]
