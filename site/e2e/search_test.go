@@ -190,6 +190,13 @@ func TestSearchFindsAPastedException(t *testing.T) {
 		p.waitFor(selectedResult)
 		assert.Equal(t, want, p.texts("#search-results b"), text)
 	}
+
+	// A log collector has joined the lines, and the cause is further in than a query is searched.
+	p.search("controller")
+	frames := strings.Repeat("#012#011at com.example.Sender.run(Sender.java:12)", 10)
+	p.search("java.lang.RuntimeException: send failed" + frames + "#012Caused by: " + exception + frames)
+	p.waitForText(selectedResult, "NOT_LEADER_OR_FOLLOWER")
+	assert.Equal(t, []string{"NOT_LEADER_OR_FOLLOWER"}, p.texts("#search-results b"))
 }
 
 func TestSearchPutsAFatalErrorRightAfterDataLoss(t *testing.T) {

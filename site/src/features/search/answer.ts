@@ -20,6 +20,9 @@ export interface Answer {
 
 const maxShown = 30;
 
+/** A frame of a Java stack trace. Syslog and JSON logs put a whole trace on one line. */
+const stackFrame = /at [\w.$/<>]+\(\w+\.\w+:\d+\)/;
+
 const urls = document.querySelector<HTMLElement>('meta[name="search"]')!.dataset;
 const indexes = new Map<string, Promise<SearchIndex>>();
 
@@ -63,8 +66,12 @@ async function findUnknownLine(home: string, line: string): Promise<Answer> {
   const results = [
     ...complete.map((found) => documentResult(found, pattern)),
     ...errorResults(index, index.errorsIn(line)),
-  ];
-  return { status: t('search.unknownLine'), results: results.slice(0, maxShown), home };
+  ].slice(0, maxShown);
+  const isExplained = stackFrame.test(line) && results.length > 0;
+  const status = isExplained
+    ? t('search.found', { count: results.length })
+    : t('search.unknownLine');
+  return { status, results, home };
 }
 
 /** Lists the messages in a log, and the entries for the exceptions and error codes that it names. */
@@ -95,7 +102,8 @@ function explain(text: string): Promise<Summary> {
  */
 export async function* answers(home: string, query: string): AsyncGenerator<Answer> {
   const hasLines = query.includes('\n');
-  const isLog = hasLines || /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b./.test(query);
+  const isLog =
+    hasLines || stackFrame.test(query) || /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b./.test(query);
   yield isLog ? { status: t('shell.loading'), results: [] } : await searchSite(home, query);
   if (!isLog && query.split(/\s+/).length < 4) return;
 
