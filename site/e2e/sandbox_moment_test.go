@@ -177,6 +177,10 @@ func TestEveryPickerOpensAFileAsWhatItIs(t *testing.T) {
 	}
 	p.dropFile("letter.txt", "Dear Ada,\n")
 	p.waitForText(".notice", "letter.txt is not a script, a trace or a ZooKeeper dump")
+	p.dropFile("typo.txt", "broker kill 1\nbroker kil 2\n")
+	p.waitForText(".notice", "typo.txt:2:8: unknown command")
+	p.dropFile("homework.json", `{"student":"Ada"}`)
+	p.waitForText(".notice", "homework.json: not a trace")
 	p.requireNoErrors()
 }
 

@@ -28,7 +28,11 @@ export function fileOpener(diagnose: (files: engine.TextFile[]) => Promise<void>
     if (edit && kind !== 'trace') return edit(text);
     if (kind === 'unknown') throw new Error(t('sandbox.unknownFile', { name }));
     if (files.length > 1) throw new Error(t('sandbox.oneRun', { name }));
-    await playScript(text);
+    await playScript(text).catch((error: Error) => {
+      // The simulator knows a file only by its kind.
+      error.message = error.message.replace(/^(script|trace)(?=:)/gm, () => name);
+      throw error;
+    });
     closeDialog();
   };
   return async (files, edit) => {
