@@ -186,6 +186,27 @@ func TestStaticPagesWorkWhenStorageIsDenied(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestLinksMayEndInTheirSentencesPunctuation(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	for link, end := range map[string]string{
+		"lessons/10-bounce/#s=bounced":           ".",
+		"zh/lessons/10-bounce/#s=bounced&h=1":    "）。",
+		"lessons/16-purge/#s=how-wrong&value=18": ").",
+	} {
+		p.visit(link + end)
+		p.waitUntil("location.href === " + quote(p.base+link))
+		require.Empty(t, p.text(".notice"), link)
+	}
+	p.load("exercises/#03-election/move.")
+	p.waitUntil("location.hash === '#03-election/move'")
+	p.load(week2 + ".")
+	p.waitFor("#student")
+	p.load(week2 + "&class=fall&attempts=2)")
+	p.waitForText(".exercise-list", "You have 2 attempts")
+	p.requireNoErrors()
+}
+
 func TestInvalidStepLinkIsReported(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

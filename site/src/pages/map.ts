@@ -9,6 +9,7 @@ import { showStartupError } from '../app/start.ts';
 import { initPrintButtons } from '../app/static-page.ts';
 import { diagram, type PlayerSlots } from '../features/player/layout.ts';
 import { replaceFragment } from '../lib/fragment.ts';
+import { linkedFragment } from '../lib/link-text.ts';
 import { notice, showError } from '../state/notice.ts';
 import { player } from '../state/player.ts';
 import { isStacked } from '../state/viewport.ts';
@@ -135,7 +136,7 @@ function printLastStep(): void {
 
 function openLinkedEntry(): void {
   entryOf('#events')!.removeAttribute('open'); // The browser unfolds the list to reveal a linked event.
-  void open(entryOf(location.hash) ?? firstEvent);
+  void open(entryOf(`#${linkedFragment()}`) ?? firstEvent);
 }
 
 /** The featured events stay put above the step, except where only its opening is in view. */

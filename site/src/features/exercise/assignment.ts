@@ -3,6 +3,7 @@
 
 import { computed, signal } from '@preact/signals-core';
 import type { Identity } from '../../engine/client.ts';
+import { linkedFragment, withoutTrailingPunctuation } from '../../lib/link-text.ts';
 import {
   type Assignment,
   assignments,
@@ -72,8 +73,8 @@ const query = new URLSearchParams(location.search);
 
 /** A lesson cannot know whether its exercise is homework, so it links to ?resume#EXERCISE. */
 export const requestedAssignment = query.has('resume')
-  ? startedAssignmentWith(location.hash.slice(1))?.id
-  : query.get('assignment');
+  ? startedAssignmentWith(linkedFragment())?.id
+  : withoutTrailingPunctuation(query.get('assignment') ?? '');
 
 /** Undefined in practice. */
 export const assignment = assignments.find(({ id }) => id === requestedAssignment);
@@ -100,7 +101,7 @@ function addedFor(name: string, setting: Setting): string | undefined {
 }
 
 function parseLimit(text: string | null | undefined): number | undefined {
-  const limit = Number(text);
+  const limit = Number(withoutTrailingPunctuation(text ?? ''));
   return Number.isInteger(limit) && limit >= 1 && limit <= maxAttempts ? limit : undefined;
 }
 

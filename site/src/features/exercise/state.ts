@@ -9,6 +9,7 @@ import type { PlayerStep } from '../../engine/player.ts';
 import type { Item, Move, Screen, Solution } from '../../gen/exercise.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
+import { linkedFragment } from '../../lib/link-text.ts';
 import { refresh } from '../../lib/storage.ts';
 import { type HistoryEntry, rootEntry } from '../../session/history.ts';
 import type { Command } from '../../session/script.ts';
@@ -238,8 +239,7 @@ function partToResume(variant: Variant): string {
 export function openLocation(): void {
   closeDialog();
   closePopover();
-  keepSettings();
-  const [id, partID] = location.hash.slice(1).split('/');
+  const [id, partID] = linkedFragment().split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
   const variant = entry && variantOf(entry);
   opening.value = variant?.identity.student ? entry : undefined;

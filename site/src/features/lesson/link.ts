@@ -1,7 +1,9 @@
 // Reads the parameters in the URL fragment of a lesson page. location.ts describes them.
 
+import { linkedFragment } from '../../lib/link-text.ts';
+
 export function fragmentParameter(name: string): string | null {
-  return new URLSearchParams(location.hash.slice(1)).get(name);
+  return new URLSearchParams(linkedFragment()).get(name);
 }
 
 /** Whether the link asks to ignore the reader's saved answers (h=1). */
