@@ -30,6 +30,7 @@ func TestTwoStudentsShareABrowser(t *testing.T) {
 	followLesson(bob)
 	bob.waitForText(continueButton, "Continue as Ada")
 	require.False(t, bob.exists(".exercise, .card, "+submitButton))
+	require.Equal(t, week2Title, bob.text("h1"), "another assignment has the same exercise")
 	bob.requireAccessible("the question about the last name")
 	bob.click(someoneElseButton)
 	bob.waitUntil("document.activeElement.id === 'student'")

@@ -41,7 +41,9 @@ export function startedAssignments(): Assignment[] {
       (loadOwnClassCode(other, name) ?? loadClassCode(other)) !== undefined || hasEntered(other.id),
   );
   const workedOn = assignments.filter((other) => codesWithWork(other, name).length > 0);
-  return [...new Set([...joined, ...workedOn])];
+  // Assignments can share an exercise, so work on it also counts for those that were never opened.
+  const opened = workedOn.filter(({ id }) => exercisesSeen(id).length > 0);
+  return [...new Set([...joined, ...opened, ...workedOn])];
 }
 
 export function startedAssignmentWith(exercise: string): Assignment | undefined {
