@@ -109,6 +109,9 @@ func TestStudentsKeepTheirCodeAndLimit(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.startWeek2("&class=Fall&attempts=2", "Ada")
 	file := p.submission()
+	// Bob pastes his link into Ada's tab, where her name is still in the field.
+	p.load(week2 + "&class=Spring&attempts=5")
+	p.waitUntil(query("#student") + "?.value === 'Ada'")
 	p.startWeek2("&class=Spring&attempts=5", "Bob")
 
 	// The address that the page has completed for Bob does not pass his settings on.

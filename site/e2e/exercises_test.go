@@ -106,6 +106,7 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	p.waitForText(".exercise-hints", "This part is in your assignment")
 	require.False(t, p.exists(offer))
 	p.click(".exercise-context a")
+	p.continueAs("Ada")
 	p.waitForText(".exercise-context", "Ada")
 	p.waitForPart("10-bounce", "unnoticed")
 	c, err := exerciseCourse()

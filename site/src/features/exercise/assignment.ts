@@ -200,17 +200,26 @@ export function keepAssignment(): void {
     saveAttemptLimit(assignment, itsCode, addedLimit);
 }
 
-/** Makes the code and the limit in effect the student's own. Call it once their name is complete. */
-export function keepSettings(): void {
+/** Adds the student's code and limit to the address, as far as the link leaves them out. */
+export function completeAddress(): void {
   const name = studentName();
   if (!assignment || !name) return;
   const [code, limit] = [chosenCode(), attemptLimit.value];
-  saveSettings(assignment, name, code, limit);
   // If the student corrects their name, the new one has no code of its own yet.
   if (code !== undefined) saveClassCode(assignment, code);
   if (linkedCode === undefined) addToAddress('class', name, code);
   if (!linkedLimit)
     addToAddress('attempts', name, limit === assignment.attempts ? undefined : String(limit));
+}
+
+/**
+ * Makes the code and the limit in effect the student's own. Call it once they have given their name or
+ * gone on to their work. Opening a link is not enough, because a classmate may have pasted it into their tab.
+ */
+export function keepSettings(): void {
+  const name = studentName();
+  if (assignment && name) saveSettings(assignment, name, chosenCode(), attemptLimit.value);
+  completeAddress();
 }
 
 /** Goes on with a loaded file's code and limit, as far as the link does not set them. */

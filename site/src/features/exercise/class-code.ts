@@ -4,6 +4,7 @@ import { html, nothing } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { assignment, assignmentLink, classCode } from './assignment.ts';
+import { saveOwnClassCode } from './saved/assignments.ts';
 import { codesWithWork } from './saved/settings.ts';
 import { normalizeName } from './saved/values.ts';
 
@@ -19,9 +20,11 @@ export function otherCodes(student: string): string[] {
 
 /** Without this, a student who opens a link with another code would think their work is lost. */
 export function otherCodeLinks(student: string): Content {
-  const links = otherCodes(student).map(
-    (code) => html`<a href=${assignmentLink(assignment!, code)}>${classLabel(code)}</a>`,
-  );
+  const links = otherCodes(student).map((code) => {
+    const choose = (): void => saveOwnClassCode(assignment!, student, code);
+    const href = assignmentLink(assignment!, code);
+    return html`<a href=${href} @click=${choose}>${classLabel(code)}</a>`;
+  });
   if (links.length === 0) return nothing;
   return html`<p class="other-work">${t('exercise.otherCodes')} ${links}</p>`;
 }

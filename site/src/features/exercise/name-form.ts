@@ -81,6 +81,7 @@ export function nameQuestion(target: Assignment): TemplateResult {
   const name = nameToConfirm();
   const accept = (): void => {
     workAs(name, target);
+    keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
     openLocation();
   };

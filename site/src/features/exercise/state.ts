@@ -31,6 +31,7 @@ import {
   assignment,
   checking,
   claimsFor,
+  completeAddress,
   entries,
   identityFor,
   keepSettings,
@@ -241,6 +242,8 @@ export function openLocation(): void {
   closePopover();
   const [id, partID] = linkedFragment().split('/');
   const entry = entries.find(({ exercise }) => exercise.id === id);
+  if (entry) keepSettings();
+  else completeAddress();
   const variant = entry && variantOf(entry);
   opening.value = variant?.identity.student ? entry : undefined;
   if (!variant?.identity.student) {
