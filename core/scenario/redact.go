@@ -74,9 +74,7 @@ func redactArguments(line *script.Line, r *redact.Redactor) {
 		line.Options[i].Value = r.Value(option.Key, option.Value, syntax)
 	}
 	for i, arg := range line.Args {
-		if arg.Kind == script.Raw {
-			line.Args[i].Text = r.Text(arg.Text, redact.SyntaxOf(line.Text("PATH")))
-		}
+		line.Args[i].Text = r.Text(arg.Text, redact.SyntaxOf(line.Text("PATH")))
 	}
 	if shell := line.Shell; line.Command == "echo" {
 		if text := r.Text(shell.Echo(), redact.File); text != shell.Echo() {

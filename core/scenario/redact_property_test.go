@@ -14,7 +14,6 @@ import (
 
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
 )
 
 // A template is a command that stores a value, with the paths at which expressions can find it. V stands for the
@@ -38,9 +37,11 @@ var (
 		{`zk create Z password=V owner=a`, []string{"zk[Z].data"}},
 		{`create Z 'api_key: "V", owner: a' # pwd=V`, []string{"zk[Z].data"}},
 		{"config set brokers/0 my.plugin=V",
-			[]string{"zk[/config/brokers/0].data", "zk[/config/brokers/0].data.config[my.plugin]"}},
+			[]string{"zk[/config/brokers/0].data"}},
+		{"config set brokers/0 listener.name.a.ssl.key.password=V",
+			[]string{"config[0][brokers][0][listener.name.a.ssl.key.password]"}},
 		{"kafka-configs --bootstrap-server me:V@k:9092 --alter --broker 0 --add-config my.plugin=V",
-			[]string{"config[0][brokers][0][my.plugin]"}},
+			[]string{"zk[/config/brokers/0].data"}},
 	}
 )
 
@@ -75,7 +76,8 @@ func generateScript(random *rand.Rand, hasSecrets bool) (commands string, expect
 }
 
 func TestRedactionChangesNoVerdict(t *testing.T) {
-	const setup = "cluster brokers=0\nbroker start 0\nuntil idle\ntopic create t 1x1\nuntil idle\n"
+	const setup = "cluster brokers=0 password.encoder.secret=1\nbroker start 0\nuntil idle\n" +
+		"topic create t 1x1\nuntil idle\n"
 	outcomes := map[string]int{}
 	for seed := range uint64(60) {
 		hasSecrets := seed%4 != 0
@@ -84,9 +86,10 @@ func TestRedactionChangesNoVerdict(t *testing.T) {
 		require.NoError(t, typed.Finish())
 		for _, expect := range expects {
 			line, err := scenario.ParseLine("", 1, expect)
-			if errors.As(err, new(*script.Error)) { // such as an ordering of text
+			if err != nil && strings.Contains(expect, " > ") { // text has no order
 				continue
 			}
+			require.NoError(t, err)
 			text, secrets := commands+expect+"\n", new(redact.Redactor)
 			inputs, _ := scenario.Inputs{Setup: setup, Script: text}.Redacted(secrets)
 			if !strings.Contains(text, "hush") {

@@ -219,6 +219,7 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		"fix password='hush'",
 		"kafka-topicz --bootstrap-server me:hush@k:9092",
 		"me:hush@k:9092",
+		`expect event.name = "password=hush"`,
 		`zk sett /a {"password":"hush"}`,
 		"zk create-seq /config/users/a 'hush",
 		"broker config 9 password.encoder.secret=hush",

@@ -2,6 +2,7 @@ package script
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -102,14 +103,25 @@ func (e *Error) masked(command *Command) *Error {
 	hasExpression := command != nil &&
 		slices.ContainsFunc(command.Params, func(p Param) bool { return p.Kinds[0] == Expression })
 	masked := redact.Mask(e.Source, !hasExpression)
-	// The message may quote the underlined word.
-	underlined := func(source string) string {
-		word := []rune(source)[e.Col-1:]
-		return strconv.Quote(string(word[:min(e.Width, len(word))]))
+	// The message quotes words as they are written, or without the quotes around them.
+	source, hidden := e.Source, []rune(masked)
+	mask := func(word string) string {
+		at := strings.Index(source, word)
+		if at < 0 {
+			return word
+		}
+		return string(hidden[utf8.RuneCountInString(source[:at]):][:utf8.RuneCountInString(word)])
 	}
-	if underlined(masked) != underlined(e.Source) && e.UnknownCommand != "" {
-		e.UnknownCommand, _ = strconv.Unquote(underlined(masked))
+	e.Message = quotedWord.ReplaceAllStringFunc(e.Message, func(quoted string) string {
+		if word, err := strconv.Unquote(quoted); err == nil && masked != source {
+			return strconv.Quote(mask(word))
+		}
+		return quoted
+	})
+	if e.Source = masked; e.UnknownCommand != "" && masked != source {
+		e.UnknownCommand = mask(string([]rune(source)[e.Col-1:][:e.Width]))
 	}
-	e.Message, e.Source = strings.ReplaceAll(e.Message, underlined(e.Source), underlined(masked)), masked
 	return e
 }
+
+var quotedWord = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
