@@ -51,7 +51,8 @@ var scriptsWithSecrets = []string{
 	"kafka-topics --bootstrap-server k:9092 --create --topic u --config my.plugin=hush",
 	"cat > f <<EOF\n# password=hush\n" + jaasConfig + " = PlainLoginModule required \\\n  password=\"hush\";\n" +
 		"my.secret hush\nlog.cleaner.threads=2\nEOF\n" + alterBroker + "--add-config-file f",
-	"echo " + keyPassword + "=hush > f\necho -e 'a.pwd=hush\\nc.token:hush' >> f\n" + alterBroker + "--add-config-file f",
+	"echo " + keyPassword + "=hush > f\necho -e 'a.pwd=hush\\nc.token:hush' >> f\n" +
+		alterBroker + "--add-config-file f",
 	"cat > f <<EOF\nClient {\n  PlainLoginModule required\n  user_a=\"hush\"\n  password=\"hush\";\n};\nEOF",
 	"cat > f <<EOF\n-----BEGIN PRIVATE KEY-----\nhush\n-----END PRIVATE KEY-----\nEOF",
 	"# -----BEGIN RSA PRIVATE KEY-----\n# hushA\n# hushB==\n# -----END RSA PRIVATE KEY-----",
@@ -242,7 +243,7 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 func BenchmarkRedact(b *testing.B) {
 	partition := `{"topic":"tokens","partition":1,"replicas":[0,1,2],"log_dirs":["any","any","any"]}`
 	for name, text := range map[string]string{
-		"comments": strings.Repeat("# first pass: the controller elects a leader, and sends it to each broker\n", 14_000),
+		"comments": strings.Repeat("# first pass: the controller elects a leader, and tells each broker\n", 14_000),
 		"plan":     "cat > f <<EOF\n{\"partitions\":[" + strings.Repeat(partition+",", 9_999) + partition + "]}\nEOF\n",
 	} {
 		b.Run(name, func(b *testing.B) {

@@ -138,7 +138,8 @@ func mayHoldSecret(text string) bool {
 // IsSecret reports whether the value of a key is a secret. A number is one only under the name of a password or
 // the like: a fencing token is no secret, and a misspelled config must be rejected for its key.
 func IsSecret(key, value string, syntax Syntax) bool {
-	isHidden := syntax == Configs && dynconfig.IsSensitive(key) && !slices.Contains([]string{"", "version", "config"}, key)
+	isConfig := syntax == Configs && key != "" && key != "version" && key != "config" // those frame a config znode
+	isHidden := isConfig && dynconfig.IsSensitive(key)
 	if !isHidden && !namesCredential(key) || constant.MatchString(value) {
 		return false
 	}
@@ -200,7 +201,8 @@ func (r *Redactor) Text(text string, syntax Syntax) string {
 		return false
 	}
 	for p, found := nextPair(text); found; p, found = nextPair(text) {
-		if replaceJSON("", strings.LastIndexByte(text[:p.value], '{')) || p.closer == `"` && replaceJSON(p.key, p.value) {
+		object := strings.LastIndexByte(text[:p.value], '{')
+		if replaceJSON("", object) || p.closer == `"` && replaceJSON(p.key, p.value) {
 			continue
 		}
 		from, to := p.secret(text[p.value:], syntax)

@@ -257,7 +257,8 @@ func (p *lineParser) param(param *Param) (taken int, err *Error) {
 			return taken, err
 		}
 		if param.Choices != nil && !slices.Contains(param.Choices, next.text) {
-			return taken, errorAt(p.source, next.from, next.to, "%s", unknown(p.line.Command, p.text(next), param.Choices))
+			message := unknown(p.line.Command, p.text(next), param.Choices)
+			return taken, errorAt(p.source, next.from, next.to, "%s", message)
 		}
 		taken++
 		p.pos = next.to
