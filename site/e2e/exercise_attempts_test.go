@@ -86,6 +86,7 @@ func TestJourneyCheckingEndsAnAttempt(t *testing.T) {
 
 	// The site's own links have no limit, and reloading takes nothing back.
 	p.load("exercises/?assignment=pair#" + sampleExercise + "/failover")
+	p.continueAs("Ada")
 	p.waitFor(".mistake")
 	p.click(attemptButton)
 	p.waitForText(".exercise-attempts", "Attempt 2 of 2")
@@ -248,6 +249,7 @@ func TestCorrectNameAndChangeComputers(t *testing.T) {
 	p.click(confirmButton)
 	p.waitForText(".card", "2 of 6 parts started")
 	p.load(link)
+	p.continueAs("Ada")
 	p.waitForText(".corrected-name", "ida οσ")
 	file := p.submission()
 	require.Equal(t, []string{"Ada", "ida οσ"}, []string{file.Student, file.OriginalName})

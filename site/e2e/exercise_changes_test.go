@@ -74,12 +74,14 @@ func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	c.edit("20-failover/exercise.en.md", "\n\n## predict", " Good luck.\n\n## predict")
 	c.edit(definition, "par: 2", "par: 3")
 	p.load(link)
+	p.continueAs("Ada")
 	p.waitForText(".card", "Good luck")
 	require.Equal(t, "3 of 3 points", p.submitDialog(), "rewording changes nothing")
 
 	original := e
 	e = c.edit(definition, "broker crash {a}", "broker crash {b}")
 	p.load(link)
+	p.continueAs("Ada")
 	p.waitForText(".card", "1 of 2 parts started · Changed since you worked on it")
 	require.Equal(t, "3 of 3 points · Changed since you worked on it", p.submitDialog())
 	p.openPart(e.ID, "predict")
@@ -99,6 +101,7 @@ func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	c.edit(definition, "points: 2", "points: 5")
 	c.edit("course.yaml", "assignments:", "withdrawn: [20-failover/predict/leader]\nassignments:")
 	p.load(link)
+	p.continueAs("Ada")
 	p.waitForText(".card", "Possible points: 5")
 	require.Contains(t, p.submitDialog(), "5 of 5 points", "full marks stay full marks")
 	p.openPart(e.ID, "predict")
@@ -122,6 +125,7 @@ func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
 
 	p.execute(strings.Replace(savedCommands, ".commands", "/1.engine", 1) + " = '0.0.1'")
 	p.load("exercises/?assignment=only-" + sampleExercise + "#" + sampleExercise + "/bounce")
+	p.continueAs("Ada")
 	p.waitForText(".exercise-work", "simulator was updated")
 	require.Equal(t, "0.0.1", p.submission().Work[sampleExercise].Parts["bounce"][1].Engine)
 	p.requireNoErrors()
@@ -141,6 +145,7 @@ func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 
 	c.edit("course.yaml", "exercises: [20-failover]", "exercises: [03-election]")
 	p.load(link)
+	p.continueAs("Ada")
 	p.waitForText("[data-former]", "20-failover")
 	require.Equal(t, "4", p.submission().Work["20-failover"].Parts["predict"][0].Answers["leader"])
 	p.requireNoErrors()

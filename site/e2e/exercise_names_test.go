@@ -53,6 +53,7 @@ func TestTwoStudentsShareABrowser(t *testing.T) {
 
 	// Taking over Ada's work needs consent, and can be undone.
 	bob.load(week2)
+	bob.continueAs("Bob")
 	bob.click("[data-action=rename-instead]")
 	bob.waitForText(dialog, "“Bob” takes over the work that is saved under “ada” (1 of ")
 	require.Contains(t, bob.text(dialog), "To get it back, choose “Undo the correction”.")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
@@ -75,6 +76,52 @@ func TestHomeworkAsksOnEveryArrival(t *testing.T) {
 	p.requireNoErrors()
 }
 
+func TestHomeworkAsksAfterAPastedLink(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	// Only a real click counts as the reader's own navigation, as a pasted link does.
+	clickWithMouse := func(selector string) {
+		t.Helper()
+		p.scrollTo(selector)
+		x, y := p.bounds(selector).center()
+		require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(x, y)))
+	}
+	// Unlike chromedp.Navigate, this does not wait for a page to load.
+	paste := func(url string) {
+		t.Helper()
+		_, err := chromedp.Call(p.ctx, cdpage.Navigate, cdpage.NavigateParams{URL: url})
+		require.NoError(t, err)
+		p.requireAsked("Ada")
+		p.click(continueButton)
+	}
+	p.startWeek2("&class=fall", "Ada")
+	exercise := eval[string](p, "location.href")
+
+	p.click("[popovertarget=title-menu]")
+	clickWithMouse(`#title-menu a[href="#"]`)
+	p.waitFor(week2Card)
+	p.execute("history.back()")
+	p.waitFor(chosenAnswer)
+	p.execute("history.forward()")
+	p.waitFor(week2Card)
+	clickWithMouse(week2Card)
+	p.waitFor(chosenAnswer)
+	clickWithMouse("a[hreflang=zh]")
+	p.waitForText(".exercise-context", "Ada · 班级代码")
+	p.execute("history.back()")
+	p.waitForText(".exercise-context", "Ada · Class code")
+	p.execute("history.forward()")
+	p.waitForText(".exercise-context", "Ada · 班级代码")
+
+	paste(exercise)
+	p.waitFor(chosenAnswer)
+	paste(p.base + week2 + "&class=fall")
+	p.waitFor(week2Card)
+	paste(exercise) // Only the fragment differs.
+	p.waitFor(chosenAnswer)
+	p.requireNoErrors()
+}
+
 func TestHomeworkAsksAfterHalfAnHour(t *testing.T) {
 	t.Parallel()
 	const wait = "const now = Date.now; Date.now = () => now() + 30 * 60 * 1000;"
@@ -109,13 +156,14 @@ func TestStudentsKeepTheirCodeAndLimit(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.startWeek2("&class=Fall&attempts=2", "Ada")
 	file := p.submission()
-	// Bob pastes his link into Ada's tab, where her name is still in the field.
+	// Bob pastes his link into Ada's tab.
 	p.load(week2 + "&class=Spring&attempts=5")
-	p.waitUntil(query("#student") + "?.value === 'Ada'")
+	p.requireAsked("Ada")
 	p.startWeek2("&class=Spring&attempts=5", "Bob")
 
 	// The address that the page has completed for Bob does not pass his settings on.
 	p.load(week2)
+	p.continueAs("Bob")
 	requireSettings(p, "Spring", "5")
 	require.Contains(t, eval[string](p, "location.search"), "class=Spring")
 	p.openAssignment("exercises/"+eval[string](p, "location.search"), "Ada\u3000")
@@ -141,6 +189,7 @@ func TestStudentsKeepTheirCodeAndLimit(t *testing.T) {
 	requireSettings(home, "Fall", "2")
 	require.Equal(t, file, home.submission())
 	home.load(week2 + "&class=Fall&attempts=4")
+	home.continueAs("Ada")
 	home.loadFile("again.json", file, "")
 	require.Contains(t, home.text(".notice"), "The link’s limit applies")
 	requireSettings(home, "Fall", "4")

@@ -188,6 +188,7 @@ func TestErrorsInCodeCostOnlyTheAnswer(t *testing.T) {
 	// Saved code must not run by itself, and the page's own simulator has never seen it.
 	bomb := p.editorCode()
 	p.load("exercises/?assignment=only-" + programmingExercise + "&again#" + programmingExercise + "/leader")
+	p.continueAs("Ada")
 	p.waitForPart(programmingExercise, "leader")
 	require.Equal(t, bomb, p.editorCode())
 	require.False(t, p.exists(".code-error"))

@@ -32,6 +32,19 @@ test('a tab that has been elsewhere asks, and a reload does not answer for the s
   assert.deepEqual(who(), asking);
 });
 
+test('a pasted link asks, and one that was clicked in homework does not', () => {
+  const [chinese, other] = ['/zh/exercises/?assignment=a', '/exercises/?assignment=b'];
+  leave(start + 110, chinese);
+  arrive(start + 100, start + 120, chinese);
+  assert.deepEqual(who(), working);
+  for (const followed of ['', chinese]) {
+    saveName('Ada');
+    leave(start + 210, followed);
+    arrive(start + 200, start + 220, other);
+    assert.deepEqual(who(), asking);
+  }
+});
+
 test('a duplicate of a tab asks, and the original does not', () => {
   leave(start + 110);
   arrive(start + 100, start + 120);

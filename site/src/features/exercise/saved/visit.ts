@@ -7,6 +7,7 @@ import { unconfirmName } from './student.ts';
 export const idleLimit = 30 * 60 * 1000;
 
 const leftKey = 'exercise.left';
+const followedKey = 'exercise.followed';
 
 let lastActivity = 0;
 
@@ -16,17 +17,23 @@ let lastActivity = 0;
  * A browser unloads a page only after the navigation away from it has started. If homework was left any
  * earlier, the tab has shown something else in between, or has been closed and restored. A duplicate of
  * a tab has no such time at all, because the original has not been left.
+ *
+ * `openedURL` is the page's address, except after a reload, Back or Forward. Unless a link in the
+ * previous page led there, someone has pasted it or chosen a bookmark, which also ends the visit.
  */
-export function arrive(navigationStart: number, now: number): void {
+export function arrive(navigationStart: number, now: number, openedURL?: string): void {
   const left = Number(storage.readTab(leftKey));
+  const isPasted = openedURL !== undefined && openedURL !== storage.readTab(followedKey);
   storage.writeTab(leftKey, '');
-  if (left < navigationStart || left > now) unconfirmName();
+  storage.writeTab(followedKey, '');
+  if (left < navigationStart || left > now || isPasted) unconfirmName();
   lastActivity = now;
 }
 
-/** Offers the visit to the page that replaces this one. */
-export function leave(now: number): void {
+/** Offers the visit to the page that replaces this one. `followedURL` is the link that was clicked, if any. */
+export function leave(now: number, followedURL = ''): void {
   endIfIdle(now);
+  storage.writeTab(followedKey, followedURL);
   storage.writeTab(leftKey, String(now));
 }
 
