@@ -214,6 +214,8 @@ func TestPasswordsAreNeitherSharedNorStored(t *testing.T) {
 
 	p.press("/")
 	p.changeRun(func() { p.submitText(".command-line textarea", `zk create /a {"password":"hush2"}`) })
+	p.waitForText(".command-output", "Replaced the secrets in this command")
+	require.Empty(t, p.text(".notice"))
 	p.execute("document.activeElement.blur()")
 	p.waitUntil("Boolean(history.state)")
 	remembered := unpackLink(t, eval[string](p, "history.state"))
@@ -234,4 +236,45 @@ func TestPasswordsAreNeitherSharedNorStored(t *testing.T) {
 	require.Contains(t, stored, "ssl.key.password=(redacted-2)")
 	require.NotContains(t, stored, "hush")
 	p.requireNoErrors()
+}
+
+func TestSandboxSaysOnceThatItReplacedSecrets(t *testing.T) {
+	t.Parallel()
+	const (
+		output  = ".command-output"
+		note    = "Replaced the secrets in "
+		refusal = "the result depends on the text of a secret"
+	)
+	for _, size := range []viewport{smallProjector, phone} {
+		p := newPage(t, pageOptions{viewport: size})
+		p.openSandbox("sandbox/")
+		requireNote := func(place string) {
+			t.Helper()
+			require.True(t, strings.HasPrefix(p.text(output), note+place), p.text(output))
+			require.Equal(t, 1, strings.Count(p.visibleText("body"), note))
+			p.requireUncovered(output)
+			require.Empty(t, p.text(".notice"), "it would cover the field")
+		}
+		p.runCommand("zk create /a password=hush")
+		requireNote("this command")
+
+		before := p.inputs()
+		p.tryCommand("expect zk[/a].data contains hus")
+		require.Contains(t, p.text(output), refusal)
+		require.NotContains(t, p.text(output), note)
+		require.Equal(t, before, p.inputs())
+		p.runCommand(`expect zk[/a].data = "password=hush"`)
+		require.Empty(t, p.text(".notice"), "the whole value can be compared")
+
+		p.runCommand("zk create /b password=hush\n# a comment\nzk create /c secret=hush2")
+		requireNote("lines 1, 3")
+		p.runCommand("zk create /d password=hush\nexpect zk[/d].data contains hus")
+		requireNote("line 1")
+		require.Contains(t, p.text(output), refusal)
+
+		p.runCommand("cluster brokers=0\nbroker start 0\nuntil idle\nzk create /a password=hush\nuntil idle")
+		require.Contains(t, p.text(".notice"), note+"line 4")
+		require.Equal(t, 1, strings.Count(p.visibleText("body"), note))
+		p.requireNoErrors()
+	}
 }

@@ -2,7 +2,9 @@
 
 import { t } from '../lib/i18n.ts';
 
-export function redactionNote(lines: number[]): string {
+/** Names the lines, unless the script is a single command. */
+export function redactionNote(lines: number[], script: string): string {
+  if (!script.trim().includes('\n')) return t('sandbox.redactedCommand');
   const key = lines.length === 1 ? 'sandbox.redactedLine' : 'sandbox.redactedLines';
-  return t(key, { lines: lines.join(', ') });
+  return t(key, { lines: lines.join(t('sandbox.lineSeparator')) });
 }

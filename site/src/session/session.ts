@@ -404,6 +404,8 @@ export function runCommands(commands: Commands, base?: number): Promise<boolean>
 export interface ScriptResult {
   succeeded: boolean;
   rest: string;
+  /** Tells the reader that secrets were replaced, if any were. */
+  note?: string;
 }
 
 /** Runs typed or pasted text. It is split in its turn, since the simulator may still be loading. */
@@ -411,22 +413,23 @@ export async function runScript(script: string): Promise<ScriptResult> {
   const playOut = autoRun.value;
   const [firstLine = ''] = script.trim().split('\n');
   let rest = script;
-  let redactedLines: number[] | undefined;
+  let note = '';
   const succeeded = await enqueueInput(firstLine, async (owner) => {
     // One command may wait for a secret that a later one sets, and a private key spans many lines.
     const redacted = owner.run
       ? { text: script }
       : await engine.redactScript(currentEntry.value!.inputs, script);
-    redactedLines = redacted.lines;
     const lines = await engine.splitScript(redacted.text);
     const ran = (count: number): void => {
-      if (count > 0) rest = linesAfter(lines, count).join('\n');
+      // If nothing has run, the reader gets the text back with its secrets.
+      if (count === 0) return;
+      rest = linesAfter(lines, count).join('\n');
+      if (redacted.lines) note = redactionNote(redacted.lines, script);
     };
     await perform(owner, groupCommands(lines, playOut), { ran });
     if (owner.run) rest = '';
   });
-  if (redactedLines) notice.value = `${notice.value}\n${redactionNote(redactedLines)}`.trim();
-  return { succeeded, rest };
+  return { succeeded, rest, note };
 }
 
 function operation(script: string): Command {

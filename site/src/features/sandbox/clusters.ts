@@ -124,7 +124,7 @@ export async function playScript(text: string): Promise<void> {
   const loaded = await engine.openFile(text);
   await playFromStart(loaded);
   const notes = [
-    loaded.redactedLines && redactionNote(loaded.redactedLines),
+    loaded.redactedLines && redactionNote(loaded.redactedLines, text),
     loaded.differs && t('sandbox.traceDiffers'),
   ].filter(Boolean);
   if (notes.length > 0) notice.value = notes.join(' ');

@@ -33,9 +33,11 @@ import { Prompt, promptOutput } from './prompt.ts';
 
 /** The prompt's own reply to the latest input: help, or an error. */
 export const reply = signal('');
+/** Says that the latest input had secrets. A notice would cover the field. */
+const secretsNote = signal('');
 for (const subject of [latestEntries, session]) {
   subject.subscribe(() => {
-    reply.value = '';
+    reply.value = secretsNote.value = '';
   });
 }
 
@@ -88,7 +90,8 @@ async function interpret(script: string): Promise<ScriptResult> {
 }
 
 async function run(script: string): Promise<string> {
-  const { succeeded, rest } = await interpret(script);
+  const { succeeded, rest, note = '' } = await interpret(script);
+  secretsNote.value = note;
   // A terminal prints its errors. A session that runs its own commands also reports on them.
   if (!succeeded && session.value && !session.value.run) {
     const error = script.trim().includes('\n') ? notice.value : withoutPosition(notice.value);
@@ -130,7 +133,8 @@ const output = computed(() => {
 });
 
 function commandOutput(): Content {
-  return promptOutput([output.value, reply.value].filter(Boolean).join('\n'));
+  // The note goes first, because long output scrolls.
+  return promptOutput([secretsNote.value, output.value, reply.value].filter(Boolean).join('\n'));
 }
 
 /** On a narrow screen, the log comes between the diagram and the field, so typed input is answered there. */

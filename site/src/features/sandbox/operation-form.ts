@@ -123,7 +123,11 @@ function form(): TemplateResult {
   const line = buildLine(syntax, values);
   const submit = async (e: Event): Promise<void> => {
     e.preventDefault();
-    if (!working.value && (await runScript(line)).succeeded) closeDialog();
+    if (working.value) return;
+    const { succeeded, note } = await runScript(line);
+    if (!succeeded) return;
+    closeDialog();
+    if (note) notice.value ||= note;
   };
   return html`<form class="sandbox-form" @submit=${submit}>
     ${commandSelect(commands, syntax)} ${fields(syntax, values)}
