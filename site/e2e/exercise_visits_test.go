@@ -63,7 +63,8 @@ func TestHomeworkAsksOnEveryArrival(t *testing.T) {
 
 	// A window that the page opens gets a copy of its session storage, as a duplicated tab does.
 	duplicate := newTab(t, p.base, pageOptions{
-		script: "if (location.host) Object.assign(sessionStorage, " + eval[string](p, "JSON.stringify(sessionStorage)") + ")",
+		script: "if (location.host) Object.assign(sessionStorage, " +
+			eval[string](p, "JSON.stringify(sessionStorage)") + ")",
 	})
 	duplicate.navigate(eval[string](p, "location.href"))
 	duplicate.requireAsked("Ada")

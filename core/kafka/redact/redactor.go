@@ -35,7 +35,8 @@ var (
 // Reserve keeps r from giving a new secret one of the placeholders in text.
 func (r *Redactor) Reserve(text string) {
 	for _, match := range placeholder.FindAllString(text, -1) {
-		number, _ := strconv.Atoi(strings.Trim(match, "(redacted-)")) // 0 if there is none
+		digits := strings.TrimPrefix(strings.TrimSuffix(match, ")"), "(redacted-")
+		number, _ := strconv.Atoi(digits) // 0 if there is none
 		r.last = max(r.last, number)
 	}
 }
