@@ -29,10 +29,14 @@ type application struct {
 func producerProcess(name string) string { return "producer-" + name }
 
 // StartProducer starts an application that writes a record now and then every everyMS milliseconds.
-// If the name belongs to a stopped producer, the new one continues its counts.
+// If the name belongs to a stopped producer, the new one continues its counts. It asks the bootstrap brokers for
+// metadata, by default all of them.
 func (sim *Simulation) StartProducer(
-	name string, tp kafka.TopicPartition, everyMS int64, config producer.Config,
+	name string, tp kafka.TopicPartition, everyMS int64, config producer.Config, bootstrap ...kafka.BrokerID,
 ) error {
+	if len(bootstrap) == 0 {
+		bootstrap = sim.Brokers()
+	}
 	old := sim.applications[name]
 	switch {
 	case !clientNamePattern.MatchString(name) || name == events.SingleWrites:
@@ -50,7 +54,7 @@ func (sim *Simulation) StartProducer(
 	app := &application{proc: sim.newProcess(producerProcess(name), 0), acks: config.Acks, everyMS: everyMS}
 	app.proc.isProducer, app.stopTick = true, func() {}
 	app.Producer = producer.New(producer.Options{
-		Name: name, Partition: tp, Bootstrap: sim.Brokers(), Sent: counts.acknowledged + counts.failed,
+		Name: name, Partition: tp, Bootstrap: bootstrap, Sent: counts.acknowledged + counts.failed,
 		Callback: func(result producer.Result) { sim.reportResult(tp, config.Acks, result) },
 	}, config, app.proc, producerNetwork{network{app.proc}})
 	sim.applications[name] = app

@@ -215,7 +215,7 @@ func (r *run) harms(last int) []string {
 			if status.Interruption() == "" {
 				continue
 			}
-			began := events[max(r.begin, history.Began(partition, i))]
+			began := events[max(r.begin, history.Began(partition, history.At(partition, i).Interruption(), i))]
 			if i == r.begin || events[i].Idle || i <= last && events[i].TimeMS-began.TimeMS > toleratedMS {
 				found[fmt.Sprint(partition, " is ", status.Interruption())] = true
 			}

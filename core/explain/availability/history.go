@@ -9,6 +9,8 @@ import (
 	"sort"
 
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 // The values of Status.Reason.
@@ -16,8 +18,9 @@ const (
 	NoLeader      = "no-leader"
 	LeaderDown    = "leader-down"
 	LeaderPaused  = "leader-paused"
-	NotLeader     = "not-leader"   // the elected broker is running but has not taken the role
-	StaleLeader   = "stale-leader" // a deposed leader accepts records but cannot commit them
+	NotLeader     = "not-leader"     // the elected broker is running but has not taken the role
+	StaleLeader   = "stale-leader"   // a deposed leader accepts records but cannot commit them
+	StaleMetadata = "stale-metadata" // there is a working leader, but not every broker names it
 	LogDirOffline = "log-dir-offline"
 	MinISR        = "min-isr" // the ISR is smaller than min.insync.replicas
 
@@ -43,6 +46,9 @@ type Status struct {
 	// Advertised is set to StaleLeader if only that broker acknowledges writes, and a broker's metadata names it.
 	// The partition is writable if every broker's does. Otherwise it depends on which one a client asks.
 	Advertised string
+	// Serving is a leader that commits records, if only some clients find it: those that ask the right broker, or
+	// that already know it. It acknowledges writes with acks=all too, unless Reason is MinISR.
+	Serving string
 	// Reason says why an existing partition is not writable.
 	Reason string
 	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
@@ -56,8 +62,8 @@ type Interruption string
 
 // The kinds of interruptions.
 const (
-	Leaderless Interruption = "leaderless" // no broker acknowledges a write
-	Disputed   Interruption = "disputed"   // only a stale leader does
+	Leaderless Interruption = "leaderless" // no client finds a leader that commits records
+	Partial    Interruption = "partial"    // only some clients do
 	Rejecting  Interruption = "rejecting"  // writes with acks=all fail with NOT_ENOUGH_REPLICAS
 	Waiting    Interruption = "waiting"    // writes with acks=all wait for a follower
 )
@@ -69,13 +75,22 @@ func (s Status) Interruption() Interruption {
 		return Waiting
 	case !s.down():
 		return ""
+	case s.Serving != "":
+		return Partial
 	case s.Reason == MinISR:
 		return Rejecting
-	case s.StaleLeader != "":
-		return Disputed
 	}
 	return Leaderless
 }
+
+// Has reports whether the partition has an interruption of a kind. The leader that only some clients find can also
+// be rejecting.
+func (s Status) Has(kind Interruption) bool {
+	return s.Interruption() == kind || kind == Rejecting && s.down() && s.Reason == MinISR
+}
+
+// IsWritableForSome reports whether only some producers with acks=all can write.
+func (s Status) IsWritableForSome() bool { return s.Serving != "" && s.Reason != MinISR }
 
 // IsPresent reports whether the partition exists, or producers can write to it as if it did.
 func (s Status) IsPresent() bool { return s.Exists || s.Writable }
@@ -97,7 +112,7 @@ type History struct {
 // Counts holds how many partitions are present, and how many of those are not writable or are delayed.
 type Counts struct {
 	Existing, Down, Delayed int
-	Advertised              int // those of Down to which some clients can write
+	Partial                 int // those of Down to which some clients can write
 }
 
 func (c *Counts) add(s Status, n int) {
@@ -107,8 +122,8 @@ func (c *Counts) add(s Status, n int) {
 	if s.down() {
 		c.Down += n
 	}
-	if s.down() && s.Advertised != "" {
-		c.Advertised += n
+	if s.down() && s.IsWritableForSome() {
+		c.Partial += n
 	}
 	if s.Delayed {
 		c.Delayed += n
@@ -133,7 +148,7 @@ func Measure(t *trace.Trace) *History {
 		cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{},
 		outages: map[string][]int{}, uncounted: map[string]bool{}, counted: map[string]bool{},
 	}
-	h.record(-1)
+	h.record(-1, !remote.IsLive(h.cluster.doc))
 	h.Extend(t)
 	return h
 }
@@ -142,21 +157,24 @@ func Measure(t *trace.Trace) *History {
 func (h *History) Extend(t *trace.Trace) {
 	first := len(h.events)
 	h.events = t.Events
-	h.countOutages(first - 1) // the simulator marks an event as idle after it has been recorded
+	h.observeIdle(first - 1) // the simulator marks an event as idle after it has been recorded
 	for i := first; i < len(t.Events); i++ {
 		for _, diff := range t.Events[i].Diff {
 			h.cluster.set(diff)
 		}
-		h.record(i)
-		h.countOutages(i)
+		h.record(i, false)
+		h.observeIdle(i)
 	}
 }
 
-// countOutages counts the interruptions that are in progress after the latest event, if the cluster is idle.
-func (h *History) countOutages(event int) {
+// observeIdle checks the brokers' metadata and counts the interruptions that are in progress after the latest event,
+// if the cluster is idle.
+func (h *History) observeIdle(event int) {
 	if event < 0 || !h.events[event].Idle {
 		return
 	}
+	h.cluster.affected = h.cluster.takeMisdirected()
+	h.record(event, true)
 	for partition := range h.uncounted { // order is irrelevant
 		h.outages[partition], h.counted[partition] = append(h.outages[partition], event), true
 	}
@@ -174,12 +192,16 @@ func (h *History) Slide(t *trace.Trace) {
 }
 
 // record stores the new status of the partitions that an event affected.
-func (h *History) record(event int) {
-	before := h.Count(event - 1)
+func (h *History) record(event int, isIdle bool) {
+	before := h.Count(event)
 	count := before
 	for _, partition := range h.cluster.takeAffected() {
-		previous, status := h.at(partition, event), h.cluster.status(partition)
-		if status.Exists && (status.Writable || previous.down()) {
+		previous := h.at(partition, event)
+		status := h.cluster.status(partition, isIdle || previous.Reason == StaleMetadata)
+		// An election has ended an outage only if the metadata turns out to be right.
+		goesOn := status.Reason == StaleMetadata && h.At(partition, previous.event-1).down() &&
+			h.timeMS(event)-h.timeMS(previous.event) < view.StallMS
+		if status.Exists && (status.Writable || previous.down() || goesOn) {
 			status.DownMS, status.StartUnseen = previous.DownMS, previous.StartUnseen
 		} else if status.down() && event >= 0 {
 			status.StartUnseen = h.cluster.learnsLate(h.events[event], previous.Status, status)
@@ -233,12 +255,12 @@ func (h *History) Count(event int) Counts {
 // At returns the status of a partition just after an event. The index -1 is the initial state.
 func (h *History) At(partition string, event int) Status { return h.at(partition, event).Status }
 
-// Began returns the event since which a partition has had the same interruption, or none, as after the
+// Began returns the event since which a partition has had an interruption of a kind, or has not had it, as after the
 // given event. It is -1 for the initial state.
-func (h *History) Began(partition string, event int) int {
-	changes, kind, began := h.changes[partition], h.At(partition, event).Interruption(), -1
+func (h *History) Began(partition string, kind Interruption, event int) int {
+	changes, has, began := h.changes[partition], h.At(partition, event).Has(kind), -1
 	for i := sort.Search(len(changes), func(i int) bool { return changes[i].event > event }) - 1; i >= 0; i-- {
-		if changes[i].Interruption() != kind {
+		if changes[i].Has(kind) != has {
 			break
 		}
 		began = changes[i].event

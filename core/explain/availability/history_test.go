@@ -50,8 +50,8 @@ func TestStatus(t *testing.T) {
 		{"second outage", "broker crash 1\nclock 60s\nbroker crash 2\nclock 25s", -1, availability.NoLeader, false, 25},
 		{"leader restarted", "hold 0\nbroker kill 1\nstart 1\nclock 2s", 1, availability.NotLeader, false, 2},
 		{"follower crashed", "broker crash 2\nclock 5s", 1, "", true, 0},
-		{"two leaders", "zk cut 1\nclock 20s", 2, "", false, 0},
-		{"only a zombie", "zk cut 1\nclock 20s\nbroker crash 2\nclock 3s", 1, availability.StaleLeader, false, 3},
+		{"two leaders", "zk cut 1\nclock 20s", 2, availability.StaleMetadata, false, 2},
+		{"only a zombie", "zk cut 1\nclock 20s\nbroker crash 2\nclock 3s", 1, availability.StaleLeader, false, 5},
 		{"failed disk", "hold 0\nlogdir fail 1\nclock 1s", 1, availability.LogDirOffline, false, 1},
 		{"topic minimum", "config set topics/orders min.insync.replicas=2" + loseFollower,
 			1, availability.MinISR, false, 0},
@@ -64,9 +64,11 @@ func TestStatus(t *testing.T) {
 			run := record(t, test.script)
 			got := availability.Measure(run).At("orders-0", len(run.Events)-1)
 			stale := map[string]string{"two leaders": "1", "only a zombie": "1"}
+			serving := map[string]string{"two leaders": "2"}
 			assert.InDelta(t, test.downSeconds*1000, got.DownMS, 100)
 			assert.Equal(t, availability.Status{Exists: true, Writable: test.reason == "", Delayed: test.delayed,
-				Broker: test.broker, StaleLeader: stale[test.name], Reason: test.reason, DownMS: got.DownMS}, got)
+				Broker: test.broker, StaleLeader: stale[test.name], Serving: serving[test.name], Reason: test.reason,
+				DownMS: got.DownMS}, got)
 		})
 	}
 }
@@ -77,7 +79,7 @@ func TestLeaderThatZooKeeperHasDropped(t *testing.T) {
 	serving := availability.Status{Exists: true, Writable: true, Broker: 1, StaleLeader: "1", Advertised: "1"}
 	failing := availability.Status{Exists: true, Broker: -1, StaleLeader: "1", Reason: availability.NoLeader}
 	partial, erased := failing, serving
-	partial.Advertised, erased.Exists = "1", false
+	partial.Advertised, partial.Serving, erased.Exists = "1", "1", false
 	for script, want := range map[string]availability.Status{
 		noLeader:                    serving,
 		noLeader + "broker pause 2": failing,

@@ -42,7 +42,7 @@ func (s *snapshot) partitionWrites(partition string) Writes {
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
 	length := func(ms int64) string { return s.text.ObservedDuration(ms, status.StartUnseen) }
 	switch downMS := status.DownMS + s.nowMS - s.timeAt(s.event); {
-	case !status.Writable && status.Advertised != "":
+	case status.IsWritableForSome():
 		writes.Text = s.writesText("partial")
 	case !status.IsPresent():
 		writes.Text = s.writesText("missing")

@@ -179,9 +179,11 @@ func (t *Tracker) whyAwaitsControl() Cause {
 func (t *Tracker) whyNotReplaced(broker string) Cause {
 	stuck := t.whyStuck(broker, "controller")
 	if undetected := t.whyUndetected(broker, zkdata.ControllerPath); undetected != nil {
-		// Its connection has just broken, or else it has restarted and the old session still owns the znode.
-		earlier := t.past.broker(broker).dropped.or(func() Cause { return t.past.broker(broker).exited })
-		return join(stuck.or(func() Cause { return earlier }), undetected)
+		if dropped := t.past.broker(broker).dropped; dropped != nil && stuck == nil { // its session is not at stake
+			return dropped.then(t.link(Reconnecting, broker))
+		}
+		// It may have restarted, while the old session still owns the znode.
+		return join(stuck.or(func() Cause { return t.past.broker(broker).exited }), undetected)
 	}
 	return stuck.thenIfKnown(t.link(KeepsControl, broker))
 }

@@ -61,12 +61,12 @@ func TestCauses(t *testing.T) {
 		incident.StalledWrites, []string{"/brokers/topics/u", "broker 2"}, incident.CheckFails,
 	}, {
 		"zk lose-reply 0 /brokers/topics/t/partitions/0/state; broker kill 1; clock 5s",
-		incident.NoController, []string{"broker 0"}, incident.AwaitsExpiry,
-	}, { // the creation of a topic is the first thing that is known of it
+		incident.NoController, []string{"broker 0"}, incident.Reconnecting,
+	}, { // the leader of the earlier topic serves clients until it is killed
 		`deleteall /brokers/topics/t; until idle; ` +
 			`zk create /brokers/topics/t {"version":1,"partitions":{"0":[2,1]}}; ` +
 			"until idle; broker kill 1; clock 5s",
-		incident.Outage, []string{"/brokers/topics/t"}, incident.Command,
+		incident.Outage, []string{"zookeeper-shell", "broker 1"}, incident.KeptState,
 	}, {
 		"decide leader t-0 1; broker crash 1; clock 30s",
 		incident.Outage, []string{"broker 1"}, incident.CustomRule,
@@ -219,7 +219,7 @@ func TestCauses(t *testing.T) {
 	}, { // the leader of the earlier topic serves clients until it has to wait for its follower
 		"deleteall /brokers/topics/t; until idle; kafka-topics --zookeeper localhost:2181 --create --topic t " +
 			"--replica-assignment 1:2; clock 5s; broker crash 2; clock 5s",
-		incident.Outage, []string{"broker 2"}, incident.Command,
+		incident.Outage, []string{"zookeeper-shell", "broker 2"}, incident.KeptState,
 	}} {
 		p := plan{setup: strings.ReplaceAll(setup+"; "+test.script, "; ", "\n")}
 		isOtherKind := func(i incident.Incident) bool { return i.Kind != test.kind }

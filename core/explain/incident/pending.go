@@ -65,7 +65,11 @@ func (t *Tracker) pendingDeletions() (conditions []condition) {
 		if key := (Key{Kind: DormantDeletion, Subject: topic}); t.isDormant(key, zkdata.DeleteTopicsPath) {
 			// One that is down is no candidate, and may come back with other properties.
 			running := slices.DeleteFunc(t.discarders(), func(broker string) bool { return !view.IsUp(t.doc, broker) })
-			cause := t.past.written[zkdata.DeleteTopicPath(topic)].then(t.link(LeftoverMarker, "", running...))
+			cause, reason := t.past.written[zkdata.DeleteTopicPath(topic)], LeftoverMarker
+			if !state.Watches.Has(t.doc, zkdata.DeleteTopicsPath) {
+				cause, reason = join(t.past.edited[removal(zkdata.DeleteTopicsPath)], cause), UnwatchedMarker
+			}
+			cause = cause.then(t.link(reason, "", running...))
 			conditions = append(conditions, condition{key, cause})
 		} else {
 			held[topic] = partitions
@@ -107,11 +111,14 @@ func (t *Tracker) pendingReassignments() (conditions []condition) {
 		}
 	}
 	for _, partition := range pending {
-		if key := (Key{Kind: BlockedReassignment, Subject: partition}); !t.isAssigned(partition) {
+		leftover := Key{Kind: LeftoverReassignment, Subject: partition}
+		if r := t.open[leftover]; r != nil && !t.assigned[partition].IsReassigning() { // even if the name is in use again
+			conditions = append(conditions, condition{leftover, r.present()})
+		} else if !t.isAssigned(partition) {
 			cause := t.whyEdited(partition).or(func() Cause { return t.whyAbnormal(kafka.TopicOf(partition)) })
-			conditions = append(conditions, condition{key, cause})
+			conditions = append(conditions, condition{leftover, cause})
 		} else if cause := t.whyNotMoved(partition); cause != nil || !t.isUnderway(partition) {
-			conditions = append(conditions, condition{key, cause})
+			conditions = append(conditions, condition{Key{Kind: BlockedReassignment, Subject: partition}, cause})
 		}
 	}
 	return conditions

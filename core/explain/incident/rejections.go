@@ -32,6 +32,9 @@ func (t *Tracker) rememberNewTopic(topic string) {
 		return
 	}
 	delete(t.past.topics, topic)
+	created := t.past.topic(topic)
+	created.earlier.cause, created.earlier.isByHand = earlier.removal, t.past.edited[removal(zkdata.TopicPath(topic))] != nil
+	delete(t.past.edited, removal(zkdata.TopicPath(topic)))
 	isOwn := func(znode string) bool { return zkdata.TopicOfPath(znode) == topic }
 	deleteKeys(t.past.written, isOwn)
 	deleteKeys(t.past.edited, isOwn)
@@ -39,7 +42,8 @@ func (t *Tracker) rememberNewTopic(topic string) {
 		delete(t.past.written, marker)
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
-		if r := t.open[key]; r.isLasting && key.Producer == "" && t.topicBehind(key, nil) == topic {
+		_, isInterruption := interruptions[key.Kind] // package availability says when that ends
+		if r := t.open[key]; r.isLasting && !isInterruption && key.Kind != LeftoverReassignment && t.topicBehind(key, nil) == topic {
 			t.close(r, t.Now())
 		}
 	}

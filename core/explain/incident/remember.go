@@ -199,7 +199,7 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		if p.partition(event.Entity).decision == CustomRule && t.stored[event.Entity].Leader.String() == broker {
 			p.partition(event.Entity).decision = "" // the offline replica that it elected has returned
 		}
-		p.partition(event.Entity).proposing = false
+		p.partition(event.Entity).proposing, p.partition(event.Entity).staleLeader = false, ""
 		t.rememberRole(replica{event.Entity, broker})
 	case events.BecameFollower:
 		t.rememberRole(replica{event.Entity, broker})
@@ -335,12 +335,19 @@ func (t *Tracker) rememberCreation(znode string) {
 	}
 }
 
+// removal returns the key in past.edited of the command that has deleted a znode, even if it exists again.
+func removal(znode string) string { return znode + " removal" }
+
 func (t *Tracker) rememberDeletion(event *trace.Event, znode string) {
 	if t.isByHand(event) {
 		if path.Dir(znode) != zkdata.DeleteTopicsPath { // the controller goes on with the request that it has read
 			t.past.written[znode] = t.blame()
 		}
 		t.rememberEdit(znode)
+		t.past.edited[removal(znode)] = t.blame()
+		if path.Dir(znode) == zkdata.DeleteTopicsPath {
+			t.past.edited[removal(zkdata.DeleteTopicsPath+"/")] = t.blame() // stands for any of its children
+		}
 	}
 	if broker, ok := strings.CutPrefix(znode, zkdata.BrokerIDsPath+"/"); ok {
 		b := t.past.broker(broker)
@@ -409,7 +416,7 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		config, _ := zkdata.DecodeConfig(znode, []byte(data))
 		for _, key := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(config)) { // order is irrelevant
 			if old[key] != config[key] {
-				t.past.written[znode+" "+key] = t.blame()
+				t.past.written[znode+" "+key], t.past.written[znode+" "+key+"="+config[key]] = t.blame(), t.blame()
 			}
 		}
 	}

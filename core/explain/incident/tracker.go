@@ -50,25 +50,6 @@ type Tracker struct {
 	missedController, missedOthers bool
 }
 
-// record is an incident, and what it takes to update it.
-type record struct {
-	Incident
-	// isLasting tells a condition from an incident that consists of events, which counts however brief it is.
-	isLasting bool
-	closed    int // the event at which the tracker learned of its end, or corrected its totals
-
-	history Cause // every obstacle so far, of which Cause may have only the present ones
-	latest  Cause // the chain last given to explain, even if it is empty or has no root
-
-	// These durations go up to measuredMS.
-	measuredMS int64
-	holding    Cause                  // the commands that have stood in the way since then
-	heldMS     map[*trace.Event]int64 // for how long each command has done so
-	decisiveMS int64                  // for how long the decisive link has held
-	lasting    Link                   // the latest decisive link that was more than a passing phase, or else the first
-	lastingMS  int64
-}
-
 // condition is a problem that holds now.
 type condition struct {
 	Key
@@ -204,13 +185,6 @@ func (t *Tracker) Since(event int) []Incident {
 	for _, r := range t.open { // they are sorted below
 		incident := r.Incident
 		incident.End = t.Now()
-		// The record keeps what no longer holds, because it may be what explains the incident once that is over.
-		if r.isLasting {
-			incident.Cause = r.Cause.marked(func(l Link) bool { return t.hasLapsed(r, l) })
-			if !r.Decisive.IsRoot() && !r.latest.Current().has(r.Decisive) || t.hasLapsed(r, r.Decisive) {
-				incident.Decisive = Link{}
-			}
-		}
 		// Every change takes a moment. While the cluster is at work on one, a young condition is part of that.
 		isPassing := r.isLasting && !incident.Cause.IsKnown() && incident.DurationMS() < view.StallMS
 		if !isPassing || t.position >= 0 && t.events[t.position].Idle {
@@ -223,33 +197,6 @@ func (t *Tracker) Since(event int) []Incident {
 	}
 	slices.SortFunc(incidents, Compare)
 	return incidents
-}
-
-// hasLapsed reports whether a link that has led to a continuing incident is known to be no reason for it any more.
-func (t *Tracker) hasLapsed(r *record, l Link) bool {
-	if i := slices.IndexFunc(r.latest, l.repeats); i >= 0 {
-		return r.latest[i].Lapsed
-	}
-	if l.Reason == NotJoined {
-		return remote.IsRegistered(t.doc, l.Broker)
-	}
-	return t.isRestarted(l) && r.Kind != MissedConfig || t.isLifted(r, l)
-}
-
-// isLifted reports whether a link blames a fault that is known to be out of an incident's way. That excludes the
-// commands whose effects stay.
-func (t *Tracker) isLifted(r *record, l Link) bool {
-	if l.Reason != Command || r.latest.has(l) || r.Kind == MissedConfig || isRequest(l.Command) ||
-		events.Is[events.ProcessEnder](l.Command.Data) {
-		return false
-	}
-	e, isPause := l.Command.Data.(events.PauseBroker)
-	broker := e.Broker.String()
-	if isPause && !view.IsPaused(t.doc, broker) && !t.past.broker(broker).unregistered.has(l) {
-		return true // the broker's session has outlasted it
-	}
-	// Something else may have taken over. A producer's records have waited for both, as long as both are in effect.
-	return r.latest.Current().IsKnown() && (r.Producer == "" || !t.isInEffect(l))
 }
 
 // settle brings the open incidents up to date.
@@ -266,18 +213,18 @@ func (t *Tracker) settle() {
 	}
 	t.update(holds, t.missedController, t.controllerConditions())
 	t.update(holds, false, t.stallConditions())
-	t.missedController, t.missedOthers = !t.knowsController(), !isInformed
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		switch r := t.open[key]; {
 		case holds[key] || !r.isLasting && t.mayRecur(r):
 		case !r.isLasting:
 			t.close(r, r.End)
 		case isInformed:
-			t.close(r, t.boundary(key))
+			t.close(r, t.boundary(key, t.missedOthers))
 		default: // nobody knows whether it has ended
 			delete(t.open, key)
 		}
 	}
+	t.missedController, t.missedOthers = !t.knowsController(), !isInformed
 	t.settled = t.Now().Event
 }
 
@@ -286,13 +233,14 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
 	for _, c := range conditions {
 		if holds[c.Key] = true; t.open[c.Key] == nil {
-			r := t.begin(c.Key, t.boundary(c.Key))
+			r := t.begin(c.Key, t.boundary(c.Key, startUnseen))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
 		}
+		t.rememberCondition(c)
 		r := t.open[c.Key]
 		if t.explain(r, c.cause); c.Kind == PartialOutage || c.Kind == Outage && r.Spared == "" {
-			r.Spared, _ = t.servedProducer(c.Subject)
+			r.Spared = t.servedProducer(c.Subject, c.Broker)
 		}
 	}
 }
@@ -308,30 +256,30 @@ func (t *Tracker) endGap(sinceMS int64) {
 
 // wasFoundDown reports whether a partition has had its present interruption since a real-time cluster first read it.
 func (t *Tracker) wasFoundDown(partition string) bool {
-	began := t.availability.Began(partition, t.position)
+	began := t.availability.Began(partition, availability.Leaderless, t.position)
 	return t.availability.At(partition, began).StartUnseen && !t.availability.At(partition, began-1).Exists
 }
 
-// boundary returns when a condition has just begun or ended. Where that decides the fate of a write, it is
-// the exact event. Otherwise it is the end of the burst.
-func (t *Tracker) boundary(key Key) Moment {
-	if slices.Contains([]Kind{Outage, PartialOutage, RejectedWrites, StalledWrites}, key.Kind) {
-		at := t.momentAt(t.availability.Began(key.Subject, t.position))
-		// A stale leader can stop or start committing in the middle of one interruption.
-		isWithin := t.status(key.Subject).Interruption() == availability.Disputed && at.Event <= t.settled
-		if !isWithin && t.changed.TimeMS-at.TimeMS < view.StallMS {
-			return at
-		}
+// boundary returns when a condition has just begun or ended. For an interruption of writes, that is the exact event,
+// unless a real-time cluster has missed it. Otherwise it is the end of the burst.
+func (t *Tracker) boundary(key Key, wasMissed bool) Moment {
+	kind, isInterruption := interruptions[key.Kind]
+	if !isInterruption || key.Producer != "" || wasMissed {
+		return t.changed
+	}
+	began := t.availability.Began(key.Subject, kind, t.position)
+	// An outage is not reported during a deletion, but goes back to its start if that is canceled.
+	isResumed := t.open[key] == nil && key.Kind == Outage && t.status(key.Subject).Has(kind) &&
+		(began >= 0 || t.dropped == 0)
+	if at := t.momentAt(began); at.Event > t.settled || isResumed {
+		return at
 	}
 	return t.changed
 }
 
 func (t *Tracker) begin(key Key, start Moment) *record {
 	t.lastID++
-	t.open[key] = &record{
-		Incident: Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true},
-		heldMS:   map[*trace.Event]int64{}, measuredMS: start.TimeMS,
-	}
+	t.open[key] = &record{Incident: Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true}}
 	if key.Producer != "" {
 		t.writer(key.Producer).latest[key.Kind] = t.open[key]
 	}
@@ -350,82 +298,14 @@ func (t *Tracker) add(key Key, cause Cause) *record {
 	return r
 }
 
-// explain adds what causes an incident now to what has caused it before.
-func (t *Tracker) explain(r *record, cause Cause) {
-	if r.history != nil { // the first explanation reaches back to the start
-		r.measure(t.changed.TimeMS)
-	}
-	r.latest, cause = cause, cause.marked(func(Link) bool { return false })
-	if !cause.IsKnown() && !r.Cause.IsKnown() {
-		cause = t.lastResort(r.Key, cause)
-	}
-	if cause.IsKnown() || len(cause) > 0 && !r.Cause.IsKnown() { // otherwise it is about to end
-		r.adopt(cause, t.Now().TimeMS)
-	}
-	r.holding = r.history.filter(func(l Link) bool { return l.Reason == Command && !t.isLifted(r, l) })
-}
-
-func (r *record) adopt(cause Cause, nowMS int64) {
-	if r.Cause.IsUnexplained() && nowMS-r.Start.TimeMS < view.StallMS { // the cause took a moment to show
-		r.Cause, r.history, r.Decisive, r.lasting = nil, nil, Link{}, Link{}
-	}
-	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
-	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
-		r.Cause = nil
-	}
-	r.Cause, r.history = r.Cause.Merge(cause), r.history.Merge(cause)
-	if decisive := cause[len(cause)-1]; decisive.Reason != Command || r.Decisive.Reason == "" {
-		if !decisive.repeats(r.Decisive) {
-			r.decisiveMS = 0
-		}
-		r.Decisive = decisive
-	}
-}
-
-// passingMS is the length of a passing phase, such as a reconnection at the end of an outage.
-const passingMS = 2000
-
-// measure counts the time up to a moment toward the links that have held.
-func (r *record) measure(untilMS int64) {
-	elapsedMS := max(0, untilMS-r.measuredMS)
-	r.measuredMS += elapsedMS
-	for _, link := range r.holding {
-		r.heldMS[link.Command] += elapsedMS
-	}
-	if r.latest.has(r.Decisive) {
-		r.decisiveMS += elapsedMS
-	}
-	if r.lasting.Reason == "" || r.decisiveMS >= passingMS {
-		r.lasting, r.lastingMS = r.Decisive, r.decisiveMS
-	} else if r.lasting.repeats(r.Decisive) {
-		r.lastingMS = max(r.lastingMS, r.decisiveMS)
-	}
-}
-
 func (t *Tracker) close(r *record, end Moment) {
 	delete(t.open, r.Key)
 	r.End, r.Continuing, r.closed = end, false, t.Now().Event
 	if r.isLasting {
-		r.measure(end.TimeMS)
 		r.summarize()
 	}
 	if !r.isLasting || r.DurationMS() >= view.StallMS {
 		t.ended = append(t.ended, r)
-	}
-}
-
-// summarize sets the cause of a lasting incident that has ended to what has made it last.
-func (r *record) summarize() {
-	// That leaves out a command that has stood in the way only for a moment. Killing a paused leader, for one, ends
-	// an outage.
-	r.Cause = r.history.filter(func(l Link) bool {
-		heldMS := r.heldMS[l.Command]
-		return l.Reason != Command || heldMS >= view.StallMS || r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS)
-	})
-	wasPassing := !r.lasting.IsRoot() && r.lastingMS < passingMS && r.DurationMS()-r.lastingMS >= passingMS
-	hasLostCause := r.history.IsKnown() && !r.Cause.IsKnown() || r.lasting.IsRoot() && !r.Cause.has(r.lasting)
-	if r.Decisive = r.lasting; wasPassing || hasLostCause {
-		r.Decisive = Link{}
 	}
 }
 

@@ -3,12 +3,14 @@ package narration
 // This file puts the links of a chain of causes into words.
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
 	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/tools"
 	"controllerscope/core/trace"
 )
 
@@ -70,7 +72,8 @@ func targetOf(command *trace.Event) (broker string) {
 
 // clause says what a command did to some brokers, as in "broker 2 crashed".
 func (p phrases) clause(s statement) string {
-	return p.about(p.linkKey(s.Link), s.brokers, append(p.arguments(s.Command, nil), "name", s.Name)...)
+	return p.about(p.linkKey(s.Link), s.brokers,
+		append(p.arguments(s.Command, nil), "name", s.Name, "edit", editOf(s.Command))...)
 }
 
 // say returns the sentence for a statement, whose link must hold a fact.
@@ -104,7 +107,8 @@ func (p phrases) gistOf(s statement) gist {
 	if route := routeOf(s.Command); route.Kind != "" {
 		target = route
 	}
-	return p.gist(p.linkKey(s.Link), append(args, "target", target, "duration", events.Duration(s.Command.Data))...)
+	return p.gist(p.linkKey(s.Link), append(args, "edit", editOf(s.Command), "target", target,
+		"duration", events.Duration(s.Command.Data))...)
 }
 
 // holdsFact reports whether a link has anything to say.
@@ -120,13 +124,17 @@ func (p phrases) linkKey(link incident.Link) string {
 		return p.commandKey(link)
 	case incident.Error:
 		return key + pick(link.Broker == "", "", ".broker")
+	case incident.UnwatchedState:
+		return key + pick(link.Broker == "", "", ".broker")
+	case incident.NoneInSync:
+		return key + pick(len(link.Peers) == 0, ".empty", "")
 	case incident.InitialState, incident.CannotTell:
 		if p.has(key + "." + link.Name) {
 			return key + "." + link.Name
 		}
 		return pick(link.Reason == incident.CannotTell, "", key)
 	}
-	return key
+	return pick(link.Lapsed && p.has(key+".past"), key+".past", key)
 }
 
 func (p phrases) commandKey(link incident.Link) string {
@@ -137,5 +145,20 @@ func (p phrases) commandKey(link incident.Link) string {
 	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
 		key += ".leaderless"
 	}
+	if editOf(link.Command) != "" {
+		key += ".edit"
+	}
 	return pick(p.has(key), key, "command.other")
+}
+
+var shellEdit = regexp.MustCompile(`(?:^|\s)(set|create|delete|deleteall|rmr)(?: -\w+(?: -?\d+)?)* (/[^\s;]*)`)
+
+// editOf returns the write that a command makes in the ZooKeeper shell, without its data, if there is just one.
+func editOf(command *trace.Event) string {
+	if e, ok := command.Data.(events.RunTool); ok && tools.IsZooKeeperShell(e.Tool) {
+		if edits := shellEdit.FindAllStringSubmatch(e.Arguments, 2); len(edits) == 1 {
+			return clip(edits[0][1] + " " + edits[0][2])
+		}
+	}
+	return ""
 }

@@ -11,6 +11,7 @@ package narration
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -70,13 +71,13 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 		text = append(text, p.sentence(blamed))
 	}
 	for _, statement := range told {
-		text = append(text, p.say(statement))
+		text = append(text, p.say(s.inTense(statement)))
 	}
 	problem.Text = strings.Join(p.paragraph(append(text, n.effectsOnRecords(s)...)), "")
 
 	for _, link := range s.Cause {
 		if p.holdsFact(link) {
-			problem.Why = append(problem.Why, Link{Text: p.say(alone(link)), Event: link.Event})
+			problem.Why = append(problem.Why, Link{Text: p.say(s.inTense(alone(link))), Event: link.Event})
 		}
 		if link.Reason == incident.KnownBug {
 			problem.Bug = cmp.Or(problem.Bug, link.Name)
@@ -181,7 +182,11 @@ func (p phrases) title(s *story) string {
 	case incident.RefusedRequest:
 		isCode := s.Error != "" && strings.ToUpper(s.Error) == s.Error
 		key += pick(isCode && s.Decisive.Name != s.Error, ".error", "") // unless the mechanism names the code
-		request = p.refusedRequest(s)
+		if request = p.refusedRequest(s); s.IsDiscarded {
+			key = "problem.discarded-deletion"
+		} else if command := toolCommand(s); command != "" {
+			key, request = "problem.failed-tool", command
+		}
 	}
 	names := pick(slices.Equal(s.subjects, list{"*"}), p.format("list.allPartitions"), p.list(s.subjects))
 	duration := p.catalog.ObservedDuration(s.DurationMS(), s.StartUnseen)
@@ -200,6 +205,19 @@ func (p phrases) inTense(key string, s *story) string {
 	return key
 }
 
+var toolOption = regexp.MustCompile(
+	`--(?:(?:create|delete|alter|describe|list|execute|verify|cancel|generate)\b|(?:topic|entity-name)[ =]\S+)`)
+
+// toolCommand returns the tool whose failure a story is about, with its operation and topic, or else "".
+func toolCommand(s *story) string {
+	for _, link := range slices.Backward(s.Cause.Commands()) {
+		if e, ok := link.Command.Data.(events.RunTool); ok && e.Tool == s.Subject {
+			return clip(strings.Join(append(list{e.Tool}, toolOption.FindAllString(e.Arguments, -1)...), " "))
+		}
+	}
+	return ""
+}
+
 // refusedRequest names the request that a story is about, which is an outside client's or else the last among
 // its commands.
 func (p phrases) refusedRequest(s *story) string {
@@ -209,6 +227,8 @@ func (p phrases) refusedRequest(s *story) string {
 	for _, link := range slices.Backward(s.Cause.Commands()) {
 		if e, ok := link.Command.Data.(events.SendAdminRequest); ok {
 			return p.format("problem.request.named", "api", e.API)
+		} else if e, ok := link.Command.Data.(events.SendZkRequest); ok && e.Path == s.Subject {
+			return p.format("problem.request.named", "api", e.Op.String())
 		}
 	}
 	return p.format("problem.request")

@@ -80,8 +80,11 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		key := "problem.stored" + pick(s.Stored == 0, ".none", pick(s.Stored == s.Records, ".all", ""))
 		text = append(text, n.text.format(key, "count", cmp.Or(s.Stored, s.Records)))
 	}
-	if s.Kind == incident.PartialOutage && s.Continuing {
+	if s.Kind == incident.PartialOutage && s.Continuing && !isMisdirection(s.Incident) {
 		key := pick(s.Spared != "", "problem.spared", "problem.advertised")
+		if !n.history.At(s.Subject, n.position).IsWritableForSome() {
+			key = "problem.below-min-isr"
+		}
 		text = append(text, n.text.format(key, "producer", clip(s.Spared), "broker", s.Broker))
 	}
 	if s.Kind == incident.Outage && s.Continuing && n.incidents.IsServedByStaleLeader(s.Spared, s.Subject) {

@@ -75,12 +75,18 @@ func (s *story) isCritical() bool {
 	return s.IsCritical() || slices.ContainsFunc(s.waits, incident.Incident.IsCritical)
 }
 
+// inTense returns a statement as the story tells it. Once that is over, nothing in it is known to be so any more.
+func (s *story) inTense(told statement) statement {
+	told.Lapsed = told.Lapsed || !s.Continuing
+	return told
+}
+
 // withoutImplied drops the incidents that go without saying, given the others.
 func withoutImplied(incidents []incident.Incident) []incident.Incident {
 	isOffline, hasHarm := map[string]bool{}, false // by partition
 	lastStall := map[string]int{}                  // by partition, the ID of the latest in which records waited
 	for _, i := range incidents {
-		if i.Continuing && (isOutage(i.Kind) || i.Kind == incident.RejectedWrites) {
+		if i.Continuing && (isOutage(i.Kind) && !isMisdirection(i) || i.Kind == incident.RejectedWrites) {
 			isOffline[i.Subject] = true
 		}
 		if i.Kind == incident.StalledWrites && i.Producer == "" && !i.Idle {
@@ -106,6 +112,9 @@ func withoutImplied(incidents []incident.Incident) []incident.Incident {
 func isOutage(kind incident.Kind) bool {
 	return kind == incident.Outage || kind == incident.PartialOutage
 }
+
+// isMisdirection reports whether the leader that ZooKeeper names works, and clients only fail to find it.
+func isMisdirection(i incident.Incident) bool { return i.Decisive.Reason == incident.Misinformed }
 
 // mergeBrokers joins the stories in which different brokers have the same lasting trouble with the same
 // partitions, whatever the cause of each.
@@ -141,7 +150,7 @@ func plot(i incident.Incident) string {
 		key.Broker, length = "", ""
 	case incident.StaleLeader, incident.StalledWrites, incident.Outage, incident.PartialOutage, incident.RejectedWrites,
 		incident.BlockedDeletion, incident.BlockedReassignment, incident.DormantDeletion, incident.DormantReassignment,
-		incident.RefusedRequest:
+		incident.LeftoverReassignment, incident.RefusedRequest:
 		if i.Decisive.Reason == incident.AwaitsFollower { // its sentence does not name the leader
 			i.Decisive.Broker = ""
 		}

@@ -194,7 +194,7 @@ func (b *Builder) writes() (status Status) {
 	switch count := b.incidents.Availability().Count(index); {
 	case status != Status{} || count.Existing == 0 || remote.IsLive(doc): // real-time brokers store no records
 		return status
-	case count.Down == count.Existing && count.Advertised == 0:
+	case count.Down == count.Existing && count.Partial == 0:
 		return b.status("unavailable", true)
 	case count.Down > 0:
 		return b.status("partlyUnavailable", true)

@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/view"
 )
 
 // edits lists the kinds of command that Generator.Edits adds.
@@ -16,6 +17,7 @@ var edits = []weightedCommand{
 	{7, (*builder).recreateTopic},
 	{6, (*builder).editMarker},
 	{6, (*builder).editAssignment},
+	{8, (*builder).editState},
 	{6, (*builder).editPlan},
 	{6, (*builder).deleteController},
 	{8, (*builder).startProducer}, // to see what the edits do to writes
@@ -57,6 +59,17 @@ func (b *builder) editAssignment() bool {
 		}
 		return b.emit(`zk set %s {"version":1,"partitions":{%s}}`, zkdata.TopicPath(edited.Topic),
 			strings.Join(lists, ","))
+	})
+}
+
+// editState sets a partition's leader and ISR, with or without raising the leader epoch as the controller would.
+func (b *builder) editState() bool {
+	return b.onPartition(func(tp kafka.TopicPartition) bool {
+		isr := b.replicaList()
+		leader := pick(&b.rng, append(strings.Split(strings.Trim(isr, "[]"), ","), "-1")...)
+		b.emit(`zk set %s {"controller_epoch":1,"leader":%s,"version":1,"leader_epoch":%d,"isr":%s}`,
+			view.StateZnode(tp.String()), leader, pick(&b.rng, 0, 1, 20), isr)
+		return b.oneIn(2) || b.deleteController() // which makes the edit take effect
 	})
 }
 

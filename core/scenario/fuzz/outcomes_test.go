@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -37,20 +38,40 @@ func TestOutcomesAreTrue(t *testing.T) {
 	for i := range count {
 		seeds = append(seeds, *firstSeed+i)
 	}
-	if *scripts == 0 {
-		seeds = append(seeds, 64, 639, 1038, 1248, 4065) // each blamed a broker that was back
+	matches := patternMatches{}
+	for _, text := range everyClaim {
+		executed, falsehoods := checkOutcomes(t, claimSetup+text, 1, matches)
+		require.Empty(t, falsehoods, executed)
+	}
+	for _, pattern := range claimPatterns {
+		require.NotZero(t, matches[pattern], "no outcome says %q; has it been reworded?", pattern)
 	}
 	for _, seed := range seeds {
 		// A script that ends in a livelock, or in a tool that gets no response, is still valid up to there.
 		script, _ := fuzz.Generator{Edits: true}.Script(seed, emulator())
-		if executed, falsehoods := checkOutcomes(t, script, seed); len(falsehoods) > 0 {
+		if executed, falsehoods := checkOutcomes(t, script, seed, matches); len(falsehoods) > 0 {
 			t.Errorf("-outcomes.seed=%d: %s\n%s", seed, strings.Join(falsehoods, "\n"), executed)
 		}
 	}
 }
 
+const claimSetup = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
+	"topic create t0 [1,2]\ntopic create t1 [1]\nuntil idle\n"
+
+// everyClaim has scripts whose outcomes, between them, match all of claimPatterns.
+var everyClaim = []string{
+	"broker kill 1\nclock 5s\nreassign t0-0 [1,0]\ntopic delete t1\nclock 5s\nbroker start 1\nclock 5s\n",
+	"broker kill 1\nclock 5s\nbroker start 1\nclock 5s\n",
+	"producer start p t0-0\nclock 2s\nzk set /brokers/topics/t0/partitions/0/state " +
+		`{"controller_epoch":1,"leader":-1,"version":1,"leader_epoch":0,"isr":[1,2]}` + "\nbroker pause 2\nclock 5s\n",
+	"deleteall /admin/delete_topics\ncreate /admin/delete_topics\ncreate /admin/delete_topics/t0\nclock 5s\n",
+	`zk set /brokers/topics/t1 {"version":2,"partitions":{"0":[2,1]},"adding_replicas":{"0":[2]}}` + "\nclock 5s\n",
+}
+
 // checkOutcomes runs a script until something false is said. It returns the lines up to there, and what is false.
-func checkOutcomes(t *testing.T, script string, seed uint64) (executed string, falsehoods []string) {
+func checkOutcomes(
+	t *testing.T, script string, seed uint64, matches patternMatches,
+) (executed string, falsehoods []string) {
 	english, err := locale.Load("en")
 	require.NoError(t, err)
 	run, err := scenario.Start(scenario.Inputs{Seed: seed},
@@ -58,6 +79,7 @@ func checkOutcomes(t *testing.T, script string, seed uint64) (executed string, f
 	require.NoError(t, err)
 	defer run.Close()
 	var narrator *narration.Narrator
+	var probed string
 	for line := range strings.Lines(script) {
 		if run.Append(strings.TrimSpace(line)) != nil {
 			break
@@ -69,9 +91,11 @@ func checkOutcomes(t *testing.T, script string, seed uint64) (executed string, f
 		if narrator == nil {
 			narrator = narration.New(recorded, -1, english)
 		}
-		narrator.Advance(recorded)
-		m := moment{run, run.Doc(), recorded.Events, narrator.State().Problems}
-		if falsehoods = slices.Concat(m.checkWrites(), m.checkOperations(), m.checkBlame()); len(falsehoods) > 0 {
+		steps := narrator.Advance(recorded)
+		m := moment{run, run.Doc(), recorded.Events, narrator.State().Problems, matches}
+		falsehoods = slices.Concat(m.checkWrites(), m.checkOperations(), m.checkBlame(), m.checkLists(),
+			m.checkLengths(steps), m.checkNewProducers(t, &probed))
+		if len(falsehoods) > 0 {
 			break
 		}
 	}
@@ -84,6 +108,19 @@ type moment struct {
 	doc      *trace.Document
 	events   []*trace.Event
 	problems []narration.Problem
+	matches  patternMatches
+}
+
+// patternMatches counts how often each of claimPatterns has found a claim.
+type patternMatches map[*regexp.Regexp]int
+
+// find is like FindStringSubmatch, and counts a match.
+func (m moment) find(pattern *regexp.Regexp, text string) []string {
+	match := pattern.FindStringSubmatch(text)
+	if match != nil {
+		m.matches[pattern]++
+	}
+	return match
 }
 
 var (
@@ -92,13 +129,31 @@ var (
 	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+)(?:\.\d+)? s)?, n|N)o leader (?:can|has)`)
 	downPattern   = regexp.MustCompile(`[Bb]rokers? ((?:\d(?:, | and )?)+) ` +
 		`(?:crashed|lost power|w(?:as|ere) (?:killed|asked to shut down))`)
+	endedPattern = regexp.MustCompile(`^t\d+-\d+ had no working leader for (?:(\d+) min)? ?(?:(\d+) s)?$`)
+
+	blockedDeletion     = regexp.MustCompile(`^The deletion .* is blocked`)
+	dormantDeletion     = regexp.MustCompile(`^The next controller will delete`)
+	blockedReassignment = regexp.MustCompile(`^The reassignment .* is blocked|^The controller still holds a reassignment`)
+	dormantReassignment = regexp.MustCompile(`^The next controller will reassign`)
+
+	claimPatterns = []*regexp.Regexp{
+		outagePattern, commitPattern, downPattern, endedPattern,
+		blockedDeletion, dormantDeletion, blockedReassignment, dormantReassignment,
+	}
 )
 
+// durationMS returns the time in a match whose groups are the minutes and the seconds.
+func durationMS(match []string) int64 {
+	minutes, _ := strconv.ParseInt(match[1], 10, 64) // 0 if there are none
+	seconds, _ := strconv.ParseInt(match[2], 10, 64)
+	return (60*minutes + seconds) * 1000
+}
+
 // named returns the topics or partitions in the titles that match a pattern, and whether those list them all.
-func (m moment) named(pattern string) (names []string, isComplete bool) {
+func (m moment) named(pattern *regexp.Regexp) (names []string, isComplete bool) {
 	isComplete = true
 	for _, problem := range m.problems {
-		if matches, _ := regexp.MatchString(pattern, problem.Title); matches {
+		if m.find(pattern, problem.Title) != nil {
 			names = append(names, namePattern.FindAllString(problem.Title, -1)...)
 			isComplete = isComplete && !strings.Contains(problem.Title, " more")
 		}
@@ -111,17 +166,14 @@ func (m moment) named(pattern string) (names []string, isComplete bool) {
 func (m moment) checkWrites() []string {
 	const slackMS = 1000 // durations are rounded, and a response may have been on its way
 	for _, problem := range m.problems {
-		match := outagePattern.FindStringSubmatch(problem.Title)
+		match := m.find(outagePattern, problem.Title)
 		if match == nil {
-			match = commitPattern.FindStringSubmatch(problem.Title)
+			match = m.find(commitPattern, problem.Title)
 		}
 		if match == nil {
 			continue
 		}
-		var minutes, seconds int64
-		_, _ = fmt.Sscanf(cmp.Or(match[1], "0"), "%d", &minutes)
-		_, _ = fmt.Sscanf(cmp.Or(match[2], "0"), "%d", &seconds)
-		sinceMS := m.events[len(m.events)-1].TimeMS - (60*minutes+seconds)*1000 + slackMS
+		sinceMS := m.events[len(m.events)-1].TimeMS - durationMS(match) + slackMS
 		for _, event := range m.events {
 			ack, ok := event.Data.(events.RecordsAcknowledged)
 			if ok && ack.Acks == kafka.AcksAll && ack.Producer != events.SingleWrites &&
@@ -144,7 +196,9 @@ func (m moment) checkOperations() (falsehoods []string) {
 	// At work, the controller passes through states in which it has yet to read a znode, or to remove it.
 	isQuiet := hasController && m.events[len(m.events)-1].Idle && cluster.Settled()
 
-	compare := func(what, blockedTitle, dormantTitle string, held, stored []string, mayBeUnderway func(string) bool) {
+	compare := func(
+		what string, blockedTitle, dormantTitle *regexp.Regexp, held, stored []string, mayBeUnderway func(string) bool,
+	) {
 		if !hasController {
 			held = nil
 		}
@@ -172,9 +226,9 @@ func (m moment) checkOperations() (falsehoods []string) {
 	}
 	marked, moving := m.storedOperations()
 	deleting := cache.TopicsToBeDeleted().Names(m.doc)
-	compare("deletion", "^The deletion .* is blocked", "^The next controller will delete", deleting, marked,
+	compare("deletion", blockedDeletion, dormantDeletion, deleting, marked,
 		func(string) bool { return false })
-	compare("reassignment", "^The reassignment .* is blocked", "^The next controller will reassign",
+	compare("reassignment", blockedReassignment, dormantReassignment,
 		cache.PartitionsBeingReassigned().Names(m.doc), moving, func(partition string) bool {
 			isDoomed := slices.Contains(deleting, kafka.TopicOf(partition)) // no controller starts to reassign it
 			return isDoomed && !cache.PartitionsBeingReassigned().Has(m.doc, partition) ||
@@ -222,7 +276,7 @@ func (m moment) storedOperations() (marked, moving []string) {
 func (m moment) checkBlame() (falsehoods []string) {
 	for _, problem := range m.problems {
 		text := strings.TrimSpace(problem.Cause + " " + problem.Text)
-		match := downPattern.FindStringSubmatch(text)
+		match := m.find(downPattern, text)
 		if match == nil || text != match[0]+"." || problem.Severity == "ended" || problem.HasMore &&
 			!strings.Contains(problem.Title, "under-replicated") {
 			continue
@@ -232,6 +286,16 @@ func (m moment) checkBlame() (falsehoods []string) {
 			if isBack && strings.Contains(match[1], id.String()) {
 				falsehoods = append(falsehoods, fmt.Sprintf("blame: %q is explained by %q", problem.Title, text))
 			}
+		}
+	}
+	return falsehoods
+}
+
+// checkLists looks for a sentence that lists no brokers.
+func (m moment) checkLists() (falsehoods []string) {
+	for _, problem := range m.problems {
+		if text := problem.Title + " " + problem.Cause + " " + problem.Text; strings.Contains(text, "rokers none") {
+			falsehoods = append(falsehoods, "lists: "+text)
 		}
 	}
 	return falsehoods

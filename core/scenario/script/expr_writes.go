@@ -39,7 +39,8 @@ type outageReason string
 func (outageReason) Values() []string {
 	return []string{
 		availability.NoLeader, availability.LeaderDown, availability.LeaderPaused, availability.NotLeader,
-		availability.StaleLeader, availability.LogDirOffline, availability.MinISR, availability.LeaderUnregistered,
+		availability.StaleLeader, availability.StaleMetadata, availability.LogDirOffline, availability.MinISR,
+		availability.LeaderUnregistered,
 	}
 }
 

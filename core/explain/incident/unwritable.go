@@ -1,0 +1,148 @@
+package incident
+
+// This file explains why a producer's write to a broker does not succeed.
+
+import (
+	"slices"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace/view"
+)
+
+// whyUnwritable explains what keeps a producer's write to a broker from succeeding now.
+func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) Cause {
+	blocked := t.whyBlocked(state.RequestRoute("producer-"+producer, to.String(), "produce"))
+	gone := t.whyGone(partition)
+	if gone == nil {
+		return earliest(blocked, t.whyNotAccepted(producer, partition, to))
+	}
+	if !t.stillServes(to, partition) {
+		return join(blocked, gone)
+	}
+	cause := earliest(blocked, t.whyUnresponsive(to.String()))
+	if cause == nil && len(availability.Awaited(t.doc, to.String(), partition)) > 0 {
+		return t.whyUncommitted(partition, to.String())
+	}
+	return cause
+}
+
+// stillServes reports whether neither a broker that leads a partition nor its followers have heard of its removal.
+func (t *Tracker) stillServes(leader kafka.BrokerID, partition string) bool {
+	own := state.Broker(leader.String()).Replica(partition)
+	hasHeard := func(follower string) bool {
+		return view.IsUp(t.doc, follower) && !availability.Follows(t.doc, follower, leader.String(), partition)
+	}
+	return own.Role().Get(t.doc) == state.RoleLeader &&
+		availability.NamedLeader(t.doc, leader.String(), partition) == leader &&
+		!slices.ContainsFunc(state.Names(own.ISR().Get(t.doc)...), hasHeard)
+}
+
+// whyGone explains why a partition does not exist or is being deleted, if that is so.
+func (t *Tracker) whyGone(partition string) Cause {
+	deletion := t.whyDeleted(kafka.TopicOf(partition))
+	switch {
+	case t.isBeingDeleted(partition):
+		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: kafka.TopicOf(partition)}]; blocked != nil {
+			deletion = join(deletion, blocked.Cause)
+		}
+		return deletion.then(t.link(BeingDeleted, ""))
+	case !t.isAssigned(partition):
+		earlier := t.past.topic(kafka.TopicOf(partition)).earlier.cause // which may have had more partitions
+		return join(t.whyEdited(partition), deletion).or(func() Cause { return earlier }).then(t.link(NoPartition, ""))
+	}
+	return nil
+}
+
+// whyNotAccepted explains why a write to an existing partition would not succeed even if it reached the broker.
+func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) Cause {
+	broker, leader := to.String(), t.leaderOf(partition)
+	kind, interruption := t.interruption(partition)
+	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
+	awaited := state.Producer(producer).Awaited().Get(t.doc)
+	unanswered := earliest(t.whyUnresponsive(awaited.Peer), t.whyBlocked(awaited))
+	switch {
+	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
+		return t.whyMisdirected(replica{partition, broker})
+	case kind == Outage:
+		return interruption
+	case awaited.Purpose == "produce":
+		return unanswered.or(func() Cause { return t.whyMisdirected(replica{partition, awaited.Peer}).Commands() }).
+			then(t.link(AwaitsResponse, awaited.Peer))
+	case awaited.Purpose == "metadata" && broker != leader:
+		deposed := t.past.replica(replica{partition, broker}).deposed.Commands()
+		return join(deposed, unanswered).then(t.link(LeaderUnknown, ""))
+	case to < 0:
+		return t.whyLeaderUnknown(partition)
+	case broker != leader:
+		return t.whyMisdirected(replica{partition, broker})
+	case kind == PartialOutage: // this producer has found the leader
+		return nil
+	case kind == "" && t.status(partition).Broker != int(to):
+		return t.whyNotLeading(replica{partition, leader}) // its predecessor is still at work
+	case !isSteady || acks == kafka.AcksAll: // other writes need no followers
+		return interruption
+	}
+	return nil
+}
+
+// whyNoResult explains why a producer's write to a broker does not succeed. If nothing is wrong now, it
+// goes back to the partition's latest trouble, which the producer has yet to get over.
+func (t *Tracker) whyNoResult(producer, partition string, to kafka.BrokerID) Cause {
+	cause := t.whyUnwritable(producer, partition, to)
+	if r := t.open[t.stallKey(producer)]; r != nil && r.Cause.IsKnown() && !cause.IsKnown() {
+		return r.Cause.then(r.Decisive).marked(t.isRestarted)
+	}
+	if !cause.IsKnown() && t.past.partition(partition).interrupted != nil {
+		return t.past.partition(partition).interrupted.marked(t.isRestarted)
+	}
+	return cause.or(func() Cause { return t.whyLeaderUnknown(partition) })
+}
+
+// whyMisdirected explains why a producer sends to a broker that is not the leader.
+func (t *Tracker) whyMisdirected(r replica) Cause {
+	cause := join(t.past.replica(r).deposed, t.whyUnresponsive(r.broker))
+	if t.isStaleLeader(r) {
+		stale := t.whyStale(r)
+		if open := t.open[Key{Kind: StaleLeader, Subject: r.partition, Broker: r.broker}]; open != nil {
+			stale = stale.or(open.Cause.Commands)
+		}
+		cause = join(cause, stale)
+	}
+	return cause.then(t.link(StaleMetadata, r.broker))
+}
+
+// whyLeaderUnknown explains why asking a broker for metadata may not tell a producer the leader.
+func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
+	for _, broker := range state.Brokers.Names(t.doc) {
+		isCurrent := availability.NamedLeader(t.doc, broker, partition).String() == t.leaderOf(partition)
+		if view.IsPaused(t.doc, broker) || view.IsUp(t.doc, broker) && !isCurrent {
+			cause = join(cause, t.whyUninformed(broker))
+		}
+	}
+	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
+}
+
+// IsServedByStaleLeader reports whether a running producer's writes to a partition succeed on a broker that
+// ZooKeeper no longer names.
+func (t *Tracker) IsServedByStaleLeader(name, partition string) bool {
+	producer := state.Producer(name)
+	broker := producer.Leader().Get(t.doc).String()
+	return producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
+		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(name) &&
+		(producer.Acks().Get(t.doc) != kafka.AcksAll || availability.Commits(t.doc, broker, partition))
+}
+
+// servedProducer returns a producer whose writes to a partition a stale leader acknowledges, or "". Any stale
+// leader will do if leader is "".
+func (t *Tracker) servedProducer(partition, leader string) string {
+	for _, name := range state.Producers.Names(t.doc) {
+		producer := state.Producer(name)
+		if producer.Acks().Get(t.doc) != kafka.AcksNone && t.IsServedByStaleLeader(name, partition) &&
+			(leader == "" || leader == producer.Leader().Get(t.doc).String()) {
+			return name
+		}
+	}
+	return ""
+}
