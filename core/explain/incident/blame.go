@@ -92,9 +92,13 @@ func (t *Tracker) commandOf(event *trace.Event) *trace.Event {
 	case events.AdminResponseReceived: // a response may have waited for something else
 		return t.past.requests[event.Entity]
 	}
-	// The operator's requests share a session, so each one follows from the response to the one before.
-	if call, ok := event.Data.(events.ZkRequest); ok && call.Call().Client == view.Operator {
-		if command := t.past.requests[call.Call().Path]; command != nil {
+	// A client's requests share a session, so each one follows from the response to the one before.
+	if call, ok := event.Data.(events.ZkRequest); ok && !state.Brokers.Has(t.doc, call.Call().Client) {
+		key := call.Call().Path
+		if client := call.Call().Client; client != view.Operator {
+			key = client + " " + key
+		}
+		if command := t.past.requests[key]; command != nil {
 			return command
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
@@ -62,7 +63,7 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 		}
 		for _, subject := range slices.Sorted(maps.Keys(results)) {
 			if code := results[subject]; code != kafka.NONE.Error() && code != kafka.ELECTION_NOT_NEEDED.Error() {
-				t.refuse(subject, code, t.whyRefused(subject, code))
+				t.refuse(subject, code, t.whyRefused(subject, code, len(e.Partitions) > 0))
 			}
 		}
 	case events.AdminErrorExplained:
@@ -116,7 +117,7 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 
 // whyRefused explains an error code in the response to an admin request, if it comes from the state of
 // the cluster and not from the request alone.
-func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
+func (t *Tracker) whyRefused(subject, code string, isPartition bool) (cause Cause) {
 	switch replicas := t.assigned[subject].Replicas; code {
 	case kafka.PREFERRED_LEADER_NOT_AVAILABLE.Error():
 		if len(replicas) > 0 {
@@ -139,12 +140,19 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 	case kafka.TOPIC_ALREADY_EXISTS.Error():
 		if blocked := t.open[Key{Kind: BlockedDeletion, Subject: subject}]; blocked != nil {
 			cause = blocked.Cause.Commands()
+		} else if !state.Znodes.Has(t.doc, zkdata.TopicPath(subject)) {
+			cause = t.whyEdited(subject + "-0").thenIfKnown(t.link(StillListed, ""))
+		}
+	case kafka.REQUEST_TIMED_OUT.Error():
+		if dormant := t.open[Key{Kind: DormantDeletion, Subject: subject}]; dormant != nil {
+			cause = dormant.present()
 		}
 	case kafka.TOPIC_DELETION_DISABLED.Error():
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
-		topic, partition := subject, subject+"-0"
-		if t.isAssigned(subject) || !t.isAssigned(partition) && t.whyDeleted(subject) == nil {
+		topic := strings.TrimPrefix(subject, zkdata.ConfigTypeTopics+"/")
+		partition := topic + "-0"
+		if isPartition {
 			topic, partition = kafka.TopicOf(subject), subject
 		}
 		if !t.isAssigned(partition) {
@@ -155,7 +163,7 @@ func (t *Tracker) whyRefused(subject, code string) (cause Cause) {
 	}
 	isUnanswered := strings.ToUpper(code) != code // it is not an error code
 	if isUnanswered || code == kafka.NOT_CONTROLLER.Error() || code == kafka.REQUEST_TIMED_OUT.Error() {
-		return t.whyAwaitsControl()
+		return t.whyAwaitsControl().or(func() Cause { return cause })
 	}
 	return cause
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
@@ -65,6 +66,8 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 		p.faults[faultKey(state.Wait(event.Entity).Node)] = t.blame()
 	case events.SendZkRequest:
 		p.requests[e.Path] = event
+	case events.UseClient:
+		p.requests[e.Client+" "+e.Path] = event
 	case events.RunTool:
 		deleteKeys(p.requests, func(entity string) bool { return strings.HasPrefix(entity, "/") })
 	case events.SendAdminRequest:
@@ -286,7 +289,8 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	case anyMzxid.Matches(path) && diff.After != nil:
 		t.rememberWrite(event, anyZnode.Keys(path)[0])
 	case anyDeletion.Matches(path) && diff.After != nil:
-		t.past.topic(anyDeletion.Keys(path)[1]).isAccepted = true
+		topic := anyDeletion.Keys(path)[1]
+		t.past.topic(topic).isAccepted, t.past.topic(topic).queued = true, t.whyDeleted(topic)
 	case anyExpiry.Matches(path) && diff.Before == nil:
 		broker := state.Session(anySession.Keys(path)[0]).Client().Get(t.doc)
 		t.past.broker(broker).silenced = t.whySilent(broker)
@@ -415,8 +419,14 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		old, _ := zkdata.DecodeConfig(znode, []byte(before))
 		config, _ := zkdata.DecodeConfig(znode, []byte(data))
 		for _, key := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(config)) { // order is irrelevant
-			if old[key] != config[key] {
-				t.past.written[znode+" "+key], t.past.written[znode+" "+key+"="+config[key]] = t.blame(), t.blame()
+			if old[key] == config[key] {
+				continue
+			}
+			t.past.written[znode+" "+key+"="+config[key]] = t.blame()
+			// Lowering the minimum ISR is a remedy, even if it does not go far enough.
+			from, _ := configdef.Int(old[key])
+			if to, isSet := configdef.Int(config[key]); key != "min.insync.replicas" || !isSet || to > from {
+				t.past.written[znode+" "+key] = t.blame()
 			}
 		}
 	}

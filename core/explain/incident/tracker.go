@@ -236,6 +236,12 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 			r := t.begin(c.Key, t.boundary(c.Key, startUnseen))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
+			// It has gone unreported during a deletion, which is its first period.
+			if c.Kind == Outage && r.Start.Event <= t.settled {
+				if deletion := t.past.topic(kafka.TopicOf(c.Subject)).queued; deletion.IsKnown() {
+					t.explain(r, deletion.then(t.link(BeingDeleted, "")))
+				}
+			}
 		}
 		t.rememberCondition(c)
 		r := t.open[c.Key]

@@ -205,14 +205,15 @@ func (p phrases) inTense(key string, s *story) string {
 	return key
 }
 
-var toolOption = regexp.MustCompile(
-	`--(?:(?:create|delete|alter|describe|list|execute|verify|cancel|generate)\b|(?:topic|entity-name)[ =]\S+)`)
+var toolOption = regexp.MustCompile(`--(?:(?:create|delete|alter|describe|list|execute|verify|cancel|generate)(?: |$)` +
+	`|(?:topic|entity-name|election-type)[ =]\S+)`)
 
 // toolCommand returns the tool whose failure a story is about, with its operation and topic, or else "".
 func toolCommand(s *story) string {
 	for _, link := range slices.Backward(s.Cause.Commands()) {
 		if e, ok := link.Command.Data.(events.RunTool); ok && e.Tool == s.Subject {
-			return clip(strings.Join(append(list{e.Tool}, toolOption.FindAllString(e.Arguments, -1)...), " "))
+			options := strings.Join(toolOption.FindAllString(e.Arguments, -1), " ")
+			return clip(strings.Join(strings.Fields(e.Tool+" "+options), " "))
 		}
 	}
 	return ""
