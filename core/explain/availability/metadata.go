@@ -47,7 +47,8 @@ func (c *cluster) found(brokers []string, partition string, leaders []kafka.Brok
 	leader, isUnanimous := c.named(brokers, partition, leaders)
 	for _, name := range state.Producers.Names(c.doc) {
 		producer := state.Producer(name)
-		if known, ok := producer.Leader().Lookup(c.doc); ok && leader == kafka.NoLeader && slices.Contains(leaders, known) &&
+		known, ok := producer.Leader().Lookup(c.doc)
+		if ok && leader == kafka.NoLeader && slices.Contains(leaders, known) &&
 			producer.Running().Get(c.doc) && producer.Partition().Get(c.doc).String() == partition {
 			leader = known
 		}

@@ -112,7 +112,7 @@ func (t *Tracker) pendingReassignments() (conditions []condition) {
 	}
 	for _, partition := range pending {
 		leftover := Key{Kind: LeftoverReassignment, Subject: partition}
-		if r := t.open[leftover]; r != nil && !t.assigned[partition].IsReassigning() { // even if the name is in use again
+		if r := t.open[leftover]; r != nil && !t.assigned[partition].IsReassigning() { // the name may be in use again
 			conditions = append(conditions, condition{leftover, r.present()})
 		} else if !t.isAssigned(partition) {
 			cause := t.whyEdited(partition).or(func() Cause { return t.whyAbnormal(kafka.TopicOf(partition)) })

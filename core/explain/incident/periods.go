@@ -15,8 +15,10 @@ type record struct {
 	Incident
 	// isLasting tells a condition from an incident that consists of events, which counts however brief it is.
 	isLasting bool
-	closed    int // the event at which the tracker learned of its end, or corrected its totals
-	periods   []period
+	// isIntended marks an outage that began with its topic's deletion. It is an incident only if that is canceled.
+	isIntended bool
+	closed     int // the event at which the tracker learned of its end, or corrected its totals
+	periods    []period
 }
 
 // period is a part of an incident. It lasts until the next one starts.
@@ -68,7 +70,8 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		current = r.history(func(Link) bool { return true })
 	}
 	// A command is the mechanism only if no other has ever been known.
-	if decisive := current.decisive(); decisive.Reason != Command || r.Decisive.Reason == Command || len(r.periods) == 1 {
+	decisive := current.decisive()
+	if decisive.Reason != Command || r.Decisive.Reason == Command || len(r.periods) == 1 {
 		r.Decisive = decisive
 	} else if !current.has(r.Decisive) {
 		r.Decisive = Link{}

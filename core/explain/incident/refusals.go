@@ -35,8 +35,8 @@ func (t *Tracker) refuse(subject, code string, cause Cause) {
 	command := t.commandBehind()
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		r, isAboutAll := t.open[key], events.Is[events.ToolExited](t.events[t.position].Data)
-		isReport := key.Kind == RefusedRequest && key.Error == "" && (isAboutAll || code != "" && key.Subject == subject)
-		if isReport && len(command) > 0 && r.Cause.has(command[0]) {
+		isAbout := isAboutAll || code != "" && key.Subject == subject
+		if key.Kind == RefusedRequest && key.Error == "" && isAbout && len(command) > 0 && r.Cause.has(command[0]) {
 			cause = r.present()
 			delete(t.open, key)
 		}
@@ -85,7 +85,8 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 	case events.ToolExited:
 		if !e.OK && !tools.IsZooKeeperShell(e.Tool) {
 			cause := because(t.past.lastPrinted)
-			if match := missingTopic.FindStringSubmatch(t.past.lastPrinted); match != nil && t.isBeingDeleted(match[1]+"-0") {
+			match := missingTopic.FindStringSubmatch(t.past.lastPrinted)
+			if match != nil && t.isBeingDeleted(match[1]+"-0") {
 				cause = cause.then(t.link(AlreadyDeleting, ""))
 			}
 			t.refuse(e.Tool, "", cause)

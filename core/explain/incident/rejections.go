@@ -32,9 +32,9 @@ func (t *Tracker) rememberNewTopic(topic string) {
 		return
 	}
 	delete(t.past.topics, topic)
-	created := t.past.topic(topic)
-	created.earlier.cause, created.earlier.isByHand = earlier.removal, t.past.edited[removal(zkdata.TopicPath(topic))] != nil
-	delete(t.past.edited, removal(zkdata.TopicPath(topic)))
+	created, edit := t.past.topic(topic), removal(zkdata.TopicPath(topic))
+	created.earlier.cause, created.earlier.isByHand = earlier.removal, t.past.edited[edit] != nil
+	delete(t.past.edited, edit)
 	isOwn := func(znode string) bool { return zkdata.TopicOfPath(znode) == topic }
 	deleteKeys(t.past.written, isOwn)
 	deleteKeys(t.past.edited, isOwn)
@@ -43,7 +43,8 @@ func (t *Tracker) rememberNewTopic(topic string) {
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		_, isInterruption := interruptions[key.Kind] // package availability says when that ends
-		if r := t.open[key]; r.isLasting && !isInterruption && key.Kind != LeftoverReassignment && t.topicBehind(key, nil) == topic {
+		outlivesTopic := isInterruption || key.Kind == LeftoverReassignment
+		if r := t.open[key]; r.isLasting && !outlivesTopic && t.topicBehind(key, nil) == topic {
 			t.close(r, t.Now())
 		}
 	}

@@ -289,11 +289,14 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 	case anyMzxid.Matches(path) && diff.After != nil:
 		t.rememberWrite(event, anyZnode.Keys(path)[0])
 	case anyDeletion.Matches(path) && diff.After != nil:
-		topic := anyDeletion.Keys(path)[1]
-		t.past.topic(topic).isAccepted, t.past.topic(topic).queued = true, t.whyDeleted(topic)
+		t.past.topic(anyDeletion.Keys(path)[1]).isAccepted = true
 	case anyExpiry.Matches(path) && diff.Before == nil:
-		broker := state.Session(anySession.Keys(path)[0]).Client().Get(t.doc)
-		t.past.broker(broker).silenced = t.whySilent(broker)
+		session := anySession.Keys(path)[0]
+		broker := state.Session(session).Client().Get(t.doc)
+		// An earlier process's session may still hold the registration.
+		if owner := state.Znode(registration(broker)).EphemeralOwner().Get(t.doc); owner == "" || owner == session {
+			t.past.broker(broker).silenced = t.whySilent(broker)
+		}
 	case state.UncheckedSinceMS.Matches(path) && diff.After == nil:
 		t.endGap(state.UncheckedSinceMS.Decode(diff.Before))
 	case anyLog.Matches(path):

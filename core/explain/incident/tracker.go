@@ -187,7 +187,7 @@ func (t *Tracker) Since(event int) []Incident {
 		incident.End = t.Now()
 		// Every change takes a moment. While the cluster is at work on one, a young condition is part of that.
 		isPassing := r.isLasting && !incident.Cause.IsKnown() && incident.DurationMS() < view.StallMS
-		if !isPassing || t.position >= 0 && t.events[t.position].Idle {
+		if !r.isIntended && (!isPassing || t.position >= 0 && t.events[t.position].Idle) {
 			incidents = append(incidents, incident)
 		}
 	}
@@ -236,15 +236,12 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 			r := t.begin(c.Key, t.boundary(c.Key, startUnseen))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
-			// It has gone unreported during a deletion, which is its first period.
-			if c.Kind == Outage && r.Start.Event <= t.settled {
-				if deletion := t.past.topic(kafka.TopicOf(c.Subject)).queued; deletion.IsKnown() {
-					t.explain(r, deletion.then(t.link(BeingDeleted, "")))
-				}
-			}
+			r.isIntended = c.Kind == Outage
 		}
-		t.rememberCondition(c)
 		r := t.open[c.Key]
+		if r.isIntended = r.isIntended && t.isBeingDeleted(c.Subject); !r.isIntended {
+			t.rememberCondition(c)
+		}
 		if t.explain(r, c.cause); c.Kind == PartialOutage || c.Kind == Outage && r.Spared == "" {
 			r.Spared = t.servedProducer(c.Subject, c.Broker)
 		}
@@ -273,11 +270,7 @@ func (t *Tracker) boundary(key Key, wasMissed bool) Moment {
 	if !isInterruption || key.Producer != "" || wasMissed {
 		return t.changed
 	}
-	began := t.availability.Began(key.Subject, kind, t.position)
-	// An outage is not reported during a deletion, but goes back to its start if that is canceled.
-	isResumed := t.open[key] == nil && key.Kind == Outage && t.status(key.Subject).Has(kind) &&
-		(began >= 0 || t.dropped == 0)
-	if at := t.momentAt(began); at.Event > t.settled || isResumed {
+	if at := t.momentAt(t.availability.Began(key.Subject, kind, t.position)); at.Event > t.settled {
 		return at
 	}
 	return t.changed
@@ -310,7 +303,8 @@ func (t *Tracker) close(r *record, end Moment) {
 	if r.isLasting {
 		r.summarize()
 	}
-	if !r.isLasting || r.DurationMS() >= view.StallMS {
+	isDeleted := r.isIntended && !t.availability.At(r.Subject, end.Event-t.dropped).IsPresent()
+	if !r.isLasting || r.DurationMS() >= view.StallMS && !isDeleted {
 		t.ended = append(t.ended, r)
 	}
 }

@@ -62,7 +62,9 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
 	awaited := state.Producer(producer).Awaited().Get(t.doc)
 	unanswered := earliest(t.whyUnresponsive(awaited.Peer), t.whyBlocked(awaited))
-	switch {
+	switch status := t.status(partition); {
+	case status.Serving == broker && status.Has(availability.Rejecting) && acks == kafka.AcksAll:
+		return t.whyBelowMinISR(partition, broker)
 	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
 		return t.whyMisdirected(replica{partition, broker})
 	case kind == Outage:
@@ -79,7 +81,7 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return t.whyMisdirected(replica{partition, broker})
 	case kind == PartialOutage: // this producer has found the leader
 		return nil
-	case kind == "" && t.status(partition).Broker != int(to):
+	case kind == "" && status.Broker != int(to):
 		return t.whyNotLeading(replica{partition, leader}) // its predecessor is still at work
 	case !isSteady || acks == kafka.AcksAll: // other writes need no followers
 		return interruption

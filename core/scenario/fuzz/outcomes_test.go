@@ -133,7 +133,7 @@ var (
 
 	blockedDeletion     = regexp.MustCompile(`^The deletion .* is blocked`)
 	dormantDeletion     = regexp.MustCompile(`^The next controller will delete`)
-	blockedReassignment = regexp.MustCompile(`^The reassignment .* is blocked|^The controller still holds a reassignment`)
+	blockedReassignment = regexp.MustCompile(`^The (reassignment .* is blocked|controller still holds a reassignment)`)
 	dormantReassignment = regexp.MustCompile(`^The next controller will reassign`)
 
 	claimPatterns = []*regexp.Regexp{

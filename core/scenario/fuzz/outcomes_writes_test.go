@@ -76,7 +76,8 @@ func (m moment) checkNewProducers(t *testing.T, probed *string) (falsehoods []st
 	})
 	// A client goes on to the next broker after one that is not responsive or has no metadata.
 	brokers := slices.DeleteFunc(m.run.Simulation().Brokers(), func(id kafka.BrokerID) bool {
-		return !view.IsResponsive(m.doc, id.String()) || len(state.Broker(id.String()).Metadata().Brokers().Get(m.doc)) == 0
+		known := state.Broker(id.String()).Metadata().Brokers().Get(m.doc)
+		return !view.IsResponsive(m.doc, id.String()) || len(known) == 0
 	})
 	answers := fmt.Sprint(brokers)
 	for _, partition := range partitions {
