@@ -141,7 +141,8 @@ func electLeadersRequest(_ ClusterState, line *script.Line) (AdminRequest, error
 	return toController(r, joinArgs(args))
 }
 
-var defaultPartitions = regexp.MustCompile(`\bnum\.partitions=(\d+)`)
+// defaultPartitions starts with a literal, which makes the search of a large file fast.
+var defaultPartitions = regexp.MustCompile(`num\.partitions=(\d+)`)
 
 // RequestedPartitions returns the size of the topic that a command asks for, directly or by setting
 // num.partitions, and 0 for other commands. Creating a topic is a single action, so no limit on
