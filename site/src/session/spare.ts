@@ -1,5 +1,7 @@
 // Has the simulator prepare a spare run while it is idle, so that a menu, a command or Undo replays
-// only the last few events, however long the session is.
+// only the last few events, however long the session is. About a minute of simulated time after a command,
+// the spare passes it to keep up with the clock, so undoing it can take a full replay. The spare never
+// passes a line that cannot be cut, such as `play 5m until EXPR`.
 
 import { computed, effect } from '@preact/signals-core';
 import * as engine from '../engine/client.ts';
