@@ -19,7 +19,7 @@ const (
 	LeaderDown    = "leader-down"
 	LeaderPaused  = "leader-paused"
 	NotLeader     = "not-leader"     // the elected broker is running but has not taken the role
-	StaleLeader   = "stale-leader"   // a deposed leader accepts records but cannot commit them
+	StaleLeader   = "stale-leader"   // a deposed or outdated leader accepts records but cannot commit them
 	StaleMetadata = "stale-metadata" // there is a working leader, but not every broker names it
 	LogDirOffline = "log-dir-offline"
 	MinISR        = "min-isr" // the ISR is smaller than min.insync.replicas
@@ -49,6 +49,8 @@ type Status struct {
 	// Serving is a leader that commits records, if only some clients find it: those that ask the right broker, or
 	// that already know it. It acknowledges writes with acks=all too, unless Reason is MinISR.
 	Serving string
+	// Stranded is a follower that Broker waits for in vain, because the controller has refused to add it to the ISR.
+	Stranded string
 	// Reason says why an existing partition is not writable.
 	Reason string
 	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
@@ -162,6 +164,7 @@ func (h *History) Extend(t *trace.Trace) {
 		for _, diff := range t.Events[i].Diff {
 			h.cluster.set(diff)
 		}
+		h.cluster.observe(t.Events[i])
 		h.record(i, false)
 		h.observeIdle(i)
 	}
@@ -188,6 +191,7 @@ func (h *History) Slide(t *trace.Trace) {
 	for partition, changes := range next.changes { // order is irrelevant
 		changes[0].Status = h.At(partition, last)
 	}
+	next.cluster.expansions = h.cluster.expansions
 	*h = *next
 }
 

@@ -63,8 +63,8 @@ func (m moment) wasAssigned(partition string, event int) bool {
 	return false
 }
 
-// probeMS is the time that a new producer gets. It allows for the generator's highest latencies.
-const probeMS = 400
+// probeMS is the time that a new producer gets. It allows for a follower that waits a second after a failed fetch.
+const probeMS = 1400
 
 // checkNewProducers starts, in a copy of an idle run, a producer with acks=all for each partition and each broker that
 // it may ask first. Where writes[...].ok is true, each must be acknowledged by the leader that it was told. Where it is
