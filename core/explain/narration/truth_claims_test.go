@@ -164,7 +164,10 @@ var claims = []*claim{
 	{"", `^LIST ha(s|ve) been unable to commit`, func(w *world, m []string) bool { return w.hasBacklog(m[1]) }},
 	{"", noCommitsTitle, func(w *world, m []string) bool { return !w.hasWorkingLeader(m[1]) }},
 	{"", partialOutageTitle, func(w *world, m []string) bool {
-		return !w.hasWorkingLeader(m[1]) && w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
+		if w.hasWorkingLeader(m[1]) {
+			return w.any(func(b kafka.BrokerID) bool { return w.misdirects(b, m[1]) })
+		}
+		return w.any(func(b kafka.BrokerID) bool { return w.isStaleLeader(b, m[1]) })
 	}},
 	{"", `^Brokers? (.*) (?:is a stale leader|are stale leaders) of LIST`, func(w *world, m []string) bool {
 		return !slices.ContainsFunc(ids(m[1]), func(b kafka.BrokerID) bool { return !w.isStaleLeader(b, m[2]) })
@@ -447,6 +450,18 @@ func (w *world) hasWorkingLeader(partition string) bool {
 	return w.leads(b, partition) && w.responds(b)
 }
 
+// misdirects reports whether a broker answers clients, and does not send them to the leader in ZooKeeper.
+func (w *world) misdirects(b kafka.BrokerID, partition string) bool {
+	if !w.responds(b) {
+		return false
+	}
+	tp, _ := kafka.ParseTopicPartition(partition)
+	cached, isCached := w.server(b).Broker().CachedPartition(tp)
+	leader := w.partition(partition).Leader
+	return !isCached || cached.Leader != leader || !slices.ContainsFunc(
+		w.server(b).Broker().AliveBrokers(), func(alive kafka.Broker) bool { return alive.ID == leader })
+}
+
 // hasBacklog reports whether the leader in ZooKeeper has records that it has not committed.
 func (w *world) hasBacklog(partition string) bool {
 	leader := w.replica(w.partition(partition).Leader, partition)
@@ -552,7 +567,7 @@ type storedPartition struct {
 	Leader                     kafka.BrokerID
 	ISR                        []kafka.BrokerID
 	replicas, adding, removing []kafka.BrokerID
-	isStored                   bool // whether it has a state znode
+	isStored                   bool // whether it has a state znode that can be read
 }
 
 func (p storedPartition) isMoving() bool { return len(p.adding)+len(p.removing) > 0 }
@@ -575,7 +590,7 @@ func (w *world) partition(name string) storedPartition {
 	w.decode("/brokers/topics/"+topic, &data)
 	znode := "/brokers/topics/" + topic + "/partitions/" + number + "/state"
 	p := storedPartition{
-		Leader: kafka.NoLeader, isStored: w.exists(znode),
+		Leader: kafka.NoLeader, isStored: json.Valid([]byte(w.znode(znode))),
 		replicas: data.Partitions[number], adding: data.Adding[number], removing: data.Removing[number],
 	}
 	w.decode(znode, &p)
