@@ -169,7 +169,8 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 		cause = outage.thenIfKnown(t.link(AwaitsLeader, ""))
 	} else {
 		for _, broker := range missing {
-			cause = join(cause, t.whyNotFetching(replica{partition, broker}, leader))
+			r := replica{partition, broker}
+			cause = join(cause, t.whyNotFetching(r, leader).or(func() Cause { return t.whyNotProposed(r, leader) }))
 		}
 		cause = cause.thenIfKnown(t.link(AwaitsISR, "", missing...)).
 			or(func() Cause { return t.whyProposalBlocked(partition, leader) }).or(t.whyAwaitsControl)
@@ -178,6 +179,15 @@ func (t *Tracker) whyNotMoved(partition string) (cause Cause) {
 		return nil
 	}
 	return join(t.past.partition(partition).reassigned, cause)
+}
+
+// whyNotProposed returns the edit that has taken a replica out of the stored ISR, if the leader still has it in its
+// own, and so sees no reason to add it.
+func (t *Tracker) whyNotProposed(r replica, leader string) Cause {
+	if !slices.Contains(state.Names(state.Broker(leader).Replica(r.partition).ISR().Get(t.doc)...), r.broker) {
+		return nil
+	}
+	return t.past.written[view.StateZnode(r.partition)]
 }
 
 // isBeingDeleted reports whether a controller has begun to delete a partition's topic, so that it is no longer

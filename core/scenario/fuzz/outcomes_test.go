@@ -40,7 +40,8 @@ func TestOutcomesAreTrue(t *testing.T) {
 	}
 	if *scripts == 0 {
 		seeds = append(seeds, 938, 4750) // a leader waits for a follower that it was not allowed to add to the ISR
-		// In 670, a follower has no fetcher. The state does not show that, so writes[...] misses the delay.
+		// In 670, "catch-up" starts no fetcher, because the follower's metadata lacks the leader. The state does not
+		// show that, so writes[...] misses the delay.
 		seeds = slices.DeleteFunc(seeds, func(seed uint64) bool { return seed == 670 })
 	}
 	matches := patternMatches{}
