@@ -56,6 +56,8 @@ var scriptsWithSecrets = []string{
 	"cat > f <<EOF\nClient {\n  PlainLoginModule required\n  user_a=\"hush\"\n  password=\"hush\";\n};\nEOF",
 	"cat > f <<EOF\n-----BEGIN PRIVATE KEY-----\nhush\n-----END PRIVATE KEY-----\nEOF",
 	"# -----BEGIN RSA PRIVATE KEY-----\n# hushA\n# hushB==\n# -----END RSA PRIVATE KEY-----",
+	"cat > f <<EOF\n-----BEGIN PGP PRIVATE KEY BLOCK-----\n\nhush\n=hush\n-----END PGP PRIVATE KEY BLOCK-----\nEOF",
+	"# the password is \"hush hush\"\nzk create /a https://me:hush/hush@db/app",
 	"cat > f <<EOF\nkey=-----BEGIN PRIVATE KEY-----\nhush56789012345678\nEOF",
 	`zk create /a {"pem":"-----BEGIN PRIVATE KEY-----\nhush\n-----END PRIVATE KEY-----\n"}`,
 	`zk create /a {"headers":{"Authorization":"Bearer hush"},"jwt":"eyJhush.hush.hush","token":"hush"}`,
@@ -186,6 +188,7 @@ func TestScriptsWithoutSecretsAreNotRedacted(t *testing.T) {
 		"zk create /lock token=33|owner=a\n# expect zk[/lock].data.token != none\nzk create /owner pid:42@host1",
 		"create /password=a password= world:anyone:cdrwa\nzkCli -server z:2181 set /a password= -v 1",
 		"# after -----BEGIN PRIVATE KEY-----\nbroker stop 0\n# before -----END PRIVATE KEY-----",
+		"zk create /a https://host:8443/@alice\nzk create /b http://[::1]:80/a@b\n# the password is hidden",
 		"echo hello world > f\nproducer start app t-0 acks=all every=2s\nexpect event.args.client = admin",
 	}
 	for _, name := range load.LessonIDs() {

@@ -51,7 +51,7 @@ var (
 		`(?:name|key)\W+[\w.-]*` + secretSuffix + `\b[^(){}]{1,40}?value\\*"?\s*[=:]`,
 		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder
 		`"config\\*"\s*:`,            // a config znode quoted in an error
-		`PRIVATE KEY-----`,
+		`PRIVATE KEY(?: BLOCK)?-----`,
 		`\b(?:` + password + `|secret)s?\s+(?:is\s+|are\s+)?["']`,
 		`(?:^|\s)--?[\w-]*` + password + `s?\s`,                 // a command's option
 		`\bBearer\s|\bAuthorization\\*["']?\s*[:=]|\b(?-i:eyJ)`, // HTTP credentials, a JSON web token
@@ -63,7 +63,8 @@ var (
 	// ConfigException has the value before the key.
 	invalidSecret = regexp.MustCompile(`(?is)Invalid value (.*) for configuration [\w.-]*` + secretSuffix + `\b`)
 	digestLogin   = regexp.MustCompile(`\b(?:digest[: ]|auth:)[\w.-]+:([^\s:,"'(]+)`) // in addauth or an ACL
-	urlPassword   = regexp.MustCompile(`://[^\s/:@"]*:([^\s/"]+)@`)
+	// A password may have a slash, unless what precedes that could be a port.
+	urlPassword = regexp.MustCompile(`://[^\s/:@"[]*:([^\s/"]+|\d*[^\s/"\d,][^\s",@]*)@`)
 )
 
 // Text redacts free text, such as an error that quotes a znode. The end of a value cannot be

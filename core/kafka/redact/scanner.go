@@ -54,6 +54,7 @@ var (
 		{"@", urlPassword},
 		{"@", regexp.MustCompile(`(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
 		{"-pass", passwordOption}, {"storepass", passwordOption}, {"keypass", passwordOption},
+		{` is "`, regexp.MustCompile(`(?i)` + password + ` is "([^"\n]+)"`)},
 		{"LoginModule", regexp.MustCompile(`\buser_[\w-]+="([^"\n]*)`)},
 		{"Bearer ", regexp.MustCompile(`(?:^|[=:"']\s*)Bearer ([\w.~+/=-]+)`)},
 		{"Basic ", regexp.MustCompile(`\bAuthorization\W+Basic ([\w+/=]+)`)},
@@ -62,7 +63,7 @@ var (
 	passwordOption = regexp.MustCompile(`(?i)(?:^|\s)--?[\w-]*` + password +
 		`s?(?:\f([^\f=-][^\f]*)|\s+(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'=-]` + wordPart + `*)))`)
 	// If a sentence or a command follows the BEGIN line, a comment only mentions it.
-	privateKey = regexp.MustCompile(`BEGIN [A-Z ]*PRIVATE KEY-----` +
+	privateKey = regexp.MustCompile(`BEGIN [A-Z ]*PRIVATE KEY(?: BLOCK)?-----` +
 		`(?:[\s#]*[a-z]+ [\w/-]|((?:[\w\s+/=\\#:,()>.…]|-\w)+)-----END|((?:(?:[\s\\#]|\\n)*[\w+/=]{16,})+))`)
 	keyLine = regexp.MustCompile(`\\[nr]|` + anyPlaceholder + `|([\w+/=]+)`)
 
