@@ -54,6 +54,7 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 	because := func(message string) Cause { return Cause{t.link(Error, "").withName(message)} }
 	switch e := event.Data.(type) {
 	case events.AdminResponseReceived:
+		t.past.answered[event.Process()] = t.Now().Event
 		results := map[string]string{e.Resource: e.Error}
 		if len(e.Partitions) > 0 {
 			clear(results)
@@ -68,7 +69,7 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 		}
 	case events.AdminErrorExplained:
 		for key, r := range t.open { // order is irrelevant
-			isLatest := r.End.TimeMS == event.TimeMS // the message comes with its response
+			isLatest := r.End.Event == t.past.answered[event.Process()] // the message follows its response
 			if key.Kind == RefusedRequest && key.Subject == event.Entity && isLatest && r.Decisive.Reason == Error {
 				cause := r.Cause.filter(func(l Link) bool { return l.Reason != Error })
 				if broker, isAboutBroker := strings.CutPrefix(e.Message, request.BrokersNotAlive); isAboutBroker {

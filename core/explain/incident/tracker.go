@@ -74,7 +74,7 @@ func NewTracker(t *trace.Trace) *Tracker {
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
 		corrupted: map[string]bool{}, past: past{
 			requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
-			written: map[string]Cause{}, edited: map[string]Cause{},
+			answered: map[string]int{}, written: map[string]Cause{}, edited: map[string]Cause{},
 			notifications: map[string]notification{}, announced: map[string]string{},
 		},
 	}

@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
 
@@ -23,4 +25,21 @@ func TestBriefMechanismDoesNotExplainLongIncident(t *testing.T) {
 		tracker.close(r, Moment{TimeMS: 19_000})
 		assert.Equal(t, want, r.Decisive.Reason, heldMS)
 	}
+}
+
+// In real time, the clock can tick between a response and its message.
+func TestMessageExplainsLatestRefusalOnly(t *testing.T) {
+	tracker := NewTracker(&trace.Trace{Events: []*trace.Event{
+		{Index: 0, Entity: "t", Data: events.AdminResponseReceived{Resource: "t", Error: "INVALID_CONFIG"}},
+		{Index: 1, Entity: "t", Data: events.AdminResponseReceived{Resource: "t", Error: "INVALID_PARTITIONS"}},
+		{Index: 2, Entity: "t", Data: events.AdminErrorExplained{Message: "too few"}, TimeMS: 1},
+	}})
+	for range 3 {
+		require.NotNil(t, tracker.Next())
+	}
+	reasons := map[string]string{}
+	for _, refusal := range tracker.Since(-1) {
+		reasons[refusal.Error] = refusal.Decisive.Name
+	}
+	assert.Equal(t, map[string]string{"INVALID_CONFIG": "INVALID_CONFIG", "INVALID_PARTITIONS": "too few"}, reasons)
 }
