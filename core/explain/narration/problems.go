@@ -168,7 +168,11 @@ func (p phrases) title(s *story) string {
 	case incident.StalledWrites:
 		key = stallKey(s)
 	case incident.Outage:
-		key = pick(s.Spared != "", "problem.no-commits", key)
+		if isMisdirection(s.Incident) {
+			key = "problem.leader-not-found"
+		} else if s.Spared != "" || s.Decisive.Reason == incident.ProposalRefused { // a leader still takes records
+			key = "problem.no-commits"
+		}
 	case incident.DormantDeletion:
 		if brokers = s.Decisive.Peers; s.Continuing && len(brokers) > 0 {
 			key += ".unless"

@@ -162,7 +162,12 @@ var claims = []*claim{
 	}},
 	{"", `^LIST ha(s|ve) (had )?a stalled follower`, func(w *world, m []string) bool { return !w.hasBacklog(m[1]) }},
 	{"", `^LIST ha(s|ve) been unable to commit`, func(w *world, m []string) bool { return w.hasBacklog(m[1]) }},
-	{"", noCommitsTitle, func(w *world, m []string) bool { return !w.hasWorkingLeader(m[1]) }},
+	{"", noCommitsTitle, func(w *world, m []string) bool { // TestClaimsAboutWritesAreTrue probes one that runs
+		return !w.hasWorkingLeader(m[1]) || w.says("A leader keeps waiting for such a follower")
+	}},
+	{"", `[Nn]o client (?:can|has been able to) find a working leader for LIST`, func(w *world, m []string) bool {
+		return !w.any(func(b kafka.BrokerID) bool { return w.responds(b) && !w.misdirects(b, m[1]) })
+	}},
 	{"", partialOutageTitle, func(w *world, m []string) bool {
 		if w.hasWorkingLeader(m[1]) {
 			return w.any(func(b kafka.BrokerID) bool { return w.misdirects(b, m[1]) })
@@ -184,7 +189,7 @@ var claims = []*claim{
 				len(w.partition(name).outOfSync()) > 0 &&
 					!w.lists(`^LIST ((is|are) under-replicated|rejects? writes|ha\w+ (had )?no working leader)`,
 						name) &&
-					!w.lists(partialOutageTitle, name) && !w.lists(noCommitsTitle, name))
+					!w.lists(`find a working leader for LIST`, name) && !w.lists(noCommitsTitle, name))
 		})
 	}},
 

@@ -44,6 +44,9 @@ var writeClaims = []struct {
 	{"^LIST (cannot|ha(s|ve) been unable to) commit", func(p *probe, _ []string) bool {
 		return !slices.Contains(p.accepted[kafka.AcksAll], p.leader) && len(p.accepted[kafka.AcksLeader]) > 0
 	}},
+	{noCommitsTitle, func(p *probe, _ []string) bool {
+		return !slices.Contains(p.accepted[kafka.AcksAll], p.leader)
+	}},
 	{"^Brokers? (.*) (?:is a stale leader|are stale leaders) of LIST", func(p *probe, m []string) bool {
 		return len(kafka.Without(ids(m[1]), p.accepted[kafka.AcksLeader])) == 0
 	}},
