@@ -132,8 +132,9 @@ func (m moment) find(pattern *regexp.Regexp, text string) []string {
 var (
 	namePattern   = regexp.MustCompile(`\bt\d+(-\d+)?`)
 	outagePattern = regexp.MustCompile(`ha(?:s|ve) (?:had )?no working leader(?: for (?:(\d+) min)? ?(?:(\d+) s)?)?`)
-	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+)(?:\.\d+)? s)?, n|N)o (?:leader|client) (?:can|has)`)
-	downPattern   = regexp.MustCompile(`[Bb]rokers? ((?:\d(?:, | and )?)+) ` +
+	commitPattern = regexp.MustCompile(`(?:For (?:(\d+) min)? ?(?:(\d+)(?:\.\d+)? s)?, n|N)o ` +
+		`(?:leader|client) (?:can|has)`)
+	downPattern = regexp.MustCompile(`[Bb]rokers? ((?:\d(?:, | and )?)+) ` +
 		`(?:crashed|lost power|w(?:as|ere) (?:killed|asked to shut down))`)
 	endedPattern = regexp.MustCompile(`^t\d+-\d+ had no working leader for (?:(\d+) min)? ?(?:(\d+) s)?$`)
 
