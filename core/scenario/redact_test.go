@@ -69,6 +69,7 @@ var scriptsWithSecrets = []string{
 	"cat > f <<EOF\n> -----BEGIN PRIVATE KEY-----\n> hush\n> ...\n> hush=\n> -----END PRIVATE KEY-----\n> EOF",
 	"get -s /config/brokers/0\n{\"a\":\"hush\"}\nzookeeper-shell z:2181 get /config/brokers/0\n{\"a\":\"hush\"}",
 	"zk create /a root:123hush@db token=12-hush token=12:hush password=“hush hush”",
+	"zk create /a api_key:hush,token:9hush secret:12-hush # access_key:SSLhush\nzk create /b {secret:hush}",
 	"cat f\n{\"password\":\n  \"hush\"}",
 	`zookeeper-shell z:2181 create /a '{"password": "hush"}' world:anyone:cdrwa`,
 	"zookeeper-shell z:2181 <<EOF\naddauth digest me:hush\ncreate -e /a password=hush\nEOF",
@@ -128,6 +129,7 @@ func TestOnlyWholeValuesAreReplaced(t *testing.T) {
 	for text, want := range map[string]string{
 		`zk create /a user=a,password=x,port=1`:                   `zk create /a user=a,password=#,port=1`,
 		`zk create /a password: x, owner: a`:                      `zk create /a password: #, owner: a`,
+		`zk create /a {api_key:x} secret:2181`:                    `zk create /a {api_key:#} secret:2181`,
 		`zk create /a (token=x) and "y"`:                          `zk create /a (token=#) and "y"`,
 		`zk create /a jdbc://db/a?password=x,y&ssl=true`:          `zk create /a jdbc://db/a?password=#&ssl=true`,
 		`zk create /a {"note":"password=","pwd":"a \"b\"","n":1}`: `zk create /a {"note":"password=","pwd":"#","n":1}`,
@@ -189,6 +191,10 @@ func TestScriptsWithoutSecretsAreNotRedacted(t *testing.T) {
 		"create /password=a password= world:anyone:cdrwa\nzkCli -server z:2181 set /a password= -v 1",
 		"# after -----BEGIN PRIVATE KEY-----\nbroker stop 0\n# before -----END PRIVATE KEY-----",
 		"zk create /a https://host:8443/@alice\nzk create /b http://[::1]:80/a@b\n# the password is hidden",
+		"zk create /a A:SSL,SECRET:SASL_SSL,token:plaintext secret:2181,secret:2182/a SECRET://a:1 # Secret::new",
+		"create /a email:alice@example.com sasl:secret:cdrwa,sasl:token:r",
+		"kafka-configs --zookeeper z:2181 --describe --user svc:a@corp --client app:a@host",
+		"kafka-configs --zookeeper z:2181 --describe --entity-type users --entity-name=svc:a@corp",
 		"echo hello world > f\nproducer start app t-0 acks=all every=2s\nexpect event.args.client = admin",
 	}
 	for _, name := range load.LessonIDs() {

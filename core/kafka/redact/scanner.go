@@ -36,8 +36,11 @@ func SyntaxOf(path string) Syntax {
 const (
 	wordPart = `(?:[^\s"'\\]|["']\w|\\[^\s"'])` // anything but a space or a closing quote
 	aclLogin = `:[^\s:"']+:([^\s:"']*[^\s:"'\\])`
-	// notLogin matches what only resembles user:password@host: a principal, or a lock's owner such as pid:42@host.
-	notLogin = `(?:User|mailto|sasl):[^\s,]*|[\w.-]+:[\d:]+@[\w.-]+(?:[^\w.:/(-]|$)`
+	// notLogin matches what only resembles user:password@host: a principal, a mail address, or a lock's owner such
+	// as pid:42@host.
+	notLogin = `(?:User|sasl|mailto|(?i:e-?mail)):[^\s,]*|[\w.-]+:[\d:]+@[\w.-]+(?:[^\w.:/(-]|$)`
+	// entityName matches the arguments of kafka-configs that name a znode, whatever the name looks like.
+	entityName = `(?:^|\f)--(?:user|client|entity-name)[\f=]\S*`
 )
 
 var (
@@ -52,7 +55,7 @@ var (
 		{"digest", regexp.MustCompile(`\bdigest(?:` + aclLogin + `|[\s\pZ]+["']?[^\s:]+:(` + wordPart + `+))`)},
 		{"auth:", regexp.MustCompile(`\bauth` + aclLogin)},
 		{"@", urlPassword},
-		{"@", regexp.MustCompile(`(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
+		{"@", regexp.MustCompile(entityName + `|(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
 		{"-pass", passwordOption}, {"storepass", passwordOption}, {"keypass", passwordOption},
 		{` is "`, regexp.MustCompile(`(?i)` + password + ` is "([^"\n]+)"`)},
 		{"LoginModule", regexp.MustCompile(`\buser_[\w-]+="([^"\n]*)`)},
@@ -72,6 +75,9 @@ var (
 		`(\S+?)(?:[,;&][\w.-]+=|[,;\])}]*(?:[\s，。；]|\\?["'](?:\W|$)|$)))`)
 	property     = regexp.MustCompile(`(?m)^[ \t]*([\w.-]+)([ \t]*[=:]|[ \t])((?:.*\\\n)*.*)`)
 	continuation = regexp.MustCompile(`\\\n[ \t]*`)
+	// afterName matches what follows the colon after a name that is no key: a host's port, a listener's address or
+	// protocol, or a user's permissions.
+	afterName = regexp.MustCompile(`^(?::|//|(?:\d+|(?i:(?:SASL_)?(?:PLAINTEXT|SSL))|[cdrwa]{1,5})(?:[^\w-]|$))`)
 
 	passwordKey = regexp.MustCompile(`(?i)` + password + `s?$`)
 	tokenKey    = regexp.MustCompile(`(?i)tokens?[\d_]*$`)
@@ -232,8 +238,9 @@ func (p pair) secret(rest string, syntax Syntax) (from, to int) {
 	case (p.separator == "= " || p.separator == "=\f") && nextItem.MatchString(rest):
 		return 0, 0 // an empty value, as in "password= user=a"
 	case !isQuoted && strings.Contains(p.separator, ":") && !passwordKey.MatchString(p.key) &&
-		(p.separator == ":" || !strings.ContainsAny(p.key, "._") && sentence.MatchString(rest)):
-		return 0, 0 // a host or a listener, as in "TOKEN:SSL", or prose, as in "the token: a number"
+		(p.separator == ":" && afterName.MatchString(rest) ||
+			!strings.ContainsAny(p.key, "._") && p.separator != ":" && sentence.MatchString(rest)):
+		return 0, 0 // a name, as in "TOKEN:SSL", or prose, as in "the token: a number"
 	}
 	if from, to = firstGroup(value.FindStringSubmatchIndex(rest)); to > 0 && IsSecret(p.key, rest[from:to], syntax) {
 		return from, to
