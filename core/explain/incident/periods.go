@@ -13,7 +13,7 @@ import (
 // record is an incident, and what it takes to update it. Its Cause and Decisive are derived from its periods.
 type record struct {
 	Incident
-	// isLasting tells a condition from an incident that consists of events, which counts however brief it is.
+	// isLasting is true for a condition, and false for an incident made of events, which counts however brief it is.
 	isLasting bool
 	// isIntended marks an outage that began with its topic's deletion. It is an incident only if that is canceled.
 	isIntended bool

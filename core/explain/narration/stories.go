@@ -75,7 +75,7 @@ func (s *story) isCritical() bool {
 	return s.IsCritical() || slices.ContainsFunc(s.waits, incident.Incident.IsCritical)
 }
 
-// inTense returns a statement as the story tells it. Once that is over, nothing in it is known to be so any more.
+// inTense marks a statement as past if the story has ended, because its facts may have changed since.
 func (s *story) inTense(told statement) statement {
 	told.Lapsed = told.Lapsed || !s.Continuing
 	return told

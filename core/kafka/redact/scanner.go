@@ -75,8 +75,8 @@ var (
 		`(\S+?)(?:[,;&][\w.-]+=|[,;\])}]*(?:[\s，。；]|\\?["'](?:\W|$)|$)))`)
 	property     = regexp.MustCompile(`(?m)^[ \t]*([\w.-]+)([ \t]*[=:]|[ \t])((?:.*\\\n)*.*)`)
 	continuation = regexp.MustCompile(`\\\n[ \t]*`)
-	// afterName matches what follows the colon after a name that is no key: a host's port, a listener's address or
-	// protocol, or a user's permissions.
+	// afterName matches the text after a colon that shows the word before it to be a name, not a key: a host's
+	// port, a listener's address or protocol, or a user's permissions.
 	afterName = regexp.MustCompile(`^(?::|//|(?:\d+|(?i:(?:SASL_)?(?:PLAINTEXT|SSL))|[cdrwa]{1,5})(?:[^\w-]|$))`)
 
 	passwordKey = regexp.MustCompile(`(?i)` + password + `s?$`)
@@ -143,7 +143,7 @@ func mayHoldSecret(text string) bool {
 }
 
 // IsSecret reports whether the value of a key is a secret. A number is one only under the name of a password or
-// the like: a fencing token is no secret, and a misspelled config must be rejected for its key.
+// the like: a fencing token is not secret, and a misspelled config must be rejected for its key.
 func IsSecret(key, value string, syntax Syntax) bool {
 	isConfig := syntax == Configs && key != "" && key != "version" && key != "config" // those frame a config znode
 	isHidden := isConfig && dynconfig.IsSensitive(key)
@@ -224,7 +224,7 @@ func (r *Redactor) Text(text string, syntax Syntax) string {
 	return b.String() + text
 }
 
-// secret returns the range of the pair's value, which starts rest, or zeros if that is no secret.
+// secret returns the range of the pair's value, which starts rest, or zeros if it is not a secret.
 func (p pair) secret(rest string, syntax Syntax) (from, to int) {
 	isQuoted := strings.ContainsAny(p.closer, `"'`) && !strings.HasSuffix(p.closer, "]")
 	if !isQuoted {
@@ -237,10 +237,14 @@ func (p pair) secret(rest string, syntax Syntax) (from, to int) {
 		return 0, 0 // a znode, as in "/app/token: no data"
 	case (p.separator == "= " || p.separator == "=\f") && nextItem.MatchString(rest):
 		return 0, 0 // an empty value, as in "password= user=a"
-	case !isQuoted && strings.Contains(p.separator, ":") && !passwordKey.MatchString(p.key) &&
-		(p.separator == ":" && afterName.MatchString(rest) ||
-			!strings.ContainsAny(p.key, "._") && p.separator != ":" && sentence.MatchString(rest)):
-		return 0, 0 // a name, as in "TOKEN:SSL", or prose, as in "the token: a number"
+	case isQuoted || passwordKey.MatchString(p.key):
+		// It is certainly a key, whatever follows it.
+	case p.separator == ":":
+		if afterName.MatchString(rest) {
+			return 0, 0 // a host, a listener or a user, as in "TOKEN:SSL"
+		}
+	case strings.Contains(p.separator, ":") && !strings.ContainsAny(p.key, "._") && sentence.MatchString(rest):
+		return 0, 0 // prose, as in "the token: a number"
 	}
 	if from, to = firstGroup(value.FindStringSubmatchIndex(rest)); to > 0 && IsSecret(p.key, rest[from:to], syntax) {
 		return from, to

@@ -37,7 +37,7 @@ func (g *registry) choose(s *Student, valid []*upload) []job {
 	return []job{{s, latest[0]}}
 }
 
-// continues reports whether one file can stand for another. Two accounts are two people, whatever their files have.
+// continues reports whether later supersedes earlier. Files from different accounts never supersede each other.
 func (g *registry) continues(later, earlier *upload) bool {
 	areTwoPeople := later.Owner != nil && earlier.Owner != nil && later.Owner.Key != earlier.Owner.Key
 	return !areTwoPeople && !g.misspelled[later.studentKey()] && later.submission.Continues(earlier.submission)

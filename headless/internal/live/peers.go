@@ -5,7 +5,7 @@ package live
 //
 // Our registrations look exactly like Kafka's, so each one that another process has made is probed until its broker
 // answers or leaves. One attempt is not enough, because Kafka 3.5 to 3.9 opens its port only after it has registered
-// (KAFKA-14658). UpdateMetadata is no substitute for ZooKeeper, because it can omit a broker that lacks the
+// (KAFKA-14658). UpdateMetadata cannot replace ZooKeeper here, because it can omit a broker that lacks the
 // controller's listener.
 
 import (

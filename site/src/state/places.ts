@@ -37,7 +37,7 @@ export function parsePlaces(text: string): Places {
   return { last: typeof saved.last === 'string' ? saved.last : '', at };
 }
 
-/** Returns the steps of a main path that come before a place. Its number stands in for a step that is gone. */
+/** Returns the main-path steps before the saved step. If that step was removed, its saved number is used instead. */
 export function stepsBefore({ step, n }: Place, steps: string[]): string[] {
   const index = steps.includes(step) ? steps.indexOf(step) : Math.min(n, steps.length) - 1;
   return steps.slice(0, Math.max(0, index));
