@@ -39,8 +39,6 @@ const (
 	// notLogin matches what only resembles user:password@host: a principal, a mail address, or a lock's owner such
 	// as pid:42@host.
 	notLogin = `(?:User|sasl|mailto|(?i:e-?mail)):[^\s,]*|[\w.-]+:[\d:]+@[\w.-]+(?:[^\w.:/(-]|$)`
-	// entityName matches the arguments of kafka-configs that name a znode, whatever the name looks like.
-	entityName = `(?:^|\f)--(?:user|client|entity-name)[\f=]\S*`
 )
 
 var (
@@ -55,7 +53,7 @@ var (
 		{"digest", regexp.MustCompile(`\bdigest(?:` + aclLogin + `|[\s\pZ]+["']?[^\s:]+:(` + wordPart + `+))`)},
 		{"auth:", regexp.MustCompile(`\bauth` + aclLogin)},
 		{"@", urlPassword},
-		{"@", regexp.MustCompile(entityName + `|(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
+		{"@", regexp.MustCompile(`(?:^|[\s"'=,])(?:` + notLogin + `|[\w.-]+:([^\s/"'\\,]+)@\w)`)},
 		{"-pass", passwordOption}, {"storepass", passwordOption}, {"keypass", passwordOption},
 		{` is "`, regexp.MustCompile(`(?i)` + password + ` is "([^"\n]+)"`)},
 		{"LoginModule", regexp.MustCompile(`\buser_[\w-]+="([^"\n]*)`)},

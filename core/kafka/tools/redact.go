@@ -4,6 +4,7 @@ package tools
 // error messages. It knows which arguments are configs; package redact knows which values are secret.
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,11 +54,29 @@ func (c Command) Redacted(r *redact.Redactor) Command {
 	}
 	// A key and its value may be separate arguments. No value goes on past a form feed.
 	args := strings.Join(c.Args, "\f")
-	if redacted := r.Text(args, syntax); redacted != args {
+	if redacted := redactArgs(r, c.Name, args, syntax); redacted != args {
 		c.Args = strings.Split(redacted, "\f")
 	}
 	c.Files = map[string]string{Stdin: input}
 	return c
+}
+
+// entityName matches an option of kafka-configs and the name that it takes, in arguments joined by form feeds.
+var entityName = regexp.MustCompile(`(?:^|\f)--(?:user|client|entity-name)[\f=]\w[\w.:@-]*(?:\f|$)`)
+
+// redactArgs redacts arguments that are joined by form feeds. An entity's name becomes a znode name, so it is kept
+// even if it resembles a login, as svc:app@corp does.
+func redactArgs(r *redact.Redactor, tool, args string, syntax redact.Syntax) string {
+	var b strings.Builder
+	for tool == "kafka-configs" {
+		name := entityName.FindStringIndex(args)
+		if name == nil {
+			break
+		}
+		b.WriteString(r.Text(args[:name[0]], syntax) + args[name[0]:name[1]])
+		args = args[name[1]:]
+	}
+	return b.String() + r.Text(args, syntax)
 }
 
 func redactShellLine(r *redact.Redactor, line string) string {
