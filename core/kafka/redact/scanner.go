@@ -75,7 +75,8 @@ var (
 	continuation = regexp.MustCompile(`\\\n[ \t]*`)
 	// afterName matches the text after a colon that shows the word before it to be a name, not a key: a host's
 	// port, a listener's address or protocol, or a user's permissions.
-	afterName = regexp.MustCompile(`^(?::|//|(?:\d+|(?i:(?:SASL_)?(?:PLAINTEXT|SSL))|[cdrwa]{1,5})(?:[^\w-]|$))`)
+	afterName = regexp.MustCompile(`^(?::|//|\d{1,5}/|` +
+		`(?:\d{1,5}|(?i:(?:SASL_)?(?:PLAINTEXT|SSL))|[cdrwa]{1,5})[.:]?(?:[^\w.:+/=-]|$))`)
 
 	passwordKey = regexp.MustCompile(`(?i)` + password + `s?$`)
 	tokenKey    = regexp.MustCompile(`(?i)tokens?[\d_]*$`)
