@@ -79,6 +79,7 @@ type Broker struct {
 	initializing    map[kafka.TopicPartition]bool // logs being created; true if their config is stale
 	failingDirs     map[int]bool                  // log directories with an unhandled failure
 	fetchers        map[kafka.BrokerID]*fetcher
+	sourceBrokers   map[kafka.BrokerID]kafka.Broker // see newFetchConn
 	sessions        map[kafka.BrokerID]*fetchSession
 	delayedProduces []*delayedProduce
 	lagging         map[kafka.TopicPartition]bool // see Lag
@@ -94,19 +95,20 @@ func New(cfg Config, e env.Env, net request.Transport, disk *Disk) *Broker {
 	}
 	disk.Restart()
 	b := &Broker{
-		env:          e,
-		trace:        env.Tracer{Sink: e},
-		id:           cfg.ID.String(),
-		path:         state.Broker(cfg.ID.String()),
-		config:       cfg,
-		net:          net,
-		disk:         disk,
-		partitions:   map[kafka.TopicPartition]*partition{},
-		fetchers:     map[kafka.BrokerID]*fetcher{},
-		sessions:     map[kafka.BrokerID]*fetchSession{},
-		lagging:      map[kafka.TopicPartition]bool{},
-		failingDirs:  map[int]bool{},
-		initializing: map[kafka.TopicPartition]bool{},
+		env:           e,
+		trace:         env.Tracer{Sink: e},
+		id:            cfg.ID.String(),
+		path:          state.Broker(cfg.ID.String()),
+		config:        cfg,
+		net:           net,
+		disk:          disk,
+		partitions:    map[kafka.TopicPartition]*partition{},
+		fetchers:      map[kafka.BrokerID]*fetcher{},
+		sourceBrokers: map[kafka.BrokerID]kafka.Broker{},
+		sessions:      map[kafka.BrokerID]*fetchSession{},
+		lagging:       map[kafka.TopicPartition]bool{},
+		failingDirs:   map[int]bool{},
+		initializing:  map[kafka.TopicPartition]bool{},
 	}
 	b.zkISR = zkISRManager{
 		changed:      map[kafka.TopicPartition]bool{},

@@ -38,18 +38,21 @@ func (b *Broker) startFetching(p *partition) {
 	if b.stopped || !b.config.Fetching || b.lagging[p.tp] {
 		return
 	}
-	leader, ok := b.metadata.aliveBroker(p.leader)
-	if !ok {
-		return
-	}
 	f := b.fetchers[p.leader]
 	if f == nil {
-		f = &fetcher{conn: b.newConn(leader, "fetch"), assigned: map[kafka.TopicPartition]*partition{},
+		f = &fetcher{conn: b.newFetchConn(p.leader), assigned: map[kafka.TopicPartition]*partition{},
 			dirty: map[kafka.TopicPartition]bool{}, delayed: map[kafka.TopicPartition]bool{}}
 		b.fetchers[p.leader] = f
 	}
 	p.fetcher, f.failures = f, 0
 	f.assigned[p.tp], f.dirty[p.tp] = p, true
+}
+
+// newFetchConn returns a new connection to the endpoint that a leader had when a LeaderAndIsr request
+// last named it. Kafka looks a leader up only in ReplicaManager.makeFollowers, so a follower goes on
+// fetching from a leader that has since left its metadata cache.
+func (b *Broker) newFetchConn(leader kafka.BrokerID) request.Conn {
+	return b.newConn(b.sourceBrokers[leader], "fetch")
 }
 
 // stopFetching removes a partition from its fetcher. The next sendFetches closes empty fetchers.
@@ -176,8 +179,7 @@ func epochStarts(list []request.EpochStart) []EpochStart {
 	return out
 }
 
-// fetchFailed closes the connection and, after a backoff, starts a new fetch session at the
-// leader's current address.
+// fetchFailed closes the connection and, after a backoff, starts a new fetch session.
 func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
 	if f.broken {
 		return
@@ -185,11 +187,7 @@ func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
 	b.net.Drop(f.conn)
 	f.broken, f.started, f.outstanding = true, false, 0
 	b.backOff(f, func() {
-		to, ok := b.metadata.aliveBroker(leader)
-		if !ok {
-			to = kafka.Broker{ID: leader, Endpoints: []kafka.Endpoint{f.conn.Address}}
-		}
-		f.conn, f.broken = b.newConn(to, "fetch"), false
+		f.conn, f.broken = b.newFetchConn(leader), false
 		clear(f.delayed)
 		for tp := range f.assigned {
 			f.dirty[tp] = true
@@ -231,13 +229,17 @@ func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
 	return true
 }
 
-// SetLagging is like Lag for several partitions, which the broker need not follow yet.
+// SetLagging is like Lag for several partitions, which the broker need not follow yet. Resuming a
+// partition that is not suspended has no effect.
 func (b *Broker) SetLagging(partitions []kafka.TopicPartition, on bool) {
 	for _, tp := range partitions {
-		if on {
+		switch {
+		case on:
 			b.lagging[tp] = true
-		} else {
+		case b.lagging[tp]:
 			delete(b.lagging, tp)
+		default:
+			continue
 		}
 		if p := b.partitions[tp]; p != nil && p.role == state.RoleFollower {
 			b.startFetching(p) // only stops if the partition is lagging

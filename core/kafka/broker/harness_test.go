@@ -58,6 +58,7 @@ type testBroker struct {
 	configErr error
 	events    []env.TraceEvent
 	dropped   map[request.Conn]bool
+	lastConn  request.Conn // of the latest request
 }
 
 func newHarness(t *testing.T) *harness {
@@ -128,7 +129,7 @@ func (h *harness) requireStateMatches() {
 
 func (n *testBroker) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
 	h := n.harness
-	h.sent = append(h.sent, r)
+	h.sent, n.lastConn = append(h.sent, r), c
 	response := func(x request.Response, err error) {
 		h.inFlight = append(h.inFlight, func() {
 			if !n.dropped[c] {

@@ -152,7 +152,8 @@ func (b *Broker) resetFollowers(p *partition) {
 // It mirrors ReplicaManager.makeFollowers.
 func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
-	if _, alive := b.metadata.aliveBroker(x.Leader); !alive {
+	leader, alive := b.metadata.aliveBroker(x.Leader)
+	if !alive {
 		if err := b.ensureLog(p, x.IsNew); err != kafka.NONE {
 			return reportedLogError(err)
 		}
@@ -170,6 +171,7 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	p.leaderEpoch, p.zkVersion = x.LeaderEpoch, x.ZkVersion
 	b.proposals.clear(p.tp)
 	p.role, p.leader, p.followers = state.RoleFollower, x.Leader, nil
+	b.sourceBrokers[x.Leader] = leader
 	b.stagePartition(p)
 	if b.trace.Enabled() {
 		b.trace.Emit(p.tp.String(), events.BecameFollower{

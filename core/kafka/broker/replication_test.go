@@ -132,6 +132,54 @@ func TestShrinkAndExpand(t *testing.T) {
 	require.False(t, leader.Lag(t0, true), "a leader does not fetch")
 }
 
+func TestResumingAFollowerThatDoesNotLagChangesNothing(t *testing.T) {
+	h, _, follower := leaderAndFollower(t, t0, t1)
+	h.deliverAll()
+	follower.HandleStopReplica(stopReplicaRequest(1, false, kafka.NoEpoch)) // of t0
+	h.deliverAll()
+	sent, traced := len(h.sent), len(follower.events)
+	follower.SetLagging([]kafka.TopicPartition{t0, t1}, false)
+	require.Empty(t, h.sent[sent:])
+	require.Empty(t, follower.events[traced:])
+}
+
+func TestOnlyLeaderAndIsrChangesTheFetchEndpoint(t *testing.T) {
+	h, leader, follower := leaderAndFollower(t, t0)
+	h.down[2] = true
+	moved := updateMetadata(1, 1, 2, 3)
+	moved.LiveBrokers[1].Endpoints[0].Host = "moved"
+	follower.HandleUpdateMetadata(moved)
+	h.advance(fetchBackoffMS)
+	require.Equal(t, "b2", follower.lastConn.Address.Host, "after a failed fetch")
+
+	follower.Lag(t0, true)
+	follower.Lag(t0, false)
+	require.Equal(t, "b2", follower.lastConn.Address.Host, "after catching up")
+
+	h.assignLeader(1, leader, follower, t0)
+	h.advance(fetchBackoffMS)
+	require.Equal(t, "moved", follower.lastConn.Address.Host)
+}
+
+// Reading the config of a new log blocks, so the metadata can change while LeaderAndIsr is handled.
+func TestFollowerFetchesIfLeaderUnregistersDuringLogCreation(t *testing.T) {
+	h := newHarness(t)
+	h.controller = acceptAll
+	leader := h.start(2, NewDisk(1))
+	follower := h.start(3, NewDisk(1), func(c *Config) {
+		c.TopicConfig = func(string) (map[string]string, error) {
+			h.brokers[3].HandleUpdateMetadata(updateMetadata(1, 1, 3))
+			return nil, nil
+		}
+	})
+	follower.HandleUpdateMetadata(updateMetadata(1, 1, 2, 3))
+	h.assignLeader(0, leader, follower, t0)
+	leader.append(t0, 2)
+	h.deliverAll()
+	s, _ := follower.Hosted(t0)
+	require.Equal(t, int64(2), s.EndOffset)
+}
+
 // A follower that stops fetching stays in the ISR as long as it has the entire log.
 func TestSilentFollowerWithoutLagStays(t *testing.T) {
 	h, _, _ := leaderAndFollower(t, t0)
