@@ -131,7 +131,7 @@ func shortList(paths []string) string {
 }
 
 // reportChanges reports the parts of an exercise that were added or removed since the
-// student worked on it, those with too many attempts, and those that another simulator scored differently.
+// student worked on it, and those with too many attempts.
 func (r *Results) reportChanges(j job, e *exercise.Exercise, score Score) {
 	report := func(kind Status, key, path string, args ...any) {
 		j.student.report(kind, j.Path, r.text(key, append(args, "path", path)...))
@@ -164,8 +164,16 @@ func (r *Results) reportChanges(j job, e *exercise.Exercise, score Score) {
 		if best.History.Used > r.Attempts {
 			report(OtherLimit, "tooManyAttempts", path, "used", best.History.Used, "limit", r.Attempts)
 		}
-		if engine := best.History.OtherEngine; engine != "" {
-			report(OtherEngine, "otherEngine", path, "got", engine, "want", scenario.Version)
+	}
+}
+
+// reportOtherEngine reports the parts of an exercise that another simulator scored differently. Call it
+// only for a file that gets a score, because the message says that this version graded it.
+func (r *Results) reportOtherEngine(j job, e *exercise.Exercise, score Score) {
+	for i, part := range score.parts {
+		if engine := part.History.OtherEngine; engine != "" && !slices.Contains(e.Withdrawn, e.Parts[i].ID) {
+			message := r.text("otherEngine", "path", e.ID+"/"+e.Parts[i].ID, "got", engine, "want", scenario.Version)
+			j.student.report(OtherEngine, j.Path, message)
 		}
 	}
 }

@@ -147,12 +147,21 @@ func TestTryingARenamedExerciseForfeitsNothing(t *testing.T) {
 }
 
 func TestPointsLostToAnotherSimulatorAreUngraded(t *testing.T) {
-	results := grade(t, testOptions(t, ""), submit(t, "Ada", commands("until idle"), func(s *exercise.Submission) {
+	lost := func(s *exercise.Submission) {
 		attempt := &s.Work["offline"].Parts["offline"][0]
+		attempt.Commands = []string{"until idle"}
 		attempt.Engine, attempt.Release, attempt.Shown = "0.0.1", "v0.9", &exercise.ShownScore{Solution: 1, Max: 1}
-	}))
-	assert.Equal(t, map[string]string{"Ada": "- ungraded other-engine"}, outcomes(results))
+	}
+	gainedElsewhere := func(s *exercise.Submission) {
+		attempt := &s.Work["failover"].Parts["elect"][0]
+		attempt.Engine, attempt.Shown = "0.0.1", &exercise.ShownScore{Answers: 1, Max: 2}
+	}
+	results := grade(t, testOptions(t, ""), submit(t, "Ada", lost), submit(t, "Bob", lost, gainedElsewhere))
+	assert.Equal(t, map[string]string{"Ada": "- ungraded", "Bob": "- ungraded edited"}, outcomes(results))
 	assert.Contains(t, results.Problems[0].Message, "v0.9, whose simulator")
+	for file, text := range format(t, results) {
+		assert.NotContains(t, string(text), "graded with version", file)
+	}
 }
 
 func TestAnswersEditedAfterCheckAreListed(t *testing.T) {

@@ -70,9 +70,13 @@ func (r *Results) score(j job) {
 		total += score.Points
 	}
 	r.reportDifferences(j)
-	if isComplete {
-		j.student.Status, j.student.Points, j.student.Exercises = Graded, &total, scores
+	if !isComplete {
+		return
 	}
+	for index, score := range scores {
+		r.reportOtherEngine(j, r.exercises[index], score)
+	}
+	j.student.Status, j.student.Points, j.student.Exercises = Graded, &total, scores
 }
 
 func (r *Results) scoreExercise(e *exercise.Exercise, submission *exercise.Submission) (score Score, err error) {
