@@ -7,6 +7,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -38,8 +39,12 @@ func eventTemplates(t *testing.T) map[string]string {
 
 func TestTemplatesMatchDeclaredEvents(t *testing.T) {
 	templates := eventTemplates(t)
-	require.Equal(t, events.Names(), slices.Sorted(maps.Keys(templates)))
-	for name, template := range templates {
+	isSingular := func(key string) bool { return strings.HasSuffix(key, ".one") }
+	require.Equal(t, events.Names(), slices.DeleteFunc(slices.Sorted(maps.Keys(templates)), isSingular))
+	for key, template := range templates {
+		name := strings.TrimSuffix(key, ".one")
+		countsRecords := strings.Contains(template, " {records} ")
+		assert.Equal(t, countsRecords, templates[key+".one"] != "", "the singular of %s", key)
 		for _, argument := range placeholderNames(template) {
 			if argument != "entity" {
 				assert.NotNil(t, events.Type(name).Member(argument), "%s uses {%s}", name, argument)

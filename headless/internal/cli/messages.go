@@ -17,6 +17,9 @@ func describeEvent(event *trace.Event, sentences, words *locale.Catalog) string 
 	args := []any{"entity", event.Entity}
 	for _, arg := range events.Args(event.Data) {
 		args = append(args, arg.Name, formatValue(arg.Value, words))
+		if arg.Name == "records" { // which selects the singular
+			args = append(args, "count", arg.Value)
+		}
 	}
 	return sentences.Format(event.Name(), args...)
 }

@@ -24,6 +24,13 @@ test('a ZooKeeper client with a numeric name is called a broker', () => {
   assert.equal(describe('ZkGetData', 'A'), 'Client A reads');
 });
 
+test('one record is singular', () => {
+  addCatalog({ RecordsFailed: '{records} records fail', 'RecordsFailed.one': '1 record fails' });
+  const describe = (records: number) =>
+    describeEvent(makeEvent({ name: 'RecordsFailed', args: { records } }));
+  assert.deepEqual([describe(1), describe(2)], ['1 record fails', '2 records fail']);
+});
+
 test('a placeholder keeps Latin text and Chinese apart', () => {
   assert.equal(interpolate('或{x}', { x: 'Broker 宕机' }), '或 Broker 宕机');
   assert.equal(interpolate('或{x}时', { x: '删除 Topic' }), '或删除 Topic 时');

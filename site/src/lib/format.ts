@@ -35,6 +35,7 @@ export function describeEvent(event: TraceEvent): string {
   for (const [name, value] of Object.entries(event.args ?? {})) {
     params[name] = formatArgument(value);
   }
+  if (params.records) params.count = params.records; // which selects the singular
   const { name } = event;
   const sentence = hasTemplate(name) ? tDynamic(name, params) : `${name} ${params.entity}`;
   return nameBroker(formatTags(sentence), params.client);
