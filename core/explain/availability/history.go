@@ -33,8 +33,8 @@ type Status struct {
 	// deleted by hand, the brokers do not know that, and it can still be writable.
 	Exists   bool
 	Writable bool
-	// Delayed reports that the partition is writable, but that acknowledgments wait for a follower
-	// that is not fetching to return or to leave the ISR.
+	// Delayed reports that the leader accepts writes, but that acknowledgments wait for a follower that is not
+	// fetching to return or to leave the ISR. The partition is then writable, unless Reason is StaleMetadata.
 	Delayed bool
 	// Remote reports that the leader is in another process. Writable then means only that the leader
 	// is registered.
@@ -70,25 +70,29 @@ const (
 	Waiting    Interruption = "waiting"    // writes with acks=all wait for a follower
 )
 
-// Interruption returns the kind of the current interruption, or "" if there is none.
+// Interruption returns the kind of the current interruption, or "" if there is none. Of two, Partial is the weaker,
+// because the other affects even the clients that find the leader.
 func (s Status) Interruption() Interruption {
-	switch {
-	case s.Delayed:
-		return Waiting
-	case !s.down():
-		return ""
-	case s.Serving != "":
-		return Partial
-	case s.Reason == MinISR:
-		return Rejecting
+	for _, kind := range [...]Interruption{Leaderless, Rejecting, Waiting, Partial} {
+		if s.Has(kind) {
+			return kind
+		}
 	}
-	return Leaderless
+	return ""
 }
 
-// Has reports whether the partition has an interruption of a kind. The leader that only some clients find can also
-// be rejecting.
+// Has reports whether the partition has an interruption of a kind. A leader that clients have trouble finding can also
+// be rejecting or waiting.
 func (s Status) Has(kind Interruption) bool {
-	return s.Interruption() == kind || kind == Rejecting && s.down() && s.Reason == MinISR
+	switch kind {
+	case Leaderless:
+		return s.down() && s.Serving == "" && s.Reason != MinISR
+	case Partial:
+		return s.down() && s.Serving != ""
+	case Rejecting:
+		return s.down() && s.Reason == MinISR
+	}
+	return s.Delayed
 }
 
 // IsWritableForSome reports whether only some producers with acks=all can write.
@@ -106,6 +110,9 @@ type History struct {
 	changes map[string][]change // by partition, in event order
 	counts  []countChange       `clone:"shadowcopy"` // in event order
 
+	lastDoubt   int          // the latest event that has left the brokers' metadata to be checked
+	discoveries map[int]bool // the events at which a check has found a misinformed broker
+
 	outages   map[string][]int // by partition, the first idle event of each interruption that has one
 	uncounted map[string]bool  // the partitions whose current interruption has had no idle event
 	counted   map[string]bool  // those that have had one, and have not been back to normal since
@@ -121,13 +128,12 @@ func (c *Counts) add(s Status, n int) {
 	if s.IsPresent() {
 		c.Existing += n
 	}
-	if s.down() {
+	switch s.Interruption() {
+	case Leaderless, Rejecting:
 		c.Down += n
-	}
-	if s.down() && s.IsWritableForSome() {
-		c.Partial += n
-	}
-	if s.Delayed {
+	case Partial:
+		c.Down, c.Partial = c.Down+n, c.Partial+n
+	case Waiting:
 		c.Delayed += n
 	}
 }
@@ -142,6 +148,7 @@ type countChange struct {
 type change struct {
 	Status
 	event int
+	began int // earlier than event if it took until then to tell that a broker is misinformed
 }
 
 // Measure returns the history of t. It takes time proportional to the size of the trace.
@@ -149,8 +156,13 @@ func Measure(t *trace.Trace) *History {
 	h := &History{
 		cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{},
 		outages: map[string][]int{}, uncounted: map[string]bool{}, counted: map[string]bool{},
+		lastDoubt: -1, discoveries: map[int]bool{},
 	}
-	h.record(-1, !remote.IsLive(h.cluster.doc))
+	if !remote.IsLive(h.cluster.doc) {
+		h.cluster.doubt("")
+		h.cluster.checkMetadata()
+	}
+	h.record(-1, -1)
 	h.Extend(t)
 	return h
 }
@@ -161,14 +173,34 @@ func (h *History) Extend(t *trace.Trace) {
 	h.events = t.Events
 	h.observeIdle(first - 1) // the simulator marks an event as idle after it has been recorded
 	for i := first; i < len(t.Events); i++ {
+		// Producers and retries can keep a cluster from ever being idle. A real-time trace has gaps of this length.
+		if h.timeMS(i)-h.timeMS(h.lastDoubt) >= view.StallMS && !remote.IsLive(h.cluster.doc) {
+			h.checkMetadata(i, h.lastDoubt)
+		}
 		for _, diff := range t.Events[i].Diff {
 			h.cluster.set(diff)
 		}
-		h.cluster.observe(t.Events[i])
-		h.record(i, false)
+		if h.cluster.proposals.Observe(t.Events[i]) {
+			h.cluster.affected = append(h.cluster.affected, t.Events[i].Entity)
+		}
+		if h.record(i, i); h.cluster.hasChanged {
+			h.lastDoubt, h.cluster.hasChanged = i, false
+		}
 		h.observeIdle(i)
 	}
 }
+
+// checkMetadata records at an event the partitions that have a misinformed broker, which they have had since another.
+func (h *History) checkMetadata(event, since int) {
+	if h.cluster.checkMetadata() {
+		h.discoveries[event] = true
+		h.record(event, since)
+	}
+}
+
+// IsDiscovery reports whether a broker has been found to be misinformed at an event, which need not have changed
+// anything itself.
+func (h *History) IsDiscovery(event int) bool { return h.discoveries[event] }
 
 // observeIdle checks the brokers' metadata and counts the interruptions that are in progress after the latest event,
 // if the cluster is idle.
@@ -176,8 +208,7 @@ func (h *History) observeIdle(event int) {
 	if event < 0 || !h.events[event].Idle {
 		return
 	}
-	h.cluster.affected = h.cluster.takeMisdirected()
-	h.record(event, true)
+	h.checkMetadata(event, event)
 	for partition := range h.uncounted { // order is irrelevant
 		h.outages[partition], h.counted[partition] = append(h.outages[partition], event), true
 	}
@@ -191,31 +222,34 @@ func (h *History) Slide(t *trace.Trace) {
 	for partition, changes := range next.changes { // order is irrelevant
 		changes[0].Status = h.At(partition, last)
 	}
-	next.cluster.expansions = h.cluster.expansions
+	next.cluster.proposals = h.cluster.proposals
 	*h = *next
 }
 
-// record stores the new status of the partitions that an event affected.
-func (h *History) record(event int, isIdle bool) {
+// record stores at an event the new status of the affected partitions, which has held since the event began.
+func (h *History) record(event, began int) {
 	before := h.Count(event)
 	count := before
 	for _, partition := range h.cluster.takeAffected() {
 		previous := h.at(partition, event)
-		status := h.cluster.status(partition, isIdle || previous.Reason == StaleMetadata)
+		status := h.cluster.status(partition)
 		// An election has ended an outage only if the metadata turns out to be right.
 		goesOn := status.Reason == StaleMetadata && h.At(partition, previous.event-1).down() &&
-			h.timeMS(event)-h.timeMS(previous.event) < view.StallMS
+			h.timeMS(began)-h.timeMS(previous.event) < view.StallMS
 		if status.Exists && (status.Writable || previous.down() || goesOn) {
 			status.DownMS, status.StartUnseen = previous.DownMS, previous.StartUnseen
 		} else if status.down() && event >= 0 {
 			status.StartUnseen = h.cluster.learnsLate(h.events[event], previous.Status, status)
+		}
+		if status.down() && !previous.down() {
+			status.DownMS += h.timeMS(event) - h.timeMS(began)
 		}
 		if status.Reason == NotLeader && previous.Exists {
 			// Producers keep trying the old leader until the new one has taken over.
 			status.Broker = previous.Broker
 		}
 		if status != previous.Status {
-			h.changes[partition] = append(h.changes[partition], change{Status: status, event: event})
+			h.changes[partition] = append(h.changes[partition], change{status, event, began})
 		}
 		if status.Interruption() == "" {
 			delete(h.uncounted, partition)
@@ -267,7 +301,7 @@ func (h *History) Began(partition string, kind Interruption, event int) int {
 		if changes[i].Has(kind) != has {
 			break
 		}
-		began = changes[i].event
+		began = changes[i].began
 	}
 	return began
 }

@@ -149,3 +149,33 @@ func TestOutages(t *testing.T) {
 	}
 	record(t, "never writes[orders-0].outages > 1\n"+offline+"expect writes[orders-0].outages = 1")
 }
+
+func TestLeaderWaitsForAProposedFollower(t *testing.T) {
+	record(t, `lag 2 orders-0
+produce orders-0 1
+clock 60s
+hold 0
+catch-up 2
+clock 2s
+expect writes[orders-0].ok and not writes[orders-0].delayed
+broker pause 2
+producer start p orders-0 acks=all
+clock 5s
+expect broker[1].replica[orders-0].isr = [1] and producer[p].acknowledged = 0
+expect writes[orders-0].ok and writes[orders-0].delayed
+broker resume 2
+clock 5s
+expect producer[p].pending <= 1 and not writes[orders-0].delayed`)
+}
+
+func TestStaleMetadataOutlastsAHandover(t *testing.T) {
+	// Broker 1 is replaced after 18 s, and names itself as the leader from then on.
+	record(t, `topic create t [1,2,0]
+run
+broker isolate 1
+clock 60s
+never writes[t-0].ok
+broker stop 2
+clock 10s
+expect writes[t-0].broker = 0 and writes[t-0].outages = 1 and writes[t-0].downSeconds = 52`)
+}

@@ -3,6 +3,7 @@ package availability
 // This file decides which leaders clients find. They never read ZooKeeper, but ask any broker, and remember the answer.
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -26,6 +27,48 @@ func Answering(doc *trace.Document) []string {
 	return slices.DeleteFunc(state.Brokers.Names(doc), func(broker string) bool {
 		return len(state.Broker(broker).Metadata().Brokers().Get(doc)) == 0 || !view.IsResponsive(doc, broker)
 	})
+}
+
+// doubt notes that the brokers' metadata may no longer name the leader of a partition or, for "", of any.
+func (c *cluster) doubt(partition string) { c.unchecked[partition], c.hasChanged = true, true }
+
+// checkMetadata finds the partitions that have a leader which not every broker names, and reports whether one is new.
+// The cluster must have settled, because until then that is only a matter of an UpdateMetadata request being on its
+// way.
+func (c *cluster) checkMetadata() (hasFound bool) {
+	if len(c.unchecked) == 0 {
+		return false
+	}
+	candidates, brokers := maps.Keys(c.unchecked), Answering(c.doc)
+	if c.unchecked[""] {
+		candidates = maps.Keys(c.leaders)
+	}
+	for partition := range candidates { // they are sorted later
+		leaders := c.actingLeaders(partition)
+		_, isUnanimous := c.named(brokers, partition, leaders)
+		if !c.misinformed[partition] && (len(leaders) > 1 || len(leaders) == 1 && !isUnanimous) {
+			c.misinformed[partition], c.affected, hasFound = true, append(c.affected, partition), true
+		}
+	}
+	clear(c.unchecked)
+	return hasFound
+}
+
+// isStillMisinformed brings a partition's entry in c.misinformed up to date, and returns it.
+func (c *cluster) isStillMisinformed(partition string) bool {
+	if !c.misinformed[partition] {
+		return false
+	}
+	recorded, isRecorded := c.recorded[partition]
+	if !isRecorded {
+		recorded = kafka.NoLeader
+	}
+	disagrees := func(broker string) bool { return NamedLeader(c.doc, broker, partition) != recorded }
+	isStale := func(leader kafka.BrokerID) bool { return leader != recorded }
+	if !slices.ContainsFunc(Answering(c.doc), disagrees) && !slices.ContainsFunc(c.actingLeaders(partition), isStale) {
+		delete(c.misinformed, partition)
+	}
+	return c.misinformed[partition]
 }
 
 // named returns one of some leaders that the metadata of one of some brokers names, or kafka.NoLeader. Unless

@@ -5,6 +5,7 @@ package diagram
 import (
 	"strconv"
 
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
 )
@@ -42,12 +43,12 @@ func (s *snapshot) partitionWrites(partition string) Writes {
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
 	length := func(ms int64) string { return s.text.ObservedDuration(ms, status.StartUnseen) }
 	switch downMS := status.DownMS + s.nowMS - s.timeAt(s.event); {
+	case status.Interruption() == availability.Waiting:
+		writes.State, writes.Text = "delayed", s.writesText("delayed")
 	case status.IsWritableForSome():
 		writes.Text = s.writesText("partial")
 	case !status.IsPresent():
 		writes.Text = s.writesText("missing")
-	case status.Writable && status.Delayed:
-		writes.State, writes.Text = "delayed", s.writesText("delayed")
 	case status.Writable && recovered && !state.RemoteBrokers.Exists(s.doc):
 		writes.State, writes.Text = "recovered", s.writesText("recovered", "time", length(status.DownMS))
 	case status.Writable:

@@ -350,3 +350,23 @@ func TestAFollowerDoesNotStallWritesWithAcksOne(t *testing.T) {
 	require.Len(t, commands, 1)
 	assert.Equal(t, "net.producer-p>1.produce", commands[0].Command.Entity)
 }
+
+func TestAHandoverDoesNotSplitAPartialOutage(t *testing.T) {
+	// Broker 1 is replaced after 18 s, and names itself as the leader from then on.
+	for _, handover := range []string{
+		"broker stop 2",
+		"config set topics/t min.insync.replicas=2; broker stop 2",
+		"producer start p u-0; broker stop 2",
+		"hold 0; broker kill 2; clock 300ms; release 0",
+	} {
+		r := plan{setup: strings.ReplaceAll("broker start 0; until idle; broker start 1; broker start 2; until idle; "+
+			"topic create t [1,2,0]; topic create u [0]; until idle; broker isolate 1; clock 60s; "+handover+
+			"; clock 10s", "; ", "\n")}.run(t)
+		isOther := func(i incident.Incident) bool { return i.Kind != incident.PartialOutage }
+		found := slices.DeleteFunc(r.incidents, isOther)
+		require.Len(t, found, 1, handover)
+		assert.True(t, found[0].Continuing, handover)
+		assert.Equal(t, "0", found[0].Broker, handover)
+		assert.InDelta(t, 52_000, found[0].DurationMS(), 1000, handover)
+	}
+}

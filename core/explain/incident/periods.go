@@ -60,6 +60,9 @@ func (t *Tracker) explain(r *record, cause Cause) {
 	} else {
 		r.periods = append(r.periods[max(0, len(r.periods)+1-maxPeriods):], period{t.changed.TimeMS, cause})
 	}
+	if len(r.periods) == 1 {
+		r.Onset = Cause(nil).Merge(cause.Current().Commands())
+	}
 	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
 	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
 		r.Cause = nil
@@ -109,12 +112,12 @@ func (r *record) timeMS(applies func(Cause) bool) (totalMS int64) {
 	return totalMS
 }
 
-// summarize sets the cause of a lasting incident that has ended to what has made it last. That leaves out a command
+// summarize sets the cause of a lasting incident that has ended to what has made it last. That leaves out a root
 // that has stood in the way only for a moment. Killing a paused leader, for one, ends an outage.
 func (r *record) summarize() {
 	lasted := r.history(func(l Link) bool {
 		heldMS := r.timeMS(func(c Cause) bool { return c.has(l) })
-		return l.Reason != Command || heldMS >= view.StallMS || r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS)
+		return !l.IsRoot() || heldMS >= view.StallMS || r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS)
 	})
 	r.Cause, r.Decisive = Cause(nil).Merge(lasted).marked(func(Link) bool { return false }), Link{}
 	// The decisive link is the last that was more than a passing phase, or else the first, if there was little else.

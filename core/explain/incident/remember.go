@@ -192,17 +192,13 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		if isRequest(command) {
 			p.partition(event.Entity).reassigned = t.blame()
 		}
-	case events.IsrShrinkProposed, events.IsrExpansionProposed:
-		p.partition(event.Entity).proposing = true
 	case events.IsrShrinkFailed:
 		p.replica(replica{event.Entity, broker}).failedCheck = e.Partition
-	case events.IsrUpdated, events.IsrProposalRejected:
-		p.partition(event.Entity).proposing = false
 	case events.BecameLeader:
 		if p.partition(event.Entity).decision == CustomRule && t.stored[event.Entity].Leader.String() == broker {
 			p.partition(event.Entity).decision = "" // the offline replica that it elected has returned
 		}
-		p.partition(event.Entity).proposing, p.partition(event.Entity).staleLeader = false, ""
+		p.partition(event.Entity).staleLeader = ""
 		t.rememberRole(replica{event.Entity, broker})
 	case events.BecameFollower:
 		t.rememberRole(replica{event.Entity, broker})
@@ -421,8 +417,12 @@ func (t *Tracker) rememberData(event *trace.Event, znode, before string) {
 		t.past.hasConfigChanges = true
 		old, _ := zkdata.DecodeConfig(znode, []byte(before))
 		config, _ := zkdata.DecodeConfig(znode, []byte(data))
+		// The configs that a topic is created with are written before its znode. They change nothing, so nobody is
+		// to blame for them, however the topic is created.
+		topic, isTopic := strings.CutPrefix(znode, zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, ""))
+		isForNewTopic := isTopic && !state.Znodes.Has(t.doc, zkdata.TopicPath(topic)) && !t.isLive()
 		for _, key := range slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(config)) { // order is irrelevant
-			if old[key] == config[key] {
+			if old[key] == config[key] || isForNewTopic {
 				continue
 			}
 			t.past.written[znode+" "+key+"="+config[key]] = t.blame()

@@ -28,9 +28,10 @@ type Tracker struct {
 	position     int
 	dropped      int // how many events a trace.Window has dropped
 	availability *availability.History
-	current      string              // see Tracker.controller
-	role         view.ControllerRole // of current, or "" if an event may have changed it
-	isLoaded     bool                // whether the trace starts with the znodes of an existing cluster
+	proposals    availability.Proposals // as of doc
+	current      string                 // see Tracker.controller
+	role         view.ControllerRole    // of current, or "" if an event may have changed it
+	isLoaded     bool                   // whether the trace starts with the znodes of an existing cluster
 
 	stored    map[string]kafka.LeaderAndIsr      // by partition; see decodeZnode
 	assigned  map[string]kafka.ReplicaAssignment // likewise
@@ -70,7 +71,8 @@ func Find(t *trace.Trace) []Incident {
 func NewTracker(t *trace.Trace) *Tracker {
 	tracker := &Tracker{
 		events: t.Events, doc: trace.NewCursor(t).Doc(), position: -1, availability: availability.Measure(t),
-		writers: map[string]*writer{}, open: map[Key]*record{}, changed: Moment{Event: -1}, settled: -1,
+		proposals: availability.Proposals{}, writers: map[string]*writer{}, open: map[Key]*record{},
+		changed: Moment{Event: -1}, settled: -1,
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
 		corrupted: map[string]bool{}, past: past{
 			requests: map[string]*trace.Event{}, sent: map[string]Cause{}, faults: map[string]Cause{},
@@ -145,7 +147,7 @@ func (t *Tracker) Next() *trace.Event {
 		t.role = ""
 	}
 	t.doc.Apply(event)
-	if changesConditions(event) {
+	if t.proposals.Observe(event) || t.availability.IsDiscovery(t.position) || changesConditions(event) {
 		t.unsettle()
 	}
 	t.remember(event)
@@ -168,8 +170,8 @@ var routine = []state.Node{
 
 func changesConditions(event *trace.Event) bool {
 	switch event.Data.(type) {
-	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkProposed, events.IsrExpansionProposed,
-		events.IsrShrinkFailed, events.ControlledShutdownAttempted, events.LeaderAndIsrRejected:
+	case events.ProducerMetadataUpdated, events.StopProducer, events.IsrShrinkFailed,
+		events.ControlledShutdownAttempted, events.LeaderAndIsrRejected:
 		return true // these change a cause, but at most the routine parts of the state
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
@@ -232,7 +234,7 @@ func (t *Tracker) settle() {
 func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []condition) {
 	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
 	for _, c := range conditions {
-		if holds[c.Key] = true; t.open[c.Key] == nil {
+		if holds[c.Key] = true; t.open[c.Key] == nil && !t.resumePartialOutage(c.Key) {
 			r := t.begin(c.Key, t.boundary(c.Key, startUnseen))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
@@ -246,6 +248,25 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 			r.Spared = t.servedProducer(c.Subject, c.Broker)
 		}
 	}
+}
+
+// resumePartialOutage lets a partition's PartialOutage go on under a new key, if a change of leader has interrupted
+// it only for a moment. It reports whether it has.
+func (t *Tracker) resumePartialOutage(key Key) bool {
+	r := t.past.partition(key.Subject).partialOutage
+	if key.Kind != PartialOutage || r == nil {
+		return false
+	}
+	switch i := slices.Index(t.ended, r); {
+	case t.open[r.Key] == r:
+		delete(t.open, r.Key)
+	case i >= 0 && t.boundary(key, false).TimeMS-r.End.TimeMS < view.StallMS:
+		t.ended = slices.Delete(t.ended, i, i+1)
+	default:
+		return false
+	}
+	r.Key, r.Continuing, t.open[key] = key, true, r
+	return true
 }
 
 // endGap drops the lasting incidents after a long gap, in which they may have ended or been interrupted.
@@ -270,7 +291,9 @@ func (t *Tracker) boundary(key Key, wasMissed bool) Moment {
 	if !isInterruption || key.Producer != "" || wasMissed {
 		return t.changed
 	}
-	if at := t.momentAt(t.availability.Began(key.Subject, kind, t.position)); at.Event > t.settled {
+	// A misinformed broker is discovered after the fact. No other interruption can have begun unnoticed.
+	began := t.availability.Began(key.Subject, kind, t.position)
+	if at := t.momentAt(began); at.Event > t.settled || key.Kind == PartialOutage && began >= 0 {
 		return at
 	}
 	return t.changed
@@ -281,6 +304,8 @@ func (t *Tracker) begin(key Key, start Moment) *record {
 	t.open[key] = &record{Incident: Incident{ID: t.lastID, Key: key, Start: start, End: start, Continuing: true}}
 	if key.Producer != "" {
 		t.writer(key.Producer).latest[key.Kind] = t.open[key]
+	} else if key.Kind == PartialOutage {
+		t.past.partition(key.Subject).partialOutage = t.open[key]
 	}
 	return t.open[key]
 }

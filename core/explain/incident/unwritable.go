@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/view"
 )
@@ -22,7 +23,7 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 		return join(blocked, gone)
 	}
 	cause := earliest(blocked, t.whyUnresponsive(to.String()))
-	if cause == nil && len(availability.Awaited(t.doc, to.String(), partition)) > 0 {
+	if cause == nil && len(t.proposals.Awaited(t.doc, to.String(), partition)) > 0 {
 		return t.whyUncommitted(partition, to.String())
 	}
 	return cause
@@ -62,9 +63,12 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
 	awaited := state.Producer(producer).Awaited().Get(t.doc)
 	unanswered := earliest(t.whyUnresponsive(awaited.Peer), t.whyBlocked(awaited))
+	misleading := t.misleading(producer, partition, to)
 	switch status := t.status(partition); {
 	case status.Serving == broker && status.Has(availability.Rejecting) && acks == kafka.AcksAll:
 		return t.whyBelowMinISR(partition, broker)
+	case len(misleading) > 0 && awaited.Purpose == "":
+		return join(t.whyMisdirected(replica{partition, broker}).Commands(), t.whyMisinformed(partition, misleading))
 	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
 		return t.whyMisdirected(replica{partition, broker})
 	case kind == Outage:
@@ -87,6 +91,21 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return interruption
 	}
 	return nil
+}
+
+// misleading returns the misinformed brokers that are known to keep a producer at another broker than the leader. A
+// trace shows only the answers that change its leader, but one that is refused asks again at every retry.
+func (t *Tracker) misleading(producer, partition string, to kafka.BrokerID) []string {
+	broker, w := to.String(), t.writer(producer)
+	if producer == events.SingleWrites || broker == t.leaderOf(partition) || !t.isHardToFind(partition) {
+		return nil
+	}
+	brokers := t.misinformed(partition)
+	if !view.IsUp(t.doc, broker) || state.Broker(broker).Replica(partition).Role().Get(t.doc) != state.RoleLeader &&
+		!view.IsPaused(t.doc, broker) {
+		return brokers
+	}
+	return slices.DeleteFunc(brokers, func(source string) bool { return source != w.misledBy })
 }
 
 // whyNoResult explains why a producer's write to a broker does not succeed. If nothing is wrong now, it
@@ -133,7 +152,7 @@ func (t *Tracker) IsServedByStaleLeader(name, partition string) bool {
 	broker := producer.Leader().Get(t.doc).String()
 	return producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
 		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(name) &&
-		(producer.Acks().Get(t.doc) != kafka.AcksAll || availability.Commits(t.doc, broker, partition))
+		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals.Commits(t.doc, broker, partition))
 }
 
 // servedProducer returns a producer whose writes to a partition a stale leader acknowledges, or "". Any stale

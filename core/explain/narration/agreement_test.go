@@ -84,8 +84,11 @@ func requireTold(t *testing.T, a account, step Step) {
 	text := plainText(step) + strings.Join(links, "\n")
 	require.Equal(t, sortNames(a.zombies), subjects(said, `^Broker (\d+) is a zombie controller`), text)
 
-	active := strings.Join(subjects(said, `^Broker (\d+) is the controller`), "")
+	active := strings.Join(subjects(said, `^Broker (\d+) (?:is the controller|still holds ./controller)`), "")
 	require.Equal(t, pick(a.defect == "", a.controller, ""), active, text)
+	if strings.Contains(text, "no working controller") {
+		require.NotContains(t, text, "decides who leads")
+	}
 	if a.defect != "" && !strings.Contains(text, "Without a quorum") { // which leaves no controller working anyway
 		// A long chain is cut, so only the problem's text may have the sentence. Both can also name an earlier
 		// controller that had the same defect.

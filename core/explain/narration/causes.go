@@ -3,7 +3,6 @@ package narration
 // This file puts the links of a chain of causes into words.
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -48,16 +47,33 @@ func (p phrases) sentence(commands incident.Cause) string {
 	if len(commands) == 0 {
 		return ""
 	}
+	return capitalize(p.format("cause.sentence", "text", p.conjunction(commands)))
+}
+
+// conjunction joins the clauses of some commands, of which there must be one. Two in a row with the same subject share
+// it, as in "broker 0 was isolated and then crashed".
+func (p phrases) conjunction(commands incident.Cause) string {
 	var clauses []string
-	for _, s := range p.clauses(commands) {
-		clauses = append(clauses, p.clause(s))
+	var lastSubject string
+	statements := p.clauses(commands)
+	for _, s := range statements {
+		clause, subject := p.clause(s), ""
+		for _, candidate := range []string{p.brokers(s.brokers) + " ", p.format("cause.operator")} {
+			subject = pick(strings.HasPrefix(clause, candidate), candidate, subject)
+		}
+		if last := len(clauses) - 1; subject != "" && subject == lastSubject {
+			predicate := strings.TrimSpace(strings.TrimPrefix(clause, subject))
+			clauses[last] = p.format("cause.then", "first", clauses[last], "last", predicate)
+		} else {
+			clauses, lastSubject = append(clauses, clause), subject
+		}
 	}
-	text, last := clauses[0], len(clauses)-1
-	if last > 0 {
-		text = p.format(pick(last == 1, "cause.two", "cause.many"), "last", clauses[last],
-			"first", strings.Join(clauses[:last], p.format("cause.separator")))
+	last := len(clauses) - 1
+	if last == 0 {
+		return clauses[0]
 	}
-	return capitalize(p.format("cause.sentence", "text", text))
+	return p.format(pick(len(statements) == 2, "cause.two", "cause.many"), "last", clauses[last],
+		"first", strings.Join(clauses[:last], p.format("cause.separator")))
 }
 
 // targetOf returns the broker that a command acts on or, for a link, its other end.
@@ -73,7 +89,7 @@ func targetOf(command *trace.Event) (broker string) {
 // clause says what a command did to some brokers, as in "broker 2 crashed".
 func (p phrases) clause(s statement) string {
 	return p.about(p.linkKey(s.Link), s.brokers,
-		append(p.arguments(s.Command, nil), "name", s.Name, "edit", editOf(s.Command))...)
+		append(p.arguments(s.Command, nil), "name", s.Name, "change", clip(changeOf(s.Command).Subject))...)
 }
 
 // say returns the sentence for a statement, whose link must hold a fact.
@@ -86,7 +102,9 @@ func (p phrases) say(s statement) string {
 	case incident.Command:
 		return p.sentence(incident.Cause{s.Link})
 	case incident.Error, incident.ElectionFailed, incident.Skipped: // the sentence has its own period
-		args = append([]any{"name", clip(strings.TrimSuffix(s.Name, "."))}, args...)
+		message := clip(strings.TrimSuffix(s.Name, "."))
+		args = append(args, "error", p.format(pick(strings.Contains(message, " "), "cause.message", "cause.code"),
+			"text", message))
 	case incident.KnownBug:
 		args = append(args, "bug", p.format("bug."+s.Name), "title", p.format("bug."+s.Name+".entry"))
 	}
@@ -95,7 +113,7 @@ func (p phrases) say(s statement) string {
 
 // gistOf returns the gist of a statement's sentence or, if it is about a command, of its clause.
 func (p phrases) gistOf(s statement) gist {
-	args := []any{"brokers", s.brokers, "name", s.Name}
+	args := []any{"brokers", s.brokers, "name", s.Name, "error", s.Name}
 	if s.Reason != incident.Command {
 		return p.gist(p.linkKey(s.Link), append(args,
 			"broker", s.Broker, "peers", s.Peers, "value", s.Value, "duration", s.Value, "bug", s.Name)...)
@@ -107,7 +125,7 @@ func (p phrases) gistOf(s statement) gist {
 	if route := routeOf(s.Command); route.Kind != "" {
 		target = route
 	}
-	return p.gist(p.linkKey(s.Link), append(args, "edit", editOf(s.Command), "target", target,
+	return p.gist(p.linkKey(s.Link), append(args, "change", changeOf(s.Command).Subject, "target", target,
 		"duration", events.Duration(s.Command.Data))...)
 }
 
@@ -145,20 +163,16 @@ func (p phrases) commandKey(link incident.Link) string {
 	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
 		key += ".leaderless"
 	}
-	if editOf(link.Command) != "" {
-		key += ".edit"
+	if action := changeOf(link.Command).Action; action != "" {
+		key += "." + string(action)
 	}
 	return pick(p.has(key), key, "command.other")
 }
 
-var shellEdit = regexp.MustCompile(`(?:^|\s)(set|create|delete|deleteall|rmr)(?: -\w+(?: -?\d+)?)* (/[^\s;]*)`)
-
-// editOf returns the write that a command makes in the ZooKeeper shell, without its data, if there is just one.
-func editOf(command *trace.Event) string {
-	if e, ok := command.Data.(events.RunTool); ok && tools.IsZooKeeperShell(e.Tool) {
-		if edits := shellEdit.FindAllStringSubmatch(e.Arguments, 2); len(edits) == 1 {
-			return clip(edits[0][1] + " " + edits[0][2])
-		}
+// changeOf returns what a command asks a tool to change. It is zero for any other command.
+func changeOf(command *trace.Event) tools.Change {
+	if e, ok := command.Data.(events.RunTool); ok {
+		return tools.ChangeOf(e.Tool, e.Arguments)
 	}
-	return ""
+	return tools.Change{}
 }

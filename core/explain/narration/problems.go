@@ -73,6 +73,9 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 	for _, statement := range told {
 		text = append(text, p.say(s.inTense(statement)))
 	}
+	if onset := p.untoldOnset(s); len(onset) > 0 {
+		text = append(text, p.format("problem.onset", "text", p.conjunction(onset)))
+	}
 	problem.Text = strings.Join(p.paragraph(append(text, n.effectsOnRecords(s)...)), "")
 
 	for _, link := range s.Cause {
@@ -84,6 +87,22 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 		}
 	}
 	return problem
+}
+
+// untoldOnset returns the commands that began a stall, if its cause names only later ones. Its title gives the length
+// of the whole stall, which those would not explain.
+func (p phrases) untoldOnset(s *story) incident.Cause {
+	if s.Kind != incident.StalledWrites {
+		return nil
+	}
+	told := p.clauses(s.blamed())
+	return slices.DeleteFunc(slices.Clone(s.Onset), func(link incident.Link) bool {
+		hasLasted := slices.ContainsFunc(s.Cause, func(l incident.Link) bool { return l.Command == link.Command })
+		return !hasLasted || slices.ContainsFunc(told, func(clause statement) bool {
+			return p.gistOf(statement{Link: clause.Link}) == p.gistOf(statement{Link: link}) &&
+				slices.Contains(clause.brokers, targetOf(link.Command))
+		})
+	})
 }
 
 // selectStatements returns what a problem's text says after its cause: the causes that are not commands, the
@@ -168,7 +187,7 @@ func (p phrases) title(s *story) string {
 	case incident.StalledWrites:
 		key = stallKey(s)
 	case incident.Outage:
-		if isMisdirection(s.Incident) {
+		if s.IsMisdirection() {
 			key = "problem.leader-not-found"
 		} else if s.Spared != "" || s.Decisive.Reason == incident.ProposalRefused { // a leader still takes records
 			key = "problem.no-commits"

@@ -80,7 +80,7 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		key := "problem.stored" + pick(s.Stored == 0, ".none", pick(s.Stored == s.Records, ".all", ""))
 		text = append(text, n.text.format(key, "count", cmp.Or(s.Stored, s.Records)))
 	}
-	if s.Kind == incident.PartialOutage && s.Continuing && !isMisdirection(s.Incident) {
+	if s.Kind == incident.PartialOutage && s.Continuing && !s.IsMisdirection() {
 		key := pick(s.Spared != "", "problem.spared", "problem.advertised")
 		if !n.history.At(s.Subject, n.position).IsWritableForSome() {
 			key = "problem.below-min-isr"
@@ -90,7 +90,11 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 	if s.Kind == incident.Outage && s.Continuing && n.incidents.IsServedByStaleLeader(s.Spared, s.Subject) {
 		text = append(text, n.text.format("problem.uncommitted", "producer", clip(s.Spared)))
 	}
-	if s.Idle && s.Continuing {
+	if len(s.misnamed) > 0 {
+		text = append(text, n.text.format(pick(s.Continuing, "problem.misnamed", "problem.misnamed.past"),
+			"count", len(s.brokers), "names", n.text.list(sortNames(s.misnamed))))
+	}
+	if s.Idle && s.Continuing && s.Decisive.Reason != incident.ProposalPending { // that follower is not in the ISR
 		text = append(text, n.text.format("problem.idle"))
 	}
 	told := map[gist]bool{}
@@ -128,7 +132,7 @@ func (n *Narrator) recordChanges() (text []string) {
 func (n *Narrator) hasKeptAllRecords(incidents []incident.Incident) bool {
 	wasAtRisk, hasRecords := false, false
 	for _, i := range incidents {
-		if isOutage(i.Kind) && i.Continuing {
+		if isOutage(i.Kind) && i.Continuing && !i.IsMisdirection() {
 			return false
 		}
 		wasAtRisk = wasAtRisk || isOutage(i.Kind) || i.Kind == incident.StaleLeader

@@ -19,6 +19,7 @@ type story struct {
 	subjects, brokers, errors []string
 	others                    []incident.Link     // the decisive links of the other incidents, if they differ
 	waits                     []incident.Incident // the stalls of producers that it has caused
+	misnamed                  []string            // the partitions whose successor a stale leader does not name
 }
 
 // stories groups incidents, and leaves out what another implies. Both are in order, the worst first.
@@ -32,12 +33,36 @@ func stories(incidents []incident.Incident) (all []*story) {
 		byPlot[plot(i)] = &story{Incident: i, subjects: list{i.Subject}, brokers: list{i.Broker}, errors: list{i.Error}}
 		all = append(all, byPlot[plot(i)])
 	}
-	var waits []incident.Incident
+	var waits, misdirections []incident.Incident
 	for _, i := range withoutImplied(incidents) {
-		if i.Kind == incident.StalledWrites && i.Producer != "" {
+		switch {
+		case i.Kind == incident.StalledWrites && i.Producer != "":
 			waits = append(waits, i)
-		} else {
+		case i.Kind == incident.PartialOutage && i.IsMisdirection():
+			misdirections = append(misdirections, i)
+		default:
 			add(i)
+		}
+	}
+	staleLeaders := map[[2]string]incident.Incident{} // by partition and broker, the worst
+	for _, i := range slices.Backward(incidents) {
+		if i.Kind == incident.StaleLeader {
+			staleLeaders[[2]string{i.Subject, i.Broker}] = i
+		}
+	}
+	for _, i := range misdirections { // one story tells of a broker that is both misinformed and a stale leader
+		isOnlyMisinformed := func(broker string) bool {
+			stale, ok := staleLeaders[[2]string{i.Subject, broker}]
+			return !ok || i.Continuing && !stale.Continuing
+		}
+		if len(i.Decisive.Peers) == 0 || slices.ContainsFunc(i.Decisive.Peers, isOnlyMisinformed) {
+			add(i)
+			continue
+		}
+		for _, broker := range i.Decisive.Peers {
+			if stale := staleLeaders[[2]string{i.Subject, broker}]; stale.Continuing == i.Continuing {
+				byPlot[plot(stale)].misnamed = append(byPlot[plot(stale)].misnamed, i.Subject)
+			}
 		}
 	}
 	for _, wait := range waits {
@@ -86,13 +111,13 @@ func withoutImplied(incidents []incident.Incident) []incident.Incident {
 	isOffline, hasHarm := map[string]bool{}, false // by partition
 	lastStall := map[string]int{}                  // by partition, the ID of the latest in which records waited
 	for _, i := range incidents {
-		if i.Continuing && (isOutage(i.Kind) && !isMisdirection(i) || i.Kind == incident.RejectedWrites) {
+		if i.Continuing && (isOutage(i.Kind) && !i.IsMisdirection() || i.Kind == incident.RejectedWrites) {
 			isOffline[i.Subject] = true
 		}
 		if i.Kind == incident.StalledWrites && i.Producer == "" && !i.Idle {
 			lastStall[i.Subject] = max(lastStall[i.Subject], i.ID)
 		}
-		hasHarm = hasHarm || i.Kind != incident.ReducedRedundancy
+		hasHarm = hasHarm || i.Kind != incident.ReducedRedundancy && !i.IsMisdirection()
 	}
 	return slices.DeleteFunc(slices.Clone(incidents), func(i incident.Incident) bool {
 		switch i.Kind {
@@ -113,9 +138,6 @@ func isOutage(kind incident.Kind) bool {
 	return kind == incident.Outage || kind == incident.PartialOutage
 }
 
-// isMisdirection reports whether the leader that ZooKeeper names works, and clients only fail to find it.
-func isMisdirection(i incident.Incident) bool { return i.Decisive.Reason == incident.Misinformed }
-
 // mergeBrokers joins the stories in which different brokers have the same lasting trouble with the same
 // partitions, whatever the cause of each.
 func mergeBrokers(all []*story) (merged []*story) {
@@ -125,6 +147,7 @@ func mergeBrokers(all []*story) (merged []*story) {
 		isAboutBroker := s.Kind == incident.ReducedRedundancy || s.Kind == incident.StaleLeader && s.Continuing
 		if other := first[key]; other != nil && isAboutBroker && other.Decisive.Reason == s.Decisive.Reason {
 			other.Cause, other.brokers = other.Cause.Merge(s.Cause), sortNames(append(other.brokers, s.brokers...))
+			other.misnamed = append(other.misnamed, s.misnamed...)
 		} else {
 			first[key], merged = s, append(merged, s)
 		}
@@ -174,7 +197,8 @@ func isBlamedElsewhere(bug incident.Incident, incidents []incident.Incident) boo
 // wait can end first only if it has given up on its records.
 func (s *story) accountsFor(wait incident.Incident, hasGivenUp bool) bool {
 	const slackMS = 5000 // for the producer to find the leader and send its backlog
-	isInterruption := isOutage(s.Kind) ||
+	// A misinformed broker holds up only a producer that it has answered.
+	isInterruption := isOutage(s.Kind) && (!s.IsMisdirection() || wait.IsMisdirection()) ||
 		wait.Acks == kafka.AcksAll && (s.Kind == incident.RejectedWrites || s.Kind == incident.StalledWrites && !s.Idle)
 	endsAlike := s.Continuing == wait.Continuing || s.Continuing && hasGivenUp
 	hasOwnCause := slices.ContainsFunc(wait.Cause.Commands(), func(own incident.Link) bool {
