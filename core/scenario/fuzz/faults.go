@@ -90,16 +90,37 @@ func (b *builder) partitionNetwork() bool {
 	})
 }
 
+func (b *builder) follows(id kafka.BrokerID, tp kafka.TopicPartition) bool {
+	if !b.isRunning(id) {
+		return false
+	}
+	replica, _ := b.cluster().Server(id).Broker().Hosted(tp)
+	return replica.Role == state.RoleFollower
+}
+
 func (b *builder) lag() bool {
 	return b.onPartition(func(tp kafka.TopicPartition) bool {
-		return b.onBroker("lag %d "+tp.String(), func(id kafka.BrokerID) bool {
-			if !b.isRunning(id) {
-				return false
-			}
-			replica, _ := b.cluster().Server(id).Broker().Hosted(tp)
-			return replica.Role == state.RoleFollower
-		})
+		return b.onBroker("lag %d "+tp.String(), func(id kafka.BrokerID) bool { return b.follows(id, tp) })
 	})
+}
+
+// leaveProposalUnanswered lets a follower fall out of the ISR and catch up while the controller cannot respond, and
+// then stops it again. Independent commands would almost never come in that order.
+func (b *builder) leaveProposalUnanswered(tp kafka.TopicPartition) bool {
+	controller := b.cluster().ActiveController()
+	follower, ok := b.pickBroker(func(id kafka.BrokerID) bool { return id != controller && b.follows(id, tp) })
+	if !ok || controller == kafka.NoBroker {
+		return false
+	}
+	b.emit("lag %d %s", follower, tp)
+	b.emit("produce %s 1", tp)
+	b.emit("clock +60s")
+	b.emit("hold %d.controller", controller)
+	b.emit("catch-up %d", follower)
+	b.emit("clock +2s")
+	b.emit(pick(&b.rng, "broker kill %d", "broker crash %d", "broker pause %d", "lag %d "+tp.String()), follower)
+	b.emit("until idle")
+	return b.waitLong()
 }
 
 func (b *builder) failDisk() bool {

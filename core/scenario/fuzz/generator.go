@@ -27,6 +27,9 @@ type Generator struct {
 	// Edits adds what operators do to ZooKeeper by hand, and so changes the script of every seed. Kafka's
 	// invariants do not survive that, but what is said about the run has to stay true.
 	Edits bool
+	// Proposals ends some scripts with a proposal to expand an ISR that gets no response. Up to there, each seed
+	// keeps its script.
+	Proposals bool
 }
 
 // DefaultCommands is the default of Generator.Commands.
@@ -66,11 +69,10 @@ func (g Generator) build(b *builder) {
 		}
 		b.letTimePass(haste)
 	}
-	for _, name := range b.cluster().Producers() {
-		b.emit("producer stop %s", name)
-	}
-	b.emit("until idle")
 	b.undoFaults()
+	if g.Proposals && b.oneIn(2) && slices.ContainsFunc(b.partitions, b.leaveProposalUnanswered) {
+		b.undoFaults()
+	}
 }
 
 // WithAllFixes returns switches, preceded by a line that turns on each fix that they do not mention.
@@ -216,9 +218,13 @@ func (b *builder) letTimePass(haste int) {
 // waitLong gives timeouts and periodic tasks a chance.
 func (b *builder) waitLong() bool { return b.emit("clock +%ds", 1+b.intN(40)) }
 
-// undoFaults repairs the cluster and runs until idle, so that the liveness checks apply. Sometimes it leaves
-// brokers down, because their start would hide what the controller has failed to do without them.
+// undoFaults stops the producers, repairs the cluster and runs until idle, so that the liveness checks apply. Sometimes
+// it leaves brokers down, because their start would hide what the controller has failed to do without them.
 func (b *builder) undoFaults() {
+	for _, name := range b.cluster().Producers() {
+		b.emit("producer stop %s", name)
+	}
+	b.emit("until idle")
 	restarts := !b.oneIn(3)
 	for ; b.err == nil; b.emit("until idle") {
 		repairs := b.repairs(restarts)

@@ -40,9 +40,7 @@ func TestOutcomesAreTrue(t *testing.T) {
 	}
 	if *scripts == 0 {
 		seeds = append(seeds, 938, 4750) // a leader waits for a follower that it was not allowed to add to the ISR
-		// In 670, "catch-up" starts no fetcher, because the follower's metadata lacks the leader. The state does not
-		// show that, so writes[...] misses the delay.
-		seeds = slices.DeleteFunc(seeds, func(seed uint64) bool { return seed == 670 })
+		seeds = append(seeds, 670)       // a follower catches up with a leader that has left its metadata
 	}
 	matches := patternMatches{}
 	for _, text := range everyClaim {
@@ -54,7 +52,7 @@ func TestOutcomesAreTrue(t *testing.T) {
 	}
 	for _, seed := range seeds {
 		// A script that ends in a livelock, or in a tool that gets no response, is still valid up to there.
-		script, _ := fuzz.Generator{Edits: true}.Script(seed, emulator())
+		script, _ := fuzz.Generator{Edits: true, Proposals: true}.Script(seed, emulator())
 		if executed, falsehoods := checkOutcomes(t, script, seed, matches); len(falsehoods) > 0 {
 			t.Errorf("-outcomes.seed=%d: %s\n%s", seed, strings.Join(falsehoods, "\n"), executed)
 		}
