@@ -313,7 +313,7 @@
 - event: StopReplicaRejected
   code: [{in: broker.validateStopReplica, mark: ['case p.role', 'return kafka.FENCED_LEADER_EPOCH']}]
 - event: LeaderUnavailable
-  code: [{in: broker.Broker.makeFollower, mark: ['if _, alive']}]
+  code: [{in: broker.Broker.makeFollower, mark: ['if !alive']}]
 - event: BecameLeader
   code:
     - {in: broker.Broker.becomeLeaderOrFollower, mark: ['case x.Leader == b.config.ID', 'codes[i] = b.makeLeader']}
