@@ -90,7 +90,7 @@ func TestFoldedWarningsLeaveTheResultInView(t *testing.T) {
 	p.openSandbox("sandbox/")
 	p.runCommand("broker isolate 0")
 	p.requireUncovered(".log-outcome .step-text > p")
-	require.Equal(t, 4, p.count("[data-severity=warning] > .problem-fold:not([open])"))
+	require.Equal(t, 3, p.count("[data-severity=warning] > .problem-fold:not([open])"))
 
 	p.focus(".problem-fold:has(details) > summary")
 	p.typeKeys(kb.Enter)
@@ -103,6 +103,6 @@ func TestFoldedWarningsLeaveTheResultInView(t *testing.T) {
 	p.waitForCount(".recall-label", 0)
 
 	p.useTouchScreen(phone)
-	p.waitUntil("e2e.all('.problem-fold > summary').filter((title) => title.offsetHeight >= 44).length === 4")
+	p.waitUntil("e2e.all('.problem-fold > summary').filter((title) => title.offsetHeight >= 44).length === 3")
 	p.requireNoErrors()
 }

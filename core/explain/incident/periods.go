@@ -61,7 +61,7 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		r.periods = append(r.periods[max(0, len(r.periods)+1-maxPeriods):], period{t.changed.TimeMS, cause})
 	}
 	if len(r.periods) == 1 {
-		r.Onset = Cause(nil).Merge(cause.Current().Commands())
+		r.Onset = cause.Current().Commands().latest()
 	}
 	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
 	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {

@@ -85,6 +85,8 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return t.whyMisdirected(replica{partition, broker})
 	case kind == PartialOutage: // this producer has found the leader
 		return nil
+	case kind == StalledWrites && !t.hasBacklog(partition): // none of its records has got that far
+		return nil
 	case kind == "" && status.Broker != int(to):
 		return t.whyNotLeading(replica{partition, leader}) // its predecessor is still at work
 	case !isSteady || acks == kafka.AcksAll: // other writes need no followers

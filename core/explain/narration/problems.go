@@ -74,7 +74,7 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 		text = append(text, p.say(s.inTense(statement)))
 	}
 	if onset := p.untoldOnset(s); len(onset) > 0 {
-		text = append(text, p.format("problem.onset", "text", p.conjunction(onset)))
+		text = append(text, p.format("problem.onset."+string(s.Kind), "text", p.conjunction(onset)))
 	}
 	problem.Text = strings.Join(p.paragraph(append(text, n.effectsOnRecords(s)...)), "")
 
@@ -89,10 +89,10 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 	return problem
 }
 
-// untoldOnset returns the commands that began a stall, if its cause names only later ones. Its title gives the length
-// of the whole stall, which those would not explain.
+// untoldOnset returns the commands that began a stall or an outage, if its cause names only others. Its title gives
+// its whole length, which those would not explain.
 func (p phrases) untoldOnset(s *story) incident.Cause {
-	if s.Kind != incident.StalledWrites {
+	if s.Kind != incident.StalledWrites && s.Kind != incident.Outage {
 		return nil
 	}
 	told := p.clauses(s.blamed())

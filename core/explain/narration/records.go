@@ -92,7 +92,7 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 	}
 	if len(s.misnamed) > 0 {
 		text = append(text, n.text.format(pick(s.Continuing, "problem.misnamed", "problem.misnamed.past"),
-			"count", len(s.brokers), "names", n.text.list(sortNames(s.misnamed))))
+			"brokers", n.text.brokers(s.brokers), "names", n.text.list(sortNames(s.misnamed))))
 	}
 	if s.Idle && s.Continuing && s.Decisive.Reason != incident.ProposalPending { // that follower is not in the ISR
 		text = append(text, n.text.format("problem.idle"))
