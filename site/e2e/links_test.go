@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -122,6 +123,34 @@ func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 		p.waitForText("#headline", title)
 	}
 	p.requireNoErrors()
+}
+
+func TestShortLinksOpenAsTheyAreTyped(t *testing.T) {
+	t.Parallel()
+	// A static host knows only the exact names of its files, and sends the 404 page for any other.
+	staticHost := func(w http.ResponseWriter, r *http.Request) bool {
+		file := filepath.Join(shared.dir, r.URL.Path)
+		if _, err := os.Stat(file); err == nil {
+			return false
+		}
+		page, _ := os.ReadFile(filepath.Join(shared.dir, "404.html"))
+		w.WriteHeader(http.StatusNotFound)
+		w.Write(page)
+		return true
+	}
+	for _, options := range []pageOptions{{prefix: "/Kafka/"}, {intercept: staticHost}} {
+		p := newPage(t, options)
+		for typed, want := range map[string]string{
+			"l/3":          "lessons/03-election/#s=no-controller",
+			"L/3/":         "lessons/03-election/#s=no-controller",
+			"l/3/Race":     "lessons/03-election/#s=race",
+			"ZH/L/3/RACE/": "zh/lessons/03-election/#s=race",
+		} {
+			p.load("about/")
+			p.execute("location.assign(" + quote(p.base+typed) + ")")
+			p.waitUntil("location.href === "+quote(p.base+want), query(lessonRendered)+" !== null")
+		}
+	}
 }
 
 // TestEveryStepHasShortLink also checks that short links are left out of the offline cache.

@@ -66,6 +66,8 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 			p.load("")
 			require.Equal(t, heading, p.visibleText("h1"))
 			for path, want := range map[string]string{
+				"L/10/Bounced":                         "lessons/10-bounce/#s=bounced",
+				"l/3":                                  "lessons/03-election/#s=no-controller",
 				"l/10/summary":                         "lessons/10-bounce/#s=summary",
 				"zh/l/10/bounced/":                     "zh/lessons/10-bounce/#s=bounced",
 				"lessons/10-bounce?from=lms#s=bounced": "lessons/10-bounce/?from=lms#s=bounced",

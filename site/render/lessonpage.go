@@ -1,9 +1,11 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"strconv"
+	"strings"
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/site/render/lessonjson"
@@ -78,17 +80,25 @@ func (b *builder) writePractice(r *lessonRenderer, step tracedStep) string {
 // shortPath returns the start of a lesson's short links, relative to the language root.
 func (l *tracedLesson) shortPath() string { return fmt.Sprintf("l/%d/", l.number) }
 
-// writeShortLinks writes a redirect page for each lesson step and the summary at a URL such as l/10/bounced/,
-// which is short enough to read aloud in class. As in any link, the step's number works too.
+// writeShortLinks writes a redirect page for a lesson at a URL such as l/10/, and for each step and the summary
+// at one such as l/10/bounced/, which is short enough to read aloud in class. As in any link, the step's number
+// works too.
 func (b *builder) writeShortLinks(l *tracedLesson, lang string) error {
-	anchors := map[string]string{lesson.SummaryID: lesson.SummaryID} // by the last part of the URL
-	for _, step := range l.steps {
-		anchors[step.ID], anchors[strconv.Itoa(step.Number)] = step.ID, step.ID
+	targets := map[string]string{ // by the rest of the URL
+		"":                     l.path(),
+		lesson.SummaryID + "/": stepPath(l.ID, lesson.SummaryID),
 	}
-	for name, anchor := range anchors {
-		p := b.newPage(l.shortPath()+name+"/", lang)
+	for _, step := range l.steps {
+		target := stepPath(l.ID, step.ID)
+		targets[step.ID+"/"], targets[strconv.Itoa(step.Number)+"/"] = target, target
+		// A link that is not found is tried again in lowercase, and an ID may have capitals.
+		lower := strings.ToLower(step.ID) + "/"
+		targets[lower] = cmp.Or(targets[lower], target)
+	}
+	for rest, target := range targets {
+		p := b.newPage(l.shortPath()+rest, lang)
 		p.Title = fmt.Sprintf("%d · %s", l.number, l.Texts[lang].Title)
-		p.Data = p.Home + stepPath(l.ID, anchor)
+		p.Data = p.Home + target
 		if err := b.render("redirect", p); err != nil {
 			return err
 		}

@@ -89,6 +89,7 @@ func TestHandoutAndShortLinks(t *testing.T) {
 	for _, name := range []string{"missed", "5"} {
 		assert.Contains(t, string(read("zh/l/0/"+name+"/index.html")), "../../../lessons/00-sample/#s=missed")
 	}
+	assert.Contains(t, string(read("l/0/index.html")), `url=../../lessons/00-sample/"`)
 	assert.Contains(t, string(read("l/0/summary/index.html")), "../../../lessons/00-sample/#s=summary")
 }
 

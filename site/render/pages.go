@@ -142,6 +142,7 @@ func (b *builder) writeNotFoundPage() error {
 	p := b.newPage("", b.course.Languages[0])
 	p.file = "404.html"
 	p.Name = "missing"
+	p.Script = b.assets.Scripts[p.Name]
 	p.Title = p.Words["missing"] + " · " + p.Words["appName"]
 	p.Description = p.Words["missingText"]
 	p.Root, p.Home, p.Public = base, base, nil

@@ -76,18 +76,32 @@ func Handler(site fs.FS) http.Handler {
 			return
 		}
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
-		if info, err := fs.Stat(site, cmp.Or(name, ".")); err == nil && info.IsDir() {
-			if !strings.HasSuffix(r.URL.Path, "/") {
-				target := url.URL{Path: path.Base(r.URL.Path) + "/", RawQuery: r.URL.RawQuery}
-				// http.Redirect would make it absolute, and lose a prefix that a proxy has removed.
-				w.Header().Set("Location", target.String())
-				w.WriteHeader(http.StatusMovedPermanently)
-				return
-			}
+		switch lower := strings.ToLower(name); {
+		case isDir(site, name) && strings.HasSuffix(r.URL.Path, "/"):
 			name = path.Join(name, "index.html")
+		case isDir(site, name):
+			redirect(w, r, path.Base(r.URL.Path)+"/")
+			return
+		case lower != name && isDir(site, lower): // People type short links, such as l/3/Race, from a projector.
+			toRoot := strings.Repeat("../", strings.Count(strings.TrimPrefix(r.URL.Path, "/"), "/"))
+			redirect(w, r, toRoot+lower+"/")
+			return
 		}
 		serveFile(w, r, site, name)
 	})
+}
+
+func isDir(site fs.FS, name string) bool {
+	info, err := fs.Stat(site, cmp.Or(name, "."))
+	return err == nil && info.IsDir()
+}
+
+// redirect sends the client to a path relative to the request's. http.Redirect would make it absolute, and lose
+// a prefix that a proxy has removed.
+func redirect(w http.ResponseWriter, r *http.Request, relative string) {
+	target := url.URL{Path: relative, RawQuery: r.URL.RawQuery}
+	w.Header().Set("Location", target.String())
+	w.WriteHeader(http.StatusMovedPermanently)
 }
 
 func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) {

@@ -166,6 +166,18 @@ func TestDirectoryRedirectsToTrailingSlash(t *testing.T) {
 	require.Equal(t, "lesson", get(t, "/lessons/x/", "").Body.String())
 }
 
+func TestPageTypedWithCapitals(t *testing.T) {
+	for url, want := range map[string]string{
+		"/lessons/X":      "../lessons/x/",
+		"/LESSONS/X/?a=B": "../../lessons/x/?a=B",
+	} {
+		w := get(t, url, "")
+		require.Equal(t, 301, w.Code, url)
+		require.Equal(t, want, w.Header().Get("Location"), url)
+	}
+	require.Equal(t, 404, get(t, "/lessons/Y", "").Code)
+}
+
 func TestNotFoundAndPathTraversal(t *testing.T) {
 	require.Equal(t, 404, get(t, "/nothing.js", "").Code)
 	require.Equal(t, "missing", get(t, "/nothing/", "").Body.String())

@@ -66,7 +66,10 @@ export function openLesson(lesson: Lesson, entries: readonly LessonEntry[]): voi
 /** Shows the still frame of the entry with the given anchor or step number. Reports whether there is one. */
 export function goToAnchor(name: string): boolean {
   const anchor = /^\d+$/.test(name) ? stepID(Number(name)) : name;
-  const entry = allEntries.find((candidate) => candidate.anchor === anchor);
+  const entry =
+    allEntries.find((candidate) => candidate.anchor === anchor) ??
+    // A short link is typed, and the offline copy passes its step on as it is.
+    allEntries.find((candidate) => candidate.anchor.toLowerCase() === anchor?.toLowerCase());
   if (!entry) return false;
   batch(() => {
     lessonEntries.value = entriesAround(entry);
