@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons/load"
@@ -18,6 +19,7 @@ import (
 const (
 	sampleCard      = "[data-lesson='" + sampleLesson + "'] "
 	startOverButton = "[data-action=start-over]"
+	completeButton  = "[data-action=complete]"
 	unreadLink      = ".unread-step a"
 )
 
@@ -49,11 +51,11 @@ func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 	p.waitForText(".step-position", "第 3 步")
 	require.Equal(t, "回答正确。", p.text(".answer-verdict"))
 	p.load("zh/lessons/")
-	require.Contains(t, p.visibleText(sampleCard), "第 3 步")
+	require.Contains(t, p.visibleText(sampleCard), "第 4 步", "a step whose question was answered is read")
 	require.Equal(t, 1, p.count("[data-slot=progress]:not(:empty)"))
 	p.load("lessons/")
 	p.click(resumeLink)
-	p.waitForText("#headline", third.Title)
+	p.waitForText("#headline", builtLesson(t, sampleLesson, "en").Steps[3].Title)
 	p.requireNoErrors()
 }
 
@@ -64,8 +66,8 @@ func TestProgressIsTheStepsThatWereRead(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.reduceMotion()
 	p.visit(sampleLessonPath)
-	for i := range steps {
-		p.goTo(i + 1) // as a drag along the timeline does
+	for i := len(steps); i >= 0; i-- {
+		p.goTo(i)
 	}
 	p.requireProgress("")
 
@@ -88,6 +90,92 @@ func TestProgressIsTheStepsThatWereRead(t *testing.T) {
 	require.Equal(t, []string{"Completed"}, p.texts(completedMarks))
 	require.Equal(t, sampleLesson, eval[string](p, query(completedMarks)+".dataset.completed"))
 	p.requireNoErrors()
+}
+
+// clickMark clicks a step's mark on the bar. The index is from 0.
+func (p *page) clickMark(index int) {
+	p.t.Helper()
+	mark := p.bounds(fmt.Sprintf(".timeline-steps i:nth-of-type(%d)", index+1))
+	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseClickXY(mark.Left+4, mark.Top)))
+	p.waitForRender()
+}
+
+// unreadMarks returns the numbers of the steps that the bar shows as unread.
+func (p *page) unreadMarks() []int {
+	p.t.Helper()
+	return eval[[]int](p, "e2e.all('.timeline-steps i').flatMap((mark, i) => mark.matches('.unread') ? i + 1 : [])")
+}
+
+func TestTheBarTheOutlineAndAnAnswerReadSteps(t *testing.T) {
+	t.Parallel()
+	p := openFixture(t, plainStep, pageOptions{})
+	p.clickMark(1)
+	require.Equal(t, []int{2, 3, 4}, p.unreadMarks())
+	p.click(".header-title")
+	require.Equal(t, 1, p.count(".outline-read"))
+	p.requireAccessible("an outline with a step that was read")
+	p.click(".lesson-outline nav > button:nth-of-type(3)")
+	require.Equal(t, []int{3, 4}, p.unreadMarks())
+	p.click(".answer-option[value=b]")
+	require.Equal(t, []int{4}, p.unreadMarks())
+	p.clickMark(3)
+	p.clickMark(4)
+	require.False(t, p.exists(unreadLink))
+	p.requireProgress("Completed")
+	p.requireNoErrors()
+}
+
+func TestSwipeAlongTheBarSkipsNoStep(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.useTouchScreen(phone)
+	p.visit(sampleLessonPath)
+	p.next() // On a phone, the first step has no bar.
+	track := p.bounds(".timeline-track")
+	p.swipe(".timeline-track", 0.02, float64(phone.width)-track.Left-8, 0)
+	p.requireProgress("Completed")
+	p.requireNoErrors()
+}
+
+func TestMarkAsCompleted(t *testing.T) {
+	t.Parallel()
+	for _, path := range []string{"#s=summary", "text/"} {
+		p := newPage(t, pageOptions{})
+		p.load(sampleLessonPath + path)
+		p.waitFor(completeButton + ":not([hidden])")
+		p.scrollTo(completeButton)
+		p.requireProgress("")
+		p.load(sampleLessonPath + path)
+		p.waitFor(completeButton + ":not([hidden])")
+		p.click(completeButton)
+		require.Contains(t, p.visibleText("main"), "You have completed this lesson.", path)
+		require.False(t, p.exists(completeButton+":not([hidden])"), path)
+		require.NotEqual(t, "BODY", eval[string](p, "document.activeElement.tagName"), path)
+		p.requireProgress("Completed")
+		p.requireNoErrors()
+	}
+}
+
+func TestPresentingChangesNoProgress(t *testing.T) {
+	t.Parallel()
+	p := openFixture(t, plainStep, pageOptions{})
+	p.press("p")
+	p.readToSummary()
+	require.Empty(t, p.unreadMarks())
+	require.False(t, p.exists(completeButton))
+	p.requireProgress("")
+}
+
+func TestLookingSomethingUpLeavesANewcomerAtTheStart(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.visit("")
+	start := p.text(resumeLink)
+	p.visitStep(sampleLesson, 2)
+	p.next()
+	p.visit("")
+	require.Equal(t, start, p.text(resumeLink))
+	require.True(t, p.exists(".path-choice [value=short]:checked"))
 }
 
 func TestEveryChoiceOfAnActionReadsItsStep(t *testing.T) {

@@ -65,7 +65,7 @@ func TestShareLinkOpensSameStepAndView(t *testing.T) {
 }
 
 // TestShareWithAnswersHidden checks that the link asks a reader who has already answered, without
-// changing the saved answers.
+// changing the saved answers, and saves the rest as any link does.
 func TestShareWithAnswersHidden(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{script: "e2e.captureExports()"})
@@ -75,6 +75,13 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	require.False(t, p.exists(".answer-feedback"))
 	p.click(".answer-option[value=a]")
 	require.JSONEq(t, `{"step3":"b"}`, p.savedAnswers(sampleLesson))
+	p.goTo(0)
+	for range valueStep - 1 {
+		p.next()
+	}
+	p.submitText(".step-question input", "b")
+	require.JSONEq(t, `{"step3":"b", "step4":"b"}`, p.savedAnswers(sampleLesson))
+	p.requireProgress("Completed")
 	p.requireNoErrors()
 }
 

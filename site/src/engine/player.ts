@@ -46,6 +46,8 @@ export interface PlayerStep {
   kind?: Step['kind'];
   /** Sets the step apart on the timeline. */
   marker?: 'optional';
+  /** Reports whether the step was read, or returns undefined if the page does not say. */
+  isRead?: (() => boolean | undefined) | undefined;
   /** Reports whether automatic playback should stop here, as it does at an open question. */
   waitsForReader?: () => boolean;
 }
@@ -157,8 +159,6 @@ export class Player {
   onError: ((error: unknown) => void) | undefined;
   /** Is called after `replay` has started the animation, which may be out of view. */
   onReplay: (() => void) | undefined;
-  /** Called before the player steps forward from the current step. A jump does not call it. */
-  onStepForward: (() => void) | undefined;
   /**
    * Whether the steps are about to be replaced. The reader cannot move among them meanwhile, because
    * drawing one would make the simulator replay the run that it has just left.
@@ -309,12 +309,6 @@ export class Player {
     this.enter(index, false);
   }
 
-  /** Like `goTo`, for a control that moves step by step, so that going to the next one is not a jump. */
-  stepTo(index: number): void {
-    if (index === this.index.value + 1) this.onStepForward?.();
-    this.goTo(index);
-  }
-
   back(): void {
     this.goTo(this.index.value - 1);
   }
@@ -336,7 +330,6 @@ export class Player {
       this.overdue = true;
       return;
     }
-    this.onStepForward?.();
     this.enter(this.index.value + 1, true);
   }
 

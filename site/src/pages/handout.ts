@@ -2,6 +2,7 @@
 
 import { initStaticPage } from '../app/static-page.ts';
 import { playInView } from '../features/handout/autoplay.ts';
+import { initCompletion } from '../features/handout/completion.ts';
 import { Figure } from '../features/handout/figure.ts';
 import { fetchRuns } from '../features/lesson/slider-state.ts';
 import { chosenPath, followLinkedPath } from '../features/route/path.ts';
@@ -29,6 +30,7 @@ async function main(): Promise<void> {
   ]);
   addCatalog(strings);
   linkToNextLesson(lesson);
+  initCompletion(lesson);
   const runs = await Promise.all(lesson.steps.map(({ slider }) => slider && fetchRuns(slider)));
   const figures = [...appRoot.querySelectorAll<HTMLElement>('.handout-step > figure')].map(
     (element, i) => new Figure(element, lesson.steps[i]!, runs[i]),

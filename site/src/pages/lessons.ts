@@ -5,11 +5,12 @@ import { initStaticPage } from '../app/static-page.ts';
 import { initProgressFileButtons } from '../features/progress-file/buttons.ts';
 import { mainPaths, showProgress } from '../features/route/resume.ts';
 import { isAvailable } from '../lib/storage.ts';
-import { savedPath } from '../state/progress.ts';
+import { migratePlaces, savedPath } from '../state/progress.ts';
 
 initStaticPage();
 
 if (isAvailable()) {
+  migratePlaces(mainPaths); // This page knows every lesson's steps, and exports what is stored.
   effect(() => showProgress(savedPath() ?? 'full'));
   initProgressFileButtons(mainPaths);
 }

@@ -7,6 +7,7 @@ import {
   firstUnread,
   markPassed,
   markRead,
+  migratePlaces,
   saveAnswer,
   savedAnswers,
   savedProgress,
@@ -37,16 +38,20 @@ test('only a lesson that is not completed has to catch up on a new step', () => 
   assert.deepEqual([unread('done', edited), unread('begun', edited)], ['none', 'new']);
 });
 
-test('Continue moves to a lesson that is read in order, and not to one that was looked up', () => {
+test('Continue moves to a lesson only when its first unread step moves on', () => {
   const lastAfter = (lesson: string, ids: string): string => {
     read(lesson, ids);
     return savedProgress({}).last;
   };
+  assert.equal(lastAfter('other', 'b'), '');
   assert.equal(lastAfter('done', 'abc'), 'done');
   assert.equal(lastAfter('begun', 'a'), 'begun');
   assert.equal(lastAfter('other', 'b'), 'begun');
   assert.equal(lastAfter('done', 'ab'), 'begun');
-  assert.equal(lastAfter('other', 'c'), 'other');
+  assert.equal(lastAfter('other', 'c'), 'begun');
+  assert.equal(lastAfter('new', 'a'), 'new');
+  assert.equal(lastAfter('begun', 'a'), 'new');
+  assert.equal(lastAfter('other', 'a'), 'other');
 });
 
 for (const [name, place, want] of [
@@ -63,12 +68,31 @@ for (const [name, place, want] of [
   });
 }
 
-test('a tab of an earlier release adds to the steps that were read, and removes none', () => {
+test('a place adds to the steps that were read, and removes none', () => {
   read('x', 'b');
   savePlace('x', { step: 'b', n: 2, of: 3, completed: false });
   assert.equal(unread('x'), 'c');
   read('x', 'c');
   assert.equal(unread('x', ['new', ...steps]), 'none');
+});
+
+test('a place outlasts the old store until a page knows the steps of its lesson', () => {
+  savePlace('x', { step: 'c', n: 3, of: 3, completed: false });
+  read('y', 'a');
+  assert.deepEqual([storage.keys(), unread('x')], [['reading'], 'c']);
+  migratePlaces({ x: steps });
+  assert.deepEqual(savedProgress({}).lessons.x, { read: ['a', 'b'], completed: false });
+});
+
+test('the old store stays if the browser has no room for the new one', () => {
+  const browser = useBrowser();
+  savePlace('x', { step: 'c', n: 3, of: 3, completed: false });
+  browser.leaveRoom(0);
+  migratePlaces({ x: steps });
+  assert.deepEqual(Object.keys(browser), ['controllerscope.places']);
+  browser.leaveRoom(Infinity);
+  read('y', 'a');
+  assert.deepEqual([Object.keys(browser), unread('x')], [['controllerscope.reading'], 'c']);
 });
 
 test("starting over clears one lesson's steps, place and answers", () => {

@@ -3,17 +3,19 @@
 
 import { parseJSONObject } from '../lib/json.ts';
 import * as storage from '../lib/storage.ts';
-import { mergePlaces, parsePlaces, stepsBefore, withoutPlace } from './places.ts';
+import { asPlace, type Place, parsePlaces, stepsBefore } from './places.ts';
 
 interface LessonProgress {
-  /** The IDs of the steps on the main path that the reader has stepped forward from. */
+  /** The IDs of the steps on the main path that were read. */
   read: string[];
   /** Whether that was all of them at some time. The lesson may have gained a step since. */
   completed: boolean;
+  /** A place from an earlier release, which becomes `read` once the lesson's steps are known. */
+  place?: Place | undefined;
 }
 
 interface Reading {
-  /** The ID of the lesson that the reader worked on last. */
+  /** The ID of the lesson whose first unread step moved on last. */
   last: string;
   /** The lessons that the reader has begun, by ID. */
   lessons: Record<string, LessonProgress>;
@@ -40,47 +42,74 @@ function parseReading(text: string): Reading {
   const lessons: Reading['lessons'] = {};
   for (const [id, lesson] of Object.entries(saved.lessons ?? {})) {
     if (!Array.isArray(lesson?.read)) continue;
-    lessons[id] = { read: lesson.read, completed: lesson.completed === true };
+    lessons[id] = {
+      read: lesson.read,
+      completed: lesson.completed === true,
+      place: asPlace(lesson.place),
+    };
   }
   return { last: typeof saved.last === 'string' ? saved.last : '', lessons };
 }
 
-/** Combines two readings, and completes the lessons of which every step is then read. */
+/** Combines several records of a lesson, and completes it if all of `steps` are then read. */
+function combine(records: LessonProgress[], steps: string[] | undefined): LessonProgress {
+  const places = records.flatMap(({ place }) => place ?? []).sort((a, b) => b.n - a.n);
+  const read = [
+    ...new Set([
+      ...records.flatMap((record) => record.read),
+      ...places.flatMap((place) => stepsBefore(place, steps ?? [])),
+    ]),
+  ];
+  const isAllRead = steps?.every((step) => read.includes(step)) ?? false;
+  const completed = isAllRead || records.some((record) => record.completed);
+  return steps || !places[0] ? { read, completed } : { read, completed, place: places[0] };
+}
+
 function union(first: Reading, second: Reading, paths: MainPaths): Reading {
   const lessons: Reading['lessons'] = {};
   for (const id of Object.keys({ ...first.lessons, ...second.lessons })) {
     const both = [first, second].flatMap((reading) => reading.lessons[id] ?? []);
-    const read = [...new Set(both.flatMap((lesson) => lesson.read))];
-    const isAllRead = paths[id]?.every((step) => read.includes(step)) ?? false;
-    lessons[id] = { read, completed: isAllRead || both.some((lesson) => lesson.completed) };
+    lessons[id] = combine(both, paths[id]);
   }
   return { last: first.last || second.last, lessons };
 }
 
 /** Returns what was read in the browser or in a file, including the steps before its places. */
 function readingIn(source: storage.Source, paths: MainPaths): Reading {
-  const { last, at } = parsePlaces(source.read('places'));
-  const lessons: Reading['lessons'] = {};
-  for (const [id, place] of Object.entries(at)) {
-    lessons[id] = { read: stepsBefore(place, paths[id] ?? []), completed: place.completed };
-  }
-  return union(parseReading(source.read('reading')), { last, lessons }, paths);
+  return union(parseReading(source.read('reading')), parsePlaces(source.read('places')), paths);
 }
 
-/** Records that the reader has stepped forward from one of `steps`, which are a lesson's main path. */
-export function markRead(lesson: string, steps: string[], step: string): void {
+/** Changes what was read, which takes over any places. Reports whether the browser has stored it. */
+function updateReading(paths: MainPaths, change: (reading: Reading) => Reading): boolean {
+  const places = parsePlaces(storage.read('places'));
+  const isStored = storage.update('reading', (text) =>
+    JSON.stringify(change(union(parseReading(text), places, paths))),
+  );
+  if (isStored) storage.write('places', '');
+  return isStored;
+}
+
+/** Stores the places in some lessons as the steps that were read. */
+export function migratePlaces(paths: MainPaths): void {
+  const { lessons } = readingIn(storage, {});
+  if (Object.keys(paths).some((id) => lessons[id]?.place)) updateReading(paths, (saved) => saved);
+}
+
+/**
+ * Records that some of `steps`, which are a lesson's main path, were read. Returns false if the browser
+ * has refused to store that.
+ */
+export function markRead(lesson: string, steps: string[], ...read: string[]): boolean {
   const paths = { [lesson]: steps };
-  const { last, lessons } = readingIn(storage, paths);
-  const { read, completed } = lessons[lesson] ?? { read: [], completed: false };
-  if (completed) return;
-  // One step after looking something up does not take Continue away from the lesson in progress.
-  const previous = steps[steps.indexOf(step) - 1];
-  const isInOrder = previous === undefined || read.includes(previous);
+  const before = readingIn(storage, paths).lessons[lesson];
+  if (before?.completed) return true;
+  // Looking something up, or reading it again, does not take Continue away from the lesson in progress.
+  const movesOn = read.includes(steps[firstUnread(steps, before)]!);
   const added = {
-    last: isInOrder || !last ? lesson : '',
-    lessons: { [lesson]: { read: [...read, step], completed } },
+    last: movesOn ? lesson : '',
+    lessons: { [lesson]: { read: [...(before?.read ?? []), ...read], completed: false } },
   };
-  storage.update('reading', (text) => JSON.stringify(union(added, parseReading(text), paths)));
+  return updateReading(paths, (saved) => union(added, saved, paths));
 }
 
 /** Returns the index of the first step that is left to read on a main path, or -1 if the lesson is completed. */
@@ -91,11 +120,9 @@ export function firstUnread(steps: string[], progress: LessonProgress | undefine
 /** Removes a lesson's read steps, completion and answers. Its exercise stays passed. */
 export function clearLesson(lesson: string): void {
   storage.write(`answers.${lesson}`, '');
-  storage.update('places', (text) => withoutPlace(text, lesson));
-  storage.update('reading', (text) => {
-    const reading = parseReading(text);
+  updateReading({}, (reading) => {
     delete reading.lessons[lesson];
-    return text && JSON.stringify(reading);
+    return reading;
   });
 }
 
@@ -140,14 +167,10 @@ export function savePath(path: Path): void {
 
 /** Adds the progress in a file. Where both have an answer or a chosen path, this browser's stays. */
 export function mergeProgress(file: storage.Source, paths: MainPaths): void {
-  const reading = union(readingIn(storage, paths), readingIn(file, paths), paths);
-  storage.write('reading', JSON.stringify(reading));
+  updateReading(paths, (saved) => union(saved, readingIn(file, paths), paths));
   for (const key of file.keys()) {
     const inFile = file.read(key);
-    if (key === 'places') {
-      // Some may be in lessons that only another course on this host has the steps of.
-      storage.update(key, (here) => mergePlaces(here, inFile));
-    } else if (key === 'passed' || key === 'route' || key.startsWith('answers.')) {
+    if (key === 'passed' || key === 'route' || key.startsWith('answers.')) {
       storage.update(key, (here) => JSON.stringify({ ...fieldsOf(inFile), ...fieldsOf(here) }));
     }
   }

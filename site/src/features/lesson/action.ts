@@ -42,7 +42,6 @@ export function skipToAction(step: Step): boolean {
 }
 
 function choose(button: Button): void {
-  player.onStepForward?.(); // Every choice leads on from the step, even into an alternative.
   batch(() => {
     tried.value = [...tried.value, button];
     goToAnchor(String(button.next));

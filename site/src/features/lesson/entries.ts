@@ -17,7 +17,7 @@ import { offersAction, rejoinText, skipToAction } from './action.ts';
 import { spokenQuestion } from './question.ts';
 import { revealResults, stateOf } from './slider.ts';
 import { stepBody } from './step.ts';
-import { answers } from './storage.ts';
+import { answers, isRead } from './storage.ts';
 import { goOnward, summaryBody } from './summary.ts';
 
 function lazyRecording(run: Run): LessonEntry['recording'] {
@@ -90,6 +90,7 @@ function summaryEntry(lesson: Lesson, previous: LessonEntry, pictured = previous
     nextLabel: undefined,
     reveal: lesson.summary.notes && showSecondSlide,
     marker: undefined,
+    isRead: undefined,
     question: undefined,
     slider: undefined,
     label: t('lesson.complete'),
@@ -114,6 +115,7 @@ export function buildEntries(lesson: Lesson): LessonEntry[] {
   const optional = main.splice(mainPathLength(lesson));
   for (const [i, entry] of main.entries()) {
     entry.label = t('player.position', { n: i + 1, total: main.length });
+    entry.isRead = () => isRead(entry.step);
   }
   for (const [i, entry] of optional.entries()) {
     entry.label = t('lesson.optionalPosition', { n: i + 1, total: optional.length });

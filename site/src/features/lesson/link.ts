@@ -6,5 +6,5 @@ export function fragmentParameter(name: string): string | null {
   return new URLSearchParams(linkedFragment()).get(name);
 }
 
-/** Whether the link asks to ignore the reader's saved answers (h=1). */
+/** Whether the link asks to hide the reader's saved answers (h=1). */
 export const linkHidesAnswers = fragmentParameter('h') === '1';

@@ -20,12 +20,16 @@ function entryButton(lesson: Lesson, entry: LessonEntry, index: number): Templat
   const current = entry === lessonEntry.value;
   const numbered = !entry.marker && entry.anchor !== 'summary';
   const number = lesson.steps.indexOf(entry.step) + 1;
+  const readMark = html`<span class="outline-read" role="img" aria-label=${t('lesson.read')}
+    >${icon('check')}</span
+  >`;
   return html`<button
     aria-current=${current ? 'step' : nothing}
     ?autofocus=${current}
     @click=${() => goToEntry(index)}
   >
     <span class="outline-number">${numbered ? number : nothing}</span> ${entry.title}
+    ${entry.isRead?.() ? readMark : nothing}
   </button>`;
 }
 

@@ -1,19 +1,44 @@
-// The controls for the reader's own progress in a lesson: the link to what is left of it, and "Start over".
+// The controls for the reader's own progress in a lesson: the link to what is left of it, "Mark as completed"
+// and "Start over".
 
+import { signal } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
 import type { Lesson } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
+import { notice } from '../../state/notice.ts';
 import { clearLesson } from '../../state/progress.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import type { Content } from '../../ui/template.ts';
-import { firstUnreadStep } from './reading.ts';
+import { announce } from '../player/attention.ts';
+import { markCompleted, unreadSteps } from './reading.ts';
 import { showsProgress } from './storage.ts';
 
-export function unreadLink(lesson: Lesson): Content {
-  const step = showsProgress() && firstUnreadStep(lesson);
-  if (!step) return nothing;
+/** Whether the reader has marked the lesson as completed since the page loaded. */
+const isMarked = signal(false);
+
+function complete(lesson: Lesson): void {
+  if (!markCompleted(lesson)) notice.value = t('lesson.notSaved');
+  isMarked.value = true;
+  document.getElementById('headline')?.focus({ preventScroll: true }); // The button disappears.
+  announce(t('lesson.markedCompleted'));
+}
+
+/** Renders the ways to complete a lesson whose summary was reached early. */
+export function completionControls(lesson: Lesson): Content {
+  if (!showsProgress()) return nothing;
+  const [step] = unreadSteps(lesson);
+  if (!step) {
+    return isMarked.value
+      ? html`<p class="unread-step">${t('lesson.markedCompleted')}</p>`
+      : nothing;
+  }
   const text = t('lesson.unread', { n: lesson.steps.indexOf(step) + 1, title: step.title });
-  return html`<p class="unread-step"><a href="#s=${step.id}">${text}</a></p>`;
+  return html`<p class="unread-step">
+    <a href="#s=${step.id}">${text}</a>
+    <button class="box" data-action="complete" @click=${() => complete(lesson)}>
+      ${t('lesson.markCompleted')}
+    </button>
+  </p>`;
 }
 
 async function startOver({ id, title }: Lesson): Promise<void> {

@@ -1,40 +1,55 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { currentLesson } from '../../state/lesson.ts';
+import { currentLesson, goToAnchor, lessonEntries, returnToLesson } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
+import { presenterMode } from '../../state/presenter.ts';
 import { followLink, jumpTo } from '../../testing/lesson.ts';
 import { useBrowser } from '../../testing/storage.ts';
-import { firstUnreadStep, trackSteps } from './reading.ts';
+import { markCompleted, unreadSteps } from './reading.ts';
 
-/** Makes moves: ">" is Next, "<" is Back, "+" is a key press on the timeline, "#c" a link and "c" a jump. */
+const controls: Record<string, () => void> = {
+  '>': () => player.next(),
+  '<': () => player.back(),
+  choose: () => goToAnchor('alternative'),
+  detour: () => player.load(lessonEntries.value.map((entry) => ({ ...entry }))),
+  return: returnToLesson,
+  present: () => (presenterMode.value = !presenterMode.value),
+  complete: () => markCompleted(currentLesson.value!),
+};
+
+/** Makes moves: one of `controls`, "#c" to load the page at a step, or "c" to jump to it. */
 function unreadAfter(moves: string): string {
   useBrowser();
-  trackSteps();
   followLink('sample', 'a');
   for (const move of moves.split(' ')) {
-    if (move === '>') player.next();
-    else if (move === '<') player.back();
-    else if (move === '+') player.stepTo(player.index.value + 1);
+    if (controls[move]) controls[move]();
     else if (move.startsWith('#')) followLink('sample', move.slice(1));
     else jumpTo(move);
   }
-  return firstUnreadStep(currentLesson.value!)?.id ?? 'none';
+  return unreadSteps(currentLesson.value!)
+    .map(({ id }) => id)
+    .join('');
 }
 
 for (const [name, moves, want] of [
-  ['links to every step', '#b #c #d #summary', 'a'],
-  ['dragging along the timeline', 'b c d summary', 'a'],
-  ['Next on a last step that was looked up', '#d >', 'a'],
-  ['stepping back from an optional step', '#deeper < < < < <', 'a'],
-  ['a step', '>', 'b'],
-  ['a key press on the timeline', '+', 'b'],
-  ['the same step again and again', '> < > < > < >', 'b'],
-  ['stepping back', '> > < <', 'c'],
-  ['skipping a step', '> c > > >', 'b'],
-  ['a link to the summary from the last step', '> > > #summary', 'd'],
-  ['stepping onto the summary', '> > > >', 'none'],
-  ['reading the steps in another order', '#c > > #a > >', 'none'],
-  ['reading a completed lesson again', '> > > > #a >', 'none'],
+  ['links to every step', '#b #c #d #summary', 'abcd'],
+  ['jumps over steps', 'c summary b d', 'abcd'],
+  ['each mark of the timeline in order', 'b c d summary', ''],
+  ['Next on a last step that was looked up', '#d >', 'abc'],
+  ['stepping back from an optional step', '#deeper < < < < <', 'abcd'],
+  ['a link that was typed with capitals', '#D >', 'abc'],
+  ['a step', '>', 'bcd'],
+  ['the same step again and again', '> < > < > < >', 'bcd'],
+  ['stepping back', '> > < <', 'cd'],
+  ['skipping a step', '> d > >', 'bc'],
+  ['stepping onto the summary', '> > > >', ''],
+  ['choosing an alternative', '> choose', 'cd'],
+  ['going on from an alternative', '> choose > > >', ''],
+  ['a detour', '> detour > > > return', 'bcd'],
+  ['presenting', '> present > > present >', 'bc'],
+  ['reading the steps in another order', '#c > > #a > >', ''],
+  ['reading a completed lesson again', '> > > > #a >', ''],
+  ['marking the lesson as completed', 'summary complete', ''],
 ] as const) {
-  test(`the first unread step after ${name}`, () => assert.equal(unreadAfter(moves), want));
+  test(`the unread steps after ${name}`, () => assert.equal(unreadAfter(moves), want));
 }

@@ -1,29 +1,61 @@
-// The steps that were read in the open lesson. A step on the main path is read when the reader steps
-// forward from it. Links and jumps are ways to look something up, so they never get here.
+// The steps that were read in a lesson. A step on the main path is read when the reader answers its question
+// or goes from it to the next one. This watches the step on screen, so it makes no difference which control
+// changed it.
 
+import { effect, untracked } from '@preact/signals-core';
 import type { Lesson, Step } from '../../gen/lesson.ts';
-import { currentLesson, lessonEntry, mainPathLength } from '../../state/lesson.ts';
-import { player } from '../../state/player.ts';
-import { firstUnread, markRead, savedProgress } from '../../state/progress.ts';
+import {
+  currentLesson,
+  type LessonEntry,
+  lessonEntry,
+  mainPathLength,
+} from '../../state/lesson.ts';
+import { presenterMode } from '../../state/presenter.ts';
+import { markRead, savedProgress } from '../../state/progress.ts';
 
-function mainPathOf(lesson: Lesson): string[] {
+export function mainPathOf(lesson: Lesson): string[] {
   return lesson.steps.slice(0, mainPathLength(lesson)).map(({ id }) => id);
 }
 
-function markCurrentStepRead(): void {
-  const [lesson, entry] = [currentLesson.value!, lessonEntry.value];
+/** Records a step of the open lesson as read, if it is on the main path and no audience is watching. */
+export function markStepRead(id: string): void {
+  const lesson = currentLesson.value!;
   const steps = mainPathOf(lesson);
-  if (entry && steps.includes(entry.anchor)) markRead(lesson.id, steps, entry.anchor);
+  if (!presenterMode.value && steps.includes(id)) markRead(lesson.id, steps, id);
 }
 
-/** Records the reader's steps from now on. */
-export function trackSteps(): void {
-  player.onStepForward = markCurrentStepRead;
+/** Records every step as read. Reports whether the browser has stored that. */
+export function markCompleted(lesson: Lesson): boolean {
+  const steps = mainPathOf(lesson);
+  return markRead(lesson.id, steps, ...steps);
 }
 
-/** Returns the first step that is left to read, or undefined if the lesson is completed. */
-export function firstUnreadStep(lesson: Lesson): Step | undefined {
+/** Reports whether an entry comes directly after a step: on the main path, or as a result of its action. */
+function follows(lesson: Lesson, from: LessonEntry, to: LessonEntry): boolean {
+  const path = [...mainPathOf(lesson), 'summary'];
+  return (
+    to.anchor === path[path.indexOf(from.anchor) + 1] ||
+    !!from.step.action?.buttons.some(({ next }) => lesson.steps[next - 1]?.id === to.anchor)
+  );
+}
+
+/** Records the reader's steps, until the returned function is called. */
+export function trackSteps(): () => void {
+  let previous: LessonEntry | undefined;
+  return effect(() => {
+    const [from, to] = [previous, lessonEntry.value];
+    if (!to) return; // A detour does not leave its step.
+    previous = to;
+    untracked(() => {
+      if (from && follows(currentLesson.value!, from, to)) markStepRead(from.anchor);
+    });
+  });
+}
+
+/** Returns the steps that are left to read, in order. A completed lesson has none. */
+export function unreadSteps(lesson: Lesson): Step[] {
   const steps = mainPathOf(lesson);
-  const { lessons } = savedProgress({ [lesson.id]: steps });
-  return lesson.steps[firstUnread(steps, lessons[lesson.id])];
+  const progress = savedProgress({ [lesson.id]: steps }).lessons[lesson.id];
+  if (progress?.completed) return [];
+  return lesson.steps.slice(0, steps.length).filter(({ id }) => !progress?.read.includes(id));
 }

@@ -1,5 +1,4 @@
-// The reader's answers in the open lesson. They are saved with the reader's progress, unless the page is
-// embedded or its link hides them.
+// The reader's answers and progress in the open lesson. They are saved, unless the page is embedded.
 
 import { computed, signal } from '@preact/signals-core';
 import type { Lesson, Step } from '../../gen/lesson.ts';
@@ -12,42 +11,51 @@ import { presenterMode } from '../../state/presenter.ts';
 import { saveAnswer, savedAnswers } from '../../state/progress.ts';
 import { fitsStep, isCorrectIn } from './answers.ts';
 import { linkHidesAnswers } from './link.ts';
-import { trackSteps } from './reading.ts';
-
-const usesStorage = !linkHidesAnswers && !isEmbedded;
+import { markStepRead, trackSteps, unreadSteps } from './reading.ts';
 
 /** Reports whether the page shows the reader's saved progress. A presenter's is not for the audience. */
 export function showsProgress(): boolean {
-  return usesStorage && !presenterMode.value;
+  return !isEmbedded && !presenterMode.value;
 }
 
-/** The answers of a page that saves none. */
+const unread = computed(() => unreadSteps(currentLesson.value!));
+
+/** Reports whether a step on the main path was read, or returns undefined if the page shows no progress. */
+export function isRead(step: Step): boolean | undefined {
+  return showsProgress() ? !unread.value.includes(step) : undefined;
+}
+
+/** The answers that were given since the page loaded. */
 const answersInPage = signal<Record<string, string>>({});
 
-/** Answers by step ID. In presenter mode, there are none. */
-export const answers = computed<Record<string, string>>(() => {
-  if (presenterMode.value) return {};
-  const lesson = currentLesson.value;
-  if (!usesStorage || !lesson) return answersInPage.value;
-  const saved = savedAnswers(lesson.id);
+/** Returns the saved answers that still fit their steps. */
+function answersSavedIn({ id, steps }: Lesson): Record<string, string> {
+  const saved = savedAnswers(id);
   return Object.fromEntries(
-    lesson.steps.flatMap((step) => {
+    steps.flatMap((step) => {
       const answer = saved[step.id];
       return fitsStep(step, answer) ? [[step.id, answer]] : [];
     }),
   );
+}
+
+/** The answers to show, by step ID. In presenter mode, there are none. */
+export const answers = computed<Record<string, string>>(() => {
+  if (presenterMode.value) return {};
+  const lesson = currentLesson.value;
+  return isEmbedded || linkHidesAnswers || !lesson ? answersInPage.value : answersSavedIn(lesson);
 });
 
-/** Saves an answer, unless the step has one. */
+/** Answers a step's question. The first answer is the one that stays saved, even if a link hides it. */
 export function setAnswer(step: Step, answer: string): void {
   refresh(); // This tab may not have heard yet of an answer in another.
   if (answers.value[step.id]) return;
-  if (!usesStorage) {
-    answersInPage.value = { ...answersInPage.value, [step.id]: answer };
-    return;
-  }
+  answersInPage.value = { ...answersInPage.value, [step.id]: answer };
+  if (isEmbedded) return;
   const lesson = currentLesson.value!;
-  if (!saveAnswer(lesson.id, step.id, answer)) notice.value = t('error.storage');
+  const isSaved = answersSavedIn(lesson)[step.id] || saveAnswer(lesson.id, step.id, answer);
+  if (!isSaved) notice.value = t('error.storage');
+  markStepRead(step.id);
 }
 
 export function score(lesson: Lesson): { right: number; wrong: number } {
@@ -60,5 +68,5 @@ export function score(lesson: Lesson): { right: number; wrong: number } {
 }
 
 export function trackProgress(): void {
-  if (usesStorage) trackSteps();
+  if (!isEmbedded) trackSteps();
 }

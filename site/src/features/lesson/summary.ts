@@ -15,7 +15,7 @@ import { note } from '../player/notes.ts';
 import { choosePath, chosenPath, isOnShortPath } from '../route/path.ts';
 import { hasShortPath, itemsAfter, positionOn, type Route } from '../route/route.ts';
 import { linkedNote } from './location.ts';
-import { startOverButton, unreadLink } from './progress-controls.ts';
+import { completionControls, startOverButton } from './progress-controls.ts';
 import { score } from './storage.ts';
 
 const comparisons = new WeakMap<Lesson['summary'], HTMLElement>();
@@ -69,7 +69,7 @@ export function summaryBody(lesson: Lesson): TemplateResult {
     <p class="lesson-score">${text}</p>
     ${startOverButton(lesson)}
   </div>`;
-  return html`${unreadLink(lesson)}
+  return html`${completionControls(lesson)}
     <div class="lesson-summary">${authoredText(lesson.summary.html)} ${summaryNotes(lesson)}</div>
     ${right + wrong > 0 ? scoreLine : nothing} ${pathPosition(lesson)}`;
 }

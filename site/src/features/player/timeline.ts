@@ -19,6 +19,9 @@ const growthWidth = 8 * stepWidth;
 /** Up to this share of the track, a label fits after the playhead. */
 const lastRoomAhead = { phone: 0.6, wider: 0.8 };
 
+/** The step under the pointer when it was pressed, or when it last picked one. */
+let draggedFrom = 0;
+
 type Row = 'controller' | 'writes';
 
 /** Formats a virtual time as in "1:05". */
@@ -75,6 +78,17 @@ function describe(step: PlayerStep | undefined, rows: Row[]): string {
   return [step?.title, ...statuses].join('. ');
 }
 
+/**
+ * Visits the steps that a drag has crossed between two of its events, if they count as progress. On a phone, a
+ * mark is narrower than the shortest drag, so even a slow one would skip some.
+ */
+function passOver(player: Player, from: number, to: number): void {
+  for (let i = from; i < to; i++) {
+    const counts = player.steps.value[i]?.isRead?.() !== undefined;
+    if (counts && i !== player.index.value) player.goTo(i);
+  }
+}
+
 /** The pointer picks a step by its position. A hidden native slider serves the keyboard. */
 export function timeline(player: Player): TemplateResult {
   const [steps, index, timeMs] = [player.steps.value, player.index.value, player.timeMs.value];
@@ -98,16 +112,29 @@ export function timeline(player: Player): TemplateResult {
   };
   const drag = dragListener((e) => {
     const i = stepAt(e);
+    if (e.type === 'pointermove') passOver(player, draggedFrom, i);
+    draggedFrom = i;
     if (e.type !== 'pointermove' || i !== player.index.value) player.goTo(i);
   });
+  const press = (e: PointerEvent): void => {
+    draggedFrom = stepAt(e);
+    drag(e);
+  };
   const move = (e: PointerEvent): void => {
     const [track, i] = [e.currentTarget as HTMLElement, stepAt(e)];
     // The rows of a later step would give away what happens.
     track.title = describe(steps[i], i <= index ? rows : []);
     drag(e);
   };
-  const mark = ({ marker }: PlayerStep, i: number): TemplateResult => {
-    const classes = { reached: i <= index, current: i === index, optional: marker === 'optional' };
+  const mark = ({ marker, isRead }: PlayerStep, i: number): TemplateResult => {
+    const read = isRead?.();
+    const classes = {
+      reached: i <= index,
+      current: i === index,
+      optional: marker === 'optional',
+      read,
+      unread: read === false,
+    };
     return html`<i class=${classNames(classes)} ${cssVars({ '--share': widths[i]! / total })}></i>`;
   };
 
@@ -119,7 +146,7 @@ export function timeline(player: Player): TemplateResult {
       class="timeline-track"
       ?data-room-ahead=${playhead < lastRoomAhead[isPhone() ? 'phone' : 'wider']}
       ${cssVars({ '--playhead': playhead })}
-      @pointerdown=${drag}
+      @pointerdown=${press}
       @pointermove=${move}
       @click=${drag}
       @mousedown=${(e: Event) => e.preventDefault()}
@@ -135,7 +162,7 @@ export function timeline(player: Player): TemplateResult {
         .value=${live(String(index + 1))}
         aria-label=${t('player.steps')}
         aria-valuetext="${positionLabel(player)}: ${describe(steps[index], rows)}"
-        @input=${(e: Event) => player.stepTo(Number(inputValue(e)) - 1)}
+        @input=${(e: Event) => player.goTo(Number(inputValue(e)) - 1)}
       />
     </div>
     ${timeMs === undefined ? nothing : html`<span class="timeline-time">${clockTime(timeMs)}</span>`}

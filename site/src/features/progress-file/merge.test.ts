@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as storage from '../../lib/storage.ts';
-import { currentLesson, lessonEntry } from '../../state/lesson.ts';
+import { currentLesson, goToAnchor, goToEntry, lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
 import {
   markPassed,
@@ -18,7 +18,6 @@ import { identityOf, saveCorrection } from '../exercise/saved/corrections.ts';
 import type { Simulator } from '../exercise/saved/merge.ts';
 import { advancePracticeVariant, practiceIdentity } from '../exercise/saved/practice.ts';
 import { nameToConfirm, saveName, studentName } from '../exercise/saved/student.ts';
-import { trackSteps } from '../lesson/reading.ts';
 import { exportProgress, parseProgress } from './format.ts';
 import { importProgress } from './merge.ts';
 
@@ -82,6 +81,7 @@ test('an import of version 1 adds the steps before each place', async () => {
   const place = { step: 'c', n: 3, of: 4, completed: false };
   const places = JSON.stringify({ last: 'other', at: { one: place, other: place } });
   await importText(JSON.stringify({ format: 'controllerscope/progress/1', kept: { places } }));
+  assert.deepEqual(storage.keys(), ['reading']);
   assert.deepEqual(savedProgress({ ...paths, other: steps }).lessons, {
     one: { read: ['d', 'a', 'b'], completed: false },
     other: { read: ['a', 'b'], completed: false },
@@ -178,17 +178,22 @@ function picker(seed: number): <T>(values: readonly T[]) => T {
 }
 
 test('no sequence of links, searches, jumps and imports completes a lesson without a step forward from each step', async () => {
-  trackSteps();
   const outcomes = new Set<boolean>();
   for (let seed = 1; seed <= 60; seed++) {
     const pick = picker(seed);
     const files = [fileAfter(() => undefined)];
     const steppedFrom = new Set<string>();
     followLink('one', 'a');
+    const jump = (to: string): void => {
+      const from = lessonEntry.value!.anchor;
+      if (to === anchors[anchors.indexOf(from) + 1])
+        steppedFrom.add(`${currentLesson.value!.id} ${from}`);
+      jumpTo(to);
+    };
     const moves: Record<string, () => unknown> = {
       'link or search': () => followLink(pick(lessons), pick(anchors)),
-      jump: () => jumpTo(pick(anchors)),
-      drag: () => anchors.slice(0, pick([2, 4, 5])).forEach(jumpTo),
+      jump: () => jump(pick(anchors)),
+      drag: () => anchors.slice(0, pick([2, 4, 5])).forEach(jump),
       back: () => player.back(),
       next: () => {
         steppedFrom.add(`${currentLesson.value!.id} ${lessonEntry.value!.anchor}`);
@@ -213,6 +218,52 @@ test('no sequence of links, searches, jumps and imports completes a lesson witho
     }
   }
   assert.equal(outcomes.size, 2, 'no lesson was completed');
+});
+
+test('moving through every step in order, by any mix of controls, completes the lesson', async () => {
+  const controls: Record<string, (to: string) => void> = {
+    next: () => player.next(),
+    playback: () => player.advance(),
+    bar: jumpTo,
+    outline: (to) => goToEntry(anchors.indexOf(to)),
+    'link in the page': goToAnchor,
+    action: (to) => {
+      if (to === 'c') goToAnchor('alternative');
+      player.next();
+    },
+  };
+  for (let seed = 1; seed <= 200; seed++) {
+    const pick = picker(seed);
+    const empty = fileAfter(() => undefined);
+    const interruptions: Record<string, (at: string) => unknown> = {
+      none: () => undefined,
+      reload: (at) => followLink('one', at),
+      'look back': (at) => ['a', at].forEach(jumpTo),
+      'look something up': (at) => {
+        followLink('two', pick(steps.slice(1)));
+        player.next();
+        followLink('one', at);
+      },
+      import: () => importText(empty),
+    };
+    const used: string[] = [];
+    followLink('one', 'a');
+    for (const [i, step] of steps.entries()) {
+      const [control, interruption] = [
+        pick(Object.keys(controls)),
+        pick(Object.keys(interruptions)),
+      ];
+      used.push(control, interruption);
+      controls[control]!(anchors[i + 1]!);
+      await interruptions[interruption]!(anchors[i + 1]!);
+      const { last, lessons: saved } = savedProgress(paths);
+      assert.deepEqual(
+        [last, saved.one],
+        ['one', { read: steps.slice(0, i + 1), completed: step === steps.at(-1) }],
+        `after ${used.join(', ')}, with seed ${seed}`,
+      );
+    }
+  }
 });
 
 test('no sequence of visits, imports and tabs loses a completion, an answer or a point', async () => {
