@@ -48,6 +48,12 @@ var timeCommands = []command{
 		run:  (*Run).untilIdle,
 	},
 	{
+		name: "until quiet",
+		help: "Like until idle, but does not wait for a leader that keeps retrying an unanswered AlterIsr request, " +
+			"which takes ten minutes. The sandbox writes this line where that makes a difference.",
+		run: func(r *Run, _ *script.Line) error { return r.settle(r.simulation.Quiet) },
+	},
+	{
 		name:   "until",
 		params: []script.Param{exprParam},
 		help: "Runs until EXPR is true, and fails if the simulation becomes idle first. If a producer " +
@@ -63,7 +69,8 @@ var timeCommands = []command{
 
 // AdvancesTime reports whether the command does nothing but run the simulation.
 func AdvancesTime(line *script.Line) bool {
-	return slices.Contains([]string{"until", "until idle", "run", "clock", "wait", "play"}, line.Command)
+	names := []string{"until", "until idle", "until quiet", "run", "clock", "wait", "play"}
+	return slices.Contains(names, line.Command)
 }
 
 func (r *Run) advanceClock(line *script.Line) error {
@@ -122,10 +129,28 @@ func (r *Run) mergePlays() error {
 	return nil
 }
 
-// untilIdle runs until the simulation is idle. If no fault is still in effect, it then checks the
-// invariants that apply only to a settled cluster.
-func (r *Run) untilIdle(*script.Line) error {
-	if err := r.runToIdle(nil); err != nil {
+// preferUntilIdle replaces the last line of the script with the familiar "until idle", if it is an
+// "until quiet" that has done the same.
+func (r *Run) preferUntilIdle() error {
+	last := &r.executed[len(r.executed)-1]
+	if last.line.Command != "until quiet" || r.simulation.Busy() {
+		return nil
+	}
+	line, err := ParseLine(last.line.File, last.line.Number, "until idle")
+	if err != nil {
+		return err
+	}
+	last.line = line
+	r.inputs.Script = r.scriptThrough(r.EventCount() - 1)
+	return nil
+}
+
+func (r *Run) untilIdle(*script.Line) error { return r.settle(nil) }
+
+// settle is like runToIdle. If no fault is still in effect, it then checks the invariants that apply
+// only to a settled cluster.
+func (r *Run) settle(stop func() bool) error {
+	if err := r.runToIdle(stop); err != nil {
 		return err
 	}
 	if r.recorder != nil && r.simulation.Settled() {

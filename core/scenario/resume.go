@@ -84,7 +84,8 @@ type loop struct {
 }
 
 func loopOf(line *script.Line) loop {
-	if !AdvancesTime(line) {
+	// A line that was cut at an event may have passed the moment at which "until quiet" stops.
+	if !AdvancesTime(line) || line.Command == "until quiet" {
 		return loop{}
 	}
 	if line.Command == "until idle" || line.Command == "run" {

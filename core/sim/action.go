@@ -52,6 +52,7 @@ type Action struct {
 	run        func()
 	onDrop     func() // simulates losing the message; nil if it cannot be dropped
 
+	awaitsRetry bool            // does not prevent the simulation from being quiet
 	scheduledBy *executedAction // the action that put it in the queue, if that was logged
 }
 

@@ -79,6 +79,7 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 		number:      p.timerCount,
 		proc:        p,
 		background:  t.Periodic,
+		awaitsRetry: t.Retry,
 	}
 	if !t.Quiet {
 		action.duePath = state.Timer(p.name, timerName(action))

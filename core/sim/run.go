@@ -16,7 +16,13 @@ func (sim *Simulation) Idle() bool {
 }
 
 // Busy is the opposite of Idle, but leaves the queue as it is, so that asking cannot change a run.
-func (sim *Simulation) Busy() bool {
+func (sim *Simulation) Busy() bool { return sim.hasWork(true) }
+
+// Quiet reports whether the simulation is idle, or would be but for requests that get no response and
+// will be sent again. A leader that cannot reach the controller keeps it from being idle for ten minutes.
+func (sim *Simulation) Quiet() bool { return !sim.hasWork(false) }
+
+func (sim *Simulation) hasWork(countsRetries bool) bool {
 	canRun := func(action *Action) bool { return !action.done && !sim.blocked(action) }
 	if !slices.ContainsFunc(sim.queue, canRun) {
 		return false
@@ -31,14 +37,16 @@ func (sim *Simulation) Busy() bool {
 	}
 	return slices.ContainsFunc(sim.queue, func(action *Action) bool {
 		steady := producing && !recent && action.carriesRecords()
-		return !action.background && !steady && canRun(action)
+		return !action.background && !steady && (countsRetries || !action.awaitsRetry) && canRun(action)
 	})
 }
 
 // recordIdle notes in the trace whether the latest action or command has left the simulation idle.
 func (sim *Simulation) recordIdle() {
 	if sim.tracing() {
-		sim.config.Recorder.SetIdle(!sim.Busy())
+		quiet := sim.Quiet()
+		idle := quiet && !sim.Busy()
+		sim.config.Recorder.SetIdle(idle, quiet && !idle)
 	}
 }
 

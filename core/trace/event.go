@@ -28,6 +28,7 @@ type Event struct {
 	IDs        env.IDs
 	Violations []string // names of the invariants that are violated after the event
 	Idle       bool     // whether the simulation is idle after the event
+	Retrying   bool     // whether it would be, but for unanswered requests that will be sent again
 	Hash       Hash     // hash of the state document after the event
 }
 
@@ -49,10 +50,14 @@ func (e *Event) Changes(node state.Node) bool {
 	return slices.ContainsFunc(e.Diff, func(diff Diff) bool { return node.Matches(diff.Path) })
 }
 
+// IsQuiet reports whether nothing is under way after the event, except perhaps for retries.
+func (e *Event) IsQuiet() bool { return e.Idle || e.Retrying }
+
 // equal reports whether two events that follow equal states are the same. Their hashes then stand for their diffs.
 func (e *Event) equal(other *Event) bool {
 	return e.Hash == other.Hash && e.ID == other.ID && e.TimeMS == other.TimeMS && e.Entity == other.Entity &&
-		e.Idle == other.Idle && e.IDs == other.IDs && slices.Equal(e.Causes, other.Causes) &&
+		e.Idle == other.Idle && e.Retrying == other.Retrying &&
+		e.IDs == other.IDs && slices.Equal(e.Causes, other.Causes) &&
 		slices.Equal(e.Violations, other.Violations) && reflect.DeepEqual(e.Data, other.Data)
 }
 

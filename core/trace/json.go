@@ -56,6 +56,8 @@ type eventJSON struct {
 	Violations []string `json:"violations,omitempty"`
 	// Idle is set if the simulation has no work left after the event.
 	Idle bool `json:"idle,omitempty"`
+	// Retrying is set if its only work is to wait for requests to time out, and to send them again.
+	Retrying bool `json:"retrying,omitempty"`
 	// Hash is the hash of the state document after the event.
 	Hash string `json:"hash"`
 }
@@ -134,6 +136,7 @@ func (e *Event) encode() eventJSON {
 		IDs:        idsJSON(e.IDs),
 		Violations: e.Violations,
 		Idle:       e.Idle,
+		Retrying:   e.Retrying,
 		Hash:       e.Hash.String(),
 	}
 }

@@ -216,6 +216,7 @@ func (e *eventJSON) decode() (*Event, error) {
 		IDs:        env.IDs(e.IDs),
 		Violations: e.Violations,
 		Idle:       e.Idle,
+		Retrying:   e.Retrying,
 		Hash:       hash,
 	}
 	for i, encoded := range e.Diff {

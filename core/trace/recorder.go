@@ -181,10 +181,11 @@ func (r *Recorder) AddViolations(names ...string) {
 	}
 }
 
-// SetIdle records in the last event whether the simulation is idle, which only its scheduler
+// SetIdle records in the last event whether the simulation is idle or retrying, which only its scheduler
 // knows: the state document has neither quiet timers nor messages to and from ZooKeeper.
-func (r *Recorder) SetIdle(idle bool) {
+func (r *Recorder) SetIdle(idle, retrying bool) {
 	if len(r.events) > 0 {
-		r.events[len(r.events)-1].Idle = idle
+		last := r.events[len(r.events)-1]
+		last.Idle, last.Retrying = idle, retrying
 	}
 }

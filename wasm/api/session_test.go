@@ -71,9 +71,6 @@ func (p *page) play(beats int) {
 	for range beats {
 		if end := p.last(); p.cursor == end {
 			p.call("act", actRequest{Base: end, Command: "play 1s"})
-			if p.api.current.Simulation().Busy() {
-				p.call("act", actRequest{Base: p.last(), Command: "until idle"})
-			}
 			p.call("trace", traceRequest{After: end})
 			p.narrate()
 		}
@@ -87,7 +84,7 @@ func (p *page) enter(command string) {
 	base := p.cursor
 	p.call("act", actRequest{Base: base, Command: command})
 	p.beatAfter(base) // the preview
-	p.call("act", actRequest{Base: p.last(), Command: "until idle"})
+	p.call("act", actRequest{Base: p.last(), Command: "until quiet"})
 	p.narrate()
 	p.play(1)
 	p.call("trace", traceRequest{After: base})

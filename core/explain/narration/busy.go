@@ -13,12 +13,15 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// busy reports whether the consequences of the commands so far have yet to play out. A simulation
-// records whether it is idle. That disregards retries and work that is held up, and a real-time
+// busy reports whether the cluster is still reacting, or a leader still expects a retry to succeed.
+func (n *Narrator) busy() bool { return n.events[n.position].Retrying || n.isReacting() }
+
+// isReacting reports whether the consequences of the commands so far have yet to play out. A simulation
+// records whether it is quiet. That disregards retries and work that is held up, and a real-time
 // cluster has no scheduler to ask, so this also looks for work in the state.
-func (n *Narrator) busy() bool {
+func (n *Narrator) isReacting() bool {
 	last := n.events[n.position]
-	waiting := !last.Idle || len(n.expiringSessions()) > 0
+	waiting := !last.IsQuiet() || len(n.expiringSessions()) > 0
 	if n.cluster.isLive() {
 		waiting = startsWork(last) || n.awaitsOutsideWorld()
 	}

@@ -32,7 +32,7 @@ type progress struct {
 // ending is what can change in the last event of a trace, when a later command finds the cluster idle.
 type ending struct {
 	violations int
-	idle       bool
+	quiet      bool
 }
 
 // NewTranscript returns an empty transcript.
@@ -100,7 +100,7 @@ func (n *Narrator) nextEpisode(t *trace.Trace, earliest int) int {
 	playing := n.playing
 	for i := n.position + 1; i < len(t.Events); i++ {
 		event := t.Events[i]
-		if i >= earliest && (event.IsCommand() || playing && t.Events[i-1].Idle) {
+		if i >= earliest && (event.IsCommand() || playing && t.Events[i-1].IsQuiet()) {
 			return i
 		}
 		if event.IsCommand() {
@@ -117,12 +117,12 @@ func (s *Transcript) canResume(t *trace.Trace, from int) bool {
 	}
 	last := s.narrator.position
 	return endingAt(t, last) == s.ending && (last+1 == len(t.Events) || t.Events[last+1].IsCommand() ||
-		s.narrator.playing && s.ending.idle)
+		s.narrator.playing && s.ending.quiet)
 }
 
 func endingAt(t *trace.Trace, event int) ending {
 	if event < 0 {
 		return ending{}
 	}
-	return ending{len(t.Events[event].Violations), t.Events[event].Idle}
+	return ending{len(t.Events[event].Violations), t.Events[event].IsQuiet()}
 }

@@ -125,6 +125,7 @@ func (a *alterISRManager) startTimeout(b *Broker) (cancel func()) {
 		Name:     "alter-isr-timeout",
 		MS:       b.config.SocketTimeoutMS,
 		Periodic: a.failures > foregroundAlterISRRetries,
+		Retry:    true,
 		Quiet:    true,
 	}
 	return b.env.After(t, func() {

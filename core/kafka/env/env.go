@@ -59,6 +59,9 @@ type Timer struct {
 	// Periodic marks a timer that its owner keeps rescheduling. Such a timer does not prevent the
 	// simulation from becoming idle.
 	Periodic bool
+	// Retry marks the timeout of a request that its owner will send again, for as long as it takes.
+	// Such a timer does not prevent the simulation from becoming quiet; see sim.Simulation.Quiet.
+	Retry bool
 	// Quiet omits a housekeeping timer, such as a retry backoff, from the trace and the state
 	// document. Its effects are attributed to whatever set the timer.
 	Quiet bool

@@ -36,6 +36,8 @@ export interface TraceEvent {
   violations?: string[];
   /** `idle` is set if the simulation has no work left after the event. */
   idle?: boolean;
+  /** `retrying` is set if its only work is to wait for requests to time out, and to send them again. */
+  retrying?: boolean;
   /** `hash` is the hash of the state document after the event. */
   hash: string;
 }
