@@ -64,7 +64,7 @@ func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	p.press("Escape")
 	p.openPreset("zombie")
 	require.False(t, p.exists(".findings"))
-	require.False(t, p.asksBeforeLeaving())
+	require.True(t, p.asksBeforeLeaving(), "only this page can bring the dump back")
 	p.changeRun(func() { p.click(undoButton) })
 	require.Equal(t, repaired, p.inputs())
 	p.click("[data-action=findings]")

@@ -103,3 +103,58 @@ func TestPastedScriptStopsAtItsErrorOnAPhone(t *testing.T) {
 	requireInView("brokerid")
 	p.requireNoErrors()
 }
+
+func TestDumpIsNotDroppedWithoutAQuestion(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/#example-dump")
+	p.waitFor(".finding")
+	p.openPreset("zombie")
+	require.False(t, p.asksBeforeLeaving(), "the example is not the reader's")
+
+	p.openTool("diagnose")
+	typeVersion := func(version string) {
+		p.execute("const field = " + query("[name=version]") + "; field.value = " + quote(version) +
+			"; field.dispatchEvent(new Event('input'))")
+	}
+	typeVersion("two")
+	p.dropFile("first.tree", readIncident(t, "deletion-stuck"))
+	p.waitForText(".modal[open] .error", "two")
+	require.True(t, p.asksBeforeLeaving(), "the dump is in the dialog")
+	typeVersion("2.8.2")
+	p.changeRun(func() { p.click(".kafka-version button") })
+	p.waitForText(".findings", "first.tree, Kafka 2.8.2")
+
+	p.openTool("diagnose")
+	typeVersion("three")
+	p.click(".kafka-version button")
+	p.waitForText(".modal[open] .error", "three")
+	p.changeRun(func() { p.dropFile("second.tree", readIncident(t, "reassignment-stuck")) })
+	p.waitForText(".finding", "Broker 4 is down")
+
+	p.runCommand("broker start 4")
+	p.openShareDialog()
+	require.Contains(t, p.text(".files-note"), "cannot open the trace")
+	p.press("Escape")
+	p.openPreset("zombie")
+	require.True(t, p.asksBeforeLeaving(), "only this page can bring the dump back")
+	p.requireNoErrors()
+}
+
+func TestPastedSetupPlaysOut(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.tryCommand("cluster brokers=1,2\nbroker start 1\nbroker start 2\ntopic create t 1x2")
+	p.waitForHistory(4)
+	require.Equal(t, "cluster brokers=1,2\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\n"+
+		"topic create t 1x2\nuntil idle\n", p.requireMatchesNativeRun().Script)
+	p.execute("controllerscopePage.player.goTo(Infinity)")
+	p.waitForText(".log-outcome", "t-0")
+	require.NotContains(t, p.text("#stage"), "starting")
+
+	p.tryCommand("cluster brokers=3\nbroker start 3\nbroker kil 3")
+	p.waitForText(".command-output", "did you mean")
+	require.Equal(t, "broker kil 3", eval[string](p, query(commandInput)+".value"))
+	p.requireNoErrors()
+}

@@ -6,7 +6,14 @@ import * as engine from '../engine/client.ts';
 import { Recording } from '../engine/recording.ts';
 import { t } from '../lib/i18n.ts';
 import { errorMessage } from '../state/notice.ts';
-import { type Command, tick, untilIdle, withoutPosition, withTick } from './script.ts';
+import {
+  type Command,
+  preferUntilIdle,
+  tick,
+  untilQuiet,
+  withoutPosition,
+  withTick,
+} from './script.ts';
 
 /**
  * A command and the run up to its end. The root entry is the cluster that the reader was given. A
@@ -27,8 +34,6 @@ export interface HistoryEntry extends Command {
   full: boolean;
   /** Whether the command did not run, because the run had already failed. */
   skipped?: boolean;
-  /** Whether nothing more will happen without a command or a periodic timer. */
-  idle: boolean;
 }
 
 /** A history that was rebuilt up to the first command that failed, if any. */
@@ -37,11 +42,11 @@ export interface Replay {
   error?: string;
 }
 
-type RunEnd = Pick<HistoryEntry, 'inputs' | 'eventCount' | 'failure' | 'full' | 'idle'>;
+type RunEnd = Pick<HistoryEntry, 'inputs' | 'eventCount' | 'failure' | 'full'>;
 
 function endOf(run: engine.LoadResponse | engine.ActResponse): RunEnd {
-  const { inputs, eventCount, idle, failure = '', full = false } = run;
-  return { inputs, eventCount, idle, full, failure: full ? t('engine.full') : failure };
+  const { inputs, eventCount, failure = '', full = false } = run;
+  return { inputs, eventCount, full, failure: full ? t('engine.full') : failure };
 }
 
 export function rootEntry(run: engine.LoadResponse): HistoryEntry {
@@ -92,6 +97,7 @@ export async function extend(
   const entry = { ...parent, ...command, script, parent, base };
   entry.recording = signal(undefined);
   const lines = await engine.splitScript(`${script}\n${command.followUp}`);
+  const endedIdle: boolean[] = [];
   for (const [i, line] of lines.entries()) {
     const after = i === 0 ? base : lastEvent(entry);
     // The reader never sees the run's script, so a position in it would mean nothing.
@@ -103,8 +109,12 @@ export async function extend(
     Object.assign(entry, endOf(result));
     entry.failure = withoutPosition(entry.failure);
     if (entry.failure) break;
+    if (line === untilQuiet) endedIdle.push(result.idle);
     if (i === 0) await begun?.(entry);
   }
+  // The simulator does the same in the run's script.
+  entry.script = preferUntilIdle(entry.script, () => endedIdle.shift());
+  entry.followUp = preferUntilIdle(entry.followUp, () => endedIdle.shift());
   return entry;
 }
 
@@ -123,19 +133,17 @@ export function hasCommand(entry: HistoryEntry | undefined): boolean {
 }
 
 /**
- * Lets a second pass, and then plays out whatever has begun in it. With `merge`, the result takes the
- * place of `entry`, which must be a clock entry, instead of becoming its child.
+ * Lets a second pass and no more, whatever has begun in it, so that the reader's speed is the clock's.
+ * With `merge`, the result takes the place of `entry`, which must be a clock entry, instead of
+ * becoming its child.
  */
 export async function advanceClock(entry: HistoryEntry, merge: boolean): Promise<HistoryEntry> {
-  const run = (from: HistoryEntry, followUp: string): Promise<HistoryEntry> =>
-    extend(from, lastEvent(from), { script: '', followUp });
-  const ticked = await run(entry, tick);
-  const end = ticked.idle || ticked.failure ? ticked : await run(ticked, untilIdle);
-  await loadRecording(end);
-  const { inputs, eventCount, recording, failure, full, idle } = end;
-  const followUp = withTick(merge ? entry.followUp : '') + (end === ticked ? '' : `\n${untilIdle}`);
-  const start = merge ? entry : ticked;
-  return { ...start, inputs, eventCount, recording, failure, full, idle, followUp };
+  const ticked = await extend(entry, lastEvent(entry), { script: '', followUp: tick });
+  await loadRecording(ticked);
+  if (!merge) return ticked;
+  const { inputs, eventCount, recording, failure, full } = ticked;
+  const followUp = withTick(entry.followUp);
+  return { ...entry, inputs, eventCount, recording, failure, full, followUp };
 }
 
 /** An entry in a link. `parent` is an index into the list, or -1 for the root. */

@@ -2,7 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupCommands, isWholeRun, linesAfter, withoutPosition, withTick } from './script.ts';
+import {
+  groupCommands,
+  isWholeRun,
+  linesAfter,
+  preferUntilIdle,
+  splitSetup,
+  withoutPosition,
+  withoutRetries,
+  withTick,
+} from './script.ts';
 
 function followUps(text: string, autoRun: boolean): string[] {
   return groupCommands(text.split('\n'), autoRun).map((command) => command.followUp);
@@ -34,6 +43,32 @@ test('a cluster line, a directive or a trace makes a whole run', () => {
   for (const text of whole) assert.ok(isWholeRun(text), text);
   for (const text of ['', 'clusters', '# cluster\nhold 0', 'zk set /a {}'])
     assert.ok(!isWholeRun(text), text);
+});
+
+test('only an until idle that was typed is literal', () => {
+  const commands = groupCommands(['hold 0', 'until idle', 'until idle', 'hold 1'], true);
+  assert.deepEqual(
+    commands.map(({ isLiteral }) => isLiteral),
+    [true, true, false],
+  );
+});
+
+test('until quiet stays only where it has made a difference', () => {
+  const script = withoutRetries('stop 0\nuntil idle\nzk set /a "until idle"\nuntil idle');
+  const endedIdle = [true, false];
+  assert.equal(
+    preferUntilIdle(script, () => endedIdle.shift()),
+    'stop 0\nuntil idle\nzk set /a "until idle"\nuntil quiet',
+  );
+});
+
+test('a setup is split after its cluster line, unless it says when time passes', () => {
+  assert.deepEqual(splitSetup('# a\ncluster brokers=0\nbroker start 0'), {
+    cluster: '# a\ncluster brokers=0',
+    commands: '\n\nbroker start 0',
+  });
+  for (const rest of ['', '# b', 'hold 0\nuntil idle', 'play 1s\nhold 0', 'hold 0\n#@end-setup'])
+    assert.equal(splitSetup(`cluster brokers=0\n${rest}`), undefined, rest);
 });
 
 test('an error loses its position, and nothing else', () => {

@@ -4,9 +4,12 @@
 export interface Command {
   script: string;
   followUp: string;
+  /** Whether its `until idle` has been asked for, and so must wait even for retries. */
+  isLiteral?: boolean;
 }
 
 export const untilIdle = 'until idle';
+export const untilQuiet = 'until quiet';
 /** The line with which the running clock advances the simulation. */
 export const tick = 'play 1s';
 
@@ -25,10 +28,21 @@ export function groupCommands(lines: string[], autoRun: boolean): Command[] {
     const script = lines[i]!;
     const written = !controlsTime(script) && lines[i + 1] === untilIdle;
     const implied = !controlsTime(script) && autoRun && (!selfPaced || i === lines.length - 1);
-    commands.push({ script, followUp: written || implied ? untilIdle : '' });
+    const isLiteral = written || script === untilIdle;
+    commands.push({ script, followUp: written || implied ? untilIdle : '', isLiteral });
     if (written) i++;
   }
   return commands;
+}
+
+/** Makes a script leave retries, which can take ten minutes, to a running clock. */
+export function withoutRetries(script: string): string {
+  return script.replace(/^until idle$/gm, untilQuiet);
+}
+
+/** Restores `until idle` in each `until quiet` line for which `wasIdle` holds. It asks about them in order. */
+export function preferUntilIdle(script: string, wasIdle: () => boolean | undefined): string {
+  return script.replace(/^until quiet$/gm, (line) => (wasIdle() ? untilIdle : line));
 }
 
 /** Returns the lines that are left after the first `count` commands of `groupCommands`. */
@@ -43,6 +57,20 @@ export function isWholeRun(text: string): boolean {
   const hasDirective = /^\s*#@(seed|end-setup)\b/m.test(text);
   const isTrace = text.trimStart().startsWith('{'); // no script begins that way
   return isTrace || hasDirective || /^cluster(\s|$)/.test(firstCommand(text));
+}
+
+/**
+ * Splits a whole run after its `cluster` line, if the rest only lists commands, as a setup does. They
+ * have to play out one by one. A run that says when time passes, as an exported one does, is not split.
+ */
+export function splitSetup(text: string): { cluster: string; commands: string } | undefined {
+  if (/^\s*(#@(seed|end-setup)|until|run|play)\b/m.test(text)) return undefined;
+  const [first, lines] = [firstCommand(text), text.split('\n')];
+  if (!/^cluster(\s|$)/.test(first) || first.endsWith('\\')) return undefined;
+  const end = lines.findIndex((line) => line.trim() === first) + 1;
+  // The blank lines keep the line numbers in an error right.
+  const commands = '\n'.repeat(end) + lines.slice(end).join('\n');
+  return firstCommand(commands) ? { cluster: lines.slice(0, end).join('\n'), commands } : undefined;
 }
 
 /** Returns the first line that is neither blank nor a comment. */

@@ -24,7 +24,14 @@ import {
   serialize,
 } from './history.ts';
 import { redactionNote } from './redaction.ts';
-import { type Command, groupCommands, linesAfter, startsWithWords, untilIdle } from './script.ts';
+import {
+  type Command,
+  groupCommands,
+  linesAfter,
+  startsWithWords,
+  untilIdle,
+  withoutRetries,
+} from './script.ts';
 import {
   narrationStart,
   openingStep,
@@ -365,9 +372,10 @@ async function perform(
         followUp && !script.includes('producer ') ? await pendingRestarts(parent, after) : [];
       const rest = [followUp, ...restarts.flatMap((line) => [line, untilIdle])].join('\n');
       const isNext = added.length === 0 && wait === '';
+      const paced = owner.beats && !given.isLiteral ? withoutRetries : (text: string) => text;
       const entry = await append(
         owner,
-        { script: wait + script, followUp: rest },
+        { script: wait + paced(script), followUp: paced(rest) },
         parent,
         after,
         isNext,
@@ -433,7 +441,8 @@ export async function runScript(script: string): Promise<ScriptResult> {
 }
 
 function operation(script: string): Command {
-  return { script, followUp: autoRun.value && script !== untilIdle ? untilIdle : '' };
+  const isLiteral = script === untilIdle;
+  return { script, followUp: autoRun.value && !isLiteral ? untilIdle : '', isLiteral };
 }
 
 /** Runs the script of a button as one history entry. */
@@ -465,9 +474,10 @@ export function runSuggestion({ script, show }: Suggestion): Promise<boolean> {
 
 export function runTopic({ label, script, show, base }: Topic): Promise<boolean> {
   autoRun.value = true;
+  const command = { ...operation(script), isLiteral: true };
   // The current run may have left the root before `base`.
   return enqueueInput(label, (owner) =>
-    performWithShow(owner, operation(script), show, { base, branch: historyEntries.value[0] }),
+    performWithShow(owner, command, show, { base, branch: historyEntries.value[0] }),
   );
 }
 

@@ -12,6 +12,7 @@ import {
   currentEntry,
   enqueue,
   pendingScript,
+  replacedSessions,
   type Session,
   session,
 } from '../../session/session.ts';
@@ -40,18 +41,29 @@ export function linksToExample(): boolean {
 const files = signal<Partial<Record<keyof engine.DiagnoseResponse['used'], engine.TextFile>>>({});
 let chroot = '';
 let kafkaVersion = '';
-/** The value of `kafkaVersion` in the latest diagnosis. It does not carry over to another dump. */
+/** The value of `kafkaVersion` in the latest attempt at a diagnosis. It does not carry over to another dump. */
 let diagnosedVersion = '';
 
 /** The progress of the latest files, or the reason that they are not in the sandbox. */
 const status = signal<Content>(nothing);
 
-/** The session behind the dialog, if the latest dump has findings but no diagram. */
-const behindReport = signal<Session | undefined>(undefined);
+/** The latest dump to have become a session. Any other in `files` exists only in the dialog. */
+const openedDump = signal<engine.TextFile | undefined>(undefined);
+/** The sessions that show nothing but the example. */
+const exampleSessions = new WeakSet<Session>();
 
-/** Reports whether leaving the page would lose a dump, which is never stored, or the commands run on one. */
+/**
+ * Reports whether leaving the page would lose a dump, which is never stored, or the commands run on
+ * one. It may be in the dialog, on the screen, or waiting for Undo.
+ */
 export function hasUnsavedDump(): boolean {
-  if (session.value && session.value === behindReport.value) return true;
+  const { dump } = files.value;
+  if (dump && dump !== example && dump !== openedDump.value) return true;
+  const isSetAside = replacedSessions.value.some(
+    ({ owner, inputs, history }) =>
+      inputs.tree && (!exampleSessions.has(owner) || history.some(([, , line]) => line)),
+  );
+  if (isSetAside) return true;
   if (!diagnosis.value) return false;
   return hasCommand(currentEntry.value) || !(isAddressed() && linksToExample());
 }
@@ -75,20 +87,21 @@ function chrootChoice(chroots: string[]): TemplateResult {
 
 /** Adds files to the earlier ones, unless they include a new dump, which may be of another cluster. */
 async function diagnoseWith(added: engine.TextFile[]): Promise<engine.DiagnoseResponse> {
-  // Only the engine can recognize a dump, so the added files are first tried on their own.
-  const newVersion = kafkaVersion === diagnosedVersion ? '' : kafkaVersion;
+  // Only the engine can recognize a dump, so the added files are first tried on their own. The version
+  // comes last, so that a mistake in it does not cost the reader the files.
   let all = added;
-  let result = files.value.dump && (await engine.diagnose(all, '', newVersion));
+  let result = files.value.dump && (await engine.diagnose(all, '', ''));
   if (result?.used.dump === undefined) {
     all = [...Object.values(files.value), ...added];
-    result = await engine.diagnose(all, chroot, kafkaVersion);
+    result = await engine.diagnose(all, chroot, '');
   } else {
     chroot = '';
-    kafkaVersion = newVersion;
+    if (kafkaVersion === diagnosedVersion) kafkaVersion = '';
   }
-  if (result.illustration) diagnosedVersion = kafkaVersion;
   files.value = Object.fromEntries(Object.entries(result.used).map(([kind, i]) => [kind, all[i]]));
-  return result;
+  if (!result.illustration) return result;
+  diagnosedVersion = kafkaVersion;
+  return kafkaVersion ? engine.diagnose(all, chroot, kafkaVersion) : result;
 }
 
 async function diagnose(added: engine.TextFile[]): Promise<void> {
@@ -100,7 +113,6 @@ async function diagnose(added: engine.TextFile[]): Promise<void> {
   // The findings of an earlier dump must not stay behind the dialog, to be taken for these.
   const showPlain = (reason: string): void => {
     if (diagnosis.value) openDefaultCluster();
-    behindReport.value = session.value;
     status.value = plainReport(illustration.report, reason);
   };
   if (illustration.notSimulated) return showPlain(illustration.notSimulated);
@@ -109,6 +121,8 @@ async function diagnose(added: engine.TextFile[]): Promise<void> {
   } catch {
     return showPlain(t('diagnosis.cannotDraw'));
   }
+  openedDump.value = files.value.dump;
+  if (added[0] === example) exampleSessions.add(session.value!);
   setAddress(added[0] === example ? exampleFragment : '');
   closeDialog();
 }

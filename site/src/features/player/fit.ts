@@ -44,7 +44,7 @@ function openingBottom(narration: HTMLElement, room: number, isShort: boolean): 
   const shown = card ?? step.querySelector('.slider-result, .slider-readout h2');
   if (shown) return shown.getBoundingClientRect().bottom;
   const range = document.createRange();
-  range.selectNodeContents(step.querySelector('#headline, .outcome-title')!);
+  range.selectNodeContents(step.querySelector('#headline')!);
   const titleBottom = range.getBoundingClientRect().bottom;
   if (isShort || titleBottom - narration.getBoundingClientRect().top <= room) return titleBottom;
   const block = step.querySelector('.step-text :is(p, li)');

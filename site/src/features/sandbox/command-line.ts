@@ -11,6 +11,7 @@ import { commandEntry, type HistoryEntry, lastEvent } from '../../session/histor
 import {
   firstCommand,
   isWholeRun,
+  splitSetup,
   startsWithWords,
   withoutPosition,
 } from '../../session/script.ts';
@@ -85,7 +86,12 @@ async function interpret(script: string): Promise<ScriptResult> {
   reply.value = '';
   const openScript = session.value?.openScript;
   if (!openScript || !isWholeRun(script)) return runScript(script);
-  const succeeded = await openScript(script);
+  const setup = splitSetup(script);
+  const succeeded = await openScript(setup?.cluster ?? script);
+  if (succeeded && setup) {
+    const { rest, ...result } = await runScript(setup.commands);
+    return { ...result, rest: rest.trimStart() };
+  }
   return { succeeded, rest: succeeded ? '' : script };
 }
 

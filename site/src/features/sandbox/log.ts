@@ -1,6 +1,7 @@
 // The narration of a running sandbox: a list of the steps so far. The current one is shown in full,
 // unless playback is only passing it. Choosing an entry replays it, and Next goes on from there.
-// The latest outcome stands below the list, where later steps cannot push it out of view.
+// The entries are in the order of time. An outcome gets a section of its own while it is the current
+// step, and stays open in the list for as long as it holds after that.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -52,13 +53,10 @@ function headline({ title }: PlayerStep): TemplateResult {
 
 /** The key keeps a chain open while the outcome is brought up to date, but not for the next one. */
 function outcomeSection(step: PlayerStep, echo: Content): unknown {
-  const isCurrent = step === player.step.value;
   return keyed(
     step.from,
     html`<section class="log-outcome">
-      ${time(step)}
-      ${isCurrent ? headline(step) : html`<h2 class="outcome-title">${step.title}</h2>`}
-      ${step.body()} ${echo}
+      ${time(step)} ${headline(step)} ${step.body()} ${echo}
     </section>`,
   );
 }
@@ -71,6 +69,8 @@ export function log(echo: (event: number) => Content): TemplateResult {
   const outcome = standingOutcome(index);
   const entry = (step: PlayerStep, i: number): unknown => {
     if (step === outcome && i === last) return nothing;
+    if (step === outcome && i < index)
+      return html`<li class="standing">${titleButton(step, i)} ${step.body()}</li>`;
     if (i === index && step !== outcome) {
       const command = step.kind === 'event' || outcome ? nothing : echo(step.to);
       if (passes(i)) {
@@ -90,14 +90,20 @@ export function log(echo: (event: number) => Content): TemplateResult {
       () => html`<li aria-current=${current}>${titleButton(step, i)}</li>`,
     );
   };
+  const entries = steps.slice(0, last + 1).map(entry);
+  const hasSection = outcome !== undefined && outcome === steps[index];
+  const later = hasSection && steps.slice(index + 1, last + 1).some(({ main }) => main);
+  const list = (items: unknown[]): TemplateResult =>
+    html`<ol class="log" tabindex="0" aria-labelledby="log-title">
+      ${items}
+    </ol>`;
   return html`<div class="log-title">
       <h2 id="log-title">${t('sandbox.log')}</h2>
       ${last > 0 ? html`<p>${t('sandbox.logHint')}</p>` : nothing}
     </div>
-    <ol class="log" tabindex="0" aria-labelledby="log-title">
-      ${steps.slice(0, last + 1).map(entry)}
-    </ol>
-    ${outcome ? outcomeSection(outcome, echo(outcome.to)) : nothing}`;
+    ${list(later ? entries.slice(0, index + 1) : entries)}
+    ${hasSection ? outcomeSection(outcome, echo(outcome.to)) : nothing}
+    ${later ? list(entries.slice(index + 1)) : nothing}`;
 }
 
 /** How much of the earlier entries stays in view above a long one. */

@@ -33,7 +33,9 @@ export function saveScript({ inputs }: HistoryEntry): void {
 /** A link that would be too long drops the history, or else is not offered. */
 async function shareEntry(entry: HistoryEntry): Promise<void> {
   if (entry.inputs.tree) {
-    openShareDialog('sandbox', [], { message: t('diagnosis.noLink') });
+    openShareDialog('sandbox', [], {
+      filesNote: `${t('diagnosis.noLink')} ${t('diagnosis.traceNote')}`,
+    });
     return;
   }
   await loadRecording(entry);

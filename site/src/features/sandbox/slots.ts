@@ -71,7 +71,9 @@ function suggestion(suggested: Suggestion): TemplateResult {
 /** Offers to go on if the simulation has stopped with work left to do. */
 export function continueButton(): Content {
   const isStopped = player.atEnd.value && !(player.beats && player.playing.value);
-  const unfinished = isStopped && brokerMenu()?.idle === false;
+  // Where a clock runs, Play lets retries go on, at the reader's speed.
+  const onlyRetries = player.beats && currentSnapshot.value?.event?.retrying;
+  const unfinished = isStopped && !onlyRetries && brokerMenu()?.idle === false;
   return unfinished ? suggestion({ label: t('sandbox.continue'), script: untilIdle }) : nothing;
 }
 

@@ -23,6 +23,8 @@ type Download = [label: string, save: () => void];
 export interface ShareOptions {
   message?: string;
   files?: Download[];
+  /** What to know before downloading. Unlike `message`, it stays. */
+  filesNote?: string;
 }
 
 /** The result of the last action. `uncopied` holds text that the clipboard did not accept. */
@@ -92,6 +94,7 @@ function content(name: string, copies: CopyAction[], options: ShareOptions): Tem
   return html`<div class="share">
     <p class="button-row">${copies.map(copyButton)}</p>
     <h3>${t('share.files')}</h3>
+    ${options.filesNote ? html`<p class="files-note">${options.filesNote}</p>` : nothing}
     <p class="button-row">
       ${files.map(([label, save]) => html`<button class="box" @click=${save}>${label}</button>`)}
     </p>
