@@ -251,3 +251,13 @@ func TestLateClickDoesNotRevealTheNextAttempt(t *testing.T) {
 	require.NotContains(t, p.inputs(), "broker crash")
 	require.False(t, attempts[1].Checked)
 }
+
+// The diagram still has the layout of the last part when a prompt arrives, and that has no room for one.
+func TestPromptFollowsAPartWithoutAnOpenController(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.load("exercises/#03-election/move")
+	p.waitFor("#stage .cluster-node")
+	p.openPart("08-states", "leader")
+	p.waitFor("#stage .move-prompt")
+}

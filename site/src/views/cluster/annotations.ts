@@ -83,11 +83,15 @@ export function withControls(
     : added;
 }
 
-/** Returns a text that is the same for two versions of a scene if they can have the same layout. */
+/**
+ * Returns a text that is the same for two versions of a scene if they can have the same layout. A prompt can be
+ * measured only in a layout with an open controller, which gives it its width.
+ */
 export function roomKey(
   { buttons = [], hasSlider, start, promptHeight }: AnnotatedScene,
-  promptWidth: number,
+  promptWidth: number | undefined,
 ): string {
   const labels = buttons.map(({ target, label }) => target + label);
-  return [labels, hasSlider, start.inside?.expanded, promptHeight?.(promptWidth)].join();
+  const prompt = promptHeight && (promptWidth ? promptHeight(promptWidth) : 'unmeasured');
+  return [labels, hasSlider, start.inside?.expanded, prompt].join();
 }

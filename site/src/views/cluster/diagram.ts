@@ -73,7 +73,7 @@ export class Diagram {
     if (changesPinning) this.#selectedPart = undefined;
     this.#annotations = annotations;
     if (!this.#fitted) return;
-    const [scene, width] = [this.#current(), this.#fitted.cluster?.controller?.card.width ?? 0];
+    const [scene, width] = [this.#current(), this.#fitted.cluster?.controller?.card.width];
     const keepsRoom =
       !changesPinning && roomKey(scene, width) === roomKey(this.#fitted.scene, width);
     this.#fitted.scene = scene; // whose buttons have the new contents
