@@ -70,6 +70,17 @@ func (p *page) testCode(code string) {
 	p.runTests()
 }
 
+// The Content Security Policy would refuse the styles that Chrome copies from highlighted text.
+func TestTypingReplacesHighlightedCode(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.load("exercises/#" + programmingExercise)
+	p.pasteCode(safeLeader)
+	p.pressShortcut("a")
+	p.typeKeys("pass")
+	p.poll("the typed code", func() bool { return p.editorCode() == "pass" })
+}
+
 // A student solves a task wrongly and then correctly, and hands it in. The instructor edits another
 // exercise of the course, and grades the file.
 func TestProgrammingFromEditorToGradebook(t *testing.T) {

@@ -100,6 +100,22 @@ const markedLines = StateField.define<DecorationSet>({
 /** Far more than the tests accept, but little enough that it cannot fill a submission. */
 const maxLength = 50_000;
 
+/**
+ * When typing replaces highlighted text, Chrome copies its color into a style attribute, which the Content
+ * Security Policy forbids. So the editor replaces the selection itself.
+ */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, cancelable }, view) {
+    if (inputType !== 'insertText' || !data || !cancelable) return false;
+    if (view.composing || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), {
+      userEvent: 'input.type',
+      scrollIntoView: true,
+    });
+    return true;
+  },
+});
+
 function editing({ change, run, rejectLong }: NonNullable<EditorOptions['actions']>): Extension {
   const runKey = {
     key: 'Mod-Enter',
@@ -114,6 +130,7 @@ function editing({ change, run, rejectLong }: NonNullable<EditorOptions['actions
     indentUnit.of('    '),
     bracketMatching(),
     markedLines,
+    typeOverSelection,
     EditorState.changeFilter.of(({ newDoc, startState }) => {
       const isTooLong = newDoc.length > Math.max(maxLength, startState.doc.length);
       if (isTooLong) rejectLong();
