@@ -7,6 +7,7 @@ import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { focusNewTasks, keepWorkInView } from '../features/exercise/fit.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
 import { askAgain } from '../features/exercise/name-form.ts';
+import { discardWhenStudentChanges } from '../features/exercise/next-student.ts';
 import { watchPresence } from '../features/exercise/presence.ts';
 import { hasUnsavedWork } from '../features/exercise/saved/attempts.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
@@ -16,7 +17,10 @@ import '../features/exercise/exercise.css';
 
 async function main(): Promise<void> {
   followLinkedPath();
-  if (assignment) watchPresence(askAgain);
+  if (assignment) {
+    watchPresence(askAgain);
+    discardWhenStudentChanges();
+  }
   keepAssignment();
   // The Back button can restore this page after a link with another class code was opened.
   addEventListener('pageshow', keepAssignment);

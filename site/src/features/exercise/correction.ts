@@ -8,13 +8,26 @@ import { enqueue } from '../../session/session.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import { engineStatus } from '../../ui/engine-status.ts';
 import type { Content } from '../../ui/template.ts';
-import { checking, classCode, entries, identityFor } from './assignment.ts';
+import {
+  adoptSettings,
+  attemptLimit,
+  checking,
+  classCode,
+  entries,
+  identityFor,
+} from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { bestScore, gradePart } from './grading.ts';
 import { focusName, requireName } from './name-form.ts';
 import { hasWork, hasWorkUnder, outdatedWork, savedIdentities } from './saved/attempts.ts';
-import { type Correction, saveCorrection, savedCorrections } from './saved/corrections.ts';
-import { studentName } from './saved/student.ts';
+import {
+  type Correction,
+  correctionsOf,
+  latestNames,
+  saveCorrection,
+  takeOver,
+} from './saved/corrections.ts';
+import { saveName, studentName } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -38,12 +51,15 @@ async function amountOfWork(student: string): Promise<string> {
   return `${progress} · ${t('exercise.points', { n, m })}`;
 }
 
-/** Returns the names that the original has already been corrected to. */
-function claimants(target: Assignment, original: string): string[] {
-  return savedCorrections()
-    .filter((saved) => saved.assignment === target.id && sameName(saved.class, classCode.value))
-    .filter((saved) => sameName(saved.original, original))
-    .map(({ name }) => name);
+/** Returns the name that the work under an original one goes by now. */
+function currentName(target: Assignment, original: string): string {
+  const corrections = correctionsOf({
+    assignment: target.id,
+    class: classCode.value,
+    name: original,
+  });
+  const name = latestNames(corrections).join(' / ') || original;
+  return sameName(name, studentName()) ? studentName() : name;
 }
 
 async function confirmCorrection(
@@ -51,23 +67,21 @@ async function confirmCorrection(
   original: string,
   name: string,
 ): Promise<boolean> {
-  const lines = [
-    t('exercise.renameWarning', { original, name, amount: await amountOfWork(original) }),
-  ];
-  const names = claimants(target, original).join(' / ');
-  if (names) lines.push(t('exercise.renameTaken', { names }));
+  const names = { original: currentName(target, original), name };
+  const lines = [t('exercise.renameWarning', { ...names, amount: await amountOfWork(original) })];
   if (hasOwnWork(target, name))
     lines.push(t('exercise.renameSetsAside', { name, amount: await amountOfWork(name) }));
   const content = html`${lines.map((line) => html`<p>${line}</p>`)}`;
-  return confirmDialog(
-    t('exercise.renameTitle', { original, name }),
-    content,
-    t('exercise.renameAction'),
-  );
+  return confirmDialog(t('exercise.renameTitle', names), content, t('exercise.renameAction'));
 }
 
 function correct(target: Assignment, original: string, name: string): void {
-  saveCorrection({ assignment: target.id, class: classCode.value, name, original });
+  const [code, limit] = [classCode.value, attemptLimit.value];
+  takeOver({ assignment: target.id, class: code, name, original });
+  if (name !== studentName()) {
+    saveName(name);
+    adoptSettings(target, code, limit);
+  }
   focusName();
 }
 
@@ -92,7 +106,7 @@ function correctionButton(target: Assignment, original: string, name: string): T
     aria-haspopup="dialog"
     @click=${() => requireName() && start()}
   >
-    ${t(label, { original, name })}
+    ${t(label, { original: currentName(target, original), name })}
   </button>`;
 }
 
@@ -108,7 +122,7 @@ function correctedName(target: Assignment, original: string, name: string): Temp
 
 /** Takes the place of the exercises under a name that has been corrected to another. */
 export function claimedName(claims: Correction[]): TemplateResult {
-  const values = { original: studentName(), names: claims.map(({ name }) => name).join(' / ') };
+  const values = { original: studentName(), names: latestNames(claims).join(' / ') };
   const takeBack = async (): Promise<void> => {
     const [title, warning] = [t('exercise.undoRename'), t('exercise.takeBack', values)];
     if (!(await confirmDialog(title, html`<p>${warning}</p>`, title))) return;
@@ -123,8 +137,21 @@ export function claimedName(claims: Correction[]): TemplateResult {
   </p>`;
 }
 
+/** The name that the student had typed, if a file has replaced it with its own. */
+export const nameBeforeLoading = signal('');
+
+/** Offers to carry the file's work over to that name, unless it has been corrected or is the file's original. */
+function loadedName(target: Assignment): Content {
+  const [typed, original] = [nameBeforeLoading.value, identityFor(studentName()).student];
+  if (!typed || identityFor(typed).student !== typed || sameName(typed, original)) return nothing;
+  return html`<p class="other-work loaded-name">
+    ${t('exercise.loadedNameOffer', { typed, name: studentName() })}
+    ${correctionButton(target, original, typed)}
+  </p>`;
+}
+
 /** Without this, a student who spells their name differently would think that their work is lost. */
-export function otherNames(target: Assignment): Content {
+function otherNames(target: Assignment): Content {
   const name = studentName();
   const original = identityFor(name).student;
   if (original !== name) return correctedName(target, original, name);
@@ -134,8 +161,12 @@ export function otherNames(target: Assignment): Content {
   if (names.length === 0) return nothing;
   const text = hasOwnWork(target, name) ? 'exercise.separateNames' : 'exercise.otherNames';
   return html`<p class="other-work other-names">
-      ${t(text, { names: names.join(' / ') })}
-      ${name ? names.map((other) => correctionButton(target, other, name)) : nothing}
-    </p>
-    ${engineStatus(isAsking.value)}`;
+    ${t(text, { names: names.map((other) => currentName(target, other)).join(' / ') })}
+    ${name ? names.map((other) => correctionButton(target, other, name)) : nothing}
+  </p>`;
+}
+
+/** Says how the student's name relates to the work in this browser, and offers the corrections. */
+export function nameNotes(target: Assignment): TemplateResult {
+  return html`${loadedName(target)} ${otherNames(target)} ${engineStatus(isAsking.value)}`;
 }

@@ -22,7 +22,7 @@ import { narratesInPanel } from './playback.ts';
 import { diagramPrompt } from './prompt.ts';
 import { selectBroker } from './questions.ts';
 import { playsSolution } from './solution.ts';
-import { asksForName, opening, type View, view } from './state.ts';
+import { isSomeoneElses, opening, type View, view } from './state.ts';
 
 /** Commands always go at the end of the run, so a message of the past cannot be intercepted. */
 function select(selection: Selection, anchor: SVGElement): void {
@@ -79,8 +79,8 @@ function stage(current: View): Content {
 }
 
 export function exerciseLayout(): TemplateResult {
-  // Closing the exercise has to wait for the simulator, and the question must not.
-  const current = asksForName() ? undefined : view.value;
+  // Closing the exercise has to wait for the simulator, and hiding it from the next student must not.
+  const current = view.value && !isSomeoneElses(view.value) ? view.value : undefined;
   if (!current && opening.value) return loadingPage(opening.value);
   if (!current) return pageFrame({ title: t('exercise.title'), isListed: true }, exerciseList());
   const picture = movesScene.value;

@@ -16,7 +16,7 @@ import {
 } from './assignment.ts';
 import { type Assignment, assignments, type Entry } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
-import { claimedName, otherNames } from './correction.ts';
+import { claimedName, nameNotes } from './correction.ts';
 import { nameField, nameQuestion, requireName } from './name-form.ts';
 import { removeButton } from './removal.ts';
 import { loadButton } from './resume.ts';
@@ -68,7 +68,7 @@ function exerciseCards(): TemplateResult {
 function homework(target: Assignment): TemplateResult {
   const claims = claimsFor(studentName());
   if (claims.length > 0) return html`${claimedName(claims)} ${removeButton(target)}`;
-  return html`${otherNames(target)} ${otherCodeLinks(studentName())} ${formerWorkNotice()}
+  return html`${nameNotes(target)} ${otherCodeLinks(studentName())} ${formerWorkNotice()}
     ${exerciseCards()} ${submitButton(target, 'primary')}
     <p class="button-row">
       ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>

@@ -41,7 +41,7 @@ function workAs(name: string, target: Assignment): void {
 let entered = '';
 
 /** Each key press changes the name, and on the way to "Anna" it must not change the settings of "Ann". */
-function completeName(): void {
+export function completeName(): void {
   if (!sameName(entered, studentName())) forgetUnusedName(entered);
   entered = studentName();
   keepSettings();

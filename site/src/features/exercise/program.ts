@@ -32,6 +32,10 @@ function runningTest({ variant }: View): (typeof testing.value)[number] | undefi
   return testing.value.find((other) => other.variant === variant);
 }
 
+export function cancelTests(): void {
+  for (const { canceler } of testing.value) canceler.abort();
+}
+
 function stageIDs({ entry }: Variant, below = Infinity): string[] {
   return entry.exercise.parts.filter(({ stage }) => stage && stage < below).map(({ id }) => id);
 }

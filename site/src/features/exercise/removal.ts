@@ -31,9 +31,10 @@ function workLine({ name, assignment, count }: AssignmentWork): TemplateResult {
 function correctionNotes(names: string[]): TemplateResult[] {
   return savedCorrections()
     .filter(({ original }) => names.includes(normalizeName(original)))
-    .map(({ name, original, assignment: id }) => {
+    .map(({ name, original, replaces = [], assignment: id }) => {
       const text = names.includes(name) ? 'exercise.removeCorrected' : 'exercise.removeClaimed';
-      return html`<p>${t(text, { name, original, assignment: titleOf(id) })}</p>`;
+      const earlier = replaces.join(' / ') || original;
+      return html`<p>${t(text, { name, original: earlier, assignment: titleOf(id) })}</p>`;
     });
 }
 

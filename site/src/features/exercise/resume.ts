@@ -12,10 +12,12 @@ import { filePicker, textOf } from '../../ui/file-input.ts';
 import { adoptSettings, attemptLimit, classCode, entries } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel } from './class-code.ts';
+import { nameBeforeLoading } from './correction.ts';
+import { completeName } from './name-form.ts';
 import { conflicts, contestedAnswers, hasAnswersOf } from './rules/merge.ts';
 import { rememberExercises } from './saved/assignments.ts';
 import { formerEntry, hasWorkUnder } from './saved/attempts.ts';
-import { claimsOn, identityOf, saveCorrection } from './saved/corrections.ts';
+import { claimsOn, identityOf, latestNames, takeOver } from './saved/corrections.ts';
 import {
   type LoadedWork,
   mergeAttempts,
@@ -103,8 +105,9 @@ async function load(file: File, target: Assignment): Promise<void> {
   const answers = (await Promise.all(pairsOf(work).map(differingAnswers))).flat();
   const name = chooseName(target, submission);
   const hides = hidesWork(target, name, identity);
-  const names = claimsOn({ assignment: target.id, class: identity.class, name: identity.student })
-    .flatMap((claim) => (sameName(claim.name, name) ? [] : claim.name))
+  const claims = claimsOn({ assignment: target.id, class: identity.class, name: identity.student });
+  const names = latestNames(claims)
+    .filter((other) => !sameName(other, name))
     .join(' / ');
   const question = html`
     ${names ? html`<p>${t('exercise.loadClaimed', { names })}</p>` : nothing}
@@ -120,20 +123,27 @@ async function load(file: File, target: Assignment): Promise<void> {
   saveMerged(merges);
   // The file may have work on exercises that the assignment had on the other computer.
   rememberExercises({ id: target.id, exercises: Object.keys(submission.work ?? {}) });
-  saveCorrection({
+  takeOver({
     assignment: target.id,
     class: submission.class,
     name,
     original: identity.student,
   });
+  const typed = studentName();
   saveName(name);
   enterAssignment(target.id);
   adoptSettings(target, submission.class, submission.attempts);
+  completeName();
   const skipped = titlesOf(merges.filter(({ work, loaded }) => !hasAnswersOf(work, loaded)));
   const lines = [
     t(skipped ? 'exercise.loadedExcept' : 'exercise.loaded', { file: file.name, titles: skipped }),
   ];
-  if (!sameName(submission.class, classCode.value))
+  const isSameClass = sameName(submission.class, classCode.value);
+  if (typed && !sameName(typed, name)) {
+    lines.push(t('exercise.loadedName', { typed, name }));
+    if (isSameClass) nameBeforeLoading.value = typed;
+  }
+  if (!isSameClass)
     lines.push(t('exercise.loadedElsewhere', { link: classLabel(submission.class) }));
   else if (submission.attempts !== attemptLimit.value)
     lines.push(t('exercise.loadedOtherLimit', { n: submission.attempts, m: attemptLimit.value }));

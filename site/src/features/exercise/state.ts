@@ -299,7 +299,7 @@ async function reloadIfStale(current: View): Promise<void> {
 }
 
 /** Reports whether the tab now has no name, or one that leads to other work. */
-function isSomeoneElses({ variant }: View): boolean {
+export function isSomeoneElses({ variant }: View): boolean {
   const [shown, current] = [variant.identity, variantOf(variant.entry).identity];
   return (
     !!assignment &&

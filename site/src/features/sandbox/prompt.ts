@@ -31,7 +31,7 @@ export class Prompt {
   private readonly interpreter: Interpreter;
   private readonly text = signal('');
   private readonly completions = signal<string[]>([]);
-  private readonly entered: string[] = [];
+  private entered: string[] = [];
   private recallOffset = 0;
 
   constructor(interpreter: Interpreter) {
@@ -58,6 +58,13 @@ export class Prompt {
     </form>`;
   }
 
+  /** Forgets all that was typed, including whatever a running script would put back. */
+  clear(): void {
+    this.entered = [];
+    this.recallOffset = 0;
+    void this.setText('');
+  }
+
   private async setText(prefix: string): Promise<void> {
     this.text.value = prefix;
     this.completions.value = [];
@@ -76,12 +83,14 @@ export class Prompt {
     e.preventDefault();
     const script = this.text.value;
     if (script.trim() === '') return;
-    this.entered.push(script);
+    const { entered } = this;
+    entered.push(script);
     this.recallOffset = 0;
     void this.setText('');
     const rest = await this.interpreter.run(script);
+    if (!rest || entered !== this.entered) return;
     // The reader may have begun to type the next command.
-    if (rest) this.text.value = [rest, this.text.value].filter(Boolean).join('\n');
+    this.text.value = [rest, this.text.value].filter(Boolean).join('\n');
   }
 
   private recall(offset: number): void {

@@ -3,6 +3,7 @@
 // whenever the time advances (playback.ts).
 
 import { signal } from '@preact/signals-core';
+import { nothing, render } from 'lit-html';
 import type { Scene } from '../../gen/diagram.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { type Annotations, annotated, roomKey, withControls } from './annotations.ts';
@@ -160,6 +161,13 @@ export class Diagram {
     if (fromMs === Infinity) return Promise.resolve(true);
     this.element.toggleAttribute('data-playing', true);
     return this.#playback.start(untilMs);
+  }
+
+  /** Removes the picture, which otherwise stays until another scene replaces it. */
+  clear(): void {
+    this.#playback.stop(Infinity, false);
+    this.shownScene.value = this.#previous = this.#fitted = undefined;
+    render(nothing, this.element);
   }
 
   /** Skips to the end of the animation. */

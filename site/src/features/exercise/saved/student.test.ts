@@ -5,7 +5,14 @@ import { useBrowser, useTab } from '../../../testing/storage.ts';
 import { applyEdit } from '../rules/record.ts';
 import { rememberExercises } from './assignments.ts';
 import { savedIdentities, saveEdit, updateAfter } from './attempts.ts';
-import { claimsOn, identityOf, saveCorrection, savedCorrections } from './corrections.ts';
+import {
+  claimsOn,
+  identityOf,
+  latestNames,
+  saveCorrection,
+  savedCorrections,
+  takeOver,
+} from './corrections.ts';
 import {
   declineName,
   homeworkByAssignment,
@@ -96,6 +103,26 @@ test('removal covers the names that were corrected, in every class, and leaves n
     { 'controllerscope.exercise.removals': JSON.stringify(['ada', 'adda', 'addda'].map(nameTag)) },
   );
   assert.deepEqual(who(), ['', '']);
+});
+
+test('a later correction replaces the earlier ones, until it is undone', () => {
+  rememberExercises({ id: 'week', exercises: ['sample'] });
+  const as = (name: string) => ({ assignment: 'week', class: '', name });
+  const claimants = (): string[] =>
+    ['Adda', 'Ada', 'Ada L'].map((name) => latestNames(claimsOn(as(name))).join());
+  for (const name of ['Ada', 'Ada L']) takeOver({ ...as(name), original: 'Adda' });
+  assert.deepEqual(claimants(), ['ada l', 'ada l', '']);
+  assert.deepEqual(ownNames('Ada L'), ['ada l', 'adda', 'ada']);
+  correct('Ada L', 'Ada L');
+  assert.deepEqual(claimants(), ['ada', '', '']);
+  assert.deepEqual(ownNames('Ada L'), ['ada l']);
+  for (const name of ['Ada L', 'Ada']) takeOver({ ...as(name), original: 'Adda' });
+  assert.deepEqual(claimants(), ['ada', '', 'ada']);
+  removeNames(ownNames('Ada'));
+  assert.deepEqual(Object.keys(localStorage).sort(), [
+    'controllerscope.exercise.exercises:week',
+    'controllerscope.exercise.removals',
+  ]);
 });
 
 test("removal takes the name from the student's other tabs, but not a classmate's", () => {

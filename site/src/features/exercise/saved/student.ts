@@ -90,7 +90,9 @@ export function ownNames(name: string): string[] {
   // The loop also visits the names that it adds.
   for (const known of names) {
     for (const correction of savedCorrections()) {
-      if (correction.name === known) names.add(normalizeName(correction.original));
+      if (correction.name !== known) continue;
+      for (const earlier of [correction.original, ...(correction.replaces ?? [])])
+        names.add(normalizeName(earlier));
     }
   }
   return [...names];
