@@ -119,6 +119,7 @@ play +2s
 skew 1 -20m
 wait 1h30m
 until idle
+until quiet
 until broker[2].replica[orders-1].role = leader # a comment
 run
 expect count(context[0].liveBrokerEpochs) = 2 and not zk[/controller]
