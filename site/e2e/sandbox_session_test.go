@@ -153,8 +153,10 @@ func TestPastedSetupPlaysOut(t *testing.T) {
 	p.waitForText(".log-outcome", "t-0")
 	require.NotContains(t, p.text("#stage"), "starting")
 
-	p.tryCommand("cluster brokers=3\nbroker start 3\nbroker kil 3")
+	const mistyped = "cluster brokers=3\nbroker start 3\nbroker kil 3"
+	p.tryCommand(mistyped)
 	p.waitForText(".command-output", "did you mean")
-	require.Equal(t, "broker kil 3", eval[string](p, query(commandInput)+".value"))
+	require.Equal(t, mistyped, eval[string](p, query(commandInput)+".value"))
+	require.Contains(t, p.requireMatchesNativeRun().Script, "cluster brokers=1,2\n")
 	p.requireNoErrors()
 }

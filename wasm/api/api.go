@@ -11,7 +11,7 @@
 //   - trace returns the events of the current run that the client does not have yet.
 //   - actions lists the pending actions and the available commands at an event.
 //   - intercept lists the ways to delay or drop a message of the cluster diagram.
-//   - split divides script text into commands for act.
+//   - split divides script text into commands for act, and check parses a script file without running it.
 //   - redact replaces the secrets in script text, as load and act do before they run it.
 //   - narrate explains the current run as a list of steps.
 //   - scene builds the animated diagram of one step.
@@ -112,6 +112,7 @@ var handlers = map[string]func(*API, string) (any, error){
 	"actions":   jsonHandler((*API).actions),
 	"intercept": jsonHandler((*API).intercept),
 	"split":     jsonHandler((*API).split),
+	"check":     jsonHandler((*API).check),
 	"redact":    jsonHandler((*API).redact),
 	"narrate":   jsonHandler((*API).narrate),
 	"diagnose":  jsonHandler((*API).diagnose),

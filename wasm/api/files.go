@@ -71,6 +71,11 @@ func (a *API) open(file runFile) (any, error) {
 	return openResponse{loadResponse: loaded}, err
 }
 
+func (*API) check(file runFile) (any, error) {
+	_, err := scenario.Parse("script", file.Text)
+	return struct{}{}, err
+}
+
 // openTrace runs the setup, script and seed of a trace again, since only an open run can be continued.
 func (a *API) openTrace(text string) (any, error) {
 	recorded, err := trace.Read("trace", []byte(text))

@@ -81,6 +81,11 @@ func TestSplitNeedsNoRun(t *testing.T) {
 	require.Equal(t, "[]", New().Call("split", `{"script":"# a comment"}`))
 }
 
+func TestCheck(t *testing.T) {
+	require.Equal(t, "{}", New().Call("check", `{"text":"cluster brokers=1\nbroker start 1"}`))
+	require.Contains(t, New().Call("check", `{"text":"cluster brokers=1\nbroker kil 1"}`), `"error":"script:2:`)
+}
+
 func TestSummarize(t *testing.T) {
 	const state = `{"broker":{"0":{"up":true}},"controller":{"0":{"isActive":true}},` +
 		`"context":{"0":{"partitionAssignments":{"t-0":[{"replicas":[1]}]}}}}`

@@ -149,6 +149,7 @@ interface Methods {
   actions: [api.ActionsRequest, api.ActionsResponse];
   intercept: [api.InterceptRequest, api.MessageMenu];
   split: [api.SplitRequest, string[]];
+  check: [api.RunFile, object];
   redact: [api.RunFile, api.RedactResponse];
   narrate: [api.NarrateRequest, api.NarratedStep[]];
   scene: [api.SceneRequest, Scene];
@@ -219,6 +220,11 @@ export function openRun(run: api.Inputs): Promise<api.LoadResponse> {
 /** Does the same with the text of a script file or a trace. */
 export function openFile(text: string): Promise<api.OpenResponse> {
   return makeCurrent(() => call('open', { text }));
+}
+
+/** Throws the first syntax error of a script file, without running it. */
+export async function checkScript(text: string): Promise<void> {
+  await call('check', { text });
 }
 
 /** As in dump.SampleBytes. Sending all of a large file would take seconds. */

@@ -87,7 +87,9 @@ async function interpret(script: string): Promise<ScriptResult> {
   const openScript = session.value?.openScript;
   if (!openScript || !isWholeRun(script)) return runScript(script);
   const setup = splitSetup(script);
-  const succeeded = await openScript(setup?.cluster ?? script);
+  // A typo in a later line must not cost the reader the current cluster.
+  const isValid = !setup || (await enqueue(() => engine.checkScript(script)));
+  const succeeded = isValid && (await openScript(setup?.cluster ?? script));
   if (succeeded && setup) {
     const { rest, ...result } = await runScript(setup.commands);
     return { ...result, rest: rest.trimStart() };
