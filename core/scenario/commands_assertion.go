@@ -38,7 +38,7 @@ func (r *Run) expect(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	if scope := r.Scope(); !r.holds(line, scope) {
+	if scope := r.Scope(); !line.Expr.True(scope) {
 		return r.failure(line, scope.Event, "expression is false")
 	}
 	return nil
@@ -49,7 +49,7 @@ func (r *Run) never(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	if r.holds(line, r.Scope()) {
+	if line.Expr.True(r.Scope()) {
 		return r.failure(line, nil, "expression is already true")
 	}
 	r.nevers = append(r.nevers, line)

@@ -83,7 +83,7 @@ func (r *Run) advanceClock(line *script.Line) error {
 		return errNotRecorded
 	}
 	// The expression is checked after each event, but "play" or a resumed line may not begin with one.
-	r.until, r.reached = line, (line.Command == "play" || r.resuming) && r.holds(line, r.Scope())
+	r.until, r.reached = line, (line.Command == "play" || r.resuming) && line.Expr.True(r.Scope())
 	defer func() { r.until = nil }()
 	return r.runClock(line, func() bool { return r.reached || r.aborted() })
 }
@@ -167,7 +167,7 @@ func (r *Run) untilTrue(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	r.until, r.reached = line, r.holds(line, r.Scope())
+	r.until, r.reached = line, line.Expr.True(r.Scope())
 	defer func() { r.until = nil }()
 	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
 		return err

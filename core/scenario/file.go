@@ -17,7 +17,6 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/kafka/redact"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
@@ -56,7 +55,7 @@ func ReadFile(name, text string) (Inputs, error) {
 		if err != nil {
 			// Describing an error is slow, and a log that was given by mistake has one on every line.
 			if errorCount++; errorCount == script.MaxErrors {
-				_, err = Parse(name, new(redact.Redactor).PrivateKeys(text))
+				_, err = Parse(name, text)
 				return Inputs{}, err
 			}
 		}

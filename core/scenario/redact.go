@@ -1,14 +1,12 @@
 package scenario
 
-// This file replaces the secrets in a script before it runs.
+// This file replaces the secrets that a script's commands are known to have, and finds the lines that may have others.
 //
 // Redacting a script only when it is saved would not do. The state holds znodes and encrypted passwords, so the
-// events and their hashes depend on the secrets, and the saved script would not reproduce them. If the simulation
-// only ever sees placeholders, then neither its trace nor its inputs have anything to hide.
+// events and their hashes depend on the secrets, and the saved script would not reproduce them. Free text, such as a
+// znode's data, is never changed, because there is no telling where a secret in it ends, or what depends on it.
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -18,74 +16,118 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// ErrDependsOnSecret refuses an expression whose verdict would change with the secrets hidden.
-var ErrDependsOnSecret = errors.New("the result depends on the text of a secret, which is replaced before the " +
-	`script runs; compare the secret's whole value, with "=" or "!="`)
-
 // Redacted returns the inputs with placeholders for the secrets in Props, Setup and Script, and the lines of the
-// file that had one. If a run's inputs or trace may be saved, start it with the result, and r as Options.Secrets.
-func (in Inputs) Redacted(r *redact.Redactor) (redacted Inputs, lines []int) {
+// file that had one. If a run's inputs or trace may be saved, start it with the result. Its only error wraps
+// [script.ErrSearchesSecret].
+func (in Inputs) Redacted(r *redact.Redactor) (redacted Inputs, lines []int, err error) {
 	r.Reserve(in.Setup + in.Script)
 	in.Props = maps.Clone(in.Props)
 	for _, key := range slices.Sorted(maps.Keys(in.Props)) {
-		in.Props[key] = r.Value(key, in.Props[key], redact.Configs)
-	}
-	redactPart := func(text *string, offset int) {
-		var numbers []int
-		*text, numbers = Redact(*text, r)
-		for _, number := range numbers {
-			lines = append(lines, offset+number)
+		if r.Hides(key, in.Props[key]) {
+			in.Props[key] = r.Secret(in.Props[key])
 		}
 	}
-	redactPart(&in.Setup, in.setupOffset)
-	redactPart(&in.Script, in.scriptOffset)
-	return in, lines
-}
-
-// Redact returns script text with placeholders for its secrets, and the lines that had one. Text without secrets
-// is returned as it is.
-func Redact(text string, r *redact.Redactor) (redacted string, lines []int) {
-	r.Reserve(text)
-	return grammar.Redact(text, r, func(line *script.Line) { redactArguments(line, r) })
-}
-
-// quotable returns a line as an error may quote it.
-func quotable(line *script.Line) string {
-	text, _ := Redact(line.String(), new(redact.Redactor))
-	return text
-}
-
-// holds evaluates the expression of a line. If hiding the secrets has changed the verdict, it ends the run, with an
-// error that does not quote the line: that may have a part of a secret.
-func (r *Run) holds(line *script.Line, scope *script.Scope) bool {
-	if r.violated == nil && line.Expr.DependsOnSecret(scope) {
-		r.violated = fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, line.Command, ErrDependsOnSecret)
+	for _, part := range in.parts() {
+		margin := strings.Repeat("\n", part.offset)
+		text, numbers, err := grammar.Redact(in.Name, margin+*part.text, r, func(l *script.Line) { redactLine(l, r) })
+		if err != nil {
+			return Inputs{}, nil, err
+		}
+		*part.text, lines = strings.TrimPrefix(text, margin), append(lines, numbers...)
 	}
-	return line.Expr.True(scope)
+	return in, lines, nil
 }
 
-func redactArguments(line *script.Line, r *redact.Redactor) {
+// part is the setup or the script, and the number of lines that precede it in its file.
+type part struct {
+	text   *string
+	offset int
+}
+
+func (in *Inputs) parts() []part {
+	return []part{{&in.Setup, in.setupOffset}, {&in.Script, in.scriptOffset}}
+}
+
+func redactLine(line *script.Line, r *redact.Redactor) {
 	setsConfigs := slices.Contains([]string{"config set", "broker config", "topic create"}, line.Command)
 	for i, option := range line.Options {
-		syntax := redact.Data
-		if strings.Contains(option.Key, ".") || setsConfigs && option.Key != "broker" {
-			syntax = redact.Configs
+		isConfig := setsConfigs && option.Key != "broker" || line.Command == "cluster" && strings.Contains(option.Key, ".")
+		if isConfig && r.Hides(option.Key, option.Value) {
+			line.Options[i].Value = r.Secret(option.Value)
 		}
-		line.Options[i].Value = r.Value(option.Key, option.Value, syntax)
 	}
-	for i, arg := range line.Args {
-		line.Args[i].Text = r.Text(arg.Text, redact.SyntaxOf(line.Text("PATH")))
-	}
-	if shell := line.Shell; line.Command == "echo" {
-		if text := r.Text(shell.Echo(), redact.File); text != shell.Echo() {
-			shell.Args = []string{"-n", text}
-			if line, isWhole := strings.CutSuffix(text, "\n"); isWhole {
-				shell.Args = []string{line}
-			}
-		}
-	} else if shell != nil {
+	if shell := line.Shell; shell != nil && line.Command != "echo" && line.Command != "cat" {
 		files := map[string]string{tools.Stdin: shell.Input}
 		command := tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files}.Redacted(r)
 		shell.Args, shell.Typed, shell.Input = command.Args, command.Typed, command.Files[tools.Stdin]
 	}
+}
+
+// SuspectLine is a line that may hold a secret.
+type SuspectLine struct {
+	Number int // in the file
+	Text   string
+}
+
+// SuspectLines returns the lines to ask about before the inputs or their trace go to others: those that look as if
+// they had a secret, that repeat one which r has replaced, or whose secret has not been replaced.
+func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
+	topics := map[string]bool{}
+	isSuspect := r.Suspects(in.Setup+in.Script, topics)
+	commands := [2]map[int]*script.Line{{}, {}} // of each part, by number
+	for i, part := range in.parts() {
+		for line, err := range grammar.Lines("", *part.text) {
+			if err == nil && line.Command != "" {
+				commands[i][line.Number] = line
+				addTopics(topics, line)
+			}
+		}
+	}
+	for i, part := range in.parts() {
+		for j, text := range strings.Split(*part.text, "\n") {
+			text = strings.TrimSpace(text)
+			line := commands[i][j+1]
+			if line == nil && isSuspect(text) ||
+				line != nil && (isSuspect(strings.TrimPrefix(text, line.Command)) || redactedText(line) != line.String()) {
+				suspects = append(suspects, SuspectLine{part.offset + j + 1, text})
+			}
+		}
+	}
+	return suspects
+}
+
+// addTopics adds the topics that a command names to a set.
+func addTopics(topics map[string]bool, line *script.Line) {
+	for _, arg := range line.Args {
+		if arg.Kind == script.Partition {
+			topics[arg.Topic] = true
+		} else if topic, ok := strings.CutPrefix(arg.Text, "topics/"); ok && arg.Kind == script.Entity || arg.Name == "T" {
+			topics[topic] = true
+		}
+	}
+	if line.Shell != nil {
+		topics[tools.Command{Name: line.Command, Args: line.Shell.Args}.Topic()] = true
+	}
+}
+
+// redactedText returns a line without the secrets that its grammar has parsed.
+func redactedText(line *script.Line) string {
+	copied := *line
+	if copied.Options = slices.Clone(line.Options); line.Shell != nil {
+		copied.Shell = new(*line.Shell)
+	}
+	if redactLine(&copied, new(redact.Redactor)); copied.String() != line.String() {
+		copied.Comment = "" // it may repeat them
+	}
+	return copied.String()
+}
+
+// quotable returns a line as an error may quote it. Only one that looks as if it had a secret is cut, so that an
+// ordinary one, such as a check of a fencing token, stays whole.
+func quotable(line *script.Line) string {
+	text := redactedText(line)
+	if new(redact.Redactor).Suspects(text, nil)(text) {
+		return redact.Mask(text, false)
+	}
+	return text
 }

@@ -202,47 +202,56 @@ func unpackLink(t *testing.T, link string) string {
 
 func TestPasswordsAreNeitherSharedNorStored(t *testing.T) {
 	t.Parallel()
-	const (
-		setup   = "cluster brokers=0 password.encoder.secret=hush1\nbroker start 0\nuntil idle\n"
-		command = "config set brokers/0 listener.name.a.ssl.key.password=hush2"
-	)
-	events := runNatively(t, scenario.Inputs{Setup: setup, Script: command + "\nuntil idle\n", Seed: 1}).Events
-	history := []any{[]any{-1, -1, "", ""}, []any{0, -1, command, "until idle"}}
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
-	open := func(link string, entries int) {
-		p.load(link)
-		p.waitForHistory(entries)
-		p.waitFor("[data-action=play-from-start]")
-		p.openShareDialog() // which waits for the link to be checked
-		require.Empty(t, p.text(".notice"))
-		p.execute(query("dialog[open]") + ".close()")
-	}
-	open("sandbox/#v=5&seed=1&k="+packLink(t, setup, "", history)+"&c="+events[len(events)-1].Hash.String(), 2)
-
-	p.press("/")
-	p.changeRun(func() { p.submitText(".command-line textarea", `zk create /a {"password":"hush2"}`) })
+	p.openSandbox("sandbox/")
+	p.runCommand("kafka-configs.sh --bootstrap-server k:9092 --alter --broker 0 --add-config ssl.key.password=hush")
 	p.waitForText(".command-output", "Replaced the secrets in this command")
-	require.Empty(t, p.text(".notice"))
 	p.execute("document.activeElement.blur()")
 	p.waitUntil("Boolean(history.state)")
 	remembered := unpackLink(t, eval[string](p, "history.state"))
-	link := p.copyFromShareDialog("Copy link")
+	link := p.copyFromShareDialog("Copy link") // without a question
 	p.clickShareButton("Script")
 	p.clickShareButton("Trace (JSON)")
 	for _, text := range []string{
 		remembered, unpackLink(t, link), string(p.download("sandbox.txt")), string(p.download("sandbox.trace.json")),
 	} {
-		require.Contains(t, text, "ssl.key.password=(redacted-2)")
+		require.Contains(t, text, "ssl.key.password=(redacted-1)")
 		require.NotContains(t, text, "hush")
 	}
 
-	open(strings.TrimPrefix(link, p.base), 3)
-	require.Equal(t, 2, strings.Count(p.inputs(), "(redacted-2)"))
+	p.load(strings.TrimPrefix(link, p.base))
+	p.waitForHistory(2)
 	p.runScriptFile(oneBroker)
 	stored := eval[string](p, "JSON.stringify(sessionStorage)")
-	require.Contains(t, stored, "ssl.key.password=(redacted-2)")
+	require.Contains(t, stored, "ssl.key.password=(redacted-1)")
 	require.NotContains(t, stored, "hush")
-	p.requireNoErrors()
+}
+
+func TestShareAsksAboutLinesThatMayHoldASecret(t *testing.T) {
+	t.Parallel()
+	const (
+		setup   = "cluster brokers=0 password.encoder.secret=hush1\nbroker start 0\nuntil idle\n"
+		command = `zk create /a {"password":"<b>hush2"}`
+	)
+	events := runNatively(t, scenario.Inputs{Setup: setup, Script: command + "\nuntil idle\n", Seed: 1}).Events
+	history := []any{[]any{-1, -1, "", ""}, []any{0, -1, command, "until idle"}}
+	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
+	p.load("sandbox/#v=5&seed=1&k=" + packLink(t, setup, "", history) + "&c=" + events[len(events)-1].Hash.String())
+	p.waitForHistory(2)
+
+	p.click("[data-action=share]")
+	p.waitForText(".suspect-lines", command)
+	require.Contains(t, p.text(".suspect-lines"), "cluster brokers=0 password.encoder.secret=hush1")
+	require.Empty(t, p.text(".notice"), "a stored link replays with its hash")
+	p.requireAccessible("question about secrets")
+	p.click("[data-action=cancel]")
+	p.waitUntil("controllerscopePage.ready()")
+	require.False(t, p.exists(".share"))
+
+	p.click("[data-action=share]")
+	p.click("[data-action=confirm]")
+	p.clickShareButton("Script")
+	require.Contains(t, string(p.download("sandbox.txt")), command)
 }
 
 func TestSandboxSaysOnceThatItReplacedSecrets(t *testing.T) {
@@ -251,6 +260,7 @@ func TestSandboxSaysOnceThatItReplacedSecrets(t *testing.T) {
 		output  = ".command-output"
 		note    = "Replaced the secrets in "
 		refusal = "the result depends on the text of a secret"
+		set     = "config set brokers/0 my.plugin=hush"
 	)
 	for _, size := range []viewport{smallProjector, phone} {
 		p := newPage(t, pageOptions{viewport: size})
@@ -262,26 +272,22 @@ func TestSandboxSaysOnceThatItReplacedSecrets(t *testing.T) {
 			p.requireUncovered(output)
 			require.Empty(t, p.text(".notice"), "it would cover the field")
 		}
-		p.runCommand("zk create /a password=hush")
+		p.runCommand(set)
 		requireNote("this command")
 
 		before := p.inputs()
-		p.tryCommand("expect zk[/a].data contains hus")
+		p.tryCommand("expect zk[/config/brokers/0].data contains hus")
 		require.Contains(t, p.text(output), refusal)
 		require.NotContains(t, p.text(output), note)
 		require.Equal(t, before, p.inputs())
-		p.runCommand(`expect zk[/a].data = "password=hush"`)
+		p.runCommand("expect zk[/config/brokers/0].data contains hush")
 		require.Empty(t, p.text(".notice"), "the whole value can be compared")
 
-		p.runCommand("zk create /b password=hush\n# a comment\nzk create /c secret=hush2")
+		p.runCommand(set + "2\n# a comment\n" + set + "3")
 		requireNote("lines 1, 3")
-		p.runCommand("zk create /d password=hush\nexpect zk[/d].data contains hus")
-		requireNote("line 1")
-		require.Contains(t, p.text(output), refusal)
 
-		p.runCommand("cluster brokers=0\nbroker start 0\nuntil idle\nzk create /a password=hush\nuntil idle")
+		p.runCommand("cluster brokers=0\nbroker start 0\nuntil idle\n" + set + "\nuntil idle")
 		require.Contains(t, p.text(".notice"), note+"line 4")
 		require.Equal(t, 1, strings.Count(p.visibleText("body"), note))
-		p.requireNoErrors()
 	}
 }

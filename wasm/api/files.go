@@ -3,7 +3,6 @@ package api
 import (
 	"encoding/json"
 	"errors"
-	"slices"
 
 	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
@@ -67,8 +66,15 @@ func (a *API) open(file runFile) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := checkInputs(inputs); err != nil {
+		return nil, err
+	}
+	inputs, lines, err := inputs.Redacted(&a.secrets)
+	if err != nil {
+		return nil, err
+	}
 	loaded, err := a.loadInputs(inputs, false)
-	return openResponse{loadResponse: loaded}, err
+	return openResponse{loadResponse: loaded, RedactedLines: lines}, err
 }
 
 func (*API) check(file runFile) (any, error) {
@@ -101,11 +107,5 @@ func (a *API) openTrace(text string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	differs := a.current.Hash() != recorded.Hash()
-	if loaded.RedactedLines != nil { // the trace's hash covers the secrets, which the loaded run lacks
-		differs = !slices.EqualFunc(a.current.Trace().Events, recorded.Events, func(a, b *trace.Event) bool {
-			return a.ID == b.ID && a.Name() == b.Name()
-		})
-	}
-	return openResponse{loadResponse: loaded, Differs: differs}, nil
+	return openResponse{loadResponse: loaded, Differs: a.current.Hash() != recorded.Hash()}, nil
 }

@@ -66,8 +66,6 @@ type traceRequest struct {
 // loadResponse has no trace if the request had OmitTrace.
 type loadResponse struct {
 	Trace any `json:"trace,omitempty" ts:"Trace,required"`
-	// RedactedLines are the lines of the script or file in which secrets were replaced.
-	RedactedLines []int `json:"redactedLines,omitempty"`
 	runResponse
 }
 
@@ -80,6 +78,8 @@ type redactResponse struct {
 // openResponse describes the run of a file.
 type openResponse struct {
 	loadResponse
+	// RedactedLines are the lines of a script file in which secrets were replaced.
+	RedactedLines []int `json:"redactedLines,omitempty"`
 	// Differs reports that the file is a trace whose events are not those of the run.
 	Differs bool `json:"differs,omitempty"`
 }

@@ -10,8 +10,8 @@ import (
 )
 
 // This file implements the read-only API methods: listing what the user can do at a trace event
-// ("actions") or to a message ("intercept"), splitting or redacting a script ("split", "redact") and
-// deriving values from a state ("summarize").
+// ("actions") or to a message ("intercept"), splitting a script ("split"), finding its secrets ("redact",
+// "suspect") and deriving values from a state ("summarize").
 
 func (a *API) actions(request actionsRequest) (any, error) {
 	run, err := a.runAt(request.At)
@@ -72,8 +72,16 @@ func (*API) split(request splitRequest) (any, error) {
 }
 
 func (a *API) redact(file runFile) (any, error) {
-	text, lines := scenario.Redact(file.Text, &a.secrets)
-	return redactResponse{text, lines}, nil
+	inputs, lines, err := scenario.Inputs{Name: "script", Script: file.Text}.Redacted(&a.secrets)
+	return redactResponse{inputs.Script, lines}, err
+}
+
+func (a *API) suspect(file runFile) (any, error) {
+	lines := []string{}
+	for _, line := range (scenario.Inputs{Script: file.Text}).SuspectLines(&a.secrets) {
+		lines = append(lines, line.Text)
+	}
+	return lines, nil
 }
 
 func (*API) summarize(request summarizeRequest) (any, error) {

@@ -20,6 +20,10 @@ func (a *API) load(request loadRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if inputs.Props != nil { // they come from a real cluster
+		settings, _, _ := scenario.Inputs{Props: inputs.Props}.Redacted(&a.secrets) // only a script can be refused
+		inputs.Props = settings.Props
+	}
 	return a.loadInputs(inputs, request.OmitTrace)
 }
 
@@ -27,7 +31,7 @@ func (a *API) loadInputs(inputs scenario.Inputs, omitTrace bool) (loadResponse, 
 	if err := checkInputs(inputs); err != nil {
 		return loadResponse{}, err
 	}
-	inputs, redactedLines := inputs.Redacted(&a.secrets)
+	a.secrets.Reserve(inputs.Setup + inputs.Script)
 	if a.current == nil || !reflect.DeepEqual(a.current.Inputs(), inputs) {
 		run, err := a.execute(inputs)
 		if err != nil {
@@ -36,7 +40,7 @@ func (a *API) loadInputs(inputs scenario.Inputs, omitTrace bool) (loadResponse, 
 		discard(&a.previous)
 		closeRun(a.setCurrent(run))
 	}
-	response := loadResponse{runResponse: newRunResponse(a.current), RedactedLines: redactedLines}
+	response := loadResponse{runResponse: newRunResponse(a.current)}
 	if !omitTrace {
 		response.Trace = a.current.Trace().JSONValue()
 	}
@@ -63,14 +67,8 @@ func (a *API) act(request actRequest) (any, error) {
 	}
 	a.lastRun, a.lastInputs = run, run.Inputs()
 	commandEvent, skipped := run.EventCount(), run.Err() != nil
-	command, _ := scenario.Redact(request.Command, &a.secrets)
-	before := a.current.Inputs()
-	if err := run.Append(command); errors.Is(err, scenario.ErrDependsOnSecret) {
-		// The run has ended, and its script may have a part of a secret.
-		discard(&a.replay)
-		_, errUndo := a.loadInputs(before, true)
-		return nil, errors.Join(err, errUndo)
-	} else if err != nil && !isScriptFailure(err) {
+	a.secrets.Reserve(request.Command)
+	if err := run.Append(request.Command); err != nil && !isScriptFailure(err) {
 		return nil, err
 	}
 	if replaced := a.setCurrent(run); replaced != nil {
@@ -152,7 +150,7 @@ func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
 // start returns a new run that has executed only its setup.
 func (a *API) start(inputs scenario.Inputs) (*scenario.Run, error) {
 	a.lastRun, a.lastInputs = nil, inputs
-	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents, Secrets: &a.secrets}
+	options := scenario.Options{Store: a.newStore(), Record: true, MaxEvents: a.maxEvents}
 	if a.current != nil {
 		options.Earlier = a.current.Trace()
 	}

@@ -18,6 +18,8 @@ var (
 	// the value that it compares a password with, or a password's config that lacks its equals sign.
 	secretArgument = regexp.MustCompile(`\b(set|create)\b.*?/(config|delegation_token)/\S+[\s\pZ]|\baddauth[\s\pZ]|` +
 		secretSuffix + `\]\s*!?=|\.` + password + `[\s\pZ]`)
+	// secretText matches the password of a login, and a line of a private key.
+	secretText = regexp.MustCompile(`:[^\s:@]+@|^[A-Za-z\d+/]+=+$|^[A-Za-z\d+/]{32,}$`)
 )
 
 // SecretSetting returns the offset of the first value that may be secret among the key=value pairs in text. If
@@ -48,12 +50,14 @@ func Mask(line string, plugins bool) string {
 	if match := secretArgument.FindStringIndex(head); match != nil {
 		start = min(start, match[1])
 	}
-	for _, redacted := range []string{Text(head), new(Redactor).Text(head, Data)} {
-		for i := range min(start, len(redacted)) {
-			if redacted[i] != head[i] {
-				start = i
-				break
-			}
+	if match := secretText.FindStringIndex(head); match != nil {
+		start = min(start, match[0])
+	}
+	redacted := Text(head)
+	for i := range min(start, len(redacted)) {
+		if redacted[i] != head[i] {
+			start = i
+			break
 		}
 	}
 	return line[:start] + strings.Repeat("*", utf8.RuneCountInString(line[start:]))

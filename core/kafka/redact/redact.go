@@ -2,8 +2,10 @@
 //
 // The functions are for output, and fail safe. Where Kafka stores secrets (configs and delegation tokens), they keep
 // only values known to be harmless, so plugin configs and malformed data cannot leak. Everywhere else, they cut text
-// where it looks like a credential. A [Redactor] is for text that is going to run, and replaces only whole values.
-// Znode names and config keys are always kept.
+// where it looks like a credential. Znode names and config keys are always kept.
+//
+// A [Redactor] is for a script, which has to keep its meaning. It replaces only the values that a command's grammar has
+// parsed as secrets, and points out the lines that may have others.
 //
 // No function modifies its argument: brokers and protocol traffic keep the real values.
 package redact
@@ -53,8 +55,9 @@ var (
 		`"config\\*"\s*:`,            // a config znode quoted in an error
 		`PRIVATE KEY(?: BLOCK)?-----`,
 		`\b(?:` + password + `|secret)s?\s+(?:is\s+|are\s+)?["']`,
-		`(?:^|\s)--?[\w-]*` + password + `s?\s`,                 // a command's option
-		`\bBearer\s|\bAuthorization\\*["']?\s*[:=]|\b(?-i:eyJ)`, // HTTP credentials, a JSON web token
+		`(?:^|\s)--?[\w-]*` + password + `s?\s`,                     // a command's option
+		`--(?:add-|delete-)?config[ =]\S*` + secretSuffix + `[\s:]`, // a config that lacks its equals sign
+		`\bBearer\s|\bAuthorization\\*["']?\s*[:=]|\b(?-i:eyJ)`,     // HTTP credentials, a JSON web token
 		`LoginModule\s+(?:required|requisite|sufficient|optional)\s|\buser_\w+=`,
 		`Value not specified for key\s|module control flag\s`, // JaasConfig quotes the rest of an unquoted password
 	}, "|"))
@@ -73,38 +76,25 @@ func Text(text string) string {
 	if !strings.ContainsAny(text, "=: ＝：") {
 		return text
 	}
-	text = replaceGroup(invalidSecret, text, hideAll)
+	text = hideGroup(invalidSecret, text)
 	if match := secretStart.FindStringIndex(text); match != nil {
 		text = text[:match[1]] + Placeholder
 	}
 	for _, pattern := range []*regexp.Regexp{digestHash, digestLogin, urlPassword} {
-		text = replaceGroup(pattern, text, hideAll)
+		text = hideGroup(pattern, text)
 	}
 	return text
 }
 
-func hideAll(string) string { return Placeholder }
-
-// replaceGroup replaces the first group that takes part in each match, if any does.
-func replaceGroup(pattern *regexp.Regexp, text string, replace func(string) string) string {
+// hideGroup replaces the first group of each match.
+func hideGroup(pattern *regexp.Regexp, text string) string {
 	var b strings.Builder
 	copied := 0
 	for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
-		if from, to := firstGroup(match); to > 0 {
-			b.WriteString(text[copied:from] + replace(text[from:to]))
-			copied = to
-		}
+		b.WriteString(text[copied:match[2]] + Placeholder)
+		copied = match[3]
 	}
 	return b.String() + text[copied:]
-}
-
-func firstGroup(match []int) (from, to int) {
-	for i := 2; i < len(match); i += 2 {
-		if match[i] >= 0 {
-			return match[i], match[i+1]
-		}
-	}
-	return 0, 0
 }
 
 // Properties redacts the entries of a server.properties file.
@@ -129,21 +119,22 @@ func TraceEvent(event env.TraceEvent) env.TraceEvent {
 	event.Data = events.MapText(event.Data, Text)
 	event.Changes = slices.Clone(event.Changes)
 	for i, change := range event.Changes {
-		event.Changes[i].After = changedValue(change)
+		event.Changes[i].After = StateValue(change.Path, change.After)
 	}
 	return event
 }
 
 var znodeData = state.Znode(state.Any).Data()
 
-func changedValue(change state.Change) any {
-	switch after := change.After.(type) {
+// StateValue redacts the value at a path of the state document.
+func StateValue(path state.Path, value any) any {
+	switch after := value.(type) {
 	case string:
-		if znodeData.Matches(change.Path) {
-			return string(Znode(znodeData.Keys(change.Path)[0], []byte(after)))
+		if znodeData.Matches(path) {
+			return string(Znode(znodeData.Keys(path)[0], []byte(after)))
 		}
 	case state.Record:
-		if state.Configs.Matches(change.Path) {
+		if state.Configs.Matches(path) {
 			config := make(state.Record, len(after))
 			for i, entry := range after {
 				text, _ := entry.Value.(string)
@@ -152,24 +143,24 @@ func changedValue(change state.Change) any {
 			return config
 		}
 	}
-	return mapStrings(change.After, Text)
+	return eachText(value)
 }
 
-// mapStrings returns a copy of a trace value in which replace has been applied to every string.
-func mapStrings(value any, replace func(string) string) any {
+// eachText returns a copy of a trace value in which Text has been applied to every string.
+func eachText(value any) any {
 	switch value := value.(type) {
 	case string:
-		return replace(value)
+		return Text(value)
 	case state.Record:
 		fields := slices.Clone(value)
 		for i := range fields {
-			fields[i].Value = mapStrings(fields[i].Value, replace)
+			fields[i].Value = eachText(fields[i].Value)
 		}
 		return fields
 	case []any:
 		items := slices.Clone(value)
 		for i := range items {
-			items[i] = mapStrings(items[i], replace)
+			items[i] = eachText(items[i])
 		}
 		return items
 	}

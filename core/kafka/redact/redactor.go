@@ -1,81 +1,87 @@
 package redact
 
-// This file chooses the placeholder for each secret of a script.
+// This file chooses the placeholder for each secret that a command's grammar has parsed.
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
 )
 
-// Redactor redacts text that is going to be executed, and so must keep its effect. It matters whether two secrets
+// Redactor replaces values that are going to be executed, and so must keep their effect. It matters whether two secrets
 // are equal: a broker can decrypt its passwords only with the right password.encoder.old.secret, and setting the
 // same value twice changes nothing. Each distinct secret therefore becomes (redacted-1), (redacted-2) and so on.
 // Unlike a hash, the number is of no help in guessing the secret.
 //
-// Redacting text a second time leaves it unchanged. The zero value is ready to use.
+// A placeholder is not replaced again. The zero value is ready to use.
 type Redactor struct {
 	placeholders map[string]string // by secret
-	originals    map[string]string // by placeholder, and by the JSON value that consists of one
+	visible      map[string]bool   // the values of the configs that Kafka shows
 	last         int               // the highest number in use
 }
 
-const anyPlaceholder = `\(redacted(?:-\d{1,9})?\)`
+const anyPlaceholder = `\(redacted(?:-(\d{1,9}))?\)`
 
 var (
 	placeholder = regexp.MustCompile(anyPlaceholder)
-	replacement = regexp.MustCompile(strings.ReplaceAll(`\["P"\]|"P"|P`, "P", anyPlaceholder))
-	word        = regexp.MustCompile(`(\S+)`)
+	constant    = regexp.MustCompile(`^\s*(?:true|false|null|none)\s*$`)
+	number      = regexp.MustCompile(`^\s*-?[\d.]+\s*$`)
 )
 
 // Reserve keeps r from giving a new secret one of the placeholders in text.
 func (r *Redactor) Reserve(text string) {
-	for _, match := range placeholder.FindAllString(text, -1) {
-		digits := strings.TrimPrefix(strings.TrimSuffix(match, ")"), "(redacted-")
-		number, _ := strconv.Atoi(digits) // 0 if there is none
+	for _, match := range placeholder.FindAllStringSubmatch(text, -1) {
+		number, _ := strconv.Atoi(match[1]) // 0 if there is none
 		r.last = max(r.last, number)
 	}
 }
 
 // Secret returns the placeholder for a secret. It keeps the space around it, which Kafka trims.
 func (r *Redactor) Secret(text string) string {
-	trimmed := strings.TrimSpace(text)
-	if trimmed == "" || placeholder.FindString(trimmed) == trimmed {
+	secret := strings.TrimSpace(text)
+	if secret == "" || placeholder.FindString(secret) == secret {
 		return text
 	}
-	if r.placeholders == nil {
-		r.placeholders, r.originals = map[string]string{}, map[string]string{}
-	}
-	secret := r.reveal(trimmed) // a part of it may have been replaced already
 	if r.placeholders[secret] == "" {
 		r.last++
-		name := fmt.Sprintf("(redacted-%d)", r.last)
-		r.placeholders[secret], r.originals[name], r.originals[`"`+name+`"`] = name, secret, zkdata.Quote(secret)
+		put(&r.placeholders, secret, fmt.Sprintf("(redacted-%d)", r.last))
 	}
-	return strings.Replace(text, trimmed, r.placeholders[secret], 1)
+	return strings.Replace(text, secret, r.placeholders[secret], 1)
 }
 
-// Known replaces text, or else each word of it, if that is a secret which r has replaced elsewhere.
-func (r *Redactor) Known(text string) string {
-	known := func(text string) string { return cmp.Or(r.placeholders[text], text) }
-	return replaceGroup(word, known(text), known)
+func put[V any](m *map[string]V, key string, value V) {
+	if *m == nil {
+		*m = map[string]V{}
+	}
+	(*m)[key] = value
 }
 
-// HasSecrets reports whether r has replaced anything.
-func (r *Redactor) HasSecrets() bool { return r != nil && r.placeholders != nil }
+// Hides reports whether the value of a config is a secret, and otherwise takes note of it. A number is one only under
+// the name of a password or the like, because a misspelled config must be rejected for its key.
+func (r *Redactor) Hides(key, value string) bool {
+	if !dynconfig.IsSensitive(key) {
+		put(&r.visible, value, true)
+		return false
+	}
+	return !constant.MatchString(value) && (!number.MatchString(value) || credentialWord.MatchString(key))
+}
 
-// Reveal returns a trace value as it would be without r's placeholders. The result must not reach any output.
-func (r *Redactor) Reveal(value any) any { return mapStrings(value, r.reveal) }
-
-func (r *Redactor) reveal(text string) string {
-	return replacement.ReplaceAllStringFunc(text, func(match string) string {
-		if _, found := r.originals[match]; !found && match[0] == '[' {
-			return "[" + r.reveal(match[1:len(match)-1]) + "]"
+// Literal returns the text that an expression has to compare with stored configs, once their secrets are replaced.
+// There is none if it is searched for, and overlaps a secret.
+func (r *Redactor) Literal(text string, isSearch bool) (replaced string, ok bool) {
+	if name := r.placeholders[text]; name != "" && !r.visible[text] {
+		return name, true
+	}
+	ok = true
+	for secret, name := range r.placeholders { // order is irrelevant
+		if !r.visible[secret] { // as after a misspelled key has been corrected
+			text = strings.ReplaceAll(text, zkdata.Quote(secret), zkdata.Quote(name))
+			ok = ok && !(isSearch && text != "" && (strings.Contains(secret, text) || repeats(text, secret)))
 		}
-		return cmp.Or(r.originals[match], match)
-	})
+	}
+	return text, ok
 }

@@ -62,6 +62,15 @@ func ChangeOf(tool, arguments string) Change {
 	return Change{}
 }
 
+// Topic returns the topic that the command names, or "".
+func (c Command) Topic() string {
+	o, _ := parseOptions(definitions[c.Name].options, c.Args)
+	if topic, ok := strings.CutPrefix(selectEntity(o).path(), "topics/"); ok {
+		return topic
+	}
+	return ""
+}
+
 // path names the selected entity as its znode under /config does.
 func (s entitySelector) path() string {
 	var parts []string

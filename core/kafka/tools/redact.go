@@ -25,6 +25,9 @@ func (c Command) RedactedArgs() string {
 	parts := strings.Split(strings.Join(args, "\x00"), "\x00--")
 	for i, part := range parts {
 		parts[i] = hideSecrets(strings.ReplaceAll(part, "\x00", " "), strict)
+		if i > 0 && !strings.HasSuffix(parts[i], hidden) {
+			parts[i] = strings.TrimPrefix(redact.Text("--"+parts[i]), "--")
+		}
 	}
 	return strings.Join(parts, " --")
 }
@@ -38,50 +41,28 @@ func hideSecrets(text string, strict bool) string {
 	return text
 }
 
-// Redacted returns the command with placeholders for the secrets in its arguments and standard input. It keeps
-// whether the command is well formed, and drops the other files.
+// Redacted returns the command with placeholders for the configs that Kafka hides, and for the login of addauth. It
+// keeps whether the command is well formed.
 func (c Command) Redacted(r *redact.Redactor) Command {
-	input, syntax := c.Files[Stdin], redact.Data
-	if IsZooKeeperShell(c.Name) {
-		_, command := c.shellArgs()
-		lines := slices.Collect(strings.Lines(input))
-		for i, line := range lines {
-			lines[i] = redactShellLine(r, line)
-		}
-		input, syntax, c.Typed = strings.Join(lines, ""), redact.SyntaxOf(command.Path()), redactShellLine(r, c.Typed)
-	} else {
-		c.Args, input = redactConfigs(r, definitions[c.Name].options, c.Args), r.Text(input, redact.File)
+	if !IsZooKeeperShell(c.Name) {
+		c.Args = redactConfigs(r, definitions[c.Name].options, c.Args)
+		return c
 	}
-	// A key and its value may be separate arguments. No value goes on past a form feed.
-	args := strings.Join(c.Args, "\f")
-	if redacted := redactArgs(r, c.Name, args, syntax); redacted != args {
-		c.Args = strings.Split(redacted, "\f")
+	hideLogins := func(text string) string {
+		return login.ReplaceAllStringFunc(text, func(line string) string {
+			match := login.FindStringSubmatch(line)
+			return match[1] + r.Secret(match[2]) + match[3]
+		})
 	}
-	c.Files = map[string]string{Stdin: input}
+	if connection, command := c.shellArgs(); len(command) > 2 && command[0] == "addauth" {
+		c.Args = slices.Concat(connection, strings.SplitN(hideLogins(strings.Join(command, " ")), " ", 3))
+	}
+	c.Typed, c.Files = hideLogins(c.Typed), map[string]string{Stdin: hideLogins(c.Files[Stdin])}
 	return c
 }
 
-// entityName matches an option of kafka-configs and the name that it takes, in arguments joined by form feeds.
-var entityName = regexp.MustCompile(`(?:^|\f)--(?:user|client|entity-name)[\f=]\w[\w.:@-]*(?:\f|$)`)
-
-// redactArgs redacts arguments that are joined by form feeds. An entity's name becomes a znode name, so it is kept
-// even if it resembles a login, as svc:app@corp does.
-func redactArgs(r *redact.Redactor, tool, args string, syntax redact.Syntax) string {
-	var b strings.Builder
-	for tool == "kafka-configs" {
-		name := entityName.FindStringIndex(args)
-		if name == nil {
-			break
-		}
-		b.WriteString(r.Text(args[:name[0]], syntax) + args[name[0]:name[1]])
-		args = args[name[1]:]
-	}
-	return b.String() + r.Text(args, syntax)
-}
-
-func redactShellLine(r *redact.Redactor, line string) string {
-	return r.Text(line, redact.SyntaxOf(splitShellLine(line).Path()))
-}
+// login matches addauth up to its user, the password, and any closing quote.
+var login = regexp.MustCompile(`(?m)^([ \t]*addauth[ \t]+\S+[ \t]+["']?(?:[^\s:]+:)?)(.*?)(["']?[ \t]*)$`)
 
 // redactConfigs redacts the options that take a list of configs, such as "a=1,b=[x,y]".
 func redactConfigs(r *redact.Redactor, types optionTypes, args []string) []string {
@@ -104,7 +85,7 @@ func redactConfigs(r *redact.Redactor, types optionTypes, args []string) []strin
 				parts[0] = r.Secret(entry)
 			} else if len(parts) > 1 {
 				key := strings.TrimSpace(parts[0])
-				inSecret = key != "" && redact.IsSecret(key, withoutBrackets.Replace(parts[1]), redact.Configs)
+				inSecret = key != "" && r.Hides(key, withoutBrackets.Replace(parts[1]))
 			}
 			for k := 1; k < len(parts) && inSecret; k++ { // a further = makes the entry malformed, so each one stays
 				parts[k] = r.Secret(withoutBrackets.Replace(parts[k]))

@@ -9,7 +9,6 @@ import (
 
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka/events"
-	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
@@ -26,19 +25,10 @@ type Scope struct {
 	// History returns the availability of partitions, at least up to Event. It is called only when an
 	// expression reads writes[...].
 	History func() *availability.History
-	// Secrets, if set, has replaced those of the script, so that the state holds none.
-	Secrets *redact.Redactor
+	// IsPublic reports that the state is known to hold no secret, so that Expr.Explain need hide nothing.
+	IsPublic bool
 
 	snapshot bool
-	reveals  bool // whether values have their secrets back
-}
-
-// value returns a value of the state, an event or a literal as an expression sees it.
-func (s *Scope) value(v any) any {
-	if s != nil && s.reveals {
-		return s.Secrets.Reveal(v)
-	}
-	return v
 }
 
 // Snapshot returns the scope of a state whose past is unknown. It has no event and no previous state,
@@ -162,7 +152,7 @@ func (n andNode) eval(scope *Scope) any {
 	return !slices.ContainsFunc(n, func(term node) bool { return !truthy(term.eval(scope)) })
 }
 func (n *notNode) eval(scope *Scope) any { return !truthy(n.inner.eval(scope)) }
-func (n *literal) eval(scope *Scope) any { return scope.value(n.value) }
+func (n *literal) eval(*Scope) any       { return n.value }
 
 func (n *compareNode) eval(scope *Scope) any {
 	l, r := n.left.eval(scope), n.right.eval(scope)
@@ -250,21 +240,21 @@ func (n *pathNode) eval(scope *Scope) any {
 			return nil
 		}
 		v, rest := eventField(scope.Event, n.segments)
-		return n.descend(scope.value(v), rest)
+		return n.descend(v, rest)
 	}
 	doc := scope.document(n)
 	if doc == nil {
 		return nil
 	}
 	if v := doc.Get(n.segments...); v != nil {
-		return recordsToMaps(scope.value(v))
+		return recordsToMaps(v)
 	}
 	if doc.Has(n.segments...) {
 		return Subtree{doc, n.segments}
 	}
 	for k := len(n.segments) - 1; k > 0; k-- {
 		if v := doc.Get(n.segments[:k]...); v != nil {
-			return n.descend(scope.value(v), n.segments[k:])
+			return n.descend(v, n.segments[k:])
 		}
 	}
 	return nil

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
@@ -18,10 +17,10 @@ import (
 // indented line, so the result can be appended to an error message.
 func (e *Expr) Explain(scope *Scope) string {
 	safe := *scope
-	if scope.Now != nil && scope.Secrets == nil {
+	if scope.Now != nil && !scope.IsPublic {
 		safe.Now = redacted{scope.Now}
 	}
-	if scope.Before != nil && scope.Secrets == nil {
+	if scope.Before != nil && !scope.IsPublic {
 		safe.Before = redacted{scope.Before}
 	}
 	if scope.Event != nil {
@@ -65,11 +64,7 @@ func (e *Expr) Progress(scope *Scope) int {
 // redacted is a state document without secrets.
 type redacted struct{ state.Reader }
 
-func (r redacted) Get(path ...string) any {
-	change := state.Change{Path: path, After: r.Reader.Get(path...)}
-	event := env.TraceEvent{Data: events.ClockAdvanced{}, Changes: state.Changes{change}} // any event will do
-	return redact.TraceEvent(event).Changes[0].After
-}
+func (r redacted) Get(path ...string) any { return redact.StateValue(path, r.Reader.Get(path...)) }
 
 // formatValue formats a value for an error message. A subtree is shown by the names of its children.
 func formatValue(value any) string {

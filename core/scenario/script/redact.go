@@ -1,88 +1,66 @@
 package script
 
-// This file replaces the secrets in the text of a script, and in the literals of its expressions.
+// This file replaces the secrets that the grammar has parsed, and the literals of expressions that stand for them.
 
 import (
-	"slices"
+	"cmp"
+	"errors"
+	"fmt"
 	"strings"
 
+	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/zkdata"
 )
 
-// Redact returns a script without secrets, and the numbers of the lines at which the commands that had one start.
-// The function arguments redacts those of a line, whose meaning only the caller knows. Lines without secrets stay
-// byte for byte, and so do invalid ones, which cannot run.
-func (g Grammar) Redact(text string, r *redact.Redactor, arguments func(*Line)) (redacted string, numbers []int) {
-	type command struct {
-		source string
-		line   *Line  // nil if it is invalid
-		parsed string // the line before it is redacted
-	}
-	var commands []command
-	g.scan("", r.PrivateKeys(text), func(source string, line *Line, err error) bool {
-		c := command{source: source, line: line}
-		if err == nil {
-			c.parsed = line.String()
-			arguments(line)
+// ErrSearchesSecret refuses an expression that would get another result once the secrets are replaced.
+var ErrSearchesSecret = errors.New("the result depends on the text of a secret, which is replaced before the " +
+	`script runs; compare the secret's whole value, with "=" or "!="`)
+
+// Redact returns a script without the secrets that the function arguments replaces in a line, and the numbers of the
+// lines at which the commands that had one start. All other lines stay byte for byte.
+func (g Grammar) Redact(
+	file, text string, r *redact.Redactor, arguments func(*Line),
+) (redacted string, numbers []int, err error) {
+	var sources, typed []string
+	var lines []*Line
+	g.scan(file, text, func(source string, line *Line, err error) bool {
+		if err != nil { // it cannot run
+			line = &Line{}
 		}
-		commands = append(commands, c)
+		sources, typed, lines = append(sources, source), append(typed, line.String()), append(lines, line)
+		arguments(line)
 		return true
 	})
-	// An expression can come before the command that sets the value which it waits for.
-	originals, sources, number := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n"), []string{}, 1
-	for _, c := range commands {
-		count := strings.Count(c.source, "\n") + 1
-		if c.line != nil && finishLine(c.source, c.parsed, c.line, r) {
-			// Blank lines keep the numbers of the lines that follow.
-			c.source = c.line.String()
-			c.source += strings.Repeat("\n", max(0, count-1-strings.Count(c.source, "\n")))
+	for i, line := range lines { // an expression can come before the command that sets the value which it waits for
+		if line.Expr != nil {
+			if line.Expr = line.Expr.redacted(r); line.Expr == nil { // the error must not quote it
+				return "", nil, fmt.Errorf("%s:%d: %s: %w", file, line.Number, line.Command, ErrSearchesSecret)
+			}
 		}
-		if c.source != strings.TrimSuffix(strings.Join(originals[number-1:number-1+count], "\n"), "\r") {
-			numbers = append(numbers, number)
+		if source := line.String(); source != typed[i] {
+			blanks := max(0, strings.Count(sources[i], "\n")-strings.Count(source, "\n")) // which keep the numbers
+			sources[i], numbers = source+strings.Repeat("\n", blanks), append(numbers, line.Number)
 		}
-		sources, number = append(sources, c.source), number+count
 	}
 	if numbers == nil {
-		return text, nil
+		return text, nil, nil
 	}
-	redacted = strings.TrimRight(strings.Join(sources, "\n"), "\n")
-	if strings.HasSuffix(text, "\n") {
+	if redacted = strings.TrimRight(strings.Join(sources, "\n"), "\n"); strings.HasSuffix(text, "\n") {
 		redacted += "\n"
 	}
-	return redacted, numbers
+	return redacted, numbers, nil
 }
 
-// finishLine redacts the expression and the comment of a line, and reports whether its source has a secret.
-func finishLine(source, parsed string, line *Line, r *redact.Redactor) bool {
-	if line.Expr != nil {
-		line.Expr = line.Expr.redacted(r)
-	}
-	if line.String() != parsed {
-		line.Comment = r.Known(r.Text(line.Comment, redact.Data))
-		return true
-	}
-	comment := line.Comment
-	if line.Comment = r.Text(comment, redact.Data); line.Comment != comment || source == parsed {
-		return line.Comment != comment
-	}
-	// Parsing drops a prompt, environment variables and pasted output.
-	syntax := redact.Data
-	if line.Shell != nil {
-		_, path, _ := strings.Cut(parsed, " /")
-		syntax = redact.SyntaxOf("/" + path)
-		source = strings.Replace(source, line.Shell.Input, "", 1) // it has been searched
-	}
-	return (line.Shell != nil || line.Command == "") && new(redact.Redactor).Text(source, syntax) != source
-}
-
-// redacted returns the expression with placeholders for the secrets that it compares paths with.
+// redacted returns the expression with placeholders for the secrets that it compares configs with, or nil if it
+// searches for a part of one.
 func (e *Expr) redacted(r *redact.Redactor) *Expr {
 	canonical, err := ParseExpr(e.text) // its spans refer to e.text
 	if err != nil {
 		return e
 	}
 	var b strings.Builder
-	copied := 0
+	copied, isPossible := 0, true
 	var visit func(n node)
 	visit = func(n node) {
 		operands := children(n)
@@ -91,55 +69,38 @@ func (e *Expr) redacted(r *redact.Redactor) *Expr {
 			value, isLiteral := child.(*literal)
 			if !isComparison || !isLiteral {
 				visit(child)
-			} else if path, isPath := operands[1-i].(*pathNode); isPath {
-				isSearch := comparison.op == "contains" && i == 1 || comparison.op == "in" && i == 0
-				for _, item := range value.elements() {
-					text, isString := item.value.(string)
-					if !isString {
-						text = e.text[item.from:item.to]
-					}
-					if redacted := redactLiteral(r, path.segments, text, isSearch && isString); redacted != text {
-						b.WriteString(e.text[copied:item.from] + quote(redacted))
-						copied = item.to
-					}
+				continue
+			}
+			isSearch := comparison.op == "contains" && i == 1 || comparison.op == "in" && i == 0
+			if path, ok := operands[1-i].(*pathNode); !ok || !mayHoldSecret(path.segments, isSearch) {
+				continue
+			}
+			for _, item := range value.elements() {
+				text, _ := item.value.(string)
+				text = cmp.Or(text, e.text[item.from:item.to])
+				replaced, ok := r.Literal(text, isSearch)
+				if isPossible = isPossible && ok; replaced != text {
+					b.WriteString(e.text[copied:item.from] + quote(replaced))
+					copied = item.to
 				}
 			}
 		}
 	}
-	visit(canonical.root)
-	if redacted, err := ParseExpr(b.String() + e.text[copied:]); err == nil {
-		return redacted
+	if visit(canonical.root); !isPossible {
+		return nil
 	}
-	return e
+	redacted, _ := ParseExpr(b.String() + e.text[copied:])
+	return cmp.Or(redacted, e)
 }
 
-// redactLiteral redacts a value in the same way as the command that stores it at a path, or somewhere in it if
-// isSearch is set. That cannot be done for every literal; see [Expr.DependsOnSecret].
-func redactLiteral(r *redact.Redactor, path []string, value string, isSearch bool) string {
-	syntax, keys := redact.Data, []string(nil)
+// mayHoldSecret reports whether a path can lead to a hidden config's value, or to text that has one in it. Anywhere
+// else, a word that equals such a value means something else.
+func mayHoldSecret(path []string, isSearch bool) bool {
 	switch {
-	case len(path) > 2 && path[0] == "zk" && path[2] == "data":
-		syntax, keys = redact.SyntaxOf(path[1]), path[3:]
+	case len(path) > 2 && path[0] == "zk" && path[2] == "data" && strings.HasPrefix(path[1], zkdata.ConfigPath+"/"):
+		return len(path) == 3 || len(path) == 5 && dynconfig.IsSensitive(path[4]) // data.config[KEY]
 	case len(path) == 5 && path[0] == "config": // config[BROKER][TYPE][NAME][KEY]
-		syntax, keys = redact.Configs, path[4:]
-	case path[0] != "args":
-		return value
+		return dynconfig.IsSensitive(path[4])
 	}
-	isSecretAs := func(syntax redact.Syntax) bool {
-		return slices.ContainsFunc(keys, func(key string) bool { return redact.IsSecret(key, value, syntax) })
-	}
-	if !isSearch && isSecretAs(redact.Data) {
-		return r.Secret(value)
-	} else if isSearch || isSecretAs(syntax) { // a plugin's config stays as it is if it comes from a file
-		value = r.Known(value)
-	}
-	return r.Text(value, syntax)
-}
-
-// DependsOnSecret reports whether the expression would have the other verdict if the secrets of scope, which must
-// have been replaced in the expression too, were in place.
-func (e *Expr) DependsOnSecret(scope *Scope) bool {
-	revealing := *scope
-	revealing.reveals = true
-	return scope.Secrets.HasSecrets() && e.True(scope) != e.True(&revealing)
+	return path[0] == "args" && isSearch
 }

@@ -14,7 +14,6 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/dump"
-	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -39,13 +38,13 @@ type runner struct {
 	*app
 
 	// Flags.
-	scriptFile, traceFile, treeFile, recordFile string
-	zk                                          zkFlags
-	load                                        loadFlags
-	language, upto, why, only                   string
-	json, full, scenes, noWait, hasSeed         bool
-	seed                                        uint64
-	limit, verbose, ensemble                    int
+	scriptFile, traceFile, treeFile, recordFile  string
+	zk                                           zkFlags
+	load                                         loadFlags
+	language, upto, why, only                    string
+	json, full, scenes, noWait, hasSeed, asTyped bool
+	seed                                         uint64
+	limit, verbose, ensemble                     int
 
 	// Derived from the flags by prepare.
 	address   *zkreal.Address // nil on the emulator
@@ -55,8 +54,8 @@ type runner struct {
 	sentences *locale.Catalog // of trace events
 	catalog   *locale.Catalog
 
-	cluster dump.Dump        // read from --load
-	secrets *redact.Redactor // has redacted the script; nil for a lesson
+	cluster    dump.Dump // read from --load
+	hasSuspect bool      // whether a line of the script may hold a secret, which must not be printed
 
 	answered  int  // the requests that a real ZooKeeper has answered
 	wasEdited bool // whether another client has made one of its responses differ
@@ -143,6 +142,7 @@ or the one selected with --only, and never wait.`,
 	flags.BoolVar(&r.noWait, "no-wait", false, "print the whole lesson at once, as when the output is piped")
 	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
 	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event, and then per incident")
+	flags.BoolVar(&r.asTyped, "as-typed", false, "write and print the lines of a script that may hold a secret")
 	flags.BoolVar(&r.full, "full", false, "add a lesson's notes, or a script's setup and repeated explanations")
 	flags.CountVarP(&r.verbose, "verbose", "v", "also print every trace event; twice, with its arguments")
 	flags.BoolVar(&r.scenes, "scenes", false, "print the diagram of each lesson step as text")
@@ -157,7 +157,7 @@ or the one selected with --only, and never wait.`,
 
 // checkCombination requires exactly one input and rejects flags that would have no effect on it.
 func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
-	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed"}
+	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed", "as-typed"}
 	if r.scriptFile != "" || r.treeFile != "" {
 		inputs++
 		kind, inapplicable = "a script", []string{"scenes", "only", "no-wait"}
@@ -165,7 +165,7 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	if r.traceFile != "" {
 		inputs++
 		kind = "a recorded trace"
-		inapplicable = []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble"}
+		inapplicable = []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble", "as-typed"}
 	}
 	if len(args) > 1 {
 		title := strings.Join(args, " ")
@@ -328,7 +328,7 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 	}
 	wait := run.MissingWait()
 	run = nil // lets the simulated cluster be collected while its trace is narrated
-	r.printRun(tr)
+	r.printRun(r.printable(tr))
 	if r.treeFile != "" && r.narrates() {
 		r.printLoadNotes(tr)
 	}
@@ -371,22 +371,11 @@ func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 		inputs.Seed = r.seed
 	}
 	if r.treeFile != "" {
-		err = r.loadCluster(&inputs)
+		if err = r.loadCluster(&inputs); err != nil {
+			return inputs, err
+		}
 	}
-	r.secrets = new(redact.Redactor)
-	inputs, lines := inputs.Redacted(r.secrets)
-	if err == nil && lines != nil {
-		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n", inputs.Name, lineList(lines))
-	}
-	return inputs, err
-}
-
-// lineList returns "line 3" or "lines 3, 7, 8".
-func lineList(lines []int) string {
-	if len(lines) == 1 {
-		return fmt.Sprint("line ", lines[0])
-	}
-	return "lines " + strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
+	return r.withoutSecrets(inputs)
 }
 
 // readInputs reads a script file, with its setup and seed.
@@ -432,11 +421,9 @@ func (r *runner) simulate(
 	return usableTrace(tr, err)
 }
 
-// usableTrace drops the trace of a run that ZooKeeper or an interrupt has ended, or whose script may still have a part
-// of a secret.
+// usableTrace drops the trace of a run that ZooKeeper or an interrupt has ended.
 func usableTrace(tr *trace.Trace, err error) (*trace.Trace, error) {
-	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage ||
-		errors.Is(err, scenario.ErrDependsOnSecret) {
+	if err != nil && exitCode(err) != exitFailed && exitCode(err) != exitUsage {
 		return nil, err
 	}
 	return tr, err
@@ -450,7 +437,6 @@ func (r *runner) simulateOn(
 	var run *scenario.Run
 	options := scenario.Options{
 		Store: store, Record: true, MaxActions: r.limit, MaxTotalActions: r.limit, MaxPartitions: maxTracedPartitions,
-		Secrets: r.secrets,
 	}
 	if observe != nil {
 		options.OnEvent = func(*trace.Event, *trace.Document) { observe(run) }
@@ -524,7 +510,7 @@ func truncateTrace(tr *trace.Trace, condition *script.Expr) *trace.Trace {
 // finish produces the output of --upto, --why and --record, which follows the events.
 func (r *runner) finish(tr *trace.Trace) (err error) {
 	if r.upto != "" {
-		r.printState(tr)
+		r.printState(r.printable(tr))
 	}
 	if r.why != "" {
 		err = r.printCauses(tr)

@@ -178,7 +178,7 @@ func (r *runner) printCauses(tr *trace.Trace) error {
 			return fmt.Errorf("--why %s: the condition after @ is never true", r.why)
 		}
 	}
-	links := trace.Why(tr, r.whyPath, len(tr.Events)-1)
+	links := trace.Why(r.printable(tr), r.whyPath, len(tr.Events)-1)
 	if len(links) == 0 {
 		return fmt.Errorf("--why %s: no event wrote this path", r.why)
 	}

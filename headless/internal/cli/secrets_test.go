@@ -224,6 +224,20 @@ quit
 	assert.Contains(t, recording, "--config my.plugin=", stderr)
 }
 
+func TestClusterHidesAPasswordWithoutItsEqualsSign(t *testing.T) {
+	t.Parallel()
+	file, script := worldReadableFile(t), tempFile(t, "script", `cluster brokers=0
+broker start 0
+until idle
+kafka-configs --bootstrap-server localhost:9092 --alter --broker 0 --add-config ssl.key.password CANARY
+quit
+`)
+	_, out, stderr := runCLI("cluster", "-f", script, "--record", file)
+	recording := readPrivateFile(t, file)
+	assertNoCanary(t, out, stderr, recording)
+	assert.Contains(t, recording, "--add-config ssl.key.password (redacted)", stderr)
+}
+
 func TestRunRedactsLoadedTreeAndScript(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -242,16 +256,36 @@ func TestRunRedactsLoadedTreeAndScript(t *testing.T) {
 
 func TestRunRefusesToSearchASecret(t *testing.T) {
 	t.Parallel()
-	dir := t.TempDir()
-	script, file := filepath.Join(dir, "s.txt"), filepath.Join(dir, "trace.json")
-	text := "zk create /a password=CANARY1\nuntil idle # pwd=x\nexpect zk[/a].data contains CANARY\n"
-	require.NoError(t, os.WriteFile(script, []byte(text), 0o600))
-	code, out, stderr := runCLI("run", "-f", script, "--record", file)
+	script := tempFile(t, "s.txt",
+		"config set brokers/0 a.password=CANARY1\nexpect zk[/config/brokers/0].data contains CANARY")
+	code, out, stderr := runCLI("run", "-f", script)
 	assert.Equal(t, exitUsage, code)
-	assert.Contains(t, stderr, "note: s.txt: replaced the secrets in lines 1, 2 with placeholders\n")
-	assert.Contains(t, stderr, "s.txt:3: expect: the result depends on the text of a secret")
-	assertNoCanary(t, out, stderr)
+	assert.Contains(t, stderr, "s.txt:2: expect: the result depends on the text of a secret")
+	assert.Empty(t, out)
+	assertNoCanary(t, stderr)
+}
+
+func TestRunAsksBeforeItWritesASuspectLine(t *testing.T) {
+	t.Parallel()
+	file, script := filepath.Join(t.TempDir(), "trace.json"), tempFile(t, "s.txt", `broker start 0
+create /a {"password":"CANARY"}
+until idle
+kafka-configs --bootstrap-server k:9092 --alter --broker 0 --add-config ssl.key.password CANARY
+get /a
+`)
+	for _, flag := range []string{"--json", "--record=" + file} {
+		code, out, stderr := runCLI("run", "-f", script, flag)
+		assert.Equal(t, exitUsage, code)
+		assert.Empty(t, out)
+		assert.Regexp(t, `s.txt: lines 2, 4 may hold a secret.*\n.*--as-typed`, stderr)
+		assertNoCanary(t, stderr)
+	}
 	assert.NoFileExists(t, file)
+
+	assertNoCanary(t, mustRun(t, "run", "-f", script, "-vv", "--full", "--upto", "event.args.line contains password"),
+		mustRun(t, "run", "-f", script, "-vv", "--why", "zk[/a].data"))
+	mustRun(t, "run", "-f", script, "--record", file, "--as-typed")
+	assert.Contains(t, readPrivateFile(t, file), `create /a {\"password\":\"CANARY\"}`)
 }
 
 func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {

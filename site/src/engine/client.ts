@@ -151,6 +151,7 @@ interface Methods {
   split: [api.SplitRequest, string[]];
   check: [api.RunFile, object];
   redact: [api.RunFile, api.RedactResponse];
+  suspect: [api.RunFile, string[]];
   narrate: [api.NarrateRequest, api.NarratedStep[]];
   scene: [api.SceneRequest, Scene];
   beat: [api.BeatRequest, api.BeatResponse];
@@ -369,6 +370,11 @@ export function redactScript(run: api.Inputs, text: string): Promise<api.RedactR
     await ensureLoaded(run);
     return call('redact', { text });
   });
+}
+
+/** Returns the lines of a script that may hold a secret. */
+export function suspectLines(text: string): Promise<string[]> {
+  return exclusive(() => call('suspect', { text }));
 }
 
 /** Derives values from any state, whether or not it belongs to the current run. */

@@ -60,8 +60,6 @@ export interface TraceRequest {
 /** LoadResponse has no trace if the request had OmitTrace. */
 export interface LoadResponse extends RunResponse {
   trace: Trace;
-  /** `redactedLines` are the lines of the script or file in which secrets were replaced. */
-  redactedLines?: number[];
 }
 
 /** RedactResponse has script text without secrets, and the lines that had one. */
@@ -72,6 +70,8 @@ export interface RedactResponse {
 
 /** OpenResponse describes the run of a file. */
 export interface OpenResponse extends LoadResponse {
+  /** `redactedLines` are the lines of a script file in which secrets were replaced. */
+  redactedLines?: number[];
   /** `differs` reports that the file is a trace whose events are not those of the run. */
   differs?: boolean;
 }

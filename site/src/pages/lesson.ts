@@ -21,7 +21,7 @@ import { fetchJSON } from '../lib/fetch.ts';
 import { loadUIStrings } from '../lib/messages.ts';
 import { isEmbedded, pageConfig } from '../lib/page-config.ts';
 import { currentLesson, openLesson } from '../state/lesson.ts';
-import { notice } from '../state/notice.ts';
+import { notice, showError } from '../state/notice.ts';
 import { requireSupportedBrowser } from '../ui/load-failure.ts';
 import { restoreTheme } from '../ui/theme.ts';
 
@@ -36,7 +36,7 @@ async function main(): Promise<void> {
   const linkNotice = syncLocation();
   if (!isEmbedded) initSlides();
   trackProgress();
-  setShareHandler(() => shareLesson(lesson));
+  setShareHandler(() => shareLesson(lesson).catch(showError));
   initTaskCue();
   initSliders();
   await mount(() => lessonLayout(currentLesson.value!));

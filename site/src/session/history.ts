@@ -92,11 +92,9 @@ export async function extend(
   begun?: (entry: HistoryEntry) => Promise<void>,
 ): Promise<HistoryEntry> {
   if (parent.full && base === lastEvent(parent)) throw new Error(parent.failure);
-  // Entries end up in links and in the browser's storage.
-  const script = command.script && (await engine.redactScript(parent.inputs, command.script)).text;
-  const entry = { ...parent, ...command, script, parent, base };
+  const entry = { ...parent, ...command, parent, base };
   entry.recording = signal(undefined);
-  const lines = await engine.splitScript(`${script}\n${command.followUp}`);
+  const lines = await engine.splitScript(`${command.script}\n${command.followUp}`);
   const endedIdle: boolean[] = [];
   for (const [i, line] of lines.entries()) {
     const after = i === 0 ? base : lastEvent(entry);

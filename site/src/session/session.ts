@@ -305,7 +305,9 @@ async function append(
 ): Promise<HistoryEntry> {
   const isWatched = isNext && owner.beats && player.view.value === 'cluster';
   const begun = isWatched ? (entry: HistoryEntry) => showFirstEffect(owner, entry) : undefined;
-  const entry = await extend(parent, base, command, begun);
+  // Entries end up in links and in the browser's storage.
+  const script = command.script && (await engine.redactScript(parent.inputs, command.script)).text;
+  const entry = await extend(parent, base, { ...command, script }, begun);
   if (entry.skipped) {
     const { full, failure } = entry;
     throw new Error(full ? failure : t('sandbox.stopped', { failure }));
@@ -423,7 +425,7 @@ export async function runScript(script: string): Promise<ScriptResult> {
   let rest = script;
   let note = '';
   const succeeded = await enqueueInput(firstLine, async (owner) => {
-    // One command may wait for a secret that a later one sets, and a private key spans many lines.
+    // One command may wait for a secret that a later one sets.
     const redacted = owner.run
       ? { text: script }
       : await engine.redactScript(currentEntry.value!.inputs, script);

@@ -9,6 +9,7 @@ import { player } from '../../state/player.ts';
 import { type CopyAction, openShareDialog } from '../share/dialog.ts';
 import { encodeRunLink } from '../share/run-link.ts';
 import { stepFragment } from './location.ts';
+import { mayShareDetour } from './try-it.ts';
 
 const pageURL = location.origin + location.pathname;
 
@@ -38,8 +39,8 @@ function stepLinks(lesson: Lesson): CopyAction[] {
   ];
 }
 
-export function shareLesson(lesson: Lesson): void {
+export async function shareLesson(lesson: Lesson): Promise<void> {
   player.pause();
-  const links = lessonEntry.value ? stepLinks(lesson) : detourLinks();
-  openShareDialog(lesson.id, links);
+  if (lessonEntry.value) openShareDialog(lesson.id, stepLinks(lesson));
+  else if (await mayShareDetour()) openShareDialog(lesson.id, detourLinks());
 }

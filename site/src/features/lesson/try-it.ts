@@ -45,6 +45,11 @@ function request(): void {
   requested.value = lessonEntry.value;
 }
 
+/** Reports whether what the reader has typed in a detour may go to others, which can take a question. */
+export async function mayShareDetour(): Promise<boolean> {
+  return loadedSandbox.value?.mayShare() ?? true;
+}
+
 export const hasSimulator = !isEmbedded && Boolean(pageConfig.wasm);
 
 export function tryItSlots(): Partial<PlayerSlots> {

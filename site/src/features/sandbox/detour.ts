@@ -15,6 +15,8 @@ import type { PlayerSlots } from '../player/layout.ts';
 import { sandboxSlots } from './slots.ts';
 import { addToolShortcuts } from './tools.ts';
 
+export { mayShare } from './secrets.ts';
+
 addToolShortcuts();
 askBeforeLeaving();
 

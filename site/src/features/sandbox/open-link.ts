@@ -23,9 +23,10 @@ import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
-import { decodeRunLink, type LinkedRun, linkParameters, maxLinkBytes } from '../share/run-link.ts';
+import { decodeRunLink, linkParameters, maxLinkBytes } from '../share/run-link.ts';
 import { clearOutdatedAddress, keepAddress } from './address.ts';
 import { openDefaultCluster, presets, showRun } from './clusters.ts';
+import { mayShare } from './secrets.ts';
 import { finalHash, historyFragment, saveScript } from './share.ts';
 
 /** Browsers limit how often a page may change its history entry. */
@@ -33,14 +34,6 @@ const clockSaveMs = 900;
 
 /** The end of the run in a shared link, which is where the link opens. */
 const sharedEntry = signal<HistoryEntry | undefined>(undefined);
-
-/** Reports whether the simulator has replaced secrets in a link's run. The link's hash covers them. */
-function wasRedacted({ run, history = [] }: LinkedRun): boolean {
-  const entries = historyEntries.value;
-  const { setup, script } = entries[0]!.inputs;
-  const hasChangedCommand = history.some(([, , line], i) => line !== entries[i]?.script);
-  return hasChangedCommand || setup !== run.setup || script !== run.script;
-}
 
 async function replayLink(params: URLSearchParams): Promise<void> {
   // The reader's own work is in the history entry instead.
@@ -55,8 +48,7 @@ async function replayLink(params: URLSearchParams): Promise<void> {
   await loadRecording(currentEntry.value!);
   const actual = finalHash(currentEntry.value!);
   // A hash that has lost its end says nothing about the version.
-  if (expected && !actual.startsWith(expected) && !wasRedacted(linked))
-    notice.value = t('sandbox.differs');
+  if (expected && !actual.startsWith(expected)) notice.value = t('sandbox.differs');
 }
 
 /** Falls back to the default cluster if the page's URL has no usable run. */
@@ -98,7 +90,9 @@ export function fullRunOffer(): Content {
   if (!entry?.full) return nothing;
   return html`<p class="button-row">
     <button class="primary" data-action="start-over" @click=${startOver}>${t('home.reset')}</button>
-    <button class="box" @click=${() => saveScript(entry)}>${t('sandbox.saveFullScript')}</button>
+    <button class="box" @click=${async () => (await mayShare()) && saveScript(entry)}>
+      ${t('sandbox.saveFullScript')}
+    </button>
   </p>`;
 }
 

@@ -10,6 +10,7 @@ import { showError } from '../../state/notice.ts';
 import { openShareDialog } from '../share/dialog.ts';
 import { encodeRunLink } from '../share/run-link.ts';
 import { setAddress } from './address.ts';
+import { mayShare } from './secrets.ts';
 
 /** Longer links break in email and chat. */
 const maxURLLength = 1800;
@@ -51,5 +52,9 @@ async function shareEntry(entry: HistoryEntry): Promise<void> {
 }
 
 export function shareSession(): void {
-  void enqueue(async () => currentEntry.value && shareEntry(currentEntry.value));
+  // The queue waits for the answer, so that nothing can be added to what the reader has seen.
+  void enqueue(async () => {
+    const entry = currentEntry.value;
+    if (entry && (await mayShare())) await shareEntry(entry);
+  });
 }

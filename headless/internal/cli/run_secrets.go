@@ -1,0 +1,50 @@
+package cli
+
+// This file keeps the secrets of a script out of what "controllerscope run" writes and prints.
+
+import (
+	"fmt"
+	"strings"
+
+	"controllerscope/core/kafka/redact"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+)
+
+// withoutSecrets replaces the secrets that the commands of a script are known to have. It refuses a script that may
+// have others, if its trace is to be written.
+func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error) {
+	secrets := new(redact.Redactor)
+	inputs, replaced, err := inputs.Redacted(secrets)
+	if replaced != nil {
+		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n", inputs.Name, lineList(replaced))
+	}
+	if err != nil || r.asTyped {
+		return inputs, err
+	}
+	var lines []int
+	for _, suspect := range inputs.SuspectLines(secrets) {
+		lines = append(lines, suspect.Number)
+	}
+	if r.hasSuspect = lines != nil; r.hasSuspect && (r.json || r.recordFile != "") {
+		return inputs, fmt.Errorf("%s: %s may hold a secret, which the trace would contain\n"+
+			"Remove any secret, or add --as-typed to write the script as it is", inputs.Name, lineList(lines))
+	}
+	return inputs, nil
+}
+
+// printable returns a trace as it may be printed.
+func (r *runner) printable(tr *trace.Trace) *trace.Trace {
+	if r.hasSuspect {
+		return tr.Redacted()
+	}
+	return tr
+}
+
+// lineList returns "line 3" or "lines 3, 7, 8".
+func lineList(lines []int) string {
+	if len(lines) == 1 {
+		return fmt.Sprint("line ", lines[0])
+	}
+	return "lines " + strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
+}
