@@ -31,6 +31,17 @@ func BuiltInLesson(name string) (*lesson.Lesson, error) {
 
 // LessonFolder loads and validates the lesson in a folder on disk, in the languages that it has.
 func LessonFolder(folder string) (*lesson.Lesson, error) {
+	// The folder's name is the lesson's ID, and its parent holds the prerequisites. "." and ".." show neither.
+	if folder = filepath.Clean(folder); folder == "." || filepath.Base(folder) == ".." {
+		dir, err := os.Getwd()
+		if err == nil {
+			dir, err = filepath.EvalSymlinks(dir) // filepath.Abs would apply ".." to a symlink in $PWD
+		}
+		if err != nil {
+			return nil, fmt.Errorf("open lesson %q: %w", folder, err)
+		}
+		folder = filepath.Join(dir, folder)
+	}
 	fsys, name := os.DirFS(filepath.Dir(folder)), filepath.Base(folder)
 	languages := slices.DeleteFunc(lesson.Languages(), func(lang string) bool {
 		return !exists(fsys, name+"/"+lang+".md")

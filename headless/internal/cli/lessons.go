@@ -63,7 +63,7 @@ func runIDs(l *lesson.Lesson) []string {
 // command works inside and outside the repository.
 func openLesson(name string) (*lesson.Lesson, error) {
 	if _, err := os.Stat(filepath.Join(name, "lesson.yaml")); err == nil {
-		return load.LessonFolder(filepath.Clean(name))
+		return load.LessonFolder(name)
 	}
 	switch info, err := os.Stat(name); {
 	case err == nil && info.IsDir():
