@@ -171,9 +171,10 @@ func (g *grader) checkFlags() error {
 
 // checkOutput verifies that --gradescope or -o can be written and leaves every input where it is.
 func (g *grader) checkOutput(paths []string) error {
-	sources := slices.Concat(sourcesAt("submission", paths...),
-		sourcesAt("--course", g.courseDir), sourcesAt("--earlier", g.earlierDirs...))
+	submissions := sourcesAt("submission", paths...)
+	sources := slices.Concat(sourcesAt("--course", g.courseDir), sourcesAt("--earlier", g.earlierDirs...))
 	if g.options.Autograder {
+		sources = slices.Concat(submissions, sources)
 		if !grading.IsGradescopeResults(g.gradescopeFile) {
 			sources = withContents(sources)
 		}
@@ -186,8 +187,13 @@ func (g *grader) checkOutput(paths []string) error {
 		sources = append(sources, source{"--roster", g.rosterFile})
 	}
 	for _, path := range grading.OutputPaths(g.outputDir) {
-		// A submission stays where it is even if this run does not grade it.
-		err := checkKeepsSources(path, append(sources, source{"submission", grading.FindSubmission(path)}))
+		// A submission stays where it is even if this run does not grade it. Being named as an argument does not
+		// make a path one, because a shell's * also names the earlier output.
+		kept := sources
+		if found := grading.FindSubmission(path); found != "" {
+			kept = slices.Concat(submissions, sources, sourcesAt("submission", found))
+		}
+		err := checkKeepsSources(path, kept)
 		if err == nil && standardStream(path) != nil {
 			err = fmt.Errorf("%s is also the standard output or error; redirect that elsewhere", path)
 		}

@@ -6,6 +6,8 @@ import (
 	"context"
 	"io/fs"
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -142,4 +144,55 @@ func TestGradeReadsTheInstructorsPreviousFolder(t *testing.T) {
 		assert.FileExists(t, out+"/previous/2/feedback/ada.txt")
 		assert.Equal(t, third, mustRun(t, args[:4]...), "without -o")
 	}
+}
+
+// The shell's * also matches the roster, and whatever the last run wrote.
+func TestGradeEverythingIntoTheSameFolder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "ada.json", solvedSubmission(t, "Ada"))
+	writeFile(t, ".", "roster.csv", []byte("Name\nAda\nBob\n"))
+	grade := func(pattern string, flags ...string) (code int, stdout, stderr string) {
+		names, err := filepath.Glob(pattern)
+		require.NoError(t, err)
+		common := []string{"grade", "--course", gradingCourse, "--roster", "roster.csv"}
+		return runCLI(slices.Concat(common, names, flags)...)
+	}
+	wantCode, want, _ := grade("ada.json")
+	for range 2 {
+		code, stdout, stderr := grade("*", "-o", ".")
+		require.Equal(t, wantCode, code, stderr)
+		assert.Equal(t, want, stdout)
+		assert.NoDirExists(t, "previous")
+	}
+
+	writeFile(t, ".", "bob.json", solvedSubmission(t, "Bob"))
+	for _, flags := range [][]string{{"-o", "."}, {"-o", "."}, nil} {
+		code, stdout, stderr := grade("*", flags...)
+		require.Equal(t, exitOK, code, stderr)
+		assert.Contains(t, stdout, "2 of 2 graded, 0 problems")
+	}
+	assert.FileExists(t, "previous/1/report.html")
+	assert.NoDirExists(t, "previous/2")
+
+	writeFile(t, ".", "feedback/eve.json", solvedSubmission(t, "Eve"))
+	code, _, stderr := grade("*", "-o", ".")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "would replace or move an input (submission feedback)")
+}
+
+func TestRunLessonFromInsideItsFolder(t *testing.T) {
+	lesson := os.DirFS(packageDir + "/" + sampleLesson)
+	root := t.TempDir()
+	t.Chdir(root)
+	require.NoError(t, os.CopyFS("00-sample", lesson))
+	require.NoError(t, os.Mkdir("00-sample/drafts", 0o700))
+	require.NoError(t, os.Symlink("00-sample/drafts", "link"))
+	want := mustRun(t, "run", "00-sample")
+	for _, test := range []struct{ dir, name string }{
+		{"00-sample/drafts", ".."}, {"link", ".."}, {"00-sample", "./"}, {"00-sample", "."},
+	} {
+		t.Chdir(filepath.Join(root, test.dir))
+		assert.Equal(t, want, mustRun(t, "run", test.name), test)
+	}
+	assertRefused(t, "run . --record en.md", "lesson en.md")
 }

@@ -67,7 +67,7 @@ func Latest(files []File) []File {
 // Reader collects uploaded JSON files, whatever their names.
 type Reader struct {
 	Roster *Roster                // which tells whose accounts the names of files refer to; may be nil
-	Skip   func(path string) bool // whether to leave out a file or folder inside a folder; may be nil
+	Skip   func(path string) bool // whether to leave out an input, or something in a folder; may be nil
 }
 
 // Read returns the files in the inputs, each of which is a folder, a zip archive or a single file. Those of
@@ -78,6 +78,9 @@ func (r Reader) Read(sources ...string) ([]File, error) {
 	// Single files are read together, like a folder, because Blackboard's attempts refer to their receipts.
 	var single []entry
 	for _, source := range sources {
+		if r.Skip != nil && r.Skip(source) { // a shell's * names whatever is in a folder
+			continue
+		}
 		name := path.Clean(filepath.ToSlash(source))
 		if info, err := os.Stat(source); err == nil && !info.IsDir() && !isArchive(name) {
 			open := func() (io.ReadCloser, error) { return os.Open(source) }
