@@ -30,6 +30,10 @@ func Read(name string) (*trace.Trace, error) {
 	kind, start := input.Trace, make([]byte, 16)
 	if _, err := file.ReadAt(start, 0); err == nil && recordedStart.Match(start) {
 		kind = asRecorded
+		// Such a file is neither compressed nor UTF-16, so its size is that of its text.
+		if info, err := file.Stat(); err == nil && info.Size() > kind.MaxBytes {
+			return nil, fmt.Errorf("%s: %w", name, &input.TooLargeError{Kind: kind})
+		}
 	}
 	data, err := kind.Read(file)
 	if err != nil {
