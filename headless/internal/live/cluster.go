@@ -145,6 +145,7 @@ func (c *Cluster) open() (err error) {
 		c.Recorder, err = c.config.Record()
 	}
 	if err == nil && c.Recorder != nil {
+		c.ZooKeeper.OnDataLoss = func() { c.Recorder.warn("dataLost") }
 		c.Recorder.startObserver(c.ZooKeeper)
 	}
 	if err == nil && (c.config.Ensemble != nil || len(c.ZooKeeper.Servers) > 1) {

@@ -4,6 +4,7 @@ import (
 	"io"
 	"net"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -33,4 +34,16 @@ func TestExplainClosedConnection(t *testing.T) {
 	} {
 		assert.ErrorContains(t, Security{}.Explain(nil, serveStatus(t, response), io.EOF), want)
 	}
+}
+
+func TestLatestZxidNeedsTheLeader(t *testing.T) {
+	leader := serveStatus(t, "Zxid: 0x100000007\nMode: leader\n")
+	follower := serveStatus(t, "Zxid: 0x100000008\nMode: follower\n")
+	electing := serveStatus(t, "This ZooKeeper instance is not currently serving requests\n")
+
+	_, ok := Security{}.LatestZxid([]string{follower, electing}, time.Minute)
+	assert.False(t, ok)
+	latest, ok := Security{}.LatestZxid([]string{electing, follower, leader}, time.Minute)
+	assert.True(t, ok)
+	assert.EqualValues(t, 0x100000008, latest)
 }

@@ -18,6 +18,7 @@ const (
 
 var (
 	modeLine         = regexp.MustCompile(`(?m)^Mode: (\S+)`)
+	zxidLine         = regexp.MustCompile(`(?m)^Zxid: 0x([0-9a-f]+)`)
 	connectedSession = regexp.MustCompile(`\bsid=0x([0-9a-f]+)`)
 	// A leader indents the sessions under their expiry times. A follower lists them without.
 	trackedSession = regexp.MustCompile(`(?m)^\t?0x([0-9a-f]+)`)
@@ -35,6 +36,23 @@ func (s Security) Mode(server string, timeout time.Duration) (string, error) {
 		return "", fmt.Errorf("%s: srvr reports no mode", server)
 	}
 	return match[1], nil
+}
+
+// LatestZxid returns the zxid of an ensemble's latest transaction, as "srvr" reports it. ok is false unless one of
+// the servers responds as the leader or as a standalone server, because a follower may lag.
+func (s Security) LatestZxid(servers []string, timeout time.Duration) (latest int64, ok bool) {
+	for _, server := range servers {
+		response, _ := s.fourLetterWord(server, "srvr", timeout)
+		mode, zxid := modeLine.FindStringSubmatch(response), zxidLine.FindStringSubmatch(response)
+		if mode == nil || zxid == nil {
+			continue
+		}
+		if value, err := strconv.ParseInt(zxid[1], 16, 64); err == nil {
+			// A follower can also apply a commit just before the leader does.
+			latest, ok = max(latest, value), ok || mode[1] == "leader" || mode[1] == "standalone"
+		}
+	}
+	return latest, ok
 }
 
 // ConnectedSessions returns the IDs of the sessions that "cons" lists as connected to a server. It

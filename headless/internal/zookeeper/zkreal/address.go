@@ -28,6 +28,9 @@ type Address struct {
 	// OnRejection, if set, is called when a server rejects the Security of a Connector's session,
 	// which keeps trying.
 	OnRejection func(error)
+	// OnDataLoss, if set, is called when a Connector's session cannot reconnect because ZooKeeper no longer has
+	// a transaction that the session has seen. It is called at most once for each session, which keeps trying.
+	OnDataLoss func()
 }
 
 // ParseAddress parses a connection string such as "host1:2181,host2:2181/chroot". The port defaults

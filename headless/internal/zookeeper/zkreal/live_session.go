@@ -68,6 +68,9 @@ type liveSession struct {
 
 	sending sync.Mutex // serializes the sending of batches
 
+	checkingData sync.Mutex // held by checkForDataLoss; guards hasLostData
+	hasLostData  bool
+
 	mu      sync.Mutex
 	conn    *gozk.Conn
 	tap     *tap // the current connection
@@ -129,8 +132,31 @@ func (s *liveSession) dial(network, address string, timeout time.Duration) (net.
 	s.mu.Lock()
 	s.tap, s.dialed = w, address
 	s.mu.Unlock()
-	go w.awaitHandshake(s.connectTimeout) // closes w if the time runs out
+	go func() {
+		// awaitHandshake closes w if the time runs out.
+		if _, err := w.awaitHandshake(s.connectTimeout); err != nil && err != errTimeout {
+			s.checkForDataLoss(lastZxid)
+		}
+	}()
 	return w, nil
+}
+
+// checkForDataLoss follows up on a failed handshake. A server silently closes the connection of a client that has
+// seen a later zxid than its own (ZooKeeperServer.processConnectRequest), so that the client tries another server.
+// If the whole ensemble is behind, the client never connects, and never learns that its session is gone.
+func (s *liveSession) checkForDataLoss(seen int64) {
+	a := s.options.Address
+	if a.OnDataLoss == nil || seen == 0 || !s.checkingData.TryLock() {
+		return
+	}
+	defer s.checkingData.Unlock()
+	if s.hasLostData || s.ended() {
+		return
+	}
+	if latest, ok := a.Security.LatestZxid(a.Servers, dialTimeout); ok && latest < seen {
+		s.hasLostData = true
+		a.OnDataLoss()
+	}
 }
 
 // sent records the xid of the request being sent. There is at most one; see startRequest.
