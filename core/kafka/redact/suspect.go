@@ -18,7 +18,7 @@ var (
 		"密码 @ key")
 
 	// harmless matches a placeholder with its key, and a number under "token", such as a fencing token.
-	harmless = regexp.MustCompile(`(?i)(?:[\w.-]+\]?\s*!?=\s*["[]?|addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` +
+	harmless = regexp.MustCompile(`(?i)(?:[\w.-]+\]?(?:\s*!?=| in)\s*["'[]*|addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` +
 		anyPlaceholder + `|tokens?\W{1,5}(?:\d+|0x[[:xdigit:]]+)(?:$|[^\w.:+/=-]|\.(?:\s|$))`)
 	// name matches a word with the number of a partition, and whatever would make it a key.
 	name = regexp.MustCompile(`([\w.-]+?)(?:-\d+)?(?:(\\?["']?\s*[=:：])|[^\w.-]|$)`)
