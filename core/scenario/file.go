@@ -13,6 +13,7 @@ package scenario
 // Without #@end-setup, the setup would be traced, and event.index would count its events too.
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -90,6 +91,13 @@ func ReadFile(name, text string) (Inputs, error) {
 		inputs.Script, inputs.scriptOffset = strings.Join(lines[line.Number:], ""), line.Number
 	}
 	return inputs, nil
+}
+
+// Parse parses the setup and the script, and returns the syntax errors of both.
+func (in Inputs) Parse() (setup, parsed *script.Script, err error) {
+	setup, errSetup := parseAt(in.Name+" setup", in.setupOffset, in.Setup)
+	parsed, errScript := parseAt(in.Name, in.scriptOffset, in.Script)
+	return setup, parsed, errors.Join(errSetup, errScript)
 }
 
 // parseAt parses a part of a file that begins after offset lines.

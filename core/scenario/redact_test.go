@@ -61,6 +61,9 @@ var freeTextSecrets = []string{
 	"echo api_key:hush > f",
 	"create /a data digest:me:hush:cdrwa",
 	"zk create /a token=12-hush",
+	"zk create /a basic.auth.user.info=me:hush",
+	`zk set /config/brokers/0 {"version":1,"config":{"my.plugin.license":"hush"}}`,
+	`zk create /a {"password":"(redacted-1)","token":"hush"}`,
 	"zk create /a 密码：hush",
 	"topic create password 1x1\nzk create /a password=hush",
 }
@@ -116,6 +119,12 @@ func TestFreeTextWithASecretIsAskedAbout(t *testing.T) {
 		require.True(t, found, "free text must run as typed: %s", text)
 		assert.Equal(t, []int{1 + strings.Count(before, "\n")}, suspect, text)
 	}
+}
+
+func TestStoredPlaceholdersAndKnownConfigsAreNotAskedAbout(t *testing.T) {
+	_, _, suspect := redacted(t, `zk create /a {"user":"me","password":"(redacted-1)"}
+zk set /config/brokers/0 {"version":1,"config":{"my.plugin":"(redacted-2)","log.cleaner.threads":"2"}}`)
+	assert.Empty(t, suspect)
 }
 
 func TestOnlyEqualSecretsShareAPlaceholder(t *testing.T) {

@@ -18,7 +18,11 @@ func (t *Trace) Redacted() *Trace {
 	})
 	for i, original := range t.Events {
 		event := *original
-		event.Data, event.Diff = events.MapText(event.Data, redact.Text), slices.Clone(event.Diff)
+		hide := redact.Text
+		if _, ok := event.Data.(events.ToolPrinted); ok { // often a znode's JSON, which Text would cut off
+			hide = func(line string) string { return string(redact.Znode("", []byte(line))) }
+		}
+		event.Data, event.Diff = events.MapText(event.Data, hide), slices.Clone(event.Diff)
 		for j, d := range event.Diff {
 			event.Diff[j] = Diff{d.Path, redact.StateValue(d.Path, d.Before), redact.StateValue(d.Path, d.After)}
 		}

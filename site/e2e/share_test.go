@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
@@ -252,6 +253,19 @@ func TestShareAsksAboutLinesThatMayHoldASecret(t *testing.T) {
 	p.click("[data-action=confirm]")
 	p.clickShareButton("Script")
 	require.Contains(t, string(p.download("sandbox.txt")), command)
+}
+
+func TestShareAsksAboutARepeatedSecretAfterAReload(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.runCommand("broker config 1 ssl.key.password=hush")
+	p.runCommand("zk create /a hush")
+	p.waitUntil("JSON.stringify(sessionStorage).includes('/a hush')")
+	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+	p.waitForHistory(3)
+	p.click("[data-action=share]")
+	p.waitForText(".suspect-lines", "zk create /a hush")
 }
 
 func TestSandboxSaysOnceThatItReplacedSecrets(t *testing.T) {

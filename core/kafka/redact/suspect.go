@@ -7,19 +7,24 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/zkdata"
 )
 
 var (
 	suspectWord = regexp.MustCompile(`(?i)pass.?(w|phrase|code)|pass(out|in)?\W*[=:]|(store|key)pass|pwd|secret|` +
 		`token|hmac|credential|jaas|scram-sha|digest|\bauth\W*[=:]|addauth|loginmodule|\buser_\S+\s*=|bearer|密码|` +
-		`:[^\s:@]+@|(private|api|access|account|encryption|shared|stored|keystore).?key`)
+		`:[^\s:@]+@|(private|api|access|account|encryption|shared|stored|keystore).?key|user.info`)
 	// Every match of suspectWord contains one of these, which are far faster to rule out.
-	suspectParts = strings.Fields("pass pwd secret token hmac credential jaas scram digest auth module user_ bearer " +
+	suspectParts = strings.Fields("pass pwd secret token hmac credential jaas scram digest auth module user bearer " +
 		"密码 @ key")
+	configKey = regexp.MustCompile(`"([\w-]+\.[\w.-]+)\\?"\s*:`)
 
 	// harmless matches a placeholder with its key, and a number under "token", such as a fencing token.
-	harmless = regexp.MustCompile(`(?i)(?:[\w.-]+\]?(?:\s*!?=| in)\s*["'[]*|addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` +
-		anyPlaceholder + `|tokens?\W{1,5}(?:\d+|0x[[:xdigit:]]+)(?:$|[^\w.:+/=-]|\.(?:\s|$))`)
+	harmless = regexp.MustCompile(`(?i)(?:[\w.-]+[]\\"']*(?:\s*!?[=:]| in)\s*[\\"'[]*|` +
+		`addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` + anyPlaceholder +
+		`|tokens?\W{1,5}(?:\d+|0x[[:xdigit:]]+)(?:$|[^\w.:+/=-]|\.(?:\s|$))`)
 	// name matches a word with the number of a partition, and whatever would make it a key.
 	name = regexp.MustCompile(`([\w.-]+?)(?:-\d+)?(?:(\\?["']?\s*[=:：])|[^\w.-]|$)`)
 )
@@ -36,6 +41,7 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 	isSuspect := func(line string) bool {
 		lower := strings.ToLower(line)
 		return slices.ContainsFunc(secrets, func(secret string) bool { return repeats(line, secret) }) ||
+			writesHiddenConfig(line) ||
 			slices.ContainsFunc(suspectParts, func(part string) bool { return strings.Contains(lower, part) }) &&
 				suspectWord.MatchString(line)
 	}
@@ -48,6 +54,15 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 	return func(line string) bool {
 		return isSuspect(line) && isSuspect(name.ReplaceAllStringFunc(harmless.ReplaceAllString(line, " "), withoutTopic))
 	}
+}
+
+// writesHiddenConfig reports whether a line has the JSON of a config znode with a key whose value Kafka hides. That
+// includes every plugin's config, whose name need not look like a secret's.
+func writesHiddenConfig(line string) bool {
+	return strings.Contains(line, zkdata.ConfigPath+"/") &&
+		slices.ContainsFunc(configKey.FindAllStringSubmatch(line, -1), func(match []string) bool {
+			return dynconfig.IsSensitive(match[1])
+		})
 }
 
 // repeats reports whether text has a secret in it. A short one has to be a whole word, or any text would.

@@ -27,6 +27,9 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 		lines = append(lines, suspect.Number)
 	}
 	if r.hasSuspect = lines != nil; r.hasSuspect && (r.json || r.recordFile != "") {
+		if _, _, err := inputs.Parse(); err != nil {
+			return inputs, err
+		}
 		return inputs, fmt.Errorf("%s: %s may hold a secret, which the trace would contain\n"+
 			"Remove any secret, or add --as-typed to write the script as it is", inputs.Name, lineList(lines))
 	}

@@ -284,6 +284,9 @@ get /a
 
 	assertNoCanary(t, mustRun(t, "run", "-f", script, "-vv", "--full", "--upto", "event.args.line contains password"),
 		mustRun(t, "run", "-f", script, "-vv", "--why", "zk[/a].data"))
+	assert.Contains(t, mustRun(t, "run", "-f", script), `{"password":"(redacted)"}`)
+	_, _, stderr := runCLI("run", "--json", "-f", tempFile(t, "typo.txt", "brokr start 1 # a fencing token"))
+	assert.Contains(t, stderr, "did you mean broker?")
 	mustRun(t, "run", "-f", script, "--record", file, "--as-typed")
 	assert.Contains(t, readPrivateFile(t, file), `create /a {\"password\":\"CANARY\"}`)
 }

@@ -27,6 +27,7 @@ export type TabKey =
   | 'slide' // features/presenter/poll.ts
   | 'votes' // features/presenter/poll.ts
   | 'sandbox.replaced' // features/sandbox/replaced.ts
+  | 'sandbox.suspects' // features/sandbox/secrets.ts
   | 'notes.timer' // pages/notes.ts
   | `exercise.${string}`; // features/exercise/saved
 
