@@ -37,13 +37,16 @@ export function watchPresence(onChange: () => void): void {
   });
 
   let left = 0;
-  addEventListener('pagehide', () => {
+  const onLeave = (): void => {
     left = Date.now();
     leave(left, followedURL);
-    followedURL = '';
-  });
+  };
+  // Chrome can show a page from the back/forward cache before it hides this one. Not every browser has pageswap.
+  addEventListener('pageswap', onLeave);
+  addEventListener('pagehide', onLeave);
   addEventListener('pageshow', ({ persisted }) => {
     if (!persisted) return;
+    followedURL = '';
     // If this page was the last homework that the tab left, the tab has been elsewhere since.
     arrive(Math.max(Date.now() - longestRestore, left + 1), Date.now());
     onChange();
