@@ -59,7 +59,6 @@ func checkLayouts(t *testing.T, name string, visit func(p *page, lang string, wi
 				assert.LessOrEqual(t, p.scrollWidth(), size.width, where)
 			}
 		}
-		p.requireNoErrors()
 	}
 }
 
@@ -87,7 +86,6 @@ func TestQuestionsAndMenusAreAccessible(t *testing.T) {
 			p.click(button)
 			p.requireAccessible(button)
 		}
-		p.requireNoErrors()
 	}
 }
 

@@ -32,6 +32,7 @@ func openSampleStep(t *testing.T, id string) *page {
 		http.NotFound(w, r)
 		return true
 	}})
+	p.expectErrors(".wasm")
 	p.reduceMotion()
 	p.visitStep(sampleLesson, 1+slices.IndexFunc(steps, func(s lessonjson.Step) bool { return s.ID == id }))
 	return p
@@ -107,7 +108,6 @@ func TestRequestsAreTheButtonsOfTheRace(t *testing.T) {
 		p.waitForText(`[data-id="znode:/controller"]`, "broker "+broker)
 		p.openAnchor("race")
 	}
-	p.requireNoErrors()
 }
 
 func TestActionWaitsForItsQuestion(t *testing.T) {
@@ -215,7 +215,6 @@ func TestSummaryShowsTheChosenPictures(t *testing.T) {
 		p.waitForCount(".cluster-diagram > svg", len(steps))
 		require.Equal(t, want, eval[[]string](p, pictures))
 	}
-	p.requireNoErrors()
 }
 
 // Every question and action is in view, or has a cue in view that leads to it.
@@ -271,5 +270,4 @@ func TestPresenterKeepsASeparateCueOnAPhone(t *testing.T) {
 	p.clickButton(".task-cue", "More")
 	p.waitForCount(".task-cue", 0)
 	p.requireUncovered(lastParagraph)
-	p.requireNoErrors()
 }

@@ -61,7 +61,6 @@ func TestCodeShowsTheDecisionOfALessonStep(t *testing.T) {
 
 	p.visit("zh/" + link)
 	p.requireListing("compareBrokers", "switch {", "KafkaController.scala#L1560")
-	p.requireNoErrors()
 }
 
 func TestInspectorLeadsToTheCodeOfItsEvent(t *testing.T) {
@@ -76,7 +75,6 @@ func TestInspectorLeadsToTheCodeOfItsEvent(t *testing.T) {
 	p.waitFor(".code-listing")
 	require.Contains(t, p.text(".code-listing h2"), "partitionStateMachine.doHandleStateChanges")
 	require.Equal(t, "stage", eval[string](p, "document.activeElement.id"))
-	p.requireNoErrors()
 }
 
 func TestReaderChoosesAmongDecisionsInSandbox(t *testing.T) {
@@ -98,7 +96,6 @@ func TestReaderChoosesAmongDecisionsInSandbox(t *testing.T) {
 		"PartitionStateMachine.scala#L204")
 	require.Contains(t, p.text(chosenDecision), "OnlinePartition")
 	require.Equal(t, step, p.stepIndex())
-	p.requireNoErrors()
 }
 
 func TestCodeFoldsAFixUnlessItIsOn(t *testing.T) {
@@ -116,7 +113,6 @@ func TestCodeFoldsAFixUnlessItIsOn(t *testing.T) {
 	p.click("#show-code")
 	p.waitForText(".code-switch[open] summary", "This run turns it on: fix.metadata-new-offline on")
 	p.waitForText("header:has(.code-fix) h2", "fixMetadataNewOffline")
-	p.requireNoErrors()
 }
 
 func TestCodeIsOneTapAwayOnPhones(t *testing.T) {
@@ -127,7 +123,6 @@ func TestCodeIsOneTapAwayOnPhones(t *testing.T) {
 	p.showCode()
 	p.click("[data-view=code][aria-pressed=true]")
 	p.waitFor("#stage .cluster-diagram")
-	p.requireNoErrors()
 }
 
 func TestNamesPageLinksToKafkasLines(t *testing.T) {

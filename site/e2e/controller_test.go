@@ -44,7 +44,6 @@ func TestSelectingAPartExpandsItInALesson(t *testing.T) {
 		".dispatchEvent(new PointerEvent('pointerover', {bubbles: true}))")
 	assert.Equal(t, []string{"1"}, p.texts(".inside-miniature [data-pointed]"))
 	p.requireAccessible("open controller")
-	p.requireNoErrors()
 }
 
 func TestOnlyKeyboardFocusIsOutlinedInTheDiagram(t *testing.T) {
@@ -114,7 +113,6 @@ func TestSandboxOpensTheController(t *testing.T) {
 
 	p.click(controllerButton)
 	p.waitForCount(".cluster-inside", 0)
-	p.requireNoErrors()
 }
 
 func TestOpenSandboxIsReadable(t *testing.T) {
@@ -142,5 +140,4 @@ func TestLivePageOpensTheController(t *testing.T) {
 	p.runLive("broker kill 1\nuntil idle")
 	p.waitForLive("[data-state=OfflineReplica] .panel-token", "1")
 	require.Empty(t, eval[[]string](p, "e2e.stepProblems()"))
-	p.requireNoErrors()
 }

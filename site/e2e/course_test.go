@@ -75,7 +75,6 @@ func (i instructor) previewEdits() {
 	require.Equal(i.t, 1, p.stepIndex())
 	require.Empty(i.t, p.text(".preview-problems"))
 	require.Empty(i.t, eval[[]string](p, "navigator.serviceWorker.ready.then(() => caches.keys())"))
-	p.requireNoErrors()
 	p.navigate("about:blank")
 }
 
@@ -97,7 +96,6 @@ func solveStarterHomework(p *page, link string) string {
 	p.click("[data-action=download]:enabled")
 	p.waitUntil("e2e.downloads.length > 0")
 	file := p.download("Ada-Lovelace-homework-1.json")
-	p.requireNoErrors()
 	return string(file)
 }
 

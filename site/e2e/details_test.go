@@ -90,7 +90,6 @@ func TestDetailsShowsStaleCacheAndItsCause(t *testing.T) {
 	p.click(".details-causes li:last-child button")
 	require.Less(t, p.eventIndex(), end)
 	require.Equal(t, "does not exist", p.firstRow("zookeeper", "/brokers/ids/2")[1])
-	p.requireNoErrors()
 }
 
 func TestDetailsShowsTwoControllersSideBySide(t *testing.T) {
@@ -99,7 +98,6 @@ func TestDetailsShowsTwoControllersSideBySide(t *testing.T) {
 	require.Equal(t, []string{"/controller_epoch", "2", "1 Differs from ZooKeeper", "2", ""},
 		p.firstRow("zookeeper", "/controller_epoch"))
 	require.Equal(t, "Broker 0", p.firstRow("controller", "zombie")[0])
-	p.requireNoErrors()
 }
 
 func TestDetailsShowsChangesOfEvent(t *testing.T) {
@@ -110,7 +108,6 @@ func TestDetailsShowsChangesOfEvent(t *testing.T) {
 	at := p.eventIndex()
 	p.click("#next-event")
 	require.Equal(t, at+1, p.eventIndex())
-	p.requireNoErrors()
 }
 
 func TestDetailsStopsAtOpenQuestion(t *testing.T) {
@@ -120,7 +117,6 @@ func TestDetailsStopsAtOpenQuestion(t *testing.T) {
 	p.waitFor("#next-event:disabled")
 	p.searchDetails("events", " ")
 	require.Equal(t, p.eventIndex()+1, p.count(".details-events li"))
-	p.requireNoErrors()
 }
 
 func TestDetailsCollapsesLargeCluster(t *testing.T) {
@@ -141,7 +137,6 @@ func TestDetailsCollapsesLargeCluster(t *testing.T) {
 	require.Equal(t, 10, p.count(".details-changes dd"))
 	p.click(".details-inspector .details-more")
 	require.Greater(t, p.count(".details-changes dd"), 200)
-	p.requireNoErrors()
 }
 
 var detailsTabs = []string{"zookeeper", "controller", "brokers", "events"}

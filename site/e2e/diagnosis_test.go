@@ -69,7 +69,6 @@ func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	require.Equal(t, repaired, p.inputs())
 	p.click("[data-action=findings]")
 	p.waitForText(".finding", "Broker 4 is down")
-	p.requireNoErrors()
 }
 
 func TestDumpDialogExplainsWrongFilesAndAsksForTheChroot(t *testing.T) {
@@ -95,7 +94,6 @@ func TestDumpDialogExplainsWrongFilesAndAsksForTheChroot(t *testing.T) {
 	p.clickButton(".modal[open] .suggestion", "/deletion-stuck")
 	p.waitForText(".finding", "Broker 3 is down")
 	require.NotContains(t, p.text("main"), "healthy-")
-	p.requireNoErrors()
 }
 
 func TestWideClusterScrollsToTheBrokerAtFault(t *testing.T) {
@@ -152,7 +150,6 @@ func TestMoreFilesSettleADiagnosis(t *testing.T) {
 	p.waitForText(".modal[open] .finding", "timed out")
 	p.upload(".modal[open] input", "describe.txt", readKafka39(t, "kraft-migration/cluster.describe.txt"))
 	p.waitForText(".modal[open] [role=status]", "No problems found.")
-	p.requireNoErrors()
 }
 
 func TestDiagnosisWarnsOfAPendingDeletion(t *testing.T) {
@@ -164,7 +161,6 @@ func TestDiagnosisWarnsOfAPendingDeletion(t *testing.T) {
 		"$1 version=0 creates=1\n$1/orders version=0 creates=0")
 	p.dropFile("prod.tree", dump)
 	p.waitForText(".modal[open] .data-loss", "pending deletion of orders")
-	p.requireNoErrors()
 }
 
 func TestUnselectedCriticalFindingKeepsItsSymptomsAndWarning(t *testing.T) {
@@ -179,7 +175,6 @@ func TestUnselectedCriticalFindingKeepsItsSymptomsAndWarning(t *testing.T) {
 	require.Regexp(t, `(?s)offline: stock-0.*Starting broker 5 with an empty disk`, p.text(".findings"))
 	require.False(t, p.exists(".finding:has([aria-expanded=false]) pre"))
 	p.requireAccessible("two critical findings")
-	p.requireNoErrors()
 }
 
 func TestKafkaVersionSettlesADiagnosis(t *testing.T) {
@@ -194,7 +189,6 @@ func TestKafkaVersionSettlesADiagnosis(t *testing.T) {
 	p.submitText(".modal[open] [name=version]", "3.9.1")
 	p.waitForText("main .risks", "Fewer replicas than min.insync.replicas")
 	require.Zero(t, p.count(".finding"))
-	p.requireNoErrors()
 }
 
 func TestDumpAsItIsSavedIsDiagnosed(t *testing.T) {

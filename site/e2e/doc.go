@@ -6,6 +6,9 @@
 // The site is built once and all tests share one browser. Each test opens its own tab on its own
 // server port, and so has its own localStorage. Screenshots go to out/screens.
 //
+// A test fails if one of its tabs logs an error to the console. A test that provokes one, such as a failed
+// download, names it with expectErrors.
+//
 // Tests must not depend on the speed of the machine. Wait for a condition, never for a duration,
 // and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
 // scripts in testdata/helpers run before every page and define the global e2e object.

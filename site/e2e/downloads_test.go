@@ -57,6 +57,7 @@ func TestPageThatCannotStartSaysSo(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var repaired atomic.Bool
 			p := newPage(t, pageOptions{prefix: "/x/y/", intercept: withoutFiles(c.missing, &repaired)})
+			p.expectErrors(notFoundError, "MIME type ('text/plain')", "error.download")
 			for _, path := range c.pages {
 				p.load(path)
 				p.waitUntil(loadFailureShown)
@@ -76,6 +77,7 @@ func TestPageThatCannotStartSaysSo(t *testing.T) {
 func TestPageWorksWithoutItsGuard(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{intercept: withoutFiles("/load-guard-", new(atomic.Bool))})
+	p.expectErrors("/load-guard-")
 	for _, path := range []string{"", sampleLessonPath} {
 		p.visit(path)
 		require.False(t, eval[bool](p, loadFailureShown), path)
@@ -101,7 +103,6 @@ func TestSlowLoadIsNoFailure(t *testing.T) {
 	require.False(t, eval[bool](p, loadFailureShown))
 	release()
 	p.waitFor(lessonRendered)
-	p.requireNoErrors()
 }
 
 func TestSiteOpenedAsFilesLeadsToOnePageLessons(t *testing.T) {
@@ -110,6 +111,7 @@ func TestSiteOpenedAsFilesLeadsToOnePageLessons(t *testing.T) {
 	dir, err := filepath.Abs(shared.dir)
 	require.NoError(t, err)
 	p := newTab(t, "file://"+filepath.ToSlash(dir)+"/", pageOptions{})
+	p.expectErrors("blocked by CORS policy", "net::ERR_FAILED")
 	p.load("index.html")
 	require.Contains(t, p.words(".load-failure"), "This page was opened as a file")
 	require.NotContains(t, p.words(".load-failure"), downloadFailed)
@@ -126,6 +128,7 @@ func TestNewDeploymentUnderAnOpenTabOffersReload(t *testing.T) {
 		var present atomic.Bool
 		present.Store(true)
 		p := newPage(t, pageOptions{intercept: withoutFiles("/a/", &present)})
+		p.expectErrors(notFoundError)
 		p.visitStep(sampleLesson, 2)
 		present.Store(false)
 		p.click(button)

@@ -78,7 +78,6 @@ func TestElectionFromCounterexampleToSubmission(t *testing.T) {
 	report, err := c.Exercise(electionExercise).Variant("fall", "Ada").Grade(p.submission().Work[electionExercise], 1)
 	require.NoError(t, err)
 	require.Equal(t, 20, report.Points, "the last stage also earns the two that were skipped")
-	p.requireNoErrors()
 }
 
 func TestCounterexampleRowsShowTheCluster(t *testing.T) {
@@ -109,7 +108,6 @@ func TestCounterexampleRowsShowTheCluster(t *testing.T) {
 	p.testCode(strings.Replace(electionProgram(t, "wrong-fenced-deletes"), "def on_session(me):", slowStart, 1))
 	require.Len(t, p.texts(".run-rows li"), 29+1)
 	require.False(t, p.exists(".counterexample [data-more]"), "a laptop shows all rows")
-	p.requireNoErrors()
 
 	p = newExercisePage(t, pageOptions{viewport: phone})
 	p.load("exercises/#" + electionExercise + "/zombie")
@@ -170,5 +168,4 @@ func TestElectionCheckCanBeCanceled(t *testing.T) {
 	p.click("[data-action=cancel-test]")
 	p.waitFor(testButton + "[aria-disabled=false]:focus")
 	require.False(t, p.exists(".mistake, .test-progress"))
-	p.requireNoErrors()
 }

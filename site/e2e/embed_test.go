@@ -19,6 +19,7 @@ import (
 // the quoted URL of the lesson.
 const hostPage = `<!doctype html>
 <title>Course</title>
+<link rel="icon" href="data:,">
 <script>
   const heights = [];
   const inner = () => document.querySelector('iframe').contentWindow;
@@ -63,7 +64,6 @@ func TestEmbeddedLesson(t *testing.T) {
 	p.waitUntil("inner().controllerscopePage.player.playing.value")
 	p.execute("scrollTo(0, 5000)")
 	p.waitUntil("!inner().controllerscopePage.player.playing.value")
-	p.requireNoErrors()
 }
 
 func TestCrossOriginFramingRequiresEmbedParameter(t *testing.T) {
@@ -81,6 +81,7 @@ func TestCrossOriginFramingRequiresEmbedParameter(t *testing.T) {
 			fmt.Fprintf(w, hostPage, quote(p.base+"lessons/10-bounce/"+parameters))
 		}))
 		t.Cleanup(host.Close)
+		p.expectErrors("external request: " + host.URL)
 		// The host's load event waits for the frame, which has by then either fetched its assets or
 		// been blocked.
 		p.navigate(host.URL)
@@ -88,6 +89,7 @@ func TestCrossOriginFramingRequiresEmbedParameter(t *testing.T) {
 		if allowed {
 			p.waitUntil("heights.length > 0")
 		} else {
+			p.expectErrors("frame-ancestors")
 			require.Zero(t, eval[int](p, "heights.length"))
 		}
 	}

@@ -49,7 +49,6 @@ func TestMapPlaysTransitionsInItsMachines(t *testing.T) {
 			p.waitForExample(strings.Replace(edge, ">", "-", 1))
 		}
 	}
-	p.requireNoErrors()
 	p.requireAccessible("a transition")
 }
 
@@ -79,7 +78,6 @@ func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	require.False(t, p.exists("figure:last-child .cluster-item.is-problem"))
 	require.Equal(t, p.bounds("figure:first-child").Top, p.bounds("figure:last-child").Top)
 	p.requireAccessible("the end of a bug")
-	p.requireNoErrors()
 }
 
 func TestExampleRecoversFromFailedDownload(t *testing.T) {
@@ -129,7 +127,6 @@ func TestControllerMapPlaysEventsAndPrintsOnOneSheet(t *testing.T) {
 			require.Equal(t, 1, bytes.Count(pdf.Data, []byte("/Type /Page\n")), link+" "+paper)
 		}
 	}
-	p.requireNoErrors()
 }
 
 func TestButtonsAreInTheSamePlaceOnEveryPage(t *testing.T) {

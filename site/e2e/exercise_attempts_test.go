@@ -109,7 +109,6 @@ func TestJourneyCheckingEndsAnAttempt(t *testing.T) {
 	p.click(confirmButton)
 	p.waitForText(".exercise-attempts", "Best: 2 of 7 points · No attempts left")
 	require.False(t, p.exists(attemptButton))
-	p.requireNoErrors()
 }
 
 func TestUncheckedAnswersLeaveNoTrace(t *testing.T) {
@@ -162,7 +161,6 @@ func TestGoalsStayOpenAfterAnswersAreChecked(t *testing.T) {
 	p.runCommand(second.Commands[0])
 	p.waitForText(".exercise-attempts", "Attempt 2 of 3 · Best: 2 of 2")
 	require.Equal(t, 2, gradeSample(t, p.submission()).Points)
-	p.requireNoErrors()
 }
 
 func TestAnswerInTheWrongFormCostsNoAttempt(t *testing.T) {
@@ -182,7 +180,6 @@ func TestAnswerInTheWrongFormCostsNoAttempt(t *testing.T) {
 	p.waitForCount(".exercise-question [role=alert]", 0)
 	p.endAttempt()
 	p.waitForText(".exercise-attempts", "Attempt 1 of 3 · Best: 2 of 7 points")
-	p.requireNoErrors()
 }
 
 func TestSubmitNamesAnswersInTheWrongForm(t *testing.T) {
@@ -199,7 +196,6 @@ func TestSubmitNamesAnswersInTheWrongForm(t *testing.T) {
 			require.Contains(t, p.text(".wrong-forms"), want)
 		}
 		p.requireAccessible("answers in the wrong form at Submit")
-		p.requireNoErrors()
 	}
 }
 
@@ -223,7 +219,6 @@ func TestCopyingARevealedAnswerDoesNotSolvePractice(t *testing.T) {
 	p.waitForCount("[data-unanswered]", 2)
 	p.waitForPart(sampleExercise, "forecast")
 	p.solvePart(modelAnswers(t, "practice", "0", "forecast", 0))
-	p.requireNoErrors()
 }
 
 func TestCorrectNameAndChangeComputers(t *testing.T) {
@@ -290,5 +285,4 @@ func TestCorrectNameAndChangeComputers(t *testing.T) {
 	require.Equal(t, []string{"hold 0"}, parts["bounce"][0].Commands)
 	require.Equal(t, file.Work[sampleExercise].Parts["failover"], parts["failover"])
 	require.Equal(t, "pass", parts["review"][0].Code)
-	p.requireNoErrors()
 }

@@ -111,7 +111,6 @@ func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	p.click(".changed summary")
 	p.click("[data-action=reuse]")
 	p.waitForCommands(work.Parts["move"][0].Kept[0].Commands...)
-	p.requireNoErrors()
 }
 
 func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
@@ -128,7 +127,6 @@ func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
 	p.continueAs("Ada")
 	p.waitForText(".exercise-work", "simulator was updated")
 	require.Equal(t, "0.0.1", p.submission().Work[sampleExercise].Parts["bounce"][1].Engine)
-	p.requireNoErrors()
 }
 
 func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
@@ -148,5 +146,4 @@ func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 	p.continueAs("Ada")
 	p.waitForText("[data-former]", "20-failover")
 	require.Equal(t, "4", p.submission().Work["20-failover"].Parts["predict"][0].Answers["leader"])
-	p.requireNoErrors()
 }

@@ -81,7 +81,6 @@ func TestAssignmentKeepsClassCode(t *testing.T) {
 	other.continueAs("Ada")
 	other.waitForAssignment("spring", "Not started")
 	p.waitForText(".class-code", "fall")
-	p.requireNoErrors()
 }
 
 func TestAssignmentFindsClassCodeInSavedWork(t *testing.T) {
@@ -104,7 +103,6 @@ func TestAssignmentFindsClassCodeInSavedWork(t *testing.T) {
 	p.waitForAssignment("No class code", "Changed since")
 	p.click(".other-work a")
 	p.waitForAssignment(`r&d "1"`, "Changed since")
-	p.requireNoErrors()
 }
 
 func TestAssignmentWithClassCodeInCourse(t *testing.T) {
@@ -124,5 +122,4 @@ func TestAssignmentWithoutStorage(t *testing.T) {
 	p.waitForAssignment("fall", "Not started")
 	p.load(week2)
 	p.waitForAssignment("open that link", "Not started")
-	p.requireNoErrors()
 }

@@ -96,7 +96,6 @@ func TestMovesShowInThePicture(t *testing.T) {
 	p.waitFor(`.move-row[data-id="leader orders-0"] [data-correct=true]`)
 	p.waitForText(`.move-row[data-id="isr orders-0"]`, "Kafka: Broker 1, Broker 3")
 	p.requireAccessible("the marks")
-	p.requireNoErrors()
 }
 
 func TestKafkasMovesPlayOnRequest(t *testing.T) {
@@ -111,7 +110,6 @@ func TestKafkasMovesPlayOnRequest(t *testing.T) {
 	p.waitFor(".exercise > .step-caption")
 	p.waitFor("#stage .cluster-inside")
 	require.Contains(t, p.inputs(), "broker kill 2")
-	p.requireNoErrors()
 }
 
 func TestWatchAWrongLeader(t *testing.T) {
@@ -148,7 +146,6 @@ func TestWatchAWrongLeader(t *testing.T) {
 	p.answerQuestion(leaderMove, model.Answers[leaderMove])
 	p.click(checkButton)
 	p.waitFor(".corrected")
-	p.requireNoErrors()
 }
 
 func TestAMistakeIsExplainedInThePicture(t *testing.T) {
@@ -187,7 +184,6 @@ func TestAMistakeIsExplainedInThePicture(t *testing.T) {
 		p.continueAs("Ada")
 		p.waitForText(".move-prompt .mistake", harm)
 		p.requireUncovered(".mistake")
-		p.requireNoErrors()
 	}
 }
 
@@ -232,7 +228,6 @@ func TestPrepareForARackFailure(t *testing.T) {
 	report, err := c.Exercise("14-reassignment").Variant("", "Ada").Grade(submission.Work["14-reassignment"], 1)
 	require.NoError(t, err)
 	require.Equal(t, 6, report.Points)
-	p.requireNoErrors()
 }
 
 // Both clicks happen before the page has changed, so the second is meant for the attempt that has ended.

@@ -77,6 +77,4 @@ func TestTwoStudentsShareABrowser(t *testing.T) {
 
 	require.NoError(t, chromedp.Do(ada.ctx, chromedp.Reload()))
 	ada.waitFor(chosen)
-	ada.requireNoErrors()
-	bob.requireNoErrors()
 }

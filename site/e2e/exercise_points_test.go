@@ -32,7 +32,6 @@ func TestSolutionSurvivesExploring(t *testing.T) {
 	p.click(restoreButton)
 	p.waitForCommands(solution...)
 	p.waitForCount(".kept-solution", 0)
-	p.requireNoErrors()
 }
 
 // loadFile loads a submission from the list of exercises. If warning is set, it expects and confirms it.
@@ -66,7 +65,6 @@ func TestLoadingKeepsUntestedCodeThatPasses(t *testing.T) {
 	work := p.submission().Work[programmingExercise].Parts["leader"][0]
 	require.Equal(t, draft+"# later\n", work.Code)
 	require.Equal(t, []exercise.Solution{{Code: safeLeader}}, work.Kept)
-	p.requireNoErrors()
 }
 
 func TestLoadingShowsDifferentUncheckedAnswers(t *testing.T) {
@@ -84,7 +82,6 @@ func TestLoadingShowsDifferentUncheckedAnswers(t *testing.T) {
 	p.requireAccessible("different answers in a file")
 	p.click(".modal[open] [data-action=cancel]")
 	require.Equal(t, "7", p.submittedPart("failover").Answers[epoch])
-	p.requireNoErrors()
 }
 
 func TestNameCorrectionDoesNotHideWork(t *testing.T) {
@@ -105,7 +102,6 @@ func TestNameCorrectionDoesNotHideWork(t *testing.T) {
 	p.waitForText(".modal[open]", "its points are left out")
 	p.click(".modal[open] [data-action=cancel]")
 	require.Equal(t, 1, gradeSample(t, p.submission()).Points)
-	p.requireNoErrors()
 }
 
 func TestRemovedWorkIsNotOfferedToTheNextStudent(t *testing.T) {
@@ -120,7 +116,6 @@ func TestRemovedWorkIsNotOfferedToTheNextStudent(t *testing.T) {
 	p.waitUntil("document.querySelector('#student').value === ''")
 	require.False(t, p.exists(".other-names"))
 	require.NotContains(t, strings.ToLower(eval[string](p, "JSON.stringify([localStorage, sessionStorage])")), "ada")
-	p.requireNoErrors()
 }
 
 func TestHelpDoesNotOutliveItsPart(t *testing.T) {
@@ -143,5 +138,4 @@ func TestVerdictCountsTheKeptSolution(t *testing.T) {
 	p.endAttempt()
 	p.waitForText(".exercise-attempts", "Best: 2 of 2 points")
 	require.Equal(t, "2 of 2 points", p.text(".exercise-buttons [role=status]"))
-	p.requireNoErrors()
 }

@@ -27,7 +27,6 @@ func TestExerciseSwitchKeepsCommands(t *testing.T) {
 	require.Len(t, work[sampleExercise].Parts["bounce"][0].Commands, 4)
 	p.openPart(sampleExercise, "bounce")
 	p.waitFor("[data-status=met]")
-	p.requireNoErrors()
 }
 
 func TestExerciseNavigationInTwoTabs(t *testing.T) {
@@ -59,8 +58,6 @@ func TestExerciseNavigationInTwoTabs(t *testing.T) {
 		p.waitForCommands()
 		other.waitForCommands("clock 1s")
 	}
-	p.requireNoErrors()
-	other.requireNoErrors()
 }
 
 func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
@@ -79,7 +76,6 @@ func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
 	p.click(".restore-error button:last-of-type")
 	p.runCommand("broker kill 1")
 	require.Equal(t, `["hold 0","broker kill 1"]`, eval[string](p, savedCommands))
-	p.requireNoErrors()
 }
 
 func TestExerciseStaleTabDoesNotOverwrite(t *testing.T) {
@@ -106,7 +102,6 @@ func TestExerciseWithFullStorage(t *testing.T) {
 	parts := p.submission().Work[sampleExercise].Parts
 	require.Equal(t, []string{"hold 0"}, parts["bounce"][0].Commands)
 	require.Equal(t, "deletion", parts["page"][0].Answers["cause"])
-	p.requireNoErrors()
 }
 
 func TestExerciseCommandAtEarlierStepDropsNothing(t *testing.T) {
@@ -117,7 +112,6 @@ func TestExerciseCommandAtEarlierStepDropsNothing(t *testing.T) {
 	p.runCommand("elect preferred orders-0\nnonsense")
 	p.waitForCommands("broker start 2", "elect preferred orders-0")
 	p.waitForText(".notice", "nonsense")
-	p.requireNoErrors()
 }
 
 func TestExerciseKeepsTheLinesThatDidNotRun(t *testing.T) {
@@ -126,7 +120,6 @@ func TestExerciseKeepsTheLinesThatDidNotRun(t *testing.T) {
 	p.tryCommand("hold 0\nclock 1s\nbroker crash 2\nrelease 0")
 	p.waitForCommands("hold 0", "clock 1s")
 	p.waitUntil(query(commandInput) + ".value === " + quote("broker crash 2\nrelease 0"))
-	p.requireNoErrors()
 }
 
 func TestCommandsThatCannotBeRestoredAreKept(t *testing.T) {
@@ -140,5 +133,4 @@ func TestCommandsThatCannotBeRestoredAreKept(t *testing.T) {
 	p.click("a[hreflang=zh]")
 	p.waitForText(".restore-error", "仍然保留")
 	require.JSONEq(t, mustJSON(t, saved), eval[string](p, savedCommands))
-	p.requireNoErrors()
 }

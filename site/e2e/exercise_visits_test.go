@@ -74,7 +74,6 @@ func TestHomeworkAsksOnEveryArrival(t *testing.T) {
 	p.waitForText(".exercise-context", "Practice")
 	p.click(".exercise-context a")
 	resume()
-	p.requireNoErrors()
 }
 
 func TestHomeworkAsksAfterAPastedLink(t *testing.T) {
@@ -120,7 +119,6 @@ func TestHomeworkAsksAfterAPastedLink(t *testing.T) {
 	p.waitFor(week2Card)
 	paste(exercise) // Only the fragment differs.
 	p.waitFor(chosenAnswer)
-	p.requireNoErrors()
 }
 
 func TestHomeworkAsksAfterHalfAnHour(t *testing.T) {
@@ -144,7 +142,6 @@ func TestHomeworkAsksAfterHalfAnHour(t *testing.T) {
 	p.click(continueButton)
 	p.waitFor(chosenAnswer + ":enabled")
 	require.Equal(t, "Attempt 1 of 3", p.text(".exercise-attempts"))
-	p.requireNoErrors()
 }
 
 func TestStudentsKeepTheirCodeAndLimit(t *testing.T) {
@@ -194,8 +191,6 @@ func TestStudentsKeepTheirCodeAndLimit(t *testing.T) {
 	home.loadFile("again.json", file, "")
 	require.Contains(t, home.text(".notice"), "The link’s limit applies")
 	requireSettings(home, "Fall", "4")
-	p.requireNoErrors()
-	home.requireNoErrors()
 }
 
 func TestSubmitShowsTheTotal(t *testing.T) {
@@ -210,5 +205,4 @@ func TestSubmitShowsTheTotal(t *testing.T) {
 	maximum := c.Exercise(sampleExercise).Points() + c.Exercises[0].Points()
 	p.click(submitButton)
 	p.waitForText(".submission-total", fmt.Sprintf("1 of %d points · plus any for unchecked answers", maximum))
-	p.requireNoErrors()
 }

@@ -31,7 +31,6 @@ func TestSolveExercises(t *testing.T) {
 			report, err := e.Variant(submission.Class, submission.Student).Grade(submission.Work[e.ID], 1)
 			require.NoError(t, err)
 			assert.Equal(t, e.Points(), report.Points)
-			p.requireNoErrors()
 		})
 	}
 }
@@ -61,7 +60,6 @@ func TestExerciseWithMenusHintsAndUndo(t *testing.T) {
 	p.click("[data-action=redo]")
 	p.click("[data-action=redo]")
 	p.waitFor("[data-status=met]")
-	p.requireNoErrors()
 }
 
 func TestOnlyPracticePlaysASolution(t *testing.T) {
@@ -117,7 +115,6 @@ func TestOnlyPracticePlaysASolution(t *testing.T) {
 	p.load("exercises/")
 	showHints("10-bounce", "unnoticed")
 	p.waitFor(offer)
-	p.requireNoErrors()
 }
 
 func TestPurgeIsSolvedByClicking(t *testing.T) {
@@ -152,7 +149,6 @@ func TestPurgeIsSolvedByClicking(t *testing.T) {
 	p.click("[data-action=variant]")
 	p.waitForCommands()
 	p.waitForPart("16-purge", "missed")
-	p.requireNoErrors()
 }
 
 func TestGoalPartFoldsItsControls(t *testing.T) {
@@ -192,7 +188,6 @@ func TestExercisePracticeExplainsMistakes(t *testing.T) {
 	p.click("[data-action=variant]")
 	p.waitForCount(".move-list button > span", 0)
 	p.waitForPart(sampleExercise, "failover")
-	p.requireNoErrors()
 }
 
 func TestExerciseIncidentIsHiddenUntilSolved(t *testing.T) {
@@ -209,7 +204,6 @@ func TestExerciseIncidentIsHiddenUntilSolved(t *testing.T) {
 	p.runCommand("elect preferred orders-0")
 	p.click(".solved [data-action=watch]")
 	p.waitFor("#stage .cluster-diagram")
-	p.requireNoErrors()
 }
 
 func TestExerciseWithCheckingOff(t *testing.T) {
@@ -269,7 +263,6 @@ func TestGoalPartsShowHowToAct(t *testing.T) {
 	p.waitForCount("[data-item=restart]", 0) // the menu of the first part has closed
 	p.clickInDiagram("cache:")
 	p.waitFor("[data-item=hold]")
-	p.requireNoErrors()
 }
 
 func TestUndoReturnsFromTheFeedbackToThePicture(t *testing.T) {
@@ -283,7 +276,6 @@ func TestUndoReturnsFromTheFeedbackToThePicture(t *testing.T) {
 	p.click("[data-action=undo]")
 	p.waitForCommands()
 	p.requireUncovered(`#stage [data-id="broker:0"]`)
-	p.requireNoErrors()
 }
 
 func TestClickingABrokerAnswersAQuestion(t *testing.T) {
@@ -300,7 +292,6 @@ func TestClickingABrokerAnswersAQuestion(t *testing.T) {
 		p.clickInDiagram("broker:3")
 		require.Equal(t, map[string]string{"bounced": "broker-1", "failed": "broker-2", "leader": "3"},
 			p.submission().Work["10-bounce"].Parts["classify"][0].Answers)
-		p.requireNoErrors()
 	}
 }
 

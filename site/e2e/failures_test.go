@@ -40,6 +40,7 @@ func TestBlockedEngineIsReported(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newPage(t, pageOptions{intercept: withPolicy(t, policy)})
+			p.expectErrors(policy)
 			p.visit("lessons/10-bounce/")
 			p.click("[data-action=try]")
 			p.waitFor(".narration .error")
@@ -79,7 +80,6 @@ func TestEngineLoadingIndicator(t *testing.T) {
 	require.False(t, p.exists(".exercise-list"), "a link to an exercise must not show the list")
 	p.execute("location.hash = ''")
 	p.waitFor(".exercise-list")
-	p.requireNoErrors()
 }
 
 func TestMissingWASMFileIsReported(t *testing.T) {
@@ -91,6 +91,7 @@ func TestMissingWASMFileIsReported(t *testing.T) {
 		http.NotFound(w, r)
 		return true
 	}})
+	p.expectErrors(".wasm")
 	p.visit("lessons/10-bounce/")
 	p.click("[data-action=try]")
 	p.waitForText(".narration .error", "The simulator could not start.")
@@ -132,7 +133,6 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 		require.Contains(t, card, part)
 	}
 	require.Equal(t, before, p.texts("#stage text"))
-	p.requireNoErrors()
 }
 
 func TestCorruptLessonTraceIsReported(t *testing.T) {
@@ -172,7 +172,6 @@ func TestLessonWarnsWhenStorageIsDenied(t *testing.T) {
 	p.click(".answer-option")
 	p.waitForText(".notice", "can't be saved")
 	require.True(t, p.exists(".answer-feedback"))
-	p.requireNoErrors()
 }
 
 func TestStaticPagesWorkWhenStorageIsDenied(t *testing.T) {
@@ -183,7 +182,6 @@ func TestStaticPagesWorkWhenStorageIsDenied(t *testing.T) {
 		p.click("[data-action=theme]")
 		require.NotEmpty(t, eval[string](p, "document.documentElement.dataset.theme"), path)
 	}
-	p.requireNoErrors()
 }
 
 func TestLinksMayEndInTheirSentencesPunctuation(t *testing.T) {
@@ -204,7 +202,6 @@ func TestLinksMayEndInTheirSentencesPunctuation(t *testing.T) {
 	p.waitFor("#student")
 	p.load(week2 + "&class=fall&attempts=2)")
 	p.waitForText(".exercise-list", "You have 2 attempts")
-	p.requireNoErrors()
 }
 
 func TestInvalidStepLinkIsReported(t *testing.T) {
@@ -220,5 +217,4 @@ func TestInvalidStepLinkIsReported(t *testing.T) {
 		p.press("ArrowRight")
 		require.Equal(t, 1, p.stepIndex())
 	}
-	p.requireNoErrors()
 }

@@ -121,7 +121,6 @@ func TestHandoutPlaysAFigureOnceWithoutTheSimulator(t *testing.T) {
 	p.click(button)
 	require.False(t, p.exists(playing))
 	require.False(t, fetchedWASM.Load())
-	p.requireNoErrors()
 }
 
 func TestHandoutRespectsReducedMotion(t *testing.T) {
@@ -157,7 +156,6 @@ func TestHandoutSliderWorksInPlaceAndPrintsItsExample(t *testing.T) {
 	p.click(figure + " [data-action=replay]")
 	require.Equal(t, onPaper, printed())
 	require.True(t, p.exists(figure+" input"))
-	p.requireNoErrors()
 }
 
 func TestHandoutOpensAtThePlayersStepAndFollowsThePath(t *testing.T) {

@@ -38,7 +38,6 @@ func TestJourneyHomeCluster(t *testing.T) {
 	p.click(".demo-controls a")
 	p.waitForText(".log", "The controller, broker 0, crashes")
 	require.Equal(t, 1, strings.Count(p.inputs(), "broker crash 0"))
-	p.requireNoErrors()
 }
 
 func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
@@ -51,6 +50,7 @@ func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
 		}
 		return fails
 	}})
+	p.expectErrors(".wasm")
 	p.load("")
 	p.clickButton(homeButton, "Crash broker 1")
 	p.waitForText(homeCaption, "The simulator could not start")
@@ -76,7 +76,6 @@ func TestHomeShowsItsButtonsFirstAndThenTheSubjects(t *testing.T) {
 			p.waitFor(card + " svg text")
 		}
 		require.True(t, p.hasFetched("16-purge-picture"))
-		p.requireNoErrors()
 	}
 }
 

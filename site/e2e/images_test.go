@@ -55,5 +55,4 @@ func TestImagesWorkOfflineUnderASubPath(t *testing.T) {
 	p.requireImageIn(".handout")
 	p.load("exercises/#20-failover")
 	p.requireImageIn(".exercise-task")
-	p.requireNoErrors()
 }

@@ -132,10 +132,10 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	require.Regexp(t, `(?s)\[0, 2\].*"leader":2`, guide.runZkCli())
 
 	require.Empty(t, guide.blocks)
+	student.expectErrors("/live/api/events")
+	instructor.expectErrors("/live/api/events")
 	cluster.stop()
 	student.waitFor("[data-status=stopped]")
-	student.requireNoErrors()
-	instructor.requireNoErrors()
 }
 
 const labPartitionState = "/brokers/topics/orders/partitions/1/state"

@@ -41,7 +41,6 @@ func TestSummaryFollowsTheMainPath(t *testing.T) {
 	require.Equal(t, "#s=step5", eval[string](p, "location.hash"))
 	p.click(".onward-links .primary")
 	p.waitFor(".exercise[data-part^='" + sampleLesson + "/']")
-	p.requireNoErrors()
 }
 
 func TestOutlineMenuByKeyboard(t *testing.T) {
@@ -74,7 +73,6 @@ func TestCharacterKeysCanBeTurnedOff(t *testing.T) {
 		p.typeKeys("d" + kb.ArrowRight)
 		p.waitForText("#headline", "Title 2")
 		require.False(t, p.exists("html[data-theme]"))
-		p.requireNoErrors()
 	}
 }
 

@@ -108,7 +108,6 @@ func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 	}
 	p.visit(sampleLessonPath + "#s=summary")
 	require.Equal(t, "Summary", p.text("#headline"))
-	p.requireNoErrors()
 }
 
 func TestPresenterShortLinkOpensSameStep(t *testing.T) {
@@ -122,7 +121,6 @@ func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 		p.navigate(url)
 		p.waitForText("#headline", title)
 	}
-	p.requireNoErrors()
 }
 
 func TestShortLinksOpenAsTheyAreTyped(t *testing.T) {
@@ -140,6 +138,9 @@ func TestShortLinksOpenAsTheyAreTyped(t *testing.T) {
 	}
 	for _, options := range []pageOptions{{prefix: "/Kafka/"}, {intercept: staticHost}} {
 		p := newPage(t, options)
+		if options.intercept != nil {
+			p.expectErrors(notFoundError)
+		}
 		for typed, want := range map[string]string{
 			"l/3":          "lessons/03-election/#s=no-controller",
 			"L/3/":         "lessons/03-election/#s=no-controller",

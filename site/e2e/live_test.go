@@ -50,8 +50,6 @@ func TestLiveControlAndPlayback(t *testing.T) {
 	require.Equal(t, pausedAt, viewer.text(".step-position"))
 	viewer.waitForLive("[data-id='replica:2:orders-0']", "Leader")
 	viewer.waitFor("[data-status=following]")
-	viewer.requireNoErrors()
-	p.requireNoErrors()
 }
 
 func TestLivePageShowsEveryStepOfABurst(t *testing.T) {
@@ -75,7 +73,6 @@ func TestLivePageShowsEveryStepOfABurst(t *testing.T) {
 	p.waitForText("[data-status=following]", "Live")
 	require.True(t, eval[bool](p, "seen.every((step, i) => step.sequence === seen[0].sequence + i)"))
 	require.Contains(t, eval[string](p, "seen.map((step) => step.title).join()"), "elects a new leader")
-	p.requireNoErrors()
 }
 
 func TestLivePageSkipsToANewerCommand(t *testing.T) {
@@ -90,7 +87,6 @@ func TestLivePageSkipsToANewerCommand(t *testing.T) {
 	p.waitForText("#headline", "is killed")
 	p.click("[data-action=live]")
 	p.waitForText("[data-status=following]", "Live")
-	p.requireNoErrors()
 }
 
 // fallBehind moves the page's clock 100 s ahead, and waits until the page says that it is that far behind.
@@ -108,7 +104,6 @@ func TestLiveSessionCountdownRuns(t *testing.T) {
 	p.waitForLive("[data-id='session:broker:1']", "expires within")
 	p.execute("{ const now = performance.now.bind(performance); performance.now = () => now() + 60_000; }")
 	p.waitForText("[data-id='session:broker:1']", "expires within ~1 s")
-	p.requireNoErrors()
 }
 
 func TestLiveViewerResumes(t *testing.T) {
@@ -124,6 +119,7 @@ func TestLiveViewerResumes(t *testing.T) {
 	t.Cleanup(proxy.Close)
 	cluster.base = proxy.URL + "/"
 	p := cluster.open("live/", pageOptions{})
+	p.expectErrors("/live/api/events")
 
 	proxy.CloseClientConnections()
 	p.waitFor("[data-status=lost]")
@@ -147,6 +143,7 @@ func TestLiveClusterStopsAndRestarts(t *testing.T) {
 	p.visit("live/")
 	p.runLive("topic create orders [1]")
 	p.waitForLive("", "orders-0")
+	p.expectErrors("/live/api/")
 
 	cluster.stop()
 	p.waitFor("[data-status=stopped]")
@@ -160,16 +157,15 @@ func TestLiveClusterStopsAndRestarts(t *testing.T) {
 	p.execute("location.href = " + quote(cluster.base+cluster.controlPath))
 	p.runLive("topic create payments [7]")
 	require.Empty(t, eval[string](p, "location.hash"))
-	p.requireNoErrors()
 }
 
 func TestLivePageOnStaticHost(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{prefix: "/course/"})
+	p.expectErrors("/live/api/events")
 	p.load("live/")
 	p.waitForText("main", "controllerscope cluster --ui")
 	p.requireAccessible("instructions")
 	p.click("main a")
 	p.waitForText("h1", "Live lab")
-	p.requireNoErrors()
 }

@@ -31,7 +31,6 @@ func TestFirstRenderShowsClusterView(t *testing.T) {
 		}, eval[[]string](p, "e2e.firstRender.assets.filter(name => name !== 'chunk')"))
 		require.Equal(t, eval[[]string](p, "e2e.panelBounds()"),
 			eval[[]string](p, "e2e.firstRender.bounds"))
-		p.requireNoErrors()
 	}
 }
 
@@ -46,7 +45,6 @@ func TestSiteWorksUnderAnyBasePath(t *testing.T) {
 		p.waitForEngine()
 		p.visit("zh/lessons/10-bounce/")
 		require.Equal(t, "zh", eval[string](p, "document.documentElement.lang"))
-		p.requireNoErrors()
 	}
 }
 

@@ -50,7 +50,6 @@ func TestTheMachinesMakeWayForTheDeletionStates(t *testing.T) {
 		e2e.all('[data-state=ReplicaDeletionStarted]').length > 0,
 	].join(' ')`)
 	require.Equal(t, []string{"18 false", "17 false", "16 false", "15 false", "14 false", "14 true"}, seen)
-	p.requireNoErrors()
 }
 
 func TestAnElectionTakesTimeOnlyWhereItsTableIsDrawn(t *testing.T) {
@@ -65,7 +64,6 @@ func TestAnElectionTakesTimeOnlyWhereItsTableIsDrawn(t *testing.T) {
 		seen := p.watchNextStep(`((ms) => String(500 < ms && ms < 2200))(controllerscopePage.diagram.timeMs.value)`)
 		require.Equal(t, size == laptop, slices.Contains(seen, "true"), size)
 		require.Equal(t, stops, eval[[]string](p, "e2e.all('.scrubber li').map((stop) => stop.title)"))
-		p.requireNoErrors()
 	}
 }
 
@@ -89,7 +87,6 @@ func TestWritesResumeInOrder(t *testing.T) {
 		"2. Producer → Broker 1: who leads?", "3. Broker 1 → Producer: leader is 1",
 	}, eval[[]string](p, `e2e.all('.cluster-flow-entry').map((e) => e.textContent.trim().replace(/\s+/g, ' '))`))
 	require.Empty(t, eval[[]string](p, "e2e.stepProblems()"))
-	p.requireNoErrors()
 }
 
 func TestBrokersStayInViewAsTheyMoveUpAfterTheRace(t *testing.T) {
@@ -106,7 +103,6 @@ func TestBrokersStayInViewAsTheyMoveUpAfterTheRace(t *testing.T) {
 			return document.elementsFromPoint(x, y + 20).some((e) => broker.contains(e)) ? 'in view' : 'cut off';
 		})(document.querySelector('[data-id="broker:1"]'), controllerscopePage.diagram.element)`)
 		require.Equal(t, []string{"in view"}, seen, size)
-		p.requireNoErrors()
 	}
 }
 

@@ -60,7 +60,6 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 		})
 		p.load("")
 		p.waitForOfflineCopy()
-		p.requireNoErrors()
 		heading := p.visibleText("h1")
 		requireEveryKindOfAddress := func() {
 			p.load("")
@@ -151,7 +150,7 @@ func TestNewDeploymentReplacesCache(t *testing.T) {
 				fetched.Add(1)
 			case deployed.Load() && r.URL.Path == "/about/":
 				w.Header().Set("Content-Type", "text/html")
-				w.Write([]byte("<!doctype html><title>new</title><h1>Another about</h1>"))
+				w.Write([]byte("<!doctype html><link rel=icon href=data:,><h1>Another about</h1>"))
 				return true
 			case r.URL.Path == "/about/":
 				w.Header().Set("Cache-Control", "max-age=600") // as on GitHub Pages

@@ -44,6 +44,7 @@ func TestOldBrowserGetsTheOnePageLessons(t *testing.T) {
 	p := newPage(t, pageOptions{
 		viewport: phone, script: "delete HTMLElement.prototype.popover;", intercept: withoutCSS(t, "popover-open"),
 	})
+	p.expectErrors("the player needs the Popover API")
 	for path, want := range map[string]string{
 		"sandbox/":               "You can still read each lesson as one page. Lessons",
 		"exercises/#10-bounce":   "at least Chrome or Edge 114, Firefox 125, or Safari 17",

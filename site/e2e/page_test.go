@@ -23,22 +23,26 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
+	cdlog "github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/site/serve"
 )
 
-// page is a browser tab. Its methods fail the test on any error.
+// page is a browser tab. Its methods fail the test on any error. So does any error that the tab has logged by the
+// end of the test, unless [page.expectErrors] has announced it.
 type page struct {
-	t      *testing.T
-	ctx    context.Context
-	base   string     // URL of the site root
-	mu     sync.Mutex // guards errors
-	errors []string
+	t        *testing.T
+	ctx      context.Context
+	base     string     // URL of the site root
+	mu       sync.Mutex // guards errors and expected
+	errors   []string
+	expected []string
 }
 
 // viewport is a window size in CSS pixels.
@@ -109,6 +113,7 @@ func newTab(t *testing.T, base string, options pageOptions) *page {
 	t.Cleanup(cancel)
 	p := &page{t: t, ctx: ctx, base: base}
 	chromedp.Listen(ctx, p.logErrors)
+	t.Cleanup(func() { assert.Empty(t, p.unexpectedErrors(), "the page logged errors") })
 	_, err := chromedp.Call(ctx, network.Enable, network.EnableParams{})
 	require.NoError(t, err)
 
@@ -142,18 +147,26 @@ func helperScript(t *testing.T) string {
 	return script.String()
 }
 
-// logErrors collects console errors and warnings, exceptions, and requests to other sites.
+// logErrors collects the scripts' errors and warnings, exceptions, requests to other sites, and the browser's own
+// errors, such as a failed download, an invalid SVG attribute or a violation of the Content Security Policy.
 func (p *page) logErrors(ev any) {
+	if p.t.Context().Err() != nil {
+		return // The test is over, which has killed the programs that the page was connected to.
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch e := ev.(type) {
 	case *runtime.EventConsoleAPICalled:
 		if e.Type == "error" || e.Type == "warning" {
-			p.errors = append(p.errors, fmt.Sprintf("console: %v", e.Args))
+			p.errors = append(p.errors, "console: "+describe(e.Args...))
+		}
+	case *cdlog.EventEntryAdded:
+		// Chrome reports that it skips the question before leaving, because a scripted click is no user gesture.
+		if e.Entry.Level == "error" && !strings.Contains(e.Entry.Text, "'beforeunload' confirmation") {
+			p.errors = append(p.errors, fmt.Sprintf("%s: %s (%s)", e.Entry.Source, e.Entry.Text, e.Entry.URL))
 		}
 	case *runtime.EventExceptionThrown:
-		p.errors = append(p.errors, fmt.Sprintf("exception: %s %+v", e.ExceptionDetails.Text,
-			e.ExceptionDetails.Exception))
+		p.errors = append(p.errors, "exception: "+e.ExceptionDetails.Text+" "+describe(e.ExceptionDetails.Exception))
 	case *network.EventRequestWillBeSent:
 		if url := e.Request.URL; !strings.HasPrefix(url, p.base) && !strings.HasPrefix(url, "data:") &&
 			!strings.HasPrefix(url, "about:") {
@@ -162,15 +175,39 @@ func (p *page) logErrors(ev any) {
 	}
 }
 
+// describe returns JavaScript values as the console prints them.
+func describe(values ...*runtime.RemoteObject) string {
+	var words []string
+	for _, value := range values {
+		if value != nil {
+			words = append(words, cmp.Or(value.Description, string(value.Value)))
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// notFoundError is part of the error for a missing file.
+const notFoundError = "status of 404"
+
+// expectErrors lets the tab log errors that contain one of the texts. It is for errors that the test provokes.
+func (p *page) expectErrors(texts ...string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.expected = append(p.expected, texts...)
+}
+
+func (p *page) unexpectedErrors() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(p.errors), func(logged string) bool {
+		return slices.ContainsFunc(p.expected, func(text string) bool { return strings.Contains(logged, text) })
+	})
+}
+
 func (p *page) loggedErrors() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.errors)
-}
-
-func (p *page) requireNoErrors() {
-	p.t.Helper()
-	require.Empty(p.t, p.loggedErrors())
 }
 
 // lessonRendered matches once a lesson page has painted its first step.

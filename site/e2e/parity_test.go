@@ -45,7 +45,6 @@ func TestLessonEventsMatchEngine(t *testing.T) {
 			}
 		}
 	}
-	p.requireNoErrors()
 }
 
 func TestRandomScriptsMatchEngine(t *testing.T) {
@@ -68,7 +67,6 @@ func TestRandomScriptsMatchEngine(t *testing.T) {
 		p.execute("controllerscopePage.player.goToEvent(60)")
 		p.runCommand("zk create /branch")
 		p.requireEveryStateMatches(p.requireMatchesNativeRun())
-		p.requireNoErrors()
 	}
 }
 

@@ -56,7 +56,6 @@ func TestStepButtons(t *testing.T) {
 	p.reduceMotion()
 	p.press("ArrowRight")
 	p.requirePosition(2, false)
-	p.requireNoErrors()
 }
 
 func TestStepMarks(t *testing.T) {
@@ -104,7 +103,6 @@ func TestDraggingThroughAStep(t *testing.T) {
 	clickAt(0.3)
 	p.typeKeys(kb.PageDown)
 	p.waitForText("#headline", "Who is told")
-	p.requireNoErrors()
 }
 
 func TestPlayStopsAtQuestions(t *testing.T) {
@@ -150,7 +148,6 @@ func TestDetailsShowsTheSameStep(t *testing.T) {
 	p.click("[data-view=cluster]")
 	p.requirePosition(annotatedStep-1, false)
 	require.True(t, p.exists("#stage .cluster-diagram"))
-	p.requireNoErrors()
 }
 
 // TestLessonStateMatchesEngine compares the page's state with that of a native run at every step,
@@ -185,7 +182,6 @@ func TestLessonStateMatchesEngine(t *testing.T) {
 			check(i)
 		}
 	}
-	p.requireNoErrors()
 }
 
 // dumpState serializes a state document in the format of the page's dump hook.

@@ -44,7 +44,6 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.press("Escape")
 	require.Equal(t, "Title 3", p.text("#headline"))
 	require.True(t, eval[bool](p, "!document.documentElement.dataset.theme"))
-	p.requireNoErrors()
 }
 
 // picture is what e2e.picture measures of a step's diagram.
@@ -123,7 +122,6 @@ func TestPresenterModeMagnifiesWithoutLosingAnything(t *testing.T) {
 			assert.GreaterOrEqual(t, medianLabelSize(alone), 21.0)
 		}
 	}
-	p.requireNoErrors()
 }
 
 func TestMagnifiedDiagramKeepsItsControls(t *testing.T) {
@@ -151,7 +149,6 @@ func TestMagnifiedDiagramKeepsItsControls(t *testing.T) {
 		require.Equal(t, scale, eval[picture](p, "e2e.picture()").Scale)
 		require.Empty(t, eval[[]string](p, "e2e.stepProblems()"))
 	}
-	p.requireNoErrors()
 }
 
 func TestPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
@@ -176,7 +173,6 @@ func TestPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
 	require.False(t, p.exists(".poll li"), "the options would give away the value")
 	p.click("[data-action=reveal]")
 	require.Equal(t, []string{"Feedback B"}, p.explanations())
-	p.requireNoErrors()
 }
 
 func TestVotesLastAsLongAsTheLecture(t *testing.T) {
@@ -201,7 +197,6 @@ func TestVotesLastAsLongAsTheLecture(t *testing.T) {
 	p.press("PageDown")
 	require.Equal(t, []string{"0", "0", "0"}, p.texts(".poll output"))
 	require.Empty(t, p.explanations())
-	p.requireNoErrors()
 }
 
 func TestPresenterModeIgnoresThePresentersOwnWork(t *testing.T) {
@@ -225,7 +220,6 @@ func TestPresenterModeIgnoresThePresentersOwnWork(t *testing.T) {
 	require.Zero(t, p.count(ownWork))
 	p.press("p")
 	p.waitForCount(ownWork, 3)
-	p.requireNoErrors()
 }
 
 func TestPageDownShowsTheTextTheQuestionAndTheAnswer(t *testing.T) {
@@ -279,7 +273,6 @@ func TestPresenterHighlightsPointer(t *testing.T) {
 		eval[string](p, "getComputedStyle(document.querySelector('.halo')).pointerEvents"))
 	p.press("p")
 	p.waitForCount(".halo", 0)
-	p.requireNoErrors()
 }
 
 // recordOpenedURL keeps a page from opening a window that the test could not drive.
@@ -326,8 +319,6 @@ func TestSpeakerNotes(t *testing.T) {
 	notes.press("b")
 	notes.click("[data-key=b]")
 	p.waitFor(".blank")
-	notes.requireNoErrors()
-	p.requireNoErrors()
 }
 
 func TestNotesFollowTheClickerThroughTheFullCourse(t *testing.T) {
@@ -419,8 +410,6 @@ func TestLectureSurvivesSmallAccidents(t *testing.T) {
 	require.False(t, p.exists(presenting))
 	leave("location.reload()")
 	require.False(t, p.exists(presenting))
-	notes.requireNoErrors()
-	p.requireNoErrors()
 }
 
 func TestPhoneCanLeavePresenterMode(t *testing.T) {

@@ -68,7 +68,6 @@ func TestWhyReplaysTheCausesOfAProblem(t *testing.T) {
 	require.Equal(t, "Play", p.text("[data-action=play]"))
 	p.click("[data-action=carry-on]")
 	require.Equal(t, "Pause", p.text("[data-action=play]"))
-	p.requireNoErrors()
 }
 
 func TestWorstProblemIsInView(t *testing.T) {
@@ -80,7 +79,6 @@ func TestWorstProblemIsInView(t *testing.T) {
 		p.runCommand("broker crash 1")
 		p.execute("document.querySelector('.player').scrollTop = 0") // from the command line back to the diagram
 		p.requireUncovered(firstProblem + "[data-severity=critical]")
-		p.requireNoErrors()
 	}
 }
 
@@ -104,5 +102,4 @@ func TestFoldedWarningsLeaveTheResultInView(t *testing.T) {
 
 	p.useTouchScreen(phone)
 	p.waitUntil("e2e.all('.problem-fold > summary').filter((title) => title.offsetHeight >= 44).length === 3")
-	p.requireNoErrors()
 }

@@ -119,7 +119,6 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	p.click("[data-action=download]:enabled")
 	p.waitUntil("e2e.downloads.length > 0")
 	i.write("ada.json", string(p.download("Ada-Lovelace-homework-1.json")))
-	p.requireNoErrors()
 
 	require.NoError(t, os.CopyFS(filepath.Join(i.dir, "before"), os.DirFS(filepath.Join(i.dir, "course"))))
 	i.edit("course/20-failover/exercise.yaml", "parts:", "  - {names: [x], of: [1]}\nparts:")
@@ -173,7 +172,6 @@ func TestJourneyFailingTestPlaysOnTheDiagram(t *testing.T) {
 	p.click("[data-action=starter]")
 	p.click("[data-action=confirm]")
 	p.poll("the starter code", func() bool { return strings.HasSuffix(p.editorCode(), "return None\n") })
-	p.requireNoErrors()
 }
 
 func TestErrorsInCodeCostOnlyTheAnswer(t *testing.T) {
@@ -223,5 +221,4 @@ func TestSlowCodeBlocksNothingElse(t *testing.T) {
 	p.openPart(programmingExercise, "purge")
 	p.runTests()
 	require.Equal(t, "1 of 2 tests pass.", p.text(testStatus))
-	p.requireNoErrors()
 }

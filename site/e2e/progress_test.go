@@ -56,7 +56,6 @@ func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 	p.load("lessons/")
 	p.click(resumeLink)
 	p.waitForText("#headline", builtLesson(t, sampleLesson, "en").Steps[3].Title)
-	p.requireNoErrors()
 }
 
 func TestProgressIsTheStepsThatWereRead(t *testing.T) {
@@ -89,7 +88,6 @@ func TestProgressIsTheStepsThatWereRead(t *testing.T) {
 	p.requireProgress("Completed")
 	require.Equal(t, []string{"Completed"}, p.texts(completedMarks))
 	require.Equal(t, sampleLesson, eval[string](p, query(completedMarks)+".dataset.completed"))
-	p.requireNoErrors()
 }
 
 // clickMark clicks a step's mark on the bar. The index is from 0.
@@ -122,7 +120,6 @@ func TestTheBarTheOutlineAndAnAnswerReadSteps(t *testing.T) {
 	p.clickMark(4)
 	require.False(t, p.exists(unreadLink))
 	p.requireProgress("Completed")
-	p.requireNoErrors()
 }
 
 func TestSwipeAlongTheBarSkipsNoStep(t *testing.T) {
@@ -134,7 +131,6 @@ func TestSwipeAlongTheBarSkipsNoStep(t *testing.T) {
 	track := p.bounds(".timeline-track")
 	p.swipe(".timeline-track", 0.02, float64(phone.width)-track.Left-8, 0)
 	p.requireProgress("Completed")
-	p.requireNoErrors()
 }
 
 func TestMarkAsCompleted(t *testing.T) {
@@ -152,7 +148,6 @@ func TestMarkAsCompleted(t *testing.T) {
 		require.False(t, p.exists(completeButton+":not([hidden])"), path)
 		require.NotEqual(t, "BODY", eval[string](p, "document.activeElement.tagName"), path)
 		p.requireProgress("Completed")
-		p.requireNoErrors()
 	}
 }
 
@@ -222,7 +217,6 @@ func TestStartOverAsksAndThenClearsTheLesson(t *testing.T) {
 	p.goTo(choiceStep - 1)
 	require.True(t, p.exists("button.answer-option"), "the question must be open again")
 	p.requireProgress("")
-	p.requireNoErrors()
 }
 
 func TestExportAndImportProgress(t *testing.T) {
@@ -246,7 +240,6 @@ func TestExportAndImportProgress(t *testing.T) {
 	require.Contains(t, p.visibleText("[data-lesson='08-states']"), "Step 3 of")
 	importFile(`{"format":"something else"}`)
 	p.waitForText("[data-slot=message]", "not a progress file")
-	p.requireNoErrors()
 }
 
 func TestProgressOnlyGrows(t *testing.T) {
@@ -271,7 +264,6 @@ func TestProgressOnlyGrows(t *testing.T) {
 		Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError') }`)
 	p.upload("input[type=file]", "progress.json", earlier)
 	p.waitForText("[data-slot=message]", "storage for the site is full")
-	p.requireNoErrors()
 }
 
 // Only the simulator can tell which of two checked attempts is better.
@@ -308,5 +300,4 @@ func TestImportMergesHomework(t *testing.T) {
 	lab.load(week2 + "#" + week2Exercise)
 	lab.continueAs("Ada")
 	lab.waitForText(".exercise-attempts", best)
-	lab.requireNoErrors()
 }

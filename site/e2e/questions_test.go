@@ -45,7 +45,6 @@ func TestAnswerEveryQuestionKindByKeyboard(t *testing.T) {
 
 	require.Equal(t, "Correct answers: 2 of 2.", p.text(".lesson-score"))
 	require.JSONEq(t, `{"step3":"b", "step4":"[B]"}`, p.savedAnswers(sampleLesson))
-	p.requireNoErrors()
 }
 
 func TestWrongAnswersAreExplained(t *testing.T) {
@@ -102,7 +101,6 @@ func TestStaleSavedAnswersAreIgnored(t *testing.T) {
 		p.visitStep(sampleLesson, choiceStep)
 		require.Equal(t, 3, p.count("button.answer-option"), saved)
 	}
-	p.requireNoErrors()
 }
 
 func TestPracticeVariants(t *testing.T) {
@@ -126,5 +124,4 @@ func TestPracticeVariants(t *testing.T) {
 	p.goTo(valueStep - 1)
 	p.submitText(".answer-value input", "b")
 	require.False(t, p.exists("[data-action=practice]"), "this question has no variants")
-	p.requireNoErrors()
 }

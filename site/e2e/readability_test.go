@@ -46,7 +46,6 @@ func TestEveryStepIsReadable(t *testing.T) {
 						p.assertOptionsAreInView(l)
 					}
 				}
-				p.requireNoErrors()
 			})
 		}
 	}
@@ -101,7 +100,6 @@ func TestTheElectionRaceHasRoomForItsRequests(t *testing.T) {
 			assert.InDelta(t, title, p.bounds(`[data-id="broker:0"] text`).Height, 0.1, "%v, step %s", size, anchor)
 			assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%v, step %s", size, anchor)
 		}
-		p.requireNoErrors()
 	}
 }
 

@@ -77,7 +77,6 @@ func TestMainButtonReadsOnBeforeItMovesOn(t *testing.T) {
 		p.execute(playerScroll + " = 0")
 		p.waitForPaint()
 		require.Equal(t, c.next, p.text(mainButton), "a look back at the picture does not undo the reading")
-		p.requireNoErrors()
 	}
 }
 
@@ -255,5 +254,4 @@ func TestTranslatedTitleFollowsTheStep(t *testing.T) {
 	require.Equal(t, "Translated", p.text("#headline"))
 	p.press("ArrowRight")
 	require.Equal(t, "Broker 2 stops", p.text("#headline"))
-	p.requireNoErrors()
 }

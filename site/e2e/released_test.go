@@ -26,7 +26,6 @@ func eachRelease(t *testing.T, name string, test func(*page, released.Release)) 
 	released.Each(t, "../..", name, func(t *testing.T, r released.Release) {
 		p := newEmptyBrowser(t)
 		test(p, r)
-		p.requireNoErrors()
 	})
 }
 
@@ -74,7 +73,6 @@ func TestReleasedSubmissions(t *testing.T) {
 			p.upload(loadInput, want.File, string(r.Read(t, "submissions/"+want.File)))
 			p.waitForText(".notice", want.File)
 			assert.Equal(t, want, p.readHomework())
-			p.requireNoErrors()
 		}
 	})
 }
@@ -126,6 +124,5 @@ func TestReleasedCourseSite(t *testing.T) {
 		}
 		p.openAssignment(want.Link, "Ada")
 		p.waitFor(".card[data-id=" + quote(want.Lesson) + "]")
-		p.requireNoErrors()
 	})
 }

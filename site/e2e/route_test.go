@@ -69,7 +69,6 @@ func TestFollowingTheShortPath(t *testing.T) {
 	p.click(resumeLink)
 	p.waitForLesson(third)
 	require.Equal(t, 2, p.stepIndex())
-	p.requireNoErrors()
 }
 
 func TestNextLeadsAlongTheShortPathToTheMap(t *testing.T) {
@@ -86,7 +85,6 @@ func TestNextLeadsAlongTheShortPathToTheMap(t *testing.T) {
 		p.click("[data-action=next]")
 	}
 	p.waitForCount(".map-parts [data-part]", 5)
-	p.requireNoErrors()
 }
 
 func TestChosenPathIsRememberedAndCanBeChanged(t *testing.T) {
@@ -115,7 +113,6 @@ func TestChosenPathIsRememberedAndCanBeChanged(t *testing.T) {
 	p.click(".short-path a")
 	p.finishLesson(all[0])
 	require.Equal(t, nextLesson(c.ShortPath[1]), p.text(primaryOnward))
-	p.requireNoErrors()
 }
 
 func TestShortPathFoldsTheSummaryNotesUnlessSearchLeadsThere(t *testing.T) {
@@ -134,7 +131,6 @@ func TestShortPathFoldsTheSummaryNotesUnlessSearchLeadsThere(t *testing.T) {
 
 	p.visit("lessons/03-election/?path=full#s=summary")
 	require.Equal(t, notes, p.texts(".lesson-summary > h2"))
-	p.requireNoErrors()
 }
 
 func TestSummaryHasOnePrimaryButton(t *testing.T) {

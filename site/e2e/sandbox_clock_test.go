@@ -60,7 +60,6 @@ func TestJourneySandboxRunsAndReproducesItsRun(t *testing.T) {
 
 	p.changeRun(func() { p.click("[data-action=undo]") })
 	require.Regexp(t, `acks=all\nplay \d+ms\n$`, p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxActsAtTheMomentOnScreen(t *testing.T) {
@@ -78,7 +77,6 @@ func TestSandboxActsAtTheMomentOnScreen(t *testing.T) {
 	p.runCommand("broker start 1") // while its old session is still alive
 	require.Contains(t, p.text(".log"), "Broker 1 cannot register and exits")
 	require.Regexp(t, `broker crash 1\nuntil event.index >= \d+\nbroker start 1\n`, p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxShowsAnOutageAsOne(t *testing.T) {
@@ -94,7 +92,6 @@ func TestSandboxShowsAnOutageAsOne(t *testing.T) {
 	p.click("[data-action=controller]")
 	p.waitForText("#stage .cluster-controller", "No controller")
 	p.requireAccessible("empty controller")
-	p.requireNoErrors()
 }
 
 func TestSandboxOutputDoesNotRunAhead(t *testing.T) {
@@ -139,7 +136,6 @@ func TestSandboxTopicsAndLog(t *testing.T) {
 	require.Contains(t, p.text(".log .open"), "fills its empty cache")
 	require.Equal(t, entries, p.count(".log > li, .log-outcome"))
 	p.requireAccessible("log")
-	p.requireNoErrors()
 }
 
 func TestReaderDrivesTheStateMachines(t *testing.T) {
@@ -169,7 +165,6 @@ func TestReaderDrivesTheStateMachines(t *testing.T) {
 	p.chooseFromMenu("broker:1", "start")
 	chooseForTopic("createTopic")
 	waitForTokens("OnlinePartition OnlineReplica OnlineReplica")
-	p.requireNoErrors()
 }
 
 func TestSandboxTopicPlaysToItsOutcomeAndPauses(t *testing.T) {
@@ -197,7 +192,6 @@ func TestSandboxTopicPlaysToItsOutcomeAndPauses(t *testing.T) {
 	p.changeRun(func() { p.clickButton(".suggestion", "Broker bounce") })
 	p.goTo(eval[int](p, "controllerscopePage.player.steps.value.findIndex((s) => /registered again/.test(s.title))"))
 	p.waitForText("#stage", "has bounced")
-	p.requireNoErrors()
 }
 
 func TestSandboxShowsAnOutcomeBehindAMenu(t *testing.T) {
@@ -230,7 +224,6 @@ func TestSandboxOpensAStepWherePlaybackPauses(t *testing.T) {
 	require.False(t, p.exists(".log .step-text"))
 	p.pauseClock()
 	require.True(t, p.exists(".log .open .step-text"))
-	p.requireNoErrors()
 }
 
 func TestSandboxProducerMenu(t *testing.T) {
@@ -242,7 +235,6 @@ func TestSandboxProducerMenu(t *testing.T) {
 	p.chooseFromMenu("producer:app", "startProducer")
 	require.Regexp(t, `producer stop app\n(until idle\n)+producer start app orders-0 acks=1\nuntil idle\n$`,
 		p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxRestartsTheProducerAfterAnInterruptedJump(t *testing.T) {
@@ -255,7 +247,6 @@ func TestSandboxRestartsTheProducerAfterAnInterruptedJump(t *testing.T) {
 	require.Regexp(t,
 		`producer stop app\n(until idle\n)?broker crash 1\nuntil idle\nproducer start app orders-0 acks=all\n`,
 		p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxMarksBrokersInItsNarration(t *testing.T) {
@@ -303,7 +294,6 @@ func TestSandboxClockStops(t *testing.T) {
 	require.Equal(t, "Play", p.text("[data-action=play]"))
 	require.Regexp(t, `\nplay 12\d500ms\n$`, p.requireMatchesNativeRun().Script)
 	p.waitUntil("prepares", "isQuiet()")
-	p.requireNoErrors()
 }
 
 func TestRunGoesOnFromTheOpeningAfterDetailsHasGoneBeforeIt(t *testing.T) {
@@ -339,5 +329,4 @@ func TestRunGoesOnFromTheOpeningAfterDetailsHasGoneBeforeIt(t *testing.T) {
 		require.Empty(t, p.words(".notice"), name)
 		p.execute("controllerscopePage.player.pause(); sessionStorage.clear()")
 	}
-	p.requireNoErrors()
 }

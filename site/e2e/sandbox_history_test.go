@@ -32,7 +32,6 @@ func TestSandboxUndoBringsBackWhatACommandCutOff(t *testing.T) {
 		require.Equal(t, want, p.inputs())
 	}
 	p.waitFor(undoButton + "[aria-disabled=true]")
-	p.requireNoErrors()
 }
 
 func TestLinkRestoresHistory(t *testing.T) {
@@ -53,7 +52,6 @@ func TestLinkRestoresHistory(t *testing.T) {
 	p.changeRun(func() { p.clickWithMouse(undoButton) })
 	p.runCommand("broker kill 0")
 	require.Contains(t, p.requireMatchesNativeRun().Script, "broker kill 2\nuntil idle\nbroker kill 0\n")
-	p.requireNoErrors()
 }
 
 func TestSandboxLinkWithoutHistory(t *testing.T) {
@@ -72,7 +70,6 @@ func TestSandboxLinkWithoutHistory(t *testing.T) {
 		require.Regexp(t, notice, p.text(".notice"))
 		require.Equal(t, strings.HasPrefix(fragment, link), p.requireMatchesNativeRun().Script == script)
 	}
-	p.requireNoErrors()
 }
 
 // TestCorruptHistoryLinkIsReported checks that a malformed history is ignored, whereas one with
@@ -97,7 +94,6 @@ func TestCorruptHistoryLinkIsReported(t *testing.T) {
 	p.load("sandbox/" + historyLink(t, []any{root, []any{0, -1, "broker kil 1", ""}}))
 	p.waitUntil("controllerscopePage.ops() === 1",
 		"document.querySelector('.notice')?.textContent.includes('kil') === true")
-	p.requireNoErrors()
 }
 
 // historyLink encodes a history for a one-broker cluster as a URL fragment.
@@ -170,5 +166,4 @@ func TestFullSandboxOffersItsScriptAndAFreshStart(t *testing.T) {
 	p.waitForHistory(1)
 	require.Equal(t, start, p.inputs())
 	require.Empty(t, p.text(".notice"))
-	p.requireNoErrors()
 }

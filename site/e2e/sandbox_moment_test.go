@@ -60,7 +60,6 @@ func TestChangingTheViewKeepsTheMoment(t *testing.T) {
 		require.Equal(t, want[0], eval[int](p, "controllerscopePage.player.shown.to"), name)
 		p.click("[data-action=play]")
 		p.waitUntil("controllerscopePage.player.timeMs.value > 22000")
-		p.requireNoErrors()
 	}
 }
 
@@ -81,7 +80,6 @@ func TestPageAsksBeforeItLosesADump(t *testing.T) {
 	p.dropFile("migrating.tree", readKafka39(t, "kraft-migration/cluster.tree"))
 	p.waitFor(".modal[open] .finding")
 	require.True(t, p.asksBeforeLeaving(), "findings without a diagram")
-	p.requireNoErrors()
 }
 
 func TestBugPageKeepsItsStepInItsAddress(t *testing.T) {
@@ -94,7 +92,6 @@ func TestBugPageKeepsItsStepInItsAddress(t *testing.T) {
 	p.waitUntil("location.pathname.includes('/zh/')", "globalThis.controllerscopePage?.player.index.value === 2")
 	p.execute("location.hash = 's=2'")
 	p.waitUntil("controllerscopePage.player.index.value === 1")
-	p.requireNoErrors()
 }
 
 func TestCommandsAreRefusedAfterAFailedCheck(t *testing.T) {
@@ -115,7 +112,6 @@ func TestCommandsAreRefusedAfterAFailedCheck(t *testing.T) {
 	p.changeRun(func() { p.click(undoButton) })
 	p.runCommand("broker kill 1")
 	require.Contains(t, p.requireMatchesNativeRun().Script, "broker kill 1")
-	p.requireNoErrors()
 }
 
 func TestUndoRestoresTheKindOfPicture(t *testing.T) {
@@ -143,7 +139,6 @@ func TestUndoRestoresTheKindOfPicture(t *testing.T) {
 	p.waitForHistory(2)
 	p.waitFor(timeView)
 	undo(usual)
-	p.requireNoErrors()
 }
 
 func TestEveryPickerOpensAFileAsWhatItIs(t *testing.T) {
@@ -181,7 +176,6 @@ func TestEveryPickerOpensAFileAsWhatItIs(t *testing.T) {
 	p.waitForText(".notice", "typo.txt:2:8: unknown command")
 	p.dropFile("homework.json", `{"student":"Ada"}`)
 	p.waitForText(".notice", "homework.json: not a trace")
-	p.requireNoErrors()
 }
 
 func TestNewViewsAndClustersScrollIntoViewOnAPhone(t *testing.T) {
@@ -201,7 +195,6 @@ func TestNewViewsAndClustersScrollIntoViewOnAPhone(t *testing.T) {
 		p.waitForRender()
 		require.InDelta(t, p.bounds(".player").Top, p.bounds("#stage").Top, 1, name)
 	}
-	p.requireNoErrors()
 }
 
 func TestLinkFromASentenceOpensAndAnOversizedOneIsRefused(t *testing.T) {
@@ -217,5 +210,4 @@ func TestLinkFromASentenceOpensAndAnOversizedOneIsRefused(t *testing.T) {
 
 	p.load("sandbox/#v=5&seed=1&k=" + packLink(t, oneBroker, strings.Repeat("#", 16<<20)))
 	p.waitForText(".notice", "more than 16 MiB")
-	p.requireNoErrors()
 }

@@ -62,5 +62,4 @@ func TestSandboxClockKeepsItsSpeedWhileALeaderRetries(t *testing.T) {
 
 	p.runCommand("until idle")
 	require.Greater(t, eval[int](p, endMS), 600_000, "the reader has asked for it")
-	p.requireNoErrors()
 }

@@ -66,7 +66,6 @@ func TestSandboxSessionIsNeverDropped(t *testing.T) {
 	p.runCommand("broker kill 2")
 	work = p.inputs()
 	p.waitUntil("location.hash === ''", "history.state === "+quote(eval[string](p, "controllerscopePage.link()")))
-	p.requireNoErrors()
 	p.click("a[hreflang=zh]")
 	p.waitUntil("location.pathname.includes('/zh/')")
 	p.waitForHistory(4)
@@ -101,7 +100,6 @@ func TestPastedScriptStopsAtItsErrorOnAPhone(t *testing.T) {
 	require.Equal(t, "broker start 2", eval[string](p, query(commandInput)+".value"))
 	p.runCommand("zk get /controller")
 	requireInView("brokerid")
-	p.requireNoErrors()
 }
 
 func TestDumpIsNotDroppedWithoutAQuestion(t *testing.T) {
@@ -138,7 +136,6 @@ func TestDumpIsNotDroppedWithoutAQuestion(t *testing.T) {
 	p.press("Escape")
 	p.openPreset("zombie")
 	require.True(t, p.asksBeforeLeaving(), "only this page can bring the dump back")
-	p.requireNoErrors()
 }
 
 func TestPastedSetupPlaysOut(t *testing.T) {
@@ -158,5 +155,4 @@ func TestPastedSetupPlaysOut(t *testing.T) {
 	p.waitForText(".command-output", "did you mean")
 	require.Equal(t, mistyped, eval[string](p, query(commandInput)+".value"))
 	require.Contains(t, p.requireMatchesNativeRun().Script, "cluster brokers=1,2\n")
-	p.requireNoErrors()
 }

@@ -48,7 +48,6 @@ func TestSandboxKeepsAScriptPastedBeforeTheSimulatorLoads(t *testing.T) {
 	p.pauseClock()
 	require.Regexp(t, `(?s)cat > f <<'EOF'\nretention.ms=1\nEOF\n.*--alter --topic orders.*--describe`,
 		p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxKeepsAClickMadeBeforeTheSimulatorLoads(t *testing.T) {
@@ -67,7 +66,6 @@ func TestSandboxKeepsAClickMadeBeforeTheSimulatorLoads(t *testing.T) {
 	require.Regexp(t, `(?s)Broker 1 is now the controller.*18.s`, p.text(".log-outcome"))
 	p.pauseClock()
 	p.requireMatchesNativeRun()
-	p.requireNoErrors()
 }
 
 func TestSandboxMenuWorksWithTheKeyboard(t *testing.T) {
@@ -82,7 +80,6 @@ func TestSandboxMenuWorksWithTheKeyboard(t *testing.T) {
 	require.True(t, eval[bool](p, "document.activeElement === "+query(broker)))
 	p.changeRun(func() { p.typeKeys(kb.Enter + strings.Repeat(kb.ArrowDown, 3) + kb.Enter) })
 	require.Regexp(t, "broker stop 1\nuntil idle\nbroker start 1\nuntil idle\n$", p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxTakesZooKeeperDownAndRestoresIt(t *testing.T) {
@@ -101,7 +98,6 @@ func TestSandboxTakesZooKeeperDownAndRestoresIt(t *testing.T) {
 	p.changeRun(func() { p.typeKeys(kb.ArrowDown + kb.Enter) })
 	p.waitFor(zooKeeper + ":not(.is-down)")
 	require.Regexp(t, "zk lose-quorum\nuntil idle\nzk regain-quorum\nuntil idle\n$", p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
@@ -119,7 +115,6 @@ func TestSandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
 	p.click(".why summary")
 	p.waitForText(".reasons li:first-child", "crashes")
 	require.Contains(t, p.text(".reasons li:last-child"), "Broker 2 becomes")
-	p.requireNoErrors()
 }
 
 func TestSandboxFollowsAPartition(t *testing.T) {
@@ -133,7 +128,6 @@ func TestSandboxFollowsAPartition(t *testing.T) {
 	p.chooseFromMenu("broker:2", "crash")
 	p.waitForText(`[data-id="replica:3:orders-12"]`, "leader")
 	require.Equal(t, 3, p.count(`[data-id^="replica:"]`))
-	p.requireNoErrors()
 }
 
 func TestSandboxLayouts(t *testing.T) {

@@ -52,7 +52,6 @@ func TestSandboxCommandLine(t *testing.T) {
 	const script = "cluster brokers=7\nbroker start 7\nuntil idle\n"
 	p.runCommand(script)
 	require.Equal(t, script, p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxOperationExamplesRun(t *testing.T) {
@@ -69,7 +68,6 @@ func TestSandboxOperationExamplesRun(t *testing.T) {
 		p.changeRun(func() { p.click(".modal[open] .primary") })
 		require.Contains(t, p.text(".last-command"), name)
 	}
-	p.requireNoErrors()
 }
 
 func TestSandboxManualScheduling(t *testing.T) {
@@ -81,7 +79,6 @@ func TestSandboxManualScheduling(t *testing.T) {
 	p.changeRun(func() { p.clickButton(".pending-actions button", "Deliver") })
 	p.changeRun(func() { p.clickButton(".suggestion", "Let the cluster run") })
 	require.Regexp(t, `broker stop 1\ndeliver \S+\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxFaultsBecomeScriptCommands(t *testing.T) {
@@ -92,7 +89,6 @@ func TestSandboxFaultsBecomeScriptCommands(t *testing.T) {
 	p.click("[data-item=heavy]")
 	p.waitForHistory(4)
 	require.Regexp(t, `(.+\nwait 3ms\n){2}.+\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
-	p.requireNoErrors()
 }
 
 func TestSandboxStartsFromASizeOrAZnodeTree(t *testing.T) {
@@ -105,7 +101,6 @@ func TestSandboxStartsFromASizeOrAZnodeTree(t *testing.T) {
 	require.Equal(t, []string{"1", "3"}, p.texts("select[name=servers] option"))
 	p.changeRun(func() { p.click("[data-source=size] .primary") })
 	require.Contains(t, p.requireMatchesNativeRun().Setup, "topic create orders 3x2\n")
-	p.requireNoErrors()
 }
 
 func TestSandboxPlaysAScriptFromTheFuzzer(t *testing.T) {
@@ -119,7 +114,6 @@ func TestSandboxPlaysAScriptFromTheFuzzer(t *testing.T) {
 	p.click("[data-source=script] summary")
 	p.changeRun(func() { p.submitText("[data-source=script] textarea", script) })
 	p.waitForText("#app p:has(.details-warning)", "A topic's deletion did not finish")
-	p.requireNoErrors()
 }
 
 // TestSandboxPurgesThousandNotifications also checks that the preset's repetitive setup compresses
@@ -140,5 +134,4 @@ func TestSandboxPurgesThousandNotifications(t *testing.T) {
 	p.runCommand("clock 16m")
 	p.runCommand("config set topics/orders retention.ms=90000")
 	require.Equal(t, 1, notifications(), "only the new notification survives the purge")
-	p.requireNoErrors()
 }

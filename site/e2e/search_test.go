@@ -86,7 +86,6 @@ func TestJourneySearchByKeyboard(t *testing.T) {
 	require.Equal(t, titles[len(titles)-1], p.text(selectedResult+" b"))
 	p.typeKeys(kb.ArrowDown + kb.Enter)
 	p.waitForText(".definitions > :target", "smaller than min.insync.replicas")
-	p.requireNoErrors()
 }
 
 func TestSearchPutsTheBestAnswerFirst(t *testing.T) {
@@ -165,7 +164,6 @@ func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	p.waitFor(".step-note:has(.log-line)")
 	p.click(".step-note:has(.log-line) summary")
 	p.waitForText(".log-line:has([href='../../logs/#partition-offline'])", "ERROR · state-change.log · broker 0")
-	p.requireNoErrors()
 }
 
 func TestSearchFindsAPastedException(t *testing.T) {
@@ -244,6 +242,7 @@ func TestSearchRecoversFromFailedDownload(t *testing.T) {
 	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		return r.URL.Path == "/search.json" && !online.Load() && dropConnection(w)
 	}})
+	p.expectErrors("/search.json")
 	p.load("exercises/")
 	p.waitFor(searchButton)
 	p.focus(searchButton)

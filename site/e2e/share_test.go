@@ -62,7 +62,6 @@ func TestShareLinkOpensSameStepAndView(t *testing.T) {
 	require.Equal(t, p.base+link, p.copyFromShareDialog("Copy link"))
 	p.visit(link)
 	require.Equal(t, shown, p.visibleText("main"))
-	p.requireNoErrors()
 }
 
 // TestShareWithAnswersHidden checks that the link asks a reader who has already answered, without
@@ -83,7 +82,6 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	p.submitText(".step-question input", "b")
 	require.JSONEq(t, `{"step3":"b", "step4":"b"}`, p.savedAnswers(sampleLesson))
 	p.requireProgress("Completed")
-	p.requireNoErrors()
 }
 
 // imageMetrics is the result of e2e.measureExportedImage.
@@ -122,7 +120,6 @@ func TestExportImageTraceAndMarkdown(t *testing.T) {
 		require.Contains(t, lines[2], saved.Hash().String())
 		require.Len(t, lines[6:], len(saved.Events))
 		require.True(t, strings.HasPrefix(lines[6], "| 0 | "), lines[6])
-		p.requireNoErrors()
 	}
 }
 
@@ -164,7 +161,6 @@ func TestShareTryItYourselfAsSandboxLink(t *testing.T) {
 	p.visitStep(sampleLesson, 3)
 	p.click("[data-action=try]")
 	p.crashBrokerAndShare("Copy sandbox link")
-	p.requireNoErrors()
 }
 
 func TestShareFromSandbox(t *testing.T) {
@@ -185,7 +181,6 @@ func TestShareFromSandbox(t *testing.T) {
 	require.Contains(t, string(p.download("sandbox.txt")), "broker kill 1")
 	p.clickShareButton("Image (PNG)")
 	require.Equal(t, "\x89PNG", string(p.download("sandbox.png")[:4]))
-	p.requireNoErrors()
 }
 
 // unpackLink returns the payload of a link to the sandbox.

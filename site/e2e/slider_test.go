@@ -64,7 +64,6 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	require.Equal(t, "#s=acknowledged", eval[string](p, "location.hash"), "the card opens the first unread step")
 	p.openAnchor("how-long")
 	p.waitForText(".slider-result", "You guessed 7\u00a0s.")
-	p.requireNoErrors()
 }
 
 // A run is drawn from the native trace, so "Try it yourself" must produce that trace in the browser.
@@ -88,7 +87,6 @@ func TestSliderRunsContinueInTheBrowser(t *testing.T) {
 			require.Equal(t, run.Inputs.Setup, p.requireMatchesNativeRun().Setup, id)
 		}
 	}
-	p.requireNoErrors()
 }
 
 func TestNextTakesAMovedSliderAsTheGuess(t *testing.T) {
@@ -128,7 +126,6 @@ func TestMovingASliderShowsItsQuestionOnAPhone(t *testing.T) {
 	p.waitForText("[data-action=guess]", "6 min")
 	p.requireUncovered("#slider")
 	p.requireUncovered(".step-action .step-text")
-	p.requireNoErrors()
 }
 
 func TestPresentationRemoteStepsASliderAcrossEveryThreshold(t *testing.T) {
@@ -146,7 +143,6 @@ func TestPresentationRemoteStepsASliderAcrossEveryThreshold(t *testing.T) {
 	}
 	p.press("PageDown")
 	p.waitForCount("#slider", 0)
-	p.requireNoErrors()
 }
 
 func TestSliderLinkOnAPhone(t *testing.T) {
@@ -159,7 +155,6 @@ func TestSliderLinkOnAPhone(t *testing.T) {
 	p.requireUncovered(sliderReadout)
 	p.click("[data-action=try]")
 	p.waitFor("[data-action=leave]")
-	p.requireNoErrors()
 }
 
 func TestAFastClockMovesItsWindowOffTheCard(t *testing.T) {

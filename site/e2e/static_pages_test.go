@@ -55,7 +55,6 @@ func TestStaticPageLayouts(t *testing.T) {
 				requireFits(where + " with longer text")
 			}
 		}
-		p.requireNoErrors()
 	}
 }
 

@@ -38,7 +38,6 @@ func TestClickerFollowsTheLecturePlan(t *testing.T) {
 			require.Equal(t, "/"+home+"lessons/"+plan[i+1]+"/", eval[string](p, "location.pathname"))
 			p.waitFor("[data-presenting]")
 		}
-		p.requireNoErrors()
 	}
 }
 
@@ -87,7 +86,6 @@ func TestMakeAssignmentLink(t *testing.T) {
 	require.Regexp(t, `/a/b/zh/exercises/\?assignment=week-2&class=[^&#]+&attempts=2$`, link)
 	p.load(strings.TrimPrefix(link, p.base))
 	p.waitForText("main", code)
-	p.requireNoErrors()
 }
 
 func TestAssignmentLinkInOwnCourse(t *testing.T) {
@@ -113,5 +111,4 @@ func TestAssignmentLinkInOwnCourse(t *testing.T) {
 	p.waitForText("[data-slot=status]", "copy it yourself")
 	require.Equal(t, p.base+"exercises/?assignment=lab&class=spring&attempts=3",
 		eval[string](p, "getSelection().toString()"))
-	p.requireNoErrors()
 }

@@ -52,7 +52,6 @@ func TestGlossaryTermsInLessons(t *testing.T) {
 	p.waitFor("a.term[aria-describedby=card]")
 	p.typeKeys(kb.Enter)
 	p.waitUntil("location.href.endsWith('/glossary/#watch')")
-	p.requireNoErrors()
 }
 
 func TestGlossaryLinksInStaticPages(t *testing.T) {
@@ -80,7 +79,6 @@ func TestGlossaryLinksInStaticPages(t *testing.T) {
 			p.requireAccessible(test.path)
 			p.typeKeys(kb.Escape)
 			require.False(t, p.exists(".tooltip"))
-			p.requireNoErrors()
 		}
 	}
 }

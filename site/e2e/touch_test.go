@@ -67,7 +67,6 @@ func TestOnlyATapOrASidewaysDragMovesABar(t *testing.T) {
 			if c.track != ".scrubber-track" { // which is outside the part that scrolls
 				p.waitUntil(playerScroll + " > 0")
 			}
-			p.requireNoErrors()
 		})
 	}
 }

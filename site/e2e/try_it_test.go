@@ -48,7 +48,6 @@ func TestTryItBranchesFromTheStepAndReturns(t *testing.T) {
 	p.waitFor(".undo-hint")
 	p.changeRun(func() { p.click(undoButton) })
 	require.Equal(t, left, p.inputs())
-	p.requireNoErrors()
 }
 
 func TestTryItMentionsHoldsAndBackReturnsToTheStep(t *testing.T) {
