@@ -51,7 +51,8 @@ func (in *Inputs) parts() []part {
 func redactLine(line *script.Line, r *redact.Redactor) {
 	setsConfigs := slices.Contains([]string{"config set", "broker config", "topic create"}, line.Command)
 	for i, option := range line.Options {
-		isConfig := setsConfigs && option.Key != "broker" || line.Command == "cluster" && strings.Contains(option.Key, ".")
+		isConfig := setsConfigs && option.Key != "broker" ||
+			line.Command == "cluster" && strings.Contains(option.Key, ".")
 		if isConfig && r.Hides(option.Key, option.Value) {
 			line.Options[i].Value = r.Secret(option.Value)
 		}
@@ -87,8 +88,11 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 		for j, text := range strings.Split(*part.text, "\n") {
 			text = strings.TrimSpace(text)
 			line := commands[i][j+1]
-			if line == nil && isSuspect(text) ||
-				line != nil && (isSuspect(strings.TrimPrefix(text, line.Command)) || redactedText(line) != line.String()) {
+			arguments, isUnreplaced := text, false
+			if line != nil {
+				arguments, isUnreplaced = strings.TrimPrefix(text, line.Command), redactedText(line) != line.String()
+			}
+			if isUnreplaced || isSuspect(arguments) {
 				suspects = append(suspects, SuspectLine{part.offset + j + 1, text})
 			}
 		}
@@ -99,9 +103,10 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 // addTopics adds the topics that a command names to a set.
 func addTopics(topics map[string]bool, line *script.Line) {
 	for _, arg := range line.Args {
+		topic, isTopic := strings.CutPrefix(arg.Text, "topics/")
 		if arg.Kind == script.Partition {
 			topics[arg.Topic] = true
-		} else if topic, ok := strings.CutPrefix(arg.Text, "topics/"); ok && arg.Kind == script.Entity || arg.Name == "T" {
+		} else if isTopic && arg.Kind == script.Entity || arg.Name == "T" {
 			topics[topic] = true
 		}
 	}

@@ -1,4 +1,4 @@
-// This file tests which secrets of a script are replaced, which lines lead to a question, and that the rest is unchanged.
+// This file tests which secrets of a script are replaced, which lines lead to a question, and that the rest stays.
 
 package scenario_test
 
@@ -129,7 +129,8 @@ zk set /config/brokers/0 {"version":1,"config":{"my.plugin":"(redacted-2)","log.
 
 func TestOnlyEqualSecretsShareAPlaceholder(t *testing.T) {
 	inputs, lines, _ := redacted(t, "broker config 0 a.password=1 b.password=(redacted-4)\n"+
-		alterBroker+"\\\n --add-config c.password=two\nbroker   config 1 d.password=1 num.io.threads=1\nbroker  stop 0\n")
+		alterBroker+"\\\n --add-config c.password=two\n"+
+		"broker   config 1 d.password=1 num.io.threads=1\nbroker  stop 0\n")
 	assert.Equal(t, "broker config 0 a.password=(redacted-5) b.password=(redacted-4)\n"+
 		alterBroker+"--add-config 'c.password=(redacted-6)'\n\n"+
 		"broker config 1 d.password=(redacted-5) num.io.threads=1\nbroker  stop 0\n", inputs.Script)
@@ -163,7 +164,8 @@ func TestAWordThatOnlyEqualsASecretKeepsItsMeaning(t *testing.T) {
 		"config set topics/t cleanup.polcy=compact\nconfig set topics/t cleanup.policy=compact\nuntil idle\n" +
 			"expect zk[/config/topics/t].data contains compact",
 	} {
-		inputs, _, _ := redacted(t, "cluster brokers=0\nbroker start 0\nuntil idle\ntopic create t 1x1\nuntil idle\n"+text)
+		const setup = "cluster brokers=0\nbroker start 0\nuntil idle\ntopic create t 1x1\nuntil idle\n"
+		inputs, _, _ := redacted(t, setup+text)
 		assert.NoError(t, start(t, inputs, scenario.Options{}).Finish(), text)
 	}
 }

@@ -12,7 +12,7 @@
 //   - actions lists the pending actions and the available commands at an event.
 //   - intercept lists the ways to delay or drop a message of the cluster diagram.
 //   - split divides script text into commands for act, and check parses a script file without running it.
-//   - redact replaces the known secrets in new script text. Load and act take text as it is, so that stored runs replay.
+//   - redact replaces the known secrets in new script text. Load and act do not, so that stored runs replay.
 //   - suspect lists the lines of script text that may still hold a secret.
 //   - narrate explains the current run as a list of steps.
 //   - scene builds the animated diagram of one step.

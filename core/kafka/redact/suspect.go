@@ -52,7 +52,8 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 		return word
 	}
 	return func(line string) bool {
-		return isSuspect(line) && isSuspect(name.ReplaceAllStringFunc(harmless.ReplaceAllString(line, " "), withoutTopic))
+		return isSuspect(line) &&
+			isSuspect(name.ReplaceAllStringFunc(harmless.ReplaceAllString(line, " "), withoutTopic))
 	}
 }
 

@@ -17,7 +17,8 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 	secrets := new(redact.Redactor)
 	inputs, replaced, err := inputs.Redacted(secrets)
 	if replaced != nil {
-		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n", inputs.Name, lineList(replaced))
+		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n",
+			inputs.Name, lineList(replaced))
 	}
 	if err != nil || r.asTyped {
 		return inputs, err
