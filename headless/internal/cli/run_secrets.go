@@ -4,9 +4,12 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
@@ -40,9 +43,34 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 // printable returns a trace as it may be printed.
 func (r *runner) printable(tr *trace.Trace) *trace.Trace {
 	if r.hasSuspect {
-		return tr.Redacted()
+		return redactedTrace(tr)
 	}
 	return tr
+}
+
+// redactedTrace returns a copy of a trace without anything that looks like a secret, as a live cluster would have
+// recorded it. It is only for display, because it has no script, and keeps the hashes of the original.
+func redactedTrace(t *trace.Trace) *trace.Trace {
+	redacted := &trace.Trace{Version: t.Version, Seed: t.Seed, Initial: trace.NewDocument()}
+	redacted.Events = make([]*trace.Event, len(t.Events))
+	trace.NewCursor(t).Doc().Walk(func(path state.Path, value any) bool {
+		redacted.Initial.Set(redact.StateValue(path, value), path...)
+		return true
+	})
+	for i, original := range t.Events {
+		event := *original
+		hide := redact.Text
+		if _, ok := event.Data.(events.ToolPrinted); ok { // often a znode's JSON, which Text would cut off
+			hide = func(line string) string { return string(redact.Znode("", []byte(line))) }
+		}
+		event.Data, event.Diff = events.MapText(event.Data, hide), slices.Clone(event.Diff)
+		for j, d := range event.Diff {
+			d.Before, d.After = redact.StateValue(d.Path, d.Before), redact.StateValue(d.Path, d.After)
+			event.Diff[j] = d
+		}
+		redacted.Events[i] = &event
+	}
+	return redacted
 }
 
 // lineList returns "line 3" or "lines 3, 7, 8".
