@@ -217,7 +217,8 @@ func TestPeersAreMonitoredAfterTheSessionHasExpired(t *testing.T) {
 	o.mu.Lock()
 	session := o.session
 	o.mu.Unlock()
-	require.NoError(t, zkreal.Expire(z.address, session))
+	// The monitor may reconnect, and so take its session back, before Expire has closed it.
+	eventually(t, "the session's expiration", func() bool { return zkreal.Expire(z.address, session) == nil })
 	z.register(7, endpointOf(listenOn(t, 0), "SSL", "SSL"))
 	z.requireShutdown(c, cause, "broker 7")
 }
