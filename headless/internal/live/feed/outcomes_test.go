@@ -168,7 +168,7 @@ func TestOutcomeQuotesTheErrorOfATool(t *testing.T) {
 	l := startWithOrders(t, nil)
 	err := l.Execute(t.Context(), "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic nope", io.Discard)
 	require.ErrorIs(t, err, live.ErrRequestFailed)
-	assert.Regexp(t, "^The error is `.*Topic 'nope' does not exist", l.readProblem("failed"))
+	assert.Regexp(t, "^The error is “.*Topic 'nope' does not exist", l.readProblem("failed"))
 }
 
 func TestCauseOutlivesItsEvents(t *testing.T) {
