@@ -11,7 +11,7 @@ import (
 )
 
 // This file implements the API methods that recognize a file ("identify"), run a script file or a
-// trace file ("open") and write a script file ("export").
+// trace file ("open"), and check or write a script file ("check", "export").
 
 var errNotRepeatable = errors.New("this trace cannot be run again, because it does not begin with a simulated " +
 	`setup, as when it comes from a dump or a live cluster; read it with "controllerscope run --trace"`)
@@ -62,11 +62,8 @@ func (a *API) open(file runFile) (any, error) {
 	if trace.IsJSON(file.Text) {
 		return a.openTrace(file.Text)
 	}
-	inputs, err := scenario.ReadFile("script", file.Text)
+	inputs, err := readScriptFile(file)
 	if err != nil {
-		return nil, err
-	}
-	if err := checkInputs(inputs); err != nil {
 		return nil, err
 	}
 	inputs, lines, err := inputs.Redacted(&a.secrets)
@@ -78,8 +75,20 @@ func (a *API) open(file runFile) (any, error) {
 }
 
 func (*API) check(file runFile) (any, error) {
-	_, err := scenario.Parse("script", file.Text)
+	inputs, err := readScriptFile(file)
+	if err == nil {
+		_, _, err = inputs.Parse()
+	}
 	return struct{}{}, err
+}
+
+// readScriptFile returns the inputs of a script file, if a browser can hold their run.
+func readScriptFile(file runFile) (scenario.Inputs, error) {
+	inputs, err := scenario.ReadFile("script", file.Text)
+	if err == nil {
+		err = checkInputs(inputs)
+	}
+	return inputs, err
 }
 
 // openTrace runs the setup, script and seed of a trace again, since only an open run can be continued.

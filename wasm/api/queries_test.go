@@ -84,6 +84,15 @@ func TestSplitNeedsNoRun(t *testing.T) {
 func TestCheck(t *testing.T) {
 	require.Equal(t, "{}", New().Call("check", `{"text":"cluster brokers=1\nbroker start 1"}`))
 	require.Contains(t, New().Call("check", `{"text":"cluster brokers=1\nbroker kil 1"}`), `"error":"script:2:`)
+	for text, want := range map[string]string{
+		"cluster brokers=1\ntopic create t 1001x1":   "1001 partitions are too many for a browser",
+		"#@seed 9007199254740992\ncluster brokers=1": "too large for a browser",
+		"#@seed x\ncluster brokers=1":                `"error":"script:1:`,
+	} {
+		response := callWithText(t, New(), "check", text)
+		require.Contains(t, response, want)
+		require.Equal(t, callWithText(t, New(), "open", text), response)
+	}
 }
 
 func TestSummarize(t *testing.T) {
