@@ -7,6 +7,7 @@ package scenario
 // znode's data, is never changed, because there is no telling where a secret in it ends, or what depends on it.
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -74,7 +75,7 @@ type SuspectLine struct {
 // they had a secret, that repeat one which r has replaced, or whose secret has not been replaced.
 func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 	topics := map[string]bool{}
-	isSuspect := r.Suspects(in.Setup+in.Script, topics)
+	isSuspect := r.Suspects(fmt.Sprint(in.Props, in.Setup, in.Script), topics)
 	commands := [2]map[int]*script.Line{{}, {}} // of each part, by number
 	for i, part := range in.parts() {
 		for line, err := range grammar.Lines("", *part.text) {

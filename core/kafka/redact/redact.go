@@ -116,12 +116,23 @@ func configValue(key, value string) string {
 // TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
 // the trace cover the redacted values.
 func TraceEvent(event env.TraceEvent) env.TraceEvent {
-	event.Data = events.MapText(event.Data, Text)
+	event.Data = EventData(event.Data)
 	event.Changes = slices.Clone(event.Changes)
 	for i, change := range event.Changes {
 		event.Changes[i].After = StateValue(change.Path, change.After)
 	}
 	return event
+}
+
+// EventData redacts the arguments of a trace event. One that is JSON, such as a znode that a tool has printed, is
+// redacted value by value, because Text would cut it off.
+func EventData(data events.Event) events.Event {
+	return events.MapText(data, func(text string) string {
+		if strings.ContainsAny(text, "{[") {
+			return string(Znode("", []byte(text)))
+		}
+		return Text(text)
+	})
 }
 
 var znodeData = state.Znode(state.Any).Data()
@@ -143,24 +154,24 @@ func StateValue(path state.Path, value any) any {
 			return config
 		}
 	}
-	return eachText(value)
+	return MapText(value, Text)
 }
 
-// eachText returns a copy of a trace value in which Text has been applied to every string.
-func eachText(value any) any {
+// MapText returns a copy of a value of the state document in which hide has been applied to every string.
+func MapText(value any, hide func(string) string) any {
 	switch value := value.(type) {
 	case string:
-		return Text(value)
+		return hide(value)
 	case state.Record:
 		fields := slices.Clone(value)
 		for i := range fields {
-			fields[i].Value = eachText(fields[i].Value)
+			fields[i].Value = MapText(fields[i].Value, hide)
 		}
 		return fields
 	case []any:
 		items := slices.Clone(value)
 		for i := range items {
-			items[i] = eachText(items[i])
+			items[i] = MapText(items[i], hide)
 		}
 		return items
 	}

@@ -109,3 +109,13 @@ func TestMaskHidesTheEndOfAVeryLongLine(t *testing.T) {
 	head := strings.Repeat("中", 32<<10)
 	assert.Equal(t, head+"***", Mask(head+"文ab", false))
 }
+
+func TestTraceEventKeepsJSONWhole(t *testing.T) {
+	for line, want := range map[string]string{
+		`{"password":"x","port":1}`: `{"password":"(redacted)","port":1}`,
+		`{"password":"x","port":`:   `{"password":(redacted)`,
+	} {
+		got := TraceEvent(env.TraceEvent{Data: events.ToolPrinted{Line: line}})
+		assert.Equal(t, events.ToolPrinted{Line: want}, got.Data)
+	}
+}

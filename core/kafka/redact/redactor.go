@@ -1,10 +1,13 @@
 package redact
 
-// This file chooses the placeholder for each secret that a command's grammar has parsed.
+// This file chooses the placeholder for each secret that a command's grammar has parsed, and finds its repeats.
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -85,3 +88,39 @@ func (r *Redactor) Literal(text string, isSearch bool) (replaced string, ok bool
 	}
 	return text, ok
 }
+
+// HideRepeats returns a function that replaces the secrets which r has replaced, wherever a text repeats them. It
+// keeps those that are also names, such as a topic's, because names are printed anyway and must stay consistent.
+func (r *Redactor) HideRepeats(names map[string]bool) func(text string) string {
+	secrets := slices.SortedFunc(maps.Keys(r.placeholders), func(a, b string) int {
+		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest first, since it may contain another
+	})
+	secrets = slices.DeleteFunc(secrets, func(secret string) bool { return names[secret] })
+	return func(text string) string {
+		for _, secret := range secrets {
+			text = strings.Join(splitAtRepeats(text, secret), Placeholder)
+		}
+		return text
+	}
+}
+
+// repeats reports whether text has a secret in it.
+func repeats(text, secret string) bool { return len(splitAtRepeats(text, secret)) > 1 }
+
+// splitAtRepeats returns the text around each repeat of a secret. A short one has to be a whole word, or any text
+// would have it.
+func splitAtRepeats(text, secret string) (parts []string) {
+	const short = 8
+	isWord := func(i int) bool { return i >= 0 && i < len(text) && strings.IndexByte(wordBytes, text[i]) >= 0 }
+	copied := 0
+	for from := 0; strings.Contains(text[from:], secret); {
+		start := from + strings.Index(text[from:], secret)
+		from = start + 1
+		if end := start + len(secret); len(secret) >= short || !isWord(start-1) && !isWord(end) {
+			parts, copied, from = append(parts, text[copied:start]), end, end
+		}
+	}
+	return append(parts, text[copied:])
+}
+
+const wordBytes = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_"

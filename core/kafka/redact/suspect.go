@@ -65,10 +65,3 @@ func writesHiddenConfig(line string) bool {
 			return dynconfig.IsSensitive(match[1])
 		})
 }
-
-// repeats reports whether text has a secret in it. A short one has to be a whole word, or any text would.
-func repeats(text, secret string) bool {
-	const short = 8
-	return strings.Contains(text, secret) && (len(secret) >= short ||
-		regexp.MustCompile(`(?:^|\W)`+regexp.QuoteMeta(secret)+`(?:\W|$)`).MatchString(text))
-}

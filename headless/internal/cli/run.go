@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/dump"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -54,8 +55,8 @@ type runner struct {
 	sentences *locale.Catalog // of trace events
 	catalog   *locale.Catalog
 
-	cluster    dump.Dump // read from --load
-	hasSuspect bool      // whether a line of the script may hold a secret, which must not be printed
+	cluster dump.Dump        // read from --load
+	secrets *redact.Redactor // nil unless a line of the script may hold a secret, which must not be printed
 
 	answered  int  // the requests that a real ZooKeeper has answered
 	wasEdited bool // whether another client has made one of its responses differ
@@ -316,7 +317,8 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 	var run *scenario.Run
 	tr, runErr := r.simulate(ctx, inputs, func(started *scenario.Run) { run = started })
 	if tr == nil {
-		return runErr
+		_, printableError := r.printable(nil)
+		return printableError(runErr)
 	}
 	if runErr == nil {
 		if len(tr.Events) == 0 && r.treeFile == "" && inputs.Setup == "" {
@@ -328,11 +330,12 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 	}
 	wait := run.MissingWait()
 	run = nil // lets the simulated cluster be collected while its trace is narrated
-	r.printRun(r.printable(tr))
+	printed, printableError := r.printable(tr)
+	r.printRun(printed)
 	if r.treeFile != "" && r.narrates() {
 		r.printLoadNotes(tr)
 	}
-	return supersede(r.adviseWaiting(tr, wait, runErr), r.finish(tr))
+	return supersede(r.adviseWaiting(tr, wait, printableError(runErr)), r.finish(tr, printed))
 }
 
 // adviseWaiting says where a script lacks "until idle". The prompt of a cluster and the sandbox let each command play
@@ -402,7 +405,7 @@ func (r *runner) replayTrace() error {
 	if tr.Truncated {
 		fmt.Fprintln(r.stderr, "warning: ignored the incomplete last line of the trace")
 	}
-	return r.finish(tr)
+	return r.finish(tr, tr)
 }
 
 // simulate runs a script to its end. If a check or a command fails, it returns both the error and
@@ -507,13 +510,14 @@ func truncateTrace(tr *trace.Trace, condition *script.Expr) *trace.Trace {
 	return nil
 }
 
-// finish produces the output of --upto, --why and --record, which follows the events.
-func (r *runner) finish(tr *trace.Trace) (err error) {
+// finish produces the output of --upto, --why and --record, which follows the events. It prints only from
+// printed, which is the trace without its secrets.
+func (r *runner) finish(tr, printed *trace.Trace) (err error) {
 	if r.upto != "" {
-		r.printState(r.printable(tr))
+		r.printState(printed)
 	}
 	if r.why != "" {
-		err = r.printCauses(tr)
+		err = r.printCauses(tr, printed)
 	}
 	if r.recordFile != "" {
 		err = supersede(err, writeOutput("--record", r.recordFile, terminal.EscapeJSON(tr.JSON()), privateMode))

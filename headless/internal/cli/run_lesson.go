@@ -210,5 +210,5 @@ func (p *lessonPlayer) closeRun() error {
 	} else if p.input == nil {
 		p.printIfVerbose(tr.Events[min(run.printed, len(tr.Events)):])
 	}
-	return supersede(supersede(run.scriptErr, run.stepsErr), p.finish(tr))
+	return supersede(supersede(run.scriptErr, run.stepsErr), p.finish(tr, tr))
 }

@@ -171,14 +171,15 @@ func (r *runner) printState(tr *trace.Trace) {
 	})
 }
 
-// printCauses prints the chain of events behind the value that --why names, latest first.
-func (r *runner) printCauses(tr *trace.Trace) error {
+// printCauses prints the chain of events behind the value that --why names, latest first. The arguments are as
+// for finish.
+func (r *runner) printCauses(tr, printed *trace.Trace) error {
 	if r.whyExpr != nil {
 		if tr = truncateTrace(tr, r.whyExpr); tr == nil {
 			return fmt.Errorf("--why %s: the condition after @ is never true", r.why)
 		}
 	}
-	links := trace.Why(r.printable(tr), r.whyPath, len(tr.Events)-1)
+	links := trace.Why(printed, r.whyPath, len(tr.Events)-1)
 	if len(links) == 0 {
 		return fmt.Errorf("--why %s: no event wrote this path", r.why)
 	}

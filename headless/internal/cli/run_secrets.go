@@ -3,6 +3,7 @@ package cli
 // This file keeps the secrets of a script out of what "controllerscope run" writes and prints.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,9 +31,13 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 	for _, suspect := range inputs.SuspectLines(secrets) {
 		lines = append(lines, suspect.Number)
 	}
-	if r.hasSuspect = lines != nil; r.hasSuspect && (r.json || r.recordFile != "") {
+	if lines == nil {
+		return inputs, nil
+	}
+	if r.secrets = secrets; r.json || r.recordFile != "" {
 		if _, _, err := inputs.Parse(); err != nil {
-			return inputs, err
+			_, printableError := r.printable(nil)
+			return inputs, printableError(err)
 		}
 		return inputs, fmt.Errorf("%s: %s may hold a secret, which the trace would contain\n"+
 			"Remove any secret, or add --as-typed to write the script as it is", inputs.Name, lineList(lines))
@@ -40,33 +45,61 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 	return inputs, nil
 }
 
-// printable returns a trace as it may be printed.
-func (r *runner) printable(tr *trace.Trace) *trace.Trace {
-	if r.hasSuspect {
-		return redactedTrace(tr)
+// printable returns the trace of a script as it may be printed, and a function that does the same for an error. The
+// trace may be nil.
+func (r *runner) printable(tr *trace.Trace) (*trace.Trace, func(error) error) {
+	if r.secrets == nil {
+		return tr, func(err error) error { return err }
 	}
-	return tr
+	hide := r.secrets.HideRepeats(namesIn(tr))
+	if tr != nil {
+		tr = redactedTrace(tr, hide)
+	}
+	return tr, func(err error) error {
+		if err == nil {
+			return nil
+		}
+		return withExitCode(exitCode(err), errors.New(hide(err.Error())))
+	}
 }
 
-// redactedTrace returns a copy of a trace without anything that looks like a secret, as a live cluster would have
-// recorded it. It is only for display, because it has no script, and keeps the hashes of the original.
-func redactedTrace(t *trace.Trace) *trace.Trace {
+// namesIn returns the processes of a trace, and the segments of its state's paths, which include the topics.
+func namesIn(tr *trace.Trace) map[string]bool {
+	names := map[string]bool{}
+	if tr == nil {
+		return names
+	}
+	add := func(path state.Path, _ any) bool {
+		for _, segment := range path {
+			names[segment] = true
+		}
+		return true
+	}
+	trace.NewCursor(tr).Doc().Walk(add)
+	for _, event := range tr.Events {
+		names[event.Process()] = true
+		for _, diff := range event.Diff {
+			add(diff.Path, nil)
+		}
+	}
+	return names
+}
+
+// redactedTrace returns a copy of a trace as a live cluster would have recorded it, after hide has been applied to its
+// text. It is only for display, because it has no script, and keeps the hashes of the original.
+func redactedTrace(t *trace.Trace, hide func(string) string) *trace.Trace {
+	value := func(path state.Path, value any) any { return redact.StateValue(path, redact.MapText(value, hide)) }
 	redacted := &trace.Trace{Version: t.Version, Seed: t.Seed, Initial: trace.NewDocument()}
 	redacted.Events = make([]*trace.Event, len(t.Events))
-	trace.NewCursor(t).Doc().Walk(func(path state.Path, value any) bool {
-		redacted.Initial.Set(redact.StateValue(path, value), path...)
+	trace.NewCursor(t).Doc().Walk(func(path state.Path, leaf any) bool {
+		redacted.Initial.Set(value(path, leaf), path...)
 		return true
 	})
 	for i, original := range t.Events {
 		event := *original
-		hide := redact.Text
-		if _, ok := event.Data.(events.ToolPrinted); ok { // often a znode's JSON, which Text would cut off
-			hide = func(line string) string { return string(redact.Znode("", []byte(line))) }
-		}
-		event.Data, event.Diff = events.MapText(event.Data, hide), slices.Clone(event.Diff)
+		event.Data, event.Diff = redact.EventData(events.MapText(event.Data, hide)), slices.Clone(event.Diff)
 		for j, d := range event.Diff {
-			d.Before, d.After = redact.StateValue(d.Path, d.Before), redact.StateValue(d.Path, d.After)
-			event.Diff[j] = d
+			event.Diff[j].Before, event.Diff[j].After = value(d.Path, d.Before), value(d.Path, d.After)
 		}
 		redacted.Events[i] = &event
 	}

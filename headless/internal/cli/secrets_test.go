@@ -291,6 +291,46 @@ get /a
 	assert.Contains(t, readPrivateFile(t, file), `create /a {\"password\":\"CANARY\"}`)
 }
 
+func TestRunHidesARepeatOfAReplacedValue(t *testing.T) {
+	t.Parallel()
+	const text = "broker config 0 ssl.key.password=CANARY\nzk create /n CANARY\nuntil idle\nzk get /n\n"
+	script := tempFile(t, "s.txt", text)
+	assert.Contains(t, mustRun(t, "run", "-f", script), "\n(redacted)\n")
+	state := mustRun(t, "run", "-f", script, "-vv", "--full", "--upto", "event.args.line = CANARY")
+	assert.Contains(t, state, `zk[/n].data = "(redacted)"`)
+	assertNoCanary(t, state, mustRun(t, "run", "-f", script, "-vv", "--why", "zk[/n].data@zk[/n].data = CANARY"))
+	assert.Contains(t, mustRun(t, "run", "-f", script, "--as-typed"), "\nCANARY\n")
+
+	code, _, stderr := runCLI("run", "-f", tempFile(t, "s.txt", text+"expect zk[/n].data != CANARY"))
+	assert.Equal(t, exitFailed, code)
+	assert.Contains(t, stderr, "zk[/n].data is (redacted)")
+	assertNoCanary(t, stderr)
+	for _, flag := range []string{"--full", "--json"} {
+		code, _, stderr = runCLI("run", flag, "-f", tempFile(t, "s.txt", text+"zk creat /m CANARY"))
+		assert.Equal(t, exitUsage, code)
+		assert.Contains(t, stderr, "zk creat /m (redacted)")
+	}
+
+	code, _, stderr = runCLI("run", "--load", kafkaTreeFile, "-f", tempFile(t, "s.txt", "zk create /n CANARY"),
+		"--json", "--props", "ssl.key.password=CANARY")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "line 1 may hold a secret")
+}
+
+func TestRunKeepsANameThatEqualsAReplacedValue(t *testing.T) {
+	t.Parallel()
+	script := tempFile(t, "s.txt", `cluster brokers=0,1 a.password=1 b.password=admin c.password=orders my.role=leader
+broker start 0
+broker start 1
+until idle
+topic create orders 2x2
+until idle
+broker kill 1 # the admin stops a leader
+until idle
+`)
+	assert.Equal(t, mustRun(t, "run", "-f", script, "-v", "--as-typed"), mustRun(t, "run", "-f", script, "-v"))
+}
+
 func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {
 	t.Parallel()
 	rejected := func(location string, args ...string) {
