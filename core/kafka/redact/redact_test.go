@@ -119,3 +119,20 @@ func TestTraceEventKeepsJSONWhole(t *testing.T) {
 		assert.Equal(t, events.ToolPrinted{Line: want}, got.Data)
 	}
 }
+
+func TestHideRepeats(t *testing.T) {
+	r := new(Redactor)
+	for _, secret := range []string{"pin", "0123456789", "0123456789abcdef", "orders"} {
+		r.Secret(secret)
+	}
+	hide := r.HideRepeats(map[string]bool{"orders": true})
+	for text, want := range map[string]string{ // # is the placeholder
+		"pin,pin spin pins":                  "#,# spin pins",
+		"x0123456789x 0123456789abcdef":      "x#x #",
+		"orders-0":                           "orders-0",
+		"is 0123456789abc… in …456789abcdef": "is #… in …#",
+		"is 0123… or pi…":                    "is 0123… or pi…",
+	} {
+		assert.Equal(t, strings.ReplaceAll(want, "#", Placeholder), hide(text))
+	}
+}

@@ -99,6 +99,11 @@ func (r *Redactor) HideRepeats(names map[string]bool) func(text string) string {
 	return func(text string) string {
 		for _, secret := range secrets {
 			text = strings.Join(splitAtRepeats(text, secret), Placeholder)
+			// An error shortens a long line or value, and so may have only one end of a secret.
+			for n := len(secret) - 1; n >= shortSecret && strings.Contains(text, "…"); n-- {
+				text = strings.ReplaceAll(text, secret[:n]+"…", Placeholder+"…")
+				text = strings.ReplaceAll(text, "…"+secret[len(secret)-n:], "…"+Placeholder)
+			}
 		}
 		return text
 	}
@@ -110,17 +115,19 @@ func repeats(text, secret string) bool { return len(splitAtRepeats(text, secret)
 // splitAtRepeats returns the text around each repeat of a secret. A short one has to be a whole word, or any text
 // would have it.
 func splitAtRepeats(text, secret string) (parts []string) {
-	const short = 8
 	isWord := func(i int) bool { return i >= 0 && i < len(text) && strings.IndexByte(wordBytes, text[i]) >= 0 }
 	copied := 0
 	for from := 0; strings.Contains(text[from:], secret); {
 		start := from + strings.Index(text[from:], secret)
 		from = start + 1
-		if end := start + len(secret); len(secret) >= short || !isWord(start-1) && !isWord(end) {
+		if end := start + len(secret); len(secret) >= shortSecret || !isWord(start-1) && !isWord(end) {
 			parts, copied, from = append(parts, text[copied:start]), end, end
 		}
 	}
 	return append(parts, text[copied:])
 }
 
-const wordBytes = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_"
+const (
+	shortSecret = 8 // bytes; anything shorter may occur by chance
+	wordBytes   = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_"
+)
