@@ -222,6 +222,8 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		"fix password='hush'",
 		"kafka-topicz --bootstrap-server me:hush@k:9092",
 		"me:hush@k:9092",
+		"kafka-delegation-tokens.sh --renew --hmac hush",
+		"java DigestAuthenticationProvider me:hush",
 		"MIIEvQIBADANBgkqhkiG9w0BAQEFAAShushKcwggSjAgEAAoIBAQC7VJTUt9Us8c",
 		`expect event.name = "password=hush"`,
 		`zk sett /a {"password":"hush"}`,

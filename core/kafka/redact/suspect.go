@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
@@ -55,6 +56,21 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 		return isSuspect(line) &&
 			isSuspect(name.ReplaceAllStringFunc(harmless.ReplaceAllString(line, " "), withoutTopic))
 	}
+}
+
+// MaskAfterSuspect replaces what follows a line's first suspect word with asterisks, except for the first keep runes.
+// An error needs the line only as far as the word that it is about.
+func MaskAfterSuspect(line string, keep int) string {
+	match := suspectWord.FindStringIndex(line[:min(len(line), searchedRunes)])
+	if match == nil {
+		return line
+	}
+	runes, start := []rune(line), len([]rune(line[:match[1]]))
+	for start < len(runes) && !unicode.IsSpace(runes[start]) && runes[start] != '=' {
+		start++
+	}
+	start = min(max(start+1, keep), len(runes))
+	return string(runes[:start]) + strings.Repeat("*", len(runes)-start)
 }
 
 // writesHiddenConfig reports whether a line has the JSON of a config znode with a key whose value Kafka hides. That

@@ -103,6 +103,9 @@ func (e *Error) masked(command *Command) *Error {
 	hasExpression := command != nil &&
 		slices.ContainsFunc(command.Params, func(p Param) bool { return p.Kinds[0] == Expression })
 	masked := redact.Mask(e.Source, !hasExpression)
+	if command == nil { // no grammar says what its arguments are, and the error is not about them
+		masked = redact.MaskAfterSuspect(masked, e.Col-1+e.Width)
+	}
 	// The message quotes words as they are written, or without the quotes around them.
 	source, hidden := e.Source, []rune(masked)
 	mask := func(word string) string {
