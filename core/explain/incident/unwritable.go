@@ -147,23 +147,27 @@ func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
 	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
 }
 
-// IsServedByStaleLeader reports whether a running producer's writes to a partition succeed on a broker that
-// ZooKeeper no longer names.
-func (t *Tracker) IsServedByStaleLeader(name, partition string) bool {
+// ServingStaleLeader returns the broker on which a running producer's writes to a partition succeed although
+// ZooKeeper no longer names it, or "".
+func (t *Tracker) ServingStaleLeader(name, partition string) string {
 	producer := state.Producer(name)
 	broker := producer.Leader().Get(t.doc).String()
-	return producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
+	if producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
 		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(name) &&
-		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals.Commits(t.doc, broker, partition))
+		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals.Commits(t.doc, broker, partition)) {
+		return broker
+	}
+	return ""
 }
 
-// servedProducer returns a producer whose writes to a partition a stale leader acknowledges, or "". Any stale
-// leader will do if leader is "".
-func (t *Tracker) servedProducer(partition, leader string) string {
+// servedProducer returns a producer whose writes to a partition any stale leader acknowledges, or "". It also
+// returns "" if found, the leader that new clients find, is the rightful one, because those writes are then being lost.
+func (t *Tracker) servedProducer(partition, found string) string {
+	if found != "" && !t.isStaleLeader(replica{partition, found}) {
+		return ""
+	}
 	for _, name := range state.Producers.Names(t.doc) {
-		producer := state.Producer(name)
-		if producer.Acks().Get(t.doc) != kafka.AcksNone && t.IsServedByStaleLeader(name, partition) &&
-			(leader == "" || leader == producer.Leader().Get(t.doc).String()) {
+		if state.Producer(name).Acks().Get(t.doc) != kafka.AcksNone && t.ServingStaleLeader(name, partition) != "" {
 			return name
 		}
 	}

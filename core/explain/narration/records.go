@@ -80,14 +80,17 @@ func (n *Narrator) effectsOnRecords(s *story) (text []string) {
 		key := "problem.stored" + pick(s.Stored == 0, ".none", pick(s.Stored == s.Records, ".all", ""))
 		text = append(text, n.text.format(key, "count", cmp.Or(s.Stored, s.Records)))
 	}
+	serving := n.incidents.ServingStaleLeader(s.Spared, s.Subject)
 	if s.Kind == incident.PartialOutage && s.Continuing && !s.IsMisdirection() {
-		key := pick(s.Spared != "", "problem.spared", "problem.advertised")
+		key, broker := "problem.advertised", s.Broker
 		if !n.history.At(s.Subject, n.position).IsWritableForSome() {
 			key = "problem.below-min-isr"
+		} else if serving != "" { // which need not be the one that new clients find
+			key, broker = "problem.spared", serving
 		}
-		text = append(text, n.text.format(key, "producer", clip(s.Spared), "broker", s.Broker))
+		text = append(text, n.text.format(key, "producer", clip(s.Spared), "broker", broker))
 	}
-	if s.Kind == incident.Outage && s.Continuing && n.incidents.IsServedByStaleLeader(s.Spared, s.Subject) {
+	if s.Kind == incident.Outage && s.Continuing && serving != "" {
 		text = append(text, n.text.format("problem.uncommitted", "producer", clip(s.Spared)))
 	}
 	if len(s.misnamed) > 0 {
