@@ -311,7 +311,7 @@ func (v *Variant) bestSolution(index int, attempt PartWork, latest PartReport) (
 		kept = kept[max(0, len(kept)-2):]
 	}
 	for _, solution := range kept {
-		if solution.equals(Solution{attempt.Commands, attempt.Code}) {
+		if solution.Code == attempt.Code && slices.Equal(solution.Commands, attempt.Commands) {
 			continue
 		}
 		report, err := v.gradeSolution(index, attempt, solution)

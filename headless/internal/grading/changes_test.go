@@ -294,11 +294,15 @@ func TestCorrectedNames(t *testing.T) {
 		return submit(t, original, func(s *exercise.Submission) { s.OriginalName, s.Student = original, name })
 	}
 	files := []lms.File{renamed("Adda", "Ada"), submit(t, "Bob"), renamed("bob", "Eve"), renamed("Zoe", "Mallory")}
+	// Without a roster, Bob may be Eve's earlier name.
 	assert.Equal(t,
-		map[string]string{"Ada": "3 renamed", "Bob": "3", "Eve": "- wrong-student", "Mallory": "3 renamed"},
+		map[string]string{"Ada": "3 renamed", "Eve": "- renamed duplicate duplicate", "Mallory": "3 renamed"},
 		outcomes(grade(t, testOptions(t, ""), files...)))
-	assert.Equal(t, "- wrong-student",
-		outcomes(grade(t, testOptions(t, "Name\nAda\nBob\nEve\nMallory\nZoe\n"), files...))["Mallory"])
+	assert.Equal(t,
+		map[string]string{
+			"Ada": "3 renamed", "Bob": "3", "Eve": "- wrong-student", "Mallory": "- wrong-student", "Zoe": "- missing",
+		},
+		outcomes(grade(t, testOptions(t, "Name\nAda\nBob\nEve\nMallory\nZoe\n"), files...)))
 
 	options := testOptions(t, "")
 	options.Autograder = true

@@ -1,12 +1,13 @@
 package grading
 
-// This test makes up classes, and knows who wrote each file.
+// This test makes up classes, grades them for two weeks, and knows who wrote each file.
 
 import (
 	"bytes"
 	"encoding/csv"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +16,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -23,14 +23,10 @@ import (
 var similarNames = [][2]string{
 	{"Li", "Nan"}, {"Lin", "An"}, {"Li", "Yang"}, {"Yang", "Li"}, {"Hùng", "Nguyễn"}, {"Hưng", "Nguyễn"},
 	{"Sam", "Carter"}, {"Samuel", "Ortiz"}, {"Sam", "Ortiz"}, {"Sid", "Rao"}, {"Łukasz", "Nowak"},
-	{"Xiaoming", "Wang"}, {"Wei", "Wang"}, {"Wei", "Wang"}, {"Ada", "Lovelace"}, {"Dana", "Reyes"},
+	{"Xiaoming", "Wang"}, {"Ada", "Lovelace"}, {"Dana", "Reyes"},
 }
 
-type classmate struct {
-	given, family, id string
-	typed             string // empty if they submit nothing
-	points            int
-}
+type classmate struct{ given, family, id string }
 
 func (c classmate) name() string { return c.given + " " + c.family }
 
@@ -43,42 +39,76 @@ func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.Int
 
 func makeUpClass(seed uint64) madeUpClass {
 	c := madeUpClass{Rand: rand.New(rand.NewPCG(seed, 0))}
-	var people []classmate
-	for i, k := range c.Perm(len(similarNames))[:10] {
-		name := similarNames[k]
-		people = append(people, classmate{name[0], name[1], fmt.Sprint(202700012340 + i), "", i % 4})
+	people := []classmate{{"Wei", "Wang", "202700012338"}, {"Wei", "Wang", "202700012339"}}
+	for i, k := range c.Perm(len(similarNames))[:8] {
+		people = append(people, classmate{similarNames[k][0], similarNames[k][1], fmt.Sprint(202700012340 + i)})
 	}
 	c.enrolled, c.outsiders = people[:8], people[8:]
-	for i, p := range people {
-		bare := strings.NewReplacer("ù", "u", "ư", "u", "ễ", "e", "Ł", "L", "Xiaoming", "Xiao Ming").Replace(p.name())
-		typed := oneOf(c.Rand, "", p.name(), p.name(), p.id, p.name()+" ("+p.id+")", strings.ToUpper(p.name()), bare,
-			p.family+" "+p.given, p.given, p.family, fmt.Sprintf("%02d", 1+c.IntN(9)))
-		// Nobody types what identifies someone else, or what someone else has typed.
-		isTaken := slices.ContainsFunc(people, func(q classmate) bool { return strings.EqualFold(q.typed, typed) })
-		isOthers := slices.ContainsFunc(c.enrolled, func(other classmate) bool {
-			isName := strings.EqualFold(typed, other.name()) || strings.EqualFold(typed, other.family+" "+other.given)
-			return other.id != p.id && (isName || typed == "Hung Nguyen" && other.family == "Nguyễn")
-		})
-		if isOwn := i < len(c.enrolled) && typed == p.name(); !isTaken && (isOwn || !isOthers) {
-			people[i].typed = typed
-		}
-	}
+	c.Shuffle(len(c.enrolled), func(i, k int) { people[i], people[k] = people[k], people[i] })
 	return c
 }
 
-// table returns the roster, with title rows, blank rows and columns that identify nobody.
-func (c madeUpClass) table() [][]string {
+// typedName returns what someone types this week, or "" if they submit nothing. That may fit their namesakes too, but
+// never someone else instead of them, which no grader could tell.
+func (c madeUpClass) typedName(p classmate) string {
+	bare := strings.NewReplacer("ù", "u", "ư", "u", "ễ", "e", "Ł", "L", "Xiaoming", "Xiao Ming").Replace(p.name())
+	typed := oneOf(c.Rand, "", p.name(), p.name(), p.id, p.name()+" ("+p.id+")", strings.ToUpper(p.name()), bare,
+		p.family+" "+p.given, p.given, p.family, fmt.Sprintf("%02d", 1+c.IntN(9)))
+	isOthers := slices.ContainsFunc(c.enrolled, func(other classmate) bool {
+		isName := strings.EqualFold(typed, other.name()) || strings.EqualFold(typed, other.family+" "+other.given)
+		return other.name() != p.name() && (isName || typed == "Hung Nguyen" && other.family == "Nguyễn")
+	})
+	if isOthers && (typed != p.name() || !slices.Contains(c.enrolled, p)) {
+		return ""
+	}
+	return typed
+}
+
+// madeUpFile is a submission, with the truth about it.
+type madeUpFile struct {
+	lms.File
+	author classmate
+	typed  string
+	points int
+}
+
+// submit returns a week's folder, in which some have a halfway file too, and some have renamed theirs.
+func (c madeUpClass) submit(t *testing.T, assignment string) (files []madeUpFile) {
+	course, people, uses := testOptions(t, "").Course, slices.Concat(c.enrolled, c.outsiders), map[string]int{}
+	for _, i := range c.Perm(len(people)) {
+		typed := c.typedName(people[i])
+		for range oneOf(c.Rand, 1, 1, 2) * min(len(typed), 1) {
+			s, points := solve(t, course, assignment, "fall", typed), 0
+			for _, id := range course.Assignment(assignment).Exercises {
+				if c.IntN(2) == 0 {
+					points += course.Exercise(id).Points()
+				} else {
+					s.Work[id] = course.Exercise(id).Variant("fall", typed).EmptyWork()
+				}
+			}
+			name := oneOf(c.Rand, typed+"-"+assignment, typed, "homework")
+			if uses[name]++; uses[name] > 1 {
+				name += fmt.Sprintf(" (%d)", uses[name]-1)
+			}
+			file := lms.File{Path: "submissions/" + name + ".json", Data: s.JSON()}
+			files = append(files, madeUpFile{file, people[i], typed, points})
+		}
+	}
+	return files
+}
+
+// table returns the roster, with columns that identify nobody.
+func (c madeUpClass) table() (rows [][]string) {
 	type column struct {
 		heading string
 		cell    func(row int) string
 	}
 	partner := func(row int) classmate { return c.enrolled[row^1] }
-	columns := oneOf(c.Rand,
-		[]column{{"Name", func(row int) string { return c.enrolled[row].name() }}},
-		[]column{
-			{"Last name", func(row int) string { return c.enrolled[row].family }},
-			{"First name", func(row int) string { return c.enrolled[row].given }},
-		})
+	name := func(row int) string { return c.enrolled[row].name() }
+	family := func(row int) string { return c.enrolled[row].family }
+	given := func(row int) string { return c.enrolled[row].given }
+	columns := oneOf(c.Rand, []column{{"Name", name}}, []column{{"姓名 Name", name}},
+		[]column{{"Last name", family}, {"First name", given}}, []column{{"Surname", family}, {"Forename", given}})
 	columns = append(columns, column{"Student ID", func(row int) string { return c.enrolled[row].id }})
 	for _, extra := range []column{
 		{"No.", func(row int) string { return strconv.Itoa(row + 1) }},
@@ -90,12 +120,11 @@ func (c madeUpClass) table() [][]string {
 			columns = slices.Insert(columns, c.IntN(len(columns)+1), extra)
 		}
 	}
-	rows := oneOf(c.Rand, nil, [][]string{{"Class list"}, {}}, [][]string{{"Email", "king@example.edu"}},
-		[][]string{{"Course", "CS 101"}, {"Term", "Spring"}})
+	// One of the namesakes has their name as an alias.
+	namesake := slices.IndexFunc(c.enrolled, func(p classmate) bool { return p.name() == "Wei Wang" })
+	alias := oneOf(c.Rand, "Wei Wang", "Wang Wei")
+	columns = append(columns, column{"Alias", func(row int) string { return map[int]string{namesake: alias}[row] }})
 	for row := -1; row < len(c.enrolled); row++ {
-		if row > 0 && c.IntN(4) == 0 {
-			rows = append(rows, nil)
-		}
 		cells := make([]string, len(columns))
 		for i, column := range columns {
 			if cells[i] = column.heading; row >= 0 {
@@ -107,55 +136,132 @@ func (c madeUpClass) table() [][]string {
 	return rows
 }
 
-func (c madeUpClass) roster(t *testing.T) string {
+// save returns a table as a CSV file or a workbook, with title rows and blank rows.
+func (c madeUpClass) save(t *testing.T, table [][]string) string {
+	rows := oneOf(c.Rand, nil, [][]string{{"Class list"}, {}}, [][]string{{"Email", "king@example.edu"}},
+		[][]string{{"Course", "CS 101"}, {"Term", "Spring"}})
+	for i, row := range table {
+		if i > 1 && c.IntN(4) == 0 {
+			rows = append(rows, nil)
+		}
+		rows = append(rows, row)
+	}
 	var file bytes.Buffer
 	if c.IntN(2) == 0 {
-		require.NoError(t, csv.NewWriter(&file).WriteAll(c.table()))
+		require.NoError(t, csv.NewWriter(&file).WriteAll(rows))
 		return file.String()
 	}
 	book := excelize.NewFile()
-	for i, row := range c.table() {
+	for i, row := range rows {
 		for k, cell := range row {
 			var value any = cell
 			if number, err := strconv.Atoi(cell); err == nil {
 				value = number
 			}
-			require.NoError(t, book.SetCellValue("Sheet1", fmt.Sprintf("%c%d", 'A'+k, i+1), value))
+			address, err := excelize.CoordinatesToCellName(k+1, i+1)
+			require.NoError(t, err)
+			require.NoError(t, book.SetCellValue("Sheet1", address, value))
 		}
 	}
 	require.NoError(t, book.Write(&file))
 	return file.String()
 }
 
+// instructor keeps one roster, knows who wrote each file, and does just what the messages say.
+type instructor struct {
+	madeUpClass
+	roster       [][]string
+	matchColumns []string
+	files        []madeUpFile // this week's
+}
+
+func (in *instructor) file(path string) madeUpFile {
+	return in.files[slices.IndexFunc(in.files, func(f madeUpFile) bool { return f.Path == path })]
+}
+
+var cellToPut = regexp.MustCompile(`put “([^”]+)” in a new column`)
+
+// follow reports whether there was any advice to follow.
+func (in *instructor) follow(results *Results) (hasFollowed bool) {
+	var discarded []string
+	for _, s := range results.Students {
+		for _, p := range s.problems {
+			if p.Kind == Missing {
+				continue
+			}
+			author, advice := in.file(p.File).author, cellToPut.FindStringSubmatch(p.Message)
+			row := slices.Index(in.enrolled, author)
+			switch {
+			case p.Kind == Duplicate && author.id == s.ID:
+				if strings.Contains(p.Message, "keep only the one") && p.File != s.Sources[0].File {
+					discarded = append(discarded, p.File)
+				}
+			case row >= 0 && advice != nil:
+				heading := fmt.Sprint("File ", len(in.matchColumns))
+				for i := range in.roster {
+					in.roster[i] = append(in.roster[i], map[int]string{0: heading, 1 + row: advice[1]}[i])
+				}
+				in.matchColumns, hasFollowed = append(in.matchColumns, heading), true
+			}
+		}
+	}
+	in.files = slices.DeleteFunc(in.files, func(f madeUpFile) bool { return slices.Contains(discarded, f.Path) })
+	return hasFollowed || discarded != nil
+}
+
+// grade checks that every score in the gradebook is from a file of its student's, and returns the scores by ID.
+func (in *instructor) grade(t *testing.T, assignment string) (*Results, map[string]string) {
+	var files []lms.File
+	for _, f := range in.files {
+		files = append(files, f.File)
+	}
+	options := testOptions(t, in.save(t, in.roster), in.matchColumns...)
+	options.Assignment = assignment
+	options.Class = new("fall")
+	results := grade(t, options, files...)
+	output, scores := format(t, results), map[string]string{}
+	table := strings.TrimPrefix(string(output[gradebookFile]), "\ufeff")
+	gradebook, err := csv.NewReader(strings.NewReader(table)).ReadAll()
+	require.NoError(t, err)
+	require.Len(t, gradebook, 1+len(in.enrolled), "a row vanished")
+	for i, p := range in.enrolled {
+		row := gradebook[1+i]
+		require.Contains(t, row, p.id)
+		if scores[p.id] = row[len(row)-1]; scores[p.id] == "" {
+			require.Contains(t, string(output[problemsFile]), ","+p.name()+" ("+p.id+"),")
+			continue
+		}
+		source := in.file(results.Students[i].Sources[0].File)
+		require.Equal(t, p, source.author, "the score of %s", source.Path)
+		require.Equal(t, strconv.Itoa(source.points), scores[p.id])
+	}
+	return results, scores
+}
+
 func TestScoreLandsInItsAuthorsRowOrNowhere(t *testing.T) {
-	skipFailover := func(s *exercise.Submission) { s.Work["failover"].Parts["elect"] = nil }
-	editsByPoints := [][]edit{{skipFailover, skipOffline}, {skipFailover}, {skipOffline}, nil}
 	for seed := range uint64(40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			class := makeUpClass(seed)
-			var files []lms.File
-			for _, p := range slices.Concat(class.enrolled, class.outsiders) {
-				if p.typed != "" {
-					files = append(files, submit(t, p.typed, editsByPoints[p.points]...))
+			in := instructor{madeUpClass: class, roster: class.table(), matchColumns: []string{"Alias"}}
+			for _, assignment := range []string{"week-1", "week-2"} {
+				in.files = class.submit(t, assignment)
+				results, scores := in.grade(t, assignment)
+				for i, p := range class.enrolled {
+					isCertain := func(f madeUpFile) bool {
+						isOwnName := f.typed == p.name() && p.given != "Wei"
+						return f.author == p && (isOwnName || strings.Contains(f.typed, p.id))
+					}
+					if slices.ContainsFunc(in.files, isCertain) {
+						require.Contains(t, []Status{Graded, Duplicate}, results.Students[i].Status, "%+v", p)
+					}
 				}
-			}
-			output := format(t, grade(t, testOptions(t, class.roster(t)), files...))
-			table := strings.TrimPrefix(string(output[gradebookFile]), "\ufeff")
-			gradebook, err := csv.NewReader(strings.NewReader(table)).ReadAll()
-			require.NoError(t, err)
-			require.Len(t, gradebook, 1+len(class.enrolled), "a row vanished")
-			for i, p := range class.enrolled {
-				row := gradebook[1+i]
-				require.Contains(t, row, p.id)
-				hasNamesake := slices.ContainsFunc(class.enrolled, func(other classmate) bool {
-					return other.id != p.id && other.name() == p.name()
-				})
-				if score := row[len(row)-1]; score != "" {
-					require.True(t, p.typed != "" && score == strconv.Itoa(p.points), "%+v got another's %s", p, score)
-				} else {
-					isCertain := strings.Contains(p.typed, p.id) || p.typed == p.name() && !hasNamesake
-					require.False(t, isCertain, "%+v has no score", p)
-					require.Contains(t, string(output[problemsFile]), ","+p.name()+" ("+p.id+"),")
+				for round := 0; in.follow(results); round++ {
+					require.Less(t, round, 3, "the advice leads nowhere")
+					results, scores = in.grade(t, assignment)
+				}
+				for _, f := range in.files {
+					require.True(t, scores[f.author.id] != "" || slices.Contains(class.outsiders, f.author),
+						"no advice has led to a score for %s: %v", f.Path, results.Problems)
 				}
 			}
 		})

@@ -1,68 +1,134 @@
 package grading
 
 // This file decides which of a student's files counts. Students are told to download theirs halfway, so having
-// two is ordinary.
+// two is ordinary. Only an LMS account shows that they are one student's, and not a namesake's.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 )
 
-// choose returns the job for the file that continues all the others. If there is none, the choice is the
-// instructor's, and the jobs only find out what each file earns.
-func (g *registry) choose(s *Student, valid []*upload) []job {
-	var latest []*upload
+// job is a submission that is ready to be scored.
+type job struct {
+	// student takes the score and the problems. It is a stand-in for the file's student, who gets those of the file
+	// that counts.
+	student *Student
+	*upload
+}
+
+// plan returns a job for each of a student's files that is not a copy of another.
+func (g *registry) plan(s *Student, valid []*upload) []job {
+	byContents := map[string]*upload{}
 	for _, u := range valid {
-		if !slices.ContainsFunc(latest, func(other *upload) bool { return g.continues(other, u) }) {
-			latest = append(slices.DeleteFunc(latest, func(other *upload) bool { return g.continues(u, other) }), u)
+		contents := string(u.submission.JSON())
+		if first := byContents[contents]; first != nil {
+			g.note("identical", "student", s.Label(), "file", oneLine(u.Path), "other", oneLine(first.Path))
+		} else {
+			byContents[contents], s.jobs = u, append(s.jobs, job{&Student{Name: s.Name, ID: s.ID}, u})
 		}
 	}
+	return s.jobs
+}
+
+// settle gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs must
+// have run.
+func (r *Results) settle(s *Student) {
+	isAnothers := func(j job) bool { return j.Owner == nil || j.studentKey() != s.jobs[0].studentKey() }
 	switch {
-	case len(latest) != 1:
-		for _, u := range latest {
-			s.duplicates = append(s.duplicates, job{&Student{}, u})
+	case len(s.jobs) == 0:
+		s.setSources(slices.DeleteFunc(slices.Clone(s.uploads), (*upload).ignored)...)
+	case len(s.jobs) == 1 && !s.jobs[0].isLinked && !s.mayBeGroup:
+		r.count(s, s.jobs[0])
+	case s.mayBeGroup || slices.ContainsFunc(s.jobs, isAnothers):
+		r.reportDuplicates(s)
+	default:
+		best := r.best(s.jobs)
+		r.count(s, best)
+		for _, j := range s.jobs {
+			if j != best && s.Status == Graded {
+				r.note("highest", "student", s.Label(), "file", oneLine(best.Path), "score", r.earned(best),
+					"other", oneLine(j.Path), "otherScore", r.earned(j))
+			}
 		}
-		return s.duplicates
-	case g.misspelled[latest[0].studentKey()]:
-		s.report(NotOnRoster, latest[0].Path, g.suggest(latest[0].submission.Student, nil, nil))
-		return nil
 	}
-	for _, u := range valid {
-		if u != latest[0] {
-			note := g.text("continued", "student", s.Label(), "file", latest[0].Path, "earlier", u.Path)
-			g.Notes = append(g.Notes, oneLine(note))
-		}
-	}
-	return []job{{s, latest[0]}}
 }
 
-// continues reports whether later supersedes earlier. Files from different accounts never supersede each other.
-func (g *registry) continues(later, earlier *upload) bool {
-	areTwoPeople := later.Owner != nil && earlier.Owner != nil && later.Owner.Key != earlier.Owner.Key
-	return !areTwoPeople && !g.misspelled[later.studentKey()] && later.submission.Continues(earlier.submission)
+// best returns the job with the highest score, and the last of equals. A file that has no score, through no fault of
+// the student's, may be worth more than any but a full score. It is then returned, so that nothing counts.
+func (r *Results) best(jobs []job) job {
+	rank := func(j job) float64 {
+		switch j.student.Status {
+		case Graded:
+			return float64(*j.student.Points)
+		case Ungraded, Failed:
+			return float64(r.MaxPoints) - 0.5
+		}
+		return -1
+	}
+	latestFirst := slices.Clone(jobs)
+	slices.Reverse(latestFirst)
+	return slices.MaxFunc(latestFirst, func(a, b job) int { return cmp.Compare(rank(a), rank(b)) })
 }
 
-// reportDuplicates needs the jobs to have run.
-func (r *Results) reportDuplicates() {
-	for _, s := range r.Students {
-		scores := make([]string, len(s.duplicates))
-		for i, j := range s.duplicates {
-			if scores[i] = r.text("noScore"); j.student.Status == Graded {
-				scores[i] = fmt.Sprintf("%d/%d", *j.student.Points, r.MaxPoints)
-			}
+func (r *Results) count(s *Student, j job) {
+	// Namesakes look alike in the list of scores. That problem is always a student's first.
+	if len(s.problems) > 0 && s.problems[0].Kind == Ambiguous && j.student.Status == Graded {
+		s.problems[0].advise(r.text("fileScore", "score", r.earned(j)))
+	}
+	for _, p := range j.student.problems {
+		s.add(p)
+	}
+	if j.student.Status == Graded {
+		s.Status, s.Points, s.Exercises = Graded, j.student.Points, j.student.Exercises
+	}
+	s.setSources(j.upload)
+}
+
+func (r *Results) earned(j job) string {
+	if j.student.Status != Graded {
+		return r.text("noScore")
+	}
+	return fmt.Sprintf("%d/%d", *j.student.Points, r.MaxPoints)
+}
+
+func (r *Results) reportDuplicates(s *Student) {
+	var scores []string
+	var uploads []*upload
+	for _, j := range s.jobs {
+		scores, uploads = append(scores, r.earned(j)), append(uploads, j.upload)
+	}
+	for i, j := range s.jobs {
+		switch {
+		case s.mayBeGroup:
+			s.report(Duplicate, j.Path, r.text("mayBeGroup"))
+		case len(s.jobs) == 1: // the file that it is linked to has a problem of its own
+			s.report(Duplicate, j.Path, r.text("otherSpelling", "name", oneLine(j.submission.Student)))
+		default:
+			s.report(Duplicate, j.Path, r.text("duplicate", "count", len(s.jobs)))
 		}
-		for i, j := range s.duplicates {
-			key := "duplicate"
-			if j.Owner != nil && j.Owner.Upload.Time != "" && !r.options.Latest {
-				key = "duplicateDated"
-			}
-			message := r.text(key, "count", len(scores))
-			if !r.options.Autograder { // its student would see the scores before they are published
-				others := strings.Join(slices.Concat(scores[:i], scores[i+1:]), ", ")
-				message += " " + r.text("duplicateScores", "score", scores[i], "others", others)
-			}
-			s.report(Duplicate, j.Path, message)
+		if r.options.Autograder {
+			continue
 		}
+		if others := slices.Concat(scores[:i], scores[i+1:]); len(others) > 0 {
+			s.advise(r.text("duplicateScores", "name", oneLine(j.submission.Student), "score", scores[i],
+				"others", strings.Join(others, ", ")))
+		}
+		if r.options.Roster != nil {
+			s.advise(r.text("assignDuplicate", "path", r.reference(j.upload)))
+		}
+	}
+	s.setSources(uploads...)
+}
+
+// setSources records the file that counts or, if none does, those that might have.
+func (s *Student) setSources(uploads ...*upload) {
+	for _, u := range uploads {
+		source := Source{File: oneLine(u.Path), MatchedBy: u.matchedBy}
+		if u.submission != nil {
+			source.TypedName = oneLine(u.submission.Student)
+		}
+		s.Sources = append(s.Sources, source)
 	}
 }

@@ -11,52 +11,72 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
-func TestFileThatContinuesAnotherCounts(t *testing.T) {
-	attempt := func(change func(*exercise.PartWork)) edit {
-		return func(s *exercise.Submission) { change(&s.Work["failover"].Parts["elect"][0]) }
+func TestFilesThatDifferAreDuplicates(t *testing.T) {
+	for _, roster := range []string{"", "Name\nAda\n"} {
+		results := grade(t, testOptions(t, roster), named("1", submit(t, "Ada", skipOffline)), submit(t, "Ada"))
+		assert.Equal(t, map[string]string{"Ada": "- duplicate duplicate"}, outcomes(results))
+
+		results = grade(t, testOptions(t, roster), named("1", submit(t, "Ada")), submit(t, "Ada"))
+		assert.Equal(t, map[string]string{"Ada": "3"}, outcomes(results))
+		assert.Equal(t, []string{"Ada: Ada.json is a copy of 1."}, results.Notes)
 	}
-	draft := attempt(func(w *exercise.PartWork) { w.Checked = false })
-	checked := attempt(func(w *exercise.PartWork) { w.Checked = true })
-	otherDraw := attempt(func(w *exercise.PartWork) { w.Draw++ })
-	keptSolution := func(s *exercise.Submission) {
-		w := &s.Work["offline"].Parts["offline"][0]
-		w.Kept, w.Commands = []exercise.Solution{{Commands: w.Commands}}, nil
-	}
-	const unsettled = "- duplicate duplicate"
+}
+
+func TestAccountsHighestScoreCounts(t *testing.T) {
+	otherVersion := func(s *exercise.Submission) { s.Work["failover"].Parts["elect"][0].Hash = "0000" }
+	otherName := func(s *exercise.Submission) { s.Student = "Ada." }
 	for name, test := range map[string]struct {
 		a, b []edit
 		want string
 	}{
-		"identical":           {nil, nil, "3"},
-		"halfway":             {[]edit{skipOffline}, nil, "3"},
-		"draft, then checked": {[]edit{draft, onlyLeader("9")}, []edit{checked}, "3"},
-		"checked for less":    {[]edit{draft}, []edit{checked, onlyLeader("9")}, "1"},
-		"two drafts":          {[]edit{draft, onlyLeader("9")}, []edit{draft}, unsettled},
-		"checked twice":       {[]edit{checked, onlyLeader("9")}, []edit{checked}, unsettled},
-		"another attempt":     {[]edit{draft, otherDraw}, []edit{checked}, unsettled},
-		"each has more":       {[]edit{draft}, []edit{checked, skipOffline}, unsettled},
-		"a kept solution":     {[]edit{keptSolution, draft}, []edit{commands(), checked}, unsettled},
+		"halfway":                    {[]edit{skipOffline}, nil, "3"},
+		"each has other work":        {[]edit{skipOffline}, []edit{onlyLeader("9")}, "2"},
+		"the loser's problems":       {[]edit{commands("broker stop 9")}, nil, "3"},
+		"an edited file":             {[]edit{otherName}, []edit{skipOffline}, "2"},
+		"one may be worth more":      {[]edit{otherVersion}, []edit{skipOffline}, "- ungraded"},
+		"none can beat a full score": {[]edit{otherVersion}, nil, "3"},
 	} {
-		a, b := submit(t, "Ada", test.a...), submit(t, "Ada", test.b...)
 		for _, paths := range [][2]string{{"1", "2"}, {"2", "1"}} {
-			a.Path, b.Path = paths[0], paths[1]
-			assert.Equal(t, map[string]string{"Ada": test.want}, outcomes(grade(t, testOptions(t, ""), a, b)), name)
+			a, b := named(paths[0], submit(t, "Ada", test.a...)), named(paths[1], submit(t, "Ada", test.b...))
+			results := grade(t, testOptions(t, ""), uploadedBy("Ada", a), uploadedBy("Ada", b))
+			assert.Equal(t, map[string]string{"Ada": test.want}, outcomes(results), name)
 		}
 	}
+	results := grade(t, testOptions(t, ""),
+		uploadedBy("Ada", named("1", submit(t, "Ada"))), uploadedBy("Ada", named("2", submit(t, "Ada", skipOffline))))
+	assert.Equal(t, []Source{{"Ada/1", "Ada", "LMS account"}}, results.Students[0].Sources)
+	assert.Equal(t, []string{"Ada: Ada/1 counts with 3/3, because the same account’s Ada/2 earns no more (2/3)."},
+		results.Notes)
+}
+
+func TestMoodleGroupNeedsARoster(t *testing.T) {
+	inFolder := func(folder string, file lms.File) lms.File {
+		file = uploadedBy(folder, file)
+		file.Owner.Key = "moodle:" + folder
+		return file
+	}
+	results := grade(t, testOptions(t, ""),
+		inFolder("Group A", submit(t, "Ada")), inFolder("Group A", submit(t, "Bob", skipOffline)),
+		inFolder("Robert", submit(t, "Robert")), inFolder("Robert", submit(t, "Rob", skipOffline)))
+	assert.Equal(t, map[string]string{"Group A": "- duplicate duplicate", "Robert": "3 other-name"}, outcomes(results))
+	assert.Contains(t, results.Problems[0].Message, "grade again with --roster")
+	assert.NotContains(t, results.Problems[0].Message, "keep only")
 }
 
 func TestDuplicatesShowTheirScores(t *testing.T) {
 	files := []lms.File{submit(t, "Ada", commands("broker stop 9")), submit(t, "Ada")}
 	options := testOptions(t, "")
 	problems := grade(t, options, files...).Problems
-	assert.Contains(t, problems[0].Message, "This file earns 2/3, compared with 3/3.")
-	assert.Contains(t, problems[1].Message, "This file earns 3/3, compared with 2/3.")
+	assert.Contains(t, problems[0].Message, "earns 2/3, compared with 3/3.")
+	assert.Contains(t, problems[1].Message, "earns 3/3, compared with 2/3.")
+	assert.NotContains(t, string(format(t, grade(t, options, files...))["feedback/ada.txt"]), "3/3",
+		"the other file may be a namesake's")
 
 	options.Autograder = true
 	assert.NotContains(t, string(grade(t, options, files...).Gradescope()), "3/3", "scores are hidden until published")
 }
 
-func TestNamesakeCannotContinueAnotherAccountsFile(t *testing.T) {
+func TestNamesakesAccountsDoNotCompete(t *testing.T) {
 	first, second := uploadedBy("Ada", submit(t, "Ada", skipOffline)), uploadedBy("Ada", submit(t, "Ada"))
 	second.Owner.Key = "test:other"
 	results := grade(t, testOptions(t, "Name\nAda\n"), first, second)

@@ -43,7 +43,7 @@ func messagesForStudent(problems []Problem) []string {
 	var messages []string
 	for _, problem := range problems {
 		if !slices.Contains(forInstructorOnly, problem.Kind) {
-			messages = append(messages, problem.Message)
+			messages = append(messages, strings.TrimSuffix(problem.Message, problem.advice))
 		}
 	}
 	return slices.Compact(messages)

@@ -71,7 +71,7 @@ func (r *Results) mayReplaceCell(index int) bool {
 	case conflict == lms.OtherScore && !r.options.Overwrite:
 		s.report(OtherScore, "", r.text("otherScore", "kept", cell, "score", score))
 	case conflict == lms.OtherScore:
-		r.Notes = append(r.Notes, oneLine(r.text("overwritten", "student", s.Label(), "old", cell, "score", score)))
+		r.note("overwritten", "student", s.Label(), "old", oneLine(cell), "score", score)
 		return true
 	default:
 		return true
@@ -99,8 +99,11 @@ func (r *Results) RosterSummary() []string {
 	}
 	lines := []string{r.text(key, "count", len(r.options.Roster.Students), "sheet", r.Roster.Sheet,
 		"row", r.Roster.HeaderRow)}
+	if columns := r.Roster.Columns; len(columns) > 0 {
+		lines = append(lines, r.text("identityColumns", "columns", quoteAll(columns)))
+	}
 	if others := r.Roster.OtherSheets; len(others) > 0 {
-		lines = append(lines, r.text("otherSheets", "sheets", "“"+strings.Join(others, "”, “")+"”"))
+		lines = append(lines, r.text("otherSheets", "sheets", quoteAll(others)))
 	}
 	for _, skipped := range r.Roster.Skipped {
 		lines = append(lines, r.text("skippedRow", "row", skipped.Row, "text", skipped.Text))
@@ -110,6 +113,8 @@ func (r *Results) RosterSummary() []string {
 	}
 	return lines
 }
+
+func quoteAll(names []string) string { return "“" + strings.Join(names, "”, “") + "”" }
 
 // ColumnSummary says which column of the gradebook has the scores, and on what scale. It is empty
 // without a roster.

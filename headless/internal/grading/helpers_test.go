@@ -68,6 +68,11 @@ func onlyLeader(answer string) edit {
 
 func skipOffline(s *exercise.Submission) { s.Work["offline"].Parts["offline"] = nil }
 
+func named(path string, file lms.File) lms.File {
+	file.Path = path
+	return file
+}
+
 func uploadedBy(owner string, file lms.File) lms.File {
 	file.Path, file.Owner = owner+"/"+file.Path, &lms.Account{Person: lms.Person{Name: owner}, Key: "test:" + owner}
 	return file

@@ -12,24 +12,27 @@ import (
 // maxTitleRows is how far down the headings are looked for.
 const maxTitleRows = 20
 
-// nameLikeHeadings can be a student's name or role too.
-var nameLikeHeadings = append([]string{"sid"}, studentHeadings...)
-
 // candidate is a row that may have the headings.
 type candidate struct {
-	headings
-	cells []string
-	known []int // the columns with a heading that identifies students
+	headings headings
+	kinds    kinds
+	cells    []string
+	known    []int // the columns with a heading that identifies students
 }
 
 func (o RosterOptions) candidate(row []string) candidate {
-	c := candidate{headings: newHeadings(row), cells: row}
-	for _, i := range c.columns(slices.Concat(identityHeadings, newHeadings(o.MatchColumns))...) {
-		if hasText(row[i : i+1]) {
+	c, named := candidate{headings: newHeadings(row), kinds: newKinds(row), cells: row}, newHeadings(o.MatchColumns)
+	for i, heading := range c.headings {
+		if c.kinds[i] != unknown || heading != "" && named.has(heading) {
 			c.known = append(c.known, i)
 		}
 	}
 	return c
+}
+
+// isLikeName reports whether a column's heading can be a student's name or role too.
+func (c candidate) isLikeName(column int) bool {
+	return c.kinds[column] == studentName || c.headings[column] == "sid"
 }
 
 // findHeader returns the index of the row of headings. If no row has a known one, it is the first with text.
@@ -43,7 +46,7 @@ func (o RosterOptions) findHeader(rows [][]string) (int, error) {
 	for i, row := range rows[:min(len(rows), maxTitleRows+1)] {
 		c := o.candidate(row)
 		isStudent, isWider := header.readsAsStudent(c), len(filledCells(row)) > len(filledCells(header.cells))
-		hasMore, isNamedTable := len(c.known) > len(header.known), isWider && c.has(fullNameHeadings...)
+		hasMore, isNamedTable := len(c.known) > len(header.known), isWider && slices.Contains(c.kinds, fullName)
 		startsTable := isNamedTable ||
 			!isStudent && (len(c.known) > 1 || hasMore || isWider || i > 0 && !hasText(rows[i-1]))
 		switch {
@@ -66,7 +69,7 @@ func (o RosterOptions) findHeader(rows [][]string) (int, error) {
 func (c candidate) readsAsStudent(later candidate) bool {
 	return slices.ContainsFunc(c.known, func(i int) bool {
 		return i < len(later.cells) && hasText(later.cells[i:i+1]) &&
-			(!slices.Contains(later.known, i) || slices.Contains(nameLikeHeadings, later.headings[i]))
+			(!slices.Contains(later.known, i) || later.isLikeName(i))
 	})
 }
 
@@ -80,7 +83,7 @@ func (c candidate) labelsAddress() bool {
 // mayBeStudent reports whether the first candidate, in row i, may be a student in a table whose headings are unknown.
 // That takes words that students' cells have too, and a student number or a similar row.
 func (c candidate) mayBeStudent(rows [][]string, i int) bool {
-	if len(c.columns(nameLikeHeadings...))+len(c.columns("email")) < len(c.known) {
+	if slices.ContainsFunc(c.known, func(k int) bool { return !c.isLikeName(k) && c.headings[k] != "email" }) {
 		return false
 	}
 	isRepeated := i+1 < len(rows) && pad(rows[i+1], len(c.cells))[c.known[0]] == c.cells[c.known[0]]

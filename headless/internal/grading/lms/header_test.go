@@ -62,7 +62,7 @@ func TestUnclearHeaderIsAskedFor(t *testing.T) {
 
 func TestSkippedRowsAreListed(t *testing.T) {
 	skipped := []SkippedRow{{1, "CS1, Fall"}, {5, "Mean, 7"}, {6, "Name, Note, Quiz"}}
-	assert.Equal(t, Source{HeaderRow: 3, Skipped: skipped},
+	assert.Equal(t, Source{HeaderRow: 3, Columns: []string{"Name"}, Skipped: skipped},
 		parseRoster(t, "CS1,Fall\n\nName,Note,Quiz\nAda\n,Mean,7\nName,Note,Quiz\nBob").Source)
 	assert.Equal(t, []SkippedRow{{2, "Manual Posting"}, {6, "Student, Test, 99, f00, A"}},
 		parseRoster(t, canvasRoster).Source.Skipped)
@@ -73,9 +73,43 @@ func TestInvalidRosterOptions(t *testing.T) {
 		"row 2, which --header-row names, is empty": {HeaderRow: 2},
 		"row 9, which --header-row names, is empty": {HeaderRow: 9},
 		`row 1 has no heading "Alias"`:              {MatchColumns: []string{"Alias"}},
+		"there is no column D:D":                    {MatchColumns: []string{"D:D"}},
 		`the heading "Note" more than once`:         {MatchColumns: []string{"note"}},
 	} {
-		_, err := ReadRoster(strings.NewReader("Name,Note,Note\n\nAda\n"), options)
+		_, err := ReadRoster(strings.NewReader("Name,Note,Note\n\nAda,a,b\n"), options)
 		assert.ErrorContains(t, err, want)
 	}
+}
+
+func TestHeadingOfKnownHeadings(t *testing.T) {
+	for want, cells := range map[kind][]string{
+		fullName:   {"姓名 Name", "姓名Name", "Name (姓名)", "学生/Student Name", "Họ và tên", "이름"},
+		identifier: {"学号/工号", "学号\nStudent No.", "学号 Student ID", "Email ID", "Student #"},
+		lastName:   {"姓 Last name"},
+		email:      {"邮箱 E-mail"},
+		unknown:    {"", "Father's Name", "Group ID", "学号(必填)", "Name/ID", "First name Last name", "Sid Name", "idid"},
+	} {
+		for _, cell := range cells {
+			assert.Equal(t, want, kindOf(cell), cell)
+		}
+	}
+}
+
+func TestRepeatedHeading(t *testing.T) {
+	for _, roster := range []string{
+		"Name,Quiz,Name\nAda,5,ADA\nBob,6,", "Name,Email,Email\nAda,a@x.edu,a@y.org\nBob,b@x.edu,b@y.org",
+	} {
+		assert.Equal(t, "Ada Bob", namesIn(parseRoster(t, roster)), roster)
+	}
+	for _, roster := range []string{
+		"Name,Quiz,Name\nAda,5,Ada\n,,Bob", "Name,ID,Partner,ID\nAda,1,Bob,2", "Email,Quiz,Email\na@x.edu,5,b@x.edu",
+	} {
+		_, err := ReadRoster(strings.NewReader(roster), RosterOptions{})
+		assert.ErrorContains(t, err, "more than once", roster)
+	}
+}
+
+func TestHeadingsFarDownNeedTheirRow(t *testing.T) {
+	_, err := ReadRoster(strings.NewReader(strings.Repeat("Note,\n", 25)+"Name,ID,Quiz\nAda,1,5"), RosterOptions{})
+	assert.ErrorContains(t, err, "--header-row N")
 }

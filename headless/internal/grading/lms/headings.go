@@ -8,19 +8,99 @@ import (
 	"strings"
 )
 
+// kind is what a column holds, going by its heading.
+type kind int
+
+const (
+	unknown kind = iota
+	fullName
+	studentName // a full name, under a heading that can also be a student's role
+	firstName
+	lastName
+	identifier
+	email
+)
+
+var (
+	idKinds       = []kind{identifier, email}
+	identityKinds = []kind{fullName, studentName, firstName, lastName, identifier, email}
+)
+
 // Column headings, in lowercase and without spaces or punctuation.
 var (
-	fullNameHeadings  = strings.Fields("name fullname studentname 姓名 全名 学生姓名")
-	studentHeadings   = strings.Fields("student 学生")
-	firstNameHeadings = strings.Fields("firstname givenname vorname 名 名字")
-	lastNameHeadings  = strings.Fields("lastname surname familyname nachname 姓 姓氏")
-	idHeadings        = strings.Fields("id sid studentid studentnumber studentno studentidnumber idnumber userid " +
-		"sisuserid sisloginid orgdefinedid login netid username email emailaddress studentemail " +
-		"matrikelnummer benutzername emailadresse 学号 學號 学生学号 学生id 用户名 邮箱 电子邮箱 电子邮件 电子邮件地址")
+	identityHeadings = [...][]string{
+		fullName: strings.Fields("name fullname studentname nameofstudent nameofthestudent namelastfirst " +
+			"hoten hovaten 姓名 全名 学生姓名 氏名 이름"),
+		studentName: strings.Fields("student alumno 学生"),
+		firstName:   strings.Fields("firstname givenname forename legalfirstname vorname 名 名字"),
+		lastName:    strings.Fields("lastname surname familyname legallastname nachname 姓 姓氏"),
+		identifier: strings.Fields("id sid uid uin studentid studentnumber studentno studentidnumber idnumber userid " +
+			"sisuserid sisloginid orgdefinedid campusid emplid login netid username rollno rollnumber " +
+			"regno registrationnumber enrollmentno enrollmentnumber matricno matricnumber matrikelnummer " +
+			"benutzername mssv 学号 學號 工号 学生学号 学生id 用户名 学籍番号 학번"),
+		email: strings.Fields("email emailaddress studentemail emailadresse 邮箱 电子邮箱 电子邮件 电子邮件地址"),
+	}
 	statusHeadings = strings.Fields("status 状态 狀態")
-
-	identityHeadings = slices.Concat(fullNameHeadings, studentHeadings, firstNameHeadings, lastNameHeadings, idHeadings)
 )
+
+// headingWord splits Chinese from other text too, as in "姓名Name".
+var headingWord = regexp.MustCompile(`\p{Han}+|\P{Han}+`)
+
+func headingWords(cell string) []string {
+	if strings.HasSuffix(strings.TrimSpace(cell), "#") { // "Student #" is not "Student"
+		cell += "number"
+	}
+	var all []string
+	for _, word := range plainWords(cell) {
+		all = append(all, headingWord.FindAllString(word, -1)...)
+	}
+	return all
+}
+
+// kindOf returns the kind of a known heading, or of one that consists only of known headings of one kind, such as
+// "姓名 Name". A known word among others shows nothing: "Father's Name" is not the student's.
+func kindOf(cell string) kind {
+	const maxWords = 8
+	parts := headingWords(cell)
+	for _, k := range identityKinds {
+		if slices.Contains(identityHeadings[k], strings.Join(parts, "")) {
+			return k
+		}
+	}
+	if len(parts) == 0 || len(parts) > maxWords {
+		return unknown
+	}
+	for _, alike := range [][]kind{{firstName}, {lastName}, {email}, idKinds, {fullName, studentName}} {
+		if consistsOf(parts, alike) {
+			return alike[0]
+		}
+	}
+	return unknown
+}
+
+func consistsOf(parts []string, wanted []kind) bool {
+	for i := range parts {
+		isFirst := func(k kind) bool { return slices.Contains(identityHeadings[k], strings.Join(parts[:i+1], "")) }
+		if slices.ContainsFunc(wanted, isFirst) && consistsOf(parts[i+1:], wanted) {
+			return true
+		}
+	}
+	return len(parts) == 0
+}
+
+// kinds has the kind of each column.
+type kinds []kind
+
+func newKinds(row []string) kinds {
+	k := make(kinds, len(row))
+	for i, cell := range row {
+		k[i] = kindOf(cell)
+	}
+	return k
+}
+
+// columns returns the indexes of the columns that have one of the wanted kinds.
+func (k kinds) columns(wanted ...kind) []int { return indexesOf(k, wanted) }
 
 // headings holds a row in the form of the lists above.
 type headings []string
@@ -28,19 +108,18 @@ type headings []string
 func newHeadings(row []string) headings {
 	h := make(headings, len(row))
 	for i, cell := range row {
-		if strings.HasSuffix(strings.TrimSpace(cell), "#") { // "Student #" is not "Student"
-			cell += "number"
-		}
-		h[i] = strings.Join(plainWords(cell), "")
+		h[i] = strings.Join(headingWords(cell), "")
 	}
 	return h
 }
 
 // columns returns the indexes of the columns that have one of the wanted headings.
-func (h headings) columns(wanted ...string) []int {
+func (h headings) columns(wanted ...string) []int { return indexesOf(h, wanted) }
+
+func indexesOf[T comparable](all, wanted []T) []int {
 	var found []int
-	for i, heading := range h {
-		if slices.Contains(wanted, heading) {
+	for i, value := range all {
+		if slices.Contains(wanted, value) {
 			found = append(found, i)
 		}
 	}

@@ -10,36 +10,57 @@ import (
 // NewDirectory returns a directory of the students, by their indexes.
 func (r *Roster) NewDirectory() Directory {
 	var d Directory
-	for i, person := range r.Students {
-		if r.worksheet == nil && !r.headings.has(idHeadings...) && len(person.IDs) > 0 {
-			// A number under an unknown heading may be a partner's or a locker's. It only tells namesakes apart.
-			d.Add(i, Person{Name: person.Name + " " + person.IDs[0]})
-			person.IDs = nil
-		}
-		d.Add(i, person)
-		first, last := r.headings.cell(r.rows[i], firstNameHeadings...), r.headings.cell(r.rows[i], lastNameHeadings...)
-		if first != "" && last != "" {
-			d.Add(i, Person{Name: joinName(first, last)})
-		}
-		for _, cell := range filledCellsIn(r.rows[i], r.matchColumns) {
-			d.add(i, Person{cell, []string{cell}}, inMatchColumn)
+	for i, labels := range r.labels {
+		for _, l := range labels {
+			d.add(i, l)
 		}
 	}
 	return d
 }
 
-// FindName returns the indexes of the students that a typed name identifies. See [Directory.Find].
-func (r *Roster) FindName(text string) []int { return r.directory.Find(text) }
+// FindName returns the sorted indexes of the students that a typed text identifies. If there is one, it also returns
+// the names of the columns that the text is in.
+func (r *Roster) FindName(text string) (students []int, columns []string) {
+	found := r.directory.match(text).best(asWritten)
+	if students = found.numbers(); len(students) == 1 {
+		columns = r.columnNames(found[0].columns)
+	}
+	return students, columns
+}
 
 // Find returns the indexes of the students that an account may belong to.
 func (r *Roster) Find(account *Account) []int {
 	if r.keyPrefix != "" && r.IsFromSameLMS(account) {
 		return r.byKey[account.ID()]
 	}
-	if found := r.directory.findAccount(account.IDs); len(found) > 0 || r.IsFromSameLMS(account) {
-		return found
+	found := r.directory.matchAccount(account.IDs).best(asWritten).numbers()
+	if len(found) == 0 && !r.IsFromSameLMS(account) {
+		found, _ = r.FindName(account.Name)
 	}
-	return r.FindName(account.Name)
+	return found
+}
+
+// Aliases returns a student's cells in the columns that the instructor has named.
+func (r *Roster) Aliases(student int) []string {
+	var cells []string
+	for _, l := range cellLabels(r.rows[student], r.matchColumns) {
+		cells = append(cells, l.text)
+	}
+	return cells
+}
+
+// columnNames returns what --match-column would call some columns, from left to right: each one's heading or, if that
+// is blank or repeated, its letter.
+func (r *Roster) columnNames(columns []int) []string {
+	names := []string{}
+	for _, column := range slices.Compact(slices.Sorted(slices.Values(columns))) {
+		name := strings.Join(strings.Fields(r.header[column]), " ")
+		if heading := r.headings[column]; heading == "" || len(r.headings.columns(heading)) > 1 {
+			name = columnLetter(column)
+		}
+		names = append(names, name)
+	}
+	return names
 }
 
 // IsFromSameLMS reports whether the roster lists accounts of this kind by ID, so that names do not matter.
@@ -67,19 +88,19 @@ func (r *Roster) accountID(row []string) string {
 
 // Mention is a cell that has someone's name, in a column that does not identify students.
 type Mention struct {
-	Heading string
-	Student int // whose row it is in
+	Column  string // as --match-column takes it
+	Student int    // whose row it is in
 }
 
 // Mentions returns the cells that have the names in a directory, by the names' numbers. They establish nothing,
 // because the column may list lab partners.
 func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
 	mentions := map[int][]Mention{}
-	nameParts := r.headings.columns(slices.Concat(firstNameHeadings, lastNameHeadings)...)
-	for column, heading := range r.header {
-		for i := 0; i < len(r.rows) && r.headings[column] != "" && !slices.Contains(nameParts, column); i++ {
-			for number := range unmatched.matchName(r.rows[i][column]) {
-				mentions[number] = append(mentions[number], Mention{strings.TrimSpace(heading), i})
+	for column, kind := range r.kinds {
+		name := r.columnNames([]int{column})[0]
+		for i := 0; i < len(r.rows) && kind != firstName && kind != lastName; i++ {
+			for _, number := range unmatched.matchName(r.rows[i][column]).numbers() {
+				mentions[number] = append(mentions[number], Mention{name, i})
 			}
 		}
 	}

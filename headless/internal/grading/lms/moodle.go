@@ -52,6 +52,9 @@ func (r *Roster) isParticipant(account *Account) bool {
 	})
 }
 
+// IsFromMoodle reports whether the file's owner is the name of one of Moodle's folders.
+func (f File) IsFromMoodle() bool { return f.Owner != nil && strings.HasPrefix(f.Owner.Key, moodleKey) }
+
 // IsInGroupFolder reports whether the file is in a folder that Moodle made for someone who is not a student.
 func (f File) IsInGroupFolder() bool { return f.Owner == nil && moodlePath.MatchString(f.Path) }
 
@@ -121,19 +124,20 @@ func (r *Roster) findWorksheet(rows [][]string) *worksheet {
 	return w
 }
 
-// worksheetPerson reads a row by position. With anonymous submissions, it has no name.
-func (r *Roster) worksheetPerson(row []string) Person {
-	p := Person{Name: row[0], IDs: slices.DeleteFunc(r.person(row).IDs, func(id string) bool { return id == row[0] })}
-	h := r.headings
-	if r.worksheet.grade > 2 && h.column(statusHeadings...) != 1 || h.column(fullNameHeadings...) == 1 {
-		p.Name = strings.TrimSpace(row[1])
+// worksheetLabels reads a row by position. With anonymous submissions, it has no name.
+func (r *Roster) worksheetLabels(row []string) []label {
+	name := 0
+	if r.worksheet.grade > 2 && r.headings.column(statusHeadings...) != 1 || slices.Index(r.kinds, fullName) == 1 {
+		name = 1
 	}
-	for _, cell := range row[:r.worksheet.grade] {
-		if strings.Contains(cell, "@") && !slices.Contains(p.IDs, cell) {
-			p.IDs = append(p.IDs, cell)
+	labels := []label{{text: strings.TrimSpace(row[name]), columns: []int{name}}}
+	for i, cell := range row {
+		isID := slices.Contains(r.idColumns, i) || i < r.worksheet.grade && strings.Contains(cell, "@")
+		if cell = strings.TrimSpace(cell); isID && cell != "" && cell != row[0] {
+			labels = append(labels, label{text: cell, columns: []int{i}, isID: true})
 		}
 	}
-	return p
+	return labels
 }
 
 var digits = regexp.MustCompile(`\d+`)

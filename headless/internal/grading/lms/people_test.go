@@ -8,6 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+func findName(r *Roster, text string) []int {
+	students, _ := r.FindName(text)
+	return students
+}
+
 func TestFindByName(t *testing.T) {
 	roster := parseRoster(t, "First name,Last name,ID number\nJosé,de la Peña,s1\n三,张,s2\n伟,王,s3\n伟,王,s4\n"+
 		"Li,Yang,s5\nYang,Li,s6\n")
@@ -18,7 +23,7 @@ func TestFindByName(t *testing.T) {
 		"s3-王伟": {2}, "王伟－s4": {3}, "s3王伟": {2}, "王伟s4": {3}, "s5_Li Yang": {4}, "s2-王伟": nil, "王伟s33": nil,
 		"Peña": nil, "张三 s4": nil, "": nil, "?": nil,
 	} {
-		assert.Equal(t, want, roster.FindName(text), text)
+		assert.Equal(t, want, findName(roster, text), text)
 	}
 }
 
@@ -49,7 +54,7 @@ func TestFindByOtherSpelling(t *testing.T) {
 		"Anna Groß": {3}, "Anna Gross": {4}, "văn hưng": {6}, "Van Hung": {5, 6},
 		"Wang Wei": nil, "王薇": nil, "0": nil,
 	} {
-		assert.Equal(t, want, roster.FindName(text), text)
+		assert.Equal(t, want, findName(roster, text), text)
 	}
 }
 
@@ -59,14 +64,14 @@ func TestSpellingsDifferOnOneSideOnly(t *testing.T) {
 		"Nguyễn Văn Hung": {0}, "Nguyễn Văn Hưng": nil, "Linan": {1}, "Lin An": nil, "An Lin": nil,
 		"Xiao Ming Wang": {2}, "Sean OBrien": {3}, "José Núñez": {4}, "José Nunez": nil,
 	} {
-		assert.Equal(t, want, roster.FindName(text), text)
+		assert.Equal(t, want, findName(roster, text), text)
 	}
 }
 
 func TestFamilyNameFirstDoesNotSwapStudents(t *testing.T) {
 	roster := parseRoster(t, "Name;ID\nLi, Yang;1\nYang, Li;2\n")
 	for text, want := range map[string][]int{"Li, Yang": {0}, "Yang，Li": {1}, "Li Yang": {0, 1}, "Li Yang 2": {1}} {
-		assert.Equal(t, want, roster.FindName(text), text)
+		assert.Equal(t, want, findName(roster, text), text)
 	}
 }
 
@@ -74,19 +79,54 @@ func TestOnlyNamedColumnsMatch(t *testing.T) {
 	const list = "Name,ID,Group,Alias\n李娜,1,A,Li Na\n王伟,2,A,\n王伟,3,B,王伟\nBob,4,A,\nRob,5,A,Bob\n"
 	for text, want := range map[string][2][]int{ // without and with the columns
 		"li na": {nil, {0}}, "Na Li": {nil, {0}}, "王伟 B": {nil, {2}}, "A": {nil, {0, 1, 3, 4}},
-		"王伟": {{1, 2}, {2}}, "Bob": {{3}, {4}}, "王伟 2": {{1}, {1}},
+		"王伟": {{1, 2}, {1, 2}}, "Bob": {{3}, {3, 4}}, "王伟 2": {{1}, {1}},
 	} {
-		got := [2][]int{parseRoster(t, list).FindName(text), parseRoster(t, list, "alias", "Group").FindName(text)}
+		got := [2][]int{findName(parseRoster(t, list), text), findName(parseRoster(t, list, "alias", "c:C"), text)}
+		assert.Equal(t, want, got, text)
+	}
+}
+
+func TestAliasOutranksNothing(t *testing.T) {
+	const list = "Name,ID,Alias\nVăn Hùng,1,Van Hung\nVăn Hưng,2,\nAda King,3,4\nBob Roe,4,King Ada\n"
+	roster := parseRoster(t, list, "Alias")
+	for text, want := range map[string][]int{
+		"Van Hung": {0, 1}, "4": {2, 3}, "King Ada": {2, 3}, "Ada King": {2}, "Văn Hưng": {1},
+	} {
+		assert.Equal(t, want, findName(roster, text), text)
+	}
+	assert.Equal(t, []int{2, 3}, roster.Find(&Account{Person: Person{IDs: []string{"4"}}}))
+	directory := roster.NewDirectory()
+	assert.Equal(t, []int{0, 1}, directory.Namesakes("Van Hung"))
+}
+
+func TestFamilyNameAloneIsNoName(t *testing.T) {
+	for _, list := range []string{
+		"ID,Surname,Prénom\n1,James,Olivia\n2,Carter,James\n", "ID,Surname,First name\n1,James,\n2,Carter,James\n",
+	} {
+		roster := parseRoster(t, list)
+		assert.Empty(t, findName(roster, "James"))
+		assert.Equal(t, []int{0}, findName(roster, "James (1)"))
+		assert.Equal(t, []int{0}, findName(parseRoster(t, list, "Surname"), "James"))
+	}
+}
+
+func TestMatchNamesItsColumns(t *testing.T) {
+	roster := parseRoster(t, "ID,Last name,First name,Email,Email,\n7,King,Ada,a@x.edu,a@y.org,Addy\n", "F:F")
+	assert.Equal(t, []string{"ID", "Last name", "First name", "D:D", "E:E", "F:F"}, roster.Source.Columns)
+	for text, want := range map[string][]string{
+		"7": {"ID"}, "Ada King 7": {"ID", "Last name", "First name"}, "a@y.org": {"E:E"}, "Addy": {"F:F"}, "Bob": nil,
+	} {
+		_, got := roster.FindName(text)
 		assert.Equal(t, want, got, text)
 	}
 }
 
 func TestNumberUnderAnUnknownHeadingNeedsTheName(t *testing.T) {
 	const list = "Name,Locker\n王伟,1001\n王伟,1002\n"
-	assert.Empty(t, parseRoster(t, list).FindName("1002"))
-	assert.Equal(t, []int{1}, parseRoster(t, list).FindName("1002王伟"))
-	assert.Equal(t, []int{1}, parseRoster(t, list, "Locker").FindName("1002"))
-	assert.Equal(t, []int{1}, parseRoster(t, "Numéro\n1001\n1002\n").FindName("1002"))
+	assert.Empty(t, findName(parseRoster(t, list), "1002"))
+	assert.Equal(t, []int{1}, findName(parseRoster(t, list), "1002王伟"))
+	assert.Equal(t, []int{1}, findName(parseRoster(t, list, "Locker"), "1002"))
+	assert.Equal(t, []int{1}, findName(parseRoster(t, "Numéro\n1001\n1002\n"), "1002"))
 }
 
 func TestClosest(t *testing.T) {

@@ -3,11 +3,9 @@ package lms
 // This file parses class rosters.
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -28,12 +26,14 @@ type Roster struct {
 	table          [][]string      // the whole file; from the header on, the rows with text are equally wide
 	header         []string
 	headings       headings // parallel to header
+	kinds          kinds    // likewise
 	idColumns      []int
 	matchColumns   []int
 	pointsPossible int        // the index in table of Canvas's second header row, or 0
 	worksheet      *worksheet // nil unless the roster is a Moodle grading worksheet
 	rows           [][]string // parallel to Students
-	rowIndexes     []int      // where those are in table
+	labels         [][]label  // likewise
+	rowIndexes     []int      // where the rows are in table
 	directory      Directory
 	keyPrefix      string           // canvasKey or moodleKey if the rows have account keys
 	byKey          map[string][]int // by Account.ID
@@ -44,6 +44,7 @@ type Source struct {
 	Sheet       string       `json:"sheet,omitempty"`
 	OtherSheets []string     `json:"otherSheets,omitempty"`
 	HeaderRow   int          `json:"headerRow"`
+	Columns     []string     `json:"columns"` // those that identify students, by heading or letter
 	Skipped     []SkippedRow `json:"skipped,omitempty"`
 }
 
@@ -56,7 +57,7 @@ type SkippedRow struct {
 // RosterOptions has what the instructor says about a roster.
 type RosterOptions struct {
 	HeaderRow    int      // counting from 1, or 0 to look for it
-	MatchColumns []string // the headings of further columns that identify students
+	MatchColumns []string // further columns that identify students, by heading or as in "C:C"
 }
 
 // ReadRoster reads the first visible sheet of an Excel workbook, or text in UTF-8 or UTF-16 that is separated by
@@ -94,16 +95,26 @@ func (r *Roster) parse(options RosterOptions) error {
 	if err != nil {
 		return err
 	}
+	errNoHeading := fmt.Errorf(`row %d has no heading such as "Name", "Last name", "Student ID" or "Email" (name the `+
+		`students' column with --match-column HEADING, or the row of headings with --header-row N)`, header+1)
 	r.loadCells(r.namingColumns(), r.sheet.Identifier)
 	var body [][]string
 	for i := header + 1; i < len(r.table); i++ {
-		if row := r.table[i]; len(row) > len(r.header) && hasText(row[len(r.header):]) {
+		switch row := r.table[i]; {
+		case len(row) <= len(r.header) || !hasText(row[len(r.header):]):
+		case len(r.namingColumns()) == 0:
+			return errNoHeading
+		default:
 			return fmt.Errorf(
 				"row %d has more cells than the headings in row %d (quote names that contain a comma)", i+1, header+1)
-		} else if r.isInBody(i) {
-			r.table[i] = pad(row, len(r.header))
+		}
+		if r.isInBody(i) {
+			r.table[i] = pad(r.table[i], len(r.header))
 			body = append(body, r.table[i])
 		}
+	}
+	if err := r.checkRepeatedHeadings(body, options); err != nil {
+		return err
 	}
 	if r.idColumns == nil && body != nil {
 		r.idColumns = numberColumn(r.header, body)
@@ -113,8 +124,7 @@ func (r *Roster) parse(options RosterOptions) error {
 	case r.worksheet != nil:
 		r.keyPrefix = moodleKey
 	case len(r.namingColumns()) == 0:
-		return fmt.Errorf(`row %d has no heading such as "Name", "Last name", "Student ID" or "Email" `+
-			`(name the students' column with --match-column HEADING)`, header+1)
+		return errNoHeading
 	case r.headings.areCanvas():
 		r.keyPrefix = canvasKey
 	}
@@ -126,7 +136,7 @@ func (r *Roster) parse(options RosterOptions) error {
 	if len(r.Students) == 0 {
 		return fmt.Errorf("there are no students below the headings in row %d", header+1)
 	}
-	r.directory = r.NewDirectory()
+	r.directory, r.Source.Columns = r.NewDirectory(), r.columnNames(r.labelColumns())
 	return nil
 }
 
@@ -135,19 +145,38 @@ func (r *Roster) setHeader(index int, options RosterOptions) error {
 	if r.sheet != nil { // a column needs no heading, because no separator can have gone astray
 		r.header = r.sheet.Headings(index)
 	}
-	c := options.candidate(r.header)
-	r.headings, r.idColumns = c.headings, c.columns(idHeadings...)
-	for _, column := range c.known {
-		if len(c.columns(c.headings[column])) > 1 {
-			return fmt.Errorf("row %d has the heading %q more than once, so students may be listed side by side "+
-				"(give each student a row, or rename the column that is not theirs)", index+1, r.header[column])
+	r.headings, r.kinds = newHeadings(r.header), newKinds(r.header)
+	r.idColumns = r.kinds.columns(idKinds...)
+	for i, heading := range newHeadings(options.MatchColumns) {
+		switch column, isLetter := parseColumnLetter(options.MatchColumns[i]); {
+		case isLetter && column < len(r.header):
+			r.matchColumns = append(r.matchColumns, column)
+		case isLetter:
+			return fmt.Errorf("there is no column %s, which --match-column names", options.MatchColumns[i])
+		case heading == "" || !r.headings.has(heading):
+			return fmt.Errorf("row %d has no heading %q, which --match-column names "+
+				"(if the headings are in another row, add --header-row N)", index+1, options.MatchColumns[i])
+		default:
+			r.matchColumns = append(r.matchColumns, r.headings.columns(heading)...)
 		}
 	}
-	for i, heading := range newHeadings(options.MatchColumns) {
-		if heading == "" || !c.has(heading) {
-			return fmt.Errorf("row %d has no heading %q, which --match-column names", index+1, options.MatchColumns[i])
+	return nil
+}
+
+// checkRepeatedHeadings fails if a row may have two students. It does not if the later column only repeats the first,
+// or has a second email address of someone whom the row names.
+func (r *Roster) checkRepeatedHeadings(body [][]string, options RosterOptions) error {
+	isNamed := slices.ContainsFunc(r.kinds, func(k kind) bool { return k != unknown && k != email })
+	for _, column := range options.candidate(r.header).known {
+		first := r.headings.column(r.headings[column])
+		differs := func(row []string) bool {
+			return hasText(row[column:column+1]) && !slices.Equal(words(row[column]), words(row[first]))
 		}
-		r.matchColumns = append(r.matchColumns, c.column(heading))
+		if column != first && !(r.kinds[column] == email && isNamed) && slices.ContainsFunc(body, differs) {
+			return fmt.Errorf("row %d has the heading %q more than once, so students may be listed side by side "+
+				"(give each student a row, or rename the column that is not theirs)",
+				r.Source.HeaderRow, r.header[column])
+		}
 	}
 	return nil
 }
@@ -172,62 +201,25 @@ func (r *Roster) loadCells(columns []int, read func(row, column int) string) {
 // addRow reports whether the row has a student or the points possible.
 func (r *Roster) addRow(index int) bool {
 	row := r.table[index]
-	person := r.person(row)
+	labels := r.rowLabels(row)
+	person := personWith(labels)
 	switch {
 	case person.Name == "Points Possible" && r.pointsPossible == 0:
 		r.pointsPossible = index
 		return true
 	case r.worksheet != nil:
-		person = r.worksheetPerson(row)
 	case person.Name == "", r.keyPrefix == canvasKey && r.isCanvasOwnRow(person):
 		return false
 	}
 	id := r.accountID(row)
 	r.byKey[id] = append(r.byKey[id], len(r.Students))
 	r.Students, r.rows, r.rowIndexes = append(r.Students, person), append(r.rows, row), append(r.rowIndexes, index)
+	r.labels = append(r.labels, labels)
 	return true
 }
 
-func (r *Roster) person(row []string) Person {
-	first, last := r.headings.cell(row, firstNameHeadings...), r.headings.cell(row, lastNameHeadings...)
-	p := Person{Name: cmp.Or(r.headings.cell(row, fullNameHeadings...), r.headings.cell(row, studentHeadings...))}
-	switch {
-	case p.Name == "":
-		p.Name = joinName(first, last)
-	case last == "" && p.Name == r.headings.cell(row, "name") && !hasFirstName(p.Name, first):
-		p.Name = joinName(first, p.Name) // German lists have "Name;Vorname"
-	}
-	p.IDs = filledCellsIn(row, r.idColumns)
-	p.Name = cmp.Or(p.Name, cmp.Or(p.IDs...), cmp.Or(filledCellsIn(row, r.matchColumns)...))
-	return p
-}
-
-func filledCellsIn(row []string, columns []int) []string {
-	var cells []string
-	for _, column := range columns {
-		if cell := strings.TrimSpace(row[column]); cell != "" {
-			cells = append(cells, cell)
-		}
-	}
-	return cells
-}
-
-func hasFirstName(name, first string) bool {
-	all, some := plainWords(name), plainWords(first)
-	return len(all) > len(some) && containsAll(all, some)
-}
-
-var chineseName = regexp.MustCompile(`^\p{Han}+$`)
-
-func joinName(first, last string) string {
-	if chineseName.MatchString(last + first) {
-		return last + first
-	}
-	return strings.TrimSpace(first + " " + last)
-}
-
 func (r *Roster) identityColumns() []int {
-	return append(r.headings.columns(identityHeadings...), r.idColumns...)
+	return append(r.kinds.columns(identityKinds...), r.idColumns...)
 }
 
 // namingColumns adds the instructor's match columns, which no LMS would import, to the identityColumns.

@@ -87,7 +87,8 @@ func TestWorkbookStaysTheInstructors(t *testing.T) {
 	_, err := book.NewSheet("Notes")
 	require.NoError(t, err)
 	r := parseRoster(t, saved(t, book))
-	assert.Equal(t, Source{sheet, []string{"Notes"}, 2, []SkippedRow{{1, "Class list"}}}, r.Source)
+	assert.Equal(t, Source{sheet, []string{"Notes"}, 2, []string{"Name", "Student ID"}, []SkippedRow{{1, "Class list"}}},
+		r.Source)
 	for student, want := range []Conflict{NoConflict, OtherScore, NoConflict, Mark, NoConflict} {
 		cell, got := r.Conflict(labColumn(t, r), student, 3, 3)
 		assert.Equal(t, want, got, cell)
