@@ -17,6 +17,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"controllerscope/headless/internal/grading/lms"
+	"controllerscope/headless/testkit/testsize"
 )
 
 // similarNames has given and family names that are easily confused with each other, or with a heading.
@@ -239,7 +240,7 @@ func (in *instructor) grade(t *testing.T, assignment string) (*Results, map[stri
 }
 
 func TestScoreLandsInItsAuthorsRowOrNowhere(t *testing.T) {
-	for seed := range uint64(40) {
+	for seed := range testsize.Pick[uint64](10, 40, 400) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			class := makeUpClass(seed)
 			in := instructor{madeUpClass: class, roster: class.table(), matchColumns: []string{"Alias"}}

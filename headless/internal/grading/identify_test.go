@@ -52,7 +52,7 @@ func TestAnotherColumnIsSuggestedOnce(t *testing.T) {
 	var out strings.Builder
 	results.Print(&out, terminal.Style{})
 	assert.Equal(t, 1, strings.Count(out.String(), "--match-column"))
-	assert.Regexp(t, `Columns that identify students: “Name”\n(?s:.*) 2 files .* --match-column "Pinyin"`, out.String())
+	assert.Regexp(t, ` 2 files .* --match-column "Pinyin"(?s:.*)Columns that identify students: “Name”\n`, out.String())
 
 	results = grade(t, testOptions(t, roster, "Pinyin"), files...)
 	assert.Equal(t, map[string]string{"李娜": "3", "Ada": "3", "王伟": "3"}, outcomes(results))

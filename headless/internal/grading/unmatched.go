@@ -50,8 +50,9 @@ func (g *registry) reportUnmatched() {
 		}
 	}
 	for _, column := range slices.Sorted(maps.Keys(filesByColumn)) {
-		g.note("matchColumn", "column", column, "count", filesByColumn[column],
+		message := g.text("matchColumn", "column", column, "count", filesByColumn[column],
 			"flag", "--match-column "+strconv.Quote(column))
+		g.columnProblems = append(g.columnProblems, Problem{Kind: NotOnRoster, Message: printable(message)})
 	}
 }
 

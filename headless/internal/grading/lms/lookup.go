@@ -49,18 +49,17 @@ func (r *Roster) Aliases(student int) []string {
 	return cells
 }
 
-// columnNames returns what --match-column would call some columns, from left to right: each one's heading or, if that
-// is blank or repeated, its letter.
+// columnNames returns the headings of some columns from left to right, or the letter of one that has none.
 func (r *Roster) columnNames(columns []int) []string {
 	names := []string{}
-	for _, column := range slices.Compact(slices.Sorted(slices.Values(columns))) {
+	for _, column := range slices.Sorted(slices.Values(columns)) {
 		name := strings.Join(strings.Fields(r.header[column]), " ")
-		if heading := r.headings[column]; heading == "" || len(r.headings.columns(heading)) > 1 {
+		if r.headings[column] == "" {
 			name = columnLetter(column)
 		}
 		names = append(names, name)
 	}
-	return names
+	return slices.Compact(names)
 }
 
 // IsFromSameLMS reports whether the roster lists accounts of this kind by ID, so that names do not matter.
@@ -98,6 +97,9 @@ func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
 	mentions := map[int][]Mention{}
 	for column, kind := range r.kinds {
 		name := r.columnNames([]int{column})[0]
+		if len(r.headings.columns(r.headings[column])) > 1 {
+			name = columnLetter(column)
+		}
 		for i := 0; i < len(r.rows) && kind != firstName && kind != lastName; i++ {
 			for _, number := range unmatched.matchName(r.rows[i][column]).numbers() {
 				mentions[number] = append(mentions[number], Mention{name, i})

@@ -112,9 +112,9 @@ func TestFamilyNameAloneIsNoName(t *testing.T) {
 
 func TestMatchNamesItsColumns(t *testing.T) {
 	roster := parseRoster(t, "ID,Last name,First name,Email,Email,\n7,King,Ada,a@x.edu,a@y.org,Addy\n", "F:F")
-	assert.Equal(t, []string{"ID", "Last name", "First name", "D:D", "E:E", "F:F"}, roster.Source.Columns)
+	assert.Equal(t, []string{"ID", "Last name", "First name", "Email", "F:F"}, roster.Source.Columns)
 	for text, want := range map[string][]string{
-		"7": {"ID"}, "Ada King 7": {"ID", "Last name", "First name"}, "a@y.org": {"E:E"}, "Addy": {"F:F"}, "Bob": nil,
+		"7": {"ID"}, "Ada King 7": {"ID", "Last name", "First name"}, "a@y.org": {"Email"}, "Addy": {"F:F"}, "Bob": nil,
 	} {
 		_, got := roster.FindName(text)
 		assert.Equal(t, want, got, text)
