@@ -48,7 +48,7 @@ Every submission is replayed on the student's own variant, and the best attempt
 at each part counts. With -o, the command also writes a gradebook, feedback for
 each student and an HTML class report. Earlier output that differs moves to a
 numbered folder in DIR/previous. A different score that is already in the
-roster is kept, unless you pass --overwrite.
+roster is kept, unless you pass --overwrite. A formula is always kept.
 
 Work from before you edited an exercise is graded on the version that it was
 done on. Pass a copy of the course from that time with --earlier; without it,
@@ -72,7 +72,7 @@ make the exit code 1. The rest of the class is still graded.`,
 			if row := g.rosterOptions.HeaderRow; cmd.Flags().Changed("header-row") && row < 1 {
 				return fmt.Errorf("invalid --header-row %d (want 1 or more)", row)
 			}
-			for _, flag := range []string{"match-column", "header-row", "column", "out-of", "overwrite"} {
+			for _, flag := range []string{"sheet", "match-column", "header-row", "column", "out-of", "overwrite"} {
 				if cmd.Flags().Changed(flag) && g.rosterFile == "" && cmd.Flag(flag).Value.String() != "false" {
 					return fmt.Errorf("--%s requires --roster", flag)
 				}
@@ -91,10 +91,12 @@ make the exit code 1. The rest of the class is still graded.`,
 	flags.IntVar(&g.options.Attempts, "attempts", 0, "count `N` attempts at each part (default: from the course)")
 	flags.StringArrayVar(&g.options.Withdraw, "withdraw", nil, "do not count `EXERCISE[/PART[/ID]]`; repeatable")
 	flags.StringVar(&g.rosterFile, "roster", "", "match submissions to the students in this CSV or .xlsx `FILE`")
+	flags.StringVar(&g.rosterOptions.Sheet, "sheet", "", "read the roster's sheet `NAME` (default: the first visible)")
 	flags.StringArrayVar(&g.rosterOptions.MatchColumns, "match-column", nil,
 		"also match names with the roster's column `HEADING`; repeatable")
 	flags.IntVar(&g.rosterOptions.HeaderRow, "header-row", 0, "the roster's headings are in row `N`")
-	flags.StringVar(&g.options.Column, "column", "", "the roster's column `NAME` for scores (default: the title)")
+	flags.StringVar(&g.options.Column, "column", "",
+		"the roster's column `NAME` for scores, or its letter as in F:F (default: the title)")
 	flags.Float64Var(&g.options.OutOf, "out-of", 0, "scale scores to `N` if the roster gives no maximum")
 	flags.BoolVar(&g.options.Overwrite, "overwrite", false, "replace different scores in the roster, as in a regrade")
 	flags.BoolVar(&g.options.Latest, "latest", false, "score the last of a student's Blackboard attempts")

@@ -104,7 +104,7 @@ func TestGradeWorkbook(t *testing.T) {
 
 	stdout := mustRun(t, append(args, "class.xlsx", "--header-row=3")...)
 	assert.Contains(t, stdout, "Roster: 1 student in the sheet “Sheet1”, below the headings in row 3.\n"+
-		"Skipped row 1: Name, Prof. King\nSkipped row 2: Term, Fall\n")
+		"Columns that identify students: “Name”, “Alias”\nSkipped row 1: Name, Prof. King\nSkipped row 2: Term, Fall\n")
 	assert.Equal(t, "\ufeffName,Alias,Week 1\nAda,Addie,1\n", string(readFile(t, "out/gradebook.csv")))
 	first := readFile(t, "out/gradebook.xlsx")
 
@@ -115,6 +115,46 @@ func TestGradeWorkbook(t *testing.T) {
 	rows, err := book.GetRows("Sheet1")
 	require.NoError(t, err)
 	assert.Equal(t, [][]string{{"Name", "Alias", "Quiz", "Week 1"}, {"Ada", "Addie", "7", "2"}}, rows[2:])
+}
+
+func TestGradeSheetWithAFormula(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	writeFile(t, ".", "export/b.json", solvedSubmission(t, "Bob"))
+	writeFile(t, ".", "class.csv", []byte("Name\nAda\n"))
+	book := excelize.NewFile()
+	_, err := book.NewSheet("Homework")
+	require.NoError(t, err)
+	require.NoError(t, book.SetSheetCol("Homework", "A1", &[]any{"Name", "Ada", "Bob"}))
+	require.NoError(t, book.SetSheetRow("Homework", "B1", &[]any{"Score", "Score"}))
+	require.NoError(t, book.SetCellFormula("Homework", "C3", "2*0.9"))
+	require.NoError(t, book.SaveAs("class.xlsx"))
+	args := []string{"grade", "export", "--course", gradingCourse, "-o", "out"}
+	for flags, want := range map[string]string{
+		"--sheet=Homework":                                    "--sheet requires --roster",
+		"--roster=class.csv --sheet=Homework":                 "--sheet requires an .xlsx workbook",
+		"--roster=class.xlsx":                                 `name it with --sheet: "Homework"`,
+		"--roster=class.xlsx --sheet=Labs":                    `the sheets are "Sheet1", "Homework"`,
+		"--roster=class.xlsx --sheet=Homework --column=Score": "--column B:B or --column C:C)\n",
+	} {
+		code, _, stderr := runCLI(append(args, strings.Fields(flags)...)...)
+		assert.Equal(t, exitUsage, code)
+		assert.Contains(t, stderr, want)
+		assert.NoDirExists(t, "out")
+	}
+
+	code, stdout, _ := runCLI(append(args,
+		"--roster=class.xlsx", "--sheet=homework", "--column=C:C", "--out-of=6", "--overwrite")...)
+	assert.Equal(t, exitFailed, code)
+	assert.Regexp(t, `other-score: Bob\s+The gradebook’s cell is calculated by a formula`, stdout)
+	assert.NotContains(t, stdout, "--overwrite")
+	assert.Contains(t, stdout, "“Sheet1”. To use one of them instead, name it with --sheet.")
+	assert.Equal(t, "\ufeffName,Score\nAda,2\nBob,1.8\n", string(readFile(t, "out/gradebook.csv")))
+	book, err = excelize.OpenFile("out/gradebook.xlsx")
+	require.NoError(t, err)
+	score, _ := book.GetCellValue("Homework", "C2")
+	formula, _ := book.GetCellFormula("Homework", "C3")
+	assert.Equal(t, []string{"2", "2*0.9"}, []string{score, formula})
 }
 
 func TestGradeMoodleGroup(t *testing.T) {
@@ -225,21 +265,21 @@ func TestGradeGermanMoodleWorksheet(t *testing.T) {
 
 func TestGradeLatestBlackboardAttempt(t *testing.T) {
 	t.Chdir(t.TempDir())
-	earlier, err := exercise.ParseSubmission(solvedSubmission(t, "ada"))
+	later, err := exercise.ParseSubmission(solvedSubmission(t, "ada"))
 	require.NoError(t, err)
-	earlier.Work["offline"].Parts["offline"][0].Commands = []string{"clock 1s"}
-	writeFile(t, ".", "export/Lab_ada_attempt_2026-09-30-23-00-00_z.json", earlier.JSON())
-	writeFile(t, ".", "export/Lab_ada_attempt_2026-10-01-08-00-00_a.json", solvedSubmission(t, "ada"))
+	later.Work["offline"].Parts["offline"][0].Commands = []string{"clock 1s"}
+	writeFile(t, ".", "export/Lab_ada_attempt_2026-09-30-23-00-00_z.json", solvedSubmission(t, "ada"))
+	writeFile(t, ".", "export/Lab_ada_attempt_2026-10-01-08-00-00_a.json", later.JSON())
 	writeFile(t, ".", "export/Lab_bob_attempt_2026-09-01-08-00-00_a.json", solvedSubmission(t, "bob"))
 	const header = "Username,Week 1 [Total Pts: 6 Score] |8\n"
 	const roster = header + "ada,Needs Grading\nbob,Needs Grading\n"
 
 	code, stdout, gradebook := gradeExport(t, roster)
-	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, stdout, "add --latest")
-	assert.Equal(t, header+"ada,Needs Grading\nbob,2\n", gradebook)
+	assert.Zero(t, code)
+	assert.Contains(t, stdout, "2026-09-30-23-00-00_z.json counts with 1/3")
+	assert.Equal(t, header+"ada,2\nbob,2\n", gradebook)
 
 	code, _, gradebook = gradeExport(t, roster, "--latest")
 	assert.Zero(t, code)
-	assert.Equal(t, header+"ada,2\nbob,2\n", gradebook)
+	assert.Equal(t, header+"ada,0\nbob,2\n", gradebook)
 }

@@ -15,21 +15,27 @@ func (r *Results) selectColumn() error {
 	if r.options.Roster == nil {
 		return nil
 	}
-	column, err := r.options.Roster.Column(cmp.Or(r.options.Column, r.Title))
+	if err := r.findColumn(); err != nil {
+		return fmt.Errorf("roster: %w", r.options.Roster.Refusal(err))
+	}
+	return nil
+}
+
+func (r *Results) findColumn() error {
+	column, err := r.options.Roster.Column(r.options.Column, r.Title)
 	if err != nil {
-		return fmt.Errorf("roster: %w (choose one with --column)", err)
+		return err
 	}
 	switch outOf := r.options.OutOf; {
 	case column.New:
 		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
 	case column.Maximum == 0 && outOf == 0:
-		return fmt.Errorf("roster: column %q has no maximum; give it with --out-of (the assignment has %d points)",
-			column.Heading, r.MaxPoints)
+		return fmt.Errorf("column %q has no maximum; give it with --out-of (the assignment has %d points)",
+			column.Name(), r.MaxPoints)
 	case column.Maximum == 0:
 		column.Maximum = outOf
 	case outOf != 0 && outOf != column.Maximum:
-		return fmt.Errorf("roster: column %q is out of %v, not %v (omit --out-of)",
-			column.Heading, column.Maximum, outOf)
+		return fmt.Errorf("column %q is out of %v, not %v (omit --out-of)", column.Name(), column.Maximum, outOf)
 	}
 	r.Column, r.Roster = &column, &r.options.Roster.Source
 	return nil
@@ -41,7 +47,7 @@ func (r *Results) compareWithRoster() {
 	roster := r.options.Roster
 	isHidden := roster != nil && roster.IsHidden(*r.Column)
 	if isHidden {
-		message := r.text("hiddenGrades", "column", r.Column.Heading)
+		message := r.text("hiddenGrades", "column", r.Column.Name())
 		r.Problems = append(r.Problems, Problem{Kind: HiddenGrades, File: gradebookFile, Message: oneLine(message)})
 	}
 	for i, s := range r.Students {
@@ -68,6 +74,8 @@ func (r *Results) mayReplaceCell(index int) bool {
 	switch cell, conflict := r.options.Roster.Conflict(*r.Column, index, *s.Points, s.MaxPoints); {
 	case conflict == lms.Mark:
 		s.report(Excused, "", r.text("excused", "mark", cell))
+	case conflict == lms.Formula:
+		s.report(OtherScore, "", r.text("formula", "score", score))
 	case conflict == lms.OtherScore && !r.options.Overwrite:
 		s.report(OtherScore, "", r.text("otherScore", "kept", cell, "score", score))
 	case conflict == lms.OtherScore:
@@ -130,7 +138,7 @@ func (r *Results) ColumnSummary() string {
 		scale = "unscaled"
 	}
 	scale = r.text(scale, "max", r.MaxPoints, "outOf", fmt.Sprint(r.Column.Maximum))
-	return r.text(place, "column", oneLine(r.Column.Heading), "scale", scale)
+	return r.text(place, "column", oneLine(r.Column.Name()), "scale", scale)
 }
 
 // gradebook returns the roster with the totals filled in. Without a roster, it is the score table.

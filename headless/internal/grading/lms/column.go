@@ -3,6 +3,7 @@ package lms
 // This file decides which column of a roster receives the scores, and on what scale.
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -35,13 +36,63 @@ type Column struct {
 	Maximum float64 `json:"maximum"`
 
 	index        int
+	letter       string // set if the column was chosen by it
 	decimalComma bool
 }
 
-// Column returns the column with the given heading or assignment title, or else a new one. A Moodle
-// worksheet cannot take new columns, so there the default is its grade column. Column fails if the
-// title matches several columns, or one that identifies students.
-func (r *Roster) Column(title string) (Column, error) {
+// Name returns the heading, with the letter if the heading alone may not tell which column it is.
+func (c Column) Name() string {
+	if c.letter == "" || strings.TrimSpace(c.Heading) == "" {
+		return cmp.Or(c.letter, c.Heading)
+	}
+	return c.Heading + " (" + c.letter + ")"
+}
+
+// Column returns the column that the instructor chose by its heading, its assignment's title or its letter, as in
+// "F:F". Without a choice, it looks for the title. It fails if that matches several columns or one that identifies
+// students, or if a workbook could not be saved with the column.
+func (r *Roster) Column(choice, title string) (c Column, err error) {
+	if index, ok := parseColumnLetter(choice); ok {
+		c, err = r.columnAt(index, title)
+		c.letter = columnLetter(index)
+	} else {
+		c, err = r.columnTitled(cmp.Or(choice, title))
+	}
+	if err == nil && r.sheet != nil { // so that nobody waits for the grading to find out
+		_, err = r.sheet.Save(r.edit(c, Scores{}))
+	}
+	return c, err
+}
+
+// columnAt returns a new column with the title if the one at the index is empty.
+func (r *Roster) columnAt(index int, title string) (Column, error) {
+	switch {
+	case r.worksheet != nil && index != r.worksheet.grade:
+		return Column{}, fmt.Errorf("a Moodle worksheet takes scores only in column %s (omit --column)",
+			columnLetter(r.worksheet.grade))
+	case index > len(r.header):
+		return Column{}, fmt.Errorf("there is no column %s (the first free one is --column %s)",
+			columnLetter(index), columnLetter(len(r.header)))
+	case index == len(r.header):
+		return r.newColumn(index, title), nil
+	}
+	heading := r.header[index]
+	for _, row := range r.otherHeaders() {
+		if strings.TrimSpace(heading) == "" && index < len(row) {
+			heading = row[index]
+		}
+	}
+	c, err := r.existingColumn(index, heading)
+	isUsed := func(row []string) bool { return index < len(row) && hasText(row[index:index+1]) }
+	if err == nil && strings.TrimSpace(heading) == "" && !slices.ContainsFunc(r.table[r.Source.HeaderRow:], isUsed) {
+		return r.newColumn(index, title), nil
+	}
+	return c, err
+}
+
+// columnTitled returns a new column if none has the title. A Moodle worksheet cannot take new columns, so there it
+// returns the grade column instead.
+func (r *Roster) columnTitled(title string) (Column, error) {
 	header, matches := r.header, columnsTitled(r.header, title)
 	for _, row := range r.otherHeaders() {
 		if len(matches) == 0 {
@@ -51,16 +102,38 @@ func (r *Roster) Column(title string) (Column, error) {
 	if len(matches) == 0 && r.worksheet != nil {
 		header, matches = r.header, []int{r.worksheet.grade}
 	}
-	switch {
-	case len(matches) == 0:
-		return Column{Heading: title, New: true, index: len(r.header), decimalComma: r.usesDecimalComma()}, nil
-	case len(matches) > 1:
-		return Column{}, fmt.Errorf("columns %q and %q both match %q", header[matches[0]], header[matches[1]], title)
-	case slices.Contains(r.namingColumns(), matches[0]):
-		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores", header[matches[0]])
+	if len(matches) == 0 {
+		return r.newColumn(len(r.header), title), nil
 	}
-	c := Column{Heading: header[matches[0]], index: matches[0]}
-	r.loadCells(matches, r.sheet.Score)
+	var headings, flags []string
+	for _, index := range matches {
+		headings = append(headings, strconv.Quote(header[index]))
+		if !r.identifiesStudents(index) {
+			flags = append(flags, "--column "+columnLetter(index))
+		}
+	}
+	if len(matches) > 1 && len(flags) > 0 {
+		return Column{}, fmt.Errorf("columns %s match %q (choose one with %s)",
+			strings.Join(headings, " and "), title, strings.Join(flags, " or "))
+	}
+	return r.existingColumn(matches[0], header[matches[0]])
+}
+
+func (r *Roster) identifiesStudents(column int) bool {
+	return slices.Contains(r.namingColumns(), column) || slices.Contains(r.labelColumns(), column)
+}
+
+func (r *Roster) newColumn(index int, heading string) Column {
+	return Column{Heading: heading, New: true, index: index, decimalComma: r.usesDecimalComma()}
+}
+
+func (r *Roster) existingColumn(index int, heading string) (Column, error) {
+	if r.identifiesStudents(index) {
+		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores "+
+			"(choose another with --column)", cmp.Or(heading, columnLetter(index)))
+	}
+	c := Column{Heading: heading, index: index}
+	r.loadCells([]int{index}, r.sheet.Score)
 	c.Maximum, _ = r.parseNumber(r.maximum(c.index))
 	own := []string{r.maximum(c.index)}
 	for _, row := range r.rows {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"controllerscope/headless/internal/grading/workbook"
 )
 
 // Scores are the results of one assignment. Its maps are indexed like Roster.Students.
@@ -26,12 +28,22 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 	r.loadCells(slices.DeleteFunc(slices.Clone(columns), func(column int) bool {
 		return column == target.index || slices.Contains(r.namingColumns(), column)
 	}), r.sheet.Displayed)
+	var dependents map[int]string
+	if r.sheet != nil {
+		var err error
+		if dependents, err = r.sheet.Dependents(r.edit(target, scores)); err != nil {
+			return nil, r.Refusal(err)
+		}
+	}
 	// The new column is always appended, and dropped again below unless it is the target.
 	rows := [][]string{append(slices.Clone(r.header), target.Heading)}
 	rows[0][target.index] = target.Heading
 	for i := r.Source.HeaderRow; i < len(r.table); i++ {
 		if i == r.pointsPossible {
-			rows = append(rows, append(slices.Clone(r.table[i]), target.formatNumber(target.Maximum)))
+			rows = append(rows, append(slices.Clone(r.table[i]), ""))
+			if target.New {
+				rows[len(rows)-1][target.index] = target.formatNumber(target.Maximum)
+			}
 		} else if i < r.rowIndexes[0] && r.isInBody(i) && r.sheet == nil && r.keyPrefix == "" { // more headings
 			rows = append(rows, append(slices.Clone(r.table[i]), ""))
 		}
@@ -41,8 +53,13 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 		if r.sheet != nil && strings.HasPrefix(row[target.index], "=") { // a formula that has no value
 			row[target.index] = ""
 		}
+		if value, ok := dependents[r.rowIndexes[i]]; ok {
+			row[target.index] = value
+		}
 		if points, ok := scores.Points[i]; ok {
-			row[target.index] = target.Format(points, scores.MaxPoints)
+			if !r.hasFormula(target, i) {
+				row[target.index] = target.Format(points, scores.MaxPoints)
+			}
 			if r.worksheet != nil {
 				r.worksheet.comment(row, scores.Title, scores.Comments[i])
 			}
@@ -69,21 +86,31 @@ func (r *Roster) Workbook(target Column, scores Scores) ([]byte, error) {
 	if r.sheet == nil {
 		return nil, nil
 	}
+	data, err := r.sheet.Save(r.edit(target, scores))
+	return data, r.Refusal(err)
+}
+
+func (r *Roster) edit(target Column, scores Scores) workbook.Edit {
 	values := map[int]any{}
-	if target.New {
-		values[r.Source.HeaderRow-1] = target.Heading
-	}
 	if target.New && r.pointsPossible > 0 {
 		values[r.pointsPossible] = target.Maximum
 	}
 	for student, points := range scores.Points {
 		score := target.scale(points, scores.MaxPoints)
-		// A cell that has the score already may have it from a formula.
-		if old, ok := r.parseNumber(r.cell(target, student)); !ok || round(old) != score {
+		// A cell that has the score already may have it with more digits.
+		old, isNumber := r.parseNumber(r.cell(target, student))
+		if !r.hasFormula(target, student) && (!isNumber || round(old) != score) {
 			values[r.rowIndexes[student]] = score
 		}
 	}
-	return r.sheet.Save(target.index, values, r.rowIndexes)
+	return workbook.Edit{
+		Column: target.index, Values: values, IsNew: target.New, Heading: target.Heading,
+		HeaderRow: r.Source.HeaderRow - 1, Rows: r.rowIndexes, Labels: append(r.namingColumns(), r.labelColumns()...),
+	}
+}
+
+func (r *Roster) hasFormula(c Column, student int) bool {
+	return r.sheet != nil && r.sheet.HasFormula(r.rowIndexes[student], c.index)
 }
 
 func (r *Roster) cell(c Column, student int) string {
@@ -100,7 +127,8 @@ type Conflict int
 const (
 	NoConflict Conflict = iota // the cell is blank, has a status that the LMS wrote, or has the same score
 	OtherScore
-	Mark // text instead of a number, such as Canvas's EX for excused
+	Mark    // text instead of a number, such as Canvas's EX for excused
+	Formula // a formula with another value, which may apply a penalty
 )
 
 // blackboardMark matches the text in a Blackboard cell that is known to be the instructor's.
@@ -114,7 +142,11 @@ func (r *Roster) Conflict(c Column, student, points, maxPoints int) (string, Con
 	// Blackboard fills in statuses of its own, and translates them. "Needs Grading(8.00)" has a score too.
 	hasStatus := hasLetter && r.isBlackboard() && !blackboardMark.MatchString(cell)
 	switch {
-	case cell == "", cell == "-", hasStatus && !hasDigit, isNumber && round(value) == c.scale(points, maxPoints):
+	case isNumber && round(value) == c.scale(points, maxPoints):
+		return cell, NoConflict
+	case r.hasFormula(c, student):
+		return cell, Formula
+	case cell == "", cell == "-", hasStatus && !hasDigit:
 		return cell, NoConflict
 	case hasDigit && (hasStatus || !hasLetter):
 		return cell, OtherScore

@@ -17,7 +17,8 @@ func columnLetter(column int) string {
 
 // parseColumnLetter is the inverse of columnLetter.
 func parseColumnLetter(text string) (column int, ok bool) {
-	from, to, _ := strings.Cut(text, ":")
+	// A Chinese keyboard types a full-width colon, and a range that was copied from a formula may be absolute.
+	from, to, _ := strings.Cut(strings.NewReplacer("：", ":", "$", "").Replace(strings.TrimSpace(text)), ":")
 	number, err := excelize.ColumnNameToNumber(from)
 	return number - 1, err == nil && strings.EqualFold(from, to)
 }

@@ -56,11 +56,12 @@ type SkippedRow struct {
 
 // RosterOptions has what the instructor says about a roster.
 type RosterOptions struct {
+	Sheet        string   // a workbook's, or "" for the first visible one
 	HeaderRow    int      // counting from 1, or 0 to look for it
 	MatchColumns []string // further columns that identify students, by heading or as in "C:C"
 }
 
-// ReadRoster reads the first visible sheet of an Excel workbook, or text in UTF-8 or UTF-16 that is separated by
+// ReadRoster reads one sheet of an Excel workbook, or text in UTF-8 or UTF-16 that is separated by
 // commas, semicolons or tabs.
 func ReadRoster(file io.Reader, options RosterOptions) (*Roster, error) {
 	data, err := input.Roster.ReadBytes(file)
@@ -69,19 +70,30 @@ func ReadRoster(file io.Reader, options RosterOptions) (*Roster, error) {
 	}
 	r := &Roster{dialect: spreadsheetDialect, byKey: map[string][]int{}}
 	if !isZip(data) {
+		if options.Sheet != "" {
+			return nil, errors.New("--sheet requires an .xlsx workbook, and this is not one (omit --sheet)")
+		}
 		if r.table, r.dialect, err = readCSV(data, options); err != nil {
 			return nil, err
 		}
 		return r, r.parse(options)
 	}
-	if r.sheet, err = workbook.Read(data); err != nil {
+	if r.sheet, err = workbook.Read(data, options.Sheet); err != nil {
 		return nil, err
 	}
 	r.table, r.Source = r.sheet.Rows, Source{Sheet: r.sheet.Name, OtherSheets: r.sheet.Others}
 	if err := r.parse(options); err != nil {
-		return nil, fmt.Errorf("sheet %q: %w", r.sheet.Name, err)
+		return nil, r.Refusal(err)
 	}
 	return r, nil
+}
+
+// Refusal adds to an error about a workbook which sheet was read, and how to choose another.
+func (r *Roster) Refusal(err error) error {
+	if r.sheet == nil || err == nil {
+		return err
+	}
+	return r.sheet.Refusal(err)
 }
 
 func (r *Roster) parse(options RosterOptions) error {
@@ -207,6 +219,8 @@ func (r *Roster) addRow(index int) bool {
 	case person.Name == "Points Possible" && r.pointsPossible == 0:
 		r.pointsPossible = index
 		return true
+	case r.sheet != nil && r.sheet.IsTotalsRow(index, r.namingColumns()):
+		return false
 	case r.worksheet != nil:
 	case person.Name == "", r.keyPrefix == canvasKey && r.isCanvasOwnRow(person):
 		return false

@@ -85,7 +85,7 @@ func TestGradebook(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for _, roster := range []string{test.roster, test.want} { // a gradebook is itself a roster
 				r := parseRoster(t, roster)
-				column, err := r.Column(test.title)
+				column, err := r.Column("", test.title)
 				require.NoError(t, err)
 				column.Maximum = cmp.Or(column.Maximum, 3)
 				got, err := r.Gradebook(column, Scores{MaxPoints: 3, Points: map[int]int{0: 2}})
@@ -114,7 +114,7 @@ func TestConflicts(t *testing.T) {
 		for want, cells := range conflicts {
 			for _, cell := range cells {
 				r := parseRoster(t, roster+`"`+cell+`"`)
-				column, err := r.Column("Lab")
+				column, err := r.Column("", "Lab")
 				require.NoError(t, err)
 				_, got := r.Conflict(column, 0, 2, 3)
 				assert.Equal(t, want, got, cell)
@@ -134,7 +134,7 @@ func TestDecimalSeparator(t *testing.T) {
 		"Name,Groups\nAda,\"1,2\"":                   "6.67",
 		"Name\tLab\nAda\t7,5":                        "6,67",
 	} {
-		column, err := parseRoster(t, roster).Column("Lab")
+		column, err := parseRoster(t, roster).Column("", "Lab")
 		require.NoError(t, err)
 		column.Maximum = 10
 		assert.Equal(t, want, column.Format(2, 3), roster)
@@ -184,7 +184,7 @@ func TestColumnAndScale(t *testing.T) {
 		"Lab Points Grade":                       0,
 		"Lab Points Grade <Numeric MaxPoints:7>": 7,
 	} {
-		got, err := parseRoster(t, "Name,Lab 2,"+heading+"\nAda\n").Column("Lab")
+		got, err := parseRoster(t, "Name,Lab 2,"+heading+"\nAda\n").Column("", "Lab")
 		require.NoError(t, err)
 		assert.Equal(t, Column{Heading: heading, Maximum: maximum, index: 2}, got)
 	}
@@ -200,7 +200,7 @@ func TestWorksheetInAnyLanguage(t *testing.T) {
 		roster := parseRoster(t, text)
 		assert.Equal(t, []Person{{"Ada Lovelace", []string{"ada@x.edu"}}}, roster.Students)
 		assert.Equal(t, []int{0}, roster.Find(moodleOwner("Ada King_5_assignsubmission_file/a.json")))
-		column, err := roster.Column("Lab")
+		column, err := roster.Column("", "Lab")
 		require.NoError(t, err)
 		assert.Equal(t, []any{grade, 20.0}, []any{column.Heading, column.Maximum})
 	}
@@ -211,10 +211,35 @@ func TestWorksheetInAnyLanguage(t *testing.T) {
 
 func TestGradebookRejectsUnsuitableColumns(t *testing.T) {
 	roster := parseRoster(t, "Name,Lab (1),Lab (2)\nAda\n")
-	_, err := roster.Column("Lab")
-	assert.EqualError(t, err, `columns "Lab (1)" and "Lab (2)" both match "Lab"`)
-	_, err = roster.Column("Name")
-	assert.ErrorContains(t, err, "identifies students")
+	_, err := roster.Column("", "Lab")
+	assert.EqualError(t, err,
+		`columns "Lab (1)" and "Lab (2)" match "Lab" (choose one with --column B:B or --column C:C)`)
+	for choice, want := range map[string]string{
+		"Name": "identifies students", "A:A": "identifies students", "E:E": "the first free one is --column D:D",
+	} {
+		_, err = roster.Column(choice, "Lab")
+		assert.ErrorContains(t, err, want)
+	}
+	_, err = parseRoster(t, "Identifier,Status,Grade,Maximum grade\nParticipant 5,,,10\n").Column("E:E", "Lab")
+	assert.ErrorContains(t, err, "only in column C:C")
+}
+
+func TestColumnByLetter(t *testing.T) {
+	for _, test := range []struct{ choice, name, want string }{
+		{"c:c", "Score (C:C)", "Name,Score,Score,,\nAda,1,2,,\nBob,,,7,\n"},
+		{"$C：$C", "Score (C:C)", "Name,Score,Score,,\nAda,1,2,,\nBob,,,7,\n"},
+		{"D:D", "D:D", "Name,Score,Score,,\nAda,1,,2,\nBob,,,7,\n"},
+		{"E:E", "Lab (E:E)", "Name,Score,Score,,Lab\nAda,1,,,2\nBob,,,7,\n"},
+		{"F:F", "Lab (F:F)", "Name,Score,Score,,,Lab\nAda,1,,,,2\nBob,,,7,,\n"},
+	} {
+		r := parseRoster(t, "Name,Score,Score,,\nAda,1,,,\nBob,,,7,\n")
+		column, err := r.Column(test.choice, "Lab")
+		require.NoError(t, err)
+		column.Maximum = 3
+		got, err := r.Gradebook(column, Scores{MaxPoints: 3, Points: map[int]int{0: 2}})
+		require.NoError(t, err)
+		assert.Equal(t, []string{test.name, test.want}, []string{column.Name(), string(got)})
+	}
 }
 
 func TestInvalidRosters(t *testing.T) {

@@ -44,7 +44,7 @@ func setFormat(t *testing.T, book *excelize.File, cell, format string) {
 }
 
 func labColumn(t *testing.T, r *Roster) Column {
-	column, err := r.Column("Lab")
+	column, err := r.Column("", "Lab")
 	require.NoError(t, err)
 	column.Maximum = 3
 	return column
@@ -87,9 +87,9 @@ func TestWorkbookStaysTheInstructors(t *testing.T) {
 	_, err := book.NewSheet("Notes")
 	require.NoError(t, err)
 	r := parseRoster(t, saved(t, book))
-	assert.Equal(t, Source{sheet, []string{"Notes"}, 2, []string{"Name", "Student ID"}, []SkippedRow{{1, "Class list"}}},
-		r.Source)
-	for student, want := range []Conflict{NoConflict, OtherScore, NoConflict, Mark, NoConflict} {
+	assert.Equal(t,
+		Source{sheet, []string{"Notes"}, 2, []string{"Name", "Student ID"}, []SkippedRow{{1, "Class list"}}}, r.Source)
+	for student, want := range []Conflict{NoConflict, OtherScore, NoConflict, Formula, NoConflict} {
 		cell, got := r.Conflict(labColumn(t, r), student, 3, 3)
 		assert.Equal(t, want, got, cell)
 	}
@@ -148,12 +148,138 @@ func TestWorkbookWithTwoRowsOfHeadings(t *testing.T) {
 	}
 }
 
-func TestReplacingAFormulaKeepsItsCopies(t *testing.T) {
+func TestFormulasAreNeverWritten(t *testing.T) {
+	for kind, test := range map[string]struct{ formula, want string }{
+		excelize.STCellFormulaTypeShared: {"B2*0.5", "Name,Lab\nAda,0.5\nBob,1\nEve,3\n"},
+		excelize.STCellFormulaTypeArray:  {`IF(B2:B3>9,1,"")`, "Name,Lab\nAda,\nBob,\nEve,3\n"},
+	} {
+		book := newWorkbook(t, []any{"Name", "Raw", "Lab"}, []any{"Ada", 1}, []any{"Bob", 2}, []any{"Eve"})
+		options := excelize.FormulaOpts{Type: &kind, Ref: new("C2:C3")}
+		require.NoError(t, book.SetCellFormula(sheet, "C2", test.formula, options))
+		before := contentsOf(t, book, "C2", "C3")
+		r := parseRoster(t, saved(t, book))
+		for student, want := range []Conflict{Formula, Formula, NoConflict} {
+			_, got := r.Conflict(labColumn(t, r), student, 3, 3)
+			assert.Equal(t, want, got, kind)
+		}
+		book, table := withScores(t, r, map[int]int{0: 3, 1: 3, 2: 3})
+		assert.Equal(t, append(before, "3"), contentsOf(t, book, "C2", "C3", "C4"))
+		assert.Equal(t, test.want, table)
+	}
+}
+
+func TestGradebookFollowsAFormulaThatUsesANewScore(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "Lab"}, []any{"Ada", 1}, []any{"Bob", "=B2"})
+	_, table := withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
+	assert.Equal(t, "Name,Lab\nAda,2\nBob,2\n", table)
+}
+
+func TestPlaceholderResultIsNotAScore(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "Lab"}, []any{"Ada", 0})
+	require.NoError(t, book.SetCellFormula(sheet, "B2", "1+1"))
+	require.NoError(t, book.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
+	_, table := withScores(t, parseRoster(t, saved(t, book)), nil)
+	assert.Equal(t, "Name,Lab\nAda,2\n", table)
+}
+
+func TestNobodyGetsTheFirstValueOfASharedFormula(t *testing.T) {
 	book := newWorkbook(t, []any{"Name", "Raw", "Lab"}, []any{"Ada", 1}, []any{"Bob", 2})
 	shared := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeShared), Ref: new("C2:C3")}
-	require.NoError(t, book.SetCellFormula(sheet, "C2", "B2*0.9", shared))
+	require.NoError(t, book.SetCellFormula(sheet, "C2", "Sheet1!B2", shared))
+	_, table := withScores(t, parseRoster(t, saved(t, book)), nil)
+	assert.Equal(t, "Name,Lab\nAda,\nBob,\n", table)
+}
+
+const sheetPart, tablePart = "xl/worksheets/sheet1.xml", "xl/tables/table1.xml"
+
+func partOf(book *excelize.File, name string) string {
+	content, _ := book.Pkg.Load(name)
+	return string(content.([]byte))
+}
+
+// replaceInPart makes what excelize cannot. It takes pairs of old and new text.
+func replaceInPart(t *testing.T, book *excelize.File, name string, pairs ...string) *excelize.File {
+	book, err := excelize.OpenReader(strings.NewReader(saved(t, book)))
+	require.NoError(t, err)
+	book.Pkg.Store(name, []byte(strings.NewReplacer(pairs...).Replace(partOf(book, name))))
+	return book
+}
+
+func classWithTables(t *testing.T, ranges ...string) *excelize.File {
+	book := newWorkbook(t, []any{"Name", "Quiz"}, []any{"Ada", 1}, []any{"Bob", 2}, []any{nil, "=SUM(B2:B3)"})
+	for _, cells := range ranges {
+		require.NoError(t, book.AddTable(sheet, &excelize.Table{Range: cells}))
+	}
+	return book
+}
+
+func TestNewColumnJoinsATable(t *testing.T) {
+	book := replaceInPart(t, classWithTables(t, "A1:B4"), tablePart,
+		`<autoFilter ref="A1:B4"></autoFilter>`,
+		`<autoFilter ref="A1:B3"/><sortState ref="A2:B3"><sortCondition ref="B2:B3"/></sortState>`,
+		`<table `, `<table totalsRowCount="1" `, `<tableColumn id="2"`, `<tableColumn id="7"`)
+	require.NoError(t, book.SetCellValue(sheet, "A4", "Total"))
+	r := parseRoster(t, saved(t, book))
+	assert.Equal(t, []SkippedRow{{4, "Total"}}, r.Source.Skipped)
+	book, _ = withScores(t, r, map[int]int{0: 2})
+	assert.Equal(t, []string{"Lab", "2", "SUM(B2:B3)"}, contentsOf(t, book, "C1", "C2", "B4"))
+	for _, want := range []string{
+		`ref="A1:C4"`, `<autoFilter ref="A1:C3"/><sortState ref="A2:C3"><sortCondition ref="B2:B3"/>`,
+		`<tableColumns count="3">`, `<tableColumn id="8" name="Lab"/></tableColumns>`,
+	} {
+		assert.Contains(t, partOf(book, tablePart), want)
+	}
+}
+
+func TestNewColumnJoinsAFilter(t *testing.T) {
+	book := classWithTables(t)
+	require.NoError(t, book.AutoFilter(sheet, "A1:B3", nil))
+	book = replaceInPart(t, book, sheetPart, "</autoFilter>", `</autoFilter><sortState ref="A2:B3"/>`)
 	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
-	assert.Equal(t, []string{"2", "B3*0.9"}, contentsOf(t, book, "C2", "C3"))
+	assert.Contains(t, partOf(book, sheetPart), `<autoFilter ref="$A$1:$C$3"></autoFilter><sortState ref="A2:C3">`)
+	assert.Equal(t, "'Sheet1'!$A$1:$C$3", book.GetDefinedName()[0].RefersTo)
+	used, _ := book.GetSheetDimension(sheet)
+	assert.Equal(t, "A1:C4", used)
+}
+
+func TestNewColumnThatCannotJoinIsRefused(t *testing.T) {
+	book := classWithTables(t, "A1:B3")
+	require.NoError(t, book.SetCellValue(sheet, "E2", "a note"))
+	r := parseRoster(t, saved(t, book))
+	_, err := r.Column("", "Lab")
+	assert.ErrorContains(t, err, `F:F cannot join the table "Table1" (A1:B3), because it would not be next to`)
+	_, err = r.Column("C:C", "quiz")
+	assert.ErrorContains(t, err, `already has a column "quiz"`)
+	_, err = r.Column("C:C", "Lab")
+	assert.NoError(t, err)
+
+	// Sorting a table without students moves none.
+	book, _ = withScores(t, parseRoster(t, saved(t, classWithTables(t, "B1:B3"))), nil)
+	assert.NotContains(t, partOf(book, tablePart), "Lab")
+}
+
+func TestCalculationSettingsAreKept(t *testing.T) {
+	for mode, wantTotal := range map[string]string{"auto": "", "manual": "80"} {
+		book := newWorkbook(t, []any{"Name", "Lab", "Total"}, []any{"Ada", nil, 80})
+		require.NoError(t, book.SetCellFormula(sheet, "C2", "B2+80"))
+		require.NoError(t, book.SetCalcProps(&excelize.CalcPropsOptions{
+			CalcMode: &mode, FullPrecision: new(false), Iterate: new(true), IterateDelta: new(0.5),
+		}))
+		want, _ := book.GetCalcProps()
+		if mode == "auto" {
+			want.FullCalcOnLoad = new(true)
+		}
+		book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
+		got, _ := book.GetCalcProps()
+		total, _ := book.GetCellValue(sheet, "C2")
+		assert.Equal(t, []any{want, wantTotal}, []any{got, total})
+	}
+}
+
+func TestWorkbookThatWouldComeBackChangedIsRefused(t *testing.T) {
+	r := parseRoster(t, saved(t, classWithTables(t)))
+	_, err := r.Column("", strings.Repeat("x", excelize.TotalCellChars+1)) // which excelize cuts short
+	assert.ErrorContains(t, err, "cannot be saved correctly")
 }
 
 func TestStudentsDoNotShareAMergedCell(t *testing.T) {
@@ -187,6 +313,11 @@ func TestInvalidWorkbooks(t *testing.T) {
 	for row := range 200 {
 		far += fmt.Sprintf(`<row r="%d"><c r="XFD%[1]d"/></row>`, row+1)
 	}
+	strict := contents{}
+	for name, content := range newWorkbook(t).Pkg.Range {
+		strict[name.(string)] = strings.ReplaceAll(string(content.([]byte)),
+			excelize.SourceRelationshipOfficeDocument, excelize.StrictSourceRelationshipOfficeDocument)
+	}
 	withPart := func(name, content string) string {
 		book := newWorkbook(t)
 		book.Pkg.Store(name, []byte(content))
@@ -195,6 +326,7 @@ func TestInvalidWorkbooks(t *testing.T) {
 	for want, file := range map[string]string{
 		"not a readable Excel workbook": zipOf(t, contents{"content.xml": ""}),
 		"extends to column XFD":         withPart("xl/worksheets/sheet2.xml", far),
+		"Strict Open XML":               zipOf(t, strict),
 		"has macros":                    withPart("xl/vbaProject.bin", ""),
 		`sheet "Sheet1": it is empty`:   saved(t, newWorkbook(t)),
 	} {

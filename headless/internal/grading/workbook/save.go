@@ -5,52 +5,180 @@ package workbook
 import (
 	"errors"
 	"fmt"
-	"html"
 	"io"
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 
 	"github.com/xuri/excelize/v2"
 )
 
-// Save returns the workbook with new values, by row, in one column of the sheet. Its formulas are calculated when
-// it is next opened. Save fails if a merged cell would show a value in another of the given rows.
-func (s *Sheet) Save(column int, values map[int]any, rows []int) ([]byte, error) {
-	if err := s.checkMerged(column, values, rows); err != nil {
+// Edit puts numbers in one column of a list of students.
+type Edit struct {
+	Column int
+	Values map[int]any // by row; each is a float64
+
+	IsNew   bool // whether the column is empty, and gets the Heading
+	Heading string
+
+	HeaderRow int
+	Rows      []int // those of the students; there is at least one
+	Labels    []int // the columns that identify them
+}
+
+// Save returns a copy of the workbook with an edit. It fails if a value would replace a formula, if a merged cell or
+// sorting would show it beside another student, or if the copy cannot be read again as it should be.
+func (s *Sheet) Save(e Edit) ([]byte, error) {
+	edited, err := Read(s.data, s.Name)
+	if err != nil {
 		return nil, err
 	}
-	restoreFormulas := s.keepSharedFormulas(column, values)
-	var errs []error
-	for _, row := range slices.Sorted(maps.Keys(values)) {
-		errs = append(errs, s.book.SetCellValue(s.Name, address(row, column), values[row]))
+	values, joined := map[int]any{}, edited.toJoin(e)
+	maps.Copy(values, e.Values)
+	if e.IsNew {
+		values[e.HeaderRow] = e.Heading
 	}
-	errs = append(errs, restoreFormulas(), s.book.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
-	errs = append(errs, s.book.Write(io.Discard)) // which turns the changed sheet back into XML
-	s.dropSavedResults()
-	file, err := s.book.WriteToBuffer()
-	if err := errors.Join(append(errs, err)...); err != nil {
+	for _, t := range joined {
+		if err := edited.checkJoin(t, e); err != nil {
+			return nil, err
+		}
+		if t.hasHeadings() {
+			values[t.Area.top] = e.Heading
+		}
+	}
+	if err := edited.checkMerged(e.Column, values, e.Rows); err != nil {
 		return nil, err
+	}
+	if err := edited.set(e.Column, values); err != nil {
+		return nil, err
+	}
+	// Writing turns the changed sheet back into XML.
+	if err := errors.Join(edited.coverColumn(e.Column), edited.book.Write(io.Discard)); err != nil {
+		return nil, err
+	}
+	for _, t := range joined {
+		edited.join(t, e.Column, e.Heading)
+	}
+	if err := edited.recalculateOnLoad(s.labels); err != nil {
+		return nil, err
+	}
+	file, err := edited.book.WriteToBuffer()
+	if err == nil {
+		err = s.verify(file.Bytes(), edited.Rows, e, values)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("the workbook cannot be saved correctly (open it in a spreadsheet, and save it as "+
+			`.xlsx or "CSV UTF-8"): %w`, err)
 	}
 	return file.Bytes(), nil
 }
 
-// savedResult captures a cell up to the end of its formula, its address, and the value that was saved with it.
-var savedResult = regexp.MustCompile(
-	`(<c [^>]*?\br="(\w+)"[^>]*>\s*<f\b[^>]*(?:/>|>[^<]*</f>))\s*<v\b[^>]*>([^<]*)</v>`)
+func (s *Sheet) set(column int, values map[int]any) error {
+	for _, row := range slices.Sorted(maps.Keys(values)) {
+		if s.HasFormula(row, column) {
+			return fmt.Errorf("cell %s has a formula (choose another column with --column)", address(row, column))
+		}
+		if err := s.book.SetCellValue(s.Name, address(row, column), values[row]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
-// dropSavedResults keeps LibreOffice and previews, which ignore FullCalcOnLoad, from showing stale totals. Unlike
-// excelize's UpdateLinkedValue, it spares the labels, so that the workbook can be read again without a spreadsheet.
-func (s *Sheet) dropSavedResults() {
+// coverColumn extends the range that the sheet says it uses, because some libraries read no further.
+func (s *Sheet) coverColumn(column int) error {
+	var used area
+	ref, err := s.book.GetSheetDimension(s.Name)
+	if _ = used.UnmarshalText([]byte(ref)); err != nil || used.right < 0 || used.right >= column {
+		return err
+	}
+	used.right, used.bottom = column, max(used.bottom, len(s.Rows)-1)
+	return s.book.SetSheetDimension(s.Name, used.String())
+}
+
+// verify reads a saved workbook again, and compares it with the rows from before the edit.
+func (s *Sheet) verify(data []byte, before [][]string, e Edit, values map[int]any) error {
+	saved, err := Read(data, s.Name)
+	if err != nil {
+		return err
+	}
+	if left := saved.toJoin(e); len(left) > 0 {
+		return fmt.Errorf("%v does not include the new column", left[0])
+	}
+	for row, value := range values {
+		want := plainNumber(fmt.Sprint(value))
+		if number, ok := value.(float64); ok {
+			want = plainNumber(strconv.FormatFloat(number, 'f', -1, 64))
+		}
+		if got := saved.stored(row, e.Column); got != want {
+			return fmt.Errorf("cell %s has %q instead of %q", address(row, e.Column), got, want)
+		}
+	}
+	for row, cells := range before {
+		for column, want := range cells {
+			got := saved.stored(row, column)
+			if got == want || column == e.Column && values[row] != nil {
+				continue
+			}
+			if s.labels[address(row, column)] || !saved.HasFormula(row, column) {
+				return fmt.Errorf("cell %s has %q instead of %q", address(row, column), got, want)
+			}
+		}
+	}
+	return nil
+}
+
+// Dependents returns the new values, by row, of the students' formulas in the column that depend on the edit, as when
+// one student gets their partner's score.
+func (s *Sheet) Dependents(e Edit) (map[int]string, error) {
+	rows := slices.DeleteFunc(slices.Clone(e.Rows), func(row int) bool { return !s.HasFormula(row, e.Column) })
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	edited, err := Read(s.data, s.Name)
+	if err == nil {
+		err = edited.set(e.Column, e.Values)
+	}
+	if err != nil {
+		return nil, err
+	}
+	changed := map[int]string{}
+	for _, row := range rows {
+		// A value that a spreadsheet saved is more reliable than excelize's, as long as it is not stale.
+		before, _ := s.calculate(row, e.Column)
+		if after, _ := edited.calculate(row, e.Column); after != before {
+			changed[row] = after
+		}
+	}
+	return changed, nil
+}
+
+// savedResult captures a cell up to the end of its formula, and its address. It matches the saved value too.
+var savedResult = regexp.MustCompile(`(<c [^>]*?\br="(\w+)"[^>]*>\s*<f\b[^>]*(?:/>|>[^<]*</f>))\s*<v\b[^>]*>[^<]*</v>`)
+
+// recalculateOnLoad keeps a spreadsheet from showing stale totals. LibreOffice and previews ignore FullCalcOnLoad, so
+// it also drops the saved results. Unlike excelize's UpdateLinkedValue, it spares the labels, so that the workbook can
+// be read again without a spreadsheet.
+func (s *Sheet) recalculateOnLoad(labels map[string]bool) error {
+	settings := s.book.WorkBook.CalcPr
+	if settings != nil && settings.CalcMode == "manual" {
+		return nil // nothing would replace the results until the instructor asks for it
+	}
 	for name, content := range s.book.Pkg.Range {
 		s.book.Pkg.Store(name, savedResult.ReplaceAllFunc(content.([]byte), func(cell []byte) []byte {
 			match := savedResult.FindSubmatch(cell)
-			if s.labels[string(match[2])] == plainNumber(html.UnescapeString(string(match[3]))) {
+			if name == s.part && labels[string(match[2])] {
 				return cell
 			}
 			return match[1]
 		}))
 	}
+	if settings != nil { // SetCalcProps would reset the others, such as "precision as displayed"
+		settings.FullCalcOnLoad = new(true)
+		return nil
+	}
+	return s.book.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)})
 }
 
 func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {
@@ -65,38 +193,10 @@ func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {
 			}
 			isBelow := func(other int) bool { return row < other && other < bottom }
 			if column != left || row != top || slices.ContainsFunc(rows, isBelow) {
-				return fmt.Errorf("sheet %q: cells %s:%s are merged, so they cannot take a score (unmerge them)",
-					s.Name, area.GetStartAxis(), area.GetEndAxis())
+				return fmt.Errorf("cells %s:%s are merged, so they cannot take a score (unmerge them)",
+					area.GetStartAxis(), area.GetEndAxis())
 			}
 		}
 	}
 	return err
-}
-
-// keepSharedFormulas returns a function that restores the formulas that writing the values removes from other
-// cells. A formula that was filled down is stored only in its first cell.
-func (s *Sheet) keepSharedFormulas(column int, values map[int]any) func() error {
-	type cell struct {
-		row, column int
-		formula     string
-	}
-	var kept []cell
-	hasFormula := func(row int) bool { return s.formula(row, column) != "" }
-	if slices.ContainsFunc(slices.Collect(maps.Keys(values)), hasFormula) {
-		for row := range s.Rows {
-			for i := range s.Rows[row] {
-				if formula := s.formula(row, i); formula != "" && (i != column || values[row] == nil) {
-					kept = append(kept, cell{row, i, formula})
-				}
-			}
-		}
-	}
-	return func() (err error) {
-		for _, c := range kept {
-			if s.formula(c.row, c.column) == "" {
-				err = errors.Join(err, s.book.SetCellFormula(s.Name, address(c.row, c.column), c.formula))
-			}
-		}
-		return err
-	}
 }

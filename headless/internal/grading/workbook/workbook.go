@@ -1,13 +1,15 @@
-// Package workbook reads the first visible sheet of an Excel workbook, and saves the workbook again with some of
-// that sheet's cells changed. Rows and columns count from 0.
+// Package workbook reads one sheet of an Excel workbook, and saves the workbook again with some of that sheet's
+// cells changed. Rows and columns count from 0.
 package workbook
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -20,21 +22,28 @@ const (
 	maxCells = 2_000_000
 )
 
-// Sheet is the first visible sheet of a workbook.
+// Sheet is one sheet of a workbook.
 type Sheet struct {
 	Name   string
 	Others []string // the other sheets' names
 	// Rows has the stored values. A formula is blank if its value was not saved with it.
 	Rows [][]string
 
-	book  *excelize.File
-	width int
-	// labels has the stored values of the headings and identifiers that were read, by address.
-	labels map[string]string
+	data      []byte // the whole file
+	book      *excelize.File
+	index     int    // among the sheets
+	part      string // the name of its XML in the file
+	isDefault bool   // whether nobody asked for this sheet
+	width     int
+	arrays    []area // the cells that array formulas fill
+	sortables []sortable
+	// labels has the addresses of the headings and identifiers that were read.
+	labels       map[string]bool
+	isCalculable bool
 }
 
-// Read opens a workbook. It calculates no formula.
-func Read(data []byte) (*Sheet, error) {
+// Read opens the sheet with a name, or the first visible one if the name is empty. It calculates no formula.
+func Read(data []byte, name string) (*Sheet, error) {
 	// With equal limits, everything stays in memory, and there is nothing to close.
 	limits := excelize.Options{UnzipSizeLimit: maxBytes, UnzipXMLSizeLimit: maxBytes}
 	book, err := excelize.OpenReader(bytes.NewReader(data), limits)
@@ -44,16 +53,51 @@ func Read(data []byte) (*Sheet, error) {
 	if err := checkParts(book); err != nil {
 		return nil, err
 	}
-	s := &Sheet{book: book, labels: map[string]string{}}
-	for _, name := range book.GetSheetList() {
-		if isVisible, _ := book.GetSheetVisible(name); isVisible && s.Name == "" {
-			s.Name = name
-		} else {
-			s.Others = append(s.Others, name)
-		}
+	names := book.GetSheetList()
+	index := slices.IndexFunc(names, func(other string) bool {
+		isVisible, _ := book.GetSheetVisible(other)
+		return strings.EqualFold(other, name) || name == "" && isVisible
+	})
+	switch {
+	case len(names) == 0:
+		return nil, unreadable(errors.New("it has no sheets"))
+	case index < 0 && name == "":
+		return nil, fmt.Errorf("every sheet is hidden (choose one with --sheet: %s)", quoteAll(names))
+	case index < 0:
+		return nil, fmt.Errorf("there is no sheet %q, which --sheet names (the sheets are %s)", name, quoteAll(names))
 	}
-	if s.Rows, err = book.GetRows(s.Name, excelize.Options{RawCellValue: true}); err != nil {
-		return nil, unreadable(err)
+	s := &Sheet{Name: names[index], data: data, book: book, index: index, isDefault: name == ""}
+	s.Others = append(s.Others, slices.Delete(names, index, index+1)...)
+	s.labels, s.isCalculable = map[string]bool{}, isCalculable(book)
+	if err := s.readCells(); err != nil {
+		return nil, s.Refusal(err)
+	}
+	return s, nil
+}
+
+// Refusal says which sheet an error is about and, if that was only the default, how to choose another.
+func (s *Sheet) Refusal(err error) error {
+	if s.isDefault && len(s.Others) > 0 {
+		return fmt.Errorf("sheet %q: %w; to use another sheet, name it with --sheet: %s",
+			s.Name, err, quoteAll(s.Others))
+	}
+	return fmt.Errorf("sheet %q: %w", s.Name, err)
+}
+
+func quoteAll(names []string) string {
+	var quoted []string
+	for _, name := range names {
+		quoted = append(quoted, strconv.Quote(name))
+	}
+	return strings.Join(quoted, ", ")
+}
+
+func (s *Sheet) readCells() (err error) {
+	if s.Rows, err = s.book.GetRows(s.Name, excelize.Options{RawCellValue: true}); err == nil {
+		err = s.readRanges()
+	}
+	if err != nil {
+		return unreadable(err)
 	}
 	filledRows := 0
 	for _, row := range s.Rows {
@@ -63,9 +107,23 @@ func Read(data []byte) (*Sheet, error) {
 		}
 	}
 	if s.width*filledRows > maxCells {
-		return nil, tooLarge(s.width)
+		return tooLarge(s.width)
 	}
-	return s, nil
+	return nil
+}
+
+// sharedAcrossSheets matches a formula that was filled into other cells and refers to another sheet.
+var sharedAcrossSheets = regexp.MustCompile(`<(?:\w+:)?f\s[^>]*\bt=["']shared["'][^>]*>[^<]*!`)
+
+// isCalculable reports whether excelize can be trusted with the formulas. It does not adjust a shared formula's
+// references to another sheet, so every student would get the first one's value, in that column and any that uses it.
+func isCalculable(book *excelize.File) bool {
+	for _, content := range book.Pkg.Range {
+		if sharedAcrossSheets.Match(content.([]byte)) {
+			return false
+		}
+	}
+	return true
 }
 
 // farCell matches the address of a cell beyond column Z in a sheet's XML.
@@ -84,7 +142,10 @@ func checkParts(book *excelize.File) error {
 			cells, width = cells+column, max(width, column)
 		}
 	}
-	switch {
+	links, _ := book.Pkg.Load("_rels/.rels")
+	switch links, _ := links.([]byte); {
+	case bytes.Contains(links, []byte(excelize.StrictSourceRelationshipOfficeDocument)):
+		return errors.New(`the workbook is in the Strict Open XML format (save a copy as "Excel Workbook (.xlsx)")`)
 	case hasMacros:
 		return errors.New("the workbook has macros (save a copy as .xlsx)")
 	case cells > maxCells:
@@ -94,9 +155,8 @@ func checkParts(book *excelize.File) error {
 }
 
 func tooLarge(width int) error {
-	column, _ := excelize.ColumnNumberToName(width)
 	return fmt.Errorf("the workbook extends to column %s, which makes more than %d cells (delete the unused columns)",
-		column, maxCells)
+		columnName(width-1), maxCells)
 }
 
 func unreadable(cause error) error {
@@ -121,6 +181,24 @@ func address(row, column int) string {
 	return name
 }
 
+func columnName(column int) string {
+	name, _ := excelize.ColumnNumberToName(column + 1)
+	return name
+}
+
+func (s *Sheet) stored(row, column int) string {
+	if row < 0 || row >= len(s.Rows) || column >= len(s.Rows[row]) {
+		return ""
+	}
+	return s.Rows[row][column]
+}
+
+// HasFormula reports whether a cell has a formula, or is filled by an array formula in another cell.
+func (s *Sheet) HasFormula(row, column int) bool {
+	return s.formula(row, column) != "" ||
+		slices.ContainsFunc(s.arrays, func(a area) bool { return a.hasColumn(column) && a.hasRows(row, row) })
+}
+
 func (s *Sheet) formula(row, column int) string {
 	formula, _ := s.book.GetCellFormula(s.Name, address(row, column))
 	return formula
@@ -132,16 +210,32 @@ func (s *Sheet) value(row, column int) string {
 	if stored := s.Rows[row][column]; stored != "" || s.formula(row, column) == "" {
 		return stored
 	}
-	value, err := s.book.CalcCellValue(s.Name, address(row, column), excelize.Options{RawCellValue: true})
-	if err != nil {
-		return "=" + s.formula(row, column)
+	if value, ok := s.calculate(row, column); ok {
+		return value
 	}
-	return plainNumber(value)
+	return "=" + s.formula(row, column)
 }
 
-// Score returns a cell's value, however it is displayed. A formula whose value is blank is returned itself, because
-// the cell is not free.
+func (s *Sheet) calculate(row, column int) (value string, ok bool) {
+	if !s.isCalculable {
+		return "", false
+	}
+	value, err := s.book.CalcCellValue(s.Name, address(row, column), excelize.Options{RawCellValue: true})
+	if err != nil {
+		return "", false
+	}
+	return plainNumber(value), true
+}
+
+// Score returns a cell's value, however it is displayed. A formula whose value is blank or unknown is returned itself,
+// because the cell is not free.
 func (s *Sheet) Score(row, column int) string {
+	// A script that cannot calculate saves zeros as results, and asks the spreadsheet to replace them.
+	settings := s.book.WorkBook.CalcPr
+	if settings != nil && settings.FullCalcOnLoad != nil && *settings.FullCalcOnLoad && s.HasFormula(row, column) {
+		value, _ := s.calculate(row, column)
+		return cmp.Or(value, "="+s.formula(row, column))
+	}
 	if value := s.value(row, column); value != "" || s.formula(row, column) == "" {
 		return value
 	}
@@ -160,6 +254,9 @@ func (s *Sheet) Displayed(row, column int) string {
 // Headings returns a row as it is displayed, followed by blanks up to the first column that is free for more.
 func (s *Sheet) Headings(row int) []string {
 	free := s.width
+	for _, array := range s.arrays { // whose results may be blank
+		free = max(free, array.right+1)
+	}
 	merged, _ := s.book.GetMergeCells(s.Name, true) // Save reports an error
 	for _, area := range merged {
 		left, _, _ := excelize.CellNameToCoordinates(area.GetStartAxis())
@@ -169,15 +266,14 @@ func (s *Sheet) Headings(row int) []string {
 	}
 	const maxHidden = 100 // some hide all the rest
 	for column := free; column < free+maxHidden; column++ {
-		name, _ := excelize.ColumnNumberToName(column + 1)
-		if isVisible, _ := s.book.GetColVisible(s.Name, name); isVisible {
+		if isVisible, _ := s.book.GetColVisible(s.Name, columnName(column)); isVisible {
 			free = column
 			break
 		}
 	}
 	cells := make([]string, free)
-	for column, stored := range s.Rows[row] {
-		cells[column], s.labels[address(row, column)] = s.Displayed(row, column), stored
+	for column := range s.Rows[row] {
+		cells[column], s.labels[address(row, column)] = s.Displayed(row, column), true
 	}
 	return cells
 }
@@ -185,7 +281,7 @@ func (s *Sheet) Headings(row int) []string {
 // Identifier is like Displayed, but a number has all of its digits. A format may only put something before them,
 // such as zeros.
 func (s *Sheet) Identifier(row, column int) string {
-	s.labels[address(row, column)] = s.Rows[row][column]
+	s.labels[address(row, column)] = true
 	value, displayed := s.value(row, column), s.Displayed(row, column)
 	kind, _ := s.book.GetCellType(s.Name, address(row, column))
 	isText := kind == excelize.CellTypeSharedString || kind == excelize.CellTypeInlineString
