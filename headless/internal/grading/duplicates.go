@@ -35,7 +35,9 @@ func (g *registry) plan(s *Student, valid []*upload) []job {
 // settle gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs must
 // have run.
 func (r *Results) settle(s *Student) {
-	isAnothers := func(j job) bool { return j.Owner == nil || j.studentKey() != s.jobs[0].studentKey() }
+	isAnothers := func(j job) bool { // an autograder gets one account's upload, even if it is not told whose
+		return j.isLinked || j.Owner == nil && !r.options.Autograder || j.studentKey() != s.jobs[0].studentKey()
+	}
 	switch {
 	case len(s.jobs) == 0:
 		s.setSources(slices.DeleteFunc(slices.Clone(s.uploads), (*upload).ignored)...)
@@ -73,9 +75,11 @@ func (r *Results) best(jobs []job) job {
 }
 
 func (r *Results) count(s *Student, j job) {
-	// Namesakes look alike in the list of scores. That problem is always a student's first.
-	if len(s.problems) > 0 && s.problems[0].Kind == Ambiguous && j.student.Status == Graded {
-		s.problems[0].advise(r.text("fileScore", "score", r.earned(j)))
+	// Files with the same name look alike in the list of scores. Being unmatched is always a student's first problem.
+	if len(s.problems) > 0 && j.student.Status == Graded {
+		if p := &s.problems[0]; (p.Kind == Ambiguous || p.Kind == NotOnRoster) && p.File == oneLine(j.Path) {
+			p.advise(r.text("fileScore", "score", r.earned(j)))
+		}
 	}
 	for _, p := range j.student.problems {
 		s.add(p)
@@ -107,9 +111,6 @@ func (r *Results) reportDuplicates(s *Student) {
 			s.report(Duplicate, j.Path, r.text("otherSpelling", "name", oneLine(j.submission.Student)))
 		default:
 			s.report(Duplicate, j.Path, r.text("duplicate", "count", len(s.jobs)))
-		}
-		if r.options.Autograder {
-			continue
 		}
 		if others := slices.Concat(scores[:i], scores[i+1:]); len(others) > 0 {
 			s.advise(r.text("duplicateScores", "name", oneLine(j.submission.Student), "score", scores[i],

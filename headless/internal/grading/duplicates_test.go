@@ -73,6 +73,7 @@ func TestDuplicatesShowTheirScores(t *testing.T) {
 		"the other file may be a namesake's")
 
 	options.Autograder = true
+	assert.Equal(t, map[string]string{"Ada": "3"}, outcomes(grade(t, options, files...)), "they are one upload")
 	assert.NotContains(t, string(grade(t, options, files...).Gradescope()), "3/3", "scores are hidden until published")
 }
 

@@ -135,3 +135,22 @@ func TestPathSettlesAnAccount(t *testing.T) {
 	assert.Equal(t, map[string]string{"Ada (1)": "- missing", "Ada (2)": "3"},
 		outcomes(grade(t, testOptions(t, roster, "File"), files...)))
 }
+
+func TestUnmatchedFilesShowTheirOwnScores(t *testing.T) {
+	halfway, finished := named("1", submit(t, "Ada", skipOffline)), named("2", submit(t, "Ada"))
+	problems := grade(t, testOptions(t, "Name\nBob\n"), halfway, finished).Problems
+	assert.Regexp(t, `Another file has the same name.* earns 2/3\.$`, problems[1].Message)
+	assert.Regexp(t, `Another file has the same name.* earns 3/3\.$`, problems[2].Message)
+
+	files := []lms.File{uploadedBy("Ada", halfway), uploadedBy("Ada", finished)}
+	ambiguous := grade(t, testOptions(t, "Name,ID\nAda,1\nAda,2\n"), files...).Problems[2]
+	assert.Equal(t, "Ada/1", ambiguous.File)
+	assert.NotContains(t, ambiguous.Message, "3/3")
+}
+
+func TestFamilyNamesAreSuggestedOnlyIfTheyAreWhole(t *testing.T) {
+	for roster, want := range map[string]bool{"Surname\nVan Dyke\n李娜\n": true, "Surname\nVan Dyke\n李\n": false} {
+		problems := grade(t, testOptions(t, roster), submit(t, "Van Dyke")).Problems
+		assert.Equal(t, want, strings.Contains(problems[len(problems)-1].Message, `--match-column "Surname"`), roster)
+	}
+}

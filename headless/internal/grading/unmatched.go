@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -47,6 +48,10 @@ func (g *registry) reportUnmatched() {
 				s.advise(g.text("closest", "students", g.labels(closest)))
 			}
 			s.advise(g.text("assignFile", "path", g.reference(u)))
+			s.advise(g.text("addAlias", "name", s.Name))
+		}
+		if u.Owner == nil && len(g.typedBy[exercise.NormalizeName(u.submission.Student)]) > 1 {
+			s.advise(g.text("sameName"))
 		}
 	}
 	for _, column := range slices.Sorted(maps.Keys(filesByColumn)) {

@@ -45,9 +45,9 @@ func TestUnclearHeaderIsAskedFor(t *testing.T) {
 		{"Name,Nickname,Role\nAda,,\nSiddharth,Sid,Student", RosterOptions{HeaderRow: 1}, "Ada Siddharth"},
 		{"Name,Group\nName,A\nBob,B", RosterOptions{HeaderRow: 1}, "Name Bob"},
 		{"Name,Prof. King\nCourse,CS1\nName,ID\nAda,1", RosterOptions{HeaderRow: 3}, "Ada"},
-		{"Nom,Groupe\nAda,A\nSid,B\nBob,C", RosterOptions{1, []string{"Nom"}}, "Ada Sid Bob"},
-		{"Nom,Rôle\n\nAda,Student\nBob,Invité", RosterOptions{1, []string{"Nom"}}, "Ada Bob"},
-		{"Nom,Rôle\n\nAda,Student\nBob,Student", RosterOptions{1, []string{"Nom"}}, "Ada Bob"},
+		{"Nom,Groupe\nAda,A\nSid,B\nBob,C", RosterOptions{HeaderRow: 1, MatchColumns: []string{"Nom"}}, "Ada Sid Bob"},
+		{"Nom,Rôle\n\nAda,Student\nBob,Invité", RosterOptions{HeaderRow: 1, MatchColumns: []string{"Nom"}}, "Ada Bob"},
+		{"Nom,Rôle\n\nAda,Student\nBob,Student", RosterOptions{HeaderRow: 1, MatchColumns: []string{"Nom"}}, "Ada Bob"},
 	} {
 		_, err := ReadRoster(strings.NewReader(test.roster), RosterOptions{})
 		assert.ErrorContains(t, err, "--header-row N", test.roster)

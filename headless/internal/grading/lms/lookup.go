@@ -3,6 +3,7 @@ package lms
 // This file finds the row of a typed name or an LMS account.
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -91,6 +92,8 @@ type Mention struct {
 	Student int    // whose row it is in
 }
 
+var nameParts = regexp.MustCompile(`\p{Han}|[^\s\p{Han}]+`)
+
 // Mentions returns the cells that have the names in a directory, by the names' numbers. They establish nothing,
 // because the column may list lab partners.
 func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
@@ -100,7 +103,11 @@ func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
 		if len(r.headings.columns(r.headings[column])) > 1 {
 			name = columnLetter(column)
 		}
-		for i := 0; i < len(r.rows) && kind != firstName && kind != lastName; i++ {
+		isOneWord := func(row []string) bool { return len(nameParts.FindAllString(row[column], 2)) == 1 }
+		if (kind == firstName || kind == lastName) && slices.ContainsFunc(r.rows, isOneWord) {
+			continue // unless it has whole names after all
+		}
+		for i := range r.rows {
 			for _, number := range unmatched.matchName(r.rows[i][column]).numbers() {
 				mentions[number] = append(mentions[number], Mention{name, i})
 			}
