@@ -50,6 +50,9 @@ func (r *Results) compareWithRoster() {
 		message := r.text("hiddenGrades", "column", r.Column.Name())
 		r.Problems = append(r.Problems, Problem{Kind: HiddenGrades, File: gradebookFile, Message: oneLine(message)})
 	}
+	if roster != nil && roster.IsCalculatedManually() {
+		r.note("manualCalculation")
+	}
 	for i, s := range r.Students {
 		if s.Status != Graded {
 			continue

@@ -57,11 +57,25 @@ func (r *Roster) Column(choice, title string) (c Column, err error) {
 		c.letter = columnLetter(index)
 	} else {
 		c, err = r.columnTitled(cmp.Or(choice, title))
+		c = r.besideTable(c)
 	}
 	if err == nil && r.sheet != nil { // so that nobody waits for the grading to find out
 		_, err = r.sheet.Save(r.edit(c, Scores{}))
 	}
 	return c, err
+}
+
+// besideTable moves a new column up to the students' table or filter, if there is an empty one before any notes.
+func (r *Roster) besideTable(c Column) Column {
+	if r.sheet == nil || !c.New {
+		return c
+	}
+	if index, ok := r.sheet.ColumnBeside(r.edit(c, Scores{})); ok {
+		if beside, err := r.columnAt(index, c.Heading); err == nil && beside.New {
+			return beside
+		}
+	}
+	return c
 }
 
 // columnAt returns a new column with the title if the one at the index is empty.
@@ -71,7 +85,7 @@ func (r *Roster) columnAt(index int, title string) (Column, error) {
 		return Column{}, fmt.Errorf("a Moodle worksheet takes scores only in column %s (omit --column)",
 			columnLetter(r.worksheet.grade))
 	case index > len(r.header):
-		return Column{}, fmt.Errorf("there is no column %s (the first free one is --column %s)",
+		return Column{}, fmt.Errorf("there is no column %s (the one after the last is --column %s)",
 			columnLetter(index), columnLetter(len(r.header)))
 	case index == len(r.header):
 		return r.newColumn(index, title), nil

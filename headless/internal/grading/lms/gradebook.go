@@ -90,6 +90,9 @@ func (r *Roster) Workbook(target Column, scores Scores) ([]byte, error) {
 	return data, r.Refusal(err)
 }
 
+// IsCalculatedManually reports whether the roster is a workbook whose totals do not follow new scores on their own.
+func (r *Roster) IsCalculatedManually() bool { return r.sheet != nil && r.sheet.IsCalculatedManually() }
+
 func (r *Roster) edit(target Column, scores Scores) workbook.Edit {
 	values := map[int]any{}
 	if target.New && r.pointsPossible > 0 {

@@ -215,7 +215,7 @@ func TestGradebookRejectsUnsuitableColumns(t *testing.T) {
 	assert.EqualError(t, err,
 		`columns "Lab (1)" and "Lab (2)" match "Lab" (choose one with --column B:B or --column C:C)`)
 	for choice, want := range map[string]string{
-		"Name": "identifies students", "A:A": "identifies students", "E:E": "the first free one is --column D:D",
+		"Name": "identifies students", "A:A": "identifies students", "E:E": "after the last is --column D:D",
 	} {
 		_, err = roster.Column(choice, "Lab")
 		assert.ErrorContains(t, err, want)

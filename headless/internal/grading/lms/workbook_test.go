@@ -246,16 +246,30 @@ func TestNewColumnThatCannotJoinIsRefused(t *testing.T) {
 	book := classWithTables(t, "A1:B3")
 	require.NoError(t, book.SetCellValue(sheet, "E2", "a note"))
 	r := parseRoster(t, saved(t, book))
-	_, err := r.Column("", "Lab")
+	_, err := r.Column("F:F", "Lab")
 	assert.ErrorContains(t, err, `F:F cannot join the table "Table1" (A1:B3), because it would not be next to`)
 	_, err = r.Column("C:C", "quiz")
 	assert.ErrorContains(t, err, `already has a column "quiz"`)
-	_, err = r.Column("C:C", "Lab")
-	assert.NoError(t, err)
+	filled, _ := withScores(t, r, map[int]int{0: 2})
+	assert.Equal(t, []string{"Lab", "2"}, contentsOf(t, filled, "C1", "C2"), "by default, it goes before the note")
+
+	require.NoError(t, book.SetCellValue(sheet, "C3", "another"))
+	_, err = parseRoster(t, saved(t, book)).Column("", "Lab")
+	assert.ErrorContains(t, err, "F:F cannot join")
 
 	// Sorting a table without students moves none.
 	book, _ = withScores(t, parseRoster(t, saved(t, classWithTables(t, "B1:B3"))), nil)
 	assert.NotContains(t, partOf(book, tablePart), "Lab")
+}
+
+func TestTableBelowTheListIsJoinedOnlyIfItGetsScores(t *testing.T) {
+	book := newWorkbook(t, []any{"Name", "ID", "Quiz"}, []any{"Ada", 1}, nil, []any{"Grade", "From"}, []any{"A", 90})
+	require.NoError(t, book.AddTable(sheet, &excelize.Table{Range: "A4:B5"}))
+	r := parseRoster(t, saved(t, book))
+	book, _ = withScores(t, r, map[int]int{0: 2})
+	assert.Equal(t, []string{"Lab", "2"}, contentsOf(t, book, "D1", "D2"))
+	_, err := r.Workbook(labColumn(t, r), Scores{MaxPoints: 3, Points: map[int]int{2: 2}})
+	assert.ErrorContains(t, err, "cannot join")
 }
 
 func TestCalculationSettingsAreKept(t *testing.T) {

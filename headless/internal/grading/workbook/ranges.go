@@ -157,8 +157,21 @@ func (s *Sheet) toJoin(e Edit) []sortable {
 		// A filter that has only the headings extends to the rows below them.
 		hasStudents := t.Area.hasRows(e.HeaderRow, slices.Max(e.Rows)) &&
 			slices.ContainsFunc(e.Labels, t.Area.hasColumn)
+		if slices.Contains(e.Rows, t.Area.top) { // its headings are not the list's, so it may be a grading scale
+			isScored := func(row int) bool { return t.Area.hasRows(row, row) && e.Values[row] != nil }
+			hasStudents = hasStudents && slices.ContainsFunc(e.Rows, isScored)
+		}
 		return !e.IsNew || !hasStudents || t.Area.hasColumn(e.Column)
 	})
+}
+
+// ColumnBeside returns the visible column just after a table or filter that a new column must join.
+func (s *Sheet) ColumnBeside(e Edit) (column int, ok bool) {
+	if joined := s.toJoin(e); len(joined) > 0 {
+		column = joined[0].Area.right + 1
+		ok, _ = s.book.GetColVisible(s.Name, columnName(column))
+	}
+	return column, ok
 }
 
 // checkJoin fails if a new column cannot become the last one of a table or filter.

@@ -154,6 +154,11 @@ func (s *Sheet) Dependents(e Edit) (map[int]string, error) {
 	return changed, nil
 }
 
+// IsCalculatedManually reports whether formulas keep their results until the instructor asks for new ones.
+func (s *Sheet) IsCalculatedManually() bool {
+	return s.book.WorkBook.CalcPr != nil && s.book.WorkBook.CalcPr.CalcMode == "manual"
+}
+
 // savedResult captures a cell up to the end of its formula, and its address. It matches the saved value too.
 var savedResult = regexp.MustCompile(`(<c [^>]*?\br="(\w+)"[^>]*>\s*<f\b[^>]*(?:/>|>[^<]*</f>))\s*<v\b[^>]*>[^<]*</v>`)
 
@@ -162,7 +167,7 @@ var savedResult = regexp.MustCompile(`(<c [^>]*?\br="(\w+)"[^>]*>\s*<f\b[^>]*(?:
 // be read again without a spreadsheet.
 func (s *Sheet) recalculateOnLoad(labels map[string]bool) error {
 	settings := s.book.WorkBook.CalcPr
-	if settings != nil && settings.CalcMode == "manual" {
+	if s.IsCalculatedManually() {
 		return nil // nothing would replace the results until the instructor asks for it
 	}
 	for name, content := range s.book.Pkg.Range {
