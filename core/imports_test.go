@@ -21,7 +21,7 @@ import (
 
 // layers lists the top-level folders of core. A package may import its own layer and earlier ones.
 var layers = []string{
-	"input", "zk", "kafka", "locale", "trace", "kafkalog", "dump", "sim",
+	"locale", "input", "zk", "kafka", "trace", "kafkalog", "dump", "sim",
 	"explain", "scenario", "diagnosis", "course",
 }
 

@@ -21,13 +21,16 @@ import (
 )
 
 // Each loader has its own variable, so that the linker drops the files of those that a binary never
-// calls. The WASM binary calls only Load.
+// calls. The WASM binary needs neither the events nor the user interface.
 var (
 	//go:embed catalogs/common.* catalogs/lesson.* catalogs/logs.*
 	//go:embed catalogs/scene.* catalogs/panels.* catalogs/time.* catalogs/narration.*
 	//go:embed catalogs/realtime.* catalogs/clients.* catalogs/controlleronly.* catalogs/terminal.*
 	//go:embed catalogs/dump.* catalogs/diagnosis.* catalogs/exercise.* catalogs/grading.* catalogs/modelcheck.*
 	coreFiles embed.FS
+
+	//go:embed catalogs/errors.*
+	errorFiles embed.FS
 
 	//go:embed catalogs/events.*
 	eventFiles embed.FS

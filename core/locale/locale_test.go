@@ -49,7 +49,7 @@ func TestLanguagesHaveTheSameKeysAndPlaceholders(t *testing.T) {
 
 func TestEveryTopicIsEmbedded(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
-		embedded := map[string]string{}
+		embedded := maps.Clone(errorCatalog(language).templates)
 		for _, loader := range []func(string) (*Catalog, error){Load, LoadEvents, LoadUI} {
 			catalog, err := loader(language)
 			require.NoError(t, err)
