@@ -147,7 +147,7 @@ func (e *Evaluator) Value(expression string, index int) string {
 
 // Explain returns an expression followed by the values of its paths after an event.
 func (e *Evaluator) Explain(expression string, index int) string {
-	return expression + mustParse(expression).Explain(e.Scope(index))
+	return expression + mustParse(expression).Explain(e.Scope(index)).String()
 }
 
 // ExplainNoMatch returns a condition for which Find has failed, followed by its last earlier match or

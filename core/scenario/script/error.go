@@ -9,7 +9,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	textwidth "golang.org/x/text/width"
+
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/locale"
 )
 
 // This file builds and formats syntax errors, with an excerpt of the offending script line.
@@ -20,12 +23,13 @@ type Error struct {
 	Line, Col int    // 1-based; Col counts runes
 	Source    string // the offending line
 	Width     int    // number of runes to underline, at least 1
-	Message   string
+	Message   string // in English; see SetMessage and MessageText
 	// UnknownCommand is the first word of the line, if no command starts with it. It is the first two, as in
 	// "topic list", if they stand for a command that starts differently.
 	UnknownCommand string
 
-	closer string // the quote or heredoc delimiter that a later line could still supply
+	message *locale.Message
+	closer  string // the quote or heredoc delimiter that a later line could still supply
 }
 
 // A long line is cut to excerptWidth runes, starting at most excerptLead runes before the error.
@@ -34,15 +38,30 @@ const (
 	excerptWidth = 160
 )
 
-// Error returns the position and message, followed by the source line with the error underlined.
-func (e *Error) Error() string {
+// SetMessage replaces the message in every language.
+func (e *Error) SetMessage(message *locale.Message) { e.message, e.Message = message, message.Error() }
+
+// MessageText returns the message alone in a language. One that was assigned to Message has only that text.
+func (e *Error) MessageText(language string) string {
+	if e.message == nil || e.message.Error() != e.Message {
+		return e.Message
+	}
+	return e.message.Text(language)
+}
+
+// Error returns the English text.
+func (e *Error) Error() string { return e.Text("en") }
+
+// Text returns the position and message, followed by the source line with the error underlined.
+func (e *Error) Text(language string) string {
 	position := fmt.Sprintf("%d:%d", e.Line, e.Col)
 	if e.File != "" {
 		position = e.File + ":" + position
 	}
 	source, before, width := e.excerpt()
-	underline := strings.Repeat(" ", before) + strings.Repeat("^", width)
-	return fmt.Sprintf("%s: %s\n    %s\n    %s", position, clip(e.Message), source, underline)
+	underline := strings.Repeat(" ", columns(source, 0, before)) +
+		strings.Repeat("^", max(1, columns(source, before, before+width)))
+	return fmt.Sprintf("%s: %s\n    %s\n    %s", position, clip(e.MessageText(language)), source, underline)
 }
 
 // excerpt returns the source line, shortened if necessary, with the offset and width of the
@@ -64,6 +83,20 @@ func (e *Error) excerpt() (source string, before, width int) {
 	}
 	before -= from
 	return head + string(text[from:to]) + tail, before + len([]rune(head)), max(1, min(width, excerptWidth-before))
+}
+
+// columns returns the width in a terminal of the runes of text in the range [from, to), which may go past its end.
+func columns(text string, from, to int) int {
+	runes, n := []rune(text), to-from
+	for _, r := range runes[min(from, len(runes)):min(to, len(runes))] {
+		switch kind := textwidth.LookupRune(r).Kind(); {
+		case unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf): // combining marks and zero-width characters
+			n--
+		case kind == textwidth.EastAsianWide || kind == textwidth.EastAsianFullwidth:
+			n++
+		}
+	}
+	return n
 }
 
 // printable replaces control characters with spaces, so that input cannot send escape sequences to

@@ -11,11 +11,29 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
-// Explain returns the value of each path in the expression, without secrets. Each is on a new,
-// indented line, so the result can be appended to an error message.
-func (e *Expr) Explain(scope *Scope) string {
+// Explanation lists the values that an expression reads, as in "broker[0].up is false".
+type Explanation []pathValue
+
+type pathValue struct{ path, value string }
+
+// Text puts each value on a new, indented line, so the result can be appended to an error message.
+func (x Explanation) Text(language string) string {
+	var b strings.Builder
+	for _, v := range x {
+		line := locale.NewMessage("expr.valueIs", "path", v.path, "value", v.value).Text(language)
+		b.WriteString("\n    " + strings.Map(printable, line))
+	}
+	return b.String()
+}
+
+// String returns the English text.
+func (x Explanation) String() string { return x.Text("en") }
+
+// Explain returns the value of each path in the expression, without secrets.
+func (e *Expr) Explain(scope *Scope) Explanation {
 	safe := *scope
 	if scope.Now != nil && !scope.IsPublic {
 		safe.Now = redacted{scope.Now}
@@ -27,23 +45,23 @@ func (e *Expr) Explain(scope *Scope) string {
 		event := *scope.Event
 		event.Data, safe.Event = events.MapText(event.Data, redact.Text), &event
 	}
-	var lines []string
+	var lines Explanation
 	var visit func(n node)
 	visit = func(n node) {
-		var line string
+		var line pathValue
 		switch n := n.(type) {
 		case *pathNode:
 			value := n.eval(&safe)
 			if value == nil && n.eval(scope) != nil { // it is inside a secret
 				value = redact.Placeholder
 			}
-			line = n.text + " is " + formatValue(value)
+			line = pathValue{n.text, formatValue(value)}
 		case *callNode:
 			if n.name == "count" {
-				line = "count(" + n.path.text + ") is " + formatValue(n.eval(scope))
+				line = pathValue{"count(" + n.path.text + ")", formatValue(n.eval(scope))}
 			}
 		}
-		if line = "\n    " + strings.Map(printable, line); line != "\n    " && !slices.Contains(lines, line) {
+		if line.path != "" && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 		for _, child := range children(n) {
@@ -51,7 +69,7 @@ func (e *Expr) Explain(scope *Scope) string {
 		}
 	}
 	visit(e.root)
-	return strings.Join(lines, "")
+	return lines
 }
 
 // Progress returns how many of the conditions in "A and B and ..." are true before the first false

@@ -65,7 +65,7 @@ func (in *invocation) awaitCondition(timeout time.Duration) (err error) {
 func (in *invocation) evaluate() (holds bool, values string, err error) {
 	if !in.cluster.Recorder.inspect(func(doc *trace.Document) {
 		scope := script.Snapshot(doc)
-		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope)
+		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope).String()
 	}) {
 		err = errors.New("expressions need the trace, which is off for this cluster")
 	}
