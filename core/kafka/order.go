@@ -2,9 +2,10 @@ package kafka
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
+
+	"controllerscope/core/locale"
 )
 
 // This file decides the order in which the controller visits topics, partitions and replicas. It
@@ -39,7 +40,7 @@ func ParseOrder(s string) (Order, error) {
 	case "scala":
 		return Scala, nil
 	}
-	return Sorted, fmt.Errorf("invalid order %q (want sorted or scala)", s)
+	return Sorted, locale.NewMessage("sim.invalidOrder", "order", locale.Quoted(s))
 }
 
 // PartitionSet returns partitions in the order of an immutable Set.

@@ -2,8 +2,8 @@ package scenario
 
 import (
 	"cmp"
-	"errors"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -32,14 +32,14 @@ var assertionCommands = []command{
 	},
 }
 
-var errNotRecorded = errors.New("expressions cannot be used in a setup or an unrecorded run")
+var errNotRecorded = locale.NewMessage("command.notRecorded")
 
 func (r *Run) expect(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
 	if scope := r.Scope(); !line.Expr.True(scope) {
-		return r.failure(line, scope.Event, "expression is false")
+		return r.failure(line, scope.Event, locale.NewMessage("command.expectFailed"))
 	}
 	return nil
 }
@@ -50,7 +50,7 @@ func (r *Run) never(line *script.Line) error {
 		return errNotRecorded
 	}
 	if line.Expr.True(r.Scope()) {
-		return r.failure(line, nil, "expression is already true")
+		return r.failure(line, nil, locale.NewMessage("command.neverAlreadyTrue"))
 	}
 	r.nevers = append(r.nevers, line)
 	return nil
@@ -58,7 +58,7 @@ func (r *Run) never(line *script.Line) error {
 
 func (r *Run) checkRecovery(*script.Line) error {
 	if r.recorder == nil {
-		return errors.New("recovery cannot be checked in a setup or an unrecorded run")
+		return locale.NewMessage("command.recoveryNotRecorded")
 	}
 	return r.CheckLiveness()
 }

@@ -2,11 +2,11 @@ package scenario
 
 import (
 	"cmp"
-	"errors"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -79,7 +79,7 @@ var brokerCommands = []command{
 		help:   "Crashes broker N, and each of its logs loses its last COUNT records.",
 		run: func(r *Run, line *script.Line) error {
 			if line.Int("COUNT") < 0 {
-				return errors.New("the record count must not be negative")
+				return locale.NewMessage("command.negativeRecordCount")
 			}
 			return r.simulation.LosePower(brokerOf(line), line.Int("COUNT"))
 		},
@@ -168,7 +168,7 @@ func (r *Run) CanBounce(id kafka.BrokerID) error {
 	}
 	controller := r.simulation.ActiveController()
 	if controller == kafka.NoBroker || controller == id {
-		return errors.New("a bounce requires another broker to be the active controller")
+		return locale.NewMessage("command.bounceNeedsController")
 	}
 	return r.simulation.CanPause(controller)
 }

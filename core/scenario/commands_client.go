@@ -1,8 +1,7 @@
 package scenario
 
 import (
-	"fmt"
-
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
@@ -99,7 +98,7 @@ func clientOp(op zk.Op) handler {
 func (r *Run) registerHandler(line *script.Line) error {
 	kind := line.Text("children|node")
 	if kind != "children" && kind != "node" {
-		return fmt.Errorf("invalid handler type %q (want children or node)", kind)
+		return locale.NewMessage("command.invalidHandler", "type", locale.Quoted(kind))
 	}
 	return r.simulation.RegisterClientHandler(line.Text("NAME"), line.Text("PATH"), kind == "children")
 }

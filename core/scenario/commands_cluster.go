@@ -1,12 +1,11 @@
 package scenario
 
 import (
-	"errors"
-	"fmt"
 	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/scenario/spelling"
 	"controllerscope/core/sim"
@@ -34,10 +33,10 @@ const maxLogDirs = 100
 // logdirs=1,2,1".
 func (r *Run) defineCluster(line *script.Line) error {
 	if r.inputs.Tree != "" {
-		return errors.New("the dump defines the cluster, and its live brokers are already running; remove this line")
+		return locale.NewMessage("command.clusterFromDump")
 	}
 	if r.simulation != nil {
-		return errors.New("the cluster is already defined; cluster must be the first command")
+		return locale.NewMessage("command.clusterDefined")
 	}
 	setup, err := ClusterSetup(line)
 	if servers, given := line.Option("servers"); given && err == nil {
@@ -63,7 +62,7 @@ func ClusterSetup(line *script.Line) (sim.Setup, error) {
 			for _, word := range SplitNumbers(option.Value) {
 				id, err := strconv.ParseInt(word, 10, 32)
 				if err != nil || id < 0 {
-					return setup, fmt.Errorf("invalid broker ID %q (want a list such as brokers=0,1,2)", word)
+					return setup, locale.NewMessage("command.invalidBrokerList", "broker", locale.Quoted(word))
 				}
 				setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: kafka.BrokerID(id)})
 			}
@@ -77,19 +76,19 @@ func ClusterSetup(line *script.Line) (sim.Setup, error) {
 		}
 	}
 	if len(racks) > 0 && len(racks) != len(setup.Brokers) {
-		return setup, fmt.Errorf("got %d racks for %d brokers (want one per broker)", len(racks), len(setup.Brokers))
+		return setup, locale.NewMessage("command.rackCount", "racks", len(racks), "brokers", len(setup.Brokers))
 	}
 	for i := range racks {
 		setup.Brokers[i].Rack = racks[i]
 	}
 	if len(dirs) > 0 && len(dirs) != len(setup.Brokers) {
-		return setup, fmt.Errorf("got %d logdirs values for %d brokers (want one per broker)",
-			len(dirs), len(setup.Brokers))
+		return setup, locale.NewMessage("command.logDirValues", "values", len(dirs), "brokers", len(setup.Brokers))
 	}
 	for i, word := range dirs {
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 1 || n > maxLogDirs {
-			return setup, fmt.Errorf("invalid log directory count %q (want 1 to %d)", word, maxLogDirs)
+			return setup, locale.NewMessage("command.invalidLogDirCount",
+				"value", locale.Quoted(word), "max", maxLogDirs)
 		}
 		setup.Brokers[i].LogDirs = n
 	}
@@ -110,7 +109,7 @@ func (r *Run) createSimulation(setup sim.Setup) error {
 	seen := map[kafka.BrokerID]bool{}
 	for _, b := range setup.Brokers {
 		if seen[b.ID] {
-			return fmt.Errorf("duplicate broker ID %d", b.ID)
+			return locale.NewMessage("command.duplicateBroker", "broker", b.ID)
 		}
 		seen[b.ID] = true
 	}
@@ -122,18 +121,18 @@ func (r *Run) createSimulation(setup sim.Setup) error {
 func (r *Run) useEnsemble(word string) error {
 	servers, err := strconv.Atoi(word)
 	if err != nil || servers < 1 || servers > 7 || servers%2 == 0 {
-		return fmt.Errorf("invalid ensemble size %q (want 1, 3, 5 or 7)", word)
+		return locale.NewMessage("command.invalidEnsembleSize", "size", locale.Quoted(word))
 	}
 	if servers == 1 {
 		return nil
 	}
 	emulator, ok := r.options.Store.(interface{ Ensemble(servers int) zk.Ensemble })
 	if !ok {
-		return fmt.Errorf("servers=%d requires the ZooKeeper emulator", servers)
+		return locale.NewMessage("command.serversNeedEmulator", "servers", servers)
 	}
 	ensemble := emulator.Ensemble(servers)
 	if ensemble == nil {
-		return fmt.Errorf("servers=%d requires an unused ZooKeeper emulator", servers)
+		return locale.NewMessage("command.serversNeedUnusedEmulator", "servers", servers)
 	}
 	r.options.Store = ensemble
 	return nil

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk"
 )
@@ -50,7 +50,7 @@ func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error)
 		} else if id, err := strconv.ParseUint(option.Value, 10, 31); err == nil {
 			to = kafka.BrokerID(id)
 		} else {
-			return AdminRequest{}, fmt.Errorf("invalid broker ID %q", option.Value)
+			return AdminRequest{}, locale.NewMessage("command.invalidBroker", "broker", locale.Quoted(option.Value))
 		}
 	}
 	for _, key := range line.All("K") {
@@ -68,7 +68,7 @@ func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error)
 		} else if id, err := strconv.ParseInt(name, 10, 32); err == nil {
 			to = kafka.BrokerID(id)
 		} else {
-			return AdminRequest{}, fmt.Errorf("invalid broker ID %q (want a number or <default>)", name)
+			return AdminRequest{}, locale.NewMessage("command.invalidBrokerEntity", "broker", locale.Quoted(name))
 		}
 	}
 	resources := []request.AlterConfigs{{Type: entityType, Name: name, Ops: ops}}
@@ -83,7 +83,7 @@ func alterQuotasRequest(to kafka.BrokerID, entity string, ops []request.ConfigOp
 			var ok bool
 			if quota.Value, ok = configdef.Double(op.Value); !ok {
 				// The value may be a SCRAM credential, so the error does not quote it.
-				return AdminRequest{}, fmt.Errorf("the value of quota %s is not a number", op.Key)
+				return AdminRequest{}, locale.NewMessage("command.invalidQuota", "key", op.Key)
 			}
 		}
 		entry.Ops = append(entry.Ops, quota)

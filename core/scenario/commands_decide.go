@@ -1,13 +1,13 @@
 package scenario
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -73,7 +73,7 @@ type decisions struct {
 func decide(add func(*decisions, *script.Line)) handler {
 	return func(r *Run, line *script.Line) error {
 		if r.answers != nil {
-			return errors.New("not allowed while a student's rule decides")
+			return locale.NewMessage("command.ruleDecides")
 		}
 		add(&r.decisions, line)
 		r.applyDecisions()

@@ -3,7 +3,6 @@ package scenario
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/producer"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -50,12 +50,12 @@ func (r *Run) startProducer(line *script.Line) error {
 	every := cmp.Or(props["every"], "1s")
 	everyMS, ok := script.ParseDuration(every)
 	if !ok || everyMS < minIntervalMS {
-		return fmt.Errorf("invalid interval %q (want at least %dms, as in every=500ms)", every, minIntervalMS)
+		return locale.NewMessage("command.invalidInterval", "interval", locale.Quoted(every), "min", minIntervalMS)
 	}
 	delete(props, "every")
 	config, err := producer.ParseConfig(props)
 	if errors.Is(err, producer.ErrUnsupportedConfig) {
-		return fmt.Errorf("%w; every=TIME sets the interval", err)
+		return locale.NewMessage("command.intervalHint", "error", err)
 	} else if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 		r.Records = n.Int
 	}
 	if r.Records < 1 || r.Records > maxRecords {
-		return AdminRequest{}, fmt.Errorf("invalid record count %d (want 1 to %d)", r.Records, maxRecords)
+		return AdminRequest{}, locale.NewMessage("command.invalidRecordCount", "records", r.Records, "max", maxRecords)
 	}
 	to, options := s.Leader(r.TopicPartition), OptionsOf(line)
 	for _, key := range slices.Sorted(maps.Keys(options)) {
@@ -100,9 +100,9 @@ func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 		case key == "acks":
 			r.Acks, err = producer.ParseAcks(options[key])
 		case key != "broker":
-			err = fmt.Errorf("unknown option %q (want acks or broker)", key)
+			err = locale.NewMessage("command.unknownProduceOption", "option", locale.Quoted(key))
 		case idErr != nil:
-			err = fmt.Errorf("invalid broker ID %q", options[key])
+			err = locale.NewMessage("command.invalidBroker", "broker", locale.Quoted(options[key]))
 		default:
 			to = kafka.BrokerID(id)
 		}

@@ -1,10 +1,9 @@
 package scenario
 
 import (
-	"errors"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -122,7 +121,7 @@ func leaderAndIsrRequest(s ClusterState, line *script.Line) (AdminRequest, error
 	arg, _ := line.Arg("T-P")
 	replicas, controllerEpoch := brokersOf(list), int32(line.Int("CONTROLLER-EPOCH"))
 	if len(replicas) == 0 {
-		return AdminRequest{}, errors.New("list at least one replica")
+		return AdminRequest{}, locale.NewMessage("command.noReplicas")
 	}
 	req := request.LeaderAndIsr{
 		Control: request.Control{ControllerID: kafka.NoBroker, ControllerEpoch: controllerEpoch, BrokerEpoch: epoch},

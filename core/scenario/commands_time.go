@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -178,9 +179,9 @@ func (r *Run) untilTrue(line *script.Line) error {
 		return err
 	}
 	if !r.reached && !r.aborted() {
-		reason := "expression never became true; the simulation is idle at " + r.simulation.Summary()
+		reason := locale.NewMessage("command.untilIdle", "summary", r.simulation.Summary())
 		if len(r.simulation.Producers()) > 0 {
-			reason = fmt.Sprintf("expression did not become true in %d more minutes of writing", maxProducingMS/60_000)
+			reason = locale.NewMessage("command.untilWhileWriting", "minutes", maxProducingMS/60_000)
 		}
 		return r.failure(line, nil, reason)
 	}

@@ -1,13 +1,12 @@
 package scenario
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
 
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -79,7 +78,7 @@ type Files map[string]string
 // ToolCommand returns the tool invocation on a line, with its own copy of the files.
 func (f Files) ToolCommand(line *script.Line) (tools.Command, error) {
 	if line.Shell.Output != "" {
-		return tools.Command{}, errors.New("cannot redirect a tool's output; define the file with cat > FILE <<EOF")
+		return tools.Command{}, locale.NewMessage("command.toolRedirect")
 	}
 	files := map[string]string{}
 	maps.Copy(files, f)
@@ -95,10 +94,10 @@ func (f Files) Cat(line *script.Line) error {
 		return nil
 	}
 	if shell.Output != "" || len(shell.Args) != 1 {
-		return errors.New("usage: cat > FILE <<EOF")
+		return locale.NewMessage("command.catUsage")
 	}
 	if _, found := f[path.Clean(shell.Args[0])]; !found {
-		return fmt.Errorf("no such file; define it with cat > %s <<EOF", shell.Args[0])
+		return locale.NewMessage("command.noSuchFile", "file", shell.Args[0])
 	}
 	return nil
 }

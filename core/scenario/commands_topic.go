@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"errors"
 	"math"
 	"regexp"
 	"strconv"
@@ -9,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -132,7 +132,7 @@ func electLeadersRequest(_ ClusterState, line *script.Line) (AdminRequest, error
 	args := line.All("T-P|*")
 	for _, arg := range args {
 		if arg.Kind == script.All && len(args) > 1 {
-			return AdminRequest{}, errors.New("* cannot be combined with other partitions")
+			return AdminRequest{}, locale.NewMessage("command.wildcardWithPartitions")
 		}
 		if arg.Kind != script.All {
 			r.Partitions = append(r.Partitions, partitionOf(arg))

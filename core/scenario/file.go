@@ -13,11 +13,11 @@ package scenario
 // Without #@end-setup, the setup would be traced, and event.index would count its events too.
 
 import (
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
@@ -68,22 +68,23 @@ func ReadFile(name, text string) (Inputs, error) {
 		if len(words) == 0 || words[0] != seedDirective && words[0] != endSetupDirective {
 			continue
 		}
-		invalid := func(format string, args ...any) (Inputs, error) {
-			return Inputs{}, fmt.Errorf("%s:%d: %s: %s", name, line.Number, words[0], fmt.Sprintf(format, args...))
+		invalid := func(problem error) (Inputs, error) {
+			return Inputs{}, locale.At(fmt.Sprintf("%s:%d: %s", name, line.Number, words[0]), problem)
 		}
 		argument := strings.Join(words[1:], " ")
 		switch {
 		case seen[words[0]]:
-			return invalid("duplicate directive")
+			return invalid(locale.NewMessage("command.duplicateDirective"))
 		case words[0] == endSetupDirective && argument != "":
-			return invalid("unexpected argument %q", argument)
+			return invalid(locale.NewMessage("command.directiveArgument", "argument", locale.Quoted(argument)))
 		case words[0] == endSetupDirective:
 			inputs.Setup, inputs.setupOffset = strings.Join(lines[setupStart:line.Number-1], ""), setupStart
 		case hasCommand || seen[endSetupDirective]:
-			return invalid("must come before all commands and %s", endSetupDirective)
+			return invalid(locale.NewMessage("command.lateDirective", "directive", endSetupDirective))
 		default:
 			if inputs.Seed, err = strconv.ParseUint(argument, 10, 64); err != nil || inputs.Seed > trace.MaxSeed {
-				return invalid("invalid seed %q (want 0 to %d)", argument, trace.MaxSeed)
+				return invalid(locale.NewMessage("command.invalidSeed",
+					"seed", locale.Quoted(argument), "max", uint64(trace.MaxSeed)))
 			}
 			setupStart = line.Number
 		}
@@ -97,7 +98,7 @@ func ReadFile(name, text string) (Inputs, error) {
 func (in Inputs) Parse() (setup, parsed *script.Script, err error) {
 	setup, errSetup := parseAt(in.Name+" setup", in.setupOffset, in.Setup)
 	parsed, errScript := parseAt(in.Name, in.scriptOffset, in.Script)
-	return setup, parsed, errors.Join(errSetup, errScript)
+	return setup, parsed, locale.Join(errSetup, errScript)
 }
 
 // parseAt parses a part of a file that begins after offset lines.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -17,7 +18,7 @@ import (
 // after the last of them.
 func (r *Run) At(i int) (Inputs, error) {
 	if i < -1 || i >= r.EventCount() {
-		return Inputs{}, fmt.Errorf("no trace event %d; the run has %d", i, r.EventCount())
+		return Inputs{}, locale.NewMessage("command.unknownEvent", "index", i, "events", r.EventCount())
 	}
 	out := r.inputs
 	out.Script = r.scriptThrough(i)

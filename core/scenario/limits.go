@@ -5,13 +5,13 @@ package scenario
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
 	"strconv"
 
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -24,8 +24,11 @@ const RecordedActionLimit = 400_000
 // EventLimitError ends a run whose trace has grown beyond Options.MaxEvents, which is its value.
 type EventLimitError int
 
-func (e EventLimitError) Error() string {
-	return fmt.Sprintf("more than %d trace events; use a shorter script or raise the limit", int(e))
+func (e EventLimitError) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e EventLimitError) Text(language string) string {
+	return locale.NewMessage("command.eventLimit", "limit", int(e)).Text(language)
 }
 
 // isOverLimit reports whether err is about one of the limits.

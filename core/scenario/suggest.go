@@ -15,7 +15,7 @@ import (
 // scheduled work, such as message deliveries, that has not run yet.
 
 // Suggestion is a script command that an interactive user might run next. If it is not legal in the
-// current state, Reason explains why.
+// current state, Reason explains why. It is for programs and tests, so it is always in English.
 type Suggestion struct {
 	Line   string `json:"line"`
 	Legal  bool   `json:"legal"`

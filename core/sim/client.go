@@ -2,7 +2,6 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -11,6 +10,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
@@ -49,10 +49,9 @@ func (sim *Simulation) clientCommand(command events.UseClient, changes state.Cha
 func (sim *Simulation) OpenClient(name string) error {
 	switch {
 	case sim.clients[name] != nil:
-		return fmt.Errorf("client %s is already open; close it first", name)
+		return locale.NewMessage("sim.clientOpen", "name", name)
 	case !clientNamePattern.MatchString(name) || name == "admin":
-		return fmt.Errorf("invalid client name %q: use letters and digits, starting with a letter "+
-			"(admin is reserved)", name)
+		return locale.NewMessage("sim.invalidClientName", "name", locale.Quoted(name))
 	}
 	c := &client{proc: sim.newProcess(name, 0), eventCounts: map[string]int64{}, cache: map[string]cachedNode{}}
 	c.zk = zkclient.New(c.proc, connector{c.proc}, zkclient.Options{Client: name, TimeoutMS: clientTimeoutMS})
@@ -81,8 +80,7 @@ func (sim *Simulation) findClient(name string) (*client, error) {
 	if c := sim.clients[name]; c != nil {
 		return c, nil
 	}
-	return nil, fmt.Errorf("client %s is not open (open clients: %v); run client open %s", name,
-		slices.Sorted(maps.Keys(sim.clients)), name)
+	return nil, locale.NewMessage("sim.clientNotOpen", "name", name, "clients", slices.Sorted(maps.Keys(sim.clients)))
 }
 
 // RegisterClientHandler registers a handler for changes to a znode or its children. It sends no
@@ -202,7 +200,7 @@ func (s cachedNode) changes(client, znode string) state.Changes {
 func (sim *Simulation) PauseClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && c.proc.paused {
-		err = fmt.Errorf("client %s is already paused", name)
+		err = locale.NewMessage("sim.clientPaused", "name", name)
 	}
 	if err != nil {
 		return err
@@ -221,7 +219,7 @@ func (sim *Simulation) PauseClient(name string) error {
 func (sim *Simulation) ResumeClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && !c.proc.paused {
-		err = fmt.Errorf("client %s is not paused", name)
+		err = locale.NewMessage("sim.clientNotPaused", "name", name)
 	}
 	if err != nil {
 		return err
@@ -241,7 +239,7 @@ func (sim *Simulation) ResumeClient(name string) error {
 func (sim *Simulation) CloseClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && c.proc.paused {
-		err = fmt.Errorf("client %s is paused and cannot close its session; run client resume %s first", name, name)
+		err = locale.NewMessage("sim.closePausedClient", "name", name)
 	}
 	if err != nil {
 		return err

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -10,6 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Script commands that control brokers, their ZooKeeper sessions and the clock.
@@ -35,14 +34,14 @@ func (sim *Simulation) findMachine(id kafka.BrokerID) (*machine, error) {
 	if m := sim.brokers[id]; m != nil {
 		return m, nil
 	}
-	return nil, fmt.Errorf("no broker %d; the cluster has %v", id, sim.Brokers())
+	return nil, locale.NewMessage("sim.unknownBroker", "broker", id, "brokers", sim.Brokers())
 }
 
 // runningBroker is like findMachine, but also fails if the broker is not running.
 func (sim *Simulation) runningBroker(id kafka.BrokerID) (*machine, error) {
 	m, err := sim.findMachine(id)
 	if err == nil && m.server == nil {
-		err = fmt.Errorf("broker %d is not running; start it first", id)
+		err = locale.NewMessage("sim.brokerNotRunning", "broker", id)
 	}
 	return m, err
 }
@@ -215,7 +214,7 @@ func (sim *Simulation) HealSession(id kafka.BrokerID) error {
 		return err
 	}
 	if sim.Isolated(id) {
-		return fmt.Errorf(`broker %d is isolated; use "broker reconnect %[1]d"`, id)
+		return locale.NewMessage("sim.reconnectIsolated", "broker", id)
 	}
 	s.isCut = false
 	sim.command(brokerEvent(id, events.HealSession{Broker: id}), s.reconnect)
@@ -230,7 +229,7 @@ func (sim *Simulation) brokerSession(id kafka.BrokerID) (*session, error) {
 	if s := m.proc.session(); s != nil && s.id != 0 {
 		return s, nil
 	}
-	return nil, fmt.Errorf("broker %d has no ZooKeeper session yet; run until it has started", id)
+	return nil, locale.NewMessage("sim.noSession", "broker", id)
 }
 
 // LoseReply injects a fault into the next write to path by broker id: ZooKeeper applies the write,
@@ -248,7 +247,7 @@ func (sim *Simulation) LoseReply(id kafka.BrokerID, path string) error {
 // SetGuard enables or disables one of the Kafka 2.8.2 safety checks listed in env.Guards.
 func (sim *Simulation) SetGuard(name string, on bool) error {
 	if !slices.Contains(env.Guards(), name) {
-		return fmt.Errorf("unknown guard %s; available guards: %v", name, env.Guards())
+		return locale.NewMessage("sim.unknownGuard", "name", name, "guards", env.Guards())
 	}
 	sim.guards[name] = on
 	if !on {
@@ -265,7 +264,7 @@ func (sim *Simulation) SetGuard(name string, on bool) error {
 // SetFix enables or disables one of the fixes for Kafka 2.8.2 bugs listed in env.Fixes.
 func (sim *Simulation) SetFix(name string, on bool) error {
 	if !slices.Contains(env.Fixes(), name) {
-		return fmt.Errorf("unknown fix %s; available fixes: %v", name, env.Fixes())
+		return locale.NewMessage("sim.unknownFix", "name", name, "fixes", env.Fixes())
 	}
 	sim.fixes[name] = on
 	sim.command(env.TraceEvent{
@@ -276,7 +275,7 @@ func (sim *Simulation) SetFix(name string, on bool) error {
 	return nil
 }
 
-var errBackward = errors.New("cannot move time backward; use skew to change one broker's clock")
+var errBackward = locale.NewMessage("sim.timeBackward")
 
 // AdvanceClock is the script command for Advance; limit and stop work as in RunToIdle. It emits one
 // trace event at the start and, unless it ends early, another at the end.

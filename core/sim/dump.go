@@ -1,12 +1,12 @@
 package sim
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -108,6 +108,6 @@ func (sim *Simulation) Record(r *trace.Recorder) {
 }
 
 // Summary returns a one-line description of the simulation for error messages.
-func (sim *Simulation) Summary() string {
-	return fmt.Sprintf("t=%d ms, %d queued actions, %d threads", sim.now, len(sim.queue), sim.threads)
+func (sim *Simulation) Summary() *locale.Message {
+	return locale.NewMessage("sim.summary", "time", sim.now, "actions", len(sim.queue), "threads", sim.threads)
 }

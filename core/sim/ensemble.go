@@ -2,8 +2,6 @@ package sim
 
 import (
 	"container/heap"
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -11,13 +9,14 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
 // Faults of a ZooKeeper ensemble as its clients see them: stale reads from a lagging follower,
 // reconnection to another server, and quorum loss. The first two require a zk.Ensemble store.
 
-var errSingleServer = errors.New("ZooKeeper has only one server; add servers=3 to the cluster command")
+var errSingleServer = locale.NewMessage("sim.singleServer")
 
 // ensembleWithFollower returns the ensemble, or an error if server is not one of its followers.
 func (sim *Simulation) ensembleWithFollower(server int) (zk.Ensemble, error) {
@@ -26,7 +25,7 @@ func (sim *Simulation) ensembleWithFollower(server int) (zk.Ensemble, error) {
 	case !ok:
 		return nil, errSingleServer
 	case server < 1 || server >= e.Servers():
-		return nil, fmt.Errorf("invalid follower %d (want 1 to %d; server 0 is the leader)", server, e.Servers()-1)
+		return nil, locale.NewMessage("sim.invalidFollower", "server", server, "max", e.Servers()-1)
 	}
 	return e, nil
 }
@@ -77,12 +76,12 @@ func (sim *Simulation) MoveClient(client string, server int) error {
 	case !ok:
 		return errSingleServer
 	case p == nil || p.session() == nil || p.session().server != state.SessionConnected:
-		return fmt.Errorf("%s is not connected to ZooKeeper; use a broker ID, a client name or admin", client)
+		return locale.NewMessage("sim.notConnected", "client", client)
 	}
 	s := p.session()
 	before := e.Server(s.id)
 	if !e.Move(s.id, server, s.lastZxid) {
-		return fmt.Errorf("server %d is behind the last zxid seen by client %s; let it catch up first", server, client)
+		return locale.NewMessage("sim.serverBehind", "server", server, "client", client)
 	}
 	event := serverEvent(server, events.MoveZkClient{Server: server, Client: client, From: before}, s.serverChange())
 	sim.command(event, func() {
@@ -109,7 +108,7 @@ func (sim *Simulation) HasQuorum() bool { return !sim.noQuorum }
 // session expires, because only a leader expires sessions.
 func (sim *Simulation) LoseQuorum() error {
 	if sim.noQuorum {
-		return errors.New("the quorum is already lost")
+		return locale.NewMessage("sim.quorumLost")
 	}
 	sim.noQuorum = true
 	sim.command(env.TraceEvent{
@@ -141,7 +140,7 @@ func (s *session) suspendExpiry() {
 // session timeout, so running clients reconnect with their old sessions.
 func (sim *Simulation) RegainQuorum() error {
 	if !sim.noQuorum {
-		return errors.New("the quorum is not lost")
+		return locale.NewMessage("sim.quorumNotLost")
 	}
 	sim.noQuorum = false
 	sim.command(env.TraceEvent{

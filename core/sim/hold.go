@@ -1,13 +1,13 @@
 package sim
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/locale"
 )
 
 // This file validates the targets of the hold and release script commands, which suspend and resume
@@ -28,7 +28,7 @@ func BrokerThreads() []string { return slices.Clone(brokerThreads) }
 func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 	name, number, isAction := strings.Cut(target, "#")
 	if n, err := strconv.Atoi(number); isAction && (err != nil || n < 1) {
-		return "", fmt.Errorf("cannot hold %q: the action number must be a positive integer", target)
+		return "", locale.NewMessage("sim.holdActionNumber", "target", locale.Quoted(target))
 	}
 	kind, rest, dotted := strings.Cut(name, ".")
 	switch {
@@ -46,8 +46,7 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 		return target, nil
 	}
 	if _, err := strconv.Atoi(kind); err != nil {
-		return "", fmt.Errorf("cannot hold %q: expected a broker ID, BROKER.THREAD, "+
-			"a connection (net.0>2, zk.0, client.0) or an action ID", target)
+		return "", locale.NewMessage("sim.holdTarget", "target", locale.Quoted(target))
 	}
 	if err := sim.checkProcessName(target, kind); err != nil {
 		return "", err
@@ -56,8 +55,9 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 		return kind + ".controller", nil
 	}
 	if !slices.Contains(brokerThreads, strings.TrimRight(strings.TrimRight(rest, "0123456789"), "-")) {
-		return "", fmt.Errorf("cannot hold %q: unknown thread %q (want one of %s)", target, rest,
-			strings.Join(brokerThreads, ", "))
+		return "", locale.NewMessage("sim.holdThread",
+			"target", locale.Quoted(target), "thread", locale.Quoted(rest),
+			"threads", strings.Join(brokerThreads, ", "))
 	}
 	return target, nil
 }
@@ -69,12 +69,12 @@ var connectionSuffix = regexp.MustCompile(`^(\.(fetch|alterisr|shutdown|api|prod
 func (sim *Simulation) checkConnectionName(target, route string) error {
 	from, to, ok := strings.Cut(route, ">")
 	if !ok {
-		return fmt.Errorf("cannot hold %q: a connection needs a sender and a recipient, as in net.0>2", target)
+		return locale.NewMessage("sim.holdRoute", "target", locale.Quoted(target))
 	}
 	if i := strings.IndexAny(to, "./"); i >= 0 {
 		if !connectionSuffix.MatchString(to[i:]) {
-			return fmt.Errorf("cannot hold %q: unknown connection %q (want .fetch, .alterisr, .shutdown, .api, "+
-				".produce, .metadata or, for the controller's, nothing)", target, to[i:])
+			return locale.NewMessage("sim.holdConnection",
+				"target", locale.Quoted(target), "connection", locale.Quoted(to[i:]))
 		}
 		to = to[:i]
 	}
@@ -91,7 +91,7 @@ func (sim *Simulation) checkProcessName(target, name string) error {
 	}
 	id, err := strconv.ParseInt(name, 10, 32)
 	if err != nil {
-		return fmt.Errorf("cannot hold %q: invalid broker ID %q", target, name)
+		return locale.NewMessage("sim.holdBroker", "target", locale.Quoted(target), "broker", locale.Quoted(name))
 	}
 	_, err = sim.findMachine(kafka.BrokerID(id))
 	return err

@@ -3,10 +3,9 @@ package sim
 // This file decides how long a message takes.
 
 import (
-	"fmt"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/locale"
 )
 
 // One-way network latencies in virtual milliseconds.
@@ -27,7 +26,7 @@ func (sim *Simulation) SetLatency(id kafka.BrokerID, zkMS, networkMS int64) erro
 		return err
 	}
 	if min(zkMS, networkMS) < 0 || max(zkMS, networkMS) > maxAddedLatencyMS {
-		return fmt.Errorf("invalid latency (want 0ms to %dms); for a longer wait, use delay or hold", maxAddedLatencyMS)
+		return locale.NewMessage("sim.invalidLatency", "max", maxAddedLatencyMS)
 	}
 	m.zkLatencyMS, m.networkLatencyMS = zkMS, networkMS
 	sim.command(brokerEvent(id, events.SetLatency{Broker: id, ZkMS: zkMS, NetworkMS: networkMS}), func() {})

@@ -3,10 +3,10 @@ package sim
 // This file has the limits that keep a simulation from running forever or exhausting memory.
 
 import (
-	"fmt"
 	"maps"
 
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 )
 
 // DefaultActionLimit is the number of actions after which a run loop gives up.
@@ -20,15 +20,17 @@ type ActionLimitError struct {
 	Estimate int  // of the actions needed, if the run has been given up before it reached the limit
 }
 
-func (e ActionLimitError) Error() string {
+func (e ActionLimitError) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e ActionLimitError) Text(language string) string {
 	switch {
 	case e.Estimate > 0:
-		return fmt.Sprintf("the run is too long: at this rate it needs about %d actions (the limit is %d)",
-			e.Estimate, e.Limit)
+		return locale.NewMessage("sim.actionEstimate", "estimate", e.Estimate, "limit", e.Limit).Text(language)
 	case e.IsBusy:
-		return fmt.Sprintf("the run is too long: the cluster did not become idle within %d actions", e.Limit)
+		return locale.NewMessage("sim.neverIdle", "limit", e.Limit).Text(language)
 	}
-	return fmt.Sprintf("the run is too long: it needs more than %d actions", e.Limit)
+	return locale.NewMessage("sim.actionLimit", "limit", e.Limit).Text(language)
 }
 
 // PartitionLimitError reports that a topic takes a run past Config.MaxPartitions.
@@ -37,9 +39,12 @@ type PartitionLimitError struct {
 	Total, Limit int
 }
 
-func (e PartitionLimitError) Error() string {
-	return fmt.Sprintf("topic %q brings the run to %d partitions, which are too many to trace (the limit is %d)",
-		e.Topic, e.Total, e.Limit)
+func (e PartitionLimitError) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e PartitionLimitError) Text(language string) string {
+	return locale.NewMessage("sim.partitionLimit",
+		"topic", locale.Quoted(e.Topic), "total", e.Total, "limit", e.Limit).Text(language)
 }
 
 // PartitionBudget adds up the largest size that each topic has had. Deleting a topic frees nothing, because it

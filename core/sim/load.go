@@ -2,8 +2,6 @@ package sim
 
 import (
 	"container/heap"
-	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -11,6 +9,7 @@ import (
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
 )
@@ -30,7 +29,7 @@ import (
 func Load(cfg Config, tree zktree.Tree) (*Simulation, error) {
 	store, ok := cfg.Store.(zk.Restorer)
 	if !ok {
-		return nil, errors.New("loading a tree requires the ZooKeeper emulator")
+		return nil, locale.NewMessage("sim.loadNeedsEmulator")
 	}
 	cluster := decodeCluster(tree)
 	setup, err := cluster.setup(cfg.Setup.Props)
@@ -52,7 +51,7 @@ func Load(cfg Config, tree zktree.Tree) (*Simulation, error) {
 	clear(sim.held) // releases the controller threads that startBrokers suspended
 	sim.unblock()
 	if sim.err != nil {
-		return nil, errors.Join(sim.err, sim.Close())
+		return nil, locale.Join(sim.err, sim.Close())
 	}
 	return sim, nil
 }
@@ -80,7 +79,7 @@ func (l loader) startBrokers() {
 		l.sim.held[controllerThread(id)] = true
 		l.sim.boot(m)
 		if l.settle(); !l.sim.Started(id) {
-			l.sim.fail(fmt.Errorf("broker %d cannot start: %s", id, m.exitReason))
+			l.sim.fail(locale.NewMessage("sim.cannotStart", "broker", id, "reason", m.exitReason))
 			return
 		}
 		l.sessions[l.cluster.live[id].session] = m.proc.session()

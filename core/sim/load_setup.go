@@ -2,7 +2,6 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/locale"
 )
 
 // This file reconstructs the server.properties of the brokers in a dumped cluster.
@@ -93,8 +93,8 @@ func (c *dumpedCluster) chooseListener(name string) (kafka.Endpoint, error) {
 		}
 	}
 	if name != "" && len(counts) > 0 {
-		return best, fmt.Errorf("no broker has the inter-broker listener %q (want one of %s)",
-			name, strings.Join(slices.Sorted(maps.Keys(counts)), ", "))
+		return best, locale.NewMessage("sim.unknownListener",
+			"name", locale.Quoted(name), "listeners", strings.Join(slices.Sorted(maps.Keys(counts)), ", "))
 	}
 	return best, nil
 }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Script commands for the faults of a broker's machine: network partitions and lost storage.
@@ -41,7 +41,7 @@ func (sim *Simulation) Isolate(id kafka.BrokerID) error {
 		return err
 	}
 	if m.isolated {
-		return fmt.Errorf("broker %d is already isolated", id)
+		return locale.NewMessage("sim.brokerIsolated", "broker", id)
 	}
 	m.isolated = true
 	sim.command(brokerEvent(id, events.IsolateBroker{Broker: id}, state.IsolatedBroker(id.String()).Set(true)), func() {
@@ -64,7 +64,7 @@ func (sim *Simulation) Reconnect(id kafka.BrokerID) error {
 		return err
 	}
 	if !m.isolated {
-		return fmt.Errorf("broker %d is not isolated", id)
+		return locale.NewMessage("sim.brokerNotIsolated", "broker", id)
 	}
 	m.isolated = false
 	sim.command(brokerEvent(id, events.ReconnectBroker{Broker: id}, state.IsolatedBroker(id.String()).Unset()), func() {
@@ -88,13 +88,13 @@ func (sim *Simulation) SetLinkCut(a, b kafka.BrokerID, cut bool) error {
 	event := brokerEvent(a, events.CutLink{Broker: a, Peer: b}, l.change(cut)...)
 	switch {
 	case a == b:
-		return fmt.Errorf("a link needs two brokers, but both are %d", a)
+		return locale.NewMessage("sim.linkToItself", "broker", a)
 	case cut && sim.cutLinks[l]:
-		return fmt.Errorf("the link between brokers %d and %d is already cut", a, b)
+		return locale.NewMessage("sim.linkCut", "first", a, "second", b)
 	case cut:
 		sim.cutLinks[l] = true
 	case !sim.cutLinks[l]:
-		return fmt.Errorf("the link between brokers %d and %d is not cut", a, b)
+		return locale.NewMessage("sim.linkNotCut", "first", a, "second", b)
 	default:
 		delete(sim.cutLinks, l)
 		event.Data = events.HealLink{Broker: a, Peer: b}

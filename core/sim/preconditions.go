@@ -1,12 +1,11 @@
 package sim
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
@@ -16,7 +15,7 @@ import (
 func (sim *Simulation) CanStart(id kafka.BrokerID) error {
 	m, err := sim.findMachine(id)
 	if err == nil && m.server != nil {
-		err = fmt.Errorf("broker %d is already running; stop or kill it first", id)
+		err = locale.NewMessage("sim.brokerRunning", "broker", id)
 	}
 	return err
 }
@@ -31,7 +30,7 @@ func (sim *Simulation) CanStop(id kafka.BrokerID) error {
 func (sim *Simulation) CanPause(id kafka.BrokerID) error {
 	m, err := sim.runningBroker(id)
 	if err == nil && m.proc.paused {
-		err = fmt.Errorf("broker %d is already paused", id)
+		err = locale.NewMessage("sim.brokerPaused", "broker", id)
 	}
 	return err
 }
@@ -40,7 +39,7 @@ func (sim *Simulation) CanPause(id kafka.BrokerID) error {
 func (sim *Simulation) CanResume(id kafka.BrokerID) error {
 	m, err := sim.runningBroker(id)
 	if err == nil && !m.proc.paused {
-		err = fmt.Errorf("broker %d is not paused", id)
+		err = locale.NewMessage("sim.brokerNotPaused", "broker", id)
 	}
 	return err
 }
@@ -48,7 +47,7 @@ func (sim *Simulation) CanResume(id kafka.BrokerID) error {
 // CanEndSessions returns an error if ZooKeeper has no quorum. Ending a session is a write.
 func (sim *Simulation) CanEndSessions() error {
 	if sim.noQuorum {
-		return errors.New(`ZooKeeper cannot end a session without a quorum; run "zk regain-quorum" first`)
+		return locale.NewMessage("sim.sessionNeedsQuorum")
 	}
 	return nil
 }
@@ -58,7 +57,7 @@ func (sim *Simulation) CanRelease(target string) error {
 	if sim.held[target] {
 		return nil
 	}
-	return fmt.Errorf("%s is not held; currently held: %v", target, slices.Sorted(maps.Keys(sim.held)))
+	return locale.NewMessage("sim.notHeld", "target", target, "held", slices.Sorted(maps.Keys(sim.held)))
 }
 
 // HasSession reports whether broker id is running and has opened a ZooKeeper session, and whether

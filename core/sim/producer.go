@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -11,6 +10,7 @@ import (
 	"controllerscope/core/kafka/producer"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Script commands that write records: steady producers and single requests.
@@ -40,12 +40,12 @@ func (sim *Simulation) StartProducer(
 	old := sim.applications[name]
 	switch {
 	case !clientNamePattern.MatchString(name) || name == events.SingleWrites:
-		return fmt.Errorf("invalid producer name %q (want a letter followed by letters or digits, but not %s)",
-			name, events.SingleWrites)
+		return locale.NewMessage("sim.invalidProducerName",
+			"name", locale.Quoted(name), "reserved", events.SingleWrites)
 	case old != nil && old.stopTick != nil:
-		return fmt.Errorf("producer %s is already running; stop it first", name)
+		return locale.NewMessage("sim.producerRunning", "name", name)
 	case old != nil && old.isWaiting():
-		return fmt.Errorf(`producer %s is still waiting for responses; run "until idle" first`, name)
+		return locale.NewMessage("sim.producerWaiting", "name", name)
 	}
 	if old == nil {
 		sim.records.counts[name] = &recordCounts{}
@@ -66,7 +66,7 @@ func (sim *Simulation) StartProducer(
 func (sim *Simulation) StopProducer(name string) error {
 	app := sim.applications[name]
 	if app == nil || app.stopTick == nil {
-		return fmt.Errorf("producer %s is not running; start it first", name)
+		return locale.NewMessage("sim.producerNotRunning", "name", name)
 	}
 	app.stopTick()
 	app.stopTick = nil

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Read-only queries about the state of a simulation.
@@ -121,7 +121,7 @@ func (sim *Simulation) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
 		return 0, err
 	}
 	if len(m.epochs) == 0 {
-		return 0, fmt.Errorf("broker %d has not registered yet; start it first", id)
+		return 0, locale.NewMessage("sim.notRegistered", "broker", id)
 	}
 	return m.epochs[len(m.epochs)-1], nil
 }
@@ -160,7 +160,7 @@ func (sim *Simulation) NthRegistration(id kafka.BrokerID, n int) (int64, error) 
 		return kafka.UnknownBrokerEpoch, nil
 	}
 	if n > len(m.epochs) {
-		return 0, fmt.Errorf("broker %d has registered %d times; there is no registration %d", id, len(m.epochs), n)
+		return 0, locale.NewMessage("sim.unknownRegistration", "broker", id, "times", len(m.epochs), "number", n)
 	}
 	return m.epochs[n-1], nil
 }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -9,6 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Script commands that act on a broker's replicas and log directories.
@@ -31,16 +31,16 @@ func (sim *Simulation) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) 
 		sim.command(event, func() { delete(m.lagAtStart, tp) })
 	case on && afterRestart:
 		if !sim.hasReplica(m, tp) {
-			return fmt.Errorf("broker %d has no replica of %s", id, tp)
+			return locale.NewMessage("sim.noReplica", "broker", id, "partition", tp)
 		}
 		sim.command(event, func() { m.lagAtStart[tp] = true })
 	case m.server == nil:
-		return fmt.Errorf("broker %d is not running; start it first", id)
+		return locale.NewMessage("sim.brokerNotRunning", "broker", id)
 	default:
 		b := m.server.Broker()
 		// A lagging replica can be resumed even if it is no longer a follower.
 		if s, _ := b.Hosted(tp); s.Role != state.RoleFollower && (on || !slices.Contains(b.Lagging(), tp)) {
-			return fmt.Errorf("broker %d does not follow %s; only a follower or a stopped broker can lag", id, tp)
+			return locale.NewMessage("sim.notFollower", "broker", id, "partition", tp)
 		}
 		sim.commandInProcess(m, event, func() { b.SetLagging([]kafka.TopicPartition{tp}, on) })
 	}
@@ -110,7 +110,7 @@ func (sim *Simulation) FailLogDir(id kafka.BrokerID, dir int) error {
 		return err
 	}
 	if m.disk.Dirs[dir].Offline {
-		return fmt.Errorf("log directory %d of broker %d has already failed", dir, id)
+		return locale.NewMessage("sim.logDirFailed", "dir", dir, "broker", id)
 	}
 	event := brokerEvent(id, events.FailLogDir{Broker: id, Dir: dir})
 	sim.commandInProcess(m, event, func() { m.server.Broker().FailLogDir(dir) })
@@ -120,7 +120,7 @@ func (sim *Simulation) FailLogDir(id kafka.BrokerID, dir int) error {
 func (sim *Simulation) machineWithDir(id kafka.BrokerID, dir int) (*machine, error) {
 	m, err := sim.findMachine(id)
 	if err == nil && (dir < 0 || dir >= len(m.disk.Dirs)) {
-		err = fmt.Errorf("broker %d has no log directory %d (want 0 to %d)", id, dir, len(m.disk.Dirs)-1)
+		err = locale.NewMessage("sim.unknownLogDir", "broker", id, "dir", dir, "max", len(m.disk.Dirs)-1)
 	}
 	return m, err
 }

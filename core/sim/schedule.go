@@ -3,12 +3,12 @@ package sim
 import (
 	"cmp"
 	"container/heap"
-	"fmt"
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // Script commands that override the default schedule: hold, release, deliver, drop, delay and
@@ -53,14 +53,13 @@ func (sim *Simulation) Deliver(id string) error {
 		return err
 	}
 	if action.pipe != nil && action.pipe.queue[0] != action {
-		return fmt.Errorf("%s is queued behind %s on the same connection; deliver that first", id,
-			action.pipe.queue[0].ID())
+		return locale.NewMessage("sim.queuedBehind", "action", id, "first", action.pipe.queue[0].ID())
 	}
 	if p := action.targetProcess(); p != nil && p.paused {
-		return fmt.Errorf("cannot deliver %s: broker %s is paused; resume it first", id, p.name)
+		return locale.NewMessage("sim.deliverToPaused", "action", id, "broker", p.name)
 	}
 	if x := cmp.Or(action.exchange, action.responseTo); x != nil && sim.isCutOff(x) {
-		return fmt.Errorf("cannot deliver %s across a network partition; heal it first", id)
+		return locale.NewMessage("sim.deliverAcrossPartition", "action", id)
 	}
 	action.Due = sim.now
 	heap.Init(&sim.queue) // the action stays in the queue until peek reaches it
@@ -76,7 +75,7 @@ func (sim *Simulation) DropAction(id string) error {
 		return err
 	}
 	if action.onDrop == nil {
-		return fmt.Errorf("cannot drop %s: only ZooKeeper responses and Kafka requests can be dropped", id)
+		return locale.NewMessage("sim.cannotDrop", "action", id)
 	}
 	dropped := events.DropMessage{Description: action.Description, Route: action.route()}
 	sim.command(env.TraceEvent{Data: dropped, Entity: action.ID()}, func() {
@@ -96,7 +95,7 @@ func (sim *Simulation) DelayAction(id string, ms int64) error {
 		return err
 	}
 	if ms < 0 {
-		return fmt.Errorf("cannot delay %s by a negative duration; use deliver to run it now", id)
+		return locale.NewMessage("sim.negativeDelay", "action", id)
 	}
 	due := max(action.Due, sim.now) + ms
 	var changes []state.Change
@@ -118,7 +117,7 @@ func (sim *Simulation) DuplicateAction(id string) error {
 		return err
 	}
 	if action.exchange == nil {
-		return fmt.Errorf("cannot duplicate %s: only Kafka requests can be duplicated", id)
+		return locale.NewMessage("sim.cannotDuplicate", "action", id)
 	}
 	duplicated := events.DuplicateRequest{Description: action.Description, Route: action.route()}
 	sim.command(env.TraceEvent{Data: duplicated, Entity: action.ID()}, func() {

@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"container/heap"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -275,10 +275,10 @@ func (sim *Simulation) findAction(id string) (*Action, error) {
 		return slices.MinFunc(named, func(a, b *Action) int { return a.number - b.number }), nil
 	}
 	if len(known) == 0 {
-		return nil, fmt.Errorf("unknown action %s; no actions are pending", id)
+		return nil, locale.NewMessage("sim.noPendingActions", "action", id)
 	}
 	slices.Sort(known)
-	return nil, fmt.Errorf("unknown action %s; pending actions: %s", id, strings.Join(known, " "))
+	return nil, locale.NewMessage("sim.unknownAction", "action", id, "pending", strings.Join(known, " "))
 }
 
 // splitMix64 is the simulation's only source of randomness. Topic IDs, and therefore trace hashes,

@@ -1,8 +1,6 @@
 package producer
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -10,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/configdef"
+	"controllerscope/core/locale"
 )
 
 // The timeouts after which a record fails.
@@ -20,7 +19,7 @@ const (
 )
 
 // ErrUnsupportedConfig is wrapped by the error for a config that the model does not implement.
-var ErrUnsupportedConfig = errors.New("unsupported producer config")
+var ErrUnsupportedConfig error = locale.NewMessage("sim.unsupportedProducerConfig")
 
 // Config holds the supported producer configs. It mirrors ProducerConfig.
 type Config struct {
@@ -57,11 +56,13 @@ func ParseConfig(props map[string]string) (Config, error) {
 			c.Acks, err = ParseAcks(props[key])
 		case isNumber:
 			if *number.value, ok = configdef.Int(props[key]); !ok || *number.value < number.minimum {
-				err = fmt.Errorf("invalid %s %q (want %d to %d)", key, props[key], number.minimum, math.MaxInt32)
+				err = locale.NewMessage("sim.invalidProducerNumber",
+					"key", key, "value", locale.Quoted(props[key]), "min", number.minimum, "max", math.MaxInt32)
 			}
 		default:
-			err = fmt.Errorf("%w %q (supported: acks, %s)", ErrUnsupportedConfig, key,
-				strings.Join(slices.Sorted(maps.Keys(numbers)), ", "))
+			err = locale.NewMessage("sim.supportedProducerConfigs",
+				"error", ErrUnsupportedConfig, "key", locale.Quoted(key),
+				"supported", strings.Join(slices.Sorted(maps.Keys(numbers)), ", "))
 		}
 		if err != nil {
 			return Config{}, err
@@ -69,7 +70,8 @@ func ParseConfig(props map[string]string) (Config, error) {
 	}
 	// As in KafkaProducer.configureDeliveryTimeout, only the default is raised silently.
 	if c.DeliveryTimeoutMS < c.RequestTimeoutMS && props[DeliveryTimeout] != "" {
-		return Config{}, fmt.Errorf("%s must be at least %s (%d)", DeliveryTimeout, RequestTimeout, c.RequestTimeoutMS)
+		return Config{}, locale.NewMessage("sim.deliveryTimeout",
+			"key", DeliveryTimeout, "other", RequestTimeout, "min", c.RequestTimeoutMS)
 	}
 	c.DeliveryTimeoutMS = max(c.DeliveryTimeoutMS, c.RequestTimeoutMS)
 	return c, nil
@@ -83,5 +85,5 @@ func ParseAcks(text string) (kafka.Acks, error) {
 	case "-1":
 		return kafka.AcksAll, nil
 	}
-	return "", fmt.Errorf("invalid acks %q (want 0, 1 or all)", text)
+	return "", locale.NewMessage("sim.invalidAcks", "value", locale.Quoted(text))
 }

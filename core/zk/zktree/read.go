@@ -3,13 +3,13 @@
 package zktree
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
@@ -21,12 +21,17 @@ type Error struct {
 	Err  error
 }
 
-func (e *Error) Error() string { return fmt.Sprintf("%s:%d: %v", e.File, e.Line, e.Err) }
+func (e *Error) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e *Error) Text(language string) string {
+	return fmt.Sprintf("%s:%d: %s", e.File, e.Line, locale.Describe(e.Err, language))
+}
 
 func (e *Error) Unwrap() error { return e.Err }
 
 // ErrHeader is wrapped by the error for a file that does not start with Format.
-var ErrHeader = errors.New("header (want " + Format + ")")
+var ErrHeader error = locale.NewMessage("zktree.header", "format", Format)
 
 // reader holds the state of the parser.
 type reader struct {
@@ -38,9 +43,8 @@ type reader struct {
 	children []int32        // child count of each znode in tree
 }
 
-func (r *reader) errorf(format string, args ...any) error {
-	return &Error{r.file, r.line, fmt.Errorf(format, args...)}
-}
+// at adds the current position to err.
+func (r *reader) at(err error) error { return &Error{r.file, r.line, err} }
 
 // Read parses text and returns the sorted tree, which is nil if there are no znodes. Errors have
 // type *Error and use file as the location.
@@ -58,7 +62,7 @@ func Read(file, text string) (Tree, error) {
 		switch {
 		case strings.TrimSpace(line) == "" || line[0] == '#':
 		case !sawHeader && strings.TrimSpace(line) != Format:
-			return nil, r.errorf("invalid %w", ErrHeader)
+			return nil, r.at(locale.NewMessage("zktree.invalidHeader", "header", ErrHeader))
 		case !sawHeader:
 			sawHeader = true
 		default:
@@ -69,13 +73,13 @@ func Read(file, text string) (Tree, error) {
 	}
 	if !sawHeader {
 		r.line++
-		return nil, r.errorf("missing %w", ErrHeader)
+		return nil, r.at(locale.NewMessage("zktree.missingHeader", "header", ErrHeader))
 	}
 	for i, n := range r.tree {
 		if n.Creates < r.children[i] {
 			r.line = r.lines[i]
-			return nil, r.errorf("%s: child count %d exceeds creates=%d",
-				n.Path, r.children[i], n.Creates)
+			return nil, r.at(locale.NewMessage("zktree.childCount",
+				"path", n.Path, "children", r.children[i], "creates", n.Creates))
 		}
 	}
 	r.tree = slices.DeleteFunc(r.tree, func(n zk.SnapshotNode) bool { return zk.IsSystemPath(n.Path) })
@@ -91,20 +95,20 @@ func (r *reader) parseNode(line string) error {
 	n := zk.SnapshotNode{Version: -1, Creates: -1}
 	path, rest, err := cutPath(line)
 	if err != nil {
-		return r.errorf("%v", err)
+		return r.at(err)
 	}
 	n.Path = path
 	for rest != "" {
 		var key string
 		if key, rest, err = r.parseField(&n, rest); err != nil {
-			return r.errorf("%v", err)
+			return r.at(err)
 		}
 		if key == "data" || key == "quoted" {
 			break
 		}
 	}
 	if n.Version < 0 || n.Creates < 0 {
-		return r.errorf("version=N and creates=N are required")
+		return r.at(locale.NewMessage("zktree.missingFields"))
 	}
 	return r.add(n)
 }
@@ -120,7 +124,7 @@ func cutPath(line string) (path, rest string, err error) {
 		path, err = strconv.Unquote(quoted)
 	}
 	if err != nil {
-		return "", "", errors.New("invalid quoted path")
+		return "", "", locale.NewMessage("zktree.invalidQuotedPath")
 	}
 	return path, strings.TrimPrefix(line[len(quoted):], " "), nil
 }
@@ -140,7 +144,7 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 	case key == "quoted":
 		data, err := strconv.Unquote(value)
 		if err != nil {
-			return "", "", errors.New("invalid quoted data")
+			return "", "", locale.NewMessage("zktree.invalidQuotedData")
 		}
 		n.Data = []byte(data)
 		return key, "", nil
@@ -154,7 +158,7 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 		}
 		number, err := strconv.ParseInt(value, 10, 32)
 		if err != nil || number < 0 || number > limit {
-			return "", "", fmt.Errorf("%s is not a number from 0 to %d", key, limit)
+			return "", "", locale.NewMessage("zktree.invalidNumber", "key", key, "max", limit)
 		}
 		if key == "version" {
 			n.Version = int32(number)
@@ -164,33 +168,33 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 	case "owner":
 		id, err := strconv.ParseUint(value, 0, 64)
 		if err != nil || id == 0 {
-			return "", "", errors.New("invalid owner (want a session ID such as 0x1001)")
+			return "", "", locale.NewMessage("zktree.invalidOwner")
 		}
 		n.Owner = zk.SessionID(id)
 	default:
-		return "", "", errors.New("invalid field (want version=, creates=, owner=, data= or quoted=)")
+		return "", "", locale.NewMessage("zktree.invalidField")
 	}
 	return key, rest, nil
 }
 
 // add validates n against the preceding znodes and appends it to the tree.
 func (r *reader) add(n zk.SnapshotNode) error {
-	if problem := pathProblem(n.Path); problem != "" {
-		return r.errorf("%s", problem)
+	if err := checkPath(n.Path); err != nil {
+		return r.at(err)
 	}
 	if _, duplicate := r.index[n.Path]; duplicate {
-		return r.errorf("duplicate znode %s", n.Path)
+		return r.at(locale.NewMessage("zktree.duplicate", "path", n.Path))
 	}
 	if n.Path == "/" && (len(r.tree) > 0 || n.Owner != 0) {
-		return r.errorf("the root znode must come first and cannot be ephemeral")
+		return r.at(locale.NewMessage("zktree.invalidRoot"))
 	}
 	if cut := strings.LastIndexByte(n.Path, '/'); cut > 0 {
 		parent, found := r.index[n.Path[:cut]]
 		if !found {
-			return r.errorf("%s: parent %s must be listed first", n.Path, n.Path[:cut])
+			return r.at(locale.NewMessage("zktree.missingParent", "path", n.Path, "parent", n.Path[:cut]))
 		}
 		if r.tree[parent].Owner != 0 {
-			return r.errorf("%s: ephemeral znodes cannot have children", n.Path)
+			return r.at(locale.NewMessage("zktree.ephemeralParent", "path", n.Path))
 		}
 		r.children[parent]++
 	} else if root, found := r.index["/"]; found && n.Path != "/" {
@@ -203,25 +207,26 @@ func (r *reader) add(n zk.SnapshotNode) error {
 	return nil
 }
 
-// pathProblem describes why path is invalid, or returns "" if it is valid.
-func pathProblem(path string) string {
+// checkPath returns an error unless path is a valid znode path.
+func checkPath(path string) error {
 	switch {
 	case path == "/":
-		return ""
+		return nil
 	case !strings.HasPrefix(path, "/"):
-		return "invalid path: must start with a slash"
+		return locale.NewMessage("zktree.relativePath")
 	}
 	for name := range strings.SplitSeq(path[1:], "/") {
 		if name == "" || name == "." || name == ".." {
-			return fmt.Sprintf("invalid path %q: empty or relative component", truncate(path))
+			return locale.NewMessage("zktree.invalidComponent", "path", locale.Quoted(truncate(path)))
 		}
 	}
 	for _, c := range path {
 		if c <= 0x1F || c >= 0x7F && c <= 0x9F || c >= 0xD800 && c <= 0xF8FF || c >= 0xFFF0 {
-			return fmt.Sprintf("invalid path %q: character %q is not allowed", truncate(path), c)
+			return locale.NewMessage("zktree.invalidCharacter",
+				"path", locale.Quoted(truncate(path)), "character", strconv.QuoteRune(c))
 		}
 	}
-	return ""
+	return nil
 }
 
 // truncate shortens text for use in an error message.
