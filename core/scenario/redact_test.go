@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/lessons/load"
@@ -154,6 +155,7 @@ func TestASearchForPartOfASecretIsRefused(t *testing.T) {
 	} {
 		_, _, err := scenario.Inputs{Name: "f", Script: text}.Redacted(new(redact.Redactor))
 		assert.EqualError(t, err, "f:"+line+": "+script.ErrSearchesSecret.Error(), text)
+		assert.Equal(t, "f:"+line+": "+locale.Describe(script.ErrSearchesSecret, "zh"), locale.Describe(err, "zh"))
 	}
 }
 
@@ -242,6 +244,7 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		}
 		require.Error(t, err, text)
 		assert.NotContains(t, err.Error(), "hush")
+		assert.NotContains(t, locale.Describe(err, "zh"), "hush")
 	}
 }
 

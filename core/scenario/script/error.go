@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -23,7 +22,7 @@ type Error struct {
 	Line, Col int    // 1-based; Col counts runes
 	Source    string // the offending line
 	Width     int    // number of runes to underline, at least 1
-	Message   string // in English; see SetMessage and MessageText
+	Message   string // in English, and read-only; see SetMessage and MessageText
 	// UnknownCommand is the first word of the line, if no command starts with it. It is the first two, as in
 	// "topic list", if they stand for a command that starts differently.
 	UnknownCommand string
@@ -41,13 +40,8 @@ const (
 // SetMessage replaces the message in every language.
 func (e *Error) SetMessage(message *locale.Message) { e.message, e.Message = message, message.Error() }
 
-// MessageText returns the message alone in a language. One that was assigned to Message has only that text.
-func (e *Error) MessageText(language string) string {
-	if e.message == nil || e.message.Error() != e.Message {
-		return e.Message
-	}
-	return e.message.Text(language)
-}
+// MessageText returns the message alone in a language.
+func (e *Error) MessageText(language string) string { return e.message.Text(language) }
 
 // Error returns the English text.
 func (e *Error) Error() string { return e.Text("en") }
@@ -117,11 +111,13 @@ func clip(message string) string {
 }
 
 // errorAt returns an Error that underlines source[from:to].
-func errorAt(source string, from, to int, format string, args ...any) *Error {
-	return &Error{
+func errorAt(source string, from, to int, message *locale.Message) *Error {
+	err := &Error{
 		Line: 1, Col: 1 + utf8.RuneCountInString(source[:from]), Source: source,
-		Width: max(1, utf8.RuneCountInString(source[from:to])), Message: fmt.Sprintf(format, args...),
+		Width: max(1, utf8.RuneCountInString(source[from:to])),
 	}
+	err.SetMessage(message)
+	return err
 }
 
 // in positions the error in a file, given the number of its command's first line.
@@ -148,16 +144,43 @@ func (e *Error) masked(command *Command) *Error {
 		}
 		return string(hidden[utf8.RuneCountInString(source[:at]):][:utf8.RuneCountInString(word)])
 	}
-	e.Message = quotedWord.ReplaceAllStringFunc(e.Message, func(quoted string) string {
-		if word, err := strconv.Unquote(quoted); err == nil && masked != source {
-			return strconv.Quote(mask(word))
-		}
-		return quoted
-	})
+	if masked != source {
+		maskVerbatim(e.message, mask)
+		e.SetMessage(e.message.MapQuoted(mask))
+	}
 	if e.Source = masked; e.UnknownCommand != "" && masked != source {
 		e.UnknownCommand = mask(string([]rune(source)[e.Col-1:][:e.Width]))
 	}
 	return e
 }
 
-var quotedWord = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+// verbatim is input that a message repeats without the escapes and quotation marks of [locale.Quoted]. It is an
+// error only so that the message's Unwrap leads to it.
+type verbatim struct {
+	text   string
+	isCode bool // it is a part of an expression, in which only the strings are masked
+}
+
+func (v *verbatim) Error() string { return v.text }
+
+func code(text string) *verbatim { return &verbatim{text, true} }
+
+var stringLiteral = regexp.MustCompile(`"[^"]*"|'[^']*'`)
+
+// maskVerbatim applies mask to the verbatim arguments of a message, in place.
+func maskVerbatim(err error, mask func(string) string) {
+	switch err := err.(type) {
+	case *locale.Message:
+		for _, argument := range err.Unwrap() {
+			maskVerbatim(argument, mask)
+		}
+	case *verbatim:
+		if !err.isCode {
+			err.text = mask(err.text)
+			return
+		}
+		err.text = stringLiteral.ReplaceAllStringFunc(err.text, func(s string) string {
+			return s[:1] + mask(s[1:len(s)-1]) + s[:1]
+		})
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -25,8 +26,8 @@ type checker struct {
 // events have, and a use of the value is a mistake only if it suits none of them.
 type types []*state.Type
 
-func (c *checker) errorAt(at span, format string, args ...any) *Error {
-	return errorAt(c.source, at.from, at.to, format, args...)
+func (c *checker) errorAt(at span, message *locale.Message) *Error {
+	return errorAt(c.source, at.from, at.to, message)
 }
 
 // check returns the types of n. eventNames holds the events for which n matters, or nil for all.
@@ -104,7 +105,8 @@ func (c *checker) call(n *callNode, eventNames []string) (types, *Error) {
 		return types{boolType}, err
 	}
 	if !slices.ContainsFunc(argument, hasElements) {
-		return nil, c.errorAt(n.path.span, "cannot count %s, which is %s", n.path.text, argument[0].Kind)
+		return nil, c.errorAt(n.path.span,
+			locale.NewMessage("expr.cannotCount", "path", code(n.path.text), "type", describeKind(argument[0].Kind)))
 	}
 	return types{intType}, nil
 }
@@ -114,6 +116,7 @@ func hasElements(t *state.Type) bool {
 }
 
 // unknown returns the message for a word that is not among the names.
-func unknown(noun, word string, names []string) string {
-	return "unknown " + noun + ` "` + word + `"; ` + spelling.Hint(word, names)
+func unknown(noun *locale.Message, word string, names []string) *locale.Message {
+	return locale.NewMessage("expr.unknown", "noun", noun, "word", &verbatim{text: word},
+		"hint", spelling.Hint(word, names))
 }

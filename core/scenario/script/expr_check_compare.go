@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // operand is one side of a comparison.
@@ -19,7 +20,7 @@ type operand struct {
 	types types
 }
 
-func (c *checker) text(at span) string { return c.source[at.from:at.to] }
+func (c *checker) text(at span) *verbatim { return code(c.source[at.from:at.to]) }
 
 func (c *checker) comparison(n *compareNode, eventNames []string) *Error {
 	left, err := c.check(n.left, eventNames)
@@ -54,7 +55,8 @@ func (c *checker) equality(a, b operand) *Error {
 			c.noteEntity(value.value)
 		}
 		if only, isFlag := flagValue(path); isFlag && value.value == !only {
-			return c.errorAt(value.span, "%s is never %t; it is %t or none", path.text, !only, only)
+			return c.errorAt(value.span,
+				locale.NewMessage("expr.flagValue", "path", code(path.text), "never", !only, "only", only))
 		}
 	}
 	return c.match(a, b, a.types)
@@ -77,7 +79,8 @@ func flagValue(n *pathNode) (value, isFlag bool) {
 func (c *checker) ordering(op string, a, b operand) *Error {
 	for _, o := range []operand{a, b} {
 		if !slices.ContainsFunc(o.types, isOrdered) {
-			return c.errorAt(o.span, "cannot use %s with %s, which is %s", op, c.text(o.span), o.types[0].Kind)
+			return c.errorAt(o.span, locale.NewMessage("expr.notOrdered",
+				"operator", op, "operand", c.text(o.span), "type", describeKind(o.types[0].Kind)))
 		}
 	}
 	var bounds types
@@ -95,7 +98,7 @@ func isOrdered(t *state.Type) bool {
 func (c *checker) membership(container, element operand) *Error {
 	if list, isLiteral := container.node.(*literal); isLiteral {
 		if _, isNumber := toNumber(list.value); isNumber {
-			return c.errorAt(list.span, "expected a list, such as [%s]", c.text(list.span))
+			return c.errorAt(list.span, locale.NewMessage("expr.expectedList", "value", c.text(list.span)))
 		}
 		for _, item := range list.items {
 			if err := c.match(element, operand{node: item, span: item.span}, element.types); err != nil {
@@ -116,8 +119,8 @@ func (c *checker) membership(container, element operand) *Error {
 		}
 	}
 	if elements == nil {
-		return c.errorAt(container.span, "%s is %s and has no elements",
-			c.text(container.span), container.types[0].Kind)
+		return c.errorAt(container.span, locale.NewMessage("expr.noElements",
+			"operand", c.text(container.span), "type", describeKind(container.types[0].Kind)))
 	}
 	return c.match(container, element, elements)
 }
@@ -146,8 +149,8 @@ func elementType(t *state.Type, text string) *state.Type {
 // match checks that other, which is compared with subject, can have one of the wanted types.
 func (c *checker) match(subject, other operand, wanted types) *Error {
 	cannotCompare := func(at span) *Error {
-		return c.errorAt(at, "cannot compare %s (%s) with %s",
-			c.text(subject.span), describeType(subject.types[0]), c.text(at))
+		return c.errorAt(at, locale.NewMessage("expr.cannotCompare",
+			"subject", c.text(subject.span), "type", describeType(subject.types[0]), "other", c.text(at)))
 	}
 	value, isLiteral := other.node.(*literal)
 	if !isLiteral {
@@ -157,20 +160,20 @@ func (c *checker) match(subject, other operand, wanted types) *Error {
 		return nil
 	}
 	var culprit *literal
-	var reason string
+	var reason *locale.Message
 	for _, t := range mergeEnumerations(wanted) {
 		wrong, why := mismatch(t, value)
 		if wrong == nil {
 			return nil
 		}
-		if culprit == nil || reason == "" && why != "" {
+		if culprit == nil || reason == nil && why != nil {
 			culprit, reason = wrong, why
 		}
 	}
-	if reason == "" {
+	if reason == nil {
 		return cannotCompare(culprit.span)
 	}
-	return c.errorAt(culprit.span, "%s", reason)
+	return c.errorAt(culprit.span, reason)
 }
 
 // anyComparable reports whether a value of one of the types a can equal a value of one of the types b.
@@ -206,18 +209,34 @@ func mergeEnumerations(candidates types) types {
 	return append(types{union}, candidates...)
 }
 
-func describeType(t *state.Type) string {
+func describeType(t *state.Type) *locale.Message {
 	if t.Kind == state.ListKind && t.Elem.Kind == state.IntKind {
-		return "a list of integers"
+		return locale.NewMessage("expr.typeIntegerList")
 	}
-	return t.Kind.String()
+	return describeKind(t.Kind)
+}
+
+func describeKind(kind state.Kind) *locale.Message {
+	switch kind {
+	case state.AnyKind:
+		return locale.NewMessage("expr.typeAny")
+	case state.BoolKind:
+		return locale.NewMessage("expr.typeBool")
+	case state.IntKind:
+		return locale.NewMessage("expr.typeInt")
+	case state.StringKind:
+		return locale.NewMessage("expr.typeString")
+	case state.ListKind:
+		return locale.NewMessage("expr.typeList")
+	}
+	return locale.NewMessage("expr.typeObject")
 }
 
 // mismatch returns the part of a literal that keeps it from equaling a value of type t, or nil. The
-// reason is empty if that part is of the wrong kind. Any type can be compared with none.
-func mismatch(t *state.Type, value *literal) (culprit *literal, reason string) {
+// reason is nil if that part is of the wrong kind. Any type can be compared with none.
+func mismatch(t *state.Type, value *literal) (culprit *literal, reason *locale.Message) {
 	if value.value == nil || t.Kind == state.AnyKind {
-		return nil, ""
+		return nil, nil
 	}
 	_, isBool := value.value.(bool)
 	_, isNumber := toNumber(value.value)
@@ -225,17 +244,17 @@ func mismatch(t *state.Type, value *literal) (culprit *literal, reason string) {
 	text, isText := toText(value.value) // an integer counts, as in acks = 1
 	switch {
 	case t.Kind == state.BoolKind && isBool, t.Kind == state.IntKind && isNumber:
-		return nil, ""
+		return nil, nil
 	case t.Kind == state.ListKind && isList:
 		for _, item := range value.items {
 			if culprit, reason := mismatch(t.Elem, item); culprit != nil {
 				return culprit, reason
 			}
 		}
-		return nil, ""
+		return nil, nil
 	case t.Kind == state.StringKind && (isText || t.Values == nil && !isList):
-		if reason = checkString(t, text); reason == "" {
-			return nil, ""
+		if reason = checkString(t, text); reason == nil {
+			return nil, nil
 		}
 	}
 	return value, reason
@@ -244,19 +263,19 @@ func mismatch(t *state.Type, value *literal) (culprit *literal, reason string) {
 // unnamedCode matches an error code that a real server can return and that has no name here.
 var unnamedCode = regexp.MustCompile(`^(ERROR|ZK)_-?\d+$`)
 
-// checkString returns the reason why a string of type t cannot be text, or "".
-func checkString(t *state.Type, text string) string {
-	noun := "value"
+// checkString returns the reason why a string of type t cannot be text, or nil.
+func checkString(t *state.Type, text string) *locale.Message {
+	noun := locale.NewMessage("expr.nounValue")
 	switch t {
 	case eventNameType:
-		noun = "event"
+		noun = locale.NewMessage("expr.nounEvent")
 	case violationType:
-		noun = "invariant"
+		noun = locale.NewMessage("expr.nounInvariant")
 		text, _, _ = strings.Cut(text, " ") // a partition or znode may follow the name
 	}
 	switch {
 	case text == "" || unnamedCode.MatchString(text):
-		return ""
+		return nil
 	case t.Values != nil && !slices.Contains(t.Values, text):
 		return unknown(noun, text, t.Values)
 	}

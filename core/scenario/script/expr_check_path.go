@@ -4,7 +4,6 @@
 package script
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +13,7 @@ import (
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 	"controllerscope/core/sim"
 )
@@ -93,9 +93,11 @@ func (c *checker) argument(n *pathNode, eventNames []string) (found types, err *
 	slices.Sort(names)
 	hint := spelling.Hint(name, slices.Compact(names))
 	if eventNames == nil {
-		return nil, c.errorAt(n.spans[1], "no event has the argument %q; %s", name, hint)
+		return nil, c.errorAt(n.spans[1],
+			locale.NewMessage("expr.unknownArgument", "name", locale.Quoted(name), "hint", hint))
 	}
-	return nil, c.errorAt(n.spans[1], "%s has no argument %q; %s", spelling.OrList(eventNames), name, hint)
+	return nil, c.errorAt(n.spans[1], locale.NewMessage("expr.eventLacksArgument",
+		"events", locale.Or(eventNames), "name", locale.Quoted(name), "hint", hint))
 }
 
 // child returns the type of segment i of a path, given the type of the value before it.
@@ -108,15 +110,15 @@ func (c *checker) child(t *state.Type, n *pathNode, i int) (*state.Type, *Error)
 		if member := t.Member(name); member != nil {
 			return member, nil
 		}
-		return nil, c.errorAt(n.spans[i], "%s", unknown("field", name, memberNames(t)))
+		return nil, c.errorAt(n.spans[i], unknown(locale.NewMessage("expr.nounField"), name, memberNames(t)))
 	case state.ListKind:
 		if index, err := strconv.Atoi(name); err != nil || index < 0 {
-			return nil, c.errorAt(n.spans[i], "%s is a list; expected an index such as 0", c.before(n, i))
+			return nil, c.errorAt(n.spans[i], locale.NewMessage("expr.expectedIndex", "path", c.before(n, i)))
 		}
 		return t.Elem, nil
 	case state.MapKind:
 		reason := checkKey(t.Key, name)
-		if reason == "" {
+		if reason == nil {
 			c.noteKey(t.Key, name)
 			return t.Elem, nil
 		}
@@ -127,9 +129,10 @@ func (c *checker) child(t *state.Type, n *pathNode, i int) (*state.Type, *Error)
 		if t.Key == "config" && n.isDotted(i, end) {
 			return nil, c.needsBrackets(n, i, end)
 		}
-		return nil, c.errorAt(n.spans[i], "%s", reason)
+		return nil, c.errorAt(n.spans[i], reason)
 	}
-	return nil, c.errorAt(n.spans[i], "%s is %s and has no fields", c.before(n, i), t.Kind)
+	return nil, c.errorAt(n.spans[i],
+		locale.NewMessage("expr.noFields", "path", c.before(n, i), "type", describeKind(t.Kind)))
 }
 
 // noteKey collects the partition or producer in a map key.
@@ -162,15 +165,15 @@ func (n *pathNode) isDotted(i, end int) bool {
 }
 
 // before returns the text of a path up to segment i.
-func (c *checker) before(n *pathNode, i int) string {
-	return strings.TrimRight(c.source[n.span.from:n.spans[i].from], ".[")
+func (c *checker) before(n *pathNode, i int) *verbatim {
+	return code(strings.TrimRight(c.source[n.span.from:n.spans[i].from], ".["))
 }
 
 // needsBrackets returns the error for the segments from i up to end, which are really one name.
 func (c *checker) needsBrackets(n *pathNode, i, end int) *Error {
 	at := span{from: n.spans[i].from, to: n.spans[end-1].to}
-	return c.errorAt(at, "a name that contains dots needs brackets; write %s[%s]%s",
-		c.before(n, i), c.text(at), c.source[at.to:n.span.to])
+	return c.errorAt(at, locale.NewMessage("expr.needsBrackets",
+		"before", c.before(n, i), "name", c.text(at), "after", code(c.source[at.to:n.span.to])))
 }
 
 // freeForm looks for a config name without brackets in the segments from i on, which have no schema.
@@ -184,32 +187,32 @@ func (c *checker) freeForm(n *pathNode, i int) *Error {
 	return nil
 }
 
-// checkKey returns the reason why key cannot be a map key or string of the given kind, or "".
-func checkKey(kind, key string) string {
+// checkKey returns the reason why key cannot be a map key or string of the given kind, or nil.
+func checkKey(kind, key string) *locale.Message {
 	if set, ok := keySets[kind]; ok && !slices.Contains(set.names, key) {
 		return unknown(set.noun, key, set.names)
 	}
 	if format, ok := keyFormats[kind]; ok && !format.pattern.MatchString(key) {
-		return fmt.Sprintf("%q is not %s", key, format.want)
+		return locale.NewMessage("expr.wrongKey", "key", locale.Quoted(key), "want", format.want)
 	}
 	switch kind {
 	case "config":
 		// A broker config may have a listener prefix.
 		if !slices.Contains(configNames, key) && !slices.Contains(dynconfig.BrokerPropertyNames(key), key) {
-			return unknown("config", key, configNames)
+			return unknown(locale.NewMessage("expr.nounConfig"), key, configNames)
 		}
 	case "thread": // a broker's threads have names such as 0.controller and 0.api-1
 		process, thread, found := strings.Cut(key, ".")
 		thread = strings.TrimRight(thread, "-0123456789")
 		if found && keyFormats["broker"].pattern.MatchString(process) && !slices.Contains(sim.BrokerThreads(), thread) {
-			return unknown("thread", thread, sim.BrokerThreads())
+			return unknown(locale.NewMessage("expr.nounThread"), thread, sim.BrokerThreads())
 		}
 	case "result": // an error code, or a reason in words
 		if codes := state.Names(kafka.Errors()...); key == strings.ToUpper(key) && !slices.Contains(codes, key) {
-			return unknown("error code", key, codes)
+			return unknown(locale.NewMessage("expr.nounErrorCode"), key, codes)
 		}
 	}
-	return ""
+	return nil
 }
 
 func memberNames(t *state.Type) []string {

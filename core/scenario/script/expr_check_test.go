@@ -153,6 +153,7 @@ func TestMistakesAreFound(t *testing.T) {
 		var e *Error
 		if assert.ErrorAs(t, err, &e, marked) {
 			assert.Equal(t, want, e.Message, marked)
+			assert.Regexp(t, `\p{Han}`, e.MessageText("zh"), marked)
 			assert.Equal(t, []int{len(before) + 1, len(culprit)}, []int{e.Col, e.Width}, marked)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -61,13 +62,13 @@ func (l *lexer) next() (exprToken, *Error) {
 	case strings.HasPrefix(s[l.pos:], "!=") || strings.HasPrefix(s[l.pos:], "<=") || strings.HasPrefix(s[l.pos:], ">="):
 		l.pos += 2
 	case strings.HasPrefix(s[l.pos:], "=="):
-		return t, errorAt(s, t.from, t.from+2, `expected "=" instead of "=="`)
+		return t, errorAt(s, t.from, t.from+2, locale.NewMessage("expr.doubleEquals"))
 	case strings.IndexByte("=<>()[],", c) >= 0:
 		l.pos++
 	case l.inWord():
 		return l.word(t)
 	default:
-		return t, errorAt(s, t.from, t.from+1, "expected a path, a value or an operator")
+		return t, errorAt(s, t.from, t.from+1, locale.NewMessage("expr.expectedToken"))
 	}
 	t.kind, t.to, t.text = tokenSymbol, l.pos, s[t.from:l.pos]
 	return t, nil
@@ -138,7 +139,7 @@ func (l *lexer) word(t exprToken) (exprToken, *Error) {
 			t.segments, t.spans = append(t.segments, name), append(t.spans, span{start + 1, l.pos - 1, true})
 		default:
 			if !wantName {
-				return t, errorAt(s, start, start+1, "expected . or [ after the bracket")
+				return t, errorAt(s, start, start+1, locale.NewMessage("expr.afterBracket"))
 			}
 			for l.pos < len(s) && l.inWord() && s[l.pos] != '.' {
 				l.pos++
@@ -164,7 +165,7 @@ func (l *lexer) bracket() (string, *Error) {
 			b.WriteByte(l.source[i])
 		case c == ']':
 			if b.Len() == 0 {
-				return "", errorAt(l.source, l.pos, i+1, "expected a name between the brackets")
+				return "", errorAt(l.source, l.pos, i+1, locale.NewMessage("expr.emptyBrackets"))
 			}
 			l.pos = i + 1
 			return b.String(), nil
@@ -172,7 +173,7 @@ func (l *lexer) bracket() (string, *Error) {
 			b.WriteByte(c)
 		}
 	}
-	return "", errorAt(l.source, l.pos, len(l.source), "unterminated bracket; expected ]")
+	return "", errorAt(l.source, l.pos, len(l.source), locale.NewMessage("expr.unterminatedBracket"))
 }
 
 func (l *lexer) inWord() bool {

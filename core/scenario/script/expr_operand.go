@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -15,16 +16,16 @@ import (
 // would make a misspelled path silently true or false.
 func (p *exprParser) notAPath(t exprToken) *Error {
 	first := firstWord(t)
-	hint := "expected a path such as zk[/controller].data.brokerid, broker[0].up or event.name, " +
-		"or a string in quotes"
+	hint := locale.NewMessage("expr.hintPath")
 	if root, isClose := spelling.Nearest(first, firstWords); isClose {
-		hint = "did you mean " + root + "?"
+		hint = spelling.DidYouMean(root)
 	} else if dot := strings.LastIndex(t.text, "."); dot > 0 {
 		if paths := pathsVia(documentType, "", first, t.text[dot+1:]); len(paths) > 0 {
-			hint = "did you mean " + spelling.OrList(paths) + "?"
+			hint = spelling.DidYouMean(paths...)
 		}
 	}
-	return errorAt(p.source, t.from, t.from+len(first), "unknown name %q; %s", first, hint)
+	return errorAt(p.source, t.from, t.from+len(first),
+		locale.NewMessage("expr.unknownName", "name", locale.Quoted(first), "hint", hint))
 }
 
 // pathsVia returns the paths below t that end in a field, and lead there through a member or a kind of key
@@ -77,7 +78,7 @@ func (p *exprParser) operand(preferText bool) (node, *Error) {
 		}
 		return p.word(t, preferText)
 	}
-	return nil, p.expected("a path, a value, 'not' or '('")
+	return nil, p.errorHere(locale.NewMessage("expr.expectedOperand"))
 }
 
 func isKeyword(text string) bool {
@@ -97,7 +98,7 @@ func (p *exprParser) parenthesis() (node, *Error) {
 		return nil, err
 	}
 	if !p.is(")") {
-		return nil, p.expected(")")
+		return nil, p.errorHere(locale.NewMessage("expr.expectedParenthesis"))
 	}
 	return inner, p.advance()
 }
@@ -123,14 +124,14 @@ func (p *exprParser) list() (*literal, *Error) {
 			list.items = append(list.items, &literal{value: constant(t.text), span: t.span})
 			err = p.advance()
 		default:
-			return nil, p.expected("a value or ]")
+			return nil, p.errorHere(locale.NewMessage("expr.expectedElement"))
 		}
 		if err == nil && !p.is("]") {
 			if !p.is(",") {
-				return nil, p.expected(", or ]")
+				return nil, p.errorHere(locale.NewMessage("expr.expectedComma"))
 			}
 			if err = p.advance(); err == nil && p.is("]") {
-				return nil, p.expected("a value")
+				return nil, p.errorHere(locale.NewMessage("expr.expectedValue"))
 			}
 		}
 	}
@@ -150,15 +151,15 @@ var functions = map[string]bool{"count": true, "exists": true}
 
 func (p *exprParser) call(name exprToken) (node, *Error) {
 	if !functions[name.text] {
-		return nil,
-			errorAt(p.source, name.from, name.to, "unknown function %q; expected count or exists", name.text)
+		return nil, errorAt(p.source, name.from, name.to,
+			locale.NewMessage("expr.unknownFunction", "name", locale.Quoted(name.text)))
 	}
 	if err := p.advance(); err != nil {
 		return nil, err
 	}
 	t := p.token
 	if t.kind != tokenWord {
-		return nil, p.expected("a path")
+		return nil, p.errorHere(locale.NewMessage("expr.expectedPath"))
 	}
 	if err := p.advance(); err != nil {
 		return nil, err
@@ -172,7 +173,7 @@ func (p *exprParser) call(name exprToken) (node, *Error) {
 		return nil, p.notAPath(t)
 	}
 	if !p.is(")") {
-		return nil, p.expected(")")
+		return nil, p.errorHere(locale.NewMessage("expr.expectedParenthesis"))
 	}
 	return &callNode{name.text, path}, p.advance()
 }
@@ -192,7 +193,7 @@ func (p *exprParser) word(t exprToken, preferText bool) (node, *Error) {
 		return &literal{value: value, bare: text && !isNumber, span: t.span}, nil
 	}
 	if t.segments == nil {
-		return nil, errorAt(p.source, t.from, t.to, "expected a name on both sides of each dot")
+		return nil, errorAt(p.source, t.from, t.to, locale.NewMessage("expr.strayDot"))
 	}
 	n := &pathNode{segments: t.segments, spans: t.spans, span: t.span, text: t.text}
 	if special {
@@ -204,7 +205,8 @@ func (p *exprParser) word(t exprToken, preferText bool) (node, *Error) {
 		if n.from == fromEvent {
 			example = "name"
 		}
-		return nil, errorAt(p.source, t.from, t.to, "expected more after %s, such as %[1]s.%s", first, example)
+		return nil, errorAt(p.source, t.from, t.to,
+			locale.NewMessage("expr.incompletePath", "root", first, "example", example))
 	}
 	return n, nil
 }

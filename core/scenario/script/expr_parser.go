@@ -5,6 +5,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // Expr is a parsed expression over the state document and a trace event. It caches decoded JSON, so
@@ -24,7 +26,7 @@ func ParseExpr(text string) (*Expr, error) {
 		return nil, err
 	}
 	if end < len(text) {
-		return nil, errorAt(text, end, len(text), "a comment is not allowed in this expression")
+		return nil, errorAt(text, end, len(text), locale.NewMessage("expr.comment"))
 	}
 	return expr, nil
 }
@@ -66,8 +68,8 @@ func parseExpr(source string, from int) (*Expr, int, *Error) {
 		return nil, 0, err
 	}
 	if p.token.kind != tokenEnd {
-		return nil, 0, p.expected("an operator (%s), 'and', 'or' or the end of the expression",
-			strings.Join(operators, " "))
+		return nil, 0, p.errorHere(
+			locale.NewMessage("expr.expectedOperator", "operators", strings.Join(operators, " ")))
 	}
 	c := checker{source: source}
 	if _, err := c.check(root, nil); err != nil {
@@ -86,9 +88,9 @@ func (p *exprParser) advance() *Error {
 	return err
 }
 
-// expected returns a syntax error at the current token.
-func (p *exprParser) expected(format string, args ...any) *Error {
-	return errorAt(p.source, p.token.from, p.token.to, "expected "+format, args...)
+// errorHere returns a syntax error at the current token.
+func (p *exprParser) errorHere(message *locale.Message) *Error {
+	return errorAt(p.source, p.token.from, p.token.to, message)
 }
 
 // joinTokens joins tokens with canonical spacing.
@@ -153,7 +155,7 @@ func (p *exprParser) not() (node, *Error) {
 // nest enters a nesting level. The depth is limited so that input cannot overflow the stack.
 func (p *exprParser) nest() *Error {
 	if p.depth++; p.depth > 100 {
-		return p.expected("at most 100 levels of nesting")
+		return p.errorHere(locale.NewMessage("expr.tooDeep"))
 	}
 	return nil
 }
@@ -186,7 +188,7 @@ func (p *exprParser) comparison() (node, *Error) {
 		return nil, err
 	}
 	if p.token.kind != tokenString && slices.Contains(operators, p.token.text) {
-		return nil, p.expected("'and' or 'or'; comparisons cannot be chained")
+		return nil, p.errorHere(locale.NewMessage("expr.chainedComparison"))
 	}
 	if _, isLiteral := right.(*literal); isLiteral && bare {
 		return nil, p.notAPath(start)
@@ -203,10 +205,9 @@ func ParsePath(text string) ([]string, error) {
 	}
 	if p, ok := e.root.(*pathNode); ok && p.from == fromNow {
 		if p.segments[0] == writesRoot {
-			return nil, errorAt(text, 0, len(text), "no single event sets writes[...]; "+
-				"ask about what it depends on, such as broker[1].replica[orders-0].role")
+			return nil, errorAt(text, 0, len(text), locale.NewMessage("expr.derivedPath"))
 		}
 		return p.segments, nil
 	}
-	return nil, errorAt(text, 0, len(text), "expected a state document path, such as context[0].epoch")
+	return nil, errorAt(text, 0, len(text), locale.NewMessage("expr.expectedStatePath"))
 }

@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 )
@@ -62,40 +63,43 @@ var firstWords = slices.Concat(roots, []string{"event", "before", "after"})
 
 // keySets holds the kinds of map keys and strings (see state.Type.Key) that have a fixed set of values.
 var keySets = map[string]struct {
-	noun  string
+	noun  *locale.Message
 	names []string
 }{
-	"guard":      {"guard", env.Guards()},
-	"fix":        {"fix", env.Fixes()},
-	"metric":     {"metric", controller.MetricNames()},
-	"entityType": {"entity type", zkdata.ConfigTypes()},
-	"watchKind":  {"watch kind", state.Names(zk.DataWatch, zk.ChildWatch)},
-	"batchOwner": {"batch owner", state.OwnedByController.Values()},
-	"controlAPI": {"request", []string{request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI}},
+	"guard":      {locale.NewMessage("expr.nounGuard"), env.Guards()},
+	"fix":        {locale.NewMessage("expr.nounFix"), env.Fixes()},
+	"metric":     {locale.NewMessage("expr.nounMetric"), controller.MetricNames()},
+	"entityType": {locale.NewMessage("expr.nounEntityType"), zkdata.ConfigTypes()},
+	"watchKind":  {locale.NewMessage("expr.nounWatchKind"), state.Names(zk.DataWatch, zk.ChildWatch)},
+	"batchOwner": {locale.NewMessage("expr.nounBatchOwner"), state.OwnedByController.Values()},
+	"controlAPI": {locale.NewMessage("expr.nounRequest"), []string{
+		request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI,
+	}},
 
-	"api":             {"request", request.APIs()},
-	"controllerEvent": {"controller event", controller.EventNames()},
-	"brokerState":     {"broker state", server.StateNames()},
-	"election":        {"election type", []string{"PREFERRED", "UNCLEAN"}},
-	"isrDecision":     {"decision", append(state.Names(kafka.Errors()...), "write", "unchanged")},
-	"permission":      {"value", []string{"request", "topic", "broker"}},
-	"configSource": {"config source", []string{
+	"api":             {locale.NewMessage("expr.nounRequest"), request.APIs()},
+	"controllerEvent": {locale.NewMessage("expr.nounControllerEvent"), controller.EventNames()},
+	"brokerState":     {locale.NewMessage("expr.nounBrokerState"), server.StateNames()},
+	"election":        {locale.NewMessage("expr.nounElectionType"), []string{"PREFERRED", "UNCLEAN"}},
+	"isrDecision": {locale.NewMessage("expr.nounDecision"),
+		append(state.Names(kafka.Errors()...), "write", "unchanged")},
+	"permission": {locale.NewMessage("expr.nounValue"), []string{"request", "topic", "broker"}},
+	"configSource": {locale.NewMessage("expr.nounConfigSource"), []string{
 		"DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG", "STATIC_BROKER_CONFIG", "DEFAULT_CONFIG",
 	}},
 }
 
 // keyFormats holds the kinds of map keys that have a fixed form.
 var keyFormats = map[string]struct {
-	want    string
+	want    *locale.Message
 	pattern *regexp.Regexp
 }{
-	"broker":    {"a broker ID (such as 1)", regexp.MustCompile(`^-?\d+$`)},
-	"server":    {"a ZooKeeper server (such as 1)", regexp.MustCompile(`^\d+$`)},
-	"partition": {"a partition (such as orders-0)", regexp.MustCompile(`^.+-\d+$`)},
-	"replica":   {"a replica (such as orders-0@1)", regexp.MustCompile(`^.+-\d+@\d+$`)},
-	"znode":     {"a znode path (such as /controller)", regexp.MustCompile(`^(/|(/[^/]+)+)$`)},
-	"handler":   {"a handler (such as data:/controller)", regexp.MustCompile(`^(data|child):/`)},
-	"channel":   {"a channel (such as 0>2)", regexp.MustCompile(`.>.`)},
+	"broker":    {locale.NewMessage("script.wantBroker"), regexp.MustCompile(`^-?\d+$`)},
+	"server":    {locale.NewMessage("script.wantServer"), regexp.MustCompile(`^\d+$`)},
+	"partition": {locale.NewMessage("script.wantPartition"), regexp.MustCompile(`^.+-\d+$`)},
+	"replica":   {locale.NewMessage("script.wantReplica"), regexp.MustCompile(`^.+-\d+@\d+$`)},
+	"znode":     {locale.NewMessage("script.wantZnode"), regexp.MustCompile(`^(/|(/[^/]+)+)$`)},
+	"handler":   {locale.NewMessage("script.wantHandler"), regexp.MustCompile(`^(data|child):/`)},
+	"channel":   {locale.NewMessage("script.wantChannel"), regexp.MustCompile(`.>.`)},
 }
 
 // configNames holds the topic configs, broker configs, quotas and credentials of Kafka 2.8.2.

@@ -4,6 +4,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // This file defines and parses the types of arguments that script commands take, such as broker
@@ -36,28 +38,32 @@ const (
 // kinds holds each kind's description for error messages and its parser. Raw and Expression span
 // several words, so lineParser handles them directly.
 var kinds = map[Kind]struct {
-	want  string
+	want  *locale.Message
 	parse func(text string, a *Arg) bool
 }{
-	Broker: {"a broker ID (such as 1)", parseID},
-	Int:    {"an integer", parseInt},
-	Word:   {"a word", func(text string, a *Arg) bool { return text != "" }},
-	Path: {"a znode path (such as /controller)", func(text string, a *Arg) bool {
+	Broker: {locale.NewMessage("script.wantBroker"), parseID},
+	Int:    {locale.NewMessage("script.wantInteger"), parseInt},
+	Word:   {locale.NewMessage("script.wantWord"), func(text string, a *Arg) bool { return text != "" }},
+	Path: {locale.NewMessage("script.wantZnode"), func(text string, a *Arg) bool {
 		return strings.HasPrefix(text, "/")
 	}},
-	Partition:  {"a partition (such as orders-0)", parsePartition},
-	All:        {"*", func(text string, a *Arg) bool { return text == "*" }},
-	List:       {"a list of broker IDs (such as [1,2,0])", parseList},
-	Shape:      {"partitions x replicas (such as 2x3, up to a million in total)", parseShape},
-	Duration:   {"a duration (such as 4s, +15m or 250ms)", parseDuration},
-	Epoch:      {"a broker epoch (such as E3.1)", parseEpoch},
-	Switch:     {"on or off", parseSwitch},
-	Entity:     {"a config entity (such as topics/orders or brokers/<default>)", parseEntity},
-	HostPort:   {"host:port", parseHostPort},
-	Key:        {"a name", func(text string, a *Arg) bool { return text != "" && !strings.Contains(text, "=") }},
-	KeyValue:   {"name=value", func(text string, a *Arg) bool { return strings.Index(text, "=") > 0 }},
-	Raw:        {"data", nil},
-	Expression: {"an expression (such as context[0].epoch = 2)", nil},
+	Partition: {locale.NewMessage("script.wantPartition"), parsePartition},
+	All:       {locale.NewMessage("script.wantAll"), func(text string, a *Arg) bool { return text == "*" }},
+	List:      {locale.NewMessage("script.wantList"), parseList},
+	Shape:     {locale.NewMessage("script.wantShape"), parseShape},
+	Duration:  {locale.NewMessage("script.wantDuration"), parseDuration},
+	Epoch:     {locale.NewMessage("script.wantEpoch"), parseEpoch},
+	Switch:    {locale.NewMessage("script.wantSwitch"), parseSwitch},
+	Entity:    {locale.NewMessage("script.wantEntity"), parseEntity},
+	HostPort:  {locale.NewMessage("script.wantHostPort"), parseHostPort},
+	Key: {locale.NewMessage("script.wantName"), func(text string, a *Arg) bool {
+		return text != "" && !strings.Contains(text, "=")
+	}},
+	KeyValue: {locale.NewMessage("script.wantKeyValue"), func(text string, a *Arg) bool {
+		return strings.Index(text, "=") > 0
+	}},
+	Raw:        {locale.NewMessage("script.wantData"), nil},
+	Expression: {locale.NewMessage("script.wantExpression"), nil},
 }
 
 func parseID(text string, a *Arg) bool {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -62,7 +63,7 @@ func (p *lineParser) list(convert func(rune) rune) (token, bool, *Error) {
 	n := strings.IndexFunc(p.source[p.pos:], func(r rune) bool { return convert(r) == ']' })
 	if n < 0 {
 		return token{}, false,
-			errorAt(p.source, p.pos, len(p.source), "unterminated list; expected ] before the end of the line")
+			errorAt(p.source, p.pos, len(p.source), locale.NewMessage("script.unterminatedList"))
 	}
 	end := p.pos + n + 1
 	for end < len(p.source) && afterSpace(p.source, end) == end {
@@ -89,7 +90,7 @@ func unquote(s string, from int) (text string, end int, closed bool) {
 }
 
 func unclosedQuote(s string, from int) *Error {
-	return errorAt(s, from, len(s), "unterminated string; expected %c before the end of the line", s[from])
+	return errorAt(s, from, len(s), locale.NewMessage("script.unterminatedString", "quote", s[from:from+1]))
 }
 
 // spaces separate words. Web pages have no-break spaces, and Chinese input methods type full-width ones.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -40,7 +41,7 @@ func (g Grammar) ParseLine(file string, number int, source string) (*Line, error
 	line, end, err := g.parseFirst(file, number, source)
 	if rest := strings.TrimLeft(source[end:], spaces+"\n"); err == nil && rest != "" {
 		lexer := shellLexer{source: source}
-		second := lexer.errorAt(len(source)-len(rest), "expected one command at a time")
+		second := lexer.errorAt(len(source)-len(rest), locale.NewMessage("script.oneCommand"))
 		return nil, second.masked(nil).in(file, number)
 	}
 	return line, err
@@ -87,7 +88,7 @@ func (p *lineParser) parse() *Error {
 			return err
 		}
 		if !command.Repeat {
-			return p.expected(next, command, "the end of the line")
+			return p.expected(next, command, locale.NewMessage("script.wantEnd"))
 		}
 	}
 }
@@ -100,7 +101,7 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 			if command.Dotted && command.Name == name {
 				if first.text == name+"." {
 					return nil, errorAt(p.source, first.from, first.to,
-						"expected a name after the dot; usage: %s", command.Usage())
+						locale.NewMessage("script.nameAfterDot", "usage", command.Usage()))
 				}
 				p.pos = first.from + len(name) + 1
 				return &p.grammar[i], nil
@@ -140,11 +141,11 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 			suggestion = nearest
 		}
 		if suggestion != "" {
-			return nil, errorAt(p.source, second.from, second.to, "unknown command %q; did you mean %s %s?",
-				first.text+" "+second.text, first.text, suggestion)
+			return nil, errorAt(p.source, second.from, second.to,
+				unknownCommand(first.text+" "+second.text, spelling.DidYouMean(first.text+" "+suggestion)))
 		}
-		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s",
-			spelling.OrList(subcommands), first.text)
+		return nil, errorAt(p.source, second.from, second.to, locale.NewMessage("script.expectedSubcommand",
+			"subcommands", locale.Or(subcommands), "command", first.text))
 	}
 	unknown, words := first, p.grammar.firstWords()
 	if len(subcommands) > 0 {
@@ -153,26 +154,35 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	if nearest, isClose := spelling.Nearest(first.text, words); isClose && meant == "" {
 		meant = nearest
 	}
-	hint := "expected " + spelling.OrList(words)
-	if meant = cmp.Or(meant, p.grammar.Suggest(p.source)); meant != "" {
-		hint = "did you mean " + meant + "?"
+	hint := spelling.OneOf(words)
+	if meant != "" {
+		hint = spelling.DidYouMean(meant)
+	} else if suggestions := p.grammar.Suggestions(p.source); suggestions != nil {
+		hint = spelling.DidYouMean(suggestions...)
 	}
-	err = errorAt(p.source, unknown.from, unknown.to, "unknown command %q; %s", p.text(unknown), hint)
+	err = errorAt(p.source, unknown.from, unknown.to, unknownCommand(p.text(unknown), hint))
 	err.UnknownCommand = unknown.text
 	return nil, err
+}
+
+func unknownCommand(typed string, hint *locale.Message) *locale.Message {
+	return locale.NewMessage("script.unknownCommand", "command", locale.Quoted(typed), "hint", hint)
 }
 
 // text returns a token as it is written, which is how an error must quote it; see [Error.masked].
 func (p *lineParser) text(t token) string { return p.source[t.from:t.to] }
 
-// Suggest returns the commands that a line with an unknown one may mean, or "". It ignores misspellings.
-func (g Grammar) Suggest(source string) string {
+// Suggest returns the Suggestions as an English list, or "".
+func (g Grammar) Suggest(source string) string { return spelling.OrList(g.Suggestions(source)) }
+
+// Suggestions returns the commands that a line with an unknown one may mean, or nil. It ignores misspellings.
+func (g Grammar) Suggestions(source string) []string {
 	p := &lineParser{grammar: g, source: source, line: &Line{}}
 	first, _, _ := p.peek()
 	p.pos = first.to
 	second, _, _ := p.peek()
 	if meant := g.meantBy(first.text, second.text); meant != "" {
-		return meant
+		return []string{meant}
 	}
 	// The first word may be missing, as in "kill 1".
 	endsWithIt := func(name string) bool { return strings.HasSuffix(name, " "+first.text) }
@@ -182,7 +192,7 @@ func (g Grammar) Suggest(source string) string {
 			meant = append(meant, command.suggestion())
 		}
 	}
-	return spelling.OrList(meant)
+	return meant
 }
 
 // meantBy returns the command that the first two words of a line stand for, or "". The second may be empty.
@@ -257,8 +267,9 @@ func (p *lineParser) param(param *Param) (taken int, err *Error) {
 			return taken, err
 		}
 		if param.Choices != nil && !slices.Contains(param.Choices, next.text) {
-			message := unknown(p.line.Command, p.text(next), param.Choices)
-			return taken, errorAt(p.source, next.from, next.to, "%s", message)
+			message := locale.NewMessage("script.unknownChoice", "command", p.line.Command,
+				"word", &verbatim{text: p.text(next)}, "hint", spelling.Hint(p.text(next), param.Choices))
+			return taken, errorAt(p.source, next.from, next.to, message)
 		}
 		taken++
 		p.pos = next.to
@@ -318,8 +329,8 @@ func (p *lineParser) expression() *Error {
 }
 
 // expected returns an error at t that lists the current expectations and any in more.
-func (p *lineParser) expected(t token, command *Command, more ...string) *Error {
-	var expected []string
+func (p *lineParser) expected(t token, command *Command, more ...any) *Error {
+	var expected []any
 	for _, o := range p.expecting {
 		if o.keyword {
 			expected = append(expected, o.param.Keyword)
@@ -329,6 +340,7 @@ func (p *lineParser) expected(t token, command *Command, more ...string) *Error 
 			expected = append(expected, kinds[k].want)
 		}
 	}
-	return errorAt(p.source, t.from, t.to, "expected %s; usage: %s",
-		spelling.OrList(append(expected, more...)), command.Usage())
+	return errorAt(p.source, t.from, t.to,
+		locale.NewMessage("script.expectedArgument", "wanted", locale.Or(append(expected, more...)),
+			"usage", command.Usage()))
 }

@@ -4,18 +4,17 @@ package script
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 )
 
 // ErrSearchesSecret refuses an expression that would get another result once the secrets are replaced.
-var ErrSearchesSecret = errors.New("the result depends on the text of a secret, which is replaced before the " +
-	`script runs; compare the secret's whole value, with "=" or "!="`)
+var ErrSearchesSecret error = locale.NewMessage("script.searchesSecret")
 
 // Redact returns a script without the secrets that the function arguments replaces in a line, and the numbers of the
 // lines at which the commands that had one start. All other lines stay byte for byte.
@@ -35,7 +34,7 @@ func (g Grammar) Redact(
 	for i, line := range lines { // an expression can come before the command that sets the value which it waits for
 		if line.Expr != nil {
 			if line.Expr = line.Expr.redacted(r); line.Expr == nil { // the error must not quote it
-				return "", nil, fmt.Errorf("%s:%d: %s: %w", file, line.Number, line.Command, ErrSearchesSecret)
+				return "", nil, locale.At(fmt.Sprintf("%s:%d: %s", file, line.Number, line.Command), ErrSearchesSecret)
 			}
 		}
 		if source := line.String(); source != typed[i] {

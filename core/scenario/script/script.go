@@ -1,10 +1,10 @@
 package script
 
 import (
-	"errors"
-	"fmt"
 	"iter"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // This file defines a parsed script, with its lines and arguments, and converts it from and to
@@ -53,7 +53,7 @@ func (g Grammar) Parse(file, text string) (*Script, error) {
 	for line, err := range g.Lines(file, text) {
 		if err != nil {
 			if errs = append(errs, err); len(errs) == MaxErrors {
-				errs = append(errs, fmt.Errorf("too many errors; stopped at line %d", err.(*Error).Line))
+				errs = append(errs, locale.NewMessage("script.tooManyErrors", "line", err.(*Error).Line))
 				break
 			}
 			continue
@@ -61,7 +61,7 @@ func (g Grammar) Parse(file, text string) (*Script, error) {
 		s.Lines = append(s.Lines, line)
 	}
 	if len(errs) > 0 {
-		return nil, errors.Join(errs...)
+		return nil, locale.Join(errs...)
 	}
 	return s, nil
 }

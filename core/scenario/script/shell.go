@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/tools"
-	"controllerscope/core/scenario/spelling"
+	"controllerscope/core/locale"
 )
 
 // Shell holds the arguments and redirections of a shell command.
@@ -48,7 +48,7 @@ func (g Grammar) findProgram(source string) (name token, found bool) {
 		word := strings.TrimSuffix(programPath.FindString(l.rest()), `\`)
 		base := strings.Trim(word[strings.LastIndexAny(word, `/\`)+1:], `"'`)
 		name = token{extension.ReplaceAllString(base, ""), l.pos, l.pos + len(word)}
-		if g.shellCommand(name.text) != nil || replacements[name.text] != "" ||
+		if g.shellCommand(name.text) != nil || replacements[name.text] != nil ||
 			first && strings.HasPrefix(base, "kafka-") {
 			return name, true
 		}
@@ -74,8 +74,8 @@ func (g Grammar) parseShell(source string, program token, line *Line) (int, *Err
 	p := &shellParser{shellLexer: shellLexer{source, program.to}, grammar: g, line: line}
 	err := p.parse()
 	if line.command == nil {
-		err = p.errorAt(program.from, "unsupported tool %q; expected %s",
-			program.text, spelling.OrList(g.Complete("kafka-", nil)))
+		err = p.errorAt(program.from, locale.NewMessage("script.unsupportedTool",
+			"tool", locale.Quoted(program.text), "tools", locale.Or(g.Complete("kafka-", nil))))
 	}
 	return p.pos, err
 }
@@ -111,7 +111,7 @@ func (p *shellParser) parse() (first *Error) {
 	for strings.HasSuffix(p.restOfLine(), `\`) && p.skip("\n") {
 	}
 	if p.delimiter != "" && !p.heredoc() && first == nil {
-		first = p.errorAt(p.heredocAt, "unterminated heredoc; expected a line with only %s", p.delimiter)
+		first = p.errorAt(p.heredocAt, locale.NewMessage("script.unterminatedHeredoc", "delimiter", code(p.delimiter)))
 		first.closer = p.delimiter
 	}
 	if shell := p.line.Shell; p.line.Command == "cat" && len(shell.Args) == 1 && shell.Output == "" {
@@ -131,11 +131,11 @@ func (p *shellParser) element() (err *Error) {
 	case errorRedirection.MatchString(rest):
 		p.skip(errorRedirection.FindString(rest))
 	case p.skip("<<<"):
-		shell.Input, err = p.operand("a string")
+		shell.Input, err = p.operand(locale.NewMessage("script.expectedString"))
 		shell.Input += "\n"
 	case p.skip("<<-") || p.skip("<<"):
 		p.heredocAt = start
-		p.delimiter, err = p.operand("a heredoc delimiter, such as EOF")
+		p.delimiter, err = p.operand(locale.NewMessage("script.expectedDelimiter"))
 	case p.skip(">"):
 		return p.output(p.skip(">"))
 	case p.skip("&&") || p.skip(";"):
@@ -146,7 +146,7 @@ func (p *shellParser) element() (err *Error) {
 	case rest[0] == '|':
 		return p.pipe()
 	case rest[0] == '<':
-		return p.errorAt(start, "unexpected <; replace a <placeholder> with a value, or quote it")
+		return p.errorAt(start, locale.NewMessage("script.placeholder"))
 	default:
 		var word string
 		word, err = p.word()
@@ -159,7 +159,7 @@ func (p *shellParser) element() (err *Error) {
 func (p *shellParser) pipe() *Error {
 	program, found := p.grammar.findProgram(p.rest()[1:])
 	if !found || p.line.Command != "echo" || !tools.IsZooKeeperShell(program.text) {
-		return p.errorAt(p.pos, "pipes are not supported; remove | and the command after it")
+		return p.errorAt(p.pos, locale.NewMessage("script.pipe"))
 	}
 	p.pos += 1 + program.to
 	p.line.Command, p.line.command = program.text, p.grammar.shellCommand(program.text)
@@ -171,20 +171,20 @@ func (p *shellParser) endOfCommand(operatorAt int) *Error {
 	if p.skipSpace(); p.atLineEnd() || p.rest()[0] == '#' {
 		return nil
 	}
-	return p.errorAt(operatorAt, "put each command on a line of its own")
+	return p.errorAt(operatorAt, locale.NewMessage("script.onePerLine"))
 }
 
-func (p *shellParser) operand(want string) (string, *Error) {
+func (p *shellParser) operand(ifMissing *locale.Message) (string, *Error) {
 	p.skipSpace()
 	word, err := p.word()
 	if err == nil && word == "" {
-		err = p.errorAt(p.pos, "expected %s", want)
+		err = p.errorAt(p.pos, ifMissing)
 	}
 	return word, err
 }
 
 func (p *shellParser) output(appends bool) *Error {
-	name, err := p.operand("a file name")
+	name, err := p.operand(locale.NewMessage("script.expectedFileName"))
 	if name != "/dev/null" {
 		p.line.Shell.Output, p.line.Shell.Append = name, appends
 	}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	"controllerscope/core/locale"
 )
 
 var (
@@ -93,16 +95,16 @@ func (l *shellLexer) quoted(text *strings.Builder) *Error {
 			text.WriteByte(rest[0])
 		}
 	}
-	err := l.errorAt(start, "unterminated string; expected a closing %c", quote)
+	err := l.errorAt(start, locale.NewMessage("script.unterminatedShellString", "quote", string(quote)))
 	err.closer = string(quote)
 	return err
 }
 
 // errorAt returns an error at a byte offset.
-func (l *shellLexer) errorAt(offset int, format string, args ...any) *Error {
+func (l *shellLexer) errorAt(offset int, message *locale.Message) *Error {
 	start := strings.LastIndexByte(l.source[:offset], '\n') + 1
 	line, _, _ := strings.Cut(l.source[start:], "\n")
-	err := errorAt(line, offset-start, offset-start, format, args...)
+	err := errorAt(line, offset-start, offset-start, message)
 	err.Line += strings.Count(l.source[:start], "\n")
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 )
 
 var (
@@ -97,25 +98,25 @@ func (g Grammar) isUnknown(text string) bool {
 	return syntax != nil && syntax.UnknownCommand != ""
 }
 
-const (
-	useProduce = `write with "produce T-P [COUNT]", or keep writing with "producer start NAME T-P"`
-	noConsumer = "there is no equivalent, because consumers are not simulated and records have no payload"
+var (
+	useProduce = locale.NewMessage("script.insteadOfProducer")
+	noConsumer = locale.NewMessage("script.insteadOfConsumer")
 )
 
 // replacements says what to do in place of the programs that tutorials use and scripts cannot run.
-var replacements = map[string]string{
+var replacements = map[string]*locale.Message{
 	"kafka-console-producer":    useProduce,
 	"kafka-verifiable-producer": useProduce,
-	"kafka-producer-perf-test":  useProduce + "; throughput is not simulated",
+	"kafka-producer-perf-test":  locale.NewMessage("script.insteadOfPerfTest"),
 	"kafka-console-consumer":    noConsumer,
 	"kafka-verifiable-consumer": noConsumer,
 	"kafka-consumer-perf-test":  noConsumer,
 	"kafka-consumer-groups":     noConsumer,
-	"kafka-server-start":        `use "broker start N"`,
-	"kafka-server-stop":         `use "broker stop N", or "broker crash N" for kill -9`,
-	"zookeeper-server-start":    "remove the line, because ZooKeeper is already running",
-	"zookeeper-server-stop":     `remove the line, or simulate an outage with "zk lose-quorum"`,
-	"zkServer":                  `ZooKeeper is already running; simulate an outage with "zk lose-quorum"`,
+	"kafka-server-start":        locale.NewMessage("script.insteadOfServerStart"),
+	"kafka-server-stop":         locale.NewMessage("script.insteadOfServerStop"),
+	"zookeeper-server-start":    locale.NewMessage("script.insteadOfZooKeeperStart"),
+	"zookeeper-server-stop":     locale.NewMessage("script.insteadOfZooKeeperStop"),
+	"zkServer":                  locale.NewMessage("script.insteadOfZkServer"),
 }
 
 var programName = regexp.MustCompile(`[\w-]+`)
@@ -124,8 +125,9 @@ var programName = regexp.MustCompile(`[\w-]+`)
 // or nil. It also finds one after a pipe or an unknown launcher.
 func findReplacement(text string) *Error {
 	for _, at := range programName.FindAllStringIndex(text, -1) {
-		if name := text[at[0]:at[1]]; replacements[name] != "" {
-			return (&shellLexer{source: text}).errorAt(at[0], "%s is not supported; %s", name, replacements[name])
+		if name := text[at[0]:at[1]]; replacements[name] != nil {
+			return (&shellLexer{source: text}).errorAt(at[0],
+				locale.NewMessage("script.unsupportedProgram", "program", name, "advice", replacements[name]))
 		}
 	}
 	return nil

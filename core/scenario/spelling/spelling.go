@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // Distance returns the number of bytes that must be inserted, deleted, replaced or swapped with a
@@ -56,27 +58,31 @@ func Nearest(word string, names []string) (nearest string, isClose bool) {
 
 // Hint returns the end of an error message about an unknown word: the name that it is close to, or
 // else the names to choose from.
-func Hint(word string, names []string) string {
+func Hint(word string, names []string) *locale.Message {
 	const maxListed = 40
 	switch nearest, isClose := Nearest(word, names); {
 	case isClose:
-		return "did you mean " + nearest + "?"
+		return DidYouMean(nearest)
 	case len(names) == 0:
-		return "there are none"
+		return locale.NewMessage("script.hintNone")
 	case len(names) > maxListed:
-		return "the nearest name is " + nearest
+		return locale.NewMessage("script.hintNearest", "name", nearest)
 	}
-	return "expected " + OrList(names)
+	return OneOf(names)
 }
 
-// OrList formats words as "a, b or c".
-func OrList(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	n := len(words) - 1
-	return strings.Join(words[:n], ", ") + " or " + words[n]
+// DidYouMean returns the hint that suggests one of the names.
+func DidYouMean(names ...string) *locale.Message {
+	return locale.NewMessage("script.hintDidYouMean", "names", locale.Or(names))
 }
+
+// OneOf returns the hint that lists all valid names.
+func OneOf(names []string) *locale.Message {
+	return locale.NewMessage("script.hintOneOf", "names", locale.Or(names))
+}
+
+// OrList formats words in English, as "a, b or c".
+func OrList(words []string) string { return locale.Or(words).Text("en") }
 
 var lastWord = regexp.MustCompile(`^(.+)([A-Z][a-z]+)$`)
 

@@ -26,7 +26,9 @@ func TestHint(t *testing.T) {
 		"x":           "expected context, controller, leader_epoch or up",
 		"":            "expected context, controller, leader_epoch or up",
 	} {
-		assert.Equal(t, want, Hint(word, names), word)
+		assert.Equal(t, want, Hint(word, names).Error(), word)
 	}
-	assert.Equal(t, "did you mean ResumeBroker?", Hint("BrokerResumed", []string{"BrokerRegistered", "ResumeBroker"}))
+	hint := Hint("BrokerResumed", []string{"BrokerRegistered", "ResumeBroker"})
+	assert.Equal(t, "did you mean ResumeBroker?", hint.Error())
+	assert.Equal(t, "是不是想输入 ResumeBroker？", hint.Text("zh"))
 }
