@@ -12,13 +12,14 @@ import (
 	"compress/flate"
 	"compress/gzip"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"controllerscope/core/locale"
 )
 
 // Read returns the text of a file. Its errors do not name the file.
@@ -44,15 +45,20 @@ func (k Kind) ReadBytes(source io.Reader) ([]byte, error) {
 // TooLargeError reports that a file exceeds the limit for its kind.
 type TooLargeError struct{ Kind Kind }
 
-func (e *TooLargeError) Error() string {
-	return fmt.Sprintf("the file is larger than %d MiB, which is the limit for %s", e.Kind.MaxBytes>>20, e.Kind.Name)
+func (e *TooLargeError) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e *TooLargeError) Text(language string) string {
+	return locale.NewMessage("file.tooLarge", "limit", e.Kind.MaxBytes>>20, "kind", e.Kind.Name).Text(language)
 }
 
 // NewReader returns the text of a file as a stream, which has no limit. Once a read fails, all later ones do.
 func (k Kind) NewReader(source io.Reader) io.Reader { return k.Decode(Decompress(source)) }
 
 // Decompress is like NewReader, but leaves the text in its own encoding.
-func Decompress(source io.Reader) io.Reader { return &unpacker{source: bufio.NewReader(source)} }
+func Decompress(source io.Reader) io.Reader {
+	return &unpacker{file: source, source: bufio.NewReader(source)}
+}
 
 // Decode is like NewReader for a stream that must not be read ahead, and so cannot be compressed.
 func (k Kind) Decode(source io.Reader) io.Reader {
@@ -62,11 +68,12 @@ func (k Kind) Decode(source io.Reader) io.Reader {
 
 // unpacker decompresses its source, if necessary. It reads nothing before it is read itself.
 type unpacker struct {
-	source   *bufio.Reader
+	file     io.Reader
+	source   *bufio.Reader // of file
 	contents io.Reader
 }
 
-var errGzip = errors.New("the gzip data is truncated or damaged")
+var errGzip = locale.NewMessage("file.damagedGzip")
 
 func (u *unpacker) Read(p []byte) (n int, err error) {
 	if u.contents == nil {
@@ -75,8 +82,10 @@ func (u *unpacker) Read(p []byte) (n int, err error) {
 	if err == nil {
 		n, err = u.contents.Read(p)
 	}
-	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
-		return n, pathErr.Err
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok && isDirectory(u.file) {
+		return n, ErrDirectory
+	} else if ok {
+		return n, SystemError(pathErr.Err)
 	}
 	_, isCorrupt := errors.AsType[flate.CorruptInputError](err)
 	if isCorrupt || err == io.ErrUnexpectedEOF || err == gzip.ErrHeader || err == gzip.ErrChecksum {
@@ -106,7 +115,7 @@ func unpack(source *bufio.Reader) (io.Reader, error) {
 		format = "tar"
 	}
 	if format != "" {
-		return nil, fmt.Errorf("unpack this %s archive first", format)
+		return nil, locale.NewMessage("file.archive", "format", format)
 	}
 	if err == io.EOF { // a terminal reports that only once
 		return bytes.NewReader(start), nil

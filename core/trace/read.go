@@ -11,6 +11,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 )
 
 // This file parses and verifies trace files in the JSON and JSON Lines formats.
@@ -21,9 +22,24 @@ import (
 func Read(name string, data []byte) (*Trace, error) {
 	t, err := read(data)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return nil, locale.At(name, err)
 	}
 	return t, nil
+}
+
+var errNotTrace = locale.NewMessage("file.notTrace")
+
+// damaged returns the error for an invalid trace. The line is 0 if it is unknown. The cause follows in English, for
+// a maintainer, unless it is the JSON parser's, which says no more than the line does.
+func damaged(line int, cause error) error {
+	err := locale.NewMessage("file.damagedTrace")
+	if line > 0 {
+		err = locale.NewMessage("file.damagedTraceLine", "line", line)
+	}
+	if _, isSyntax := errors.AsType[*json.SyntaxError](cause); isSyntax || errors.Is(cause, io.ErrUnexpectedEOF) {
+		return err
+	}
+	return locale.NewMessage("file.withDetail", "error", err, "detail", cause)
 }
 
 // IsJSON reports whether text begins as a trace file does, which no script can.
@@ -47,7 +63,7 @@ func read(data []byte) (*Trace, error) {
 		Initial: NewDocument(),
 	}
 	if err := t.readInitial(in); err != nil {
-		return nil, fmt.Errorf("initial: %w", err)
+		return nil, damaged(0, fmt.Errorf("initial: %w", err))
 	}
 
 	switch rest, line := data[end:], lineAt(data, end); {
@@ -57,7 +73,7 @@ func read(data []byte) (*Trace, error) {
 	case isBlank(rest):
 		err = t.readEvents(in)
 	default:
-		err = fmt.Errorf("line %d: unexpected data after the trace", line)
+		err = damaged(line, errors.New("unexpected data after the trace"))
 	}
 	if err != nil {
 		return nil, err
@@ -78,13 +94,13 @@ func readFirstObject(data []byte) (in *inputTrace, end int64, err error) {
 	case err == nil:
 		return in, start + decoder.InputOffset(), nil
 	case isBlank(data):
-		return nil, 0, errors.New("the file is empty; record the trace again")
-	case errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, 0, errors.New("the file is truncated; record the trace again")
+		return nil, 0, locale.NewMessage("file.emptyTrace")
 	case object[0] != '{':
-		return nil, 0, fmt.Errorf("line %d: not a trace: want a JSON object", lineAt(data, start))
+		return nil, 0, errNotTrace
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		return nil, 0, locale.NewMessage("file.truncatedTrace")
 	}
-	return nil, 0, fmt.Errorf("line %d: %w", lineAt(data, start+errorOffset(err)), JSONError(err))
+	return nil, 0, damaged(lineAt(data, start+errorOffset(err)), JSONError(err))
 }
 
 // errorOffset returns the offset of the last byte that the decoder read before it failed, or 0 if
@@ -106,14 +122,13 @@ func lineAt(data []byte, offset int64) int {
 func validateHeader(in *inputTrace) error {
 	switch {
 	case in.Schema == nil:
-		return errors.New("not a trace: field schema is missing")
+		return errNotTrace
 	case *in.Schema != schemaVersion:
-		return fmt.Errorf("unsupported schema version %d (want %d); open the trace with the release that recorded it",
-			*in.Schema, schemaVersion)
+		return locale.NewMessage("file.traceVersion", "version", *in.Schema, "want", schemaVersion)
 	case in.Seed < 0:
-		return fmt.Errorf("negative seed %d", in.Seed)
+		return damaged(0, fmt.Errorf("negative seed %d", in.Seed))
 	case in.Setup != nil && in.Setup[0] != '"' && in.Setup[0] != '{' && string(in.Setup) != "null":
-		return errors.New("field setup: want a string or an object")
+		return damaged(0, errors.New("field setup: want a string or an object"))
 	}
 	return nil
 }
@@ -143,12 +158,12 @@ func (t *Trace) readInitial(in *inputTrace) error {
 func (t *Trace) readEvents(in *inputTrace) error {
 	var events []json.RawMessage
 	if err := json.Unmarshal(in.Events, &events); err != nil || events == nil {
-		return errors.New("field events: want an array")
+		return damaged(0, errors.New("field events: want an array"))
 	}
 	for i, data := range events {
 		event, err := readEvent(data)
 		if err != nil {
-			return fmt.Errorf("event %d: %w", i, err)
+			return damaged(0, fmt.Errorf("event %d: %w", i, err))
 		}
 		t.Events = append(t.Events, event)
 	}
@@ -168,7 +183,7 @@ func (t *Trace) readLines(data []byte, firstLine int) error {
 		}
 		event, err := readEvent(line)
 		if err != nil {
-			return fmt.Errorf("line %d: %w", firstLine+i, err)
+			return damaged(firstLine+i, err)
 		}
 		t.Events = append(t.Events, event)
 	}
@@ -244,10 +259,10 @@ func (d diffJSON) decode() (Diff, error) {
 // verifyFile is like Verify, and also checks the overall hash if the file has one.
 func (t *Trace) verifyFile(recordedHash *string) error {
 	if err := t.Verify(); err != nil {
-		return err
+		return damaged(0, err)
 	}
 	if recordedHash != nil && !strings.EqualFold(*recordedHash, t.Hash().String()) {
-		return fmt.Errorf("hash mismatch: recorded %s, computed %s", *recordedHash, t.Hash())
+		return damaged(0, fmt.Errorf("hash mismatch: recorded %s, computed %s", *recordedHash, t.Hash()))
 	}
 	return nil
 }

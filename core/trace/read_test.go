@@ -26,6 +26,12 @@ func TestReadToleratesTruncatedLineAndBOM(t *testing.T) {
 	assert.Len(t, complete.Events, 6, "the final newline is optional")
 }
 
+const isDamaged = "the file is damaged; copy it again, or record the trace again"
+
+func damagedAt(line int) string {
+	return strings.Replace(isDamaged, ";", fmt.Sprintf(" at line %d;", line), 1)
+}
+
 func TestReadRejectsMalformedFiles(t *testing.T) {
 	valid := string(sampleTrace(0x10).JSON())
 	header, _, _ := strings.Cut(valid, `"events"`)
@@ -33,25 +39,25 @@ func TestReadRejectsMalformedFiles(t *testing.T) {
 		{"", "the file is empty; record the trace again"},
 		{" \n", "the file is empty; record the trace again"},
 		{valid[:len(valid)-10], "the file is truncated; record the trace again"},
-		{"hello", "line 1: not a trace: want a JSON object"},
-		{"\n\n[]", "line 3: not a trace: want a JSON object"},
-		{`{"schema":}`, "line 1: invalid character '}' looking for beginning of value"},
-		{"\n\n{\"schema\":\n}", "line 4: invalid character '}' looking for beginning of value"},
-		{"\n\n\n{\"seed\":\ntrue\n}", "line 5: field seed: got bool, want integer"},
-		{"\r\n\r\n{\"seed\":\r\n[\r\n]}", "line 4: field seed: got array, want integer"},
-		{"{\n\"seed\":-\n}", `line 2: invalid character '\n' in numeric literal`},
-		{"\n\n" + valid + "{}", "line 3: unexpected data after the trace"},
-		{`{"a":1}`, "not a trace: field schema is missing"},
-		{header + `"events":null}`, "field events: want an array"},
-		{header + `"events":{}}`, "field events: want an array"},
-		{valid + "\n{}", "line 1: unexpected data after the trace"},
+		{"hello", errNotTrace.Error()},
+		{"\n\n[]", errNotTrace.Error()},
+		{`{"schema":}`, damagedAt(1)},
+		{"\n\n{\"schema\":\n}", damagedAt(4)},
+		{"\n\n\n{\"seed\":\ntrue\n}", damagedAt(5) + " (field seed: got bool, want integer)"},
+		{"\r\n\r\n{\"seed\":\r\n[\r\n]}", damagedAt(4) + " (field seed: got array, want integer)"},
+		{"{\n\"seed\":-\n}", damagedAt(2)},
+		{"\n\n" + valid + "{}", damagedAt(3) + " (unexpected data after the trace)"},
+		{`{"a":1}`, errNotTrace.Error()},
+		{header + `"events":null}`, isDamaged + " (field events: want an array)"},
+		{header + `"events":{}}`, isDamaged + " (field events: want an array)"},
+		{valid + "\n{}", damagedAt(1) + " (unexpected data after the trace)"},
 	} {
 		_, err := Read("file", []byte(test.input))
 		assert.EqualError(t, err, "file: "+test.want)
 	}
 }
 
-// corruption is a substitution in a valid file and the start of the error that it must cause.
+// corruption is a substitution in a valid file and a part of the error that it must cause.
 type corruption struct{ old, new, want string }
 
 func checkCorruptions(t *testing.T, valid []byte, corruptions []corruption) {
@@ -59,7 +65,8 @@ func checkCorruptions(t *testing.T, valid []byte, corruptions []corruption) {
 	for _, c := range corruptions {
 		require.Contains(t, string(valid), c.old)
 		_, err := Read("file", bytes.Replace(valid, []byte(c.old), []byte(c.new), 1))
-		if assert.ErrorContains(t, err, "file: "+c.want) {
+		if assert.ErrorContains(t, err, c.want) {
+			assert.Regexp(t, "^file: (the file is damaged|unsupported schema)", err.Error())
 			assert.NotContains(t, err.Error(), "\n")
 		}
 	}
@@ -69,9 +76,9 @@ func TestReadRejectsInvalidHeader(t *testing.T) {
 	checkCorruptions(t, sampleTrace(0x10).JSON(), []corruption{
 		{`"schema":3`, `"schema":4`, "unsupported schema version 4 (want 3); open the trace with the release that"},
 		{`"schema":3`, `"schema":1`, "unsupported schema version 1 (want 3)"},
-		{`"seed":7`, `"seed":"7"`, "line 1: field seed: got string, want integer"},
+		{`"seed":7`, `"seed":"7"`, damagedAt(1) + " (field seed: got string, want integer)"},
 		{`"seed":7`, `"seed":-7`, "negative seed -7"},
-		{`"seed":7`, `"seed":7.5`, "line 1: field seed: got number 7.5, want integer"},
+		{`"seed":7`, `"seed":7.5`, damagedAt(1) + " (field seed: got number 7.5, want integer)"},
 		{`{"brokers":[1,2]}`, `[1]`, "field setup: want a string or an object"},
 		{`{"brokers":[1,2]}`, `true`, "field setup: want a string or an object"},
 		{`"initial":`, `"initial":{},"ignored":`, "initial: got object, want array"},
@@ -110,7 +117,7 @@ func TestReadRejectsInvalidNamesAndArguments(t *testing.T) {
 		place func(event int) string
 	}{
 		{tr.JSON(), func(event int) string { return fmt.Sprintf("event %d: ", event) }},
-		{jsonLines(tr), func(event int) string { return fmt.Sprintf("line %d: ", event+2) }},
+		{jsonLines(tr), func(event int) string { return damagedAt(event+2) + " (" }},
 	} {
 		at := format.place
 		checkCorruptions(t, format.data, []corruption{
@@ -145,10 +152,10 @@ func TestReadRejectsOtherFormat(t *testing.T) {
 
 func TestReadReportsLineNumbers(t *testing.T) {
 	checkCorruptions(t, jsonLines(sampleTrace(0x10)), []corruption{
-		{`"timeMs":5`, `"timeMs":x`, "line 4: invalid character 'x' looking for beginning of value"},
-		{`"timeMs":5`, `"timeMs":"5"`, "line 4: field timeMs: got string, want integer"},
-		{`"thread":"admin",`, ``, "line 2: field thread is missing"},
-		{`{"index":2`, `{} {"index":2`, "line 4: unexpected data after the JSON value"},
+		{`"timeMs":5`, `"timeMs":x`, damagedAt(4)},
+		{`"timeMs":5`, `"timeMs":"5"`, damagedAt(4) + " (field timeMs: got string, want integer)"},
+		{`"thread":"admin",`, ``, damagedAt(2) + " (field thread is missing)"},
+		{`{"index":2`, `{} {"index":2`, damagedAt(4) + " (unexpected data after the JSON value)"},
 	})
 }
 

@@ -140,7 +140,7 @@ func TestCorruptLessonTraceIsReported(t *testing.T) {
 	for name, c := range map[string]struct{ old, new, want string }{
 		"newer schema": {`{"schema":3,`, `{"schema":4,`, "format version 4,"},
 		"older schema": {`{"schema":3,`, `{"schema":2,`, "format version 2,"},
-		"invalid JSON": {`"events":[`, `"events"`, "Can't open the trace: "},
+		"invalid JSON": {`"events":[`, `"events"`, "Can't open the trace: the file is truncated or damaged"},
 		"no events":    {`"events":[`, `"events":[],"was":[`, "it contains no events"},
 		"no thread":    {`"thread":"admin",`, ``, "event 0 is inconsistent"},
 	} {

@@ -3,6 +3,7 @@
 //
 // The requests and responses of the methods are defined in messages.go:
 //
+//   - configure sets the language of errors, which is English at first.
 //   - load runs a script and makes it the current run.
 //   - open does the same with a script file or a trace, and export writes a script file.
 //   - identify tells whether a file is for open or for diagnose.
@@ -38,6 +39,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
@@ -58,6 +60,7 @@ type API struct {
 	// Idle, if not nil, is called when prepare has nothing left to do. Nobody is waiting for that call.
 	Idle func()
 
+	language  string // of errors, failures and the reasons why an operation is impossible
 	newStore  func() zk.Store
 	maxEvents int                        // of a run
 	catalogs  map[string]*locale.Catalog // by language
@@ -84,7 +87,15 @@ type API struct {
 
 // New returns an API with no run loaded.
 func New() *API {
-	return &API{newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }, maxEvents: maxEvents}
+	return &API{language: "en", newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }, maxEvents: maxEvents}
+}
+
+func (a *API) configure(request configureRequest) (any, error) {
+	if !slices.Contains(lesson.Languages(), request.Language) {
+		return nil, fmt.Errorf("unknown language %q", request.Language)
+	}
+	a.language = request.Language
+	return struct{}{}, nil
 }
 
 // catalog returns the text of a language. Parsing it takes longer than most calls, so that is done once.
@@ -103,6 +114,7 @@ func (a *API) catalog(language string) (*locale.Catalog, error) {
 }
 
 var handlers = map[string]func(*API, string) (any, error){
+	"configure": jsonHandler((*API).configure),
 	"load":      jsonHandler((*API).load),
 	"open":      jsonHandler((*API).open),
 	"identify":  jsonHandler((*API).identify),
@@ -138,7 +150,7 @@ func (a *API) Call(method, request string) (response string) {
 		if cause := recover(); cause != nil {
 			response = encode(errorResponse{Panic: a.describePanic(cause)})
 			*a = API{Progress: a.Progress, Idle: a.Idle, newStore: a.newStore, maxEvents: a.maxEvents,
-				secrets: a.secrets}
+				language: a.language, secrets: a.secrets}
 		}
 	}()
 	handler, ok := handlers[method]
@@ -147,7 +159,7 @@ func (a *API) Call(method, request string) (response string) {
 	}
 	result, err := handler(a, request)
 	if err != nil {
-		return encode(errorResponse{Error: err.Error()})
+		return encode(errorResponse{Error: locale.Describe(err, a.language)})
 	}
 	return encode(result)
 }

@@ -19,13 +19,7 @@ func (a *API) explain(request explainRequest) (any, error) {
 	return logReference().Explain(request.Language, strings.NewReader(request.Text))
 }
 
-func (a *API) diagnose(request diagnoseRequest) (any, error) {
-	response, err := diagnoseFiles(request)
-	if translatable, ok := err.(interface{ Text(language string) string }); ok {
-		err = errors.New(translatable.Text(request.Language))
-	}
-	return response, err
-}
+func (*API) diagnose(request diagnoseRequest) (any, error) { return diagnoseFiles(request) }
 
 // diagnoseFiles recognizes each file by its content. There can be only one dump. Of the
 // other kinds, the last file counts.

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
@@ -13,8 +14,7 @@ import (
 // This file implements the API methods that recognize a file ("identify"), run a script file or a
 // trace file ("open"), and check or write a script file ("check", "export").
 
-var errNotRepeatable = errors.New("this trace cannot be run again, because it does not begin with a simulated " +
-	`setup, as when it comes from a dump or a live cluster; read it with "controllerscope run --trace"`)
+var errNotRepeatable = locale.NewMessage("browser.notRepeatable")
 
 func (*API) export(inputs scenario.Inputs) (any, error) { return runFile{inputs.File()}, nil }
 

@@ -4,8 +4,8 @@ package api
 
 import (
 	"errors"
-	"fmt"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -24,7 +24,7 @@ const (
 // checkInputs refuses a run that a browser cannot hold.
 func checkInputs(inputs scenario.Inputs) error {
 	if inputs.Seed > maxSeed {
-		return fmt.Errorf(`seeds above %d are too large for a browser; use "controllerscope run"`, maxSeed)
+		return locale.NewMessage("browser.seedTooLarge", "max", maxSeed)
 	}
 	return checkSize(inputs.Setup + "\n" + inputs.Script)
 }
@@ -37,9 +37,8 @@ func checkSize(text string) error {
 	}
 	for _, line := range parsed.Commands() {
 		if count := scenario.RequestedPartitions(line); count > maxPartitions {
-			return fmt.Errorf("%s: %d partitions are too many for a browser, where the limit is %d; "+
-				`for a larger topic, put the commands in a file and use "controllerscope run -f FILE"`,
-				line.Command, count, maxPartitions)
+			return locale.At(line.Command,
+				locale.NewMessage("browser.tooManyPartitions", "partitions", count, "limit", maxPartitions))
 		}
 	}
 	return nil

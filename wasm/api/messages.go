@@ -14,6 +14,11 @@ import (
 // This file defines the JSON requests and responses between the site and the WebAssembly simulator.
 // "make generate" translates them to TypeScript, where a field with omitempty is optional.
 
+// configureRequest applies to all later calls, even after a panic.
+type configureRequest struct {
+	Language string `json:"language"`
+}
+
 // loadRequest starts a script.
 type loadRequest struct {
 	Setup  string `json:"setup"`

@@ -6,6 +6,7 @@ import (
 	"reflect"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
@@ -40,7 +41,7 @@ func (a *API) loadInputs(inputs scenario.Inputs, omitTrace bool) (loadResponse, 
 		discard(&a.previous)
 		closeRun(a.setCurrent(run))
 	}
-	response := loadResponse{runResponse: newRunResponse(a.current)}
+	response := loadResponse{runResponse: a.newRunResponse(a.current)}
 	if !omitTrace {
 		response.Trace = a.current.Trace().JSONValue()
 	}
@@ -78,7 +79,7 @@ func (a *API) act(request actRequest) (any, error) {
 	if a.previous != nil && run.EventCount()-trace.SharedEvents(run.Trace(), a.previous.Trace()) > maxBranchEvents {
 		discard(&a.previous)
 	}
-	return actResponse{newRunResponse(run), commandEvent, skipped}, nil
+	return actResponse{a.newRunResponse(run), commandEvent, skipped}, nil
 }
 
 func (a *API) trace(request traceRequest) (any, error) {
@@ -91,12 +92,12 @@ func (a *API) trace(request traceRequest) (any, error) {
 	return a.current.Trace().TailJSONValue(request.After+1, a.current.Hash()), nil
 }
 
-func newRunResponse(run *scenario.Run) runResponse {
+func (a *API) newRunResponse(run *scenario.Run) runResponse {
 	response := runResponse{Inputs: run.Inputs(), EventCount: run.EventCount()}
 	response.Inputs.Name = "" // load does not accept a name
 	response.Idle = run.Simulation() == nil || !run.Simulation().Busy()
 	if failure := run.Err(); failure != nil {
-		response.Failure, response.Full = failure.Error(), isFull(failure)
+		response.Failure, response.Full = locale.Describe(failure, a.language), isFull(failure)
 	}
 	return response
 }

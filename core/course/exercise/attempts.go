@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -23,7 +24,7 @@ const (
 // ValidateAttempts checks a limit on the number of attempts.
 func ValidateAttempts(limit int) error {
 	if limit < 1 || limit > MaxAttempts {
-		return fmt.Errorf("invalid number of attempts %d (want 1 to %d)", limit, MaxAttempts)
+		return locale.NewMessage("file.invalidAttempts", "attempts", limit, "max", MaxAttempts)
 	}
 	return nil
 }

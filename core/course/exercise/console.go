@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
@@ -18,7 +19,7 @@ var consoleMetrics = []string{
 }
 
 // console describes the final state. It runs a tool, which does not become part of r.trace.
-func (r *run) console() *Console {
+func (r *run) console(language string) *Console {
 	doc := r.query.State(r.query.Last())
 	console := &Console{Brokers: state.Brokers.Names(doc)}
 	for _, name := range consoleMetrics {
@@ -29,7 +30,7 @@ func (r *run) console() *Console {
 		console.Znodes = append(console.Znodes, Znode{path, state.Znode(path).Data().Get(doc)})
 	}
 	if err := r.simulation.Append("kafka-topics --bootstrap-server localhost:9092 --describe"); err != nil {
-		console.Topics = err.Error()
+		console.Topics = locale.Describe(err, language)
 	} else {
 		console.Topics = toolOutput(r.simulation.Trace().Events[len(r.trace.Events):])
 	}

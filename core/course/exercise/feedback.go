@@ -41,7 +41,7 @@ func (v *Variant) Feedback(reports []PartReport, language string, catalog *local
 		parts = append(parts, PartFeedback{
 			ID:        part.ID,
 			Title:     w.Title,
-			Problem:   cmp.Or(w.problem(part.Problem), w.codeError(part.CodeError, part.instance.Function)),
+			Problem:   cmp.Or(w.problem(part.Problem, language), w.codeError(part.CodeError, part.instance.Function)),
 			Verdict:   w.verdict(part.outcome.Election),
 			History:   part.History,
 			Code:      part.Solution.Code,
@@ -82,11 +82,11 @@ func (w wording) phrase(key string, args ...any) string {
 	return w.escape(w.catalog.Format("exercise."+key, args...))
 }
 
-func (w wording) problem(p *Problem) string {
+func (w wording) problem(p *Problem, language string) string {
 	if p == nil {
 		return ""
 	}
-	return w.catalog.Format("exercise.problem."+p.Kind, "detail", p.Detail,
+	return w.catalog.Format("exercise.problem."+p.Kind, "detail", p.Detail(language),
 		"commands", strings.Join(w.commands, w.catalog.Format("exercise.separator")))
 }
 

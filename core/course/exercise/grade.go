@@ -2,12 +2,12 @@ package exercise
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
 	"controllerscope/core/course/modelcheck"
 	"controllerscope/core/course/program"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -15,7 +15,7 @@ import (
 
 // ErrWrongVariant is the error for work that was done under another name or class code. It answers
 // different questions than the ones it would be graded on, so any score would be misleading.
-var ErrWrongVariant = errors.New("submission was made for a different variant")
+var ErrWrongVariant = locale.NewMessage("file.wrongVariant")
 
 // Report is the outcome of grading an exercise.
 type Report struct {

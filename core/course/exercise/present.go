@@ -37,7 +37,7 @@ func (v *Variant) Present(partID string, work PartWork, language string, catalog
 		return nil, err
 	}
 	w := newWording(r.instance, v.exercise.Text(language), catalog)
-	screen := r.screen(report, w)
+	screen := r.screen(report, w, language)
 	screen.Chosen, screen.BestPoints = chosen, best.Points
 	screen.PublicSolution, err = splitCommands(r.values.Fill(v.exercise.PublicSolutions[partID+"/"+r.caseID]))
 	if err != nil {
@@ -60,13 +60,13 @@ func (v *Variant) Present(partID string, work PartWork, language string, catalog
 	return screen, nil
 }
 
-func (r *run) screen(report PartReport, w wording) *Screen {
+func (r *run) screen(report PartReport, w wording, language string) *Screen {
 	s := &Screen{
 		Kind: r.kind, Title: w.Title, Task: w.Task, Hints: w.Hints, Debrief: w.Debrief, Show: r.Show,
 		Visible: r.replay(r.executed[:r.visible]...), Full: report.Replay, From: -1, Items: []Item{},
 		Commands: r.Commands, Manual: r.Manual, Par: r.Par, Used: report.Commands,
-		Problem: w.problem(r.problem), Points: report.Points, MaxPoints: report.MaxPoints,
-		HasFaults: r.takesCommands() && r.Then != "", FaultProblem: w.problem(r.faultProblem),
+		Problem: w.problem(r.problem, language), Points: report.Points, MaxPoints: report.MaxPoints,
+		HasFaults: r.takesCommands() && r.Then != "", FaultProblem: w.problem(r.faultProblem, language),
 	}
 	if r.Script == "" {
 		s.From = r.begin
@@ -81,7 +81,7 @@ func (r *run) screen(report PartReport, w wording) *Screen {
 	}
 	s.Moves = r.moveScreen(report.Results, w)
 	if r.kind == Incident {
-		s.Console = r.console()
+		s.Console = r.console(language)
 	}
 	return s
 }

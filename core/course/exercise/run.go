@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/course/source"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
@@ -39,8 +40,19 @@ const (
 type Problem struct {
 	Kind string
 	// Entry is the index in PartWork.Commands. For the faults, it is the number of entries that ran.
-	Entry  int
-	Detail string
+	Entry int
+
+	command string // that is Unknown or Forbidden
+	cause   error  // why a command is Invalid, or a fault is Blocked
+}
+
+// Detail names the command, or says in a language what is wrong with it. It is empty for OverBudget.
+func (p *Problem) Detail(language string) string {
+	if p.cause == nil {
+		return p.command
+	}
+	message, _, _ := strings.Cut(locale.Describe(p.cause, language), "\n")
+	return scriptPosition.ReplaceAllString(message, "")
 }
 
 // run is the simulation of a part. The caller must close it.
@@ -175,7 +187,7 @@ func (r *run) playEntry(entry string) *Problem {
 func (r *run) playCommand(line *script.Line) *Problem {
 	switch r.entered++; {
 	case !r.allows(line):
-		return &Problem{Kind: Forbidden, Detail: line.Command}
+		return &Problem{Kind: Forbidden, command: line.Command}
 	case r.entered > maxCommands || isOversized(line):
 		return &Problem{Kind: OverBudget}
 	case !isFree(line):
@@ -203,12 +215,6 @@ func (r *run) playFaults(commands []string) {
 // scriptPosition matches a position in the combined script, which means nothing to the student.
 var scriptPosition = regexp.MustCompile(`^script:[\d:]+ `)
 
-// scriptErrorDetail returns the first line of an error, without its position.
-func scriptErrorDetail(err error) string {
-	message, _, _ := strings.Cut(err.Error(), "\n")
-	return scriptPosition.ReplaceAllString(message, "")
-}
-
 func (r *run) diagnose(err error) *Problem {
 	if err == nil {
 		return nil
@@ -217,9 +223,9 @@ func (r *run) diagnose(err error) *Problem {
 		return &Problem{Kind: OverBudget}
 	}
 	if syntax, ok := errors.AsType[*script.Error](err); ok && syntax.UnknownCommand != "" {
-		return &Problem{Kind: Unknown, Detail: syntax.UnknownCommand}
+		return &Problem{Kind: Unknown, command: syntax.UnknownCommand}
 	}
-	return &Problem{Kind: Invalid, Detail: scriptErrorDetail(err)}
+	return &Problem{Kind: Invalid, cause: err}
 }
 
 // events returns the events that the questions are about.

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"controllerscope/core/input"
-	"controllerscope/core/trace"
+	"controllerscope/core/locale"
 )
 
 // This file encodes and parses the file that a student hands in.
@@ -88,11 +88,16 @@ const (
 )
 
 // ErrNotSubmission is the error for a file that is not JSON, or has no format number.
-var ErrNotSubmission = errors.New("not a submission file")
+var ErrNotSubmission = locale.NewMessage("file.notSubmission")
 
 // ErrOtherFormat is the error for a submission whose format this release does not know. Its commands and
 // answers may mean something else, so grading it could give a wrong score.
-var ErrOtherFormat = errors.New("this release of Controllerscope cannot read the file's format")
+var ErrOtherFormat = locale.NewMessage("file.submissionFormat")
+
+// brokenJSONError is an ErrNotSubmission for a file that may once have been one.
+type brokenJSONError struct{ *locale.Message }
+
+func (brokenJSONError) Unwrap() error { return ErrNotSubmission }
 
 // NewSubmission returns a submission without any work.
 func NewSubmission(student, class, assignment string) *Submission {
@@ -126,21 +131,24 @@ func ParseSubmission(data []byte) (*Submission, error) {
 	if int64(len(data)) > input.Submission.MaxBytes {
 		return nil, &input.TooLargeError{Kind: input.Submission}
 	}
-	data = bytes.TrimSpace(data)
+	data = bytes.TrimRightFunc(data, unicode.IsSpace)
+	object := bytes.TrimSpace(data)
 	var header struct{ Format int }
-	switch err := json.Unmarshal(data, &header); {
+	switch syntax, isBroken := errors.AsType[*json.SyntaxError](json.Unmarshal(object, &header)); {
 	case header.Format > 0 && header.Format != submissionFormat:
 		return nil, ErrOtherFormat
-	case err != nil && !json.Valid(data):
-		return nil, fmt.Errorf("%w: %w", ErrNotSubmission, trace.JSONError(err))
+	case isBroken && bytes.HasPrefix(object, []byte("{")):
+		read := len(data) - len(object) + max(int(syntax.Offset)-1, 0)
+		line := 1 + bytes.Count(data[:min(read, len(data))], []byte("\n"))
+		return nil, brokenJSONError{locale.NewMessage("file.brokenSubmission", "line", line)}
 	case header.Format <= 0:
 		return nil, ErrNotSubmission
 	}
 	var s Submission
-	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder := json.NewDecoder(bytes.NewReader(object))
 	decoder.DisallowUnknownFields()
 	if err := decoder.Decode(&s); err != nil {
-		return nil, fmt.Errorf("invalid submission: %w", trace.JSONError(err))
+		return nil, locale.NewMessage("file.invalidSubmission")
 	}
 	if err := s.validate(); err != nil {
 		return nil, err
@@ -150,22 +158,25 @@ func ParseSubmission(data []byte) (*Submission, error) {
 
 func (s *Submission) validate() error {
 	if strings.TrimSpace(s.Student) == "" {
-		return errors.New("missing student name or ID")
+		return locale.NewMessage("file.noStudent")
 	}
 	for _, name := range []string{s.Student, s.OriginalName, s.Class, s.Assignment} {
 		if utf8.RuneCountInString(name) > maxNameLength || strings.ContainsFunc(name, unicode.IsControl) {
-			return fmt.Errorf("%.20q is longer than %d characters or contains control characters", name, maxNameLength)
+			return locale.NewMessage("file.invalidName", "name", quoteStart(name, 20), "limit", maxNameLength)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.Work)) {
 		for _, attempts := range s.Work[id].Parts {
 			if len(attempts) > maxSavedAttempts {
-				return fmt.Errorf("a part of %.80q has more than %d attempts", id, maxSavedAttempts)
+				return locale.NewMessage("file.tooManyAttempts", "id", quoteStart(id, 80), "limit", maxSavedAttempts)
 			}
 			if slices.ContainsFunc(attempts, func(w PartWork) bool { return len(w.Kept) > maxKeptSolutions }) {
-				return fmt.Errorf("an attempt at %.80q has more than %d solutions", id, maxKeptSolutions)
+				return locale.NewMessage("file.tooManySolutions", "id", quoteStart(id, 80), "limit", maxKeptSolutions)
 			}
 		}
 	}
 	return ValidateAttempts(s.Attempts)
 }
+
+// quoteStart quotes up to n characters of a text.
+func quoteStart(text string, n int) locale.Quoted { return locale.Quoted(fmt.Sprintf("%.*s", n, text)) }

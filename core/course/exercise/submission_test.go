@@ -28,10 +28,10 @@ func TestInvalidSubmissions(t *testing.T) {
 		{`{"format":6}`, "cannot read the file's format"},
 		{"%PDF", "not a submission"},
 		{"null", "not a submission"},
-		{`{"format":5,"student":"a"} {}`, "not a submission"},
+		{`{"format":5,"student":"a"} {}`, "truncated or damaged at line 1"},
 		{`{"format":5,"student":" "}`, "missing student"},
 		{`{"format":5,"student":"a\u001b"}`, "control characters"},
-		{`{"format":5,"student":"a","points":9}`, "unknown field"},
+		{`{"format":5,"student":"a","points":9}`, "damaged, or has been edited"},
 		{`{"format":5,"student":"a","attempts":0}`, "invalid number of attempts"},
 		{`{"format":5,"student":"a","work":{"e":{"parts":{"p":[{}` + strings.Repeat(",{}", 60) + `]}}}}`, "than 60"},
 		{`{"format":5,"student":"a","work":{"e":{"parts":{"p":[{"kept":[{}` + strings.Repeat(",{}", 20) + `]}]}}}}`,
@@ -41,4 +41,6 @@ func TestInvalidSubmissions(t *testing.T) {
 		_, err := exercise.ParseSubmission([]byte(c.file))
 		assert.ErrorContains(t, err, c.want)
 	}
+	_, err := exercise.ParseSubmission([]byte(`{"format":`))
+	assert.ErrorIs(t, err, exercise.ErrNotSubmission)
 }

@@ -132,10 +132,10 @@ func (p *instance) verifySolution(model PartWork) error {
 	case err != nil:
 		return err
 	case r.problem == nil && problem != nil:
-		return source.FieldErrorf("then", "cannot run after the solution (%s) %s", problem.Kind, problem.Detail)
+		return source.FieldErrorf("then", "cannot run after the solution (%s) %s", problem.Kind, problem.Detail("en"))
 	case problem != nil:
 		return source.FieldErrorf("solution", "cannot run %q (%s) %s",
-			model.Commands[problem.Entry], problem.Kind, problem.Detail)
+			model.Commands[problem.Entry], problem.Kind, problem.Detail("en"))
 	case report.Commands > p.Par:
 		return source.FieldErrorf("par", "the solution needs %d commands", report.Commands)
 	}
@@ -175,7 +175,7 @@ func (p *instance) verifyMistake(work PartWork) error {
 	case err != nil:
 		return err
 	case report.Problem != nil && report.Problem.Kind == Invalid:
-		return fmt.Errorf("cannot run this mistake: %s", report.Problem.Detail)
+		return fmt.Errorf("cannot run this mistake: %s", report.Problem.Detail("en"))
 	case report.Points == report.MaxPoints:
 		return errors.New("this mistake gets full marks")
 	}

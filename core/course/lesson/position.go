@@ -34,7 +34,7 @@ func (l *Lesson) LocateError(r Run, err error) error {
 	err = source.LocateInSetup(cmp.Or(r.Setup, parent.Setup), err)
 	for field, prefix := range map[string]string{"setup": name + " setup:", "script": name + ":"} {
 		text, hasPrefix := strings.CutPrefix(err.Error(), prefix)
-		number, rest, _ := strings.Cut(text, ":")
+		number, _, _ := strings.Cut(text, ":")
 		line, parseErr := strconv.Atoi(number)
 		owner := r
 		if isAlternative && (field == "setup" || line <= len(shared)) {
@@ -44,7 +44,7 @@ func (l *Lesson) LocateError(r Run, err error) error {
 		}
 		position, known := l.Positions[l.runPath(owner)+"."+field]
 		if hasPrefix && known && parseErr == nil {
-			return source.Reword(err, fmt.Sprintf("%s/lesson.yaml:%d:%s", l.ID, position.Line+line-1, rest))
+			return source.Relocate(err, prefix+number, fmt.Sprintf("%s/lesson.yaml:%d", l.ID, position.Line+line-1))
 		}
 	}
 	return err

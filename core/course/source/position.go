@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -43,17 +44,21 @@ func fieldPath(parent string, err error) string {
 	return parent
 }
 
-// rewordedError replaces the message of the error it wraps.
-type rewordedError struct {
-	text string
-	error
+// relocatedError replaces the position at the start of the error that it wraps.
+type relocatedError struct {
+	from, to string
+	err      error
 }
 
-func (e *rewordedError) Error() string { return e.text }
-func (e *rewordedError) Unwrap() error { return e.error }
+func (e *relocatedError) Error() string { return e.Text("en") }
+func (e *relocatedError) Unwrap() error { return e.err }
 
-// Reword returns an error that wraps err but has another message.
-func Reword(err error, message string) error { return &rewordedError{message, err} }
+func (e *relocatedError) Text(language string) string {
+	return e.to + strings.TrimPrefix(locale.Describe(e.err, language), e.from)
+}
+
+// Relocate wraps an error that starts with the position from, so that it starts with another.
+func Relocate(err error, from, to string) error { return &relocatedError{from, to, err} }
 
 // Positions locates the fields of a YAML file by path, such as "runs[0].seed".
 type Positions map[string]Position

@@ -55,5 +55,5 @@ func LocateInSetup(setup string, err error) error {
 	if line < 1 || line > len(origins) {
 		return err
 	}
-	return Reword(err, fmt.Sprintf("%s:%d:%s", match[1], origins[line-1], err.Error()[len(match[0]):]))
+	return Relocate(err, match[0], fmt.Sprintf("%s:%d:", match[1], origins[line-1]))
 }

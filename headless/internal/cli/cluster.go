@@ -15,6 +15,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/configdef"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
@@ -116,7 +117,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 		if hasStopped && printer != nil {
 			stopErr = cmp.Or(stopErr, printer.wait())
 		}
-		err = errors.Join(err, withExitCode(exitEnvironment, stopErr))
+		err = locale.Join(err, withExitCode(exitEnvironment, stopErr))
 		err = adviseOnRealBrokers(err, opts.controllerOnly)
 	}()
 	config, commands, err := a.liveConfig(opts)
@@ -153,7 +154,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 		if err := a.startEnsemble(ctx, opts, &config); err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, withExitCode(exitEnvironment, config.Ensemble.Stop())) }()
+		defer func() { err = locale.Join(err, withExitCode(exitEnvironment, config.Ensemble.Stop())) }()
 	}
 	cluster, err := live.Open(config)
 	switch {

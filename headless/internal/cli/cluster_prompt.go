@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
@@ -73,9 +74,9 @@ func (p *prompt) report(err error) {
 	case errors.Is(err, context.Canceled):
 		fmt.Fprintln(p.stderr, "Interrupted.")
 	case isSyntax && syntax.File == "": // the line is just above
-		fmt.Fprintln(p.stderr, "error:", syntax.Message)
+		p.notify(locale.NewMessage("cli.promptError", "error", syntax.MessageText(p.language)))
 	default:
-		fmt.Fprintln(p.stderr, "error:", err)
+		p.notify(locale.NewMessage("cli.promptError", "error", err))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
@@ -30,14 +31,14 @@ func (a *app) loadClusterScript(o clusterOptions, config *live.Config) ([]*scrip
 		return lines, err
 	}
 	if err := a.applyClusterCommand(lines[0], o, config); err != nil {
-		return nil, fmt.Errorf("%s:%d: cluster: %w", lines[0].File, lines[0].Number, err)
+		return nil, locale.At(fmt.Sprintf("%s:%d: cluster", lines[0].File, lines[0].Number), err)
 	}
 	return lines[1:], nil
 }
 
 func (a *app) applyClusterCommand(line *script.Line, o clusterOptions, config *live.Config) error {
 	if servers, given := line.Option("servers"); given && servers != "1" && o.zk.connect == "" && o.ensemble == 0 {
-		return fmt.Errorf("the embedded ZooKeeper has one server; pass --ensemble %s or --zk", servers)
+		return locale.NewMessage("cli.oneServer", "servers", servers)
 	}
 	setup, err := scenario.ClusterSetup(line)
 	if err != nil {

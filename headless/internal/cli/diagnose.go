@@ -80,11 +80,7 @@ problem in a log may be over.`,
 			if len(args) == 0 {
 				args = []string{"-"}
 			}
-			err := a.diagnoseFiles(cmd, opts, args)
-			if wrongFile, ok := errors.AsType[*dump.FileError](err); ok {
-				return errors.New(wrongFile.Text(opts.language))
-			}
-			return err
+			return a.diagnoseFiles(cmd, opts, args)
 		},
 	}
 	flags := cmd.Flags()
@@ -155,7 +151,7 @@ func (a *app) diagnoseCluster(opts diagnoseOptions, read func() (dump.Dump, stri
 	}
 	layout := reportLayout{catalog, a.style, opts.all}
 	options := diagnosis.Options{Language: opts.language, Props: props, KafkaVersion: opts.kafkaVersion}
-	if options.Description, err = readDescription(opts.describe, opts.language); err != nil {
+	if options.Description, err = readDescription(opts.describe); err != nil {
 		return err
 	}
 
@@ -173,19 +169,15 @@ func (a *app) diagnoseCluster(opts diagnoseOptions, read func() (dump.Dump, stri
 }
 
 // readDescription reads the file of --describe. An empty name yields nil.
-func readDescription(file, language string) (*dump.Description, error) {
+func readDescription(file string) (*dump.Description, error) {
 	if file == "" {
 		return nil, nil
 	}
 	text, err := readText(input.Description, file)
 	if err != nil {
-		return nil, fmt.Errorf("--describe: %w", err)
+		return nil, locale.At("--describe", err)
 	}
-	description, err := dump.ParseDescription(file, text)
-	if invalid, ok := errors.AsType[*dump.DescriptionError](err); ok {
-		err = errors.New(invalid.Text(language))
-	}
-	return description, err
+	return dump.ParseDescription(file, text)
 }
 
 // fetchCluster reads the cluster at --zk. It moves the chroot from the address to the dump, so that

@@ -13,6 +13,7 @@ import (
 
 	"controllerscope/core/dump"
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // This file opens the files of the diagnose command. Any of them may be a pipe, which can be read
@@ -34,14 +35,13 @@ func (a *app) openFile(name string) (io.ReadCloser, error) {
 		return io.NopCloser(os.Stdin), nil
 	}
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return nil, fmt.Errorf("%s is a directory (name its files, as in %s/*.log*)",
-			name, strings.TrimSuffix(name, "/"))
+		return nil, locale.NewMessage("cli.logDirectory", "name", name, "directory", strings.TrimSuffix(name, "/"))
 	}
 	file, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) && strings.Contains(name, ":") {
-		return nil, fmt.Errorf("%w; to read from a ZooKeeper server, pass --zk %s", err, name)
+		return nil, locale.NewMessage("cli.addressAsFile", "error", input.OpenError(err), "address", name)
 	}
-	return file, err
+	return file, input.OpenError(err)
 }
 
 func stdinIsTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
@@ -65,7 +65,7 @@ type namedReader struct {
 func (r namedReader) Read(p []byte) (int, error) {
 	n, err := r.source.Read(p)
 	if err != nil && err != io.EOF {
-		err = fmt.Errorf("%s: %w", r.name, err)
+		err = locale.At(r.name, err)
 	}
 	return n, err
 }
@@ -90,7 +90,7 @@ func (f sampledFile) parseDump() (dump.Dump, error) {
 	}
 	text, err := input.Dump.ReadBytes(f.contents)
 	if _, isTooLarge := errors.AsType[*input.TooLargeError](err); isTooLarge {
-		return dump.Dump{}, fmt.Errorf("%s: %w", f.name, err)
+		return dump.Dump{}, locale.At(f.name, err)
 	} else if err != nil {
 		return dump.Dump{}, err
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
@@ -26,11 +27,14 @@ type exitError struct {
 // errCheckFailed is returned by a command that has already printed what failed.
 var errCheckFailed = &exitError{code: exitFailed}
 
-func (e *exitError) Error() string {
+func (e *exitError) Error() string { return e.Text("en") }
+
+// Text implements [locale.Translatable].
+func (e *exitError) Text(language string) string {
 	if e.err == nil {
 		return ""
 	}
-	return e.err.Error()
+	return locale.Describe(e.err, language)
 }
 
 func (e *exitError) Unwrap() error { return e.err }

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // This file reads the files that commands are given.
@@ -14,7 +14,7 @@ import (
 func readText(kind input.Kind, name string) (string, error) {
 	file, err := os.Open(name)
 	if err != nil {
-		return "", err
+		return "", input.OpenError(err)
 	}
 	defer file.Close()
 	return readOpened(kind, name, file)
@@ -23,7 +23,7 @@ func readText(kind input.Kind, name string) (string, error) {
 func readOpened(kind input.Kind, name string, file *os.File) (string, error) {
 	text, err := kind.Read(file)
 	if err != nil {
-		return "", fmt.Errorf("%s: %w", name, err)
+		return "", locale.At(name, err)
 	}
 	return string(text), nil
 }

@@ -67,9 +67,9 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	}
 	switch info, err := os.Stat(name); {
 	case err == nil && info.IsDir():
-		return nil, fmt.Errorf("open lesson %q: directory has no lesson.yaml", name)
+		return nil, locale.NewMessage("cli.notLessonDirectory", "name", locale.Quoted(name))
 	case err == nil:
-		return nil, fmt.Errorf("open lesson %q: not a directory (use -f for a script, --trace for a trace)", name)
+		return nil, locale.NewMessage("cli.lessonIsFile", "name", locale.Quoted(name))
 	}
 	id := strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), "/")
 	for _, candidate := range load.LessonIDs() {
@@ -96,8 +96,14 @@ func openLesson(name string) (*lesson.Lesson, error) {
 			suggestions = append(suggestions, candidate)
 		}
 	}
-	return nil, fmt.Errorf(`open lesson %q: no such lesson%s ("controllerscope run" lists them)`,
-		name, didYouMean(suggestions))
+	if suggestions == nil {
+		return nil, locale.NewMessage("cli.unknownLesson", "name", locale.Quoted(name))
+	}
+	var meant any = suggestions[0]
+	for _, other := range suggestions[1:] {
+		meant = locale.Or([]any{meant, other})
+	}
+	return nil, locale.NewMessage("cli.mistypedLesson", "name", locale.Quoted(name), "meant", meant)
 }
 
 // lettersOf reduces a title to its letters and digits in lowercase, so that "broker-bounce" matches "Broker bounce".

@@ -2,12 +2,13 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // This file reads the dump of a cluster for the commands that simulate it.
@@ -44,7 +45,7 @@ func (f *loadFlags) selectCluster(whole dump.Dump) (dump.Dump, error) {
 	cluster, err := whole.Cluster(f.chroot)
 	var choice *dump.ChrootError
 	if errors.As(err, &choice) && len(choice.Found) > 0 {
-		err = fmt.Errorf("%w\nChoose one, as in --chroot %s", err, choice.Found[0])
+		err = locale.Join(err, locale.NewMessage("cli.chooseChroot", "chroot", choice.Found[0]))
 	}
 	return cluster, err
 }
@@ -53,7 +54,7 @@ func (f *loadFlags) selectCluster(whole dump.Dump) (dump.Dump, error) {
 func readDump(file string) (dump.Dump, error) {
 	opened, err := os.Open(file)
 	if err != nil {
-		return dump.Dump{}, err
+		return dump.Dump{}, input.OpenError(err)
 	}
 	defer opened.Close()
 	return sampleFile(file, opened).parseDump()

@@ -4,13 +4,15 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // Permissions of output files. Dumps and traces are private because they describe a cluster in
@@ -83,7 +85,7 @@ func checkKeepsSources(target string, sources []source) error {
 	}
 	for _, s := range sources {
 		if s.isWithin(info) {
-			return fmt.Errorf("would replace or move an input (%s); choose another path", s)
+			return locale.NewMessage("cli.replacesInput", "input", s)
 		}
 	}
 	return nil
@@ -96,7 +98,7 @@ func checkWritable(flag, file string, sources []source) error {
 		return nil
 	}
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
-		return outputError(flag, file, errors.New("is a directory"))
+		return outputError(flag, file, input.ErrDirectory)
 	}
 	if err := checkKeepsSources(file, sources); err != nil {
 		return outputError(flag, file, err)
@@ -134,10 +136,10 @@ func writeOutput(flag, file string, data []byte, mode fs.FileMode) error {
 func outputError(flag, file string, err error) error {
 	var pathErr *os.PathError
 	if errors.As(err, &pathErr) {
-		err = pathErr.Err
+		err = input.SystemError(pathErr.Err)
 	}
 	if err != nil {
-		return fmt.Errorf("%s %s: %w", flag, file, err)
+		return locale.At(flag+" "+file, err)
 	}
 	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"controllerscope/core/kafka/configdef"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/spelling"
 )
 
@@ -53,12 +54,12 @@ func (a *app) mergeProps(entries []string) (map[string]string, error) {
 		if info, err := os.Stat(entry); err == nil && !info.IsDir() {
 			file, err := readProperties(entry)
 			if err != nil {
-				return nil, fmt.Errorf("--props: %w", err)
+				return nil, locale.At("--props", err)
 			}
 			a.dropGarbledProps(file)
 			keys := slices.Collect(maps.Keys(file.Values))
 			if len(keys) > 0 && !slices.ContainsFunc(keys, isKnownProperty) {
-				return nil, fmt.Errorf("--props: %s has no broker property (want a server.properties file)", entry)
+				return nil, locale.NewMessage("cli.notProperties", "file", entry)
 			}
 			maps.Copy(props, file.Values)
 			a.propertiesFiles = append(a.propertiesFiles, file)
@@ -68,7 +69,7 @@ func (a *app) mergeProps(entries []string) (map[string]string, error) {
 		// The entry may hold a secret, so the error omits it. In "KEY:c2VjcmV0==", the secret would
 		// become part of the key, which is never redacted.
 		if !ok || key == "" || strings.ContainsAny(key, ": \t") {
-			return nil, fmt.Errorf("entry %d of --props is invalid (want KEY=VALUE or an existing file)", i+1)
+			return nil, locale.NewMessage("cli.invalidProps", "number", i+1)
 		}
 		props[key] = configdef.String(value)
 	}
@@ -102,8 +103,7 @@ func (a *app) warnUnknownProps(props map[string]string) {
 			fmt.Fprintln(a.stderr, "warning: ignoring an unknown broker property that has no value")
 			continue
 		}
-		fmt.Fprintf(a.stderr, "warning: unknown broker property %q; the nearest known name is %s\n",
-			key, nearestProperty(key))
+		a.notify(locale.NewMessage("cli.unknownProperty", "key", locale.Quoted(key), "nearest", nearestProperty(key)))
 	}
 }
 
@@ -133,8 +133,7 @@ func readProperties(name string) (tools.PropertiesFile, error) {
 		if _, err := fmt.Sscanf(err.Error(), "properties: Line %d:", &line); err == nil {
 			location = fmt.Sprintf("%s:%d", name, line)
 		}
-		return file, fmt.Errorf(
-			`%s: missing key or malformed \uXXXX escape (in a Windows path, write / for \)`, location)
+		return file, locale.At(location, locale.NewMessage("cli.malformedProperty"))
 	}
 	file.Values = parsed.Map()
 	for key, value := range file.Values {

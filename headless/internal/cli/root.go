@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/terminal"
 )
 
@@ -32,6 +33,8 @@ type app struct {
 	style  terminal.Style // for stdout
 
 	rawStderr io.Writer // what stderr writes to, for text that has colors
+
+	language string // of errors; see errorLanguage
 
 	isInteractive bool       // whether stdin and stdout are terminals
 	width         func() int // the columns at which to wrap stdout, which the user may resize
@@ -54,7 +57,7 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 
 	prefix := terminal.StyleFor(stderr).Red("controllerscope:")
 	if err != nil && err.Error() != "" {
-		fmt.Fprintln(a.rawStderr, prefix, terminal.Escape(err.Error()))
+		fmt.Fprintln(a.rawStderr, prefix, terminal.Escape(locale.Describe(err, a.language)))
 	}
 	// Truncated output, on a full disk for example, must not pass for a complete result.
 	hasSeenEnough := a.allowsClosedPipe && errors.Is(output.err, syscall.EPIPE) ||
@@ -64,6 +67,16 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return exitEnvironment
 	}
 	return exitCode(err)
+}
+
+// errorLanguage returns the value of a command's --lang. Programs read the errors that accompany --json, so those are
+// always in English.
+func errorLanguage(cmd *cobra.Command) string {
+	language, err := cmd.Flags().GetString("lang")
+	if isJSON, _ := cmd.Flags().GetBool("json"); isJSON || err != nil {
+		return "en"
+	}
+	return language
 }
 
 func init() {
@@ -85,12 +98,15 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
   controllerscope run bounce
   controllerscope cluster --zk localhost:2181/demo
   controllerscope serve`,
-		Version:           readBuildInfo().String(),
-		Args:              cobra.ArbitraryArgs,
-		RunE:              requireSubcommand,
-		PersistentPreRunE: checkFlags,
-		SilenceErrors:     true,
-		SilenceUsage:      true,
+		Version: readBuildInfo().String(),
+		Args:    cobra.ArbitraryArgs,
+		RunE:    requireSubcommand,
+		PersistentPreRunE: func(cmd *cobra.Command, args []string) error {
+			a.language = errorLanguage(cmd)
+			return checkFlags(cmd, args)
+		},
+		SilenceErrors: true,
+		SilenceUsage:  true,
 	}
 	root.SetOut(a.stdout)
 	root.SetErr(a.stderr)
@@ -115,6 +131,9 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 	addCompletion(root)
 	return root
 }
+
+// notify prints a note or a warning about the user's input.
+func (a *app) notify(message *locale.Message) { fmt.Fprintln(a.stderr, message.Text(a.language)) }
 
 // printJSON prints a value as one line of JSON.
 func (a *app) printJSON(value any) error {

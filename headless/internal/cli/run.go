@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/dump"
+	"controllerscope/core/input"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
@@ -158,14 +159,15 @@ or the one selected with --only, and never wait.`,
 
 // checkCombination requires exactly one input and rejects flags that would have no effect on it.
 func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
-	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed", "as-typed"}
+	var kind any = locale.NewMessage("cli.aLesson")
+	inputs, inapplicable := len(args), []string{"seed", "as-typed"}
 	if r.scriptFile != "" || r.treeFile != "" {
 		inputs++
-		kind, inapplicable = "a script", []string{"scenes", "only", "no-wait"}
+		kind, inapplicable = input.Script.Name, []string{"scenes", "only", "no-wait"}
 	}
 	if r.traceFile != "" {
 		inputs++
-		kind = "a recorded trace"
+		kind = locale.NewMessage("file.recordedTrace")
 		inapplicable = []string{"scenes", "only", "no-wait", "seed", "limit", "zk", "ensemble", "as-typed"}
 	}
 	if len(args) > 1 {
@@ -178,15 +180,13 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	if r.treeFile != "" {
 		kind, inapplicable = "--load", append(inapplicable, "zk", "ensemble")
 	} else if r.load.chroot != "" {
-		return errors.New("--chroot requires --load; with --zk, the chroot is part of the address, " +
-			"as in localhost:2181/lab")
+		return locale.NewMessage("cli.chrootNeedsLoad")
 	} else if len(r.load.props) > 0 {
-		return errors.New(`--props requires --load; a script sets properties on its first line, ` +
-			`as in "cluster min.insync.replicas=2"`)
+		return locale.NewMessage("cli.propsNeedsLoad")
 	}
 	for _, name := range inapplicable {
 		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s cannot be used with %s", name, kind)
+			return locale.NewMessage("cli.inapplicableFlag", "flag", "--"+name, "other", kind)
 		}
 	}
 	switch {
@@ -203,10 +203,10 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 // prepare validates and parses the flag values, so that mistakes are reported before anything runs.
 func (r *runner) prepare(args []string) (err error) {
 	if r.limit < 1 {
-		return fmt.Errorf("invalid --limit %d (want 1 or more)", r.limit)
+		return locale.NewMessage("cli.invalidLimit", "limit", r.limit)
 	}
 	if r.seed > trace.MaxSeed {
-		return fmt.Errorf("invalid --seed %d (want 0 to %d)", r.seed, trace.MaxSeed)
+		return locale.NewMessage("cli.invalidSeed", "seed", r.seed, "max", uint64(trace.MaxSeed))
 	}
 	if r.recordFile != "" {
 		if err = checkWritable("--record", r.recordFile, r.sources(args)); err != nil {
@@ -228,7 +228,7 @@ func (r *runner) prepare(args []string) (err error) {
 	}
 	if r.upto != "" {
 		if r.uptoExpr, err = script.ParseExpr(r.upto); err != nil {
-			return fmt.Errorf("--upto: %w", err)
+			return locale.At("--upto", err)
 		}
 	}
 	if r.why != "" {
@@ -237,7 +237,7 @@ func (r *runner) prepare(args []string) (err error) {
 			r.whyExpr, err = script.ParseExpr(condition)
 		}
 		if err != nil {
-			return fmt.Errorf("--why: %w", err)
+			return locale.At("--why", err)
 		}
 	}
 	if r.sentences, err = locale.LoadEvents(r.language); err != nil {
@@ -297,7 +297,7 @@ func supersede(earlier, later error) error {
 	if later == nil || earlier == nil || earlier.Error() == "" {
 		return cmp.Or(later, earlier)
 	}
-	return withExitCode(exitCode(later), errors.Join(earlier, later))
+	return withExitCode(exitCode(later), locale.Join(earlier, later))
 }
 
 // readInput reads the lesson or script, and returns the function that runs it.
@@ -308,7 +308,8 @@ func (r *runner) readInput(args []string) (run func(context.Context) error, err 
 	}
 	l, err := openLesson(args[0])
 	if err == nil && l.Texts[r.language] == nil {
-		err = fmt.Errorf("%s has no %s.md; pass --lang %s", args[0], r.language, l.Languages()[0])
+		err = locale.NewMessage("cli.noTranslation",
+			"lesson", args[0], "language", r.language, "other", l.Languages()[0])
 	}
 	return func(ctx context.Context) error { return r.runLesson(ctx, l) }, err
 }
@@ -322,7 +323,7 @@ func (r *runner) runScript(ctx context.Context, inputs scenario.Inputs) (err err
 	}
 	if runErr == nil {
 		if len(tr.Events) == 0 && r.treeFile == "" && inputs.Setup == "" {
-			fmt.Fprintf(r.stderr, "warning: %s produced no trace events\n", inputs.Name)
+			r.notify(locale.NewMessage("cli.noEvents", "file", inputs.Name))
 		}
 		if tr, err = r.applyUpto(tr); err != nil {
 			return err
@@ -346,12 +347,11 @@ func (r *runner) adviseWaiting(tr *trace.Trace, wait scenario.MissingWait, runEr
 		out = r.stdout
 	}
 	advise := func(key string) { fmt.Fprintln(out, prose.Wrap(r.catalog.Format(key), r.width())) }
-	const advice = "Earlier commands had not played out yet. Add `until idle` "
 	switch {
 	case wait == scenario.WaitBeforeLastLine:
-		return fmt.Errorf("%w\n%s", runErr, advice+"before this line.")
+		return locale.Join(runErr, locale.NewMessage("cli.waitBeforeLine"))
 	case wait == scenario.WaitBetweenCommands && runErr != nil:
-		return fmt.Errorf("%w\n%s", runErr, advice+"after each one.")
+		return locale.Join(runErr, locale.NewMessage("cli.waitAfterEach"))
 	case runErr != nil, r.upto != "": // the output stops before the script does
 		return runErr
 	case wait == scenario.WaitBetweenCommands:
@@ -388,7 +388,7 @@ func readInputs(file string) (scenario.Inputs, error) {
 		return scenario.Inputs{}, err
 	}
 	if trace.IsJSON(text) {
-		return scenario.Inputs{}, fmt.Errorf("%s is JSON, not a script; pass a trace with --trace", scriptName(file))
+		return scenario.Inputs{}, locale.NewMessage("cli.scriptIsJSON", "file", scriptName(file))
 	}
 	return scenario.ReadFile(scriptName(file), text)
 }
@@ -403,7 +403,7 @@ func (r *runner) replayTrace() error {
 	}
 	r.printRun(tr)
 	if tr.Truncated {
-		fmt.Fprintln(r.stderr, "warning: ignored the incomplete last line of the trace")
+		r.notify(locale.NewMessage("cli.incompleteTrace"))
 	}
 	return r.finish(tr, tr)
 }
@@ -447,7 +447,7 @@ func (r *runner) simulateOn(
 	run, err := scenario.Start(inputs, options)
 	if err != nil {
 		if syntax, ok := errors.AsType[*script.Error](err); ok && live.Supports(syntax.UnknownCommand) {
-			syntax.Message = syntax.UnknownCommand + ` works only in real time ("controllerscope cluster")`
+			syntax.SetMessage(locale.NewMessage("cli.realTimeOnly", "command", syntax.UnknownCommand))
 		}
 		return nil, simulationError(locate(err))
 	}
@@ -477,8 +477,7 @@ func simulationError(err error) error {
 	case errors.As(err, &limit):
 		// The margin covers an error in the estimate, and a few more commands.
 		higher := max(2*limit.Limit, limit.Estimate+limit.Estimate/10)
-		return withExitCode(exitFailed,
-			fmt.Errorf("%w\nShorten it, or allow more time and memory with --limit %d", err, higher))
+		return withExitCode(exitFailed, locale.Join(err, locale.NewMessage("cli.raiseLimit", "limit", higher)))
 	case errors.As(err, &difference):
 		return zookeeperError(err)
 	}
@@ -491,7 +490,7 @@ func (r *runner) applyUpto(tr *trace.Trace) (*trace.Trace, error) {
 		return tr, nil
 	}
 	if tr = truncateTrace(tr, r.uptoExpr); tr == nil {
-		return nil, fmt.Errorf("--upto %s: the condition is never true", r.upto)
+		return nil, locale.At("--upto "+r.upto, locale.NewMessage("cli.uptoNeverTrue"))
 	}
 	return tr, nil
 }

@@ -6,12 +6,12 @@ import (
 	"bufio"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zookeeper/zkreal"
@@ -79,7 +79,8 @@ func (r *runner) selectRuns(l *lesson.Lesson) (runs []int, err error) {
 	case i >= 0:
 		return []int{i}, nil
 	case r.only != "":
-		return nil, fmt.Errorf("lesson %s has no run %q (want one of %s)", l.ID, r.only, strings.Join(runIDs(l), ", "))
+		return nil, locale.NewMessage("cli.unknownRun",
+			"lesson", l.ID, "run", locale.Quoted(r.only), "runs", strings.Join(runIDs(l), ", "))
 	case r.needsOneTrace():
 		return []int{0}, nil
 	}

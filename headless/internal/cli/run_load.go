@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
@@ -26,11 +27,11 @@ func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
 		return err
 	}
 	if r.cluster, err = r.load.read(r.treeFile); err != nil {
-		return fmt.Errorf("--load: %w", err)
+		return locale.At("--load", err)
 	}
 	if count := countPartitions(r.cluster.Tree); count > maxTracedPartitions {
-		return fmt.Errorf("--load: %d partitions are too many to trace (the limit is %d)\n"+
-			"Use this instead: %s", count, maxTracedPartitions, r.diagnoseHint())
+		return locale.NewMessage("cli.dumpTooLarge",
+			"partitions", count, "limit", maxTracedPartitions, "command", r.diagnoseHint())
 	}
 	for _, path := range r.cluster.Unreadable {
 		fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)

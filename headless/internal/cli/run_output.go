@@ -9,6 +9,7 @@ import (
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/load/prose"
@@ -176,12 +177,12 @@ func (r *runner) printState(tr *trace.Trace) {
 func (r *runner) printCauses(tr, printed *trace.Trace) error {
 	if r.whyExpr != nil {
 		if tr = truncateTrace(tr, r.whyExpr); tr == nil {
-			return fmt.Errorf("--why %s: the condition after @ is never true", r.why)
+			return locale.At("--why "+r.why, locale.NewMessage("cli.whyNeverTrue"))
 		}
 	}
 	links := trace.Why(printed, r.whyPath, len(tr.Events)-1)
 	if len(links) == 0 {
-		return fmt.Errorf("--why %s: no event wrote this path", r.why)
+		return locale.At("--why "+r.why, locale.NewMessage("cli.neverWritten"))
 	}
 	fmt.Fprintln(r.stdout, r.style.Bold("why "+trace.PathText(r.whyPath)))
 	for _, link := range links {

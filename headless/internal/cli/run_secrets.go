@@ -3,14 +3,12 @@ package cli
 // This file keeps the secrets of a script out of what "controllerscope run" writes and prints.
 
 import (
-	"errors"
-	"fmt"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
@@ -21,8 +19,7 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 	secrets := new(redact.Redactor)
 	inputs, replaced, err := inputs.Redacted(secrets)
 	if replaced != nil {
-		fmt.Fprintf(r.stderr, "note: %s: replaced the secrets in %s with placeholders\n",
-			inputs.Name, lineList(replaced))
+		r.notify(locale.NewMessage("cli.replacedSecrets", "file", inputs.Name, "lines", lineList(replaced)))
 	}
 	if err != nil || r.asTyped {
 		return inputs, err
@@ -39,8 +36,7 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 			_, printableError := r.printable(nil)
 			return inputs, printableError(err)
 		}
-		return inputs, fmt.Errorf("%s: %s may hold a secret, which the trace would contain\n"+
-			"Remove any secret, or add --as-typed to write the script as it is", inputs.Name, lineList(lines))
+		return inputs, locale.NewMessage("cli.suspectLines", "file", inputs.Name, "lines", lineList(lines))
 	}
 	return inputs, nil
 }
@@ -59,9 +55,18 @@ func (r *runner) printable(tr *trace.Trace) (*trace.Trace, func(error) error) {
 		if err == nil {
 			return nil
 		}
-		return withExitCode(exitCode(err), errors.New(hide(err.Error())))
+		return withExitCode(exitCode(err), &hiddenError{err, hide})
 	}
 }
+
+// hiddenError is an error without its secrets, in any language. It does not unwrap, because its cause still has them.
+type hiddenError struct {
+	err  error
+	hide func(string) string
+}
+
+func (e *hiddenError) Error() string               { return e.Text("en") }
+func (e *hiddenError) Text(language string) string { return e.hide(locale.Describe(e.err, language)) }
 
 // namesIn returns the processes of a trace, and the segments of its state's paths, which include the topics.
 func namesIn(tr *trace.Trace) map[string]bool {
@@ -107,9 +112,13 @@ func redactedTrace(t *trace.Trace, hide func(string) string) *trace.Trace {
 }
 
 // lineList returns "line 3" or "lines 3, 7, 8".
-func lineList(lines []int) string {
+func lineList(lines []int) *locale.Message {
 	if len(lines) == 1 {
-		return fmt.Sprint("line ", lines[0])
+		return locale.NewMessage("cli.line", "number", lines[0])
 	}
-	return "lines " + strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
+	var numbers any = lines[0]
+	for _, line := range lines[1:] {
+		numbers = locale.NewMessage("cli.list", "first", numbers, "next", line)
+	}
+	return locale.NewMessage("cli.lines", "numbers", numbers)
 }

@@ -169,9 +169,16 @@ func readSecretFile(flag, file string) ([]byte, error) {
 	if file == "" {
 		return nil, nil
 	}
-	text, err := readText(input.Credentials, file)
-	if err != nil {
-		return nil, fmt.Errorf("%s: cannot read the file: %w", flag, errors.Unwrap(err))
+	var text []byte
+	opened, err := os.Open(file)
+	if err == nil {
+		defer opened.Close()
+		text, err = input.Credentials.Read(opened)
+	} else {
+		err = errors.Unwrap(err)
 	}
-	return []byte(text), nil
+	if err != nil {
+		return nil, fmt.Errorf("%s: cannot read the file: %w", flag, err)
+	}
+	return text, nil
 }

@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
@@ -24,7 +25,7 @@ import (
 
 var (
 	// ErrQuit is the result of the quit command. It is up to the caller to stop the cluster.
-	ErrQuit = errors.New("the cluster can be stopped only from its terminal")
+	ErrQuit = locale.NewMessage("live.quitElsewhere")
 	// ErrRequestFailed indicates that a valid command's request to Kafka or ZooKeeper failed. As in
 	// a simulation, that need not end a script.
 	ErrRequestFailed = errors.New("failed")
@@ -158,37 +159,39 @@ func Parse(file string, firstLine int, text string) (lines []*script.Line, err e
 			break
 		}
 	}
-	return lines, errors.Join(errs...)
+	return lines, locale.Join(errs...)
 }
 
 // syntaxError positions an error in its file and removes any secret that it quotes.
 func syntaxError(err script.Error, firstLine int) error {
 	err.Line += firstLine - 1
 	if redacted := redact.Text(err.Source); redacted != err.Source {
-		err.Source, err.Message = redacted, "invalid syntax; quote a value that contains spaces"
+		err.Source = redacted
+		err.SetMessage(locale.NewMessage("live.invalidSyntax"))
 	} else if err.UnknownCommand != "" {
-		var hint string
+		command := locale.Quoted(err.UnknownCommand)
 		if meant := suggestedCommands().Suggest(err.Source); meant != "" {
-			hint = "; did you mean " + meant + "?"
+			err.SetMessage(locale.NewMessage("live.mistypedCommand", "command", command, "meant", meant))
+		} else {
+			err.SetMessage(locale.NewMessage("live.unknownCommand", "command", command))
 		}
-		err.Message = fmt.Sprintf(`unknown command %q%s (see "help")`, err.UnknownCommand, hint)
 	}
 	return &err
 }
 
-var errSimulatorOnly = errors.New(`works only in the simulator ("controllerscope run -f"), not in real time`)
+var errSimulatorOnly = locale.NewMessage("live.simulatorOnly")
 
 // check returns the reason why a line cannot run in real time, or nil.
 func check(line *script.Line) error {
 	switch {
 	case line.Command == "cluster":
-		return errors.New("must be the first command of a script given with -f")
+		return locale.NewMessage("live.clusterFirst")
 	case !Supports(line.Command):
 		return errSimulatorOnly
 	case line.Int("TIME") < 0 && line.Command != "skew": // a clock can be slow
-		return errors.New("cannot move time backward")
+		return locale.NewMessage("live.timeBackward")
 	case line.Expr != nil && line.Expr.NeedsEvent(): // polling sees only the state
-		return fmt.Errorf("an expression about a single trace event %w", errSimulatorOnly)
+		return locale.NewMessage("live.eventExpression")
 	}
 	return nil
 }
@@ -199,9 +202,9 @@ func withPosition(line *script.Line, err error) error {
 	case err == nil:
 		return nil
 	case line.File == "":
-		return fmt.Errorf("%s: %w", line.Command, err)
+		return locale.At(line.Command, err)
 	}
-	return fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, line.Command, err)
+	return locale.At(fmt.Sprintf("%s:%d: %s", line.File, line.Number, line.Command), err)
 }
 
 // Execute runs script text up to the first error and writes the commands' output to out. It never
@@ -223,7 +226,7 @@ type CommandIO struct {
 
 // Run executes one command and records it in the trace. It returns early if ctx ends.
 func (c *Cluster) Run(ctx context.Context, line *script.Line, streams CommandIO) error {
-	if err := errors.Join(check(line), ctx.Err()); err != nil {
+	if err := locale.Join(check(line), ctx.Err()); err != nil {
 		return withPosition(line, err)
 	}
 	return withPosition(line, handlerFor(line.Command)(&invocation{streams, ctx, c, line}))

@@ -3,7 +3,6 @@ package live
 // This file implements the commands that send admin requests, access znodes and run Kafka's tools.
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/tools"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk"
@@ -33,7 +33,7 @@ func (in *invocation) sendRequest() error {
 		case ok && call.To == kafka.NoBroker:
 			return fmt.Errorf("%w: %s has no leader to produce to", ErrRequestFailed, call.Entity)
 		case ok && produce.Acks == kafka.AcksNone:
-			return errors.New("acks=0 works only in a simulation")
+			return locale.NewMessage("live.acksZero")
 		}
 		sent := events.SendAdminRequest{
 			API: call.Request.Kind(), Resource: call.Entity, Cancels: request.Cancels(call.Request),

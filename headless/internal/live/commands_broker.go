@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -39,7 +40,7 @@ func onRunning(method func(*invocation, *Broker) error) handler {
 }
 
 func (in *invocation) notRunning() error {
-	return fmt.Errorf(`broker %d is not running in this process (see "status")`, in.brokerID())
+	return locale.NewMessage("live.notRunning", "broker", in.brokerID())
 }
 
 // recordForBroker records a command whose subject is a broker.
@@ -67,7 +68,7 @@ func (in *invocation) start() error {
 }
 
 func errPaused(id kafka.BrokerID) error {
-	return fmt.Errorf(`broker %d is paused; run "broker resume %[1]d" first`, id)
+	return locale.NewMessage("live.paused", "broker", id)
 }
 
 // awaitDeparture waits until a broker's process has exited and its registration is gone. A service
@@ -149,8 +150,7 @@ func (in *invocation) crash(b *Broker) error {
 func (in *invocation) bounce(b *Broker) (err error) {
 	controller := in.cluster.Controller()
 	if controller == nil || controller == b {
-		return fmt.Errorf(`a bounce requires another broker in this process to be the controller; `+
-			`try "broker restart %d"`, b.ID)
+		return locale.NewMessage("live.bounce", "broker", b.ID)
 	}
 	if err := in.pause(controller); err != nil {
 		return err
@@ -163,7 +163,7 @@ func (in *invocation) bounce(b *Broker) (err error) {
 
 func (in *invocation) pause(b *Broker) error {
 	if b.status().Paused {
-		return fmt.Errorf("broker %d is already paused", b.ID)
+		return locale.NewMessage("live.alreadyPaused", "broker", b.ID)
 	}
 	b.setPaused(true)
 	in.recordForBroker(b.ID, events.PauseBroker{Broker: b.ID}, state.Hold(b.name).Set(true))
@@ -172,7 +172,7 @@ func (in *invocation) pause(b *Broker) error {
 
 func (in *invocation) resume(b *Broker) error {
 	if !b.status().Paused {
-		return fmt.Errorf("broker %d is not paused", b.ID)
+		return locale.NewMessage("live.notPaused", "broker", b.ID)
 	}
 	in.recordForBroker(b.ID, events.ResumeBroker{Broker: b.ID}, state.Hold(b.name).Unset())
 	b.setPaused(false)
@@ -203,7 +203,7 @@ func (in *invocation) configure() error {
 func (in *invocation) skew() error {
 	id, ms := in.brokerID(), in.line.Int("TIME")
 	if !slices.Contains(in.cluster.brokerIDs(), id) {
-		return fmt.Errorf(`broker %d is not in this process (see "status")`, id)
+		return locale.NewMessage("live.otherProcess", "broker", id)
 	}
 	in.cluster.mu.Lock()
 	defer in.cluster.mu.Unlock()
@@ -288,7 +288,7 @@ func (in *invocation) setLagging(b *Broker) error {
 				b.cursor.causes = in.recordForBroker(b.ID, command)
 				s.Broker().Lag(tp, lagging)
 			} else if named {
-				return fmt.Errorf("broker %d does not follow %s; only a follower can lag", b.ID, tp)
+				return locale.NewMessage("live.notFollower", "broker", b.ID, "partition", tp)
 			}
 		}
 		return nil
@@ -299,7 +299,7 @@ func (in *invocation) failLogDir(b *Broker) error {
 	return b.inject(func(s *server.Server) error {
 		dir := int(in.line.Int("DIR"))
 		if dir < 0 || dir >= len(b.disk.Dirs) || b.disk.Dirs[dir].Offline {
-			return fmt.Errorf("broker %d has no online log directory %d", b.ID, dir)
+			return locale.NewMessage("live.noLogDirectory", "broker", b.ID, "directory", dir)
 		}
 		b.cursor.causes = in.recordForBroker(b.ID, events.FailLogDir{Broker: b.ID, Dir: dir})
 		s.Broker().FailLogDir(dir)

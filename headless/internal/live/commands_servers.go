@@ -12,6 +12,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -21,7 +22,7 @@ func onOwnEnsemble(method func(*invocation, *serverMonitor) error) handler {
 	return func(in *invocation) error {
 		m := in.cluster.servers
 		if m == nil || m.own == nil {
-			return errors.New(`only the servers that "cluster --ensemble 3" starts can be stopped and started`)
+			return locale.NewMessage("live.noEnsemble")
 		}
 		m.mu.Lock()
 		defer m.mu.Unlock()
@@ -40,9 +41,9 @@ func (m *serverMonitor) find(name string) (int, error) {
 	}
 	switch {
 	case name != "leader":
-		return 0, fmt.Errorf(`invalid server %q (want 1 to %d, or "leader")`, name, len(m.servers))
+		return 0, locale.NewMessage("live.invalidServer", "server", locale.Quoted(name), "max", len(m.servers))
 	case m.leader() < 0:
-		return 0, errors.New(`ZooKeeper has no leader at the moment (see "status")`)
+		return 0, locale.NewMessage("live.noZooKeeperLeader")
 	}
 	return m.leader(), nil
 }
@@ -54,7 +55,7 @@ func (in *invocation) stopServer(m *serverMonitor) error {
 	}
 	server := m.servers[i]
 	if server.role == state.ServerStopped {
-		return fmt.Errorf("server %s is already stopped", server.name)
+		return locale.NewMessage("live.serverStopped", "server", server.name)
 	}
 	// Recorded first, because the brokers notice before Kill returns.
 	server.role, server.listsSessions = state.ServerStopped, false

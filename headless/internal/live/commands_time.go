@@ -5,11 +5,10 @@ package live
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"time"
 
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -26,7 +25,7 @@ const (
 )
 
 // ErrConditionFalse is the error of a failed expect or until command.
-var ErrConditionFalse = errors.New("the condition is false")
+var ErrConditionFalse = locale.NewMessage("live.conditionFalse")
 
 // pollFor reports whether done returns true before the timeout and before the command is canceled.
 func (in *invocation) pollFor(timeout time.Duration, done func() bool) bool {
@@ -51,23 +50,23 @@ func (in *invocation) untilTrue() error { return in.awaitCondition(untilTimeout)
 func (in *invocation) expect() error { return in.awaitCondition(settleTimeout) }
 
 func (in *invocation) awaitCondition(timeout time.Duration) (err error) {
-	var values string
+	var values script.Explanation
 	if in.pollFor(timeout, func() (holds bool) {
 		holds, values, err = in.evaluate()
 		return holds || err != nil
 	}) {
 		return err
 	}
-	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v%s", ErrConditionFalse, timeout, values))
+	return cmp.Or(in.ctx.Err(), falseAfter(timeout, values))
 }
 
 // evaluate reports whether the line's expression is true, and the values of its paths.
-func (in *invocation) evaluate() (holds bool, values string, err error) {
+func (in *invocation) evaluate() (holds bool, values script.Explanation, err error) {
 	if !in.cluster.Recorder.inspect(func(doc *trace.Document) {
 		scope := script.Snapshot(doc)
-		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope).String()
+		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope)
 	}) {
-		err = errors.New("expressions need the trace, which is off for this cluster")
+		err = locale.NewMessage("live.noTrace")
 	}
 	return holds, values, err
 }
@@ -82,7 +81,7 @@ func (in *invocation) untilIdle() error {
 	if in.awaitIdle(untilTimeout) {
 		return nil
 	}
-	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v", ErrConditionFalse, untilTimeout))
+	return cmp.Or(in.ctx.Err(), falseAfter(untilTimeout, ""))
 }
 
 // awaitIdle reports whether the brokers of this process become idle within the timeout.
@@ -117,4 +116,9 @@ func (b *Broker) busy() bool {
 		}
 	}
 	return false
+}
+
+// falseAfter returns the ErrConditionFalse of a wait that has timed out, followed by the values in its condition.
+func falseAfter(timeout time.Duration, values any) error {
+	return locale.NewMessage("live.falseAfter", "error", ErrConditionFalse, "time", timeout, "values", values)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
 )
 
@@ -41,9 +42,9 @@ func (in *invocation) help() error {
 		fmt.Fprint(in.Out, found.Help())
 		return nil
 	case slices.ContainsFunc(grammar, matches):
-		return fmt.Errorf("%s %w", prefix, errSimulatorOnly)
+		return locale.NewMessage("live.simulatorCommand", "command", prefix)
 	}
-	return fmt.Errorf("unknown command %q", prefix)
+	return locale.NewMessage("live.noHelp", "command", locale.Quoted(prefix))
 }
 
 // overview lists the commands on one screen, with a line for each first word.

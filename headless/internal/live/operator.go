@@ -19,6 +19,7 @@ import (
 	"controllerscope/core/kafka/tools"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -168,11 +169,11 @@ func (o *operator) destinations(to kafka.BrokerID) ([]zkdata.BrokerInfo, error) 
 	case err != nil:
 		return nil, err
 	case len(brokers) == 0:
-		return nil, errors.New(`no broker is registered (see "status")`)
+		return nil, locale.NewMessage("live.noBroker")
 	case to == tools.Controller:
 		to, err = o.directory.GetControllerID()
 	case to != tools.AnyBroker && !slices.ContainsFunc(brokers, func(b zkdata.BrokerInfo) bool { return b.ID == to }):
-		return nil, fmt.Errorf(`broker %d is not registered (see "status")`, to)
+		return nil, locale.NewMessage("live.unknownBroker", "broker", to)
 	}
 	return slices.DeleteFunc(brokers, func(b zkdata.BrokerInfo) bool {
 		local := o.command.cluster.broker(b.ID)
@@ -229,11 +230,11 @@ func (o *operator) Leader(tp kafka.TopicPartition) kafka.BrokerID {
 func (o *operator) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
 	_, stat, found, err := o.directory.GetDataAndStat(zkdata.BrokerIDPath(id))
 	if err == nil && !found {
-		err = fmt.Errorf("broker %d is not registered", id)
+		err = locale.NewMessage("live.notRegistered", "broker", id)
 	}
 	return stat.Czxid, err
 }
 
 func (o *operator) NthRegistration(kafka.BrokerID, int) (int64, error) {
-	return 0, fmt.Errorf("naming an earlier broker epoch %w", errSimulatorOnly)
+	return 0, locale.NewMessage("live.earlierEpoch")
 }

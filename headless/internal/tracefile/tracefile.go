@@ -3,18 +3,18 @@ package tracefile
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"regexp"
 
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
 // asRecorded has room for the trace of the largest run. Only a file that starts as we write one may be that
 // large, so that a log or an archive given by mistake is refused early.
-var asRecorded = input.Kind{Name: "a recorded trace", MaxBytes: 4 << 30}
+var asRecorded = input.Kind{Name: locale.NewMessage("file.recordedTrace"), MaxBytes: 4 << 30}
 
 // recordedStart includes the version's first digit, because Kafka Connect's JSON starts with the same key.
 var recordedStart = regexp.MustCompile(`^\{"schema":\d`)
@@ -24,7 +24,7 @@ var recordedStart = regexp.MustCompile(`^\{"schema":\d`)
 func Read(name string) (*trace.Trace, error) {
 	file, err := os.Open(name)
 	if err != nil {
-		return nil, err
+		return nil, input.OpenError(err)
 	}
 	defer file.Close()
 	kind, start := input.Trace, make([]byte, 16)
@@ -32,12 +32,12 @@ func Read(name string) (*trace.Trace, error) {
 		kind = asRecorded
 		// Such a file is neither compressed nor UTF-16, so its size is that of its text.
 		if info, err := file.Stat(); err == nil && info.Size() > kind.MaxBytes {
-			return nil, fmt.Errorf("%s: %w", name, &input.TooLargeError{Kind: kind})
+			return nil, locale.At(name, &input.TooLargeError{Kind: kind})
 		}
 	}
 	data, err := kind.Read(file)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return nil, locale.At(name, err)
 	}
 	t, err := trace.Read(name, data)
 	if err != nil || t.Version != scenario.Version {

@@ -9,9 +9,10 @@ import type { Summary as LogSummary } from '../gen/logs.ts';
 import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
 import { DownloadError } from '../lib/fetch.ts';
+import { pageLanguage } from '../lib/i18n.ts';
 import { scriptURLPolicy } from '../lib/trusted-types.ts';
 import type { StateDocument } from './document.ts';
-import { callOnce, type Monitor, type WorkerResponse } from './isolated.ts';
+import { callOnce, type Monitor, type WorkerOptions, type WorkerResponse } from './isolated.ts';
 
 export type * from '../gen/api.ts';
 
@@ -42,6 +43,10 @@ function newWorker(): Worker {
   return new Worker(trustWorkerURL(urls.worker), { type: 'module' });
 }
 
+function workerOptions(): WorkerOptions {
+  return { wasm: urls.wasm, language: pageLanguage() };
+}
+
 /**
  * Starts the worker and loads the simulator in the background. Progress is reported by `status`.
  */
@@ -70,7 +75,7 @@ export function start(workerURL: string, wasmURL: string): void {
     if (e.data.error !== undefined) call?.reject(new Error(e.data.error));
     else call?.resolve(e.data.json ?? '{}');
   };
-  send('init', { wasm: urls.wasm }).then(
+  send('init', workerOptions()).then(
     () => {
       if (status.value.phase === 'loading') status.value = { phase: 'ready' };
     },
@@ -249,10 +254,6 @@ export type PartWork = Required<Omit<api.SparsePartWork, 'shown'>> & {
 /** A name and a class code, which select the variant of each exercise. */
 export type Identity = Pick<api.PartRequest, 'student' | 'class'>;
 
-function pageLanguage(): string {
-  return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
-}
-
 /**
  * Explains a dump or, if it holds several clusters and `chroot` is empty, lists their chroots. The
  * files may also include describe output and server.properties.
@@ -290,7 +291,7 @@ export async function testCode(
   monitor?: Monitor,
 ): Promise<Screen> {
   const request = { ...identity, exercise, part, work, language: pageLanguage() };
-  const result = await callOnce(newWorker(), urls.wasm, 'exercise', request, monitor);
+  const result = await callOnce(newWorker(), workerOptions(), 'exercise', request, monitor);
   if (typeof result !== 'string') return call('exercise', { ...request, stopped: result });
   const screen = JSON.parse(result) as Screen & api.ErrorResponse;
   if (screen.error !== undefined) throw new Error(screen.error);

@@ -10,6 +10,14 @@ export interface Stopped {
   detail?: string;
 }
 
+/** The arguments of a worker's first request, "init". */
+export interface WorkerOptions {
+  wasm: string;
+  /** The language of the simulator's errors. */
+  language: string;
+  isLimited?: boolean;
+}
+
 export interface WorkerResponse {
   id: number;
   json?: string;
@@ -41,7 +49,7 @@ function orPanic(json: string): string | Stopped {
 /** Makes one call on a new worker. It rejects if it is canceled or the simulator cannot be loaded. */
 export function callOnce(
   worker: Worker,
-  wasm: string,
+  options: WorkerOptions,
   op: string,
   args: unknown,
   monitor?: Monitor,
@@ -73,7 +81,8 @@ export function callOnce(
         worker.postMessage({ id: 1, op, args: JSON.stringify(args) });
       }
     };
-    worker.postMessage({ id: 0, op: 'init', args: JSON.stringify({ wasm, isLimited: true }) });
+    const limited: WorkerOptions = { ...options, isLimited: true };
+    worker.postMessage({ id: 0, op: 'init', args: JSON.stringify(limited) });
   }).finally(() => {
     clearTimeout(timer);
     worker.terminate();

@@ -13,8 +13,8 @@ export function parseRecording(text: string): Recording {
   let trace: Trace;
   try {
     trace = JSON.parse(text) as Trace;
-  } catch (e) {
-    throw new Error(t('error.badTrace', { why: (e as Error).message }));
+  } catch {
+    throw new Error(t('error.badTrace', { why: t('error.damagedTrace') }));
   }
   if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number') {
     throw new Error(t('error.badTrace', { why: t('error.notTrace') }));

@@ -4,8 +4,9 @@
 // download, and as {states} by the model checker.
 
 import 'wasm_exec';
+import type { ConfigureRequest } from '../gen/api.ts';
 import { memoryLimit, softMemoryLimit } from '../gen/limits.ts';
-import { outOfMemory } from './isolated.ts';
+import { outOfMemory, type WorkerOptions } from './isolated.ts';
 
 type Call = (json: string) => string;
 
@@ -61,7 +62,7 @@ function limitMemory(imports: WebAssembly.Imports, size: () => number): void {
   };
 }
 
-async function init(options: { wasm: string; isLimited?: boolean }): Promise<void> {
+async function init(options: WorkerOptions): Promise<void> {
   const go = new scope.Go();
   const size = (): number => (instance.exports.mem as WebAssembly.Memory).buffer.byteLength;
   if (options.isLimited) {
@@ -75,6 +76,8 @@ async function init(options: { wasm: string; isLimited?: boolean }): Promise<voi
   }
   const onProgress = (states: number): void => scope.postMessage({ states });
   Object.assign(scope.controllerscope, { onProgress });
+  const settings: ConfigureRequest = { language: options.language };
+  scope.controllerscope.configure!(JSON.stringify(settings));
 }
 
 /** Calls that arrive during the download wait for this. */

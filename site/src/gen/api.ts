@@ -6,6 +6,11 @@ import type { Solution } from './exercise.ts';
 import type { LogLine } from './logs.ts';
 import type { Trace } from './trace.ts';
 
+/** ConfigureRequest applies to all later calls, even after a panic. */
+export interface ConfigureRequest {
+  language: string;
+}
+
 /** LoadRequest starts a script. */
 export interface LoadRequest {
   setup: string;
@@ -353,7 +358,7 @@ export interface MessageMenu {
 
 /**
  * Suggestion is a script command that an interactive user might run next. If it is not legal in the
- * current state, Reason explains why.
+ * current state, Reason explains why. It is for programs and tests, so it is always in English.
  */
 export interface Suggestion {
   line: string;

@@ -16,6 +16,10 @@ type Params = Record<string, string | number>;
 
 const templates = new Map<string, string>();
 
+export function pageLanguage(): string {
+  return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
+}
+
 /** Makes the templates of a downloaded catalog available. */
 export function addCatalog(catalog: Catalog): void {
   for (const [key, template] of Object.entries(catalog)) templates.set(key, template);

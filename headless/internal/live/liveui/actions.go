@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"time"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 )
 
@@ -18,8 +19,8 @@ const (
 	maxOutputBytes = 256 << 10
 )
 
-// action computes a JSON response from the text of a request.
-type action func(ctx context.Context, text string) any
+// action computes a JSON response from the text of a request, and the language in its query parameter "lang".
+type action func(ctx context.Context, text, language string) any
 
 func (a action) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxScriptBytes))
@@ -30,7 +31,7 @@ func (a action) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	controller := http.NewResponseController(w)
 	controller.SetWriteDeadline(time.Time{}) // A script may wait for any length of time.
-	response := a(r.Context(), string(text))
+	response := a(r.Context(), string(text), r.URL.Query().Get("lang"))
 	controller.SetWriteDeadline(time.Now().Add(writeTimeout))
 	setContentType(w, "application/json")
 	json.NewEncoder(w).Encode(response)
@@ -43,20 +44,20 @@ func setContentType(w http.ResponseWriter, contentType string) {
 	w.Header().Set("Cache-Control", "no-store")
 }
 
-func (s *Server) menu(context.Context, string) any {
+func (s *Server) menu(context.Context, string, string) any {
 	return append([]scenario.Operation{}, s.config.Cluster.Operations()...)
 }
 
-func (s *Server) complete(_ context.Context, line string) any {
+func (s *Server) complete(_ context.Context, line, _ string) any {
 	return append([]string{}, s.config.Cluster.Complete(line)...)
 }
 
 // execute buffers the output, so that a slow browser cannot hold up a command.
-func (s *Server) execute(ctx context.Context, script string) any {
+func (s *Server) execute(ctx context.Context, script, language string) any {
 	var output truncatingBuffer
 	var result Result
 	if err := s.config.Cluster.Execute(ctx, script, &output); err != nil {
-		result.Error = err.Error()
+		result.Error = locale.Describe(err, language)
 	}
 	result.Output = output.String()
 	return result

@@ -1,7 +1,7 @@
 // Requests to the cluster's process, and the token that authorizes them.
 
 import { signal } from '@preact/signals-core';
-import { t } from '../../lib/i18n.ts';
+import { pageLanguage, t } from '../../lib/i18n.ts';
 import { isEmbedded, pageConfig } from '../../lib/page-config.ts';
 import * as storage from '../../lib/storage.ts';
 import { notice, showError } from '../../state/notice.ts';
@@ -25,7 +25,7 @@ export function takeToken(): void {
 }
 
 export async function post<T>(action: 'menu' | 'complete' | 'execute', body = ''): Promise<T> {
-  const response = await fetch(apiRoot + action, {
+  const response = await fetch(`${apiRoot}${action}?lang=${pageLanguage()}`, {
     method: 'POST',
     headers: { Authorization: `Bearer ${encodeURIComponent(token())}` },
     // Under the site's no-referrer policy, some browsers would send "Origin: null".
