@@ -24,7 +24,7 @@ func TestErrorsFollowLang(t *testing.T) {
 		"文件太大，properties 文件不能超过":    {"cluster", "--props", script(string(make([]byte, 2<<20)))},
 		"文件第 2 行已损坏[^a-z]*Trace\n$": {"run", "--trace", script("{\n,")},
 		`a.txt:1:1: \p{Han}`:        {"run", "-f", script("brokr start 0")},
-		"a.txt:1:1: 未知命令":           {"cluster", "-f", script("brokr start 0")},
+		"a.txt:1:1: 未知的命令":          {"cluster", "-f", script("brokr start 0")},
 		`a.txt:3: .*\p{Han}`:        {"run", "-f", script(started + "broker kill 9")},
 		`--upto: .*\p{Han}`:         {"run", "-f", valid, "--upto", "1 ="},
 		`--why: .*\p{Han}`:          {"run", "-f", valid, "--why", "zk["},

@@ -24,7 +24,19 @@ export function focusCommandLine(): void {
 export function promptOutput(output: string): Content {
   if (output === '') return nothing;
   return html`<pre class="command-output" role="log" tabindex="0" aria-label=${t('sandbox.output')}>
-${output}</pre>`;
+${alignCarets(output)}</pre>`;
+}
+
+const underlinedLine = /^(.*)(?=\n +\^+$)/m;
+const wideText = /([\p{Script=Han}\u3000-\u30ff\uac00-\ud7a3\uff01-\uff60]+)/u;
+
+/** A syntax error counts a Chinese character as two columns, as a terminal does, but a font draws it narrower. */
+function alignCarets(output: string): (Content | string)[] {
+  const widen = (text: string, i: number): Content | string =>
+    i % 2 === 0 ? text : html`<span class="two-columns">${text}</span>`;
+  return output
+    .split(underlinedLine)
+    .flatMap((text, i) => (i % 2 === 0 ? [text] : text.split(wideText).map(widen)));
 }
 
 export class Prompt {
