@@ -11,7 +11,7 @@ import (
 
 // Kind is a kind of file.
 type Kind struct {
-	Name     any               // for error messages: a *locale.Message, or an English string, with its article
+	Name     *locale.Message   // with its article, for error messages
 	MaxBytes int64             // after decompression and decoding
 	unmarked encoding.Encoding // of a file without a byte order mark, or nil
 }

@@ -23,7 +23,7 @@ func TestErrorIsWordedWhereItIsShown(t *testing.T) {
 	choice := NewMessage("at", "place", Quoted("a\n分区"), "error", Or([]any{1, Quoted("b"), "c"}))
 	err := Join(nil, At("script:3", choice), At("zk get", kafkaError))
 	assert.EqualError(t, err, `script:3: "a\n分区": 1, "b" or c`+"\nzk get: NoNode")
-	assert.Equal(t, `script:3: “a\n分区”: 1、“b” 或 c`+"\nzk get: NoNode", Describe(err, "zh"))
+	assert.Equal(t, `script:3: “a\n分区”: 1、“b”或 c`+"\nzk get: NoNode", Describe(err, "zh"))
 	assert.Equal(t, err.Error(), Describe(err, "fr"))
 	assert.ErrorIs(t, err, kafkaError)
 	assert.ErrorIs(t, err, choice)

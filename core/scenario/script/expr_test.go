@@ -8,7 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
-	"controllerscope/core/scenario/spelling"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 
 	"github.com/stretchr/testify/assert"
@@ -313,7 +313,7 @@ func TestExprErrors(t *testing.T) {
 			"expected name, args, entity, thread, timeMs, index, id, ids, causes or violations"},
 		{"event.args = 1", 14, 1, "cannot compare event.args (an object) with 1"},
 		{"event", 1, 5, "expected more after event, such as event.name"},
-		{"before.event.name = x", 8, 5, `unknown field "event"; expected ` + spelling.OrList(roots)},
+		{"before.event.name = x", 8, 5, `unknown field "event"; expected ` + locale.Or(roots).Text("en")},
 		{"before", 1, 6, "expected more after before, such as before.zk[/controller]"},
 		{"size(zk) = 1", 1, 4, `unknown function "size"; expected count or exists`},
 		{"count(5) = 1", 7, 1, notAPath("5")},

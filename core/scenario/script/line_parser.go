@@ -172,9 +172,6 @@ func unknownCommand(typed string, hint *locale.Message) *locale.Message {
 // text returns a token as it is written, which is how an error must quote it; see [Error.masked].
 func (p *lineParser) text(t token) string { return p.source[t.from:t.to] }
 
-// Suggest returns the Suggestions as an English list, or "".
-func (g Grammar) Suggest(source string) string { return spelling.OrList(g.Suggestions(source)) }
-
 // Suggestions returns the commands that a line with an unknown one may mean, or nil. It ignores misspellings.
 func (g Grammar) Suggestions(source string) []string {
 	p := &lineParser{grammar: g, source: source, line: &Line{}}

@@ -81,9 +81,6 @@ func OneOf(names []string) *locale.Message {
 	return locale.NewMessage("script.hintOneOf", "names", locale.Or(names))
 }
 
-// OrList formats words in English, as "a, b or c".
-func OrList(words []string) string { return locale.Or(words).Text("en") }
-
 var lastWord = regexp.MustCompile(`^(.+)([A-Z][a-z]+)$`)
 
 var separators = strings.NewReplacer(".", "", "_", "", "-", "")

@@ -17,6 +17,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/input"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading"
 	"controllerscope/headless/internal/grading/isolate"
 	"controllerscope/headless/internal/grading/lms"
@@ -67,18 +69,18 @@ make the exit code 1. The rest of the class is still graded.`,
 				g.options.Class = &g.class
 			}
 			if outOf := g.options.OutOf; cmd.Flags().Changed("out-of") && !(0 < outOf && outOf < math.Inf(1)) {
-				return fmt.Errorf("invalid --out-of %v (want a positive number)", outOf)
+				return locale.NewMessage("grade.invalidOutOf", "value", outOf)
 			}
 			if row := g.rosterOptions.HeaderRow; cmd.Flags().Changed("header-row") && row < 1 {
-				return fmt.Errorf("invalid --header-row %d (want 1 or more)", row)
+				return locale.NewMessage("grade.invalidHeaderRow", "value", row)
 			}
 			for _, flag := range []string{"sheet", "match-column", "header-row", "column", "out-of", "overwrite"} {
 				if cmd.Flags().Changed(flag) && g.rosterFile == "" && cmd.Flag(flag).Value.String() != "false" {
-					return fmt.Errorf("--%s requires --roster", flag)
+					return locale.NewMessage("grade.needsRoster", "flag", flag)
 				}
 			}
 			if err := exercise.ValidateAttempts(g.options.Attempts); err != nil && cmd.Flags().Changed("attempts") {
-				return fmt.Errorf("--attempts: %w", err)
+				return locale.At("--attempts", err)
 			}
 			return g.run(cmd.Context(), args)
 		},
@@ -148,7 +150,7 @@ func (g *grader) run(ctx context.Context, paths []string) error {
 	// With a roster, there are students even without any file.
 	isEmpty := len(files) == 0 || len(results.Students) == 0 && len(results.Problems) == 0
 	if isEmpty && !g.options.Autograder {
-		return fmt.Errorf("no submissions in %s (of archives, only .zip files are opened)", strings.Join(paths, ", "))
+		return locale.NewMessage("grade.noSubmissions", "paths", strings.Join(paths, ", "))
 	}
 	if err := g.saveAndPrint(ctx, results); err != nil {
 		return err
@@ -162,11 +164,11 @@ func (g *grader) run(ctx context.Context, paths []string) error {
 func (g *grader) checkFlags() error {
 	switch {
 	case g.options.Jobs < 1:
-		return fmt.Errorf("invalid --jobs %d (want 1 or more)", g.options.Jobs)
+		return locale.NewMessage("grade.invalidJobs", "value", g.options.Jobs)
 	case g.options.Autograder && g.options.Assignment == "":
-		return errors.New("--gradescope requires --assignment")
+		return locale.NewMessage("grade.needsAssignment")
 	case g.options.Autograder && (g.rosterFile != "" || g.outputDir != ""):
-		return errors.New("--gradescope grades one student and cannot be combined with --roster or -o")
+		return locale.NewMessage("grade.autograderAlone")
 	}
 	return nil
 }
@@ -197,7 +199,7 @@ func (g *grader) checkOutput(paths []string) error {
 		}
 		err := checkKeepsSources(path, kept)
 		if err == nil && standardStream(path) != nil {
-			err = fmt.Errorf("%s is also the standard output or error; redirect that elsewhere", path)
+			err = locale.NewMessage("grade.outputIsStream", "path", path)
 		}
 		if err != nil {
 			return outputError("-o", g.outputDir, err)
@@ -229,7 +231,7 @@ func (g *grader) loadEarlierCourses() error {
 	for _, dir := range g.earlierDirs {
 		c, err := load.Course(dir)
 		if c == nil {
-			return fmt.Errorf("--earlier: %w", err)
+			return locale.At("--earlier", err)
 		}
 		if err != nil {
 			fmt.Fprintf(terminal.NewEscaper(g.stderr), "warning: part of %s cannot be used:\n%v\n"+
@@ -249,7 +251,7 @@ func (g *grader) readFiles(paths []string) ([]lms.File, error) {
 	}
 	files, err := reader.Read(paths...)
 	if err != nil {
-		return nil, fmt.Errorf("read submissions: %w", err)
+		return nil, locale.NewMessage("grade.readSubmissions", "error", input.OpenError(err))
 	}
 	if g.options.Autograder {
 		owner, err := lms.ReadSubmitter(metadataFile(paths))
@@ -274,7 +276,7 @@ func (g *grader) showProgress(done, total int) {
 func (g *grader) saveAndPrint(ctx context.Context, results *grading.Results) error {
 	saved, err := g.save(ctx, results)
 	if errors.Is(err, context.Canceled) {
-		return withExitCode(exitInterrupted, fmt.Errorf("interrupted; %s is unchanged", g.outputDir))
+		return withExitCode(exitInterrupted, locale.NewMessage("grade.interrupted", "folder", g.outputDir))
 	}
 	g.outliveReader() // the last line must still say where the earlier output went
 	if g.json {
@@ -307,9 +309,15 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	if err != nil {
 		return "", withExitCode(exitEnvironment, outputError("-o", g.outputDir, err))
 	}
-	saved := "Wrote " + strings.Join(output.Gradebooks(), ", ") + ", report.html and feedback to " + g.outputDir
-	if previous != "" {
-		saved += "; the earlier output is now in " + previous
+	catalog, err := locale.Load(g.language)
+	if err != nil {
+		return "", err
 	}
+	key := "grading.wrote"
+	if previous != "" {
+		key = "grading.wroteAndMoved"
+	}
+	saved := catalog.Format(key, "gradebooks", strings.Join(output.Gradebooks(), ", "), "folder", g.outputDir,
+		"previous", previous)
 	return saved + "\n", nil
 }

@@ -3,7 +3,9 @@ package cli
 // This file keeps the secrets of a script out of what "controllerscope run" writes and prints.
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
@@ -116,9 +118,6 @@ func lineList(lines []int) *locale.Message {
 	if len(lines) == 1 {
 		return locale.NewMessage("cli.line", "number", lines[0])
 	}
-	var numbers any = lines[0]
-	for _, line := range lines[1:] {
-		numbers = locale.NewMessage("cli.list", "first", numbers, "next", line)
-	}
+	numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
 	return locale.NewMessage("cli.lines", "numbers", numbers)
 }

@@ -4,7 +4,6 @@ package grading
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/locale"
 )
 
 func (r *Results) selectAssignment(uploads []*upload) error {
@@ -32,7 +32,7 @@ func (r *Results) selectAssignment(uploads []*upload) error {
 		r.Class = *r.options.Class
 	case r.Class == "" && r.options.Autograder:
 		// A lone submission would pick its own variant, and assuming no code could fail the whole class.
-		return errors.New(`--gradescope requires --class (the code in the students' link, or "" if it has none)`)
+		return locale.NewMessage("grade.needsClass")
 	case r.Class == "":
 		r.Class, err = majority(submissions, "class", func(s *exercise.Submission) string {
 			return exercise.NormalizeName(s.Class)
@@ -46,10 +46,11 @@ func (r *Results) selectExercises(assignment *course.Assignment) error {
 	c := *r.options.Course
 	for _, path := range r.options.Withdraw {
 		if id, _, _ := strings.Cut(path, "/"); !slices.Contains(assignment.Exercises, id) {
-			return fmt.Errorf("--withdraw: the assignment has no exercise %q; want one of %q", id, assignment.Exercises)
+			return locale.NewMessage("grade.unknownExercise", "exercise", locale.Quoted(id),
+				"exercises", fmt.Sprintf("%q", assignment.Exercises))
 		}
 		if err := c.Withdraw(path); err != nil {
-			return fmt.Errorf("--withdraw: %w", err)
+			return locale.At("--withdraw", err)
 		}
 	}
 	withdrawn := &Withdrawal{}
@@ -63,7 +64,7 @@ func (r *Results) selectExercises(assignment *course.Assignment) error {
 		}
 	}
 	if r.Withdrawn != nil && r.MaxPoints == 0 {
-		return errors.New("everything in the assignment has been withdrawn")
+		return locale.NewMessage("grade.allWithdrawn")
 	}
 	return nil
 }
@@ -112,8 +113,8 @@ func findAssignment(c *course.Course, id string, submissions []*exercise.Submiss
 	for _, assignment := range c.Assignments {
 		known = append(known, assignment.ID)
 	}
-	return nil, fmt.Errorf("unknown assignment %q (the course has %s; select another course with --course)",
-		id, cmp.Or(strings.Join(known, ", "), "none"))
+	return nil, locale.NewMessage("grade.unknownAssignment", "assignment", locale.Quoted(id),
+		"known", cmp.Or(strings.Join(known, ", "), "none"))
 }
 
 // practiceAssignment returns the exercises that were submitted without an assignment link.
@@ -128,7 +129,7 @@ func practiceAssignment(c *course.Course, submissions []*exercise.Submission) (*
 		}
 	}
 	if len(submissions) > 0 && len(assignment.Exercises) == 0 {
-		return nil, errors.New("the submissions contain no exercise of this course (select another with --course)")
+		return nil, locale.NewMessage("grade.otherCourse")
 	}
 	return assignment, nil
 }
@@ -145,6 +146,6 @@ func majority(submissions []*exercise.Submission, flag string, get func(*exercis
 			return value, nil
 		}
 	}
-	return "", fmt.Errorf("the submissions disagree on the %s; choose one of %q with --%[1]s",
-		flag, slices.Sorted(maps.Keys(votes)))
+	return "", locale.NewMessage("grade.noMajority", "flag", flag,
+		"values", fmt.Sprintf("%q", slices.Sorted(maps.Keys(votes))))
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -22,7 +23,7 @@ func (g *registry) validUploads(index int) []*upload {
 	for _, u := range submitted {
 		switch {
 		case u.Err != nil:
-			s.report(Unreadable, u.Path, u.Err.Error())
+			s.report(Unreadable, u.Path, locale.Describe(u.Err, g.options.Language))
 		case u.submission.Assignment == "" && g.Assignment != "":
 			s.report(WrongAssignment, u.Path, g.text("practice"))
 		case u.submission.Assignment != g.Assignment:

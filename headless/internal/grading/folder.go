@@ -20,6 +20,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/course/exercise"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -131,8 +132,7 @@ func CheckOutput(dir string, o Output) error {
 		}
 		path := filepath.Join(dir, name)
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
-			return cmp.Or(err, fmt.Errorf(
-				"would overwrite %s, and no report shows that grade wrote it; choose another folder", path))
+			return cmp.Or[error](err, locale.NewMessage("grade.wouldOverwrite", "path", path))
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -16,7 +17,7 @@ func (r *Results) selectColumn() error {
 		return nil
 	}
 	if err := r.findColumn(); err != nil {
-		return fmt.Errorf("roster: %w", r.options.Roster.Refusal(err))
+		return locale.NewMessage("grade.roster", "error", r.options.Roster.Refusal(err))
 	}
 	return nil
 }
@@ -30,12 +31,12 @@ func (r *Results) findColumn() error {
 	case column.New:
 		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
 	case column.Maximum == 0 && outOf == 0:
-		return fmt.Errorf("column %q has no maximum; give it with --out-of (the assignment has %d points)",
-			column.Name(), r.MaxPoints)
+		return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
 	case column.Maximum == 0:
 		column.Maximum = outOf
 	case outOf != 0 && outOf != column.Maximum:
-		return fmt.Errorf("column %q is out of %v, not %v (omit --out-of)", column.Name(), column.Maximum, outOf)
+		return locale.NewMessage("grade.otherMaximum", "column", locale.Quoted(column.Name()),
+			"maximum", column.Maximum, "given", outOf)
 	}
 	r.Column, r.Roster = &column, &r.options.Roster.Source
 	return nil

@@ -3,11 +3,11 @@ package grading
 // This file lays out the output folder.
 
 import (
-	"errors"
 	"fmt"
 	"regexp"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
@@ -56,7 +56,7 @@ func (r *Results) Output() (Output, error) {
 	if output[moodleFile], errs[4] = lms.MoodleFeedback(byAccount); output[moodleFile] == nil {
 		delete(output, moodleFile)
 	}
-	return output, errors.Join(errs[:]...)
+	return output, locale.Join(errs[:]...)
 }
 
 // Gradebooks returns the names of the files that have the roster with its scores.

@@ -170,8 +170,8 @@ func syntaxError(err script.Error, firstLine int) error {
 		err.SetMessage(locale.NewMessage("live.invalidSyntax"))
 	} else if err.UnknownCommand != "" {
 		command := locale.Quoted(err.UnknownCommand)
-		if meant := suggestedCommands().Suggest(err.Source); meant != "" {
-			err.SetMessage(locale.NewMessage("live.mistypedCommand", "command", command, "meant", meant))
+		if meant := suggestedCommands().Suggestions(err.Source); len(meant) > 0 {
+			err.SetMessage(locale.NewMessage("live.mistypedCommand", "command", command, "meant", locale.Or(meant)))
 		} else {
 			err.SetMessage(locale.NewMessage("live.unknownCommand", "command", command))
 		}

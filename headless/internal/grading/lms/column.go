@@ -4,12 +4,13 @@ package lms
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 var (
@@ -82,11 +83,10 @@ func (r *Roster) besideTable(c Column) Column {
 func (r *Roster) columnAt(index int, title string) (Column, error) {
 	switch {
 	case r.worksheet != nil && index != r.worksheet.grade:
-		return Column{}, fmt.Errorf("a Moodle worksheet takes scores only in column %s (omit --column)",
-			columnLetter(r.worksheet.grade))
+		return Column{}, locale.NewMessage("grade.worksheetColumn", "column", columnLetter(r.worksheet.grade))
 	case index > len(r.header):
-		return Column{}, fmt.Errorf("there is no column %s (the one after the last is --column %s)",
-			columnLetter(index), columnLetter(len(r.header)))
+		return Column{}, locale.NewMessage("grade.noColumn", "column", columnLetter(index),
+			"next", columnLetter(len(r.header)))
 	case index == len(r.header):
 		return r.newColumn(index, title), nil
 	}
@@ -126,9 +126,9 @@ func (r *Roster) columnTitled(title string) (Column, error) {
 			flags = append(flags, "--column "+columnLetter(index))
 		}
 	}
-	if len(matches) > 1 && len(flags) > 0 {
-		return Column{}, fmt.Errorf("columns %s match %q (choose one with %s)",
-			strings.Join(headings, " and "), title, strings.Join(flags, " or "))
+	if last := len(matches) - 1; last > 0 && len(flags) > 0 {
+		return Column{}, locale.NewMessage("grade.severalColumns", "columns", strings.Join(headings[:last], ", "),
+			"last", headings[last], "title", locale.Quoted(title), "flags", locale.Or(flags))
 	}
 	return r.existingColumn(matches[0], header[matches[0]])
 }
@@ -143,8 +143,8 @@ func (r *Roster) newColumn(index int, heading string) Column {
 
 func (r *Roster) existingColumn(index int, heading string) (Column, error) {
 	if r.identifiesStudents(index) {
-		return Column{}, fmt.Errorf("column %q identifies students and cannot hold scores "+
-			"(choose another with --column)", cmp.Or(heading, columnLetter(index)))
+		return Column{}, locale.NewMessage("grade.identityColumn",
+			"column", locale.Quoted(cmp.Or(heading, columnLetter(index))))
 	}
 	c := Column{Heading: heading, index: index}
 	r.loadCells([]int{index}, r.sheet.Score)

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // dialect describes a CSV file, so that it can be written back as it came.
@@ -56,7 +57,7 @@ func readCSV(data []byte, options RosterOptions) (rows [][]string, d dialect, er
 	}
 	text := string(decoded)
 	if !utf8.ValidString(text) || strings.Contains(text, "\x00") { // a legacy code page cannot be told from another
-		return nil, d, errors.New(`not UTF-8 or UTF-16 text (in Excel, save it as "CSV UTF-8")`)
+		return nil, d, locale.NewMessage("grade.notUnicode")
 	}
 	d.encoding, d.crlf = encodingOf(data), strings.Contains(text, "\r\n")
 	if line := separatorLine.FindStringSubmatch(text); line != nil {
@@ -65,6 +66,9 @@ func readCSV(data []byte, options RosterOptions) (rows [][]string, d dialect, er
 		d.separator = findSeparator(text, options)
 	}
 	rows, err = splitCSV(text, d.separator, math.MaxInt)
+	if invalid, ok := errors.AsType[*csv.ParseError](err); ok { // with these settings, only a quote can be wrong
+		err = locale.NewMessage("grade.strayQuote", "line", invalid.StartLine)
+	}
 	return rows, d, err
 }
 

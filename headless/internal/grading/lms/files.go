@@ -6,7 +6,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"path"
@@ -16,6 +15,7 @@ import (
 	"unicode/utf8"
 
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 )
 
 // Limits on uncompressed data.
@@ -26,18 +26,17 @@ const (
 	maxArchiveFiles = 100
 )
 
-var innerArchive = input.Kind{Name: "a student's zip archive", MaxBytes: maxArchiveBytes}
+var innerArchive = input.Kind{Name: locale.NewMessage("grade.archive"), MaxBytes: maxArchiveBytes}
 
 // ErrIgnored marks a file that is not a submission and does not claim to be one, such as a screenshot.
 var ErrIgnored = errors.New("not a submission")
 
 var (
-	errNotRegular  = errors.New("symbolic links and special files are not read")
-	errPathEscape  = errors.New("the path leads outside the archive")
-	errNested      = errors.New("zip archives are nested too deeply (extract this one)")
-	errTooMuchData = errors.New("the uploaded files are too large in total")
-	errArchiveSize = fmt.Errorf("the archive expands to more than %d files or %d MiB "+
-		"(if it is an LMS export, name it on the command line)", maxArchiveFiles, maxArchiveBytes>>20)
+	errNotRegular  = locale.NewMessage("grade.notRegular")
+	errPathEscape  = locale.NewMessage("grade.pathEscape")
+	errNested      = locale.NewMessage("grade.nestedArchive")
+	errTooMuchData = locale.NewMessage("grade.tooMuchData")
+	errArchiveSize = locale.NewMessage("grade.archiveSize", "files", maxArchiveFiles, "limit", maxArchiveBytes>>20)
 )
 
 // File is an uploaded file.
@@ -213,7 +212,9 @@ func (r Reader) listFolder(dir string, isHidden bool) ([]entry, error) {
 // to read beyond them.
 func listArchive(name string, data io.ReaderAt, size int64) ([]entry, error) {
 	archive, err := zip.NewReader(data, size)
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
+	if errors.Is(err, zip.ErrFormat) {
+		return nil, locale.NewMessage("grade.notZip")
+	} else if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
 		return nil, err
 	}
 	var entries []entry
@@ -304,7 +305,7 @@ func (c *collector) expand(archive entry) ([]entry, error) {
 	}
 	switch {
 	case len(entries) == 0:
-		return nil, errors.New("the archive is empty")
+		return nil, locale.NewMessage("grade.emptyArchive")
 	case len(entries) > maxArchiveFiles || total > maxArchiveBytes:
 		return nil, errArchiveSize
 	case archive.owner == nil:

@@ -4,9 +4,10 @@ package lms
 // can a student, who may be called Sid. Wherever both readings are possible, the instructor is asked.
 
 import (
-	"fmt"
 	"slices"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // maxTitleRows is how far down the headings are looked for.
@@ -38,7 +39,7 @@ func (c candidate) isLikeName(column int) bool {
 // findHeader returns the index of the row of headings. If no row has a known one, it is the first with text.
 func (o RosterOptions) findHeader(rows [][]string) (int, error) {
 	if o.HeaderRow > len(rows) || o.HeaderRow > 0 && !hasText(rows[o.HeaderRow-1]) {
-		return 0, fmt.Errorf("row %d, which --header-row names, is empty", o.HeaderRow)
+		return 0, locale.NewMessage("grade.emptyHeader", "row", o.HeaderRow)
 	} else if o.HeaderRow > 0 {
 		return o.HeaderRow - 1, nil
 	}
@@ -53,13 +54,11 @@ func (o RosterOptions) findHeader(rows [][]string) (int, error) {
 		case len(c.known) == 0, c.labelsAddress(), isSameRow(row, header.cells), isStudent && !hasMore && !isNamedTable:
 			hasStudents = hasStudents || isStudent
 		case header.known == nil && c.mayBeStudent(rows, i):
-			return 0, fmt.Errorf("cannot tell whether row %d has the headings or a student "+
-				"(name the row of headings with --header-row N)", i+1)
+			return 0, locale.NewMessage("grade.headerOrStudent", "row", i+1)
 		case header.known == nil, startsTable && !hasStudents:
 			index, header = i, c // any earlier candidate has no students under it, so it is a title
 		default:
-			return 0, fmt.Errorf("cannot tell whether row %d or row %d has the headings "+
-				"(say which with --header-row N)", index+1, i+1)
+			return 0, locale.NewMessage("grade.twoHeaders", "first", index+1, "second", i+1)
 		}
 	}
 	return index, nil

@@ -3,13 +3,12 @@ package lms
 // This file parses class rosters.
 
 import (
-	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 
 	"controllerscope/core/input"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/workbook"
 )
 
@@ -71,7 +70,7 @@ func ReadRoster(file io.Reader, options RosterOptions) (*Roster, error) {
 	r := &Roster{dialect: spreadsheetDialect, byKey: map[string][]int{}}
 	if !isZip(data) {
 		if options.Sheet != "" {
-			return nil, errors.New("--sheet requires an .xlsx workbook, and this is not one (omit --sheet)")
+			return nil, locale.NewMessage("grade.sheetOfText")
 		}
 		if r.table, r.dialect, err = readCSV(data, options); err != nil {
 			return nil, err
@@ -98,7 +97,7 @@ func (r *Roster) Refusal(err error) error {
 
 func (r *Roster) parse(options RosterOptions) error {
 	if !slices.ContainsFunc(r.table, hasText) {
-		return errors.New("it is empty")
+		return locale.NewMessage("grade.emptyRoster")
 	}
 	header, err := options.findHeader(r.table)
 	if err == nil {
@@ -107,8 +106,7 @@ func (r *Roster) parse(options RosterOptions) error {
 	if err != nil {
 		return err
 	}
-	errNoHeading := fmt.Errorf(`row %d has no heading such as "Name", "Last name", "Student ID" or "Email" (name the `+
-		`students' column with --match-column HEADING, or the row of headings with --header-row N)`, header+1)
+	errNoHeading := locale.NewMessage("grade.noHeading", "row", header+1)
 	r.loadCells(r.namingColumns(), r.sheet.Identifier)
 	var body [][]string
 	for i := header + 1; i < len(r.table); i++ {
@@ -117,8 +115,7 @@ func (r *Roster) parse(options RosterOptions) error {
 		case len(r.namingColumns()) == 0:
 			return errNoHeading
 		default:
-			return fmt.Errorf(
-				"row %d has more cells than the headings in row %d (quote names that contain a comma)", i+1, header+1)
+			return locale.NewMessage("grade.extraCells", "row", i+1, "header", header+1)
 		}
 		if r.isInBody(i) {
 			r.table[i] = pad(r.table[i], len(r.header))
@@ -146,7 +143,7 @@ func (r *Roster) parse(options RosterOptions) error {
 		}
 	}
 	if len(r.Students) == 0 {
-		return fmt.Errorf("there are no students below the headings in row %d", header+1)
+		return locale.NewMessage("grade.noStudents", "row", header+1)
 	}
 	r.directory, r.Source.Columns = r.NewDirectory(), r.columnNames(r.labelColumns())
 	return nil
@@ -164,10 +161,10 @@ func (r *Roster) setHeader(index int, options RosterOptions) error {
 		case isLetter && column < len(r.header):
 			r.matchColumns = append(r.matchColumns, column)
 		case isLetter:
-			return fmt.Errorf("there is no column %s, which --match-column names", options.MatchColumns[i])
+			return locale.NewMessage("grade.noMatchLetter", "column", options.MatchColumns[i])
 		case heading == "" || !r.headings.has(heading):
-			return fmt.Errorf("row %d has no heading %q, which --match-column names "+
-				"(if the headings are in another row, add --header-row N)", index+1, options.MatchColumns[i])
+			return locale.NewMessage("grade.noMatchHeading", "row", index+1,
+				"heading", locale.Quoted(options.MatchColumns[i]))
 		default:
 			r.matchColumns = append(r.matchColumns, r.headings.columns(heading)...)
 		}
@@ -185,9 +182,8 @@ func (r *Roster) checkRepeatedHeadings(body [][]string, options RosterOptions) e
 			return hasText(row[column:column+1]) && !slices.Equal(words(row[column]), words(row[first]))
 		}
 		if column != first && !(r.kinds[column] == email && isNamed) && slices.ContainsFunc(body, differs) {
-			return fmt.Errorf("row %d has the heading %q more than once, so students may be listed side by side "+
-				"(give each student a row, or rename the column that is not theirs)",
-				r.Source.HeaderRow, r.header[column])
+			return locale.NewMessage("grade.repeatedHeading", "row", r.Source.HeaderRow,
+				"heading", locale.Quoted(r.header[column]))
 		}
 	}
 	return nil

@@ -18,6 +18,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
+
+	"controllerscope/core/locale"
 )
 
 // area is a range of cells, including its edges.
@@ -71,11 +73,11 @@ func (t sortable) isTable() bool { return t.Columns != nil }
 // hasHeadings reports whether the first row must have the columns' names, or else Excel finds the file damaged.
 func (t sortable) hasHeadings() bool { return t.isTable() && t.HeaderRows != "0" }
 
-func (t sortable) String() string {
+func (t sortable) name() *locale.Message {
 	if t.isTable() {
-		return fmt.Sprintf("the table %q (%v)", t.Name, t.Area)
+		return locale.NewMessage("grade.table", "name", locale.Quoted(t.Name), "area", t.Area)
 	}
-	return fmt.Sprintf("the filter on %v", t.Area)
+	return locale.NewMessage("grade.filter", "area", t.Area)
 }
 
 func (s *Sheet) content(part string) []byte {
@@ -184,28 +186,26 @@ func (s *Sheet) checkJoin(t sortable, e Edit) error {
 		isRepeated = isRepeated || strings.EqualFold(column.Name, e.Heading)
 	}
 	const maxName = 255 // Excel's limit
-	var reason string
+	var reason *locale.Message
 	switch top := t.Area.top; {
 	case e.Column != t.Area.right+1:
-		reason = "it would not be next to its last column"
+		reason = locale.NewMessage("grade.notAdjacent")
 	case slices.ContainsFunc(s.sortables, isInTheWay):
-		reason = "another table is there"
+		reason = locale.NewMessage("grade.otherTable")
 	case !t.isTable():
 		return nil
 	case t.Type != "" && t.Type != "worksheet":
-		reason = "its columns come from a data source"
+		reason = locale.NewMessage("grade.dataSource")
 	case isRepeated:
-		reason = fmt.Sprintf("it already has a column %q", e.Heading)
+		reason = locale.NewMessage("grade.sameHeading", "heading", locale.Quoted(e.Heading))
 	case utf8.RuneCountInString(e.Heading) > maxName || strings.ContainsFunc(e.Heading, unicode.IsControl):
-		reason = fmt.Sprintf("a table's heading must be one line of at most %d characters", maxName)
+		reason = locale.NewMessage("grade.longHeading", "limit", maxName)
 	case t.hasHeadings() && (slices.Contains(e.Rows, top) || e.Values[top] != nil || s.stored(top, e.Column) != ""):
-		reason = fmt.Sprintf("cell %s is not free for its heading", address(top, e.Column))
+		reason = locale.NewMessage("grade.headingTaken", "cell", address(top, e.Column))
 	default:
 		return nil
 	}
-	return fmt.Errorf("a new column %[1]s:%[1]s cannot join %v, because %s, and sorting would then put scores beside "+
-		"other students (add a column there in your spreadsheet, and choose it with --column)",
-		columnName(e.Column), t, reason)
+	return locale.NewMessage("grade.cannotJoin", "column", columnName(e.Column), "range", t.name(), "reason", reason)
 }
 
 var (

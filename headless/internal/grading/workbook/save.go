@@ -12,6 +12,8 @@ import (
 	"strconv"
 
 	"github.com/xuri/excelize/v2"
+
+	"controllerscope/core/locale"
 )
 
 // Edit puts numbers in one column of a list of students.
@@ -68,8 +70,7 @@ func (s *Sheet) Save(e Edit) ([]byte, error) {
 		err = s.verify(file.Bytes(), edited.Rows, e, values)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the workbook cannot be saved correctly (open it in a spreadsheet, and save it as "+
-			`.xlsx or "CSV UTF-8"): %w`, err)
+		return nil, locale.NewMessage("grade.cannotSave", "error", err)
 	}
 	return file.Bytes(), nil
 }
@@ -77,7 +78,7 @@ func (s *Sheet) Save(e Edit) ([]byte, error) {
 func (s *Sheet) set(column int, values map[int]any) error {
 	for _, row := range slices.Sorted(maps.Keys(values)) {
 		if s.HasFormula(row, column) {
-			return fmt.Errorf("cell %s has a formula (choose another column with --column)", address(row, column))
+			return locale.NewMessage("grade.formulaInTheWay", "cell", address(row, column))
 		}
 		if err := s.book.SetCellValue(s.Name, address(row, column), values[row]); err != nil {
 			return err
@@ -104,7 +105,7 @@ func (s *Sheet) verify(data []byte, before [][]string, e Edit, values map[int]an
 		return err
 	}
 	if left := saved.toJoin(e); len(left) > 0 {
-		return fmt.Errorf("%v does not include the new column", left[0])
+		return fmt.Errorf("%v does not include the new column", left[0].name())
 	}
 	for row, value := range values {
 		want := plainNumber(fmt.Sprint(value))
@@ -198,8 +199,7 @@ func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {
 			}
 			isBelow := func(other int) bool { return row < other && other < bottom }
 			if column != left || row != top || slices.ContainsFunc(rows, isBelow) {
-				return fmt.Errorf("cells %s:%s are merged, so they cannot take a score (unmerge them)",
-					area.GetStartAxis(), area.GetEndAxis())
+				return locale.NewMessage("grade.merged", "from", area.GetStartAxis(), "to", area.GetEndAxis())
 			}
 		}
 	}

@@ -5,8 +5,6 @@ package workbook
 import (
 	"bytes"
 	"cmp"
-	"errors"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -14,6 +12,8 @@ import (
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"controllerscope/core/locale"
 )
 
 const (
@@ -60,11 +60,11 @@ func Read(data []byte, name string) (*Sheet, error) {
 	})
 	switch {
 	case len(names) == 0:
-		return nil, unreadable(errors.New("it has no sheets"))
+		return nil, unreadable(locale.NewMessage("grade.noSheets"))
 	case index < 0 && name == "":
-		return nil, fmt.Errorf("every sheet is hidden (choose one with --sheet: %s)", quoteAll(names))
+		return nil, locale.NewMessage("grade.allHidden", "sheets", quoteAll(names))
 	case index < 0:
-		return nil, fmt.Errorf("there is no sheet %q, which --sheet names (the sheets are %s)", name, quoteAll(names))
+		return nil, locale.NewMessage("grade.unknownSheet", "sheet", locale.Quoted(name), "sheets", quoteAll(names))
 	}
 	s := &Sheet{Name: names[index], data: data, book: book, index: index, isDefault: name == ""}
 	s.Others = append(s.Others, slices.Delete(names, index, index+1)...)
@@ -78,10 +78,10 @@ func Read(data []byte, name string) (*Sheet, error) {
 // Refusal says which sheet an error is about and, if that was only the default, how to choose another.
 func (s *Sheet) Refusal(err error) error {
 	if s.isDefault && len(s.Others) > 0 {
-		return fmt.Errorf("sheet %q: %w; to use another sheet, name it with --sheet: %s",
-			s.Name, err, quoteAll(s.Others))
+		return locale.NewMessage("grade.inDefaultSheet", "sheet", locale.Quoted(s.Name), "error", err,
+			"others", quoteAll(s.Others))
 	}
-	return fmt.Errorf("sheet %q: %w", s.Name, err)
+	return locale.NewMessage("grade.inSheet", "sheet", locale.Quoted(s.Name), "error", err)
 }
 
 func quoteAll(names []string) string {
@@ -145,9 +145,9 @@ func checkParts(book *excelize.File) error {
 	links, _ := book.Pkg.Load("_rels/.rels")
 	switch links, _ := links.([]byte); {
 	case bytes.Contains(links, []byte(excelize.StrictSourceRelationshipOfficeDocument)):
-		return errors.New(`the workbook is in the Strict Open XML format (save a copy as "Excel Workbook (.xlsx)")`)
+		return locale.NewMessage("grade.strict")
 	case hasMacros:
-		return errors.New("the workbook has macros (save a copy as .xlsx)")
+		return locale.NewMessage("grade.macros")
 	case cells > maxCells:
 		return tooLarge(width)
 	}
@@ -155,12 +155,11 @@ func checkParts(book *excelize.File) error {
 }
 
 func tooLarge(width int) error {
-	return fmt.Errorf("the workbook extends to column %s, which makes more than %d cells (delete the unused columns)",
-		columnName(width-1), maxCells)
+	return locale.NewMessage("grade.wideWorkbook", "column", columnName(width-1), "limit", maxCells)
 }
 
 func unreadable(cause error) error {
-	return fmt.Errorf(`not a readable Excel workbook (save it as .xlsx or "CSV UTF-8"): %w`, cause)
+	return locale.NewMessage("grade.unreadableWorkbook", "error", cause)
 }
 
 var floatingPoint = regexp.MustCompile(`^-?\d+(\.\d+([eE][-+]?\d+)?|[eE][-+]\d+)$`)
