@@ -22,7 +22,7 @@ const beginnersCluster = "cluster brokers=0,1,2\nbroker start 0\nbroker start 1\
 var beginnersMistakes = []struct{ line, en, zh string }{
 	{"brokr kill 0", `unknown command "brokr"; did you mean broker?`, "未知的命令“brokr”；是不是想输入 broker？"},
 	{"broker kil 0", "did you mean broker kill?", "是不是想输入 broker kill？"},
-	{"重启 0", `unknown command "重启"; expected`, "未知的命令“重启”；可用的有"},
+	{"重启 0", `unknown command "重启"; expected`, "未知的命令“重启”；可以输入"},
 	{"broker", "after broker", "broker 后面应为"},
 	{"broker kill", "expected a broker ID (such as 1); usage: broker kill N", "Broker ID（如 1）；用法：broker kill N"},
 	{"broker kill one", "expected a broker ID", "此处应为 Broker ID"},
