@@ -179,7 +179,7 @@ func TestHostileArchive(t *testing.T) {
 		"bomb.zip":        errArchiveSize.Error(),
 		"many.zip":        errArchiveSize.Error(),
 		"deep.zip/a.zip":  errNested.Error(),
-		"broken.zip":      zip.ErrFormat.Error(),
+		"broken.zip":      "the zip archive is truncated or damaged",
 		"valid.json":      "<nil>",
 	}, got)
 }
