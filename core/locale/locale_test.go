@@ -125,3 +125,9 @@ func TestFillSeparatesLatinFromChinese(t *testing.T) {
 		assert.Equal(t, c.want, Fill(c.template, "x", c.value))
 	}
 }
+
+func TestColumns(t *testing.T) {
+	for text, want := range map[string]int{"ISR": 3, "é→✓": 3, "分区，": 6, "김민수": 6, "さくら": 6} {
+		assert.Equal(t, want, Columns(text), text)
+	}
+}

@@ -8,8 +8,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	textwidth "golang.org/x/text/width"
-
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 )
@@ -81,16 +79,11 @@ func (e *Error) excerpt() (source string, before, width int) {
 
 // columns returns the width in a terminal of the runes of text in the range [from, to), which may go past its end.
 func columns(text string, from, to int) int {
-	runes, n := []rune(text), to-from
-	for _, r := range runes[min(from, len(runes)):min(to, len(runes))] {
-		switch kind := textwidth.LookupRune(r).Kind(); {
-		case unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf): // combining marks and zero-width characters
-			n--
-		case kind == textwidth.EastAsianWide || kind == textwidth.EastAsianFullwidth:
-			n++
-		}
-	}
-	return n
+	runes := []rune(text)
+	inside := runes[min(from, len(runes)):min(to, len(runes))]
+	beyond := to - from - len(inside)
+	isZeroWidth := func(r rune) bool { return unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf) }
+	return locale.Columns(string(slices.DeleteFunc(inside, isZeroWidth))) + beyond
 }
 
 // printable replaces control characters with spaces, so that input cannot send escape sequences to

@@ -65,7 +65,7 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 
 func countRows(lines []string) (rows int) {
 	for _, line := range lines {
-		rows += 1 + (prose.Columns(line)-1)/screenColumns
+		rows += 1 + (locale.Columns(line)-1)/screenColumns
 	}
 	return rows
 }
@@ -232,7 +232,7 @@ func paragraph(prefix, text string) []string {
 	if text == "" {
 		return nil
 	}
-	indent := strings.Repeat(" ", prose.Columns(prefix))
+	indent := strings.Repeat(" ", locale.Columns(prefix))
 	lines := strings.Split(prose.Wrap(terminal.Escape(text), screenColumns-len(indent)), "\n")
 	for i := range lines {
 		lines[i], prefix = prefix+lines[i], indent

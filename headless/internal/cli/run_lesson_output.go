@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/lessons/load/prose"
 )
@@ -129,7 +130,7 @@ func (p *lessonPlayer) printNotes(step lesson.Step) {
 func changeRows(changes []diagram.Change) (rows []row) {
 	timeWidth := 0
 	for _, change := range changes {
-		timeWidth = max(timeWidth, prose.Columns(change.Time))
+		timeWidth = max(timeWidth, locale.Columns(change.Time))
 	}
 	for i, change := range changes {
 		isSameTime := i > 0 && changes[i-1].Time == change.Time
@@ -140,7 +141,8 @@ func changeRows(changes []diagram.Change) (rows []row) {
 		case isSameTime:
 			change.Actor = strings.Repeat(" ", timeWidth) + "  " + change.Actor
 		default:
-			change.Actor = strings.Repeat(" ", timeWidth-prose.Columns(change.Time)) + change.Time + "  " + change.Actor
+			padding := strings.Repeat(" ", timeWidth-locale.Columns(change.Time))
+			change.Actor = padding + change.Time + "  " + change.Actor
 		}
 		rows = append(rows, row{label: change.Actor, text: change.Text})
 		if change.Table != nil {
@@ -246,7 +248,7 @@ func (p *lessonPlayer) printLabel(label string) {
 
 func (p *lessonPlayer) printItem(marker, markdown string) {
 	marker = stepIndent + marker
-	text := prose.Wrap(prose.Links(p.link).InlineText(markdown), p.width()-prose.Columns(marker))
+	text := prose.Wrap(prose.Links(p.link).InlineText(markdown), p.width()-locale.Columns(marker))
 	fmt.Fprintln(p.stdout, prose.Indent(marker, text))
 }
 

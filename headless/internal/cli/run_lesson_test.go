@@ -24,12 +24,12 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/testkit/zkensemble"
 	"controllerscope/lessons/load"
-	"controllerscope/lessons/load/prose"
 )
 
 var titlePattern = regexp.MustCompile(`(?m)^\d+/\d+  (.*)$`)
@@ -336,7 +336,7 @@ func TestLessonFillsTheTerminal(t *testing.T) {
 		r.requireExit(exitOK)
 		widest := 0
 		for _, line := range lines(r.screen) {
-			widest = max(widest, prose.Columns(line))
+			widest = max(widest, locale.Columns(line))
 		}
 		assert.True(t, columns-10 < widest && widest <= columns, "%d of %d columns:\n%s", widest, columns, r.screen)
 	}
@@ -400,7 +400,7 @@ func TestEveryLessonFits80Columns(t *testing.T) {
 		isCommand := false // one to paste, or output to recognize
 		assert.Empty(t, slices.DeleteFunc(lines(out), func(line string) bool {
 			isCommand = strings.HasPrefix(line, "  $ ") || isCommand && line != ""
-			return isCommand || strings.Contains(line, server) || prose.Columns(line) <= 80
+			return isCommand || strings.Contains(line, server) || locale.Columns(line) <= 80
 		}), name)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/load/prose"
 )
@@ -22,7 +23,7 @@ func formatTable(style terminal.Style, rows []row, width int) string {
 	const gap, hanging = "  ", "  "
 	labelWidth := len("Controller" + gap) // so that most tables line up with each other
 	for _, row := range rows {
-		labelWidth = max(labelWidth, prose.Columns(row.label+gap))
+		labelWidth = max(labelWidth, locale.Columns(row.label+gap))
 	}
 	var lines []string
 	for i, row := range rows {
@@ -37,7 +38,7 @@ func formatTable(style terminal.Style, rows []row, width int) string {
 			text = prose.Wrap(text, room)
 		}
 		text = strings.ReplaceAll(text, "\n", "\n"+strings.Repeat(" ", labelWidth)+hanging)
-		lines = append(lines, style.Cyan(label)+strings.Repeat(" ", labelWidth-prose.Columns(label))+text)
+		lines = append(lines, style.Cyan(label)+strings.Repeat(" ", labelWidth-locale.Columns(label))+text)
 	}
 	return strings.Join(lines, "\n")
 }

@@ -101,12 +101,6 @@ func TestWrap(t *testing.T) {
 	assert.Equal(t, "分区的\n“副本”", Wrap("分区的“副本”", 8), "an opening quote does not end one")
 }
 
-func TestColumns(t *testing.T) {
-	for text, want := range map[string]int{"ISR": 3, "é→✓": 3, "分区，": 6, "김민수": 6, "さくら": 6} {
-		assert.Equal(t, want, Columns(text), text)
-	}
-}
-
 func TestTextWrapsTheWidestColumns(t *testing.T) {
 	const table = "| Away | Seconds without a working leader | Lost |\n|-|-|-|\n| 1 s | 10 | 0 |"
 	const want = "Away  Seconds without a   Lost\n      working leader\n1 s   10                  0"

@@ -8,7 +8,8 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 	extensionast "github.com/yuin/goldmark/extension/ast"
-	textwidth "golang.org/x/text/width"
+
+	"controllerscope/core/locale"
 )
 
 // This file renders Markdown as plain text for a terminal.
@@ -78,11 +79,11 @@ func (d document) columnWidths(table *extensionast.Table, width int) []int {
 	for i := range widths {
 		for j, row := range children(table) {
 			text := d.inline(children(row)[i])
-			if widths[i] = max(widths[i], Columns(text)); j > 0 {
-				shortCells[i] = max(shortCells[i], min(Columns(text), short))
+			if widths[i] = max(widths[i], locale.Columns(text)); j > 0 {
+				shortCells[i] = max(shortCells[i], min(locale.Columns(text), short))
 			}
 			for _, word := range unbreakable.FindAllString(text, -1) {
-				longestWords[i] = max(longestWords[i], Columns(strings.TrimSpace(word)))
+				longestWords[i] = max(longestWords[i], locale.Columns(strings.TrimSpace(word)))
 			}
 		}
 		total += widths[i] + columnGap
@@ -111,7 +112,7 @@ func (d document) table(table *extensionast.Table, width int) string {
 					lines = append(lines, "")
 				}
 				if line := &lines[first+j]; text != "" {
-					*line += strings.Repeat(" ", left-Columns(*line)) + text
+					*line += strings.Repeat(" ", left-locale.Columns(*line)) + text
 				}
 			}
 			left += widths[i] + columnGap
@@ -154,30 +155,17 @@ func (d document) inlineContent(node ast.Node) string {
 // unbreakable matches a word or a Chinese character, with its punctuation and leading spaces.
 var unbreakable = regexp.MustCompile(` *[（“《]*(\p{Han}|[^ \p{Han}（“《，。、；：]+|.)[，。、；：？！）”》]*`)
 
-// Columns returns the width of text in a terminal, where East Asian characters take two columns.
-func Columns(text string) (columns int) {
-	for _, r := range text {
-		switch textwidth.LookupRune(r).Kind() {
-		case textwidth.EastAsianWide, textwidth.EastAsianFullwidth:
-			columns += 2
-		default:
-			columns++
-		}
-	}
-	return columns
-}
-
 // Wrap breaks a line of plain text into lines of at most width columns, without splitting words.
 func Wrap(text string, width int) string {
 	var out strings.Builder
 	used := 0
 	for _, word := range unbreakable.FindAllString(text, -1) {
-		if used > 0 && used+Columns(word) > width {
+		if used > 0 && used+locale.Columns(word) > width {
 			out.WriteByte('\n')
 			word, used = strings.TrimLeft(word, " "), 0
 		}
 		out.WriteString(word)
-		used += Columns(word)
+		used += locale.Columns(word)
 	}
 	return out.String()
 }
@@ -187,7 +175,7 @@ func Indent(marker, text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		if i > 0 && line != "" {
-			lines[i] = strings.Repeat(" ", Columns(marker)) + line
+			lines[i] = strings.Repeat(" ", locale.Columns(marker)) + line
 		}
 	}
 	return marker + strings.Join(lines, "\n")
