@@ -50,7 +50,8 @@ Every submission is replayed on the student's own variant, and the best attempt
 at each part counts. With -o, the command also writes a gradebook, feedback for
 each student and an HTML class report. Earlier output that differs moves to a
 numbered folder in DIR/previous. A different score that is already in the
-roster is kept, unless you pass --overwrite. A formula is always kept.
+roster is kept, unless you pass --overwrite. A formula is always kept. If you
+have edited the gradebook in DIR, pass it as --roster to keep your changes.
 
 Work from before you edited an exercise is graded on the version that it was
 done on. Pass a copy of the course from that time with --earlier; without it,
@@ -121,7 +122,7 @@ func (a *app) runCodeCommand() *cobra.Command {
 
 func (g *grader) run(ctx context.Context, paths []string) error {
 	g.options.Autograder, g.options.Progress = g.gradescopeFile != "", g.showProgress
-	g.options.Tester = isolate.Test
+	g.options.Tester, g.options.IsSaved = isolate.Test, g.outputDir != ""
 	g.options.SiteURL = fmt.Sprintf("http://localhost:%d/", defaultSitePort)
 	if err := g.checkFlags(); err != nil {
 		return err
@@ -278,6 +279,9 @@ func (g *grader) saveAndPrint(ctx context.Context, results *grading.Results) err
 	if errors.Is(err, context.Canceled) {
 		return withExitCode(exitInterrupted, locale.NewMessage("grade.interrupted", "folder", g.outputDir))
 	}
+	if _, isLostEdit := errors.AsType[lostEditError](err); isLostEdit {
+		return err // the scores would not be the gradebook's
+	}
 	g.outliveReader() // the last line must still say where the earlier output went
 	if g.json {
 		_ = g.printJSON(results) // execute reports a failure to write
@@ -303,9 +307,12 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	if err := grading.CheckOutput(g.outputDir, output); err != nil { // only now is it known if there is a workbook
 		return "", outputError("-o", g.outputDir, err)
 	}
+	if lost := output.FindLostEdit(g.outputDir, g.rosterFile); lost != nil {
+		return "", g.explainLostEdit(lost, results.Column)
+	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
-	previous, err := output.Write(ctx, g.outputDir)
+	previous, err := output.Write(ctx, g.outputDir, g.rosterFile)
 	if err != nil {
 		return "", withExitCode(exitEnvironment, outputError("-o", g.outputDir, err))
 	}

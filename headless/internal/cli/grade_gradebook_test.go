@@ -38,7 +38,7 @@ func TestGradeKeepsExcusedAndReportsLate(t *testing.T) {
 	assert.Equal(t, header+"Ada,11,s1,EX\nBob,12,s2,10\nLate,13,s3,10\n", gradebook)
 	assert.Contains(t, stdout, "excused: Ada (11)\n    The gradebook has “EX”")
 	assert.Contains(t, stdout, "late: export/bob_LATE_12_501_a.json")
-	assert.Contains(t, stdout, "3 of 3 graded, 2 problems")
+	assert.Contains(t, stdout, "2 of 3 students have a score in the gradebook, 2 problems")
 }
 
 func TestGradeKeepsAScoreThatWasEnteredByHand(t *testing.T) {
@@ -74,7 +74,7 @@ func TestGradeCanvasNamesWithoutItsGradebook(t *testing.T) {
 	code, stdout, gradebook := gradeExport(t, "Name,ID\nBob,1\nAda,2\n")
 	assert.Equal(t, exitFailed, code)
 	assert.Equal(t, "Name,ID,Week 1\nBob,1,\nAda,2,1\n", gradebook)
-	assert.Regexp(t, `neither the uploader nor lateness is checked\.\s+1 of 2 graded, 1 problem`, stdout)
+	assert.Regexp(t, `neither the uploader nor lateness is checked\.\s+1 of 2 students have a score`, stdout)
 }
 
 func TestGradeCanvasAccountThatLeftTheCourse(t *testing.T) {
@@ -155,6 +155,18 @@ func TestGradeSheetWithAFormula(t *testing.T) {
 	score, _ := book.GetCellValue("Homework", "C2")
 	formula, _ := book.GetCellFormula("Homework", "C3")
 	assert.Equal(t, []string{"2", "2*0.9"}, []string{score, formula})
+}
+
+func TestGradeMentionsF9OnlyWithAWorkbook(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	book := excelize.NewFile()
+	require.NoError(t, book.SetSheetCol("Sheet1", "A1", &[]any{"Name", "Ada"}))
+	require.NoError(t, book.SetCalcProps(&excelize.CalcPropsOptions{CalcMode: new("manual")}))
+	require.NoError(t, book.SaveAs("class.xlsx"))
+	args := []string{"grade", "export", "--course", gradingCourse, "--roster", "class.xlsx"}
+	assert.NotContains(t, mustRun(t, args...), "F9")
+	assert.Contains(t, mustRun(t, append(args, "-o", "out")...), "F9")
 }
 
 func TestGradeMoodleGroup(t *testing.T) {
@@ -247,7 +259,7 @@ func TestGradeGermanMoodleWorksheet(t *testing.T) {
 		assert.Equal(t, want, gradebook)
 		assert.Contains(t, stdout, "“Bewertung”, scaled from 3 points to 10.")
 		assert.Contains(t, stdout, "late: Jörg Groß (jg@x.de)")
-		assert.Contains(t, stdout, "2 of 2 graded, 1 problem")
+		assert.Contains(t, stdout, "2 of 2 students have a score in the gradebook, 1 problem")
 	}
 
 	amended := strings.Replace(want, "0/2)", "0/2) Bitte melden", 1)

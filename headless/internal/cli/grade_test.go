@@ -59,6 +59,8 @@ func writeExampleSubmission(t *testing.T, dir, command string) {
 	for _, id := range ids {
 		s.Work[id] = c.Exercise(id).Variant(s.Class, s.Student).EmptyWork()
 	}
+	s.Work[ids[0]], err = c.Exercise(ids[0]).Variant(s.Class, s.Student).Solve() // a file without work is a problem
+	require.NoError(t, err)
 	writeFile(t, dir, "submissions/ada.json", s.JSON())
 	writeFile(t, dir, "roster.csv", []byte("Name,ID\nAda,1\n"))
 }

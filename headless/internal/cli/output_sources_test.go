@@ -169,7 +169,7 @@ func TestGradeEverythingIntoTheSameFolder(t *testing.T) {
 	for _, flags := range [][]string{{"-o", "."}, {"-o", "."}, nil} {
 		code, stdout, stderr := grade("*", flags...)
 		require.Equal(t, exitOK, code, stderr)
-		assert.Contains(t, stdout, "2 of 2 graded, 0 problems")
+		assert.Contains(t, stdout, "2 of 2 students have a score in the gradebook, 0 problems")
 	}
 	assert.FileExists(t, "previous/1/report.html")
 	assert.NoDirExists(t, "previous/2")

@@ -31,6 +31,10 @@ type classmate struct{ given, family, id string }
 
 func (c classmate) name() string { return c.given + " " + c.family }
 
+func (c classmate) nickname() string { return c.given + "y " + c.family }
+
+func (c classmate) unknownID() string { return c.id[:len(c.id)-1] }
+
 type madeUpClass struct {
 	*rand.Rand
 	enrolled, outsiders []classmate
@@ -49,12 +53,26 @@ func makeUpClass(seed uint64) madeUpClass {
 	return c
 }
 
+// mistypedID returns nobody's ID, or a classmate's. That is not one whose name the grader could take for p's: a
+// namesake's or, if p is not on the roster, that of someone who shares a word with them.
+func (c madeUpClass) mistypedID(p classmate) string {
+	other := oneOf(c.Rand, c.enrolled...)
+	isInOthers := func(word string) bool { return word == other.given || word == other.family }
+	isNamesake := isInOthers(p.given) && isInOthers(p.family)
+	isAlike := isInOthers(p.given) || isInOthers(p.family)
+	if c.IntN(3) == 0 || isNamesake || isAlike && !slices.Contains(c.enrolled, p) {
+		return p.unknownID()
+	}
+	return other.id
+}
+
 // typedName returns what someone types this week, or "" if they submit nothing. That may fit their namesakes too, but
 // never someone else instead of them, which no grader could tell.
 func (c madeUpClass) typedName(p classmate) string {
 	bare := strings.NewReplacer("ù", "u", "ư", "u", "ễ", "e", "Ł", "L", "Xiaoming", "Xiao Ming").Replace(p.name())
 	typed := oneOf(c.Rand, "", p.name(), p.name(), p.id, p.name()+" ("+p.id+")", strings.ToUpper(p.name()), bare,
-		p.family+" "+p.given, p.given, p.family, fmt.Sprintf("%02d", 1+c.IntN(9)))
+		p.family+" "+p.given, p.given, p.family, fmt.Sprintf("%02d", 1+c.IntN(9)),
+		p.name()+" "+p.id, p.nickname()+" "+p.id, p.name()+" "+c.mistypedID(p), p.nickname()+" "+p.unknownID())
 	isOthers := slices.ContainsFunc(c.enrolled, func(other classmate) bool {
 		isName := strings.EqualFold(typed, other.name()) || strings.EqualFold(typed, other.family+" "+other.given)
 		return other.name() != p.name() && (isName || typed == "Hung Nguyen" && other.family == "Nguyễn")
@@ -187,7 +205,7 @@ func (in *instructor) follow(results *Results) (hasFollowed bool) {
 	var discarded []string
 	for _, s := range results.Students {
 		for _, p := range s.problems {
-			if p.Kind == Missing {
+			if p.Kind == Missing || p.Kind == Unconfirmed {
 				continue
 			}
 			author, advice := in.file(p.File).author, cellToPut.FindStringSubmatch(p.Message)

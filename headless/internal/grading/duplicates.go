@@ -1,7 +1,8 @@
 package grading
 
 // This file decides which of a student's files counts. Students are told to download theirs halfway, so having
-// two is ordinary. Only an LMS account shows that they are one student's, and not a namesake's.
+// two is ordinary. They are one student's, and not a namesake's, if one LMS account has uploaded them, or if they
+// have the same name and only one row of the roster has it.
 
 import (
 	"cmp"
@@ -35,8 +36,10 @@ func (g *registry) plan(s *Student, valid []*upload) []job {
 // settle gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs must
 // have run.
 func (r *Results) settle(s *Student) {
-	isAnothers := func(j job) bool { // an autograder gets one account's upload, even if it is not told whose
-		return j.isLinked || j.Owner == nil && !r.options.Autograder || j.studentKey() != s.jobs[0].studentKey()
+	isAnothers := func(j job) bool {
+		// An autograder gets one account's upload, even if it is not told whose.
+		isIdentified := j.Owner != nil || len(j.rows) == 1 || r.options.Autograder
+		return !isIdentified || j.isLinked || j.studentKey() != s.jobs[0].studentKey()
 	}
 	switch {
 	case len(s.jobs) == 0:
@@ -48,9 +51,13 @@ func (r *Results) settle(s *Student) {
 	default:
 		best := r.best(s.jobs)
 		r.count(s, best)
+		note := "highest"
+		if best.Owner == nil {
+			note = "highestByName"
+		}
 		for _, j := range s.jobs {
 			if j != best && s.Status == Graded {
-				r.note("highest", "student", s.Label(), "file", oneLine(best.Path), "score", r.earned(best),
+				r.note(note, "student", s.Label(), "file", oneLine(best.Path), "score", r.earned(best),
 					"other", oneLine(j.Path), "otherScore", r.earned(j))
 			}
 		}
@@ -75,11 +82,8 @@ func (r *Results) best(jobs []job) job {
 }
 
 func (r *Results) count(s *Student, j job) {
-	// Files with the same name look alike in the list of scores. Being unmatched is always a student's first problem.
-	if len(s.problems) > 0 && j.student.Status == Graded {
-		if p := &s.problems[0]; (p.Kind == Ambiguous || p.Kind == NotOnRoster) && p.File == oneLine(j.Path) {
-			p.advise(r.text("fileScore", "score", r.earned(j)))
-		}
+	if j.student.Status == Graded {
+		r.mentionScore(s, j)
 	}
 	for _, p := range j.student.problems {
 		s.add(p)
@@ -88,6 +92,22 @@ func (r *Results) count(s *Student, j job) {
 		s.Status, s.Points, s.Exercises = Graded, j.student.Points, j.student.Exercises
 	}
 	s.setSources(j.upload)
+}
+
+// mentionScore completes the problems that were reported about a file before it was known to count.
+func (r *Results) mentionScore(s *Student, j job) {
+	for i := range s.problems {
+		p := &s.problems[i]
+		if p.File != oneLine(j.Path) {
+			continue
+		}
+		switch p.Kind {
+		case Ambiguous, NotOnRoster: // files with the same name look alike in the list of scores
+			p.advise(r.text("fileScore", "score", r.earned(j)))
+		case OtherName:
+			p.extend(r.text("countsForUploader"))
+		}
+	}
 }
 
 func (r *Results) earned(j job) string {

@@ -11,15 +11,25 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
-func TestFilesThatDifferAreDuplicates(t *testing.T) {
-	for _, roster := range []string{"", "Name\nAda\n"} {
-		results := grade(t, testOptions(t, roster), named("1", submit(t, "Ada", skipOffline)), submit(t, "Ada"))
-		assert.Equal(t, map[string]string{"Ada": "- duplicate duplicate"}, outcomes(results))
+func TestFilesThatDifferAreDuplicatesWithoutARoster(t *testing.T) {
+	results := grade(t, testOptions(t, ""), named("1", submit(t, "Ada", skipOffline)), submit(t, "Ada"))
+	assert.Equal(t, map[string]string{"Ada": "- duplicate duplicate"}, outcomes(results))
 
-		results = grade(t, testOptions(t, roster), named("1", submit(t, "Ada")), submit(t, "Ada"))
-		assert.Equal(t, map[string]string{"Ada": "3"}, outcomes(results))
-		assert.Equal(t, []string{"Ada: Ada.json is a copy of 1."}, results.Notes)
-	}
+	results = grade(t, testOptions(t, ""), named("1", submit(t, "Ada")), submit(t, "Ada"))
+	assert.Equal(t, map[string]string{"Ada": "3"}, outcomes(results))
+	assert.Equal(t, []string{"Ada: Ada.json is a copy of 1."}, results.Notes)
+}
+
+func TestHighestScoreUnderOneNameCounts(t *testing.T) {
+	options := testOptions(t, "Name\nAda\n")
+	results := grade(t, options, submit(t, "Ada"), named("halfway", submit(t, "ada", skipOffline)))
+	assert.Equal(t, map[string]string{"Ada": "3"}, outcomes(results))
+	assert.Equal(t,
+		[]string{"Ada: Ada.json counts with 3/3, because halfway, which has the same name in it, earns no more (2/3)."},
+		results.Notes)
+
+	results = grade(t, options, submit(t, "Ada 1"), submit(t, "Ada 2", skipOffline))
+	assert.Equal(t, map[string]string{"Ada": "- duplicate duplicate"}, outcomes(results), "they are namesakes")
 }
 
 func TestAccountsHighestScoreCounts(t *testing.T) {

@@ -4,6 +4,7 @@ package grading
 
 import (
 	"slices"
+	"strings"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/locale"
@@ -14,9 +15,12 @@ import (
 func (g *registry) validUploads(index int) []*upload {
 	s := g.Students[index]
 	submitted := slices.DeleteFunc(slices.Clone(s.uploads), (*upload).ignored)
-	if len(s.uploads) == 0 {
+	switch files := g.possibleFiles[index]; {
+	case len(s.uploads) == 0 && len(files) > 0:
+		s.report(Unconfirmed, "", g.text("unconfirmed", "files", strings.Join(files, ", ")))
+	case len(s.uploads) == 0:
 		s.report(Missing, "", g.text("missing"))
-	} else if len(submitted) == 0 {
+	case len(submitted) == 0:
 		s.report(Unreadable, s.uploads[len(s.uploads)-1].Path, g.text("noSubmission"))
 	}
 	var valid []*upload
@@ -29,7 +33,7 @@ func (g *registry) validUploads(index int) []*upload {
 		case u.submission.Assignment != g.Assignment:
 			s.report(WrongAssignment, u.Path, g.text("wrongAssignment", "got", u.submission.Assignment))
 		case exercise.NormalizeName(u.submission.Class) != exercise.NormalizeName(g.Class):
-			s.report(WrongVariant, u.Path, g.wrongClassMessage(u.submission.Class))
+			g.reportWrongClass(s, u)
 		case s.mayBeGroup:
 			valid = append(valid, u)
 		case (u.Owner == nil || u.isAssigned || g.checkName(index, u)) && g.checkOriginalName(index, u):
@@ -39,16 +43,22 @@ func (g *registry) validUploads(index int) []*upload {
 	return valid
 }
 
-// wrongClassMessage explains a class code that differs from the expected one. An autograder sees only
+// reportWrongClass explains a class code that differs from the expected one. An autograder sees only
 // one file, so it cannot tell whether the student or the instructor has the wrong code.
-func (r *Results) wrongClassMessage(got string) string {
-	if r.options.Autograder && r.Class == "" {
-		return r.text("autograderNoClass", "got", got)
+func (r *Results) reportWrongClass(s *Student, u *upload) {
+	got := u.submission.Class
+	switch {
+	case r.options.Autograder && r.Class == "":
+		s.report(WrongVariant, u.Path, r.text("autograderNoClass", "got", got))
+	case r.options.Autograder:
+		s.report(WrongVariant, u.Path, r.text("autograderClass", "got", got, "want", r.Class))
+	case exercise.NormalizeName(got) == "":
+		s.report(WrongVariant, u.Path, r.text("noClass", "want", r.Class))
+		s.advise(r.text("acceptNoClass"))
+	default:
+		s.report(WrongVariant, u.Path, r.text("wrongClass", "got", got, "want", r.Class))
+		s.advise(r.text("acceptClass"))
 	}
-	if r.options.Autograder {
-		return r.text("autograderClass", "got", got, "want", r.Class)
-	}
-	return r.text("wrongClass", "got", got, "want", r.Class)
 }
 
 // checkName reports whether a file may count for its owner, given the name in it.
@@ -60,7 +70,7 @@ func (g *registry) checkName(index int, u *upload) bool {
 		return true
 	case len(named) > 0:
 		s.report(WrongStudent, u.Path, g.text("wrongStudent", "name", name))
-	case lms.IsShortName(name, s.Name):
+	case g.confirms(index, name):
 		return true
 	case len(g.typedBy[exercise.NormalizeName(name)]) > 1:
 		s.report(WrongStudent, u.Path, g.text("sharedName", "name", name))
@@ -86,11 +96,16 @@ func (g *registry) checkOriginalName(index int, u *upload) bool {
 	case len(named) > 0, len(g.usedBy[exercise.NormalizeName(name)]) > 1:
 		s.report(WrongStudent, u.Path, g.text("renamedFromOther", "name", name))
 		return false
-	case g.options.Autograder && !lms.IsShortName(name, s.Name):
+	case g.options.Autograder && !g.confirms(index, name):
 		// An autograder does not know the other students, so the correction may be honest.
 		s.report(Ungraded, u.Path, g.text("autograderRenamed", "name", name))
 		return false
 	}
 	s.report(Renamed, u.Path, g.text("renamed", "name", name, "corrected", u.submission.Student))
 	return true
+}
+
+// confirms reports whether a name that is nobody else's shows that a file is a student's own.
+func (g *registry) confirms(index int, name string) bool {
+	return lms.IsShortName(name, g.Students[index].Name) || g.known.HasNameOrID(index, name)
 }

@@ -140,11 +140,12 @@ func CheckOutput(dir string, o Output) error {
 
 // Write saves the files in dir, readable only by the user. If different output is there, it moves that to a
 // new folder, whose path it returns. If it fails or ctx is canceled, dir keeps the output that it had.
-// The caller must have called CheckOutput with o.
-func (o Output) Write(ctx context.Context, dir string) (previous string, err error) {
+// The caller must have called CheckOutput and FindLostEdit with o. roster is the path of the roster, or "".
+func (o Output) Write(ctx context.Context, dir, roster string) (previous string, err error) {
+	o = maps.Clone(o)
+	o[reportFile] = slices.Concat(o[reportFile], o.checksums(dir, roster))
 	if o[workbookFile] != nil {
 		// This also makes the report differ from that of a run without a workbook, so no stale one stays.
-		o = maps.Clone(o)
 		o[reportFile] = slices.Concat(o[reportFile], []byte(workbookTag))
 	}
 	if o.isIn(dir) {

@@ -35,7 +35,7 @@ func TestEarlierOutputMovesAsideWhole(t *testing.T) {
 	dir := t.TempDir()
 	write := func(student string) string {
 		require.NoError(t, CheckOutput(dir, nil))
-		previous, err := outputFor(student).Write(t.Context(), dir)
+		previous, err := outputFor(student).Write(t.Context(), dir, "")
 		require.NoError(t, err)
 		return previous
 	}
@@ -48,13 +48,14 @@ func TestEarlierOutputMovesAsideWhole(t *testing.T) {
 	assert.Equal(t, filepath.Join(dir, "previous/1"), write("ada"))
 	require.NoError(t, os.Rename(filepath.Join(dir, "previous/1"), filepath.Join(dir, "previous/9")))
 	assert.Equal(t, filepath.Join(dir, "previous/10"), write("bob"))
+	reportOn := func(student string) string { return generatorTag + string(checksumTag(gradebookFile, []byte(student))) }
 	assert.Equal(t, map[string]string{
-		"notes.txt": "mine", reportFile: generatorTag, gradebookFile: "bob", "feedback/bob": "",
+		"notes.txt": "mine", reportFile: reportOn("bob"), gradebookFile: "bob", "feedback/bob": "",
 
-		"previous/9/report.html": generatorTag, "previous/9/gradebook.csv": "mine",
+		"previous/9/report.html": reportOn("ada"), "previous/9/gradebook.csv": "mine",
 		"previous/9/feedback/ada": "", "previous/9/feedback/appeal": "mine",
 
-		"previous/10/report.html": generatorTag, "previous/10/gradebook.csv": "ada", "previous/10/feedback/ada": "",
+		"previous/10/report.html": reportOn("ada"), "previous/10/gradebook.csv": "ada", "previous/10/feedback/ada": "",
 	}, contentsOf(t, dir))
 
 	require.NoError(t, os.Remove(filepath.Join(dir, reportFile)))
@@ -95,7 +96,7 @@ func TestWorkbookMovesOnlyIfItWasWritten(t *testing.T) {
 	withWorkbook[workbookFile] = []byte("scores")
 	write := func(o Output) string {
 		require.NoError(t, CheckOutput(dir, o))
-		previous, err := o.Write(t.Context(), dir)
+		previous, err := o.Write(t.Context(), dir, "")
 		require.NoError(t, err)
 		return previous
 	}
@@ -115,17 +116,17 @@ func TestWorkbookMovesOnlyIfItWasWritten(t *testing.T) {
 
 func TestFailedWriteChangesNothing(t *testing.T) {
 	dir := t.TempDir()
-	_, err := outputFor("ada").Write(t.Context(), dir)
+	_, err := outputFor("ada").Write(t.Context(), dir, "")
 	require.NoError(t, err)
 	before := contentsOf(t, dir)
 
-	_, err = outputFor("\x00").Write(t.Context(), dir)
+	_, err = outputFor("\x00").Write(t.Context(), dir, "")
 	require.Error(t, err)
 	assert.Equal(t, before, contentsOf(t, dir))
 
 	interrupted, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err = outputFor("bob").Write(interrupted, dir)
+	_, err = outputFor("bob").Write(interrupted, dir, "")
 	require.ErrorIs(t, err, context.Canceled)
 	assert.Equal(t, before, contentsOf(t, dir))
 

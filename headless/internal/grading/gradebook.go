@@ -51,7 +51,7 @@ func (r *Results) compareWithRoster() {
 		message := r.text("hiddenGrades", "column", r.Column.Name())
 		r.Problems = append(r.Problems, Problem{Kind: HiddenGrades, File: gradebookFile, Message: oneLine(message)})
 	}
-	if roster != nil && roster.IsCalculatedManually() {
+	if roster != nil && r.options.IsSaved && roster.IsCalculatedManually() {
 		r.note("manualCalculation")
 	}
 	for i, s := range r.Students {
@@ -91,6 +91,21 @@ func (r *Results) mayReplaceCell(index int) bool {
 	return false
 }
 
+// countScores returns how many of the roster's students have a score in the gradebook, and how many of those scores
+// were in the roster already, and are not from this run.
+func (r *Results) countScores() (all, kept int) {
+	for i := range r.options.Roster.Students {
+		switch {
+		case r.Students[i].isInGradebook:
+			all++
+		case r.options.Roster.HasScore(*r.Column, i):
+			all++
+			kept++
+		}
+	}
+	return all, kept
+}
+
 func (s *Student) lateFile() string {
 	for _, u := range s.uploads {
 		if u.submission != nil && u.Owner != nil && u.Owner.Upload.Late {
@@ -118,7 +133,7 @@ func (r *Results) RosterSummary() []string {
 		lines = append(lines, r.text("otherSheets", "sheets", quoteAll(others)))
 	}
 	for _, skipped := range r.Roster.Skipped {
-		lines = append(lines, r.text("skippedRow", "row", skipped.Row, "text", skipped.Text))
+		lines = append(lines, r.text("skippedRow", "row", skipped.Number, "text", skipped.Text))
 	}
 	for i, line := range lines {
 		lines[i] = oneLine(line)

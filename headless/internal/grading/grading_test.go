@@ -26,7 +26,7 @@ func TestProblemsCostOnlyOneSubmission(t *testing.T) {
 	}{
 		"equal answers":    {func(*exercise.Submission) {}, "3"},
 		"skipped exercise": {skipOffline, "2"},
-		"no work":          {func(s *exercise.Submission) { s.Work = nil }, "0 changed changed"},
+		"no work":          {func(s *exercise.Submission) { s.Work = nil }, "0 changed changed empty"},
 		"class in caps":    {func(s *exercise.Submission) { s.Class = "FALL " }, "3"},
 		"other class":      {func(s *exercise.Submission) { s.Class = "spring" }, "- wrong-variant"},
 		"edited name":      {func(s *exercise.Submission) { s.Student = "Eve." }, "- wrong-variant"},
@@ -164,7 +164,7 @@ func BenchmarkClass(b *testing.B) {
 		require.Empty(b, results.mostMissed())
 		output, err := results.Output()
 		require.NoError(b, err)
-		_, err = output.Write(b.Context(), b.TempDir())
+		_, err = output.Write(b.Context(), b.TempDir(), "")
 		require.NoError(b, err)
 	}
 	b.ReportMetric(float64(len(files)), "students")

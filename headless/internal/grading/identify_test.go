@@ -23,11 +23,11 @@ func TestRosterMatching(t *testing.T) {
 		submit(t, "Alan"))
 	assert.Equal(t, map[string]string{
 		"Lovelace, Ada (1)": "3",
-		"王伟 (2)":            "- missing",
+		"王伟 (2)":            "- unconfirmed",
 		"王伟 (3)":            "3",
 		"王伟":                "3 ambiguous",
 		"Grace Hopper (4)":  "- duplicate duplicate",
-		"Alan Turing (5)":   "- missing",
+		"Alan Turing (5)":   "- unconfirmed",
 		"Alan":              "3 not-on-roster",
 	}, outcomes(results))
 	gradebook, err := results.gradebook()
@@ -106,7 +106,8 @@ func TestNamesakesAreSettledByPath(t *testing.T) {
 	assert.Regexp(t, `put “in/王伟.json \(week-1\)” .* earns 3/3\.$`, results.Problems[3].Message)
 
 	for cell, want := range map[string]string{
-		"in/王伟.json (week-1)": "3", "in/王伟.json": "3", "in/王伟.json (week-2)": "- missing", "王伟.json": "- missing",
+		"in/王伟.json (week-1)": "3", "in/王伟.json": "3",
+		"in/王伟.json (week-2)": "- unconfirmed", "王伟.json": "- unconfirmed",
 	} {
 		roster := "ID,Name,File\n1,王伟," + cell + "\n2,王伟,in/王伟-week-1.json\n"
 		got := outcomes(grade(t, testOptions(t, roster, "File"), files...))

@@ -39,7 +39,7 @@ func (r *Results) Output() (Output, error) {
 	names, byAccount := fileNames{}, map[string][]byte{}
 	roster := r.options.Roster
 	for i, s := range r.Students {
-		if s.Status != Missing {
+		if len(s.uploads) > 0 {
 			name, feedback := names.next(s.Label()), r.feedback(s)
 			output[feedbackFolder+"/"+name+".txt"] = feedback
 			output[gradescopeFolder+"/"+name+"/results.json"] = r.gradescope(s, s.problems)

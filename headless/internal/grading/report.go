@@ -15,13 +15,14 @@ var reportTemplate string
 
 type reportPage struct {
 	*Results
-	Language     string
-	Graded       int
-	Mean, Median float64
-	Histogram    []bucket
-	Exercises    []exerciseSummary
-	MostMissed   []*questionSummary
-	SkippedParts []partSummary
+	Language              string
+	Graded                int
+	InGradebook, Enrolled int // only with a roster
+	Mean, Median          float64
+	Histogram             []bucket
+	Exercises             []exerciseSummary
+	MostMissed            []*questionSummary
+	SkippedParts          []partSummary
 }
 
 // bucket counts the scores in a range of ten percentage points.
@@ -40,6 +41,10 @@ type exerciseSummary struct {
 func (r *Results) htmlReport() ([]byte, error) {
 	graded := r.graded()
 	page := reportPage{Results: r, Language: r.options.Language, Graded: len(graded)}
+	if roster := r.options.Roster; roster != nil {
+		page.InGradebook, _ = r.countScores()
+		page.Enrolled = len(roster.Students)
+	}
 	if len(graded) > 0 {
 		page.Mean, page.Median = meanAndMedian(graded)
 		page.Histogram, page.Exercises, page.MostMissed = histogram(graded), r.summarizeExercises(), r.mostMissed()

@@ -5,6 +5,7 @@ package grading
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"controllerscope/core/course/exercise"
@@ -75,6 +76,9 @@ func (r *Results) score(j job) {
 	}
 	for index, score := range scores {
 		r.reportOtherEngine(j, r.exercises[index], score)
+	}
+	if !slices.ContainsFunc(slices.Collect(maps.Values(j.submission.Work)), started) {
+		j.student.report(Empty, j.Path, r.text("empty"))
 	}
 	j.student.Status, j.student.Points, j.student.Exercises = Graded, &total, scores
 }

@@ -61,10 +61,10 @@ func TestUnclearHeaderIsAskedFor(t *testing.T) {
 }
 
 func TestSkippedRowsAreListed(t *testing.T) {
-	skipped := []SkippedRow{{1, "CS1, Fall"}, {5, "Mean, 7"}, {6, "Name, Note, Quiz"}}
+	skipped := []Row{{1, "CS1, Fall"}, {5, "Mean, 7"}, {6, "Name, Note, Quiz"}}
 	assert.Equal(t, Source{HeaderRow: 3, Columns: []string{"Name"}, Skipped: skipped},
 		parseRoster(t, "CS1,Fall\n\nName,Note,Quiz\nAda\n,Mean,7\nName,Note,Quiz\nBob").Source)
-	assert.Equal(t, []SkippedRow{{2, "Manual Posting"}, {6, "Student, Test, 99, f00, A"}},
+	assert.Equal(t, []Row{{2, "Manual Posting"}, {6, "Student, Test, 99, f00, A"}},
 		parseRoster(t, canvasRoster).Source.Skipped)
 }
 

@@ -23,6 +23,9 @@ func (r *Roster) NewDirectory() Directory {
 // the names of the columns that the text is in.
 func (r *Roster) FindName(text string) (students []int, columns []string) {
 	found := r.directory.match(text).best(asWritten)
+	if len(found) == 0 {
+		found = r.directory.matchPair(text)
+	}
 	if students = found.numbers(); len(students) == 1 {
 		columns = r.columnNames(found[0].columns)
 	}
@@ -36,7 +39,8 @@ func (r *Roster) Find(account *Account) []int {
 	}
 	found := r.directory.matchAccount(account.IDs).best(asWritten).numbers()
 	if len(found) == 0 && !r.IsFromSameLMS(account) {
-		found, _ = r.FindName(account.Name)
+		// Nobody typed this either, so the number in a name such as "Group 2" is not an ID.
+		found = r.directory.match(account.Name).best(asWritten).numbers()
 	}
 	return found
 }
@@ -90,6 +94,7 @@ func (r *Roster) accountID(row []string) string {
 type Mention struct {
 	Column  string // as --match-column takes it
 	Student int    // whose row it is in
+	Text    string
 }
 
 var nameParts = regexp.MustCompile(`\p{Han}|[^\s\p{Han}]+`)
@@ -109,7 +114,7 @@ func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
 		}
 		for i := range r.rows {
 			for _, number := range unmatched.matchName(r.rows[i][column]).numbers() {
-				mentions[number] = append(mentions[number], Mention{name, i})
+				mentions[number] = append(mentions[number], Mention{name, i, strings.TrimSpace(r.rows[i][column])})
 			}
 		}
 	}

@@ -80,13 +80,6 @@ func isSimplified(simple, full string, simplify func(string) string) bool {
 	return simple == ""
 }
 
-// IsShortName reports whether name consists of two or more of the words in fullName, as when a
-// middle name is left out. That is enough to confirm an identity, but not to establish one.
-func IsShortName(name, fullName string) bool {
-	short := slices.Compact(plainWords(name))
-	return len(short) >= 2 && containsAll(plainWords(fullName), short)
-}
-
 func containsAll(all, some []string) bool {
 	return !slices.ContainsFunc(some, func(word string) bool { return !slices.Contains(all, word) })
 }

@@ -33,6 +33,7 @@ type Roster struct {
 	rows           [][]string // parallel to Students
 	labels         [][]label  // likewise
 	rowIndexes     []int      // where the rows are in table
+	statisticsRows []int      // the indexes in table of rows such as "Average"
 	directory      Directory
 	keyPrefix      string           // canvasKey or moodleKey if the rows have account keys
 	byKey          map[string][]int // by Account.ID
@@ -40,17 +41,21 @@ type Roster struct {
 
 // Source says which part of a file was read. Its rows count from 1.
 type Source struct {
-	Sheet       string       `json:"sheet,omitempty"`
-	OtherSheets []string     `json:"otherSheets,omitempty"`
-	HeaderRow   int          `json:"headerRow"`
-	Columns     []string     `json:"columns"` // those that identify students, by heading or letter
-	Skipped     []SkippedRow `json:"skipped,omitempty"`
+	Sheet       string   `json:"sheet,omitempty"`
+	OtherSheets []string `json:"otherSheets,omitempty"`
+	HeaderRow   int      `json:"headerRow"`
+	Columns     []string `json:"columns"`           // those that identify students, by heading or letter
+	Skipped     []Row    `json:"skipped,omitempty"` // those that have text, but no student
 }
 
-// SkippedRow is a row that has text, but no student.
-type SkippedRow struct {
-	Row  int    `json:"row"`
-	Text string `json:"text"`
+// Row is a row of a file, as a message quotes it.
+type Row struct {
+	Number int    `json:"row"`
+	Text   string `json:"text"`
+}
+
+func newRow(index int, cells []string) *Row {
+	return &Row{Number: index + 1, Text: strings.Join(filledCells(cells), ", ")}
 }
 
 // RosterOptions has what the instructor says about a roster.
@@ -139,7 +144,7 @@ func (r *Roster) parse(options RosterOptions) error {
 	}
 	for i, row := range r.table {
 		if isUsed := i == header || r.isInBody(i) && r.addRow(i); !isUsed && hasText(row) {
-			r.Source.Skipped = append(r.Source.Skipped, SkippedRow{i + 1, strings.Join(filledCells(row), ", ")})
+			r.Source.Skipped = append(r.Source.Skipped, *newRow(i, row))
 		}
 	}
 	if len(r.Students) == 0 {
@@ -218,6 +223,9 @@ func (r *Roster) addRow(index int) bool {
 	case r.sheet != nil && r.sheet.IsTotalsRow(index, r.namingColumns()):
 		return false
 	case r.worksheet != nil:
+	case r.isStatistics(labels):
+		r.statisticsRows = append(r.statisticsRows, index)
+		return false
 	case person.Name == "", r.keyPrefix == canvasKey && r.isCanvasOwnRow(person):
 		return false
 	}

@@ -54,3 +54,16 @@ func Closest(name string, candidates map[int]Outline) []int {
 	slices.SortFunc(closest, func(a, b int) int { return cmp.Or(distances[a]-distances[b], a-b) })
 	return closest[:min(len(closest), maxSuggestions)]
 }
+
+// NamedIn returns the sorted keys of the candidates whose whole name is in a text, such as a file's name.
+func NamedIn(text string, candidates map[int]Outline) []int {
+	all := NewOutline(text).words
+	var named []int
+	for number, candidate := range candidates {
+		if len(candidate.words) > 0 && containsAll(all, candidate.words) {
+			named = append(named, number)
+		}
+	}
+	slices.Sort(named)
+	return named
+}

@@ -88,7 +88,7 @@ func TestWorkbookStaysTheInstructors(t *testing.T) {
 	require.NoError(t, err)
 	r := parseRoster(t, saved(t, book))
 	assert.Equal(t,
-		Source{sheet, []string{"Notes"}, 2, []string{"Name", "Student ID"}, []SkippedRow{{1, "Class list"}}}, r.Source)
+		Source{sheet, []string{"Notes"}, 2, []string{"Name", "Student ID"}, []Row{{1, "Class list"}}}, r.Source)
 	for student, want := range []Conflict{NoConflict, OtherScore, NoConflict, Formula, NoConflict} {
 		cell, got := r.Conflict(labColumn(t, r), student, 3, 3)
 		assert.Equal(t, want, got, cell)
@@ -220,7 +220,7 @@ func TestNewColumnJoinsATable(t *testing.T) {
 		`<table `, `<table totalsRowCount="1" `, `<tableColumn id="2"`, `<tableColumn id="7"`)
 	require.NoError(t, book.SetCellValue(sheet, "A4", "Total"))
 	r := parseRoster(t, saved(t, book))
-	assert.Equal(t, []SkippedRow{{4, "Total"}}, r.Source.Skipped)
+	assert.Equal(t, []Row{{4, "Total"}}, r.Source.Skipped)
 	book, _ = withScores(t, r, map[int]int{0: 2})
 	assert.Equal(t, []string{"Lab", "2", "SUM(B2:B3)"}, contentsOf(t, book, "C1", "C2", "B4"))
 	for _, want := range []string{
