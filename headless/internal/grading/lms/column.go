@@ -14,13 +14,6 @@ import (
 )
 
 var (
-	// decoratedTitle captures an assignment's title in the heading that an LMS gives its column.
-	decoratedTitle = regexp.MustCompile(`^(?:` +
-		`(.*?) *(?:\[[^\[]*\] *)?\|\d+|` + // Blackboard: Lab [Total Pts: 20 Score] |123
-		`(.*) Points Grade(?: <.*>)?|` + // Brightspace: Lab Points Grade <Numeric MaxPoints:20>
-		`(.*) \(\d+\)|` + // Canvas: Lab (123)
-		`[^:：]+[:：] ?(.*?) ?[(（][^(（]+[)）]` + // Moodle's gradebook: Assignment: Lab (Real)
-		`)$`)
 	blackboardMaximum  = regexp.MustCompile(`\[[^\[\d]*([\d.,]+)([^\[]*)\] *\|\d+$`)
 	brightspaceMaximum = regexp.MustCompile(`<[^<]*MaxPoints:(\d+(?:[.,]\d+)?)[^<]*>$`)
 	// notPoints matches the ways in which a Blackboard column can show something other than points.
@@ -58,7 +51,6 @@ func (r *Roster) Column(choice, title string) (c Column, err error) {
 		c.letter = columnLetter(index)
 	} else {
 		c, err = r.columnTitled(cmp.Or(choice, title))
-		c = r.besideTable(c)
 	}
 	if err == nil && r.sheet != nil { // so that nobody waits for the grading to find out
 		_, err = r.sheet.Save(r.edit(c, Scores{}))
@@ -66,17 +58,12 @@ func (r *Roster) Column(choice, title string) (c Column, err error) {
 	return c, err
 }
 
-// besideTable moves a new column up to the students' table or filter, if there is an empty one before any notes.
-func (r *Roster) besideTable(c Column) Column {
-	if r.sheet == nil || !c.New {
-		return c
+// nextColumn returns the index for a new column.
+func (r *Roster) nextColumn() int {
+	if r.sheet == nil {
+		return len(r.header)
 	}
-	if index, ok := r.sheet.ColumnBeside(r.edit(c, Scores{})); ok {
-		if beside, err := r.columnAt(index, c.Heading); err == nil && beside.New {
-			return beside
-		}
-	}
-	return c
+	return r.sheet.NextColumn(r.edit(Column{}, Scores{}))
 }
 
 // columnAt returns a new column with the title if the one at the index is empty.
@@ -107,17 +94,12 @@ func (r *Roster) columnAt(index int, title string) (Column, error) {
 // columnTitled returns a new column if none has the title. A Moodle worksheet cannot take new columns, so there it
 // returns the grade column instead.
 func (r *Roster) columnTitled(title string) (Column, error) {
-	header, matches := r.header, columnsTitled(r.header, title)
-	for _, row := range r.otherHeaders() {
-		if len(matches) == 0 {
-			header, matches = row, columnsTitled(row, title)
-		}
-	}
+	header, matches := r.columnsTitled(title)
 	if len(matches) == 0 && r.worksheet != nil {
 		header, matches = r.header, []int{r.worksheet.grade}
 	}
 	if len(matches) == 0 {
-		return r.newColumn(len(r.header), title), nil
+		return r.newColumn(r.nextColumn(), title), nil
 	}
 	var headings, flags []string
 	for _, index := range matches {
@@ -196,20 +178,38 @@ func decimalSeparators(cells []string) string {
 	return separators.String()
 }
 
-// columnsTitled prefers whole headings, so that any one of several similar columns can be chosen.
-func columnsTitled(header []string, title string) []int {
-	var whole, decorated []int
-	for i, heading := range header {
-		if heading = strings.TrimSpace(heading); strings.EqualFold(heading, title) {
-			whole = append(whole, i)
-		} else if strings.EqualFold(decoratedTitle.ReplaceAllString(heading, "$1$2$3$4"), title) {
-			decorated = append(decorated, i)
+// columnsTitled returns the columns that match a title best, and the row with their headings. It prefers whole
+// headings, so that any one of several similar columns can be chosen.
+func (r *Roster) columnsTitled(title string) (header []string, matches []int) {
+	headers := append([][]string{r.header}, r.otherHeaders()...)
+	for _, header := range headers {
+		if matches := matchingColumns(header, title, isTitle); len(matches) > 0 {
+			return header, matches
+		}
+		if matches := matchingColumns(header, title, isDecoratedTitle); len(matches) > 0 {
+			return header, matches
 		}
 	}
-	if len(whole) > 0 {
-		return whole
+	if r.worksheet != nil { // it has only one column for scores
+		return nil, nil
 	}
-	return decorated
+	for _, header := range headers {
+		matches := slices.DeleteFunc(matchingColumns(header, title, isLikeTitle), r.identifiesStudents)
+		if len(matches) > 0 {
+			return header, matches
+		}
+	}
+	return nil, nil
+}
+
+func matchingColumns(header []string, title string, isMatch func(heading, title string) bool) []int {
+	var columns []int
+	for i, heading := range header {
+		if isMatch(strings.TrimSpace(heading), title) {
+			columns = append(columns, i)
+		}
+	}
+	return columns
 }
 
 // maximum returns the full score of a column as the LMS wrote it, or "".

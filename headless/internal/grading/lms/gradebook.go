@@ -50,7 +50,8 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 	}
 	for i, row := range r.rows {
 		row = append(slices.Clone(row), "")
-		if r.sheet != nil && strings.HasPrefix(row[target.index], "=") { // a formula that has no value
+		isUncalculated := r.sheet != nil && strings.HasPrefix(row[target.index], "=")
+		if isUncalculated || target.New { // a workbook's footer may reach into a new column
 			row[target.index] = ""
 		}
 		if value, ok := dependents[r.rowIndexes[i]]; ok {

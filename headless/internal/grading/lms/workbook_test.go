@@ -126,7 +126,10 @@ func TestNewColumnIsNeitherMergedNorHidden(t *testing.T) {
 	require.NoError(t, book.MergeCell(sheet, "B1", "C1"))
 	require.NoError(t, book.SetColVisible(sheet, "D", false))
 	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 2})
-	assert.Equal(t, []string{"Lab", "2"}, contentsOf(t, book, "E1", "E2"))
+	assert.Equal(t, []string{"Lab", "2"}, contentsOf(t, book, "D1", "D2"))
+	isVisible, err := book.GetColVisible(sheet, "D")
+	require.NoError(t, err)
+	assert.True(t, isVisible)
 }
 
 func TestIdentifiersKeepTheirSavedValues(t *testing.T) {
@@ -255,7 +258,7 @@ func TestNewColumnThatCannotJoinIsRefused(t *testing.T) {
 
 	require.NoError(t, book.SetCellValue(sheet, "C3", "another"))
 	_, err = parseRoster(t, saved(t, book)).Column("", "Lab")
-	assert.ErrorContains(t, err, "F:F cannot join")
+	assert.ErrorContains(t, err, `D:D cannot join the table "Table1" (A1:B3), because cell C3 is in the way`)
 
 	// Sorting a table without students moves none.
 	book, _ = withScores(t, parseRoster(t, saved(t, classWithTables(t, "B1:B3"))), nil)

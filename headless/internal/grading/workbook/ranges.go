@@ -53,6 +53,8 @@ func (a area) String() string               { return address(a.top, a.left) + ":
 func (a area) hasColumn(column int) bool    { return a.left <= column && column <= a.right }
 func (a area) hasRows(top, bottom int) bool { return a.top <= bottom && top <= a.bottom }
 
+func (a area) hasCell(row, column int) bool { return a.hasColumn(column) && a.hasRows(row, row) }
+
 // sortable is a table or the sheet's AutoFilter. Sorting it moves only the cells within it.
 type sortable struct {
 	Area       area   `xml:"ref,attr"`
@@ -167,15 +169,6 @@ func (s *Sheet) toJoin(e Edit) []sortable {
 	})
 }
 
-// ColumnBeside returns the visible column just after a table or filter that a new column must join.
-func (s *Sheet) ColumnBeside(e Edit) (column int, ok bool) {
-	if joined := s.toJoin(e); len(joined) > 0 {
-		column = joined[0].Area.right + 1
-		ok, _ = s.book.GetColVisible(s.Name, columnName(column))
-	}
-	return column, ok
-}
-
 // checkJoin fails if a new column cannot become the last one of a table or filter.
 func (s *Sheet) checkJoin(t sortable, e Edit) error {
 	isInTheWay := func(other sortable) bool {
@@ -186,8 +179,11 @@ func (s *Sheet) checkJoin(t sortable, e Edit) error {
 		isRepeated = isRepeated || strings.EqualFold(column.Name, e.Heading)
 	}
 	const maxName = 255 // Excel's limit
+	usedRow, isBlocked := s.list(e).usedRow(t.Area.right + 1)
 	var reason *locale.Message
 	switch top := t.Area.top; {
+	case e.Column > t.Area.right+1 && isBlocked:
+		reason = locale.NewMessage("grade.cellBetween", "cell", address(usedRow, t.Area.right+1))
 	case e.Column != t.Area.right+1:
 		reason = locale.NewMessage("grade.notAdjacent")
 	case slices.ContainsFunc(s.sortables, isInTheWay):

@@ -49,8 +49,16 @@ func (s *Sheet) Save(e Edit) ([]byte, error) {
 			values[t.Area.top] = e.Heading
 		}
 	}
+	if err := edited.checkFree(e); err != nil {
+		return nil, err
+	}
 	if err := edited.checkMerged(e.Column, values, e.Rows); err != nil {
 		return nil, err
+	}
+	if e.IsNew {
+		if err := edited.prepareColumn(e, values); err != nil {
+			return nil, err
+		}
 	}
 	if err := edited.set(e.Column, values); err != nil {
 		return nil, err
@@ -185,6 +193,16 @@ func (s *Sheet) recalculateOnLoad(labels map[string]bool) error {
 		return nil
 	}
 	return s.book.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)})
+}
+
+// checkFree fails if a value in a new column would replace something, in a row that was taken for a footer.
+func (s *Sheet) checkFree(e Edit) error {
+	for _, row := range e.Rows {
+		if e.IsNew && e.Values[row] != nil && s.isFilled(row, e.Column) {
+			return locale.NewMessage("grade.cellInTheWay", "cell", address(row, e.Column))
+		}
+	}
+	return nil
 }
 
 func (s *Sheet) checkMerged(column int, values map[int]any, rows []int) error {

@@ -195,7 +195,7 @@ func (s *Sheet) stored(row, column int) string {
 // HasFormula reports whether a cell has a formula, or is filled by an array formula in another cell.
 func (s *Sheet) HasFormula(row, column int) bool {
 	return s.formula(row, column) != "" ||
-		slices.ContainsFunc(s.arrays, func(a area) bool { return a.hasColumn(column) && a.hasRows(row, row) })
+		slices.ContainsFunc(s.arrays, func(a area) bool { return a.hasCell(row, column) })
 }
 
 func (s *Sheet) formula(row, column int) string {
@@ -253,15 +253,8 @@ func (s *Sheet) Displayed(row, column int) string {
 // Headings returns a row as it is displayed, followed by blanks up to the first column that is free for more.
 func (s *Sheet) Headings(row int) []string {
 	free := s.width
-	for _, array := range s.arrays { // whose results may be blank
-		free = max(free, array.right+1)
-	}
-	merged, _ := s.book.GetMergeCells(s.Name, true) // Save reports an error
-	for _, area := range merged {
-		left, _, _ := excelize.CellNameToCoordinates(area.GetStartAxis())
-		if right, _, _ := excelize.CellNameToCoordinates(area.GetEndAxis()); left > 1 { // not a title or a divider
-			free = max(free, right)
-		}
+	for _, a := range s.reserved(row) {
+		free = max(free, a.right+1)
 	}
 	const maxHidden = 100 // some hide all the rest
 	for column := free; column < free+maxHidden; column++ {
