@@ -208,10 +208,11 @@ func TestGradeReportsColumnAndScale(t *testing.T) {
 		brightspace = "Last Name,First Name,HW Points Grade <Numeric MaxPoints:10>\nLovelace,Ada,\n"
 	)
 	for name, test := range map[string]struct{ roster, flags, cell, summary string }{
-		"other title":  {canvas, "", "1", "a new column, “Week 1”, as points out of 3. To use an existing"},
-		"named column": {canvas, "--column=homework 2", "10", "“Homework 2 (7)”, scaled from 3 points to 30."},
-		"--out-of":     {moodle, "--out-of=7.5", "2.5", "(Real)”, scaled from 3 points to 7.5."},
-		"Brightspace":  {brightspace, "--column=HW", "3.33", "scaled from 3 points to 10."},
+		"other title":   {canvas, "", "1", "a new column, “Week 1”, as points out of 3. To use an existing"},
+		"named column":  {canvas, "--column=homework 2", "10", "“Homework 2 (7)”, scaled from 3 points to 30."},
+		"--out-of":      {moodle, "--out-of=7.5", "2.5", "(Real)”, scaled from 3 points to 7.5."},
+		"stated points": {"Name,HW 1 (6 pts)\nAda Lovelace,\n", "--column=HW1", "2", "scaled from 3 points to 6."},
+		"Brightspace":   {brightspace, "--column=HW", "3.33", "scaled from 3 points to 10."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, stdout, gradebook := gradeExport(t, test.roster, cmp.Or(test.flags, "--lang=en"))

@@ -30,10 +30,10 @@ func (r *Results) findColumn() error {
 	switch outOf := r.options.OutOf; {
 	case column.New:
 		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
-	case column.Maximum == 0 && outOf == 0:
+	case column.Maximum == 0 && outOf == 0 && column.StatedMaximum() == 0:
 		return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
 	case column.Maximum == 0:
-		column.Maximum = outOf
+		column.Maximum = cmp.Or(outOf, column.StatedMaximum())
 	case outOf != 0 && outOf != column.Maximum:
 		return locale.NewMessage("grade.otherMaximum", "column", locale.Quoted(column.Name()),
 			"maximum", column.Maximum, "given", outOf)

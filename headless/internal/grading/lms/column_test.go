@@ -44,7 +44,7 @@ func TestNewColumnIsBesideTheStudents(t *testing.T) {
 		"note in the header row":  {cells: "Name,Quiz,,Updated today;Ada,1;Bob,2", want: "C1"},
 		"notes without a heading": {cells: "Name,Quiz;Ada,1;Bob,2,ill,,,Average", want: "D1"},
 		"formula without a value": {cells: "Name,Quiz;Ada,1;Bob,2,=B3", want: "D1"},
-		"grading scale":           {cells: "Name,Quiz,,From,Grade;Ada,1,,90,A;Bob,2,,80,B", want: "C1"},
+		"grading scale":           {cells: "Name,Quiz,,,From,Grade;Ada,1,,,90,A;Bob,2,,,80,B", want: "C1"},
 		"one statistic":           {cells: "Name,Quiz,,Average;Ada,1,,=B2;Bob,2", want: "C1"},
 		"spacers":                 {cells: "Name,,Quiz,,Total,,,Note;Ada,,1,,=C2;Bob,,EX,,=C3;Eve", want: "F1"},
 		"spacer before the IDs":   {cells: "Name,,,Email;Ada,,,a@x.edu;Bob,,,b@x.edu", want: "E1"},
@@ -71,6 +71,16 @@ func TestNewColumnIsBesideTheStudents(t *testing.T) {
 			assert.Equal(t, []string{"Lab", "3"}, contentsOf(t, book, test.want, score))
 		})
 	}
+}
+
+func TestNewColumnLeavesAGapBeforeAGradingScale(t *testing.T) {
+	book := workbookOf(t, "Name,Quiz,,From,Grade;Ada,1,,90,A;Bob,2,,80,B")
+	_, err := parseRoster(t, saved(t, book)).Column("", "Lab")
+	assert.ErrorContains(t, err, "insert a few empty columns before D1")
+
+	require.NoError(t, book.AutoFilter(sheet, "A1:B3", nil)) // which sorts only its own columns
+	book, _ = withScores(t, parseRoster(t, saved(t, book)), map[int]int{0: 3})
+	assert.Equal(t, []string{"Lab", "3"}, contentsOf(t, book, "C1", "C2"))
 }
 
 func TestLaterAssignmentsStayBesideTheStudents(t *testing.T) {

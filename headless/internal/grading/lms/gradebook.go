@@ -39,31 +39,15 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 	rows := [][]string{append(slices.Clone(r.header), target.Heading)}
 	rows[0][target.index] = target.Heading
 	for i := r.Source.HeaderRow; i < len(r.table); i++ {
-		if i == r.pointsPossible {
-			rows = append(rows, append(slices.Clone(r.table[i]), ""))
-			if target.New {
-				rows[len(rows)-1][target.index] = target.formatNumber(target.Maximum)
-			}
-		} else if i < r.rowIndexes[0] && r.isInBody(i) && r.sheet == nil && r.keyPrefix == "" { // more headings
-			rows = append(rows, append(slices.Clone(r.table[i]), ""))
-		}
-	}
-	for i, row := range r.rows {
-		row = append(slices.Clone(row), "")
-		isUncalculated := r.sheet != nil && strings.HasPrefix(row[target.index], "=")
-		if isUncalculated || target.New { // a workbook's footer may reach into a new column
-			row[target.index] = ""
-		}
-		if value, ok := dependents[r.rowIndexes[i]]; ok {
-			row[target.index] = value
-		}
-		if points, ok := scores.Points[i]; ok {
-			if !r.hasFormula(target, i) {
-				row[target.index] = target.Format(points, scores.MaxPoints)
-			}
-			if r.worksheet != nil {
-				r.worksheet.comment(row, scores.Title, scores.Comments[i])
-			}
+		row := append(slices.Clone(r.table[i]), "")
+		student, isStudent := slices.BinarySearch(r.rowIndexes, i)
+		switch {
+		case isStudent:
+			r.fillRow(row, student, target, scores, dependents)
+		case i == r.pointsPossible && target.New:
+			row[target.index] = target.formatNumber(target.Maximum)
+		case i != r.pointsPossible && !r.isCopied(i):
+			continue
 		}
 		rows = append(rows, row)
 	}
@@ -80,6 +64,34 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 		}
 	}
 	return r.dialect.format(rows)
+}
+
+// isCopied reports whether a row without a student goes in the CSV gradebook. Further headings and statistics do, if
+// the roster is the instructor's own CSV file. An LMS would try to import them, and a workbook has its own copy.
+func (r *Roster) isCopied(index int) bool {
+	isHeading := index < r.rowIndexes[0] && r.isInBody(index)
+	return r.sheet == nil && r.keyPrefix == "" && (isHeading || slices.Contains(r.statisticsRows, index))
+}
+
+// fillRow puts a student's score in a copy of their row. dependents has the new values of formulas, by row.
+func (r *Roster) fillRow(row []string, student int, target Column, scores Scores, dependents map[int]string) {
+	isUncalculated := r.sheet != nil && strings.HasPrefix(row[target.index], "=")
+	if isUncalculated || target.New { // a workbook's footer may reach into a new column
+		row[target.index] = ""
+	}
+	if value, ok := dependents[r.rowIndexes[student]]; ok {
+		row[target.index] = value
+	}
+	points, ok := scores.Points[student]
+	if !ok {
+		return
+	}
+	if !r.hasFormula(target, student) {
+		row[target.index] = target.Format(points, scores.MaxPoints)
+	}
+	if r.worksheet != nil {
+		r.worksheet.comment(row, scores.Title, scores.Comments[student])
+	}
 }
 
 // Workbook returns the instructor's workbook with the scores in a column, or nil if the roster is not one.
@@ -122,6 +134,12 @@ func (r *Roster) cell(c Column, student int) string {
 		return ""
 	}
 	return strings.TrimSpace(r.rows[student][c.index])
+}
+
+// HasScore reports whether a student's cell has a number.
+func (r *Roster) HasScore(c Column, student int) bool {
+	_, isNumber := r.parseNumber(r.cell(c, student))
+	return isNumber
 }
 
 // Conflict is what writing a score would destroy.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestIDNeedsAWordOfItsOwnersName(t *testing.T) {
@@ -64,5 +65,9 @@ func TestStatisticsAreNotStudents(t *testing.T) {
 		",Max,6\n,合计,11\n")
 	assert.Equal(t, []Person{{"Total", []string{"1"}}, {Name: "Ada"}}, roster.Students)
 	assert.Len(t, roster.Source.Skipped, 5)
-	assert.Equal(t, []Person{{Name: "Max"}}, parseRoster(t, "Name\nMax\nAverage\n").Students)
+
+	roster = parseRoster(t, "Name,Quiz\nMax,5\nAverage,5\nAda,\n")
+	gradebook, err := roster.Gradebook(labColumn(t, roster), Scores{MaxPoints: 3, Points: map[int]int{0: 2, 1: 3}})
+	require.NoError(t, err)
+	assert.Equal(t, "Name,Quiz,Lab\nMax,5,2\nAverage,5,\nAda,,3\n", string(gradebook))
 }

@@ -20,12 +20,6 @@ var (
 	statisticOrName = []string{"max", "min"}
 )
 
-// HasScore reports whether a student's cell has a number.
-func (r *Roster) HasScore(c Column, student int) bool {
-	_, isNumber := r.parseNumber(r.cell(c, student))
-	return isNumber
-}
-
 // isStatistics reports whether a row has no ID, and a caption such as "Total" where a student's name or ID would be.
 func (r *Roster) isStatistics(labels []label) bool {
 	for _, l := range labels {

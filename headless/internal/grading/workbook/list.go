@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // list is the part of a sheet from the students' headings down to the last student.
@@ -84,7 +86,7 @@ func (s *Sheet) NextColumn(e Edit) int {
 		}
 	}
 	next := l.firstEmpty(last + 1)
-	for len(sortables) == 0 && l.hasScores(next+1, l.firstEmpty(next+1)) {
+	for len(sortables) == 0 && l.hasScoresAfter(next) {
 		next = l.firstEmpty(next + 1)
 	}
 	return next
@@ -124,12 +126,21 @@ func (l list) hasUpperHeading(column int) bool {
 	return l.sheet.hasText(above, column) && (!hasTitle || l.sheet.hasText(above, column-1))
 }
 
-// hasScores reports whether the columns in [from, to) have a heading, and values for most students. A grading scale or
-// statistics beside the list can have both too, but they also have a column of text that labels their own rows.
-func (l list) hasScores(from, to int) bool {
-	hasHeading, filledRows, mostTexts := false, map[int]bool{}, 0
-	for column := from; column < to; column++ {
-		hasHeading = hasHeading || l.sheet.isFilled(l.top, column) || l.hasUpperHeading(column)
+// block describes adjacent columns beside the list.
+type block struct {
+	width      int
+	hasHeading bool
+	filledRows int // among the students'
+	// labelsItsRows is set if one column has text in each of the filled rows, as a grading scale or statistics do.
+	labelsItsRows bool
+}
+
+// blockAfter returns the columns between an empty one and the next. Its width may be 0.
+func (l list) blockAfter(empty int) block {
+	end := l.firstEmpty(empty + 1)
+	b, filledRows, mostTexts := block{width: end - empty - 1}, map[int]bool{}, 0
+	for column := empty + 1; column < end; column++ {
+		b.hasHeading = b.hasHeading || l.sheet.isFilled(l.top, column) || l.hasUpperHeading(column)
 		texts := 0
 		for _, row := range l.students {
 			if l.sheet.isFilled(row, column) {
@@ -141,7 +152,33 @@ func (l list) hasScores(from, to int) bool {
 		}
 		mostTexts = max(mostTexts, texts)
 	}
-	return hasHeading && 2*len(filledRows) > len(l.students) && mostTexts < len(filledRows)
+	b.filledRows, b.labelsItsRows = len(filledRows), mostTexts == len(filledRows)
+	return b
+}
+
+// hasScoresAfter reports whether an empty column is only a spacer: those after it have a heading, and values for most
+// students.
+func (l list) hasScoresAfter(empty int) bool {
+	b := l.blockAfter(empty)
+	return b.hasHeading && 2*b.filledRows > len(l.students) && !b.labelsItsRows
+}
+
+// checkGap fails if a new column would connect the list to a table of its own, such as a grading scale. Sorting the
+// students would then shuffle that too.
+func (s *Sheet) checkGap(e Edit) error {
+	isSortedApart := slices.ContainsFunc(s.sortables, func(t sortable) bool {
+		return t.Area.hasRows(e.HeaderRow, e.HeaderRow) && slices.ContainsFunc(e.Labels, t.Area.hasColumn)
+	})
+	if !e.IsNew || isSortedApart {
+		return nil
+	}
+	l := s.list(e)
+	b := l.blockAfter(e.Column)
+	if b.width < 2 || b.filledRows < 2 || !b.labelsItsRows {
+		return nil
+	}
+	row, _ := l.usedRow(e.Column + 1)
+	return locale.NewMessage("grade.noGap", "column", columnName(e.Column), "cell", address(row, e.Column+1))
 }
 
 // hasTypedText reports whether a cell has something other than a number or a formula.

@@ -3,6 +3,7 @@ package workbook
 // This file saves a workbook with some cells changed.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -49,7 +50,7 @@ func (s *Sheet) Save(e Edit) ([]byte, error) {
 			values[t.Area.top] = e.Heading
 		}
 	}
-	if err := edited.checkFree(e); err != nil {
+	if err := cmp.Or(edited.checkFree(e), edited.checkGap(e)); err != nil {
 		return nil, err
 	}
 	if err := edited.checkMerged(e.Column, values, e.Rows); err != nil {
