@@ -108,11 +108,14 @@ func (d *Directory) hasIDsLike(id string, people []int) bool {
 	return 2*count >= len(d.people)
 }
 
+// roundedNumber matches what is left of a long ID after Excel has saved it as CSV, as in 2.027E+11.
+var roundedNumber = regexp.MustCompile(`^\d([.,]\d+)?E\+\d+$`)
+
 // isIDLike reports whether a label is an ID of the same form as a typed one. A list of email addresses, for example,
 // cannot show that a student number is wrong.
 func (l label) isIDLike(id string) bool {
 	switch {
-	case !l.isID, formOf(l.text) != formOf(id):
+	case !l.isID, roundedNumber.MatchString(l.text), formOf(l.text) != formOf(id):
 		return false
 	case l.isAlias: // which may also be a nickname or a file's path
 		return studentNumber.MatchString(l.text) || formOf(id) == emailForm

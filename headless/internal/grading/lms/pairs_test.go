@@ -11,7 +11,7 @@ import (
 
 func TestIDNeedsAWordOfItsOwnersName(t *testing.T) {
 	roster := parseRoster(t, "Name,Student ID,Username\nWilliam Thompson,20270108,wt\nEmma Thompson,20270109,emma\n"+
-		"Ahmed Ali Hassan,20270113,ah\nOmar Hassan,20270114,oh\nAnn B Lee,00420,lee\n李娜,20270116,ln\n")
+		"Ahmed Ali Hassan,20270113.0,ah\nOmar Hassan,20270114,oh\nAnn B Lee,00420,lee\n李娜,20270116,ln\n")
 	for text, want := range map[string][]int{
 		"Bill Thompson 20270108": {0}, "20270108 thompson": {0}, "Bill Thompson (20270108)": {0},
 		"Bill Thompson wt": {0}, "Bill Thompson ２０２７０１０８": {0}, "Ahmed Hassan 20270113": {2}, "Annie Lee 420": {4},
@@ -30,6 +30,7 @@ func TestNameDecidesIfTheRosterHasNoSuchIDs(t *testing.T) {
 		"Name\nLi Yang\nYang Li\n王伟\n王伟\n",
 		"Name,Email\nLi Yang,a@x.edu\nYang Li,b@x.edu\n王伟,c@x.edu\n王伟,d@x.edu\n",
 		"Name,Username\nLi Yang,lyang\nYang Li,yli2\n王伟,wang\n王伟,wang2\n",
+		"Name,ID\nLi Yang,2.027E+11\nYang Li,2.027E+11\n王伟,2.027E+11\n王伟,2.027E+11\n",
 		"Name,Phone\nLi Yang,5550000001\nYang Li,5550000002\n王伟,5550000003\n王伟,5550000004\n",
 	} {
 		for text, want := range map[string][]int{
