@@ -40,8 +40,9 @@ func (g *grader) explainLostEdit(lost *grading.LostEdit, column *lms.Column) los
 // adviseAsRoster returns the flags that make this run take a gradebook as its roster.
 func (g *grader) adviseAsRoster(gradebook string, column *lms.Column) *locale.Message {
 	add, omit := []string{"--roster", quoteArgument(gradebook)}, []string{}
-	if column.New && g.options.OutOf == 0 { // the gradebook has the column now, but not its maximum
-		add = append(add, "--out-of", fmt.Sprint(column.Maximum))
+	maximum := grading.EarlierMaximum(g.outputDir, column.Heading)
+	if column.New && maximum > 0 && maximum != g.options.OutOf { // the gradebook has the column now
+		add = append(add, "--out-of", fmt.Sprint(maximum))
 	}
 	if g.options.Overwrite {
 		omit = append(omit, "--overwrite")

@@ -52,6 +52,15 @@ func TestGradeKeepsAPenaltyInTheGradebook(t *testing.T) {
 	assert.Equal(t, "Name,Week 1\nAda,2\n", gradebook, "a gradebook that nobody has edited is replaced")
 }
 
+func TestGradeAdvisesTheGradebooksOwnScale(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	gradeExport(t, "Name\nAda\n", "--out-of=7.5")
+	writeFile(t, ".", "out/gradebook.csv", []byte("Name,Week 1\nAda,2\n"))
+	_, advice := mustStop(t, "--roster", "roster.csv")
+	assert.Equal(t, []string{"--roster", "out/gradebook.csv", "--out-of", "7.5"}, advice)
+}
+
 func TestGradeReplacesAGradebookThatWasOnlySaved(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))

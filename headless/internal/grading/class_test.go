@@ -53,17 +53,24 @@ func makeUpClass(seed uint64) madeUpClass {
 	return c
 }
 
-// mistypedID returns nobody's ID, or a classmate's. That is not one whose name the grader could take for p's: a
-// namesake's or, if p is not on the roster, that of someone who shares a word with them.
+// mistypedID returns nobody's ID, or a classmate's that differs in one digit. That is not one whose name the grader
+// could take for p's: a namesake's or, if p is not on the roster, that of someone who shares a word with them.
 func (c madeUpClass) mistypedID(p classmate) string {
 	other := oneOf(c.Rand, c.enrolled...)
 	isInOthers := func(word string) bool { return word == other.given || word == other.family }
 	isNamesake := isInOthers(p.given) && isInOthers(p.family)
 	isAlike := isInOthers(p.given) || isInOthers(p.family)
-	if c.IntN(3) == 0 || isNamesake || isAlike && !slices.Contains(c.enrolled, p) {
+	if other.unknownID() != p.unknownID() || isNamesake || isAlike && !slices.Contains(c.enrolled, p) {
 		return p.unknownID()
 	}
 	return other.id
+}
+
+// hasRelative reports whether someone else in the class has p's family name, in either place.
+func (c madeUpClass) hasRelative(p classmate) bool {
+	return slices.ContainsFunc(c.enrolled, func(other classmate) bool {
+		return other != p && (other.family == p.family || other.given == p.family)
+	})
 }
 
 // typedName returns what someone types this week, or "" if they submit nothing. That may fit their namesakes too, but
@@ -72,7 +79,7 @@ func (c madeUpClass) typedName(p classmate) string {
 	bare := strings.NewReplacer("ù", "u", "ư", "u", "ễ", "e", "Ł", "L", "Xiaoming", "Xiao Ming").Replace(p.name())
 	typed := oneOf(c.Rand, "", p.name(), p.name(), p.id, p.name()+" ("+p.id+")", strings.ToUpper(p.name()), bare,
 		p.family+" "+p.given, p.given, p.family, fmt.Sprintf("%02d", 1+c.IntN(9)),
-		p.name()+" "+p.id, p.nickname()+" "+p.id, p.name()+" "+c.mistypedID(p), p.nickname()+" "+p.unknownID())
+		p.name()+" "+p.id, p.nickname()+" "+p.id, p.name()+" "+c.mistypedID(p), p.nickname()+" "+c.mistypedID(p))
 	isOthers := slices.ContainsFunc(c.enrolled, func(other classmate) bool {
 		isName := strings.EqualFold(typed, other.name()) || strings.EqualFold(typed, other.family+" "+other.given)
 		return other.name() != p.name() && (isName || typed == "Hung Nguyen" && other.family == "Nguyễn")
@@ -268,7 +275,8 @@ func TestScoreLandsInItsAuthorsRowOrNowhere(t *testing.T) {
 				for i, p := range class.enrolled {
 					isCertain := func(f madeUpFile) bool {
 						isOwnName := f.typed == p.name() && p.given != "Wei"
-						return f.author == p && (isOwnName || strings.Contains(f.typed, p.id))
+						mayBeRelative := strings.HasPrefix(f.typed, p.nickname()) && class.hasRelative(p)
+						return f.author == p && (isOwnName || strings.Contains(f.typed, p.id) && !mayBeRelative)
 					}
 					if slices.ContainsFunc(in.files, isCertain) {
 						require.Contains(t, []Status{Graded, Duplicate}, results.Students[i].Status, "%+v", p)

@@ -19,6 +19,24 @@ func checksumTag(name string, data []byte) []byte {
 	return fmt.Appendf(nil, "<!-- %s sha256:%x -->\n", name, sha256.Sum256(data))
 }
 
+// scaleTag starts the line of the report that has a column's maximum, which the gradebook itself does not show.
+func scaleTag(heading string) []byte { return fmt.Appendf(nil, "<!-- column %x out of ", heading) }
+
+func (r *Results) scaleLine() []byte {
+	if r.Column == nil {
+		return nil
+	}
+	return fmt.Appendf(scaleTag(r.Column.Heading), "%v -->\n", r.Column.Maximum)
+}
+
+// EarlierMaximum returns the maximum with which the run that wrote dir filled a column, or 0 if it filled another.
+func EarlierMaximum(dir, heading string) (maximum float64) {
+	report, _ := os.ReadFile(filepath.Join(dir, reportFile))
+	_, rest, _ := bytes.Cut(report, scaleTag(heading))
+	_, _ = fmt.Sscan(string(rest), &maximum)
+	return maximum
+}
+
 // readIfEdited returns a gradebook that an earlier run wrote to dir, or nil if it is missing or has its checksum.
 func readIfEdited(dir, name string) []byte {
 	data, err := os.ReadFile(filepath.Join(dir, name))

@@ -30,6 +30,7 @@ func (r *Results) Output() (Output, error) {
 	output := Output{}
 	var errs [6]error
 	output[reportFile], errs[0] = r.htmlReport()
+	output[reportFile] = append(output[reportFile], r.scaleLine()...)
 	output[gradebookFile], errs[1] = r.gradebook()
 	output[scoresFile], errs[2] = r.scoreTable()
 	output[problemsFile], errs[3] = r.problemTable()

@@ -33,7 +33,7 @@ func (g *registry) reportUnmatched(nameless []*upload) {
 			withoutFile[i] = lms.NewOutline(person.Name)
 		}
 	}
-	filesByColumn, unknownIDs := map[string]int{}, 0
+	filesByColumn := map[string]int{}
 	for i, found := range g.findSuspects() {
 		s := g.unenrolled()[i]
 		u := s.mainUpload()
@@ -55,9 +55,6 @@ func (g *registry) reportUnmatched(nameless []*upload) {
 			g.suggestStudents(s, found, withoutFile)
 			s.advise(g.text("assignFile", "path", g.reference(u)))
 			s.advise(g.text("addAlias", "name", s.Name))
-			if len(found.byName) > 0 && len(found.byID) == 0 {
-				unknownIDs++
-			}
 		}
 		if u.Owner == nil && len(g.typedBy[exercise.NormalizeName(u.submission.Student)]) > 1 {
 			s.advise(g.text("sameName"))
@@ -66,7 +63,7 @@ func (g *registry) reportUnmatched(nameless []*upload) {
 	for _, u := range nameless { // the page names its download for the student
 		g.notePossibleFile(u, lms.NamedIn(path.Base(u.Path), withoutFile)...)
 	}
-	g.adviseOnColumns(filesByColumn, unknownIDs)
+	g.adviseOnColumns(filesByColumn)
 }
 
 // findSuspects returns one result for each of g.unenrolled.
@@ -121,19 +118,12 @@ func (g *registry) notePossibleFile(u *upload, rows ...int) {
 	}
 }
 
-// adviseOnColumns says how to settle many files at once. unknownIDs counts the files whose name is on the roster, but
-// whose ID is not.
-func (g *registry) adviseOnColumns(filesByColumn map[string]int, unknownIDs int) {
-	advise := func(key string, args ...any) {
-		g.columnProblems = append(g.columnProblems, Problem{Kind: NotOnRoster, Message: printable(g.text(key, args...))})
-	}
+// adviseOnColumns says how to settle many files at once.
+func (g *registry) adviseOnColumns(filesByColumn map[string]int) {
 	for _, column := range slices.Sorted(maps.Keys(filesByColumn)) {
-		advise("matchColumn", "column", column, "count", filesByColumn[column],
+		message := g.text("matchColumn", "column", column, "count", filesByColumn[column],
 			"flag", "--match-column "+strconv.Quote(column))
-	}
-	// When most typed IDs are unknown, it is not the students who are wrong.
-	if unknownIDs > max(2, len(g.typedBy)/2) {
-		advise("otherIDs", "count", unknownIDs)
+		g.columnProblems = append(g.columnProblems, Problem{Kind: NotOnRoster, Message: printable(message)})
 	}
 }
 

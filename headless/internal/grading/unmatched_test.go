@@ -35,14 +35,35 @@ func TestMistypedIDSuggestsBothRows(t *testing.T) {
 	assert.NotContains(t, format(t, results), "feedback/bob-roe-12.txt")
 }
 
-func TestAnotherKindOfIDIsReportedOnce(t *testing.T) {
-	files := []lms.File{submit(t, "Ada 20270001"), submit(t, "Bob 20270002"), submit(t, "Eve 20270003")}
-	assert.Contains(t, printed(grade(t, testOptions(t, "ID,Name\n1,Ada\n2,Bob\n3,Eve\n"), files...)),
-		"3 files have a student’s name beside an ID that the roster does not have")
+func TestNamesDecideIfTheClassTypesAnotherKindOfID(t *testing.T) {
+	for roster, ids := range map[string][]string{
+		"ID,Name\n1,Ada\n2,Bob\n3,Eve\n": {"20270001", "20270002", "20270003"},
+		"Name\nAda\nBob\nEve\n":          {"aking", "broe", "epoe"},
+	} {
+		files := []lms.File{submit(t, "Ada "+ids[0]), submit(t, "Bob "+ids[1]), submit(t, "Eve "+ids[2])}
+		results := grade(t, testOptions(t, roster), files...)
+		assert.Regexp(t, `matched by name\.\s+3 of 3 students have a score in the gradebook, 0 problems`, printed(results))
+		assert.Contains(t, printed(grade(t, testOptions(t, roster), files[:2]...)), "0 of 3 students")
+	}
 
-	const roster = "ID,Name,Nummer\n1,Ada,20270001\n2,Bob,20270002\n3,Eve,20270003\n"
-	assert.Contains(t, printed(grade(t, testOptions(t, roster), files...)), `--match-column "Nummer"`)
-	assert.Empty(t, grade(t, testOptions(t, roster, "Nummer"), files...).Problems)
+	const roster = "ID,Name,Nummer\n1,Ada,20270001\n"
+	file := submit(t, "Ada 20270001")
+	assert.Contains(t, printed(grade(t, testOptions(t, roster), file)), `--match-column "Nummer"`)
+	assert.Empty(t, grade(t, testOptions(t, roster, "Nummer"), file).Problems)
+}
+
+func TestNicknameWithARelativesIDIsAmbiguous(t *testing.T) {
+	options := testOptions(t, "Name,ID\nRobert Smith,101\nAnna Smith,102\nTom Smith,350\n")
+	results := grade(t, options, submit(t, "Bob Smith 102", skipOffline), submit(t, "Anna Smith 102"))
+	assert.Equal(t, map[string]string{
+		"Robert Smith (101)": "- unconfirmed", "Anna Smith (102)": "3", "Tom Smith (350)": "- missing",
+		"Bob Smith 102": "2 ambiguous",
+	}, outcomes(results))
+
+	results = grade(t, options, submit(t, "Bob Smith 101", skipOffline), submit(t, "Anna Smith 102"))
+	assert.Equal(t, "2", outcomes(results)["Robert Smith (101)"])
+	assert.Equal(t, []string{"Robert Smith (101): Bob Smith 101.json was matched by the ID in “Bob Smith 101”."},
+		results.Notes)
 }
 
 func TestUploaderMayTypeAnIDThatTheLMSLacks(t *testing.T) {

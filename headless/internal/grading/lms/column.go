@@ -112,7 +112,11 @@ func (r *Roster) columnTitled(title string) (Column, error) {
 		return Column{}, locale.NewMessage("grade.severalColumns", "columns", strings.Join(headings[:last], ", "),
 			"last", headings[last], "title", locale.Quoted(title), "flags", locale.Or(flags))
 	}
-	return r.existingColumn(matches[0], header[matches[0]])
+	c, err := r.existingColumn(matches[0], header[matches[0]])
+	if c.Maximum == 0 && !isTitle(strings.TrimSpace(c.Heading), title) {
+		c.Maximum = c.StatedMaximum() // the instructor has not named these points, so another scale would surprise them
+	}
+	return c, err
 }
 
 func (r *Roster) identifiesStudents(column int) bool {

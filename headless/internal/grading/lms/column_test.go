@@ -171,8 +171,7 @@ func TestColumnWithASimilarHeading(t *testing.T) {
 		for _, choice := range []string{test.title, ""} {
 			got, err := r.Column(choice, test.title)
 			require.NoError(t, err)
-			assert.Equal(t, Column{Heading: test.heading, index: 2}, got)
-			assert.Equal(t, test.maximum, got.StatedMaximum(), test.heading)
+			assert.Equal(t, Column{Heading: test.heading, Maximum: test.maximum, index: 2}, got)
 		}
 	}
 }

@@ -19,17 +19,47 @@ func (r *Roster) NewDirectory() Directory {
 	return d
 }
 
-// FindName returns the sorted indexes of the students that a typed text identifies. If there is one, it also returns
-// the names of the columns that the text is in.
-func (r *Roster) FindName(text string) (students []int, columns []string) {
-	found := r.directory.match(text).best(asWritten)
-	if len(found) == 0 {
-		found = r.directory.matchPair(text)
+// Match is what a typed text says about a file's author. Its integers are sorted indexes of students.
+type Match struct {
+	Students []int
+	Columns  []string // the names of those that the text is in, if there is one student
+	// IsByID is set if the ID has decided, because the name only resembles the student's.
+	IsByID bool
+	// Rivals are the others whom such a name resembles as much, and whose ID is one typo away.
+	Rivals []int
+}
+
+// FindName returns the students that a typed text identifies.
+func (r *Roster) FindName(text string) Match {
+	if found := r.directory.match(text).best(asWritten); len(found) > 0 {
+		return r.newMatch(found)
 	}
-	if students = found.numbers(); len(students) == 1 {
-		columns = r.columnNames(found[0].columns)
+	p, ok := splitPair(text)
+	if !ok {
+		return Match{}
 	}
-	return students, columns
+	m := r.newMatch(r.directory.matchPair(p))
+	if len(m.Students) == 1 && r.directory.isNickname(p, m.Students[0]) {
+		m.IsByID, m.Rivals = true, r.directory.rivals(p, m.Students[0])
+	}
+	return m
+}
+
+// FindIgnoringID returns the students who have the name in a text, if it also has an ID that is nobody's.
+func (r *Roster) FindIgnoringID(text string) Match {
+	p, ok := splitPair(text)
+	if !ok || len(r.directory.WithID(p.id)) > 0 {
+		return Match{}
+	}
+	return r.newMatch(r.directory.matchName(p.name).best(asWritten))
+}
+
+func (r *Roster) newMatch(found matches) Match {
+	m := Match{Students: found.numbers()}
+	if len(m.Students) == 1 {
+		m.Columns = r.columnNames(found[0].columns)
+	}
+	return m
 }
 
 // Find returns the indexes of the students that an account may belong to.

@@ -10,6 +10,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // pair is a typed text, split into a name and an ID.
@@ -47,11 +49,7 @@ func SplitName(text string) (name, id string) {
 
 // matchPair finds the author of a text that match does not find. A name never decides against an ID, because it may
 // be that of a namesake who is not in the class.
-func (d *Directory) matchPair(text string) matches {
-	p, ok := splitPair(text)
-	if !ok {
-		return nil
-	}
+func (d *Directory) matchPair(p pair) matches {
 	byName, byID := d.matchName(p.name).best(asWritten), d.matchID(p.id)
 	switch {
 	case len(byID) > 0:
@@ -80,6 +78,27 @@ func (d *Directory) agreesWithID(p pair, id match) bool {
 		}
 	}
 	return shared > 0 || len(owner.nameWords) == 0
+}
+
+// isNickname reports whether a person has a name, and the one in a pair is another.
+func (d *Directory) isNickname(p pair, number int) bool {
+	return len(d.people[number].nameWords) > 0 && !slices.Contains(d.Named(p.name), number)
+}
+
+// rivals returns the others who may have typed a pair. If Robert and Anna Smith have the IDs 101 and 102,
+// "Bob Smith 102" may be Robert's typo.
+func (d *Directory) rivals(p pair, owner int) []int {
+	typed := plainWords(p.name)
+	isNearID := func(l label) bool { return l.isID && spelling.Distance(l.text, p.id) <= 1 }
+	var rivals []int
+	for number, other := range d.people {
+		isAsAlike := other.sharedWords(typed) == d.people[owner].sharedWords(typed)
+		if number != owner && isAsAlike && slices.ContainsFunc(other.labels, isNearID) {
+			rivals = append(rivals, number)
+		}
+	}
+	slices.Sort(rivals)
+	return rivals
 }
 
 // sharedWords counts the typed words that are in the person's name. An initial is too common to count.

@@ -8,10 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-func findName(r *Roster, text string) []int {
-	students, _ := r.FindName(text)
-	return students
-}
+func findName(r *Roster, text string) []int { return r.FindName(text).Students }
 
 func TestFindByName(t *testing.T) {
 	roster := parseRoster(t, "First name,Last name,ID number\nJosé,de la Peña,s1\n三,张,s2\n伟,王,s3\n伟,王,s4\n"+
@@ -116,8 +113,7 @@ func TestMatchNamesItsColumns(t *testing.T) {
 	for text, want := range map[string][]string{
 		"7": {"ID"}, "Ada King 7": {"ID", "Last name", "First name"}, "a@y.org": {"Email"}, "Addy": {"F:F"}, "Bob": nil,
 	} {
-		_, got := roster.FindName(text)
-		assert.Equal(t, want, got, text)
+		assert.Equal(t, want, roster.FindName(text).Columns, text)
 	}
 }
 
