@@ -62,7 +62,7 @@ func TestMakeAssignmentLink(t *testing.T) {
 	p.waitFor(".link-builder:not([hidden])")
 	p.setLinkField("class", " fall ")
 	p.setLinkField("assignment", "week-2")
-	require.Equal(t, p.base+"exercises/?assignment=week-2&class=fall&attempts=3", p.copyLinkResult("link"))
+	require.Equal(t, p.base+"exercises/?assignment=week-2&class=fall&attempts=3&studentId=1", p.copyLinkResult("link"))
 	require.Equal(t, "controllerscope grade submissions --assignment week-2 --class fall --attempts 3 "+
 		"--roster roster.csv -o grades", p.copyLinkResult("command"))
 
@@ -83,9 +83,10 @@ func TestMakeAssignmentLink(t *testing.T) {
 	require.Contains(t, string(arguments), "|--class|"+code+"|--attempts|2|--lang|zh|")
 
 	link := p.copyLinkResult("link")
-	require.Regexp(t, `/a/b/zh/exercises/\?assignment=week-2&class=[^&#]+&attempts=2$`, link)
+	require.Regexp(t, `/a/b/zh/exercises/\?assignment=week-2&class=[^&#]+&attempts=2&studentId=1$`, link)
 	p.load(strings.TrimPrefix(link, p.base))
 	p.waitForText("main", code)
+	require.True(t, p.exists("#student-id"))
 }
 
 func TestAssignmentLinkInOwnCourse(t *testing.T) {
@@ -100,6 +101,7 @@ func TestAssignmentLinkInOwnCourse(t *testing.T) {
 	p.click("footer a")
 	p.waitFor(".link-builder:not([hidden])")
 	require.NotContains(t, p.text("main"), "90-minute")
+	p.click("[data-slot=student-id]")
 	require.Equal(t, p.base+"exercises/?assignment=quiz&class=", p.text("[data-slot=link]"))
 	require.Contains(t, p.text("[data-slot=command]"), "--course my-course --assignment quiz --class '' --roster")
 

@@ -16,6 +16,7 @@ function initLinkBuilder(form: HTMLFormElement): void {
   const language = slot<HTMLSelectElement>(form, 'language');
   const classCode = slot<HTMLInputElement>(form, 'class');
   const attempts = slot<HTMLInputElement>(form, 'attempts');
+  const studentID = slot<HTMLInputElement>(form, 'student-id');
 
   const update = (): void => {
     const defaults = assignment.selectedOptions[0]!.dataset;
@@ -27,6 +28,7 @@ function initLinkBuilder(form: HTMLFormElement): void {
       id: assignment.value,
       classCode: classCode.value.trim(),
       language: language.value,
+      asksForID: studentID.checked,
       attempts: attempts.disabled ? undefined : attempts.valueAsNumber,
     };
     let problem = attempts.checkValidity() ? '' : form.dataset.invalidAttempts!;

@@ -12,17 +12,20 @@ import {
   maxAttempts,
   practiceEntries,
 } from './catalog.ts';
+import { idParameter } from './link.ts';
 import { hasShownFullMarks, type Terms } from './rules/scoring.ts';
 import {
   exercisesSeen,
+  loadAsksForID,
   loadAttemptLimit,
   loadClassCode,
   loadOwnClassCode,
   rememberExercises,
+  saveAsksForID,
   saveAttemptLimit,
   saveClassCode,
 } from './saved/assignments.ts';
-import { loadRecord } from './saved/attempts.ts';
+import { hasWorkUnder, loadRecord } from './saved/attempts.ts';
 import { type Correction, claimsOn, identityOf } from './saved/corrections.ts';
 import {
   codesWithWork,
@@ -30,7 +33,8 @@ import {
   savedClassCode,
   saveSettings,
 } from './saved/settings.ts';
-import { hasEntered, likelyName, studentName } from './saved/student.ts';
+import { fieldsOf, hasEntered, likelyName, studentName } from './saved/student.ts';
+import { type NameAndID, normalizeID, splitID } from './saved/student-id.ts';
 import { nameTag } from './saved/values.ts';
 
 /** Returns the assignments that the student has joined, with a class code or a name, or has worked on. */
@@ -68,6 +72,7 @@ export function isOpenHomework(entry: Entry, part: string): boolean {
 export function assignmentLink({ id }: Assignment, code?: string): string {
   const query = new URLSearchParams({ assignment: id });
   if (code !== undefined) query.set('class', code);
+  if (code !== undefined && asksForID) query.set(idParameter, '1');
   return `?${query}`;
 }
 
@@ -109,6 +114,16 @@ function parseLimit(text: string | null | undefined): number | undefined {
 
 const linkedCode = linked('class');
 const linkedLimit = parseLimit(linked('attempts'));
+
+/** A link with a class code is an instructor's, so it decides. The site's own links go on as the last one did. */
+function linkAsksForID(target: Assignment): boolean {
+  const value = query.get(idParameter);
+  if (value !== null) return withoutTrailingPunctuation(value) === '1';
+  return linkedCode === undefined && loadAsksForID(target);
+}
+
+/** Whether the page asks for a student ID as well as a name. */
+export const asksForID = !!assignment && linkAsksForID(assignment);
 
 export const classCode = computed(() => {
   if (!assignment) return '';
@@ -152,6 +167,21 @@ export function identityFor(name: string): Identity {
   return identityOf({ assignment: assignment!.id, class: classCode.value, name });
 }
 
+/** Returns the name and the student ID in a text. It has no ID unless the page has asked for one. */
+export function nameAndID(text: string): NameAndID {
+  return fieldsOf(text) ?? (asksForID ? splitID(text) : { name: text, id: '' });
+}
+
+/** Work that was started under an earlier link stays under its name, which selects its variants. */
+export function needsID(name: string): boolean {
+  return asksForID && !hasWorkUnder(identityFor(name), assignment!.exercises);
+}
+
+/** Reports whether a student has yet to give their ID before they can start. */
+export function lacksID(name: string): boolean {
+  return normalizeID(nameAndID(name).id) === '' && needsID(name);
+}
+
 /** Returns the corrections that keep a name from being used in the open assignment. */
 export function claimsFor(name: string): Correction[] {
   return claimsOn({ assignment: assignment!.id, class: classCode.value, name });
@@ -190,6 +220,7 @@ export function keepAssignment(): void {
   updateAddress({ resume: undefined, ...(assignment && { assignment: assignment.id }) });
   if (!assignment) return;
   rememberExercises(assignment);
+  if (asksForID !== loadAsksForID(assignment)) saveAsksForID(assignment, asksForID);
   // On another computer, a student's bookmark is all that there is to go by.
   const bookmarked = loadClassCode(assignment) === undefined ? query.get('class') : undefined;
   const code = bookmarked ?? chosenCode();

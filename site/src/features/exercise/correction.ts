@@ -15,6 +15,7 @@ import {
   classCode,
   entries,
   identityFor,
+  nameAndID,
 } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { bestScore, gradePart } from './grading.ts';
@@ -28,6 +29,7 @@ import {
   takeOver,
 } from './saved/corrections.ts';
 import { saveName, studentName } from './saved/student.ts';
+import { nameIn } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -51,6 +53,12 @@ async function amountOfWork(student: string): Promise<string> {
   return `${progress} · ${t('exercise.points', { n, m })}`;
 }
 
+/** Hides a classmate's ID. Under the student's own name, the ID may be the typo that they are looking for. */
+function shownName(text: string): string {
+  const name = nameIn(nameAndID(text));
+  return sameName(name, nameIn(nameAndID(studentName()))) ? text : name;
+}
+
 /** Returns the name that the work under an original one goes by now. */
 function currentName(target: Assignment, original: string): string {
   const corrections = correctionsOf({
@@ -58,7 +66,7 @@ function currentName(target: Assignment, original: string): string {
     class: classCode.value,
     name: original,
   });
-  const name = latestNames(corrections).join(' / ') || original;
+  const name = latestNames(corrections).map(shownName).join(' / ') || shownName(original);
   return sameName(name, studentName()) ? studentName() : name;
 }
 

@@ -3,10 +3,14 @@
 /** Takes the place of a class code in practice. */
 export const practiceClass = 'practice';
 
+/** With the value 1, this parameter of a link makes the page ask for a student ID as well as a name. */
+export const idParameter = 'studentId';
+
 export interface AssignmentSettings {
   id: string;
   classCode: string;
   language: string;
+  asksForID: boolean;
   /** Undefined if the assignment has checking turned off. */
   attempts?: number;
 }
@@ -19,6 +23,7 @@ export interface AssignmentSettings {
 export function studentLink(settings: AssignmentSettings): string {
   const query = new URLSearchParams({ assignment: settings.id, class: settings.classCode });
   if (settings.attempts) query.set('attempts', String(settings.attempts));
+  if (settings.asksForID) query.set(idParameter, '1');
   return `exercises/?${query}`;
 }
 

@@ -1,10 +1,10 @@
-// Asks who is working on an assignment: with a field for the name, or at the start of a visit, with a
-// question about the last one.
+// Asks who is working on an assignment: with fields for the name and perhaps a student ID, or at the start of a
+// visit, with a question about the last one.
 
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { inputValue } from '../../ui/template.ts';
-import { keepSettings } from './assignment.ts';
+import { asksForID, keepSettings, nameAndID, needsID } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import {
   declineName,
@@ -15,25 +15,23 @@ import {
   studentName,
   typedName,
 } from './saved/student.ts';
+import { joinID, maxNameLength, type NameAndID, nameIn } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 import { asksForName, openLocation } from './state.ts';
 
-function field(): HTMLInputElement | null {
-  return document.querySelector('#student');
-}
-
-/** Asks for the student's name if the field for it is on the screen and empty. */
+/** Asks for the student's name or ID if the field for it is on the screen and empty. */
 export function requireName(): boolean {
-  return field()?.reportValidity() ?? true;
+  const fields = document.querySelectorAll<HTMLInputElement>('.student-form input');
+  return [...fields].every((input) => input.reportValidity());
 }
 
 /** Moves the focus to the field once it is drawn, because the button that had the focus disappears. */
 export function focusName(): void {
-  requestAnimationFrame(() => field()?.focus());
+  requestAnimationFrame(() => document.getElementById('student')?.focus());
 }
 
-function workAs(name: string, target: Assignment): void {
-  saveName(name);
+function workAs(name: string, target: Assignment, fields?: NameAndID): void {
+  saveName(name, fields);
   enterAssignment(target.id);
 }
 
@@ -47,26 +45,83 @@ export function completeName(): void {
   keepSettings();
 }
 
-export function nameField(target: Assignment): TemplateResult {
+interface Field {
+  id: string;
+  label: string;
+  value: string;
+  maxLength: number;
+  isRequired: boolean;
+  onInput: (value: string) => void;
+}
+
+function field({ id, label, value, maxLength, isRequired, onInput }: Field): TemplateResult {
   // The student may have come by a link to an exercise, which is waiting for the name.
   const openLinked = (e: KeyboardEvent): void => {
     if (e.key === 'Enter' && !e.isComposing && requireName()) openLocation();
   };
   return html`<label class="form-field student-form">
-      ${t('exercise.name')}
-      <input
-        id="student"
-        required
-        maxlength="80"
-        pattern="[^\\p{Cc}]*\\S\\s*"
-        autocomplete="off"
-        .value=${typedName()}
-        @input=${(e: Event) => workAs(inputValue(e), target)}
-        @change=${completeName}
-        @keydown=${openLinked}
-      />
-    </label>
-    <p class="hint">${t('exercise.nameHint')}</p>`;
+    ${label}
+    <input
+      id=${id}
+      ?required=${isRequired}
+      maxlength=${maxLength}
+      pattern="[^\\p{Cc}]*\\S\\s*"
+      autocomplete="off"
+      aria-describedby="name-hint"
+      .value=${value}
+      @input=${(e: Event) => onInput(inputValue(e))}
+      @change=${completeName}
+      @keydown=${openLinked}
+    />
+  </label>`;
+}
+
+function nameOrIDField(target: Assignment): TemplateResult {
+  const input = field({
+    id: 'student',
+    label: t('exercise.name'),
+    value: typedName(),
+    maxLength: maxNameLength,
+    isRequired: true,
+    onInput: (name) => workAs(name, target),
+  });
+  return html`${input}
+    <p class="hint" id="name-hint">${t('exercise.nameHint')}</p>`;
+}
+
+function nameAndIDFields(target: Assignment): TemplateResult {
+  const { name, id } = nameAndID(typedName());
+  // The other field is read again, because both may change before the next render, as with autofill.
+  const change = (changed: Partial<NameAndID>): void => {
+    const fields = { ...nameAndID(typedName()), ...changed };
+    workAs(joinID(fields), target, fields);
+  };
+  const roomBeside = (other: string): number => Math.max(0, maxNameLength - 1 - other.length);
+  const isOptional = !id && !needsID(studentName());
+  const nameInput = field({
+    id: 'student',
+    label: t('exercise.fullName'),
+    value: name,
+    maxLength: roomBeside(id),
+    isRequired: true,
+    onInput: (value) => change({ name: value }),
+  });
+  const idInput = field({
+    id: 'student-id',
+    label: t('exercise.studentID'),
+    value: id,
+    maxLength: roomBeside(name),
+    isRequired: !isOptional,
+    onInput: (value) => change({ id: value }),
+  });
+  return html`<div class="student-fields">${nameInput} ${idInput}</div>
+    <p class="hint" id="name-hint">
+      ${t(isOptional ? 'exercise.studentIDOptional' : 'exercise.studentIDHint')}
+    </p>`;
+}
+
+export function nameFields(target: Assignment): TemplateResult {
+  return asksForID ? nameAndIDFields(target) : nameOrIDField(target);
 }
 
 /** Puts the question in place of whatever is open. It has the focus, so that a stray Enter does not answer it. */
@@ -78,9 +133,10 @@ export function askAgain(): void {
 
 /** Takes the place of the whole assignment, so that nothing of that student's work shows yet. */
 export function nameQuestion(target: Assignment): TemplateResult {
-  const name = nameToConfirm();
+  const text = nameToConfirm();
+  const name = nameIn(nameAndID(text)); // It may be the next student who is reading.
   const accept = (): void => {
-    workAs(name, target);
+    workAs(text, target);
     keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
     openLocation();

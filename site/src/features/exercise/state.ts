@@ -35,6 +35,7 @@ import {
   entries,
   identityFor,
   keepSettings,
+  lacksID,
   terms,
 } from './assignment.ts';
 import type { Entry } from './catalog.ts';
@@ -144,7 +145,8 @@ export const solved = computed(() => complete.value && !sawAnswers(terms, view.v
 export function variantOf(entry: Entry): Variant {
   if (!assignment) return { entry, identity: practiceIdentity(entry.exercise.id) };
   const name = studentName();
-  return { entry, identity: identityFor(claimsFor(name).length > 0 ? '' : name) };
+  const mayWork = claimsFor(name).length === 0 && !lacksID(name);
+  return { entry, identity: identityFor(mayWork ? name : '') };
 }
 
 export async function evaluate(variant: Variant, part: string): Promise<View> {

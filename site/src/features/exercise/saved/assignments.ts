@@ -1,5 +1,5 @@
 // What the browser remembers of an assignment: each student's class code and limit on attempts, the ones
-// that it had last, and the exercises that the assignment has had.
+// that it had last, whether its link asked for a student ID, and the exercises that the assignment has had.
 
 import * as storage from '../../../lib/storage.ts';
 import type { Assignment } from '../catalog.ts';
@@ -63,6 +63,14 @@ export function loadOwnAttemptLimit(
   name: string,
 ): string | undefined {
   return decodeList(storage.read(limitKey(assignment, code, name)))[0];
+}
+
+export function saveAsksForID({ id }: Assignment, asks: boolean): void {
+  remember(`exercise.asksForID:${id}`, String(asks));
+}
+
+export function loadAsksForID({ id }: Assignment): boolean {
+  return recall(`exercise.asksForID:${id}`) === 'true';
 }
 
 /** Returns the keys of the students' class codes and limits, each with its name in lowercase. */

@@ -6,6 +6,7 @@ import { practiceClass } from '../link.ts';
 import { assignmentsSeenWith, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
+import type { NameAndID } from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
@@ -55,11 +56,25 @@ export function likelyName(): string {
   return nameToConfirm() || studentName();
 }
 
+/** Returns the fields that this tab's name, or the browser's last, was typed in, if it had an ID of its own. */
+export function fieldsOf(text: string): NameAndID | undefined {
+  const [inTab, , ...tabFields] = decodeList(storage.readTab(key));
+  const [last, ...lastFields] = decodeList(storage.read(key));
+  const fieldsIf = (saved: string | undefined, [name, id]: string[]): NameAndID | undefined =>
+    saved !== undefined && sameName(saved, text) && name !== undefined && id !== undefined
+      ? { name, id }
+      : undefined;
+  // An empty text is no student's, so another tab's half-filled form does not belong to it.
+  return fieldsIf(inTab, tabFields) ?? (text ? fieldsIf(last, lastFields) : undefined);
+}
+
 /** Gives this tab a name, which is also the one that new tabs ask about. */
-export function saveName(name: string): void {
-  storage.writeTab(key, encodeList([name, String(removals().length)]));
+export function saveName(name: string, fields?: NameAndID): void {
+  const known = fields ?? (name ? fieldsOf(name) : undefined);
+  const typed = known ? [known.name, known.id] : [];
+  storage.writeTab(key, encodeList([name, String(removals().length), ...typed]));
   storage.writeTab(confirmedKey, 'true');
-  storage.write(key, encodeList([name]));
+  storage.write(key, encodeList(name ? [name, ...typed] : [name]));
 }
 
 /** Leaves this tab without a name, and without a question about it. */
