@@ -22,6 +22,14 @@ func TestLinkAsksForAStudentID(t *testing.T) {
 	p.continueAs("Ada") // who has started under the earlier link
 	p.waitForCommands("hold 0")
 
+	// She gives her ID for another assignment, and her work is still there when she comes back.
+	p.load("exercises/?assignment=only-10-bounce&studentId=1")
+	p.continueAs("Ada")
+	p.typeInto("#student-id", 0, "1815")
+	p.load(link + "#" + sampleExercise + "/bounce")
+	p.continueAs("Ada")
+	p.waitForCommands("hold 0")
+
 	p.openAssignment(link+"#"+sampleExercise+"/bounce", "Bob Roe")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
 	p.waitFor("#student-id:required:invalid")

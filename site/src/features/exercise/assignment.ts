@@ -33,9 +33,9 @@ import {
   savedClassCode,
   saveSettings,
 } from './saved/settings.ts';
-import { fieldsOf, hasEntered, likelyName, studentName } from './saved/student.ts';
-import { type NameAndID, normalizeID, splitID } from './saved/student-id.ts';
-import { nameTag } from './saved/values.ts';
+import { fieldsOf, hasEntered, likelyName, saveName, studentName } from './saved/student.ts';
+import { joinID, type NameAndID, nameIn, normalizeID, splitID } from './saved/student-id.ts';
+import { nameTag, sameName } from './saved/values.ts';
 
 /** Returns the assignments that the student has joined, with a class code or a name, or has worked on. */
 export function startedAssignments(): Assignment[] {
@@ -169,12 +169,30 @@ export function identityFor(name: string): Identity {
 
 /** Returns the name and the student ID in a text. It has no ID unless the page has asked for one. */
 export function nameAndID(text: string): NameAndID {
-  return fieldsOf(text) ?? (asksForID ? splitID(text) : { name: text, id: '' });
+  const fields = fieldsOf(text);
+  if (!fields) return asksForID ? splitID(text) : { name: text, id: '' };
+  return sameName(joinID(fields), text) ? fields : { name: fields.name, id: '' };
+}
+
+function hasStarted(name: string): boolean {
+  return hasWorkUnder(identityFor(name), assignment!.exercises);
 }
 
 /** Work that was started under an earlier link stays under its name, which selects its variants. */
 export function needsID(name: string): boolean {
-  return asksForID && !hasWorkUnder(identityFor(name), assignment!.exercises);
+  return asksForID && !hasStarted(name);
+}
+
+/**
+ * Leaves the student's ID out of their name if they started this assignment without it, and otherwise puts it back.
+ * They may have given it for another assignment since.
+ */
+export function resumeOwnWork(): void {
+  const fields = studentName() ? fieldsOf(studentName()) : undefined;
+  if (!assignment || !fields) return;
+  const [name, withID] = [nameIn(fields), joinID(fields)];
+  const resumed = hasStarted(name) && !hasStarted(withID) ? name : withID;
+  if (!sameName(resumed, studentName())) saveName(resumed, fields);
 }
 
 /** Reports whether a student has yet to give their ID before they can start. */
@@ -220,6 +238,7 @@ export function keepAssignment(): void {
   updateAddress({ resume: undefined, ...(assignment && { assignment: assignment.id }) });
   if (!assignment) return;
   rememberExercises(assignment);
+  resumeOwnWork();
   if (asksForID !== loadAsksForID(assignment)) saveAsksForID(assignment, asksForID);
   // On another computer, a student's bookmark is all that there is to go by.
   const bookmarked = loadClassCode(assignment) === undefined ? query.get('class') : undefined;

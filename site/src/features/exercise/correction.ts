@@ -15,11 +15,13 @@ import {
   classCode,
   entries,
   identityFor,
+  lacksID,
   nameAndID,
 } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { bestScore, gradePart } from './grading.ts';
 import { focusName, requireName } from './name-form.ts';
+import { hasAskedForID } from './saved/assignments.ts';
 import { hasWork, hasWorkUnder, outdatedWork, savedIdentities } from './saved/attempts.ts';
 import {
   type Correction,
@@ -28,8 +30,8 @@ import {
   saveCorrection,
   takeOver,
 } from './saved/corrections.ts';
-import { saveName, studentName } from './saved/student.ts';
-import { nameIn } from './saved/student-id.ts';
+import { fieldsOf, saveName, studentName } from './saved/student.ts';
+import { nameIn, splitID } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -53,10 +55,12 @@ async function amountOfWork(student: string): Promise<string> {
   return `${progress} · ${t('exercise.points', { n, m })}`;
 }
 
-/** Hides a classmate's ID. Under the student's own name, the ID may be the typo that they are looking for. */
+/** Hides the ID in a name that may be a classmate's. Its end is enough to tell namesakes, or a typo, apart. */
 function shownName(text: string): string {
-  const name = nameIn(nameAndID(text));
-  return sameName(name, nameIn(nameAndID(studentName()))) ? text : name;
+  if (!hasAskedForID() || sameName(text, studentName())) return text;
+  const fields = fieldsOf(text) ?? splitID(text);
+  const [name, id] = [nameIn(fields), text.slice(nameIn(fields).length).trim()];
+  return id && sameName(name, nameIn(nameAndID(studentName()))) ? `${name} …${id.slice(-2)}` : name;
 }
 
 /** Returns the name that the work under an original one goes by now. */
@@ -161,6 +165,7 @@ function loadedName(target: Assignment): Content {
 /** Without this, a student who spells their name differently would think that their work is lost. */
 function otherNames(target: Assignment): Content {
   const name = studentName();
+  if (lacksID(name)) return nothing; // With their ID, the student may well find their own work.
   const original = identityFor(name).student;
   if (original !== name) return correctedName(target, original, name);
   const names = savedIdentities(target.exercises)

@@ -4,7 +4,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { inputValue } from '../../ui/template.ts';
-import { asksForID, keepSettings, nameAndID, needsID } from './assignment.ts';
+import { asksForID, keepSettings, nameAndID, needsID, resumeOwnWork } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import {
   declineName,
@@ -15,7 +15,7 @@ import {
   studentName,
   typedName,
 } from './saved/student.ts';
-import { joinID, maxNameLength, type NameAndID, nameIn } from './saved/student-id.ts';
+import { joinID, maxNameLength, type NameAndID, nameIn, splitID } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 import { asksForName, openLocation } from './state.ts';
 
@@ -98,6 +98,7 @@ function nameAndIDFields(target: Assignment): TemplateResult {
   };
   const roomBeside = (other: string): number => Math.max(0, maxNameLength - 1 - other.length);
   const isOptional = !id && !needsID(studentName());
+  const hasNoID = isOptional && !splitID(name).id; // It may be in the name's field.
   const nameInput = field({
     id: 'student',
     label: t('exercise.fullName'),
@@ -116,7 +117,7 @@ function nameAndIDFields(target: Assignment): TemplateResult {
   });
   return html`<div class="student-fields">${nameInput} ${idInput}</div>
     <p class="hint" id="name-hint">
-      ${t(isOptional ? 'exercise.studentIDOptional' : 'exercise.studentIDHint')}
+      ${t(hasNoID ? 'exercise.studentIDOptional' : 'exercise.studentIDHint')}
     </p>`;
 }
 
@@ -137,6 +138,7 @@ export function nameQuestion(target: Assignment): TemplateResult {
   const name = nameIn(nameAndID(text)); // It may be the next student who is reading.
   const accept = (): void => {
     workAs(text, target);
+    resumeOwnWork();
     keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
     openLocation();

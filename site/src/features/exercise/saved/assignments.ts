@@ -73,6 +73,11 @@ export function loadAsksForID({ id }: Assignment): boolean {
   return recall(`exercise.asksForID:${id}`) === 'true';
 }
 
+/** Reports whether any link has asked for a student ID, so that the names in this browser may have one. */
+export function hasAskedForID(): boolean {
+  return storage.keys().some((key) => key.startsWith('exercise.asksForID:'));
+}
+
 /** Returns the keys of the students' class codes and limits, each with its name in lowercase. */
 export function ownSettings(): { key: storage.Key; name: string }[] {
   return storage.keys().flatMap((key) => {

@@ -6,7 +6,7 @@ import { practiceClass } from '../link.ts';
 import { assignmentsSeenWith, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
-import type { NameAndID } from './student-id.ts';
+import { joinID, type NameAndID, nameIn } from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
@@ -99,9 +99,11 @@ export function hasEntered(id: string): boolean {
   return storage.readTab(`exercise.entered:${id}`) !== '';
 }
 
-/** Returns a name, those that were corrected to it, and so on, in lowercase. */
+/** Returns a name with and without its ID, those that were corrected to either, and so on, in lowercase. */
 export function ownNames(name: string): string[] {
-  const names = new Set([normalizeName(name)]);
+  const fields = fieldsOf(name);
+  const spellings = fields ? [name, nameIn(fields), joinID(fields)] : [name];
+  const names = new Set(spellings.map(normalizeName));
   // The loop also visits the names that it adds.
   for (const known of names) {
     for (const correction of savedCorrections()) {
