@@ -50,7 +50,11 @@ func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 		p := newPage(t, pageOptions{
 			prefix:        prefix,
 			serviceWorker: true,
-			intercept: func(w http.ResponseWriter, _ *http.Request) bool {
+			intercept: func(w http.ResponseWriter, r *http.Request) bool {
+				if strings.HasSuffix(r.URL.Path, "/404.html") { // as some hosts do
+					http.NotFound(w, r)
+					return true
+				}
 				if code := int(status.Load()); code != 0 {
 					http.Error(w, http.StatusText(code), code)
 					return true
@@ -174,6 +178,11 @@ func TestNewDeploymentReplacesCache(t *testing.T) {
 	eval[int](p, "navigator.serviceWorker.getRegistration().then(r => r.update()).then(() => 1)")
 	p.waitForOfflineCopy()
 	require.Zero(t, fetched.Load(), "unchanged assets must be reused")
+	require.Equal(t, "new", eval[string](p, `(async () => {
+		const cache = await caches.open((await caches.keys()).find(name => name.includes(' x')));
+		await cache.put('/a/new.js', new Response('new'));
+		return (await fetch('/a/new.js')).text();
+	})()`), "the old worker must find an asset that only the new one has cached")
 	p.poll("the new cache to replace the old one", func() bool {
 		p.navigate("about:blank") // The new worker activates only while no page uses the old one.
 		p.load("about/")

@@ -22,7 +22,8 @@ func (b *builder) addServiceWorker() {
 	var urls []string
 	for name := range b.files {
 		isForCrawlers := name == PreviewFile || name == sitemapFile
-		if shortLinkPath.MatchString(name) || isForCrawlers {
+		// Some hosts send the 404 page with that status even when it is asked for, which would fail the installation.
+		if shortLinkPath.MatchString(name) || isForCrawlers || name == notFoundFile {
 			continue
 		}
 		if path.Base(name) == "index.html" {

@@ -132,6 +132,8 @@ type navItem struct {
 	Name, Path, Text string
 }
 
+const notFoundFile = "404.html"
+
 // writeNotFoundPage writes 404.html. Hosts serve it at arbitrary URLs, so unlike every other page
 // it needs absolute links.
 func (b *builder) writeNotFoundPage() error {
@@ -140,7 +142,7 @@ func (b *builder) writeNotFoundPage() error {
 		base = b.options.Address.EscapedPath()
 	}
 	p := b.newPage("", b.course.Languages[0])
-	p.file = "404.html"
+	p.file = notFoundFile
 	p.Name = "missing"
 	p.Script = b.assets.Scripts[p.Name]
 	p.Title = p.Words["missing"] + " · " + p.Words["appName"]

@@ -84,6 +84,9 @@ async function fetchInTime(request: Request): Promise<Response> {
 
 /** Returns a cached file, or a redirect to one. */
 async function offlineCopy(url: string): Promise<Response | undefined> {
+  // Until its tabs close, this worker also serves the pages of a newer version, whose files are in that one's cache.
+  // An asset's name has its hash, so every cache has the same contents under it.
+  if (url.startsWith(assetPrefix)) return caches.match(cacheKey(url));
   const cache = await caches.open(cacheName);
   const cached = await cache.match(cacheKey(url));
   if (cached) return cached;
