@@ -272,6 +272,11 @@ func TestEverySliderIsReadable(t *testing.T) {
 	}
 }
 
+const regionsOutsideTheirBox = `e2e.all('.slider-regions b').filter(name => {
+	const [text, box] = [name, name.closest('.time-slider')].map(element => element.getBoundingClientRect());
+	return text.bottom > box.bottom || text.right > box.right;
+}).map(name => name.textContent)`
+
 func (p *page) assertSliderIsReadable(name string, slider *lessonjson.Slider) {
 	p.t.Helper()
 	for i, variant := range slider.Variants {
@@ -283,6 +288,7 @@ func (p *page) assertSliderIsReadable(name string, slider *lessonjson.Slider) {
 				p.dragSlider(position)
 				assert.Empty(p.t, eval[[]string](p, "e2e.stepProblems()"),
 					"%s, %s, %s", name, variant.ID, slider.Values[position].Text)
+				assert.Empty(p.t, eval[[]string](p, regionsOutsideTheirBox), "%s, %s", name, variant.ID)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ export interface AxisSlider extends Join {
   /** The least and the greatest value. */
   from: number;
   to: number;
-  /** It can use the CSS variables --from and --to, the places of those values from its left edge. */
+  /** It can use the CSS variables --from and --to, the places of those values from its left edge, and --width. */
   content: TemplateResult;
 }
 
@@ -19,10 +19,11 @@ export function drawSlider(slider: AxisSlider, view: TimeView, layout: TimeLayou
   const rect = layout.slider!;
   const x = (value: number): string =>
     `${scaleOf(view, layout).x(view.zeroMs + value * view.unitMs) - rect.x}px`;
+  const places = { '--from': x(slider.from), '--to': x(slider.to), '--width': `${rect.width}px` };
   return html`<div
     class="time-slider ${layout.metrics.isNarrow ? 'is-narrow' : ''}"
     ${placeAt(rect, zoom)}
   >
-    <div ${cssVars({ '--from': x(slider.from), '--to': x(slider.to) })}>${slider.content}</div>
+    <div ${cssVars(places)}>${slider.content}</div>
   </div>`;
 }
