@@ -56,9 +56,12 @@ func TestNextStudentGetsNoCommands(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := openSample(t, "bounce", pageOptions{})
 			p.runCommand("hold 0")
+			p.tryCommand("relaese 0")
+			require.Contains(t, p.text(".notice"), "relaese")
 			p.typeInto(commandInput, 0, "release 0")
 
 			p.endVisit()
+			assert.Empty(t, p.text(".notice"))
 			p.continueAs("Ada")
 			p.waitForPart(sampleExercise, "bounce")
 			require.Equal(t, "release 0", p.fieldValue(commandInput), "the same student keeps it")

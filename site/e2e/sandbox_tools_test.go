@@ -5,6 +5,7 @@ package e2e
 // These tests cover the entries of the sandbox's Tools menu.
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -79,6 +80,16 @@ func TestSandboxManualScheduling(t *testing.T) {
 	p.changeRun(func() { p.clickButton(".pending-actions button", "Deliver") })
 	p.changeRun(func() { p.clickButton(".suggestion", "Let the cluster run") })
 	require.Regexp(t, `broker stop 1\ndeliver \S+\nuntil idle\n$`, p.requireMatchesNativeRun().Script)
+
+	p.tryCommand("broker stpo 0")
+	require.Contains(t, p.text(".command-output"), "stpo")
+	p.changeRun(func() { p.click("[data-action=undo]") })
+	require.False(t, p.exists(".command-output"), "Undo clears the error")
+
+	p.click(".tool-panel > button")
+	entries := eval[int](p, "controllerscopePage.ops()")
+	p.click("[data-action=play]")
+	p.waitUntil(fmt.Sprintf("controllerscopePage.ops() > %d", entries)) // The clock extends the run.
 }
 
 func TestSandboxFaultsBecomeScriptCommands(t *testing.T) {

@@ -9,23 +9,31 @@ import { closeDialog } from '../../ui/dialog.ts';
 import { inspected, searchText } from '../../views/details/selection.ts';
 import { diagram } from '../player/layout.ts';
 import { commandLine } from '../sandbox/command-line.ts';
+import { searchQuery } from '../search/query.ts';
 import { nameBeforeLoading } from './correction.ts';
 import { cancelTests } from './program.ts';
 import { likelyName } from './saved/student.ts';
 import { normalizeName } from './saved/values.ts';
-import { openLocation, view } from './state.ts';
+import { asksForName, openLocation, view } from './state.ts';
+
+/** Clears what can be read without opening any homework. An error may quote a command. */
+function hideMessages(): void {
+  notice.value = searchQuery.value = '';
+}
 
 function discardStudent(): void {
   commandLine.clear();
   cancelTests(); // Their results would save work that has just been removed.
   closeDialog();
   diagram.clear(); // It would keep its picture until the next one has loaded.
-  notice.value = searchText.value = nameBeforeLoading.value = '';
+  hideMessages();
+  searchText.value = nameBeforeLoading.value = '';
   inspected.value = undefined;
   if (view.value) openLocation();
 }
 
-/** The question about a name changes nothing yet, so a student who continues after a break loses nothing. */
+/** The question about a name discards no work yet, so a student who continues after a break loses nothing. */
 export function discardWhenStudentChanges(): void {
   computed(() => normalizeName(likelyName())).subscribe(discardStudent);
+  computed(asksForName).subscribe((asks) => asks && hideMessages());
 }

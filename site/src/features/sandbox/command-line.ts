@@ -36,7 +36,9 @@ import { Prompt, promptOutput } from './prompt.ts';
 export const reply = signal('');
 /** Says that the latest input had secrets. A notice would cover the field. */
 const secretsNote = signal('');
-for (const subject of [latestEntries, session]) {
+/** Undo changes this, and the running clock does not. */
+const latestCommand = computed(() => currentEntry.value && commandEntry(currentEntry.value));
+for (const subject of [latestEntries, latestCommand, session]) {
   subject.subscribe(() => {
     reply.value = secretsNote.value = '';
   });
@@ -98,6 +100,7 @@ async function interpret(script: string): Promise<ScriptResult> {
 }
 
 async function run(script: string): Promise<string> {
+  notice.value = ''; // It was about earlier input.
   const { succeeded, rest, note = '' } = await interpret(script);
   secretsNote.value = note;
   // A terminal prints its errors. A session that runs its own commands also reports on them.

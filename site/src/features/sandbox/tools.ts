@@ -3,7 +3,8 @@
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
-import { autoRun, canUndo, session, undo } from '../../session/session.ts';
+import { autoRun, canUndo, session, undo, working } from '../../session/session.ts';
+import { player } from '../../state/player.ts';
 import { closeButton } from '../../ui/controls.ts';
 import { openPopover } from '../../ui/popover.ts';
 import type { Content } from '../../ui/template.ts';
@@ -20,6 +21,12 @@ const openPanel = signal<'commandLine' | 'scheduler' | undefined>(undefined);
 // A new session runs automatically again, which would leave the scheduler with nothing to do.
 session.subscribe(() => {
   if (openPanel.value === 'scheduler' || session.value?.beats) openPanel.value = undefined;
+});
+
+// Manual scheduling stops the clock at the end of the run. Without the panel, Play there can only mean to end it.
+player.playing.subscribe((isPlaying) => {
+  const startsClock = isPlaying && !!session.value?.beats && player.atEnd.value && !working.value;
+  if (startsClock && openPanel.value !== 'scheduler') autoRun.value = true;
 });
 
 function showCommandLine(): void {

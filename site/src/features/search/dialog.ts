@@ -8,10 +8,9 @@ import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { recoveryButtons } from '../../ui/load-failure.ts';
 import { inputValue } from '../../ui/template.ts';
 import { type Answer, answers, loadIndex } from './answer.ts';
+import { searchQuery } from './query.ts';
 import type { Result } from './result.ts';
 
-/** What was typed, or several lines that were pasted. */
-const query = signal('');
 const answer = signal<Answer>({ status: '', results: [] });
 const selected = signal(0);
 
@@ -24,17 +23,17 @@ function show(next: Answer): void {
 }
 
 async function search(home: string, text: string): Promise<void> {
-  query.value = text;
+  searchQuery.value = text;
   show({ status: t(text.trim() ? 'shell.loading' : 'search.hint'), results: [] });
   try {
     await loadIndex(home);
     if (!text.trim()) return;
     for await (const next of answers(home, text.trim())) {
-      if (query.value !== text) return;
+      if (searchQuery.value !== text) return;
       show(next);
     }
   } catch {
-    if (query.value === text) show({ status: t('search.failed'), results: [] });
+    if (searchQuery.value === text) show({ status: t('search.failed'), results: [] });
   }
 }
 
@@ -83,7 +82,7 @@ function resultLink(result: Result, position: number): TemplateResult {
 
 function content(home: string): TemplateResult {
   const { status, results: shown } = answer.value;
-  const isPasted = query.value.includes('\n');
+  const isPasted = searchQuery.value.includes('\n');
   return html`<div class="search">
     <input
       role="combobox"
@@ -98,7 +97,7 @@ function content(home: string): TemplateResult {
       aria-expanded=${shown.length > 0}
       aria-activedescendant=${shown.length > 0 ? `search-result-${selected.value}` : nothing}
       placeholder=${t(isPasted ? 'search.pasted' : 'search.placeholder')}
-      .value=${isPasted ? '' : query.value}
+      .value=${isPasted ? '' : searchQuery.value}
       @input=${(e: Event) => search(home, inputValue(e))}
       @paste=${(e: ClipboardEvent) => takeLines(home, e, e.clipboardData?.getData('text'))}
       @beforeinput=${(e: InputEvent) => takeLines(home, e, e.data)}
@@ -121,5 +120,5 @@ function content(home: string): TemplateResult {
 export function showSearch(home: string): void {
   openDialog(t('search.title'), () => content(home));
   document.querySelector<HTMLInputElement>('.modal[open] input')!.select();
-  void search(home, query.value);
+  void search(home, searchQuery.value);
 }
