@@ -99,6 +99,25 @@ func TestMissingWASMFileIsReported(t *testing.T) {
 	require.NotContains(t, p.visibleText("body"), "404")
 }
 
+// Go exits without a response when it cannot get memory.
+func TestStoppedSimulatorStartsAgain(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{script: `const post = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (request) {
+			if (!request.args.includes('broker kill 2') || request.op !== 'act') return post.call(this, request);
+			queueMicrotask(() => this.onmessage({data: {id: request.id}}));
+		};`})
+	p.openSandbox("sandbox/")
+	p.runCommand("broker stop 1")
+	p.submitText(commandInput, "broker kill 2")
+	p.waitForText(".panic", "The simulator has stopped")
+	require.NotContains(t, p.visibleText("main"), "Running")
+	p.click("[data-action=restart]")
+	p.runCommand("broker start 1")
+	require.False(t, p.exists(".panic"))
+	require.Regexp(t, `(?s)broker stop 1.*broker start 1`, p.requireMatchesNativeRun().Script)
+}
+
 func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 	t.Parallel()
 	const response = `{"panic":{

@@ -9,7 +9,7 @@ import type { Summary as LogSummary } from '../gen/logs.ts';
 import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
 import { DownloadError } from '../lib/fetch.ts';
-import { pageLanguage } from '../lib/i18n.ts';
+import { pageLanguage, t } from '../lib/i18n.ts';
 import { scriptURLPolicy } from '../lib/trusted-types.ts';
 import type { StateDocument } from './document.ts';
 import { callOnce, type Monitor, type WorkerOptions, type WorkerResponse } from './isolated.ts';
@@ -18,6 +18,8 @@ export type * from '../gen/api.ts';
 
 export type Status =
   | { phase: 'off' | 'loading' | 'ready' }
+  // The Go program has exited, which it does without a word if it cannot get memory.
+  | { phase: 'stopped' }
   | { phase: 'failed'; reason: string }
   | { phase: 'panic'; panic: api.PanicReport };
 
@@ -69,11 +71,14 @@ export function start(workerURL: string, wasmURL: string): void {
       downloadedBytes.value = e.data.bytes;
       return;
     }
-    const call = pendingRequests.get(e.data.id);
-    pendingRequests.delete(e.data.id);
+    const { id, json, error } = e.data;
+    // A running program puts even its errors and panics in a response.
+    if (json === undefined)
+      return status.value.phase === 'loading' ? fail(error ?? 'init') : stop();
+    const call = pendingRequests.get(id);
+    pendingRequests.delete(id);
     updateBusy();
-    if (e.data.error !== undefined) call?.reject(new Error(e.data.error));
-    else call?.resolve(e.data.json ?? '{}');
+    call?.resolve(json);
   };
   send('init', workerOptions()).then(
     () => {
@@ -100,7 +105,7 @@ export function ready(): Promise<void> {
 
 /** Resolves once the simulator has loaded or failed to load. */
 export function settled(): Promise<void> {
-  return reach('ready', 'failed', 'panic');
+  return reach('ready', 'failed', 'stopped', 'panic');
 }
 
 export function restart(): void {
@@ -130,9 +135,17 @@ function fail(reason: string): void {
   status.value = { phase: 'failed', reason };
 }
 
+function stop(): void {
+  if (status.value.phase === 'failed') return;
+  worker?.terminate(); // which frees its memory
+  rejectPendingRequests(new Error(t('engine.stopped')));
+  status.value = { phase: 'stopped' };
+}
+
 function send(op: string, args: unknown): Promise<string> {
   const [target, current] = [worker, status.peek()];
   if (current.phase === 'failed') return Promise.reject(new DownloadError(current.reason));
+  if (current.phase === 'stopped') return Promise.reject(new Error(t('engine.stopped')));
   if (!target) return Promise.reject(new Error('the simulator has not been started'));
   const id = ++lastRequestID;
   return new Promise((resolve, reject) => {

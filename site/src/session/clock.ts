@@ -68,7 +68,8 @@ export function watchReader(): void {
   });
   effect(() => {
     // Heartbeats would go on without a simulator, as if the cluster were running.
-    if (engine.status.value.phase === 'failed' && player.playing.value) player.pause();
+    const isGone = ['failed', 'stopped'].includes(engine.status.value.phase);
+    if (isGone && player.playing.value) player.pause();
   });
   effect(() => {
     const [isHeld, { display }] = [held.value, player];

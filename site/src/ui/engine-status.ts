@@ -1,4 +1,4 @@
-// Loading, failure and panic messages for the simulator.
+// Loading, failure and crash messages for the simulator.
 
 import { computed } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -26,7 +26,7 @@ export function loadingStatus(message: string, percent = 0): TemplateResult {
 }
 
 function retry(): void {
-  if (notice.value === t('error.download')) notice.value = '';
+  if ([t('error.download'), t('engine.stopped')].includes(notice.value)) notice.value = '';
   engine.restart();
 }
 
@@ -58,7 +58,7 @@ export function engineStatus(waiting: boolean): Content {
 }
 
 /** Shows a simulator panic with the inputs that reproduce it. */
-export function panicCard(panic: engine.PanicReport): TemplateResult {
+function panicCard(panic: engine.PanicReport): TemplateResult {
   const report = JSON.stringify(panic, null, 1);
   return html`<section class="panic" role="alert">
     <h3>${t('engine.panic')}</h3>
@@ -71,4 +71,21 @@ export function panicCard(panic: engine.PanicReport): TemplateResult {
       ><button class="box" @click=${engine.restart}>${t('engine.retry')}</button>
     </p>
   </section>`;
+}
+
+function stoppedCard(): TemplateResult {
+  return html`<section class="panic" role="alert">
+    <h3>${t('engine.stopped')}</h3>
+    <p>${t('engine.stoppedAdvice')}</p>
+    <p class="button-row">
+      <button class="box" data-action="restart" @click=${retry}>${t('engine.restart')}</button>
+    </p>
+  </section>`;
+}
+
+/** Says that the simulator has crashed since it started, and offers to start it again. */
+export function crashCard(): TemplateResult | undefined {
+  const status = engine.status.value;
+  if (status.phase === 'panic') return panicCard(status.panic);
+  return status.phase === 'stopped' ? stoppedCard() : undefined;
 }

@@ -1,11 +1,10 @@
 // The frame around every interactive page: skip link, header and error messages.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import * as engine from '../../engine/client.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
 import { closeButton } from '../../ui/controls.ts';
-import { panicCard } from '../../ui/engine-status.ts';
+import { crashCard } from '../../ui/engine-status.ts';
 import { recoveryButtons } from '../../ui/load-failure.ts';
 import type { Content } from '../../ui/template.ts';
 import { type HeaderSlots, header } from './header.ts';
@@ -32,15 +31,14 @@ function noticeBar(): TemplateResult {
   return html`<div class="notice" role="alert">${notice.value ? content : nothing}</div>`;
 }
 
-function panicReport(): Content {
-  const status = engine.status.value;
-  if (status.phase !== 'panic') return nothing;
-  return html`<div class="panic-report">${panicCard(status.panic)}</div>`;
+function crashReport(): Content {
+  const card = crashCard();
+  return card ? html`<div class="panic-report">${card}</div>` : nothing;
 }
 
 /** Renders a page. `content` must include the main landmark and an element with the ID "stage". */
 export function pageFrame(slots: HeaderSlots, content: Content): TemplateResult {
-  return html`${skipLink()} ${header(slots)} ${content} ${noticeBar()} ${panicReport()}`;
+  return html`${skipLink()} ${header(slots)} ${content} ${noticeBar()} ${crashReport()}`;
 }
 
 export function errorPage(message: string): TemplateResult {

@@ -2,11 +2,10 @@
 
 import { computed, untracked } from '@preact/signals-core';
 import { html, nothing } from 'lit-html';
-import * as engine from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
 import { notice } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
-import { engineStatus, panicCard } from '../../ui/engine-status.ts';
+import { crashCard, engineStatus } from '../../ui/engine-status.ts';
 import type { Content } from '../../ui/template.ts';
 import { hasPendingClick } from './buttons.ts';
 
@@ -16,8 +15,9 @@ export function captionText({ title, text }: PlayerStep): string {
 
 export function caption(): Content {
   // When a run grows, a step can stay the same while its title counts seconds.
-  const [status, step] = [engine.status.value, player.steps.value[player.index.value]!];
-  if (status.phase === 'panic') return panicCard(status.panic);
+  const step = player.steps.value[player.index.value]!;
+  const crash = crashCard();
+  if (crash) return crash;
   const loading = engineStatus(hasPendingClick());
   if (loading !== nothing) return loading;
   if (notice.value) return html`<p class="error" role="alert">${notice.value}</p>`;

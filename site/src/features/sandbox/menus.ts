@@ -26,6 +26,7 @@ import { reasons } from './why.ts';
 function loading(): TemplateResult {
   const { phase } = engine.status.value;
   if (phase === 'loading') return html`${engineStatus(true)}`;
+  if (phase === 'stopped') return html`<p>${t('engine.stopped')}</p>`;
   return html`<p>${t(phase === 'failed' ? 'sandbox.unavailable' : 'shell.loading')}</p>`;
 }
 
