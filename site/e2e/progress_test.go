@@ -51,11 +51,11 @@ func TestProgressIsSharedBetweenLanguages(t *testing.T) {
 	p.waitForText(".step-position", "第 3 步")
 	require.Equal(t, "回答正确。", p.text(".answer-verdict"))
 	p.load("zh/lessons/")
-	require.Contains(t, p.visibleText(sampleCard), "第 4 步", "a step whose question was answered is read")
+	require.Contains(t, p.visibleText(sampleCard), "第 3 步", "the reader has yet to see what follows the answer")
 	require.Equal(t, 1, p.count("[data-slot=progress]:not(:empty)"))
 	p.load("lessons/")
 	p.click(resumeLink)
-	p.waitForText("#headline", builtLesson(t, sampleLesson, "en").Steps[3].Title)
+	p.waitForText("#headline", builtLesson(t, sampleLesson, "en").Steps[2].Title)
 }
 
 func TestProgressIsTheStepsThatWereRead(t *testing.T) {
@@ -68,7 +68,7 @@ func TestProgressIsTheStepsThatWereRead(t *testing.T) {
 	for i := len(steps); i >= 0; i-- {
 		p.goTo(i)
 	}
-	p.requireProgress("")
+	p.requireProgress(fmt.Sprintf("Step 1 of %d", len(steps)))
 
 	p.visitStep(sampleLesson, len(steps))
 	p.next()
@@ -122,15 +122,26 @@ func TestTheBarTheOutlineAndAnAnswerReadSteps(t *testing.T) {
 	p.requireProgress("Completed")
 }
 
-func TestSwipeAlongTheBarSkipsNoStep(t *testing.T) {
+// The rules for the reader's place are tested in reading.test.ts.
+func TestALinkAndADragAreJumps(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	p.useTouchScreen(phone)
 	p.visit(sampleLessonPath)
 	p.next() // On a phone, the first step has no bar.
+	second := p.text("#headline")
+	p.openAnchor(builtLesson(t, sampleLesson, "en").Steps[2].ID)
+	p.load("lessons/")
+	p.click(resumeLink)
+	p.waitForText("#headline", second)
+
 	track := p.bounds(".timeline-track")
 	p.swipe(".timeline-track", 0.02, float64(phone.width)-track.Left-8, 0)
-	p.requireProgress("Completed")
+	p.requireProgress("At the summary")
+	p.click(resumeLink)
+	p.waitFor("#headline")
+	p.openAnchor("summary")
+	require.Contains(t, p.text(unreadLink), second)
 }
 
 func TestMarkAsCompleted(t *testing.T) {
@@ -214,7 +225,7 @@ func TestStartOverAsksAndThenClearsTheLesson(t *testing.T) {
 	p.click(".lesson-outline " + startOverButton)
 	p.click("[data-action=confirm]")
 	p.waitForText("#headline", "Title 1")
-	p.goTo(choiceStep - 1)
+	p.openAnchor("step3")
 	require.True(t, p.exists("button.answer-option"), "the question must be open again")
 	p.requireProgress("")
 }

@@ -70,7 +70,9 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	t.Parallel()
 	p := openFixture(t, choiceStep, pageOptions{script: "e2e.captureExports()"})
 	p.click(".answer-option[value=b]")
-	p.visit(strings.TrimPrefix(p.copyFromShareDialog("Copy link with answers hidden"), p.base))
+	// The tab has the lesson already, so only the fragment changes.
+	p.execute("location.href = " + quote(p.copyFromShareDialog("Copy link with answers hidden")))
+	p.waitFor("[data-action=skip]")
 	require.Equal(t, "#s=step3&h=1", eval[string](p, "location.hash"))
 	require.False(t, p.exists(".answer-feedback"))
 	p.click(".answer-option[value=a]")

@@ -10,7 +10,7 @@ import { signal } from '@preact/signals-core';
 export type Key =
   | 'theme' // ui/theme.ts
   | 'characterKeys' // features/keyboard/character-keys.ts
-  | 'places' // state/places.ts; only earlier releases write it
+  | 'places' // state/furthest-steps.ts; only earlier releases write it
   | (
       | 'reading'
       | 'passed'

@@ -5,12 +5,12 @@ import { initStaticPage } from '../app/static-page.ts';
 import { initProgressFileButtons } from '../features/progress-file/buttons.ts';
 import { mainPaths, showProgress } from '../features/route/resume.ts';
 import { isAvailable } from '../lib/storage.ts';
-import { migratePlaces, savedPath } from '../state/progress.ts';
+import { migrateFurthestSteps, savedPath } from '../state/progress.ts';
 
 initStaticPage();
 
 if (isAvailable()) {
-  migratePlaces(mainPaths); // This page knows every lesson's steps, and exports what is stored.
+  migrateFurthestSteps(mainPaths); // This page knows every lesson's steps, and exports what is stored.
   effect(() => showProgress(savedPath() ?? 'full'));
   initProgressFileButtons(mainPaths);
 }

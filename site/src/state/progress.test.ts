@@ -4,13 +4,15 @@ import * as storage from '../lib/storage.ts';
 import { useBrowser } from '../testing/storage.ts';
 import {
   clearLesson,
-  firstUnread,
   markPassed,
   markRead,
-  migratePlaces,
+  mergeProgress,
+  migrateFurthestSteps,
+  placeIn,
   saveAnswer,
   savedAnswers,
   savedProgress,
+  savePlace,
 } from './progress.ts';
 
 const steps = ['a', 'b', 'c'];
@@ -19,13 +21,14 @@ function read(lesson: string, ids: string): void {
   for (const id of ids) markRead(lesson, steps, id);
 }
 
-/** Returns the first unread step of a lesson that now has the given steps. */
+/** Returns where a lesson that now has the given steps opens. Without a place, that is its first unread step. */
 function unread(lesson: string, now = steps): string {
-  return now[firstUnread(now, savedProgress({ [lesson]: now }).lessons[lesson])] ?? 'none';
+  const progress = savedProgress({ [lesson]: now }).lessons[lesson];
+  return progress?.completed ? 'none' : placeIn(now, progress).step;
 }
 
-/** Saves a place as earlier releases do. */
-function savePlace(lesson: string, place: object): void {
+/** Saves the furthest step as the first releases do. */
+function saveFurthest(lesson: string, place: object): void {
   storage.write('places', JSON.stringify({ last: lesson, at: { [lesson]: place } }));
 }
 
@@ -38,21 +41,33 @@ test('only a lesson that is not completed has to catch up on a new step', () => 
   assert.deepEqual([unread('done', edited), unread('begun', edited)], ['none', 'new']);
 });
 
-test('Continue moves to a lesson only when its first unread step moves on', () => {
-  const lastAfter = (lesson: string, ids: string): string => {
-    read(lesson, ids);
-    return savedProgress({}).last;
-  };
-  assert.equal(lastAfter('other', 'b'), '');
-  assert.equal(lastAfter('done', 'abc'), 'done');
-  assert.equal(lastAfter('begun', 'a'), 'begun');
-  assert.equal(lastAfter('other', 'b'), 'begun');
-  assert.equal(lastAfter('done', 'ab'), 'begun');
-  assert.equal(lastAfter('other', 'c'), 'begun');
-  assert.equal(lastAfter('new', 'a'), 'new');
-  assert.equal(lastAfter('begun', 'a'), 'new');
-  assert.equal(lastAfter('other', 'a'), 'other');
+test('a place whose step is gone gives way to the first unread step', () => {
+  read('x', 'a');
+  savePlace('x', steps, { step: 'c' });
+  assert.deepEqual([unread('x'), unread('x', ['a', 'b'])], ['c', 'b']);
 });
+
+for (const [name, one, other, want] of [
+  ['two places', { read: [], at: { step: 'b' } }, { read: [], at: { step: 'summary' } }, 'summary'],
+  ['a place and fewer steps', { read: [], at: { step: 'c' } }, { read: ['a'] }, 'c'],
+  ['a place and more steps', { read: [], at: { step: 'b' } }, { read: ['a', 'b'] }, 'c'],
+] as const) {
+  test(`an import keeps the further of ${name}`, () => {
+    const stored = (x: object): string => JSON.stringify({ last: 'x', lessons: { x } });
+    for (const [here, inFile] of [
+      [one, other],
+      [other, one],
+    ] as const) {
+      storage.write('reading', stored(here));
+      const file = {
+        keys: () => [],
+        read: (key: string) => (key === 'reading' ? stored(inFile) : ''),
+      };
+      mergeProgress(file, { x: steps });
+      assert.equal(unread('x'), want);
+    }
+  });
+}
 
 for (const [name, place, want] of [
   ['the last step', { step: 'c', n: 3, of: 3, completed: false }, 'c'],
@@ -63,32 +78,35 @@ for (const [name, place, want] of [
   ['the last step, in the first release', { step: 'c', n: 3, of: 3 }, 'none'],
 ] as const) {
   test(`the first unread step after a place at ${name}`, () => {
-    savePlace('x', place);
+    saveFurthest('x', place);
     assert.equal(unread('x'), want);
   });
 }
 
 test('a place adds to the steps that were read, and removes none', () => {
   read('x', 'b');
-  savePlace('x', { step: 'b', n: 2, of: 3, completed: false });
+  saveFurthest('x', { step: 'b', n: 2, of: 3, completed: false });
   assert.equal(unread('x'), 'c');
   read('x', 'c');
   assert.equal(unread('x', ['new', ...steps]), 'none');
 });
 
 test('a place outlasts the old store until a page knows the steps of its lesson', () => {
-  savePlace('x', { step: 'c', n: 3, of: 3, completed: false });
+  saveFurthest('x', { step: 'c', n: 3, of: 3, completed: false });
   read('y', 'a');
   assert.deepEqual([storage.keys(), unread('x')], [['reading'], 'c']);
-  migratePlaces({ x: steps });
-  assert.deepEqual(savedProgress({}).lessons.x, { read: ['a', 'b'], completed: false });
+  migrateFurthestSteps({ x: steps });
+  assert.deepEqual(JSON.parse(storage.read('reading')).lessons.x, {
+    read: ['a', 'b'],
+    completed: false,
+  });
 });
 
 test('the old store stays if the browser has no room for the new one', () => {
   const browser = useBrowser();
-  savePlace('x', { step: 'c', n: 3, of: 3, completed: false });
+  saveFurthest('x', { step: 'c', n: 3, of: 3, completed: false });
   browser.leaveRoom(0);
-  migratePlaces({ x: steps });
+  migrateFurthestSteps({ x: steps });
   assert.deepEqual(Object.keys(browser), ['controllerscope.places']);
   browser.leaveRoom(Infinity);
   read('y', 'a');
@@ -100,7 +118,7 @@ test("starting over clears one lesson's steps, place and answers", () => {
     read(lesson, 'abc');
     saveAnswer(lesson, 'a', 'yes');
   }
-  savePlace('x', { step: 'summary', n: 3, of: 3, completed: true });
+  saveFurthest('x', { step: 'summary', n: 3, of: 3, completed: true });
   markPassed('x');
   clearLesson('x');
   assert.deepEqual([unread('x'), unread('y')], ['a', 'none']);

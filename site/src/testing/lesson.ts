@@ -3,6 +3,7 @@
 import { trackSteps } from '../features/lesson/reading.ts';
 import type { Lesson, Step } from '../gen/lesson.ts';
 import { currentLesson, goToAnchor, type LessonEntry, openLesson } from '../state/lesson.ts';
+import { moveBy } from '../state/move.ts';
 import { player } from '../state/player.ts';
 
 export const mainPath = ['a', 'b', 'c', 'd'];
@@ -38,4 +39,15 @@ export function followLink(id: string, anchor: string): void {
 /** Jumps within the open lesson, as its timeline does. */
 export function jumpTo(anchor: string): void {
   player.goTo(anchors.indexOf(anchor));
+}
+
+/** Drags along the timeline, which shows each step on the way. */
+export function dragTo(anchor: string): void {
+  const to = anchors.indexOf(anchor);
+  for (let i = player.index.value + 1; i <= to; i++) moveBy('drag', () => player.goTo(i));
+}
+
+/** Follows a link to the lesson that is open, such as a search result. */
+export function followLinkInPage(anchor: string): void {
+  moveBy('link', () => goToAnchor(anchor));
 }

@@ -1,6 +1,9 @@
-// The steps that were read in a lesson. A step on the main path is read when the reader answers its question
-// or goes from it to the next one. This watches the step on screen, so it makes no difference which control
-// changed it.
+// Records two facts about the open lesson: the steps that were read, which decide whether it is completed, and the
+// reader's place, which its card and Continue open. This watches the step on screen, so it makes no difference which
+// control changed it.
+//
+// A step on the main path is read when the reader answers its question or goes from it to the next one. The place is
+// the step on screen after their last move or answer, unless they may only be looking something up.
 
 import { effect, untracked } from '@preact/signals-core';
 import type { Lesson, Step } from '../../gen/lesson.ts';
@@ -10,18 +13,53 @@ import {
   lessonEntry,
   mainPathLength,
 } from '../../state/lesson.ts';
+import { currentMove } from '../../state/move.ts';
 import { presenterMode } from '../../state/presenter.ts';
-import { markRead, savedProgress } from '../../state/progress.ts';
+import { markRead, type Place, placeIn, savedProgress, savePlace } from '../../state/progress.ts';
 
 export function mainPathOf(lesson: Lesson): string[] {
   return lesson.steps.slice(0, mainPathLength(lesson)).map(({ id }) => id);
 }
 
 /** Records a step of the open lesson as read, if it is on the main path and no audience is watching. */
-export function markStepRead(id: string): void {
+function markStepRead(id: string): void {
   const lesson = currentLesson.value!;
   const steps = mainPathOf(lesson);
   if (!presenterMode.value && steps.includes(id)) markRead(lesson.id, steps, id);
+}
+
+/** Someone who arrives anywhere but at their place is reading on once they have taken this many steps forward. */
+const stepsOfLookup = 2;
+
+/** How many more steps forward the reader must take before their moves save the place. */
+let stepsUntilReading = 0;
+
+function placeOf(lesson: Lesson, { anchor, step }: LessonEntry): Place {
+  const steps = mainPathOf(lesson);
+  if (anchor === 'summary' || steps.includes(anchor)) return { step: anchor };
+  const origin = step.origin ? lesson.steps[step.origin - 1]!.id : '';
+  return { step: steps.includes(origin) ? origin : 'summary', aside: anchor };
+}
+
+function savePlaceOnScreen(): void {
+  const [lesson, entry] = [currentLesson.value!, lessonEntry.value];
+  if (entry && !presenterMode.value)
+    savePlace(lesson.id, mainPathOf(lesson), placeOf(lesson, entry));
+}
+
+/** Notes that the reader has been taken to a step, as by a link, which saves nothing. */
+function arriveAt({ anchor }: LessonEntry): void {
+  const lesson = currentLesson.value!;
+  const steps = mainPathOf(lesson);
+  const { step, aside } = placeIn(steps, savedProgress({ [lesson.id]: steps }).lessons[lesson.id]);
+  stepsUntilReading = anchor === (aside ?? step) ? 0 : stepsOfLookup;
+}
+
+/** Records that the reader has answered a step's question. */
+export function recordAnswer(id: string): void {
+  stepsUntilReading = 0;
+  savePlaceOnScreen();
+  markStepRead(id);
 }
 
 /** Records every step as read. Reports whether the browser has stored that. */
@@ -34,20 +72,29 @@ export function markCompleted(lesson: Lesson): boolean {
 function follows(lesson: Lesson, from: LessonEntry, to: LessonEntry): boolean {
   const path = [...mainPathOf(lesson), 'summary'];
   return (
-    to.anchor === path[path.indexOf(from.anchor) + 1] ||
+    (path.includes(from.anchor) && to.anchor === path[path.indexOf(from.anchor) + 1]) ||
     !!from.step.action?.buttons.some(({ next }) => lesson.steps[next - 1]?.id === to.anchor)
   );
 }
 
-/** Records the reader's steps, until the returned function is called. */
+function recordMove(from: LessonEntry, to: LessonEntry): void {
+  const isStepForward = currentMove() === 'control' && follows(currentLesson.value!, from, to);
+  if (isStepForward) stepsUntilReading--;
+  if (stepsUntilReading <= 0) savePlaceOnScreen();
+  if (isStepForward) markStepRead(from.anchor);
+}
+
+/** Records the reader's moves, until the returned function is called. */
 export function trackSteps(): () => void {
   let previous: LessonEntry | undefined;
   return effect(() => {
     const [from, to] = [previous, lessonEntry.value];
-    if (!to) return; // A detour does not leave its step.
+    if (!to || to === from) return; // A detour does not leave its step.
     previous = to;
     untracked(() => {
-      if (from && follows(currentLesson.value!, from, to)) markStepRead(from.anchor);
+      // A presenter's moves are for the audience, so where they end is no more their place than a link's step is.
+      if (!from || currentMove() === 'link' || presenterMode.value) arriveAt(to);
+      else recordMove(from, to);
     });
   });
 }

@@ -8,7 +8,7 @@ import { lessonEntry } from '../../state/lesson.ts';
 import { player } from '../../state/player.ts';
 import { type CopyAction, openShareDialog } from '../share/dialog.ts';
 import { encodeRunLink } from '../share/run-link.ts';
-import { stepFragment } from './location.ts';
+import { stepFragment, unansweredFragment } from './location.ts';
 import { mayShareDetour } from './try-it.ts';
 
 const pageURL = location.origin + location.pathname;
@@ -34,7 +34,7 @@ function detourLinks(): CopyAction[] {
 function stepLinks(lesson: Lesson): CopyAction[] {
   return [
     { label: t('share.copyLink'), text: () => pageURL + stepFragment(false) },
-    { label: t('share.copyHidden'), text: () => pageURL + stepFragment(true) },
+    { label: t('share.copyHidden'), text: () => pageURL + unansweredFragment() },
     { label: t('share.copyEmbed'), text: () => embedCode(lesson.title) },
   ];
 }

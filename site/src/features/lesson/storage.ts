@@ -11,7 +11,7 @@ import { presenterMode } from '../../state/presenter.ts';
 import { saveAnswer, savedAnswers } from '../../state/progress.ts';
 import { fitsStep, isCorrectIn } from './answers.ts';
 import { linkHidesAnswers } from './link.ts';
-import { markStepRead, trackSteps, unreadSteps } from './reading.ts';
+import { recordAnswer, trackSteps, unreadSteps } from './reading.ts';
 
 /** Reports whether the page shows the reader's saved progress. A presenter's is not for the audience. */
 export function showsProgress(): boolean {
@@ -55,7 +55,7 @@ export function setAnswer(step: Step, answer: string): void {
   const lesson = currentLesson.value!;
   const isSaved = answersSavedIn(lesson)[step.id] || saveAnswer(lesson.id, step.id, answer);
   if (!isSaved) notice.value = t('error.storage');
-  markStepRead(step.id);
+  recordAnswer(step.id);
 }
 
 export function score(lesson: Lesson): { right: number; wrong: number } {

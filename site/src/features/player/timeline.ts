@@ -6,6 +6,7 @@ import { live } from 'lit-html/directives/live.js';
 import type { Player, PlayerStep } from '../../engine/player.ts';
 import type { Span, Status } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
+import { moveBy } from '../../state/move.ts';
 import { isPhone } from '../../state/viewport.ts';
 import { dragListener } from '../../ui/drag.ts';
 import { classNames, cssVars, inputValue } from '../../ui/template.ts';
@@ -18,9 +19,6 @@ const growthWidth = 8 * stepWidth;
 
 /** Up to this share of the track, a label fits after the playhead. */
 const lastRoomAhead = { phone: 0.6, wider: 0.8 };
-
-/** The step under the pointer when it was pressed, or when it last picked one. */
-let draggedFrom = 0;
 
 type Row = 'controller' | 'writes';
 
@@ -78,17 +76,6 @@ function describe(step: PlayerStep | undefined, rows: Row[]): string {
   return [step?.title, ...statuses].join('. ');
 }
 
-/**
- * Visits the steps that a drag has crossed between two of its events, if they count as progress. On a phone, a
- * mark is narrower than the shortest drag, so even a slow one would skip some.
- */
-function passOver(player: Player, from: number, to: number): void {
-  for (let i = from; i < to; i++) {
-    const counts = player.steps.value[i]?.isRead?.() !== undefined;
-    if (counts && i !== player.index.value) player.goTo(i);
-  }
-}
-
 /** The pointer picks a step by its position. A hidden native slider serves the keyboard. */
 export function timeline(player: Player): TemplateResult {
   const [steps, index, timeMs] = [player.steps.value, player.index.value, player.timeMs.value];
@@ -112,14 +99,9 @@ export function timeline(player: Player): TemplateResult {
   };
   const drag = dragListener((e) => {
     const i = stepAt(e);
-    if (e.type === 'pointermove') passOver(player, draggedFrom, i);
-    draggedFrom = i;
-    if (e.type !== 'pointermove' || i !== player.index.value) player.goTo(i);
+    if (e.type !== 'pointermove') player.goTo(i);
+    else if (i !== player.index.value) moveBy('drag', () => player.goTo(i));
   });
-  const press = (e: PointerEvent): void => {
-    draggedFrom = stepAt(e);
-    drag(e);
-  };
   const move = (e: PointerEvent): void => {
     const [track, i] = [e.currentTarget as HTMLElement, stepAt(e)];
     // The rows of a later step would give away what happens.
@@ -146,7 +128,7 @@ export function timeline(player: Player): TemplateResult {
       class="timeline-track"
       ?data-room-ahead=${playhead < lastRoomAhead[isPhone() ? 'phone' : 'wider']}
       ${cssVars({ '--playhead': playhead })}
-      @pointerdown=${press}
+      @pointerdown=${drag}
       @pointermove=${move}
       @click=${drag}
       @mousedown=${(e: Event) => e.preventDefault()}

@@ -9,9 +9,17 @@ import {
   saveAnswer,
   savedAnswers,
   savedProgress,
+  savePlace,
 } from '../../state/progress.ts';
 import { entry, variantOf } from '../../testing/attempts.ts';
-import { anchors, followLink, jumpTo, mainPath as steps } from '../../testing/lesson.ts';
+import {
+  anchors,
+  dragTo,
+  followLink,
+  followLinkInPage,
+  jumpTo,
+  mainPath as steps,
+} from '../../testing/lesson.ts';
 import { MemoryStorage, useBrowser, useTab } from '../../testing/storage.ts';
 import { loadWork, saveEdit } from '../exercise/saved/attempts.ts';
 import { identityOf, saveCorrection } from '../exercise/saved/corrections.ts';
@@ -60,6 +68,7 @@ test("an import takes the union of the steps, and keeps this browser's answers",
   });
   read('one', 'ab');
   read('two', 'ab');
+  savePlace('two', steps, { step: 'c' });
   saveAnswer('x', 'both', 'here');
   markPassed('here');
   await importText(file);
@@ -67,7 +76,7 @@ test("an import takes the union of the steps, and keeps this browser's answers",
   const progress = savedProgress({ one: [...steps, 'new'] });
   assert.deepEqual(progress.lessons, {
     one: { read: steps, completed: true },
-    two: { read: ['a', 'b', 'd'], completed: false },
+    two: { read: ['a', 'b', 'd'], completed: false, at: { step: 'c' } },
     'of another course': { read: steps, completed: true },
   });
   assert.equal(progress.last, 'two');
@@ -193,7 +202,9 @@ test('no sequence of links, searches, jumps and imports completes a lesson witho
     const moves: Record<string, () => unknown> = {
       'link or search': () => followLink(pick(lessons), pick(anchors)),
       jump: () => jump(pick(anchors)),
-      drag: () => anchors.slice(0, pick([2, 4, 5])).forEach(jump),
+      'link in the page': () => followLinkInPage(pick(anchors)),
+      drag: () => dragTo(pick(anchors)),
+      'each mark': () => anchors.slice(0, pick([2, 4, 5])).forEach(jump),
       back: () => player.back(),
       next: () => {
         steppedFrom.add(`${currentLesson.value!.id} ${lessonEntry.value!.anchor}`);
@@ -226,7 +237,6 @@ test('moving through every step in order, by any mix of controls, completes the 
     playback: () => player.advance(),
     bar: jumpTo,
     outline: (to) => goToEntry(anchors.indexOf(to)),
-    'link in the page': goToAnchor,
     action: (to) => {
       if (to === 'c') goToAnchor('alternative');
       player.next();
@@ -257,9 +267,14 @@ test('moving through every step in order, by any mix of controls, completes the 
       controls[control]!(anchors[i + 1]!);
       await interruptions[interruption]!(anchors[i + 1]!);
       const { last, lessons: saved } = savedProgress(paths);
+      const want = {
+        read: steps.slice(0, i + 1),
+        completed: step === steps.at(-1),
+        at: { step: anchors[i + 1] },
+      };
       assert.deepEqual(
         [last, saved.one],
-        ['one', { read: steps.slice(0, i + 1), completed: step === steps.at(-1) }],
+        ['one', want],
         `after ${used.join(', ')}, with seed ${seed}`,
       );
     }

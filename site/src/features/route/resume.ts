@@ -2,10 +2,11 @@
 
 import { interpolate } from '../../lib/i18n.ts';
 import {
-  firstUnread,
   type MainPaths,
   type Path,
   type Progress,
+  placeIn,
+  placeIndex,
   savedProgress,
 } from '../../state/progress.ts';
 import { slot } from '../../ui/slot.ts';
@@ -21,13 +22,17 @@ function describe(id: string, { lessons, passed }: Progress): string {
   if (passed.includes(id)) return labels.passed!;
   if (!lesson) return '';
   if (lesson.completed) return labels.finished!;
-  return interpolate(labels.position!, { n: firstUnread(steps, lesson) + 1, of: steps.length });
+  const index = placeIndex(steps, lesson);
+  if (index === steps.length) return labels.atSummary!;
+  return interpolate(labels.position!, { n: index + 1, of: steps.length });
 }
 
-/** A lesson opens at its first unread step, or at its start once it is completed. */
+/** A lesson opens at the reader's place, or at its start once it is completed. */
 function resumeFragment(id: string, { lessons }: Progress): string {
   const [steps, lesson] = [mainPaths[id]!, lessons[id]];
-  return lesson && !lesson.completed ? `s=${steps[firstUnread(steps, lesson)]}` : '';
+  if (!lesson || lesson.completed) return '';
+  const { step, aside } = placeIn(steps, lesson);
+  return `s=${aside ?? step}`;
 }
 
 /** Updates the page. Following the link makes `path` the reader's choice. */

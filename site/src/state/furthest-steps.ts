@@ -1,37 +1,39 @@
-// Reads the progress that releases up to 724556e8 saved: a place in each lesson, which is the furthest
-// step that the reader had reached.
+// Reads the progress that releases up to 724556e8 saved, under the key "places": the furthest step
+// that the reader had reached in each lesson.
 //
-// Only a page that knows a lesson's steps can tell which came before its place. Until one does,
-// progress.ts keeps the place with the lesson's other progress.
+// Only a page that knows a lesson's steps can tell which came before that one. Until one does,
+// progress.ts keeps it with the lesson's other progress.
 
 import { parseJSONObject } from '../lib/json.ts';
 
-export interface Place {
+export interface FurthestStep {
   /** The step's ID, which outlasts a reordering. */
   step: string;
   /** The step's number, from 1. */
   n: number;
 }
 
-interface Places {
+interface FurthestSteps {
   /** The ID of the lesson that the reader worked on last. */
   last: string;
-  lessons: Record<string, { read: []; completed: boolean; place: Place }>;
+  lessons: Record<string, { read: []; completed: boolean; place: FurthestStep }>;
 }
 
 function asCount(value: unknown): number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : 0;
 }
 
-export function asPlace(saved: Partial<Place> | null | undefined): Place | undefined {
+export function asFurthestStep(
+  saved: Partial<FurthestStep> | null | undefined,
+): FurthestStep | undefined {
   return typeof saved?.step === 'string' ? { step: saved.step, n: asCount(saved.n) } : undefined;
 }
 
-export function parsePlaces(text: string): Places {
+export function parseFurthestSteps(text: string): FurthestSteps {
   const saved = parseJSONObject(text) ?? {};
-  const lessons: Places['lessons'] = {};
+  const lessons: FurthestSteps['lessons'] = {};
   for (const [id, lesson] of Object.entries(saved.at ?? {})) {
-    const place = asPlace(lesson);
+    const place = asFurthestStep(lesson);
     if (!place) continue;
     // The first release saved a completed lesson as one whose last step was reached.
     lessons[id] = { read: [], completed: lesson.completed ?? place.n >= asCount(lesson.of), place };
@@ -40,7 +42,7 @@ export function parsePlaces(text: string): Places {
 }
 
 /** Returns the main-path steps before the saved step. If that step was removed, its saved number is used instead. */
-export function stepsBefore({ step, n }: Place, steps: string[]): string[] {
+export function stepsBefore({ step, n }: FurthestStep, steps: string[]): string[] {
   const index = steps.includes(step) ? steps.indexOf(step) : Math.min(n, steps.length) - 1;
   return steps.slice(0, Math.max(0, index));
 }
