@@ -68,7 +68,7 @@ func TestProgressIsTheStepsThatWereRead(t *testing.T) {
 	for i := len(steps); i >= 0; i-- {
 		p.goTo(i)
 	}
-	p.requireProgress(fmt.Sprintf("Step 1 of %d", len(steps)))
+	p.requireProgress("")
 
 	p.visitStep(sampleLesson, len(steps))
 	p.next()

@@ -10,6 +10,7 @@ import type { Lesson, Step } from '../../gen/lesson.ts';
 import {
   currentLesson,
   type LessonEntry,
+  lessonEntries,
   lessonEntry,
   mainPathLength,
 } from '../../state/lesson.ts';
@@ -47,12 +48,16 @@ function savePlaceOnScreen(): void {
     savePlace(lesson.id, mainPathOf(lesson), placeOf(lesson, entry));
 }
 
-/** Notes that the reader has been taken to a step, as by a link, which saves nothing. */
-function arriveAt({ anchor }: LessonEntry): void {
+function isAtPlace({ anchor }: LessonEntry): boolean {
   const lesson = currentLesson.value!;
   const steps = mainPathOf(lesson);
   const { step, aside } = placeIn(steps, savedProgress({ [lesson.id]: steps }).lessons[lesson.id]);
-  stepsUntilReading = anchor === (aside ?? step) ? 0 : stepsOfLookup;
+  return anchor === (aside ?? step);
+}
+
+/** Notes that the reader has come to a step without reading up to it, as by a link. That saves nothing. */
+function arriveAt(entry: LessonEntry): void {
+  stepsUntilReading = isAtPlace(entry) ? 0 : stepsOfLookup;
 }
 
 /** Records that the reader has answered a step's question. */
@@ -77,10 +82,28 @@ function follows(lesson: Lesson, from: LessonEntry, to: LessonEntry): boolean {
   );
 }
 
+/**
+ * Reports whether a jump leads back, or past the main path, as to check an earlier step or to peek at the summary.
+ * A jump ahead on the main path skips steps instead, and Back goes only one step.
+ */
+function isLookup(lesson: Lesson, from: LessonEntry, to: LessonEntry): boolean {
+  const entries = lessonEntries.value;
+  const distance = entries.indexOf(to) - entries.indexOf(from);
+  const isJump = entries.includes(from) && Math.abs(distance) > 1;
+  return isJump && (distance < 0 || !mainPathOf(lesson).includes(to.anchor));
+}
+
 function recordMove(from: LessonEntry, to: LessonEntry): void {
-  const isStepForward = currentMove() === 'control' && follows(currentLesson.value!, from, to);
+  const lesson = currentLesson.value!;
+  const isControl = currentMove() === 'control';
+  const isStepForward = isControl && follows(lesson, from, to);
+  if (isControl && !isStepForward && isLookup(lesson, from, to)) {
+    arriveAt(to);
+    return;
+  }
   if (isStepForward) stepsUntilReading--;
   if (stepsUntilReading <= 0) savePlaceOnScreen();
+  else if (isAtPlace(to)) stepsUntilReading = 0;
   if (isStepForward) markStepRead(from.anchor);
 }
 
