@@ -48,7 +48,9 @@ func TestEarlierOutputMovesAsideWhole(t *testing.T) {
 	assert.Equal(t, filepath.Join(dir, "previous/1"), write("ada"))
 	require.NoError(t, os.Rename(filepath.Join(dir, "previous/1"), filepath.Join(dir, "previous/9")))
 	assert.Equal(t, filepath.Join(dir, "previous/10"), write("bob"))
-	reportOn := func(student string) string { return generatorTag + string(checksumTag(gradebookFile, []byte(student))) }
+	reportOn := func(student string) string {
+		return generatorTag + string(checksumTag(gradebookFile, []byte(student)))
+	}
 	assert.Equal(t, map[string]string{
 		"notes.txt": "mine", reportFile: reportOn("bob"), gradebookFile: "bob", "feedback/bob": "",
 

@@ -42,7 +42,8 @@ func TestNamesDecideIfTheClassTypesAnotherKindOfID(t *testing.T) {
 	} {
 		files := []lms.File{submit(t, "Ada "+ids[0]), submit(t, "Bob "+ids[1]), submit(t, "Eve "+ids[2])}
 		results := grade(t, testOptions(t, roster), files...)
-		assert.Regexp(t, `matched by name\.\s+3 of 3 students have a score in the gradebook, 0 problems`, printed(results))
+		assert.Regexp(t, `matched by name\.\s+3 of 3 students have a score in the gradebook, 0 problems`,
+			printed(results))
 		assert.Contains(t, printed(grade(t, testOptions(t, roster), files[:2]...)), "0 of 3 students")
 	}
 
