@@ -97,6 +97,22 @@ func TestLeaderThatZooKeeperHasDropped(t *testing.T) {
 		"expect not writes[orders-0].ok and writes[orders-0].outages = 1")
 }
 
+// Broker 1 has shrunk the ISR to itself before it lost ZooKeeper, and broker 2 is elected from outside it. Both are
+// below the minimum, but the clients that ask broker 1 do not find the leader that ZooKeeper names.
+func TestStaleLeaderBelowTheMinimumIsNotServing(t *testing.T) {
+	run := record(t, `topic create t [1,2] config min.insync.replicas=2 unclean.leader.election.enable=true
+run
+broker kill 2
+run
+zk cut 1
+clock 25s
+start 2
+clock 5s`)
+	got := availability.Measure(run).At("t-0", len(run.Events)-1)
+	assert.False(t, got.Writable)
+	assert.Equal(t, []any{2, availability.MinISR, "1", "2"}, []any{got.Broker, got.Reason, got.StaleLeader, got.Serving})
+}
+
 func TestDeletedPartition(t *testing.T) {
 	run := record(t, "topic delete orders\nrun")
 	history := availability.Measure(run)

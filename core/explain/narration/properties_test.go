@@ -145,8 +145,8 @@ func TestRulesDeclareWhatTheirTextStates(t *testing.T) {
 		}
 	}
 	forRandomRuns(t, check)
-	for _, input := range testsize.Sample(inputs) {
-		check(t, record(t, scenario.Inputs{Script: readInput(t, input.name)}))
+	for _, input := range testsize.Sample(readInputs(t)) {
+		check(t, record(t, input.inputs()))
 	}
 	for _, example := range testsize.Sample(examples) {
 		check(t, simulate(t, example.setup, example.script))

@@ -78,9 +78,9 @@ func TestPrintedCountsAreTotals(t *testing.T) {
 			t.Errorf("%s\n%s", falsehood, run.Inputs().Script)
 		}
 	}
-	for _, input := range inputs {
+	for _, input := range readInputs(t) {
 		t.Run(input.name, func(t *testing.T) {
-			run := start(t, scenario.Inputs{Script: readInput(t, input.name)}, nil).run
+			run := start(t, input.inputs(), nil).run
 			require.NoError(t, run.Finish())
 			check(t, run)
 		})

@@ -55,8 +55,8 @@ func TestNarrationIsTrue(t *testing.T) {
 	testsize.SkipIfQuick(t, "checks the narration of random scripts")
 	scripts := testsize.Pick[uint64](20, 20, 2000)
 	checked := map[*claim]int{}
-	for _, input := range inputs {
-		t.Run(input.name, func(t *testing.T) { verify(t, scenario.Inputs{Script: readInput(t, input.name)}, checked) })
+	for _, input := range readInputs(t) {
+		t.Run(input.name, func(t *testing.T) { verify(t, input.inputs(), checked) })
 	}
 	for _, example := range examples {
 		script := strings.ReplaceAll(example.setup+"\n"+example.script, ";", "\n")

@@ -55,9 +55,9 @@ var writeClaims = []struct {
 func TestClaimsAboutWritesAreTrue(t *testing.T) {
 	testsize.SkipIfQuick(t, "checks the narration of random scripts")
 	scripts, checked := testsize.Pick[uint64](10, 10, 2000), map[string]int{}
-	for _, input := range inputs {
+	for _, input := range readInputs(t) {
 		t.Run(input.name, func(t *testing.T) {
-			verifyWrites(t, scenario.Inputs{Script: readInput(t, input.name)}, checked)
+			verifyWrites(t, input.inputs(), checked)
 		})
 	}
 	t.Logf("%d random scripts from -truth.seed=%d", scripts, *firstSeed)
