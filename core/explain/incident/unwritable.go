@@ -79,6 +79,8 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 	case awaited.Purpose == "metadata" && broker != leader:
 		deposed := t.past.replica(replica{partition, broker}).deposed.Commands()
 		return join(deposed, unanswered).then(t.link(LeaderUnknown, ""))
+	case broker != leader && t.hasNobodyToAsk(producer):
+		return t.whyNobodyToAsk(producer)
 	case to < 0:
 		return t.whyLeaderUnknown(partition)
 	case broker != leader:
@@ -93,6 +95,21 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return interruption
 	}
 	return nil
+}
+
+// hasNobodyToAsk reports whether every broker in a producer's metadata is down. It never goes back to
+// bootstrap.servers (KAFKA-8206).
+func (t *Tracker) hasNobodyToAsk(producer string) bool {
+	known := t.writer(producer).brokers
+	return len(known) > 0 && !slices.ContainsFunc(known, func(broker string) bool { return view.IsUp(t.doc, broker) })
+}
+
+func (t *Tracker) whyNobodyToAsk(producer string) (cause Cause) {
+	known := t.writer(producer).brokers
+	for _, broker := range known {
+		cause = join(cause, t.whyUnresponsive(broker))
+	}
+	return cause.then(t.link(NobodyToAsk, "", known...))
 }
 
 // misleading returns the misinformed brokers that are known to keep a producer at another broker than the leader. A
@@ -115,12 +132,19 @@ func (t *Tracker) misleading(producer, partition string, to kafka.BrokerID) []st
 func (t *Tracker) whyNoResult(producer, partition string, to kafka.BrokerID) Cause {
 	cause := t.whyUnwritable(producer, partition, to)
 	if r := t.open[t.stallKey(producer)]; r != nil && r.Cause.IsKnown() && !cause.IsKnown() {
-		return r.Cause.then(r.Decisive).marked(t.isRestarted)
+		return t.carriedOver(r.Cause.then(r.Decisive))
 	}
 	if !cause.IsKnown() && t.past.partition(partition).interrupted != nil {
-		return t.past.partition(partition).interrupted.marked(t.isRestarted)
+		return t.carriedOver(t.past.partition(partition).interrupted)
 	}
 	return cause.or(func() Cause { return t.whyLeaderUnknown(partition) })
+}
+
+// carriedOver marks what no longer holds in the cause of earlier trouble. If that was waiting for a controller, and
+// one works now, only its roots are left. How they still hold up the producer is not known.
+func (t *Tracker) carriedOver(earlier Cause) Cause {
+	hasControlAgain := earlier.decisive().Reason == NeedsControl && t.whyNoControl() == nil
+	return earlier.marked(func(l Link) bool { return t.isRestarted(l) || hasControlAgain && !l.IsRoot() })
 }
 
 // whyMisdirected explains why a producer sends to a broker that is not the leader.
@@ -145,6 +169,11 @@ func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
 		}
 	}
 	return cause.thenIfKnown(t.link(LeaderUnknown, ""))
+}
+
+// HasUnansweredProposal reports whether a partition's leader waits for the result of an AlterIsr request.
+func (t *Tracker) HasUnansweredProposal(partition string) bool {
+	return t.proposals.IsUnanswered(t.leaderOf(partition), partition)
 }
 
 // ServingStaleLeader returns the broker on which a running producer's writes to a partition succeed although

@@ -31,7 +31,7 @@ func Abridge(t *trace.Trace, text *locale.Catalog) []Step {
 		previous := abridged[len(abridged)-1]
 		isWait := step.Kind == "command" && is[events.AdvanceClock](t.Events[step.MainEvent])
 		isPrompt := t.TimeAt(step.MainEvent)-t.TimeAt(previous.MainEvent) < view.StallMS && previous.Kind == "event"
-		if !isWait && !(step.IsRelay && isPrompt) {
+		if !isWait && !(step.IsRelay && isPrompt) && !step.IsRepeat {
 			step.From = previous.To
 			abridged = append(abridged, step)
 		}

@@ -14,7 +14,25 @@ import (
 )
 
 // busy reports whether the cluster is still reacting, or a leader still expects a retry to succeed.
-func (n *Narrator) busy() bool { return n.events[n.position].Retrying || n.isReacting() }
+func (n *Narrator) busy() bool { return n.awaitsRetry() || n.isReacting() }
+
+// awaitsRetry reports whether a request that will be sent again can still make a difference. A broker that has been
+// replaced as the leader also retries its AlterIsr request, for minutes after the cluster has recovered.
+func (n *Narrator) awaitsRetry() bool {
+	if !n.events[n.position].Retrying {
+		return false
+	}
+	isHarm := func(i incident.Incident) bool { return i.Kind != incident.ReducedRedundancy }
+	return slices.ContainsFunc(n.partitions, n.incidents.HasUnansweredProposal) ||
+		slices.ContainsFunc(n.incidents.Since(n.incidents.Now().Event), isHarm)
+}
+
+// isStuck reports whether a simulation has nothing left to do but work that was pending at the last outcome already,
+// such as a request that cannot be answered. Later news need not wait for that.
+func (n *Narrator) isStuck() bool {
+	return n.reported.wasReacting && !n.cluster.isLive() && n.events[n.position].IsQuiet() &&
+		len(n.expiringSessions()) == 0
+}
 
 // isReacting reports whether the consequences of the commands so far have yet to play out. A simulation
 // records whether it is quiet. That disregards retries and work that is held up, and a real-time

@@ -17,6 +17,7 @@ import (
 
 	"controllerscope/core/explain/incident"
 	"controllerscope/core/kafka/events"
+	"controllerscope/core/trace/view"
 )
 
 // problems returns the problems of an outcome, the worst first, except that those with one cause stay together.
@@ -71,9 +72,9 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 		text = append(text, p.sentence(blamed))
 	}
 	for _, statement := range told {
-		text = append(text, p.say(s.inTense(statement)))
+		text = append(text, p.sayIn(s, statement))
 	}
-	if onset := p.untoldOnset(s); len(onset) > 0 {
+	if onset := n.untoldOnset(s); len(onset) > 0 {
 		text = append(text, p.format("problem.onset."+string(s.Kind), "text", p.conjunction(onset)))
 	}
 	problem.Text = strings.Join(p.paragraph(append(text, n.effectsOnRecords(s)...)), "")
@@ -89,14 +90,36 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 	return problem
 }
 
+// sayIn returns the sentence for one of a story's statements. The timeout that made a producer give up stands for
+// all of them, because the title counts all of its failed writes.
+func (p phrases) sayIn(s *story, told statement) string {
+	var timeouts []string
+	for _, link := range s.Cause {
+		if link.Reason == incident.GaveUp {
+			timeouts = append(timeouts, link.Name)
+		}
+	}
+	if told.Reason == incident.GaveUp && len(timeouts) > 1 {
+		return p.format("cause.gave-up.several", "names", p.codeList(timeouts))
+	}
+	return p.say(s.inTense(told))
+}
+
 // untoldOnset returns the commands that began a stall or an outage, if its cause names only others. Its title gives
 // its whole length, which those would not explain.
-func (p phrases) untoldOnset(s *story) incident.Cause {
+func (n *Narrator) untoldOnset(s *story) incident.Cause {
+	p := n.text
 	if s.Kind != incident.StalledWrites && s.Kind != incident.Outage {
 		return nil
 	}
 	told := p.clauses(s.blamed())
+	// A new partition has no leader for a moment. If a fault comes in that moment, the outage is that fault's.
+	isPrompt := len(told) > 0 && told[0].TimeMS-s.Start.TimeMS < view.StallMS
+	precedesPartition := func(link incident.Link) bool { return !n.history.At(s.Subject, link.Command.Index).Exists }
 	return slices.DeleteFunc(slices.Clone(s.Onset), func(link incident.Link) bool {
+		if isPrompt && precedesPartition(link) {
+			return true
+		}
 		hasLasted := slices.ContainsFunc(s.Cause, func(l incident.Link) bool { return l.Command == link.Command })
 		return !hasLasted || slices.ContainsFunc(told, func(clause statement) bool {
 			return p.gistOf(statement{Link: clause.Link}) == p.gistOf(statement{Link: link}) &&

@@ -28,6 +28,8 @@ type Step struct {
 	Show diagram.Show `json:"show" ts:"Show"`
 	// IsRelay marks a step that says only that the news of the step before has arrived.
 	IsRelay bool `json:"-" ts:"-"`
+	// IsRepeat marks a closing description of the cluster that adds nothing to the outcome before it.
+	IsRepeat bool `json:"-" ts:"-"`
 }
 
 // Problem tells of one incident, or of several that share a story. Its texts are like those of a step.

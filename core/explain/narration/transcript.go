@@ -68,9 +68,10 @@ func (s *Transcript) Update(t *trace.Trace, from int) []Step {
 	s.ending, s.read = endingAt(t, n.position), s.read+n.position-start
 	steps := slices.Clone(s.steps)
 	switch {
-	case n.playing && n.position > steps[len(steps)-1].To:
+	case n.playing && n.position > steps[len(steps)-1].To && !n.hasUntoldEnd():
 		now := n.State()
 		now.Title = n.text.format("state.now")
+		now.IsRepeat = steps[len(steps)-1].Kind == "outcome" && n.repeatsOutcome(now)
 		steps = append(steps, now)
 	case n.reported.event < n.position:
 		steps = append(steps, n.outcome())

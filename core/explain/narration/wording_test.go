@@ -108,3 +108,11 @@ func TestReassignmentLengthIsIndependentOfPartitionCount(t *testing.T) {
 		assert.LessOrEqual(t, len(steps), 20, plainText(steps...))
 	}
 }
+
+func TestRunEndsWithOneClosingBlock(t *testing.T) {
+	const script = "producer start app logs-0; play 2s; broker pause 2; play "
+	for wait, want := range map[string]list{"20s": {"event", "outcome"}, "40s": {"outcome", "state"}} {
+		steps := Abridge(simulate(t, withLogs, script+wait), load(t, "en"))
+		assert.Equal(t, want, list{steps[len(steps)-2].Kind, steps[len(steps)-1].Kind}, plainText(steps...))
+	}
+}
