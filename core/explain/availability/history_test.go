@@ -110,7 +110,8 @@ start 2
 clock 5s`)
 	got := availability.Measure(run).At("t-0", len(run.Events)-1)
 	assert.False(t, got.Writable)
-	assert.Equal(t, []any{2, availability.MinISR, "1", "2"}, []any{got.Broker, got.Reason, got.StaleLeader, got.Serving})
+	assert.Equal(t, []any{2, availability.MinISR, "1", "2"},
+		[]any{got.Broker, got.Reason, got.StaleLeader, got.Serving})
 }
 
 func TestDeletedPartition(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"maps"
 	"path"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -307,7 +308,8 @@ var claims = []*claim{
 	}},
 	{"", `^Outcome$`, func(w *world, _ []string) bool {
 		// The test cannot look between the commands that make up a bounce, during which a broker is paused.
-		return !w.run.Simulation().Busy() || w.says(" paused") && strings.Contains(w.inputs.Script, "broker bounce")
+		return !w.run.Simulation().Busy() || w.retriesInVain() ||
+			w.says(" paused") && strings.Contains(w.inputs.Script, "broker bounce")
 	}},
 	{anyOutcome, anyOutcome, func(w *world, _ []string) bool { // and a known bug is blamed only if it has struck
 		return !w.says("in the bug gallery") || !slices.ContainsFunc(env.GalleryFixes(), func(fix string) bool {
@@ -530,6 +532,19 @@ func (w *world) isChangedBy(fix string) bool {
 		w.changedBy[fix] = !slices.Equal(course(w.inputs), course(fixed))
 	}
 	return w.changedBy[fix]
+}
+
+// retriesInVain reports whether the only work left is to retry requests, and no partition changes if they play out.
+func (w *world) retriesInVain() bool {
+	if !w.run.Simulation().Quiet() || w.run.EventCount() <= w.step.To {
+		return false
+	}
+	later := start(w.t, w.inputs, nil)
+	for more := true; more && later.run.EventCount() < w.run.EventCount(); {
+		more, _ = later.run.Advance()
+	}
+	isChanged := func(name string) bool { return !reflect.DeepEqual(w.partition(name), later.partition(name)) }
+	return later.run.Simulation().RunToIdle(30_000, nil) == nil && !slices.ContainsFunc(w.partitions(), isChanged)
 }
 
 func (w *world) exists(znode string) bool {
