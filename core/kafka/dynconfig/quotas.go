@@ -192,6 +192,11 @@ var rateOrder = []string{
 	"replica.alter.log.dirs.io.max.bytes.per.second",
 }
 
+// IsThrottle reports whether key is a broker or topic config that throttles replication (KIP-73).
+func IsThrottle(key string) bool {
+	return slices.Contains(rateOrder, key) || key == LeaderThrottledReplicas || key == FollowerThrottledReplicas
+}
+
 // AppliesRate reports whether key is a replication throttle that a broker passes to its quota manager, given its
 // own stored config. BrokerConfigHandler.processConfigChanges takes any number, even one that
 // [DecodeBrokerConfig] drops, and stops at the first rate that is not a number.
