@@ -50,9 +50,10 @@ type Assignment struct {
 	Attempts  int      // at each part that has questions, unless the link sets another number
 }
 
-// Link returns the URL that students open, relative to the home page.
+// Link returns the URL that students open, relative to the home page. It asks for a student ID, as the
+// form on the For instructors page does by default.
 func (a Assignment) Link() string {
-	query := url.Values{"assignment": {a.ID}}
+	query := url.Values{"assignment": {a.ID}, "studentId": {"1"}}
 	if a.Class != "" {
 		query.Set("class", a.Class)
 	}

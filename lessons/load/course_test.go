@@ -43,7 +43,7 @@ assignments:
 	assert.Equal(t, []string{"en"}, c.Lesson("00-intro").Languages())
 	assert.Subset(t, c.Omitted, []string{"00-draft", "10-bounce"})
 	assert.Len(t, c.Exercises, 2)
-	assert.Equal(t, "exercises/?assignment=a&class=R%26D+1", c.Assignment("a").Link())
+	assert.Equal(t, "exercises/?assignment=a&class=R%26D+1&studentId=1", c.Assignment("a").Link())
 	assert.True(t, c.Assignment("a").Checking)
 	assert.False(t, c.Assignment("b").Checking)
 	assert.Equal(t, []int{3, 1}, []int{c.Assignment("a").Attempts, c.Assignment("b").Attempts})

@@ -81,6 +81,7 @@ func (i instructor) previewEdits() {
 // solveStarterHomework works from what the page says, and returns the downloaded file.
 func solveStarterHomework(p *page, link string) string {
 	p.openAssignment(link, "Ada Lovelace")
+	p.typeInto("#student-id", 0, "1815")
 	require.False(p.t, p.exists("img"))
 	p.click(`[data-id="20-failover"]`)
 	p.waitForText(".exercise-task", hostileMarkup)
@@ -95,7 +96,7 @@ func solveStarterHomework(p *page, link string) string {
 	p.click(submitButton)
 	p.click("[data-action=download]:enabled")
 	p.waitUntil("e2e.downloads.length > 0")
-	file := p.download("Ada-Lovelace-homework-1.json")
+	file := p.download("Ada-Lovelace-1815-homework-1.json")
 	return string(file)
 }
 

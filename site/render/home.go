@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -126,9 +127,9 @@ func (b *builder) assignmentCards(lang string) []homeCard {
 		for _, id := range assignment.Exercises {
 			titles = append(titles, b.course.Exercise(id).Text(lang).Title)
 		}
-		// The course's class code would override the one in the link that the student was given.
-		assignment.Class = ""
-		cards = append(cards, homeCard{assignment.Title.In(lang), strings.Join(titles, " · "), assignment.Link()})
+		// Assignment.Link would override the settings in the link that the student was given.
+		link := "exercises/?assignment=" + url.QueryEscape(assignment.ID)
+		cards = append(cards, homeCard{assignment.Title.In(lang), strings.Join(titles, " · "), link})
 	}
 	return cards
 }

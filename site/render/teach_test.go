@@ -15,7 +15,7 @@ func TestClassPlanFeedsSpeakerNotes(t *testing.T) {
 	plan, err := b.classPlan("en")
 	require.NoError(t, err)
 	require.Len(t, plan.Weeks, 3)
-	require.Equal(t, "exercises/?assignment=week-3", plan.Weeks[2].Link)
+	require.Equal(t, "exercises/?assignment=week-3&studentId=1", plan.Weeks[2].Link)
 	blocks := plan.Lecture
 	for _, block := range blocks {
 		require.True(t, block.Lesson != nil || block.Title != "", "unknown lesson at minute %d", block.From)

@@ -127,7 +127,7 @@ func TestCourseBuild(t *testing.T) {
 Lessons: 1. Exercises: 1.
 
 Homework 1 (3 points)
-  https://example.edu/kafka/exercises/?assignment=homework-1&class=my-class
+  https://example.edu/kafka/exercises/?assignment=homework-1&class=my-class&studentId=1
 `, mustRun(t, "course", "build", ".", "-o", "public", "--url", "https://example.edu/kafka"))
 	assert.Contains(t, string(readFile(t, "public/404.html")), `href="/kafka/lessons/"`)
 
