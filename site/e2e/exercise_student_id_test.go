@@ -45,4 +45,9 @@ func TestLinkAsksForAStudentID(t *testing.T) {
 	p.endVisit()
 	require.Equal(t, "Continue as Bob Roe", p.text(continueButton))
 	require.NotContains(t, p.text("body"), "broe")
+
+	// The site's own link goes on asking, and says so in the address, for a bookmark.
+	p.load("exercises/?assignment=pair")
+	p.waitFor(continueButton)
+	require.Contains(t, eval[string](p, "location.search"), "studentId=1")
 }

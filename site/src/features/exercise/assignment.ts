@@ -240,6 +240,7 @@ export function keepAssignment(): void {
   rememberExercises(assignment);
   resumeOwnWork();
   if (asksForID !== loadAsksForID(assignment)) saveAsksForID(assignment, asksForID);
+  if (asksForID) updateAddress({ [idParameter]: '1' });
   // On another computer, a student's bookmark is all that there is to go by.
   const bookmarked = loadClassCode(assignment) === undefined ? query.get('class') : undefined;
   const code = bookmarked ?? chosenCode();

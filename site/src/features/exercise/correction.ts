@@ -21,7 +21,6 @@ import {
 import type { Assignment } from './catalog.ts';
 import { bestScore, gradePart } from './grading.ts';
 import { focusName, requireName } from './name-form.ts';
-import { hasAskedForID } from './saved/assignments.ts';
 import { hasWork, hasWorkUnder, outdatedWork, savedIdentities } from './saved/attempts.ts';
 import {
   type Correction,
@@ -30,8 +29,8 @@ import {
   saveCorrection,
   takeOver,
 } from './saved/corrections.ts';
-import { fieldsOf, saveName, studentName } from './saved/student.ts';
-import { nameIn, splitID } from './saved/student-id.ts';
+import { saveName, studentName, withoutID } from './saved/student.ts';
+import { nameIn } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -56,10 +55,10 @@ async function amountOfWork(student: string): Promise<string> {
 }
 
 /** Hides the ID in a name that may be a classmate's. Its end is enough to tell namesakes, or a typo, apart. */
-function shownName(text: string): string {
-  if (!hasAskedForID() || sameName(text, studentName())) return text;
-  const fields = fieldsOf(text) ?? splitID(text);
-  const [name, id] = [nameIn(fields), text.slice(nameIn(fields).length).trim()];
+export function shownName(text: string): string {
+  if (sameName(text, studentName())) return text;
+  const name = withoutID(text);
+  const id = text.slice(name.length).trim();
   return id && sameName(name, nameIn(nameAndID(studentName()))) ? `${name} …${id.slice(-2)}` : name;
 }
 
@@ -134,7 +133,7 @@ function correctedName(target: Assignment, original: string, name: string): Temp
 
 /** Takes the place of the exercises under a name that has been corrected to another. */
 export function claimedName(claims: Correction[]): TemplateResult {
-  const values = { original: studentName(), names: latestNames(claims).join(' / ') };
+  const values = { original: studentName(), names: latestNames(claims).map(shownName).join(' / ') };
   const takeBack = async (): Promise<void> => {
     const [title, warning] = [t('exercise.undoRename'), t('exercise.takeBack', values)];
     if (!(await confirmDialog(title, html`<p>${warning}</p>`, title))) return;

@@ -5,6 +5,7 @@ import { t } from '../../lib/i18n.ts';
 import { confirmDialog } from '../../ui/dialog.ts';
 import type { Content } from '../../ui/template.ts';
 import { type Assignment, assignments } from './catalog.ts';
+import { shownName } from './correction.ts';
 import { focusName } from './name-form.ts';
 import { savedCorrections } from './saved/corrections.ts';
 import {
@@ -34,7 +35,8 @@ function correctionNotes(names: string[]): TemplateResult[] {
     .map(({ name, original, replaces = [], assignment: id }) => {
       const text = names.includes(name) ? 'exercise.removeCorrected' : 'exercise.removeClaimed';
       const earlier = replaces.join(' / ') || original;
-      return html`<p>${t(text, { name, original: earlier, assignment: titleOf(id) })}</p>`;
+      const values = { name: shownName(name), original: earlier, assignment: titleOf(id) };
+      return html`<p>${t(text, values)}</p>`;
     });
 }
 

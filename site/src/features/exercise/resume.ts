@@ -12,7 +12,7 @@ import { filePicker, textOf } from '../../ui/file-input.ts';
 import { adoptSettings, attemptLimit, classCode, entries } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { classLabel } from './class-code.ts';
-import { nameBeforeLoading } from './correction.ts';
+import { nameBeforeLoading, shownName } from './correction.ts';
 import { completeName } from './name-form.ts';
 import { conflicts, contestedAnswers, hasAnswersOf } from './rules/merge.ts';
 import { rememberExercises } from './saved/assignments.ts';
@@ -108,6 +108,7 @@ async function load(file: File, target: Assignment): Promise<void> {
   const claims = claimsOn({ assignment: target.id, class: identity.class, name: identity.student });
   const names = latestNames(claims)
     .filter((other) => !sameName(other, name))
+    .map(shownName)
     .join(' / ');
   const question = html`
     ${names ? html`<p>${t('exercise.loadClaimed', { names })}</p>` : nothing}

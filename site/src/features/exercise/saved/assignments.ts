@@ -113,7 +113,7 @@ export function assignmentsSeenWith(exercise: string): string[] {
 export function mergeAssignments(file: storage.Source): void {
   for (const key of file.keys()) {
     if (key.startsWith('exercise.exercises:')) addExercises(key, decodeList(file.read(key)));
-    if (/^exercise\.(class|attempts):/.test(key))
+    if (/^exercise\.(class|attempts|asksForID):/.test(key))
       storage.update(key, (saved) => saved || file.read(key));
   }
 }

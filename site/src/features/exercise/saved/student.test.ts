@@ -2,8 +2,15 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { variantOf } from '../../../testing/attempts.ts';
 import { useBrowser, useTab } from '../../../testing/storage.ts';
+import { exportProgress, parseProgress } from '../../progress-file/format.ts';
+import type { Assignment } from '../catalog.ts';
 import { applyEdit } from '../rules/record.ts';
-import { rememberExercises } from './assignments.ts';
+import {
+  loadAsksForID,
+  mergeAssignments,
+  rememberExercises,
+  saveAsksForID,
+} from './assignments.ts';
 import { savedIdentities, saveEdit, updateAfter } from './attempts.ts';
 import {
   claimsOn,
@@ -21,6 +28,7 @@ import {
   removeNames,
   saveName,
   studentName,
+  withoutID,
 } from './student.ts';
 import { nameTag } from './values.ts';
 
@@ -42,6 +50,21 @@ test('a new tab asks about the last name instead of working under it', () => {
   assert.deepEqual(who(), ['Ada', '']);
   useTab();
   assert.deepEqual(who(), ['', 'Ada']);
+});
+
+test('IDs are hidden once a link has asked for one, also where a progress file is imported', () => {
+  const week = { id: 'week' } as Assignment;
+  const shown = (): string[] => ['bob s1815', 'Ada Lovelace', 'Jane jdoe'].map(withoutID);
+  assert.deepEqual(shown(), ['bob s1815', 'Ada Lovelace', 'Jane jdoe']);
+  saveAsksForID(week, true);
+  saveName('Jane jdoe', { name: 'Jane', id: 'jdoe' });
+  assert.deepEqual(shown(), ['bob', 'Ada Lovelace', 'Jane']);
+  const file = parseProgress(exportProgress());
+  assert.ok(typeof file !== 'string');
+  useBrowser();
+  mergeAssignments(file);
+  assert.ok(loadAsksForID(week));
+  assert.equal(withoutID('bob s1815'), 'bob');
 });
 
 test('a tab that has declined a name does not ask again, and others still do', () => {

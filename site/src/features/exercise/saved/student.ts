@@ -3,10 +3,10 @@
 
 import * as storage from '../../../lib/storage.ts';
 import { practiceClass } from '../link.ts';
-import { assignmentsSeenWith, ownSettings } from './assignments.ts';
+import { assignmentsSeenWith, hasAskedForID, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
-import { joinID, type NameAndID, nameIn } from './student-id.ts';
+import { joinID, type NameAndID, nameIn, splitID } from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
@@ -66,6 +66,11 @@ export function fieldsOf(text: string): NameAndID | undefined {
       : undefined;
   // An empty text is no student's, so another tab's half-filled form does not belong to it.
   return fieldsIf(inTab, tabFields) ?? (text ? fieldsIf(last, lastFields) : undefined);
+}
+
+/** Returns as much of a name as a classmate may see. */
+export function withoutID(text: string): string {
+  return hasAskedForID() ? nameIn(fieldsOf(text) ?? splitID(text)) : text;
 }
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
