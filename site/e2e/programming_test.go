@@ -99,6 +99,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	p := newTab(t, base, pageOptions{script: "e2e.captureExports();"})
 	p.reduceMotion()
 	p.openAssignment(strings.TrimSpace(link), "Ada Lovelace")
+	p.typeInto("#student-id", 0, "1815")
 	p.openPart("20-failover", "predict")
 	p.answerQuestion("leader", "99")
 	p.openPart(programmingExercise, "leader")
@@ -118,7 +119,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	p.waitForText(".submission li", "5 of 20 points · not passed yet: Purge old notifications")
 	p.click("[data-action=download]:enabled")
 	p.waitUntil("e2e.downloads.length > 0")
-	i.write("ada.json", string(p.download("Ada-Lovelace-homework-1.json")))
+	i.write("ada.json", string(p.download("Ada-Lovelace-1815-homework-1.json")))
 
 	require.NoError(t, os.CopyFS(filepath.Join(i.dir, "before"), os.DirFS(filepath.Join(i.dir, "course"))))
 	i.edit("course/20-failover/exercise.yaml", "parts:", "  - {names: [x], of: [1]}\nparts:")
@@ -131,7 +132,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal(output, &results))
 	require.Equal(t, 5, results.Students[0].Points)
-	require.Contains(t, i.read("grades/feedback/ada-lovelace.txt"), "|     for b in isr:")
+	require.Contains(t, i.read("grades/feedback/ada-lovelace-1815.txt"), "|     for b in isr:")
 	require.Len(t, results.Problems, 1)
 	require.Contains(t, results.Problems[0].Message, "too much memory")
 }

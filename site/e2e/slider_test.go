@@ -61,8 +61,7 @@ func TestSliderGuessDragAndWatch(t *testing.T) {
 	p.load("lessons/")
 	p.click("[data-lesson='17-lost-write'] .card-link")
 	p.waitFor(lessonRendered)
-	require.Equal(t, "#s=acknowledged", eval[string](p, "location.hash"), "the card opens the first unread step")
-	p.openAnchor("how-long")
+	require.Regexp(t, `^#s=how-long(&|$)`, eval[string](p, "location.hash"), "the card opens the step with the guess")
 	p.waitForText(".slider-result", "You guessed 7\u00a0s.")
 }
 
