@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/locale"
+	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -82,7 +83,8 @@ func (in *invocation) awaitDeparture(old *Broker) error {
 }
 
 // awaitExpiration waits while a broker that sends no heartbeats is still registered. If it has to
-// wait, it says so after the given preface.
+// wait, it says so after the given preface. It gives up if ZooKeeper is unreachable, because the
+// command that starts ZooKeeper again may be queued behind this one.
 func (in *invocation) awaitExpiration(b *Broker, preface string) error {
 	session := b.zk.latest()
 	if session == nil || !b.status().silent() {
@@ -90,7 +92,13 @@ func (in *invocation) awaitExpiration(b *Broker, preface string) error {
 	}
 	return in.operate(func(o *operator) error {
 		for first := true; b.status().silent(); first = false {
-			_, stat, found, err := o.directory.GetDataAndStat(zkdata.BrokerIDPath(b.ID))
+			var stat zk.Stat
+			var found bool
+			var err error
+			lookUp := func() { _, stat, found, err = o.directory.GetDataAndStat(zkdata.BrokerIDPath(b.ID)) }
+			if !o.finishes(connectTimeoutMS, lookUp) {
+				return locale.NewMessage("live.expiryUnknown", "broker", b.ID)
+			}
 			if err != nil || !found || stat.EphemeralOwner != session.ID() {
 				return err
 			}

@@ -57,6 +57,29 @@ func TestRealBrokersThatCannotBeIdentified(t *testing.T) {
 	c.Brokers()[0].Kill()
 }
 
+// writerFunc is a command's output that calls a function with each write.
+type writerFunc func(text string)
+
+func (f writerFunc) Write(data []byte) (int, error) {
+	f(string(data))
+	return len(data), nil
+}
+
+func TestWaitForAnOldSessionEndsWhenZooKeeperIsUnreachable(t *testing.T) {
+	t.Parallel()
+	server, listener := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{}), listenOn(t, 0)
+	t.Cleanup(func() { server.Close() })
+	go server.Serve(listener)
+	c, _ := startFollowed(t, zkreal.Address{Servers: []string{listener.Addr().String()}, Chroot: "/demo"})
+	runScript(t, c, "broker crash 0")
+	stopZooKeeper := writerFunc(func(text string) {
+		assert.Contains(t, text, "Waiting about")
+		go server.Close()
+	})
+	assert.ErrorContains(t, c.Execute(t.Context(), "broker start 0", stopZooKeeper),
+		"stopped waiting for the session of broker 0 to expire, because ZooKeeper is unreachable")
+}
+
 func TestZooKeeperComesBackEmpty(t *testing.T) {
 	t.Parallel()
 	serve := func(port int32) (*zkserver.Server, net.Listener) {

@@ -120,6 +120,20 @@ func (o *operator) sleepQuietly(why string, ms int64) {
 	o.Wait(why, func() bool { return due })
 }
 
+// finishes runs a call to ZooKeeper, which Kafka's client would retry forever, and reports whether it returns in time.
+// If not, its thread ends with the operator.
+func (o *operator) finishes(timeoutMS int64, call func()) bool {
+	done, timedOut := false, false
+	cancel := o.After(env.Timer{Name: "lookup-timeout", MS: timeoutMS, Quiet: true}, func() { timedOut = true })
+	defer cancel()
+	o.Go("lookup", func() {
+		call()
+		done = true
+	})
+	o.Wait("lookup", func() bool { return done || timedOut })
+	return done
+}
+
 // RoundTrip implements tools.Transport.
 func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Response, error) {
 	timedOut := false
