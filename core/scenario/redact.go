@@ -25,7 +25,7 @@ func (in Inputs) Redacted(r *redact.Redactor) (redacted Inputs, lines []int, err
 	in.Props = maps.Clone(in.Props)
 	for _, key := range slices.Sorted(maps.Keys(in.Props)) {
 		if r.Hides(key, in.Props[key]) {
-			in.Props[key] = r.Secret(in.Props[key])
+			in.Props[key] = r.Config(key, in.Props[key])
 		}
 	}
 	for _, part := range in.parts() {
@@ -55,7 +55,7 @@ func redactLine(line *script.Line, r *redact.Redactor) {
 		isConfig := setsConfigs && option.Key != "broker" ||
 			line.Command == "cluster" && strings.Contains(option.Key, ".")
 		if isConfig && r.Hides(option.Key, option.Value) {
-			line.Options[i].Value = r.Secret(option.Value)
+			line.Options[i].Value = r.Config(option.Key, option.Value)
 		}
 	}
 	if shell := line.Shell; shell != nil && line.Command != "echo" && line.Command != "cat" {
@@ -69,13 +69,14 @@ func redactLine(line *script.Line, r *redact.Redactor) {
 type SuspectLine struct {
 	Number int // in the file
 	Text   string
+	Word   string // the word or key that suggests a secret, or "" if the line has or repeats a parsed one
 }
 
 // SuspectLines returns the lines to ask about before the inputs or their trace go to others: those that look as if
 // they had a secret, that repeat one which r has replaced, or whose secret has not been replaced.
 func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 	topics := map[string]bool{}
-	isSuspect := r.Suspects(fmt.Sprint(in.Props, in.Setup, in.Script), topics)
+	check := r.Suspects(fmt.Sprint(in.Props, in.Setup, in.Script), topics)
 	commands := [2]map[int]*script.Line{{}, {}} // of each part, by number
 	for i, part := range in.parts() {
 		for line, err := range grammar.Lines("", *part.text) {
@@ -93,8 +94,8 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 			if line != nil {
 				arguments, isUnreplaced = strings.TrimPrefix(text, line.Command), redactedText(line) != line.String()
 			}
-			if isUnreplaced || isSuspect(arguments) {
-				suspects = append(suspects, SuspectLine{part.offset + j + 1, text})
+			if word, isSuspect := check(arguments); isSuspect || isUnreplaced {
+				suspects = append(suspects, SuspectLine{part.offset + j + 1, text, word})
 			}
 		}
 	}
@@ -132,7 +133,7 @@ func redactedText(line *script.Line) string {
 // ordinary one, such as a check of a fencing token, stays whole.
 func quotable(line *script.Line) string {
 	text := redactedText(line)
-	if new(redact.Redactor).Suspects(text, nil)(text) {
+	if _, isSuspect := new(redact.Redactor).Suspects(text, nil)(text); isSuspect {
 		return redact.Mask(text, false)
 	}
 	return text

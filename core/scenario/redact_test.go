@@ -3,6 +3,7 @@
 package scenario_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -39,6 +40,7 @@ var parsedSecrets = []string{
 	"kafka-configs --zookeeper z:2181 --alter --user a --add-config 'SCRAM-SHA-256=[iterations=8192,password=hush]'",
 	"kafka-topics --bootstrap-server k:9092 --create --topic u --config my.plugin=hush",
 	"zookeeper-shell z:2181 addauth digest me:hush",
+	"addauth digest me:hush",
 	"[zk: z:2181] addauth  digest  张三:hush:hush\\hush\n[zk: z:2181] addauth digest \"me:hush\"",
 	"zookeeper-shell z:2181 <<EOF\naddauth digest me:hush\nls /\nEOF",
 	"never zk[/config/topics/t].data contains hush\nconfig set brokers/0 my.plugin=hush\nuntil idle\n" +
@@ -48,8 +50,10 @@ var parsedSecrets = []string{
 
 // In these, the line with "hush" is to be asked about.
 var freeTextSecrets = []string{
-	"config set brokers/0 myplugin=hush2 # was hush2",
-	"zk create /a hush-hush!\nbroker config 1 my.plugin=hush-hush",
+	"config set brokers/0 myplugin.key=hush2 # was hush2",
+	"zk create /a hush-hush!\nbroker config 1 my.pass=hush-hush",
+	"zk create /a hush-hush!\nbroker config 1 my.pass=hush-hush my.mode=hush-hush",
+	"zk create /a hush4Me2\nbroker config 1 my.license=hush4Me2",
 	"producer start app t-0 acks=all sasl.jaas.config=hush",
 	"# config set brokers/0 " + keyPassword + "=hush",
 	`zk create /a {"db":{"url":"jdbc://me:hush@db"}}`,
@@ -128,6 +132,13 @@ zk set /config/brokers/0 {"version":1,"config":{"my.plugin":"(redacted-2)","log.
 	assert.Empty(t, suspect)
 }
 
+func TestTheValueOfAMisspelledKeyMayAppearElsewhere(t *testing.T) {
+	_, replaced, suspect := redacted(t,
+		"topic create t 1x1 config cleanup.polcy=delete\nkafka-topics --bootstrap-server k:9092 --delete --topic t")
+	assert.Equal(t, []int{1}, replaced)
+	assert.Empty(t, suspect)
+}
+
 func TestOnlyEqualSecretsShareAPlaceholder(t *testing.T) {
 	inputs, lines, _ := redacted(t, "broker config 0 a.password=1 b.password=(redacted-4)\n"+
 		alterBroker+"\\\n --add-config c.password=two\n"+
@@ -180,6 +191,8 @@ func TestOrdinaryScriptsAreLeftAlone(t *testing.T) {
 		"topic create secret 1x1\nexpect writes[secret-0].ok and zk[/brokers/topics/secret]",
 		"kafka-topics --bootstrap-server k:9092 --describe --topic auth-tokens",
 		`expect zk[/config/topics/t].data contains '"config":{"retention.ms":"1000"}'`,
+		"# The controller epoch is a fencing token\n# first pass: kill the controller",
+		"topic create t 1x1\nkafka-topics --bootstrap-server k:9092 --command-config /etc/secrets/c.properties --list",
 		"echo hello world > f\nproducer start app t-0 acks=all every=2s\nexpect event.args.client = admin",
 	}
 	for _, name := range load.LessonIDs() {
@@ -245,6 +258,19 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		require.Error(t, err, text)
 		assert.NotContains(t, err.Error(), "hush")
 		assert.NotContains(t, locale.Describe(err, "zh"), "hush")
+	}
+}
+
+func TestAnErrorInAnOrdinaryLineHidesNoOrdinaryWord(t *testing.T) {
+	for text, want := range map[string]string{
+		"expect zk[/fence].data.token = 1 and brokr[0].up":       "",
+		"expect zk[/a].data.key = orders and brokr[0].up":        "",
+		"brokr kill 0 # first pass: the token moves":             "",
+		"producer start app t-0 linger.ms=5 surplus":             "",
+		"topic create t 1x1 config cleanup.polcy=delete surplus": "cleanup.polcy=****** surplus",
+	} {
+		_, _, err := scenario.Inputs{Script: text}.Parse()
+		assert.ErrorContains(t, err, cmp.Or(want, text))
 	}
 }
 

@@ -1,11 +1,12 @@
 package redact
 
-// This file finds where a secret may start in a command that cannot be parsed.
+// This file hides the possible secrets of a command that cannot be parsed.
 
 import (
 	"fmt"
 	"regexp"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"controllerscope/core/kafka/dynconfig"
@@ -20,6 +21,10 @@ var (
 		secretSuffix + `\]\s*!?=|\.` + password + `[\s\pZ]`)
 	// secretText matches the password of a login, and a line of a private key.
 	secretText = regexp.MustCompile(`:[^\s:@]+@|^[A-Za-z\d+/]+=+$|^[A-Za-z\d+/]{32,}$`)
+	// secretZnode matches a ZooKeeper command up to the data of a znode in which Kafka keeps secrets.
+	secretZnode = regexp.MustCompile(`\b(set|create)\b.*?/(config/(users|brokers)|delegation_token)/\S+[\s\pZ]`)
+	// firstValue matches the word at the start of a text. A quote or bracket that is never closed takes the rest.
+	firstValue = regexp.MustCompile(`^\s*(?:"[^"]*"?|'[^']*'?|\[[^]]*]?|\S)*`)
 )
 
 // SecretSetting returns the offset of the first value that may be secret among the key=value pairs in text. If
@@ -38,27 +43,87 @@ func SecretSetting(text string, plugins bool) (start int, found bool) {
 // searchedRunes is how much of a line Mask searches for secrets. It hides the rest unseen.
 const searchedRunes = 32 << 10
 
-// Mask replaces everything from the first possible secret in an invalid command with one asterisk per rune, so
-// that an error can still point at a column. The argument plugins is as for SecretSetting.
+// Mask hides the possible secrets of an invalid command with one asterisk per rune, so that an error can still point
+// at a column. If the line looks as if it had a secret, that is everything from the first, because the end of a
+// malformed value cannot be found. Any other line keeps its ordinary words. The argument plugins is as for
+// SecretSetting.
 func Mask(line string, plugins bool) string {
 	// The search takes a second per megabyte, and a binary file that was given by mistake can be one long line.
 	head := fmt.Sprintf("%.*s", searchedRunes, line)
-	start, found := SecretSetting(head, plugins)
-	if !found {
-		start = len(head)
+	start := firstPossibleSecret(head, plugins)
+	if SuspectWord(head) != "" || hiddenConfigKey(head) != "" {
+		return line[:start] + asterisks(line[start:])
 	}
-	if match := secretArgument.FindStringIndex(head); match != nil {
-		start = min(start, match[1])
-	}
-	if match := secretText.FindStringIndex(head); match != nil {
-		start = min(start, match[0])
-	}
-	redacted := Text(head)
-	for i := range min(start, len(redacted)) {
-		if redacted[i] != head[i] {
-			start = i
-			break
+	isHidden := make([]bool, len(head))
+	for _, span := range opaqueValues(head, plugins) {
+		for i := max(start, span[0]); i < span[1]; i++ {
+			isHidden[i] = true
 		}
 	}
-	return line[:start] + strings.Repeat("*", utf8.RuneCountInString(line[start:]))
+	var masked strings.Builder
+	for i, c := range line {
+		if i >= len(head) || isHidden[i] {
+			c = '*'
+		}
+		masked.WriteRune(c)
+	}
+	return masked.String()
 }
+
+// firstPossibleSecret returns the offset of the first text in a line that may be a secret, or else the line's length.
+func firstPossibleSecret(line string, plugins bool) int {
+	start, found := SecretSetting(line, plugins)
+	if !found {
+		start = len(line)
+	}
+	if match := secretArgument.FindStringIndex(line); match != nil {
+		start = min(start, match[1])
+	}
+	if match := secretText.FindStringIndex(line); match != nil {
+		start = min(start, match[0])
+	}
+	redacted := Text(line)
+	for i := range min(start, len(redacted)) {
+		if redacted[i] != line[i] {
+			return i
+		}
+	}
+	return start
+}
+
+// opaqueValues returns the spans of a line that may be secrets although no word says so: the values of plugins'
+// configs, the data of znodes in which Kafka keeps secrets, lines of a private key, and words that look generated.
+func opaqueValues(line string, plugins bool) (spans [][]int) {
+	for _, match := range assignedKey.FindAllStringSubmatchIndex(line, -1) {
+		key, value := line[match[2]:match[3]], firstValue.FindString(line[match[1]:])
+		if plugins && strings.Contains(key, ".") && isHiddenConfig(key, value) {
+			spans = append(spans, []int{match[1], match[1] + len(value)})
+		}
+	}
+	if match := secretZnode.FindStringIndex(line); match != nil {
+		spans = append(spans, []int{match[1], len(line)})
+	}
+	for _, match := range alphanumeric.FindAllStringIndex(line, -1) {
+		if looksGenerated(line[match[0]:match[1]]) {
+			spans = append(spans, match)
+		}
+	}
+	return append(spans, secretText.FindAllStringIndex(line, -1)...)
+}
+
+// MaskAfterSuspect replaces what follows a line's first suspect word with asterisks, except for the first keep runes.
+// An error needs the line only as far as the word that it is about.
+func MaskAfterSuspect(line string, keep int) string {
+	word, end := findSuspectWord(withoutHarmless(line[:min(len(line), searchedRunes)]))
+	if word == "" {
+		return line
+	}
+	runes, start := []rune(line), utf8.RuneCountInString(line[:end])
+	for start < len(runes) && !unicode.IsSpace(runes[start]) && runes[start] != '=' {
+		start++
+	}
+	start = min(max(start+1, keep), len(runes))
+	return string(runes[:start]) + strings.Repeat("*", len(runes)-start)
+}
+
+func asterisks(text string) string { return strings.Repeat("*", utf8.RuneCountInString(text)) }

@@ -68,6 +68,8 @@ var (
 	digestLogin   = regexp.MustCompile(`\b(?:digest[: ]|auth:)[\w.-]+:([^\s:,"'(]+)`) // in addauth or an ACL
 	// A password may have a slash, unless what precedes that could be a port.
 	urlPassword = regexp.MustCompile(`://[^\s/:@"[]*:([^\s/"]+|\d*[^\s/"\d,][^\s",@]*)@`)
+	// Without a scheme, only the port or protocol after it tells a login from a name such as User:alice@EXAMPLE.COM.
+	addressPassword = regexp.MustCompile(`(?:^|[\s=,"'])[\w.-]+:([^\s/",][^\s",]*)@(?:[\w.-]+:\d|tcp\()`)
 )
 
 // Text redacts free text, such as an error that quotes a znode. The end of a value cannot be
@@ -80,7 +82,7 @@ func Text(text string) string {
 	if match := secretStart.FindStringIndex(text); match != nil {
 		text = text[:match[1]] + Placeholder
 	}
-	for _, pattern := range []*regexp.Regexp{digestHash, digestLogin, urlPassword} {
+	for _, pattern := range []*regexp.Regexp{digestHash, digestLogin, urlPassword, addressPassword} {
 		text = hideGroup(pattern, text)
 	}
 	return text

@@ -23,6 +23,7 @@ import (
 // A placeholder is not replaced again. The zero value is ready to use.
 type Redactor struct {
 	placeholders map[string]string // by secret
+	credentials  map[string]bool   // the secrets whose repeats matter; see [Redactor.Config]
 	visible      map[string]bool   // the values of the configs that Kafka shows
 	last         int               // the highest number in use
 }
@@ -43,8 +44,18 @@ func (r *Redactor) Reserve(text string) {
 	}
 }
 
-// Secret returns the placeholder for a secret. It keeps the space around it, which Kafka trims.
-func (r *Redactor) Secret(text string) string {
+// Secret returns the placeholder for a credential. It keeps the space around it, which Kafka trims.
+func (r *Redactor) Secret(text string) string { return r.replace(text, true) }
+
+// Config returns the placeholder for the value of a config that [Redactor.Hides]. A key that Kafka does not define is
+// usually a typo or a plugin's setting, whose value, such as "delete", may appear elsewhere with its usual meaning. So
+// repeats matter only if the key names a credential or the value looks like one.
+func (r *Redactor) Config(key, value string) string {
+	isGenerated := !strings.ContainsAny(value, ".:/") && looksGenerated(value) // and not a class, host or file
+	return r.replace(value, namesCredential(key) || isGenerated)
+}
+
+func (r *Redactor) replace(text string, isCredential bool) string {
 	secret := strings.TrimSpace(text)
 	if secret == "" || placeholder.FindString(secret) == secret {
 		return text
@@ -52,6 +63,9 @@ func (r *Redactor) Secret(text string) string {
 	if r.placeholders[secret] == "" {
 		r.last++
 		put(&r.placeholders, secret, fmt.Sprintf("(redacted-%d)", r.last))
+	}
+	if isCredential {
+		put(&r.credentials, secret, true)
 	}
 	return strings.Replace(text, secret, r.placeholders[secret], 1)
 }
@@ -63,14 +77,21 @@ func put[V any](m *map[string]V, key string, value V) {
 	(*m)[key] = value
 }
 
-// Hides reports whether the value of a config is a secret, and otherwise takes note of it. A number is one only under
-// the name of a password or the like, because a misspelled config must be rejected for its key.
+// Hides reports whether the value of a config is a secret, and otherwise takes note of it.
 func (r *Redactor) Hides(key, value string) bool {
 	if !dynconfig.IsSensitive(key) {
 		put(&r.visible, value, true)
+	}
+	return isHiddenConfig(key, value)
+}
+
+// isHiddenConfig reports whether the value of a config is a secret. A number is one only under the name of a password
+// or the like, because a misspelled config must be rejected for its key.
+func isHiddenConfig(key, value string) bool {
+	if !dynconfig.IsSensitive(key) || constant.MatchString(value) {
 		return false
 	}
-	return !constant.MatchString(value) && (!number.MatchString(value) || credentialWord.MatchString(key))
+	return !number.MatchString(value) || credentialWord.MatchString(key)
 }
 
 // Literal returns the text that an expression has to compare with stored configs, once their secrets are replaced.
@@ -89,13 +110,20 @@ func (r *Redactor) Literal(text string, isSearch bool) (replaced string, ok bool
 	return text, ok
 }
 
-// HideRepeats returns a function that replaces the secrets which r has replaced, wherever a text repeats them. It
-// keeps those that are also names, such as a topic's, because names are printed anyway and must stay consistent.
-func (r *Redactor) HideRepeats(names map[string]bool) func(text string) string {
-	secrets := slices.SortedFunc(maps.Keys(r.placeholders), func(a, b string) int {
+// HideRepeats returns a function that replaces, wherever a text repeats them, the credentials that r has replaced and
+// the words of the suspect lines that look generated. It keeps those that are also names, such as a topic's, because
+// names are printed anyway and must stay consistent.
+func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) func(text string) string {
+	secrets := slices.Collect(maps.Keys(r.credentials))
+	for _, word := range alphanumeric.FindAllString(strings.Join(suspectLines, "\n"), -1) {
+		if looksGenerated(word) {
+			secrets = append(secrets, word)
+		}
+	}
+	slices.SortFunc(secrets, func(a, b string) int {
 		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest first, since it may contain another
 	})
-	secrets = slices.DeleteFunc(secrets, func(secret string) bool { return names[secret] })
+	secrets = slices.DeleteFunc(slices.Compact(secrets), func(secret string) bool { return names[secret] })
 	return func(text string) string {
 		for _, secret := range secrets {
 			text = strings.Join(splitAtRepeats(text, secret), Placeholder)

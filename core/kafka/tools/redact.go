@@ -67,7 +67,8 @@ var login = regexp.MustCompile(`(?m)^([ \t]*addauth[ \t]+\S+[ \t]+["']?(?:[^\s:]
 // redactConfigs redacts the options that take a list of configs, such as "a=1,b=[x,y]".
 func redactConfigs(r *redact.Redactor, types optionTypes, args []string) []string {
 	args = slices.Clone(args)
-	option, inSecret := "", false // a secret that lacks its quotes or brackets spans several arguments or entries
+	// A secret that lacks its quotes or brackets spans several arguments or entries.
+	option, key, inSecret := "", "", false
 	for i, list := range args {
 		name, rest, _ := strings.Cut(strings.TrimLeft(list, "-"), "=")
 		if _, known := types[name]; strings.HasPrefix(list, "--") || known && strings.HasPrefix(list, "-") {
@@ -82,13 +83,13 @@ func redactConfigs(r *redact.Redactor, types optionTypes, args []string) []strin
 		for j, entry := range entries {
 			parts := splitOutsideBrackets(entry, '=')
 			if len(parts) == 1 && inSecret {
-				parts[0] = r.Secret(entry)
+				parts[0] = r.Config(key, entry)
 			} else if len(parts) > 1 {
-				key := strings.TrimSpace(parts[0])
+				key = strings.TrimSpace(parts[0])
 				inSecret = key != "" && r.Hides(key, withoutBrackets.Replace(parts[1]))
 			}
 			for k := 1; k < len(parts) && inSecret; k++ { // a further = makes the entry malformed, so each one stays
-				parts[k] = r.Secret(withoutBrackets.Replace(parts[k]))
+				parts[k] = r.Config(key, withoutBrackets.Replace(parts[k]))
 			}
 			entries[j] = strings.Join(parts, "=")
 		}

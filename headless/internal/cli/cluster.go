@@ -33,7 +33,7 @@ type clusterOptions struct {
 	zkListen, scriptFile          string
 	listenBase, ensemble          int
 	properties                    []string // see parseProps
-	controllerOnly, json          bool
+	controllerOnly, json, asTyped bool
 }
 
 const maxListenBase = math.MaxUint16 - live.MaxBrokerID
@@ -96,6 +96,7 @@ Ctrl+C, SIGTERM, SIGHUP or closing the pipe ends that wait.`,
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N")
 	flags.BoolVar(&opts.json, "json", false, "print one JSON object per trace event, and the rest on standard error")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
+	flags.BoolVar(&opts.asTyped, "as-typed", false, "write the trace even if a line of the script may hold a secret")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper or --ensemble on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
 	opts.ui.register(flags)
@@ -215,11 +216,18 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	case o.zk.connect != "":
 		config.ZK, err = o.zk.address()
 	}
+	var text string
+	if err == nil && o.scriptFile != "" {
+		text, err = readScript(o.scriptFile)
+	}
 	if err == nil {
-		commands, err = a.loadClusterScript(o, &config)
+		commands, err = a.loadClusterScript(text, o, &config)
 	}
 	if err == nil {
 		err = a.applyBrokerFlags(o, &config)
+	}
+	if err == nil && (o.json || o.recordFile != "") && !o.asTyped {
+		err = checkForSecrets(scenario.Inputs{Name: scriptName(o.scriptFile), Script: text, Props: config.Props})
 	}
 	if err == nil && o.listenBase != 0 {
 		a.dropAddresses(config.Props)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -17,16 +18,8 @@ import (
 
 // loadClusterScript validates a script and returns its commands, except for a leading cluster
 // command, which it applies to config.
-func (a *app) loadClusterScript(o clusterOptions, config *live.Config) ([]*script.Line, error) {
-	file := o.scriptFile
-	if file == "" {
-		return nil, nil
-	}
-	text, err := readScript(file)
-	if err != nil {
-		return nil, err
-	}
-	lines, err := live.Parse(scriptName(file), 1, text)
+func (a *app) loadClusterScript(text string, o clusterOptions, config *live.Config) ([]*script.Line, error) {
+	lines, err := live.Parse(scriptName(o.scriptFile), 1, text)
 	if err != nil || len(lines) == 0 || lines[0].Command != "cluster" {
 		return lines, err
 	}
@@ -34,6 +27,20 @@ func (a *app) loadClusterScript(o clusterOptions, config *live.Config) ([]*scrip
 		return nil, locale.At(fmt.Sprintf("%s:%d: cluster", lines[0].File, lines[0].Number), err)
 	}
 	return lines[1:], nil
+}
+
+// checkForSecrets refuses a script that "run" would ask about. The trace of a live cluster is redacted, but that
+// recognizes fewer secrets than the question does.
+func checkForSecrets(inputs scenario.Inputs) error {
+	secrets := new(redact.Redactor)
+	// This fails if an expression searches for part of a secret. The lines with secrets then count as unreplaced.
+	if redacted, _, err := inputs.Redacted(secrets); err == nil {
+		inputs = redacted
+	}
+	if suspects := inputs.SuspectLines(secrets); suspects != nil {
+		return suspectError(inputs.Name, suspects)
+	}
+	return nil
 }
 
 func (a *app) applyClusterCommand(line *script.Line, o clusterOptions, config *live.Config) error {

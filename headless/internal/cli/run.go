@@ -56,8 +56,10 @@ type runner struct {
 	sentences *locale.Catalog // of trace events
 	catalog   *locale.Catalog
 
-	cluster dump.Dump        // read from --load
-	secrets *redact.Redactor // nil unless a line of the script may hold a secret, which must not be printed
+	cluster dump.Dump // read from --load
+	// These are nil unless a line of the script may hold a secret, which must not be printed.
+	secrets      *redact.Redactor
+	suspectLines []string
 
 	answered  int  // the requests that a real ZooKeeper has answered
 	wasEdited bool // whether another client has made one of its responses differ

@@ -3,9 +3,7 @@ package cli
 // This file keeps the secrets of a script out of what "controllerscope run" writes and prints.
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
@@ -26,21 +24,22 @@ func (r *runner) withoutSecrets(inputs scenario.Inputs) (scenario.Inputs, error)
 	if err != nil || r.asTyped {
 		return inputs, err
 	}
-	var lines []int
-	for _, suspect := range inputs.SuspectLines(secrets) {
-		lines = append(lines, suspect.Number)
-	}
-	if lines == nil {
+	suspects := inputs.SuspectLines(secrets)
+	if suspects == nil {
 		return inputs, nil
 	}
-	if r.secrets = secrets; r.json || r.recordFile != "" {
-		if _, _, err := inputs.Parse(); err != nil {
-			_, printableError := r.printable(nil)
-			return inputs, printableError(err)
-		}
-		return inputs, locale.NewMessage("cli.suspectLines", "file", inputs.Name, "lines", lineList(lines))
+	r.secrets = secrets
+	for _, suspect := range suspects {
+		r.suspectLines = append(r.suspectLines, suspect.Text)
 	}
-	return inputs, nil
+	if !r.json && r.recordFile == "" {
+		return inputs, nil
+	}
+	if _, _, err := inputs.Parse(); err != nil {
+		_, printableError := r.printable(nil)
+		return inputs, printableError(err)
+	}
+	return inputs, suspectError(inputs.Name, suspects)
 }
 
 // printable returns the trace of a script as it may be printed, and a function that does the same for an error. The
@@ -49,7 +48,7 @@ func (r *runner) printable(tr *trace.Trace) (*trace.Trace, func(error) error) {
 	if r.secrets == nil {
 		return tr, func(err error) error { return err }
 	}
-	hide := r.secrets.HideRepeats(namesIn(tr))
+	hide := r.secrets.HideRepeats(r.suspectLines, namesIn(tr))
 	if tr != nil {
 		tr = redactedTrace(tr, hide)
 	}
@@ -111,13 +110,4 @@ func redactedTrace(t *trace.Trace, hide func(string) string) *trace.Trace {
 		redacted.Events[i] = &event
 	}
 	return redacted
-}
-
-// lineList returns "line 3" or "lines 3, 7, 8".
-func lineList(lines []int) *locale.Message {
-	if len(lines) == 1 {
-		return locale.NewMessage("cli.line", "number", lines[0])
-	}
-	numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
-	return locale.NewMessage("cli.lines", "numbers", numbers)
 }

@@ -277,8 +277,11 @@ get /a
 		code, out, stderr := runCLI("run", "-f", script, flag)
 		assert.Equal(t, exitUsage, code)
 		assert.Empty(t, out)
-		assert.Regexp(t, `s.txt: lines 2, 4 may hold a secret.*\n.*--as-typed`, stderr)
+		assert.Regexp(t, `s.txt: lines 2, 4 may hold a secret.*\n.*2, 4: because of "password"\n.*--as-typed`, stderr)
 		assertNoCanary(t, stderr)
+
+		clusterCode, out, clusterStderr := runCLI("cluster", "-f", script, flag)
+		assert.Equal(t, []any{exitUsage, "", stderr}, []any{clusterCode, out, clusterStderr})
 	}
 	assert.NoFileExists(t, file)
 

@@ -165,7 +165,7 @@ func Parse(file string, firstLine int, text string) (lines []*script.Line, err e
 // syntaxError positions an error in its file and removes any secret that it quotes.
 func syntaxError(err script.Error, firstLine int) error {
 	err.Line += firstLine - 1
-	if redacted := redact.Text(err.Source); redacted != err.Source {
+	if redacted := redact.Text(err.Source); redacted != err.Source && redact.SuspectWord(err.Source) != "" {
 		err.Source = redacted
 		err.SetMessage(locale.NewMessage("live.invalidSyntax"))
 	} else if err.UnknownCommand != "" {

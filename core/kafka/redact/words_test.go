@@ -1,0 +1,69 @@
+package redact
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestSuspectWord(t *testing.T) {
+	for line, want := range map[string]string{
+		"# no password is needed":               "password",
+		"zk create /a 密码：hush":                  "密码",
+		`user_alice="hush"`:                     "user_",
+		"zk create /a me:hush@db":               "user:password@",
+		"zk create /a master.key=hush":          "master.key",
+		"Authorization: Basic dXNlcjpwYXNz":     "Authorization",
+		`zk create /a {"dbPass":"hush"}`:        "Pass",
+		"zk create /a port 2181 pass=hush":      "pass",
+		"# admin pass: hush":                    "pass",
+		"# api key: hush":                       "api key",
+		"secret_id=hush":                        "secret",
+		"credentials:":                          "credentials",
+		"# secret: correct hush1234 battery":    "secret",
+		"# the token for alice is hush1234":     "token",
+		"# the secret is hush":                  "secret",
+		"# credentials alice/hush":              "credential",
+		"vault login --token hush":              "token",
+		"<client-secret>hush</client-secret>":   "secret",
+		`{"name":"API_TOKEN","value":"hush"}`:   "TOKEN",
+		"create /secrets/db hush":               "secrets",
+		"echo hush > db-secret.txt":             "secret",
+		"create /a data digest:alice:hush:cdrw": "digest",
+	} {
+		assert.Equal(t, want, SuspectWord(line), line)
+	}
+}
+
+func TestEverydayWordsAreNotSuspect(t *testing.T) {
+	for _, line := range []string{
+		"# The controller epoch is a fencing token",
+		"# the token is stale, so the write is rejected",
+		"# the token grows to 0x100000002",
+		"# Token: a number that only grows",
+		"# token：用来隔离旧的 Controller",
+		"# second pass: compare",
+		"# no auth, no credentials needed",
+		"# LeaderAndIsr has API key 4",
+		"# a digest of the log is no secret",
+		"ls /delegation_token",
+		"set /token 2",
+		`zk create /a {"hasToken":true,"token.ttl":60}`,
+		"broker config 1 delegation.token.expiry.time.ms=86400000 sasl.enabled.mechanisms=SCRAM-SHA-256,OAUTHBEARER",
+		"kafka-configs --alter --delete-config SCRAM-SHA-512 --entity-type users --entity-name alice",
+		"kafka-reassign-partitions --command-config /etc/kafka/secrets/admin.conf --throttle 50000000",
+	} {
+		assert.Empty(t, SuspectWord(line), line)
+	}
+}
+
+func TestTextHidesTheLoginOfAnAddress(t *testing.T) {
+	for text, want := range map[string]string{
+		"admin:hush@localhost:2181 ls /": "admin:(redacted)@localhost:2181 ls /",
+		"dsn=root:hu@sh@tcp(db:3306)/x":  "dsn=root:(redacted)@tcp(db:3306)/x",
+		"User:alice@EXAMPLE.COM":         "User:alice@EXAMPLE.COM",
+		"voters=a:9092,1@b:9093":         "voters=a:9092,1@b:9093",
+	} {
+		assert.Equal(t, want, Text(text))
+	}
+}
