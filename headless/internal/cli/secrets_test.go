@@ -218,7 +218,7 @@ kafka-configs --bootstrap-server localhost:9092 --alter --broker 0 \
 kafka-topics --bootstrap-server localhost:9092 --list --config my.plugin=CANARY
 quit
 `)
-	_, out, stderr := runCLI("cluster", "-f", script, "--record", file)
+	_, out, stderr := runCLI("cluster", "-f", script, "--record", file, "--as-typed")
 	recording := readPrivateFile(t, file)
 	assertNoCanary(t, out, stderr, recording)
 	assert.Contains(t, recording, "--config my.plugin=", stderr)
@@ -232,7 +232,7 @@ until idle
 kafka-configs --bootstrap-server localhost:9092 --alter --broker 0 --add-config ssl.key.password CANARY
 quit
 `)
-	_, out, stderr := runCLI("cluster", "-f", script, "--record", file)
+	_, out, stderr := runCLI("cluster", "-f", script, "--record", file, "--as-typed")
 	recording := readPrivateFile(t, file)
 	assertNoCanary(t, out, stderr, recording)
 	assert.Contains(t, recording, "--add-config ssl.key.password (redacted)", stderr)
