@@ -64,6 +64,8 @@ var freeTextSecrets = []string{
 	"KAFKA_OPTS=-Djavax.net.ssl.keyStorePassword=hush bin/kafka-topics.sh --zookeeper z:2181 --list",
 	"cat > f <<EOF\nuser_a=\"hush\"\nEOF",
 	"echo api_key:hush > f",
+	"zk create /secret hush",
+	"client create a /app/api-token hush",
 	"create /a data digest:me:hush:cdrwa",
 	"zk create /a token=12-hush",
 	"zk create /a basic.auth.user.info=me:hush",

@@ -23,7 +23,7 @@ const loginForm = "user:password@"
 
 var (
 	alwaysSuspect = regexp.MustCompile(`(?i)(pass.?(?:w(?:or)?d?|phrase|code)|(?:store|key)pass|pwd|jaas|addauth|` +
-		`loginmodule|\bbearer|密码|口令|private.?key|user.info)|\b(user_)\S+\s*=|\b(?-i:(eyJ))[\w-]{8}`)
+		`loginmodule|\bbearer|密码|private.?key|user.info)|\b(user_)\S+\s*=|\b(?-i:(eyJ))[\w-]{8}`)
 	addressLogin = regexp.MustCompile(`:[^\s:@]+@`)
 
 	// everydayName matches a name that contains an everyday word, such as "token_id".
@@ -44,16 +44,19 @@ var (
 	alphanumeric = regexp.MustCompile(`[[:alnum:]]+`)
 
 	// introductions match the other ways in which an everyday word, their first group, introduces a value.
-	introductions = []*regexp.Regexp{
-		regexp.MustCompile(`(?i)\s--?[\w-]*(` + everyday + `)\s+[^\s-]`),                               // --token X
-		regexp.MustCompile(`(?i)<[\w.-]*(` + everyday + `)>`),                                          // <token>X
-		regexp.MustCompile(`(?i)(` + everyday + `)\W+value\W*[=:]`),                                    // name=token value=X
-		regexp.MustCompile(`(?i)\b(?:create|set)\s.*/[\w.-]*(` + everyday + `)(?:/\S*)?\s+["']?[\w{]`), // create /token X
-		regexp.MustCompile(`(?i)>\s*\S*(secrets?|token|credentials?)(?:\.\w+)?(?:\s|$)`),               // echo X > token.txt
-		regexp.MustCompile(`(?i)(secret|credential)s?\s+(?:is|are)\s+\S+$`),                            // the secret is X
-		regexp.MustCompile(`(?i)(` + everyday + `)(?:\s+is)?\s+["']\w`),                                // token "X"
-		regexp.MustCompile(`(?i)(digest|credential)\w*\s+\w+[:/][^\s\d]`),                              // digest alice:X
-	}
+	introductions = compileAll(
+		`\s--?[\w-]*(`+everyday+`)\s+[^\s-]`,                     // --token X
+		`<[\w.-]*(`+everyday+`)>`,                                // <token>X
+		`(`+everyday+`)\W+value\W*[=:]`,                          // name=token value=X
+		`(`+everyday+`)(?:\s+is)?\s+["']\w`,                      // token "X"
+		`(digest|credential)\w*\s+\w+[:/][^\s\d]`,                // digest alice:X
+		`>\s*\S*(secrets?|token|credentials?)(?:\.\w+)?(?:\s|$)`, // echo X > token.txt
+		`^\W*(secret):|(口令)\s*[:：=]`,                             // secret: X for staging
+		// "My API key is X", but not "the token is stale".
+		`(secret|credential|(?:api|access|auth|my).(?:key|token))s?\s+(?:is|are)\s+[^\s\d]\S*$`,
+		// "create /token X" and "create /app token X". The caller may have removed the command's name.
+		`(?:^\s*(?:\w+\s+)?|\b(?:create|set)\s.*)/(?:\S*|\S+\s+)(`+everyday+`)(?:/\S*)?\s+["']?[\w{]`,
+	)
 
 	// harmless matches what only looks like a secret.
 	harmless = regexp.MustCompile(`(?i)` + strings.Join([]string{
@@ -61,6 +64,7 @@ var (
 		`(?:[\w.-]+[]\\"']*(?:\s*!?[=:]| in)\s*[\\"'[]*|addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` + anyPlaceholder,
 		`tokens?\W{1,5}(?:\d+|0x[[:xdigit:]]+)(?:$|[^\w.:+/=-]|\.(?:\s|$))`, // a number is a fencing token
 		`\b(?:first|second|third|\d(?:st|nd|rd|th)|next|last|final|another|each|should|must) pass:\s`,
+		`\b(?:by|com)pass\b`,
 	}, "|"))
 	// setting matches a dotted key, and its value if that is a number.
 	setting = regexp.MustCompile(`([\w-]+\.[\w.-]+)\s*=\s*(?:\d+\b)?`)
@@ -69,6 +73,14 @@ var (
 	suspectParts = strings.Fields("pass pw secret token hmac credential jaas scram digest auth module user bearer " +
 		"密码 口令 @ key eyj")
 )
+
+// compileAll compiles patterns that ignore case.
+func compileAll(patterns ...string) (compiled []*regexp.Regexp) {
+	for _, pattern := range patterns {
+		compiled = append(compiled, regexp.MustCompile(`(?i)`+pattern))
+	}
+	return compiled
+}
 
 // SuspectWord returns the word that makes a line look as if it had a secret, or "" if there is none.
 func SuspectWord(line string) string {

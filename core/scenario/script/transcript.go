@@ -16,8 +16,8 @@ var (
 	zkPrompt = regexp.MustCompile(`^[\t\pZ]*\[(zk|zkshell):\pZ[^\]]*\]`)
 	// zkCommand matches a command without a prompt, which Kafka's zookeeper-shell.sh does not show.
 	// It needs a path or nothing, so that "create topic t" is still reported as an unknown command.
-	zkCommand = regexp.MustCompile(
-		`^(ls2?|get|stat|set|create|delete|deleteall|rmr|sync|[gs]etAcl)(\s+-\w+(\s+-?\d+)?)*(\s+["']?/|$)|^addauth(\s|$)`)
+	zkCommand = regexp.MustCompile(`^addauth(\s|$)|` +
+		`^(ls2?|get|stat|set|create|delete|deleteall|rmr|sync|[gs]etAcl)(\s+-\w+(\s+-?\d+)?)*(\s+["']?/|$)`)
 	// zkExtension matches the forms of "zk COMMAND" that only the shell implements.
 	zkExtension = regexp.MustCompile(`^zk\s+((deleteall|rmr)\s|(ls|get|stat|set|create|delete)\s+-)`)
 	// zkLine separates a command from a final & and a comment.

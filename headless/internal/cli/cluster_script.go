@@ -30,14 +30,15 @@ func (a *app) loadClusterScript(text string, o clusterOptions, config *live.Conf
 }
 
 // checkForSecrets refuses a script that "run" would ask about. The trace of a live cluster is redacted, but that
-// recognizes fewer secrets than the question does.
+// recognizes fewer secrets than the question does. Comments do not count, because that trace has no script.
 func checkForSecrets(inputs scenario.Inputs) error {
 	secrets := new(redact.Redactor)
 	// This fails if an expression searches for part of a secret. The lines with secrets then count as unreplaced.
 	if redacted, _, err := inputs.Redacted(secrets); err == nil {
 		inputs = redacted
 	}
-	if suspects := inputs.SuspectLines(secrets); suspects != nil {
+	isComment := func(line scenario.SuspectLine) bool { return strings.HasPrefix(line.Text, "#") }
+	if suspects := slices.DeleteFunc(inputs.SuspectLines(secrets), isComment); len(suspects) > 0 {
 		return suspectError(inputs.Name, suspects)
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/testkit/zkensemble"
 )
@@ -292,6 +293,10 @@ get /a
 	assert.Contains(t, stderr, "did you mean broker?")
 	mustRun(t, "run", "-f", script, "--record", file, "--as-typed")
 	assert.Contains(t, readPrivateFile(t, file), `create /a {\"password\":\"CANARY\"}`)
+}
+
+func TestClusterDoesNotAskAboutAComment(t *testing.T) {
+	assert.NoError(t, checkForSecrets(scenario.Inputs{Script: "# no password is needed\nbroker start 0"}))
 }
 
 func TestRunHidesARepeatOfAReplacedValue(t *testing.T) {

@@ -25,11 +25,11 @@ func suspectError(file string, suspects []scenario.SuspectLine) error {
 	messages := []error{locale.NewMessage("cli.suspectLines", "file", file, "lines", lineList(all))}
 	for _, word := range words {
 		lines := lineList(byWord[word])
+		reason := locale.NewMessage("cli.suspectWord", "lines", lines, "word", locale.Quoted(word))
 		if word == "" {
-			messages = append(messages, locale.NewMessage("cli.suspectRepeat", "lines", lines))
-		} else {
-			messages = append(messages, locale.NewMessage("cli.suspectWord", "lines", lines, "word", locale.Quoted(word)))
+			reason = locale.NewMessage("cli.suspectRepeat", "lines", lines)
 		}
+		messages = append(messages, reason)
 	}
 	return locale.Join(append(messages, locale.NewMessage("cli.suspectAdvice"))...)
 }
