@@ -28,6 +28,8 @@ func SystemError(err error) error {
 		return systemError{locale.NewMessage("file.missing"), err}
 	case errors.Is(err, fs.ErrPermission):
 		return systemError{locale.NewMessage("file.denied"), err}
+	case err != nil && err.Error() == "not a directory": // package fs has no value for it
+		return systemError{locale.NewMessage("file.notDirectory"), err}
 	}
 	return err
 }

@@ -32,6 +32,9 @@ var (
 	//go:embed catalogs/errors.*
 	errorFiles embed.FS
 
+	//go:embed catalogs/commands.* catalogs/parameters.*
+	commandFiles embed.FS
+
 	//go:embed catalogs/events.*
 	eventFiles embed.FS
 
@@ -51,6 +54,10 @@ func Load(language string) (*Catalog, error) { return load(&coreFiles, language)
 // LoadEvents returns a sentence for each trace event, by message key. The placeholders are the
 // event's arguments and {entity}, its subject.
 func LoadEvents(language string) (*Catalog, error) { return load(&eventFiles, language) }
+
+// Commands returns the labels of script commands' parameters, and the translations of the commands' descriptions.
+// English has none of the latter, because those are declared with the commands. An unknown language gets English.
+func Commands(language string) *Catalog { return loadOrEnglish(&commandFiles, language) }
 
 // LoadUI returns the text of the site's user interface.
 func LoadUI(language string) (*Catalog, error) { return load(&uiFiles, language) }
@@ -72,6 +79,14 @@ func load(files *embed.FS, language string) (*Catalog, error) {
 		parsed.Store(source{files, language}, c)
 	}
 	return c, err
+}
+
+func loadOrEnglish(files *embed.FS, language string) *Catalog {
+	catalog, err := load(files, language)
+	if err != nil {
+		catalog, _ = load(files, "en") // the catalogs are embedded
+	}
+	return catalog
 }
 
 func parse(files fs.FS, language string) (*Catalog, error) {

@@ -43,13 +43,15 @@ func TestLanguagesHaveTheSameKeysAndPlaceholders(t *testing.T) {
 		}
 	}
 	for key := range chinese.templates {
-		assert.True(t, english.Has(key), "%s is missing in English", key)
+		isDeclared := strings.HasPrefix(key, "command.") // see Commands
+		assert.True(t, english.Has(key) || isDeclared, "%s is missing in English", key)
 	}
 }
 
 func TestEveryTopicIsEmbedded(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		embedded := maps.Clone(errorCatalog(language).templates)
+		maps.Copy(embedded, Commands(language).templates)
 		for _, loader := range []func(string) (*Catalog, error){Load, LoadEvents, LoadUI} {
 			catalog, err := loader(language)
 			require.NoError(t, err)

@@ -78,13 +78,7 @@ func word(arg any, language string) string {
 	return fmt.Sprint(arg)
 }
 
-func errorCatalog(language string) *Catalog {
-	catalog, err := load(&errorFiles, language)
-	if err != nil {
-		catalog, _ = load(&errorFiles, "en") // the catalogs are embedded
-	}
-	return catalog
-}
+func errorCatalog(language string) *Catalog { return loadOrEnglish(&errorFiles, language) }
 
 // Quoted is text that the user has typed. It is escaped as by %q, and gets the language's quotation marks.
 type Quoted string

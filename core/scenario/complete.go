@@ -118,21 +118,23 @@ type CommandForm struct {
 // ParamForm describes one parameter of a CommandForm.
 type ParamForm struct {
 	Name     string
+	Label    string
 	Keyword  string
 	Optional bool
 	Values   []string // suggested arguments
 }
 
-// CommandForms returns a form for every command, with argument values suggested from the current
-// state.
-func (r *Run) CommandForms() []CommandForm {
+// CommandForms returns a form for every command in a language, with argument values suggested from
+// the current state.
+func (r *Run) CommandForms(language string) []CommandForm {
 	var forms []CommandForm
 	vocabulary := r.vocabulary()
 	for _, c := range grammar {
-		form := CommandForm{Name: c.Name, Usage: c.Usage(), Help: c.Help, Dotted: c.Dotted}
+		form := CommandForm{Name: c.Name, Usage: c.Usage(), Help: c.Description(language), Dotted: c.Dotted}
 		for _, param := range c.Params {
 			field := ParamForm{
 				Name:     param.Name,
+				Label:    c.Label(param, language),
 				Keyword:  param.Keyword,
 				Optional: param.Optional,
 			}

@@ -79,8 +79,8 @@ func indexRegistry() (script.Grammar, map[string]command) {
 // Commands returns the syntax of every script command. The caller must not modify it.
 func Commands() script.Grammar { return grammar }
 
-// Help returns the usage and description of every script command.
-func Help() string { return grammar.Help() }
+// Help returns the usage and description of every script command, in English.
+func Help() string { return grammar.Help("en") }
 
 // Parse parses a script. See [script.Grammar.Parse].
 func Parse(file, text string) (*script.Script, error) { return grammar.Parse(file, text) }

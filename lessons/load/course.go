@@ -17,6 +17,8 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/course/source"
+	"controllerscope/core/input"
+	"controllerscope/core/locale"
 	"controllerscope/lessons"
 )
 
@@ -60,7 +62,7 @@ type assignmentSpec struct {
 }
 
 // ErrNoCourse means that a directory has no course.yaml.
-var ErrNoCourse = errors.New(`no course.yaml; create a course with "controllerscope course new"`)
+var ErrNoCourse = locale.NewMessage("file.noCourse")
 
 // BuiltInCourse loads the embedded course.
 func BuiltInCourse() (*course.Course, error) { return loadCourse(lessons.Content) }
@@ -77,11 +79,11 @@ func HasExercise(id string) bool {
 // the part of the course that did load, so that the caller can look for further problems.
 func Course(dir string) (*course.Course, error) {
 	if !exists(os.DirFS(dir), CourseFile) {
-		return nil, fmt.Errorf("%s: %w", dir, ErrNoCourse)
+		return nil, locale.At(dir, ErrNoCourse)
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return nil, err
+		return nil, input.OpenError(err)
 	}
 	defer root.Close()
 	return loadCourse(root.FS())

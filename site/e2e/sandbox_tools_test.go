@@ -71,6 +71,19 @@ func TestSandboxOperationExamplesRun(t *testing.T) {
 	}
 }
 
+func TestHelpAndFormsAreInChinese(t *testing.T) {
+	t.Parallel()
+	const description = "让 Broker N 宕机"
+	p := newPage(t, pageOptions{})
+	p.openSandbox("zh/sandbox/")
+	p.submitText(commandInput, "help broker crash")
+	p.waitForText("main", description)
+	p.openTool("operations")
+	p.commitValue(".modal[open] select", "broker crash")
+	p.waitForText(".modal[open]", description)
+	require.Contains(t, p.text(".modal[open]"), "Broker ID")
+}
+
 func TestSandboxManualScheduling(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

@@ -3,7 +3,7 @@
 //
 // The requests and responses of the methods are defined in messages.go:
 //
-//   - configure sets the language of errors, which is English at first.
+//   - configure sets the language of errors and help, which is English at first.
 //   - load runs a script and makes it the current run.
 //   - open does the same with a script file or a trace, and export writes a script file.
 //   - identify tells whether a file is for open or for diagnose.
@@ -60,7 +60,7 @@ type API struct {
 	// Idle, if not nil, is called when prepare has nothing left to do. Nobody is waiting for that call.
 	Idle func()
 
-	language  string // of errors, failures and the reasons why an operation is impossible
+	language  string // of errors, help, failures and the reasons why an operation is impossible
 	newStore  func() zk.Store
 	maxEvents int                        // of a run
 	catalogs  map[string]*locale.Catalog // by language

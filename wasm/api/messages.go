@@ -150,6 +150,7 @@ type commandSyntax struct {
 
 type commandParameter struct {
 	Name        string   `json:"name"`
+	Label       string   `json:"label"`
 	Keyword     string   `json:"keyword"` // text that precedes the value
 	Optional    bool     `json:"optional"`
 	Suggestions []string `json:"suggestions"`

@@ -32,7 +32,7 @@ func (a *API) actions(request actionsRequest) (any, error) {
 		response.Lines = run.WithoutSteadyWrites(request.Line)
 	}
 	if request.Syntax {
-		response.Syntax = describeCommands(run)
+		response.Syntax = describeCommands(run, a.language)
 	}
 	return response, nil
 }
@@ -44,13 +44,14 @@ func (a *API) intercept(request interceptRequest) (any, error) {
 	return a.current.MessageMenu(request.Event, request.Kind), nil
 }
 
-func describeCommands(run *scenario.Run) []commandSyntax {
+func describeCommands(run *scenario.Run, language string) []commandSyntax {
 	commands := []commandSyntax{}
-	for _, form := range run.CommandForms() {
+	for _, form := range run.CommandForms(language) {
 		parameters := []commandParameter{}
 		for _, param := range form.Params {
 			parameters = append(parameters, commandParameter{
 				Name:        param.Name,
+				Label:       param.Label,
 				Keyword:     param.Keyword,
 				Optional:    param.Optional,
 				Suggestions: orEmpty(param.Values),

@@ -160,6 +160,12 @@ func (w wording) codeError(e *program.Error, function string) string {
 	}
 	text := w.catalog.Format("exercise.code."+e.Kind, "detail", e.Detail, "limit", program.MaxBytes>>10,
 		"want", w.catalog.Format("exercise.code.want."+function))
+	switch found, want := e.FullWidth(); {
+	case want == " ":
+		text = w.catalog.Format("exercise.code.fullWidthSpace", "message", text)
+	case want != "":
+		text = w.catalog.Format("exercise.code.fullWidth", "message", text, "found", found, "want", want)
+	}
 	if e.Line > 0 {
 		text = w.catalog.Format("exercise.code.atLine", "line", e.Line, "message", text)
 	}

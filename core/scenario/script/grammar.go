@@ -1,9 +1,12 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+
+	"controllerscope/core/locale"
 )
 
 // This file defines how script commands and their parameters are declared, and derives usage and
@@ -17,10 +20,12 @@ type Grammar []Command
 type Command struct {
 	Name   string // one or two words, such as "topic create"
 	Params []Param
-	Dotted bool // a dot joins the first argument to the name, as in "guard.broker-epoch"
-	Repeat bool // the parameters may repeat as a group, as in "reassign a-0 [1] b-0 [2]"
-	Shell  bool // the command has shell syntax (see Line.Shell), and Params only give its usage
-	Help   string
+	Dotted bool   // a dot joins the first argument to the name, as in "guard.broker-epoch"
+	Repeat bool   // the parameters may repeat as a group, as in "reassign a-0 [1] b-0 [2]"
+	Shell  bool   // the command has shell syntax (see Line.Shell), and Params only give its usage
+	Help   string // in English; see Description
+	// HelpKey identifies the translations of Help. It is needed only if two commands have the same name.
+	HelpKey string
 	// SuggestFor lists commands of one or two words that do not exist, but that people type when they mean this
 	// one. The suggestion ends with SuggestArgs.
 	SuggestFor  []string
@@ -64,11 +69,30 @@ func (c *Command) Usage() string {
 	return usage
 }
 
+// Description returns what the command does, in a language.
+func (c *Command) Description(language string) string {
+	catalog, key := locale.Commands(language), "command."+cmp.Or(c.HelpKey, c.Name)
+	if catalog.Has(key) {
+		return catalog.Format(key)
+	}
+	return c.Help
+}
+
+// Label returns what a form calls one of the command's parameters. Parameters with the same name share a label,
+// unless a command has its own.
+func (c *Command) Label(param Param, language string) string {
+	catalog := locale.Commands(language)
+	if own := "parameter." + c.Name + "." + param.Name; catalog.Has(own) {
+		return catalog.Format(own)
+	}
+	return catalog.Format("parameter." + param.Name)
+}
+
 // Help returns the usage of each command, followed by its description on an indented line.
-func (g Grammar) Help() string {
+func (g Grammar) Help(language string) string {
 	var b strings.Builder
 	for _, command := range g {
-		fmt.Fprintf(&b, "%s\n    %s\n", command.Usage(), command.Help)
+		fmt.Fprintf(&b, "%s\n    %s\n", command.Usage(), command.Description(language))
 	}
 	return b.String()
 }

@@ -54,7 +54,7 @@ func (p *prompt) operate(ctx context.Context, config live.Config, commands []*sc
 // run executes commands up to the first error. As in a simulation, a failed request is only
 // reported, because a script may be demonstrating it.
 func (p *prompt) run(ctx context.Context, lines []*script.Line) error {
-	streams := live.CommandIO{Out: terminal.NewEscaper(p.stdout), ReadFile: readToolFile}
+	streams := live.CommandIO{Out: terminal.NewEscaper(p.stdout), Language: p.language, ReadFile: readToolFile}
 	for _, line := range lines {
 		if line.Command == "broker config" {
 			p.warnUnknownProps(scenario.OptionsOf(line))

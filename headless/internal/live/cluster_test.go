@@ -321,7 +321,7 @@ func TestStopClosesAbandonedSessions(t *testing.T) {
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Stop() })
 	require.NoError(t, c.StartBrokers(t.Context(), 1, 2))
-	require.NoError(t, c.Execute(t.Context(), "broker crash 1\nlogdir fail 2 0", io.Discard))
+	require.NoError(t, c.Execute(t.Context(), "broker crash 1\nlogdir fail 2 0", "en", io.Discard))
 	eventually(t, "broker 2 halts", c.broker(2).hasExited)
 
 	// Broker 3 is stopped right after it has registered. If it is too quick to be caught, it is restarted.
@@ -345,7 +345,7 @@ func TestStopClosesAbandonedSessions(t *testing.T) {
 
 	registered := func() string {
 		var listing strings.Builder
-		require.NoError(t, other.Execute(t.Context(), "ls /brokers/ids", &listing))
+		require.NoError(t, other.Execute(t.Context(), "ls /brokers/ids", "en", &listing))
 		return strings.TrimSpace(listing.String())
 	}
 	require.Equal(t, "[1, 2, 3, 9]", registered())

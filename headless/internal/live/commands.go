@@ -28,7 +28,7 @@ var (
 	ErrQuit = locale.NewMessage("live.quitElsewhere")
 	// ErrRequestFailed indicates that a valid command's request to Kafka or ZooKeeper failed. As in
 	// a simulation, that need not end a script.
-	ErrRequestFailed = errors.New("failed")
+	ErrRequestFailed error = locale.NewMessage("live.failed")
 )
 
 // extraCommands exist only in real time.
@@ -209,10 +209,10 @@ func withPosition(line *script.Line, err error) error {
 
 // Execute runs script text up to the first error and writes the commands' output to out. It never
 // reads the disk.
-func (c *Cluster) Execute(ctx context.Context, text string, out io.Writer) error {
+func (c *Cluster) Execute(ctx context.Context, text, language string, out io.Writer) error {
 	lines, err := Parse("", 1, text)
 	for i := 0; i < len(lines) && err == nil; i++ {
-		err = c.Run(ctx, lines[i], CommandIO{Out: out})
+		err = c.Run(ctx, lines[i], CommandIO{Out: out, Language: language})
 	}
 	return err
 }
@@ -220,6 +220,8 @@ func (c *Cluster) Execute(ctx context.Context, text string, out io.Writer) error
 // CommandIO connects a command to its user.
 type CommandIO struct {
 	Out io.Writer
+	// Language is that of our own words, but not of what Kafka or ZooKeeper would print. The default is English.
+	Language string
 	// ReadFile, if set, supplies a file that a tool needs and that no command has defined.
 	ReadFile func(name string) ([]byte, error)
 }
@@ -242,6 +244,14 @@ type invocation struct {
 
 func (in *invocation) printf(format string, args ...any) { fmt.Fprintf(in.Out, format+"\n", args...) }
 
+// say prints one of our own messages in the user's language.
+func (in *invocation) say(message *locale.Message) { in.printf("%s", message.Text(in.Language)) }
+
+// because returns an error that has its cause after it.
+func because(err, cause error) error {
+	return locale.NewMessage("live.because", "error", err, "cause", cause)
+}
+
 // record traces a command as the simulator does, without causes, and returns the causes of its
 // effects.
 func (in *invocation) record(event env.TraceEvent) causeList {
@@ -255,7 +265,7 @@ func (in *invocation) quit() error {
 	if !in.cluster.inShell.Swap(false) {
 		return ErrQuit
 	}
-	in.printf(`Left the ZooKeeper shell. To stop the cluster, type "quit" again.`)
+	in.say(locale.NewMessage("live.leftShell"))
 	return nil
 }
 

@@ -3,6 +3,7 @@ package live
 // This file implements the commands that send admin requests, access znodes and run Kafka's tools.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,7 +32,7 @@ func (in *invocation) sendRequest() error {
 		}
 		switch produce, ok := call.Request.(request.Produce); {
 		case ok && call.To == kafka.NoBroker:
-			return fmt.Errorf("%w: %s has no leader to produce to", ErrRequestFailed, call.Entity)
+			return because(ErrRequestFailed, locale.NewMessage("live.noLeader", "partition", call.Entity))
 		case ok && produce.Acks == kafka.AcksNone:
 			return locale.NewMessage("live.acksZero")
 		}
@@ -45,7 +46,7 @@ func (in *invocation) sendRequest() error {
 		response, err := o.RoundTrip(call.To, call.Request)
 		if err != nil {
 			traceResult(err)
-			return fmt.Errorf("%w: %v", ErrRequestFailed, err)
+			return because(ErrRequestFailed, err)
 		}
 		failures := request.Failures(response)
 		if len(failures) == 0 {
@@ -53,7 +54,7 @@ func (in *invocation) sendRequest() error {
 			return nil
 		}
 		traceResult(failures[0].Code)
-		return fmt.Errorf("%w: %s", ErrRequestFailed, describeFailures(failures))
+		return because(ErrRequestFailed, errors.New(describeFailures(failures)))
 	})
 }
 
@@ -78,9 +79,9 @@ func (in *invocation) sendOp() error {
 		client.Close()
 		switch {
 		case err != nil:
-			return fmt.Errorf("%w: %v", ErrRequestFailed, err)
+			return because(ErrRequestFailed, err)
 		case results[0].Err != zk.OK:
-			return fmt.Errorf("%w: %s: %v", ErrRequestFailed, op.Path, results[0].Err)
+			return because(ErrRequestFailed, fmt.Errorf("%s: %v", op.Path, results[0].Err))
 		case op.Kind == zk.Create:
 			o.print("Created " + results[0].Path)
 		}

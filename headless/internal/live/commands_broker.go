@@ -4,7 +4,6 @@ package live
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -57,7 +56,7 @@ func (in *invocation) start() error {
 		case status.Paused:
 			return errPaused(id)
 		case status.Running && !old.stopping.Load():
-			in.printf("Broker %d is already running.", id)
+			in.say(locale.NewMessage("live.alreadyRunning", "broker", id))
 			return nil
 		}
 		if err := in.awaitDeparture(old); err != nil {
@@ -78,14 +77,13 @@ func (in *invocation) awaitDeparture(old *Broker) error {
 	if err := poll(in.ctx, old.hasExited); err != nil {
 		return err
 	}
-	return in.awaitExpiration(old, fmt.Sprintf("The old session still owns %s, so Kafka would exit with NodeExists.\n",
-		zkdata.BrokerIDPath(old.ID)))
+	return in.awaitExpiration(old, locale.NewMessage("live.oldSession", "znode", zkdata.BrokerIDPath(old.ID)))
 }
 
 // awaitExpiration waits while a broker that sends no heartbeats is still registered. If it has to
-// wait, it says so after the given preface. It gives up if ZooKeeper is unreachable, because the
+// wait, it says so after the preface, if any. It gives up if ZooKeeper is unreachable, because the
 // command that starts ZooKeeper again may be queued behind this one.
-func (in *invocation) awaitExpiration(b *Broker, preface string) error {
+func (in *invocation) awaitExpiration(b *Broker, preface *locale.Message) error {
 	session := b.zk.latest()
 	if session == nil || !b.status().silent() {
 		return nil
@@ -103,8 +101,11 @@ func (in *invocation) awaitExpiration(b *Broker, preface string) error {
 				return err
 			}
 			if first {
-				o.print(fmt.Sprintf("%sWaiting about %v for the ZooKeeper session of broker %d to expire.",
-					preface, time.Duration(session.timeoutMS)*time.Millisecond, b.ID))
+				if preface != nil {
+					o.say(preface)
+				}
+				timeout := time.Duration(session.timeoutMS) * time.Millisecond
+				o.say(locale.NewMessage("live.awaitingExpiry", "time", timeout, "broker", b.ID))
 			}
 			o.backOff()
 		}
@@ -117,9 +118,9 @@ func (in *invocation) stop(b *Broker) error {
 	b.stopping.Store(true)
 	go b.runCallback(cursor{thread: b.name, causes: causes}, b.server.Stop)
 	if b.status().Paused {
-		in.printf("Broker %d will shut down when it is resumed.", b.ID)
+		in.say(locale.NewMessage("live.stopsOnResume", "broker", b.ID))
 	} else if !in.pollFor(stopWait, b.hasExited) {
-		in.printf("Broker %d is still shutting down.", b.ID)
+		in.say(locale.NewMessage("live.stillStopping", "broker", b.ID))
 	}
 	return in.ctx.Err()
 }
@@ -141,7 +142,7 @@ func (in *invocation) restart() error {
 // kill terminates a broker and ends its session, so that the controller notices at once.
 func (in *invocation) kill(b *Broker) error {
 	if err := in.checkCanEndSession(b); err != nil {
-		return fmt.Errorf(`%w; "broker crash %d" leaves it to expire`, err, b.ID)
+		return locale.NewMessage("live.crashInstead", "error", err, "broker", b.ID)
 	}
 	b.kill(killed, in.recordForBroker(b.ID, events.KillBroker{Broker: b.ID}))
 	return in.endSession(b)
@@ -244,7 +245,7 @@ func (in *invocation) expire() error {
 func (in *invocation) checkCanEndSession(b *Broker) error {
 	c := in.cluster
 	if c.servers.lacksMajority() || c.Recorder.tracing() && c.Recorder.unverified.Load() && !b.zk.connected() {
-		return fmt.Errorf("%w, so the session cannot be ended", zkreal.ErrUnavailable)
+		return locale.NewMessage("live.cannotEndSession", "error", zkreal.ErrUnavailable)
 	}
 	return nil
 }

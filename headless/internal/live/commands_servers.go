@@ -3,12 +3,10 @@ package live
 // This file implements the commands that stop, start and list ZooKeeper servers.
 
 import (
-	"errors"
-	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
@@ -27,7 +25,7 @@ func onOwnEnsemble(method func(*invocation, *serverMonitor) error) handler {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		if m.closed {
-			return errors.New("the cluster is stopping")
+			return errStopped
 		}
 		m.poll()
 		return method(in, m)
@@ -82,7 +80,7 @@ func (in *invocation) startServers(m *serverMonitor) error {
 		}
 	}
 	if !started {
-		in.printf("Already running.")
+		in.say(locale.NewMessage("live.serversRunning"))
 	}
 	return nil
 }
@@ -109,18 +107,15 @@ func (in *invocation) printServers() {
 	if m == nil {
 		return
 	}
-	var text strings.Builder
-	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprint(table, "SERVER\tROLE\tBROKER SESSIONS")
+	var rows [][]string
 	m.mu.Lock()
 	m.poll()
 	for _, server := range m.servers {
 		role := strings.Replace(string(server.role), string(state.ServerNotServing), "not serving", 1)
-		fmt.Fprintf(table, "\n%s\t%s\t%s", server.name, role, m.sessionsOn(server))
+		rows = append(rows, []string{server.name, role, m.sessionsOn(server)})
 	}
 	m.mu.Unlock()
-	table.Flush()
-	in.printf("%s", &text)
+	io.WriteString(in.Out, in.table(locale.NewMessage("live.serverHeadings"), rows))
 }
 
 func (m *serverMonitor) sessionsOn(server zkServer) string {

@@ -28,7 +28,7 @@ func runScript(t *testing.T, c *Cluster, lines ...string) string {
 	var out strings.Builder
 	for _, line := range lines {
 		line = strings.ReplaceAll(line, "STATE", "zk[/brokers/topics/t/partitions/0/state].data")
-		require.NoError(t, c.Execute(t.Context(), line, &out), "%s\n%s", line, &out)
+		require.NoError(t, c.Execute(t.Context(), line, "en", &out), "%s\n%s", line, &out)
 	}
 	return out.String()
 }
@@ -81,8 +81,8 @@ func TestStatusListsTheFirstPartitions(t *testing.T) {
 PARTITION  LEADER  REPLICAS  ISR
 a-0        1       1,2       1
 a2-0       none    2         2
-`+noStaleConfig+"\n"), out)
-	assert.Regexp(t, `\nb-17 +1 +1 +1\n`+noStaleConfig+`\n$`, runScript(t, c, "topic create b 18x1", "status"))
+`+noStaleConfig.Error()+"\n"), out)
+	assert.Regexp(t, `\nb-17 +1 +1 +1\n`+noStaleConfig.Error()+`\n$`, runScript(t, c, "topic create b 18x1", "status"))
 	assert.Regexp(t, `\nb-17 .*\nThese are the first 20 partitions`, runScript(t, c, "topic create c 1x1", "status"))
 }
 
@@ -91,7 +91,7 @@ func TestClusterOutlivesItsBrokers(t *testing.T) {
 	c, _ := start(t, 1)
 	runScript(t, c, "topic create t 1x1", "until idle", "produce t-0 5", "broker kill 1")
 	assert.Contains(t, runScript(t, c, "status"), "Controller: none\n")
-	assert.ErrorContains(t, c.Execute(t.Context(), "topic delete t", io.Discard), "no broker is registered")
+	assert.ErrorContains(t, c.Execute(t.Context(), "topic delete t", "en", io.Discard), "no broker is registered")
 	runScript(t, c, "broker start 1", "until idle", "produce t-0 2", "until broker[1].log[t-0] = 7")
 }
 
@@ -131,7 +131,7 @@ func TestOnlyRunCanReadTheDisk(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "config")
 	require.NoError(t, os.WriteFile(file, []byte("log.cleaner.threads=2"), 0o600))
 	command := "kafka-configs --bootstrap-server x --alter --broker 1 --add-config-file " + file
-	assert.ErrorIs(t, c.Execute(t.Context(), command, io.Discard), ErrRequestFailed)
+	assert.ErrorIs(t, c.Execute(t.Context(), command, "en", io.Discard), ErrRequestFailed)
 	lines, err := Parse("", 1, command)
 	require.NoError(t, err)
 	assert.NoError(t, c.Run(t.Context(), lines[0], CommandIO{Out: io.Discard, ReadFile: os.ReadFile}))
@@ -154,7 +154,7 @@ func TestCommandErrors(t *testing.T) {
 		"help hold":                                         "hold works only in the simulator",
 		"skew 7 +1m":                                        "broker 7 is not in this process",
 	} {
-		assert.ErrorContains(t, c.Execute(t.Context(), text, io.Discard), want)
+		assert.ErrorContains(t, c.Execute(t.Context(), text, "en", io.Discard), want)
 	}
 	assert.True(t, c.Status()[0].Running, "an invalid script must not run at all")
 }
@@ -180,7 +180,7 @@ func TestGuessesPointToACommandThatWorks(t *testing.T) {
 func TestRejectedConfigAddsNoBroker(t *testing.T) {
 	t.Parallel()
 	c, _ := start(t, 1)
-	assert.ErrorContains(t, c.Execute(t.Context(), "broker config 7 listeners=x", io.Discard), "listeners")
+	assert.ErrorContains(t, c.Execute(t.Context(), "broker config 7 listeners=x", "en", io.Discard), "listeners")
 	assert.Len(t, c.Status(), 1)
 }
 
@@ -198,7 +198,7 @@ func TestCommandsDoNotEchoSecrets(t *testing.T) {
 		"zookeeper-shell x set /config/users/a CANARY",
 		"kafka-configs --zookeeper x --describe --entity-type users",
 	} {
-		fmt.Fprintln(&out, c.Execute(t.Context(), text, &out))
+		fmt.Fprintln(&out, c.Execute(t.Context(), text, "en", &out))
 	}
 	stopAndReadTrace(t, c, recording)
 	assert.NotContains(t, out.String(), "CANARY")
@@ -214,11 +214,11 @@ func TestZooKeeperShell(t *testing.T) {
 	runScript(t, c, "create /a", "create /a/b", "zk deleteall /a", "expect not zk[/a]")
 
 	var out strings.Builder
-	assert.ErrorIs(t, c.Execute(t.Context(), "deleteall /kafka/brokers", &out), ErrRequestFailed)
+	assert.ErrorIs(t, c.Execute(t.Context(), "deleteall /kafka/brokers", "en", &out), ErrRequestFailed)
 	assert.Contains(t, out.String(), "use /brokers.")
 
 	runScript(t, c, "zookeeper-shell.sh x", "quit")
-	assert.ErrorIs(t, c.Execute(t.Context(), "quit", &out), ErrQuit)
+	assert.ErrorIs(t, c.Execute(t.Context(), "quit", "en", &out), ErrQuit)
 }
 
 // cancelOnOutput cancels a command as soon as it prints something.
@@ -235,10 +235,12 @@ func TestCommandsAreConcurrentAndCancelable(t *testing.T) {
 	runScript(t, c, "broker pause 1")
 	var commands sync.WaitGroup
 	for _, topic := range []string{"a", "b", "c"} {
-		commands.Go(func() { assert.NoError(t, c.Execute(t.Context(), "topic create "+topic+" 1x1", io.Discard)) })
+		commands.Go(func() {
+			assert.NoError(t, c.Execute(t.Context(), "topic create "+topic+" 1x1", "en", io.Discard))
+		})
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	assert.ErrorIs(t, c.Execute(ctx, "topic create d 1x1", cancelOnOutput(cancel)), context.Canceled)
+	assert.ErrorIs(t, c.Execute(ctx, "topic create d 1x1", "en", cancelOnOutput(cancel)), context.Canceled)
 	runScript(t, c, "broker resume 1")
 	commands.Wait()
 	assert.Equal(t, "a\nb\nc\n", runScript(t, c, "kafka-topics --zookeeper x --list"))
@@ -261,7 +263,7 @@ func TestCommandsSurviveInvalidRegistrations(t *testing.T) {
 	runScript(t, c, "zk create /brokers/ids/abc", "zk create /brokers/ids/9 {}",
 		"topic create t 2x1", "until STATE.leader = 1")
 	var out strings.Builder
-	err := c.Execute(t.Context(), "status", &out)
+	err := c.Execute(t.Context(), "status", "en", &out)
 	assert.ErrorContains(t, err, "/brokers/ids/abc")
 	assert.ErrorContains(t, err, "/brokers/ids/9")
 	assert.Regexp(t, `\n1 +running +PLAINTEXT`, out.String())
@@ -270,7 +272,7 @@ func TestCommandsSurviveInvalidRegistrations(t *testing.T) {
 func TestOversizedTopicIsNotRetried(t *testing.T) {
 	t.Parallel()
 	c, _ := start(t, 1)
-	err := c.Execute(t.Context(), "topic create huge 100000x1", io.Discard)
+	err := c.Execute(t.Context(), "topic create huge 100000x1", "en", io.Discard)
 	assert.ErrorContains(t, err, "MARSHALLINGERROR")
 	runScript(t, c, "topic create t 1x1", "until STATE.leader = 1", "until idle")
 }
@@ -290,7 +292,7 @@ func TestCommandsAvoidFrozenZooKeeperServer(t *testing.T) {
 
 	var commands sync.WaitGroup
 	for range 8 { // each picks a server at random
-		commands.Go(func() { assert.NoError(t, c.Execute(t.Context(), "status", io.Discard)) })
+		commands.Go(func() { assert.NoError(t, c.Execute(t.Context(), "status", "en", io.Discard)) })
 	}
 	commands.Wait()
 }

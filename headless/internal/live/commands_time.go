@@ -74,7 +74,7 @@ func (in *invocation) evaluate() (holds bool, values script.Explanation, err err
 // untilIdle also waits for pending session timeouts, as it does in a simulation.
 func (in *invocation) untilIdle() error {
 	for _, b := range in.cluster.Brokers() {
-		if err := in.awaitExpiration(b, ""); err != nil {
+		if err := in.awaitExpiration(b, nil); err != nil {
 			return err
 		}
 	}

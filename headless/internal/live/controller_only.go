@@ -5,11 +5,10 @@ package live
 
 import (
 	"context"
-	"errors"
-	"fmt"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/live/controlleronly"
 )
 
@@ -37,19 +36,19 @@ func (b *Broker) newRelay(listener string) *controlleronly.Relay {
 func handOver(move func(*controlleronly.Node) (kafka.BrokerID, error)) handler {
 	return func(in *invocation) error {
 		if !in.cluster.config.ControllerOnly {
-			return errors.New(`requires --controller-only; "zk delete /controller" starts an election`)
+			return locale.NewMessage("live.needsControllerOnly")
 		}
 		id := in.cluster.config.Brokers[0]
 		b := in.cluster.broker(id)
 		switch {
 		case b == nil || b.hasExited():
-			return fmt.Errorf(`broker %d is not running; run "broker start %[1]d" first`, id)
+			return locale.NewMessage("live.startFirst", "broker", id)
 		case b.status().Paused:
 			return errPaused(id)
 		}
 		controller, err := callInThread(in.ctx, b, "hand-over", func() (kafka.BrokerID, error) { return move(b.node) })
 		if err == nil {
-			in.printf("Broker %d is the controller.", controller)
+			in.say(locale.NewMessage("live.isController", "broker", controller))
 		}
 		return err
 	}
@@ -70,7 +69,7 @@ func callInThread[T any](ctx context.Context, b *Broker, name string, f func() (
 	case err := <-finished:
 		return result, err
 	case <-b.done:
-		return zero, fmt.Errorf("broker %d exited", b.ID)
+		return zero, locale.NewMessage("live.exited", "broker", b.ID)
 	case <-ctx.Done():
 		return zero, context.Cause(ctx)
 	}

@@ -3,7 +3,6 @@ package live
 // This file implements the help command.
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,23 +22,34 @@ var realTimeHelp = map[string]string{
 	"expect":     "Fails unless EXPR is true within a second.",
 }
 
+// describedCommands returns the commands that work in real time, with their descriptions there.
+func describedCommands() script.Grammar {
+	commands := supportedCommands()
+	for i, command := range commands {
+		if help, differs := realTimeHelp[command.Name]; differs {
+			commands[i].Help, commands[i].HelpKey = help, "realTime."+command.Name
+		}
+	}
+	return commands
+}
+
 func (in *invocation) help() error {
 	prefix := strings.TrimSuffix(in.line.Text("COMMAND"), ".sh")
 	if prefix == "" {
-		in.printf("%s\nFor details, name a command, as in \"help broker\" or \"help topic create\".", overview())
+		in.printf("%s", overview())
+		in.say(locale.NewMessage("live.helpDetails"))
 		return nil
 	}
 	matches := func(c script.Command) bool { return strings.HasPrefix(c.Name, prefix) }
 	var found script.Grammar
-	for _, command := range supportedCommands() {
+	for _, command := range describedCommands() {
 		if matches(command) {
-			command.Help = cmp.Or(realTimeHelp[command.Name], command.Help)
 			found = append(found, command)
 		}
 	}
 	switch {
 	case len(found) > 0:
-		fmt.Fprint(in.Out, found.Help())
+		fmt.Fprint(in.Out, found.Help(in.Language))
 		return nil
 	case slices.ContainsFunc(grammar, matches):
 		return locale.NewMessage("live.simulatorCommand", "command", prefix)

@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 )
 
@@ -111,7 +112,7 @@ func (c *Cluster) releasePorts() {
 	}
 }
 
-var errStopped = errors.New("the cluster is shutting down")
+var errStopped = locale.NewMessage("live.stopping")
 
 // launch starts a process on a broker's machine without waiting for it.
 func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
@@ -121,7 +122,7 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 		return nil, errStopped
 	}
 	if c.config.ControllerOnly && id != c.config.Brokers[0] {
-		return nil, fmt.Errorf("--controller-only runs no brokers; start broker %d with Kafka's own scripts", id)
+		return nil, locale.NewMessage("live.runsNoBrokers", "broker", id)
 	}
 	m := c.machine(id)
 	if m.process != nil && !m.process.hasExited() {
@@ -181,7 +182,7 @@ func (b *Broker) awaitStartup(ctx context.Context) error {
 		if strings.Contains(reason, zk.NodeExists.Error()) {
 			reason += "; another process has this broker ID, or a killed one's session has not expired yet"
 		}
-		return fmt.Errorf("broker %d exited: %s", b.ID, reason)
+		return because(locale.NewMessage("live.exited", "broker", b.ID), errors.New(reason))
 	}
 	return err
 }

@@ -76,7 +76,7 @@ func TestWaitForAnOldSessionEndsWhenZooKeeperIsUnreachable(t *testing.T) {
 		assert.Contains(t, text, "Waiting about")
 		go server.Close()
 	})
-	assert.ErrorContains(t, c.Execute(t.Context(), "broker start 0", stopZooKeeper),
+	assert.ErrorContains(t, c.Execute(t.Context(), "broker start 0", "en", stopZooKeeper),
 		"stopped waiting for the session of broker 0 to expire, because ZooKeeper is unreachable")
 }
 

@@ -6,7 +6,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -62,7 +61,7 @@ func (in *invocation) operate(body func(*operator) error) error {
 	p.runCallback(cursor{thread: operatorName}, func() {
 		p.Go("command", func() {
 			if err := o.directory.Connect(); err != nil {
-				result <- fmt.Errorf("%w: %v", zkreal.ErrUnavailable, err)
+				result <- because(zkreal.ErrUnavailable, err)
 				return
 			}
 			err := body(o)
@@ -70,7 +69,7 @@ func (in *invocation) operate(body func(*operator) error) error {
 			result <- err
 		})
 	})
-	ctx, cancel := context.WithTimeoutCause(in.ctx, commandTimeout, errors.New("timed out"))
+	ctx, cancel := context.WithTimeoutCause(in.ctx, commandTimeout, locale.NewMessage("live.timedOut"))
 	defer cancel()
 	select {
 	case err := <-result:
@@ -110,6 +109,9 @@ func (o *operator) print(line string) {
 		o.command.printf("%s", line)
 	}
 }
+
+// say prints one of our own messages in the user's language.
+func (o *operator) say(message *locale.Message) { o.print(message.Text(o.command.Language)) }
 
 func (o *operator) backOff() { o.sleepQuietly("admin-retry", retryBackoffMS) }
 
@@ -151,7 +153,7 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Resp
 			}
 		}
 		if attempt == 1000/retryBackoffMS { // after about a second
-			o.print("No broker can handle " + r.Kind() + " yet; retrying for up to a minute.")
+			o.say(locale.NewMessage("live.retrying", "api", r.Kind()))
 		}
 		o.backOff()
 	}

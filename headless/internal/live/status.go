@@ -7,12 +7,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/terminal"
 )
@@ -119,9 +119,7 @@ func (o *operator) describePartitions() (string, error) {
 	if len(topics) == 0 {
 		return "", err
 	}
-	var text strings.Builder
-	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "PARTITION\tLEADER\tREPLICAS\tISR")
+	var listed [][]string
 	room, isCut := maxListedPartitions, false
 	var errs []error
 	for i, topic := range slices.Sorted(slices.Values(topics)) {
@@ -129,21 +127,18 @@ func (o *operator) describePartitions() (string, error) {
 			break
 		}
 		rows, total, err := o.partitionRows(topic, room)
-		for _, row := range rows {
-			fmt.Fprintln(table, row)
-		}
+		listed = append(listed, rows...)
 		room, isCut, errs = room-len(rows), total > room, append(errs, err)
 	}
-	table.Flush()
+	text := o.command.table(locale.NewMessage("live.partitionHeadings"), listed)
 	if isCut {
-		fmt.Fprintf(&text, "These are the first %d partitions; \"kafka-topics --describe\" lists them all.\n",
-			maxListedPartitions-room)
+		text += locale.NewMessage("live.firstPartitions", "count", len(listed)).Text(o.command.Language) + "\n"
 	}
-	return text.String(), errors.Join(errs...)
+	return text, errors.Join(errs...)
 }
 
 // partitionRows describes up to limit partitions of a topic, and returns how many it has.
-func (o *operator) partitionRows(topic string, limit int) (rows []string, total int, err error) {
+func (o *operator) partitionRows(topic string, limit int) (rows [][]string, total int, err error) {
 	data, _, found, err := o.directory.GetDataAndStat(zkdata.TopicPath(topic))
 	if !found {
 		return nil, 0, err
@@ -161,9 +156,9 @@ func (o *operator) partitionRows(topic string, limit int) (rows []string, total 
 		if found && stored.Leader >= 0 {
 			leader = stored.Leader.String()
 		}
-		rows = append(rows, strings.Join([]string{
+		rows = append(rows, []string{
 			terminal.Escape(partition.String()), leader, list(assignment.Partitions[number].Replicas), list(stored.ISR),
-		}, "\t"))
+		})
 	}
 	return rows, len(numbers), err
 }
@@ -175,9 +170,9 @@ func (o *operator) printController() error {
 		return err
 	}
 	if id == kafka.NoBroker {
-		o.print("Controller: none")
+		o.say(locale.NewMessage("live.noController"))
 	} else {
-		o.print(fmt.Sprintf("Controller: broker %d, epoch %d", id, epoch))
+		o.say(locale.NewMessage("live.controller", "broker", id, "epoch", epoch))
 	}
 	return nil
 }
@@ -191,14 +186,33 @@ func (in *invocation) printBrokers(registrations map[kafka.BrokerID]string, unre
 	for _, status := range in.cluster.Status() {
 		processes[status.ID] = status.String()
 	}
-	var text strings.Builder // written at once, so that no log line lands in the middle
-	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprint(table, "BROKER\tSTATE\tREGISTRATION")
+	var rows [][]string
 	for _, id := range slices.Sorted(maps.Keys(processes)) {
-		fmt.Fprintf(table, "\n%d\t%s\t%s", id, processes[id], cmp.Or(registrations[id], unregistered))
+		rows = append(rows, []string{id.String(), processes[id], cmp.Or(registrations[id], unregistered)})
 	}
-	table.Flush()
-	in.printf("%s", &text)
+	fmt.Fprint(in.Out, in.table(locale.NewMessage("live.brokerHeadings"), rows))
+}
+
+// table lines up rows below headings, which are separated by tabs. Write it at once, so that no log line lands in the
+// middle. Package tabwriter would not do, because it counts a Chinese character as one column.
+func (in *invocation) table(headings *locale.Message, rows [][]string) string {
+	const gap = 2
+	rows = slices.Insert(rows, 0, strings.Split(headings.Text(in.Language), "\t"))
+	widths := make([]int, len(rows[0]))
+	for _, row := range rows {
+		for i, cell := range row {
+			widths[i] = max(widths[i], locale.Columns(cell)+gap)
+		}
+	}
+	var text strings.Builder
+	for _, row := range rows {
+		last := len(row) - 1
+		for i, cell := range row[:last] {
+			text.WriteString(cell + strings.Repeat(" ", widths[i]-locale.Columns(cell)))
+		}
+		text.WriteString(row[last] + "\n")
+	}
+	return text.String()
 }
 
 // Operations returns the everyday operations that apply now to the brokers and ZooKeeper servers of

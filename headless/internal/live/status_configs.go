@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
@@ -25,15 +26,15 @@ const (
 	// These limit the output of status. A list of throttled replicas can take a megabyte.
 	maxListedConfigs = 20
 	maxValueLength   = 200
-
-	noStaleConfig = "No broker of this process has a stale config."
 )
+
+var noStaleConfig = locale.NewMessage("live.noStaleConfig")
 
 // configDifference is a key for which a broker and ZooKeeper have different values.
 type configDifference struct {
 	differenceID
-	applied, stored string // see formatSetting
-	processed       int64  // the broker's last notification
+	applied, stored any   // see formatSetting
+	processed       int64 // the broker's last notification
 }
 
 // differenceID identifies a difference over time. After any write to the znode, it is another one.
@@ -55,51 +56,54 @@ func (o *operator) describeConfigs() (string, error) {
 		return "", err
 	}
 	if len(differences) == 0 {
-		return noStaleConfig + "\n", nil
+		return noStaleConfig.Text(o.command.Language) + "\n", nil
 	}
 	announced, err := o.latestNotifications()
 	if err != nil {
 		return "", err
 	}
-	var stale, pending []string
+	var stale, pending []*locale.Message
 	for _, d := range differences {
 		if number, found := announced[d.entity]; found && number > d.processed {
-			pending = append(pending, "Pending config: "+d.String())
+			pending = append(pending, locale.NewMessage("live.pendingConfig", "difference", d.describe()))
 		} else {
-			stale = append(stale, "Stale config: "+d.String())
+			stale = append(stale, locale.NewMessage("live.staleConfig", "difference", d.describe()))
 		}
 	}
 	lines := slices.Concat(stale, pending)
 	if len(lines) > maxListedConfigs {
 		lines = append(lines[:maxListedConfigs],
-			fmt.Sprintf("These are the first %d of %d differences.", maxListedConfigs, len(lines)))
+			locale.NewMessage("live.firstDifferences", "count", maxListedConfigs, "total", len(lines)))
 	}
 	if len(pending) > 0 {
-		lines = append(lines, "A pending config has a notification that the broker has yet to read.")
+		lines = append(lines, locale.NewMessage("live.pendingAdvice"))
 	}
 	if len(stale) > 0 {
-		lines = append(lines, "A stale config has no unread notification. Set it again, or restart the broker.")
+		lines = append(lines, locale.NewMessage("live.staleAdvice"))
 	} else {
 		lines = append(lines, noStaleConfig)
 	}
-	return strings.Join(lines, "\n") + "\n", nil
+	var text strings.Builder
+	for _, line := range lines { // a config's value may have line breaks
+		text.WriteString(terminal.Escape(strings.ReplaceAll(line.Text(o.command.Language), "\n", " ")) + "\n")
+	}
+	return text.String(), nil
 }
 
-// String describes the difference on one line.
-func (d configDifference) String() string {
+func (d configDifference) describe() *locale.Message {
 	broker := d.broker.name
 	if status := d.broker.status(); status.silent() {
 		broker += " (" + status.String() + ")"
 	}
-	text := fmt.Sprintf("broker %s has %s for %s, but ZooKeeper has %s.", broker, d.applied, d.entity, d.stored)
-	return terminal.Escape(strings.ReplaceAll(text, "\n", " "))
+	return locale.NewMessage("live.configDifference",
+		"broker", broker, "applied", d.applied, "entity", d.entity, "stored", d.stored)
 }
 
-// formatSetting returns "KEY=VALUE" without a secret, or "no KEY".
-func formatSetting(config map[string]string, key string) string {
+// formatSetting returns "KEY=VALUE" without a secret, or the message "no KEY".
+func formatSetting(config map[string]string, key string) any {
 	value, isSet := config[key]
 	if !isSet {
-		return "no " + key
+		return locale.NewMessage("live.noSetting", "key", key)
 	}
 	value = redact.Properties(map[string]string{key: value})[key]
 	if len(value) > maxValueLength {

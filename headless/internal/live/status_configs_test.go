@@ -22,7 +22,7 @@ func configReport(t *testing.T, c *Cluster) (lines []string) {
 			lines = append(lines, strings.TrimSpace(line))
 		}
 	}
-	assert.Equal(t, !strings.Contains(out, "Stale config"), strings.Contains(out, noStaleConfig), out)
+	assert.Equal(t, !strings.Contains(out, "Stale config"), strings.Contains(out, noStaleConfig.Error()), out)
 	return lines
 }
 

@@ -143,6 +143,7 @@ export interface CommandSyntax {
 
 export interface CommandParameter {
   name: string;
+  label: string;
   /** text that precedes the value */
   keyword: string;
   optional: boolean;

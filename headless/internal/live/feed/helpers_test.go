@@ -66,7 +66,7 @@ func (l *lab) join(id kafka.BrokerID) *lab {
 
 func (l *lab) run(script string) {
 	l.t.Helper()
-	require.NoError(l.t, l.Execute(l.t.Context(), script, io.Discard))
+	require.NoError(l.t, l.Execute(l.t.Context(), script, "en", io.Discard))
 }
 
 // retell stops the cluster, and narrates the trace that it has written to file as a single burst.

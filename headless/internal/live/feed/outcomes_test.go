@@ -166,7 +166,8 @@ func TestRequestsToOtherProcessesShareAStep(t *testing.T) {
 func TestOutcomeQuotesTheErrorOfATool(t *testing.T) {
 	t.Parallel()
 	l := startWithOrders(t, nil)
-	err := l.Execute(t.Context(), "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic nope", io.Discard)
+	err := l.Execute(t.Context(), "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic nope",
+		"en", io.Discard)
 	require.ErrorIs(t, err, live.ErrRequestFailed)
 	assert.Regexp(t, "^The error is “.*Topic 'nope' does not exist", l.readProblem("failed"))
 }

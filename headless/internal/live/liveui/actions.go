@@ -56,7 +56,7 @@ func (s *Server) complete(_ context.Context, line, _ string) any {
 func (s *Server) execute(ctx context.Context, script, language string) any {
 	var output truncatingBuffer
 	var result Result
-	if err := s.config.Cluster.Execute(ctx, script, &output); err != nil {
+	if err := s.config.Cluster.Execute(ctx, script, language, &output); err != nil {
 		result.Error = locale.Describe(err, language)
 	}
 	result.Output = output.String()

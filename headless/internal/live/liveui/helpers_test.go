@@ -61,7 +61,7 @@ type fakeCluster struct{ executed []string }
 func (*fakeCluster) Operations() []scenario.Operation { return nil }
 func (*fakeCluster) Complete(string) []string         { return nil }
 
-func (c *fakeCluster) Execute(ctx context.Context, text string, out io.Writer) error {
+func (c *fakeCluster) Execute(ctx context.Context, text, _ string, out io.Writer) error {
 	c.executed = append(c.executed, text)
 	switch text {
 	case "wait":

@@ -31,7 +31,7 @@ type Feed interface {
 type Cluster interface {
 	Operations() []scenario.Operation
 	Complete(line string) []string
-	Execute(ctx context.Context, text string, out io.Writer) error
+	Execute(ctx context.Context, text, language string, out io.Writer) error
 }
 
 // Config describes what a Server shows, and to whom.

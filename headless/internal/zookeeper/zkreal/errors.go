@@ -3,13 +3,15 @@ package zkreal
 import (
 	"errors"
 	"fmt"
+
+	"controllerscope/core/locale"
 )
 
 // This file defines the errors of running on a real ZooKeeper: an unavailable server, a chroot that
 // belongs to another application, and a response that differs from the emulator's.
 
 // ErrUnavailable is wrapped by errors caused by an unreachable or unresponsive ZooKeeper server.
-var ErrUnavailable = errors.New("ZooKeeper is not available")
+var ErrUnavailable error = locale.NewMessage("live.unavailable")
 
 // ErrForeignChroot is wrapped by refusals to modify a chroot that belongs to another application.
 var ErrForeignChroot = errors.New("chroot is not owned by controllerscope")

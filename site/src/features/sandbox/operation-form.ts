@@ -14,7 +14,7 @@ import { type Content, inputValue } from '../../ui/template.ts';
 
 const maxSuggestions = 200;
 
-/** Example arguments for the everyday commands, which have translated names and field labels. */
+/** Example arguments for the everyday commands, which the list offers first and by a title. */
 const examples: Record<string, string[]> = {
   'topic create': ['payments', '1x3'],
   'topic delete': ['orders'],
@@ -47,8 +47,8 @@ function allowedForms(syntax: CommandSyntax): CommandSyntax[] {
     });
 }
 
-function messageKey({ name }: CommandSyntax): string {
-  return `sandbox.command.${name.replace(' ', '-')}`;
+function titleOf({ name }: CommandSyntax): string {
+  return name in examples ? tDynamic(`sandbox.command.${name.replace(' ', '-')}`) : name;
 }
 
 function buildLine(syntax: CommandSyntax, values: string[]): string {
@@ -63,9 +63,7 @@ function buildLine(syntax: CommandSyntax, values: string[]): string {
 
 function commandSelect(commands: CommandSyntax[], chosen: CommandSyntax): TemplateResult {
   const option = (syntax: CommandSyntax): TemplateResult =>
-    html`<option value=${syntax.name} .selected=${syntax === chosen}>
-      ${syntax.name in examples ? tDynamic(messageKey(syntax)) : syntax.name}
-    </option>`;
+    html`<option value=${syntax.name} .selected=${syntax === chosen}>${titleOf(syntax)}</option>`;
   const choose = (e: Event): void => {
     // The requests of a ZooKeeper client all start with the client's name.
     const keepClient = [chosen.name, inputValue(e)].every((name) => name.startsWith('client '));
@@ -83,19 +81,21 @@ function commandSelect(commands: CommandSyntax[], chosen: CommandSyntax): Templa
   </label>`;
 }
 
-function field(label: string, parameter: CommandParameter, values: string[], i: number): Content {
+/** The label ends with the parameter's name, by which the command's description refers to it. */
+function field(parameter: CommandParameter, values: string[], i: number): Content {
+  const { label, name, optional } = parameter;
   const edit = (e: Event): void => {
     typedValues.value = Object.assign([...values], { [i]: inputValue(e) });
   };
   const suggestions = [...new Set(parameter.suggestions)].slice(0, maxSuggestions);
   return html`<label class="form-field">
-      ${parameter.optional ? t('sandbox.optional', { label }) : label}
+      <span>${optional ? t('sandbox.optional', { label }) : label} <code>${name}</code></span>
       <input
         list="values-${i}"
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
-        ?required=${!parameter.optional}
+        ?required=${!optional}
         .value=${live(values[i] ?? '')}
         @input=${edit}
       />
@@ -103,16 +103,6 @@ function field(label: string, parameter: CommandParameter, values: string[], i: 
     <datalist id="values-${i}">
       ${suggestions.map((value) => html`<option value=${value}></option>`)}
     </datalist>`;
-}
-
-function fields(syntax: CommandSyntax, values: string[]): TemplateResult {
-  const example = examples[syntax.name];
-  if (example) {
-    const label = (i: number): string => tDynamic(`${messageKey(syntax)}.${i}`);
-    return html`${example.map((_, i) => field(label(i), syntax.parameters[i]!, values, i))}`;
-  }
-  return html`<p lang="en">${syntax.summary}</p>
-    ${syntax.parameters.map((parameter, i) => field(parameter.name, parameter, values, i))}`;
 }
 
 function form(): TemplateResult {
@@ -130,7 +120,9 @@ function form(): TemplateResult {
     if (note) notice.value ||= note;
   };
   return html`<form class="sandbox-form" @submit=${submit}>
-    ${commandSelect(commands, syntax)} ${fields(syntax, values)}
+    ${commandSelect(commands, syntax)}
+    <p>${syntax.summary}</p>
+    ${syntax.parameters.map((parameter, i) => field(parameter, values, i))}
     <pre class="script-echo">${line}</pre>
     ${notice.value ? html`<p class="error" role="alert">${notice.value}</p>` : nothing}
     <button class="primary">${t('sandbox.run')}</button>
