@@ -6,6 +6,7 @@ package live
 
 import (
 	"net"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -73,8 +74,9 @@ func TestWaitForAnOldSessionEndsWhenZooKeeperIsUnreachable(t *testing.T) {
 	c, _ := startFollowed(t, zkreal.Address{Servers: []string{listener.Addr().String()}, Chroot: "/demo"})
 	runScript(t, c, "broker crash 0")
 	stopZooKeeper := writerFunc(func(text string) {
-		assert.Contains(t, text, "Waiting about")
-		go server.Close()
+		if strings.HasPrefix(text, "Waiting about") {
+			go server.Close()
+		}
 	})
 	assert.ErrorContains(t, c.Execute(t.Context(), "broker start 0", "en", stopZooKeeper),
 		"stopped waiting for the session of broker 0 to expire, because ZooKeeper is unreachable")

@@ -89,7 +89,9 @@ function field(parameter: CommandParameter, values: string[], i: number): Conten
   };
   const suggestions = [...new Set(parameter.suggestions)].slice(0, maxSuggestions);
   return html`<label class="form-field">
-      <span>${optional ? t('sandbox.optional', { label }) : label} <code>${name}</code></span>
+      <span class="field-label"
+        >${optional ? t('sandbox.optional', { label }) : label} <code>${name}</code></span
+      >
       <input
         list="values-${i}"
         autocomplete="off"
