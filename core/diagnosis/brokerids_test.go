@@ -69,7 +69,8 @@ func TestSuccessors(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			report := c.cluster.diagnose(t)
-			if finding := report.Findings[0]; c.want == "" {
+			finding := report.Findings[0]
+			if c.want == "" {
 				assert.NotContains(t, finding.Title, "new ID")
 			} else {
 				assert.Regexp(t, c.want, finding.Title+" "+finding.Explanation)

@@ -107,7 +107,8 @@ func (c *cluster) findSingleRack(partitions []*partition) exposure {
 	for _, broker := range c.brokers {
 		racks[broker.Rack] = true
 	}
-	if delete(racks, ""); len(racks) < 2 {
+	delete(racks, "")
+	if len(racks) < 2 {
 		return exposure{}
 	}
 	return exposure{partitions: filter(partitions, func(p *partition) bool {

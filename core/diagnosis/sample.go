@@ -63,7 +63,10 @@ func (c *cluster) representatives(incidents []*incident) map[string]map[string]*
 		for _, s := range in.symptoms {
 			if s.znode == "" {
 				faults[s.partition] += fmt.Sprint(i, s.kind, ";")
-			} else if topic, _ := splitTopicPath(s.znode); s.cause == duplicateTopicID {
+				continue
+			}
+			topic, _ := splitTopicPath(s.znode)
+			if s.cause == duplicateTopicID {
 				topicFaults[topic] = append(topicFaults[topic], topic) // it takes both topics
 			} else if !slices.Contains(topicFaults[topic], s.cause.name) {
 				topicFaults[topic] = append(topicFaults[topic], s.cause.name)

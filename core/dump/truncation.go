@@ -45,7 +45,8 @@ func endsInsideJSON(text string) bool {
 func endsInsideCluster(tree zktree.Tree) bool {
 	last := tree[len(tree)-1].Path
 	for i := range last {
-		if chroot := last[:i]; zkdata.IsReserved(last[i:]) {
+		chroot := last[:i]
+		if zkdata.IsReserved(last[i:]) {
 			return endsBeforeStandardZnodes(tree, chroot) || endsBeforeControllerEpoch(tree, chroot)
 		}
 	}

@@ -24,7 +24,8 @@ func (lineEnds) Transform(dst, src []byte, atEOF bool) (written, read int, err e
 		if i < 0 {
 			return n, n, err
 		}
-		if end += i + 1; end == len(src) || src[end] != '\n' {
+		end += i + 1
+		if end == len(src) || src[end] != '\n' {
 			dst[end-1] = '\n'
 		}
 	}

@@ -169,7 +169,8 @@ func (s *summarizer) add(rec record) {
 		}
 		start := s.failedStartOf(rec, lower)
 		e.noteWording(rec, match.severity, isFatal)
-		if names := e.add(rec, text, lower); start.count(e) {
+		names := e.add(rec, text, lower)
+		if start.count(e) {
 			e.trackLoop(s.log, rec, names)
 			s.startup.add(e, rec, names)
 		}

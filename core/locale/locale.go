@@ -155,7 +155,8 @@ func Fill(template string, args ...any) string {
 	}
 	for {
 		before, rest, hasBrace := strings.Cut(template, "{")
-		if write(before); !hasBrace {
+		write(before)
+		if !hasBrace {
 			return text.String()
 		}
 		name, after, isClosed := strings.Cut(rest, "}")

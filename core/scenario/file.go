@@ -55,7 +55,8 @@ func ReadFile(name, text string) (Inputs, error) {
 	for line, err := range grammar.Lines(name, text) {
 		if err != nil {
 			// Describing an error is slow, and a log that was given by mistake has one on every line.
-			if errorCount++; errorCount == script.MaxErrors {
+			errorCount++
+			if errorCount == script.MaxErrors {
 				_, err = Parse(name, text)
 				return Inputs{}, err
 			}

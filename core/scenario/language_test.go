@@ -44,7 +44,8 @@ func TestFailuresInChinese(t *testing.T) {
 func TestInvalidFilesAndLimitsInChinese(t *testing.T) {
 	describe := func(text, tree string, options scenario.Options) string {
 		inputs, err := scenario.ReadFile("f", text)
-		if inputs.Tree, options.Record = tree, true; err == nil {
+		inputs.Tree, options.Record = tree, true
+		if err == nil {
 			var r *scenario.Run
 			if r, err = scenario.Start(inputs, options); err == nil {
 				defer r.Close()

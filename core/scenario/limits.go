@@ -103,7 +103,8 @@ func (f *forecast) exceedsLimit() bool {
 	switch {
 	case f.limit == 0:
 	case f.simulation.Busy():
-		if f.busyActions++; f.busyActions > maxBusyActions {
+		f.busyActions++
+		if f.busyActions > maxBusyActions {
 			f.startSample()
 		}
 	case count-f.sampleStart >= sampleActions && now > f.sampleStartMS:

@@ -168,7 +168,8 @@ func (r *Run) producerOperations(name string) (operations []Operation) {
 	}
 	// A producer cannot start again until all its records have a result.
 	prelude := "until idle\n"
-	if stop := "producer stop " + name; slices.Contains(r.simulation.Producers(), name) {
+	stop := "producer stop " + name
+	if slices.Contains(r.simulation.Producers(), name) {
 		add("stopProducer", stop)
 		prelude = stop + "\n" + prelude
 	} else {

@@ -120,10 +120,12 @@ func addTopics(topics map[string]bool, line *script.Line) {
 // redactedText returns a line without the secrets that its grammar has parsed.
 func redactedText(line *script.Line) string {
 	copied := *line
-	if copied.Options = slices.Clone(line.Options); line.Shell != nil {
+	copied.Options = slices.Clone(line.Options)
+	if line.Shell != nil {
 		copied.Shell = new(*line.Shell)
 	}
-	if redactLine(&copied, new(redact.Redactor)); copied.String() != line.String() {
+	redactLine(&copied, new(redact.Redactor))
+	if copied.String() != line.String() {
 		copied.Comment = "" // it may repeat them
 	}
 	return copied.String()

@@ -100,7 +100,8 @@ func outline(r *scenario.Run) (names []string, failed bool) {
 func TestParsedSecretsAreReplacedWithoutAQuestion(t *testing.T) {
 	const setup = passwordSetup + "topic create t 1x1\nuntil idle\n"
 	for _, text := range parsedSecrets {
-		if inputs, _, suspect := redacted(t, text); text != passwordScript { // which also deletes a password by its key
+		if text != passwordScript { // which also deletes a password by its key
+			inputs, _, suspect := redacted(t, text)
 			assert.Empty(t, suspect, inputs.Script)
 		}
 		typed := scenario.Inputs{Setup: setup, Script: text + "\nuntil idle\n", Seed: scenario.DefaultSeed}

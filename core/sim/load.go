@@ -78,7 +78,8 @@ func (l loader) startBrokers() {
 		m := l.sim.brokers[id]
 		l.sim.held[controllerThread(id)] = true
 		l.sim.boot(m)
-		if l.settle(); !l.sim.Started(id) {
+		l.settle()
+		if !l.sim.Started(id) {
 			l.sim.fail(locale.NewMessage("sim.cannotStart", "broker", id, "reason", m.exitReason))
 			return
 		}

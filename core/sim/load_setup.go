@@ -85,7 +85,8 @@ func (c *dumpedCluster) chooseListener(name string) (kafka.Endpoint, error) {
 	best, counts := endpoint(0), map[string]int{}
 	for _, id := range c.liveBrokers() {
 		for _, e := range c.live[id].Endpoints {
-			if counts[e.Listener]++; strings.EqualFold(e.Listener, name) {
+			counts[e.Listener]++
+			if strings.EqualFold(e.Listener, name) {
 				return e, nil
 			} else if counts[e.Listener] > counts[best.Listener] {
 				best = e

@@ -100,7 +100,8 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		p = &connection{pipe: &pipe{sim: sim, name: sim.nextConnectionName(x), latency: latency}}
 		sim.connections[key] = p
 	}
-	if x.connection = p; c.Purpose != "api" {
+	x.connection = p
+	if c.Purpose != "api" {
 		p.outstanding = append(p.outstanding, x)
 	}
 	sim.exchanges[x.channel+"/"+id] = x

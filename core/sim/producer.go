@@ -155,7 +155,8 @@ func (sim *Simulation) Produce(to kafka.BrokerID, r request.Produce) error {
 	o, startMS, reported := sim.ensureOperator(), sim.now, false
 	report := func(code kafka.Error, timeout string) {
 		if !reported {
-			if reported = true; code != kafka.NONE {
+			reported = true
+			if code != kafka.NONE {
 				sim.refusal = code.Error()
 			}
 			sim.reportResult(r.TopicPartition, r.Acks,

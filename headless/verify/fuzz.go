@@ -167,7 +167,8 @@ func (f *fuzzSearch) run() error {
 	for i, trial := range inParallel(f.runs, func(i int) trial { return try(f.seed + uint64(i)) }) {
 		terminal.ShowProgress(f.stderr, "Running script %d of %d, %d failed", i+1, f.runs, report.Failed)
 		report.Coverage.Add(trial.coverage)
-		if report.Unexplained += trial.unexplained; trial.kind == "" {
+		report.Unexplained += trial.unexplained
+		if trial.kind == "" {
 			continue
 		}
 		counts[trial.kind]++
@@ -175,7 +176,8 @@ func (f *fuzzSearch) run() error {
 		if isExample && trial.minimize != nil {
 			finding = trial.minimize()
 		}
-		if report.Findings = append(report.Findings, finding); finding.Known == "" {
+		report.Findings = append(report.Findings, finding)
+		if finding.Known == "" {
 			report.Failed++
 		}
 		if isExample && !f.json {

@@ -78,10 +78,11 @@ func serveSite(dir string, port int) error {
 	context.AfterFunc(ctx, func() { listener.Close() })
 	fmt.Println(serve.Addresses(listener, false)[0])
 	fmt.Fprintln(os.Stderr, "Press Ctrl+C to stop.")
-	if err := http.Serve(listener, serve.Handler(serve.Dir(dir))); ctx.Err() == nil {
-		return err
+	err = http.Serve(listener, serve.Handler(serve.Dir(dir)))
+	if ctx.Err() != nil { // Ctrl+C has closed the listener
+		return nil
 	}
-	return nil
+	return err
 }
 
 // options holds the command-line flags.

@@ -152,7 +152,8 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 				if size == phone {
 					p.reduceMotion()
 				}
-				if p.visit(prefix + sampleLessonPath); size == smallProjector {
+				p.visit(prefix + sampleLessonPath)
+				if size == smallProjector {
 					p.press("p")
 				}
 				for l := range p.everyLesson(prefix) {
@@ -160,8 +161,10 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 						if step.Action == nil {
 							continue
 						}
-						if p.openAnchor(step.ID); step.Question != nil {
-							if p.press("PageDown"); size == smallProjector {
+						p.openAnchor(step.ID)
+						if step.Question != nil {
+							p.press("PageDown")
+							if size == smallProjector {
 								p.press("PageDown") // The first only asked the question.
 							}
 							p.openAnchor("summary") // A phone has scrolled to the text.

@@ -65,7 +65,8 @@ func (p *page) swapLesson(prefix, id string) {
 func (p *page) everyLesson(prefix string) iter.Seq[lessonjson.Lesson] {
 	return func(yield func(lessonjson.Lesson) bool) {
 		for _, id := range load.LessonIDs() {
-			if p.swapLesson(prefix, id); !yield(builtLesson(p.t, id, "en")) {
+			p.swapLesson(prefix, id)
+			if !yield(builtLesson(p.t, id, "en")) {
 				return
 			}
 		}

@@ -43,7 +43,8 @@ func (p *page) readOn() {
 // readAndReturn reads whatever is left of a step, and returns to its diagram.
 func (p *page) readAndReturn() {
 	p.t.Helper()
-	if p.waitForPaint(); p.exists(mainCue) {
+	p.waitForPaint()
+	if p.exists(mainCue) {
 		p.readOn()
 	}
 	p.click("[data-action=replay]")

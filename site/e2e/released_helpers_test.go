@@ -52,7 +52,8 @@ func (p *page) readAnswers(lessonID string) shownAnswers {
 		if step.Question == nil && step.Slider == nil {
 			continue
 		}
-		if p.openAnchor(step.ID); !p.exists(".answer-verdict") {
+		p.openAnchor(step.ID)
+		if !p.exists(".answer-verdict") {
 			continue
 		}
 		if step.Slider != nil {

@@ -47,7 +47,8 @@ func (b *builder) writeHandout(l *tracedLesson, lang string, interactive lessonD
 	p.Title = r.text.Title + " · " + p.Words["lesson.onePage"] + " · " + p.Words["appName"]
 	p.Description = locale.Fill(p.Words["handoutDescription"], "description", r.text.Description)
 	p.Script = b.assets.Scripts["handout"]
-	if p.Data = newHandout(r, interactive); r.err != nil {
+	p.Data = newHandout(r, interactive)
+	if r.err != nil {
 		return r.err
 	}
 	return b.render("handout", p)

@@ -48,7 +48,8 @@ func kindOf(sample string) string {
 func countCommands(text string) (commands, invalid int) {
 	for line, err := range scenario.Commands().Lines("", text) {
 		if err != nil {
-			if invalid++; invalid == script.MaxErrors {
+			invalid++
+			if invalid == script.MaxErrors {
 				break
 			}
 		} else if line.Command != "" {

@@ -164,7 +164,8 @@ func (a *API) setCurrent(run *scenario.Run) (replaced *scenario.Run) {
 	if a.replay != run {
 		closeRun(a.replay)
 	}
-	if a.replay = nil; run == a.current {
+	a.replay = nil
+	if run == a.current {
 		return nil
 	}
 	if a.presented != nil && !a.presented.rewind(run.Trace()) {

@@ -99,7 +99,8 @@ func (p *instance) keysByID() (map[string]*answerKey, error) {
 func repeated(old, keys map[string]*answerKey) float64 {
 	earned, total := 0, 0
 	for id, key := range keys {
-		if total += key.points; old[id] != nil && old[id].asCopied() == key.asCopied() {
+		total += key.points
+		if old[id] != nil && old[id].asCopied() == key.asCopied() {
 			earned += key.points
 		}
 	}

@@ -43,7 +43,8 @@ func (r *run) tryChoices(results []Result) (*scenario.Inputs, error) {
 			continue
 		}
 		choices = append(choices, &results[i])
-		if id, _ := strconv.Atoi(answer); !result.Met { // the options are numbers
+		if !result.Met {
+			id, _ := strconv.Atoi(answer) // the options are numbers
 			leaders[key.move.subject] = kafka.BrokerID(id)
 		}
 	}
@@ -155,7 +156,8 @@ func (p *instance) playWithLeaders(commands []string, leaders map[string]kafka.B
 			continue
 		}
 		// The script was written for Kafka's choice, and may wait for something that now never happens.
-		if r.close(); i >= len(commands) {
+		r.close()
+		if i >= len(commands) {
 			return nil, nil
 		}
 		return p.playWithLeaders(commands[:i], leaders)

@@ -100,7 +100,8 @@ func (w wording) item(result Result) ItemText {
 	m := result.key.move
 	prompt, rule := m.kind, m.kind
 	if m.kind == "request" {
-		if rule = m.subject; m.detail != "" {
+		rule = m.subject
+		if m.detail != "" {
 			prompt = "request-about"
 		}
 	}

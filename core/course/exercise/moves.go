@@ -126,7 +126,8 @@ func (r *run) solveRecipients(request, partition string, key *answerKey) {
 // solvePartitionState finds the final value of a field in the partition's state znode.
 func (r *run) solvePartitionState(field string, key *answerKey) error {
 	znode := view.StateZnode(key.move.subject)
-	if r.solveValue(trace.PathText(append(state.Znode(znode).Data().Path, field)), key); key.want == none {
+	r.solveValue(trace.PathText(append(state.Znode(znode).Data().Path, field)), key)
+	if key.want == none {
 		return fmt.Errorf("%s does not exist at the end", znode)
 	}
 	key.want = key.normalize(key.want)

@@ -67,7 +67,8 @@ func (r *run) handover() (broker string, event int) {
 	event = r.from
 	for _, e := range r.events() {
 		if started, ok := e.Data.(events.EventStarted); ok && e.Process() == broker {
-			if event = e.Index; started.Event != "AutoPreferredReplicaLeaderElection" {
+			event = e.Index
+			if started.Event != "AutoPreferredReplicaLeaderElection" {
 				return broker, event
 			}
 		}

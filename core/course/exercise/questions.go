@@ -99,7 +99,8 @@ func (r *run) solveQuestion(q Question, key *answerKey) error {
 		return r.solveOptions(q, key)
 	case q.Count != "":
 		matches := r.query.Matches(q.Count, r.from, r.to)
-		if key.want = strconv.Itoa(len(matches)); len(matches) > 0 {
+		key.want = strconv.Itoa(len(matches))
+		if len(matches) > 0 {
 			key.event = matches[0]
 		}
 	default:
@@ -145,7 +146,8 @@ func (r *run) solveOptions(q Question, key *answerKey) error {
 			}
 		}
 	}
-	if key.want = joinAnswer(correct); len(correct) > 0 {
+	key.want = joinAnswer(correct)
+	if len(correct) > 0 {
 		key.event = events[correct[0]]
 	}
 	return nil

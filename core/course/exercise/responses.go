@@ -55,7 +55,8 @@ func (r *Report) Responses(language string, catalog *locale.Catalog) []PartRespo
 				}
 			} else {
 				key := *result.key
-				if result.key = &key; key.move.kind != "" {
+				result.key = &key
+				if key.move.kind != "" {
 					key.move = parseMove(result.ID)
 				}
 				response.Skipped = strings.TrimSpace(result.answer) == ""
@@ -115,7 +116,8 @@ func ofKindsIn(text string, variables []variable) []variable {
 func symbolsByValue(variables []variable, task string) map[string]string {
 	all, mentioned := map[string]string{}, map[string]string{}
 	for _, v := range variables {
-		if all[v.value] = v.symbol; strings.Contains(task, v.symbol) {
+		all[v.value] = v.symbol
+		if strings.Contains(task, v.symbol) {
 			mentioned[v.value] = v.symbol
 		}
 	}

@@ -204,7 +204,8 @@ func (r *run) playCommand(line *script.Line) *Problem {
 func (r *run) playFaults(commands []string) {
 	for _, command := range commands {
 		if r.faultProblem = r.diagnose(r.execute(command)); r.faultProblem != nil {
-			if r.faultProblem.Entry = len(r.entryEnds); r.faultProblem.Kind != OverBudget {
+			r.faultProblem.Entry = len(r.entryEnds)
+			if r.faultProblem.Kind != OverBudget {
 				r.faultProblem.Kind = Blocked
 			}
 			return

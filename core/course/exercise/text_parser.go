@@ -84,7 +84,8 @@ func parseItem(block source.Block) (ItemText, error) {
 			item.Options = append(item.Options, OptionText{match[1], match[2], match[3]})
 		}
 	}
-	if item.Explanation = rest; rest == "" {
+	item.Explanation = rest
+	if rest == "" {
 		return item, errors.New("add a paragraph that helps a student who got this wrong")
 	}
 	return item, nil

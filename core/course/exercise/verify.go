@@ -250,7 +250,8 @@ func (e *Exercise) Copying(students int) (Copying, error) {
 				return Copying{}, e.partError(p, err)
 			}
 			for _, result := range report.Results {
-				if id := p.id + "." + result.ID; result.key != nil {
+				if result.key != nil {
+					id := p.id + "." + result.ID
 					keys[id] = append(keys[id], result.key)
 				}
 			}

@@ -52,7 +52,8 @@ func (l *Lesson) PracticeVariants(s Step) ([]PracticeVariant, error) {
 			return nil, l.StepError(s, "question.practice", fmt.Errorf("practice with %s: %w", assignment, err))
 		}
 		answer := strings.Join(variant.correct, ",")
-		if answers[answer]++; answers[answer] > maxVariantsPerAnswer {
+		answers[answer]++
+		if answers[answer] > maxVariantsPerAnswer {
 			continue
 		}
 		for _, lang := range l.Languages() {

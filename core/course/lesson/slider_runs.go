@@ -95,7 +95,8 @@ func (s *Slider) run(variant, value int, show diagram.Show, catalog *locale.Cata
 		if err := run.scenes.Check(-1, -1, alone); err != nil {
 			return run, source.InField("contrast.row", err)
 		}
-		if run.contrast = run.scenes.Scene(-1, run.Last, alone); !slices.Contains(show.Rows, s.Contrast.Row) {
+		run.contrast = run.scenes.Scene(-1, run.Last, alone)
+		if !slices.Contains(show.Rows, s.Contrast.Row) {
 			run.Measures = append(run.Measures, run.contrast.Measures()...)
 		}
 	}
@@ -138,7 +139,8 @@ func (s *Slider) verify(runs []SliderRun, show diagram.Show) error {
 func (runs SliderRuns) addContrast(from int, title string, isShown bool) {
 	for variant := range runs {
 		for i := range runs[variant] {
-			if run := &runs[variant][i]; variant != from {
+			run := &runs[variant][i]
+			if variant != from {
 				run.scenes.AddContrast(&run.Scene, runs[from][i].contrast, title)
 			} else if !isShown {
 				run.scenes.AddContrast(&run.Scene, run.contrast, "")

@@ -45,7 +45,8 @@ func parseSlider(label, body string) (*SliderText, error) {
 		if t.Labels[id] != "" {
 			return nil, fmt.Errorf("duplicate item %s", id)
 		}
-		if t.Labels[id] = source.PlainText(strings.Split(match[2], "\n")...); match[3] != "" {
+		t.Labels[id] = source.PlainText(strings.Split(match[2], "\n")...)
+		if match[3] != "" {
 			t.Explanations[id] = match[3]
 		}
 	}

@@ -119,7 +119,8 @@ func (m *model) counterexample(violation Violation, path []move) Result {
 	before, sinceFault := m.describe(&s), 0
 	for i, next := range path {
 		if !slices.ContainsFunc(path[i:], move.isFault) && (violation == Polling || violation == NeverIdle) {
-			if sinceFault++; sinceFault > maxEndlessSteps*m.Brokers {
+			sinceFault++
+			if sinceFault > maxEndlessSteps*m.Brokers {
 				break
 			}
 		}
@@ -131,7 +132,8 @@ func (m *model) counterexample(violation Violation, path []move) Result {
 		}
 		m.recorder = r
 		reached, _ := m.apply(&s, next)
-		if r.step.After = m.describe(&s); reached == CodeFailed {
+		r.step.After = m.describe(&s)
+		if reached == CodeFailed {
 			// A broker has no position for code that fails, so it would seem to be at its previous one.
 			b, started := &r.step.After.Brokers[next.target], strings.Split(r.step.Handler, "(")[0]
 			b.Handler, b.Line, b.Source = cmp.Or(b.Handler, started), r.err.Line, m.excerpt(r.err.Line)

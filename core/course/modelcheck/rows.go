@@ -157,7 +157,8 @@ func (n narrator) brokerCell(b Broker) BrokerCell {
 	if b.IsController {
 		cell.State, cell.Role = "controller", strings.Join(n.controller(b.Epoch), " · ")
 	}
-	if cell.Position = n.format("between"); b.Handler != "" {
+	cell.Position = n.format("between")
+	if b.Handler != "" {
 		cell.Position = n.format("at", "handler", b.Handler, "line", b.Line)
 	}
 	if b.Expired {
@@ -259,7 +260,8 @@ func label(op zk.Op, isPart bool) string {
 func (n narrator) response(s Step) string {
 	text := cmp.Or(shorten(s.Response, 100), n.word("response.ok"))
 	if s.Stat != nil {
-		if text += fmt.Sprint(" v", s.Stat.Version); s.Stat.Owner != nil && *s.Stat.Owner != 0 {
+		text += fmt.Sprint(" v", s.Stat.Version)
+		if s.Stat.Owner != nil && *s.Stat.Owner != 0 {
 			text += fmt.Sprint(" owner=", *s.Stat.Owner)
 		}
 	}

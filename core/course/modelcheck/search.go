@@ -61,7 +61,8 @@ func (s *search) explore() Result {
 	number := int32(0)
 	for level := []state{s.initial}; len(level) > 0; level, next = next, level[:0] {
 		for i := range level {
-			if s.reportProgress(); s.mustStop() {
+			s.reportProgress()
+			if s.mustStop() {
 				return Result{Error: &program.Error{Kind: Inconclusive}}
 			}
 			if i == 0 || i == len(level)-1 {
@@ -185,7 +186,8 @@ func (s *search) probe(path []move) (Violation, []move) {
 			if len(path)-afterFault >= maxStepsToIdle {
 				return NeverIdle
 			}
-			if s.reportProgress(); movesLeft == 0 || s.mustStop() {
+			s.reportProgress()
+			if movesLeft == 0 || s.mustStop() {
 				break
 			}
 			successor := current

@@ -101,7 +101,8 @@ func (z *zooKeeper) apply(r request) *outcome {
 		return known
 	}
 	s := z.trees.values[r.tree].spare
-	if z.trees.values[r.tree].spare = nil; s == nil {
+	z.trees.values[r.tree].spare = nil
+	if s == nil {
 		s = z.rebuild(r.tree)
 	}
 	result, effects := z.execute(s, r)

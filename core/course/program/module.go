@@ -75,7 +75,8 @@ func (m *Module) Call(function starlark.Value, args starlark.Tuple) (starlark.Va
 	clear(m.lines.iterations)
 	m.output.Reset()
 	result, err := starlark.Call(thread, function, args, nil)
-	if m.Steps += thread.ExecutionSteps(); err != nil {
+	m.Steps += thread.ExecutionSteps()
+	if err != nil {
 		return nil, m.runtimeError(thread, err)
 	}
 	return result, nil

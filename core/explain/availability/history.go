@@ -183,7 +183,8 @@ func (h *History) Extend(t *trace.Trace) {
 		if h.cluster.proposals.Observe(t.Events[i]) {
 			h.cluster.affected = append(h.cluster.affected, t.Events[i].Entity)
 		}
-		if h.record(i, i); h.cluster.hasChanged {
+		h.record(i, i)
+		if h.cluster.hasChanged {
 			h.lastDoubt, h.cluster.hasChanged = i, false
 		}
 		h.observeIdle(i)

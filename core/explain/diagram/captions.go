@@ -18,7 +18,8 @@ func (d *draft) addCaptions() {
 		}
 		frame := &d.frames[i]
 		frame.ticks = d.ticksOf(previous, elapsedMS, p.waitedMS)
-		if elapsedMS += p.waitedMS; elapsedMS > 0 {
+		elapsedMS += p.waitedMS
+		if elapsedMS > 0 {
 			frame.Caption = d.timeCaption(elapsedMS)
 		}
 		previous = frame.Frame

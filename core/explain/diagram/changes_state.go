@@ -248,7 +248,8 @@ func (w wording) describeTokens(m *Machine) (phrases []string) {
 	}
 	tokens, counts := keep(m.Tokens, func(t Token) bool { return t.State != "" }), map[string]int{}
 	for _, token := range tokens {
-		if state := labels[token.State] + pick(moved[token.ID], "*", ""); len(tokens) <= maxListedTokens {
+		state := labels[token.State] + pick(moved[token.ID], "*", "")
+		if len(tokens) <= maxListedTokens {
 			add(token.Label, state)
 		} else {
 			counts[state]++

@@ -20,7 +20,8 @@ func (b *Builder) timedChanges(s *selection, others []Change) []Change {
 	for _, row := range p.rows {
 		for _, lane := range keep(row.lanes, func(lane *laneSource) bool { return lane.sample != nil }) {
 			changes = append(changes, p.laneChanges(row, lane)...)
-			if first := lane.at(s.from); s.from < 0 || slices.Contains(s.show.Subjects, lane.ID) {
+			first := lane.at(s.from)
+			if s.from < 0 || slices.Contains(s.show.Subjects, lane.ID) {
 				initial = append(initial, p.sentence(row, lane, "initially."+first.key, first, 0)...)
 			}
 		}

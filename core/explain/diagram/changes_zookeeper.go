@@ -46,7 +46,8 @@ func (b *Builder) callChanges(s *selection) (changes []Change) {
 			text += " → " + s.readText(t)
 		}
 		kind := t.client() + t.operation + cmp.Or(znodeFamily(t.znode), t.znode)
-		if listed[kind]++; listed[kind] <= maxSubjects {
+		listed[kind]++
+		if listed[kind] <= maxSubjects {
 			event := max(s.from, min(applied, s.to))
 			changes = append(changes, Change{Actor: b.caller(t.client(), t.owner, event), Text: text, event: event})
 		}
@@ -175,7 +176,8 @@ func (b *Builder) writeChanges(s *selection, writes []shownWrite) (changes []Cha
 		change.Detail = b.writeDetail(s, change.event, write.Op)
 		changes = append(changes, change)
 	}
-	if rest.Text = s.text.Format("change.moreWrites", "count", omitted); omitted > 0 {
+	rest.Text = s.text.Format("change.moreWrites", "count", omitted)
+	if omitted > 0 {
 		changes = append(changes, rest)
 	}
 	return changes

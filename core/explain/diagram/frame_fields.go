@@ -78,7 +78,8 @@ func (s *snapshot) brokerField(broker, name string) []Item {
 		config := state.Config(broker, entityType, entity)
 		value, isSet := config.Get(s.doc)[key]
 		item.Label, item.Path = key, config.Path
-		if effective := state.BrokerConfig(broker, key); entity == "" {
+		effective := state.BrokerConfig(broker, key)
+		if entity == "" {
 			item.Path, value, isSet = effective.Path, effective.Get(s.doc).Value, effective.Get(s.doc).Source != ""
 		}
 		parts = []valuePart{{"plain", s.format("default")}}

@@ -97,7 +97,8 @@ func (s *snapshot) log(id, broker, partition string, role state.Role) *Log {
 	}
 	var uncommitted string
 	var notes []string
-	if committed := replica.HighWatermark().Get(s.doc); role == state.RoleLeader {
+	committed := replica.HighWatermark().Get(s.doc)
+	if role == state.RoleLeader {
 		uncommitted = pick(end > committed, s.format("replica.uncommitted", "count", end-committed), "")
 		isStalled := func(producer string) bool {
 			_, stalled := view.Stall(s.doc, producer, s.nowMS)

@@ -108,7 +108,8 @@ func (x *recordIndex) add(event *trace.Event, doc *trace.Document, response *tra
 
 // addProduced indexes an event that changes a producer's pending records by count, given the state after it.
 func (x *recordIndex) addProduced(event *trace.Event, name string, count int64, doc *trace.Document) {
-	if producer := state.Producer(name); count == 1 { // a steady producer queues one at a time
+	producer := state.Producer(name)
+	if count == 1 { // a steady producer queues one at a time
 		number := producer.Pending().Get(doc) + producer.Acknowledged().Get(doc) + producer.Failed().Get(doc)
 		x.produced[name] = append(x.produced[name], producedRecord{event.Index, number})
 	}

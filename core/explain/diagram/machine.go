@@ -143,7 +143,8 @@ func (m *Machine) describe(text *locale.Catalog) []string {
 		phrases = append(phrases, text.Format("panel.failure", "from", f.From, "to", f.To, "cause", f.Cause))
 	}
 	for _, state := range m.States {
-		if labels := members[state.ID]; state.Unlisted > 0 {
+		labels := members[state.ID]
+		if state.Unlisted > 0 {
 			phrases = append(phrases, panelPhrase(text, state.ID, m.count(len(labels)+state.Unlisted)))
 		} else if len(labels) > 0 {
 			phrases = append(phrases, panelPhrase(text, state.ID, m.nameAll(labels)...))

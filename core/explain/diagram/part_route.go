@@ -175,7 +175,8 @@ func (s *selection) caption(v visit) string {
 	say := func(key string, args ...any) string { return s.text.Format("part.caption."+key, args...) }
 	last, count := v.last(), len(v.events)
 	name := last.Entity
-	if partition, broker := kafka.SplitReplica(name); count > 1 {
+	partition, broker := kafka.SplitReplica(name)
+	if count > 1 {
 		name = s.text.Format("panel."+pick(v.part == ReplicaStates, "replica", "partition")+".count", "count", count)
 	} else if v.part == ReplicaStates {
 		name = say(pick(len(s.partitions) == 1, "replica", "replicaOf"), "broker", broker, "partition", partition)

@@ -119,7 +119,8 @@ func (p *planner) findJourneys(traffic eventLog) (journeyOf map[int]int, count i
 			if f == nil {
 				continue
 			}
-			if r = (route{f.Kind, f.From, f.To}); f.Kind == "write" {
+			r = (route{f.Kind, f.From, f.To})
+			if f.Kind == "write" {
 				if isStart = leaders[f.From] != f.To || writes <= minBatch; !isStart {
 					used[watermark] = true // its next move is about this record too
 					continue
@@ -187,7 +188,8 @@ func (p *planner) newFlow(r route, sent int, arrives position) *flow {
 
 // addRecords counts records, of which last is one, in the label of a flow.
 func (p *planner) addRecords(f *flow, last recordID, records int64) {
-	if f.records += records; f.records == 1 {
+	f.records += records
+	if f.records == 1 {
 		f.Label = p.records.label(last)
 	} else {
 		f.Label = "×" + strconv.FormatInt(f.records, 10)

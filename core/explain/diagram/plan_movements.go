@@ -99,7 +99,8 @@ func (p *planner) arrowMovement(a *arrow) *movement {
 		if t.sent > min(t.arrives, p.to) { // it waits in its channel, or has been sent again
 			trip.Sent = t.queued
 		}
-		if m.Trips = append(m.Trips, trip); t == a.transfer || trip.Sent < a.arrives {
+		m.Trips = append(m.Trips, trip)
+		if t == a.transfer || trip.Sent < a.arrives {
 			sent, m.origin = max(sent, trip.Sent), max(m.origin, p.causes.changed[p.sender(t)])
 			if cause := p.causeOf(t); cause != nil {
 				m.origin = max(m.origin, cause.arrives)

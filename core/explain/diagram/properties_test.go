@@ -167,7 +167,8 @@ func requireDrawable(t *testing.T, scene Scene, show Show) {
 			require.Len(t, ends, 2)
 			link = min(ends[0], ends[1]) + " " + max(ends[0], ends[1])
 		}
-		if labels[link]++; show.Messages == nil {
+		labels[link]++
+		if show.Messages == nil {
 			require.LessOrEqual(t, labels[link], 4, link)
 		}
 	}

@@ -95,7 +95,8 @@ func (v *TimeView) lines() (lines []textLine) {
 				if lane.Kind != CardsLane && len(mark.Texts) > 0 {
 					text = mark.Texts[0]
 				}
-				if facts = append(facts, text); mark.ID != "" {
+				facts = append(facts, text)
+				if mark.ID != "" {
 					lines = append(lines, textLine{mark.ID, text})
 				}
 			}

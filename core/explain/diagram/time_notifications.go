@@ -186,7 +186,8 @@ func (p *timePlan) bookmarkLane(broker string, stalls *laneSource) *laneSource {
 				missed = &Mark{AtMS: s.createdMS(n), Texts: texts, Style: "absent"}
 			}
 		}
-		if lane.Marks = []Mark{bookmark}; missed != nil {
+		lane.Marks = []Mark{bookmark}
+		if missed != nil {
 			lane.Marks = append(lane.Marks, *missed)
 		}
 	}
@@ -224,7 +225,8 @@ func (p *timePlan) windowLane(broker string) *laneSource {
 		expired.Texts = s.texts(pick(s.hasTriedInVain(broker), "window.tried", "window.expired"))
 		lane.Bars = []Bar{expired, {FromMS: limitMS, ToMS: clockMS, Texts: s.texts("window.kept"), Style: "follower"}}
 		clock := Mark{ID: ClockPrefix + broker, AtMS: clockMS, Style: "plain"}
-		if value := sample(s); skewMS != 0 {
+		value := sample(s)
+		if skewMS != 0 {
 			clock.Texts, clock.Style = s.texts(value.key, "value", value.arg), "problem"
 		}
 		lane.Marks = []Mark{clock}

@@ -95,7 +95,8 @@ func (b *Builder) animateTime(s *selection, isContinuous bool) Scene {
 		frame.Time.IsWait, frames = phase.isWait, append(frames, frame)
 	}
 	for _, pace := range pick(isContinuous, []pace{fastestPace}, paces) {
-		if p.schedule(&scene, phases, frames, pace); scene.DurationMS <= MaxDurationMS {
+		p.schedule(&scene, phases, frames, pace)
+		if scene.DurationMS <= MaxDurationMS {
 			break
 		}
 	}
@@ -118,7 +119,8 @@ func (b *Builder) findSpans(p *timePlan) {
 		}
 		now := b.snapshot(p.selection, event, past{})
 		for _, lane := range lanes {
-			if value := lane.sample(now); event == first {
+			value := lane.sample(now)
+			if event == first {
 				lane.spans = []span{{value, event, min(now.nowMS, p.axis.zeroMS+p.axis.fromMS)}}
 			} else {
 				lane.add(span{value, event, now.nowMS})

@@ -85,7 +85,8 @@ func randomPlan(seed uint64) plan {
 		fill := strings.NewReplacer("B", fmt.Sprint(brokers[0]), "C", fmt.Sprint(brokers[1]), "R", choose("1", "2"))
 		fault := faults[random.IntN(len(faults))]
 		p.lines = append(p.lines, line{fill.Replace(fault[0]), number + 1})
-		if wait(); fault[1] != "" && random.IntN(3) > 0 {
+		wait()
+		if fault[1] != "" && random.IntN(3) > 0 {
 			repairs = append(repairs, line{fill.Replace(fault[1]), number + 1})
 		}
 	}
@@ -123,7 +124,8 @@ func (p plan) run(t *testing.T) result {
 	r, seen := result{faultAt: map[int]int{}, isRepair: map[int]bool{}}, map[int]bool{}
 	for _, l := range p.lines {
 		// A command that is impossible in this state is rejected, and does not become part of the script.
-		if index := run.EventCount(); run.Append(l.text) == nil && l.fault != 0 {
+		index := run.EventCount()
+		if run.Append(l.text) == nil && l.fault != 0 {
 			r.faultAt[index], r.isRepair[index] = l.fault, seen[l.fault]
 		}
 		seen[l.fault] = true
@@ -223,11 +225,13 @@ func contradictedByProbes(r result) (problems []string) {
 			isDeleted = true
 			continue
 		case events.RecordsFailed:
-			if waitedMS = e.WaitedMS; e.Producer != events.SingleWrites {
+			waitedMS = e.WaitedMS
+			if e.Producer != events.SingleWrites {
 				continue
 			}
 		case events.RecordsAcknowledged:
-			if waitedMS = e.WaitedMS; e.Producer != events.SingleWrites {
+			waitedMS = e.WaitedMS
+			if e.Producer != events.SingleWrites {
 				continue
 			}
 		default:

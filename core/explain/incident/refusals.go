@@ -104,7 +104,8 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 			!events.Is[events.RunTool](command.Data) { // a tool may expect the error
 			t.refuse(call.Path, call.Code.Error(), nil)
 		}
-		if topic := path.Base(call.Path); view.DiscardsDeletion(t.doc, call) {
+		topic := path.Base(call.Path)
+		if view.DiscardsDeletion(t.doc, call) {
 			reason := Cause{t.link(NoPartition, "")}
 			if state.Context(call.Client).AllTopics().Has(t.doc, topic) {
 				reason = Cause{t.link(DeletionDisabled, "")}

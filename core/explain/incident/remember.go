@@ -145,7 +145,8 @@ func (t *Tracker) rememberDecision(event *trace.Event) {
 		p.faults[faultKey(state.Broker(broker).Replica(event.Entity).Role().Node)] = cause
 	case events.ReplicaElectionStarted:
 		for _, partition := range e.Partitions {
-			if p.partition(partition.String()).decision = ""; e.Trigger == events.AutoTriggered {
+			p.partition(partition.String()).decision = ""
+			if e.Trigger == events.AutoTriggered {
 				p.partition(partition.String()).decision = Rebalanced
 			}
 		}

@@ -234,7 +234,8 @@ func (t *Tracker) settle() {
 func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []condition) {
 	slices.SortFunc(conditions, func(a, b condition) int { return compareKeys(a.Key, b.Key) })
 	for _, c := range conditions {
-		if holds[c.Key] = true; t.open[c.Key] == nil && !t.resumePartialOutage(c.Key) {
+		holds[c.Key] = true
+		if t.open[c.Key] == nil && !t.resumePartialOutage(c.Key) {
 			r := t.begin(c.Key, t.boundary(c.Key, startUnseen))
 			r.isLasting, r.Idle = true, c.Kind == StalledWrites && c.Producer == "" && !t.hasBacklog(c.Subject)
 			r.StartUnseen = startUnseen || c.Kind == Outage && t.wasFoundDown(c.Subject)
@@ -244,7 +245,8 @@ func (t *Tracker) update(holds map[Key]bool, startUnseen bool, conditions []cond
 		if r.isIntended = r.isIntended && t.isBeingDeleted(c.Subject); !r.isIntended {
 			t.rememberCondition(c)
 		}
-		if t.explain(r, c.cause); c.Kind == PartialOutage || c.Kind == Outage && r.Spared == "" {
+		t.explain(r, c.cause)
+		if c.Kind == PartialOutage || c.Kind == Outage && r.Spared == "" {
 			r.Spared = t.servedProducer(c.Subject, c.Broker)
 		}
 	}

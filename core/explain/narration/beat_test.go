@@ -55,7 +55,8 @@ func TestBeatsSpeedUpWaitsAndSlowDownBursts(t *testing.T) {
 			beat := NextBeat(run, steps, after, run.TimeAt(after))
 			require.Greater(t, beat.To, after)
 			isMain := func(s Step) bool { return s.From < s.To && after < s.MainEvent && s.MainEvent <= beat.To }
-			if beats = append(beats, beat); !slices.ContainsFunc(steps, isMain) {
+			beats = append(beats, beat)
+			if !slices.ContainsFunc(steps, isMain) {
 				routine++
 			}
 		}

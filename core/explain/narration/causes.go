@@ -61,7 +61,8 @@ func (p phrases) conjunction(commands incident.Cause) string {
 		for _, candidate := range []string{p.brokers(s.brokers) + " ", p.format("cause.operator")} {
 			subject = pick(strings.HasPrefix(clause, candidate), candidate, subject)
 		}
-		if last := len(clauses) - 1; subject != "" && subject == lastSubject {
+		if subject != "" && subject == lastSubject {
+			last := len(clauses) - 1
 			predicate := strings.TrimSpace(strings.TrimPrefix(clause, subject))
 			clauses[last] = p.format("cause.then", "first", clauses[last], "last", predicate)
 		} else {

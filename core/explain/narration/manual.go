@@ -36,7 +36,8 @@ func (s *snapshot) noteShell(event *trace.Event, following []*trace.Event) {
 		s.shell.running++
 	case s.shell.running == 0:
 	case isShellExit(event):
-		if s.shell.running--; s.shell.running == 0 {
+		s.shell.running--
+		if s.shell.running == 0 {
 			s.shell = shellWrites{}
 		}
 	case isOperatorChange(event):

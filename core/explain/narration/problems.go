@@ -66,7 +66,8 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 	}
 
 	var text []string
-	if blamed := s.blamed(); sharesCause {
+	blamed := s.blamed()
+	if sharesCause {
 		problem.Cause = p.sentence(blamed)
 	} else if len(blamed) > 0 {
 		text = append(text, p.sentence(blamed))
@@ -228,7 +229,8 @@ func (p phrases) title(s *story) string {
 	case incident.RefusedRequest:
 		isCode := s.Error != "" && strings.ToUpper(s.Error) == s.Error
 		key += pick(isCode && s.Decisive.Name != s.Error, ".error", "") // unless the mechanism names the code
-		if request = p.refusedRequest(s); s.IsDiscarded {
+		request = p.refusedRequest(s)
+		if s.IsDiscarded {
 			key = "problem.discarded-deletion"
 		} else if command := toolCommand(s); command != "" {
 			key, request = "problem.failed-tool", command

@@ -103,7 +103,8 @@ func (s *snapshot) note(event *trace.Event, following []*trace.Event) {
 		s.handling[event.Process()] = e.Event
 	case events.ReassignmentAccepted:
 		s.accepted[event.Process()] = event.Entity
-		if id := event.Process(); incident.DropsLeader(s.Document, event) {
+		id := event.Process()
+		if incident.DropsLeader(s.Document, event) {
 			s.deposed[id] = append(s.deposed[id], event.Entity)
 		}
 	case events.ResumeBroker:

@@ -83,7 +83,8 @@ func stories(incidents []incident.Incident) (all []*story) {
 }
 
 func (s *story) add(i incident.Incident) {
-	if s.Cause = s.Cause.Merge(i.Cause); i.Decisive.Reason != s.Decisive.Reason {
+	s.Cause = s.Cause.Merge(i.Cause)
+	if i.Decisive.Reason != s.Decisive.Reason {
 		s.others = append(s.others, i.Decisive)
 	}
 	if s.Acks != i.Acks {

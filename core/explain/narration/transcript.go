@@ -46,7 +46,8 @@ func (s *Transcript) EventsRead() int { return s.read }
 // Rewind prepares for a trace that has only its first n events in common with that of the last update.
 func (s *Transcript) Rewind(n int) {
 	// A checkpoint also depends on the next event, which has ended its episode.
-	if s.saved.Rewind(n - 1); s.narrator != nil && s.narrator.position >= n {
+	s.saved.Rewind(n - 1)
+	if s.narrator != nil && s.narrator.position >= n {
 		s.narrator = nil
 	}
 }

@@ -250,7 +250,8 @@ var claims = []*claim{
 	}},
 	{"", `^Outcome$`, func(w *world, _ []string) bool { // and no unfinished work goes unmentioned
 		return !slices.ContainsFunc(w.partitions(), func(name string) bool {
-			if topic, _ := kafka.SplitPartition(name); w.isBeingDeleted(name) {
+			topic, _ := kafka.SplitPartition(name)
+			if w.isBeingDeleted(name) {
 				return w.mayDelete() && !w.lists(`^The deletion of topics? LIST is blocked`, topic) &&
 					!w.lists(`^The next controller will delete topics? LIST`, topic)
 			}

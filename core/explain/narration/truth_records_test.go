@@ -129,7 +129,8 @@ func falseCounts(run *trace.Trace, steps []Step, checked map[string]int) (falseh
 				}
 				want := count(cursor.Doc(), state.Producer(pick(match[2] == "", events.SingleWrites, match[2])))
 				more := compile(`(\d+) more than before`).FindStringSubmatch(statement)
-				if checked[says]++; match[1] != fmt.Sprint(want) ||
+				checked[says]++
+				if match[1] != fmt.Sprint(want) ||
 					more != nil && more[1] != fmt.Sprint(want-printed[says+match[2]]) && !isRestored(run, step.To) {
 					falsehoods = append(falsehoods, fmt.Sprintf("%q, but the total is %d", statement, want))
 				}

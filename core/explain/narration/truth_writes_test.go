@@ -97,7 +97,8 @@ func verifyProbe(name string, p *probe, outcome Step, checked map[string]int) bo
 			if match == nil || i >= 0 && !slices.Contains(items(match[i]), name) {
 				continue
 			}
-			if checked[c.says]++; !c.holds(p, match) {
+			checked[c.says]++
+			if !c.holds(p, match) {
 				return false
 			}
 		}

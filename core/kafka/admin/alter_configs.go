@@ -104,7 +104,8 @@ func subtract(list, items string) string {
 	unwanted := occurrences(strings.Split(items, ","))
 	var kept []string
 	for item := range strings.SplitSeq(list, ",") {
-		if unwanted[item]--; unwanted[item] < 0 {
+		unwanted[item]--
+		if unwanted[item] < 0 {
 			kept = append(kept, item)
 		}
 	}

@@ -116,7 +116,8 @@ func (d *Disk) remove(tp kafka.TopicPartition) {
 	if l := d.Logs[tp]; l != nil {
 		d.Dirs[l.Dir].logCount--
 		delete(d.Logs, tp)
-		if d.topicLogs[tp.Topic]--; d.topicLogs[tp.Topic] == 0 {
+		d.topicLogs[tp.Topic]--
+		if d.topicLogs[tp.Topic] == 0 {
 			delete(d.topicLogs, tp.Topic)
 		}
 	}

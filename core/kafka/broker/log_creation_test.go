@@ -16,7 +16,8 @@ func TestConfigChangesWhileALogIsCreated(t *testing.T) {
 	reads := 0
 	n = newHarness(t).start(2, NewDisk(1), func(c *Config) {
 		c.TopicConfig = func(topic string) (map[string]string, error) {
-			if reads++; reads == 1 {
+			reads++
+			if reads == 1 {
 				n.TopicConfigUpdated("other")
 				n.TopicConfigUpdated(topic)
 			}

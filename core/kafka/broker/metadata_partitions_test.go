@@ -22,7 +22,8 @@ func TestPartitionStatesBehaveLikeMap(t *testing.T) {
 		for i, n := range random.Perm(20)[:len(updates)] {
 			p := &updates[i]
 			p.Topic, p.Partition, p.Leader = "abcd"[:n%4+1], int32(n), kafka.BrokerID(random.IntN(3)-2)
-			if want[p.TopicPartition] = p; isDeleted(p) {
+			want[p.TopicPartition] = p
+			if isDeleted(p) {
 				delete(want, p.TopicPartition)
 			}
 		}

@@ -236,7 +236,8 @@ func TestAlterIsrTopLevelErrorsAreRetried(t *testing.T) {
 	h, leader, _ := leaderAndFollower(t, t0)
 	refused := 0
 	h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
-		if refused++; refused <= 2 {
+		refused++
+		if refused <= 2 {
 			return request.AlterIsrResponse{Error: kafka.STALE_BROKER_EPOCH}
 		}
 		return acceptAll(r)
@@ -282,7 +283,8 @@ func TestAlterIsrPartitionErrors(t *testing.T) {
 		h, leader, follower := leaderAndFollower(t, t0)
 		times := 0
 		h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
-			if times++; times > 1 {
+			times++
+			if times > 1 {
 				return acceptAll(r)
 			}
 			return request.AlterIsrResponse{Partitions: []request.AlterIsrResult{{TopicPartition: t0, Error: code}}}

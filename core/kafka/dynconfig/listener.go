@@ -225,7 +225,8 @@ func (l *listener) isObsolete(name string, ageMS int64) bool {
 
 // dump writes the listener's state to the state document.
 func (l *listener) dump(d *state.Changes) {
-	if path := l.path(); l.open {
+	path := l.path()
+	if l.open {
 		d.Add(path.LastExecutedChange().Set(l.last),
 			path.TotalListed().SetIf(l.listed > 0, l.listed),
 			path.ScanQueued().SetIf(l.queued, true),

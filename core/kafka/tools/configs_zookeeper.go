@@ -42,7 +42,8 @@ func entityLabel(entity admin.EntityPath) string {
 	nouns := map[string]string{"users": "user-principal", "clients": "client-id", "topics": "topic"}
 	var labels []string
 	for pair := range slices.Chunk(entity, 2) {
-		if noun := cmp.Or(nouns[pair[0]], pair[0]); pair[1] == zkdata.DefaultEntity {
+		noun := cmp.Or(nouns[pair[0]], pair[0])
+		if pair[1] == zkdata.DefaultEntity {
 			labels = append(labels, "default "+noun)
 		} else {
 			labels = append(labels, noun+" '"+zkdata.Desanitize(pair[1])+"'")

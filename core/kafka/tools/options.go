@@ -62,7 +62,8 @@ func parseOptions(types optionTypes, args []string) (parsed options, err error) 
 			return nil, throw("joptsimple.UnrecognizedOptionException", "%s is not a recognized option", name)
 		}
 		if kind != flagOption && !assigned {
-			if i++; i == len(args) {
+			i++
+			if i == len(args) {
 				return nil, throw("joptsimple.OptionMissingRequiredArgumentException",
 					"Option %s requires an argument", name)
 			}

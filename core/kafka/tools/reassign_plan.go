@@ -121,7 +121,8 @@ func (t reassignTool) generate(
 func (t reassignTool) propose(current map[kafka.TopicPartition][]kafka.BrokerID, brokers []kafka.Broker) error {
 	partitions, first := map[string]int{}, map[string]kafka.TopicPartition{}
 	for _, tp := range slices.SortedFunc(maps.Keys(current), kafka.ComparePartitions) {
-		if partitions[tp.Topic]++; partitions[tp.Topic] == 1 {
+		partitions[tp.Topic]++
+		if partitions[tp.Topic] == 1 {
 			first[tp.Topic] = tp
 		}
 	}

@@ -50,7 +50,8 @@ func parseAssignment(text string) (assignment [][]kafka.BrokerID, err error) {
 			return nil, throw(commandFailed,
 				"Partition replica lists may not contain duplicate entries: %s", join(repeated))
 		}
-		if assignment = append(assignment, replicas); len(replicas) != len(assignment[0]) {
+		assignment = append(assignment, replicas)
+		if len(replicas) != len(assignment[0]) {
 			return nil, throw(operationFailed, "Partition %d has different replication factor: %s", i, join(replicas))
 		}
 	}

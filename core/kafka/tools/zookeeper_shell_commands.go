@@ -85,7 +85,8 @@ func (s *shell) parse(command ShellCommand, verb shellVerb) error {
 			return terseError("org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: " +
 				s.echo(command[i]))
 		case strings.Contains(flags, "v"):
-			if i++; i == len(command) || !s.parseVersion(command[i]) {
+			i++
+			if i == len(command) || !s.parseVersion(command[i]) {
 				return usage
 			}
 		}

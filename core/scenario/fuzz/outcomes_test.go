@@ -88,7 +88,8 @@ func checkOutcomes(
 		if run.Append(strings.TrimSpace(line)) != nil {
 			break
 		}
-		if executed += line; run.EventCount() == 0 {
+		executed += line
+		if run.EventCount() == 0 {
 			continue
 		}
 		recorded := run.Trace()

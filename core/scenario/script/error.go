@@ -141,7 +141,8 @@ func (e *Error) masked(command *Command) *Error {
 		maskVerbatim(e.message, mask)
 		e.SetMessage(e.message.MapQuoted(mask))
 	}
-	if e.Source = masked; e.UnknownCommand != "" && masked != source {
+	e.Source = masked
+	if e.UnknownCommand != "" && masked != source {
 		e.UnknownCommand = mask(string([]rune(source)[e.Col-1:][:e.Width]))
 	}
 	return e

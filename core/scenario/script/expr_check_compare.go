@@ -68,7 +68,8 @@ func (c *checker) equality(a, b operand) *Error {
 func flagValue(n *pathNode) (value, isFlag bool) {
 	parent, t := documentType, documentType
 	for _, segment := range n.segments {
-		if parent, t = t, cmp.Or(t.Elem, t.Member(segment)); t == nil || n.from == fromEvent {
+		parent, t = t, cmp.Or(t.Elem, t.Member(segment))
+		if t == nil || n.from == fromEvent {
 			return false, false
 		}
 	}

@@ -57,7 +57,8 @@ func (c *checker) path(n *pathNode, eventNames []string) (types, *Error) {
 				first = err
 			}
 		}
-		if current = next; next == nil {
+		current = next
+		if next == nil {
 			return nil, first
 		}
 	}

@@ -93,7 +93,8 @@ func formatValue(value any) string {
 	case Subtree:
 		text = "{" + strings.Join(value.Names(), ", ") + "}"
 	case string:
-		if text = value; value == "" || value == "none" {
+		text = value
+		if value == "" || value == "none" {
 			text = strconv.Quote(value)
 		}
 		if n, ok := parseTagged(value); ok && strings.HasPrefix(value, "zxid:0x") {

@@ -93,7 +93,8 @@ func numberListLength(s string) int {
 func (l *lexer) inNumberList(t exprToken) (exprToken, *Error) {
 	rest := l.source[l.pos:l.listEnd]
 	length := strings.IndexFunc(rest, func(r rune) bool { return !unicode.IsDigit(r) })
-	if t.kind = tokenWord; length == 0 {
+	t.kind = tokenWord
+	if length == 0 {
 		_, length = utf8.DecodeRuneInString(rest)
 		t.kind = tokenSymbol
 	}

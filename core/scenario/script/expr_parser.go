@@ -128,7 +128,8 @@ func chain[N interface {
 		if err != nil || terms == nil && !p.is(keyword) {
 			return next, err
 		}
-		if terms = append(terms, next); !p.is(keyword) {
+		terms = append(terms, next)
+		if !p.is(keyword) {
 			return terms, nil
 		}
 		if err := p.advance(); err != nil {
@@ -154,7 +155,8 @@ func (p *exprParser) not() (node, *Error) {
 
 // nest enters a nesting level. The depth is limited so that input cannot overflow the stack.
 func (p *exprParser) nest() *Error {
-	if p.depth++; p.depth > 100 {
+	p.depth++
+	if p.depth > 100 {
 		return p.errorHere(locale.NewMessage("expr.tooDeep"))
 	}
 	return nil

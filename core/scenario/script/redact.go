@@ -45,7 +45,8 @@ func (g Grammar) Redact(
 	if numbers == nil {
 		return text, nil, nil
 	}
-	if redacted = strings.TrimRight(strings.Join(sources, "\n"), "\n"); strings.HasSuffix(text, "\n") {
+	redacted = strings.TrimRight(strings.Join(sources, "\n"), "\n")
+	if strings.HasSuffix(text, "\n") {
 		redacted += "\n"
 	}
 	return redacted, numbers, nil
@@ -78,14 +79,16 @@ func (e *Expr) redacted(r *redact.Redactor) *Expr {
 				text, _ := item.value.(string)
 				text = cmp.Or(text, e.text[item.from:item.to])
 				replaced, ok := r.Literal(text, isSearch)
-				if isPossible = isPossible && ok; replaced != text {
+				isPossible = isPossible && ok
+				if replaced != text {
 					b.WriteString(e.text[copied:item.from] + quote(replaced))
 					copied = item.to
 				}
 			}
 		}
 	}
-	if visit(canonical.root); !isPossible {
+	visit(canonical.root)
+	if !isPossible {
 		return nil
 	}
 	redacted, _ := ParseExpr(b.String() + e.text[copied:])

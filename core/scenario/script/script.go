@@ -52,7 +52,8 @@ func (g Grammar) Parse(file, text string) (*Script, error) {
 	var errs []error
 	for line, err := range g.Lines(file, text) {
 		if err != nil {
-			if errs = append(errs, err); len(errs) == MaxErrors {
+			errs = append(errs, err)
+			if len(errs) == MaxErrors {
 				errs = append(errs, locale.NewMessage("script.tooManyErrors", "line", err.(*Error).Line))
 				break
 			}

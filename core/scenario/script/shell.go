@@ -168,7 +168,8 @@ func (p *shellParser) pipe() *Error {
 }
 
 func (p *shellParser) endOfCommand(operatorAt int) *Error {
-	if p.skipSpace(); p.atLineEnd() || p.rest()[0] == '#' {
+	p.skipSpace()
+	if p.atLineEnd() || p.rest()[0] == '#' {
 		return nil
 	}
 	return p.errorAt(operatorAt, locale.NewMessage("script.onePerLine"))

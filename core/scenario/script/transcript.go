@@ -44,7 +44,8 @@ func (g Grammar) parseTyped(text string, line *Line) bool {
 		return false
 	}
 	parts := zkLine.FindStringSubmatch(text)
-	if line.Comment = parts[3]; parts[1] != "" {
+	line.Comment = parts[3]
+	if parts[1] != "" {
 		line.Command, line.command = command.Name, command
 		line.Shell = &Shell{Typed: parts[1], Background: parts[2] != ""}
 	}

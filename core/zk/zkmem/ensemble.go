@@ -89,7 +89,8 @@ func (e *Ensemble) commit(origin int, effects *zk.Effects, apply func(*Store) zk
 // Lag implements zk.Ensemble.
 func (e *Ensemble) Lag(server int, lagging bool) (effects zk.Effects) {
 	f := e.followers[server-1]
-	if f.lagging = lagging; !lagging {
+	f.lagging = lagging
+	if !lagging {
 		f.catchUp(&effects)
 	}
 	return effects

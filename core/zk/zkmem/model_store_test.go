@@ -18,7 +18,8 @@ func (s modelStore) effects(now int64, id zk.SessionID, action func()) (effects 
 	zxid, before := s.zxid, slices.Clone(s.watches)
 	s.now, s.id, s.touched, s.fired = now, id, nil, nil
 	action()
-	if effects.Fired = s.fired; s.zxid != zxid {
+	effects.Fired = s.fired
+	if s.zxid != zxid {
 		effects.Zxid = s.zxid
 	}
 	for i, path := range s.touched {

@@ -54,7 +54,8 @@ func (c *mixedCluster) startNode(flags ...string) {
 	node := c.node
 	c.t.Cleanup(func() {
 		node.signal(syscall.SIGKILL)
-		if _, stderr := node.wait(); c.t.Failed() {
+		_, stderr := node.wait()
+		if c.t.Failed() {
 			c.t.Log(node.stdout(), stderr)
 		}
 	})

@@ -82,7 +82,8 @@ func TestFaultsOnEnsemble(t *testing.T) {
 	t.Log("seed", seed)
 	r := &faultRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), processes: map[int]*brokerProcess{}}
 	series := slices.Clone(faults[:shortFaults])
-	if r.brokers = 3; testsize.IsExhaustive() {
+	r.brokers = 3
+	if testsize.IsExhaustive() {
 		series, r.brokers = slices.Repeat(faults, 4), 4
 	}
 	r.random.Shuffle(len(series), func(i, j int) { series[i], series[j] = series[j], series[i] })
@@ -333,7 +334,8 @@ func (r *faultRun) converge() {
 func (r *faultRun) deleteInvalidTopics() {
 	t := r.tree()
 	for _, name := range t.partitions() {
-		if topic, _, _ := strings.Cut(name, "-"); t.partition(name).hasStrayISR() {
+		topic, _, _ := strings.Cut(name, "-")
+		if t.partition(name).hasStrayISR() {
 			r.submit(r.processes[1], "topic delete "+topic)
 		}
 	}

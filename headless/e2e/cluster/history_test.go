@@ -117,7 +117,8 @@ func readCommitted(servers *zkensemble.Ensemble) (committed []transaction) {
 		own := map[int64]transaction{}
 		for _, file := range files {
 			for _, t := range readLog(file) {
-				if own[t.zxid] = t; all[t.zxid].zxid != 0 {
+				own[t.zxid] = t
+				if all[t.zxid].zxid != 0 {
 					lastShared[t.zxid>>32] = max(lastShared[t.zxid>>32], t.zxid)
 				}
 			}

@@ -136,7 +136,8 @@ func TestShutdownVerifiesTree(t *testing.T) {
 	_, effects := store.do(id, zk.Op{Kind: zk.Create, Path: "/n", Data: []byte("x")})
 	var seen []string
 	store.Walk(func(path string, data []byte, stat zk.Stat) {
-		if seen = append(seen, path); path == "/n" {
+		seen = append(seen, path)
+		if path == "/n" {
 			assert.Equal(t, zk.Stat{
 				Czxid:      effects.Zxid,
 				Mzxid:      effects.Zxid,

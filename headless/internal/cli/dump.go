@@ -86,7 +86,8 @@ func (a *app) dump(opts dumpOptions) error {
 	if opts.json {
 		format = formatDumpJSON
 	}
-	if data := format(tree, marks); opts.output == "" {
+	data := format(tree, marks)
+	if opts.output == "" {
 		_, err = a.stdout.Write(data)
 	} else {
 		err = writeOutput("-o", opts.output, data, privateMode)

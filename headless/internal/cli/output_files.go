@@ -167,7 +167,8 @@ func writeAtomically(file string, data []byte, mode fs.FileMode) error {
 	if _, err = temp.Write(data); err == nil {
 		err = temp.Chmod(mode)
 	}
-	if closeErr := temp.Close(); err == nil {
+	closeErr := temp.Close()
+	if err == nil {
 		err = closeErr
 	}
 	if err != nil {

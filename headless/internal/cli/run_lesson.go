@@ -192,7 +192,8 @@ func (p *lessonPlayer) openRun(ctx context.Context, index int) error {
 // closeRun ends the current run, if there is one, and produces the output that follows its steps.
 func (p *lessonPlayer) closeRun() error {
 	run := p.run
-	if p.run = nil; run == nil {
+	p.run = nil
+	if run == nil {
 		return nil
 	}
 	tr := run.trace

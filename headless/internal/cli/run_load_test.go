@@ -132,7 +132,8 @@ func TestLoadRecordedTrees(t *testing.T) {
 				assert.Equal(t, registered, r.Simulation().Started(id), "broker %d", id)
 			}
 			require.NoError(t, r.Finish())
-			if epoch, _ := cluster.Tree.Find("/controller_epoch"); state.Znodes.Has(r.Doc(), "/controller") {
+			epoch, _ := cluster.Tree.Find("/controller_epoch")
+			if state.Znodes.Has(r.Doc(), "/controller") {
 				cached := state.Context(r.ActiveController()).Epoch().Get(r.Doc())
 				assert.Equal(t, string(epoch.Data), fmt.Sprint(cached))
 			}

@@ -120,7 +120,8 @@ func (p *pausedRun) finish() (*trace.Trace, error) {
 
 // abandon ends the run where it is. Its znodes stay until the owner resets or removes them.
 func (p *pausedRun) abandon() error {
-	if p.stop(); exitCode(p.err) == exitInterrupted {
+	p.stop()
+	if exitCode(p.err) == exitInterrupted {
 		return nil
 	}
 	return p.err

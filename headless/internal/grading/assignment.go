@@ -142,7 +142,8 @@ func majority(submissions []*exercise.Submission, flag string, get func(*exercis
 	votes := map[string]int{}
 	for _, s := range submissions {
 		value := get(s)
-		if votes[value]++; 2*votes[value] > len(submissions) {
+		votes[value]++
+		if 2*votes[value] > len(submissions) {
 			return value, nil
 		}
 	}

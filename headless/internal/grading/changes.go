@@ -25,7 +25,8 @@ func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part
 		if !slices.ContainsFunc(append(r.earlierVersions(e.ID), e), func(version *exercise.Exercise) bool {
 			return version.PartWithHash(part.ID, attempt.Hash) >= 0
 		}) {
-			if key = "ungradedPart"; load.HasExercise(e.ID) { // a release has no other exercises
+			key = "ungradedPart"
+			if load.HasExercise(e.ID) { // a release has no other exercises
 				key = "ungradedBuiltIn"
 			}
 		}

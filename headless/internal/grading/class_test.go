@@ -113,7 +113,8 @@ func (c madeUpClass) submit(t *testing.T, assignment string) (files []madeUpFile
 				}
 			}
 			name := oneOf(c.Rand, typed+"-"+assignment, typed, "homework")
-			if uses[name]++; uses[name] > 1 {
+			uses[name]++
+			if uses[name] > 1 {
 				name += fmt.Sprintf(" (%d)", uses[name]-1)
 			}
 			file := lms.File{Path: "submissions/" + name + ".json", Data: s.JSON()}
@@ -153,7 +154,8 @@ func (c madeUpClass) table() (rows [][]string) {
 	for row := -1; row < len(c.enrolled); row++ {
 		cells := make([]string, len(columns))
 		for i, column := range columns {
-			if cells[i] = column.heading; row >= 0 {
+			cells[i] = column.heading
+			if row >= 0 {
 				cells[i] = column.cell(row)
 			}
 		}

@@ -89,7 +89,8 @@ func grade(t *testing.T, options Options, files ...lms.File) *Results {
 func outcomes(r *Results) map[string]string {
 	all := map[string]string{}
 	for _, s := range r.Students {
-		if all[s.Label()] = "-"; s.Points != nil {
+		all[s.Label()] = "-"
+		if s.Points != nil {
 			all[s.Label()] = fmt.Sprint(*s.Points)
 		}
 	}

@@ -98,7 +98,10 @@ func (q *questionSummary) add(response exercise.Response) {
 	q.responses = append(q.responses, response)
 	if response.Skipped {
 		q.Skipped++
-	} else if q.Answered++; !response.Met {
+		return
+	}
+	q.Answered++
+	if !response.Met {
 		q.Wrong++
 	}
 }
@@ -161,7 +164,10 @@ func (q *questionSummary) groupAnswers() {
 		i := slices.IndexFunc(q.WrongAnswers, func(other wrongAnswer) bool { return other.Got == answer.Got })
 		if i < 0 {
 			q.WrongAnswers = append(q.WrongAnswers, wrongAnswer{answer, 1})
-		} else if q.WrongAnswers[i].Count++; q.WrongAnswers[i].Want != answer.Want {
+			continue
+		}
+		q.WrongAnswers[i].Count++
+		if q.WrongAnswers[i].Want != answer.Want {
 			q.WrongAnswers[i].Want = ""
 		}
 	}
@@ -170,7 +176,8 @@ func (q *questionSummary) groupAnswers() {
 	for _, rare := range q.WrongAnswers[shown:] {
 		q.OtherAnswers += rare.Count
 	}
-	if q.WrongAnswers = q.WrongAnswers[:shown]; !useVariables || shown == 0 {
+	q.WrongAnswers = q.WrongAnswers[:shown]
+	if !useVariables || shown == 0 {
 		q.Task, q.File = "", ""
 	}
 }
@@ -195,7 +202,8 @@ func (r *Results) skippedParts() []partSummary {
 			for _, s := range r.graded() {
 				if score := s.Exercises[i]; score.firstAttempts != nil {
 					summary.Part = score.firstAttempts[j].Title
-					if summary.Asked++; score.parts == nil || len(score.parts[j].History.Scores) == 0 {
+					summary.Asked++
+					if score.parts == nil || len(score.parts[j].History.Scores) == 0 {
 						summary.Skipped++
 					}
 				}

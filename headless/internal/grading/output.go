@@ -79,7 +79,8 @@ type fileNames map[string]int
 func (f fileNames) next(label string) string {
 	name := unsafeInFileName.ReplaceAllString(strings.ToLower(label), "-")
 	name = strings.Trim(fmt.Sprintf("%.60s", name), "-")
-	if f[name]++; f[name] > 1 || reservedFileName.MatchString(name) {
+	f[name]++
+	if f[name] > 1 || reservedFileName.MatchString(name) {
 		return fmt.Sprintf("%s_%d", name, f[name])
 	}
 	return name

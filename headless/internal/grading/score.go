@@ -102,7 +102,8 @@ func (r *Results) scoreExercise(e *exercise.Exercise, submission *exercise.Submi
 	if err != nil {
 		return score, err
 	}
-	if score.Points = report.Points; started(work) {
+	score.Points = report.Points
+	if started(work) {
 		score.parts = variant.Feedback(report.Parts, r.options.Language, r.catalog)
 	}
 	score.firstAttempts = report.Responses(r.options.Language, r.catalog)

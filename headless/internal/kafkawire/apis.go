@@ -72,7 +72,8 @@ func isSupported(key, version int16) bool {
 func (s *Server) apiVersionsResponse(version int16) *kmsg.ApiVersionsResponse {
 	msg := kmsg.NewPtrApiVersionsResponse()
 	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(apis)), s.lacks)
-	if msg.Version = version; !isSupported(apiVersionsKey, version) {
+	msg.Version = version
+	if !isSupported(apiVersionsKey, version) {
 		msg.Version, msg.ErrorCode, keys = 0, int16(kafka.UNSUPPORTED_VERSION), []kmsg.Key{kmsg.ApiVersions}
 	}
 	for _, key := range keys {

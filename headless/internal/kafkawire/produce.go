@@ -31,7 +31,8 @@ func decodeProduce(msg *kmsg.ProduceRequest) (request.Produce, error) {
 		if count, size := binary.Varint(logField(partition.UnknownTags)); size > 0 && count >= 0 {
 			tp := kafka.TopicPartition{Topic: msg.Topics[0].Topic, Partition: partition.Partition}
 			r := request.Produce{TopicPartition: tp, Acks: kafka.AcksLeader, TimeoutMS: int64(msg.TimeoutMillis)}
-			if r.Records = count; msg.Acks == -1 {
+			r.Records = count
+			if msg.Acks == -1 {
 				r.Acks = kafka.AcksAll
 			}
 			return r, nil

@@ -119,7 +119,8 @@ func (in *invocation) runTool() error {
 			ZooKeeper: o.tracedClient,
 			ReadFile:  in.ReadFile,
 			Print: func(line string) {
-				if o.print(clean(line)); strings.TrimSpace(line) != "" {
+				o.print(clean(line))
+				if strings.TrimSpace(line) != "" {
 					lastLine = line
 				}
 			},

@@ -92,7 +92,8 @@ func (in *invocation) awaitIdle(timeout time.Duration) bool {
 		for _, b := range in.cluster.Brokers() {
 			b.Inspect(func(*server.Server) { progress, busy = progress+b.progress, busy || b.busy() })
 		}
-		if quiet++; busy || progress != previous {
+		quiet++
+		if busy || progress != previous {
 			quiet, previous = 0, progress
 		}
 		return quiet >= quietPolls

@@ -67,7 +67,8 @@ func overview() string {
 		}
 		word, rest, _ := strings.Cut(command.Usage(), " ")
 		variant, _, _ := strings.Cut(rest, " ")
-		if variants[word] = append(variants[word], variant); len(variants[word]) == 1 {
+		variants[word] = append(variants[word], variant)
+		if len(variants[word]) == 1 {
 			words, usage[word] = append(words, word), command.Usage()
 		} else {
 			usage[word] = word + " " + strings.Join(variants[word], "|") + " ..."

@@ -32,7 +32,8 @@ type clusterSize struct {
 
 func (s *clusterSize) set(topic string, partitions int) {
 	s.total += partitions - s.topics[topic]
-	if s.topics[topic] = partitions; partitions == 0 {
+	s.topics[topic] = partitions
+	if partitions == 0 {
 		delete(s.topics, topic)
 	}
 }

@@ -127,9 +127,13 @@ func (o *observer) read() (reads, topics []*livetrace.Call) {
 		listed := 0
 		for _, read := range level {
 			read.Result.Zxid = max(read.Result.Zxid, synced.Zxid)
-			if ops = append(ops, readsBelow(read)...); !isAboutTopics(read.Op) {
+			ops = append(ops, readsBelow(read)...)
+			if !isAboutTopics(read.Op) {
 				reads = append(reads, read)
-			} else if topics = append(topics, read); read.Op.Path != zkdata.DeleteTopicsPath {
+				continue
+			}
+			topics = append(topics, read)
+			if read.Op.Path != zkdata.DeleteTopicsPath {
 				listed += len(read.Result.Children)
 			}
 		}
@@ -205,7 +209,8 @@ func (o *observer) readWatched(ops []zk.Op) (reads []*livetrace.Call, ok bool) {
 	var sent []*livetrace.Call
 	var batch, missing []zk.Op
 	for _, op := range ops {
-		if op.Watch = true; o.watched[op.Path] == nil {
+		op.Watch = true
+		if o.watched[op.Path] == nil {
 			o.watched[op.Path] = &livetrace.Call{Op: op} // now, because the watch can fire before Do returns
 			sent, batch = append(sent, o.watched[op.Path]), append(batch, op)
 		}

@@ -210,7 +210,8 @@ func (o *operator) send(to zkdata.BrokerInfo, r request.Request, timedOut *bool)
 	o.net.correlationID = cluster.adminRequests.Add(1)
 	done := false
 	o.net.Send(conn, fmt.Sprint("a", o.net.correlationID), r, func(received request.Response, err error) {
-		if done = true; err == nil {
+		done = true
+		if err == nil {
 			response = received
 		}
 	})

@@ -219,7 +219,8 @@ func probe(ctx context.Context, peer kafka.Broker) error {
 		attempts.Go(func() {
 			if isReal, ok := askUntilAnswered(ctx, endpoint); ok {
 				answered.Do(func() {
-					if result = nil; isReal {
+					result = nil
+					if isReal {
 						result = realBrokerError(kafka.Broker{ID: peer.ID, Endpoints: []kafka.Endpoint{endpoint}})
 					}
 					cancel()

@@ -225,7 +225,8 @@ func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
 	for batch := range r.unanswered {
 		unanswered = append(unanswered, *batch...)
 	}
-	if b, r.pending = r.pending, nil; b != nil {
+	b, r.pending = r.pending, nil
+	if b != nil {
 		b.activity = r.activity
 	}
 	return b, unanswered
@@ -320,7 +321,8 @@ func (r *Recorder) scheduleRecheck(b *burst) {
 	if r.observer == nil || b.activity == r.rechecked || !state.RemoteBrokers.Exists(r.assembler.Doc()) {
 		return
 	}
-	if r.rechecked = b.activity; r.recheck != nil {
+	r.rechecked = b.activity
+	if r.recheck != nil {
 		r.recheck.Stop()
 	}
 	r.recheck = time.AfterFunc(recheckDelay, func() {

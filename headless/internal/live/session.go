@@ -205,7 +205,8 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 	}
 	sent := time.Now()
 	var results []zk.Result
-	if s.inFlight++; s.inFlight == 1 {
+	s.inFlight++
+	if s.inFlight == 1 {
 		clear(s.fired)
 	}
 	s.process.block(func() {
@@ -307,7 +308,8 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 // traceState records a change of the session's state or, if tracing is off, announces it in a notice
 // whose key is the event's name.
 func (s *session) traceState(data events.Event, next state.SessionState) {
-	if client := s.process.name; s.process.Tracing() {
+	client := s.process.name
+	if s.process.Tracing() {
 		entry := state.Session(s.ids().Session)
 		s.process.Trace(env.TraceEvent{
 			Data:   data,

@@ -145,7 +145,8 @@ func (o *operator) configEntities() (map[string]bool, error) {
 		for i, list := range lists {
 			for _, name := range list.Children {
 				entity := parents[i] + "/" + name
-				if entities[entity] = true; parents[i] == zkdata.ConfigTypeUsers {
+				entities[entity] = true
+				if parents[i] == zkdata.ConfigTypeUsers {
 					users = append(users, entity+"/"+zkdata.ConfigTypeClients)
 				}
 			}

@@ -75,7 +75,8 @@ func (e *editor) resize() {
 
 // Read supplies the library with one byte of input.
 func (e *editor) Read(p []byte) (n int, err error) {
-	if err, e.pending = e.pending, nil; err != nil {
+	err, e.pending = e.pending, nil
+	if err != nil {
 		return 0, err
 	}
 	if n, err = e.input.Read(p[:1]); err != nil {

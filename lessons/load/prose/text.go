@@ -79,7 +79,8 @@ func (d document) columnWidths(table *extensionast.Table, width int) []int {
 	for i := range widths {
 		for j, row := range children(table) {
 			text := d.inline(children(row)[i])
-			if widths[i] = max(widths[i], locale.Columns(text)); j > 0 {
+			widths[i] = max(widths[i], locale.Columns(text))
+			if j > 0 {
 				shortCells[i] = max(shortCells[i], min(locale.Columns(text), short))
 			}
 			for _, word := range unbreakable.FindAllString(text, -1) {
@@ -111,7 +112,8 @@ func (d document) table(table *extensionast.Table, width int) string {
 				if first+j == len(lines) {
 					lines = append(lines, "")
 				}
-				if line := &lines[first+j]; text != "" {
+				line := &lines[first+j]
+				if text != "" {
 					*line += strings.Repeat(" ", left-locale.Columns(*line)) + text
 				}
 			}

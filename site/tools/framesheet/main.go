@@ -58,7 +58,8 @@ func main() {
 		}
 		return nil
 	})
-	if flag.Parse(); flag.NArg() == 0 {
+	flag.Parse()
+	if flag.NArg() == 0 {
 		log.Fatal("usage: framesheet [-contact] [-size WxH] [-site DIR] [-out DIR] LINK...")
 	}
 	if err := run(*site, *output, flag.Args(), o); err != nil {
@@ -90,7 +91,8 @@ func run(site, output string, links []string, o options) error {
 		}
 		words = append(words, counts...)
 	}
-	if slices.Sort(words); len(words) > 0 {
+	slices.Sort(words)
+	if len(words) > 0 {
 		fmt.Printf("Words per picture, without optional steps: median %d, largest %d\n",
 			words[len(words)/2], slices.Max(words))
 	}

@@ -81,7 +81,8 @@ func main() {
 		}
 		return err
 	})
-	if flag.Parse(); flag.NArg() == 0 {
+	flag.Parse()
+	if flag.NArg() == 0 {
 		log.Fatal("usage: pagetiming [-only REGEXP] BUILT_SITE...")
 	}
 	if err := run(flag.Args()); err != nil {

@@ -131,7 +131,8 @@ func Serve(in io.Reader, out io.Writer) error {
 // before its pages are touched.
 func watch(heap []metrics.Sample) {
 	for ; ; time.Sleep(5 * time.Millisecond) {
-		if metrics.Read(heap); heap[0].Value.Uint64() > exercise.MemoryLimit {
+		metrics.Read(heap)
+		if heap[0].Value.Uint64() > exercise.MemoryLimit {
 			os.Exit(exitOutOfMemory)
 		}
 	}

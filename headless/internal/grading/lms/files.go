@@ -233,7 +233,8 @@ func listArchive(name string, data io.ReaderAt, size int64) ([]entry, error) {
 		case !file.Mode().IsRegular():
 			e.err = errNotRegular
 		}
-		if e.isHidden = slices.ContainsFunc(segments, isHiddenName); !e.isClutter() {
+		e.isHidden = slices.ContainsFunc(segments, isHiddenName)
+		if !e.isClutter() {
 			entries = append(entries, e)
 		}
 	}

@@ -214,7 +214,8 @@ var (
 // widen adds a column to a range that ends just before it.
 func widen(ref string, column int) string {
 	var a area
-	if _ = a.UnmarshalText([]byte(ref)); a.right != column-1 {
+	_ = a.UnmarshalText([]byte(ref))
+	if a.right != column-1 {
 		return ref
 	}
 	if !strings.Contains(reference.FindString(ref), ":") {

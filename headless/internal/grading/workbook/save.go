@@ -100,7 +100,8 @@ func (s *Sheet) set(column int, values map[int]any) error {
 func (s *Sheet) coverColumn(column int) error {
 	var used area
 	ref, err := s.book.GetSheetDimension(s.Name)
-	if _ = used.UnmarshalText([]byte(ref)); err != nil || used.right < 0 || used.right >= column {
+	_ = used.UnmarshalText([]byte(ref))
+	if err != nil || used.right < 0 || used.right >= column {
 		return err
 	}
 	used.right, used.bottom = column, max(used.bottom, len(s.Rows)-1)

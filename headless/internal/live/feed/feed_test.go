@@ -48,7 +48,8 @@ func TestControllerDeletedFromOutside(t *testing.T) {
 	covered, deletions := -1, 0
 	for _, step := range narration.Narrate(saved, -1, l.feed.editions["en"].text) {
 		require.Equal(t, covered, step.From)
-		if covered = step.To; step.Title == title {
+		covered = step.To
+		if step.Title == title {
 			deletions++
 		}
 	}

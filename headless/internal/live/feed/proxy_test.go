@@ -50,7 +50,8 @@ func (n *slowNetwork) cut() {
 
 func (n *slowNetwork) forward(client net.Conn, address string) {
 	defer client.Close()
-	if n.clients.Store(client, true); n.down.Load() {
+	n.clients.Store(client, true)
+	if n.down.Load() {
 		return
 	}
 	server, err := net.Dial("tcp", address)

@@ -50,7 +50,8 @@ func (t *tree) link(parent, child string, exists bool) {
 	case exists:
 		siblings[child] = true
 	default:
-		if delete(siblings, child); len(siblings) == 0 {
+		delete(siblings, child)
+		if len(siblings) == 0 {
 			delete(t.children, parent)
 		}
 	}
@@ -63,7 +64,8 @@ func (t *tree) compare(parent string, names []string) (added, missing []string) 
 	listed := map[string]bool{}
 	for _, name := range slices.Sorted(slices.Values(names)) {
 		child := path.Join(parent, name)
-		if listed[child] = true; !t.has(child) {
+		listed[child] = true
+		if !t.has(child) {
 			added = append(added, child)
 		}
 	}

@@ -198,7 +198,8 @@ func await(ctx context.Context, servers ...*server) error {
 		if waiting < 0 {
 			return nil
 		}
-		if s := servers[waiting]; time.Now().After(end) {
+		if time.Now().After(end) {
+			s := servers[waiting]
 			return fmt.Errorf("ZooKeeper server %d is not serving after %v: %s", s.id, startTimeout, s.logTail())
 		}
 		select {

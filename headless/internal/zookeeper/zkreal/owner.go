@@ -44,7 +44,8 @@ func (o *Owner) WithStore(onRestart func(cause error), run func(*Store)) error {
 			return err
 		}
 		store.isKept, o.latest = true, store
-		if run(store); !errors.Is(store.err, ErrUnavailable) {
+		run(store)
+		if !errors.Is(store.err, ErrUnavailable) {
 			return nil
 		}
 		// A write that is still on its way could land in the next simulation, so the root is not used again.
@@ -81,7 +82,8 @@ func (o *Owner) nextStore() (*Store, error) {
 // giveUpRoot removes the root, if there is one, and closes its sessions. It fails only if ZooKeeper is unavailable.
 func (o *Owner) giveUpRoot() error {
 	store := o.latest
-	if o.latest = nil; store == nil {
+	o.latest = nil
+	if store == nil {
 		return nil
 	}
 	err := o.noteRemoval(store.cleanUp())

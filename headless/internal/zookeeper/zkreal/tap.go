@@ -290,7 +290,8 @@ func (f *frameScanner) feed(p []byte, onFrame func(head []byte)) {
 		}
 		n := min(f.remaining, len(p))
 		offset := int(binary.BigEndian.Uint32(f.length[:])) - f.remaining
-		if f.keep(p[:n]); f.hidesZxids && f.frames > 0 {
+		f.keep(p[:n])
+		if f.hidesZxids && f.frames > 0 {
 			const start, end = 4, 12 // after the xid
 			clear(p[min(n, max(0, start-offset)):min(n, max(0, end-offset))])
 		}
