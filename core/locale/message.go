@@ -55,15 +55,22 @@ func (m *Message) Unwrap() (causes []error) {
 	return causes
 }
 
-// MapQuoted returns a copy in which replace has been applied to every [Quoted] argument, also of nested messages.
-func (m *Message) MapQuoted(replace func(string) string) *Message {
+// Input is an argument of a message that repeats what the user has typed, and so may hold a secret.
+type Input interface {
+	Translatable
+	// Map returns a copy in which replace has been applied to the user's text.
+	Map(replace func(string) string) Input
+}
+
+// MapInput returns a copy in which replace has been applied to every [Input] argument, also of nested messages.
+func (m *Message) MapInput(replace func(string) string) *Message {
 	mapped := &Message{m.key, make([]any, len(m.args))}
 	for i, arg := range m.args {
 		switch arg := arg.(type) {
-		case Quoted:
-			mapped.args[i] = Quoted(replace(string(arg)))
+		case Input:
+			mapped.args[i] = arg.Map(replace)
 		case *Message:
-			mapped.args[i] = arg.MapQuoted(replace)
+			mapped.args[i] = arg.MapInput(replace)
 		default:
 			mapped.args[i] = arg
 		}
@@ -88,6 +95,9 @@ func (q Quoted) Text(language string) string {
 	escaped := strconv.Quote(string(q))
 	return errorCatalog(language).Format("errors.quoted", "text", escaped[1:len(escaped)-1])
 }
+
+// Map implements [Input].
+func (q Quoted) Map(replace func(string) string) Input { return Quoted(replace(string(q))) }
 
 // Or returns a list of alternatives, as in "a, b or c".
 func Or[T any](items []T) Translatable { return alternatives[T](items) }

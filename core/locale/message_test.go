@@ -30,9 +30,9 @@ func TestErrorIsWordedWhereItIsShown(t *testing.T) {
 	assert.NoError(t, Join(nil, nil))
 }
 
-func TestMapQuotedReachesNestedMessages(t *testing.T) {
+func TestMapInputReachesNestedMessages(t *testing.T) {
 	message := NewMessage("at", "place", Quoted("a"), "error", NewMessage("at", "place", "b", "error", Quoted("c")))
-	assert.EqualError(t, message.MapQuoted(strings.ToUpper), `"A": b: "C"`)
+	assert.EqualError(t, message.MapInput(strings.ToUpper), `"A": b: "C"`)
 	assert.EqualError(t, message, `"a": b: "c"`)
 }
 

@@ -2,13 +2,11 @@ package script
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"controllerscope/core/kafka/redact"
 	"controllerscope/core/locale"
 )
 
@@ -20,7 +18,6 @@ type Error struct {
 	Line, Col int    // 1-based; Col counts runes
 	Source    string // the offending line
 	Width     int    // number of runes to underline, at least 1
-	Message   string // in English, and read-only; see SetMessage and MessageText
 	// UnknownCommand is the first word of the line, if no command starts with it. It is the first two, as in
 	// "topic list", if they stand for a command that starts differently.
 	UnknownCommand string
@@ -36,7 +33,7 @@ const (
 )
 
 // SetMessage replaces the message in every language.
-func (e *Error) SetMessage(message *locale.Message) { e.message, e.Message = message, message.Error() }
+func (e *Error) SetMessage(message *locale.Message) { e.message = message }
 
 // MessageText returns the message alone in a language.
 func (e *Error) MessageText(language string) string { return e.message.Text(language) }
@@ -105,76 +102,18 @@ func clip(message string) string {
 
 // errorAt returns an Error that underlines source[from:to].
 func errorAt(source string, from, to int, message *locale.Message) *Error {
-	err := &Error{
-		Line: 1, Col: 1 + utf8.RuneCountInString(source[:from]), Source: source,
-		Width: max(1, utf8.RuneCountInString(source[from:to])),
+	return &Error{
+		Line:    1,
+		Col:     1 + utf8.RuneCountInString(source[:from]),
+		Width:   max(1, utf8.RuneCountInString(source[from:to])),
+		Source:  source,
+		message: message,
 	}
-	err.SetMessage(message)
-	return err
 }
 
 // in positions the error in a file, given the number of its command's first line.
 func (e *Error) in(file string, number int) *Error {
-	e.File, e.Line = file, e.Line+number-1
+	e.File = file
+	e.Line += number - 1
 	return e
-}
-
-// masked hides anything in the error that may be a password. The command is nil if the line has none.
-func (e *Error) masked(command *Command) *Error {
-	// In an expression, "event.name = X" is a comparison, not the config of a plugin.
-	hasExpression := command != nil &&
-		slices.ContainsFunc(command.Params, func(p Param) bool { return p.Kinds[0] == Expression })
-	masked := redact.Mask(e.Source, !hasExpression)
-	if command == nil { // no grammar says what its arguments are, and the error is not about them
-		masked = redact.MaskAfterSuspect(masked, e.Col-1+e.Width)
-	}
-	// The message quotes words as they are written, or without the quotes around them.
-	source, hidden := e.Source, []rune(masked)
-	mask := func(word string) string {
-		at := strings.Index(source, word)
-		if at < 0 {
-			return word
-		}
-		return string(hidden[utf8.RuneCountInString(source[:at]):][:utf8.RuneCountInString(word)])
-	}
-	if masked != source {
-		maskVerbatim(e.message, mask)
-		e.SetMessage(e.message.MapQuoted(mask))
-	}
-	e.Source = masked
-	if e.UnknownCommand != "" && masked != source {
-		e.UnknownCommand = mask(string([]rune(source)[e.Col-1:][:e.Width]))
-	}
-	return e
-}
-
-// verbatim is input that a message repeats without the escapes and quotation marks of [locale.Quoted]. It is an
-// error only so that the message's Unwrap leads to it.
-type verbatim struct {
-	text   string
-	isCode bool // it is a part of an expression, in which only the strings are masked
-}
-
-func (v *verbatim) Error() string { return v.text }
-
-func code(text string) *verbatim { return &verbatim{text, true} }
-
-var stringLiteral = regexp.MustCompile(`"[^"]*"|'[^']*'`)
-
-// maskVerbatim applies mask to the verbatim arguments of a message, in place.
-func maskVerbatim(err error, mask func(string) string) {
-	switch err := err.(type) {
-	case *locale.Message:
-		for _, argument := range err.Unwrap() {
-			maskVerbatim(argument, mask)
-		}
-	case *verbatim:
-		if !err.isCode {
-			err.text = mask(err.text)
-			return
-		}
-		err.text = stringLiteral.ReplaceAllStringFunc(err.text, func(s string) string {
-			return s[:1] + mask(s[1:len(s)-1]) + s[:1]
-		})
-	}
 }

@@ -117,6 +117,6 @@ func hasElements(t *state.Type) bool {
 
 // unknown returns the message for a word that is not among the names.
 func unknown(noun *locale.Message, word string, names []string) *locale.Message {
-	return locale.NewMessage("expr.unknown", "noun", noun, "word", &verbatim{text: word},
+	return locale.NewMessage("expr.unknown", "noun", noun, "word", bareWord(word),
 		"hint", spelling.Hint(word, names))
 }

@@ -20,7 +20,7 @@ type operand struct {
 	types types
 }
 
-func (c *checker) text(at span) *verbatim { return code(c.source[at.from:at.to]) }
+func (c *checker) text(at span) code { return code(c.source[at.from:at.to]) }
 
 func (c *checker) comparison(n *compareNode, eventNames []string) *Error {
 	left, err := c.check(n.left, eventNames)

@@ -166,7 +166,7 @@ func (n *pathNode) isDotted(i, end int) bool {
 }
 
 // before returns the text of a path up to segment i.
-func (c *checker) before(n *pathNode, i int) *verbatim {
+func (c *checker) before(n *pathNode, i int) code {
 	return code(strings.TrimRight(c.source[n.span.from:n.spans[i].from], ".["))
 }
 

@@ -152,7 +152,7 @@ func TestMistakesAreFound(t *testing.T) {
 		_, err := ParseExpr(before + culprit + after)
 		var e *Error
 		if assert.ErrorAs(t, err, &e, marked) {
-			assert.Equal(t, want, e.Message, marked)
+			assert.Equal(t, want, e.MessageText("en"), marked)
 			assert.Regexp(t, `\p{Han}`, e.MessageText("zh"), marked)
 			assert.Equal(t, []int{len(before) + 1, len(culprit)}, []int{e.Col, e.Width}, marked)
 		}

@@ -336,7 +336,7 @@ func TestExprErrors(t *testing.T) {
 		_, err := ParseExpr(c.in)
 		if assert.Error(t, err, c.in) {
 			e := err.(*Error)
-			assert.Equal(t, c.want, e.Message, c.in)
+			assert.Equal(t, c.want, e.MessageText("en"), c.in)
 			assert.Regexp(t, `\p{Han}`, e.MessageText("zh"), c.in)
 			assert.Equal(t, []int{c.col, c.width}, []int{e.Col, e.Width}, c.in)
 		}

@@ -265,7 +265,7 @@ func (p *lineParser) param(param *Param) (taken int, err *Error) {
 		}
 		if param.Choices != nil && !slices.Contains(param.Choices, next.text) {
 			message := locale.NewMessage("script.unknownChoice", "command", p.line.Command,
-				"word", &verbatim{text: p.text(next)}, "hint", spelling.Hint(p.text(next), param.Choices))
+				"word", bareWord(p.text(next)), "hint", spelling.Hint(p.text(next), param.Choices))
 			return taken, errorAt(p.source, next.from, next.to, message)
 		}
 		taken++
