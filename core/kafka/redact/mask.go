@@ -32,8 +32,9 @@ var (
 func SecretSetting(text string, plugins bool) (start int, found bool) {
 	for _, match := range assignedKey.FindAllStringSubmatchIndex(text, -1) {
 		key := text[match[2]:match[3]]
-		if dynconfig.IsSensitive(key) &&
-			(credentialWord.MatchString(key) || secretKey.MatchString(key) || plugins && strings.Contains(key, ".")) {
+		isCredential := credentialWord.MatchString(key) || secretKey.MatchString(key)
+		mayBePlugin := plugins && strings.Contains(key, ".")
+		if dynconfig.IsSensitive(key) && (isCredential || mayBePlugin) {
 			return match[1], true
 		}
 	}
@@ -82,6 +83,7 @@ func firstPossibleSecret(line string, plugins bool) int {
 	if match := secretText.FindStringIndex(line); match != nil {
 		start = min(start, match[0])
 	}
+	// Text has found a secret where its result first differs from the line.
 	redacted := Text(line)
 	for i := range min(start, len(redacted)) {
 		if redacted[i] != line[i] {
@@ -118,7 +120,9 @@ func MaskAfterSuspect(line string, keep int) string {
 	if word == "" {
 		return line
 	}
-	runes, start := []rune(line), utf8.RuneCountInString(line[:end])
+	runes := []rune(line)
+	// Keep the rest of the key that the word is a part of, and the space or equals sign after it.
+	start := utf8.RuneCountInString(line[:end])
 	for start < len(runes) && !unicode.IsSpace(runes[start]) && runes[start] != '=' {
 		start++
 	}

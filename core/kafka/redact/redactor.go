@@ -1,13 +1,10 @@
 package redact
 
-// This file chooses the placeholder for each secret that a command's grammar has parsed, and finds its repeats.
+// This file chooses the placeholder for each secret that a command's grammar has parsed.
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -77,7 +74,8 @@ func put[V any](m *map[string]V, key string, value V) {
 	(*m)[key] = value
 }
 
-// Hides reports whether the value of a config is a secret, and otherwise takes note of it.
+// Hides reports whether the value of a config is a secret. It remembers the values of the configs that Kafka shows,
+// for [Redactor.Literal].
 func (r *Redactor) Hides(key, value string) bool {
 	if !dynconfig.IsSensitive(key) {
 		put(&r.visible, value, true)
@@ -94,68 +92,27 @@ func isHiddenConfig(key, value string) bool {
 	return !number.MatchString(value) || credentialWord.MatchString(key)
 }
 
-// Literal returns the text that an expression has to compare with stored configs, once their secrets are replaced.
-// There is none if it is searched for, and overlaps a secret.
+// Literal returns what a literal in an expression has to become, so that comparing it with stored configs has the
+// same result once their secrets are replaced. For example, "hush" becomes "(redacted-1)".
+//
+// That is impossible if the expression searches for the literal, as "contains" does, and the literal is a part of a
+// secret or has one in it. Then ok is false.
 func (r *Redactor) Literal(text string, isSearch bool) (replaced string, ok bool) {
 	if name := r.placeholders[text]; name != "" && !r.visible[text] {
 		return name, true
 	}
 	ok = true
 	for secret, name := range r.placeholders { // order is irrelevant
-		if !r.visible[secret] { // as after a misspelled key has been corrected
-			text = strings.ReplaceAll(text, zkdata.Quote(secret), zkdata.Quote(name))
-			ok = ok && !(isSearch && text != "" && (strings.Contains(secret, text) || repeats(text, secret)))
+		// A config that Kafka shows has this value too, as when a misspelled key has been corrected. The
+		// expression is then probably about that one.
+		if r.visible[secret] {
+			continue
+		}
+		text = strings.ReplaceAll(text, zkdata.Quote(secret), zkdata.Quote(name)) // as in '"key":"hush"'
+		overlaps := text != "" && (strings.Contains(secret, text) || repeats(text, secret))
+		if isSearch && overlaps {
+			ok = false
 		}
 	}
 	return text, ok
 }
-
-// HideRepeats returns a function that replaces, wherever a text repeats them, the credentials that r has replaced and
-// the words of the suspect lines that look generated. It keeps those that are also names, such as a topic's, because
-// names are printed anyway and must stay consistent.
-func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) func(text string) string {
-	secrets := slices.Collect(maps.Keys(r.credentials))
-	for _, word := range alphanumeric.FindAllString(strings.Join(suspectLines, "\n"), -1) {
-		if looksGenerated(word) {
-			secrets = append(secrets, word)
-		}
-	}
-	slices.SortFunc(secrets, func(a, b string) int {
-		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest first, since it may contain another
-	})
-	secrets = slices.DeleteFunc(slices.Compact(secrets), func(secret string) bool { return names[secret] })
-	return func(text string) string {
-		for _, secret := range secrets {
-			text = strings.Join(splitAtRepeats(text, secret), Placeholder)
-			// An error shortens a long line or value, and so may have only one end of a secret.
-			for n := len(secret) - 1; n >= shortSecret && strings.Contains(text, "…"); n-- {
-				text = strings.ReplaceAll(text, secret[:n]+"…", Placeholder+"…")
-				text = strings.ReplaceAll(text, "…"+secret[len(secret)-n:], "…"+Placeholder)
-			}
-		}
-		return text
-	}
-}
-
-// repeats reports whether text has a secret in it.
-func repeats(text, secret string) bool { return len(splitAtRepeats(text, secret)) > 1 }
-
-// splitAtRepeats returns the text around each repeat of a secret. A short one has to be a whole word, or any text
-// would have it.
-func splitAtRepeats(text, secret string) (parts []string) {
-	isWord := func(i int) bool { return i >= 0 && i < len(text) && strings.IndexByte(wordBytes, text[i]) >= 0 }
-	copied := 0
-	for from := 0; strings.Contains(text[from:], secret); {
-		start := from + strings.Index(text[from:], secret)
-		from = start + 1
-		if end := start + len(secret); len(secret) >= shortSecret || !isWord(start-1) && !isWord(end) {
-			parts, copied, from = append(parts, text[copied:start]), end, end
-		}
-	}
-	return append(parts, text[copied:])
-}
-
-const (
-	shortSecret = 8 // bytes; anything shorter may occur by chance
-	wordBytes   = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_"
-)

@@ -30,6 +30,7 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 	hasRepeat := func(line string) bool {
 		return slices.ContainsFunc(secrets, func(secret string) bool { return repeats(line, secret) })
 	}
+	// withoutTopic drops a topic's name, as in "secrets-0", but keeps a key of the same name, as in "secrets=x".
 	withoutTopic := func(word string) string {
 		if match := name.FindStringSubmatch(word); topics[match[1]] && match[2] == "" {
 			return word[len(match[1]):]
