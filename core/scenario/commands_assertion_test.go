@@ -4,6 +4,7 @@
 package scenario_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -67,8 +68,8 @@ func TestFailuresShowValues(t *testing.T) {
     broker[1].replica[orders-0].role is leader`,
 	} {
 		failure := failureOf(t, text)
-		assert.Equal(t, want, failure.Values)
-		assert.ErrorContains(t, failure, want)
+		_, values, _ := strings.Cut(failure.Error(), "\n")
+		assert.Equal(t, want, "\n"+values)
 	}
 }
 
@@ -85,8 +86,8 @@ expect zk[/config/users/u].data and zk[/config/users/u].data.config[SCRAM-SHA-25
 		`zk[/app].data.password.plain and config[1].topics.orders and client[A].lastRead[/app].data and `+
 		`before.zk[/app].data and zk[/app].data.user = alice`)
 	assert.NotContains(t, failure.Error(), "hunter2")
-	assert.Contains(t, failure.Values, "\n    zk[/app].data.password.plain is (redacted)\n")
-	assert.Contains(t, failure.Values, "\n    zk[/app].data.user is bob")
+	assert.ErrorContains(t, failure, "\n    zk[/app].data.password.plain is (redacted)\n")
+	assert.ErrorContains(t, failure, "\n    zk[/app].data.user is bob")
 }
 
 func TestMinISRIsTheLowestThatAReplicaApplies(t *testing.T) {

@@ -184,7 +184,7 @@ func (a *API) describePanic(cause any) *panicReport {
 }
 
 // jsonHandler adapts a method that takes a request struct to one that takes JSON.
-func jsonHandler[Request any](method func(*API, Request) (any, error)) func(*API, string) (any, error) {
+func jsonHandler[Request, Response any](method func(*API, Request) (Response, error)) func(*API, string) (any, error) {
 	return func(a *API, text string) (any, error) {
 		request, err := decode[Request](text)
 		if err != nil {

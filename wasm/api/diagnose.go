@@ -19,11 +19,9 @@ func (a *API) explain(request explainRequest) (any, error) {
 	return logReference().Explain(request.Language, strings.NewReader(request.Text))
 }
 
-func (*API) diagnose(request diagnoseRequest) (any, error) { return diagnoseFiles(request) }
-
-// diagnoseFiles recognizes each file by its content. There can be only one dump. Of the
+// diagnose recognizes each file by its content. There can be only one dump. Of the
 // other kinds, the last file counts.
-func diagnoseFiles(request diagnoseRequest) (response diagnoseResponse, err error) {
+func (*API) diagnose(request diagnoseRequest) (response diagnoseResponse, err error) {
 	var whole dump.Dump
 	var properties tools.PropertiesFile
 	options := diagnosis.Options{Language: request.Language, KafkaVersion: request.KafkaVersion}

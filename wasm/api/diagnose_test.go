@@ -18,12 +18,12 @@ func TestDiagnoseRecognizesFiles(t *testing.T) {
 	tree, props := read("healthy/cluster.tree"), read("healthy/server.properties")
 	failed, described := read("kraft-rollback/cluster.describe.txt"), read("healthy/cluster.describe.txt")
 
-	response, err := diagnoseFiles(diagnoseRequest{Language: "en", Files: []textFile{failed, props, tree, described}})
+	response, err := New().diagnose(diagnoseRequest{Language: "en", Files: []textFile{failed, props, tree, described}})
 	require.NoError(t, err)
 	require.Equal(t, map[string]int{"properties": 1, "dump": 2, "describe": 3}, response.Used)
 	// The risk is that the brokers advertise loopback addresses.
 	require.Equal(t, "No problems found. 1 risk.", response.Illustration.Report.Headline)
 
-	_, err = diagnoseFiles(diagnoseRequest{Language: "en", Files: []textFile{tree, tree}})
+	_, err = New().diagnose(diagnoseRequest{Language: "en", Files: []textFile{tree, tree}})
 	require.ErrorContains(t, err, "second dump")
 }
