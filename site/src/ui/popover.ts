@@ -14,7 +14,10 @@ export function closePopover(): void {
   document.querySelector<HTMLElement>('.popover:popover-open')?.hidePopover();
 }
 
-/** Opens above the footer, or else beside or below the anchor, and stays inside the window. */
+/**
+ * Opens above the footer, or else beside or below the anchor, and stays inside the window. Floating UI
+ * would need as many lines to state these preferences, and places asynchronously, after the focus moves.
+ */
 function place(popover: HTMLElement, anchor: DOMRect): void {
   const { offsetWidth: width, offsetHeight: height } = popover;
   const [maxLeft, maxTop] = [innerWidth - width - margin, innerHeight - height - margin];
