@@ -43,7 +43,7 @@ func startFollowed(t *testing.T, address zkreal.Address) (*Cluster, *noticeKeys)
 	return c, notices
 }
 
-// These are the two limits that the guide and the changelog state.
+// These are the two limits that the guide states.
 func TestRealBrokersThatCannotBeIdentified(t *testing.T) {
 	t.Parallel()
 	z := serveZooKeeper(t)
