@@ -42,7 +42,12 @@ SLOW_TEST = $(GO_TEST) -tags slow
 JOURNEYS := '^(TestJourney|TestLessonsOnOneServer$$)'
 
 # The packages that have goroutines, for the race detector.
-RACE_PACKAGES := ./site/serve ./headless/ensemble $(addprefix ./headless/internal/,grading kafkawire live/... zookeeper/...)
+RACE_PACKAGES := ./site/serve ./headless/ensemble \
+	$(addprefix ./headless/internal/,grading kafkawire live/... terminal zookeeper/...)
+
+# Package cli has goroutines too, in the commands that serve or wait. Its other tests mostly simulate, which
+# the race detector makes too slow for CI.
+RACE_CLI_TESTS := '^Test(Cluster|OpenUI|Serve[A-Z]|ZooKeeperListens|InterruptEnds|DiagnoseReadsStandardInput)'
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \
@@ -155,6 +160,7 @@ test-slow: test-site ## the first half of test-ci
 
 test-race: ## the second half of test-ci
 	CGO_ENABLED=1 $(SLOW_TEST) -race -short $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(SLOW_TEST) -race -short -run $(RACE_CLI_TESTS) ./headless/internal/cli
 
 test-all: site/node_modules ## everything: full matrices, soak tests, the long fuzz search, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
