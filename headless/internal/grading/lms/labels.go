@@ -8,14 +8,15 @@ import (
 	"strings"
 )
 
-// label is a text by which someone is known.
+// label is a name or an identifier by which someone is known.
 type label struct {
 	text    string
-	columns []int // where a roster has it
+	columns []int // the columns of the roster that it comes from
 	isID    bool
-	// isPartial is set if the text identifies nobody on its own, but does in a pair of a name and an identifier.
+	// isPartial is set if the text is too weak to identify anyone alone, such as a family name. It counts only when
+	// a student has typed both a name and an ID, and the other one matches the same row.
 	isPartial bool
-	// isAlias is set if the text is from a column that the instructor has named.
+	// isAlias is set if the text is from a column that the instructor has named with --match-column.
 	isAlias bool
 }
 
@@ -26,13 +27,16 @@ func (r *Roster) rowLabels(row []string) []label {
 		labels = r.worksheetLabels(row)
 	} else {
 		labels = r.nameLabels(row)
-		isNamed := len(labels) > 0
+		hasName := len(labels) > 0
 		for _, l := range cellLabels(row, r.idColumns) {
-			// A number under an unknown heading may be a partner's or a locker's. It only tells namesakes apart.
-			l.isID, l.isPartial = true, isNamed && r.kinds[l.columns[0]] == unknown
+			l.isID = true
+			// A number under an unknown heading may be a partner's or a locker's. If the row has a name, the number
+			// only tells namesakes apart.
+			l.isPartial = hasName && r.kinds[l.columns[0]] == unknown
 			labels = append(labels, l)
 		}
 	}
+	// A match column may have nicknames or IDs, so each of its cells is added as both.
 	for _, name := range cellLabels(row, r.matchColumns) {
 		name.isAlias = true
 		id := name
@@ -42,27 +46,44 @@ func (r *Roster) rowLabels(row []string) []label {
 	return labels
 }
 
-// nameLabels returns a row's name, and also the name that its parts make.
+// nameLabels returns a row's names. There are two if it has both a full name, and a first and a last name.
 func (r *Roster) nameLabels(row []string) []label {
-	firstOf := func(k kind) []label {
-		columns := r.kinds.columns(k)
-		return cellLabels(row, columns[:min(len(columns), 1)])
+	full, hasFull := r.firstLabel(row, fullName)
+	if !hasFull {
+		full, hasFull = r.firstLabel(row, studentName)
 	}
-	full, first, last := slices.Concat(firstOf(fullName), firstOf(studentName)), firstOf(firstName), firstOf(lastName)
-	full = full[:min(len(full), 1)]
+	first, hasFirst := r.firstLabel(row, firstName)
+	last, hasLast := r.firstLabel(row, lastName)
+	// German lists have "Name;Vorname", where "Name" is only the family name.
+	isFamilyName := hasFull && hasFirst && r.headings[full.columns[0]] == "name" && !hasFirstName(full.text, first.text)
+
 	switch {
-	case first != nil && last != nil:
-		return append(full, joinName(first[0], last[0]))
-	case first != nil && len(full) > 0 && r.headings[full[0].columns[0]] == "name" &&
-		!hasFirstName(full[0].text, first[0].text):
-		return []label{joinName(first[0], full[0])} // German lists have "Name;Vorname"
-	case len(full) > 0:
-		return full
-	case last != nil: // one student's family name can be another's given name
-		last[0].isPartial = true
-		return last
+	case hasFirst && hasLast && hasFull:
+		return []label{full, joinName(first, last)}
+	case hasFirst && hasLast:
+		return []label{joinName(first, last)}
+	case isFamilyName:
+		return []label{joinName(first, full)}
+	case hasFull:
+		return []label{full}
+	case hasLast:
+		last.isPartial = true // one student's family name can be another's given name
+		return []label{last}
+	case hasFirst:
+		return []label{first}
 	}
-	return first
+	return nil
+}
+
+// firstLabel returns a row's cell in the leftmost column of a kind. It reports false if there is no such column, or
+// if the cell is blank.
+func (r *Roster) firstLabel(row []string, k kind) (label, bool) {
+	column := slices.Index(r.kinds, k)
+	if column < 0 {
+		return label{}, false
+	}
+	text := strings.TrimSpace(row[column])
+	return label{text: text, columns: []int{column}}, text != ""
 }
 
 // cellLabels returns a label for each of some cells that is not blank.
@@ -76,6 +97,7 @@ func cellLabels(row []string, columns []int) []label {
 	return labels
 }
 
+// hasFirstName reports whether name consists of the words in first and at least one more.
 func hasFirstName(name, first string) bool {
 	all, some := plainWords(name), plainWords(first)
 	return len(all) > len(some) && containsAll(all, some)
@@ -83,6 +105,7 @@ func hasFirstName(name, first string) bool {
 
 var chineseName = regexp.MustCompile(`^\p{Han}+$`)
 
+// joinName makes a full name. A Chinese one has the family name first, and no space.
 func joinName(first, last label) label {
 	name := label{text: first.text + " " + last.text, columns: slices.Concat(first.columns, last.columns)}
 	if chineseName.MatchString(last.text + first.text) {
@@ -91,7 +114,8 @@ func joinName(first, last label) label {
 	return name
 }
 
-// personWith returns someone who is named by the first of their labels.
+// personWith returns the person in a row with these labels. The first label is their name, even if it is an ID,
+// because a roster need not have names.
 func personWith(labels []label) Person {
 	var p Person
 	for i, l := range labels {

@@ -1,6 +1,7 @@
 package lms
 
-// This file finds the row of a typed name or an LMS account.
+// This file finds a student in a roster, given the name that they typed or their LMS account. Students are referred
+// to by their index in Roster.Students.
 
 import (
 	"regexp"
@@ -8,7 +9,7 @@ import (
 	"strings"
 )
 
-// NewDirectory returns a directory of the students, by their indexes.
+// NewDirectory returns a directory of the roster's students, in which each one's number is their index.
 func (r *Roster) NewDirectory() Directory {
 	var d Directory
 	for i, labels := range r.labels {
@@ -19,39 +20,44 @@ func (r *Roster) NewDirectory() Directory {
 	return d
 }
 
-// Match is what a typed text says about a file's author. Its integers are sorted indexes of students.
+// Match says which students of a roster may have typed a text.
 type Match struct {
-	Students []int
-	Columns  []string // the names of those that the text is in, if there is one student
-	// IsByID is set if the ID has decided, because the name only resembles the student's.
+	Students []int    // sorted; more than one means that the text is ambiguous
+	Columns  []string // the names of the columns that matched, if there is exactly one student
+	// IsByID is set if the student was found by ID, and the typed name only resembles theirs.
 	IsByID bool
-	// Rivals are the others whom such a name resembles as much, and whose ID is one typo away.
+	// Rivals is set only with IsByID. It has the other students whom the name fits equally well and whose ID is one
+	// typo away, sorted.
 	Rivals []int
 }
 
-// FindName returns the students that a typed text identifies.
+// FindName returns the students that a typed text identifies. The text may be a name, an ID or both.
 func (r *Roster) FindName(text string) Match {
-	if found := r.directory.match(text).best(asWritten); len(found) > 0 {
+	if found := r.directory.match(text).best(); len(found) > 0 {
 		return r.newMatch(found)
 	}
+
+	// No row fits the whole text, so judge its name and its ID separately.
 	p, ok := splitPair(text)
 	if !ok {
 		return Match{}
 	}
 	m := r.newMatch(r.directory.matchPair(p))
 	if len(m.Students) == 1 && r.directory.isNickname(p, m.Students[0]) {
-		m.IsByID, m.Rivals = true, r.directory.rivals(p, m.Students[0])
+		m.IsByID = true
+		m.Rivals = r.directory.rivals(p, m.Students[0])
 	}
 	return m
 }
 
-// FindIgnoringID returns the students who have the name in a text, if it also has an ID that is nobody's.
+// FindIgnoringID matches a text by its name alone. It finds nobody unless the text also has an ID that is not on the
+// roster. It is for a class whose students type another kind of ID than the roster lists.
 func (r *Roster) FindIgnoringID(text string) Match {
 	p, ok := splitPair(text)
 	if !ok || len(r.directory.WithID(p.id)) > 0 {
 		return Match{}
 	}
-	return r.newMatch(r.directory.matchName(p.name).best(asWritten))
+	return r.newMatch(r.directory.matchName(p.name).best())
 }
 
 func (r *Roster) newMatch(found matches) Match {
@@ -64,18 +70,20 @@ func (r *Roster) newMatch(found matches) Match {
 
 // Find returns the indexes of the students that an account may belong to.
 func (r *Roster) Find(account *Account) []int {
-	if r.keyPrefix != "" && r.IsFromSameLMS(account) {
+	isSameLMS := r.IsFromSameLMS(account)
+	if isSameLMS && r.keyPrefix != "" { // Canvas and Moodle list each account's key
 		return r.byKey[account.ID()]
 	}
-	found := r.directory.matchAccount(account.IDs).best(asWritten).numbers()
-	if len(found) == 0 && !r.IsFromSameLMS(account) {
-		// Nobody typed this either, so the number in a name such as "Group 2" is not an ID.
-		found = r.directory.match(account.Name).best(asWritten).numbers()
+	byID := r.directory.matchAccount(account.IDs).best().numbers()
+	if len(byID) > 0 || isSameLMS { // an account that its own LMS does not list is not in the class
+		return byID
 	}
-	return found
+	// Fall back on the account's name. Unlike FindName, do not split it into a name and an ID: it comes from the LMS,
+	// and the number in a name such as "Group 2" is not an ID.
+	return r.directory.match(account.Name).best().numbers()
 }
 
-// Aliases returns a student's cells in the columns that the instructor has named.
+// Aliases returns a student's cells in the columns that the instructor has named with --match-column.
 func (r *Roster) Aliases(student int) []string {
 	var cells []string
 	for _, l := range cellLabels(r.rows[student], r.matchColumns) {
@@ -84,25 +92,31 @@ func (r *Roster) Aliases(student int) []string {
 	return cells
 }
 
-// columnNames returns the headings of some columns from left to right, or the letter of one that has none.
+// columnNames returns the names of some columns from left to right, without repeats.
 func (r *Roster) columnNames(columns []int) []string {
 	names := []string{}
 	for _, column := range slices.Sorted(slices.Values(columns)) {
-		name := strings.Join(strings.Fields(r.header[column]), " ")
-		if r.headings[column] == "" {
-			name = columnLetter(column)
-		}
-		names = append(names, name)
+		names = append(names, r.columnName(column))
 	}
 	return slices.Compact(names)
 }
 
-// IsFromSameLMS reports whether the roster lists accounts of this kind by ID, so that names do not matter.
+// columnName returns a column's heading on one line, or its letter if it has no heading.
+func (r *Roster) columnName(column int) string {
+	if r.headings[column] == "" {
+		return columnLetter(column)
+	}
+	return strings.Join(strings.Fields(r.header[column]), " ")
+}
+
+// IsFromSameLMS reports whether the roster was exported by the account's own LMS. It then lists such accounts by ID,
+// and their names do not matter.
 func (r *Roster) IsFromSameLMS(account *Account) bool {
 	if r.keyPrefix != "" {
 		return strings.HasPrefix(account.Key, r.keyPrefix)
 	}
-	return strings.HasPrefix(account.Key, blackboardKey) && r.isBlackboard() && r.headings.has("username", "用户名")
+	listsBlackboardUsernames := r.isBlackboard() && r.headings.has("username", "用户名")
+	return listsBlackboardUsernames && strings.HasPrefix(account.Key, blackboardKey)
 }
 
 // AccountKey returns a student's Account.Key, or "" if the roster does not have it.
@@ -113,6 +127,7 @@ func (r *Roster) AccountKey(student int) string {
 	return r.keyPrefix + r.accountID(r.rows[student])
 }
 
+// accountID returns the Account.ID in a row of a Moodle worksheet or a Canvas gradebook.
 func (r *Roster) accountID(row []string) string {
 	if r.worksheet != nil {
 		return participant.FindStringSubmatch(row[0])[1]
@@ -120,33 +135,46 @@ func (r *Roster) accountID(row []string) string {
 	return r.headings.cell(row, "id")
 }
 
-// Mention is a cell that has someone's name, in a column that does not identify students.
+// Mention is a cell of the roster that has a name or an ID which matched no student. It suggests a column that the
+// instructor could pass to --match-column.
 type Mention struct {
 	Column  string // as --match-column takes it
-	Student int    // whose row it is in
+	Student int    // whose row the cell is in
 	Text    string
 }
 
-var nameParts = regexp.MustCompile(`\p{Han}|[^\s\p{Han}]+`)
-
-// Mentions returns the cells that have the names in a directory, by the names' numbers. They establish nothing,
-// because the column may list lab partners.
+// Mentions searches the roster's cells for the names in unmatched, and returns the cells by those names' numbers.
+// A mention is only a hint and never a match, because the column may list something like lab partners.
 func (r *Roster) Mentions(unmatched *Directory) map[int][]Mention {
 	mentions := map[int][]Mention{}
-	for column, kind := range r.kinds {
-		name := r.columnNames([]int{column})[0]
-		if len(r.headings.columns(r.headings[column])) > 1 {
+	for column := range r.kinds {
+		if r.hasHalfNames(column) {
+			continue
+		}
+		name := r.columnName(column)
+		isHeadingRepeated := len(r.headings.columns(r.headings[column])) > 1
+		if isHeadingRepeated {
 			name = columnLetter(column)
 		}
-		isOneWord := func(row []string) bool { return len(nameParts.FindAllString(row[column], 2)) == 1 }
-		if (kind == firstName || kind == lastName) && slices.ContainsFunc(r.rows, isOneWord) {
-			continue // unless it has whole names after all
-		}
-		for i := range r.rows {
-			for _, number := range unmatched.matchName(r.rows[i][column]).numbers() {
-				mentions[number] = append(mentions[number], Mention{name, i, strings.TrimSpace(r.rows[i][column])})
+		for student, row := range r.rows {
+			mention := Mention{Column: name, Student: student, Text: strings.TrimSpace(row[column])}
+			for _, number := range unmatched.matchName(row[column]).numbers() {
+				mentions[number] = append(mentions[number], mention)
 			}
 		}
 	}
 	return mentions
+}
+
+// nameParts matches a word, or a single Chinese character.
+var nameParts = regexp.MustCompile(`\p{Han}|[^\s\p{Han}]+`)
+
+// hasHalfNames reports whether a column has only first names or only last names. The heading is not enough to tell,
+// since 名字 can mean either a first name or a whole one, so some cell must also be a single word.
+func (r *Roster) hasHalfNames(column int) bool {
+	if kind := r.kinds[column]; kind != firstName && kind != lastName {
+		return false
+	}
+	isOneWord := func(row []string) bool { return len(nameParts.FindAllString(row[column], 2)) == 1 }
+	return slices.ContainsFunc(r.rows, isOneWord)
 }

@@ -21,8 +21,8 @@ func words(text string) []string {
 // plainWords is like words, without accents.
 func plainWords(text string) []string { return words(withoutAccents(text)) }
 
-// rotations returns the words in their own order, and then with each of the others first. A family name may have
-// several words, so any of these may have it at the other end.
+// rotations returns the words in their own order, and then with each of the others first: "a b c", "b c a" and
+// "c a b". A family name may have several words, so any of these may be the name with it at the other end.
 func rotations(words []string) []string {
 	const maxRotations = 10
 	orders := make([]string, min(len(words), maxRotations))
@@ -50,9 +50,11 @@ func withoutAccents(text string) string {
 
 func withoutSpaces(text string) string { return strings.ReplaceAll(text, " ", "") }
 
+// withoutZeros removes leading zeros.
 func withoutZeros(text string) string { return strings.TrimLeft(text, "0 ") }
 
-// skeleton is equal for all spellings that may be alike.
+// skeleton strips a spelling of everything that areAlike may overlook. Two spellings that are alike have the same
+// skeleton, but the reverse is not always true.
 func skeleton(spelling string) string { return withoutSpaces(withoutAccents(withoutZeros(spelling))) }
 
 // areAlike reports whether two spellings differ only in accents, spaces or leading zeros that one of them leaves
@@ -66,7 +68,8 @@ func areAlike(a, b string) bool {
 		differOnOneSide(withoutAccents(a), withoutAccents(b), withoutSpaces)
 }
 
-// isSimplified reports whether simplifying some of the characters in full gives simple.
+// isSimplified reports whether simplifying some of the characters in full gives simple. With withoutAccents, both
+// "jose garcia" and "josé garcia" are simplified forms of "josé garcía".
 func isSimplified(simple, full string, simplify func(string) string) bool {
 	for character := range strings.SplitSeq(full, "") {
 		if !strings.HasPrefix(simple, character) {

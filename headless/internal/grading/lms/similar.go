@@ -11,8 +11,11 @@ import (
 	"controllerscope/core/scenario/spelling"
 )
 
-// Outline is a name prepared for [Closest].
-type Outline struct{ words, keys []string }
+// Outline is a name prepared for [Closest] and [NamedIn].
+type Outline struct {
+	words []string // romanized and in lowercase
+	keys  []string // the rotations of the words, without spaces
+}
 
 // NewOutline romanizes every script, so that 李娜 resembles Li Na. That would be too loose for a match,
 // but the instructor decides on a suggestion.
@@ -44,11 +47,13 @@ func (o Outline) distance(other Outline) (int, bool) {
 // Closest returns the keys of up to three candidates that resemble a name, the most similar first.
 func Closest(name string, candidates map[int]Outline) []int {
 	const maxSuggestions = 3
-	outline, distances := NewOutline(name), map[int]int{}
+	outline := NewOutline(name)
+	distances := map[int]int{}
 	var closest []int
 	for number, candidate := range candidates {
 		if distance, isAlike := outline.distance(candidate); isAlike {
-			closest, distances[number] = append(closest, number), distance
+			closest = append(closest, number)
+			distances[number] = distance
 		}
 	}
 	slices.SortFunc(closest, func(a, b int) int { return cmp.Or(distances[a]-distances[b], a-b) })
