@@ -1,11 +1,10 @@
 package grading
 
-// This file decides which of a student's files counts. Students are told to download theirs halfway, so having
-// two is ordinary. They are one student's, and not a namesake's, if one LMS account has uploaded them, or if they
-// have the same name and only one row of the roster has it.
+// This file decides which of a student's files counts. Students are told to download their work halfway through, so
+// it is normal to have two files. The one with the highest score counts, provided that they are certainly the same
+// student's and not a namesake's. Otherwise, they are reported as duplicates, and none counts.
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,60 +12,83 @@ import (
 
 // job is a submission that is ready to be scored.
 type job struct {
-	// student takes the score and the problems. It is a stand-in for the file's student, who gets those of the file
-	// that counts.
+	// student receives this file's score and problems. It is a scratch copy of the real student, who may have several
+	// files. Afterwards, settle copies over the result of the one that counts.
 	student *Student
 	*upload
 }
 
-// plan returns a job for each of a student's files that is not a copy of another.
-func (g *registry) plan(s *Student, valid []*upload) []job {
+// planJobs returns a job for each of a student's valid files. An exact copy of an earlier file gets a note instead.
+func (g *registry) planJobs(s *Student, valid []*upload) []job {
+	var jobs []job
 	byContents := map[string]*upload{}
 	for _, u := range valid {
 		contents := string(u.submission.JSON())
 		if first := byContents[contents]; first != nil {
 			g.note("identical", "student", s.Label(), "file", oneLine(u.Path), "other", oneLine(first.Path))
-		} else {
-			byContents[contents], s.jobs = u, append(s.jobs, job{&Student{Name: s.Name, ID: s.ID}, u})
+			continue
 		}
+		byContents[contents] = u
+		jobs = append(jobs, job{student: &Student{Name: s.Name, ID: s.ID}, upload: u})
 	}
-	return s.jobs
+	return jobs
 }
 
 // settle gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs must
 // have run.
 func (r *Results) settle(s *Student) {
-	isAnothers := func(j job) bool {
+	isLinked := func(j job) bool { return j.isLinked }
+	switch {
+	case len(s.jobs) == 0: // checkUploads has reported why
+		s.setSources(withoutIgnored(s.uploads)...)
+	case s.mayBeGroup || slices.ContainsFunc(s.jobs, isLinked):
+		r.reportDuplicates(s)
+	case len(s.jobs) == 1:
+		r.useResult(s, s.jobs[0])
+	case r.haveSameAuthor(s.jobs):
+		r.useBestResult(s)
+	default:
+		r.reportDuplicates(s)
+	}
+}
+
+// haveSameAuthor reports whether some files are certainly one student's. That is so if one LMS account has uploaded
+// them all, or if they have the same typed name and it matches exactly one row of the roster.
+func (r *Results) haveSameAuthor(jobs []job) bool {
+	for _, j := range jobs {
 		// An autograder gets one account's upload, even if it is not told whose.
 		isIdentified := j.Owner != nil || len(j.rows) == 1 || r.options.Autograder
-		return !isIdentified || j.isLinked || j.studentKey() != s.jobs[0].studentKey()
-	}
-	switch {
-	case len(s.jobs) == 0:
-		s.setSources(slices.DeleteFunc(slices.Clone(s.uploads), (*upload).ignored)...)
-	case len(s.jobs) == 1 && !s.jobs[0].isLinked && !s.mayBeGroup:
-		r.count(s, s.jobs[0])
-	case s.mayBeGroup || slices.ContainsFunc(s.jobs, isAnothers):
-		r.reportDuplicates(s)
-	default:
-		best := r.best(s.jobs)
-		r.count(s, best)
-		note := "highest"
-		if best.Owner == nil {
-			note = "highestByName"
+		if !isIdentified || j.studentKey() != jobs[0].studentKey() {
+			return false
 		}
-		for _, j := range s.jobs {
-			if j != best && s.Status == Graded {
-				r.note(note, "student", s.Label(), "file", oneLine(best.Path), "score", r.earned(best),
-					"other", oneLine(j.Path), "otherScore", r.earned(j))
-			}
+	}
+	return true
+}
+
+// useBestResult gives a student the result of their best file, and adds a note about each of the others.
+func (r *Results) useBestResult(s *Student) {
+	best := r.bestJob(s.jobs)
+	r.useResult(s, best)
+	if s.Status != Graded {
+		return
+	}
+	key := "highest"
+	if best.Owner == nil {
+		key = "highestByName"
+	}
+	for _, j := range s.jobs {
+		if j != best {
+			r.note(key, "student", s.Label(), "file", oneLine(best.Path), "score", r.earned(best),
+				"other", oneLine(j.Path), "otherScore", r.earned(j))
 		}
 	}
 }
 
-// best returns the job with the highest score, and the last of equals. A file that has no score, through no fault of
-// the student's, may be worth more than any but a full score. It is then returned, so that nothing counts.
-func (r *Results) best(jobs []job) job {
+// bestJob returns the job with the highest score, or the last of several that are tied.
+//
+// A file that could not be scored, through no fault of the student's, might be worth anything. It therefore ranks
+// just below a full score, so that the student stays ungraded instead of getting a score that may be too low.
+func (r *Results) bestJob(jobs []job) job {
 	rank := func(j job) float64 {
 		switch j.student.Status {
 		case Graded:
@@ -76,25 +98,31 @@ func (r *Results) best(jobs []job) job {
 		}
 		return -1
 	}
-	latestFirst := slices.Clone(jobs)
-	slices.Reverse(latestFirst)
-	return slices.MaxFunc(latestFirst, func(a, b job) int { return cmp.Compare(rank(a), rank(b)) })
+	best := jobs[0]
+	for _, j := range jobs[1:] {
+		if rank(j) >= rank(best) {
+			best = j
+		}
+	}
+	return best
 }
 
-func (r *Results) count(s *Student, j job) {
-	if j.student.Status == Graded {
+// useResult copies the problems and any score of a job to the real student.
+func (r *Results) useResult(s *Student, j job) {
+	result := j.student
+	if result.Status == Graded {
 		r.mentionScore(s, j)
 	}
-	for _, p := range j.student.problems {
+	for _, p := range result.problems {
 		s.add(p)
 	}
-	if j.student.Status == Graded {
-		s.Status, s.Points, s.Exercises = Graded, j.student.Points, j.student.Exercises
+	if result.Status == Graded { // after add, which changes the status
+		s.setScore(result.Points, result.Exercises)
 	}
 	s.setSources(j.upload)
 }
 
-// mentionScore completes the problems that were reported about a file before it was known to count.
+// mentionScore adds to the problems that were reported about a file before it was scored, now that it counts.
 func (r *Results) mentionScore(s *Student, j job) {
 	for i := range s.problems {
 		p := &s.problems[i]
@@ -110,6 +138,7 @@ func (r *Results) mentionScore(s *Student, j job) {
 	}
 }
 
+// earned formats a job's score for a message, as in "7/10".
 func (r *Results) earned(j job) string {
 	if j.student.Status != Graded {
 		return r.text("noScore")
@@ -117,17 +146,19 @@ func (r *Results) earned(j job) string {
 	return fmt.Sprintf("%d/%d", *j.student.Points, r.MaxPoints)
 }
 
+// reportDuplicates reports each of a student's files, with the scores that the instructor needs to choose one.
 func (r *Results) reportDuplicates(s *Student) {
 	var scores []string
 	var uploads []*upload
 	for _, j := range s.jobs {
-		scores, uploads = append(scores, r.earned(j)), append(uploads, j.upload)
+		scores = append(scores, r.earned(j))
+		uploads = append(uploads, j.upload)
 	}
 	for i, j := range s.jobs {
 		switch {
 		case s.mayBeGroup:
 			s.report(Duplicate, j.Path, r.text("mayBeGroup"))
-		case len(s.jobs) == 1: // the file that it is linked to has a problem of its own
+		case len(s.jobs) == 1: // this file is linked to another, which was rejected before scoring
 			s.report(Duplicate, j.Path, r.text("otherSpelling", "name", oneLine(j.submission.Student)))
 		default:
 			s.report(Duplicate, j.Path, r.text("duplicate", "count", len(s.jobs)))

@@ -11,36 +11,57 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
-// validUploads returns those of a student's files that can be scored, and reports the others.
-func (g *registry) validUploads(index int) []*upload {
+// checkUploads returns those of a student's files that can be scored. It reports the others, and a student who has
+// no submission at all.
+func (g *registry) checkUploads(index int) []*upload {
 	s := g.Students[index]
-	submitted := slices.DeleteFunc(slices.Clone(s.uploads), (*upload).ignored)
-	switch files := g.possibleFiles[index]; {
-	case len(s.uploads) == 0 && len(files) > 0:
-		s.report(Unconfirmed, "", g.text("unconfirmed", "files", strings.Join(files, ", ")))
+	submitted := withoutIgnored(s.uploads)
+	possible := g.possibleFiles[index]
+	switch {
+	case len(s.uploads) == 0 && len(possible) > 0:
+		s.report(Unconfirmed, "", g.text("unconfirmed", "files", strings.Join(possible, ", ")))
 	case len(s.uploads) == 0:
 		s.report(Missing, "", g.text("missing"))
-	case len(submitted) == 0:
+	case len(submitted) == 0: // they uploaded only something like a screenshot
 		s.report(Unreadable, s.uploads[len(s.uploads)-1].Path, g.text("noSubmission"))
 	}
 	var valid []*upload
 	for _, u := range submitted {
-		switch {
-		case u.Err != nil:
-			s.report(Unreadable, u.Path, locale.Describe(u.Err, g.options.Language))
-		case u.submission.Assignment == "" && g.Assignment != "":
-			s.report(WrongAssignment, u.Path, g.text("practice"))
-		case u.submission.Assignment != g.Assignment:
-			s.report(WrongAssignment, u.Path, g.text("wrongAssignment", "got", u.submission.Assignment))
-		case exercise.NormalizeName(u.submission.Class) != exercise.NormalizeName(g.Class):
-			g.reportWrongClass(s, u)
-		case s.mayBeGroup:
-			valid = append(valid, u)
-		case (u.Owner == nil || u.isAssigned || g.checkName(index, u)) && g.checkOriginalName(index, u):
+		if g.checkAssignment(s, u) && g.checkAuthor(index, u) {
 			valid = append(valid, u)
 		}
 	}
 	return valid
+}
+
+// checkAssignment returns true if a file is a submission for this assignment and class. Otherwise, it adds a problem.
+func (r *Results) checkAssignment(s *Student, u *upload) bool {
+	switch {
+	case u.Err != nil:
+		s.report(Unreadable, u.Path, locale.Describe(u.Err, r.options.Language))
+	case u.submission.Assignment == "" && r.Assignment != "":
+		s.report(WrongAssignment, u.Path, r.text("practice"))
+	case u.submission.Assignment != r.Assignment:
+		s.report(WrongAssignment, u.Path, r.text("wrongAssignment", "got", u.submission.Assignment))
+	case exercise.NormalizeName(u.submission.Class) != exercise.NormalizeName(r.Class):
+		r.reportWrongClass(s, u)
+	default:
+		return true
+	}
+	return false
+}
+
+// checkAuthor returns whether the names in a submission allow it to count for a student, and adds any problems.
+func (g *registry) checkAuthor(index int, u *upload) bool {
+	if g.Students[index].mayBeGroup {
+		return true // the names are expected to differ, and settle reports every file
+	}
+	// The typed name needs no check if it is how the file was matched, or if the instructor has chosen the row.
+	isMatchedByOwner := u.Owner != nil && !u.isAssigned
+	if isMatchedByOwner && !g.checkName(index, u) {
+		return false
+	}
+	return g.checkOriginalName(index, u)
 }
 
 // reportWrongClass explains a class code that differs from the expected one. An autograder sees only
@@ -61,43 +82,50 @@ func (r *Results) reportWrongClass(s *Student, u *upload) {
 	}
 }
 
-// checkName reports whether a file may count for its owner, given the name in it.
+// checkName returns whether a file may count for its owner, given the name typed in it. It adds a problem unless the
+// name is recognizably the owner's.
 func (g *registry) checkName(index int, u *upload) bool {
-	s, name := g.Students[index], u.submission.Student
+	s := g.Students[index]
+	name := u.submission.Student
 	named := g.known.Namesakes(name)
 	switch {
 	case slices.Contains(named, index):
 		return true
-	case len(named) > 0:
+	case len(named) > 0: // the name is another student's
 		s.report(WrongStudent, u.Path, g.text("wrongStudent", "name", name))
+		return false
 	case g.confirms(index, name):
 		return true
-	case len(g.typedBy[exercise.NormalizeName(name)]) > 1:
+	case len(g.typedBy[u.typedName()]) > 1: // the name is nobody's, but two students have used it
 		s.report(WrongStudent, u.Path, g.text("sharedName", "name", name))
-	case g.options.Autograder:
+		return false
+	case g.options.Autograder: // it cannot rule out that the name is a classmate's
 		s.report(WrongStudent, u.Path, g.text("notYourName", "name", name, "owner", s.Name))
-	default:
+		return false
+	default: // probably a nickname
 		s.report(OtherName, u.Path, g.text("otherName", "name", name))
 		return true
 	}
-	return false
 }
 
-// checkOriginalName reports whether a file may count although its name was corrected. Loading a
-// friend's file and "correcting" the name must not be a way to copy it.
+// checkOriginalName returns whether a file may count although its name was corrected, and adds a problem for every
+// correction. Loading a friend's file and "correcting" the name must not be a way to copy it.
 func (g *registry) checkOriginalName(index int, u *upload) bool {
-	s, name := g.Students[index], u.submission.OriginalName
+	s := g.Students[index]
+	name := u.submission.OriginalName
 	if name == "" {
 		return true
 	}
 	named := g.known.Namesakes(name)
+	isUsedByOthers := len(g.usedBy[exercise.NormalizeName(name)]) > 1
 	switch {
 	case slices.Contains(named, index), u.isAssigned:
-	case len(named) > 0, len(g.usedBy[exercise.NormalizeName(name)]) > 1:
+		// The original name is the student's too, or the instructor has decided whose file this is.
+	case len(named) > 0, isUsedByOthers:
 		s.report(WrongStudent, u.Path, g.text("renamedFromOther", "name", name))
 		return false
 	case g.options.Autograder && !g.confirms(index, name):
-		// An autograder does not know the other students, so the correction may be honest.
+		// An autograder does not know the other students, so it cannot tell whether the correction is honest.
 		s.report(Ungraded, u.Path, g.text("autograderRenamed", "name", name))
 		return false
 	}
@@ -105,7 +133,8 @@ func (g *registry) checkOriginalName(index int, u *upload) bool {
 	return true
 }
 
-// confirms reports whether a name that is nobody else's shows that a file is a student's own.
+// confirms reports whether a typed name is close enough to a student's own: it leaves out only something like a middle
+// name, or it has either their name or their ID. The caller must have checked that it is not another student's.
 func (g *registry) confirms(index int, name string) bool {
 	return lms.IsShortName(name, g.Students[index].Name) || g.known.HasNameOrID(index, name)
 }
