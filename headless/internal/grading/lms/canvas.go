@@ -32,8 +32,8 @@ func canvasAccounts(name string) []*Account {
 	return accounts
 }
 
-// canvasOwner returns the account on the roster that a file is named for, or nil. Students choose such
-// names too, as in hw_1_20270002_a.json, so the form alone shows nothing.
+// canvasOwner returns the account on the roster that a file is named for, or nil. The form of the name is not enough,
+// because students choose such names too, as in hw_1_20270002_a.json.
 func (x export) canvasOwner(name string) *Account {
 	if x.roster == nil || x.roster.keyPrefix != canvasKey {
 		return nil
@@ -46,8 +46,9 @@ func (x export) canvasOwner(name string) *Account {
 	return nil
 }
 
-// addUnknownCanvasOwners completes an export that has turned out to be Canvas's. A file of someone who has left the
-// course must not count for whoever is named inside.
+// addUnknownCanvasOwners gives owners to the remaining files of an export that has turned out to be Canvas's. Their
+// accounts are not on the roster, perhaps because the student has left the course. Without an owner, such a file
+// would count for whoever is named inside.
 func addUnknownCanvasOwners(entries []entry) {
 	isCanvas := func(e entry) bool { return e.owner != nil && strings.HasPrefix(e.owner.Key, canvasKey) }
 	if !slices.ContainsFunc(entries, isCanvas) {
@@ -65,10 +66,12 @@ func (h headings) areCanvas() bool {
 	return h.has("id") && (h.has("sisloginid", "sisuserid") || h.has("section") && h.has("currentscore", "finalscore"))
 }
 
-// isCanvasOwnRow recognizes the rows that Canvas puts above the students, and its Student View.
+// isCanvasOwnRow reports whether Canvas has added a row that is not a student's: either one above the points possible
+// and the students, or the test student of its Student View. It must be called while the rows are added, in order.
 func (r *Roster) isCanvasOwnRow(p Person) bool {
-	return len(p.IDs) == 0 && len(r.Students) == 0 && r.pointsPossible == 0 ||
-		p.Name == "Student, Test" || p.Name == "Test Student"
+	isAboveStudents := len(p.IDs) == 0 && len(r.Students) == 0 && r.pointsPossible == 0
+	isTestStudent := p.Name == "Student, Test" || p.Name == "Test Student"
+	return isAboveStudents || isTestStudent
 }
 
 // HasCanvasName reports whether the file, or an archive that it is in, is named as Canvas would name it.

@@ -4,7 +4,6 @@ package lms
 
 import (
 	"cmp"
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -18,8 +17,6 @@ var (
 	brightspaceMaximum = regexp.MustCompile(`<[^<]*MaxPoints:(\d+(?:[.,]\d+)?)[^<]*>$`)
 	// notPoints matches the ways in which a Blackboard column can show something other than points.
 	notPoints = regexp.MustCompile(`Percentage|Letter|Text|Complete`)
-	// localizedNumber splits numbers like 1,000.00 and 100,00 at the decimal separator.
-	localizedNumber = regexp.MustCompile(`^([\d.,]+?)(?:([.,])(\d\d?|\d{4,}))?$`)
 )
 
 // Column is the place of an assignment's scores in a roster.
@@ -52,7 +49,7 @@ func (r *Roster) Column(choice, title string) (c Column, err error) {
 	} else {
 		c, err = r.columnTitled(cmp.Or(choice, title))
 	}
-	if err == nil && r.sheet != nil { // so that nobody waits for the grading to find out
+	if err == nil && r.sheet != nil { // try saving now, so that a failure does not come only after the grading
 		_, err = r.sheet.Save(r.edit(c, Scores{}))
 	}
 	return c, err
@@ -66,7 +63,8 @@ func (r *Roster) nextColumn() int {
 	return r.sheet.NextColumn(r.edit(Column{}, Scores{}))
 }
 
-// columnAt returns a new column with the title if the one at the index is empty.
+// columnAt returns the column at an index. If it is empty, or just past the last one, it is a new column with the
+// given title.
 func (r *Roster) columnAt(index int, title string) (Column, error) {
 	switch {
 	case r.worksheet != nil && index != r.worksheet.grade:
@@ -78,21 +76,24 @@ func (r *Roster) columnAt(index int, title string) (Column, error) {
 		return r.newColumn(index, title), nil
 	}
 	heading := r.header[index]
-	for _, row := range r.otherHeaders() {
+	for _, row := range r.otherHeaders() { // a blank heading may be in another row of the header
 		if strings.TrimSpace(heading) == "" && index < len(row) {
 			heading = row[index]
 		}
 	}
 	c, err := r.existingColumn(index, heading)
-	isUsed := func(row []string) bool { return index < len(row) && hasText(row[index:index+1]) }
-	if err == nil && strings.TrimSpace(heading) == "" && !slices.ContainsFunc(r.table[r.Source.HeaderRow:], isUsed) {
+	if err != nil {
+		return Column{}, err
+	}
+	isUsed := func(row []string) bool { return hasTextAt(row, index) }
+	if strings.TrimSpace(heading) == "" && !slices.ContainsFunc(r.table[r.Source.HeaderRow:], isUsed) {
 		return r.newColumn(index, title), nil
 	}
-	return c, err
+	return c, nil
 }
 
-// columnTitled returns a new column if none has the title. A Moodle worksheet cannot take new columns, so there it
-// returns the grade column instead.
+// columnTitled returns the column that has a title, or a new column if none does. A Moodle worksheet cannot take new
+// columns, so there it returns the grade column instead.
 func (r *Roster) columnTitled(title string) (Column, error) {
 	header, matches := r.columnsTitled(title)
 	if len(matches) == 0 && r.worksheet != nil {
@@ -101,22 +102,31 @@ func (r *Roster) columnTitled(title string) (Column, error) {
 	if len(matches) == 0 {
 		return r.newColumn(r.nextColumn(), title), nil
 	}
-	var headings, flags []string
-	for _, index := range matches {
-		headings = append(headings, strconv.Quote(header[index]))
-		if !r.identifiesStudents(index) {
-			flags = append(flags, "--column "+columnLetter(index))
-		}
-	}
-	if last := len(matches) - 1; last > 0 && len(flags) > 0 {
-		return Column{}, locale.NewMessage("grade.severalColumns", "columns", strings.Join(headings[:last], ", "),
-			"last", headings[last], "title", locale.Quoted(title), "flags", locale.Or(flags))
+	canTakeScores := func(column int) bool { return !r.identifiesStudents(column) }
+	if len(matches) > 1 && slices.ContainsFunc(matches, canTakeScores) {
+		return Column{}, r.severalColumnsError(header, matches, title)
 	}
 	c, err := r.existingColumn(matches[0], header[matches[0]])
 	if c.Maximum == 0 && !isTitle(strings.TrimSpace(c.Heading), title) {
-		c.Maximum = c.StatedMaximum() // the instructor has not named these points, so another scale would surprise them
+		// "HW1" has found a heading such as "HW1 (10 pts)". The instructor may not have noticed those points, so treat
+		// them like an LMS's maximum, which --out-of must agree with.
+		c.Maximum = c.StatedMaximum()
 	}
 	return c, err
+}
+
+// severalColumnsError lists the columns that match a title, and the flags that would choose one.
+func (r *Roster) severalColumnsError(header []string, columns []int, title string) error {
+	var headings, flags []string
+	for _, column := range columns {
+		headings = append(headings, strconv.Quote(header[column]))
+		if !r.identifiesStudents(column) {
+			flags = append(flags, "--column "+columnLetter(column))
+		}
+	}
+	last := len(headings) - 1
+	return locale.NewMessage("grade.severalColumns", "columns", strings.Join(headings[:last], ", "),
+		"last", headings[last], "title", locale.Quoted(title), "flags", locale.Or(flags))
 }
 
 func (r *Roster) identifiesStudents(column int) bool {
@@ -127,6 +137,8 @@ func (r *Roster) newColumn(index int, heading string) Column {
 	return Column{Heading: heading, New: true, index: index, decimalComma: r.usesDecimalComma()}
 }
 
+// existingColumn loads the scores in a column, and returns it with its maximum and its decimal separator. It fails if
+// the column identifies students.
 func (r *Roster) existingColumn(index int, heading string) (Column, error) {
 	if r.identifiesStudents(index) {
 		return Column{}, locale.NewMessage("grade.identityColumn",
@@ -143,43 +155,21 @@ func (r *Roster) existingColumn(index int, heading string) (Column, error) {
 	return c, nil
 }
 
-// otherHeaders returns the rest of a header that takes several rows: those down to the first student, and the
-// cells above its blank ones.
+// otherHeaders returns the rest of a header that takes several rows. That is the rows between it and the first
+// student, and then the row above it. Of that one, only the cells above blank headings are kept, and never the first.
 func (r *Roster) otherHeaders() [][]string {
 	rows := slices.Clone(r.table[r.Source.HeaderRow:r.rowIndexes[0]])
-	if r.Source.HeaderRow > 1 {
-		above := pad(r.table[r.Source.HeaderRow-2], len(r.header))
-		for i := range above {
-			if i == 0 || r.headings[i] != "" {
-				above[i] = ""
-			}
-		}
-		rows = append(rows, above)
+	header := r.Source.HeaderRow - 1
+	if header == 0 {
+		return rows
 	}
-	return rows
-}
-
-// usesDecimalComma follows the first decimal number among a column's own cells. Failing that, a semicolon
-// between cells implies a decimal comma, unless the roster's numbers have points.
-func (r *Roster) usesDecimalComma(own ...string) bool {
-	if separators := decimalSeparators(own); separators != "" {
-		return separators[0] == ','
-	}
-	separators := decimalSeparators(slices.Concat(r.table[r.Source.HeaderRow:]...))
-	return r.dialect.separator == ';' && (separators == "" || strings.Contains(separators, ","))
-}
-
-// decimalSeparators returns the separator of each cell that is a decimal number.
-func decimalSeparators(cells []string) string {
-	var separators strings.Builder
-	for _, cell := range cells {
-		// A date such as 5.1.2027 is not a number.
-		match := localizedNumber.FindStringSubmatch(strings.TrimSpace(cell))
-		if match != nil && !strings.Contains(match[1], match[2]) {
-			separators.WriteString(match[2])
+	above := pad(r.table[header-1], len(r.header))
+	for i := range above {
+		if i == 0 || r.headings[i] != "" {
+			above[i] = ""
 		}
 	}
-	return separators.String()
+	return append(rows, above)
 }
 
 // columnsTitled returns the columns that match a title best, and the row with their headings. It prefers whole
@@ -232,36 +222,4 @@ func (r *Roster) maximum(column int) string {
 		return match[1]
 	}
 	return ""
-}
-
-func (r *Roster) parseNumber(text string) (value float64, ok bool) {
-	match := localizedNumber.FindStringSubmatch(strings.TrimSpace(text))
-	if match == nil {
-		return 0, false
-	}
-	if value, err := strconv.ParseFloat(text, 64); err == nil && r.sheet != nil {
-		return value, true // in a workbook, 2.125 is never two thousand
-	}
-	whole := strings.NewReplacer(",", "", ".", "").Replace(match[1])
-	value, err := strconv.ParseFloat(whole+"."+match[3], 64)
-	return value, err == nil
-}
-
-// Format converts points to the column's scale and decimal separator.
-func (c Column) Format(points, maxPoints int) string {
-	return c.formatNumber(c.scale(points, maxPoints))
-}
-
-func (c Column) scale(points, maxPoints int) float64 {
-	return round(c.Maximum * float64(points) / float64(max(maxPoints, 1)))
-}
-
-func round(score float64) float64 { return math.Round(100*score) / 100 }
-
-func (c Column) formatNumber(number float64) string {
-	text := strconv.FormatFloat(number, 'f', -1, 64)
-	if c.decimalComma {
-		return strings.Replace(text, ".", ",", 1)
-	}
-	return text
 }

@@ -59,9 +59,13 @@ func readCSV(data []byte, options RosterOptions) (rows [][]string, d dialect, er
 	if !utf8.ValidString(text) || strings.Contains(text, "\x00") { // a legacy code page cannot be told from another
 		return nil, d, locale.NewMessage("grade.notUnicode")
 	}
-	d.encoding, d.crlf = encodingOf(data), strings.Contains(text, "\r\n")
+	d.encoding = encodingOf(data)
+	d.crlf = strings.Contains(text, "\r\n")
 	if line := separatorLine.FindStringSubmatch(text); line != nil {
-		d.separator, d.declared, text = rune(line[1][0]), true, line[2]+text[len(line[0]):]
+		whole, separator, newline := line[0], line[1], line[2]
+		d.separator = rune(separator[0])
+		d.declared = true
+		text = newline + text[len(whole):] // leave an empty line, so that the rows keep their numbers
 	} else {
 		d.separator = findSeparator(text, options)
 	}
@@ -74,26 +78,29 @@ func readCSV(data []byte, options RosterOptions) (rows [][]string, d dialect, er
 
 // findSeparator returns the separator that gives a row the most known headings, and then the most columns.
 func findSeparator(text string, options RosterOptions) rune {
-	best, most := ',', candidate{}
+	bestSeparator := ','
+	var bestHeader candidate
 	for _, separator := range ",;\t" {
-		// The wrong separator can break quotes.
+		// The wrong separator can break quotes, so ignore an error and judge the rows before it.
 		rows, _ := splitCSV(text, separator, cmp.Or(options.HeaderRow, maxTitleRows+1))
 		first := max(0, slices.IndexFunc(rows, hasText), options.HeaderRow-1)
 		for i := first; i < len(rows); i++ {
 			c := options.candidate(rows[i])
-			isBetter := cmp.Or(len(c.known)-len(most.known), len(c.cells)-len(most.cells)) > 0
-			if isBetter && (i == first || c.known != nil) {
-				best, most = separator, c
+			mayBeHeader := i == first || c.known != nil
+			isBetter := cmp.Or(len(c.known)-len(bestHeader.known), len(c.cells)-len(bestHeader.cells)) > 0
+			if mayBeHeader && isBetter {
+				bestSeparator, bestHeader = separator, c
 			}
 		}
 	}
-	return best
+	return bestSeparator
 }
 
 // splitCSV reads up to a number of lines. It returns the rows before an error too.
 func splitCSV(text string, separator rune, maxLines int) (rows [][]string, err error) {
 	reader := csv.NewReader(strings.NewReader(text))
-	reader.Comma, reader.FieldsPerRecord = separator, -1
+	reader.Comma = separator
+	reader.FieldsPerRecord = -1 // rows may differ in length
 	for len(rows) < maxLines {
 		row, err := reader.Read()
 		if err == io.EOF {
@@ -101,8 +108,13 @@ func splitCSV(text string, separator rune, maxLines int) (rows [][]string, err e
 		} else if err != nil {
 			return rows, err
 		}
+		// The reader skips empty lines, and a cell may span several. Add empty rows for those, so that a row's index
+		// gives its line in messages.
 		line, _ := reader.FieldPos(0)
-		rows = append(append(rows, make([][]string, line-1-len(rows))...), row)
+		for len(rows) < line-1 {
+			rows = append(rows, nil)
+		}
+		rows = append(rows, row)
 	}
 	return rows, nil
 }
@@ -124,7 +136,8 @@ func (d dialect) format(rows [][]string) ([]byte, error) {
 	}
 	var table bytes.Buffer
 	writer := csv.NewWriter(&table)
-	writer.Comma, writer.UseCRLF = d.separator, d.crlf
+	writer.Comma = d.separator
+	writer.UseCRLF = d.crlf
 	if err := writer.WriteAll(rows); err != nil {
 		return nil, err
 	}

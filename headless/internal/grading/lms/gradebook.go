@@ -25,52 +25,68 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 	columns := append(r.keptColumns(), target.index)
 	slices.Sort(columns)
 	columns = slices.Compact(columns)
-	r.loadCells(slices.DeleteFunc(slices.Clone(columns), func(column int) bool {
-		return column == target.index || slices.Contains(r.namingColumns(), column)
-	}), r.sheet.Displayed)
+
 	var dependents map[int]string
 	if r.sheet != nil {
+		// The scores, names and IDs have been loaded already. Other cells are copied as the workbook displays them.
+		isLoaded := func(column int) bool {
+			return column == target.index || slices.Contains(r.namingColumns(), column)
+		}
+		r.loadCells(slices.DeleteFunc(slices.Clone(columns), isLoaded), r.sheet.Displayed)
 		var err error
 		if dependents, err = r.sheet.Dependents(r.edit(target, scores)); err != nil {
 			return nil, r.Refusal(err)
 		}
 	}
-	// The new column is always appended, and dropped again below unless it is the target.
-	rows := [][]string{append(slices.Clone(r.header), target.Heading)}
-	rows[0][target.index] = target.Heading
+
+	var table [][]string
+	for i, row := range r.filledRows(target, scores, dependents) {
+		var cells []string
+		for _, column := range columns {
+			// Only the instructor writes headings, scores and comments, and the LMS would show an escape.
+			// Any other cell may have come from a student.
+			cell := row[column]
+			isTrusted := i == 0 || column == target.index || r.worksheet.isComment(column)
+			if !isTrusted {
+				cell = escapeFormulas(cell)
+			}
+			cells = append(cells, cell)
+		}
+		table = append(table, cells)
+	}
+	return r.dialect.format(table)
+}
+
+// filledRows returns copies of the header and of the rows that go in the CSV gradebook, with the scores filled in.
+// Each has all of its columns, and one more in case the target is new.
+func (r *Roster) filledRows(target Column, scores Scores, dependents map[int]string) [][]string {
+	header := append(slices.Clone(r.header), "")
+	header[target.index] = target.Heading
+	rows := [][]string{header}
 	for i := r.Source.HeaderRow; i < len(r.table); i++ {
 		row := append(slices.Clone(r.table[i]), "")
 		student, isStudent := slices.BinarySearch(r.rowIndexes, i)
 		switch {
 		case isStudent:
 			r.fillRow(row, student, target, scores, dependents)
-		case i == r.pointsPossible && target.New:
-			row[target.index] = target.formatNumber(target.Maximum)
-		case i != r.pointsPossible && !r.isCopied(i):
+		case i == r.pointsPossible:
+			if target.New {
+				row[target.index] = target.formatNumber(target.Maximum)
+			}
+		case !r.isCopied(i):
 			continue
 		}
 		rows = append(rows, row)
 	}
-	for i, row := range rows {
-		rows[i] = nil
-		for _, column := range columns {
-			// Only the instructor writes headings, scores and comments, and the LMS would show an escape.
-			// Any other cell may have come from a student.
-			cell := row[column]
-			if i > 0 && column != target.index && !r.worksheet.isComment(column) {
-				cell = escapeFormulas(cell)
-			}
-			rows[i] = append(rows[i], cell)
-		}
-	}
-	return r.dialect.format(rows)
+	return rows
 }
 
 // isCopied reports whether a row without a student goes in the CSV gradebook. Further headings and statistics do, if
 // the roster is the instructor's own CSV file. An LMS would try to import them, and a workbook has its own copy.
 func (r *Roster) isCopied(index int) bool {
+	isOwnCSV := r.sheet == nil && r.keyPrefix == ""
 	isHeading := index < r.rowIndexes[0] && r.isInBody(index)
-	return r.sheet == nil && r.keyPrefix == "" && (isHeading || slices.Contains(r.statisticsRows, index))
+	return isOwnCSV && (isHeading || slices.Contains(r.statisticsRows, index))
 }
 
 // fillRow puts a student's score in a copy of their row. dependents has the new values of formulas, by row.
@@ -90,7 +106,7 @@ func (r *Roster) fillRow(row []string, student int, target Column, scores Scores
 		row[target.index] = target.Format(points, scores.MaxPoints)
 	}
 	if r.worksheet != nil {
-		r.worksheet.comment(row, scores.Title, scores.Comments[student])
+		r.worksheet.setComment(row, scores.Title, scores.Comments[student])
 	}
 }
 
@@ -106,6 +122,7 @@ func (r *Roster) Workbook(target Column, scores Scores) ([]byte, error) {
 // IsCalculatedManually reports whether the roster is a workbook whose totals do not follow new scores on their own.
 func (r *Roster) IsCalculatedManually() bool { return r.sheet != nil && r.sheet.IsCalculatedManually() }
 
+// edit returns the change to a workbook that puts the scores in a column.
 func (r *Roster) edit(target Column, scores Scores) workbook.Edit {
 	values := map[int]any{}
 	if target.New && r.pointsPossible > 0 {
@@ -113,9 +130,10 @@ func (r *Roster) edit(target Column, scores Scores) workbook.Edit {
 	}
 	for student, points := range scores.Points {
 		score := target.scale(points, scores.MaxPoints)
-		// A cell that has the score already may have it with more digits.
+		// Leave a cell alone if it has the score already, because it may have it with more digits.
 		old, isNumber := r.parseNumber(r.cell(target, student))
-		if !r.hasFormula(target, student) && (!isNumber || round(old) != score) {
+		hasSameScore := isNumber && round(old) == score
+		if !hasSameScore && !r.hasFormula(target, student) {
 			values[r.rowIndexes[student]] = score
 		}
 	}
@@ -148,9 +166,9 @@ type Conflict int
 // The kinds of conflict.
 const (
 	NoConflict Conflict = iota // the cell is blank, has a status that the LMS wrote, or has the same score
-	OtherScore
-	Mark    // text instead of a number, such as Canvas's EX for excused
-	Formula // a formula with another value, which may apply a penalty
+	OtherScore                 // a different score, which may include a penalty
+	Mark                       // text instead of a number, such as Canvas's EX for excused
+	Formula                    // a formula with another value, which may apply a penalty
 )
 
 // blackboardMark matches the text in a Blackboard cell that is known to be the instructor's.
@@ -160,7 +178,8 @@ var blackboardMark = regexp.MustCompile(`(?i)^(ex|excused|exempt(ed)?|[a-f][-+]?
 func (r *Roster) Conflict(c Column, student, points, maxPoints int) (string, Conflict) {
 	cell := r.cell(c, student)
 	value, isNumber := r.parseNumber(cell)
-	hasDigit, hasLetter := strings.ContainsFunc(cell, unicode.IsDigit), strings.ContainsFunc(cell, unicode.IsLetter)
+	hasDigit := strings.ContainsFunc(cell, unicode.IsDigit)
+	hasLetter := strings.ContainsFunc(cell, unicode.IsLetter)
 	// Blackboard fills in statuses of its own, and translates them. "Needs Grading(8.00)" has a score too.
 	hasStatus := hasLetter && r.isBlackboard() && !blackboardMark.MatchString(cell)
 	switch {

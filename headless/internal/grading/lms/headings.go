@@ -46,6 +46,7 @@ var (
 // headingWord splits Chinese from other text too, as in "姓名Name".
 var headingWord = regexp.MustCompile(`\p{Han}+|\P{Han}+`)
 
+// headingWords splits a heading into lowercase words without accents.
 func headingWords(cell string) []string {
 	if strings.HasSuffix(strings.TrimSpace(cell), "#") { // "Student #" is not "Student"
 		cell += "number"
@@ -57,8 +58,11 @@ func headingWords(cell string) []string {
 	return all
 }
 
+// normalizeHeading returns a heading in the form of identityHeadings: "Student ID" becomes "studentid".
+func normalizeHeading(cell string) string { return strings.Join(headingWords(cell), "") }
+
 // kindOf returns the kind of a known heading, or of one that consists only of known headings of one kind, such as
-// "姓名 Name". A known word among others shows nothing: "Father's Name" is not the student's.
+// "姓名 Name". One known word among unknown ones is not enough: "Father's Name" is not the student's.
 func kindOf(cell string) kind {
 	const maxWords = 8
 	parts := headingWords(cell)
@@ -70,6 +74,7 @@ func kindOf(cell string) kind {
 	if len(parts) == 0 || len(parts) > maxWords {
 		return unknown
 	}
+	// The kinds in one group may be mixed, as in "ID / Email". The heading then has the group's first kind.
 	for _, alike := range [][]kind{{firstName}, {lastName}, {email}, idKinds, {fullName, studentName}} {
 		if consistsOf(parts, alike) {
 			return alike[0]
@@ -78,14 +83,20 @@ func kindOf(cell string) kind {
 	return unknown
 }
 
+// consistsOf reports whether some words can be split into known headings of the wanted kinds. A heading may take
+// several words, as in "student id" followed by "学号".
 func consistsOf(parts []string, wanted []kind) bool {
-	for i := range parts {
-		isFirst := func(k kind) bool { return slices.Contains(identityHeadings[k], strings.Join(parts[:i+1], "")) }
-		if slices.ContainsFunc(wanted, isFirst) && consistsOf(parts[i+1:], wanted) {
+	if len(parts) == 0 {
+		return true
+	}
+	for end := 1; end <= len(parts); end++ {
+		heading := strings.Join(parts[:end], "")
+		hasHeading := func(k kind) bool { return slices.Contains(identityHeadings[k], heading) }
+		if slices.ContainsFunc(wanted, hasHeading) && consistsOf(parts[end:], wanted) {
 			return true
 		}
 	}
-	return len(parts) == 0
+	return false
 }
 
 // kinds has the kind of each column.
@@ -102,13 +113,13 @@ func newKinds(row []string) kinds {
 // columns returns the indexes of the columns that have one of the wanted kinds.
 func (k kinds) columns(wanted ...kind) []int { return indexesOf(k, wanted) }
 
-// headings holds a row in the form of the lists above.
+// headings has the normalized heading of each column; see normalizeHeading.
 type headings []string
 
 func newHeadings(row []string) headings {
 	h := make(headings, len(row))
 	for i, cell := range row {
-		h[i] = strings.Join(headingWords(cell), "")
+		h[i] = normalizeHeading(cell)
 	}
 	return h
 }
@@ -126,11 +137,14 @@ func indexesOf[T comparable](all, wanted []T) []int {
 	return found
 }
 
-// column returns the first result of columns, or -1.
-func (h headings) column(wanted ...string) int { return append(h.columns(wanted...), -1)[0] }
+// column returns the index of the first column that has one of the wanted headings, or -1.
+func (h headings) column(wanted ...string) int {
+	return slices.IndexFunc(h, func(heading string) bool { return slices.Contains(wanted, heading) })
+}
 
 func (h headings) has(wanted ...string) bool { return h.column(wanted...) >= 0 }
 
+// cell returns a row's text under the first of the columns that have one of the wanted headings, or "".
 func (h headings) cell(row []string, wanted ...string) string {
 	if i := h.column(wanted...); i >= 0 {
 		return strings.TrimSpace(row[i])
@@ -143,8 +157,8 @@ var (
 	wholeNumber   = regexp.MustCompile(`^\d+$`)
 )
 
-// numberColumn returns the one column in which every row has a student number of its own, whatever its heading.
-// The result is empty if there are several.
+// numberColumn returns the column in which every row has a different student number, whatever its heading. The
+// result has one element, or none if there is no such column or there are several.
 func numberColumn(header []string, rows [][]string) []int {
 	var found []int
 	for column, heading := range header {

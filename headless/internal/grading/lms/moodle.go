@@ -25,27 +25,41 @@ func moodleOwner(name string) *Account {
 
 // isByGroup reports whether the files are from a group assignment, whose folders have the name and number
 // of a group instead of a participant's (mod_assign\downloader). Only the roster can tell: none of the
-// folders is then a student's.
+// folders is then a student's. It is also true if there are no Moodle folders at all.
 func (x export) isByGroup() bool {
 	for name := range x.entries {
-		if account := moodleOwner(name); account != nil && (x.roster == nil || x.roster.isParticipant(account)) {
+		account := moodleOwner(name)
+		if account == nil {
+			continue
+		}
+		if x.roster == nil || x.roster.isParticipant(account) {
 			return false
 		}
 	}
 	return true
 }
 
+// isParticipant reports whether a Moodle folder is that of a student on the roster, and not a group's.
 func (r *Roster) isParticipant(account *Account) bool {
 	found := r.Find(account)
-	if len(found) == 0 || r.worksheet == nil {
-		return len(found) > 0
+	if len(found) == 0 {
+		return false
 	}
-	name, identifier := r.Students[found[0]].Name, r.rows[found[0]][0]
+	if r.worksheet == nil { // the folder was found by its name
+		return true
+	}
+
+	// In a worksheet, it was found by its number, but a group can have the same number as a participant. So check the
+	// folder's name as well.
+	name := r.Students[found[0]].Name
+	identifier := r.rows[found[0]][0] // "Participant 123"
 	folder := strings.Join(plainWords(account.Name), "")
-	if name == identifier { // an anonymous worksheet names only the groups
-		return !slices.ContainsFunc(r.rows, func(row []string) bool { return newHeadings(row).has(folder) })
+	if name == identifier {
+		// The worksheet is anonymous, so any name in it is a group's.
+		namesFolder := func(row []string) bool { return newHeadings(row).has(folder) }
+		return !slices.ContainsFunc(r.rows, namesFolder)
 	}
-	// An anonymous folder is named like the identifier. Some sites add to the student's name.
+	// The folder has the student's name, to which some sites add more, or else the identifier if it is anonymous.
 	orders := append(rotations(plainWords(name)), rotations(plainWords(identifier))...)
 	return slices.ContainsFunc(orders, func(order string) bool {
 		return strings.Contains(folder+account.ID(), withoutSpaces(order))
@@ -63,9 +77,9 @@ func (f File) IsInGroupFolder() bool { return f.Owner == nil && moodlePath.Match
 //	Identifier, Full name, ..., Status, ..., Grade, Maximum grade, ..., Grade can be changed,
 //	Last modified (submission), ..., Last modified (grade), Feedback comments
 type worksheet struct {
-	grade    int
-	maximum  string
-	feedback int // 0 if the assignment has no feedback comments
+	grade    int    // the index of the Grade column
+	maximum  string // the text under "Maximum grade"
+	feedback int    // the index of the Feedback comments column, or 0 if the assignment has none
 }
 
 var (
@@ -82,58 +96,80 @@ var (
 
 // findWorksheet returns nil unless the rows are those of a grading worksheet.
 func (r *Roster) findWorksheet(rows [][]string) *worksheet {
-	all := func(column int, holds func(string) bool) bool {
-		return !slices.ContainsFunc(rows, func(row []string) bool { return !holds(row[column]) })
-	}
-	if len(rows) == 0 || !all(0, participant.MatchString) {
+	if len(rows) == 0 || !allCells(rows, 0, participant.MatchString) {
 		return nil
 	}
-	var dates []int // the columns "Last modified (…)"
+	dateColumns := 0 // how many are headed like "Last modified (…)"
+	lastDate := 0    // the index of the last of those
 	for i, heading := range r.header {
 		if lastModified.MatchString(heading) {
-			dates = append(dates, i)
+			dateColumns++
+			lastDate = i
 		}
 	}
-	modified := slices.Max(append(dates, 0))
-	w := &worksheet{grade: -1}
-	isKnown := knownParticipant.MatchString(rows[0][0])
-	if isKnown {
-		w.grade = r.headings.column("grade", "成绩")
+
+	// In English and Chinese, the grade column is known by its heading. In any language, it is known by its position.
+	isKnownLanguage := knownParticipant.MatchString(rows[0][0])
+	grade := -1
+	if isKnownLanguage {
+		grade = r.headings.column("grade", "成绩")
 	}
-	// In any language, the maximum is the last column that has the same number in every row. Other lists
-	// have such columns too, like the year, so a whole number needs another sign of a worksheet.
-	maximum := decimalNumber
-	if isKnown || len(dates) > 1 {
-		maximum = anyNumber
-	}
-	for i := modified - 2; i > 2 && w.grade < 0; i-- {
-		isMaximum := func(cell string) bool { return cell == rows[0][i] && maximum.MatchString(cell) }
-		if all(i, isMaximum) && !strings.ContainsFunc(rows[0][i-1], unicode.IsLetter) {
-			w.grade = i - 1
+	if grade < 0 {
+		// Other lists also have a column with one whole number, such as the year. So a maximum without decimals is
+		// accepted only if there is another sign of a worksheet.
+		maximum := decimalNumber
+		if isKnownLanguage || dateColumns > 1 {
+			maximum = anyNumber
 		}
+		grade = gradeBeforeMaximum(rows, lastDate, maximum)
 	}
-	if w.grade < 0 {
+	if grade < 0 {
 		return nil
 	}
-	if w.grade+1 < len(r.header) {
-		w.maximum = rows[0][w.grade+1]
+
+	w := &worksheet{grade: grade}
+	if grade+1 < len(r.header) {
+		w.maximum = rows[0][grade+1]
 	}
-	if modified > w.grade && modified+1 < len(r.header) {
-		w.feedback = modified + 1
+	if lastDate > grade && lastDate+1 < len(r.header) {
+		w.feedback = lastDate + 1
 	}
 	return w
 }
 
-// worksheetLabels reads a row by position. With anonymous submissions, it has no name.
-func (r *Roster) worksheetLabels(row []string) []label {
-	name := 0
-	if r.worksheet.grade > 2 && r.headings.column(statusHeadings...) != 1 || slices.Index(r.kinds, fullName) == 1 {
-		name = 1
+// gradeBeforeMaximum returns the index of a worksheet's grade column, or -1. It searches leftward from the last date
+// column for the maximum, which is the same number in every row. The grade is just before that, and has no letters.
+func gradeBeforeMaximum(rows [][]string, lastDate int, maximum *regexp.Regexp) int {
+	first := rows[0]
+	for i := lastDate - 2; i > 2; i-- {
+		isMaximum := func(cell string) bool { return cell == first[i] && maximum.MatchString(cell) }
+		if allCells(rows, i, isMaximum) && !strings.ContainsFunc(first[i-1], unicode.IsLetter) {
+			return i - 1
+		}
 	}
-	labels := []label{{text: strings.TrimSpace(row[name]), columns: []int{name}}}
+	return -1
+}
+
+// allCells reports whether every cell in a column satisfies a condition.
+func allCells(rows [][]string, column int, holds func(cell string) bool) bool {
+	return !slices.ContainsFunc(rows, func(row []string) bool { return !holds(row[column]) })
+}
+
+// worksheetLabels returns the name and the IDs in a worksheet's row. The name is in the second column. An anonymous
+// worksheet leaves that column out, so the identifier in the first, such as "Participant 123", serves as the name.
+func (r *Roster) worksheetLabels(row []string) []label {
+	hasNameHeading := slices.Index(r.kinds, fullName) == 1
+	hasRoomForName := r.worksheet.grade > 2 && r.headings.column(statusHeadings...) != 1
+	nameColumn := 0
+	if hasNameHeading || hasRoomForName {
+		nameColumn = 1
+	}
+	labels := []label{{text: strings.TrimSpace(row[nameColumn]), columns: []int{nameColumn}}}
 	for i, cell := range row {
-		isID := slices.Contains(r.idColumns, i) || i < r.worksheet.grade && strings.Contains(cell, "@")
-		if cell = strings.TrimSpace(cell); isID && cell != "" && cell != row[0] {
+		cell = strings.TrimSpace(cell)
+		isEmail := i < r.worksheet.grade && strings.Contains(cell, "@")
+		isID := isEmail || slices.Contains(r.idColumns, i)
+		if isID && cell != "" && cell != row[0] {
 			labels = append(labels, label{text: cell, columns: []int{i}, isID: true})
 		}
 	}
@@ -142,12 +178,16 @@ func (r *Roster) worksheetLabels(row []string) []label {
 
 var digits = regexp.MustCompile(`\d+`)
 
-// comment sets a row's feedback comment, unless the instructor has written any of it. One that an earlier run
-// wrote differs only in its numbers.
-func (w *worksheet) comment(row []string, title, text string) {
-	old, comment := row[w.feedback], title+": "+text
-	isGenerated := digits.ReplaceAllString(old, "0") == digits.ReplaceAllString(comment, "0")
-	if w.feedback > 0 && text != "" && (old == "" || isGenerated) {
+// setComment sets a row's feedback comment, unless the instructor has written any of it. A comment from an earlier
+// run is recognized because it differs from the new one only in its numbers.
+func (w *worksheet) setComment(row []string, title, text string) {
+	if w.feedback == 0 || text == "" {
+		return
+	}
+	old := row[w.feedback]
+	comment := title + ": " + text
+	isFromEarlierRun := digits.ReplaceAllString(old, "0") == digits.ReplaceAllString(comment, "0")
+	if old == "" || isFromEarlierRun {
 		row[w.feedback] = comment
 	}
 }
@@ -172,7 +212,8 @@ func (r *Roster) hasStatus(student int, status *regexp.Regexp) bool {
 // for each Account.Key. It returns nil if none of the accounts is from Moodle.
 func MoodleFeedback(feedback map[string][]byte) ([]byte, error) {
 	var data bytes.Buffer
-	archive, empty := zip.NewWriter(&data), true
+	archive := zip.NewWriter(&data)
+	empty := true
 	for _, key := range slices.Sorted(maps.Keys(feedback)) {
 		id, ok := strings.CutPrefix(key, moodleKey)
 		if !ok {

@@ -20,23 +20,30 @@ type Roster struct {
 	Students []Person
 	Source   Source
 
-	dialect        dialect
-	sheet          *workbook.Sheet // nil for a CSV file
-	table          [][]string      // the whole file; from the header on, the rows with text are equally wide
-	header         []string
-	headings       headings // parallel to header
-	kinds          kinds    // likewise
-	idColumns      []int
-	matchColumns   []int
-	pointsPossible int        // the index in table of Canvas's second header row, or 0
-	worksheet      *worksheet // nil unless the roster is a Moodle grading worksheet
-	rows           [][]string // parallel to Students
-	labels         [][]label  // likewise
-	rowIndexes     []int      // where the rows are in table
-	statisticsRows []int      // the indexes in table of rows such as "Average"
-	directory      Directory
-	keyPrefix      string           // canvasKey or moodleKey if the rows have account keys
-	byKey          map[string][]int // by Account.ID
+	// The file.
+	dialect   dialect
+	sheet     *workbook.Sheet // nil for a CSV file
+	table     [][]string      // the whole file; from the header on, the rows with text are equally wide
+	worksheet *worksheet      // nil unless the roster is a Moodle grading worksheet
+	keyPrefix string          // canvasKey or moodleKey if the rows have account keys, or else ""
+
+	// The columns.
+	header       []string // as written
+	headings     headings // parallel to header, and normalized
+	kinds        kinds    // parallel to header
+	idColumns    []int    // those with IDs or email addresses
+	matchColumns []int    // those that the instructor has named with --match-column
+
+	// The rows. The first three slices are parallel to Students.
+	rows           [][]string
+	labels         [][]label
+	rowIndexes     []int // where each student's row is in table
+	pointsPossible int   // the index in table of Canvas's second header row, or 0
+	statisticsRows []int // the indexes in table of rows such as "Average"
+
+	// Indexes for finding a student.
+	directory Directory
+	byKey     map[string][]int // by Account.ID
 }
 
 // Source says which part of a file was read. Its rows count from 1.
@@ -85,7 +92,8 @@ func ReadRoster(file io.Reader, options RosterOptions) (*Roster, error) {
 	if r.sheet, err = workbook.Read(data, options.Sheet); err != nil {
 		return nil, err
 	}
-	r.table, r.Source = r.sheet.Rows, Source{Sheet: r.sheet.Name, OtherSheets: r.sheet.Others}
+	r.table = r.sheet.Rows
+	r.Source = Source{Sheet: r.sheet.Name, OtherSheets: r.sheet.Others}
 	if err := r.parse(options); err != nil {
 		return nil, r.Refusal(err)
 	}
@@ -100,93 +108,131 @@ func (r *Roster) Refusal(err error) error {
 	return r.sheet.Refusal(err)
 }
 
+// parse finds the header and the students in r.table.
 func (r *Roster) parse(options RosterOptions) error {
 	if !slices.ContainsFunc(r.table, hasText) {
 		return locale.NewMessage("grade.emptyRoster")
 	}
 	header, err := options.findHeader(r.table)
-	if err == nil {
-		err = r.setHeader(header, options)
-	}
 	if err != nil {
 		return err
 	}
-	errNoHeading := locale.NewMessage("grade.noHeading", "row", header+1)
+	if err := r.setHeader(header, options); err != nil {
+		return err
+	}
+
 	r.loadCells(r.namingColumns(), r.sheet.Identifier)
-	var body [][]string
-	for i := header + 1; i < len(r.table); i++ {
-		switch row := r.table[i]; {
-		case len(row) <= len(r.header) || !hasText(row[len(r.header):]):
-		case len(r.namingColumns()) == 0:
-			return errNoHeading
-		default:
-			return locale.NewMessage("grade.extraCells", "row", i+1, "header", header+1)
-		}
-		if r.isInBody(i) {
-			r.table[i] = pad(r.table[i], len(r.header))
-			body = append(body, r.table[i])
-		}
+	body, err := r.padBody()
+	if err != nil {
+		return err
 	}
 	if err := r.checkRepeatedHeadings(body, options); err != nil {
 		return err
 	}
-	if r.idColumns == nil && body != nil {
+	if r.idColumns == nil && body != nil { // no heading says "ID", but a column's cells may show that it has IDs
 		r.idColumns = numberColumn(r.header, body)
 		r.loadCells(r.idColumns, r.sheet.Identifier)
 	}
-	switch r.worksheet = r.findWorksheet(body); {
-	case r.worksheet != nil:
+
+	r.worksheet = r.findWorksheet(body)
+	switch {
+	case r.worksheet != nil: // its columns are known by position, so it needs no known heading
 		r.keyPrefix = moodleKey
 	case len(r.namingColumns()) == 0:
-		return errNoHeading
+		return r.noHeadingError()
 	case r.headings.areCanvas():
 		r.keyPrefix = canvasKey
 	}
-	for i, row := range r.table {
-		if isUsed := i == header || r.isInBody(i) && r.addRow(i); !isUsed && hasText(row) {
-			r.Source.Skipped = append(r.Source.Skipped, *newRow(i, row))
-		}
-	}
+
+	r.addRows()
 	if len(r.Students) == 0 {
-		return locale.NewMessage("grade.noStudents", "row", header+1)
+		return locale.NewMessage("grade.noStudents", "row", r.Source.HeaderRow)
 	}
-	r.directory, r.Source.Columns = r.NewDirectory(), r.columnNames(r.labelColumns())
+	r.directory = r.NewDirectory()
+	r.Source.Columns = r.columnNames(r.labelColumns())
 	return nil
 }
 
+// noHeadingError says that no column identifies students.
+func (r *Roster) noHeadingError() error {
+	return locale.NewMessage("grade.noHeading", "row", r.Source.HeaderRow)
+}
+
+// padBody makes each row in the body of r.table as wide as the header, and returns those rows. It fails if a row has
+// text to the right of the last heading.
+func (r *Roster) padBody() ([][]string, error) {
+	var body [][]string
+	width := len(r.header)
+	for i := r.Source.HeaderRow; i < len(r.table); i++ {
+		row := r.table[i]
+		if len(row) > width && hasText(row[width:]) {
+			if len(r.namingColumns()) == 0 { // the likelier mistake is that the wrong row was taken for the header
+				return nil, r.noHeadingError()
+			}
+			return nil, locale.NewMessage("grade.extraCells", "row", i+1, "header", r.Source.HeaderRow)
+		}
+		if r.isInBody(i) {
+			r.table[i] = pad(row, width)
+			body = append(body, r.table[i])
+		}
+	}
+	return body, nil
+}
+
+// setHeader takes the row at an index of r.table as the header, and finds the columns that identify students.
 func (r *Roster) setHeader(index int, options RosterOptions) error {
-	r.header, r.Source.HeaderRow = r.table[index], index+1
-	if r.sheet != nil { // a column needs no heading, because no separator can have gone astray
+	r.Source.HeaderRow = index + 1
+	r.header = r.table[index]
+	if r.sheet != nil {
+		// In CSV, a cell beyond the last heading suggests a stray separator. In a workbook, it is only a column
+		// without a heading.
 		r.header = r.sheet.Headings(index)
 	}
-	r.headings, r.kinds = newHeadings(r.header), newKinds(r.header)
+	r.headings = newHeadings(r.header)
+	r.kinds = newKinds(r.header)
 	r.idColumns = r.kinds.columns(idKinds...)
-	for i, heading := range newHeadings(options.MatchColumns) {
-		switch column, isLetter := parseColumnLetter(options.MatchColumns[i]); {
-		case isLetter && column < len(r.header):
-			r.matchColumns = append(r.matchColumns, column)
-		case isLetter:
-			return locale.NewMessage("grade.noMatchLetter", "column", options.MatchColumns[i])
-		case heading == "" || !r.headings.has(heading):
-			return locale.NewMessage("grade.noMatchHeading", "row", index+1,
-				"heading", locale.Quoted(options.MatchColumns[i]))
-		default:
-			r.matchColumns = append(r.matchColumns, r.headings.columns(heading)...)
+	for _, choice := range options.MatchColumns {
+		columns, err := r.findMatchColumns(choice)
+		if err != nil {
+			return err
 		}
+		r.matchColumns = append(r.matchColumns, columns...)
 	}
 	return nil
 }
 
-// checkRepeatedHeadings fails if a row may have two students. It does not if the later column only repeats the first,
-// or has a second email address of someone whom the row names.
+// findMatchColumns returns the columns that a --match-column flag names, by letter or by heading.
+func (r *Roster) findMatchColumns(choice string) ([]int, error) {
+	if column, isLetter := parseColumnLetter(choice); isLetter {
+		if column >= len(r.header) {
+			return nil, locale.NewMessage("grade.noMatchLetter", "column", choice)
+		}
+		return []int{column}, nil
+	}
+	heading := normalizeHeading(choice)
+	if heading == "" || !r.headings.has(heading) {
+		return nil, locale.NewMessage("grade.noMatchHeading", "row", r.Source.HeaderRow,
+			"heading", locale.Quoted(choice))
+	}
+	return r.headings.columns(heading), nil
+}
+
+// checkRepeatedHeadings fails if two columns have the same name or ID heading but different cells. Students may then
+// be listed side by side, two in a row.
 func (r *Roster) checkRepeatedHeadings(body [][]string, options RosterOptions) error {
-	isNamed := slices.ContainsFunc(r.kinds, func(k kind) bool { return k != unknown && k != email })
+	hasNamesOrIDs := slices.ContainsFunc(r.kinds, func(k kind) bool { return k != unknown && k != email })
 	for _, column := range options.candidate(r.header).known {
 		first := r.headings.column(r.headings[column])
-		differs := func(row []string) bool {
-			return hasText(row[column:column+1]) && !slices.Equal(words(row[column]), words(row[first]))
+		if column == first {
+			continue
 		}
-		if column != first && !(r.kinds[column] == email && isNamed) && slices.ContainsFunc(body, differs) {
+		if r.kinds[column] == email && hasNamesOrIDs {
+			continue // a second address of the same student
+		}
+		differsFromFirst := func(row []string) bool {
+			return hasTextAt(row, column) && !slices.Equal(words(row[column]), words(row[first]))
+		}
+		if slices.ContainsFunc(body, differsFromFirst) {
 			return locale.NewMessage("grade.repeatedHeading", "row", r.Source.HeaderRow,
 				"heading", locale.Quoted(r.header[column]))
 		}
@@ -200,9 +246,14 @@ func (r *Roster) isInBody(index int) bool {
 	return index >= r.Source.HeaderRow && hasText(row) && !isSameRow(row, r.table[r.Source.HeaderRow-1])
 }
 
-// loadCells fills in some of a workbook's columns below the header. The others keep what the file has stored.
+// loadCells replaces the cells of some columns below the header with the results of read. r.table starts out with
+// the values that a workbook has stored, but an ID, a score and displayed text must each be read in their own way.
+// For a CSV file, loadCells does nothing.
 func (r *Roster) loadCells(columns []int, read func(row, column int) string) {
-	for i := r.Source.HeaderRow; r.sheet != nil && i < len(r.table); i++ {
+	if r.sheet == nil {
+		return
+	}
+	for i := r.Source.HeaderRow; i < len(r.table); i++ {
 		for _, column := range columns {
 			if column < len(r.table[i]) {
 				r.table[i][column] = read(i, column)
@@ -211,34 +262,63 @@ func (r *Roster) loadCells(columns []int, read func(row, column int) string) {
 	}
 }
 
-// addRow reports whether the row has a student or the points possible.
-func (r *Roster) addRow(index int) bool {
-	row := r.table[index]
-	labels := r.rowLabels(row)
+// addRows adds the students in r.table, and lists the other rows that have text as skipped.
+func (r *Roster) addRows() {
+	for i, row := range r.table {
+		isHeader := i == r.Source.HeaderRow-1
+		if isHeader || !hasText(row) {
+			continue
+		}
+		if r.isInBody(i) {
+			r.addRow(i)
+		} else { // a title, or a repetition of the header
+			r.skipRow(i)
+		}
+	}
+}
+
+// addRow records a row of the body as a student, as the points possible, or as skipped.
+func (r *Roster) addRow(index int) {
+	labels := r.rowLabels(r.table[index])
 	person := personWith(labels)
 	switch {
 	case person.Name == "Points Possible" && r.pointsPossible == 0:
 		r.pointsPossible = index
-		return true
 	case r.sheet != nil && r.sheet.IsTotalsRow(index, r.namingColumns()):
-		return false
-	case r.worksheet != nil:
+		r.skipRow(index)
+	case r.worksheet != nil: // every row has a participant's number
+		r.addStudent(index, person, labels)
 	case r.isStatistics(labels):
 		r.statisticsRows = append(r.statisticsRows, index)
-		return false
+		r.skipRow(index)
 	case person.Name == "", r.keyPrefix == canvasKey && r.isCanvasOwnRow(person):
-		return false
+		r.skipRow(index)
+	default:
+		r.addStudent(index, person, labels)
 	}
-	id := r.accountID(row)
-	r.byKey[id] = append(r.byKey[id], len(r.Students))
-	r.Students, r.rows, r.rowIndexes = append(r.Students, person), append(r.rows, row), append(r.rowIndexes, index)
-	r.labels = append(r.labels, labels)
-	return true
 }
 
+func (r *Roster) skipRow(index int) {
+	r.Source.Skipped = append(r.Source.Skipped, *newRow(index, r.table[index]))
+}
+
+// addStudent records the row at an index of r.table as a student's.
+func (r *Roster) addStudent(index int, person Person, labels []label) {
+	row := r.table[index]
+	id := r.accountID(row)
+	r.byKey[id] = append(r.byKey[id], len(r.Students))
+	r.Students = append(r.Students, person)
+	r.rows = append(r.rows, row)
+	r.labels = append(r.labels, labels)
+	r.rowIndexes = append(r.rowIndexes, index)
+}
+
+// identityColumns returns the name and ID columns that were recognized without the instructor's help. A column may be
+// listed twice.
 func (r *Roster) identityColumns() []int {
 	return append(r.kinds.columns(identityKinds...), r.idColumns...)
 }
 
-// namingColumns adds the instructor's match columns, which no LMS would import, to the identityColumns.
+// namingColumns returns the identityColumns and the instructor's match columns. The two are kept apart because an LMS
+// would not import a match column.
 func (r *Roster) namingColumns() []int { return append(r.identityColumns(), r.matchColumns...) }

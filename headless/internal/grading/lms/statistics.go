@@ -5,11 +5,10 @@ package lms
 import (
 	"regexp"
 	"slices"
-	"strings"
 )
 
 var (
-	// statistic matches a row's caption, in the form of headings.
+	// statistic matches a row's caption, after normalizeHeading.
 	statistic = regexp.MustCompile(`^(` +
 		`(class|course|section|grand|sub)?(totals?|sum|average|avg|mean|median)(points|scores?|marks|grade)?|` +
 		`(max|min|maximum|minimum|highest|lowest|full|possible)(points|pts|scores?|marks|grade|possible)|` +
@@ -20,14 +19,23 @@ var (
 	statisticOrName = []string{"max", "min"}
 )
 
-// isStatistics reports whether a row has no ID, and a caption such as "Total" where a student's name or ID would be.
+// isStatistics reports whether a row has only captions such as "Total" where a student's name and ID would be.
 func (r *Roster) isStatistics(labels []label) bool {
 	for _, l := range labels {
-		caption := strings.Join(headingWords(l.text), "")
-		// A student called Max would have an ID, if the others do.
-		if !statistic.MatchString(caption) && (len(r.idColumns) == 0 || !slices.Contains(statisticOrName, caption)) {
+		if !r.isCaption(l.text) {
 			return false
 		}
 	}
 	return len(labels) > 0
+}
+
+// isCaption reports whether a cell names a statistic.
+func (r *Roster) isCaption(cell string) bool {
+	caption := normalizeHeading(cell)
+	if statistic.MatchString(caption) {
+		return true
+	}
+	// "Max" and "Min" are names too. They are taken for captions only if the roster has IDs, because a student's row
+	// would then have an ID as well, which is not a caption.
+	return len(r.idColumns) > 0 && slices.Contains(statisticOrName, caption)
 }

@@ -58,7 +58,8 @@ func isLikeTitle(heading, title string) bool {
 	return len(want) > 0 && (isEqual(heading) || isEqual(bare) || isEqual(statedWorth.ReplaceAllString(bare, "")))
 }
 
-// titleParts keeps numbers apart, so that "HW 1 1" differs from "HW11".
+// titleParts splits a title into lowercase characters and whole numbers, without separators or leading zeros. "HW 01"
+// and "hw1" have the same parts, but "HW 1 1" and "HW11" do not.
 func titleParts(title string) []string {
 	parts := titlePart.FindAllString(strings.ToLower(norm.NFKC.String(title)), -1)
 	for i, part := range parts {
