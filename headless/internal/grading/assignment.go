@@ -14,31 +14,39 @@ import (
 	"controllerscope/core/locale"
 )
 
+// selectAssignment sets what is graded: the assignment, its exercises, the class code and the limit on attempts.
 func (r *Results) selectAssignment(uploads []*upload) error {
 	submissions := onePerStudent(uploads)
 	assignment, err := findAssignment(r.options.Course, r.options.Assignment, submissions)
 	if err != nil {
 		return err
 	}
-	r.Assignment, r.Class = assignment.ID, assignment.Class
+	r.Assignment = assignment.ID
 	r.Title = cmp.Or(assignment.Title.In(r.options.Language), assignment.ID, r.text("exercises"))
 	// Unlike the class code, the limit is never taken from the files, because students gain by raising it.
 	r.Attempts = cmp.Or(r.options.Attempts, assignment.Attempts, exercise.DefaultAttempts)
 	if err := r.selectExercises(assignment); err != nil {
 		return err
 	}
+	r.Class, err = r.findClass(assignment, submissions)
+	return err
+}
+
+// findClass returns the class code from the options, or else the assignment's, or else the one that most students used.
+func (r *Results) findClass(assignment *course.Assignment, submissions []*exercise.Submission) (string, error) {
 	switch {
 	case r.options.Class != nil:
-		r.Class = *r.options.Class
-	case r.Class == "" && r.options.Autograder:
-		// A lone submission would pick its own variant, and assuming no code could fail the whole class.
-		return locale.NewMessage("grade.needsClass")
-	case r.Class == "":
-		r.Class, err = majority(submissions, "class", func(s *exercise.Submission) string {
-			return exercise.NormalizeName(s.Class)
-		})
+		return *r.options.Class, nil
+	case assignment.Class != "":
+		return assignment.Class, nil
+	case r.options.Autograder:
+		// An autograder sees one submission. Taking the code from that would let a student choose their own variant,
+		// and assuming that there is no code could fail the whole class.
+		return "", locale.NewMessage("grade.needsClass")
 	}
-	return err
+	return majority(submissions, "class", func(s *exercise.Submission) string {
+		return exercise.NormalizeName(s.Class)
+	})
 }
 
 // selectExercises adds the assignment's exercises, without whatever has been withdrawn.
@@ -58,12 +66,17 @@ func (r *Results) selectExercises(assignment *course.Assignment) error {
 		e := c.Exercise(id)
 		r.exercises = append(r.exercises, e)
 		r.MaxPoints += e.Points()
-		withdrawn.FormerMaxPoints += (&exercise.Exercise{Parts: e.Parts}).Points()
+		withNothingWithdrawn := &exercise.Exercise{Parts: e.Parts}
+		withdrawn.FormerMaxPoints += withNothingWithdrawn.Points()
 		for _, path := range slices.Compact(slices.Sorted(slices.Values(e.Withdrawn))) {
-			withdrawn.Paths, r.Withdrawn = append(withdrawn.Paths, id+"/"+path), withdrawn
+			withdrawn.Paths = append(withdrawn.Paths, id+"/"+path)
 		}
 	}
-	if r.Withdrawn != nil && r.MaxPoints == 0 {
+	if len(withdrawn.Paths) == 0 {
+		return nil
+	}
+	r.Withdrawn = withdrawn
+	if r.MaxPoints == 0 {
 		return locale.NewMessage("grade.allWithdrawn")
 	}
 	return nil
@@ -95,6 +108,7 @@ func onePerStudent(uploads []*upload) []*exercise.Submission {
 	return submissions
 }
 
+// findAssignment returns the assignment with an ID. If id is "", it returns the one that most submissions are for.
 func findAssignment(c *course.Course, id string, submissions []*exercise.Submission) (*course.Assignment, error) {
 	if id == "" {
 		var err error
@@ -121,10 +135,11 @@ func findAssignment(c *course.Course, id string, submissions []*exercise.Submiss
 func practiceAssignment(c *course.Course, submissions []*exercise.Submission) (*course.Assignment, error) {
 	assignment := &course.Assignment{}
 	for _, e := range c.Exercises {
-		if slices.ContainsFunc(submissions, func(s *exercise.Submission) bool {
+		hasPracticed := func(s *exercise.Submission) bool {
 			_, submitted := s.Work[e.ID]
 			return submitted && s.Assignment == ""
-		}) {
+		}
+		if slices.ContainsFunc(submissions, hasPracticed) {
 			assignment.Exercises = append(assignment.Exercises, e.ID)
 		}
 	}
@@ -134,7 +149,8 @@ func practiceAssignment(c *course.Course, submissions []*exercise.Submission) (*
 	return assignment, nil
 }
 
-// majority returns the value that more than half of the submissions have, or "" if there are none.
+// majority returns the value that more than half of the submissions have, or "" if there are no submissions. If no
+// value has a majority, the error tells the instructor to choose one with the given flag.
 func majority(submissions []*exercise.Submission, flag string, get func(*exercise.Submission) string) (string, error) {
 	if len(submissions) == 0 {
 		return "", nil

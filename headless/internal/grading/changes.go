@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
@@ -21,14 +20,17 @@ func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part
 		messages = append(messages, r.text("ungradedInterrupted", "path", e.ID+"/"+part.ID))
 	}
 	for _, attempt := range history.Ungraded {
-		key := "ungradedEngine"
-		if !slices.ContainsFunc(append(r.earlierVersions(e.ID), e), func(version *exercise.Exercise) bool {
+		hasAttemptedPart := func(version *exercise.Exercise) bool {
 			return version.PartWithHash(part.ID, attempt.Hash) >= 0
-		}) {
-			key = "ungradedPart"
-			if load.HasExercise(e.ID) { // a release has no other exercises
-				key = "ungradedBuiltIn"
-			}
+		}
+		var key string
+		switch {
+		case slices.ContainsFunc(append(r.earlierVersions(e.ID), e), hasAttemptedPart):
+			key = "ungradedEngine" // the right version of the part is here, so it is the simulator that differs
+		case load.HasExercise(e.ID):
+			key = "ungradedBuiltIn" // the missing version is in an earlier release
+		default:
+			key = "ungradedPart" // the missing version is in an earlier copy of the instructor's course
 		}
 		release := cmp.Or(attempt.Release, r.text("unknownRelease"))
 		messages = append(messages, r.text(key, "path", e.ID+"/"+part.ID, "release", release))
@@ -36,99 +38,6 @@ func (r *Results) reportUngraded(j job, e *exercise.Exercise, part exercise.Part
 	for _, message := range slices.Compact(messages) {
 		j.student.report(Ungraded, j.Path, message)
 	}
-}
-
-// formerPart is work on a part that the assignment no longer has.
-type formerPart struct {
-	exercise, id string
-	attempts     []exercise.PartWork
-}
-
-func (r *Results) formerParts(submission *exercise.Submission) []formerPart {
-	current := map[string]bool{}
-	for _, e := range r.exercises {
-		for _, part := range e.Parts {
-			current[e.ID+"/"+part.ID] = true
-		}
-	}
-	var parts []formerPart
-	for _, exerciseID := range slices.Sorted(maps.Keys(submission.Work)) {
-		work := submission.Work[exerciseID]
-		for _, id := range slices.Sorted(maps.Keys(work.Parts)) {
-			if !current[exerciseID+"/"+id] && slices.ContainsFunc(work.Parts[id], exercise.PartWork.Started) {
-				parts = append(parts, formerPart{exerciseID, id, work.Parts[id]})
-			}
-		}
-	}
-	return parts
-}
-
-// original returns an exercise that has only the given part, under the IDs that the work was done on.
-// It returns nil if the work was done on a part that differs in more than those.
-func (f formerPart) original(e *exercise.Exercise, part exercise.Part) *exercise.Exercise {
-	original := &exercise.Exercise{ID: f.exercise, Variables: e.Variables, Texts: e.Texts}
-	for _, path := range e.Withdrawn {
-		if item, found := strings.CutPrefix(path, part.ID+"/"); found {
-			original.Withdrawn = append(original.Withdrawn, f.id+"/"+item)
-		}
-	}
-	part.ID = f.id
-	original.Parts = []exercise.Part{part}
-	if !slices.ContainsFunc(f.attempts, func(w exercise.PartWork) bool { return original.IsCurrent(part, w.Hash) }) {
-		return nil
-	}
-	return original
-}
-
-// reportRenames reports whether the student may have earned more at a part under another ID than it has
-// in scores. That is so if the file has work on a former part and does not list the new one. A file that
-// was downloaded after the rename lists both, so the hashes are compared and the old work is replayed.
-func (r *Results) reportRenames(j job, scores []Score) bool {
-	former := r.formerParts(j.submission)
-	if len(former) == 0 {
-		return false
-	}
-	var oldPaths, newPaths []string
-	for i, e := range r.exercises {
-		for k, part := range e.Parts {
-			points := 0
-			if scores[i].parts != nil {
-				points = scores[i].parts[k].Points
-			}
-			mayEarnMore := func(f formerPart) bool {
-				original := f.original(e, part)
-				if original == nil {
-					return false
-				}
-				old, err := r.scoreExercise(original, j.submission)
-				return points < old.MaxPoints &&
-					(err != nil || old.Points > points || old.parts[0].History.IsIncomplete())
-			}
-			_, listed := j.submission.Work[e.ID].Parts[part.ID]
-			if !slices.Contains(e.Withdrawn, part.ID) && (!listed || slices.ContainsFunc(former, mayEarnMore)) {
-				newPaths = append(newPaths, e.ID+"/"+part.ID)
-			}
-		}
-	}
-	if len(newPaths) == 0 {
-		return false
-	}
-	for _, f := range former {
-		oldPaths = append(oldPaths, f.exercise+"/"+f.id)
-	}
-	slices.Sort(newPaths)
-	message := r.text("ungradedRename", "old", shortList(oldPaths), "new", shortList(newPaths))
-	j.student.report(Ungraded, j.Path, message)
-	return true
-}
-
-// shortList joins the first few paths, so that the rest of a message survives oneLine.
-func shortList(paths []string) string {
-	const maxPaths = 2
-	if len(paths) > maxPaths {
-		return strings.Join(paths[:maxPaths], ", ") + ", …"
-	}
-	return strings.Join(paths, ", ")
 }
 
 // reportChanges reports the parts of an exercise that were added or removed since the
@@ -145,21 +54,22 @@ func (r *Results) reportChanges(j job, e *exercise.Exercise, score Score) {
 		return
 	}
 	for _, id := range slices.Sorted(maps.Keys(work.Parts)) {
-		if !slices.ContainsFunc(e.Parts, func(p exercise.Part) bool { return p.ID == id }) &&
-			slices.ContainsFunc(work.Parts[id], exercise.PartWork.Started) {
+		stillExists := slices.ContainsFunc(e.Parts, func(p exercise.Part) bool { return p.ID == id })
+		if !stillExists && slices.ContainsFunc(work.Parts[id], exercise.PartWork.Started) {
 			report(Changed, "removed", e.ID+"/"+id)
 		}
 	}
 	for i, part := range e.Parts {
+		if slices.Contains(e.Withdrawn, part.ID) {
+			continue
+		}
 		var best exercise.PartFeedback
 		if score.parts != nil {
 			best = score.parts[i]
 		}
 		path := e.ID + "/" + part.ID
-		switch _, listed := work.Parts[part.ID]; {
-		case slices.Contains(e.Withdrawn, part.ID):
-			continue
-		case !listed && best.Points == 0: // the code of a later stage can earn its points
+		// A new stage of a programming task can get its points from the code for a later one. Nothing is lost then.
+		if _, isListed := work.Parts[part.ID]; !isListed && best.Points == 0 {
 			report(Changed, "added", path)
 		}
 		if best.History.Used > r.Attempts {

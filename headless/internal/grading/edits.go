@@ -2,8 +2,8 @@ package grading
 
 // This file keeps a run from replacing a gradebook in which the instructor has typed something, such as a penalty.
 //
-// The report ends with a checksum of each gradebook that has nothing of the instructor's but what is in the roster.
-// Any other gradebook may be replaced only by one that has all of its cells.
+// Each run puts a checksum of its gradebooks at the end of the report. A gradebook that still has that checksum is
+// unedited, and the next run may replace it. Any other may be replaced only by one that has all of its cells.
 
 import (
 	"bytes"
@@ -15,6 +15,7 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
+// checksumTag returns the line of the report that has a gradebook's checksum.
 func checksumTag(name string, data []byte) []byte {
 	return fmt.Appendf(nil, "<!-- %s sha256:%x -->\n", name, sha256.Sum256(data))
 }
@@ -22,6 +23,7 @@ func checksumTag(name string, data []byte) []byte {
 // scaleTag starts the line of the report that has a column's maximum, which the gradebook itself does not show.
 func scaleTag(heading string) []byte { return fmt.Appendf(nil, "<!-- column %x out of ", heading) }
 
+// scaleLine returns the line that EarlierMaximum reads, or nil if there is no roster.
 func (r *Results) scaleLine() []byte {
 	if r.Column == nil {
 		return nil
@@ -29,7 +31,8 @@ func (r *Results) scaleLine() []byte {
 	return fmt.Appendf(scaleTag(r.Column.Heading), "%v -->\n", r.Column.Maximum)
 }
 
-// EarlierMaximum returns the maximum with which the run that wrote dir filled a column, or 0 if it filled another.
+// EarlierMaximum returns the maximum score that the run which wrote dir used for the column with a heading. It returns
+// 0 if that run filled in another column.
 func EarlierMaximum(dir, heading string) (maximum float64) {
 	report, _ := os.ReadFile(filepath.Join(dir, reportFile))
 	_, rest, _ := bytes.Cut(report, scaleTag(heading))
@@ -37,7 +40,8 @@ func EarlierMaximum(dir, heading string) (maximum float64) {
 	return maximum
 }
 
-// readIfEdited returns a gradebook that an earlier run wrote to dir, or nil if it is missing or has its checksum.
+// readIfEdited returns a gradebook that an earlier run wrote to dir, if it may have been edited since. It returns nil
+// if there is no such gradebook, or if the report has its checksum.
 func readIfEdited(dir, name string) []byte {
 	data, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil || !wasWritten(dir, name) {

@@ -15,6 +15,7 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// feedback returns the text file that a student gets back.
 func (r *Results) feedback(s *Student) []byte {
 	text := fmt.Appendf(nil, "%s\n%s\n", r.Title, s.Label())
 	if s.Status == Graded {
@@ -39,6 +40,7 @@ func (r *Results) feedback(s *Student) []byte {
 // published yet, and a suspected edit, which is for the instructor to judge.
 var forInstructorOnly = []Status{Ambiguous, NotOnRoster, OtherScore, Edited}
 
+// messagesForStudent returns the problems that a student may see, without the advice for the instructor.
 func messagesForStudent(problems []Problem) []string {
 	var messages []string
 	for _, problem := range problems {
@@ -53,32 +55,42 @@ func (r *Results) exerciseTitle(index int) string {
 	return r.exercises[index].Text(r.options.Language).Title
 }
 
+// explain returns the feedback on one exercise.
 func (r *Results) explain(score Score) string {
 	var parts []string
 	for _, part := range score.parts {
-		lines := []string{part.Title}
-		if scores := part.History.Scores; len(scores) > 1 {
-			list := strings.ReplaceAll(strings.Trim(fmt.Sprint(scores), "[]"), " ", ", ")
-			lines = append(lines, "  "+r.text("attemptScores", "scores", list))
-		}
-		if part.IsEarlier {
-			lines = append(lines, "  "+r.text("earlierVersion", "points", part.Points, "max", part.MaxPoints))
-		}
-		for _, item := range part.Items {
-			lines = append(lines, r.explainItem(item))
-		}
-		for _, line := range part.Verdict {
-			lines = append(lines, "        "+terminal.Escape(line))
-		}
-		if part.Code != "" {
-			lines = append(lines, "")
-			for line := range strings.Lines(strings.TrimSpace(fmt.Sprintf("%.*s", program.MaxBytes, part.Code))) {
-				lines = append(lines, "  | "+terminal.Escape(strings.TrimRight(line, "\r\n")))
-			}
-		}
-		parts = append(parts, strings.Join(lines, "\n"))
+		parts = append(parts, r.explainPart(part))
 	}
 	return cmp.Or(strings.Join(parts, "\n\n"), r.text("notStarted"))
+}
+
+// explainPart returns the feedback on the best attempt at a part, followed by the student's code if there is any.
+func (r *Results) explainPart(part exercise.PartFeedback) string {
+	lines := []string{part.Title}
+	if scores := part.History.Scores; len(scores) > 1 {
+		var list []string
+		for _, score := range scores {
+			list = append(list, fmt.Sprint(score))
+		}
+		lines = append(lines, "  "+r.text("attemptScores", "scores", strings.Join(list, ", ")))
+	}
+	if part.IsEarlier {
+		lines = append(lines, "  "+r.text("earlierVersion", "points", part.Points, "max", part.MaxPoints))
+	}
+	for _, item := range part.Items {
+		lines = append(lines, r.explainItem(item))
+	}
+	for _, line := range part.Verdict {
+		lines = append(lines, "        "+terminal.Escape(line))
+	}
+	if part.Code != "" {
+		lines = append(lines, "")
+		code := fmt.Sprintf("%.*s", program.MaxBytes, part.Code) // truncated, because it is untrusted
+		for line := range strings.Lines(strings.TrimSpace(code)) {
+			lines = append(lines, "  | "+terminal.Escape(strings.TrimRight(line, "\r\n")))
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 func (r *Results) explainItem(item exercise.Feedback) string {
@@ -142,12 +154,14 @@ func (r *Results) Gradescope() []byte {
 // rejects. Students can resubmit, so the answers stay hidden until grades are published.
 func (r *Results) gradescope(s *Student, problems []Problem) []byte {
 	results := gradescopeResults{OutputFormat: "text"}
-	lines := []string{r.text("notScored")}
+	headline := r.text("notScored")
 	if s.Status == Graded {
-		results.Score, lines[0] = s.Points, r.text("received")
+		results.Score = s.Points
+		headline = r.text("received")
 	} else if s.Status != Ungraded {
 		results.Score = new(0)
 	}
+	lines := []string{headline}
 	if note := r.WithdrawalNote(); note != "" {
 		lines = append(lines, note)
 	}

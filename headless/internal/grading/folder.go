@@ -52,16 +52,19 @@ func wasWritten(dir, name string) bool {
 	defer report.Close()
 	// This runs for every student's files, so it reads no further than it must.
 	head, _ := io.ReadAll(io.LimitReader(report, 4<<10))
-	if name != workbookFile {
-		return bytes.Contains(head, []byte(generatorTag))
+	if !bytes.Contains(head, []byte(generatorTag)) {
+		return false
+	}
+	if name != workbookFile { // every run writes the others
+		return true
 	}
 	rest, _ := io.ReadAll(report)
-	return bytes.Contains(head, []byte(generatorTag)) && bytes.Contains(append(head, rest...), []byte(workbookTag))
+	return bytes.Contains(append(head, rest...), []byte(workbookTag))
 }
 
 // IsOutput reports whether a file was written by an earlier run, whichever folder that wrote to. A numbered
-// folder in previousFolder is recognized like any other, by its report. No folder is output as a whole, and no
-// name is proof enough, because an instructor may put submissions anywhere.
+// folder in previousFolder is recognized like any other, by its report. An instructor may put submissions anywhere,
+// even in an output folder, so a file's name, its place and its contents must all fit.
 func IsOutput(path string) bool {
 	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
 		return false
@@ -127,7 +130,8 @@ func findSubmission(reader lms.Reader, path string) string {
 // it checks the names that every run writes.
 func CheckOutput(dir string, o Output) error {
 	for _, name := range outputNames {
-		if name == workbookFile && o[name] == nil || wasWritten(dir, name) {
+		willBeWritten := name != workbookFile || o[name] != nil
+		if !willBeWritten || wasWritten(dir, name) {
 			continue
 		}
 		path := filepath.Join(dir, name)
@@ -142,15 +146,11 @@ func CheckOutput(dir string, o Output) error {
 // new folder, whose path it returns. If it fails or ctx is canceled, dir keeps the output that it had.
 // The caller must have called CheckOutput and FindLostEdit with o. roster is the path of the roster, or "".
 func (o Output) Write(ctx context.Context, dir, roster string) (previous string, err error) {
-	o = maps.Clone(o)
-	o[reportFile] = slices.Concat(o[reportFile], o.checksums(dir, roster))
-	if o[workbookFile] != nil {
-		// This also makes the report differ from that of a run without a workbook, so no stale one stays.
-		o[reportFile] = slices.Concat(o[reportFile], []byte(workbookTag))
-	}
+	o = o.withTags(dir, roster)
 	if o.isIn(dir) {
 		return "", nil
 	}
+	// Write everything to a temporary folder first, so that a failure leaves the earlier output alone.
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", err
 	}
@@ -159,21 +159,54 @@ func (o Output) Write(ctx context.Context, dir, roster string) (previous string,
 		return "", err
 	}
 	defer os.RemoveAll(staging)
+	if err := o.writeFiles(ctx, staging); err != nil {
+		return "", err
+	}
+	return replaceOutput(dir, staging)
+}
+
+// withTags returns a copy of o whose report ends with the tags that a later run in dir will look for.
+func (o Output) withTags(dir, roster string) Output {
+	tags := o.checksums(dir, roster)
+	if o[workbookFile] != nil {
+		// This also makes the report differ from that of a run without a workbook, so no stale one stays.
+		tags = append(tags, workbookTag...)
+	}
+	tagged := maps.Clone(o)
+	tagged[reportFile] = slices.Concat(o[reportFile], tags)
+	return tagged
+}
+
+// writeFiles writes the files to an empty folder.
+func (o Output) writeFiles(ctx context.Context, dir string) error {
 	for name, data := range o {
-		file := filepath.Join(staging, name)
-		err := cmp.Or(ctx.Err(), os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, data, 0o600))
-		if err != nil {
-			return "", err
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		file := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+			return err
+		}
+		if err := os.WriteFile(file, data, 0o600); err != nil {
+			return err
 		}
 	}
-	if len(movesBetween(dir, "")) > 0 {
+	return nil
+}
+
+// replaceOutput moves the output in staging to dir. It first moves any output that is there to a new folder under
+// previousFolder, whose path it returns.
+func replaceOutput(dir, staging string) (previous string, err error) {
+	hasEarlierOutput := len(movesBetween(dir, "")) > 0
+	if hasEarlierOutput {
 		if previous, err = makeNumberedFolder(filepath.Join(dir, previousFolder)); err != nil {
 			return "", fmt.Errorf("keep the earlier output: %v", err) // with its path, which -o does not show
 		}
 	}
 	moves := movesBetween(dir, previous)
-	slices.Reverse(moves)
-	if err := moveAllOrNone(append(moves, movesBetween(staging, dir)...)); err != nil {
+	slices.Reverse(moves) // the report goes out last; see outputNames
+	moves = append(moves, movesBetween(staging, dir)...)
+	if err := moveAllOrNone(moves); err != nil {
 		_ = os.Remove(previous) // these remove only empty folders
 		_ = os.Remove(filepath.Join(dir, previousFolder))
 		return "", err

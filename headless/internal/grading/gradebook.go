@@ -22,23 +22,27 @@ func (r *Results) selectColumn() error {
 	return nil
 }
 
+// findColumn finds the column for the scores, and decides what a full score is in it.
 func (r *Results) findColumn() error {
 	column, err := r.options.Roster.Column(r.options.Column, r.Title)
 	if err != nil {
 		return err
 	}
-	switch outOf := r.options.OutOf; {
+	outOf := r.options.OutOf
+	switch {
 	case column.New:
 		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
-	case column.Maximum == 0 && outOf == 0 && column.StatedMaximum() == 0:
-		return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
-	case column.Maximum == 0:
+	case column.Maximum == 0: // the roster does not fix the scale
 		column.Maximum = cmp.Or(outOf, column.StatedMaximum())
+		if column.Maximum == 0 {
+			return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
+		}
 	case outOf != 0 && outOf != column.Maximum:
 		return locale.NewMessage("grade.otherMaximum", "column", locale.Quoted(column.Name()),
 			"maximum", column.Maximum, "given", outOf)
 	}
-	r.Column, r.Roster = &column, &r.options.Roster.Source
+	r.Column = &column
+	r.Roster = &r.options.Roster.Source
 	return nil
 }
 
@@ -59,36 +63,42 @@ func (r *Results) compareWithRoster() {
 			continue
 		}
 		enrolled := roster != nil && i < len(roster.Students)
-		if file := s.lateFile(); file != "" || enrolled && roster.IsLate(i) {
-			s.report(Late, file, r.text("late"))
+		lateFile := s.lateFile()
+		isLateInRoster := enrolled && roster.IsLate(i)
+		if lateFile != "" || isLateInRoster {
+			s.report(Late, lateFile, r.text("late"))
 		}
 		if enrolled && roster.IsDraft(i) {
 			s.report(Draft, "", r.text("draft"))
 		}
-		s.isInGradebook = enrolled && !isHidden && r.mayReplaceCell(i)
-		s.Status = Graded
+		if enrolled && !isHidden {
+			r.claimCell(i)
+		}
+		s.Status = Graded // reporting a problem has changed it, but none of these takes the score away
 	}
 }
 
-// mayReplaceCell reports whether a student's score may replace their cell in the roster. If the cell records
-// a decision of the instructor's, it reports a problem instead.
-func (r *Results) mayReplaceCell(index int) bool {
+// claimCell marks a student's score to go in their cell of the gradebook. If the cell records a decision of the
+// instructor's, such as a penalty, it reports a problem instead.
+func (r *Results) claimCell(index int) {
 	s := r.Students[index]
 	score := r.Column.Format(*s.Points, s.MaxPoints)
-	switch cell, conflict := r.options.Roster.Conflict(*r.Column, index, *s.Points, s.MaxPoints); {
-	case conflict == lms.Mark:
+	cell, conflict := r.options.Roster.Conflict(*r.Column, index, *s.Points, s.MaxPoints)
+	switch conflict {
+	case lms.NoConflict:
+		s.isInGradebook = true
+	case lms.Mark:
 		s.report(Excused, "", r.text("excused", "mark", cell))
-	case conflict == lms.Formula:
+	case lms.Formula:
 		s.report(OtherScore, "", r.text("formula", "score", score))
-	case conflict == lms.OtherScore && !r.options.Overwrite:
-		s.report(OtherScore, "", r.text("otherScore", "kept", cell, "score", score))
-	case conflict == lms.OtherScore:
-		r.note("overwritten", "student", s.Label(), "old", oneLine(cell), "score", score)
-		return true
-	default:
-		return true
+	case lms.OtherScore:
+		if r.options.Overwrite {
+			s.isInGradebook = true
+			r.note("overwritten", "student", s.Label(), "old", oneLine(cell), "score", score)
+		} else {
+			s.report(OtherScore, "", r.text("otherScore", "kept", cell, "score", score))
+		}
 	}
-	return false
 }
 
 // countScores returns how many of the roster's students have a score in the gradebook, and how many of those scores
@@ -106,6 +116,7 @@ func (r *Results) countScores() (all, kept int) {
 	return all, kept
 }
 
+// lateFile returns the path of the student's first submission that Canvas has marked as late, or "".
 func (s *Student) lateFile() string {
 	for _, u := range s.uploads {
 		if u.submission != nil && u.Owner != nil && u.Owner.Upload.Late {
@@ -149,15 +160,16 @@ func (r *Results) ColumnSummary() string {
 	if r.Column == nil {
 		return ""
 	}
-	place, scale := "existingColumn", "scaled"
-	if r.Column.New {
-		place = "newColumn"
-	}
+	scaleKey := "scaled"
 	if r.Column.Maximum == float64(r.MaxPoints) {
-		scale = "unscaled"
+		scaleKey = "unscaled"
 	}
-	scale = r.text(scale, "max", r.MaxPoints, "outOf", fmt.Sprint(r.Column.Maximum))
-	return r.text(place, "column", oneLine(r.Column.Name()), "scale", scale)
+	scale := r.text(scaleKey, "max", r.MaxPoints, "outOf", fmt.Sprint(r.Column.Maximum))
+	key := "existingColumn"
+	if r.Column.New {
+		key = "newColumn"
+	}
+	return r.text(key, "column", oneLine(r.Column.Name()), "scale", scale)
 }
 
 // gradebook returns the roster with the totals filled in. Without a roster, it is the score table.
@@ -180,7 +192,8 @@ func (r *Results) gradebookScores() lms.Scores {
 	scores := lms.Scores{Title: r.Title, MaxPoints: r.MaxPoints, Points: map[int]int{}, Comments: map[int]string{}}
 	for i, s := range r.Students {
 		if s.isInGradebook {
-			scores.Points[i], scores.Comments[i] = *s.Points, r.comment(s)
+			scores.Points[i] = *s.Points
+			scores.Comments[i] = r.comment(s)
 		}
 	}
 	return scores

@@ -65,22 +65,23 @@ func (r *Results) mostMissed() []*questionSummary {
 	return questions[:min(len(questions), maxMissedQuestions)]
 }
 
+// summarizeQuestions returns a summary of each goal, question and move in the exercise at an index of r.exercises.
 func (r *Results) summarizeQuestions(index int) []*questionSummary {
+	id := r.exercises[index].ID
 	var questions []*questionSummary
 	byKey := map[string]*questionSummary{}
 	for _, s := range r.graded() {
 		for _, part := range s.Exercises[index].firstAttempts {
 			for position, response := range part.Responses {
-				key := part.ID + " " + response.ID
-				if kind, _, isMove := strings.Cut(response.ID, " "); isMove { // "leader orders-0" varies by case
-					key = fmt.Sprintf("%s %s %d", part.ID, kind, position)
-				}
+				key := questionKey(part.ID, response.ID, position)
 				q := byKey[key]
 				if q == nil {
-					q = &questionSummary{Exercise: r.exerciseTitle(index), Part: part.Title, Prompt: response.Prompt}
-					id := r.exercises[index].ID
-					q.Path, q.Task, q.File = id+"/"+part.ID+"/"+response.ID, part.Task, id+"/exercise.yaml"
-					byKey[key], questions = q, append(questions, q)
+					q = &questionSummary{
+						Exercise: r.exerciseTitle(index), Part: part.Title, Prompt: response.Prompt,
+						Path: id + "/" + part.ID + "/" + response.ID, Task: part.Task, File: id + "/exercise.yaml",
+					}
+					byKey[key] = q
+					questions = append(questions, q)
 				}
 				q.add(response)
 			}
@@ -89,9 +90,18 @@ func (r *Results) summarizeQuestions(index int) []*questionSummary {
 	for _, q := range questions {
 		q.groupMisconceptions()
 		q.groupAnswers()
-		q.Review = r.review(r.exercises[index].ID, q)
+		q.Review = r.review(id, q)
 	}
 	return questions
+}
+
+// questionKey identifies the same question in different students' variants. The ID of a move, such as
+// "leader orders-0", names a partition or a broker that varies, so a move goes by its kind and its position instead.
+func questionKey(partID, responseID string, position int) string {
+	if kind, _, isMove := strings.Cut(responseID, " "); isMove {
+		return fmt.Sprintf("%s %s %d", partID, kind, position)
+	}
+	return partID + " " + responseID
 }
 
 func (q *questionSummary) add(response exercise.Response) {
@@ -125,9 +135,10 @@ func (q *questionSummary) groupMisconceptions() {
 	// The controller's broker has another role too, so it is often involved by chance. It gets a row
 	// if that explains more answers than any of those roles.
 	for action, roles := range controllerRoles {
-		if !slices.ContainsFunc(roles, func(role string) bool {
+		explainsAsMany := func(role string) bool {
 			return counts[misconception{Action: action, Role: role}] >= len(roles)
-		}) {
+		}
+		if !slices.ContainsFunc(roles, explainsAsMany) {
 			counts[misconception{Action: action, Role: exercise.ControllerRole}] = len(roles)
 		}
 	}
@@ -139,15 +150,17 @@ func (q *questionSummary) groupMisconceptions() {
 	})
 }
 
-// groupAnswers counts the students who gave the same wrong answer. It leaves out the answers that have
-// misconceptions, unless variables say more about them.
+// groupAnswers counts the students who gave the same wrong answer, and keeps the most common answers.
 func (q *questionSummary) groupAnswers() {
 	useVariables := q.followsVariables()
 	for _, response := range q.responses {
+		// An answer with a misconception is counted under that. It is listed here too only if the misconception is
+		// vague, and the answer in terms of variables says more.
 		isVague := slices.ContainsFunc(response.Misconceptions, func(m exercise.Misconception) bool {
 			return m.IsVague
 		})
-		if response.Misconceptions != nil && !(isVague && useVariables) {
+		variablesSayMore := isVague && useVariables
+		if response.Misconceptions != nil && !variablesSayMore {
 			continue
 		}
 		answer := response.Literal
@@ -155,30 +168,36 @@ func (q *questionSummary) groupAnswers() {
 			answer = response.Symbolic
 		}
 		if response.Violation != "" {
-			answer.Got, q.HasViolations = response.Violation, true
+			answer.Got = response.Violation
+			q.HasViolations = true
 		}
-		if response.Skipped || response.Met || answer.Got == "" {
-			continue
-		}
-		answer.Got = oneLine(answer.Got)
-		i := slices.IndexFunc(q.WrongAnswers, func(other wrongAnswer) bool { return other.Got == answer.Got })
-		if i < 0 {
-			q.WrongAnswers = append(q.WrongAnswers, wrongAnswer{answer, 1})
-			continue
-		}
-		q.WrongAnswers[i].Count++
-		if q.WrongAnswers[i].Want != answer.Want {
-			q.WrongAnswers[i].Want = ""
+		if !response.Skipped && !response.Met && answer.Got != "" {
+			q.addWrongAnswer(answer)
 		}
 	}
+
 	slices.SortStableFunc(q.WrongAnswers, func(a, b wrongAnswer) int { return b.Count - a.Count })
 	shown := min(len(q.WrongAnswers), maxWrongAnswers)
 	for _, rare := range q.WrongAnswers[shown:] {
 		q.OtherAnswers += rare.Count
 	}
 	q.WrongAnswers = q.WrongAnswers[:shown]
-	if !useVariables || shown == 0 {
+	if !useVariables || shown == 0 { // there are no variables to explain
 		q.Task, q.File = "", ""
+	}
+}
+
+// addWrongAnswer counts one student's answer in q.WrongAnswers.
+func (q *questionSummary) addWrongAnswer(answer exercise.Answer) {
+	answer.Got = oneLine(answer.Got)
+	i := slices.IndexFunc(q.WrongAnswers, func(other wrongAnswer) bool { return other.Got == answer.Got })
+	if i < 0 {
+		q.WrongAnswers = append(q.WrongAnswers, wrongAnswer{Answer: answer, Count: 1})
+		return
+	}
+	q.WrongAnswers[i].Count++
+	if q.WrongAnswers[i].Want != answer.Want {
+		q.WrongAnswers[i].Want = ""
 	}
 }
 
@@ -188,7 +207,8 @@ func (q *questionSummary) groupAnswers() {
 func (q *questionSummary) followsVariables() bool {
 	literal, symbolic := map[string]bool{}, map[string]bool{}
 	for _, response := range q.responses {
-		literal[response.Literal.Want], symbolic[response.Symbolic.Want] = true, true
+		literal[response.Literal.Want] = true
+		symbolic[response.Symbolic.Want] = true
 	}
 	return len(literal) > 1 && len(symbolic) == 1
 }
@@ -200,12 +220,14 @@ func (r *Results) skippedParts() []partSummary {
 		for j, part := range e.Parts {
 			summary := partSummary{Exercise: r.exerciseTitle(i)}
 			for _, s := range r.graded() {
-				if score := s.Exercises[i]; score.firstAttempts != nil {
-					summary.Part = score.firstAttempts[j].Title
-					summary.Asked++
-					if score.parts == nil || len(score.parts[j].History.Scores) == 0 {
-						summary.Skipped++
-					}
+				score := s.Exercises[i]
+				if score.firstAttempts == nil {
+					continue // the exercise was not in this student's assignment
+				}
+				summary.Part = score.firstAttempts[j].Title
+				summary.Asked++
+				if score.parts == nil || len(score.parts[j].History.Scores) == 0 {
+					summary.Skipped++
 				}
 			}
 			if summary.Skipped > 0 && !slices.Contains(e.Withdrawn, part.ID) {

@@ -27,37 +27,54 @@ type Output map[string][]byte
 
 // Output formats all output files.
 func (r *Results) Output() (Output, error) {
-	output := Output{}
-	var errs [6]error
-	output[reportFile], errs[0] = r.htmlReport()
-	output[reportFile] = append(output[reportFile], r.scaleLine()...)
-	output[gradebookFile], errs[1] = r.gradebook()
-	output[scoresFile], errs[2] = r.scoreTable()
-	output[problemsFile], errs[3] = r.problemTable()
-	if output[workbookFile], errs[5] = r.workbook(); output[workbookFile] == nil {
-		delete(output, workbookFile)
+	report, reportErr := r.htmlReport()
+	gradebook, gradebookErr := r.gradebook()
+	scores, scoresErr := r.scoreTable()
+	problems, problemsErr := r.problemTable()
+	output := Output{
+		reportFile:    append(report, r.scaleLine()...),
+		gradebookFile: gradebook,
+		scoresFile:    scores,
+		problemsFile:  problems,
 	}
-	names, byAccount := fileNames{}, map[string][]byte{}
+	workbook, workbookErr := r.workbook()
+	if workbook != nil {
+		output[workbookFile] = workbook
+	}
+	feedbackErr := r.addFeedback(output)
+	return output, locale.Join(reportErr, gradebookErr, scoresErr, problemsErr, feedbackErr, workbookErr)
+}
+
+// addFeedback adds the feedback for every student who has a file: as text, for Gradescope, and in an archive for
+// Moodle if any student has an account there.
+func (r *Results) addFeedback(output Output) error {
 	roster := r.options.Roster
+	names := fileNames{}
+	byAccount := map[string][]byte{} // by lms.Account.Key
 	for i, s := range r.Students {
-		if len(s.uploads) > 0 {
-			name, feedback := names.next(s.Label()), r.feedback(s)
-			output[feedbackFolder+"/"+name+".txt"] = feedback
-			output[gradescopeFolder+"/"+name+"/results.json"] = r.gradescope(s, s.problems)
-			if roster != nil && i < len(roster.Students) {
-				byAccount[roster.AccountKey(i)] = feedback
-			}
-			for _, u := range s.uploads {
-				if u.Owner != nil {
-					byAccount[u.Owner.Key] = feedback
-				}
+		if len(s.uploads) == 0 {
+			continue
+		}
+		name := names.next(s.Label())
+		feedback := r.feedback(s)
+		output[feedbackFolder+"/"+name+".txt"] = feedback
+		output[gradescopeFolder+"/"+name+"/results.json"] = r.gradescope(s, s.problems)
+
+		// The student's account may be known from the roster, or from the files that they uploaded.
+		if roster != nil && i < len(roster.Students) {
+			byAccount[roster.AccountKey(i)] = feedback
+		}
+		for _, u := range s.uploads {
+			if u.Owner != nil {
+				byAccount[u.Owner.Key] = feedback
 			}
 		}
 	}
-	if output[moodleFile], errs[4] = lms.MoodleFeedback(byAccount); output[moodleFile] == nil {
-		delete(output, moodleFile)
+	archive, err := lms.MoodleFeedback(byAccount)
+	if archive != nil {
+		output[moodleFile] = archive
 	}
-	return output, locale.Join(errs[:]...)
+	return err
 }
 
 // Gradebooks returns the names of the files that have the roster with its scores.

@@ -47,7 +47,9 @@ func (r *Results) htmlReport() ([]byte, error) {
 	}
 	if len(graded) > 0 {
 		page.Mean, page.Median = meanAndMedian(graded)
-		page.Histogram, page.Exercises, page.MostMissed = histogram(graded), r.summarizeExercises(), r.mostMissed()
+		page.Histogram = histogram(graded)
+		page.Exercises = r.summarizeExercises()
+		page.MostMissed = r.mostMissed()
 		page.SkippedParts = r.skippedParts()
 	}
 	functions := template.FuncMap{"text": r.text, "percent": percent, "code": formatCode}
@@ -62,12 +64,13 @@ func (r *Results) graded() []*Student {
 
 func meanAndMedian(graded []*Student) (mean, median float64) {
 	var points []int
-	sum, n := 0, len(graded)
+	sum := 0
 	for _, s := range graded {
 		points = append(points, *s.Points)
 		sum += *s.Points
 	}
 	slices.Sort(points)
+	n := len(points)
 	return float64(sum) / float64(n), float64(points[(n-1)/2]+points[n/2]) / 2
 }
 
@@ -78,7 +81,7 @@ func histogram(graded []*Student) []bucket {
 	}
 	var buckets []bucket
 	for i, count := range counts {
-		buckets = append(buckets, bucket{10 * i, count, percent(count, slices.Max(counts[:]))})
+		buckets = append(buckets, bucket{From: 10 * i, Count: count, Height: percent(count, slices.Max(counts[:]))})
 	}
 	return buckets
 }

@@ -26,10 +26,20 @@ var ruleSteps = map[string]string{
 // misconceptionSteps has the steps that refute a misconception better than the move's general rule, by action.
 var misconceptionSteps = map[string]string{"emptied": "08-states#election-fails", "replaced": "08-states#shrink"}
 
-// review returns the first of these that the course has: a step that the feedback links to, the step for the most
-// common misconception, the step that teaches the move's rule, and the exercise's own lesson. It returns nil if
-// there is none.
+// review returns a link to the first of the reviewTargets that the course has, or nil if it has none.
 func (r *Results) review(exerciseID string, q *questionSummary) *link {
+	for _, target := range reviewTargets(exerciseID, q) {
+		if found := r.linkToLesson(target); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+// reviewTargets returns the places that may explain a question, the most specific first: the steps that its feedback
+// links to, the step for the most common misconception, the step that teaches the move's rule, and the exercise's own
+// lesson. Each is LESSON or LESSON#STEP.
+func reviewTargets(exerciseID string, q *questionSummary) []string {
 	var targets []string
 	response := q.responses[0]
 	for _, match := range lessonLink.FindAllStringSubmatch(response.Explanation, -1) {
@@ -43,20 +53,28 @@ func (r *Results) review(exerciseID string, q *questionSummary) *link {
 			targets = append(targets, target)
 		}
 	}
+	return append(targets, exerciseID)
+}
+
+// linkToLesson returns a link to LESSON or LESSON#STEP on the site, or nil if the course lacks that lesson.
+func (r *Results) linkToLesson(target string) *link {
 	c := r.options.Course
-	language, root := c.Languages[0], r.options.SiteURL
+	lessonID, stepID, _ := strings.Cut(target, "#")
+	lesson := c.Lesson(lessonID)
+	if lesson == nil {
+		return nil
+	}
+	// The course's first language is at the root of the site, and each of the others has a folder.
+	language := c.Languages[0]
+	root := r.options.SiteURL
 	if slices.Index(c.Languages, r.options.Language) > 0 {
-		language, root = r.options.Language, root+r.options.Language+"/"
+		language = r.options.Language
+		root += language + "/"
 	}
-	for _, target := range append(targets, exerciseID) {
-		id, stepID, _ := strings.Cut(target, "#")
-		if l := c.Lesson(id); l != nil {
-			text, url := cmp.Or(l.Texts[language], l.Texts[l.Languages()[0]]), root+"lessons/"+id+"/"
-			if step := text.Steps[stepID]; step != nil {
-				return &link{text.Title + " · " + step.Title, url + "#s=" + stepID}
-			}
-			return &link{text.Title, url}
-		}
+	text := cmp.Or(lesson.Texts[language], lesson.Texts[lesson.Languages()[0]])
+	url := root + "lessons/" + lessonID + "/"
+	if step := text.Steps[stepID]; step != nil {
+		return &link{Text: text.Title + " · " + step.Title, URL: url + "#s=" + stepID}
 	}
-	return nil
+	return &link{Text: text.Title, URL: url}
 }

@@ -13,12 +13,14 @@ import (
 
 // scoreAll runs the jobs. Each changes only its own student, so their order does not matter.
 func (r *Results) scoreAll(jobs []job) {
-	queue, finished := make(chan job, len(jobs)), make(chan struct{})
+	queue := make(chan job, len(jobs))
 	for _, j := range jobs {
 		queue <- j
 	}
 	close(queue)
-	for range min(max(r.options.Jobs, 1), len(jobs)) {
+	finished := make(chan struct{})
+	workers := min(max(r.options.Jobs, 1), len(jobs))
+	for range workers {
 		go func() {
 			for j := range queue {
 				r.score(j)
@@ -34,7 +36,8 @@ func (r *Results) scoreAll(jobs []job) {
 	}
 }
 
-// score grades all exercises or none, because a partial total would pass for a low score.
+// score replays a submission, and gives j.student its problems and its score. It scores all exercises or none, because
+// a partial total would look like a low score.
 func (r *Results) score(j job) {
 	var scores []Score
 	for _, e := range r.exercises {
@@ -45,44 +48,58 @@ func (r *Results) score(j job) {
 		}
 		scores = append(scores, score)
 	}
-	if r.reportRenames(j, scores) {
+	if oldPaths, newPaths := r.findRenames(j.submission, scores); len(newPaths) > 0 {
+		message := r.text("ungradedRename", "old", shortList(oldPaths), "new", shortList(newPaths))
+		j.student.report(Ungraded, j.Path, message)
 		return
 	}
-	total, isComplete := 0, true
-	for index, score := range scores {
-		e := r.exercises[index]
-		for i, part := range score.parts {
-			if part.History.Edited {
-				j.student.report(Edited, j.Path, r.text("edited", "path", e.ID+"/"+part.ID))
-			}
-			if part.History.IsIncomplete() {
-				r.reportUngraded(j, e, e.Parts[i], part.History)
-				isComplete = false
-			} else if part.Problem != "" {
-				key := "stopped"
-				if e.Parts[i].Kind == exercise.Program {
-					key = "codeError"
-				}
-				message := r.text(key, "exercise", e.ID, "part", part.Title, "reason", part.Problem)
-				j.student.report(Stopped, j.Path, message)
-			}
-		}
-		r.reportChanges(j, e, score)
-		total += score.Points
+	for i, e := range r.exercises {
+		r.reportParts(j, e, scores[i])
+		r.reportChanges(j, e, scores[i])
 	}
 	r.reportDifferences(j)
-	if !isComplete {
-		return
+	if slices.ContainsFunc(scores, Score.isIncomplete) {
+		return // reportParts has said what is needed
 	}
-	for index, score := range scores {
-		r.reportOtherEngine(j, r.exercises[index], score)
+
+	total := 0
+	for i, e := range r.exercises {
+		r.reportOtherEngine(j, e, scores[i])
+		total += scores[i].Points
 	}
-	if !slices.ContainsFunc(slices.Collect(maps.Values(j.submission.Work)), started) {
+	hasWork := slices.ContainsFunc(slices.Collect(maps.Values(j.submission.Work)), started)
+	if !hasWork {
 		j.student.report(Empty, j.Path, r.text("empty"))
 	}
-	j.student.Status, j.student.Points, j.student.Exercises = Graded, &total, scores
+	j.student.setScore(&total, scores)
 }
 
+// isIncomplete reports whether some of the work on the exercise could not be graded, and might earn more.
+func (s Score) isIncomplete() bool {
+	return slices.ContainsFunc(s.parts, func(part exercise.PartFeedback) bool { return part.History.IsIncomplete() })
+}
+
+// reportParts reports the parts of an exercise that seem edited, could not be graded, or stopped early.
+func (r *Results) reportParts(j job, e *exercise.Exercise, score Score) {
+	for i, part := range score.parts {
+		if part.History.Edited {
+			j.student.report(Edited, j.Path, r.text("edited", "path", e.ID+"/"+part.ID))
+		}
+		switch {
+		case part.History.IsIncomplete():
+			r.reportUngraded(j, e, e.Parts[i], part.History)
+		case part.Problem != "":
+			key := "stopped"
+			if e.Parts[i].Kind == exercise.Program {
+				key = "codeError"
+			}
+			message := r.text(key, "exercise", e.ID, "part", part.Title, "reason", part.Problem)
+			j.student.report(Stopped, j.Path, message)
+		}
+	}
+}
+
+// scoreExercise replays the work on one exercise, in the student's own variant of it.
 func (r *Results) scoreExercise(e *exercise.Exercise, submission *exercise.Submission) (score Score, err error) {
 	defer func() { // The commands are untrusted, so even a panic must fail only this submission.
 		if cause := recover(); cause != nil {
@@ -123,6 +140,7 @@ func (r *Results) earlierVersions(id string) []*exercise.Exercise {
 	return versions
 }
 
+// started reports whether the student has begun any part of an exercise.
 func started(work exercise.Work) bool {
 	for _, attempts := range work.Parts {
 		if slices.ContainsFunc(attempts, exercise.PartWork.Started) {
