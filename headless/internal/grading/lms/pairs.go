@@ -129,10 +129,13 @@ func (d *Directory) rivals(p pair, owner int) []int {
 
 func (p *profile) hasName() bool { return len(p.nameWords) > 0 }
 
+// initial matches a single letter or digit, but not a Chinese or Korean character, which can be a whole family name.
+var initial = regexp.MustCompile(`^[\p{Ll}\p{Lu}\d]$`)
+
 // sharedWords counts the typed words that are in the person's name. An initial is too common to count.
 func (p *profile) sharedWords(typed []string) (count int) {
 	for _, word := range typed {
-		if len(word) > 1 && slices.Contains(p.nameWords, word) {
+		if !initial.MatchString(word) && slices.Contains(p.nameWords, word) {
 			count++
 		}
 	}

@@ -25,6 +25,12 @@ func TestIDNeedsAWordOfItsOwnersName(t *testing.T) {
 	}
 }
 
+func TestAnInitialIsNoSharedWordInAnyAlphabet(t *testing.T) {
+	roster := parseRoster(t, "Name,Student ID\nИван П Петров,20270108\nАнна Смирнова,20270109\n")
+	assert.Empty(t, findName(roster, "Олег П Сидоров 20270108"))
+	assert.Equal(t, []int{0}, findName(roster, "Ваня Петров 20270108"))
+}
+
 func TestNameDecidesIfTheRosterHasNoSuchIDs(t *testing.T) {
 	for _, list := range []string{
 		"Name\nLi Yang\nYang Li\n王伟\n王伟\n",
