@@ -1,6 +1,9 @@
 // Package availability works out from a trace when a producer with acks=all could write to each
 // partition. It goes by what the brokers are actually doing, which can differ from what ZooKeeper
 // and the controller say: a crashed broker is still the recorded leader until its session expires.
+//
+// [Measure] returns a [History], which holds the [Status] of every partition at every event. To build it, cluster.go
+// works out which partitions an event can affect, and decide.go gives each of them its new status.
 package availability
 
 import (
@@ -13,96 +16,6 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// The values of Status.Reason.
-const (
-	NoLeader      = "no-leader"
-	LeaderDown    = "leader-down"
-	LeaderPaused  = "leader-paused"
-	NotLeader     = "not-leader"     // the elected broker is running but has not taken the role
-	StaleLeader   = "stale-leader"   // a deposed or outdated leader accepts records but cannot commit them
-	StaleMetadata = "stale-metadata" // there is a working leader, but not every broker names it
-	LogDirOffline = "log-dir-offline"
-	MinISR        = "min-isr" // the ISR is smaller than min.insync.replicas
-
-	LeaderUnregistered = "leader-unregistered" // only for a leader in another process
-)
-
-// Status is the availability of a partition at one moment.
-type Status struct {
-	// Exists is false before the partition gets its first leader and after it is deleted. If its znodes were
-	// deleted by hand, the brokers do not know that, and it can still be writable.
-	Exists   bool
-	Writable bool
-	// Delayed reports that the leader accepts writes, but that acknowledgments wait for a follower that is not
-	// fetching to return or to leave the ISR. The partition is then writable, unless Reason is StaleMetadata.
-	Delayed bool
-	// Remote reports that the leader is in another process. Writable then means only that the leader
-	// is registered.
-	Remote bool
-	// Broker is the broker that a producer would send to, or -1.
-	Broker int
-	// StaleLeader is a running broker that acts as the leader although ZooKeeper does not name it, if any.
-	StaleLeader string
-	// Advertised is set to StaleLeader if only that broker acknowledges writes, and a broker's metadata names it.
-	// The partition is writable if every broker's does. Otherwise it depends on which one a client asks.
-	Advertised string
-	// Serving is a leader that commits records, if only some clients find it: those that ask the right broker, or
-	// that already know it. It acknowledges writes with acks=all too, unless Reason is MinISR.
-	Serving string
-	// Stranded is a follower that Broker waits for in vain, because the controller has refused to add it to the ISR.
-	Stranded string
-	// Reason says why an existing partition is not writable.
-	Reason string
-	// DownMS is the length of the current outage so far or, if there is none, of the latest one.
-	DownMS int64
-	// StartUnseen reports that a real-time cluster learned of that outage late, so DownMS is a lower bound.
-	StartUnseen bool
-}
-
-// Interruption classifies the times at which writes do not simply succeed, by what a producer sees.
-type Interruption string
-
-// The kinds of interruptions.
-const (
-	Leaderless Interruption = "leaderless" // no client finds a leader that commits records
-	Partial    Interruption = "partial"    // only some clients do
-	Rejecting  Interruption = "rejecting"  // writes with acks=all fail with NOT_ENOUGH_REPLICAS
-	Waiting    Interruption = "waiting"    // writes with acks=all wait for a follower
-)
-
-// Interruption returns the kind of the current interruption, or "" if there is none. Of two, Partial is the weaker,
-// because the other affects even the clients that find the leader.
-func (s Status) Interruption() Interruption {
-	for _, kind := range [...]Interruption{Leaderless, Rejecting, Waiting, Partial} {
-		if s.Has(kind) {
-			return kind
-		}
-	}
-	return ""
-}
-
-// Has reports whether the partition has an interruption of a kind. A leader that clients have trouble finding can also
-// be rejecting or waiting.
-func (s Status) Has(kind Interruption) bool {
-	switch kind {
-	case Leaderless:
-		return s.down() && s.Serving == "" && s.Reason != MinISR
-	case Partial:
-		return s.down() && s.Serving != ""
-	case Rejecting:
-		return s.down() && s.Reason == MinISR
-	}
-	return s.Delayed
-}
-
-// IsWritableForSome reports whether only some producers with acks=all can write.
-func (s Status) IsWritableForSome() bool { return s.Serving != "" && s.Reason != MinISR }
-
-// IsPresent reports whether the partition exists, or producers can write to it as if it did.
-func (s Status) IsPresent() bool { return s.Exists || s.Writable }
-
-func (s Status) down() bool { return s.Exists && !s.Writable }
-
 // History holds the status of every partition at every event of a trace.
 type History struct {
 	cluster *cluster
@@ -110,12 +23,13 @@ type History struct {
 	changes map[string][]change // by partition, in event order
 	counts  []countChange       `clone:"shadowcopy"` // in event order
 
-	lastDoubt   int          // the latest event that has left the brokers' metadata to be checked
-	discoveries map[int]bool // the events at which a check has found a misinformed broker
+	lastUnchecked int          // the latest event that has marked a partition's metadata as unchecked
+	discoveries   map[int]bool // the events at which a check has found a misinformed broker
 
-	outages   map[string][]int // by partition, the first idle event of each interruption that has one
-	uncounted map[string]bool  // the partitions whose current interruption has had no idle event
-	counted   map[string]bool  // those that have had one, and have not been back to normal since
+	// An interruption counts as an outage once the cluster has been idle during it; see Outages.
+	outages   map[string][]int // by partition, the event at which each outage was counted
+	uncounted map[string]bool  // the partitions whose current interruption has not been counted yet
+	counted   map[string]bool  // those whose interruption has been counted, and that are not back to normal
 }
 
 // Counts holds how many partitions are present, and how many of those are not writable or are delayed.
@@ -124,6 +38,7 @@ type Counts struct {
 	Partial                 int // those of Down to which some clients can write
 }
 
+// add counts a partition with the given status if n is 1, and takes it out of the counts if n is -1.
 func (c *Counts) add(s Status, n int) {
 	if s.IsPresent() {
 		c.Existing += n
@@ -132,7 +47,8 @@ func (c *Counts) add(s Status, n int) {
 	case Leaderless, Rejecting:
 		c.Down += n
 	case Partial:
-		c.Down, c.Partial = c.Down+n, c.Partial+n
+		c.Down += n
+		c.Partial += n
 	case Waiting:
 		c.Delayed += n
 	}
@@ -156,10 +72,10 @@ func Measure(t *trace.Trace) *History {
 	h := &History{
 		cluster: newCluster(trace.NewCursor(t).Doc()), changes: map[string][]change{},
 		outages: map[string][]int{}, uncounted: map[string]bool{}, counted: map[string]bool{},
-		lastDoubt: -1, discoveries: map[int]bool{},
+		lastUnchecked: -1, discoveries: map[int]bool{},
 	}
 	if !remote.IsLive(h.cluster.doc) {
-		h.cluster.doubt("")
+		h.cluster.markAllUnchecked()
 		h.cluster.checkMetadata()
 	}
 	h.record(-1, -1)
@@ -173,25 +89,36 @@ func (h *History) Extend(t *trace.Trace) {
 	h.events = t.Events
 	h.observeIdle(first - 1) // the simulator marks an event as idle after it has been recorded
 	for i := first; i < len(t.Events); i++ {
-		// Producers and retries can keep a cluster from ever being idle. A real-time trace has gaps of this length.
-		if h.timeMS(i)-h.timeMS(h.lastDoubt) >= view.StallMS && !remote.IsLive(h.cluster.doc) {
-			h.checkMetadata(i, h.lastDoubt)
-		}
-		for _, diff := range t.Events[i].Diff {
-			h.cluster.set(diff)
-		}
-		if h.cluster.proposals.Observe(t.Events[i]) {
-			h.cluster.affected = append(h.cluster.affected, t.Events[i].Entity)
-		}
-		h.record(i, i)
-		if h.cluster.hasChanged {
-			h.lastDoubt, h.cluster.hasChanged = i, false
-		}
+		h.observe(i)
 		h.observeIdle(i)
 	}
 }
 
-// checkMetadata records at an event the partitions that have a misinformed broker, which they have had since another.
+// observe applies an event to the cluster, and records the statuses that it changes.
+func (h *History) observe(index int) {
+	// Producers and retries can keep a cluster from ever being idle, so it also counts as settled once the metadata has
+	// not changed for a while. That does not work for a real-time trace, which has gaps of this length.
+	isQuiet := h.timeMS(index)-h.timeMS(h.lastUnchecked) >= view.StallMS
+	if isQuiet && !remote.IsLive(h.cluster.doc) {
+		h.checkMetadata(index, h.lastUnchecked)
+	}
+
+	event := h.events[index]
+	for _, diff := range event.Diff {
+		h.cluster.apply(diff)
+	}
+	if h.cluster.proposals.Observe(event) {
+		h.cluster.affectPartition(event.Entity)
+	}
+	h.record(index, index)
+	if h.cluster.hasNewUnchecked {
+		h.cluster.hasNewUnchecked = false
+		h.lastUnchecked = index
+	}
+}
+
+// checkMetadata looks for misinformed brokers. It records what it finds at the given event, as having been so since the
+// event since.
 func (h *History) checkMetadata(event, since int) {
 	if h.cluster.checkMetadata() {
 		h.discoveries[event] = true
@@ -211,7 +138,8 @@ func (h *History) observeIdle(event int) {
 	}
 	h.checkMetadata(event, event)
 	for partition := range h.uncounted { // order is irrelevant
-		h.outages[partition], h.counted[partition] = append(h.outages[partition], event), true
+		h.outages[partition] = append(h.outages[partition], event)
+		h.counted[partition] = true
 	}
 	clear(h.uncounted)
 }
@@ -219,7 +147,8 @@ func (h *History) observeIdle(event int) {
 // Slide continues in a trace.Window that has dropped its events, all of which have been measured.
 // An outage that is in progress keeps its length.
 func (h *History) Slide(t *trace.Trace) {
-	next, last := Measure(t), len(h.events)-1
+	next := Measure(t)
+	last := len(h.events) - 1
 	for partition, changes := range next.changes { // order is irrelevant
 		changes[0].Status = h.At(partition, last)
 	}
@@ -227,44 +156,64 @@ func (h *History) Slide(t *trace.Trace) {
 	*h = *next
 }
 
-// record stores at an event the new status of the affected partitions, which has held since the event began.
+// record stores the new status of the affected partitions at an event. The argument began is the event since which
+// they have really had that status, which is earlier if a misinformed broker has only now been discovered.
 func (h *History) record(event, began int) {
 	before := h.Count(event)
 	count := before
 	for _, partition := range h.cluster.takeAffected() {
 		previous := h.at(partition, event)
-		status := h.cluster.status(partition)
-		// An election has ended an outage only if the metadata turns out to be right.
-		goesOn := status.Reason == StaleMetadata && h.At(partition, previous.event-1).down() &&
-			h.timeMS(began)-h.timeMS(previous.event) < view.StallMS
-		if status.Exists && (status.Writable || previous.down() || goesOn) {
-			status.DownMS, status.StartUnseen = previous.DownMS, previous.StartUnseen
-		} else if status.down() && event >= 0 {
-			status.StartUnseen = h.cluster.learnsLate(h.events[event], previous.Status, status)
-		}
-		if status.down() && !previous.down() {
-			status.DownMS += h.timeMS(event) - h.timeMS(began)
-		}
-		if status.Reason == NotLeader && previous.Exists {
+		next := change{Status: h.cluster.reassess(partition), event: event, began: began}
+		next.DownMS, next.StartUnseen = h.downtime(partition, previous, next)
+		if next.Reason == NotLeader && previous.Exists {
 			// Producers keep trying the old leader until the new one has taken over.
-			status.Broker = previous.Broker
+			next.Broker = previous.Broker
 		}
-		if status != previous.Status {
-			h.changes[partition] = append(h.changes[partition], change{status, event, began})
+		if next.Status != previous.Status {
+			h.changes[partition] = append(h.changes[partition], next)
 		}
-		if status.Interruption() == "" {
-			delete(h.uncounted, partition)
-			if !status.Exists || status.Advertised == "" {
-				delete(h.counted, partition)
-			}
-		} else if !h.counted[partition] {
-			h.uncounted[partition] = true
-		}
+		h.trackInterruption(partition, next.Status)
 		count.add(previous.Status, -1)
-		count.add(status, 1)
+		count.add(next.Status, 1)
 	}
 	if count != before {
 		h.counts = append(h.counts, countChange{count, event})
+	}
+}
+
+// downtime returns Status.DownMS and Status.StartUnseen for a partition that goes from one status to the next.
+func (h *History) downtime(partition string, previous, next change) (downMS int64, startUnseen bool) {
+	if !next.Exists {
+		return 0, false
+	}
+	if next.Writable || previous.down() { // the latest outage is still the same one
+		return previous.DownMS, previous.StartUnseen
+	}
+
+	// The partition has just gone down, or has just been found to be down.
+	unnoticedMS := h.timeMS(next.event) - h.timeMS(next.began)
+	// An election seems to end an outage. If the metadata turns out to have been wrong since then, it has not.
+	resumesOutage := next.Reason == StaleMetadata && h.At(partition, previous.event-1).down() &&
+		h.timeMS(next.began)-h.timeMS(previous.event) < view.StallMS
+	if resumesOutage {
+		return previous.DownMS + unnoticedMS, previous.StartUnseen
+	}
+	return unnoticedMS, next.event >= 0 && h.cluster.learnsLate(h.events[next.event], previous.Status, next.Status)
+}
+
+// trackInterruption notes whether the next idle event has to count an outage of a partition.
+func (h *History) trackInterruption(partition string, status Status) {
+	if status.Interruption() != "" {
+		if !h.counted[partition] {
+			h.uncounted[partition] = true
+		}
+		return
+	}
+	delete(h.uncounted, partition)
+	// While only a stale leader serves the partition, the next interruption still belongs to the same outage.
+	isServedByStaleLeader := status.Exists && status.Advertised != ""
+	if !isServedByStaleLeader {
+		delete(h.counted, partition)
 	}
 }
 
@@ -294,15 +243,16 @@ func (h *History) Count(event int) Counts {
 // At returns the status of a partition just after an event. The index -1 is the initial state.
 func (h *History) At(partition string, event int) Status { return h.at(partition, event).Status }
 
-// Began returns the event since which a partition has had an interruption of a kind, or has not had it, as after the
-// given event. It is -1 for the initial state.
+// Began returns the event at which a partition's interruption of a kind began, if it has one just after the given
+// event. If it has none, Began returns the event at which the last one ended. The index -1 is the initial state.
 func (h *History) Began(partition string, kind Interruption, event int) int {
-	changes, has, began := h.changes[partition], h.At(partition, event).Has(kind), -1
-	for i := sort.Search(len(changes), func(i int) bool { return changes[i].event > event }) - 1; i >= 0; i-- {
-		if changes[i].Has(kind) != has {
+	isInterrupted := h.At(partition, event).Has(kind)
+	began := -1
+	for _, c := range slices.Backward(h.changesUpTo(partition, event)) {
+		if c.Has(kind) != isInterrupted {
 			break
 		}
-		began = changes[i].began
+		began = c.began
 	}
 	return began
 }
@@ -319,16 +269,21 @@ func (h *History) Partitions() []string { return slices.Sorted(maps.Keys(h.chang
 
 // at returns the change in effect after an event, with its durations brought up to that event.
 func (h *History) at(partition string, event int) change {
-	changes := h.changes[partition]
-	next := sort.Search(len(changes), func(i int) bool { return changes[i].event > event })
-	if next == 0 {
+	changes := h.changesUpTo(partition, event)
+	if len(changes) == 0 {
 		return change{Status: Status{Broker: -1}}
 	}
-	latest := changes[next-1]
+	latest := changes[len(changes)-1]
 	if latest.down() {
 		latest.DownMS += h.timeMS(event) - h.timeMS(latest.event)
 	}
 	return latest
+}
+
+// changesUpTo returns the changes of a partition up to and including an event.
+func (h *History) changesUpTo(partition string, event int) []change {
+	changes := h.changes[partition]
+	return changes[:sort.Search(len(changes), func(i int) bool { return changes[i].event > event })]
 }
 
 // timeMS returns the time of an event. The initial state has the time of the first event.
