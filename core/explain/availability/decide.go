@@ -84,7 +84,7 @@ func (c *cluster) recordedStatus(partition string) Status {
 	status.Stranded = c.stranded(leader, partition)
 
 	isr := replica(leader, partition).ISR().Get(c.doc)
-	awaited := c.proposals.Awaited(c.doc, leader.String(), partition)
+	awaited := c.proposals.latest().Awaited(c.doc, leader.String(), partition)
 	isWaiting := slices.ContainsFunc(awaited, func(follower kafka.BrokerID) bool { return !c.isRemote(follower) })
 	switch {
 	case status.Stranded != "":
@@ -196,9 +196,9 @@ func (c *cluster) workingLeaders(partition string, recorded Status) (acknowledgi
 		// This leader counts even while it waits for a follower, because it can shrink the ISR.
 		isWritable := recorded.Writable && int(leader) == recorded.Broker
 		switch {
-		case isWritable || c.proposals.Commits(c.doc, leader.String(), partition):
+		case isWritable || c.proposals.latest().Commits(c.doc, leader.String(), partition):
 			acknowledging = append(acknowledging, leader)
-		case len(c.proposals.Awaited(c.doc, leader.String(), partition)) == 0:
+		case len(c.proposals.latest().Awaited(c.doc, leader.String(), partition)) == 0:
 			rejecting = append(rejecting, leader)
 		}
 	}

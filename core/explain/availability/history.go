@@ -107,7 +107,8 @@ func (h *History) observe(index int) {
 	for _, diff := range event.Diff {
 		h.cluster.apply(diff)
 	}
-	if h.cluster.proposals.Observe(event) {
+	if AffectsProposal(event) {
+		h.cluster.proposals.record(index, event)
 		h.cluster.affectPartition(event.Entity)
 	}
 	h.record(index, index)
@@ -152,7 +153,7 @@ func (h *History) Slide(t *trace.Trace) {
 	for partition, changes := range next.changes { // order is irrelevant
 		changes[0].Status = h.At(partition, last)
 	}
-	next.cluster.proposals = h.cluster.proposals
+	next.cluster.proposals = h.cluster.proposals.pending()
 	*h = *next
 }
 
@@ -242,6 +243,9 @@ func (h *History) Count(event int) Counts {
 
 // At returns the status of a partition just after an event. The index -1 is the initial state.
 func (h *History) At(partition string, event int) Status { return h.at(partition, event).Status }
+
+// ProposalsAt returns the ISR changes that are pending just after an event. The index -1 is the initial state.
+func (h *History) ProposalsAt(event int) Proposals { return Proposals{h.cluster.proposals, event} }
 
 // Began returns the event at which a partition's interruption of a kind began, if it has one just after the given
 // event. If it has none, Began returns the event at which the last one ended. The index -1 is the initial state.

@@ -196,3 +196,14 @@ broker stop 2
 clock 10s
 expect writes[t-0].broker = 0 and writes[t-0].outages = 1 and writes[t-0].downSeconds = 52`)
 }
+
+func TestProposalsAtEarlierEventsAndAcrossWindows(t *testing.T) {
+	run := record(t, "lag 2 orders-0\nproduce orders-0 1\nclock 60s\nhold 0\ncatch-up 2\nclock 2s")
+	window := trace.Window{Trace: run}
+	history := availability.Measure(run)
+	assert.False(t, history.ProposalsAt(0).IsUnanswered("1", "orders-0"))
+	assert.True(t, history.ProposalsAt(len(run.Events)-1).IsUnanswered("1", "orders-0"))
+	window.Slide()
+	history.Slide(window.Trace)
+	assert.True(t, history.ProposalsAt(0).IsUnanswered("1", "orders-0"))
+}

@@ -28,10 +28,9 @@ type Tracker struct {
 	position     int
 	dropped      int // how many events a trace.Window has dropped
 	availability *availability.History
-	proposals    availability.Proposals // as of doc
-	current      string                 // see Tracker.controller
-	role         view.ControllerRole    // of current, or "" if an event may have changed it
-	isLoaded     bool                   // whether the trace starts with the znodes of an existing cluster
+	current      string              // see Tracker.controller
+	role         view.ControllerRole // of current, or "" if an event may have changed it
+	isLoaded     bool                // whether the trace starts with the znodes of an existing cluster
 
 	stored    map[string]kafka.LeaderAndIsr      // by partition; see decodeZnode
 	assigned  map[string]kafka.ReplicaAssignment // likewise
@@ -71,7 +70,7 @@ func Find(t *trace.Trace) []Incident {
 func NewTracker(t *trace.Trace) *Tracker {
 	tracker := &Tracker{
 		events: t.Events, doc: trace.NewCursor(t).Doc(), position: -1, availability: availability.Measure(t),
-		proposals: availability.Proposals{}, writers: map[string]*writer{}, open: map[Key]*record{},
+		writers: map[string]*writer{}, open: map[Key]*record{},
 		changed: Moment{Event: -1}, settled: -1,
 		stored: map[string]kafka.LeaderAndIsr{}, assigned: map[string]kafka.ReplicaAssignment{},
 		corrupted: map[string]bool{}, past: past{
@@ -119,6 +118,9 @@ func (t *Tracker) Doc() *trace.Document { return t.doc }
 // Availability returns the history of the whole trace.
 func (t *Tracker) Availability() *availability.History { return t.availability }
 
+// proposals returns the ISR changes that are pending at the tracker's position.
+func (t *Tracker) proposals() availability.Proposals { return t.availability.ProposalsAt(t.position) }
+
 // LastChange returns the last event that has changed more than the routine of producing and replicating records.
 func (t *Tracker) LastChange() Moment { return t.changed }
 
@@ -147,7 +149,7 @@ func (t *Tracker) Next() *trace.Event {
 		t.role = ""
 	}
 	t.doc.Apply(event)
-	if t.proposals.Observe(event) || t.availability.IsDiscovery(t.position) || changesConditions(event) {
+	if availability.AffectsProposal(event) || t.availability.IsDiscovery(t.position) || changesConditions(event) {
 		t.unsettle()
 	}
 	t.remember(event)

@@ -23,7 +23,7 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 		return join(blocked, gone)
 	}
 	cause := earliest(blocked, t.whyUnresponsive(to.String()))
-	if cause == nil && len(t.proposals.Awaited(t.doc, to.String(), partition)) > 0 {
+	if cause == nil && len(t.proposals().Awaited(t.doc, to.String(), partition)) > 0 {
 		return t.whyUncommitted(partition, to.String())
 	}
 	return cause
@@ -173,7 +173,7 @@ func (t *Tracker) whyLeaderUnknown(partition string) (cause Cause) {
 
 // HasUnansweredProposal reports whether a partition's leader waits for the result of an AlterIsr request.
 func (t *Tracker) HasUnansweredProposal(partition string) bool {
-	return t.proposals.IsUnanswered(t.leaderOf(partition), partition)
+	return t.proposals().IsUnanswered(t.leaderOf(partition), partition)
 }
 
 // ServingStaleLeader returns the broker on which a running producer's writes to a partition succeed although
@@ -183,7 +183,7 @@ func (t *Tracker) ServingStaleLeader(name, partition string) string {
 	broker := producer.Leader().Get(t.doc).String()
 	if producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
 		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(name) &&
-		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals.Commits(t.doc, broker, partition)) {
+		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals().Commits(t.doc, broker, partition)) {
 		return broker
 	}
 	return ""
