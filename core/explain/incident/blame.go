@@ -55,8 +55,11 @@ func isRequest(command *trace.Event) bool {
 	return false
 }
 
-// commandBehind returns the command that the current event directly follows from, whatever its kind.
-func (t *Tracker) commandBehind() Cause { return t.linkTo(t.past.commands[t.position]) }
+// currentCommand returns the command that the current event directly follows from, or nil.
+func (t *Tracker) currentCommand() *trace.Event { return t.past.commands[t.position] }
+
+// commandBehind returns a chain that consists of currentCommand, whatever its kind.
+func (t *Tracker) commandBehind() Cause { return t.linkTo(t.currentCommand()) }
 
 // linkTo returns a chain that consists of a command, or nothing for nil.
 func (t *Tracker) linkTo(command *trace.Event) Cause {
@@ -69,7 +72,7 @@ func (t *Tracker) linkTo(command *trace.Event) Cause {
 
 // blame is like commandBehind, but only for a command that can do harm.
 func (t *Tracker) blame() Cause {
-	if command := t.past.commands[t.position]; command == nil || !IsBlamable(command) {
+	if command := t.currentCommand(); command == nil || !IsBlamable(command) {
 		return nil
 	}
 	return t.commandBehind()

@@ -275,3 +275,14 @@ func (t *Tracker) controllerConditions() (conditions []condition) {
 	}
 	return conditions
 }
+
+// whyRestarted explains the end of a broker's previous process, if the current one has no role yet.
+func (t *Tracker) whyRestarted(broker string) Cause {
+	if state.Broker(broker).Replicas().Exists(t.doc) {
+		return nil
+	}
+	return t.past.broker(broker).exited
+}
+
+// registration returns the path of a broker's znode under /brokers/ids.
+func registration(broker string) string { return zkdata.BrokerIDsPath + "/" + broker }

@@ -100,7 +100,7 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 		t.observeExit(event.Process(), e.Error)
 	case events.ZkCreate, events.ZkSetData, events.ZkDelete, events.ZkMulti:
 		call := e.(events.ZkRequest).Call()
-		if command := t.past.commands[t.position]; call.Code != zk.OK && t.isByHand(event) && command != nil &&
+		if command := t.currentCommand(); call.Code != zk.OK && t.isByHand(event) && command != nil &&
 			!events.Is[events.RunTool](command.Data) { // a tool may expect the error
 			t.refuse(call.Path, call.Code.Error(), nil)
 		}

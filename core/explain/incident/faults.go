@@ -1,0 +1,47 @@
+package incident
+
+// This file finds the command behind a fault that is part of the state, such as a cut link.
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka/state"
+)
+
+// faultNodes lists the parts of the state that exist only while a fault is in effect.
+var faultNodes = []state.Node{
+	state.Holds.Node, state.IsolatedBrokers.Node, state.CutLinks.Node, state.QuorumLost.Node,
+	state.LaggingServers.Node, state.ClockSkews.Node, state.Guards.Node,
+	state.Context(state.Any).ShuttingDownBrokerIDs().Node,
+}
+
+// initialState is the cause of what was already so when the trace began.
+var initialState = Link{Reason: InitialState, Moment: Moment{Event: -1}}
+
+// faultKey returns the key in past.faults of a part of the state.
+func faultKey(node state.Node) string { return strings.Join(node.Path, " ") }
+
+// fault returns the command that has set a part of the state, or nil if that part does not exist. If a loaded cluster
+// has had it from the start, the cause is the initial state.
+func (t *Tracker) fault(node state.Node) Cause {
+	if !node.Exists(t.doc) {
+		return nil
+	}
+	cause, wasSet := t.past.faults[faultKey(node)]
+	if !wasSet && t.isLoaded && !t.isLive() {
+		if node.Path[0] == state.Guards.Path[0] {
+			return Cause{initialState.withName(GuardOff)}
+		}
+		return Cause{initialState.withName(Fault)}
+	}
+	return cause
+}
+
+// isInEffect reports whether a link blames a command whose fault is still part of the state.
+func (t *Tracker) isInEffect(l Link) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(t.past.faults)), func(key string) bool { // order is irrelevant
+		return t.past.faults[key].has(l) && state.Node{Path: strings.Fields(key)}.Exists(t.doc)
+	})
+}
