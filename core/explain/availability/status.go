@@ -59,8 +59,8 @@ const (
 	Waiting    Interruption = "waiting"    // writes with acks=all wait for a follower
 )
 
-// Interruption returns the kind of the current interruption, or "" if there is none. If there are two, one of them is
-// Partial. It returns the other, because that affects even the clients that find the leader.
+// Interruption returns the kind of the current interruption, or "" if there is none. If there are two, it returns the
+// worse. Partial is the mildest, because any other affects even the clients that find the leader.
 func (s Status) Interruption() Interruption {
 	for _, kind := range [...]Interruption{Leaderless, Rejecting, Waiting, Partial} {
 		if s.Has(kind) {

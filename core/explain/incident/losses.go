@@ -23,110 +23,152 @@ type acknowledgment struct {
 	exposure Cause
 }
 
+// observeAcknowledgment keeps an acknowledged batch, in case its records are lost later.
 func (t *Tracker) observeAcknowledgment(partition string, e events.RecordsAcknowledged) {
 	w := t.writer(e.Producer)
 	if w.isFailing {
 		w.isFailing, w.hasTimedOut = false, false
 		t.unsettle()
 	}
-	a := acknowledgment{Write: e.Write, broker: e.Broker.String(), event: t.Now().Event}
-	a.offset = state.Broker(a.broker).Log(partition).Get(t.doc) - e.Records
-	unassigned := state.Broker(a.broker).Replica(partition).Unassigned().Get(t.doc)
-	electable := state.Names(kafka.Without(unassigned, kafka.Without(unassigned, t.stored[partition].ISR))...)
-	switch interruption := t.status(partition).Interruption(); {
-	case e.Acks == kafka.AcksAll && len(electable) > 0:
-		a.exposure = join(t.past.partition(partition).reassigned, t.whyNoControl().Commands()).
-			then(t.link(Unassigned, a.broker, electable...))
-	case e.Acks == kafka.AcksAll && t.isStaleLeader(replica{partition, a.broker}):
-		isr := state.Names(state.Broker(a.broker).Replica(partition).ISR().Get(t.doc)...)
-		a.exposure = t.whyMisdirected(replica{partition, a.broker}).then(t.link(OwnISR, a.broker, isr...))
-	case e.Acks == kafka.AcksAll:
-	case !t.isAssigned(partition):
-		a.exposure = t.whyGone(partition)
-	case a.broker != t.leaderOf(partition):
-		a.exposure = t.whyMisdirected(replica{partition, a.broker})
-	case interruption == availability.Waiting || interruption == availability.Rejecting:
-		_, causes := t.awaitedFollowers(partition, a.broker) // any of them may be the next leader
-		a.exposure = join(causes...)
-	case interruption != "":
-		_, a.exposure = t.interruption(partition)
-	}
-	w.acknowledged = append(w.acknowledged, a)
+	broker := e.Broker.String()
+	w.acknowledged = append(w.acknowledged, acknowledgment{
+		Write:    e.Write,
+		broker:   broker,
+		event:    t.Now().Event,
+		offset:   state.Broker(broker).Log(partition).Get(t.doc) - e.Records,
+		exposure: t.whyExposed(replica{partition, broker}, e.Acks),
+	})
+	// A single write has no lasting stall, so its wait is reported once it is over.
 	if e.Producer == events.SingleWrites && e.WaitedMS >= view.StallMS {
 		r := t.add(writeKey(StalledWrites, partition, e.Write), t.whyNoResult(e.Producer, partition, e.Broker))
 		r.Start = t.firstMomentAt(min(r.Start.TimeMS, t.Now().TimeMS-e.WaitedMS))
 	}
 }
 
+// whyExposed explains why the records that a leader acknowledges now may not reach the next leader, if that is so.
+func (t *Tracker) whyExposed(leader replica, acks kafka.Acks) Cause {
+	if acks == kafka.AcksAll {
+		return t.whyExposedDespiteAcksAll(leader)
+	}
+	switch interruption := t.status(leader.partition).Interruption(); {
+	case !t.isAssigned(leader.partition):
+		return t.whyGone(leader.partition)
+	case leader.broker != t.leaderOf(leader.partition):
+		return t.whyMisdirected(leader)
+	case interruption == availability.Waiting || interruption == availability.Rejecting:
+		_, causes := t.awaitedFollowers(leader.partition, leader.broker) // any of them may be the next leader
+		return join(causes...)
+	case interruption != "":
+		_, cause := t.interruption(leader.partition)
+		return cause
+	}
+	return nil
+}
+
+// whyExposedDespiteAcksAll is whyExposed for acks=all. Such records are at risk only if the leader does not wait for
+// every replica that the controller could elect.
+func (t *Tracker) whyExposedDespiteAcksAll(leader replica) Cause {
+	own := state.Broker(leader.broker).Replica(leader.partition)
+	if electable := intersect(own.Unassigned().Get(t.doc), t.stored[leader.partition].ISR); len(electable) > 0 {
+		return join(t.past.partition(leader.partition).reassigned, t.whyNoControl().Commands()).
+			then(t.link(Unassigned, leader.broker, state.Names(electable...)...))
+	}
+	if t.isStaleLeader(leader) {
+		return t.whyMisdirected(leader).then(t.link(OwnISR, leader.broker, state.Names(own.ISR().Get(t.doc)...)...))
+	}
+	return nil
+}
+
+// observeLoss adds lost records to their incident.
 func (t *Tracker) observeLoss(partition string, e events.RecordsLost) {
 	w := t.writer(e.Producer)
-	var a acknowledgment // of the first lost record, with the exposure of all of them
-	var later Cause
-	for _, a = range slices.Backward(w.acknowledged) {
-		if a.First <= e.First && e.First < a.First+a.Records {
-			break
-		}
-		if e.First < a.First && a.First < e.First+e.Records {
-			later = join(a.exposure.Commands(), later)
-		}
-	}
-	a.exposure = join(later, a.exposure)
+	a := w.acknowledgmentOf(e)
 	key := writeKey(LostRecords, partition, e.Write)
 	key.Broker = a.broker
 	cause := t.whyLost(partition, e.Leader, a).or(func() Cause { return w.commands[a.First] })
 	// Each way of losing records has its own remedy, so it is an incident of its own.
-	if r := t.open[key]; r != nil && len(cause) > 0 && cause[len(cause)-1].Reason != r.Decisive.Reason {
+	if r := t.open[key]; r != nil && len(cause) > 0 && cause.decisive().Reason != r.Decisive.Reason {
 		t.close(r, r.End)
 	}
 	t.add(key, cause).Records += e.Records
 }
 
+// acknowledgmentOf returns the acknowledgment of the first of some lost records, with the exposure of all of them.
+func (w *writer) acknowledgmentOf(lost events.RecordsLost) acknowledgment {
+	var a acknowledgment
+	var laterExposure Cause
+	for _, a = range slices.Backward(w.acknowledged) {
+		if hasFirst := a.First <= lost.First && lost.First < a.First+a.Records; hasFirst {
+			break
+		}
+		if isLostToo := lost.First < a.First && a.First < lost.First+lost.Records; isLostToo {
+			laterExposure = join(a.exposure.Commands(), laterExposure)
+		}
+	}
+	a.exposure = join(laterExposure, a.exposure)
+	return a
+}
+
+// ifLater returns a cause unless it ended before the acknowledgment, in which case it cannot have lost the records.
+func (a acknowledgment) ifLater(cause Cause) Cause {
+	if len(cause) == 0 || cause.decisive().Event < a.event {
+		return nil
+	}
+	return cause
+}
+
 // whyLost explains why a partition's leader lacks acknowledged records. If there is no leader, every log does.
-func (t *Tracker) whyLost(partition string, leader kafka.BrokerID, a acknowledgment) Cause {
-	since := func(cause Cause) Cause {
-		if len(cause) == 0 || cause[len(cause)-1].Event < a.event {
-			return nil
-		}
-		return cause
+func (t *Tracker) whyLost(partition string, leaderID kafka.BrokerID, a acknowledgment) Cause {
+	if leaderID == kafka.NoLeader {
+		return t.whyNoCopyLeft(partition, a)
 	}
-	if leader == kafka.NoLeader {
-		cause := a.exposure
-		for _, broker := range state.Brokers.Names(t.doc) {
-			cause = join(cause, since(t.past.replica(replica{partition, broker}).damaged).Commands())
-		}
-		if topic := kafka.TopicOf(partition); t.holdsDeletion(topic) { // or else the simulator would call them deleted
-			return t.whyDeleted(topic).then(t.link(DeletedAnyway, ""))
-		}
-		if a.Acks != kafka.AcksNone {
-			return cause.or(func() Cause { return t.past.replica(replica{partition, a.broker}).deposed }).
-				then(t.link(NoCopyLeft, ""))
-		}
-		return cause.or(func() Cause { return t.whyOffline(replica{partition, a.broker}) }).
-			or(func() Cause { return t.past.partition(partition).interrupted }).then(t.link(Unconfirmed, ""))
+	past := t.past.partition(partition)
+	leader := replica{partition, leaderID.String()}
+	acknowledger := replica{partition, a.broker}
+	deposed := t.past.replica(acknowledger).deposed
+	if leader == acknowledger { // it leads again, so having been deposed matters only if that came after the write
+		deposed = a.ifLater(deposed)
 	}
-	deposed, unclean := t.past.replica(replica{partition, a.broker}).deposed, since(t.past.partition(partition).unclean)
-	if leader.String() == a.broker {
-		deposed = since(deposed)
-	}
-	named := since(t.past.partition(partition).namedByHand)
-	stray := t.whyStray(replica{partition, leader.String()}, a.offset)
-	switch damaged := since(t.past.replica(replica{partition, leader.String()}).damaged); {
-	case leader.String() != a.broker && t.past.replica(replica{partition, a.broker}).misled != nil:
-		return t.whyStale(replica{partition, a.broker})
-	case stray != nil && (unclean == nil || t.isUnadoptedStray(replica{partition, leader.String()})):
+	unclean := a.ifLater(past.unclean)
+	namedByHand := a.ifLater(past.namedByHand)
+	damaged := a.ifLater(t.past.replica(leader).damaged)
+	stray := t.whyStray(leader, a.offset)
+	switch {
+	case leader != acknowledger && t.past.replica(acknowledger).misled != nil:
+		return t.whyStale(acknowledger)
+	case stray != nil && (unclean == nil || t.isUnadoptedStray(leader)):
 		return stray // such a replica can make itself the leader, which only looks like an unclean election
 	case unclean != nil && !damaged.isLaterThan(unclean): // the election's own loss precedes any later damage
 		return join(damaged.Commands(), unclean)
 	case damaged != nil:
 		return join(deposed, damaged)
 	case a.Acks == kafka.AcksNone:
-		return join(a.exposure, deposed, named, t.blame()).
-			or(func() Cause { return t.past.partition(partition).interrupted }).
+		return join(a.exposure, deposed, namedByHand, t.blame()).
+			or(func() Cause { return past.interrupted }).
 			then(t.link(Unconfirmed, ""))
 	case a.Acks == kafka.AcksLeader:
-		return join(a.exposure, deposed, named).then(t.link(Unreplicated, a.broker))
+		return join(a.exposure, deposed, namedByHand).then(t.link(Unreplicated, a.broker))
 	}
-	return join(named, a.exposure) // otherwise acks=all has not kept its promise, which takes a bug or an interference
+	return join(namedByHand, a.exposure) // acks=all has not kept its promise, which takes a bug or an interference
+}
+
+// whyNoCopyLeft explains why no log holds some acknowledged records.
+func (t *Tracker) whyNoCopyLeft(partition string, a acknowledgment) Cause {
+	// The controller is deleting the topic, yet the simulator counts the records as lost, so the marker is gone.
+	if topic := kafka.TopicOf(partition); t.holdsDeletion(topic) {
+		return t.whyDeleted(topic).then(t.link(DeletedAnyway, ""))
+	}
+	cause := a.exposure
+	for _, broker := range state.Brokers.Names(t.doc) {
+		cause = join(cause, a.ifLater(t.past.replica(replica{partition, broker}).damaged).Commands())
+	}
+	acknowledger := replica{partition, a.broker}
+	if a.Acks == kafka.AcksNone { // the records may never have been stored
+		return cause.or(func() Cause { return t.whyOffline(acknowledger) }).
+			or(func() Cause { return t.past.partition(partition).interrupted }).
+			then(t.link(Unconfirmed, ""))
+	}
+	return cause.or(func() Cause { return t.past.replica(acknowledger).deposed }).then(t.link(NoCopyLeft, ""))
 }
 
 // undo takes records out of the latest incidents that match a key in everything but the broker.
@@ -140,9 +182,13 @@ func (t *Tracker) undo(key Key, records int64) {
 	slices.SortFunc(candidates, func(a, b *record) int { return b.ID - a.ID })
 	for _, r := range candidates {
 		undone := min(records, r.Records)
-		r.Records, r.Undone, records = r.Records-undone, r.Undone+undone, records-undone
+		r.Records -= undone
+		r.Undone += undone
+		records -= undone
 		if i := slices.Index(t.ended, r); i >= 0 && undone > 0 {
-			r.closed, t.ended = t.Now().Event, append(slices.Delete(t.ended, i, i+1), r)
+			// Move it to the end, so that Since reports the correction.
+			r.closed = t.Now().Event
+			t.ended = append(slices.Delete(t.ended, i, i+1), r)
 		}
 	}
 }

@@ -42,40 +42,69 @@ func (r *record) present() Cause {
 	return r.periods[len(r.periods)-1].cause
 }
 
-// explain notes what causes an incident now, and starts a period if that has changed.
+// explain notes what causes an incident now, and updates its periods, Onset, Cause and Decisive accordingly.
 func (t *Tracker) explain(r *record, cause Cause) {
-	if r.Cause.IsUnexplained() && cause.IsKnown() && t.Now().TimeMS-r.Start.TimeMS < view.StallMS {
-		r.Cause, r.periods = nil, nil // the cause took a moment to show
+	isYoung := t.Now().TimeMS-r.Start.TimeMS < view.StallMS
+	if isYoung && r.Cause.IsUnexplained() && cause.IsKnown() { // the cause took a moment to show
+		r.forgetCause()
 	}
-	if !cause.IsKnown() && !r.Cause.IsKnown() {
-		cause = t.lastResort(r.Key, cause)
-	} else if !cause.IsKnown() { // the dependencies lead nowhere, so nothing has taken the place of the earlier roots
-		cause = join(r.present().filter(func(l Link) bool { return l.IsRoot() && !t.isUndone(l) }), cause)
+	if !cause.IsKnown() {
+		cause = t.completeCause(r, cause)
 	}
-	isSame := func(a, b Link) bool { return a.repeats(b) && a.Lapsed == b.Lapsed }
-	if len(r.periods) == 0 {
-		r.periods = []period{{r.Start.TimeMS, cause}}
-	} else if slices.EqualFunc(cause, r.present(), isSame) {
-		r.periods[len(r.periods)-1].cause = cause
-	} else {
-		r.periods = append(r.periods[max(0, len(r.periods)+1-maxPeriods):], period{t.changed.TimeMS, cause})
-	}
+	r.addPeriod(cause, t.changed.TimeMS)
 	if len(r.periods) == 1 {
 		r.Onset = cause.Current().Commands().latest()
 	}
+
 	// These outlast any number of other faults. While they continue, only the present obstacle is worth removing.
 	if cause.IsKnown() && slices.Contains([]Kind{ReducedRedundancy, BlockedReassignment, BlockedDeletion}, r.Kind) {
 		r.Cause = nil
 	}
 	current := cause.Current()
 	r.Cause = r.Cause.Merge(cause).marked(func(l Link) bool { return r.isLasting && !current.has(l) })
-	if !r.isLasting {
+	if !r.isLasting { // the causes of events do not lapse
 		current = r.history(func(Link) bool { return true })
 	}
-	// A command is the mechanism only if no other has ever been known.
-	decisive := current.decisive()
-	if decisive.Reason != Command || r.Decisive.Reason == Command || len(r.periods) == 1 {
-		r.Decisive = decisive
+	r.updateDecisive(current)
+}
+
+func (r *record) forgetCause() {
+	r.Cause = nil
+	r.periods = nil
+}
+
+// completeCause looks for a root for a cause that Kafka's dependencies have not traced back to one.
+func (t *Tracker) completeCause(r *record, cause Cause) Cause {
+	if !r.Cause.IsKnown() {
+		return t.lastResort(r.Key, cause)
+	}
+	// Nothing has taken the place of the incident's earlier roots, so they stay unless they have been undone.
+	roots := r.present().filter(func(l Link) bool { return l.IsRoot() && !t.isUndone(l) })
+	return join(roots, cause)
+}
+
+// addPeriod starts a period at the given time, unless the last one has the same cause. The first period always starts
+// with the incident.
+func (r *record) addPeriod(cause Cause, startMS int64) {
+	isSame := func(a, b Link) bool { return a.repeats(b) && a.Lapsed == b.Lapsed }
+	switch {
+	case len(r.periods) == 0:
+		r.periods = []period{{r.Start.TimeMS, cause}}
+	case slices.EqualFunc(cause, r.present(), isSame):
+		r.periods[len(r.periods)-1].cause = cause // details such as Peers may have changed
+	default:
+		excess := max(0, len(r.periods)+1-maxPeriods)
+		r.periods = append(r.periods[excess:], period{startMS, cause})
+	}
+}
+
+// updateDecisive sets Decisive to the last of the links that hold now. A bare command does not say how it did harm, so
+// it does not replace a mechanism from an earlier period. That one stays for as long as it holds.
+func (r *record) updateDecisive(current Cause) {
+	last := current.decisive()
+	wouldReplaceMechanism := last.Reason == Command && r.Decisive.Reason != Command && len(r.periods) > 1
+	if !wouldReplaceMechanism {
+		r.Decisive = last
 	} else if !current.has(r.Decisive) {
 		r.Decisive = Link{}
 	}
@@ -113,21 +142,29 @@ func (r *record) timeMS(applies func(Cause) bool) (totalMS int64) {
 }
 
 // summarize sets the cause of a lasting incident that has ended to what has made it last. That leaves out a root
-// that has stood in the way only for a moment. Killing a paused leader, for one, ends an outage.
+// that was an obstacle only for a moment. For example, killing a paused leader ends an outage rather than causing it.
 func (r *record) summarize() {
 	lasted := r.history(func(l Link) bool {
 		heldMS := r.timeMS(func(c Cause) bool { return c.has(l) })
-		return !l.IsRoot() || heldMS >= view.StallMS || r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS)
+		heldAlmostThroughout := r.DurationMS()-heldMS < min(view.StallMS, 10*heldMS) // matters for a short incident
+		return !l.IsRoot() || heldMS >= view.StallMS || heldAlmostThroughout
 	})
-	r.Cause, r.Decisive = Cause(nil).Merge(lasted).marked(func(Link) bool { return false }), Link{}
-	// The decisive link is the last that was more than a passing phase, or else the first, if there was little else.
+	r.Cause = Cause(nil).Merge(lasted).marked(func(Link) bool { return false })
+	r.Decisive = r.finalDecisive()
+}
+
+// finalDecisive returns the decisive link of an incident that has ended: the last mechanism that was more than a
+// passing phase. Failing that, it is the first period's link, if that is a root or there was little else.
+func (r *record) finalDecisive() Link {
 	for i, p := range slices.Backward(r.periods) {
 		link := p.cause.decisive()
 		heldMS := r.timeMS(func(c Cause) bool { return c.decisive().repeats(link) })
-		isFirst := i == 0 && (link.IsRoot() || r.DurationMS()-heldMS < passingMS)
-		if (heldMS >= passingMS && link.Reason != Command || isFirst) && r.Cause.has(link) {
-			r.Decisive, r.Decisive.Lapsed = link, false
-			return
+		isLastingMechanism := heldMS >= passingMS && link.Reason != Command
+		isFallback := i == 0 && (link.IsRoot() || r.DurationMS()-heldMS < passingMS)
+		if (isLastingMechanism || isFallback) && r.Cause.has(link) {
+			link.Lapsed = false
+			return link
 		}
 	}
+	return Link{}
 }
