@@ -95,7 +95,8 @@ func (t *Tracker) commandOf(event *trace.Event) *trace.Event {
 	case events.AdminResponseReceived: // a response may have waited for something else
 		return t.past.requests[event.Entity]
 	}
-	// A client's requests share a session, so each one follows from the response to the one before.
+	// A client's requests share a session, so the trace links each one to the response to the one before. Look up the
+	// command by its znode instead.
 	if call, ok := event.Data.(events.ZkRequest); ok && !state.Brokers.Has(t.doc, call.Call().Client) {
 		key := call.Call().Path
 		if client := call.Call().Client; client != view.Operator {
@@ -113,6 +114,9 @@ func (t *Tracker) commandOf(event *trace.Event) *trace.Event {
 
 // isByHand reports whether an event is a write to ZooKeeper that does not come from a broker.
 func (t *Tracker) isByHand(event *trace.Event) bool {
-	call, ok := event.Data.(events.ZkRequest)
-	return ok && !state.Brokers.Has(t.doc, call.Call().Client) || !event.IsCommand() && IsBlamable(event)
+	if call, ok := event.Data.(events.ZkRequest); ok && !state.Brokers.Has(t.doc, call.Call().Client) {
+		return true
+	}
+	isRemoteWrite := !event.IsCommand() && IsBlamable(event) // by another process, in a real-time cluster
+	return isRemoteWrite
 }

@@ -29,68 +29,50 @@ func outsideAPI(event *trace.Event) (api string) {
 	return api
 }
 
-// refuse reports the refusal of the command behind the current event. One that the controller has already reported, and
-// that now reaches the client, takes the place of that report.
+// refuse reports the refusal of the command behind the current event. The code is "" if the refusal is not a response
+// with an error code.
 func (t *Tracker) refuse(subject, code string, cause Cause) {
+	event := t.events[t.position]
 	command := t.commandBehind()
+	// The controller may have reported this refusal already, without a code. Now that it reaches the client, it takes
+	// the place of that report, and keeps its cause. A tool's exit does so for every subject.
+	isToolExit := events.Is[events.ToolExited](event.Data)
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
-		r, isAboutAll := t.open[key], events.Is[events.ToolExited](t.events[t.position].Data)
-		isAbout := isAboutAll || code != "" && key.Subject == subject
-		if key.Kind == RefusedRequest && key.Error == "" && isAbout && len(command) > 0 && r.Cause.has(command[0]) {
+		r := t.open[key]
+		isEarlierReport := key.Kind == RefusedRequest && key.Error == "" && len(command) > 0 && r.Cause.has(command[0])
+		if isEarlierReport && (isToolExit || code != "" && key.Subject == subject) {
 			cause = r.present()
 			delete(t.open, key)
 		}
 	}
-	if cause = join(command, cause); len(cause) == 0 || cause.decisive().Reason == Command {
-		cause = cause.then(t.link(Error, "").withName(code))
+	cause = join(command, cause)
+	if len(cause) == 0 || cause.decisive().Reason == Command { // the code is the only reason known
+		cause = cause.then(t.errorLink(code))
 	}
-	t.add(Key{Kind: RefusedRequest, Subject: subject, Error: code, API: outsideAPI(t.events[t.position])}, cause)
+	t.add(Key{Kind: RefusedRequest, Subject: subject, Error: code, API: outsideAPI(event)}, cause)
 }
+
+// errorLink returns a link for an error code or message.
+func (t *Tracker) errorLink(message string) Link { return t.link(Error, "").withName(message) }
 
 // missingTopic matches what Kafka's tools print about a topic that the brokers do not list.
 var missingTopic = regexp.MustCompile(`Topic '([^']+)' does not exist`)
 
+// observeRefusals reports the refusal that an event shows, if any.
 func (t *Tracker) observeRefusals(event *trace.Event) {
-	because := func(message string) Cause { return Cause{t.link(Error, "").withName(message)} }
 	switch e := event.Data.(type) {
 	case events.AdminResponseReceived:
 		t.past.answered[event.Process()] = t.Now().Event
-		results := map[string]string{e.Resource: e.Error}
-		if len(e.Partitions) > 0 {
-			clear(results)
-			for partition, code := range e.Partitions { // they are sorted below
-				results[partition] = code.Error()
-			}
-		}
-		for _, subject := range slices.Sorted(maps.Keys(results)) {
-			if code := results[subject]; code != kafka.NONE.Error() && code != kafka.ELECTION_NOT_NEEDED.Error() {
-				t.refuse(subject, code, t.whyRefused(subject, code, len(e.Partitions) > 0))
-			}
-		}
+		t.observeAdminResponse(e)
 	case events.AdminErrorExplained:
-		for key, r := range t.open { // order is irrelevant
-			isLatest := r.End.Event == t.past.answered[event.Process()] // the message follows its response
-			if key.Kind == RefusedRequest && key.Subject == event.Entity && isLatest && r.Decisive.Reason == Error {
-				cause := r.Cause.filter(func(l Link) bool { return l.Reason != Error })
-				if broker, isAboutBroker := strings.CutPrefix(e.Message, request.BrokersNotAlive); isAboutBroker {
-					cause = join(cause, t.whyUnregistered(broker))
-				}
-				r.Cause, r.periods = nil, nil
-				t.explain(r, join(cause, because(e.Message)))
-			}
-		}
+		t.observeErrorMessage(event, e.Message)
 	case events.ReassignmentFailed:
-		t.refuse(event.Entity, "", because(e.Error))
+		t.refuse(event.Entity, "", Cause{t.errorLink(e.Error)})
 	case events.ReassignmentMalformed:
-		t.refuse(event.Entity, "", because(e.Error))
+		t.refuse(event.Entity, "", Cause{t.errorLink(e.Error)})
 	case events.ToolExited:
 		if !e.OK && !tools.IsZooKeeperShell(e.Tool) {
-			cause := because(t.past.lastPrinted)
-			match := missingTopic.FindStringSubmatch(t.past.lastPrinted)
-			if match != nil && t.isBeingDeleted(match[1]+"-0") {
-				cause = cause.then(t.link(AlreadyDeleting, ""))
-			}
-			t.refuse(e.Tool, "", cause)
+			t.refuse(e.Tool, "", t.whyToolFailed())
 		}
 	case events.ToolPrinted:
 		if strings.TrimSpace(e.Line) != "" {
@@ -99,31 +81,83 @@ func (t *Tracker) observeRefusals(event *trace.Event) {
 	case events.BrokerShutDown:
 		t.observeExit(event.Process(), e.Error)
 	case events.ZkCreate, events.ZkSetData, events.ZkDelete, events.ZkMulti:
-		call := e.(events.ZkRequest).Call()
-		if command := t.currentCommand(); call.Code != zk.OK && t.isByHand(event) && command != nil &&
-			!events.Is[events.RunTool](command.Data) { // a tool may expect the error
-			t.refuse(call.Path, call.Code.Error(), nil)
-		}
-		topic := path.Base(call.Path)
-		if view.DiscardsDeletion(t.doc, call) {
-			reason := Cause{t.link(NoPartition, "")}
-			if state.Context(call.Client).AllTopics().Has(t.doc, topic) {
-				reason = Cause{t.link(DeletionDisabled, "")}
-			}
-			delete(t.open, Key{Kind: BlockedDeletion, Subject: topic}) // it was never going to happen
-			delete(t.open, Key{Kind: DormantDeletion, Subject: topic})
-			// Whatever has led the controller to read the request is not why it discards it.
-			t.add(Key{Kind: RefusedRequest, Subject: topic, IsDiscarded: true}, join(t.past.written[call.Path], reason))
+		t.observeZooKeeperWrite(event, e.(events.ZkRequest))
+	}
+}
+
+// observeAdminResponse reports each error in a response: one for each partition or, if it has none, for its resource.
+func (t *Tracker) observeAdminResponse(e events.AdminResponseReceived) {
+	isByPartition := len(e.Partitions) > 0
+	codes := map[string]string{}                // by subject
+	for partition, code := range e.Partitions { // they are sorted below
+		codes[partition] = code.Error()
+	}
+	if !isByPartition {
+		codes[e.Resource] = e.Error
+	}
+	for _, subject := range slices.Sorted(maps.Keys(codes)) {
+		if code := codes[subject]; code != kafka.NONE.Error() && code != kafka.ELECTION_NOT_NEEDED.Error() {
+			t.refuse(subject, code, t.whyRefused(subject, code, isByPartition))
 		}
 	}
+}
+
+// observeErrorMessage handles the message that follows an error response. If the error code was the only reason known
+// for that refusal, the message takes its place.
+func (t *Tracker) observeErrorMessage(event *trace.Event, message string) {
+	for key, r := range t.open { // order is irrelevant
+		isLatest := r.End.Event == t.past.answered[event.Process()]
+		if key.Kind != RefusedRequest || key.Subject != event.Entity || !isLatest || r.Decisive.Reason != Error {
+			continue
+		}
+		cause := r.Cause.filter(func(l Link) bool { return l.Reason != Error })
+		if broker, isAboutBroker := strings.CutPrefix(message, request.BrokersNotAlive); isAboutBroker {
+			cause = join(cause, t.whyUnregistered(broker))
+		}
+		r.forgetCause()
+		t.explain(r, cause.then(t.errorLink(message)))
+	}
+}
+
+// whyToolFailed explains a tool's failure by the last line that it has printed.
+func (t *Tracker) whyToolFailed() Cause {
+	cause := Cause{t.errorLink(t.past.lastPrinted)}
+	if match := missingTopic.FindStringSubmatch(t.past.lastPrinted); match != nil && t.isBeingDeleted(match[1]+"-0") {
+		return cause.then(t.link(AlreadyDeleting, ""))
+	}
+	return cause
+}
+
+// observeZooKeeperWrite reports a write by hand that has failed, and a controller's removal of a deletion marker that
+// it has not acted on.
+func (t *Tracker) observeZooKeeperWrite(event *trace.Event, write events.ZkRequest) {
+	call := write.Call()
+	command := t.currentCommand()
+	isTyped := command != nil && !events.Is[events.RunTool](command.Data) // a tool may expect the error
+	if call.Code != zk.OK && isTyped && t.isByHand(event) {
+		t.refuse(call.Path, call.Code.Error(), nil)
+	}
+	if !view.DiscardsDeletion(t.doc, call) {
+		return
+	}
+	topic := path.Base(call.Path)
+	reason := NoPartition
+	if state.Context(call.Client).AllTopics().Has(t.doc, topic) {
+		reason = DeletionDisabled
+	}
+	delete(t.open, Key{Kind: BlockedDeletion, Subject: topic}) // it was never going to happen
+	delete(t.open, Key{Kind: DormantDeletion, Subject: topic})
+	// Blame the marker. Whatever has led the controller to read it is not why it discards it.
+	cause := t.past.written[call.Path].then(t.link(reason, ""))
+	t.add(Key{Kind: RefusedRequest, Subject: topic, IsDiscarded: true}, cause)
 }
 
 // whyRefused explains an error code in the response to an admin request, if it comes from the state of
 // the cluster and not from the request alone.
 func (t *Tracker) whyRefused(subject, code string, isPartition bool) (cause Cause) {
-	switch replicas := t.assigned[subject].Replicas; code {
+	switch code {
 	case kafka.PREFERRED_LEADER_NOT_AVAILABLE.Error():
-		if len(replicas) > 0 {
+		if replicas := t.assigned[subject].Replicas; len(replicas) > 0 {
 			preferred := replica{subject, replicas[0].String()}
 			cause = t.whyOffline(preferred).or(func() Cause { return t.whyNotInSync(preferred) }).
 				thenIfKnown(t.link(NotEligible, preferred.broker))
@@ -153,20 +187,29 @@ func (t *Tracker) whyRefused(subject, code string, isPartition bool) (cause Caus
 	case kafka.TOPIC_DELETION_DISABLED.Error():
 		cause = Cause{t.link(DeletionDisabled, "")}
 	case kafka.UNKNOWN_TOPIC_OR_PARTITION.Error():
-		topic := strings.TrimPrefix(subject, zkdata.ConfigTypeTopics+"/")
-		partition := topic + "-0"
-		if isPartition {
-			topic, partition = kafka.TopicOf(subject), subject
-		}
-		if !t.isAssigned(partition) {
-			cause = t.whyDeleted(topic).thenIfKnown(t.link(NoPartition, ""))
-		} else if t.isBeingDeleted(partition) {
-			cause = t.whyDeleted(topic).then(t.link(AlreadyDeleting, ""))
-		}
+		cause = t.whyUnknown(subject, isPartition)
 	}
-	isUnanswered := strings.ToUpper(code) != code // it is not an error code
+	isUnanswered := strings.ToUpper(code) != code // error codes are in upper case, so this describes a failure
 	if isUnanswered || code == kafka.NOT_CONTROLLER.Error() || code == kafka.REQUEST_TIMED_OUT.Error() {
 		return t.whyAwaitsControl().or(func() Cause { return cause })
 	}
 	return cause
+}
+
+// whyUnknown explains UNKNOWN_TOPIC_OR_PARTITION, if a deletion is behind it. The subject is a partition, a topic, or
+// a config entity such as "topics/a".
+func (t *Tracker) whyUnknown(subject string, isPartition bool) Cause {
+	topic := strings.TrimPrefix(subject, zkdata.ConfigTypeTopics+"/")
+	partition := topic + "-0" // every topic has this one
+	if isPartition {
+		topic = kafka.TopicOf(subject)
+		partition = subject
+	}
+	switch {
+	case !t.isAssigned(partition):
+		return t.whyDeleted(topic).thenIfKnown(t.link(NoPartition, ""))
+	case t.isBeingDeleted(partition):
+		return t.whyDeleted(topic).then(t.link(AlreadyDeleting, ""))
+	}
+	return nil
 }

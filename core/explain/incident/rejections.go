@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// stray describes a replica that has outlived its topic.
 type stray struct {
 	deletion  Cause // of its topic
 	endOffset int64 // the records before it are those of the earlier topic
@@ -32,27 +33,39 @@ func (t *Tracker) rememberNewTopic(topic string) {
 		return
 	}
 	delete(t.past.topics, topic)
-	created, edit := t.past.topic(topic), removal(zkdata.TopicPath(topic))
-	created.earlier.cause, created.earlier.isByHand = earlier.removal, t.past.edited[edit] != nil
-	delete(t.past.edited, edit)
+	created := t.past.topic(topic) // starts out empty
+	removalKey := removal(zkdata.TopicPath(topic))
+	created.earlier.cause = earlier.removal
+	created.earlier.isByHand = t.past.edited[removalKey] != nil
+	delete(t.past.edited, removalKey)
 	isOwn := func(znode string) bool { return zkdata.TopicOfPath(znode) == topic }
 	deleteKeys(t.past.written, isOwn)
 	deleteKeys(t.past.edited, isOwn)
 	if marker := zkdata.DeleteTopicPath(topic); !state.Znodes.Has(t.doc, marker) {
 		delete(t.past.written, marker)
 	}
+	t.closeIncidentsOf(topic)
+	t.rememberStrays(topic, earlier.removal)
+}
+
+// closeIncidentsOf ends the lasting incidents of a deleted topic, so that they do not carry over to a new one.
+func (t *Tracker) closeIncidentsOf(topic string) {
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
-		_, isInterruption := interruptions[key.Kind] // package availability says when that ends
-		outlivesTopic := isInterruption || key.Kind == LeftoverReassignment
+		// Package availability says when an interruption ends.
+		outlivesTopic := isInterruption(key.Kind) || key.Kind == LeftoverReassignment
 		if r := t.open[key]; r.isLasting && !outlivesTopic && t.topicBehind(key, nil) == topic {
 			t.close(r, t.Now())
 		}
 	}
+}
+
+// rememberStrays marks every log of a topic that has just been created as stray, since it is left from an earlier one.
+func (t *Tracker) rememberStrays(topic string, deletion Cause) {
 	for _, broker := range state.Brokers.Names(t.doc) {
 		for _, partition := range state.Broker(broker).Logs().Names(t.doc) {
 			if kafka.TopicOf(partition) == topic {
 				t.past.replica(replica{partition, broker}).stray = &stray{
-					deletion: earlier.removal, endOffset: state.Broker(broker).Log(partition).Get(t.doc),
+					deletion: deletion, endOffset: state.Broker(broker).Log(partition).Get(t.doc),
 				}
 			}
 		}
@@ -73,11 +86,13 @@ func (t *Tracker) rememberRole(r replica) {
 // rememberRejection notes why a broker has rejected a LeaderAndIsr request, unless the request only repeats an
 // earlier one, as those of a new controller do.
 func (t *Tracker) rememberRejection(r replica, e events.LeaderAndIsrRejected) {
-	own, stored := state.Broker(r.broker).Replica(r.partition), t.stored[r.partition]
+	own := state.Broker(r.broker).Replica(r.partition)
+	stored := t.stored[r.partition]
 	isRepeated := e.LeaderEpoch == e.CurrentEpoch && own.Leader().Get(t.doc) == stored.Leader
 	isStale := e.Error == kafka.STALE_CONTROLLER_EPOCH // Kafka has no other code for a stale leader epoch
 	hasOtherID := e.Error == kafka.INCONSISTENT_TOPIC_ID
-	s, edited := t.past.replica(r).stray, t.past.topic(kafka.TopicOf(r.partition)).lastEdit
+	s := t.past.replica(r).stray
+	edited := t.past.topic(kafka.TopicOf(r.partition)).lastEdit
 	var cause Cause
 	switch {
 	case s != nil && (hasOtherID || isStale && !s.isAdopted):

@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
@@ -34,17 +35,41 @@ func (t *Tracker) hasBacklog(partition string) bool {
 	return leader.Log(partition).Get(t.doc) > leader.Replica(partition).HighWatermark().Get(t.doc)
 }
 
-// observeBacklog ends a partition's stall when it stops or starts being idle, so that one which is not measures
+// observeProgress ends the stall that a change of the state has put an end to, without waiting for the next settle.
+func (t *Tracker) observeProgress(diff trace.Diff) {
+	switch path := diff.Path; {
+	case anyWaitingSince.Matches(path):
+		name := anyWaitingSince.Keys(path)[0]
+		if r := t.open[t.stallKey(name)]; r != nil && !t.isStalled(name) {
+			t.close(r, t.Now())
+		}
+	case anyWatermark.Matches(path) && anyWatermark.Decode(diff.After) > anyWatermark.Decode(diff.Before):
+		keys := anyWatermark.Keys(path)
+		t.observeCommit(replica{partition: keys[1], broker: keys[0]})
+	case anyLog.Matches(path):
+		t.observeBacklog(anyLog.Keys(path)[1])
+	case anyRole.Matches(path): // a new leader's log is not known to be committed
+		t.observeBacklog(anyRole.Keys(path)[1])
+	}
+}
+
+// observeBacklog ends a partition's stall when it stops or starts being idle, so that a stall that is not idle measures
 // how long records have waited. A moment between two records does not make a partition idle.
 func (t *Tracker) observeBacklog(partition string) {
-	switch stall := t.open[Key{Kind: StalledWrites, Subject: partition}]; {
-	case stall == nil || stall.Idle != t.hasBacklog(partition):
-	case t.Now().TimeMS-stall.Start.TimeMS < view.StallMS:
-		stall.Idle = !stall.Idle
-	default:
-		t.close(stall, t.Now())
-		t.unsettle()
+	stall := t.open[Key{Kind: StalledWrites, Subject: partition}]
+	if stall == nil {
+		return
 	}
+	isIdle := !t.hasBacklog(partition)
+	if isIdle == stall.Idle {
+		return
+	}
+	if t.Now().TimeMS-stall.Start.TimeMS < view.StallMS { // too brief to be an incident of its own
+		stall.Idle = isIdle
+		return
+	}
+	t.close(stall, t.Now())
+	t.unsettle()
 }
 
 // observeCommit ends a partition's stall when its leader commits records. If a follower is still missing,
@@ -60,8 +85,11 @@ func (t *Tracker) observeCommit(r replica) {
 // isStalled reports whether a producer's records are held up. Giving up on the oldest ones does not end that.
 func (t *Tracker) isStalled(name string) bool {
 	sinceMS, isWaiting := t.waitingSince(name)
-	return isWaiting && t.Now().TimeMS-sinceMS >= view.StallMS ||
-		t.writer(name).hasTimedOut && state.Producer(name).Running().Get(t.doc) || t.isUnread(name)
+	if isWaiting && t.Now().TimeMS-sinceMS >= view.StallMS {
+		return true
+	}
+	hasGivenUp := t.writer(name).hasTimedOut && state.Producer(name).Running().Get(t.doc)
+	return hasGivenUp || t.isUnread(name)
 }
 
 // isUnread reports whether a producer with acks=0 sends to a paused broker. Its records then wait in a
@@ -117,17 +145,21 @@ func (t *Tracker) firstMomentAt(timeMS int64) Moment {
 	return Moment{t.momentAt(index).Event, timeMS}
 }
 
+// stallConditions returns a condition for each producer whose stall goes on. Most stalls begin in openStalls instead.
 func (t *Tracker) stallConditions() (conditions []condition) {
 	for _, name := range state.Producers.Names(t.doc) {
 		_, isWaiting := t.waitingSince(name)
-		if key := t.stallKey(name); t.open[key] != nil && (isWaiting || t.isStalled(name)) || t.isUnread(name) {
+		key := t.stallKey(name)
+		goesOn := t.open[key] != nil && (isWaiting || t.isStalled(name))
+		if goesOn || t.isUnread(name) {
 			conditions = append(conditions, condition{key, t.whyStalled(key)})
 		}
 	}
 	return conditions
 }
 
-// whyStalled explains a producer's wait. A fault that its records have waited for stays behind any later one.
+// whyStalled explains a producer's wait. A fault that its records have waited for stays in the chain for as long as it
+// is in effect, even if a later one is now the obstacle.
 func (t *Tracker) whyStalled(stall Key) (cause Cause) {
 	if r := t.open[stall]; r != nil {
 		cause = r.present().Commands().filter(t.isInEffect)

@@ -22,6 +22,7 @@ func (t *Tracker) whyUnwritable(producer, partition string, to kafka.BrokerID) C
 	if !t.stillServes(to, partition) {
 		return join(blocked, gone)
 	}
+	// The partition is gone from ZooKeeper, but its brokers do not know that and go on as before.
 	cause := earliest(blocked, t.whyUnresponsive(to.String()))
 	if cause == nil && len(t.proposals().Awaited(t.doc, to.String(), partition)) > 0 {
 		return t.whyUncommitted(partition, to.String())
@@ -56,45 +57,58 @@ func (t *Tracker) whyGone(partition string) Cause {
 	return nil
 }
 
-// whyNotAccepted explains why a write to an existing partition would not succeed even if it reached the broker.
+// whyNotAccepted explains why a write to an existing partition would not succeed even if it reached the broker. The
+// argument to is the broker that the producer takes for the leader, or kafka.NoLeader.
 func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) Cause {
-	broker, leader := to.String(), t.leaderOf(partition)
+	target := replica{partition, to.String()}
+	leader := t.leaderOf(partition)
+	status := t.status(partition)
 	kind, interruption := t.interruption(partition)
 	acks, isSteady := state.Producer(producer).Acks().Lookup(t.doc)
-	awaited := state.Producer(producer).Awaited().Get(t.doc)
-	unanswered := earliest(t.whyUnresponsive(awaited.Peer), t.whyBlocked(awaited))
+	awaited := state.Producer(producer).Awaited().Get(t.doc) // the request whose response it waits for, if any
 	misleading := t.misleading(producer, partition, to)
-	switch status := t.status(partition); {
-	case status.Serving == broker && status.Has(availability.Rejecting) && acks == kafka.AcksAll:
-		return t.whyBelowMinISR(partition, broker)
+	switch {
+	// What decides the result is the broker that the producer sends to, or the lack of any leader.
+	case status.Serving == target.broker && status.Has(availability.Rejecting) && acks == kafka.AcksAll:
+		return t.whyBelowMinISR(partition, target.broker)
 	case len(misleading) > 0 && awaited.Purpose == "":
-		return join(t.whyMisdirected(replica{partition, broker}).Commands(), t.whyMisinformed(partition, misleading))
-	case t.isStaleLeader(replica{partition, broker}) && leader != "": // it hides the real leader's state
-		return t.whyMisdirected(replica{partition, broker})
+		return join(t.whyMisdirected(target).Commands(), t.whyMisinformed(partition, misleading))
+	case t.isStaleLeader(target) && leader != "": // the real leader's state makes no difference to this producer
+		return t.whyMisdirected(target)
 	case kind == Outage:
 		return interruption
+
+	// There is a leader, but the producer is busy elsewhere or does not know it.
 	case awaited.Purpose == "produce":
-		return unanswered.or(func() Cause { return t.whyMisdirected(replica{partition, awaited.Peer}).Commands() }).
+		return t.whyUnanswered(awaited).
+			or(func() Cause { return t.whyMisdirected(replica{partition, awaited.Peer}).Commands() }).
 			then(t.link(AwaitsResponse, awaited.Peer))
-	case awaited.Purpose == "metadata" && broker != leader:
-		deposed := t.past.replica(replica{partition, broker}).deposed.Commands()
-		return join(deposed, unanswered).then(t.link(LeaderUnknown, ""))
-	case broker != leader && t.hasNobodyToAsk(producer):
+	case awaited.Purpose == "metadata" && target.broker != leader:
+		deposed := t.past.replica(target).deposed.Commands()
+		return join(deposed, t.whyUnanswered(awaited)).then(t.link(LeaderUnknown, ""))
+	case target.broker != leader && t.hasNobodyToAsk(producer):
 		return t.whyNobodyToAsk(producer)
 	case to < 0:
 		return t.whyLeaderUnknown(partition)
-	case broker != leader:
-		return t.whyMisdirected(replica{partition, broker})
-	case kind == PartialOutage: // this producer has found the leader
+	case target.broker != leader:
+		return t.whyMisdirected(target)
+
+	// The producer sends to the leader that ZooKeeper names.
+	case kind == PartialOutage: // that affects only other clients
 		return nil
-	case kind == StalledWrites && !t.hasBacklog(partition): // none of its records has got that far
+	case kind == StalledWrites && !t.hasBacklog(partition): // none of its records is waiting in the leader's log
 		return nil
-	case kind == "" && status.Broker != int(to):
-		return t.whyNotLeading(replica{partition, leader}) // its predecessor is still at work
+	case kind == "" && status.Broker != int(to): // the previous leader is still at work
+		return t.whyNotLeading(replica{partition, leader})
 	case !isSteady || acks == kafka.AcksAll: // other writes need no followers
 		return interruption
 	}
 	return nil
+}
+
+// whyUnanswered explains why a request on a route gets no response.
+func (t *Tracker) whyUnanswered(route state.Route) Cause {
+	return earliest(t.whyUnresponsive(route.Peer), t.whyBlocked(route))
 }
 
 // hasNobodyToAsk reports whether every broker in a producer's metadata is down. It never goes back to
@@ -112,19 +126,22 @@ func (t *Tracker) whyNobodyToAsk(producer string) (cause Cause) {
 	return cause.then(t.link(NobodyToAsk, "", known...))
 }
 
-// misleading returns the misinformed brokers that are known to keep a producer at another broker than the leader. A
-// trace shows only the answers that change its leader, but one that is refused asks again at every retry.
+// misleading returns the misinformed brokers that are known to keep a producer at another broker than the leader.
 func (t *Tracker) misleading(producer, partition string, to kafka.BrokerID) []string {
-	broker, w := to.String(), t.writer(producer)
+	broker := to.String()
 	if producer == events.SingleWrites || broker == t.leaderOf(partition) || !t.isHardToFind(partition) {
 		return nil
 	}
-	brokers := t.misinformed(partition)
-	if !view.IsUp(t.doc, broker) || state.Broker(broker).Replica(partition).Role().Get(t.doc) != state.RoleLeader &&
-		!view.IsPaused(t.doc, broker) {
-		return brokers
+	misinformed := t.misinformed(partition)
+	// A producer that is refused asks for metadata again at every retry, so any of them can mislead it. The trace does
+	// not say which, because it shows only the responses that change the producer's leader.
+	isLeading := state.Broker(broker).Replica(partition).Role().Get(t.doc) == state.RoleLeader
+	isRefused := !view.IsUp(t.doc, broker) || !isLeading && !view.IsPaused(t.doc, broker)
+	if isRefused {
+		return misinformed
 	}
-	return slices.DeleteFunc(brokers, func(source string) bool { return source != w.misledBy })
+	misledBy := t.writer(producer).misledBy
+	return slices.DeleteFunc(misinformed, func(source string) bool { return source != misledBy })
 }
 
 // whyNoResult explains why a producer's write to a broker does not succeed. If nothing is wrong now, it
@@ -181,12 +198,14 @@ func (t *Tracker) HasUnansweredProposal(partition string) bool {
 func (t *Tracker) ServingStaleLeader(name, partition string) string {
 	producer := state.Producer(name)
 	broker := producer.Leader().Get(t.doc).String()
-	if producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition &&
-		t.isStaleLeader(replica{partition, broker}) && !t.isStalled(name) &&
-		(producer.Acks().Get(t.doc) != kafka.AcksAll || t.proposals().Commits(t.doc, broker, partition)) {
-		return broker
+	isWriting := producer.Running().Get(t.doc) && producer.Partition().Get(t.doc).String() == partition
+	if !isWriting || !t.isStaleLeader(replica{partition, broker}) || t.isStalled(name) {
+		return ""
 	}
-	return ""
+	if producer.Acks().Get(t.doc) == kafka.AcksAll && !t.proposals().Commits(t.doc, broker, partition) {
+		return ""
+	}
+	return broker
 }
 
 // servedProducer returns a producer whose writes to a partition any stale leader acknowledges, or "". It also
