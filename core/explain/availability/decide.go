@@ -21,13 +21,14 @@ import (
 // assessment is the status of a partition, without DownMS, together with what that status depends on.
 type assessment struct {
 	Status
-	// isMisinformed is set if the partition belongs in cluster.misinformed.
+	// isMisinformed is set if a broker has been found to name the wrong leader, and the brokers do not agree with
+	// ZooKeeper again yet.
 	isMisinformed bool
 	// isDisputed is set if the status depends on which leader the brokers' metadata names.
 	isDisputed bool
-	// trustsMetadata is set if the status assumes that every broker names the recorded leader. The next
+	// needsMetadataCheck is set if the status assumes that every broker names the recorded leader. The next
 	// checkMetadata has to verify that.
-	trustsMetadata bool
+	needsMetadataCheck bool
 }
 
 // assess returns the current status of a partition. If the recorded leader works, it assumes that clients find it
@@ -40,17 +41,17 @@ func (c *cluster) assess(partition string) assessment {
 	}
 
 	isRejecting := recorded.Reason == MinISR
-	trustsMetadata := (recorded.Writable || isRejecting) && !isMisinformed
+	needsMetadataCheck := (recorded.Writable || isRejecting) && !isMisinformed
 	// A stale leader has its own copy of the ISR, so it may acknowledge writes that the recorded leader rejects.
 	hasAlternative := isRejecting && recorded.StaleLeader != ""
-	if trustsMetadata && !hasAlternative {
-		return assessment{Status: recorded, trustsMetadata: true}
+	if needsMetadataCheck && !hasAlternative {
+		return assessment{Status: recorded, needsMetadataCheck: true}
 	}
 	return assessment{
-		Status:         c.clientStatus(partition, recorded, isMisinformed),
-		isMisinformed:  isMisinformed,
-		isDisputed:     true,
-		trustsMetadata: trustsMetadata,
+		Status:             c.clientStatus(partition, recorded, isMisinformed),
+		isMisinformed:      isMisinformed,
+		isDisputed:         true,
+		needsMetadataCheck: needsMetadataCheck,
 	}
 }
 
@@ -123,7 +124,7 @@ func (c *cluster) clientStatus(partition string, recorded Status, isMisinformed 
 		if !isMisinformed {
 			return recorded
 		}
-		// Whether clients also find a stale leader that rejects them makes no difference.
+		// Search only for the recorded leader, because a stale one would reject acks=all too.
 		rejecting = []kafka.BrokerID{kafka.BrokerID(recorded.Broker)}
 	}
 	if search := c.findLeader(brokers, partition, rejecting); search.found != kafka.NoLeader {

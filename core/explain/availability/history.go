@@ -118,7 +118,7 @@ func (h *History) observe(index int) {
 	}
 }
 
-// checkMetadata looks for misinformed brokers. It records what it finds at the given event, as having been so since the
+// checkMetadata looks for misinformed brokers. It records its findings at the given event, backdated to the earlier
 // event since.
 func (h *History) checkMetadata(event, since int) {
 	if h.cluster.checkMetadata() {
@@ -157,8 +157,8 @@ func (h *History) Slide(t *trace.Trace) {
 	*h = *next
 }
 
-// record stores the new status of the affected partitions at an event. The argument began is the event since which
-// they have really had that status, which is earlier if a misinformed broker has only now been discovered.
+// record stores the new status of the affected partitions at an event. The argument began is the event at which
+// that status took effect. It is earlier than event if a broker's stale metadata has only now been detected.
 func (h *History) record(event, began int) {
 	before := h.Count(event)
 	count := before

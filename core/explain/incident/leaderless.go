@@ -15,8 +15,8 @@ import (
 	"controllerscope/core/trace/view"
 )
 
-// whyLeaderless explains why the leader that ZooKeeper names, if any, does not work.
-func (t *Tracker) whyLeaderless(partition string) Cause {
+// whyNoWorkingLeader explains why the leader that ZooKeeper names, if any, does not work.
+func (t *Tracker) whyNoWorkingLeader(partition string) Cause {
 	stateEdit := t.past.written[view.StateZnode(partition)]
 	var emptiedISR Cause
 	if slices.Equal(t.outOfSync(partition), t.assigned[partition].Replicas) {
@@ -25,7 +25,7 @@ func (t *Tracker) whyLeaderless(partition string) Cause {
 	if leader := t.leaderOf(partition); leader != "" {
 		return join(emptiedISR, t.whyNotLeading(replica{partition, leader}))
 	}
-	cause := join(emptiedISR, t.whyNoLeader(partition))
+	cause := join(emptiedISR, t.whyNoRecordedLeader(partition))
 	// A stale leader would serve clients if it could commit, so whatever it waits for shares the blame.
 	for _, stale := range t.staleLeaders(partition) {
 		isWaiting := len(t.proposals().Awaited(t.doc, stale.Broker, partition)) > 0
@@ -36,19 +36,19 @@ func (t *Tracker) whyLeaderless(partition string) Cause {
 	return cause
 }
 
-// whyNoLeader explains why ZooKeeper names no leader.
-func (t *Tracker) whyNoLeader(partition string) Cause {
+// whyNoRecordedLeader explains why ZooKeeper names no leader.
+func (t *Tracker) whyNoRecordedLeader(partition string) Cause {
 	if !t.isAssigned(partition) {
 		return t.whyEdited(partition)
 	}
 	topic := kafka.TopicOf(partition)
 	replicas := t.assigned[partition].Replicas
 	isr := replicas // any replica can be a partition's first leader
-	if stored, wasLed := t.stored[partition]; wasLed {
+	if stored, hasStateZnode := t.stored[partition]; hasStateZnode {
 		isr = stored.ISR
 	}
 	candidates := intersect(isr, replicas)
-	candidatesOffline, electable := t.whyAllOffline(partition, candidates)
+	candidatesOffline, electable := t.offlineCause(partition, candidates)
 	switch {
 	case t.past.partition(partition).decision == CustomRule: // a learner's rule may pass over any replica
 		return candidatesOffline.then(t.link(CustomRule, ""))
@@ -60,7 +60,7 @@ func (t *Tracker) whyNoLeader(partition string) Cause {
 
 	// No clean election is possible.
 	cause := join(t.whyOthersLeftISR(partition), candidatesOffline)
-	replicasOffline, online := t.whyAllOffline(partition, replicas)
+	replicasOffline, online := t.offlineCause(partition, replicas)
 	if len(candidates) == 0 { // an edit has left no assigned replica in the ISR
 		cause = join(t.whyLastLeaderLeft(partition), t.whyEdited(partition), replicasOffline)
 	}
@@ -122,7 +122,7 @@ func (t *Tracker) whyUnnoticed(partition string) Cause {
 		return nil
 	}
 	// An edit of the ISR alone matters only if there is no leader, and the controller has no candidate of its own.
-	_, candidates := t.whyAllOffline(partition, cached.ISR)
+	_, candidates := t.offlineCause(partition, cached.ISR)
 	if cached.Leader == stored.Leader && (stored.Leader >= 0 || len(candidates) > 0) {
 		return nil
 	}
@@ -183,7 +183,7 @@ func (t *Tracker) whyNotLeading(leader replica) Cause {
 
 // whyNotReplacedAsLeader explains why ZooKeeper still names a leader that is offline for the given cause.
 func (t *Tracker) whyNotReplacedAsLeader(leader replica, offline Cause) Cause {
-	replicasOffline, online := t.whyAllOffline(leader.partition, t.assigned[leader.partition].Replicas)
+	replicasOffline, online := t.offlineCause(leader.partition, t.assigned[leader.partition].Replicas)
 	if len(online) == 0 || slices.Equal(online, []string{leader.broker}) { // no controller could help
 		return join(replicasOffline, offline).then(t.link(NoReplica, ""))
 	}
@@ -207,8 +207,8 @@ func (t *Tracker) whyNeedsRole(leader replica) Cause {
 	return cause
 }
 
-// whyAllOffline explains why some replicas of a partition are offline, and returns those that are not.
-func (t *Tracker) whyAllOffline(partition string, brokers []kafka.BrokerID) (cause Cause, online []string) {
+// offlineCause explains why some replicas of a partition are offline, and returns those that are not.
+func (t *Tracker) offlineCause(partition string, brokers []kafka.BrokerID) (cause Cause, online []string) {
 	for _, broker := range state.Names(brokers...) {
 		offline := t.whyOffline(replica{partition, broker})
 		cause = join(cause, offline)

@@ -20,7 +20,10 @@ type condition struct {
 	cause Cause
 }
 
-// settle brings the open incidents up to date.
+// settle opens an incident for each condition that is new, and closes those whose condition has ended. It runs once
+// the cluster has stopped changing for a moment, so that the steps of an election do not each count as an incident.
+//
+// If a real-time cluster has been unable to read ZooKeeper, it checks only the controller and the stalls.
 func (t *Tracker) settle() {
 	if t.isSettled || remote.IsUnchecked(t.doc) {
 		return
@@ -30,17 +33,17 @@ func (t *Tracker) settle() {
 	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	holds := map[Key]bool{}
 	if isInformed {
-		t.update(holds, t.missedOthers, slices.Concat(t.partitionConditions(), t.configConditions(),
+		t.update(holds, t.othersWereUnknown, slices.Concat(t.partitionConditions(), t.configConditions(),
 			t.pendingDeletions(), t.pendingReassignments(), t.blockedShutdowns(), t.blockedRequests(),
 			t.invariantConditions()))
 	}
-	t.update(holds, t.missedController, t.controllerConditions())
+	t.update(holds, t.controllerWasUnknown, t.controllerConditions())
 	t.update(holds, false, t.stallConditions())
 	t.closeEnded(holds, isInformed)
 
-	t.missedController = !t.knowsController()
-	t.missedOthers = !isInformed
-	t.settled = t.Now().Event
+	t.controllerWasUnknown = !t.knowsController()
+	t.othersWereUnknown = !isInformed
+	t.lastSettled = t.Now().Event
 }
 
 // update begins or explains the incident of each condition, and adds its key to holds. If startUnseen is set, the
@@ -86,7 +89,7 @@ func (t *Tracker) closeEnded(holds map[Key]bool, isInformed bool) {
 				t.close(r, r.End)
 			}
 		case isInformed:
-			t.close(r, t.boundary(key, t.missedOthers))
+			t.close(r, t.boundary(key, t.othersWereUnknown))
 		default: // nobody knows whether it has ended, so it is dropped
 			delete(t.open, key)
 		}
@@ -125,7 +128,7 @@ func (t *Tracker) boundary(key Key, wasMissed bool) Moment {
 	began := t.availability.Began(key.Subject, interruptions[key.Kind], t.position)
 	exact := t.momentAt(began)
 	// Only a PartialOutage can have begun before the last settle, because a misinformed broker is discovered late.
-	if exact.Event > t.settled || key.Kind == PartialOutage && began >= 0 {
+	if exact.Event > t.lastSettled || key.Kind == PartialOutage && began >= 0 {
 		return exact
 	}
 	return t.changed
@@ -178,7 +181,7 @@ func (t *Tracker) close(r *record, end Moment) {
 func (t *Tracker) endGap(sinceMS int64) {
 	if remote.IsLongGap(sinceMS, t.Now().TimeMS) {
 		maps.DeleteFunc(t.open, func(_ Key, r *record) bool { return r.isLasting })
-		t.missedController, t.missedOthers = true, true
+		t.controllerWasUnknown, t.othersWereUnknown = true, true
 	}
 }
 

@@ -163,7 +163,7 @@ func (t *Tracker) whyRefused(subject, code string, isPartition bool) (cause Caus
 				thenIfKnown(t.link(NotEligible, preferred.broker))
 		}
 	case kafka.ELIGIBLE_LEADERS_NOT_AVAILABLE.Error():
-		cause = t.whyNoLeader(subject)
+		cause = t.whyNoRecordedLeader(subject)
 	case kafka.INVALID_REPLICATION_FACTOR.Error():
 		for _, broker := range state.Brokers.Names(t.doc) {
 			cause = join(cause, t.whyUnregistered(broker).Commands())

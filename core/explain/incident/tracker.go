@@ -42,11 +42,11 @@ type Tracker struct {
 	ended   []*record // in the order of record.closed
 	lastID  int
 
-	changed   Moment // the last event that can have changed a condition
-	isSettled bool   // whether settle has brought the open incidents up to date since then
-	settled   int    // the event at which it last did
+	changed     Moment // the last event that can have changed a condition
+	isSettled   bool   // whether settle has brought the open incidents up to date since then
+	lastSettled int    // the event at which it last did
 	// Whether a real-time cluster was unable to check the controller's conditions, or the other ones, at that event.
-	missedController, missedOthers bool
+	controllerWasUnknown, othersWereUnknown bool
 }
 
 // Find returns all incidents of a trace, in the order in which they were found.
@@ -73,7 +73,7 @@ func NewTracker(t *trace.Trace) *Tracker {
 		writers:      map[string]*writer{},
 		open:         map[Key]*record{},
 		changed:      Moment{Event: -1},
-		settled:      -1,
+		lastSettled:  -1,
 	}
 	tracker.isLoaded = state.Znodes.Has(tracker.doc, zkdata.BrokersPath)
 	for _, znode := range state.Znodes.Names(tracker.doc) {

@@ -41,13 +41,15 @@ func SecretSetting(text string, plugins bool) (start int, found bool) {
 	return 0, false
 }
 
-// searchedRunes is how much of a line Mask searches for secrets. It hides the rest unseen.
+// searchedRunes is how much of a line Mask searches for secrets. It hides the rest without searching it.
 const searchedRunes = 32 << 10
 
 // Mask hides the possible secrets of an invalid command with one asterisk per rune, so that an error can still point
-// at a column. If the line looks as if it had a secret, that is everything from the first, because the end of a
-// malformed value cannot be found. Any other line keeps its ordinary words. The argument plugins is as for
-// SecretSetting.
+// at a column. The argument plugins is as for SecretSetting.
+//
+// The text before firstPossibleSecret always stays. If the line has a suspect word or a hidden config, all the rest is
+// hidden, because the end of a malformed value cannot be found. In any other line, only the opaqueValues are, so that
+// ordinary words stay readable.
 func Mask(line string, plugins bool) string {
 	// The search takes a second per megabyte, and a binary file that was given by mistake can be one long line.
 	head := fmt.Sprintf("%.*s", searchedRunes, line)

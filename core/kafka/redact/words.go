@@ -1,7 +1,7 @@
 package redact
 
-// This file finds the word that makes a line look as if it had a secret. It is a guess that only leads to a question,
-// so it does not have to find where a value ends.
+// This file finds the word that makes a line look as if it had a secret. It is a heuristic for asking before a script
+// is shared and for masking errors, so it does not have to find where a value ends.
 //
 // Some words, such as "password", count wherever they are. Others are everyday words in a course on distributed
 // systems ("the epoch is a fencing token"), and count only where they introduce a value.
@@ -108,7 +108,8 @@ func withoutHarmless(line string) string {
 	})
 }
 
-// findSuspectWord returns the first suspect word of a line, and the offset at which it ends.
+// findSuspectWord returns the suspect word that ends earliest in a line, or "", and the byte offset of that end. For a
+// login, it returns loginForm. The line must have been through withoutHarmless.
 func findSuspectWord(line string) (word string, end int) {
 	consider := func(found string, foundEnd int) {
 		if word == "" || foundEnd < end {
@@ -132,7 +133,7 @@ func findSuspectWord(line string) (word string, end int) {
 	for _, match := range everydayName.FindAllStringSubmatchIndex(line, -1) {
 		rest := line[match[1]:]
 		value, isKey := assignedValue(rest)
-		if isKey && !quantity.MatchString(value) || startsWithCode(rest) {
+		if isKey && !quantity.MatchString(value) || hasPasswordNearby(rest) {
 			consider(line[match[2]:match[3]], match[3])
 		}
 	}
@@ -155,14 +156,14 @@ func assignedValue(afterKey string) (value string, found bool) {
 	return value, separator != "" && !isSentence && !flag.MatchString(value)
 }
 
-// startsWithCode reports whether one of the first words of a text is long and has a digit, as a password or a PIN
-// does. A text that continues a path, as in /etc/kafka/secrets/…, has none.
-func startsWithCode(text string) bool {
-	isCode := func(word string) bool {
+// hasPasswordNearby reports whether one of the first four words of a text is long and has a digit, as a password or a
+// PIN does. A text that continues a path, as in /etc/kafka/secrets/…, has none.
+func hasPasswordNearby(text string) bool {
+	isPasswordLike := func(word string) bool {
 		return len(word) >= shortSecret && strings.ContainsAny(word, digits) && !strings.HasPrefix(word, "0x")
 	}
 	words := alphanumeric.FindAllString(nearbyWords.FindString(text), -1)
-	return !strings.HasPrefix(text, "/") && slices.ContainsFunc(words, isCode)
+	return !strings.HasPrefix(text, "/") && slices.ContainsFunc(words, isPasswordLike)
 }
 
 // looksGenerated reports whether a word mixes digits with letters of both cases, as few names and settings do.

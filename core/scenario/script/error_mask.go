@@ -13,13 +13,14 @@ import (
 	"controllerscope/core/locale"
 )
 
-// masked hides anything in the error that may be a password. The command is nil if the line has none.
-func (e *Error) masked(command *Command) *Error {
+// maskSecrets hides possible secrets in the error's line and message, in place, and returns the error. The argument is
+// nil if the line's command was not recognized.
+func (e *Error) maskSecrets(command *Command) *Error {
 	typed := e.Source
 	// In an expression, "event.name = X" is a comparison, not the config of a plugin.
 	mayHavePlugins := command == nil || !takesExpression(command)
 	e.Source = redact.Mask(typed, mayHavePlugins)
-	if command == nil { // no grammar says what its arguments are, and the error is not about them
+	if command == nil { // its arguments could be anything, and the error is about its name
 		e.Source = redact.MaskAfterSuspect(e.Source, e.Col-1+e.Width)
 	}
 	if e.Source == typed {

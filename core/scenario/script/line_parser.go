@@ -42,7 +42,7 @@ func (g Grammar) ParseLine(file string, number int, source string) (*Line, error
 	if rest := strings.TrimLeft(source[end:], spaces+"\n"); err == nil && rest != "" {
 		lexer := shellLexer{source: source}
 		second := lexer.errorAt(len(source)-len(rest), locale.NewMessage("script.oneCommand"))
-		return nil, second.masked(nil).in(file, number)
+		return nil, second.maskSecrets(nil).in(file, number)
 	}
 	return line, err
 }
@@ -61,7 +61,7 @@ func (g Grammar) parseFirst(file string, number int, source string) (*Line, int,
 		err = (&lineParser{grammar: g, source: text, line: line}).parse()
 	}
 	if err != nil {
-		return nil, end, cmp.Or(findReplacement(source[:end]), err).masked(line.command).in(file, number)
+		return nil, end, cmp.Or(findReplacement(source[:end]), err).maskSecrets(line.command).in(file, number)
 	}
 	if tools.IsZooKeeperShell(line.Command) {
 		end = g.skipOutput(source, end, strings.HasPrefix(line.Shell.Typed, "get "))

@@ -13,7 +13,7 @@ import (
 // job is a submission that is ready to be scored.
 type job struct {
 	// student receives this file's score and problems. It is a scratch copy of the real student, who may have several
-	// files. Afterwards, settle copies over the result of the one that counts.
+	// files. Afterwards, chooseResult copies over the result of the one that counts.
 	student *Student
 	*upload
 }
@@ -34,9 +34,12 @@ func (g *registry) planJobs(s *Student, valid []*upload) []job {
 	return jobs
 }
 
-// settle gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs must
-// have run.
-func (r *Results) settle(s *Student) {
+// chooseResult gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs
+// must have run.
+//
+// Even a single file needs the instructor's review if it may be a group's, or if a corrected name links it to another
+// file (see upload.isLinked).
+func (r *Results) chooseResult(s *Student) {
 	isLinked := func(j job) bool { return j.isLinked }
 	switch {
 	case len(s.jobs) == 0: // checkUploads has reported why

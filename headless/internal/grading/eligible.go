@@ -54,7 +54,7 @@ func (r *Results) checkAssignment(s *Student, u *upload) bool {
 // checkAuthor returns whether the names in a submission allow it to count for a student, and adds any problems.
 func (g *registry) checkAuthor(index int, u *upload) bool {
 	if g.Students[index].mayBeGroup {
-		return true // the names are expected to differ, and settle reports every file
+		return true // the names are expected to differ, and chooseResult reports every file
 	}
 	// The typed name needs no check if it is how the file was matched, or if the instructor has chosen the row.
 	isMatchedByOwner := u.Owner != nil && !u.isAssigned

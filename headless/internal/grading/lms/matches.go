@@ -34,12 +34,12 @@ func (m matches) best() matches { return m.closest(asWritten) }
 func (m matches) bestInAnyOrder() matches { return m.closest(reordered) }
 
 // closest implements best and bestInAnyOrder. It drops the partial matches, which identify nobody. Of the rest, it
-// keeps those whose rule is at most alwaysKept, and looser ones only if there is no closer match.
+// keeps those whose rule is at most keepUpTo, and looser ones only if there is no closer match.
 //
-// A closer match with an alias does not count against a match with the roster's own columns. Suppose that two
+// A match with an alias never eliminates one with the roster's own columns, even if it is closer. Suppose that two
 // students are listed as José García, and the instructor has given one the alias "Jose Garcia" to settle a file. If
 // that exact match won, the other student's next file would silently go to the same row. Instead, it is ambiguous.
-func (m matches) closest(alwaysKept rule) matches {
+func (m matches) closest(keepUpTo rule) matches {
 	complete := slices.DeleteFunc(slices.Clone(m), func(x match) bool { return x.isPartial })
 
 	closestOfAll, closestWithoutAliases := simplified, simplified
@@ -52,11 +52,11 @@ func (m matches) closest(alwaysKept rule) matches {
 
 	var kept matches
 	for _, x := range complete {
-		ruleToBeat := closestWithoutAliases
+		loosestAllowed := closestWithoutAliases
 		if x.isAlias {
-			ruleToBeat = closestOfAll
+			loosestAllowed = closestOfAll
 		}
-		if x.rule <= alwaysKept || x.rule <= ruleToBeat {
+		if x.rule <= keepUpTo || x.rule <= loosestAllowed {
 			kept = append(kept, x)
 		}
 	}
