@@ -32,7 +32,7 @@ var (
 	alarmBlock   = regexp.MustCompile(`(?m)^ {15}[-!] .*(?:\n {17}.*)*|^ {17}[-!] .*(?:\n {19}.*)*`)
 	// A title can be wrapped too. It has no period, so the text begins with the first line that starts a sentence.
 	alarmText  = regexp.MustCompile(`\n +[A-Z]`)
-	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited|hit)\b|\d had no|more had no`)
+	endedTitle = regexp.MustCompile(`\b(was|were|failed|waited|hit|kept)\b|\d had no|more had no`)
 )
 
 // parseLog splits the output of a process into entries. They have only a time of day, which is after started.
@@ -68,6 +68,22 @@ type moment struct {
 	brokers       int           // how many there should be
 	own           int           // the broker whose log is being checked
 	commands      []*submission // those that have yet to finish
+	// leftovers are the partitions that were deleted in the middle of a reassignment, under the current controller.
+	leftovers []string
+}
+
+// leftoversAt returns the leftovers once the tree has changed to next. A new controller starts with none.
+func (m moment) leftoversAt(next tree) []string {
+	if next.epoch() != m.epoch() {
+		return nil
+	}
+	leftovers := slices.Clone(m.leftovers)
+	for _, name := range m.partitions() {
+		if m.partition(name).isMoving && next.partition(name).replicas == nil {
+			leftovers = append(leftovers, name)
+		}
+	}
+	return leftovers
 }
 
 // submission holds admin commands that were entered into a broker's process.
@@ -128,6 +144,9 @@ var alarmClaims = []claim{
 	{`stale leader`, func(m moment, name string, broker int) bool { return m.partition(name).Leader != broker }},
 	{`^The deletion`, func(m moment, topic string, _ int) bool { return m.has("/admin/delete_topics/" + topic) }},
 	{`^The reassignment`, func(m moment, name string, _ int) bool { return m.partition(name).isMoving }},
+	{`from a deleted topic`, func(m moment, name string, _ int) bool {
+		return m.controller() == m.own && slices.Contains(m.leftovers, name)
+	}},
 	{`^The shutdown`, func(m moment, _ string, broker int) bool { return slices.Contains(m.down, broker) }},
 	{`a broker that is not a replica`, func(m moment, _ string, _ int) bool {
 		return m.hasPartition(partition.hasStrayISR)

@@ -453,6 +453,7 @@ func merge(m moment, history []version, changes []change) (moments []moment) {
 			changes[0].apply(&m)
 			moments = append(moments, m)
 		}
+		m.leftovers = m.leftoversAt(v.tree)
 		m.time, m.tree = v.time, v.tree
 		moments = append(moments, m)
 	}
