@@ -234,6 +234,8 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		"config set brokers/x " + keyPassword + "=hush # hush",
 		"broker stop 1 'password=hush",
 		"confg set brokers/0 my.plugin=hush",
+		"brokr config 1 mykey=hush",
+		"zk creat /a secret: open hush",
 		keyPassword + "=hush",
 		keyPassword + `="hush"`,
 		keyPassword + `='hu'sh"hush"`,

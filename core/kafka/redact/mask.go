@@ -31,14 +31,18 @@ var (
 // plugins is set, that includes the value of every dotted key that Kafka does not define.
 func SecretSetting(text string, plugins bool) (start int, found bool) {
 	for _, match := range assignedKey.FindAllStringSubmatchIndex(text, -1) {
-		key := text[match[2]:match[3]]
-		isCredential := credentialWord.MatchString(key) || secretKey.MatchString(key)
-		mayBePlugin := plugins && strings.Contains(key, ".")
-		if dynconfig.IsSensitive(key) && (isCredential || mayBePlugin) {
+		if mayHaveSecretValue(text[match[2]:match[3]], plugins) {
 			return match[1], true
 		}
 	}
 	return 0, false
+}
+
+// mayHaveSecretValue reports whether a key names a credential or, if plugins is set, may be a plugin's config.
+func mayHaveSecretValue(key string, plugins bool) bool {
+	isCredential := credentialWord.MatchString(key) || secretKey.MatchString(key)
+	mayBePlugin := plugins && strings.Contains(key, ".")
+	return dynconfig.IsSensitive(key) && (isCredential || mayBePlugin)
 }
 
 // searchedRunes is how much of a line Mask searches for secrets. It hides the rest without searching it.
@@ -95,12 +99,12 @@ func firstPossibleSecret(line string, plugins bool) int {
 	return start
 }
 
-// opaqueValues returns the spans of a line that may be secrets although no word says so: the values of plugins'
+// opaqueValues returns the spans of a line that may be secrets although no word says so: the values of hidden
 // configs, the data of znodes in which Kafka keeps secrets, lines of a private key, and words that look generated.
 func opaqueValues(line string, plugins bool) (spans [][]int) {
 	for _, match := range assignedKey.FindAllStringSubmatchIndex(line, -1) {
 		key, value := line[match[2]:match[3]], firstValue.FindString(line[match[1]:])
-		if plugins && strings.Contains(key, ".") && isHiddenConfig(key, value) {
+		if plugins && mayHaveSecretValue(key, plugins) && isHiddenConfig(key, value) {
 			spans = append(spans, []int{match[1], match[1] + len(value)})
 		}
 	}

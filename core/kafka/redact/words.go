@@ -51,7 +51,7 @@ var (
 		`(`+everyday+`)(?:\s+is)?\s+["']\w`,                      // token "X"
 		`(digest|credential)\w*\s+\w+[:/][^\s\d]`,                // digest alice:X
 		`>\s*\S*(secrets?|token|credentials?)(?:\.\w+)?(?:\s|$)`, // echo X > token.txt
-		`^\W*(secret):|(口令)\s*[:：=]`,                             // secret: X for staging
+		`\b(secret):|(口令)\s*[:：=]`,                               // secret: X for staging
 		// "My API key is X", but not "the token is stale".
 		`(secret|credential|(?:api|access|auth|my).(?:key|token))s?\s+(?:is|are)\s+[^\s\d]\S*$`,
 		// "create /token X" and "create /app token X". The caller may have removed the command's name.
