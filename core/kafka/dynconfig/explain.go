@@ -1,6 +1,7 @@
 package dynconfig
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -39,6 +40,14 @@ func IsSensitive(key string) bool {
 		}
 	}
 	return !isBrokerConfig(key)
+}
+
+// IsInKafkasNamespace reports whether a key starts with the same word as one of Kafka's topic or broker configs, as
+// cleanup.polcy does. The keys of a plugin usually start with its own name instead.
+func IsInKafkasNamespace(key string) bool {
+	namespace, _, _ := strings.Cut(key, ".")
+	names := slices.AppendSeq(BrokerPropertyNames(""), maps.Keys(topicConfigs))
+	return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, namespace+".") })
 }
 
 // DisplayValue returns the value, or "[hidden]" if it may be a secret. See IsSensitive.

@@ -25,6 +25,8 @@ var (
 	secretZnode = regexp.MustCompile(`\b(set|create)\b.*?/(config/(users|brokers)|delegation_token)/\S+[\s\pZ]`)
 	// firstValue matches the word at the start of a text. A quote or bracket that is never closed takes the rest.
 	firstValue = regexp.MustCompile(`^\s*(?:"[^"]*"?|'[^']*'?|\[[^]]*]?|\S)*`)
+	// nextSetting matches where the next setting, option or comment starts, or else the end of the text.
+	nextSetting = regexp.MustCompile(`\s+(?:[\w.-]+[=＝]|--\w|#\s)|$`)
 )
 
 // SecretSetting returns the offset of the first value that may be secret among the key=value pairs in text. If
@@ -103,9 +105,12 @@ func firstPossibleSecret(line string, plugins bool) int {
 // configs, the data of znodes in which Kafka keeps secrets, lines of a private key, and words that look generated.
 func opaqueValues(line string, plugins bool) (spans [][]int) {
 	for _, match := range assignedKey.FindAllStringSubmatchIndex(line, -1) {
-		key, value := line[match[2]:match[3]], firstValue.FindString(line[match[1]:])
-		if plugins && mayHaveSecretValue(key, plugins) && isHiddenConfig(key, value) {
-			spans = append(spans, []int{match[1], match[1] + len(value)})
+		key, start := line[match[2]:match[3]], match[1]
+		if !plugins || !mayHaveSecretValue(key, plugins) {
+			continue
+		}
+		if value := typedValue(key, line[start:]); isHiddenConfig(key, value) {
+			spans = append(spans, []int{start, start + len(value)})
 		}
 	}
 	if match := secretZnode.FindStringIndex(line); match != nil {
@@ -119,16 +124,28 @@ func opaqueValues(line string, plugins bool) (spans [][]int) {
 	return append(spans, secretText.FindAllStringIndex(line, -1)...)
 }
 
+// typedValue returns the value of a key at the start of a text. A secret may have spaces and lack its quotes, so the
+// words that follow count as a part of it. They do not after a misspelling of one of Kafka's own configs, such as
+// cleanup.polcy, or after a number, because neither is likely to be a secret.
+func typedValue(key, text string) string {
+	first := firstValue.FindString(text)
+	isMisspelled := dynconfig.IsInKafkasNamespace(key) && !namesCredential(key)
+	if isMisspelled || !isHiddenConfig(key, first) {
+		return first
+	}
+	return text[:len(first)+nextSetting.FindStringIndex(text[len(first):])[0]]
+}
+
 // MaskAfterSuspect replaces what follows a line's first suspect word with asterisks, except for the first keep runes.
 // An error needs the line only as far as the word that it is about.
 func MaskAfterSuspect(line string, keep int) string {
-	word, end := findSuspectWord(withoutHarmless(line[:min(len(line), searchedRunes)]))
-	if word == "" {
+	found := findSuspectWord(withoutHarmless(line[:min(len(line), searchedRunes)]))
+	if found.word == "" {
 		return line
 	}
 	runes := []rune(line)
 	// Keep the rest of the key that the word is a part of, and the space or equals sign after it.
-	start := utf8.RuneCountInString(line[:end])
+	start := utf8.RuneCountInString(line[:found.end])
 	for start < len(runes) && !unicode.IsSpace(runes[start]) && runes[start] != '=' {
 		start++
 	}

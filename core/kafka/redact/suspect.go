@@ -41,8 +41,8 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 		if !mayBeSuspect(line) && !hasRepeat(line) && hiddenConfigKey(line) == "" {
 			return "", false // most lines end here, which saves the slower steps
 		}
-		line = name.ReplaceAllStringFunc(harmless.ReplaceAllString(line, " "), withoutTopic)
-		if word := SuspectWord(line); word != "" {
+		line = name.ReplaceAllStringFunc(withoutHarmless(line), withoutTopic)
+		if word := findSuspectWord(line).word; word != "" {
 			return word, true
 		}
 		if key := hiddenConfigKey(line); key != "" {

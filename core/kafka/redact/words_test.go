@@ -1,9 +1,12 @@
 package redact
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestSuspectWord(t *testing.T) {
@@ -25,8 +28,16 @@ func TestSuspectWord(t *testing.T) {
 		"# my API key is hush":                  "API key",
 		"# secret: hush for staging":            "secret",
 		"create /app token hush":                "token",
+		"# the token is hush":                   "token",
+		"# the token for alice is hush for now": "token",
+		"# token 是 hush":                        "token",
+		"# token hush":                          "token",
+		"# auth: alice hush":                    "auth",
+		"# token: open sesame":                  "token",
+		"# 口令：hush":                             "口令",
+		"Authorization: Basic hush":             "Authorization",
 		"# the secret is hush":                  "secret",
-		"# credentials alice/hush":              "credential",
+		"# credentials alice/hush":              "credentials",
 		"vault login --token hush":              "token",
 		"<client-secret>hush</client-secret>":   "secret",
 		`{"name":"API_TOKEN","value":"hush"}`:   "TOKEN",
@@ -35,6 +46,17 @@ func TestSuspectWord(t *testing.T) {
 		"create /a data digest:alice:hush:cdrw": "digest",
 	} {
 		assert.Equal(t, want, SuspectWord(line), line)
+	}
+}
+
+func TestEveryKeyThatTextCutsAtIsSuspect(t *testing.T) {
+	for _, key := range strings.Fields("password db.pwd db_pass pass secret api.token hmac credentials jaas.config " +
+		"scram_sha_256 user.info stored_key server.key master.key signing-key sharedKey token2 Authorization") {
+		for _, form := range []string{"%s=hush", "%s = hush", `{"%s":"hush"}`, "%s: hush4me"} {
+			line := fmt.Sprintf(form, key)
+			require.NotContains(t, Text(line), "hush")
+			assert.NotEmpty(t, SuspectWord(line), line)
+		}
 	}
 }
 
@@ -51,6 +73,15 @@ func TestEverydayWordsAreNotSuspect(t *testing.T) {
 		"# a digest of the log is no secret",
 		"ls /delegation_token",
 		"set /token 2",
+		"# Authorization: ACLs",
+		"# Authorization: ACLs control access",
+		"# 口令：不需要",
+		"# Fencing token: czxid",
+		"# the old token is rejected",
+		"# token ring",
+		"# pass: kill the controller",
+		"create /locks/token-holder broker-1",
+		"expect zk[/a].data.token > zk[/b].data.token",
 		"# the token is stale",
 		"# /delegation_token has no children",
 		"zk create /a bypass=on",
