@@ -236,6 +236,8 @@ func TestErrorsDoNotQuoteSecrets(t *testing.T) {
 		"broker stop 1 'password=hush",
 		"confg set brokers/0 my.plugin=hush",
 		"brokr config 1 mykey=hush",
+		"zk creat /secret hush",
+		"client creat c /app/token hush",
 		"confg set brokers/0 my.plugin=open hush",
 		"config set brokers/0 my.plugin=open hush num.io.threads=2",
 		"zk creat /a secret: open hush",

@@ -46,7 +46,10 @@ func newPhrase(before, after string) phrase {
 	return phrase{regexp.MustCompile(`(?i)(?:` + before + `)$`), regexp.MustCompile(`(?i)^(?:` + after + `)`)}
 }
 
-// phrases lists those ways. The caller may have removed the command's name from the line.
+// lastWord matches a word that ends a clause, as a value in a sentence does.
+const lastWord = `([a-z][^\s,;]*?)(?:[,;.]?\s*$|[,;.]\s|\s+(?:and|for|until|now)\b)`
+
+// phrases lists those ways.
 var phrases = []phrase{
 	// --token X
 	newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`),
@@ -58,15 +61,14 @@ var phrases = []phrase{
 	newPhrase(``, `(?:\s+is)?\s+["'“]\w`),
 	// credentials alice:X, or credentials alice / X
 	newPhrase(``, `\w*\s+\w+(?::|/| / )[^\s\d]`),
-	// echo X > token.txt
-	newPhrase(`(?:^|[\s"'])>>?\s*[\w./~-]*`, `(?:\.\w+)?(?:\s|$)`),
-	// create /token X, or create /app token X
-	newPhrase(`(?:^\s*(?:\w+\s+)?|\b(?:create|set)\s.*)/(?:\S*|\S+\s+)`, `(?:/\S*)?\s+["']?[\w{]`),
-	// the token is X, or the token for alice is X for now
-	newPhrase(``, `(?:\s+(?:for|of)\s+\S+)?(?:\s+(?:is|are|was)\s+|\s*[是为]\s*)([a-z][^\s,;]*?)`+
-		`(?:[,;.]?\s*$|[,;.]\s|\s+(?:for|until|now)\b)`),
-	// token X, as a whole comment or a line of a properties file
-	newPhrase(`^\W*(?:(?:my|api|admin|access|auth|client)\s)?[\w.-]*`, `\s+([a-z]\S*)\s*$`),
+	// echo X > token.txt, or echo X > secrets/db.txt
+	newPhrase(`(?:^|[\s"'])>>?\s*[\w./~-]*`, `[\w./-]*(?:\s|$)`),
+	// create /token X, or create /app token X, in any command
+	newPhrase(`^[^#]*/(?:\S*|\S+\s+)`, `(?:/\S*)?\s+["']?[\w{]`),
+	// the token is X, token for alice: X, or token (staging) - X
+	newPhrase(``, `(?:\s+(?:for|of)\s+[^\s:]+|\s*\([^)]*\))?(?:\s+(?:is|are|was|-)\s+|:\s+|\s*[是为]\s*)`+lastWord),
+	// token X, at the start of a comment or of a line in a properties file, or use token X
+	newPhrase(`^\W*(?:(?:my|api|admin|access|auth|client)\s)?[\w.-]*|\b(?:use|using|with)\s[\w.-]*`, `\s+`+lastWord),
 }
 
 // introducesValue reports whether an everyday word introduces a value, given the text before and after it.

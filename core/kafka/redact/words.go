@@ -42,6 +42,8 @@ var (
 		// A placeholder, with its key.
 		`(?:[\w.-]+[]\\"']*(?:\s*!?[=:]| in)\s*[\\"'[]*|addauth\s+\S+\s+["']?(?:[^\s:]+:)?)?` + anyPlaceholder,
 		`tokens?\W{1,5}(?:\d+|0x[[:xdigit:]]+)(?:$|[^\w.:+/=-]|\.(?:\s|$))`, // a number is a fencing token
+		`token\s*[!=]?=\s*\w+\[`, // an expression compares it with another part of the state
+		`api.?key\W{1,3}\d\d?\b`, // the type of a Kafka request
 		`fencing tokens?(?:\s+is|\s*[:=])?\s+[a-z_]+\b`,
 		`\b(?:first|second|third|\d(?:st|nd|rd|th)|next|last|final|another|each|should|must) pass:\s`,
 		`\b(?:by|com)pass\b`,
