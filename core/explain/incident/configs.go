@@ -65,18 +65,28 @@ func (t *Tracker) configConditions() (conditions []condition) {
 	if t.isLive() || !t.past.hasConfigChanges { // a real-time trace has only the znodes that were read
 		return nil
 	}
-	running := slices.DeleteFunc(state.Brokers.Names(t.doc), func(broker string) bool {
-		return t.stateOf(broker) != server.Running
-	})
-	for entity, brokers := range view.BrokersWithStaleConfig(t.doc, running) { // the caller sorts
+	for entity, brokers := range view.BrokersWithStaleConfig(t.doc, t.runningBrokers()) { // the caller sorts
 		for _, broker := range brokers {
 			key := Key{Kind: MissedConfig, Subject: entity, Broker: broker}
 			conditions = append(conditions, condition{key, t.whyOutdated(entity, broker)})
 		}
 	}
-	// The search reads every znode, so it is worth skipping until the next change.
-	t.past.hasConfigChanges = len(conditions) > 0 || len(running) < state.Brokers.Count(t.doc)
 	return conditions
+}
+
+// rememberConfigConditions notes whether every broker has applied every config. Finding those conditions reads every
+// znode, so it is then worth skipping until the next change.
+func (t *Tracker) rememberConfigConditions(conditions []condition) {
+	if t.past.hasConfigChanges && len(conditions) == 0 && len(t.runningBrokers()) == state.Brokers.Count(t.doc) {
+		t.past.hasConfigChanges = false
+	}
+}
+
+// runningBrokers returns the brokers that have finished starting, and have not begun to shut down.
+func (t *Tracker) runningBrokers() []string {
+	return slices.DeleteFunc(state.Brokers.Names(t.doc), func(broker string) bool {
+		return t.stateOf(broker) != server.Running
+	})
 }
 
 // whyOutdated explains why a broker has not applied the config of an entity. It follows the change from the config's

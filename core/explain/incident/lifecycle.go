@@ -33,7 +33,9 @@ func (t *Tracker) settle() {
 	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	holds := map[Key]bool{}
 	if isInformed {
-		t.update(holds, t.othersWereUnknown, slices.Concat(t.partitionConditions(), t.configConditions(),
+		missedConfigs := t.configConditions()
+		t.rememberConfigConditions(missedConfigs)
+		t.update(holds, t.othersWereUnknown, slices.Concat(t.partitionConditions(), missedConfigs,
 			t.pendingDeletions(), t.pendingReassignments(), t.blockedShutdowns(), t.blockedRequests(),
 			t.invariantConditions()))
 	}
