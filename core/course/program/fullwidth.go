@@ -3,16 +3,19 @@ package program
 // This file recognizes the punctuation of a Chinese input method, which looks almost like the ASCII that code needs.
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
-	"golang.org/x/text/width"
+	"controllerscope/core/scenario/spelling"
 )
 
-// chinesePunctuation has the marks that Unicode does not define as a wide form of an ASCII character.
-var chinesePunctuation = map[string]string{
-	"“": `"`, "”": `"`, "‘": "'", "’": "'", "。": ".", "、": ",", "【": "[", "】": "]", "《": "<", "》": ">", "—": "_",
+// otherMarks has the punctuation that matters in code, but that [spelling.NarrowInList] does not convert.
+var otherMarks = map[string]string{
+	"“": `"`, "”": `"`, "‘": "'", "’": "'", "。": ".", "《": "<", "》": ">", "—": "_",
 }
+
+const fullWidthSpace = "\u3000"
 
 // FullWidth returns the full-width character that has caused a syntax error, and the one that was meant. Both are
 // empty for any other error.
@@ -22,11 +25,10 @@ func (e *Error) FullWidth() (found, want string) {
 	if e.Kind != SyntaxError || !isCharacter || err != nil {
 		return "", ""
 	}
-	if want, known := chinesePunctuation[found]; known {
-		return found, want
+	want = cmp.Or(otherMarks[found], strings.Map(spelling.NarrowInList, found))
+	isOtherSpace := want == " " && found != fullWidthSpace // such as a no-break one, which no input method types
+	if want == found || isOtherSpace {
+		return "", ""
 	}
-	if narrow := width.Narrow.String(found); len(narrow) == 1 && narrow != found {
-		return found, narrow
-	}
-	return "", ""
+	return found, want
 }

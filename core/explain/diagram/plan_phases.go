@@ -264,7 +264,7 @@ func (p *planner) minorChange(event *trace.Event, copies []state.Node) string {
 			return "role"
 		case anyActive.Matches(path):
 			return "controller"
-		case slices.ContainsFunc(copies, func(shown state.Node) bool { return shown.Matches(path) }):
+		case state.MatchesAny(copies, path):
 			return "copy in " + event.Process()
 		case anyLostRecords.Matches(path) && p.logPartition != "":
 			return "loss"

@@ -4,7 +4,6 @@ package incident
 // Kafka's own decisions to remember_decisions.go and the changes of znodes to remember_znodes.go.
 
 import (
-	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
@@ -110,7 +109,7 @@ func (t *Tracker) rememberChange(event *trace.Event, diff trace.Diff) {
 		t.endGap(state.UncheckedSinceMS.Decode(diff.Before))
 	case anyLog.Matches(path):
 		t.rememberLog(event, diff)
-	case matchesAny(faultNodes, path):
+	case state.MatchesAny(faultNodes, path):
 		t.past.faults[faultKey(state.Node{Path: path})] = t.blame()
 	}
 }
@@ -168,8 +167,4 @@ func (t *Tracker) rememberKeptOut(r replica) {
 	if obstacle := t.whyNotFetching(r, leader).Current().Commands(); len(obstacle) > 0 {
 		t.past.replica(r).keptOut = obstacle
 	}
-}
-
-func matchesAny(nodes []state.Node, path state.Path) bool {
-	return slices.ContainsFunc(nodes, func(node state.Node) bool { return node.Matches(path) })
 }

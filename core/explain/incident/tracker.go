@@ -184,7 +184,8 @@ func changesConditions(event *trace.Event) bool {
 		return true // these change a cause, but at most the routine parts of the state
 	}
 	return IsBlamable(event) || slices.ContainsFunc(event.Diff, func(diff trace.Diff) bool {
-		return view.ChangesOperatorRequest(diff) || anyAwaited.Matches(diff.Path) || !matchesAny(routine, diff.Path)
+		return view.ChangesOperatorRequest(diff) || anyAwaited.Matches(diff.Path) ||
+			!state.MatchesAny(routine, diff.Path)
 	})
 }
 

@@ -101,6 +101,11 @@ func (n Node) Matches(path Path) bool {
 	return true
 }
 
+// MatchesAny reports whether path is at or below one of the nodes.
+func MatchesAny(nodes []Node, path Path) bool {
+	return slices.ContainsFunc(nodes, func(node Node) bool { return node.Matches(path) })
+}
+
 // Keys returns the segments of a matching path for which the node has [Any].
 func (n Node) Keys(path Path) []string {
 	var keys []string

@@ -221,12 +221,12 @@ func TestZooKeeperShell(t *testing.T) {
 	assert.ErrorIs(t, c.Execute(t.Context(), "quit", "en", &out), ErrQuit)
 }
 
-// cancelOnOutput cancels a command as soon as it prints something.
-type cancelOnOutput context.CancelFunc
+// writerFunc is a command's output that calls a function with each write.
+type writerFunc func(text string)
 
-func (cancel cancelOnOutput) Write(p []byte) (int, error) {
-	cancel()
-	return len(p), nil
+func (f writerFunc) Write(data []byte) (int, error) {
+	f(string(data))
+	return len(data), nil
 }
 
 func TestCommandsAreConcurrentAndCancelable(t *testing.T) {
@@ -240,7 +240,8 @@ func TestCommandsAreConcurrentAndCancelable(t *testing.T) {
 		})
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	assert.ErrorIs(t, c.Execute(ctx, "topic create d 1x1", "en", cancelOnOutput(cancel)), context.Canceled)
+	cancelOnOutput := writerFunc(func(string) { cancel() })
+	assert.ErrorIs(t, c.Execute(ctx, "topic create d 1x1", "en", cancelOnOutput), context.Canceled)
 	runScript(t, c, "broker resume 1")
 	commands.Wait()
 	assert.Equal(t, "a\nb\nc\n", runScript(t, c, "kafka-topics --zookeeper x --list"))

@@ -58,14 +58,6 @@ func TestRealBrokersThatCannotBeIdentified(t *testing.T) {
 	c.Brokers()[0].Kill()
 }
 
-// writerFunc is a command's output that calls a function with each write.
-type writerFunc func(text string)
-
-func (f writerFunc) Write(data []byte) (int, error) {
-	f(string(data))
-	return len(data), nil
-}
-
 func TestWaitForAnOldSessionEndsWhenZooKeeperIsUnreachable(t *testing.T) {
 	t.Parallel()
 	server, listener := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{}), listenOn(t, 0)

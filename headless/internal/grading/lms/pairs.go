@@ -52,7 +52,7 @@ func SplitName(text string) (name, id string) {
 }
 
 // matchPair finds the author of a text for which Directory.match has found nobody. It implements rules 6 and 7
-// under "Rosters" in lessons/docs/teaching.md.
+// under "Matching files to students" in lessons/docs/teaching.md.
 func (d *Directory) matchPair(p pair) matches {
 	// If the ID is someone's, only they can match. A name that is another student's does not override the ID,
 	// because the author may be a namesake who is not in the class.
