@@ -24,9 +24,7 @@ func (in Inputs) Redacted(r *redact.Redactor) (redacted Inputs, lines []int, err
 	r.Reserve(in.Setup + in.Script)
 	in.Props = maps.Clone(in.Props)
 	for _, key := range slices.Sorted(maps.Keys(in.Props)) {
-		if r.Hides(key, in.Props[key]) {
-			in.Props[key] = r.Config(key, in.Props[key])
-		}
+		in.Props[key] = r.Config(key, in.Props[key])
 	}
 	for _, part := range in.parts() {
 		margin := strings.Repeat("\n", part.offset)
@@ -54,7 +52,7 @@ func redactLine(line *script.Line, r *redact.Redactor) {
 	for i, option := range line.Options {
 		isConfig := setsConfigs && option.Key != "broker" ||
 			line.Command == "cluster" && strings.Contains(option.Key, ".")
-		if isConfig && r.Hides(option.Key, option.Value) {
+		if isConfig {
 			line.Options[i].Value = r.Config(option.Key, option.Value)
 		}
 	}

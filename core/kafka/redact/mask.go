@@ -109,7 +109,7 @@ func opaqueValues(line string, plugins bool) (spans [][]int) {
 		if !plugins || !mayHaveSecretValue(key, plugins) {
 			continue
 		}
-		if value := typedValue(key, line[start:]); isHiddenConfig(key, value) {
+		if value := typedValue(key, line[start:]); IsHiddenConfig(key, value) {
 			spans = append(spans, []int{start, start + len(value)})
 		}
 	}
@@ -130,7 +130,7 @@ func opaqueValues(line string, plugins bool) (spans [][]int) {
 func typedValue(key, text string) string {
 	first := firstValue.FindString(text)
 	isMisspelled := dynconfig.IsInKafkasNamespace(key) && !namesCredential(key)
-	if isMisspelled || !isHiddenConfig(key, first) {
+	if isMisspelled || !IsHiddenConfig(key, first) {
 		return first
 	}
 	return text[:len(first)+nextSetting.FindStringIndex(text[len(first):])[0]]

@@ -20,7 +20,7 @@ import (
 // A placeholder is not replaced again. The zero value is ready to use.
 type Redactor struct {
 	placeholders map[string]string // by secret
-	credentials  map[string]bool   // the secrets whose repeats matter; see [Redactor.Config]
+	credentials  map[string]bool   // the secrets whose repeats matter; see [Redactor.HiddenValue]
 	visible      map[string]bool   // the values of the configs that Kafka shows
 	last         int               // the highest number in use
 }
@@ -44,10 +44,26 @@ func (r *Redactor) Reserve(text string) {
 // Secret returns the placeholder for a credential. It keeps the space around it, which Kafka trims.
 func (r *Redactor) Secret(text string) string { return r.replace(text, true) }
 
-// Config returns the placeholder for the value of a config that [Redactor.Hides]. A key that Kafka does not define is
-// usually a typo or a plugin's setting, whose value, such as "delete", may appear elsewhere with its usual meaning. So
-// repeats matter only if the key names a credential or the value looks like one.
+// Config returns the value of a config, or its placeholder if it is hidden.
 func (r *Redactor) Config(key, value string) string {
+	r.NoteConfig(key, value)
+	if !IsHiddenConfig(key, value) {
+		return value
+	}
+	return r.HiddenValue(key, value)
+}
+
+// NoteConfig remembers the value of a config if Kafka shows it, for [Redactor.Literal].
+func (r *Redactor) NoteConfig(key, value string) {
+	if !dynconfig.IsSensitive(key) {
+		put(&r.visible, value, true)
+	}
+}
+
+// HiddenValue returns the placeholder for the value of a hidden config, or for a part of it. A key that Kafka does not
+// define is usually a typo or a plugin's setting, whose value, such as "delete", may appear elsewhere with its usual
+// meaning. So repeats matter only if the key names a credential or the value looks like one.
+func (r *Redactor) HiddenValue(key, value string) string {
 	isGenerated := !strings.ContainsAny(value, ".:/") && looksGenerated(value) // and not a class, host or file
 	return r.replace(value, namesCredential(key) || isGenerated)
 }
@@ -74,18 +90,9 @@ func put[V any](m *map[string]V, key string, value V) {
 	(*m)[key] = value
 }
 
-// Hides reports whether the value of a config is a secret. It remembers the values of the configs that Kafka shows,
-// for [Redactor.Literal].
-func (r *Redactor) Hides(key, value string) bool {
-	if !dynconfig.IsSensitive(key) {
-		put(&r.visible, value, true)
-	}
-	return isHiddenConfig(key, value)
-}
-
-// isHiddenConfig reports whether the value of a config is a secret. A number is one only under the name of a password
+// IsHiddenConfig reports whether the value of a config is a secret. A number is one only under the name of a password
 // or the like, because a misspelled config must be rejected for its key.
-func isHiddenConfig(key, value string) bool {
+func IsHiddenConfig(key, value string) bool {
 	if !dynconfig.IsSensitive(key) || constant.MatchString(value) {
 		return false
 	}

@@ -83,13 +83,15 @@ func redactConfigs(r *redact.Redactor, types optionTypes, args []string) []strin
 		for j, entry := range entries {
 			parts := splitOutsideBrackets(entry, '=')
 			if len(parts) == 1 && inSecret {
-				parts[0] = r.Config(key, entry)
+				parts[0] = r.HiddenValue(key, entry)
 			} else if len(parts) > 1 {
 				key = strings.TrimSpace(parts[0])
-				inSecret = key != "" && r.Hides(key, withoutBrackets.Replace(parts[1]))
+				value := withoutBrackets.Replace(parts[1])
+				r.NoteConfig(key, value)
+				inSecret = key != "" && redact.IsHiddenConfig(key, value)
 			}
 			for k := 1; k < len(parts) && inSecret; k++ { // a further = makes the entry malformed, so each one stays
-				parts[k] = r.Config(key, withoutBrackets.Replace(parts[k]))
+				parts[k] = r.HiddenValue(key, withoutBrackets.Replace(parts[k]))
 			}
 			entries[j] = strings.Join(parts, "=")
 		}

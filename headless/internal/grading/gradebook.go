@@ -16,14 +16,14 @@ func (r *Results) selectColumn() error {
 	if r.options.Roster == nil {
 		return nil
 	}
-	if err := r.findColumn(); err != nil {
+	if err := r.chooseColumn(); err != nil {
 		return locale.NewMessage("grade.roster", "error", r.options.Roster.Refusal(err))
 	}
 	return nil
 }
 
-// findColumn finds the column for the scores, and decides what a full score is in it.
-func (r *Results) findColumn() error {
+// chooseColumn sets the column for the scores, and decides what a full score is in it.
+func (r *Results) chooseColumn() error {
 	column, err := r.options.Roster.Column(r.options.Column, r.Title)
 	if err != nil {
 		return err
