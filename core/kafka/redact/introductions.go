@@ -26,49 +26,67 @@ var (
 	flag = regexp.MustCompile(`^["']?(?:true|false|null|none)\b`)
 	// quantity matches a number or a list of them, as in "token.ttl=60".
 	quantity = regexp.MustCompile(`^["'[]*-?\d{1,7}\b`)
-	// description matches the words that comments use about a token, as in "the token is stale" or "token ring".
-	description = regexp.MustCompile(`(?i)^(?:` + functionWord + `|[a-z]{2,}(?:ed|ing)|(?:in)?valid|stale|fresh|` +
-		`(?:old|new|high|low|small|great)(?:er|est)?|larger|bigger|current|unique|monotonic|wrong|correct|equal|` +
-		`same|gone|lost|empty|zero|off|on|optional|enough|here|epoch|c?zxid|version|` +
-		`ring|bucket|demo|example|test|check|auth|authentication)$`)
 	// nearbyWords matches the next few words, as in " for alice is X".
 	nearbyWords  = regexp.MustCompile(`^(?:[^[:alnum:]]{1,8}[[:alnum:]]+){1,4}`)
 	alphanumeric = regexp.MustCompile(`[[:alnum:]]+`)
 )
 
+// description matches the words that comments use about a token, as in "the token is stale" or "token ring".
+const description = functionWord + `|[a-z]{2,}(?:ed|ing|ly)|` +
+	`and|or|but|so|as|if|then|than|because|in|on|off|of|to|for|from|with|without|by|at|per|into|after|before|like|` +
+	`was|were|be|has|have|had|do|did|may|would|could|also|always|still|now|here|again|too|one|its|our|your|my|` +
+	`sent|held|kept|set|read|written|given|taken|shown|known|lost|gone|` +
+	`(?:in)?valid|stale|fresh|(?:old|new|high|low|small|great)(?:er|est)?|larger|bigger|current|unique|monotonic|` +
+	`wrong|correct|equal|same|empty|zero|optional|enough|` +
+	`epoch|c?zxid|version|value|number|id|name|type|holder|owner|order|expiry|lifetime|mismatch|` +
+	`ring|bucket|demo|example|test|lab|check|auth|authentication|scheme|acl|topic|znode|file|config`
+
+var (
+	isDescription = regexp.MustCompile(`(?i)^(?:` + description + `)$`).MatchString
+	// isDescriptionOrVerb also accepts a word such as "grows", which can directly follow "the token".
+	isDescriptionOrVerb = regexp.MustCompile(`(?i)^(?:` + description + `|[a-z]*[^\Wisu]s|.*sses)$`).MatchString
+)
+
 // phrase is a way to introduce a value, other than by assigning it.
 type phrase struct {
 	before *regexp.Regexp // matches the text up to the word
-	after  *regexp.Regexp // matches the text from the word on; its group, if any, is a value that may be a description
+	after  *regexp.Regexp // matches the text from the word on
+	// isOrdinary, if set, gets the group of after, and reports whether that is an ordinary word instead of a value.
+	isOrdinary func(string) bool
 }
 
-func newPhrase(before, after string) phrase {
-	return phrase{regexp.MustCompile(`(?i)(?:` + before + `)$`), regexp.MustCompile(`(?i)^(?:` + after + `)`)}
+func newPhrase(before, after string, isOrdinary func(string) bool) phrase {
+	return phrase{
+		before:     regexp.MustCompile(`(?i)(?:` + before + `)$`),
+		after:      regexp.MustCompile(`(?i)^(?:` + after + `)`),
+		isOrdinary: isOrdinary,
+	}
 }
 
-// lastWord matches a word that ends a clause, as a value in a sentence does.
-const lastWord = `([a-z][^\s,;]*?)(?:[,;.]?\s*$|[,;.]\s|\s+(?:and|for|until|now)\b)`
+// nextWord matches a word without the punctuation after it.
+const nextWord = `([a-z][^\s,;:)'"，。]*?)\.?(?:[\s,;:)'"，。]|$)`
 
 // phrases lists those ways.
 var phrases = []phrase{
 	// --token X
-	newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`),
+	newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`, nil),
 	// <token>X</token>
-	newPhrase(`<[\w.-]*`, `>`),
+	newPhrase(`<[\w.-]*`, `>`, nil),
 	// {"name":"token","value":"X"}
-	newPhrase(``, `\W+value\W*[=:]`),
+	newPhrase(``, `\W+value\W*[=:]`, nil),
 	// the token "X"
-	newPhrase(``, `(?:\s+is)?\s+["'“]\w`),
+	newPhrase(``, `(?:\s+is)?\s+["'“]\w`, nil),
 	// credentials alice:X, or credentials alice / X
-	newPhrase(``, `\w*\s+\w+(?::|/| / )[^\s\d]`),
+	newPhrase(``, `\w*\s+\w+(?::|/| / )[^\s\d]`, nil),
 	// echo X > token.txt, or echo X > secrets/db.txt
-	newPhrase(`(?:^|[\s"'])>>?\s*[\w./~-]*`, `[\w./-]*(?:\s|$)`),
+	newPhrase(`(?:^|[\s"'])>>?\s*[\w./~-]*`, `[\w./-]*(?:\s|$)`, nil),
 	// create /token X, or create /app token X, in any command
-	newPhrase(`^[^#]*/(?:\S*|\S+\s+)`, `(?:/\S*)?\s+["']?[\w{]`),
-	// the token is X, token for alice: X, or token (staging) - X
-	newPhrase(``, `(?:\s+(?:for|of)\s+[^\s:]+|\s*\([^)]*\))?(?:\s+(?:is|are|was|-)\s+|:\s+|\s*[是为]\s*)`+lastWord),
-	// token X, at the start of a comment or of a line in a properties file, or use token X
-	newPhrase(`^\W*(?:(?:my|api|admin|access|auth|client)\s)?[\w.-]*|\b(?:use|using|with)\s[\w.-]*`, `\s+`+lastWord),
+	newPhrase(`^[^#]*/(?:\S*|\S+\s+)`, `(?:/\S*)?\s+["']?[\w{]`, nil),
+	// the token is X, the token for the lab is X, or token (staging) - X
+	newPhrase(``, `(?:\s+(?:for|of)(?:\s+[^\s:]+){1,3}?|\s*\([^)]*\))?`+
+		`(?:\s+(?:is|are|was|-)\s+|:\s+|\s*[是为]\s*)`+nextWord, isDescription),
+	// log in with token X
+	newPhrase(``, `\s+`+nextWord, isDescriptionOrVerb),
 }
 
 // introducesValue reports whether an everyday word introduces a value, given the text before and after it.
@@ -83,7 +101,7 @@ func introducesValue(before, after string) bool {
 
 func (p phrase) matches(before, after string) bool {
 	match := p.after.FindStringSubmatch(after)
-	if match == nil || len(match) > 1 && description.MatchString(match[1]) {
+	if match == nil || p.isOrdinary != nil && p.isOrdinary(match[1]) {
 		return false
 	}
 	const context = 256 // bytes; searching all of a long line for each of its words would take quadratic time
@@ -115,5 +133,14 @@ func looksGenerated(word string) bool {
 	hasBothCases := word != strings.ToLower(word) && word != strings.ToUpper(word)
 	return len(word) >= shortSecret && hasBothCases && strings.ContainsAny(word, digits)
 }
+
+// hasRandomWord reports whether a line has a word that looks generated, or a long hexadecimal one such as a hash.
+func hasRandomWord(line string) bool {
+	return slices.ContainsFunc(alphanumeric.FindAllString(line, -1), func(word string) bool {
+		return looksGenerated(word) || longHex.MatchString(word)
+	})
+}
+
+var longHex = regexp.MustCompile(`^[[:xdigit:]]{20,}$`)
 
 const digits = "0123456789"

@@ -125,10 +125,11 @@ func TestHideRepeats(t *testing.T) {
 	for _, secret := range []string{"pin", "0123456789", "0123456789abcdef", "orders"} {
 		r.Secret(secret)
 	}
-	hide := r.HideRepeats([]string{"zk create /db dbPass=Xy12hushed orders2024"}, map[string]bool{"orders": true})
+	hide := r.HideRepeats([]string{"zk create /db dbPass=Xy12hushed orders2024 appServer01"}, map[string]bool{"orders": true})
 	for text, want := range map[string]string{ // # is the placeholder
 		"pin,pin spin pins":                  "#,# spin pins",
 		"x0123456789x 0123456789abcdef":      "x#x #",
+		"appServer01":                        "appServer01",
 		"Xy12hushed in orders2024":           "# in orders2024",
 		"orders-0":                           "orders-0",
 		"is 0123456789abc… in …456789abcdef": "is #… in …#",

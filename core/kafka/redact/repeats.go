@@ -15,7 +15,8 @@ import (
 func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) func(text string) string {
 	secrets := slices.Collect(maps.Keys(r.credentials))
 	for _, word := range alphanumeric.FindAllString(strings.Join(suspectLines, "\n"), -1) {
-		if looksGenerated(word) {
+		// Digits only at the end are too common in names, such as appServer01, to hide them from their author.
+		if looksGenerated(word) && strings.ContainsAny(strings.TrimRight(word, digits), digits) {
 			secrets = append(secrets, word)
 		}
 	}

@@ -91,11 +91,14 @@ func findSuspectWord(line string) (first finding) {
 		_, found := assignedValue(after)
 		return found
 	}
+	// A random word is a value wherever it is in the line.
+	isRandom := hasRandomWord(line)
+	hasValue := func(before, after string) bool { return isRandom || introducesValue(before, after) }
 	for _, found := range []finding{
 		findAlwaysSuspect(line),
 		findLogin(line),
 		findInContext(line, keyEnding, isKey),
-		findInContext(line, everydayWord, introducesValue),
+		findInContext(line, everydayWord, hasValue),
 	} {
 		if found.word != "" && (first.word == "" || found.end < first.end) {
 			first = found
