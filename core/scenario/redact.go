@@ -85,14 +85,19 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 		}
 	}
 	for i, part := range in.parts() {
-		for j, text := range strings.Split(*part.text, "\n") {
+		texts := strings.Split(*part.text, "\n")
+		for j, text := range texts {
 			text = strings.TrimSpace(text)
 			line := commands[i][j+1]
 			arguments, isUnreplaced := text, false
 			if line != nil {
 				arguments, isUnreplaced = strings.TrimPrefix(text, line.Command), redactedText(line) != line.String()
 			}
-			if word, isSuspect := check(arguments); isSuspect || isUnreplaced {
+			continuation := ""
+			if j+1 < len(texts) && commands[i][j+2] == nil { // commands are numbered from 1
+				continuation = texts[j+1]
+			}
+			if word, isSuspect := check(arguments, continuation); isSuspect || isUnreplaced {
 				suspects = append(suspects, SuspectLine{part.offset + j + 1, text, word})
 			}
 		}
@@ -133,7 +138,7 @@ func redactedText(line *script.Line) string {
 // ordinary one, such as a check of a fencing token, stays whole.
 func quotable(line *script.Line) string {
 	text := redactedText(line)
-	if _, isSuspect := new(redact.Redactor).Suspects(text, nil)(text); isSuspect {
+	if _, isSuspect := new(redact.Redactor).Suspects(text, nil)(text, ""); isSuspect {
 		return redact.Mask(text, false)
 	}
 	return text

@@ -55,6 +55,7 @@ var freeTextSecrets = []string{
 	"zk create /a hush-hush!\nbroker config 1 my.pass=hush-hush my.mode=hush-hush",
 	"zk create /a hush4Me2\nbroker config 1 my.plugin=hush4Me2",
 	"zk create /a hush\nbroker config 1 acme.license=hush",
+	"zk create /a hush\nbroker config 1 acme.lic=hush",
 	"producer start app t-0 acks=all sasl.jaas.config=hush",
 	"# config set brokers/0 " + keyPassword + "=hush",
 	`zk create /a {"db":{"url":"jdbc://me:hush@db"}}`,
@@ -127,6 +128,17 @@ func TestFreeTextWithASecretIsAskedAbout(t *testing.T) {
 		before, _, found := strings.Cut(inputs.Script, "hush")
 		require.True(t, found, "free text must run as typed: %s", text)
 		assert.Equal(t, []int{1 + strings.Count(before, "\n")}, suspect, text)
+	}
+}
+
+func TestALabelIsAskedAboutIfTheNextCommentHasItsValue(t *testing.T) {
+	for next, want := range map[string][]int{
+		"# Xk29fjQp (rotate it monthly)": {1},
+		"# is in the course wiki":        nil,
+		"topic create Orders2024 1x1":    nil,
+	} {
+		_, _, suspect := redacted(t, "# The API key for the dashboard\n"+next)
+		assert.Equal(t, want, suspect, next)
 	}
 }
 

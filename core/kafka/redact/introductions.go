@@ -3,8 +3,8 @@ package redact
 // This file decides whether a word such as "token" introduces a value, as in "token=abc" or "the token is abc".
 //
 // No rule can tell every password from every word. So whatever stands where a value would be counts as one, unless it
-// is recognizably something else: a sentence, a flag, a quantity or a description. A wrong guess then costs a question
-// instead of a secret.
+// is recognizably something else: a sentence, a boolean, a quantity or a description. A false positive only prompts the
+// user, but a false negative leaks a secret.
 
 import (
 	"regexp"
@@ -22,8 +22,10 @@ var (
 	assignment = regexp.MustCompile(`^[]\\"']*\s*(?:[!=]?[=＝]|[:：]|->)\s*`)
 	// sentence matches the start of one, as in "Token: a number that only grows" or "pass: kill the controller".
 	sentence = regexp.MustCompile(`(?i)^(?:(?:[a-z]+,? +)?` + functionWord + ` +\w|\p{Han})`)
-	// flag matches a value that only turns something on or off.
-	flag = regexp.MustCompile(`^["']?(?:true|false|null|none)\b`)
+	// connective matches a word that continues a sentence, as in "stale since failover".
+	connective = regexp.MustCompile(`(?i) (?:against|since|until|while|whenever|across|between|through|during) `)
+	// booleanOrNull matches a value that only turns something on or off.
+	booleanOrNull = regexp.MustCompile(`^["']?(?:true|false|null|none)\b`)
 	// quantity matches a number or a list of them, as in "token.ttl=60".
 	quantity = regexp.MustCompile(`^["'[]*-?\d{1,7}\b`)
 	// nearbyWords matches the next few words, as in " for alice is X".
@@ -47,11 +49,19 @@ var (
 	isDescriptionOrVerb = regexp.MustCompile(`(?i)^(?:` + description + `|[a-z]*[^\Wisu]s|.*sses)$`).MatchString
 )
 
+// isProse reports whether several words are a part of a sentence instead of a passphrase. One description at the start
+// does not tell, as in "correct horse battery".
+func isProse(text string) bool {
+	return sentence.MatchString(text) || connective.MatchString(text) ||
+		slices.ContainsFunc(strings.Fields(text)[1:], isDescriptionOrVerb)
+}
+
 // phrase is a way to introduce a value, other than by assigning it.
 type phrase struct {
-	before *regexp.Regexp // matches the text up to the word
-	after  *regexp.Regexp // matches the text from the word on
-	// isOrdinary, if set, gets the group of after, and reports whether that is an ordinary word instead of a value.
+	before *regexp.Regexp // matches the text before the word
+	after  *regexp.Regexp // matches the text after the word
+	// isOrdinary, if set, receives the first capture group of after. It reports whether that is ordinary text
+	// instead of a value.
 	isOrdinary func(string) bool
 }
 
@@ -66,7 +76,10 @@ func newPhrase(before, after string, isOrdinary func(string) bool) phrase {
 // nextWord matches a word without the punctuation after it.
 const nextWord = `([a-z][^\s,;:)'"，。]*?)\.?(?:[\s,;:)'"，。]|$)`
 
-// phrases lists those ways.
+// qualifier matches text such as " for the lab" or " (staging)", if there is any.
+const qualifier = `(?:\s+(?:for|of)(?:\s+[^\s:]+){1,3}?|\s*\([^)]*\))?`
+
+// phrases lists the ways to introduce a value, each with an example in which X is the value.
 var phrases = []phrase{
 	// --token X
 	newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`, nil),
@@ -83,8 +96,11 @@ var phrases = []phrase{
 	// create /token X, or create /app token X, in any command
 	newPhrase(`^[^#]*/(?:\S*|\S+\s+)`, `(?:/\S*)?\s+["']?[\w{]`, nil),
 	// the token is X, the token for the lab is X, or token (staging) - X
-	newPhrase(``, `(?:\s+(?:for|of)(?:\s+[^\s:]+){1,3}?|\s*\([^)]*\))?`+
-		`(?:\s+(?:is|are|was|-)\s+|:\s+|\s*[是为]\s*)`+nextWord, isDescription),
+	newPhrase(``, qualifier+`(?:\s+(?:is|are|was|-)\s+|:\s+|\s*[是为]\s*)`+nextWord, isDescription),
+	// the secret is X Y Z
+	newPhrase(``, qualifier+`\s+(?:is|was)\s+((?:[a-z]+ +){2,}[a-z]+)\s*(?:[.,;(]|$)`, isProse),
+	// "the token for the lab:", with X on the next line
+	newPhrase(``, qualifier+`[:：]\s*$`, nil),
 	// log in with token X
 	newPhrase(``, `\s+`+nextWord, isDescriptionOrVerb),
 }
@@ -108,14 +124,14 @@ func (p phrase) matches(before, after string) bool {
 	return p.before.MatchString(before[max(0, len(before)-context):])
 }
 
-// assignedValue returns the rest of a line from the value of the key that precedes it. A sentence or a flag is not a
+// assignedValue returns the rest of a line from the value of the key that precedes it. A sentence or a boolean is not a
 // value. An empty text is one, because YAML continues on the next line.
 func assignedValue(afterKey string) (value string, found bool) {
 	separator := assignment.FindString(afterKey)
 	value = afterKey[len(separator):]
 	isSpaced := strings.HasSuffix(separator, " ") || strings.HasSuffix(separator, "：")
 	isSentence := isSpaced && sentence.MatchString(value)
-	return value, separator != "" && !isSentence && !flag.MatchString(value)
+	return value, separator != "" && !isSentence && !booleanOrNull.MatchString(value)
 }
 
 // hasPasswordNearby reports whether one of the first four words of a text is long and has a digit, as a password or a

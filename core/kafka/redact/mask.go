@@ -53,9 +53,11 @@ const searchedRunes = 32 << 10
 // Mask hides the possible secrets of an invalid command with one asterisk per rune, so that an error can still point
 // at a column. The argument plugins is as for SecretSetting.
 //
-// The text before firstPossibleSecret always stays. If the line has a suspect word or a hidden config, all the rest is
-// hidden, because the end of a malformed value cannot be found. In any other line, only the opaqueValues are, so that
-// ordinary words stay readable.
+// Masking starts at firstPossibleSecret, so a line without one is returned unchanged. From there on:
+//
+//   - If the line has a suspect word or a hidden config, all the rest is hidden, because the end of a malformed value
+//     cannot be found.
+//   - In any other line, only the opaqueValues are hidden, so that ordinary words stay readable.
 func Mask(line string, plugins bool) string {
 	// The search takes a second per megabyte, and a binary file that was given by mistake can be one long line.
 	head := fmt.Sprintf("%.*s", searchedRunes, line)
@@ -109,7 +111,7 @@ func opaqueValues(line string, plugins bool) (spans [][]int) {
 		if !plugins || !mayHaveSecretValue(key, plugins) {
 			continue
 		}
-		if value := typedValue(key, line[start:]); IsHiddenConfig(key, value) {
+		if value := leadingValue(key, line[start:]); IsHiddenConfig(key, value) {
 			spans = append(spans, []int{start, start + len(value)})
 		}
 	}
@@ -124,10 +126,10 @@ func opaqueValues(line string, plugins bool) (spans [][]int) {
 	return append(spans, secretText.FindAllStringIndex(line, -1)...)
 }
 
-// typedValue returns the value of a key at the start of a text. A secret may have spaces and lack its quotes, so the
-// words that follow count as a part of it. They do not after a misspelling of one of Kafka's own configs, such as
-// cleanup.polcy, or after a number, because neither is likely to be a secret.
-func typedValue(key, text string) string {
+// leadingValue returns the value of a key, given the text after its equals sign. A secret may have spaces and lack its
+// quotes, so the value extends to the next setting. It is only the first word if it is unlikely to be a secret: a
+// number, or the value of a misspelled Kafka config such as cleanup.polcy.
+func leadingValue(key, text string) string {
 	first := firstValue.FindString(text)
 	isMisspelled := dynconfig.IsInKafkasNamespace(key) && !namesCredential(key)
 	if isMisspelled || !IsHiddenConfig(key, first) {

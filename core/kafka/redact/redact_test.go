@@ -125,7 +125,8 @@ func TestHideRepeats(t *testing.T) {
 	for _, secret := range []string{"pin", "0123456789", "0123456789abcdef", "orders"} {
 		r.Secret(secret)
 	}
-	hide := r.HideRepeats([]string{"zk create /db dbPass=Xy12hushed orders2024 appServer01"}, map[string]bool{"orders": true})
+	suspects := []string{"zk create /db dbPass=Xy12hushed orders2024 appServer01"}
+	hide := r.HideRepeats(suspects, map[string]bool{"orders": true})
 	for text, want := range map[string]string{ // # is the placeholder
 		"pin,pin spin pins":                  "#,# spin pins",
 		"x0123456789x 0123456789abcdef":      "x#x #",

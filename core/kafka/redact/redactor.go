@@ -44,7 +44,7 @@ func (r *Redactor) Reserve(text string) {
 // Secret returns the placeholder for a credential. It keeps the space around it, which Kafka trims.
 func (r *Redactor) Secret(text string) string { return r.replace(text, true) }
 
-// Config returns the value of a config, or its placeholder if it is hidden.
+// Config returns the value of a config, or its placeholder if it is hidden. It also calls [Redactor.NoteConfig].
 func (r *Redactor) Config(key, value string) string {
 	r.NoteConfig(key, value)
 	if !IsHiddenConfig(key, value) {

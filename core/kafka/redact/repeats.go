@@ -10,12 +10,12 @@ import (
 )
 
 // HideRepeats returns a function that replaces, wherever a text repeats them, the credentials that r has replaced and
-// the words of the suspect lines that look generated. It keeps those that are also names, such as a topic's, because
-// names are printed anyway and must stay consistent.
+// the words of the suspect lines that look generated. A secret that is in names, such as a topic's name, is left
+// visible, because names are printed anyway and must stay consistent.
 func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) func(text string) string {
 	secrets := slices.Collect(maps.Keys(r.credentials))
 	for _, word := range alphanumeric.FindAllString(strings.Join(suspectLines, "\n"), -1) {
-		// Digits only at the end are too common in names, such as appServer01, to hide them from their author.
+		// Skip a word whose only digits are at its end, such as appServer01. It is more likely a name than a secret.
 		if looksGenerated(word) && strings.ContainsAny(strings.TrimRight(word, digits), digits) {
 			secrets = append(secrets, word)
 		}

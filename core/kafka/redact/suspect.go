@@ -19,8 +19,9 @@ var (
 
 // Suspects returns a function that reports whether a line of a script, whose parsed secrets r has replaced, may hold
 // another or repeat one of those. It also returns the word or key that suggests a secret, which is empty for a repeat.
-// The names of the script's topics do not count.
-func (r *Redactor) Suspects(script string, topics map[string]bool) func(line string) (word string, isSuspect bool) {
+// The names of the script's topics do not count. The argument next is the following line if that may continue this one,
+// as a comment may.
+func (r *Redactor) Suspects(script string, topics map[string]bool) func(line, next string) (string, bool) {
 	var secrets []string
 	for secret := range r.credentials { // order is irrelevant
 		if strings.Contains(script, r.placeholders[secret]) {
@@ -37,13 +38,16 @@ func (r *Redactor) Suspects(script string, topics map[string]bool) func(line str
 		}
 		return word
 	}
-	return func(line string) (string, bool) {
+	return func(line, next string) (word string, isSuspect bool) {
 		if !mayBeSuspect(line) && !hasRepeat(line) && hiddenConfigKey(line) == "" {
 			return "", false // most lines end here, which saves the slower steps
 		}
 		line = name.ReplaceAllStringFunc(withoutHarmless(line), withoutTopic)
 		if word := findSuspectWord(line).word; word != "" {
 			return word, true
+		}
+		if label := everydayWord.FindString(line); label != "" && hasRandomWord(next) {
+			return label, true
 		}
 		if key := hiddenConfigKey(line); key != "" {
 			return key, true

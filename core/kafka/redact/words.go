@@ -3,12 +3,13 @@ package redact
 // This file finds the word that makes a line look as if it had a secret. It is a heuristic for asking before a script
 // is shared and for masking errors, so it does not have to find where a value ends.
 //
-// There are three kinds of words:
+// A login in an address, as in "user:password@host", always counts. Apart from that, there are three kinds of words:
 //
 //   - Some, such as "password", count wherever they are.
 //   - The end of a key, such as "pass" in "dbPass", counts if a value is assigned to that key.
 //   - An everyday word, such as "token", is common in a course on distributed systems ("the epoch is a fencing token").
-//     It counts only where it introduces a value, which introductions.go decides.
+//     It counts only where it introduces a value, which introductions.go decides, or if the line also has a word
+//     that looks random, such as "Xk29fjQp".
 
 import (
 	"regexp"
@@ -91,7 +92,7 @@ func findSuspectWord(line string) (first finding) {
 		_, found := assignedValue(after)
 		return found
 	}
-	// A random word is a value wherever it is in the line.
+	// A word that looks random is probably the value, however far it is from the everyday word.
 	isRandom := hasRandomWord(line)
 	hasValue := func(before, after string) bool { return isRandom || introducesValue(before, after) }
 	for _, found := range []finding{
@@ -135,10 +136,10 @@ func findInContext(line string, word *regexp.Regexp, counts func(before, after s
 	return finding{}
 }
 
-// rareCredential matches the words in a plugin's key that name a credential, but that are too common to ask about.
-var rareCredential = regexp.MustCompile(`(?i)licen[cs]e|\b(?:auth|pin|salt)\b`)
+// weakCredentialWord matches the words that name a credential in a plugin's key, but are too common to ask about.
+var weakCredentialWord = regexp.MustCompile(`(?i)licen[cs]e|\b(?:lic|auth|pin|salt|cred|cert)s?\b`)
 
 // namesCredential reports whether a config's key says that its value is a secret.
 func namesCredential(key string) bool {
-	return credentialWord.MatchString(key) || rareCredential.MatchString(key) || SuspectWord(key+"=value") != ""
+	return credentialWord.MatchString(key) || weakCredentialWord.MatchString(key) || SuspectWord(key+"=value") != ""
 }

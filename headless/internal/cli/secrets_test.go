@@ -278,7 +278,8 @@ get /a
 		code, out, stderr := runCLI("run", "-f", script, flag)
 		assert.Equal(t, exitUsage, code)
 		assert.Empty(t, out)
-		assert.Regexp(t, `s.txt: lines 2, 4 may hold a secret.*\n  found "password" in lines 2, 4\n.*--as-typed`, stderr)
+		assert.Regexp(t, `s.txt: lines 2, 4 may hold a secret.*\n  found "password" in lines 2, 4\n.*--as-typed`,
+			stderr)
 		assertNoCanary(t, stderr)
 
 		clusterCode, out, clusterStderr := runCLI("cluster", "-f", script, flag)
