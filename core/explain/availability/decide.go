@@ -31,20 +31,23 @@ type assessment struct {
 	needsMetadataCheck bool
 }
 
-// assess returns the current status of a partition. If the recorded leader works, it assumes that clients find it
-// until checkMetadata shows otherwise. That keeps an UpdateMetadata request in flight from counting as an outage.
+// assess returns the current status of a partition. If the recorded leader accepts writes, or rejects them only because
+// of min.insync.replicas, it assumes that clients find that leader until checkMetadata shows otherwise. That keeps an
+// UpdateMetadata request in flight from counting as an outage.
 func (c *cluster) assess(partition string) assessment {
 	recorded := c.recordedStatus(partition)
 	isMisinformed := c.isStillMisinformed(partition)
-	if recorded.Remote || len(c.leaders[partition]) == 0 { // there is no leader in this process for clients to find
+	// Without a leader in this process, there is none to search for. A misinformed partition is still reassessed when
+	// metadata changes, so that the flag is cleared once the brokers agree.
+	if recorded.Remote || len(c.leaders[partition]) == 0 {
 		return assessment{Status: recorded, isMisinformed: isMisinformed, isDisputed: isMisinformed}
 	}
 
 	isRejecting := recorded.Reason == MinISR
 	needsMetadataCheck := (recorded.Writable || isRejecting) && !isMisinformed
 	// A stale leader has its own copy of the ISR, so it may acknowledge writes that the recorded leader rejects.
-	hasAlternative := isRejecting && recorded.StaleLeader != ""
-	if needsMetadataCheck && !hasAlternative {
+	staleLeaderMayAccept := isRejecting && recorded.StaleLeader != ""
+	if needsMetadataCheck && !staleLeaderMayAccept {
 		return assessment{Status: recorded, needsMetadataCheck: true}
 	}
 	return assessment{

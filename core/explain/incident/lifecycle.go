@@ -22,29 +22,32 @@ type condition struct {
 
 // settle opens an incident for each condition that is new, and closes those whose condition has ended. It runs once
 // the cluster has stopped changing for a moment, so that the steps of an election do not each count as an incident.
-//
-// If a real-time cluster has been unable to read ZooKeeper, it checks only the controller and the stalls.
 func (t *Tracker) settle() {
-	if t.isSettled || remote.IsUnchecked(t.doc) {
+	if t.isSettled {
+		return
+	}
+	// Until a real-time cluster has read ZooKeeper again, its znodes may be older than the state of its brokers.
+	if remote.IsUnchecked(t.doc) {
 		return
 	}
 	t.isSettled = true
-	// A real-time cluster may have been unable to read ZooKeeper, and then cannot check most conditions.
-	isInformed := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
+	// If a real-time cluster has been unable to read ZooKeeper, only the controller and the stalls can be checked.
+	// closeEnded then discards the other lasting incidents, because they cannot be confirmed.
+	hasCurrentZnodes := !state.Unverified.Get(t.doc) && !remote.IsOutdated(t.doc)
 	holds := map[Key]bool{}
-	if isInformed {
+	if hasCurrentZnodes {
 		missedConfigs := t.configConditions()
 		t.rememberConfigConditions(missedConfigs)
-		t.update(holds, t.othersWereUnknown, slices.Concat(t.partitionConditions(), missedConfigs,
+		t.update(holds, t.znodesWereUnknown, slices.Concat(t.partitionConditions(), missedConfigs,
 			t.pendingDeletions(), t.pendingReassignments(), t.blockedShutdowns(), t.blockedRequests(),
 			t.invariantConditions()))
 	}
 	t.update(holds, t.controllerWasUnknown, t.controllerConditions())
 	t.update(holds, false, t.stallConditions())
-	t.closeEnded(holds, isInformed)
+	t.closeEnded(holds, hasCurrentZnodes)
 
 	t.controllerWasUnknown = !t.knowsController()
-	t.othersWereUnknown = !isInformed
+	t.znodesWereUnknown = !hasCurrentZnodes
 	t.lastSettled = t.Now().Event
 }
 
@@ -80,7 +83,7 @@ func (t *Tracker) beginLasting(key Key, startUnseen bool) {
 }
 
 // closeEnded closes the open incidents that are over. The keys of the conditions that still hold are in holds.
-func (t *Tracker) closeEnded(holds map[Key]bool, isInformed bool) {
+func (t *Tracker) closeEnded(holds map[Key]bool, hasCurrentZnodes bool) {
 	for _, key := range slices.SortedFunc(maps.Keys(t.open), compareKeys) {
 		if holds[key] {
 			continue
@@ -90,8 +93,8 @@ func (t *Tracker) closeEnded(holds map[Key]bool, isInformed bool) {
 			if !t.mayRecur(r) {
 				t.close(r, r.End)
 			}
-		case isInformed:
-			t.close(r, t.boundary(key, t.othersWereUnknown))
+		case hasCurrentZnodes:
+			t.close(r, t.boundary(key, t.znodesWereUnknown))
 		default: // nobody knows whether it has ended, so it is dropped
 			delete(t.open, key)
 		}
@@ -183,7 +186,7 @@ func (t *Tracker) close(r *record, end Moment) {
 func (t *Tracker) endGap(sinceMS int64) {
 	if remote.IsLongGap(sinceMS, t.Now().TimeMS) {
 		maps.DeleteFunc(t.open, func(_ Key, r *record) bool { return r.isLasting })
-		t.controllerWasUnknown, t.othersWereUnknown = true, true
+		t.controllerWasUnknown, t.znodesWereUnknown = true, true
 	}
 }
 

@@ -46,7 +46,7 @@ type Tracker struct {
 	isSettled   bool   // whether settle has brought the open incidents up to date since then
 	lastSettled int    // the event at which it last did
 	// Whether a real-time cluster was unable to check the controller's conditions, or the other ones, at that event.
-	controllerWasUnknown, othersWereUnknown bool
+	controllerWasUnknown, znodesWereUnknown bool
 }
 
 // Find returns all incidents of a trace, in the order in which they were found.

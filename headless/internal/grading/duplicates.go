@@ -37,21 +37,21 @@ func (g *registry) planJobs(s *Student, valid []*upload) []job {
 // chooseResult gives a student the result of the file that counts, or leaves the choice to the instructor. The jobs
 // must have run.
 //
-// Even a single file needs the instructor's review if it may be a group's, or if a corrected name links it to another
-// file (see upload.isLinked).
+// Even a single file needs the instructor's review if it may be a group's, or if it is linked: it has the same work as
+// another file, under a name that matches nobody (see upload.isLinked).
 func (r *Results) chooseResult(s *Student) {
 	isLinked := func(j job) bool { return j.isLinked }
 	switch {
 	case len(s.jobs) == 0: // checkUploads has reported why
 		s.setSources(withoutIgnored(s.uploads)...)
 	case s.mayBeGroup || slices.ContainsFunc(s.jobs, isLinked):
-		r.reportDuplicates(s)
+		r.reportForReview(s)
 	case len(s.jobs) == 1:
 		r.useResult(s, s.jobs[0])
 	case r.haveSameAuthor(s.jobs):
 		r.useBestResult(s)
 	default:
-		r.reportDuplicates(s)
+		r.reportForReview(s)
 	}
 }
 
@@ -149,8 +149,8 @@ func (r *Results) earned(j job) string {
 	return fmt.Sprintf("%d/%d", *j.student.Points, r.MaxPoints)
 }
 
-// reportDuplicates reports each of a student's files, with the scores that the instructor needs to choose one.
-func (r *Results) reportDuplicates(s *Student) {
+// reportForReview reports each of a student's files, with the scores that the instructor needs to choose one.
+func (r *Results) reportForReview(s *Student) {
 	var scores []string
 	var uploads []*upload
 	for _, j := range s.jobs {
