@@ -88,21 +88,31 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 		texts := strings.Split(*part.text, "\n")
 		for j, text := range texts {
 			text = strings.TrimSpace(text)
+			if text == "" {
+				continue
+			}
 			line := commands[i][j+1]
 			arguments, isUnreplaced := text, false
 			if line != nil {
 				arguments, isUnreplaced = strings.TrimPrefix(text, line.Command), redactedText(line) != line.String()
 			}
-			continuation := ""
-			if j+1 < len(texts) && commands[i][j+2] == nil { // commands are numbered from 1
-				continuation = texts[j+1]
-			}
-			if word, isSuspect := check(arguments, continuation); isSuspect || isUnreplaced {
+			next := continuation(texts, commands[i], j)
+			if word, isSuspect := check(arguments, next); isSuspect || isUnreplaced {
 				suspects = append(suspects, SuspectLine{part.offset + j + 1, text, word})
 			}
 		}
 	}
 	return suspects
+}
+
+// continuation returns the first line after texts[index] that is not blank, or "" if that line starts a command.
+func continuation(texts []string, commands map[int]*script.Line, index int) string {
+	for i := index + 1; i < len(texts) && commands[i+1] == nil; i++ { // commands are numbered from 1
+		if strings.TrimSpace(texts[i]) != "" {
+			return texts[i]
+		}
+	}
+	return ""
 }
 
 // addTopics adds the topics that a command names to a set.

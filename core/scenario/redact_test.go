@@ -56,6 +56,8 @@ var freeTextSecrets = []string{
 	"zk create /a hush4Me2\nbroker config 1 my.plugin=hush4Me2",
 	"zk create /a hush\nbroker config 1 acme.license=hush",
 	"zk create /a hush\nbroker config 1 acme.lic=hush",
+	"zk create /a hush\nbroker config 1 acme.creds=hush",
+	"zk create /a hush\nbroker config 1 acme.cert=hush",
 	"producer start app t-0 acks=all sasl.jaas.config=hush",
 	"# config set brokers/0 " + keyPassword + "=hush",
 	`zk create /a {"db":{"url":"jdbc://me:hush@db"}}`,
@@ -134,6 +136,8 @@ func TestFreeTextWithASecretIsAskedAbout(t *testing.T) {
 func TestALabelIsAskedAboutIfTheNextCommentHasItsValue(t *testing.T) {
 	for next, want := range map[string][]int{
 		"# Xk29fjQp (rotate it monthly)": {1},
+		"\n \n# Xk29fjQp":                {1},
+		"\ntopic create Orders2024 1x1":  nil,
 		"# is in the course wiki":        nil,
 		"topic create Orders2024 1x1":    nil,
 	} {
