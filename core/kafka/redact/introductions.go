@@ -49,8 +49,8 @@ var (
 	isDescriptionOrVerb = regexp.MustCompile(`(?i)^(?:` + description + `|[a-z]*[^\Wisu]s|.*sses)$`).MatchString
 )
 
-// isProse reports whether several words are a part of a sentence instead of a passphrase. One description at the start
-// does not tell, as in "correct horse battery".
+// isProse reports whether several words are a part of a sentence instead of a passphrase. A description as the first
+// word is not enough, because a passphrase may start with one, as "correct horse battery" does.
 func isProse(text string) bool {
 	return sentence.MatchString(text) || connective.MatchString(text) ||
 		slices.ContainsFunc(strings.Fields(text)[1:], isDescriptionOrVerb)
