@@ -2,7 +2,12 @@ package request
 
 // This file extracts the errors from the response to an admin request.
 
-import "controllerscope/core/kafka"
+import (
+	"cmp"
+	"strings"
+
+	"controllerscope/core/kafka"
+)
 
 // Failure is an error in a response.
 type Failure struct {
@@ -41,6 +46,20 @@ func Failures(r Response) (failures []Failure) {
 		}
 	}
 	return failures
+}
+
+// clusterResource is Kafka's name for the cluster as a whole, as in Resource.CLUSTER_NAME.
+const clusterResource = "kafka-cluster"
+
+// Resource returns the subject of an error that applies to all of r: the topics or partitions that r names,
+// separated by spaces, or the cluster if it names none.
+func Resource(r Request) string {
+	summary := Summarize(Body(r))
+	names := summary.Topics
+	for _, p := range summary.Partitions {
+		names = append(names, p.Partition)
+	}
+	return cmp.Or(strings.Join(names, " "), clusterResource)
 }
 
 // IsNotController reports whether a response tells an admin client to find the controller again.

@@ -166,6 +166,9 @@ var alarmClaims = []claim{
 	refusal("INVALID_REPLICA_ASSIGNMENT", func(m moment, _ string, _ partition) bool {
 		return len(m.down) > 0 || len(m.children("/brokers/ids")) < m.brokers
 	}),
+	refusal("NOT_CONTROLLER", func(m moment, _ string, _ partition) bool {
+		return m.controller() != m.own || m.serversKilled || m.lacksBroker(m.own)
+	}),
 	refusal("", func(m moment, _ string, _ partition) bool { // it has not reached a working controller
 		return m.serversKilled || m.lacksBroker(m.controller()) || m.lacksBroker(m.own)
 	}),

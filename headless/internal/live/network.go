@@ -249,7 +249,7 @@ func (x *incoming) traceFailure(response request.Response) {
 		return
 	}
 	first := failures[0]
-	subject := cmp.Or(first.Subject, x.wire.Request.Kind())
+	subject := cmp.Or(first.Subject, request.Resource(x.wire.Request))
 	// The entity is the request. With the subject, it would pass for the response to an earlier command about that.
 	x.process.Trace(adminEvent(x.wire.Request.Kind()+" "+x.entry.id,
 		events.AdminResponseReceived{Resource: subject, Error: first.Code.Error()}))

@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"controllerscope/core/kafka"
 	"controllerscope/headless/internal/live"
@@ -98,6 +99,23 @@ func TestRejectedClientRequest(t *testing.T) {
 	_, err = kadm.NewClient(client).UpdatePartitions(t.Context(), 9, "orders")
 	require.NoError(t, err)
 	l.readProblem("The `CreatePartitions` request for orders failed with `UNKNOWN_TOPIC_OR_PARTITION`")
+}
+
+// The response has one error for the whole request, and so does not say what the request was about.
+func TestClientRequestRejectedAsAWhole(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	client, err := kgo.NewClient(kgo.SeedBrokers(l.BootstrapServers()...))
+	require.NoError(t, err)
+	defer client.Close()
+	reassign := &kmsg.AlterPartitionAssignmentsRequest{Topics: []kmsg.AlterPartitionAssignmentsRequestTopic{{
+		Topic:      "orders",
+		Partitions: []kmsg.AlterPartitionAssignmentsRequestTopicPartition{{Partition: 0, Replicas: []int32{1, 2}}},
+	}}}
+	_, err = client.Broker(1).Request(t.Context(), reassign) // broker 0 is the controller
+	require.NoError(t, err)
+	reason := l.readProblem("The `AlterPartitionReassignments` request for orders-0 failed")
+	assert.Contains(t, reason, "NOT_CONTROLLER")
 }
 
 func TestTroubleElsewhereIsNotBlamedOnCommandsHere(t *testing.T) {
