@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -75,11 +74,7 @@ var faults = []fault{
 // Set CONTROLLERSCOPE_TEST_SEED to repeat the faults and commands of a run, though not their timing.
 func TestFaultsOnEnsemble(t *testing.T) {
 	t.Parallel()
-	seed, err := strconv.ParseUint(os.Getenv("CONTROLLERSCOPE_TEST_SEED"), 10, 64)
-	if err != nil {
-		seed = rand.Uint64()
-	}
-	t.Log("seed", seed)
+	seed := testsize.Seed(t)
 	r := &faultRun{t: t, random: rand.New(rand.NewPCG(seed, 0)), processes: map[int]*brokerProcess{}}
 	series := slices.Clone(faults[:shortFaults])
 	r.brokers = 3

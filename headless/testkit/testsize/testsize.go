@@ -9,7 +9,9 @@
 package testsize
 
 import (
+	"math/rand/v2"
 	"os"
+	"strconv"
 	"testing"
 )
 
@@ -35,6 +37,21 @@ func Sample[T any](items []T) []T {
 		sample = append(sample, items[i])
 	}
 	return sample
+}
+
+// Seed returns the seed for a test of random faults, and logs it. It is fixed, so that every run checks the same
+// faults, except in an exhaustive run, which searches for new ones. CONTROLLERSCOPE_TEST_SEED overrides both.
+func Seed(t testing.TB) uint64 {
+	t.Helper()
+	seed := Pick(1, 1, rand.Uint64())
+	if text := os.Getenv("CONTROLLERSCOPE_TEST_SEED"); text != "" {
+		var err error
+		if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
+			t.Fatalf("CONTROLLERSCOPE_TEST_SEED: %v", err)
+		}
+	}
+	t.Log("seed", seed)
+	return seed
 }
 
 // SkipIfQuick skips a slow test that shares its file with quick ones.

@@ -9,7 +9,6 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -273,12 +272,7 @@ func TestOutcomeDoesNotWaitForAControllerThatIsCutOff(t *testing.T) {
 func TestNarrationAgreesWithZooKeeperUnderRandomFaults(t *testing.T) {
 	t.Parallel()
 	rounds := testsize.Pick(4, 4, 30)
-	seed, err := strconv.ParseUint(os.Getenv("CONTROLLERSCOPE_TEST_SEED"), 10, 64)
-	if err != nil {
-		seed = rand.Uint64()
-	}
-	t.Log("seed", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := rand.New(rand.NewPCG(testsize.Seed(t), 0))
 	// The server limits a session to 20 ticks, which is less than the brokers ask for.
 	l := startDistantLab(t, zkensemble.ForTest(t, zkensemble.Options{TickMS: 600}).Connect())
 
