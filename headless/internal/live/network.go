@@ -249,7 +249,10 @@ func (x *incoming) traceFailure(response request.Response) {
 		return
 	}
 	first := failures[0]
-	subject := cmp.Or(first.Subject, request.Resource(x.wire.Request))
+	subject := cmp.Or(first.Subject, `""`) // a client can send an empty name
+	if response.TopLevelError() != kafka.NONE {
+		subject = request.Resource(x.wire.Request)
+	}
 	// The entity is the request. With the subject, it would pass for the response to an earlier command about that.
 	x.process.Trace(adminEvent(x.wire.Request.Kind()+" "+x.entry.id,
 		events.AdminResponseReceived{Resource: subject, Error: first.Code.Error()}))

@@ -118,6 +118,18 @@ func TestClientRequestRejectedAsAWhole(t *testing.T) {
 	assert.Contains(t, reason, "NOT_CONTROLLER")
 }
 
+func TestRejectedEmptyTopicNameIsNotBlamedOnOtherTopics(t *testing.T) {
+	t.Parallel()
+	l := startWithOrders(t, nil)
+	client, err := kgo.NewClient(kgo.SeedBrokers(l.BootstrapServers()...))
+	require.NoError(t, err)
+	defer client.Close()
+	results, err := kadm.NewClient(client).CreateTopics(t.Context(), 1, 1, nil, "", "valid")
+	require.NoError(t, err)
+	require.NoError(t, results["valid"].Err)
+	l.readProblem("The `CreateTopics` request for \"\" failed with `INVALID_TOPIC_EXCEPTION`")
+}
+
 func TestTroubleElsewhereIsNotBlamedOnCommandsHere(t *testing.T) {
 	t.Parallel()
 	first := startWithOrders(t, nil)
