@@ -68,7 +68,7 @@ var exerciseSite = sync.OnceValues(func() (render.Files, error) {
 	if err := errors.Join(courseErr, err); err != nil {
 		return nil, err
 	}
-	return render.Page(c, assets, "exercises/")
+	return render.ExercisesPage(c, assets)
 })
 
 func newExercisePage(t *testing.T, options pageOptions) *page {

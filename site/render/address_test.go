@@ -11,8 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/lessons/load"
 )
 
 func TestParseAddress(t *testing.T) {
@@ -36,12 +34,8 @@ func TestParseAddress(t *testing.T) {
 }
 
 func TestPublishedSiteDescribesEveryPage(t *testing.T) {
-	const root = "https://example.edu/a%20b/"
-	c, err := load.BuiltInCourse()
-	require.NoError(t, err)
-	address, err := ParseAddress(root)
-	require.NoError(t, err)
-	files, err := Generate(c, &Assets{Files: Files{PreviewFile: []byte("picture")}}, Options{Address: address})
+	const root = publishedRoot
+	files, err := publishedSite()
 	require.NoError(t, err)
 
 	var sitemap struct {

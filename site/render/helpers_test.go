@@ -3,6 +3,8 @@
 package render
 
 import (
+	"log"
+	"os"
 	"sync"
 	"testing"
 
@@ -12,20 +14,57 @@ import (
 	"controllerscope/lessons/load"
 )
 
-// This file sets up the site builder that the tests in this package use.
+// This file builds the built-in course once for all the tests in this package.
 
-// sharedBuilder runs every built-in lesson once and shares the recordings among all tests.
+// sharedCache lets sharedBuilder and publishedSite record each lesson only once. It starts empty.
+var sharedCache Cache
+
+func TestMain(m *testing.M) {
+	dir, err := os.MkdirTemp("", "render")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(dir)
+	sharedCache.Dir = dir
+	m.Run()
+}
+
+// sharedBuilder has run every built-in lesson.
 var sharedBuilder = sync.OnceValues(func() (*builder, error) {
 	c, err := load.BuiltInCourse()
 	if err != nil {
 		return nil, err
 	}
-	b, err := newBuilder(c, &Assets{}, Options{})
+	b, err := newBuilder(c, &Assets{}, Options{Cache: &sharedCache})
 	if err != nil {
 		return nil, err
 	}
-	return b, b.traceLessons()
+	err = b.traceLessons()
+	b.options.Cache = nil // Only the recordings are independent of the assets and options.
+	return b, err
 })
+
+const (
+	publishedRoot  = "https://example.edu/a%20b/"
+	publishedStyle = "published.css"
+)
+
+// publish returns the site of the built-in course at publishedRoot.
+func publish(style string, cache *Cache) (Files, error) {
+	c, err := load.BuiltInCourse()
+	if err != nil {
+		return nil, err
+	}
+	address, err := ParseAddress(publishedRoot)
+	if err != nil {
+		return nil, err
+	}
+	assets := &Assets{AppStyle: style, Files: Files{PreviewFile: []byte("picture")}}
+	return Generate(c, assets, Options{Address: address, Cache: cache})
+}
+
+// publishedSite is a build that has read nothing from disk.
+var publishedSite = sync.OnceValues(func() (Files, error) { return publish(publishedStyle, &sharedCache) })
 
 // testBuilder returns a builder for the built-in course that has not generated any files.
 func testBuilder(t *testing.T) *builder {

@@ -40,12 +40,16 @@ func (b *builder) traceLesson(l *lesson.Lesson) (*tracedLesson, error) {
 	if err != nil {
 		return nil, err
 	}
+	return newTracedLesson(l, r), nil
+}
+
+func newTracedLesson(l *lesson.Lesson, r recording) *tracedLesson {
 	traced := &tracedLesson{Lesson: l, number: l.Number(), traceFiles: r.TraceFiles}
 	for i, step := range l.Steps() {
 		resolved := lesson.ResolvedStep{Step: step, From: r.Steps[i].From, To: r.Steps[i].To}
 		traced.steps = append(traced.steps, tracedStep{resolved, traced, r.Steps[i].Log, r.Steps[i].Pictures})
 	}
-	return traced, nil
+	return traced
 }
 
 // path returns the URL of the lesson, relative to the language root.

@@ -5,6 +5,7 @@ package render
 // These tests check the schedules that the site's pages play against the traces that they come from.
 
 import (
+	"encoding/json"
 	"slices"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 	"controllerscope/lessons/load"
+	"controllerscope/site/render/lessonjson"
 )
 
 // assertWatchable checks the rules of motion, and that a step is neither too long nor too quick.
@@ -52,12 +54,17 @@ func TestLessonsShowCausesFirst(t *testing.T) {
 }
 
 func TestSliderRunsAreShortEnoughToWatch(t *testing.T) {
-	for _, l := range testBuilder(t).lessons {
+	b, err := sharedBuilder()
+	require.NoError(t, err)
+	for _, l := range b.lessons {
 		for _, s := range l.steps {
-			runs, err := l.RunSlider(s.Step, "en")
-			require.NoError(t, err)
+			if s.Slider == nil {
+				continue
+			}
+			var runs [][]lessonjson.SliderRun
+			require.NoError(t, json.Unmarshal(b.files["a/"+s.pictures["en"].SliderFile], &runs))
 			for _, run := range slices.Concat(runs...) {
-				assert.LessOrEqual(t, run.Scene.DurationMS, diagram.MaxDurationMS, "%s at %d", l.ID, run.Value)
+				assert.LessOrEqual(t, run.Scene.DurationMS, diagram.MaxDurationMS, "%s:\n%s", l.ID, run.Script)
 			}
 		}
 	}

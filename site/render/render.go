@@ -76,16 +76,17 @@ func Generate(c *course.Course, assets *Assets, options Options) (Files, error) 
 	return b.files, nil
 }
 
-// Page returns one of a course's pages in each language, for tests that need no others. The path is one of sitePages.
-func Page(c *course.Course, assets *Assets, path string) (Files, error) {
+// ExercisesPage returns a course's Exercises page in each language, for tests that need no other. That page only
+// links to the lessons, so they are not run.
+func ExercisesPage(c *course.Course, assets *Assets) (Files, error) {
 	b, err := newBuilder(c, assets, Options{})
 	if err != nil {
 		return nil, err
 	}
-	if err := b.traceLessons(); err != nil {
-		return nil, err
+	for _, l := range c.Lessons {
+		b.lessons = append(b.lessons, newTracedLesson(l, recording{Steps: make([]recordedStep, len(l.Steps()))}))
 	}
-	spec := b.pages[slices.IndexFunc(b.pages, func(p sitePage) bool { return p.Path == path })]
+	spec := b.pages[slices.IndexFunc(b.pages, func(p sitePage) bool { return p.Name == "exercises" })]
 	for _, lang := range c.Languages {
 		err = errors.Join(err, b.writeSitePage(spec, lang))
 	}

@@ -5,6 +5,7 @@ package render
 // These tests generate the sites of instructors' courses.
 
 import (
+	"bytes"
 	"html"
 	"net/url"
 	"os"
@@ -20,7 +21,7 @@ import (
 	"controllerscope/lessons/load"
 )
 
-// testCourse is a new course on disk.
+// testCourse is a new course on disk, without the election lesson, whose slider takes long to draw.
 type testCourse struct {
 	t   *testing.T
 	dir string
@@ -29,6 +30,7 @@ type testCourse struct {
 func newTestCourse(t *testing.T, lang string) testCourse {
 	c := testCourse{t, t.TempDir()}
 	require.NoError(t, load.CreateCourse(c.dir, lang))
+	c.edit("course.yaml", `  - 03-election\n`, "")
 	return c
 }
 
@@ -65,7 +67,7 @@ func assertNoBrokenLinks(t *testing.T, files Files) {
 
 func TestCourseInOneLanguage(t *testing.T) {
 	c := newTestCourse(t, "zh")
-	c.edit("course.yaml", "03-election", "10-bounce")
+	c.edit("course.yaml", "00-intro", "$0\n  - 10-bounce")
 	files := c.generate(Options{Variants: 2})
 	assertNoBrokenLinks(t, files)
 	assert.Regexp(t, `(?s)<html lang="zh">.*<h1>我的 Kafka 课程</h1>.*assignment=homework-1`,
@@ -171,6 +173,7 @@ func TestCachedBuildEqualsFreshBuild(t *testing.T) {
 		require.NoError(t, err)
 		return &entry.(cacheEntry).result.(recording).Steps[0], file
 	}
+	c.edit("course.yaml", "00-intro", "$0\n  - 01-znodes")
 	c.generate(inMemory)
 	c.generate(onDisk())
 	step, file := untouched()
@@ -180,7 +183,7 @@ func TestCachedBuildEqualsFreshBuild(t *testing.T) {
 		{"20-failover/en.md", "# Replacing", "# Succeeding"},
 		{"20-failover/lesson.yaml", "cluster .*", "$0 num.io.threads=3"},
 		{"20-failover/exercise.en.md", "# Choose", "# Pick"},
-		{"course.yaml", "- 03-election", ""},
+		{"course.yaml", "- 01-znodes", ""},
 	} {
 		c.edit(edit[0], edit[1], edit[2])
 		want := c.generate(Options{}).version()
@@ -194,14 +197,15 @@ func TestCachedBuildEqualsFreshBuild(t *testing.T) {
 
 // As with "make run" and then "make test", the build that fills the cache has other scripts.
 func TestSavedCourseEqualsFreshBuild(t *testing.T) {
-	c, err := load.BuiltInCourse()
+	fresh, err := publishedSite()
 	require.NoError(t, err)
-	version := func(style string, cache *Cache) string {
-		files, err := Generate(c, &Assets{AppStyle: style}, Options{Cache: cache})
-		require.NoError(t, err)
-		return files.version()
+	saved, err := publish("other.css", &Cache{Dir: sharedCache.Dir})
+	require.NoError(t, err)
+	require.ElementsMatch(t, fresh.names(), saved.names())
+	for name, data := range fresh {
+		if name != "offline.js" { // which has a hash of the others
+			want := bytes.ReplaceAll(data, []byte(publishedStyle), []byte("other.css"))
+			assert.True(t, bytes.Equal(want, saved[name]), name)
+		}
 	}
-	dir := t.TempDir()
-	version("old.css", &Cache{Dir: dir})
-	assert.Equal(t, version("new.css", nil), version("new.css", &Cache{Dir: dir}))
 }

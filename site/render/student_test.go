@@ -51,6 +51,8 @@ func sampleEditions(t *testing.T) (editions []*exercise.Exercise) {
 			"exercise.en.md": {Data: prose},
 		}, "every-kind")
 		require.NoError(t, err)
+		// The grader would also simulate the parts that the student never opens.
+		e.Parts = slices.DeleteFunc(e.Parts, func(p exercise.Part) bool { return p.ID != "restore" && p.ID != "page" })
 		editions = append(editions, e)
 	}
 	return slices.Insert(editions, 1, loosened(editions[0]))
@@ -131,11 +133,16 @@ func TestPointsNeverFall(t *testing.T) {
 			require.NoError(t, err)
 			require.NoError(t, student.Start())
 			server := studentServer{rand.New(rand.NewPCG(seed, 0)), catalog, editions}
+			known := map[string]any{} // After each action, the student asks about every attempt again.
 			for lines := bufio.NewScanner(calls); lines.Scan(); {
 				var call studentCall
 				require.NoError(t, json.Unmarshal(lines.Bytes(), &call))
-				response, err := server.respond(call)
-				require.NoError(t, err)
+				response, isKnown := known[lines.Text()]
+				if !isKnown || call.Method == "random" {
+					response, err = server.respond(call)
+					require.NoError(t, err)
+					known[lines.Text()] = response
+				}
 				require.NoError(t, json.NewEncoder(responses).Encode(response))
 			}
 			require.NoError(t, student.Wait())
