@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/lessons/load"
 	"controllerscope/site/render/lessonjson"
 )
 
@@ -25,7 +26,7 @@ const diagramButton = ".cluster-buttons button"
 func openSampleStep(t *testing.T, id string) *page {
 	t.Helper()
 	steps := builtLesson(t, sampleLesson, "en").Steps
-	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+	p := newPage(t, pageOptions{wasm: true, intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.Contains(r.URL.Path, ".wasm") {
 			return false
 		}
@@ -156,7 +157,7 @@ func TestButtonsAreInsideTheirTargetAndCoverNothing(t *testing.T) {
 				if size == smallProjector {
 					p.press("p")
 				}
-				for l := range p.everyLesson(prefix) {
+				for l := range p.eachLesson(prefix, sample(load.LessonIDs(), 2, i)) {
 					for _, step := range l.Steps {
 						if step.Action == nil {
 							continue
@@ -228,11 +229,12 @@ func TestTasksAreNeverHiddenWithoutACue(t *testing.T) {
 		return !!e && e.contains(document.elementFromPoint(box.left + 12, box.top + box.height / 2));
 	})(%s)`
 	cues := 0
-	for size, cue := range map[viewport]string{laptop: ".task-cue", phone: mainCue} {
+	for i, size := range []viewport{laptop, phone} {
+		cue := map[viewport]string{laptop: ".task-cue", phone: mainCue}[size]
 		p := newPage(t, pageOptions{viewport: size})
 		p.reduceMotion()
 		p.visit(sampleLessonPath)
-		for l := range p.everyLesson("") {
+		for l := range p.eachLesson("", sample(load.LessonIDs(), 2, i+1)) {
 			for _, step := range l.Steps {
 				if step.Question == nil && step.Action == nil {
 					continue

@@ -36,6 +36,7 @@ func TestCourseWithReleaseBinary(t *testing.T) {
 	setUp(t)
 	i := instructor{t: t, binary: releaseBinary(t), dir: t.TempDir()}
 	i.run("course", "new", "course")
+	i.edit("course/course.yaml", builtInLessons, "")
 	i.previewEdits()
 	i.edit("course/course.yaml", "Homework 1", "Homework "+hostileMarkup)
 	i.edit("course/20-failover/exercise.yaml", "parts:", "  - {names: [x], of: ['"+hostileMarkup+"']}\nparts:")
@@ -134,11 +135,16 @@ type instructor struct {
 	binary, dir string
 }
 
-// newCourse returns an instructor whose directory is a new course, for tests that need no binary.
+// builtInLessons is the part of a new course.yaml that takes longest to build, and that few tests need.
+const builtInLessons = "  - 00-intro\n  - 03-election\n"
+
+// newCourse returns an instructor whose directory is a new course with only its own lesson, for tests that need
+// no binary.
 func newCourse(t *testing.T) instructor {
 	setUp(t)
 	i := instructor{t: t, dir: t.TempDir()}
 	require.NoError(t, load.CreateCourse(i.dir, "en"))
+	i.edit("course.yaml", builtInLessons, "")
 	return i
 }
 

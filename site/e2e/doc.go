@@ -6,6 +6,9 @@
 // The site is built once and all tests share one browser. Each test opens its own tab on its own
 // server port, and so has its own localStorage. Screenshots go to out/screens.
 //
+// To save time, most pages call the native build of the simulator, in the test process. The journeys use the WASM,
+// as do the tests that ask for it in pageOptions, and a student's code always does.
+//
 // A test fails if one of its tabs logs an error to the console. A test that provokes one, such as a failed
 // download, names it with expectErrors.
 //
@@ -17,5 +20,5 @@
 // A browser test is slow, so test a rule in a unit test, and only its wiring here.
 //
 // By default the tests sample their matrices of lessons, viewports, languages and themes. With
-// CONTROLLERSCOPE_TEST_ALL set, they run in full and also play a lesson in Firefox and WebKit.
+// CONTROLLERSCOPE_TEST_ALL set, they run in full, all use the WASM, and also play a lesson in Firefox and WebKit.
 package e2e

@@ -81,7 +81,6 @@ func TestCrossOriginFramingRequiresEmbedParameter(t *testing.T) {
 			fmt.Fprintf(w, hostPage, quote(p.base+"lessons/10-bounce/"+parameters))
 		}))
 		t.Cleanup(host.Close)
-		p.expectErrors("external request: " + host.URL)
 		// The host's load event waits for the frame, which has by then either fetched its assets or
 		// been blocked.
 		p.navigate(host.URL)

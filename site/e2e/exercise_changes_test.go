@@ -62,9 +62,7 @@ func (c *editableCourse) serve(w http.ResponseWriter, r *http.Request) bool {
 func TestExerciseChangesDuringTheTerm(t *testing.T) {
 	t.Parallel()
 	const link, definition = "exercises/?assignment=homework-1", "20-failover/exercise.yaml"
-	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
-	require.NoError(t, load.CreateCourse(c.dir, "en"))
+	c := &editableCourse{t: t, dir: newCourse(t).dir}
 	e := c.edit(definition, "", "")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
 	p.reduceMotion()
@@ -132,10 +130,8 @@ func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
 func TestWorkOnARemovedExerciseIsHandedIn(t *testing.T) {
 	t.Parallel()
 	const link = "exercises/?assignment=homework-1"
-	setUp(t)
-	c := &editableCourse{t: t, dir: filepath.Join(t.TempDir(), "course")}
-	require.NoError(t, load.CreateCourse(c.dir, "en"))
-	c.edit("course.yaml", "", "")
+	c := &editableCourse{t: t, dir: newCourse(t).dir}
+	c.edit("course.yaml", "assignments:", "exercises: [03-election]\nassignments:")
 	p := newPage(t, pageOptions{script: "e2e.captureExports()", intercept: c.serve})
 	p.openAssignment(link, "Ada")
 	p.openPart("20-failover", "predict")

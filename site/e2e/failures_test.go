@@ -39,7 +39,7 @@ func TestBlockedEngineIsReported(t *testing.T) {
 		"worker": "worker-src 'none'",
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newPage(t, pageOptions{intercept: withPolicy(t, policy)})
+			p := newPage(t, pageOptions{wasm: true, intercept: withPolicy(t, policy)})
 			p.expectErrors(policy)
 			p.visit("lessons/10-bounce/")
 			p.click("[data-action=try]")
@@ -84,7 +84,7 @@ func TestEngineLoadingIndicator(t *testing.T) {
 
 func TestMissingWASMFileIsReported(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+	p := newPage(t, pageOptions{wasm: true, intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.HasSuffix(r.URL.Path, ".wasm") {
 			return false
 		}
@@ -102,7 +102,7 @@ func TestMissingWASMFileIsReported(t *testing.T) {
 // Go exits without a response when it cannot get memory.
 func TestStoppedSimulatorStartsAgain(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{script: `const post = Worker.prototype.postMessage;
+	p := newPage(t, pageOptions{wasm: true, script: `const post = Worker.prototype.postMessage;
 		Worker.prototype.postMessage = function (request) {
 			if (!request.args.includes('broker kill 2') || request.op !== 'act') return post.call(this, request);
 			queueMicrotask(() => this.onmessage({data: {id: request.id}}));

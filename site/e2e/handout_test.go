@@ -99,7 +99,7 @@ func TestHandoutPlaysAFigureOnceWithoutTheSimulator(t *testing.T) {
 	t.Parallel()
 	const playing, button = handoutFigure + " [data-playing]", handoutFigure + " [data-action=replay]"
 	var fetchedWASM atomic.Bool
-	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+	p := newPage(t, pageOptions{wasm: true, intercept: func(_ http.ResponseWriter, r *http.Request) bool {
 		fetchedWASM.CompareAndSwap(false, strings.Contains(r.URL.Path, ".wasm"))
 		return false
 	}})

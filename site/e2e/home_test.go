@@ -43,7 +43,7 @@ func TestJourneyHomeCluster(t *testing.T) {
 func TestHomeKeepsAClickUntilAFailedDownloadIsRetried(t *testing.T) {
 	t.Parallel()
 	var online atomic.Bool
-	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+	p := newPage(t, pageOptions{wasm: true, intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		fails := strings.Contains(r.URL.Path, ".wasm") && !online.Load()
 		if fails {
 			http.NotFound(w, r)

@@ -18,7 +18,7 @@ import (
 func TestFirstRenderShowsClusterView(t *testing.T) {
 	t.Parallel()
 	for _, size := range []viewport{laptop, tablet, phone} {
-		p := newPage(t, pageOptions{script: "e2e.captureFirstRender()", viewport: size})
+		p := newPage(t, pageOptions{script: "e2e.captureFirstRender()", viewport: size, wasm: true})
 		p.visit("lessons/12-shutdown/")
 		require.GreaterOrEqual(t, eval[int](p, "e2e.firstRender.brokers"), 3)
 		require.ElementsMatch(t, []string{
@@ -37,7 +37,7 @@ func TestFirstRenderShowsClusterView(t *testing.T) {
 func TestSiteWorksUnderAnyBasePath(t *testing.T) {
 	t.Parallel()
 	for _, prefix := range []string{"/", "/a/b/"} {
-		p := newPage(t, pageOptions{prefix: prefix})
+		p := newPage(t, pageOptions{prefix: prefix, wasm: true})
 		p.visit("")
 		p.visit("lessons/10-bounce/")
 		p.showDetails()

@@ -86,8 +86,13 @@ func buildSite() error {
 }
 
 func startBrowser() error {
-	// A test closes its tab before the optimizing WebAssembly compiler has paid for itself.
-	browser, stop, err := chrome.Start(context.Background(), chromedp.Flag("js-flags", "--liftoff-only"))
+	browser, stop, err := chrome.Start(context.Background(),
+		// A test closes its tab before the optimizing WebAssembly compiler has paid for itself.
+		chromedp.Flag("js-flags", "--liftoff-only"),
+		// The tests load thousands of pages, which is quicker with fewer processes and frames to set up.
+		chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
+		chromedp.Flag("disable-features", chrome.DisabledFeatures+",RenderDocument,SpareRendererForSitePerProcess"),
+	)
 	if err != nil {
 		return err
 	}

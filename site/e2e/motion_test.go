@@ -16,6 +16,7 @@ import (
 
 // steppedClock is a page script that makes each animation frame 40 ms later than the one before.
 const steppedClock = `const requestFrame = requestAnimationFrame;
+	e2e.pacesAnimations = false;
 	let now = 0;
 	globalThis.requestAnimationFrame = callback => requestFrame(() => callback(now += 40));`
 

@@ -103,6 +103,7 @@ func TestSimulatorLoadsBeforeTheOfflineCopy(t *testing.T) {
 	for path, completes := range map[string]bool{"exercises/#10-bounce": true, "": false} {
 		release := make(chan struct{})
 		p := newPage(t, pageOptions{
+			wasm:   true,
 			script: `navigator.serviceWorker = {register: async () => { globalThis.registered = true }};`,
 			intercept: func(w http.ResponseWriter, r *http.Request) bool {
 				if !strings.HasSuffix(r.URL.Path, ".wasm") {

@@ -22,6 +22,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	cdlog "github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -75,6 +78,8 @@ type pageOptions struct {
 	script string
 	// serviceWorker enables the service worker, which downloads the whole site.
 	serviceWorker bool
+	// wasm makes [newPage] run the simulator in the browser. See usesWASM.
+	wasm bool
 }
 
 // newPage starts a server for the site and opens a blank tab.
@@ -83,13 +88,16 @@ func newPage(t *testing.T, options pageOptions) *page {
 	setUp(t)
 	prefix := cmp.Or(options.prefix, "/")
 	files := http.StripPrefix(strings.TrimSuffix(prefix, "/"), serve.Handler(os.DirFS(shared.dir)))
-	mux := http.NewServeMux()
-	mux.HandleFunc(prefix, func(w http.ResponseWriter, r *http.Request) {
+	if !usesWASM(t, options) {
+		files = withNativeSimulator(t, files)
+	}
+	origin := serveAtNewOrigin(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		assert.True(t, strings.HasPrefix(r.URL.Path, prefix), "%s is outside the site", r.URL)
 		if options.intercept == nil || !options.intercept(w, r) {
 			files.ServeHTTP(w, r)
 		}
-	})
-	return newTab(t, serveAtNewOrigin(t, mux)+prefix, options)
+	}))
+	return newTab(t, origin+prefix, options)
 }
 
 var usedOrigins sync.Map
@@ -114,15 +122,18 @@ func newTab(t *testing.T, base string, options pageOptions) *page {
 	p := &page{t: t, ctx: ctx, base: base}
 	chromedp.Listen(ctx, p.logErrors)
 	t.Cleanup(func() { assert.Empty(t, p.unexpectedErrors(), "the page logged errors") })
-	_, err := chromedp.Call(ctx, network.Enable, network.EnableParams{})
-	require.NoError(t, err)
+	// chromedp has the browser report every request, element and style sheet, which slows each page down.
+	for _, command := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
+		_, err := chromedp.Call(ctx, command, cdp.Empty{})
+		require.NoError(t, err)
+	}
 
 	script := helperScript(t) + "e2e.useImmediateFrames();"
 	if !options.serviceWorker {
 		script += "delete Navigator.prototype.serviceWorker;"
 	}
 	params := cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: script + options.script}
-	_, err = chromedp.Call(ctx, cdpage.AddScriptToEvaluateOnNewDocument, params)
+	_, err := chromedp.Call(ctx, cdpage.AddScriptToEvaluateOnNewDocument, params)
 	require.NoError(t, err)
 	p.resize(cmp.Or(options.viewport, desktop))
 	return p
@@ -147,8 +158,9 @@ func helperScript(t *testing.T) string {
 	return script.String()
 }
 
-// logErrors collects the scripts' errors and warnings, exceptions, requests to other sites, and the browser's own
-// errors, such as a failed download, an invalid SVG attribute or a violation of the Content Security Policy.
+// logErrors collects the scripts' errors and warnings, exceptions, and the browser's own errors, such as a failed
+// download, an invalid SVG attribute or a violation of the Content Security Policy. A request to another site is such
+// a violation.
 func (p *page) logErrors(ev any) {
 	if p.t.Context().Err() != nil {
 		return // The test is over, which has killed the programs that the page was connected to.
@@ -167,11 +179,6 @@ func (p *page) logErrors(ev any) {
 		}
 	case *runtime.EventExceptionThrown:
 		p.errors = append(p.errors, "exception: "+e.ExceptionDetails.Text+" "+describe(e.ExceptionDetails.Exception))
-	case *network.EventRequestWillBeSent:
-		if url := e.Request.URL; !strings.HasPrefix(url, p.base) && !strings.HasPrefix(url, "data:") &&
-			!strings.HasPrefix(url, "about:") {
-			p.errors = append(p.errors, "external request: "+url)
-		}
 	}
 }
 

@@ -61,10 +61,10 @@ func (p *page) swapLesson(prefix, id string) {
 	p.waitForRender()
 }
 
-// everyLesson shows one lesson after another in the open lesson page, and yields its English document.
-func (p *page) everyLesson(prefix string) iter.Seq[lessonjson.Lesson] {
+// eachLesson shows one lesson after another in the open lesson page, and yields its English document.
+func (p *page) eachLesson(prefix string, ids []string) iter.Seq[lessonjson.Lesson] {
 	return func(yield func(lessonjson.Lesson) bool) {
-		for _, id := range load.LessonIDs() {
+		for _, id := range ids {
 			p.swapLesson(prefix, id)
 			if !yield(builtLesson(p.t, id, "en")) {
 				return

@@ -88,6 +88,7 @@ func TestProgrammingFromEditorToGradebook(t *testing.T) {
 	setUp(t)
 	i := instructor{t: t, binary: releaseBinary(t), dir: t.TempDir()}
 	i.run("course", "new", "course")
+	i.edit("course/course.yaml", builtInLessons, "")
 	i.edit("course/course.yaml", "exercises: [", "exercises: ["+programmingExercise+", ")
 	i.edit("course/course.yaml", "lessons:", "exercises: ["+programmingExercise+"]\nlessons:")
 	host := httptest.NewServer(http.FileServer(http.Dir(i.dir)))

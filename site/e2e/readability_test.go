@@ -24,22 +24,21 @@ import (
 	"controllerscope/site/render/lessonjson"
 )
 
-// This checks every lesson at the two smallest sizes. The third, at which brokers must stay put, gets a sample,
-// and there every question's options must be in view.
+// This checks every lesson at the two smallest sizes, in one language at each. The third size, at which brokers must
+// stay put, gets the short path, and there every question's options must be in view.
 func TestEveryStepIsReadable(t *testing.T) {
 	t.Parallel()
 	course, err := load.BuiltInCourse()
 	require.NoError(t, err)
-	for _, size := range []viewport{shortLaptop, shortPhone, laptop} {
-		for _, prefix := range []string{"", "zh/"} {
+	for i, size := range []viewport{shortLaptop, shortPhone, laptop} {
+		for j, prefix := range []string{"", "zh/"} {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				needFont(t, prefix)
 				p := newPage(t, pageOptions{viewport: size})
 				p.visit(prefix + sampleLessonPath)
-				for l := range p.everyLesson(prefix) {
-					isSampled := prefix == "" && slices.Contains(course.ShortPath, l.ID)
-					if size != laptop || isSampled || testsize.IsExhaustive() {
+				for l := range p.eachLesson(prefix, sample(load.LessonIDs(), 2, i+j)) {
+					if size != laptop || slices.Contains(course.ShortPath, l.ID) || testsize.IsExhaustive() {
 						p.assertLessonIsReadable(l, size == laptop)
 					}
 					if size == laptop {
@@ -109,8 +108,8 @@ func TestEveryExampleIsReadable(t *testing.T) {
 	for _, name := range slices.Concat(env.Guards(), env.GalleryFixes()) {
 		bugs = append(bugs, "bugs/"+name+"/")
 	}
-	for _, size := range []viewport{laptop, phone} {
-		for _, prefix := range []string{"", "zh/"} {
+	for i, size := range []viewport{laptop, phone} {
+		for _, prefix := range sample([]string{"zh/", ""}, 2, i) {
 			t.Run(fmt.Sprintf("%s%dx%d", prefix, size.width, size.height), func(t *testing.T) {
 				t.Parallel()
 				needFont(t, prefix)
@@ -180,9 +179,9 @@ func TestLiveClusterIsReadable(t *testing.T) {
 	control := cluster.open(cluster.controlPath, pageOptions{})
 	control.runLive("topic create orders 3x3\nuntil idle\nzk delete /controller\nuntil idle\nbroker kill 1\nuntil idle")
 	control.waitForLive("[data-id='broker:1'].is-down", "")
-	for _, prefix := range []string{"", "zh/"} {
+	for i, prefix := range []string{"", "zh/"} {
 		needFont(t, prefix)
-		for _, size := range []viewport{laptop, phone} {
+		for _, size := range sample([]viewport{laptop, phone}, 2, i+1) {
 			p := cluster.open(prefix+cluster.controlPath, pageOptions{viewport: size})
 			for i := range p.stepCount() {
 				p.goTo(i)
@@ -195,19 +194,20 @@ func TestLiveClusterIsReadable(t *testing.T) {
 
 func TestEveryStepFitsASmallProjector(t *testing.T) {
 	t.Parallel()
-	for prefix, ask := range map[string]string{"": "Ask the question", "zh/": "提问"} {
+	ask := map[string]string{"": "Ask the question", "zh/": "提问"}
+	for i, prefix := range []string{"", "zh/"} {
 		t.Run(prefix+"lessons", func(t *testing.T) {
 			t.Parallel()
 			needFont(t, prefix)
 			p := newPage(t, pageOptions{viewport: smallProjector})
 			p.visit(prefix + sampleLessonPath)
 			p.press("p")
-			for l := range p.everyLesson(prefix) {
+			for l := range p.eachLesson(prefix, sample(load.LessonIDs(), 2, i)) {
 				for _, anchor := range lessonAnchors(l) {
 					p.openAnchor(anchor)
 					assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, step %s", l.ID, anchor)
 					assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s, step %s", l.ID, anchor)
-					if anchor == "summary" || strings.Contains(p.text("[data-action=next]"), ask) {
+					if anchor == "summary" || strings.Contains(p.text("[data-action=next]"), ask[prefix]) {
 						p.press("PageDown")
 						assert.Empty(t, eval[[]string](p, "e2e.scrollingPanes()"), "%s, second slide %s", l.ID, anchor)
 					}
@@ -230,7 +230,7 @@ func TestEverySummaryFitsANarrowProjector(t *testing.T) {
 			needFont(t, prefix)
 			p := newPage(t, pageOptions{viewport: tablet})
 			p.visit(prefix + sampleLessonPath)
-			for l := range p.everyLesson(prefix) {
+			for l := range p.eachLesson(prefix, load.LessonIDs()) {
 				p.openAnchor("summary")
 				p.press("p")
 				if p.exists(".side-by-side") {

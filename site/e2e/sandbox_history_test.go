@@ -119,7 +119,7 @@ func packLink(t *testing.T, payload ...any) string {
 
 func TestSandboxSurvivesReloadAndChangeOfLanguage(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{script: `globalThis.progressShown = new Set();
+	p := newPage(t, pageOptions{wasm: true, script: `globalThis.progressShown = new Set();
 		new MutationObserver(() => progressShown.add(document.querySelector('progress')?.ariaLabel))
 			.observe(document, { subtree: true, childList: true, attributes: true });`})
 	p.openSandbox("sandbox/")

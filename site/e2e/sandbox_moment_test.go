@@ -58,6 +58,7 @@ func TestChangingTheViewKeepsTheMoment(t *testing.T) {
 		p.click("[data-view=cluster]")
 		require.Equal(t, want, moment(), name)
 		require.Equal(t, want[0], eval[int](p, "controllerscopePage.player.shown.to"), name)
+		p.commitValue(".speed-select", "4")
 		p.click("[data-action=play]")
 		p.waitUntil("controllerscopePage.player.timeMs.value > 22000")
 	}

@@ -16,7 +16,7 @@ import (
 // newPageWithoutSimulator opens a blank tab, and holds back the WASM until release is called.
 func newPageWithoutSimulator(t *testing.T) (p *page, release func()) {
 	download := make(chan struct{})
-	p = newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+	p = newPage(t, pageOptions{wasm: true, intercept: func(_ http.ResponseWriter, r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, ".wasm") {
 			select {
 			case <-download:

@@ -140,7 +140,7 @@ func TestSearchFromLogLineToStepAndBack(t *testing.T) {
 	t.Parallel()
 	const line = "kafka_1  | [2026-03-02 04:12:42,920] ERROR [Controller id=7 epoch=9] Controller 7 epoch 9 failed " +
 		"to change state for partition events-%d from %sPartition to OnlinePartition (state.change.logger)"
-	p := newPage(t, pageOptions{prefix: "/a/b/"})
+	p := newPage(t, pageOptions{wasm: true, prefix: "/a/b/"})
 	p.load("about/")
 	p.search(fmt.Sprintf(line, 0, "Online"))
 	require.True(t, p.exists(selectedResult+"[href$='#leader-move-failed']"))

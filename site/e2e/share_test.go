@@ -200,7 +200,7 @@ func unpackLink(t *testing.T, link string) string {
 
 func TestPasswordsAreNeitherSharedNorStored(t *testing.T) {
 	t.Parallel()
-	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
+	p := newPage(t, pageOptions{wasm: true, script: "e2e.captureExports()"})
 	p.openSandbox("sandbox/")
 	p.runCommand("kafka-configs.sh --bootstrap-server k:9092 --alter --broker 0 --add-config ssl.key.password=hush")
 	p.waitForText(".command-output", "Replaced the secrets in this command")

@@ -5,6 +5,7 @@ package e2e
 // These tests cover lesson steps with a slider.
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/lessons/load"
+	"controllerscope/site/render/lessonjson"
 )
 
 const (
@@ -70,20 +72,19 @@ func TestSliderRunsContinueInTheBrowser(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
 	for _, id := range load.LessonIDs() {
-		l := loadLesson(t, id)
-		for _, step := range l.Steps() {
-			runs, err := l.RunSlider(step, "en")
-			require.NoError(t, err)
-			if runs == nil {
+		for _, step := range builtLesson(t, id, "en").Steps {
+			if step.Slider == nil {
 				continue
 			}
-			run := runs.Ranges(0)[1][0] // just past the first boundary
-			p.visit(fmt.Sprintf("lessons/%s/#s=%s&value=%d", id, step.ID, run.Value))
+			var runs [][]lessonjson.SliderRun
+			require.NoError(t, json.Unmarshal([]byte(readSiteFile(t, "a/"+step.Slider.Runs)), &runs))
+			position := step.Slider.Variants[0].Ranges[1].Start // just past the first boundary
+			p.visit(fmt.Sprintf("lessons/%s/#s=%s&value=%d", id, step.ID, step.Slider.Values[position].Number))
 			p.waitFor(sliderReadout)
 			p.click("[data-action=try]")
 			p.waitFor("[data-action=leave]")
 			p.waitUntil("controllerscopePage.length() > 0")
-			require.Equal(t, run.Inputs.Setup, p.requireMatchesNativeRun().Setup, id)
+			require.Equal(t, runs[0][position].Setup, p.requireMatchesNativeRun().Setup, id)
 		}
 	}
 }

@@ -15,7 +15,8 @@ import (
 
 func TestClickerFollowsTheLecturePlan(t *testing.T) {
 	t.Parallel()
-	for lang, home := range map[string]string{"en": "", "zh": "zh/"} {
+	for _, lang := range sample([]string{"en", "zh"}, 2, 1) {
+		home := strings.TrimPrefix(lang+"/", "en/")
 		p := newPage(t, pageOptions{viewport: smallProjector})
 		p.reduceMotion()
 		p.load(home + "teach/")

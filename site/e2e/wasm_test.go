@@ -2,7 +2,8 @@
 
 package e2e
 
-// This test checks that the WASM engine in the browser returns the same bytes as the native engine.
+// This test checks that the WASM engine in the browser returns the same bytes as the native engine. It takes only
+// a sample, because package wasm compares every run under Node.js.
 
 import (
 	"crypto/sha256"
@@ -45,7 +46,7 @@ func TestWASMMatchesNativeEngine(t *testing.T) {
 		require.Len(t, files, 1)
 		return "/a/" + filepath.Base(files[0])
 	}
-	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+	p := newPage(t, pageOptions{wasm: true, intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path != "/probe" {
 			return false
 		}
@@ -56,18 +57,14 @@ func TestWASMMatchesNativeEngine(t *testing.T) {
 	p.load("probe")
 	all, err := wasmtest.LessonRuns()
 	require.NoError(t, err)
-	seeds := uint64(3)
-	if testsize.IsExhaustive() {
-		seeds = 50
-	}
-	for seed := range seeds {
+	for seed := range testsize.Pick[uint64](1, 1, 50) {
 		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		all = append(all,
 			scenario.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
 	}
 	native := api.New()
-	for _, inputs := range sample(all, 2, 0) {
+	for _, inputs := range sample(all, 20, len(all)-1) {
 		request := mustJSON(t,
 			map[string]any{"setup": inputs.Setup, "script": inputs.Script, "seed": inputs.Seed})
 		want := sha256.Sum256([]byte(native.Call("load", request)))

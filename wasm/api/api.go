@@ -90,6 +90,13 @@ func New() *API {
 	return &API{language: "en", newStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }, maxEvents: maxEvents}
 }
 
+// Close releases the open runs. A browser has no need for it, because it discards the whole program.
+func (a *API) Close() {
+	for _, run := range []**scenario.Run{&a.current, &a.replay, &a.spare, &a.previous} {
+		discard(run)
+	}
+}
+
 func (a *API) configure(request configureRequest) (any, error) {
 	if !slices.Contains(lesson.Languages(), request.Language) {
 		return nil, fmt.Errorf("unknown language %q", request.Language)

@@ -4,23 +4,47 @@ const realTimers = { setTimeout, clearTimeout };
 const timers = new Map();
 let lastTimer = 1e6; // Keeps fake timer IDs apart from real ones.
 
+// A chain of frames that is longer than this is an animation.
+const longestChain = 8;
+const animationFrameMs = 100;
+
 Object.assign(e2e, {
-  /** Runs animation frames at once instead of at 60 Hz, because tests render thousands. */
+  /** Whether an animation's frames wait. They need not if the test supplies the time. */
+  pacesAnimations: true,
+
+  /**
+   * Runs animation frames at once instead of at 60 Hz, because tests render thousands. An animation
+   * would then keep a core busy for as long as it plays, so its frames wait for a timer, or until
+   * something else asks for one.
+   */
   useImmediateFrames() {
     const { port1, port2 } = new MessageChannel();
-    const callbacks = new Map();
+    const requests = new Map();
+    const waiting = [];
     let lastFrame = 0;
+    let chain = 0; // how many frames have led to the one that is running
+    const release = () => {
+      for (const id of waiting.splice(0)) port2.postMessage(id);
+    };
     port1.onmessage = ({ data: id }) => {
-      const callback = callbacks.get(id);
-      callbacks.delete(id);
-      callback?.(performance.now());
+      const request = requests.get(id);
+      if (!requests.delete(id)) return;
+      chain = request.chain;
+      try {
+        request.callback(performance.now());
+      } finally {
+        chain = 0;
+      }
     };
     globalThis.requestAnimationFrame = (callback) => {
-      callbacks.set(++lastFrame, callback);
-      port2.postMessage(lastFrame);
+      requests.set(++lastFrame, { callback, chain: chain + 1 });
+      waiting.push(lastFrame);
+      if (chain < longestChain || !e2e.pacesAnimations) release();
+      else if (waiting.length === 1)
+        realTimers.setTimeout.call(globalThis, release, animationFrameMs);
       return lastFrame;
     };
-    globalThis.cancelAnimationFrame = (id) => callbacks.delete(id);
+    globalThis.cancelAnimationFrame = (id) => requests.delete(id);
   },
 
   /** Makes performance.now return e2e.now, which only the test advances. */
