@@ -27,8 +27,8 @@ import (
 func TestExercises(t *testing.T) {
 	forEachExercise(t, func(t *testing.T, e *exercise.Exercise) {
 		assert.Len(t, e.Texts, len(lesson.Languages()))
-		require.NoError(t, e.Verify(testsize.Pick(1, 2, 2)))
-		gradeSamples(t, e)
+		require.NoError(t, e.Verify(1))
+		gradeSamples(t, e, "Ada")
 	})
 }
 
@@ -57,6 +57,7 @@ func TestExercisesInMoreVariants(t *testing.T) {
 		// A programming task has no variants.
 		if slices.ContainsFunc(e.Parts, func(p exercise.Part) bool { return p.Kind != exercise.Program }) {
 			require.NoError(t, e.Verify(variants))
+			gradeSamples(t, e, "Grace", "Edsger")
 		}
 	})
 }
@@ -163,9 +164,9 @@ func TestGoalPartsNameTheirOwnSettings(t *testing.T) {
 	}
 }
 
-// gradeSamples logs a few model solutions for the author to read.
-func gradeSamples(t *testing.T, e *exercise.Exercise) {
-	for _, student := range []string{"Ada", "Grace", "Edsger"}[:testsize.Pick(1, 3, 3)] {
+// gradeSamples logs the students' model solutions for the author to read.
+func gradeSamples(t *testing.T, e *exercise.Exercise, students ...string) {
+	for _, student := range students {
 		variant := e.Variant("", student)
 		work, err := variant.Solve()
 		require.NoError(t, err)
@@ -190,7 +191,7 @@ func TestExerciseExamples(t *testing.T) {
 		e, err := load.Exercise(folder, id)
 		require.NoError(t, err)
 		require.NoError(t, e.Verify(4))
-		gradeSamples(t, e)
+		gradeSamples(t, e, "Ada", "Grace", "Edsger")
 	}
 }
 

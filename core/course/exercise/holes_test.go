@@ -17,9 +17,13 @@ import (
 	"controllerscope/lessons/load"
 )
 
+// sampleRuns limits a search, except in an exhaustive run. TestSearchFindsProxies shows that it is enough for the
+// holes that are known.
+const sampleRuns = 100
+
 func TestHarmNeverPays(t *testing.T) {
-	testsize.SkipIfQuick(t, "simulates each part hundreds of times")
-	runs, variants := 200, uint64(1)
+	testsize.SkipIfQuick(t, "simulates each part a hundred times")
+	runs, variants := sampleRuns, uint64(1)
 	if testsize.IsExhaustive() {
 		runs, variants = 2000, 2
 	}
@@ -73,7 +77,7 @@ func TestSearchFindsProxies(t *testing.T) {
 		part := &e.Parts[i]
 		part.Goals[slices.IndexFunc(part.Goals, func(g exercise.Goal) bool { return g.ID == c.proxy.ID })] = c.proxy
 		part.Mistakes = nil // they would give the hole away
-		search, err := e.SearchHoles(i, 0, 1, 100)
+		search, err := e.SearchHoles(i, 0, 1, sampleRuns)
 		require.NoError(t, err)
 		require.Len(t, search.Holes, 1, c.part)
 		assert.Equal(t, c.harm, search.Holes[0].Harm)

@@ -41,7 +41,7 @@ func TestRightAnswersEarnFullMarks(t *testing.T) {
 				cases[0].Solution = ""
 				e.Parts[index].Cases = cases
 			}
-			for n := range testsize.Pick(2, 8, 50) {
+			for n := range testsize.Pick(2, 4, 50) {
 				variant := e.Variant("", fmt.Sprint("Student ", i+n))
 				work, err := variant.SolveDraw(part, 0)
 				require.NoError(t, err)

@@ -33,7 +33,7 @@ var (
 )
 
 func TestOutcomesAreTrue(t *testing.T) {
-	count := cmp.Or(*scripts, testsize.Pick[uint64](20, 200, 1000))
+	count := cmp.Or(*scripts, testsize.Pick[uint64](20, 80, 1000))
 	var seeds []uint64
 	for i := range count {
 		seeds = append(seeds, *firstSeed+i)

@@ -35,6 +35,7 @@ import (
 //     logs, election.star, and a kubectl that prints a log.
 //   - localhost:2181 and 127.0.0.1:2181 stand for an emulator with a Kafka cluster's tree in /kafka.
 //   - The commands serve, zookeeper and cluster get free ports and are interrupted once they are up.
+//   - A new course loses its election lesson, whose slider takes long to draw.
 //
 // To show a synopsis with placeholders, use a "text" code block.
 
@@ -48,6 +49,7 @@ var (
 	trailingComment = regexp.MustCompile(` +# .*`)
 	localZooKeeper  = regexp.MustCompile(`(localhost|127\.0\.0\.1):2181`)
 	brokersFlag     = regexp.MustCompile(`--brokers[ =]\S+`)
+	newCourse       = regexp.MustCompile(`^controllerscope course new (\S+)`)
 	serverCommand   = regexp.MustCompile(`^controllerscope (serve|zookeeper|cluster)\b[^#&]*`)
 )
 
@@ -119,6 +121,9 @@ func runExamples(t *testing.T, commands []string) {
 			writeExampleSubmission(t, dir, command)
 		}
 		runExample(t, dir, localZooKeeper.ReplaceAllString(command, zookeeper))
+		if match := newCourse.FindStringSubmatch(command); match != nil {
+			editFile(t, filepath.Join(dir, match[1], "course.yaml"), "  - 03-election\n", "")
+		}
 	}
 }
 

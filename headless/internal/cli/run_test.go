@@ -20,6 +20,7 @@ import (
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/tracefile"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/lessons/load"
 )
 
@@ -136,8 +137,9 @@ func TestRunPrintsScenes(t *testing.T) {
 
 func TestRunFillsEveryPlaceholder(t *testing.T) {
 	t.Parallel()
-	for _, name := range load.LessonIDs() {
-		for _, language := range lesson.Languages() {
+	for i, name := range load.LessonIDs() {
+		other := []string{lesson.Languages()[(i+1)%2]} // the one that TestEveryLessonFits80Columns leaves out
+		for _, language := range testsize.Pick(other, other, lesson.Languages()) {
 			out := mustRun(t, "run", "-v", name, "--lang", language)
 			assert.Empty(t, regexp.MustCompile(`\{[a-zA-Z]\w*\}`).FindAllString(out, -1), "%s %s", name, language)
 		}

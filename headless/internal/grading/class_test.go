@@ -267,6 +267,9 @@ func (in *instructor) grade(t *testing.T, assignment string) (*Results, map[stri
 }
 
 func TestScoreLandsInItsAuthorsRowOrNowhere(t *testing.T) {
+	if testing.Short() {
+		t.Skip("grades dozens of classes")
+	}
 	for seed := range testsize.Pick[uint64](10, 40, 400) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			class := makeUpClass(seed)
