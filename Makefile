@@ -10,7 +10,7 @@ FOLDERS := core headless lessons site wasm
 FIND_SOURCES := find go.mod $(FOLDERS) \( -name node_modules -o -path 'site/dist*' \) -prune -o
 GO_FILES = $$($(FIND_SOURCES) -name '*.go' -print)
 
-STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
+STATICCHECK := out/tools/staticcheck
 ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 
 # Without debug information, cgo and inlining of our packages, everything compiles a quarter faster.
@@ -21,8 +21,11 @@ export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags
 export CGO_ENABLED := 0
 release bench fuzz fidelity: GOFLAGS := $(OWN_GOFLAGS)
 
-# Collecting garbage less often saves the compiler and the tests about a sixth of their time.
-quick-site test-site build site install release check test test-slow test-race: export GOGC ?= 400
+# Collecting garbage less often saves the compiler and the tests about a sixth of their time. The slow tests mostly
+# simulate, and save as much again with a larger heap.
+quick-site test-site build site install release check test test-race: export GOGC ?= 400
+test-slow: export GOGC ?= 1200
+test-slow: export GOMEMLIMIT ?= 2GiB
 
 # A test that lacks Java, kcat, a browser or a font is skipped and reported. With STRICT=1, as in CI, it fails.
 export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter-out 0,$(STRICT)),required,optional)
@@ -34,12 +37,19 @@ BUILD_SITE := $(GO) build -tags disklessons -buildvcs=false -o out/build-site ./
 
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine. Many tests mostly wait, so more of them run at once than a small machine has cores.
-# "make check" runs go vet. Package headless/testkit/testsize explains the tag.
-GO_TEST := $(GO) test -timeout 6h -vet=off -parallel 3
+# "make check" runs go vet. Package headless/testkit/testsize explains the tag. .ci/run sets the runner.
+TEST_RUNNER ?= $(GO) test
+GO_TEST := $(TEST_RUNNER) -timeout 6h -vet=off -parallel 3
 SLOW_TEST = $(GO_TEST) -tags slow
 
 # The slow tests that "make test" runs too: ten browser journeys, and the lessons on real ZooKeeper.
 JOURNEYS := '^(TestJourney|TestLessonsOnOneServer$$)'
+
+# Selects the tests that "make test" has not run at the same size. Under test-all, that is all of them.
+NOT_YET_RUN = $(if $(CONTROLLERSCOPE_TEST_ALL),,-run "$$($(GO) run ./headless/tools/slowtests .)")
+
+# The tests that inject random faults into a live cluster.
+FAULT_TESTS := '^(TestFaultsOnEnsemble|TestNarrationAgreesWithZooKeeperUnderRandomFaults)$$'
 
 # The packages that have goroutines, for the race detector.
 RACE_PACKAGES := ./site/serve ./headless/ensemble \
@@ -51,7 +61,7 @@ RACE_CLI_TESTS := '^Test(Cluster|OpenUI|Serve[A-Z]|ZooKeeperListens|InterruptEnd
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \
-	test-slow test-race test-all bench fuzz fidelity record experiments screenshot
+	test-slow test-race test-all test-faults bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':[^#]*## ' '{ printf "%-14s%s\n", $$1, $$2 }'
@@ -118,15 +128,19 @@ generate: ## regenerate the typed paths, TypeScript types and reference from the
 kafka-lines: ## look up the cited classes and methods in Kafka's source, for the site's links (needs Maven)
 	$(BUILD_SITE) -kafka-lines
 
+# With -trimpath, as in package wasmbuild, the linters and the site's build share one compilation.
+FOR_WASM := GOOS=js GOARCH=wasm GOFLAGS="$$GOFLAGS -trimpath"
+
 # Building the site rewrites site/src/gen, so under "make test" it is too late to find that the committed files are stale.
 check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .
 	@! perl -CSD -nle 's/\t/    /g; print "$$ARGV:$$.: over 120 columns" if length > 120;' \
 		-e 'close ARGV if eof' $(GO_FILES) | grep .
+	GOBIN="$(CURDIR)/out/tools" $(GO) install honnef.co/go/tools/cmd/staticcheck@v0.8.2
 	$(GO) vet -tags slow ./...
-	GOOS=js GOARCH=wasm $(GO) vet -trimpath ./wasm
-	$(GO) run $(STATICCHECK) -tags slow ./...
-	$(GO) run -exec 'env GOOS=js GOARCH=wasm' $(STATICCHECK) ./wasm
+	$(FOR_WASM) $(GO) vet ./wasm
+	$(STATICCHECK) -tags slow ./...
+	$(FOR_WASM) $(STATICCHECK) ./wasm
 	$(ACTIONLINT) .github/workflows/*.yml
 	$(GO_TEST) -run '^TestGeneratedTypesAreUpToDate$$' ./site/build
 	npm run --prefix site check
@@ -154,8 +168,8 @@ test-ci: test-slow test-race ## the slow tests, larger samples of the quick ones
 
 test-slow: test-site ## the first half of test-ci
 	@$(SETUP) test-ci
-	@echo "The browser tests take longest, so they start first. Results follow in several minutes."
-	@$(SLOW_TEST) -count=1 -skip $(JOURNEYS) ./site/... ./wasm ./...
+	@echo "The browser tests take longest, so they start first. Results may not appear until they end."
+	@$(SLOW_TEST) -count=1 $(NOT_YET_RUN) -skip $(JOURNEYS) ./site/e2e ./core/course/exercise ./site/... ./wasm ./...
 	@$(SETUP) -report test-ci
 
 test-race: ## the second half of test-ci
@@ -165,6 +179,10 @@ test-race: ## the second half of test-ci
 test-all: site/node_modules ## everything: full matrices, soak tests, the long fuzz search, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
 	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci STRICT=1 GO_TEST="$(GO_TEST) -p 1"
+
+test-faults: ## search for faults of the live cluster on real ZooKeeper, with a new random seed
+	CONTROLLERSCOPE_TEST_ALL=1 $(SLOW_TEST) -count=1 -run $(FAULT_TESTS) \
+		./headless/e2e/cluster ./headless/internal/live/feed
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
 	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons/load ./wasm ./wasm/api \
