@@ -89,9 +89,8 @@ func startBrowser() error {
 	browser, stop, err := chrome.Start(context.Background(),
 		// A test closes its tab before the optimizing WebAssembly compiler has paid for itself.
 		chromedp.Flag("js-flags", "--liftoff-only"),
-		// The tests load thousands of pages, which is quicker with fewer processes and frames to set up.
+		// The tests load thousands of pages, and each file would pass through one more process.
 		chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
-		chromedp.Flag("disable-features", chrome.DisabledFeatures+",RenderDocument,SpareRendererForSitePerProcess"),
 	)
 	if err != nil {
 		return err

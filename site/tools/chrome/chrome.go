@@ -42,16 +42,13 @@ func Find() (string, error) {
 	return "", errors.New("cannot find Chrome or Chromium (install one, or set CHROME to its path)")
 }
 
-// DisabledFeatures is the value of that flag in [Options]. Even in headless mode, Chrome would render the address
-// bar popups of every new window.
-const DisabledFeatures = "Translate,WebUIOmniboxPopup,WebUIOmniboxAimPopup"
-
 // Options returns the launch options for a headless browser that can reach only 127.0.0.1.
 func Options(executable string) []chromedp.ExecAllocatorOption {
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(executable),
 		chromedp.DisableGPU,
-		chromedp.Flag("disable-features", DisabledFeatures),
+		// Even in headless mode, Chrome would render the address bar popups of every new window.
+		chromedp.Flag("disable-features", "Translate,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND , EXCLUDE 127.0.0.1"),
 	)
 	if os.Geteuid() == 0 {
