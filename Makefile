@@ -21,11 +21,11 @@ export GOFLAGS := $(OWN_GOFLAGS) -ldflags=-w -gcflags=all=-dwarf=false '-gcflags
 export CGO_ENABLED := 0
 release bench fuzz fidelity: GOFLAGS := $(OWN_GOFLAGS)
 
-# Collecting garbage less often saves the compiler and the tests about a sixth of their time. The slow tests mostly
-# simulate, and save as much again with a larger heap.
-quick-site test-site build site install release check test test-race: export GOGC ?= 400
-test-slow: export GOGC ?= 1200
-test-slow: export GOMEMLIMIT ?= 2GiB
+# Collecting garbage less often saves the compiler and the tests about a sixth of their time. Most tests simulate,
+# and save as much again with a larger heap.
+quick-site test-site build site install release check test-race: export GOGC ?= 400
+test test-slow: export GOGC ?= 1200
+test test-slow: export GOMEMLIMIT ?= 2GiB
 
 # A test that lacks Java, kcat, a browser or a font is skipped and reported. With STRICT=1, as in CI, it fails.
 export CONTROLLERSCOPE_TEST_TOOLS := $(if $(filter-out 0,$(STRICT)),required,optional)
