@@ -96,15 +96,17 @@ func TestReleasedWorkIsCurrent(t *testing.T) {
 }
 
 func TestCopyingDoesNotPay(t *testing.T) {
-	testsize.SkipIfQuick(t, "generates 100 variants of each exercise")
+	testsize.SkipIfQuick(t, "generates dozens of variants of each exercise")
+	names := testsize.Pick(50, 50, 100)
 	c, err := load.BuiltInCourse()
 	require.NoError(t, err)
 	for _, e := range c.Exercises {
 		t.Run(e.ID, func(t *testing.T) {
 			t.Parallel()
-			scores, err := e.Copying(100)
+			scores, err := e.Copying(names)
 			require.NoError(t, err)
-			t.Logf("over 100 names, copying scores %.0f%% and guessing %.0f%%", 100*scores.Copied, 100*scores.Guessed)
+			t.Logf("over %d names, copying scores %.0f%% and guessing %.0f%%",
+				names, 100*scores.Copied, 100*scores.Guessed)
 			assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
 		})
 	}

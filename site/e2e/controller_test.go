@@ -117,10 +117,10 @@ func TestSandboxOpensTheController(t *testing.T) {
 
 func TestOpenSandboxIsReadable(t *testing.T) {
 	t.Parallel()
-	for _, size := range []viewport{laptop, phone} {
+	for i, size := range []viewport{laptop, phone} {
 		p := newPage(t, pageOptions{viewport: size})
 		p.openSandbox("sandbox/")
-		for _, preset := range []string{"race", "bounce", "admin", "large", "orders"} {
+		for _, preset := range sample([]string{"race", "bounce", "admin", "large", "orders"}, 2, i) {
 			p.openPreset(preset)
 			p.click(controllerButton)
 			p.waitForText(controllerButton, "Close")

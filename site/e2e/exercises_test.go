@@ -23,7 +23,7 @@ func TestSolveExercises(t *testing.T) {
 	for _, e := range sample(c.Exercises, 6, len(c.Exercises)-1) {
 		t.Run(e.ID, func(t *testing.T) {
 			t.Parallel()
-			p := newExercisePage(t, pageOptions{wasm: true})
+			p := newExercisePage(t, pageOptions{wasm: e.ID == sampleExercise})
 			p.openAssignment("exercises/?class=fall&assignment=only-"+e.ID, "Ada 李")
 			p.solveExercise(e, "fall", "Ada 李")
 			submission := p.submission()

@@ -34,7 +34,7 @@ const hashEveryState = `(() => {
 func TestLessonEventsMatchEngine(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})
-	for _, id := range sample(load.LessonIDs(), 20, 11) {
+	for _, id := range sample(load.LessonIDs(), 20, 1) {
 		source, run := loadLesson(t, id), -1
 		for i, step := range builtLesson(t, id, "en").Steps {
 			if step.Run != run {

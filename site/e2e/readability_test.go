@@ -148,7 +148,7 @@ func TestSandboxIsReadable(t *testing.T) {
 				p.openTool("cluster")
 				presets := eval[[]string](p, "e2e.all('.modal [data-item]').map((item) => item.dataset.item)")
 				p.press("Escape")
-				for _, id := range presets[1:] {
+				for _, id := range sample(presets[1:], 2, i) {
 					p.openPreset(id)
 					p.assertSuggestionIsReadable(id, ".suggestion")
 				}

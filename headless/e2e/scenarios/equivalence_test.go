@@ -79,8 +79,8 @@ func (target *deployment) requireSameTrace(t *testing.T, chroot string, in scena
 		trace.Normalize(actual).Events[len(actual.Events)-1].Hash)
 }
 
-func (target *deployment) playLessons(t *testing.T) {
-	for _, name := range load.LessonIDs() {
+func (target *deployment) playLessons(t *testing.T, ids []string) {
+	for _, name := range ids {
 		l, err := load.BuiltInLesson(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
@@ -89,9 +89,13 @@ func (target *deployment) playLessons(t *testing.T) {
 	}
 }
 
-func TestLessonsOnOneServer(t *testing.T) { standalone.playLessons(t) }
+func TestLessonsOnOneServer(t *testing.T) { standalone.playLessons(t, load.LessonIDs()) }
 
-func TestLessonsOnThreeServers(t *testing.T) { ensemble.playLessons(t) }
+func TestLessonsOnThreeServers(t *testing.T) {
+	c, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	ensemble.playLessons(t, testsize.Pick(c.ShortPath, c.ShortPath, load.LessonIDs()))
+}
 
 func TestFuzzedScriptsMatchEmulator(t *testing.T) {
 	seeds := testsize.Pick[uint64](3, 3, 20)

@@ -21,6 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/testkit/testsize"
 	"controllerscope/headless/testkit/zkensemble"
 )
 
@@ -36,6 +37,7 @@ import (
 //   - localhost:2181 and 127.0.0.1:2181 stand for an emulator with a Kafka cluster's tree in /kafka.
 //   - The commands serve, zookeeper and cluster get free ports and are interrupted once they are up.
 //   - A new course loses its election lesson, whose slider takes long to draw.
+//   - Only an exhaustive run previews the built-in course, which "make test-site" has built too.
 //
 // To show a synopsis with placeholders, use a "text" code block.
 
@@ -117,6 +119,9 @@ func runExamples(t *testing.T, commands []string) {
 	}
 	dir, zookeeper := newExampleDir(t), newExampleZooKeeper(t)
 	for _, command := range commands {
+		if strings.HasPrefix(command, "controllerscope serve --course lessons") && !testsize.IsExhaustive() {
+			continue
+		}
 		if strings.HasPrefix(command, "controllerscope grade ") {
 			writeExampleSubmission(t, dir, command)
 		}
