@@ -51,7 +51,9 @@ at each part counts. With -o, the command also writes a gradebook, feedback for
 each student and an HTML class report. Earlier output that differs moves to a
 numbered folder in DIR/previous. A different score that is already in the
 roster is kept, unless you pass --overwrite. A formula is always kept. If you
-have edited the gradebook in DIR, pass it as --roster to keep your changes.
+have edited the gradebook in DIR, pass it as --roster to keep your changes. Do
+the same to add another assignment to it. A score that this command wrote there
+then gives way to a higher one.
 
 Work from before you edited an exercise is graded on the version that it was
 done on. Pass a copy of the course from that time with --earlier; without it,
@@ -133,6 +135,7 @@ func (g *grader) run(ctx context.Context, paths []string) error {
 	if err := g.loadRoster(); err != nil {
 		return err
 	}
+	g.options.History = grading.ReadHistory(resolveSymlinks(g.rosterFile), g.outputDir)
 	files, err := g.readFiles(paths)
 	if err != nil {
 		return err
@@ -307,8 +310,11 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	if err := grading.CheckOutput(g.outputDir, output); err != nil { // only now is it known if there is a workbook
 		return "", outputError("-o", g.outputDir, err)
 	}
+	if lost := results.FindLostAssignments(g.outputDir, g.rosterFile); lost != nil {
+		return "", g.explainLostAssignments(lost, results)
+	}
 	if lost := output.FindLostEdit(g.outputDir, g.rosterFile); lost != nil {
-		return "", g.explainLostEdit(lost, results.Column)
+		return "", g.explainLostEdit(lost, results)
 	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()

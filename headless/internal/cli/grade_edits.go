@@ -1,9 +1,8 @@
 package cli
 
-// This file tells an instructor how to keep what they have typed in a gradebook.
+// This file tells an instructor how to keep the edits and the earlier assignments in a gradebook.
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"strconv"
@@ -11,45 +10,54 @@ import (
 
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading"
-	"controllerscope/headless/internal/grading/lms"
 )
 
-// lostEditError stops a run that would replace an edited gradebook.
+// lostEditError stops a run that would replace a gradebook with one that lacks an edit or an assignment.
 type lostEditError struct{ *locale.Message }
 
-// explainLostEdit takes the column that this run fills, which is nil without a roster.
-func (g *grader) explainLostEdit(lost *grading.LostEdit, column *lms.Column) lostEditError {
+func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *grading.Results) lostEditError {
+	return lostEditError{locale.NewMessage("grade.lostAssignments", "path", lost.Path,
+		"assignments", strings.Join(lost.Titles, ", "), "advice", g.adviseAsRoster(lost.Path, results))}
+}
+
+func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Results) lostEditError {
 	loss := locale.NewMessage("grade.editedFile", "path", lost.Path)
 	if lost.Row != nil {
-		loss = locale.NewMessage("grade.editedRow", "path", lost.Path, "row", lost.Row.Number,
+		key := "grade.editedRow"
+		if lost.Row.IsNote {
+			key = "grade.editedNote"
+		}
+		loss = locale.NewMessage(key, "path", lost.Path, "row", lost.Row.Number,
 			"text", fmt.Sprintf("%.200s", lost.Row.Text))
 	}
 	var advice *locale.Message
 	switch {
-	case column == nil: // a table of scores has no row for a student whose file is late
+	case results.Column == nil: // a table of scores has no row for a student whose file is late
 		advice = locale.NewMessage("grade.moveEdits")
 	case filepath.Dir(resolveSymlinks(g.rosterFile)) == filepath.Dir(resolveSymlinks(lost.Path)) &&
 		grading.IsGradebook(g.rosterFile): // the other gradebook, which may have been edited too
 		advice = locale.NewMessage("grade.mergeEdits", "roster", g.rosterFile)
 	default:
-		advice = g.adviseAsRoster(lost.Path, column)
+		advice = locale.NewMessage("grade.keepEdits", "advice", g.adviseAsRoster(lost.Path, results))
 	}
 	return lostEditError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
 }
 
 // adviseAsRoster returns the flags that make this run take a gradebook as its roster.
-func (g *grader) adviseAsRoster(gradebook string, column *lms.Column) *locale.Message {
+func (g *grader) adviseAsRoster(gradebook string, results *grading.Results) *locale.Message {
 	add, omit := []string{"--roster", quoteArgument(gradebook)}, []string{}
-	maximum := grading.EarlierMaximum(g.outputDir, column.Heading)
-	if column.New && maximum > 0 && maximum != g.options.OutOf { // the gradebook has the column now
-		add = append(add, "--out-of", fmt.Sprint(maximum))
+	column, maximum := results.Column, results.EarlierMaximum(g.outputDir)
+	if outOf := g.options.OutOf; outOf != 0 && maximum != 0 && outOf != maximum && column.New {
+		add = append(add, "--out-of", fmt.Sprint(maximum)) // or the column would have scores on two scales
 	}
 	if g.options.Overwrite {
 		omit = append(omit, "--overwrite")
 	}
 	if filepath.Ext(gradebook) == ".csv" { // which has no title rows, and maybe fewer columns than the roster
-		if column.Name() != column.Heading {
-			add = append(add, "--column", quoteArgument(cmp.Or(column.Heading, column.Name())))
+		if column != nil {
+			if letter, hasMoved := g.options.Roster.MovedLetter(*column); hasMoved {
+				add = append(add, "--column", letter)
+			}
 		}
 		if g.rosterOptions.Sheet != "" {
 			omit = append(omit, "--sheet")
@@ -59,9 +67,9 @@ func (g *grader) adviseAsRoster(gradebook string, column *lms.Column) *locale.Me
 		}
 	}
 	if len(omit) > 0 {
-		return locale.NewMessage("grade.keepEditsWithout", "flags", strings.Join(add, " "), "omit", locale.Or(omit))
+		return locale.NewMessage("grade.againWithout", "flags", strings.Join(add, " "), "omit", locale.Or(omit))
 	}
-	return locale.NewMessage("grade.keepEdits", "flags", strings.Join(add, " "))
+	return locale.NewMessage("grade.again", "flags", strings.Join(add, " "))
 }
 
 func quoteArgument(argument string) string {

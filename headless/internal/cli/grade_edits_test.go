@@ -58,6 +58,8 @@ func TestGradeAdvisesTheGradebooksOwnScale(t *testing.T) {
 	gradeExport(t, "Name\nAda\n", "--out-of=7.5")
 	writeFile(t, ".", "out/gradebook.csv", []byte("Name,Week 1\nAda,2\n"))
 	_, advice := mustStop(t, "--roster", "roster.csv")
+	assert.Equal(t, []string{"--roster", "out/gradebook.csv"}, advice)
+	_, advice = mustStop(t, "--roster", "roster.csv", "--out-of=10")
 	assert.Equal(t, []string{"--roster", "out/gradebook.csv", "--out-of", "7.5"}, advice)
 }
 
@@ -106,4 +108,47 @@ func TestGradeKeepsAPenaltyInTheWorkbook(t *testing.T) {
 	penalty, _ := book.GetCellFormula("Sheet1", "B2")
 	late, _ := book.GetCellValue("Sheet1", "B3")
 	assert.Equal(t, []string{"1*0.8", "1"}, []string{penalty, late})
+}
+
+func TestGradeKeepsANoteInTheWorkbook(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	book := excelize.NewFile()
+	require.NoError(t, book.SetSheetCol("Sheet1", "A1", &[]any{"Name", "Ada", "Bob"}))
+	require.NoError(t, book.AddComment("Sheet1", excelize.Comment{Cell: "B3", Text: "has an extension"}))
+	require.NoError(t, book.SaveAs("class.xlsx"))
+	runCLI(gradeArgs("--roster", "class.xlsx")...)
+	editWorkbook(t, func(book *excelize.File) error { return book.SetColWidth("Sheet1", "A", "A", 30) })
+	writeFile(t, ".", "export/b.json", solvedSubmission(t, "Bob"))
+	mustRun(t, gradeArgs("--roster", "class.xlsx")...) // The roster has that note too.
+
+	note := excelize.Comment{Cell: "B2", Paragraph: []excelize.RichTextRun{{Text: "ask about"}, {Text: "\npart 2"}}}
+	editWorkbook(t, func(book *excelize.File) error { return book.AddComment("Sheet1", note) })
+	stderr, advice := mustStop(t, "--roster", "class.xlsx")
+	assert.Contains(t, stderr, "a note in its row 2 (ask about part 2)")
+	mustRun(t, gradeArgs(advice...)...)
+	book, err := excelize.OpenFile("out/gradebook.xlsx")
+	require.NoError(t, err)
+	notes, err := book.GetComments("Sheet1")
+	require.NoError(t, err)
+	assert.Len(t, notes, 2)
+}
+
+func editWorkbook(t *testing.T, edit func(*excelize.File) error) {
+	t.Helper()
+	book, err := excelize.OpenFile("out/gradebook.xlsx")
+	require.NoError(t, err)
+	require.NoError(t, edit(book))
+	require.NoError(t, book.Save())
+}
+
+func TestGradeAdvisesTheColumnsLetterInTheGradebook(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	const canvas = "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7),HW (8)\n" +
+		"Points Possible,,,,,5,3\nAda,1,s,a,A,,\n"
+	_, _, gradebook := gradeExport(t, canvas, "--column=G:G")
+	writeFile(t, ".", "out/gradebook.csv", []byte(strings.Replace(gradebook, "A,1", "A,0.5", 1)))
+	_, advice := mustStop(t, "--roster", "roster.csv", "--column=G:G")
+	assert.Equal(t, []string{"--roster", "out/gradebook.csv", "--column", "F:F"}, advice)
 }

@@ -20,26 +20,6 @@ func checksumTag(name string, data []byte) []byte {
 	return fmt.Appendf(nil, "<!-- %s sha256:%x -->\n", name, sha256.Sum256(data))
 }
 
-// scaleTag starts the line of the report that has a column's maximum, which the gradebook itself does not show.
-func scaleTag(heading string) []byte { return fmt.Appendf(nil, "<!-- column %x out of ", heading) }
-
-// scaleLine returns the line that EarlierMaximum reads, or nil if there is no roster.
-func (r *Results) scaleLine() []byte {
-	if r.Column == nil {
-		return nil
-	}
-	return fmt.Appendf(scaleTag(r.Column.Heading), "%v -->\n", r.Column.Maximum)
-}
-
-// EarlierMaximum returns the maximum score that the run which wrote dir used for the column with a heading. It returns
-// 0 if that run filled in another column.
-func EarlierMaximum(dir, heading string) (maximum float64) {
-	report, _ := os.ReadFile(filepath.Join(dir, reportFile))
-	_, rest, _ := bytes.Cut(report, scaleTag(heading))
-	_, _ = fmt.Sscan(string(rest), &maximum)
-	return maximum
-}
-
 // readIfEdited returns a gradebook that an earlier run wrote to dir, if it may have been edited since. It returns nil
 // if there is no such gradebook, or if the report has its checksum.
 func readIfEdited(dir, name string) []byte {

@@ -33,7 +33,7 @@ func (r *Results) chooseColumn() error {
 	case column.New:
 		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
 	case column.Maximum == 0: // the roster does not fix the scale
-		column.Maximum = cmp.Or(outOf, column.StatedMaximum())
+		column.Maximum = cmp.Or(outOf, r.recordedMaximum(column), column.StatedMaximum())
 		if column.Maximum == 0 {
 			return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
 		}
@@ -57,6 +57,9 @@ func (r *Results) compareWithRoster() {
 	}
 	if roster != nil && r.options.IsSaved && roster.IsCalculatedManually() {
 		r.note("manualCalculation")
+	}
+	if roster != nil {
+		r.findOwnScores()
 	}
 	for i, s := range r.Students {
 		if s.Status != Graded {
@@ -92,23 +95,35 @@ func (r *Results) claimCell(index int) {
 	case lms.Formula:
 		s.report(OtherScore, "", r.text("formula", "score", score))
 	case lms.OtherScore:
-		if r.options.Overwrite {
+		switch {
+		case r.options.Overwrite:
 			s.isInGradebook = true
 			r.note("overwritten", "student", s.Label(), "old", oneLine(cell), "score", score)
-		} else {
+		case r.raisesOwnScore(index):
+			s.isInGradebook = true
+			r.note("raised", "student", s.Label(), "old", oneLine(cell), "score", score)
+		default:
 			s.report(OtherScore, "", r.text("otherScore", "kept", cell, "score", score))
 		}
 	}
+}
+
+// raisesOwnScore reports whether a student has earned more than an earlier run wrote in their cell. A note on the cell
+// may be the instructor's decision that the score stands.
+func (r *Results) raisesOwnScore(index int) bool {
+	s, roster := r.Students[index], r.options.Roster
+	old, _ := roster.Score(*r.Column, index)
+	return s.hasOwnScore && r.Column.Scale(*s.Points, s.MaxPoints) > old && !roster.HasNote(*r.Column, index)
 }
 
 // countScores returns how many of the roster's students have a score in the gradebook, and how many of those scores
 // were in the roster already, and are not from this run.
 func (r *Results) countScores() (all, kept int) {
 	for i := range r.options.Roster.Students {
-		switch {
+		switch _, hasScore := r.options.Roster.Score(*r.Column, i); {
 		case r.Students[i].isInGradebook:
 			all++
-		case r.options.Roster.HasScore(*r.Column, i):
+		case hasScore:
 			all++
 			kept++
 		}

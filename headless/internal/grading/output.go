@@ -31,8 +31,9 @@ func (r *Results) Output() (Output, error) {
 	gradebook, gradebookErr := r.gradebook()
 	scores, scoresErr := r.scoreTable()
 	problems, problemsErr := r.problemTable()
+	record, recordErr := r.newRecord().comment()
 	output := Output{
-		reportFile:    append(report, r.scaleLine()...),
+		reportFile:    append(report, record...),
 		gradebookFile: gradebook,
 		scoresFile:    scores,
 		problemsFile:  problems,
@@ -42,7 +43,7 @@ func (r *Results) Output() (Output, error) {
 		output[workbookFile] = workbook
 	}
 	feedbackErr := r.addFeedback(output)
-	return output, locale.Join(reportErr, gradebookErr, scoresErr, problemsErr, feedbackErr, workbookErr)
+	return output, locale.Join(reportErr, recordErr, gradebookErr, scoresErr, problemsErr, feedbackErr, workbookErr)
 }
 
 // addFeedback adds the feedback for every student who has a file: as text, for Gradescope, and in an archive for

@@ -28,7 +28,9 @@ func LostRow(gradebook, replacement []byte) (*Row, error) {
 			keepsRow := func(other []string) bool { return keepsCells(other, row) }
 			isInPlace := i < len(newRows) && keepsRow(newRows[i])
 			if hasText(row) && !isInPlace && !slices.ContainsFunc(newRows, keepsRow) {
-				return newRow(i, row), nil
+				lost := newRow(i, row)
+				lost.IsNote = strings.HasSuffix(sheet, workbook.NotesSuffix)
+				return lost, nil
 			}
 		}
 	}

@@ -22,10 +22,7 @@ type Scores struct {
 // Gradebook returns the roster as CSV with the scores in a column, in the roster's own encoding and dialect.
 // Students without a score keep the value they had.
 func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
-	columns := append(r.keptColumns(), target.index)
-	slices.Sort(columns)
-	columns = slices.Compact(columns)
-
+	columns := r.gradebookColumns(target)
 	var dependents map[int]string
 	if r.sheet != nil {
 		// The scores, names and IDs have been loaded already. Other cells are copied as the workbook displays them.
@@ -55,6 +52,19 @@ func (r *Roster) Gradebook(target Column, scores Scores) ([]byte, error) {
 		table = append(table, cells)
 	}
 	return r.dialect.format(table)
+}
+
+// gradebookColumns returns the indexes of the roster's columns that the CSV gradebook has, in order.
+func (r *Roster) gradebookColumns(target Column) []int {
+	columns := append(r.keptColumns(), target.index)
+	slices.Sort(columns)
+	return slices.Compact(columns)
+}
+
+// MovedLetter returns the letter that a column has in the CSV gradebook, if it was chosen by another letter.
+func (r *Roster) MovedLetter(target Column) (letter string, hasMoved bool) {
+	letter = columnLetter(slices.Index(r.gradebookColumns(target), target.index))
+	return letter, target.letter != "" && target.letter != letter
 }
 
 // filledRows returns copies of the header and of the rows that go in the CSV gradebook, with the scores filled in.
@@ -129,7 +139,7 @@ func (r *Roster) edit(target Column, scores Scores) workbook.Edit {
 		values[r.pointsPossible] = target.Maximum
 	}
 	for student, points := range scores.Points {
-		score := target.scale(points, scores.MaxPoints)
+		score := target.Scale(points, scores.MaxPoints)
 		// Leave a cell alone if it has the score already, because it may have it with more digits.
 		old, isNumber := r.parseNumber(r.cell(target, student))
 		hasSameScore := isNumber && round(old) == score
@@ -154,10 +164,25 @@ func (r *Roster) cell(c Column, student int) string {
 	return strings.TrimSpace(r.rows[student][c.index])
 }
 
-// HasScore reports whether a student's cell has a number.
-func (r *Roster) HasScore(c Column, student int) bool {
-	_, isNumber := r.parseNumber(r.cell(c, student))
-	return isNumber
+// Score returns the number in a student's cell, if it has one, rounded as a new score is.
+func (r *Roster) Score(c Column, student int) (score float64, ok bool) {
+	value, isNumber := r.parseNumber(r.cell(c, student))
+	return round(value), isNumber
+}
+
+// HasScores reports whether any student's cell has a number.
+func (r *Roster) HasScores(c Column) bool {
+	for student := range r.Students {
+		if _, ok := r.Score(c, student); ok {
+			return true
+		}
+	}
+	return false
+}
+
+// HasNote reports whether a note is attached to a student's cell.
+func (r *Roster) HasNote(c Column, student int) bool {
+	return r.sheet != nil && r.sheet.HasNote(r.rowIndexes[student], c.index)
 }
 
 // Conflict is what writing a score would destroy.
@@ -183,7 +208,7 @@ func (r *Roster) Conflict(c Column, student, points, maxPoints int) (string, Con
 	// Blackboard fills in statuses of its own, and translates them. "Needs Grading(8.00)" has a score too.
 	hasStatus := hasLetter && r.isBlackboard() && !blackboardMark.MatchString(cell)
 	switch {
-	case isNumber && round(value) == c.scale(points, maxPoints):
+	case isNumber && round(value) == c.Scale(points, maxPoints):
 		return cell, NoConflict
 	case r.hasFormula(c, student):
 		return cell, Formula

@@ -57,10 +57,11 @@ func decimalSeparators(cells []string) string {
 
 // Format converts points to the column's scale and decimal separator.
 func (c Column) Format(points, maxPoints int) string {
-	return c.formatNumber(c.scale(points, maxPoints))
+	return c.formatNumber(c.Scale(points, maxPoints))
 }
 
-func (c Column) scale(points, maxPoints int) float64 {
+// Scale converts points to the column's scale.
+func (c Column) Scale(points, maxPoints int) float64 {
 	return round(c.Maximum * float64(points) / float64(max(maxPoints, 1)))
 }
 

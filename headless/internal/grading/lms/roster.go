@@ -59,6 +59,7 @@ type Source struct {
 type Row struct {
 	Number int    `json:"row"`
 	Text   string `json:"text"`
+	IsNote bool   `json:"-"` // whether Text has the notes on its cells instead
 }
 
 func newRow(index int, cells []string) *Row {
