@@ -55,7 +55,7 @@ func isSameFile(a, b string) bool {
 // LostEdit is a gradebook whose changes a run would lose.
 type LostEdit struct {
 	Path string
-	Row  *lms.Row // the first that would be lost, or nil if the files cannot be compared
+	Row  *lms.Loss // the first that would be lost, or nil if the files cannot be compared
 }
 
 // FindLostEdit returns nil if writing o to dir loses nothing that the instructor has typed in a gradebook there.

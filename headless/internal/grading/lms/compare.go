@@ -11,9 +11,15 @@ import (
 	"controllerscope/headless/internal/grading/workbook"
 )
 
+// Loss is a row that a new gradebook would not keep.
+type Loss struct {
+	Row
+	IsNote bool // whether Text has the notes on the row's cells, and not their values
+}
+
 // LostRow returns the first row of a gradebook that has a cell which its replacement lacks, or nil if there is none.
 // The rows may be in another order. Each file is a workbook or CSV.
-func LostRow(gradebook, replacement []byte) (*Row, error) {
+func LostRow(gradebook, replacement []byte) (*Loss, error) {
 	oldSheets, err := readSheets(gradebook)
 	if err != nil {
 		return nil, err
@@ -28,9 +34,7 @@ func LostRow(gradebook, replacement []byte) (*Row, error) {
 			keepsRow := func(other []string) bool { return keepsCells(other, row) }
 			isInPlace := i < len(newRows) && keepsRow(newRows[i])
 			if hasText(row) && !isInPlace && !slices.ContainsFunc(newRows, keepsRow) {
-				lost := newRow(i, row)
-				lost.IsNote = strings.HasSuffix(sheet, workbook.NotesSuffix)
-				return lost, nil
+				return &Loss{Row: *newRow(i, row), IsNote: strings.HasSuffix(sheet, workbook.NotesSuffix)}, nil
 			}
 		}
 	}

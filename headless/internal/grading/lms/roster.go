@@ -59,7 +59,6 @@ type Source struct {
 type Row struct {
 	Number int    `json:"row"`
 	Text   string `json:"text"`
-	IsNote bool   `json:"-"` // whether Text has the notes on its cells instead
 }
 
 func newRow(index int, cells []string) *Row {
