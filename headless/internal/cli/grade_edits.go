@@ -23,12 +23,11 @@ func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *
 func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Results) lostEditError {
 	loss := locale.NewMessage("grade.editedFile", "path", lost.Path)
 	if lost.Row != nil {
-		key := "grade.editedRow"
+		row, text := lost.Row.Number, fmt.Sprintf("%.200s", lost.Row.Text)
+		loss = locale.NewMessage("grade.editedRow", "path", lost.Path, "row", row, "text", text)
 		if lost.Row.IsNote {
-			key = "grade.editedNote"
+			loss = locale.NewMessage("grade.editedNote", "path", lost.Path, "row", row, "text", text)
 		}
-		loss = locale.NewMessage(key, "path", lost.Path, "row", lost.Row.Number,
-			"text", fmt.Sprintf("%.200s", lost.Row.Text))
 	}
 	var advice *locale.Message
 	switch {
