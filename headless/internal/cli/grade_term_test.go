@@ -25,8 +25,9 @@ func startTerm(t *testing.T) {
 	writeFile(t, ".", "roster.csv", []byte("Name\nAda\nBob\nEve\n"))
 }
 
-// handIn adds a file that solves some exercises to the assignment's folder. "offline" has 1 point, and "failover" 2.
-func handIn(t *testing.T, assignment, student string, solved ...string) {
+// addSubmission puts a file that solves some exercises in the assignment's folder.
+// "offline" has 1 point, and "failover" 2.
+func addSubmission(t *testing.T, assignment, student string, solved ...string) {
 	c, err := load.Course(gradingCourse)
 	require.NoError(t, err)
 	s := exercise.NewSubmission(student, "fall", assignment)
@@ -64,8 +65,8 @@ func requireKeeps(t *testing.T, title, assignment string, flags ...string) []str
 }
 
 func gradeTwoWeeks(t *testing.T, roster, gradebook string, flags ...string) {
-	handIn(t, "week-1", "Ada", "offline")
-	handIn(t, "week-2", "Ada", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-2", "Ada", "offline")
 	gradeWeek(t, "week-1", append(flags, "--roster", roster)...)
 	gradeWeek(t, "week-2", "--roster", gradebook)
 }
@@ -81,7 +82,7 @@ func TestLateFileKeepsTheOtherWeeks(t *testing.T) {
 			startTerm(t)
 			gradeTwoWeeks(t, "roster.csv", ownGradebook, "--out-of=30")
 			writeFile(t, ".", ownGradebook, []byte("Name,Week 1,Week 2\nAda,"+adasScore+",1\nBob,,\nEve,,\n"))
-			handIn(t, "week-1", "Eve", "failover")
+			addSubmission(t, "week-1", "Eve", "failover")
 			requireKeeps(t, "Week 2", "week-1")
 			gradeWeek(t, "week-1", requireKeeps(t, "Week 2", "week-1", "--roster", "roster.csv")...)
 			want := "Name,Week 1,Week 2\nAda," + adasScore + ",1\nBob,,\nEve,20,\n"
@@ -104,7 +105,7 @@ func TestLateFileKeepsTheOtherWeeksOfAWorkbook(t *testing.T) {
 	}
 	require.NoError(t, book.SaveAs("class.xlsx"))
 	gradeTwoWeeks(t, "class.xlsx", ownWorkbook)
-	handIn(t, "week-1", "Eve", "failover")
+	addSubmission(t, "week-1", "Eve", "failover")
 	requireKeeps(t, "Week 1", "week-2", "--roster", ownGradebook) // which has only the latest column
 	gradeWeek(t, "week-1", requireKeeps(t, "Week 2", "week-1", "--roster", "class.xlsx")...)
 	book, err := excelize.OpenFile(ownWorkbook)
@@ -117,11 +118,11 @@ func TestLateFileKeepsTheOtherWeeksOfAWorkbook(t *testing.T) {
 func TestColumnsWithOneHeadingAreKeptApart(t *testing.T) {
 	startTerm(t)
 	writeFile(t, ".", "roster.csv", []byte("Name,Score,Score\nAda,,\n"))
-	handIn(t, "week-1", "Ada", "offline")
-	handIn(t, "week-2", "Ada", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-2", "Ada", "offline")
 	gradeWeek(t, "week-1", "--roster", "roster.csv", "--column=B:B", "--out-of=30")
 	gradeWeek(t, "week-2", "--roster", ownGradebook, "--column=C:C", "--out-of=5")
-	handIn(t, "week-1", "Ada", "failover")
+	addSubmission(t, "week-1", "Ada", "failover")
 	advice := requireKeeps(t, "Week 2", "week-1", "--roster", "roster.csv", "--column=B:B", "--out-of=30")
 	gradeWeek(t, "week-1", advice...)
 	assertGradebook(t, "Name,Score,Score\nAda,20,5\n")
@@ -139,7 +140,7 @@ func TestEachWeekMayStartFromANewRoster(t *testing.T) {
 			startTerm(t)
 			for i, roster := range rosters {
 				week := fmt.Sprint("week-", i+1)
-				handIn(t, week, "Ada", "offline")
+				addSubmission(t, week, "Ada", "offline")
 				if roster == "" {
 					gradeWeek(t, week)
 					continue
@@ -154,14 +155,14 @@ func TestEachWeekMayStartFromANewRoster(t *testing.T) {
 func TestOnlyOurOwnScoreGivesWayToAHigherOne(t *testing.T) {
 	startTerm(t)
 	writeFile(t, ".", "roster.csv", []byte("Name,ID\nAda,01\nBob,02\nEve,03\n"))
-	handIn(t, "week-1", "Ada", "offline")
-	handIn(t, "week-1", "Bob", "offline")
-	handIn(t, "week-1", "Eve", "offline", "failover")
+	addSubmission(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-1", "Bob", "offline")
+	addSubmission(t, "week-1", "Eve", "offline", "failover")
 	gradeWeek(t, "week-1", "--roster", "roster.csv")
 	// A spreadsheet has sorted the rows and rewritten the numbers, and Bob has a penalty.
 	writeFile(t, ".", ownGradebook, []byte("Name,ID,Week 1\nEve,3,3\nBob,2,0.5\nAda,1,1.00\n"))
 	for _, student := range []string{"Ada", "Bob", "Eve"} {
-		handIn(t, "week-1", student, "failover")
+		addSubmission(t, "week-1", student, "failover")
 	}
 	stdout := gradeWeek(t, "week-1", "--roster", ownGradebook)
 	assertGradebook(t, "Name,ID,Week 1\nEve,3,3\nBob,2,0.5\nAda,1,2\n")
@@ -169,16 +170,16 @@ func TestOnlyOurOwnScoreGivesWayToAHigherOne(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(stdout, "other-score:"))
 
 	// Another week in between forgets nothing.
-	handIn(t, "week-2", "Ada", "offline")
+	addSubmission(t, "week-2", "Ada", "offline")
 	gradeWeek(t, "week-2", "--roster", ownGradebook)
-	handIn(t, "week-1", "Ada", "offline", "failover")
+	addSubmission(t, "week-1", "Ada", "offline", "failover")
 	gradeWeek(t, "week-1", "--roster", ownGradebook)
 	assertGradebook(t, "Name,ID,Week 1,Week 2\nEve,3,3,\nBob,2,0.5,\nAda,1,3,1\n")
 }
 
 func TestForgottenFlagChangesNoScore(t *testing.T) {
 	startTerm(t)
-	handIn(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
 	gradeWeek(t, "week-1", "--roster", "roster.csv", "--withdraw=offline", "--out-of=6")
 	assert.Contains(t, gradeWeek(t, "week-1", "--roster", ownGradebook), "other-score")
 	assertGradebook(t, "Name,Week 1\nAda,0\nBob,\nEve,\n")
@@ -189,14 +190,14 @@ func TestScoreWithANoteStands(t *testing.T) {
 	book := excelize.NewFile()
 	require.NoError(t, book.SetSheetCol("Sheet1", "A1", &[]any{"Name", "Ada", "Bob"}))
 	require.NoError(t, book.SaveAs("class.xlsx"))
-	handIn(t, "week-1", "Ada")
-	handIn(t, "week-1", "Bob")
+	addSubmission(t, "week-1", "Ada")
+	addSubmission(t, "week-1", "Bob")
 	gradeWeek(t, "week-1", "--roster", "class.xlsx")
 	editWorkbook(t, func(book *excelize.File) error {
 		return book.AddComment("Sheet1", excelize.Comment{Cell: "B2", Text: "copied"})
 	})
-	handIn(t, "week-1", "Ada", "offline")
-	handIn(t, "week-1", "Bob", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-1", "Bob", "offline")
 	gradeWeek(t, "week-1", "--roster", ownWorkbook)
 	assertGradebook(t, "\ufeffName,Week 1\nAda,0\nBob,1\n")
 }
@@ -208,8 +209,8 @@ func TestScaleThatIsInDoubtIsAskedFor(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			startTerm(t)
-			handIn(t, "week-1", "Ada", "offline")
-			handIn(t, "week-1", "Bob", "failover")
+			addSubmission(t, "week-1", "Ada", "offline")
+			addSubmission(t, "week-1", "Bob", "failover")
 			gradeWeek(t, "week-1", "--roster", "roster.csv")
 			rescale(t)
 			_, _, stderr := runWeek("week-1", "--roster", ownGradebook)
@@ -237,12 +238,12 @@ func TestRosterThatHasTheScoresCausesNoStop(t *testing.T) {
 
 func TestScoreInAnExportIsNeverOurs(t *testing.T) {
 	startTerm(t)
-	handIn(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
 	gradeWeek(t, "week-1", "--roster", "roster.csv")
 	const export = "Name,Week 1\nAda,1\n"
 	writeFile(t, ".", "export.csv", []byte(export))
 	gradeWeek(t, "week-1", "--roster", "export.csv", "--out-of=3")
-	handIn(t, "week-1", "Ada", "failover")
+	addSubmission(t, "week-1", "Ada", "failover")
 	for _, roster := range []string{ownGradebook, "export.csv"} {
 		assert.Contains(t, gradeWeek(t, "week-1", "--roster", roster, "--out-of=3"), "other-score", roster)
 		assertGradebook(t, export)
@@ -251,14 +252,14 @@ func TestScoreInAnExportIsNeverOurs(t *testing.T) {
 
 func TestOutputFolderWithoutARecordKeepsItsScaleAndScores(t *testing.T) {
 	startTerm(t)
-	handIn(t, "week-1", "Ada", "offline")
+	addSubmission(t, "week-1", "Ada", "offline")
 	gradeWeek(t, "week-1", "--roster", "roster.csv", "--out-of=7.5")
 	const scaleTag = "<!-- column 5765656b2031 out of 7.5 -->"
 	record := regexp.MustCompile(`(?s)<!-- The gradebook's columns.*?-->`)
 	require.Regexp(t, record, string(readFile(t, "out/report.html")))
 	writeFile(t, "out", "report.html", record.ReplaceAll(readFile(t, "out/report.html"), []byte(scaleTag)))
-	handIn(t, "week-1", "Ada", "failover")
-	handIn(t, "week-1", "Bob", "failover")
+	addSubmission(t, "week-1", "Ada", "failover")
+	addSubmission(t, "week-1", "Bob", "failover")
 	gradeWeek(t, "week-1", "--roster", ownGradebook)
 	assertGradebook(t, "Name,Week 1\nAda,2.5\nBob,5\nEve,\n")
 }
