@@ -43,8 +43,15 @@ func TestLinkAsksForAStudentID(t *testing.T) {
 	require.Equal(t, "Bob Roe broe", p.submission().Student)
 
 	p.endVisit()
-	require.Equal(t, "Continue as Bob Roe", p.text(continueButton))
+	require.Equal(t, "Continue as Bob Roe …oe", p.text(continueButton))
 	require.NotContains(t, p.text("body"), "broe")
+
+	// A second Ada keeps her ID, although she has no work yet and the first one has.
+	p.openAssignment(link, "Ada")
+	p.typeInto("#student-id", 0, "1852")
+	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+	p.waitFor("#student-id")
+	require.Equal(t, "1852", p.fieldValue("#student-id"))
 
 	// The site's own link goes on asking, and says so in the address, for a bookmark.
 	p.load("exercises/?assignment=pair")

@@ -33,8 +33,8 @@ import {
   savedClassCode,
   saveSettings,
 } from './saved/settings.ts';
-import { fieldsOf, hasEntered, likelyName, saveName, studentName } from './saved/student.ts';
-import { joinID, type NameAndID, nameIn, normalizeID, splitID } from './saved/student-id.ts';
+import { fieldsOf, hasEntered, likelyName, resumeOwnWork, studentName } from './saved/student.ts';
+import { joinID, type NameAndID, normalizeID, splitID } from './saved/student-id.ts';
 import { nameTag, sameName } from './saved/values.ts';
 
 /** Returns the assignments that the student has joined, with a class code or a name, or has worked on. */
@@ -174,25 +174,14 @@ export function nameAndID(text: string): NameAndID {
   return sameName(joinID(fields), text) ? fields : { name: fields.name, id: '' };
 }
 
-function hasStarted(name: string): boolean {
+/** Reports whether a name leads to work in the open assignment. */
+export function hasStarted(name: string): boolean {
   return hasWorkUnder(identityFor(name), assignment!.exercises);
 }
 
 /** Work that was started under an earlier link stays under its name, which selects its variants. */
 export function needsID(name: string): boolean {
   return asksForID && !hasStarted(name);
-}
-
-/**
- * Leaves the student's ID out of their name if they started this assignment without it, and otherwise puts it back.
- * They may have given it for another assignment since.
- */
-export function resumeOwnWork(): void {
-  const fields = studentName() ? fieldsOf(studentName()) : undefined;
-  if (!assignment || !fields) return;
-  const [name, withID] = [nameIn(fields), joinID(fields)];
-  const resumed = hasStarted(name) && !hasStarted(withID) ? name : withID;
-  if (!sameName(resumed, studentName())) saveName(resumed, fields);
 }
 
 /** Reports whether a student has yet to give their ID before they can start. */
@@ -238,7 +227,7 @@ export function keepAssignment(): void {
   updateAddress({ resume: undefined, ...(assignment && { assignment: assignment.id }) });
   if (!assignment) return;
   rememberExercises(assignment);
-  resumeOwnWork();
+  resumeOwnWork(hasStarted);
   if (asksForID !== loadAsksForID(assignment)) saveAsksForID(assignment, asksForID);
   if (asksForID) updateAddress({ [idParameter]: '1' });
   // On another computer, a student's bookmark is all that there is to go by.

@@ -16,7 +16,6 @@ import {
   entries,
   identityFor,
   lacksID,
-  nameAndID,
 } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { bestScore, gradePart } from './grading.ts';
@@ -29,8 +28,7 @@ import {
   saveCorrection,
   takeOver,
 } from './saved/corrections.ts';
-import { saveName, studentName, withoutID } from './saved/student.ts';
-import { nameIn } from './saved/student-id.ts';
+import { maskID, saveName, studentName } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -54,12 +52,9 @@ async function amountOfWork(student: string): Promise<string> {
   return `${progress} · ${t('exercise.points', { n, m })}`;
 }
 
-/** Hides the ID in a name that may be a classmate's. Its end is enough to tell namesakes, or a typo, apart. */
+/** Masks the ID in a name that may be a classmate's. */
 export function shownName(text: string): string {
-  if (sameName(text, studentName())) return text;
-  const name = withoutID(text);
-  const id = text.slice(name.length).trim();
-  return id && sameName(name, nameIn(nameAndID(studentName()))) ? `${name} …${id.slice(-2)}` : name;
+  return sameName(text, studentName()) ? text : maskID(text);
 }
 
 /** Returns the name that the work under an original one goes by now. */

@@ -4,18 +4,21 @@
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { inputValue } from '../../ui/template.ts';
-import { asksForID, keepSettings, nameAndID, needsID, resumeOwnWork } from './assignment.ts';
+import { asksForID, hasStarted, keepSettings, nameAndID, needsID } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import {
+  confirmName,
   declineName,
   enterAssignment,
   forgetUnusedName,
+  maskID,
   nameToConfirm,
+  resumeOwnWork,
   saveName,
   studentName,
   typedName,
 } from './saved/student.ts';
-import { joinID, maxNameLength, type NameAndID, nameIn, splitID } from './saved/student-id.ts';
+import { joinID, maxNameLength, type NameAndID } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 import { asksForName, openLocation } from './state.ts';
 
@@ -98,14 +101,13 @@ function nameAndIDFields(target: Assignment): TemplateResult {
   };
   const roomBeside = (other: string): number => Math.max(0, maxNameLength - 1 - other.length);
   const isOptional = !id && !needsID(studentName());
-  const hasNoID = isOptional && !splitID(name).id; // It may be in the name's field.
   const nameInput = field({
     id: 'student',
     label: t('exercise.fullName'),
     value: name,
     maxLength: roomBeside(id),
     isRequired: true,
-    onInput: (value) => change({ name: value }),
+    onInput: (value) => change({ name: value, mayHaveNamesake: true }),
   });
   const idInput = field({
     id: 'student-id',
@@ -113,11 +115,12 @@ function nameAndIDFields(target: Assignment): TemplateResult {
     value: id,
     maxLength: roomBeside(name),
     isRequired: !isOptional,
-    onInput: (value) => change({ id: value }),
+    // An ID that leads away from the name's work is followed by a correction, unless that work is someone else's.
+    onInput: (value) => change({ id: value, ...(isOptional && { mayHaveNamesake: true }) }),
   });
   return html`<div class="student-fields">${nameInput} ${idInput}</div>
     <p class="hint" id="name-hint">
-      ${t(hasNoID ? 'exercise.studentIDOptional' : 'exercise.studentIDHint')}
+      ${t(isOptional ? 'exercise.studentIDOptional' : 'exercise.studentIDHint')}
     </p>`;
 }
 
@@ -135,10 +138,11 @@ export function askAgain(): void {
 /** Takes the place of the whole assignment, so that nothing of that student's work shows yet. */
 export function nameQuestion(target: Assignment): TemplateResult {
   const text = nameToConfirm();
-  const name = nameIn(nameAndID(text)); // It may be the next student who is reading.
+  const name = maskID(text); // It may be the next student who is reading.
   const accept = (): void => {
-    workAs(text, target);
-    resumeOwnWork();
+    confirmName(text);
+    enterAssignment(target.id);
+    resumeOwnWork(hasStarted);
     keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
     openLocation();

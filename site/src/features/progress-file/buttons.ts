@@ -9,7 +9,7 @@ import { isFull } from '../../lib/storage.ts';
 import { errorMessage } from '../../state/notice.ts';
 import type { MainPaths } from '../../state/progress.ts';
 import { slot } from '../../ui/slot.ts';
-import { likelyName, namesWithHomework, ownNames, withoutID } from '../exercise/saved/student.ts';
+import { likelyName, maskID, namesWithHomework, ownNames } from '../exercise/saved/student.ts';
 import { sameName } from '../exercise/saved/values.ts';
 import { exportProgress, parseProgress } from './format.ts';
 
@@ -39,7 +39,7 @@ function offerHomework(): void {
   const choices = namesWithHomework().map((name) => {
     const [label, choice] = [document.createElement('label'), document.createElement('input')];
     Object.assign(choice, { type: 'checkbox', value: name, checked: own.includes(name) });
-    label.append(choice, withoutID(sameName(name, likelyName()) ? likelyName() : name));
+    label.append(choice, maskID(sameName(name, likelyName()) ? likelyName() : name));
     return label;
   });
   homework.replaceChildren(homework.querySelector('legend')!, ...choices);

@@ -5,6 +5,8 @@
 export interface NameAndID {
   name: string;
   id: string;
+  /** Whether work under the name alone may be a namesake's. If not, the student added the ID to a name of their own. */
+  mayHaveNamesake?: boolean;
 }
 
 /** As in core/course/exercise/submission.go. */
@@ -26,6 +28,12 @@ export function nameIn({ name, id }: NameAndID): string {
 export function joinID(fields: NameAndID): string {
   const name = nameIn(fields);
   return name && `${name} ${normalizeID(fields.id)}`.trim();
+}
+
+/** Keeps only the ID's last two characters, to tell namesakes apart. In an email address, they precede the @. */
+export function joinMaskedID(fields: NameAndID): string {
+  const id = normalizeID(fields.id).replace(/^.+(?=..@)|^.+(?=..$)/u, '…');
+  return `${nameIn(fields)} ${id}`.trim();
 }
 
 /** Splits a text whose fields are not known, such as a file's. Only a last word with a digit or an @ is an ID. */

@@ -23,12 +23,12 @@ import {
 import {
   declineName,
   homeworkByAssignment,
+  maskID,
   nameToConfirm,
   ownNames,
   removeNames,
   saveName,
   studentName,
-  withoutID,
 } from './student.ts';
 import { nameTag } from './values.ts';
 
@@ -52,19 +52,19 @@ test('a new tab asks about the last name instead of working under it', () => {
   assert.deepEqual(who(), ['', 'Ada']);
 });
 
-test('IDs are hidden once a link has asked for one, also where a progress file is imported', () => {
+test('IDs are masked once a link has asked for one, also where a progress file is imported', () => {
   const week = { id: 'week' } as Assignment;
-  const shown = (): string[] => ['bob s1815', 'Ada Lovelace', 'Jane jdoe'].map(withoutID);
+  const shown = (): string[] => ['bob s1815', 'Ada Lovelace', 'Jane jdoe'].map(maskID);
   assert.deepEqual(shown(), ['bob s1815', 'Ada Lovelace', 'Jane jdoe']);
   saveAsksForID(week, true);
   saveName('Jane jdoe', { name: 'Jane', id: 'jdoe' });
-  assert.deepEqual(shown(), ['bob', 'Ada Lovelace', 'Jane']);
+  assert.deepEqual(shown(), ['bob …15', 'Ada Lovelace', 'Jane …oe']);
   const file = parseProgress(exportProgress());
   assert.ok(typeof file !== 'string');
   useBrowser();
   mergeAssignments(file);
   assert.ok(loadAsksForID(week));
-  assert.equal(withoutID('bob s1815'), 'bob');
+  assert.equal(maskID('bob s1815'), 'bob …15');
 });
 
 test('a tab that has declined a name does not ask again, and others still do', () => {

@@ -6,7 +6,7 @@ import { practiceClass } from '../link.ts';
 import { assignmentsSeenWith, hasAskedForID, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
-import { joinID, type NameAndID, nameIn, splitID } from './student-id.ts';
+import { joinID, joinMaskedID, type NameAndID, nameIn, splitID } from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
@@ -56,30 +56,59 @@ export function likelyName(): string {
   return nameToConfirm() || studentName();
 }
 
+function encodeFields({ name, id, mayHaveNamesake }: NameAndID): string[] {
+  return mayHaveNamesake ? [name, id, 'true'] : [name, id];
+}
+
+function decodeFields([name, id, mayHaveNamesake]: string[]): NameAndID | undefined {
+  if (name === undefined || id === undefined) return undefined;
+  return mayHaveNamesake ? { name, id, mayHaveNamesake: true } : { name, id };
+}
+
 /** Returns the fields that this tab's name, or the browser's last, was typed in, if it had an ID of its own. */
 export function fieldsOf(text: string): NameAndID | undefined {
   const [inTab, , ...tabFields] = decodeList(storage.readTab(key));
   const [last, ...lastFields] = decodeList(storage.read(key));
-  const fieldsIf = (saved: string | undefined, [name, id]: string[]): NameAndID | undefined =>
-    saved !== undefined && sameName(saved, text) && name !== undefined && id !== undefined
-      ? { name, id }
-      : undefined;
+  const fieldsIf = (saved: string | undefined, fields: string[]): NameAndID | undefined =>
+    saved !== undefined && sameName(saved, text) ? decodeFields(fields) : undefined;
   // An empty text is no student's, so another tab's half-filled form does not belong to it.
   return fieldsIf(inTab, tabFields) ?? (text ? fieldsIf(last, lastFields) : undefined);
 }
 
 /** Returns as much of a name as a classmate may see. */
-export function withoutID(text: string): string {
-  return hasAskedForID() ? nameIn(fieldsOf(text) ?? splitID(text)) : text;
+export function maskID(text: string): string {
+  return hasAskedForID() ? joinMaskedID(fieldsOf(text) ?? splitID(text)) : text;
 }
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
 export function saveName(name: string, fields?: NameAndID): void {
   const known = fields ?? (name ? fieldsOf(name) : undefined);
-  const typed = known ? [known.name, known.id] : [];
+  const typed = known ? encodeFields(known) : [];
   storage.writeTab(key, encodeList([name, String(removals().length), ...typed]));
   storage.writeTab(confirmedKey, 'true');
   storage.write(key, encodeList(name ? [name, ...typed] : [name]));
+}
+
+/** Gives this tab the name that it asked about. If that has no ID, the student has now said that it is theirs. */
+export function confirmName(name: string): void {
+  const fields = fieldsOf(name);
+  saveName(name, fields?.id === '' ? { ...fields, mayHaveNamesake: false } : fields);
+}
+
+/**
+ * Leaves the student's ID out of their name if they started an assignment without it, and otherwise puts it back.
+ * They may have given it for another assignment since. `hasStarted` reports whether a name has work in this one.
+ */
+export function resumeOwnWork(hasStarted: (name: string) => boolean): void {
+  const fields = studentName() ? fieldsOf(studentName()) : undefined;
+  if (!fields) return;
+  const [name, withID] = [nameIn(fields), joinID(fields)];
+  const hasCorrected = savedCorrections().some(
+    (correction) => sameName(correction.original, name) && sameName(correction.name, withID),
+  );
+  const isOwnName = !fields.mayHaveNamesake || hasCorrected;
+  const resumed = isOwnName && hasStarted(name) && !hasStarted(withID) ? name : withID;
+  if (!sameName(resumed, studentName())) saveName(resumed, fields);
 }
 
 /** Leaves this tab without a name, and without a question about it. */
