@@ -79,10 +79,12 @@ const nextWord = `([a-z][^\s,;:)'"，。]*?)\.?(?:[\s,;:)'"，。]|$)`
 // qualifier matches text such as " for the lab" or " (staging)", if there is any.
 const qualifier = `(?:\s+(?:for|of)(?:\s+[^\s:]+){1,3}?|\s*\([^)]*\))?`
 
+// option is the phrase "--token X".
+var option = newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`, nil)
+
 // phrases lists the ways to introduce a value, each with an example in which X is the value.
 var phrases = []phrase{
-	// --token X
-	newPhrase(`\s--?[\w-]*`, `\s+[^\s-]`, nil),
+	option,
 	// <token>X</token>
 	newPhrase(`<[\w.-]*`, `>`, nil),
 	// {"name":"token","value":"X"}

@@ -6,7 +6,8 @@ package redact
 // A login in an address, as in "user:password@host", always counts. Apart from that, there are three kinds of words:
 //
 //   - Some, such as "password", count wherever they are.
-//   - The end of a key, such as "pass" in "dbPass", counts if a value is assigned to that key.
+//   - The end of a key, such as "pass" in "dbPass", counts if a value is assigned to that key. A short word for a
+//     password, such as "pass" or "pw", also counts as an option with a value, or in a line with a random word.
 //   - An everyday word, such as "token", is common in a course on distributed systems ("the epoch is a fencing token").
 //     It counts only where it introduces a value, which introductions.go decides, or if the line also has a word
 //     that looks random, such as "Xk29fjQp".
@@ -34,8 +35,10 @@ var (
 	}, "|"))
 	addressLogin = regexp.MustCompile(`:[^\s:@]+@`)
 	// keyEnding includes secretSuffix, so that a line is asked about if [Text] would cut it at a key.
-	keyEnding    = regexp.MustCompile(`(?i)(?:` + secretSuffix + `|pass(?:out|in)?|\bpw|\bauth)\b|口令`)
-	everydayWord = regexp.MustCompile(`(?i)(?:secret|token|hmac|credential|digest|scram[_-]sha[_-]\d+|` +
+	keyEnding = regexp.MustCompile(`(?i)(?:` + secretSuffix + `|pass(?:out|in)?|\bpw|\bauth)\b|口令`)
+	// shortPassword is not among the everyday words, because any word can follow it, as in "pass leadership on".
+	shortPassword = regexp.MustCompile(`(?i)(?:pass(?:out|in)?|pw)\b|口令`)
+	everydayWord  = regexp.MustCompile(`(?i)(?:secret|token|hmac|credential|digest|scram[_-]sha[_-]\d+|` +
 		`(?:api|access|account|encryption|shared|stored|keystore).?key)s?`)
 
 	// harmless matches what only looks like a secret.
@@ -95,10 +98,12 @@ func findSuspectWord(line string) (first finding) {
 	// A word that looks random is probably the value, however far it is from the everyday word.
 	isRandom := hasRandomWord(line)
 	hasValue := func(before, after string) bool { return isRandom || introducesValue(before, after) }
+	hasPassword := func(before, after string) bool { return isRandom || option.matches(before, after) }
 	for _, found := range []finding{
 		findAlwaysSuspect(line),
 		findLogin(line),
 		findInContext(line, keyEnding, isKey),
+		findInContext(line, shortPassword, hasPassword),
 		findInContext(line, everydayWord, hasValue),
 	} {
 		if found.word != "" && (first.word == "" || found.end < first.end) {
