@@ -72,9 +72,15 @@ type SuspectLine struct {
 
 // SuspectLines returns the lines to ask about before the inputs or their trace go to others: those that look as if
 // they had a secret, that repeat one which r has replaced, or whose secret has not been replaced.
-func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
-	topics := map[string]bool{}
-	check := r.Suspects(fmt.Sprint(in.Props, in.Setup, in.Script), topics)
+func (in Inputs) SuspectLines(r *redact.Redactor) []SuspectLine {
+	return in.suspectLinesAfter("", map[string]bool{}, r)
+}
+
+// suspectLinesAfter is like SuspectLines for inputs that follow other commands. It is given their text as far as it has
+// placeholders, and their topics, to which it adds.
+func (in Inputs) suspectLinesAfter(earlier string, topics map[string]bool, r *redact.Redactor) []SuspectLine {
+	var suspects []SuspectLine
+	check := r.Suspects(fmt.Sprint(earlier, in.Props, in.Setup, in.Script), topics)
 	commands := [2]map[int]*script.Line{{}, {}} // of each part, by number
 	for i, part := range in.parts() {
 		for line, err := range grammar.Lines("", *part.text) {
@@ -103,6 +109,30 @@ func (in Inputs) SuspectLines(r *redact.Redactor) (suspects []SuspectLine) {
 		}
 	}
 	return suspects
+}
+
+// SuspectChecker applies [Inputs.SuspectLines] to commands that arrive one at a time.
+type SuspectChecker struct {
+	secrets  redact.Redactor
+	topics   map[string]bool
+	replaced string // the properties and the commands whose secrets have been replaced
+}
+
+// NewSuspectChecker returns a checker for the commands of a cluster with the given properties.
+func NewSuspectChecker(props map[string]string) *SuspectChecker {
+	c := &SuspectChecker{topics: map[string]bool{}}
+	redacted, _, _ := Inputs{Props: props}.Redacted(&c.secrets) // only an expression can fail
+	c.replaced = fmt.Sprint(redacted.Props)
+	return c
+}
+
+// IsSuspect reports whether the next command may hold a secret, other than one that its grammar has parsed.
+func (c *SuspectChecker) IsSuspect(line *script.Line) bool {
+	inputs, replaced, err := Inputs{Script: line.String()}.Redacted(&c.secrets)
+	if replaced != nil {
+		c.replaced += inputs.Script
+	}
+	return err != nil || inputs.suspectLinesAfter(c.replaced, c.topics, &c.secrets) != nil
 }
 
 // continuation returns the first line after texts[index] that is not blank, or "" if that line starts a command.

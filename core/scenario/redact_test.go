@@ -146,6 +146,26 @@ func TestALabelIsAskedAboutIfTheNextCommentHasItsValue(t *testing.T) {
 	}
 }
 
+func TestCommandsThatArriveOneAtATimeAreCheckedWithTheEarlierOnes(t *testing.T) {
+	checker := scenario.NewSuspectChecker(map[string]string{"ssl.key.password": "hush"})
+	for _, step := range []struct {
+		command   string
+		isSuspect bool
+	}{
+		{"zk create /a hush", true},
+		{"zk create /b quiet", false},
+		{"config set brokers/0 a.password=quiet", false},
+		{"zk create /b quiet", true},
+		{"zk set /secrets data", true},
+		{"topic create secrets 1x1", false},
+		{"zk set /secrets data", false},
+	} {
+		line, err := scenario.Commands().ParseLine("", 1, step.command)
+		require.NoError(t, err)
+		assert.Equal(t, step.isSuspect, checker.IsSuspect(line), step.command)
+	}
+}
+
 func TestStoredPlaceholdersAndKnownConfigsAreNotAskedAbout(t *testing.T) {
 	_, _, suspect := redacted(t, `zk create /a {"user":"me","password":"(redacted-1)"}
 zk set /config/brokers/0 {"version":1,"config":{"my.plugin":"(redacted-2)","log.cleaner.threads":"2"}}`)

@@ -32,6 +32,38 @@ func (c Command) RedactedArgs() string {
 	return strings.Join(parts, " --")
 }
 
+// ArgsWithoutValues is like RedactedArgs for a command that may have a secret anywhere. It keeps only what is done,
+// and to which znode, topic or other entity.
+func (c Command) ArgsWithoutValues() string {
+	if IsZooKeeperShell(c.Name) {
+		var commands []string
+		for _, command := range c.ShellCommands() {
+			if _, isKnown := shellVerbs[command[0]]; isKnown {
+				commands = append(commands, strings.TrimSpace(command[0]+" "+command.Path()))
+			}
+		}
+		return strings.TrimSpace(strings.Join(commands, "; ") + " " + redact.Placeholder)
+	}
+	types := definitions[c.Name].options
+	parsed, err := parseOptions(types, c.Args)
+	if err != nil {
+		return redact.Placeholder
+	}
+	names := slices.Concat(entityFlags, []string{"entity-type", "entity-name", "election-type"})
+	var words []string
+	for _, given := range parsed {
+		words = append(words, "--"+given.name)
+		switch {
+		case types[given.name] == flagOption:
+		case slices.Contains(names, given.name):
+			words = append(words, given.value)
+		default:
+			words = append(words, redact.Placeholder)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
 // hideSecrets hides everything after the first secret key, because the end of a malformed value cannot
 // be found. If strict is set, every unknown dotted key counts as secret.
 func hideSecrets(text string, strict bool) string {

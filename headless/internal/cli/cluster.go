@@ -36,6 +36,9 @@ type clusterOptions struct {
 	controllerOnly, json, asTyped bool
 }
 
+// guardsSecrets reports whether a trace is written, and must not have a line that may hold a secret.
+func (o clusterOptions) guardsSecrets() bool { return (o.json || o.recordFile != "") && !o.asTyped }
+
 const maxListenBase = math.MaxUint16 - live.MaxBrokerID
 
 func (a *app) clusterCommand() *cobra.Command {
@@ -96,7 +99,7 @@ Ctrl+C, SIGTERM, SIGHUP or closing the pipe ends that wait.`,
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N")
 	flags.BoolVar(&opts.json, "json", false, "print one JSON object per trace event, and the rest on standard error")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
-	flags.BoolVar(&opts.asTyped, "as-typed", false, "write the trace even if a line of the script may hold a secret")
+	flags.BoolVar(&opts.asTyped, "as-typed", false, "write the commands that may hold a secret to the trace")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper or --ensemble on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
 	opts.ui.register(flags)
@@ -143,6 +146,9 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	config.ShutDown = func(error) { shutDown() } // Stop reports the cause
 	config.Record = func() (*live.Recorder, error) {
 		recorder, err := log.newRecorder(config)
+		if err == nil && opts.guardsSecrets() {
+			recorder.HideSuspectValues(config.Props, a.noteHiddenValues)
+		}
 		if err == nil && printer != nil {
 			printer.start(recorder)
 		}
@@ -226,7 +232,7 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	if err == nil {
 		err = a.applyBrokerFlags(o, &config)
 	}
-	if err == nil && (o.json || o.recordFile != "") && !o.asTyped {
+	if err == nil && o.guardsSecrets() {
 		err = checkForSecrets(scenario.Inputs{Name: scriptName(o.scriptFile), Script: text, Props: config.Props})
 	}
 	if err == nil && o.listenBase != 0 {

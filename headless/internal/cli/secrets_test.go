@@ -300,6 +300,46 @@ func TestClusterDoesNotAskAboutAComment(t *testing.T) {
 	assert.NoError(t, checkForSecrets(scenario.Inputs{Script: "# no password is needed\nbroker start 0"}))
 }
 
+// pipeToCluster returns the events that "cluster --json" prints for its input, the trace that it records, and its
+// standard error.
+func pipeToCluster(t *testing.T, input string, flags ...string) (events, file, stderr string) {
+	redirect(t, &os.Stdin, tempFile(t, "input", input+"until idle\nquit\n"))
+	file = filepath.Join(t.TempDir(), "trace.jsonl")
+	code, events, stderr := runCLI(append([]string{"cluster", "--brokers=0", "--json", "--record", file}, flags...)...)
+	require.Equal(t, exitOK, code, stderr)
+	return events, file, stderr
+}
+
+func TestClusterHidesTheValuesOfAPipedLine(t *testing.T) {
+	const input = `zk create /plain visible
+zk create /api_key CANARY
+expect zk[/api_key].data = CANARY
+zk set /api_key CANARY2
+zk create-seq /token- x7CANARY9z
+zk create /copy x7CANARY9z
+zk create /repeat CANARY3
+zk create /secret yes
+zk create /answer yes
+zookeeper-shell localhost:2181 create /pw "password CANARY"
+kafka-topics --bootstrap-server localhost:9092 --create --topic t --config cleanup.policy=CANARY3
+`
+	const props = "--props=ssl.key.password=CANARY3"
+	events, file, stderr := pipeToCluster(t, input, props)
+	assertNoCanary(t, events, readPrivateFile(t, file))
+	assert.Equal(t, 1, strings.Count(stderr, "--as-typed"), stderr)
+	assert.Contains(t, stderr, "note: standard input:2: this command may hold a secret")
+	assert.NotContains(t, stderr, "expect:", "the commands run with their values")
+	assert.Contains(t, events, `"--bootstrap-server (redacted) --create --topic t --config (redacted)"`)
+	for znode, data := range map[string]string{"/plain": "visible", "/secret": "(redacted)", "/answer": "yes"} {
+		assert.Contains(t, events, `["zk","`+znode+`","data"],"after":"`+data+`"`)
+	}
+	mustRun(t, "run", "--trace", file) // which verifies the hashes
+
+	events, _, stderr = pipeToCluster(t, "zk create /api_key CANARY\n", "--as-typed")
+	assert.Contains(t, events, canary)
+	assert.NotContains(t, stderr, "--as-typed")
+}
+
 func TestRunHidesARepeatOfAReplacedValue(t *testing.T) {
 	t.Parallel()
 	const text = "broker config 0 ssl.key.password=CANARY\nzk create /n CANARY\nuntil idle\nzk get /n\n"

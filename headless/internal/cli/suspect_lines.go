@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 )
 
 // suspectError names the lines, the reason for each, and the ways to go on.
@@ -41,4 +42,13 @@ func lineList(lines []int) *locale.Message {
 	}
 	numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(lines), "[]"), " ", ", ")
 	return locale.NewMessage("cli.lines", "numbers", numbers)
+}
+
+// noteHiddenValues says that a live cluster's trace lacks the values of a line. It does not quote the line.
+func (a *app) noteHiddenValues(line *script.Line) {
+	place := line.Command
+	if line.File != "" {
+		place = fmt.Sprintf("%s:%d", line.File, line.Number)
+	}
+	a.notify(locale.NewMessage("cli.hiddenValues", "place", place))
 }

@@ -231,6 +231,9 @@ func (c *Cluster) Run(ctx context.Context, line *script.Line, streams CommandIO)
 	if err := locale.Join(check(line), ctx.Err()); err != nil {
 		return withPosition(line, err)
 	}
+	if c.Recorder != nil {
+		c.Recorder.secrets.check(line)
+	}
 	return withPosition(line, handlerFor(line.Command)(&invocation{streams, ctx, c, line}))
 }
 

@@ -55,7 +55,8 @@ type Follower interface {
 // discards events.
 type Recorder struct {
 	started time.Time
-	off     atomic.Bool // see stopTracing
+	off     atomic.Bool   // see stopTracing
+	secrets *secretFilter // nil unless HideSuspectValues has been called
 	// These copies can be read during a flush, which may wait seconds for ZooKeeper.
 	remoteSessions atomic.Pointer[map[string]kafka.BrokerID]
 	unverified     atomic.Bool // see state.Unverified
@@ -206,9 +207,10 @@ func (r *Recorder) Flush() {
 		r.remoteSessions.Store(new(r.assembler.RemoteSessions()))
 		r.unverified.Store(state.Unverified.Get(r.assembler.Doc()))
 		r.scheduleRecheck(b)
-		r.write(events)
+		filtered := r.secrets.apply(events)
+		r.write(filtered)
 		r.follower.Append(events)
-		r.subscription.send(events)
+		r.subscription.send(filtered)
 	} else if r.assembler != nil {
 		r.assembler = nil
 		r.closeObserver()

@@ -1,0 +1,151 @@
+package live
+
+// This file keeps the values of a command that may hold a secret out of the events that are saved or passed to a
+// subscriber. A script can be refused before it starts, but a command that is typed or piped in has to run.
+//
+// The recorder's own state document keeps the values, so that "expect" and "until" can compare them.
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/tools"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/trace"
+)
+
+// secretFilter is safe for concurrent use. A nil filter hides nothing.
+//
+// A value such as "1" may be anywhere in a trace by chance, so it is hidden only where its command has put it. Only a
+// word that looks generated is hidden everywhere.
+type secretFilter struct {
+	onFirst func(*script.Line)
+
+	mu        sync.Mutex
+	checker   *scenario.SuspectChecker
+	values    []string            // of all suspect commands
+	paths     map[string][]string // by data, the znodes that they write it to
+	arguments map[string]string   // what replaces the arguments of their tools
+	inTool    bool                // whether the last tool to start was one of those
+	rewriter  *trace.Rewriter
+}
+
+// HideSuspectValues keeps the values of the commands that may hold a secret out of the saved trace and the
+// subscription, and calls onFirst for the first such command. It may be called once, in Config.Record.
+func (r *Recorder) HideSuspectValues(props map[string]string, onFirst func(*script.Line)) {
+	r.secrets = &secretFilter{
+		onFirst: onFirst, checker: scenario.NewSuspectChecker(props), rewriter: trace.NewRewriter(),
+		paths: map[string][]string{}, arguments: map[string]string{},
+	}
+}
+
+// check must be called before each command runs.
+func (f *secretFilter) check(line *script.Line) {
+	if f != nil && f.addIfSuspect(line) {
+		f.onFirst(line) // without the lock, because it may block on its output
+	}
+}
+
+// addIfSuspect notes the values of a suspect command, and reports whether they are the first.
+func (f *secretFilter) addIfSuspect(line *script.Line) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if !f.checker.IsSuspect(line) {
+		return false
+	}
+	wasEmpty := f.values == nil
+	for _, option := range line.Options {
+		f.values = append(f.values, option.Value)
+	}
+	if data, found := line.Arg("DATA"); found {
+		f.addData(line.Text("PATH"), data.Text)
+	}
+	if shell := line.Shell; shell != nil {
+		files := map[string]string{tools.Stdin: shell.Input}
+		f.addTool(tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files})
+	}
+	return wasEmpty && f.values != nil
+}
+
+func (f *secretFilter) addData(path, data string) {
+	recorded := string(redact.Znode(path, []byte(data)))
+	f.values, f.paths[recorded] = append(f.values, data), append(f.paths[recorded], path)
+}
+
+// addTool also takes echo and cat, whose files a tool may quote.
+func (f *secretFilter) addTool(command tools.Command) {
+	f.arguments[command.RedactedArgs()] = command.ArgsWithoutValues()
+	if !tools.IsZooKeeperShell(command.Name) {
+		isTopic := func(arg string) bool { return arg == command.Topic() }
+		f.values = append(f.values, slices.DeleteFunc(slices.Clone(command.Args), isTopic)...)
+		f.values = append(f.values, command.Files[tools.Stdin])
+		return
+	}
+	for _, words := range command.ShellCommands() {
+		for _, word := range words {
+			if word != words.Path() {
+				f.addData(words.Path(), word)
+			}
+		}
+	}
+}
+
+// apply returns the next events without the values.
+func (f *secretFilter) apply(burst []*trace.Event) []*trace.Event {
+	if f == nil {
+		return burst
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.values == nil {
+		return burst
+	}
+	hideGenerated := new(redact.Redactor).HideRepeats(f.values, nil)
+	hideValue := func(diff trace.Diff) any {
+		if f.isSuspectData(diff) {
+			return redact.Placeholder
+		}
+		return redact.MapText(diff.After, hideGenerated)
+	}
+	filtered := make([]*trace.Event, len(burst))
+	for i, event := range burst {
+		filtered[i] = f.rewriter.Rewrite(event, hideValue)
+		filtered[i].Data = events.MapText(f.hideTool(event.Data), hideGenerated)
+	}
+	return filtered
+}
+
+var znodeData = state.Znode(state.Any).Data()
+
+func (f *secretFilter) isSuspectData(diff trace.Diff) bool {
+	data, _ := diff.After.(string)
+	if data == "" || !znodeData.Matches(diff.Path) {
+		return false
+	}
+	// The znode may have a chroot before the path that was typed, and a sequence number after it.
+	znode := znodeData.Keys(diff.Path)[0]
+	return slices.ContainsFunc(f.paths[data], func(path string) bool { return strings.Contains(znode, path) })
+}
+
+// hideTool hides the arguments of a suspect tool, and its error, which may quote them.
+func (f *secretFilter) hideTool(data events.Event) events.Event {
+	switch event := data.(type) {
+	case events.RunTool:
+		var arguments string
+		if arguments, f.inTool = f.arguments[event.Arguments]; f.inTool {
+			event.Arguments = arguments
+		}
+		return event
+	case events.ToolPrinted:
+		if f.inTool {
+			event.Line = redact.Placeholder
+		}
+		return event
+	}
+	return data
+}
