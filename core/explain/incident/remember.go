@@ -39,7 +39,7 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 	}
 	switch e := event.Data.(type) {
 	case events.StopBroker:
-		p.broker(e.Broker.String()).shutdown = ""
+		p.broker(e.Broker.String()).shutdown = events.ControlledShutdownAttempted{}
 	case events.KillBroker:
 		p.broker(e.Broker.String()).sessionEnded = t.blame()
 	case events.ExpireSession:

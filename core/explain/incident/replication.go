@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/configdef"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
@@ -84,7 +85,7 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	failed := t.whyReplicaFailed(r)
 	cause = earliest(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), failed)
 	if lag := state.Broker(r.broker).Lagging().At(r.partition); lag.Exists(t.doc) {
-		cause = earliest(cause, t.past.faults[faultKey(lag.Node)])
+		cause = earliest(cause, t.whyLagging(r.broker, t.past.faults[faultKey(lag.Node)]))
 	}
 	if rejected := t.whyRejected(r); rejected != nil {
 		return earliest(cause, rejected)
@@ -93,6 +94,17 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 		return cause // a LeaderAndIsr request would not help
 	}
 	return earliest(cause, t.whyNotFollowing(r, leader))
+}
+
+// whyLagging completes the cause of a "lag" command. A broker that is slow to catch up after a restart is behind
+// because it was down, so the end of its previous process remains a reason.
+func (t *Tracker) whyLagging(broker string, lag Cause) Cause {
+	if command := lag.decisive().Command; command != nil {
+		if e, ok := command.Data.(events.LagReplica); ok && e.AfterRestart {
+			return join(t.past.broker(broker).exited.Commands(), lag)
+		}
+	}
+	return lag
 }
 
 // whyNotFollowing explains why a replica and a leader disagree about who leads, or in which epoch.

@@ -73,6 +73,8 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return t.whyBelowMinISR(partition, target.broker)
 	case len(misleading) > 0 && awaited.Purpose == "":
 		return join(t.whyMisdirected(target).Commands(), t.whyMisinformed(partition, misleading))
+	case kind != Outage && target.broker != leader && t.hasNobodyToAsk(producer): // whichever request it waits for
+		return t.whyNobodyToAsk(producer)
 	case t.isStaleLeader(target) && leader != "": // the real leader's state makes no difference to this producer
 		return t.whyMisdirected(target)
 	case kind == Outage:
@@ -86,8 +88,6 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 	case awaited.Purpose == "metadata" && target.broker != leader:
 		deposed := t.past.replica(target).deposed.Commands()
 		return join(deposed, t.whyUnanswered(awaited)).then(t.link(LeaderUnknown, ""))
-	case target.broker != leader && t.hasNobodyToAsk(producer):
-		return t.whyNobodyToAsk(producer)
 	case to < 0:
 		return t.whyLeaderUnknown(partition)
 	case target.broker != leader:
@@ -111,11 +111,12 @@ func (t *Tracker) whyUnanswered(route state.Route) Cause {
 	return earliest(t.whyUnresponsive(route.Peer), t.whyBlocked(route))
 }
 
-// hasNobodyToAsk reports whether every broker in a producer's metadata is down. It never goes back to
+// hasNobodyToAsk reports whether no broker in a producer's metadata responds. It never goes back to
 // bootstrap.servers (KAFKA-8206).
 func (t *Tracker) hasNobodyToAsk(producer string) bool {
 	known := t.writer(producer).brokers
-	return len(known) > 0 && !slices.ContainsFunc(known, func(broker string) bool { return view.IsUp(t.doc, broker) })
+	responds := func(broker string) bool { return view.IsResponsive(t.doc, broker) }
+	return len(known) > 0 && !slices.ContainsFunc(known, responds)
 }
 
 func (t *Tracker) whyNobodyToAsk(producer string) (cause Cause) {

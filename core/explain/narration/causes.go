@@ -164,6 +164,9 @@ func (p phrases) commandKey(link incident.Link) string {
 	if e, ok := link.Command.Data.(events.Produce); ok && e.Broker == kafka.NoLeader {
 		key += ".leaderless"
 	}
+	if e, ok := link.Command.Data.(events.LagReplica); ok && e.AfterRestart {
+		key += ".afterRestart"
+	}
 	if action := changeOf(link.Command).Action; action != "" {
 		key += "." + string(action)
 	}

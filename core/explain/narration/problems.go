@@ -103,6 +103,11 @@ func (p phrases) sayIn(s *story, told statement) string {
 	if told.Reason == incident.GaveUp && len(timeouts) > 1 {
 		return p.format("cause.gave-up.several", "names", p.codeList(timeouts))
 	}
+	// What has shrunk the ISR may be over, so that the cause names only what keeps a replica out.
+	hasLapsedCause := len(s.Cause.Current().Commands()) < len(s.Cause.Commands())
+	if told.Reason == incident.BelowMinISR && hasLapsedCause {
+		return p.format("cause.below-min-isr.kept", "value", told.Value)
+	}
 	return p.say(s.inTense(told))
 }
 
