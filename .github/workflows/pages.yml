@@ -20,6 +20,8 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the site names its release with "git describe", which needs the tags and the history
       - uses: ./.github/actions/setup
       - id: pages
         uses: actions/configure-pages@v6
