@@ -194,9 +194,6 @@ func noLeaderFound(recorded Status) Status {
 // acknowledge writes with acks=all, and those that reject them because their ISR is too small.
 func (c *cluster) workingLeaders(partition string, recorded Status) (acknowledging, rejecting []kafka.BrokerID) {
 	for _, leader := range c.actingLeaders(partition) {
-		if c.stranded(leader, partition) != "" {
-			continue
-		}
 		// This leader counts even while it waits for a follower, because it can shrink the ISR.
 		isWritable := recorded.Writable && int(leader) == recorded.Broker
 		switch {
@@ -212,7 +209,7 @@ func (c *cluster) workingLeaders(partition string, recorded Status) (acknowledgi
 // exists reports whether a partition exists. It does even if its state znode is malformed, and it outlives that znode
 // for as long as the controller has it cached.
 func (c *cluster) exists(partition string) bool {
-	_, isRecorded := c.recorded[partition]
+	_, isRecorded := c.recorded[partition] // the usual case, which saves the lookups
 	return isRecorded || state.Context(c.controller).Leaderships().Has(c.doc, partition) ||
 		state.Znode(view.StateZnode(partition)).Data().Exists(c.doc)
 }
