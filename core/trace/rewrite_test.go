@@ -37,7 +37,8 @@ func TestRewrittenEventsAreAValidTrace(t *testing.T) {
 	}
 	require.NoError(t, rewritten.Verify())
 	assert.Equal(t, [][2]any{
-		{nil, "plain"}, {"plain", "hidden"}, {nil, "hidden"}, {"hidden", "hidden"}, {"hidden", "plain"}, {"hidden", nil},
+		{nil, "plain"}, {"plain", "hidden"}, {nil, "hidden"},
+		{"hidden", "hidden"}, {"hidden", "plain"}, {"hidden", nil},
 	}, changes)
 	assert.NoError(t, original.Verify(), "the original is unchanged")
 }
