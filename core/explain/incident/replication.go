@@ -85,7 +85,7 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 	failed := t.whyReplicaFailed(r)
 	cause = earliest(cause, t.whyBlocked(state.RequestRoute(r.broker, leader, "fetch")), failed)
 	if lag := state.Broker(r.broker).Lagging().At(r.partition); lag.Exists(t.doc) {
-		cause = earliest(cause, t.whyLagging(r.broker, t.past.faults[faultKey(lag.Node)]))
+		cause = earliest(cause, t.past.faults[faultKey(lag.Node)])
 	}
 	if rejected := t.whyRejected(r); rejected != nil {
 		return earliest(cause, rejected)
@@ -94,17 +94,6 @@ func (t *Tracker) whyNotFetching(r replica, leader string) Cause {
 		return cause // a LeaderAndIsr request would not help
 	}
 	return earliest(cause, t.whyNotFollowing(r, leader))
-}
-
-// whyLagging completes the cause of a "lag" command. A broker that is slow to catch up after a restart is behind
-// because it was down, so the end of its previous process remains a reason.
-func (t *Tracker) whyLagging(broker string, lag Cause) Cause {
-	if command := lag.decisive().Command; command != nil {
-		if e, ok := command.Data.(events.LagReplica); ok && e.AfterRestart {
-			return join(t.past.broker(broker).exited.Commands(), lag)
-		}
-	}
-	return lag
 }
 
 // whyNotFollowing explains why a replica and a leader disagree about who leads, or in which epoch.
@@ -151,12 +140,20 @@ func (t *Tracker) whyNotInSync(r replica) Cause {
 	if len(obstacle) == 0 { // it is about to rejoin, or else it is not known why it does not
 		return join(t.past.replica(r).keptOut, left).lapsedUnless(nil)
 	}
-	left = left.lapsedUnless(obstacle.Current())
+	// A broker that is slow to catch up after a restart is still making up for the time that it was away.
+	if !slices.ContainsFunc(obstacle.Commands(), isSlowStart) {
+		left = left.lapsedUnless(obstacle.Current())
+	}
 	// The last link should say how the harm came about. A bare command does not, so it must not come last.
 	if obstacle.decisive().Reason == Command {
 		return join(obstacle, left)
 	}
 	return join(left, obstacle)
+}
+
+func isSlowStart(l Link) bool {
+	lag, ok := l.Command.Data.(events.LagReplica)
+	return ok && lag.AfterRestart
 }
 
 // whyCannotRejoin explains what keeps a replica from rejoining the ISR now. It has to fetch, and then the leader has
