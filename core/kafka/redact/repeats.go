@@ -13,13 +13,7 @@ import (
 // the words of the suspect lines that look generated. A secret that is in names, such as a topic's name, is left
 // visible, because names are printed anyway and must stay consistent.
 func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) func(text string) string {
-	secrets := slices.Collect(maps.Keys(r.credentials))
-	for _, word := range alphanumeric.FindAllString(strings.Join(suspectLines, "\n"), -1) {
-		// Skip a word whose only digits are at its end, such as appServer01. It is more likely a name than a secret.
-		if looksGenerated(word) && strings.ContainsAny(strings.TrimRight(word, digits), digits) {
-			secrets = append(secrets, word)
-		}
-	}
+	secrets := slices.AppendSeq(GeneratedWords(strings.Join(suspectLines, "\n")), maps.Keys(r.credentials))
 	slices.SortFunc(secrets, func(a, b string) int {
 		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest first, since it may contain another
 	})
@@ -31,6 +25,18 @@ func (r *Redactor) HideRepeats(suspectLines []string, names map[string]bool) fun
 		}
 		return text
 	}
+}
+
+// GeneratedWords returns the words of a text that look like a generated secret. One whose only digits are at its end,
+// such as appServer01, is more likely a name.
+func GeneratedWords(text string) (words []string) {
+	isSeparator := func(c rune) bool { return c == '_' || !strings.ContainsRune(wordBytes, c) }
+	for word := range strings.FieldsFuncSeq(text, isSeparator) {
+		if looksGenerated(word) && strings.ContainsAny(strings.TrimRight(word, digits), digits) {
+			words = append(words, word)
+		}
+	}
+	return words
 }
 
 // hideShortened hides the start or the end of a secret next to an ellipsis, where an error has cut a long line.

@@ -33,7 +33,7 @@ func (c Command) RedactedArgs() string {
 }
 
 // ArgsWithoutValues is like RedactedArgs for a command that may have a secret anywhere. It keeps only what is done,
-// and to which znode, topic or other entity.
+// to which znode, topic or other entity, and numbers such as that of --partitions.
 func (c Command) ArgsWithoutValues() string {
 	if IsZooKeeperShell(c.Name) {
 		var commands []string
@@ -55,7 +55,7 @@ func (c Command) ArgsWithoutValues() string {
 		words = append(words, "--"+given.name)
 		switch {
 		case types[given.name] == flagOption:
-		case slices.Contains(names, given.name):
+		case slices.Contains(names, given.name), types[given.name] == intOption && digits.MatchString(given.value):
 			words = append(words, given.value)
 		default:
 			words = append(words, redact.Placeholder)
@@ -63,6 +63,8 @@ func (c Command) ArgsWithoutValues() string {
 	}
 	return strings.Join(words, " ")
 }
+
+var digits = regexp.MustCompile(`^\d+$`)
 
 // hideSecrets hides everything after the first secret key, because the end of a malformed value cannot
 // be found. If strict is set, every unknown dotted key counts as secret.

@@ -318,10 +318,12 @@ zk set /api_key CANARY2
 zk create-seq /token- x7CANARY9z
 zk create /copy x7CANARY9z
 zk create /repeat CANARY3
+zk create /login password for OrdersV2Eu1
+zk create /OrdersV2Eu1
 zk create /secret yes
 zk create /answer yes
 zookeeper-shell localhost:2181 create /pw "password CANARY"
-kafka-topics --bootstrap-server localhost:9092 --create --topic t --config cleanup.policy=CANARY3
+kafka-topics --bootstrap-server localhost:9092 --create --topic t --partitions 2 --config cleanup.policy=CANARY3
 `
 	const props = "--props=ssl.key.password=CANARY3"
 	events, file, stderr := pipeToCluster(t, input, props)
@@ -329,7 +331,8 @@ kafka-topics --bootstrap-server localhost:9092 --create --topic t --config clean
 	assert.Equal(t, 1, strings.Count(stderr, "--as-typed"), stderr)
 	assert.Contains(t, stderr, "note: standard input:2: this command may hold a secret")
 	assert.NotContains(t, stderr, "expect:", "the commands run with their values")
-	assert.Contains(t, events, `"--bootstrap-server (redacted) --create --topic t --config (redacted)"`)
+	assert.Contains(t, events, `"--bootstrap-server (redacted) --create --topic t --partitions 2 --config (redacted)"`)
+	assert.Contains(t, events, `"created":"/OrdersV2Eu1"`, "a name stays, although it looks generated")
 	for znode, data := range map[string]string{"/plain": "visible", "/secret": "(redacted)", "/answer": "yes"} {
 		assert.Contains(t, events, `["zk","`+znode+`","data"],"after":"`+data+`"`)
 	}

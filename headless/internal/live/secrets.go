@@ -28,8 +28,10 @@ type secretFilter struct {
 
 	mu        sync.Mutex
 	checker   *scenario.SuspectChecker
-	values    []string            // of all suspect commands
-	paths     map[string][]string // by data, the znodes that they write it to
+	isActive  bool                // whether a suspect command has had a value
+	words     map[string]bool     // the words in those values that look generated
+	names     map[string]bool     // such words in the names of znodes and topics, which stay
+	paths     map[string][]string // by data, the znodes that suspect commands write it to
 	arguments map[string]string   // what replaces the arguments of their tools
 	inTool    bool                // whether the last tool to start was one of those
 	rewriter  *trace.Rewriter
@@ -40,6 +42,7 @@ type secretFilter struct {
 func (r *Recorder) HideSuspectValues(props map[string]string, onFirst func(*script.Line)) {
 	r.secrets = &secretFilter{
 		onFirst: onFirst, checker: scenario.NewSuspectChecker(props), rewriter: trace.NewRewriter(),
+		words: map[string]bool{}, names: map[string]bool{},
 		paths: map[string][]string{}, arguments: map[string]string{},
 	}
 }
@@ -58,9 +61,9 @@ func (f *secretFilter) addIfSuspect(line *script.Line) bool {
 	if !f.checker.IsSuspect(line) {
 		return false
 	}
-	wasEmpty := f.values == nil
+	wasActive := f.isActive
 	for _, option := range line.Options {
-		f.values = append(f.values, option.Value)
+		f.addValue(option.Value)
 	}
 	if data, found := line.Arg("DATA"); found {
 		f.addData(line.Text("PATH"), data.Text)
@@ -69,21 +72,27 @@ func (f *secretFilter) addIfSuspect(line *script.Line) bool {
 		files := map[string]string{tools.Stdin: shell.Input}
 		f.addTool(tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files})
 	}
-	return wasEmpty && f.values != nil
+	return f.isActive && !wasActive
+}
+
+func (f *secretFilter) addValue(value string) {
+	f.isActive = true
+	for _, word := range redact.GeneratedWords(value) {
+		f.words[word] = true
+	}
 }
 
 func (f *secretFilter) addData(path, data string) {
 	recorded := string(redact.Znode(path, []byte(data)))
-	f.values, f.paths[recorded] = append(f.values, data), append(f.paths[recorded], path)
+	f.paths[recorded] = append(f.paths[recorded], path)
+	f.addValue(data)
 }
 
 // addTool also takes echo and cat, whose files a tool may quote.
 func (f *secretFilter) addTool(command tools.Command) {
 	f.arguments[command.RedactedArgs()] = command.ArgsWithoutValues()
 	if !tools.IsZooKeeperShell(command.Name) {
-		isTopic := func(arg string) bool { return arg == command.Topic() }
-		f.values = append(f.values, slices.DeleteFunc(slices.Clone(command.Args), isTopic)...)
-		f.values = append(f.values, command.Files[tools.Stdin])
+		f.addValue(strings.Join(command.Args, " ") + " " + command.Files[tools.Stdin])
 		return
 	}
 	for _, words := range command.ShellCommands() {
@@ -102,22 +111,35 @@ func (f *secretFilter) apply(burst []*trace.Event) []*trace.Event {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.values == nil {
+	for _, event := range burst {
+		for _, word := range redact.GeneratedWords(event.Entity) {
+			f.names[word] = true
+		}
+	}
+	if !f.isActive {
 		return burst
 	}
-	hideGenerated := new(redact.Redactor).HideRepeats(f.values, nil)
 	hideValue := func(diff trace.Diff) any {
 		if f.isSuspectData(diff) {
 			return redact.Placeholder
 		}
-		return redact.MapText(diff.After, hideGenerated)
+		return redact.MapText(diff.After, f.hideWords)
 	}
 	filtered := make([]*trace.Event, len(burst))
 	for i, event := range burst {
 		filtered[i] = f.rewriter.Rewrite(event, hideValue)
-		filtered[i].Data = events.MapText(f.hideTool(event.Data), hideGenerated)
+		filtered[i].Data = events.MapText(f.hideTool(event.Data), f.hideWords)
 	}
 	return filtered
+}
+
+func (f *secretFilter) hideWords(text string) string {
+	for _, word := range redact.GeneratedWords(text) {
+		if f.words[word] && !f.names[word] {
+			text = strings.ReplaceAll(text, word, redact.Placeholder)
+		}
+	}
+	return text
 }
 
 var znodeData = state.Znode(state.Any).Data()
