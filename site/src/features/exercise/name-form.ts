@@ -115,8 +115,7 @@ function nameAndIDFields(target: Assignment): TemplateResult {
     value: id,
     maxLength: roomBeside(name),
     isRequired: !isOptional,
-    // An ID that leads away from the name's work is followed by a correction, unless that work is someone else's.
-    onInput: (value) => change({ id: value, ...(isOptional && { mayHaveNamesake: true }) }),
+    onInput: (value) => change({ id: value }),
   });
   return html`<div class="student-fields">${nameInput} ${idInput}</div>
     <p class="hint" id="name-hint">

@@ -27,7 +27,7 @@ for (const [name, id, want] of [
 for (const [name, id, want] of [
   ['Wei Zhang', '20270111', 'Wei Zhang …11'],
   ['Wei Zhang 20270111', '2027 011１ ', 'Wei Zhang …11'],
-  ['Wei Zhang', 'wzhang42@x.edu', 'Wei Zhang …42@x.edu'],
+  ['Wei Zhang', 'wzhang42@x.edu', 'Wei Zhang …42'],
   ['Group', '12', 'Group 12'],
   ['Wei Zhang', '', 'Wei Zhang'],
 ] as const) {

@@ -30,10 +30,10 @@ export function joinID(fields: NameAndID): string {
   return name && `${name} ${normalizeID(fields.id)}`.trim();
 }
 
-/** Keeps only the ID's last two characters, to tell namesakes apart. In an email address, they precede the @. */
+/** Keeps only the ID's last two characters, to tell namesakes apart. An email domain tells nobody apart. */
 export function joinMaskedID(fields: NameAndID): string {
-  const id = normalizeID(fields.id).replace(/^.+(?=..@)|^.+(?=..$)/u, '…');
-  return `${nameIn(fields)} ${id}`.trim();
+  const id = normalizeID(fields.id).replace(/\b@.*/, '');
+  return `${nameIn(fields)} ${id.replace(/^.+(?=..$)/u, '…')}`.trim();
 }
 
 /** Splits a text whose fields are not known, such as a file's. Only a last word with a digit or an @ is an ID. */
