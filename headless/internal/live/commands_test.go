@@ -42,7 +42,6 @@ func TestFaultsMoveLeadershipAndBrokersRecover(t *testing.T) {
 		"broker crash 1\nzk expire 1": "broker start 1",
 		"broker pause 1\nzk expire 1": "broker resume 1",
 		"zk cut 1\nzk expire 1":       "zk heal 1",
-		"zk expire 1":                 "",
 	} {
 		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
@@ -54,6 +53,19 @@ func TestFaultsMoveLeadershipAndBrokersRecover(t *testing.T) {
 			assert.NoError(t, c.Stop())
 		})
 	}
+}
+
+// A running broker opens a new session at once. It keeps its partitions if it registers before the next controller has
+// read the brokers, so the leader depends on timing, as it does in Kafka.
+func TestRunningBrokerRecoversFromAnExpiredSession(t *testing.T) {
+	t.Parallel()
+	c, _ := start(t, 1, 2)
+	runScript(t, c, "topic create t [1,2]", "until idle",
+		"expect zk[/brokers/ids/1].czxid < zk[/brokers/ids/2].czxid", "zk expire 1",
+		"until zk[/brokers/ids/1].czxid > zk[/brokers/ids/2].czxid", "until idle",
+		"until writes[t-0].ok and count(STATE.isr) = 2")
+	assert.Regexp(t, `Controller: broker [12], epoch 2\n`, runScript(t, c, "status"))
+	assert.NoError(t, c.Stop())
 }
 
 func TestSilentBrokerLosesItsSession(t *testing.T) {
