@@ -45,7 +45,12 @@ func TestFaultsMoveLeadershipAndBrokersRecover(t *testing.T) {
 	} {
 		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
-			c, _ := start(t, 1, 2)
+			c := startCluster(t, Config{
+				Brokers: []kafka.BrokerID{1, 2},
+				// Otherwise the new controller returns leadership to broker 1 after 5 s, perhaps before it is seen.
+				Props:  map[string]string{"auto.leader.rebalance.enable": "false"},
+				Record: new(traceBuffer).newRecorder,
+			})
 			runScript(t, c, "topic create t [1,2]", "until idle", fault,
 				"until STATE.leader = 2", "until controller[2].isActive", recovery,
 				"until count(STATE.isr) = 2", "until idle")
