@@ -80,10 +80,15 @@ func (f Files) ToolCommand(line *script.Line) (tools.Command, error) {
 	if line.Shell.Output != "" {
 		return tools.Command{}, locale.NewMessage("command.toolRedirect")
 	}
+	return f.Command(line), nil
+}
+
+// Command is like ToolCommand for any line with shell syntax, and ignores a redirection of its output.
+func (f Files) Command(line *script.Line) tools.Command {
 	files := map[string]string{}
 	maps.Copy(files, f)
 	files[tools.Stdin] = line.Shell.Input
-	return tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files, Typed: line.Shell.Typed}, nil
+	return tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files, Typed: line.Shell.Typed}
 }
 
 // Cat executes a cat command.

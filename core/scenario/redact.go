@@ -57,8 +57,7 @@ func redactLine(line *script.Line, r *redact.Redactor) {
 		}
 	}
 	if shell := line.Shell; shell != nil && line.Command != "echo" && line.Command != "cat" {
-		files := map[string]string{tools.Stdin: shell.Input}
-		command := tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files}.Redacted(r)
+		command := Files{}.Command(line).Redacted(r)
 		shell.Args, shell.Typed, shell.Input = command.Args, command.Typed, command.Files[tools.Stdin]
 	}
 }

@@ -68,9 +68,8 @@ func (f *secretFilter) addIfSuspect(line *script.Line) bool {
 	if data, found := line.Arg("DATA"); found {
 		f.addData(line.Text("PATH"), data.Text)
 	}
-	if shell := line.Shell; shell != nil {
-		files := map[string]string{tools.Stdin: shell.Input}
-		f.addTool(tools.Command{Name: line.Command, Args: shell.Args, Typed: shell.Typed, Files: files})
+	if line.Shell != nil {
+		f.addTool(scenario.Files{}.Command(line))
 	}
 	return f.isActive && !wasActive
 }
