@@ -83,7 +83,7 @@ test('a namesake keeps their ID, until they correct the name without it to their
   assert.equal(resumedAmong('Tom'), 'Tom');
 });
 
-test('a student who confirms a name without an ID is no namesake', () => {
+test('a student who confirms a name without an ID is not taken for a namesake', () => {
   useBrowser();
   saveName('Tom', { name: 'Tom', id: '', mayHaveNamesake: true });
   assert.equal(resumedAmong('Tom'), 'Tom');

@@ -30,7 +30,7 @@ export function joinID(fields: NameAndID): string {
   return name && `${name} ${normalizeID(fields.id)}`.trim();
 }
 
-/** Keeps only the ID's last two characters, to tell namesakes apart. An email domain tells nobody apart. */
+/** Keeps only the ID's last two characters, to tell namesakes apart. An email domain is the same for all. */
 export function joinMaskedID(fields: NameAndID): string {
   const id = normalizeID(fields.id).replace(/\b@.*/, '');
   return `${nameIn(fields)} ${id.replace(/^.+(?=..$)/u, '…')}`.trim();
