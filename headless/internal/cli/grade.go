@@ -53,7 +53,8 @@ numbered folder in DIR/previous. A different score that is already in the
 roster is kept, unless you pass --overwrite. A formula is always kept. If you
 have edited the gradebook in DIR, pass it as --roster to keep your changes. Do
 the same to add another assignment to it. A score that this command wrote there
-then gives way to a higher one.
+then gives way to a higher one. A regrade uses the same column and scale, and
+stops if it omits a flag that decided the earlier scores.
 
 Work from before you edited an exercise is graded on the version that it was
 done on. Pass a copy of the course from that time with --earlier; without it,

@@ -5,7 +5,6 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/locale"
@@ -16,8 +15,21 @@ import (
 type lostEditError struct{ *locale.Message }
 
 func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *grading.Results) lostEditError {
-	return lostEditError{locale.NewMessage("grade.lostAssignments", "path", lost.Path,
-		"assignments", strings.Join(lost.Titles, ", "), "advice", g.adviseAsRoster(lost.Path, results))}
+	loss := locale.NewMessage("grade.lostAssignments", "path", lost.Path, "assignments", strings.Join(lost.Titles, ", "))
+	if lost.Example != "" {
+		loss = locale.NewMessage("grade.lostScore", "loss", loss, "title", lost.Titles[0], "student", lost.Example)
+	}
+	advice := locale.NewMessage("grade.keepAssignments", "advice", g.adviseAsRoster(lost.Path, results))
+	if g.needsItsExport(results) {
+		advice = locale.NewMessage("grade.importFirst", "title", results.Title)
+	}
+	return lostEditError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
+}
+
+// needsItsExport reports whether the roster is an LMS's export, and the output folder's gradebook cannot take its
+// place, because it lacks the assignment's column and scale.
+func (g *grader) needsItsExport(results *grading.Results) bool {
+	return g.options.Roster != nil && g.options.Roster.IsExport() && results.EarlierRun(g.outputDir).IsOther
 }
 
 func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Results) lostEditError {
@@ -36,6 +48,8 @@ func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Result
 	case filepath.Dir(resolveSymlinks(g.rosterFile)) == filepath.Dir(resolveSymlinks(lost.Path)) &&
 		grading.IsGradebook(g.rosterFile): // the other gradebook, which may have been edited too
 		advice = locale.NewMessage("grade.mergeEdits", "roster", g.rosterFile)
+	case g.needsItsExport(results):
+		advice = locale.NewMessage("grade.importFirst", "title", results.Title)
 	default:
 		advice = locale.NewMessage("grade.keepEdits", "advice", g.adviseAsRoster(lost.Path, results))
 	}
@@ -44,11 +58,12 @@ func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Result
 
 // adviseAsRoster returns the flags that make this run take a gradebook as its roster.
 func (g *grader) adviseAsRoster(gradebook string, results *grading.Results) *locale.Message {
-	add, omit := []string{"--roster", quoteArgument(gradebook)}, []string{}
-	column, maximum := results.Column, results.EarlierMaximum(g.outputDir)
-	if outOf := g.options.OutOf; outOf != 0 && maximum != 0 && outOf != maximum && column.New {
-		add = append(add, "--out-of", fmt.Sprint(maximum)) // or the column would have scores on two scales
+	add, omit := []string{"--roster", grading.QuoteArgument(gradebook)}, []string{}
+	column, earlier := results.Column, results.EarlierRun(g.outputDir)
+	if outOf := g.options.OutOf; outOf != 0 && earlier.Maximum != 0 && outOf != earlier.Maximum && column.New {
+		add = append(add, "--out-of", fmt.Sprint(earlier.Maximum)) // or the column would have scores on two scales
 	}
+	add = append(add, earlier.OmittedFlags...)
 	if g.options.Overwrite {
 		omit = append(omit, "--overwrite")
 	}
@@ -69,11 +84,4 @@ func (g *grader) adviseAsRoster(gradebook string, results *grading.Results) *loc
 		return locale.NewMessage("grade.againWithout", "flags", strings.Join(add, " "), "omit", locale.Or(omit))
 	}
 	return locale.NewMessage("grade.again", "flags", strings.Join(add, " "))
-}
-
-func quoteArgument(argument string) string {
-	if strings.ContainsAny(argument, " ()'&") {
-		return strconv.Quote(argument)
-	}
-	return argument
 }

@@ -134,6 +134,24 @@ func TestGradeKeepsANoteInTheWorkbook(t *testing.T) {
 	assert.Len(t, notes, 2)
 }
 
+func TestGradeKeepsANoteThatAnotherRowHasToo(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFile(t, ".", "export/a.json", solvedSubmission(t, "Ada"))
+	const thread = "[Threaded comment]\n\nYour version of Excel allows you to read this threaded comment; however, " +
+		"any edits to it will get removed if the file is opened in a newer version of Excel. Learn more: " +
+		"https://go.microsoft.com/fwlink/?linkid=870924\n\nComment:\n    Extension granted"
+	book := excelize.NewFile()
+	require.NoError(t, book.SetSheetCol("Sheet1", "A1", &[]any{"Name", "Ada", "Bob"}))
+	require.NoError(t, book.AddComment("Sheet1", excelize.Comment{Cell: "A3", Text: thread}))
+	require.NoError(t, book.SaveAs("class.xlsx"))
+	runCLI(gradeArgs("--roster", "class.xlsx")...)
+	editWorkbook(t, func(book *excelize.File) error {
+		return book.AddComment("Sheet1", excelize.Comment{Cell: "A2", Text: thread})
+	})
+	stderr, _ := mustStop(t, "--roster", "class.xlsx")
+	assert.Contains(t, stderr, "a note in its row 2 (Extension granted)")
+}
+
 func editWorkbook(t *testing.T, edit func(*excelize.File) error) {
 	t.Helper()
 	book, err := excelize.OpenFile("out/gradebook.xlsx")

@@ -177,12 +177,17 @@ func TestOnlyOurOwnScoreGivesWayToAHigherOne(t *testing.T) {
 	assertGradebook(t, "Name,ID,Week 1,Week 2\nEve,3,3,\nBob,2,0.5,\nAda,1,3,1\n")
 }
 
-func TestForgottenFlagChangesNoScore(t *testing.T) {
-	startTerm(t)
-	addSubmission(t, "week-1", "Ada", "offline")
-	gradeWeek(t, "week-1", "--roster", "roster.csv", "--withdraw=offline", "--out-of=6")
-	assert.Contains(t, gradeWeek(t, "week-1", "--roster", ownGradebook), "other-score")
-	assertGradebook(t, "Name,Week 1\nAda,0\nBob,\nEve,\n")
+func TestOtherRulesRaiseNoScore(t *testing.T) {
+	for _, flag := range []string{"--withdraw=offline", "--attempts=5"} {
+		t.Run(flag, func(t *testing.T) {
+			startTerm(t)
+			addSubmission(t, "week-1", "Ada", "offline")
+			gradeWeek(t, "week-1", "--roster", "roster.csv", "--out-of=6")
+			addSubmission(t, "week-1", "Ada", "failover")
+			assert.Contains(t, gradeWeek(t, "week-1", "--roster", ownGradebook, flag), "other-score")
+			assertGradebook(t, "Name,Week 1\nAda,2\nBob,\nEve,\n")
+		})
+	}
 }
 
 func TestScoreWithANoteStands(t *testing.T) {

@@ -3,48 +3,11 @@ package grading
 // This file puts the scores in the roster, and reports whatever could make them wrong in the LMS.
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
-	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
-
-// selectColumn sets r.Column, if there is a roster.
-func (r *Results) selectColumn() error {
-	if r.options.Roster == nil {
-		return nil
-	}
-	if err := r.chooseColumn(); err != nil {
-		return locale.NewMessage("grade.roster", "error", r.options.Roster.Refusal(err))
-	}
-	return nil
-}
-
-// chooseColumn sets the column for the scores, and decides what a full score is in it.
-func (r *Results) chooseColumn() error {
-	column, err := r.options.Roster.Column(r.options.Column, r.Title)
-	if err != nil {
-		return err
-	}
-	outOf := r.options.OutOf
-	switch {
-	case column.New:
-		column.Maximum = cmp.Or(outOf, float64(r.MaxPoints))
-	case column.Maximum == 0: // the roster does not fix the scale
-		column.Maximum = cmp.Or(outOf, r.recordedMaximum(column), column.StatedMaximum())
-		if column.Maximum == 0 {
-			return locale.NewMessage("grade.noMaximum", "column", locale.Quoted(column.Name()), "points", r.MaxPoints)
-		}
-	case outOf != 0 && outOf != column.Maximum:
-		return locale.NewMessage("grade.otherMaximum", "column", locale.Quoted(column.Name()),
-			"maximum", column.Maximum, "given", outOf)
-	}
-	r.Column = &column
-	r.Roster = &r.options.Roster.Source
-	return nil
-}
 
 // compareWithRoster decides which scores go in the gradebook, and reports those that the instructor may
 // not want to count in full.

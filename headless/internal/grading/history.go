@@ -3,6 +3,7 @@ package grading
 // This file compares the record of earlier runs with the roster, and brings it up to date.
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -50,54 +51,35 @@ func studentKeys(roster *lms.Roster) []string {
 	return keys
 }
 
-// findIn returns the column in a roster. If it was renamed, it is recognized by its letter and its scores.
-func (earlier filledColumn) findIn(roster *lms.Roster) (lms.Column, bool) {
-	if column, found := roster.FindColumn(earlier.Place); found {
-		return column, true
-	}
-	column, found := roster.ColumnAt(earlier.Place)
-	if !found {
-		return column, false
-	}
-	same, changed := earlier.compare(roster, column)
-	return column, same > changed
-}
-
-// compare counts the written scores that a column still has, and those that have become other numbers. It leaves out
-// zeros, which are the same in many columns and on every scale.
-func (earlier filledColumn) compare(roster *lms.Roster, column lms.Column) (same, changed int) {
-	for i, key := range studentKeys(roster) {
-		switch score, hasScore := roster.Score(column, i); {
-		case !hasScore || earlier.Written[key] == 0:
-		case score == earlier.Written[key]:
-			same++
-		default:
-			changed++
-		}
-	}
-	return same, changed
-}
-
-// recorded returns what is known about a column of the roster. That is nothing unless the roster is our gradebook.
+// recorded returns what is known about a column of the roster. If several assignments share it, this run's is
+// preferred. Of a roster that is not our gradebook, it knows only a column that has this assignment's written scores.
 func (r *Results) recorded(column lms.Column) filledColumn {
-	if !r.options.History.isOwn {
-		return filledColumn{}
-	}
+	var other, possible filledColumn
+	roster, isOwn := r.options.Roster, r.options.History.isOwn
 	for _, earlier := range r.options.History.columns {
-		if found, ok := earlier.findIn(r.options.Roster); ok && found.Is(column) {
+		columns, isCertain := earlier.locate(roster)
+		if !slices.ContainsFunc(columns, column.Is) {
+			continue
+		}
+		same, _ := earlier.compare(roster, column)
+		switch isSame := earlier.Assignment == r.Assignment; {
+		case isCertain && isSame && (isOwn || same > 0):
 			return earlier
+		case isCertain && isOwn:
+			other = earlier
+		case isSame && isOwn: // by choosing the column, the instructor has said which one it is
+			possible = earlier
 		}
 	}
-	return filledColumn{}
+	if other.exists() {
+		return other
+	}
+	return possible
 }
 
-// recordedMaximum returns the maximum of a column of the roster, or 0 if it is not known.
-func (r *Results) recordedMaximum(column lms.Column) float64 {
-	earlier := r.recorded(column)
-	if same, changed := earlier.compare(r.options.Roster, column); same == 0 && changed > 1 {
-		return 0 // The instructor may have rescaled the column.
-	}
-	return earlier.Maximum
+// isRegrade reports whether an earlier run has graded this assignment into the column, and that still has scores.
+func (r *Results) isRegrade() bool {
+	return r.earlier.exists() && r.earlier.Assignment == r.Assignment && r.options.Roster.HasScores(*r.Column)
 }
 
 func (r *Results) rules() rules {
@@ -110,21 +92,32 @@ func (r *Results) rules() rules {
 
 // findOwnScores marks the students whose cell still has the score that an earlier run wrote.
 func (r *Results) findOwnScores() {
-	earlier := r.recorded(*r.Column)
-	if earlier.Assignment != r.Assignment || earlier.Maximum != r.Column.Maximum || earlier.Rules != r.rules() {
-		return // A forgotten flag must not change the scores of the whole class.
+	earlier := r.earlier
+	isComparable := earlier.Assignment == r.Assignment && earlier.Maximum == r.Column.Maximum &&
+		earlier.Rules == r.rules()
+	if !r.options.History.isOwn || !isComparable {
+		return
 	}
 	for i, key := range studentKeys(r.options.Roster) {
-		written, wasWritten := earlier.Written[key]
-		score, hasScore := r.options.Roster.Score(*r.Column, i)
-		r.Students[i].hasOwnScore = wasWritten && hasScore && score == written
+		s := r.Students[i]
+		// Without the match column that gave it away, a classmate's file may count for this student again.
+		mayHaveOthersFile := slices.Contains(earlier.Reassigned, key) && !s.hasReassignedFile
+		s.hasOwnScore = earlier.isUnchanged(r.options.Roster, *r.Column, i, key) &&
+			!slices.Contains(earlier.Final, key) && !mayHaveOthersFile
 	}
+}
+
+// isUnchanged reports whether a student's cell has the written score. key is theirs in studentKeys.
+func (earlier filledColumn) isUnchanged(roster *lms.Roster, column lms.Column, student int, key string) bool {
+	written, wasWritten := earlier.Written[key]
+	score, hasScore := roster.Score(column, student)
+	return wasWritten && hasScore && score == written
 }
 
 // newRecord returns the record of the new gradebook.
 func (r *Results) newRecord() (columns record) {
 	roster := r.options.Roster
-	current := filledColumn{Assignment: r.Assignment, Title: r.Title, Rules: r.rules()}
+	current := filledColumn{Assignment: r.Assignment, Title: r.Title, Rules: r.rules(), Flags: r.flags()}
 	if roster == nil {
 		current.Heading, current.Maximum = pointsHeading, float64(r.MaxPoints)
 		current.HasScores = slices.ContainsFunc(r.Students, func(s *Student) bool { return s.Status == Graded })
@@ -136,28 +129,47 @@ func (r *Results) newRecord() (columns record) {
 		}
 	}
 	scores, kept := r.countScores()
-	current.Place, current.HasScores, current.Written = roster.Place(*r.Column), scores > 0, r.writtenScores()
-	if earlier := r.recorded(*r.Column).Maximum; kept == 0 || earlier == 0 || earlier == r.Column.Maximum {
+	current.Place, current.HasScores = roster.Place(*r.Column), scores > 0
+	current.OtherHeadings = roster.OtherHeadings(*r.Column, *r.Column)
+	if earlier := r.earlier.Maximum; kept == 0 || earlier == 0 || earlier == r.Column.Maximum {
 		current.Maximum = r.Column.Maximum
+	}
+	changesCells := r.recordScores(&current)
+	if r.isRegrade() {
+		current.Flags.Column = cmp.Or(current.Flags.Column, r.earlier.Flags.Column)
+		if !changesCells && kept > 0 && !r.options.Overwrite { // Any new rules were only tried, and are in no score.
+			current.Flags.Withdraw, current.Flags.Attempts = r.earlier.Flags.Withdraw, r.earlier.Flags.Attempts
+		}
 	}
 	return append(columns, current)
 }
 
-// writtenScores returns the scores in the new gradebook's column that this run or an earlier one has written.
-func (r *Results) writtenScores() map[string]float64 {
-	written := map[string]float64{}
-	for i, key := range studentKeys(r.options.Roster) {
+// recordScores notes the scores in the new gradebook's column that this run or an earlier one has written. It reports
+// whether this run writes any.
+func (r *Results) recordScores(current *filledColumn) (changesCells bool) {
+	roster := r.options.Roster
+	current.Written = map[string]float64{}
+	for i, key := range studentKeys(roster) {
 		s := r.Students[i]
-		cell, hasScore := r.options.Roster.Score(*r.Column, i)
+		cell, hasScore := roster.Score(*r.Column, i)
+		isChanged := s.isInGradebook && (!hasScore || cell != r.Column.Scale(*s.Points, s.MaxPoints))
+		changesCells = changesCells || isChanged
 		switch {
 		case key == "":
-		case s.isInGradebook && (!hasScore || cell != r.Column.Scale(*s.Points, s.MaxPoints)):
-			written[key] = r.Column.Scale(*s.Points, s.MaxPoints)
-		case s.hasOwnScore:
-			written[key] = cell
+			continue
+		case isChanged:
+			current.Written[key] = r.Column.Scale(*s.Points, s.MaxPoints)
+		case r.earlier.isUnchanged(roster, *r.Column, i, key):
+			current.Written[key] = cell
+			if !s.hasOwnScore {
+				current.Final = append(current.Final, key)
+			}
+		}
+		if s.hasReassignedFile {
+			current.Reassigned = append(current.Reassigned, key)
 		}
 	}
-	return written
+	return changesCells
 }
 
 // carryOver returns the record of an earlier column, if the new gradebook copies that from the roster.
@@ -166,13 +178,31 @@ func (r *Results) carryOver(earlier filledColumn) (filledColumn, bool) {
 	if roster.IsOnOtherSheet(earlier.Place) {
 		return earlier, isOwn // The same sheet of another workbook may be blank.
 	}
-	column, found := earlier.findIn(roster)
-	if !found || column.Is(*r.Column) || !roster.Copies(column) {
+	columns, isCertain := earlier.locate(roster)
+	if !isCertain { // Its next regrade asks whether it is one of those columns.
+		earlier.HasScores = false
+		earlier.OtherHeadings = append(slices.Clip(earlier.OtherHeadings), roster.Heading(*r.Column))
+		return earlier, isOwn && len(columns) > 0 && !r.regrades(earlier)
+	}
+	column := columns[0]
+	isShared := isOwn && !r.regrades(earlier) && !r.options.Overwrite && roster.HasScores(column)
+	if column.Is(*r.Column) && !isShared || !roster.Copies(column) {
 		return earlier, false
 	}
-	earlier.Place, earlier.HasScores = roster.Place(column), roster.HasScores(column)
-	if !isOwn {
-		earlier.Written = nil
+
+	copied := earlier
+	copied.Place, copied.HasScores = roster.Place(column), roster.HasScores(column)
+	copied.OtherHeadings = roster.OtherHeadings(column, *r.Column)
+	copied.Written, copied.Final = map[string]float64{}, nil
+	for i, key := range studentKeys(roster) {
+		written, wasWritten := earlier.Written[key]
+		if !wasWritten || roster.IsBlank(column, i) {
+			continue
+		}
+		copied.Written[key] = written // even if the cell has changed, which may show that the column was rescaled
+		if !isOwn || slices.Contains(earlier.Final, key) || !earlier.isUnchanged(roster, column, i, key) {
+			copied.Final = append(copied.Final, key)
+		}
 	}
-	return earlier, true
+	return copied, true
 }

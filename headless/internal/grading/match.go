@@ -95,6 +95,7 @@ func (g *registry) matchPaths(uploads []*upload) {
 		switch {
 		case wasMatched && !slices.Equal(u.rows, rows):
 			u.Owner = nil // any uploader has sent another student's file, and must not get its feedback
+			g.Students[u.rows[0]].hasReassignedFile = true
 		case u.Owner != nil && len(rows) == 1:
 			addOnce(rowsByAccount, u.Owner.Key, rows[0])
 		}

@@ -11,6 +11,8 @@ import (
 type LostAssignments struct {
 	Path   string
 	Titles []string
+	// Example is a student whose score of Titles[0] is blank in the roster, if that has some of the others.
+	Example string
 }
 
 // FindLostAssignments returns nil unless the gradebook in dir has the scores of several assignments, and the roster
@@ -26,9 +28,14 @@ func (r *Results) FindLostAssignments(dir, roster string) *LostAssignments {
 		return nil
 	}
 	for _, earlier := range columns {
-		if !r.regrades(earlier) && !r.rosterHas(earlier) {
-			lost.Titles = append(lost.Titles, earlier.Title)
+		isKept, blank := r.rosterHas(earlier)
+		if isKept || r.regrades(earlier) {
+			continue
 		}
+		if lost.Titles == nil {
+			lost.Example = blank
+		}
+		lost.Titles = append(lost.Titles, earlier.Title)
 	}
 	if lost.Titles == nil {
 		return nil
@@ -37,17 +44,26 @@ func (r *Results) FindLostAssignments(dir, roster string) *LostAssignments {
 }
 
 // rosterHas reports whether the roster has an earlier column with its scores. The new gradebook then has them too,
-// unless it is a file to import into the LMS that they came from.
-func (r *Results) rosterHas(earlier filledColumn) bool {
+// unless it is a file to import into the LMS that they came from. If only some are there, blank names a student whose
+// score is not.
+func (r *Results) rosterHas(earlier filledColumn) (hasAll bool, blank string) {
 	roster := r.options.Roster
 	if roster == nil {
-		return false
+		return false, ""
 	}
 	if roster.IsOnOtherSheet(earlier.Place) {
-		return r.options.History.isOwn
+		return r.options.History.isOwn, ""
 	}
 	column, found := earlier.findIn(roster)
-	return found && !column.Is(*r.Column) && roster.HasScores(column)
+	if !found || column.Is(*r.Column) || !roster.HasScores(column) {
+		return false, ""
+	}
+	for i, key := range studentKeys(roster) {
+		if _, wasWritten := earlier.Written[key]; wasWritten && roster.IsBlank(column, i) {
+			return false, r.Students[i].Label()
+		}
+	}
+	return true, ""
 }
 
 // regrades reports whether this run grades the assignment of an earlier column again, for the same sheet.
@@ -58,11 +74,21 @@ func (r *Results) regrades(earlier filledColumn) bool {
 	return isSameAssignment && (roster == nil || !roster.IsOnOtherSheet(earlier.Place))
 }
 
-// EarlierMaximum returns the maximum of the assignment's column in the output folder's gradebook, or 0 if it has none.
-func (r *Results) EarlierMaximum(dir string) float64 {
+// EarlierRun says how this run's assignment was graded into the gradebook in an output folder.
+type EarlierRun struct {
+	Maximum      float64 // 0 if it is not known
+	OmittedFlags []string
+	// IsOther is set if the gradebook is known to have only other assignments.
+	IsOther bool
+}
+
+// EarlierRun reads the record in dir.
+func (r *Results) EarlierRun(dir string) EarlierRun {
 	columns := readRecord(dir)
-	if i := slices.IndexFunc(columns, r.regrades); i >= 0 {
-		return columns[i].Maximum
+	for _, earlier := range slices.Backward(columns) {
+		if r.regrades(earlier) {
+			return EarlierRun{Maximum: earlier.Maximum, OmittedFlags: r.omittedFlags(earlier.Flags, earlier.OtherHeadings)}
+		}
 	}
-	return 0
+	return EarlierRun{IsOther: len(columns) > 0}
 }

@@ -75,12 +75,7 @@ func (r *Roster) columnAt(index int, title string) (Column, error) {
 	case index == len(r.header):
 		return r.newColumn(index, title), nil
 	}
-	heading := r.header[index]
-	for _, row := range r.otherHeaders() { // a blank heading may be in another row of the header
-		if strings.TrimSpace(heading) == "" && index < len(row) {
-			heading = row[index]
-		}
-	}
+	heading := r.headingAt(index)
 	c, err := r.existingColumn(index, heading)
 	if err != nil {
 		return Column{}, err
@@ -90,6 +85,17 @@ func (r *Roster) columnAt(index int, title string) (Column, error) {
 		return r.newColumn(index, title), nil
 	}
 	return c, nil
+}
+
+// headingAt returns a column's heading. One that is blank may be in another row of the header.
+func (r *Roster) headingAt(index int) string {
+	heading := r.header[index]
+	for _, row := range r.otherHeaders() {
+		if strings.TrimSpace(heading) == "" && index < len(row) {
+			heading = row[index]
+		}
+	}
+	return heading
 }
 
 // columnTitled returns the column that has a title, or a new column if none does. A Moodle worksheet cannot take new

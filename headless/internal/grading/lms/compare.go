@@ -28,26 +28,38 @@ func LostRow(gradebook, replacement []byte) (*Loss, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, sheet := range slices.Sorted(maps.Keys(oldSheets)) {
-		newRows := newSheets[sheet]
-		for i, row := range oldSheets[sheet] {
-			keepsRow := func(other []string) bool { return keepsCells(other, row) }
-			isInPlace := i < len(newRows) && keepsRow(newRows[i])
-			if hasText(row) && !isInPlace && !slices.ContainsFunc(newRows, keepsRow) {
-				return &Loss{Row: *newRow(i, row), IsNote: strings.HasSuffix(sheet, workbook.NotesSuffix)}, nil
+	for _, name := range slices.Sorted(maps.Keys(oldSheets)) {
+		for i, old := range oldSheets[name] {
+			keepsValues := func(row workbook.Row) bool { return keepsCells(row.Values, old.Values) }
+			// A note is kept only beside the same values, because several students may have the same one.
+			keepsNotes := func(row workbook.Row) bool { return keepsValues(row) && keepsCells(row.Notes, old.Notes) }
+			switch {
+			case hasText(old.Values) && !hasRow(newSheets[name], i, keepsValues):
+				return &Loss{Row: *newRow(i, old.Values)}, nil
+			case hasText(old.Notes) && !hasRow(newSheets[name], i, keepsNotes):
+				return &Loss{Row: *newRow(i, old.Notes), IsNote: true}, nil
 			}
 		}
 	}
 	return nil, nil
 }
 
-// readSheets returns a file's cells by the sheet's name, which is empty for CSV.
-func readSheets(data []byte) (map[string][][]string, error) {
+// hasRow reports whether any row satisfies a condition. It tries the likeliest first.
+func hasRow(rows []workbook.Row, likeliest int, holds func(workbook.Row) bool) bool {
+	return likeliest < len(rows) && holds(rows[likeliest]) || slices.ContainsFunc(rows, holds)
+}
+
+// readSheets returns a file's rows by the sheet's name, which is empty for CSV.
+func readSheets(data []byte) (map[string][]workbook.Row, error) {
 	if isZip(data) {
 		return workbook.Contents(data)
 	}
-	rows, _, err := readCSV(data, RosterOptions{})
-	return map[string][][]string{"": rows}, err
+	table, _, err := readCSV(data, RosterOptions{})
+	rows := make([]workbook.Row, len(table))
+	for i, values := range table {
+		rows[i].Values = values
+	}
+	return map[string][]workbook.Row{"": rows}, err
 }
 
 // keepsCells reports whether a row has each of the old cells that is not blank, in the same column.

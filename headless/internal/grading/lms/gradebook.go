@@ -170,6 +170,12 @@ func (r *Roster) Score(c Column, student int) (score float64, ok bool) {
 	return round(value), isNumber
 }
 
+// IsBlank reports whether a student's cell has neither a score nor a mark.
+func (r *Roster) IsBlank(c Column, student int) bool {
+	cell := r.cell(c, student)
+	return cell == "" || cell == "-"
+}
+
 // HasScores reports whether any student's cell has a number.
 func (r *Roster) HasScores(c Column) bool {
 	for student := range r.Students {
@@ -212,12 +218,17 @@ func (r *Roster) Conflict(c Column, student, points, maxPoints int) (string, Con
 		return cell, NoConflict
 	case r.hasFormula(c, student):
 		return cell, Formula
-	case cell == "", cell == "-", hasStatus && !hasDigit:
+	case r.IsBlank(c, student), hasStatus && !hasDigit:
 		return cell, NoConflict
 	case hasDigit && (hasStatus || !hasLetter):
 		return cell, OtherScore
 	}
 	return cell, Mark
+}
+
+// IsExport reports whether the roster is from an LMS that takes one assignment's scores in each file to import.
+func (r *Roster) IsExport() bool {
+	return r.keyPrefix != "" || r.isBlackboard() || slices.ContainsFunc(r.header, brightspaceMaximum.MatchString)
 }
 
 func (r *Roster) isBlackboard() bool {

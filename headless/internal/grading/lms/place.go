@@ -24,6 +24,9 @@ func (r *Roster) IsOnOtherSheet(p Place) bool {
 	return r.sheet != nil && slices.Contains(r.Source.OtherSheets, p.Sheet)
 }
 
+// IsDefaultSheet reports whether the roster is a workbook whose sheet the instructor has not chosen.
+func (r *Roster) IsDefaultSheet() bool { return r.sheet != nil && r.sheet.IsDefault }
+
 // FindColumn returns the column at a place, if the roster has it.
 func (r *Roster) FindColumn(p Place) (c Column, found bool) {
 	if r.IsOnOtherSheet(p) {
@@ -38,18 +41,61 @@ func (r *Roster) FindColumn(p Place) (c Column, found bool) {
 	case !hasLetter || !slices.Contains(matches, index):
 		return Column{}, false
 	}
-	c, err := r.existingColumn(index, p.Heading)
+	c, err := r.existingColumn(index, r.headingAt(index))
 	return c, err == nil
 }
 
-// ColumnAt returns the column that has a place's letter, whatever its heading is now.
-func (r *Roster) ColumnAt(p Place) (c Column, found bool) {
-	index, hasLetter := parseColumnLetter(p.Letter)
-	if !hasLetter || index >= len(r.header) || r.IsOnOtherSheet(p) {
-		return Column{}, false
+// ColumnsWithScores returns the columns that have a number for a student, among those with a wanted heading.
+func (r *Roster) ColumnsWithScores(isWanted func(heading string) bool) (columns []Column) {
+	for index := range r.header {
+		if !isWanted(r.columnName(index)) {
+			continue
+		}
+		if c, err := r.existingColumn(index, r.headingAt(index)); err == nil && r.HasScores(c) {
+			columns = append(columns, c)
+		}
 	}
-	c, err := r.existingColumn(index, r.header[index])
-	return c, err == nil
+	return columns
+}
+
+// Heading returns a column's heading on one line, or its letter if it has no heading.
+func (r *Roster) Heading(c Column) string {
+	if c.New {
+		return strings.Join(strings.Fields(c.Heading), " ")
+	}
+	return r.columnName(c.index)
+}
+
+// Headings returns the Heading of every column.
+func (r *Roster) Headings() (headings []string) {
+	for index := range r.header {
+		headings = append(headings, r.columnName(index))
+	}
+	return headings
+}
+
+// OtherHeadings returns the Heading of each column but c, in a gradebook that has its scores in target.
+func (r *Roster) OtherHeadings(c, target Column) (headings []string) {
+	for index, heading := range r.Headings() {
+		if index != c.index && index != target.index && r.Copies(Column{index: index}) {
+			headings = append(headings, heading)
+		}
+	}
+	if !c.Is(target) {
+		headings = append(headings, r.Heading(target))
+	}
+	return headings
+}
+
+// MatchColumns returns the Heading of each column that the instructor has named with --match-column.
+func (r *Roster) MatchColumns() []string { return r.columnNames(r.matchColumns) }
+
+// Choice returns an argument for --column that chooses an existing column.
+func (r *Roster) Choice(c Column) string {
+	if _, matches := r.columnsTitled(r.Heading(c)); slices.Equal(matches, []int{c.index}) {
+		return r.Heading(c)
+	}
+	return columnLetter(c.index)
 }
 
 // Is reports whether two columns of a roster are the same one.

@@ -3,28 +3,38 @@ package workbook
 // This file reads what someone has typed in a workbook.
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
 )
 
-// NotesSuffix cannot be part of a real sheet's name.
-const NotesSuffix = "/notes"
+// Row has what was typed in a row of a sheet, by column.
+type Row struct {
+	Values []string // a cell with a formula has that formula, and not its value
+	Notes  []string
+}
 
-// Contents returns the rows of every sheet, by its name. A cell with a formula has that formula, and not its value.
-// The notes on a sheet's cells are in the same places of another sheet, whose name ends with NotesSuffix.
-func Contents(data []byte) (map[string][][]string, error) {
+// Contents returns the rows of every sheet, by its name.
+func Contents(data []byte) (map[string][]Row, error) {
 	first, err := Read(data, "")
 	if err != nil {
 		return nil, err
 	}
-	sheets := map[string][][]string{}
+	sheets := map[string][]Row{}
 	for _, name := range first.book.GetSheetList() {
-		if sheets[name], err = typedRows(first.book, name); err != nil {
+		values, err := typedRows(first.book, name)
+		if err != nil {
 			return nil, unreadable(err)
 		}
-		if sheets[name+NotesSuffix], err = notes(first.book, name); err != nil {
+		noteRows, err := notes(first.book, name)
+		if err != nil {
 			return nil, unreadable(err)
+		}
+		count := max(len(values), len(noteRows))
+		values, noteRows = extend(values, count), extend(noteRows, count)
+		for i := range count {
+			sheets[name] = append(sheets[name], Row{Values: values[i], Notes: noteRows[i]})
 		}
 	}
 	return sheets, nil
@@ -56,6 +66,10 @@ func (s *Sheet) HasNote(row, column int) bool {
 	return err != nil || row < len(rows) && column < len(rows[row]) && rows[row][column] != ""
 }
 
+// threadPreamble matches what Excel puts before the text of a threaded comment, in the copy that it saves as a note.
+// It translates all but the link: "[Threaded comment] Your version of Excel … ?linkid=870924 Comment: ".
+var threadPreamble = regexp.MustCompile(`^.*?fwlink/\?linkid=870924\S* (?:\pL+ ?[:：] )?`)
+
 // notes returns rows that have the text of each note in place of its cell.
 func notes(book *excelize.File, sheet string) (rows [][]string, err error) {
 	comments, err := book.GetComments(sheet)
@@ -73,7 +87,8 @@ func notes(book *excelize.File, sheet string) (rows [][]string, err error) {
 		}
 		rows = extend(rows, row)
 		rows[row-1] = extend(rows[row-1], column)
-		rows[row-1][column-1] = strings.Join(strings.Fields(text), " ") // programs differ in how they save a line break
+		text = strings.Join(strings.Fields(text), " ") // programs differ in how they save a line break
+		rows[row-1][column-1] = threadPreamble.ReplaceAllString(text, "")
 	}
 	return rows, nil
 }

@@ -24,8 +24,9 @@ const (
 
 // Sheet is one sheet of a workbook.
 type Sheet struct {
-	Name   string
-	Others []string // the other sheets' names
+	Name      string
+	Others    []string // the other sheets' names
+	IsDefault bool     // whether nobody asked for this sheet
 	// Rows has the stored values. A formula is blank if its value was not saved with it.
 	Rows [][]string
 
@@ -33,7 +34,6 @@ type Sheet struct {
 	book      *excelize.File
 	index     int    // among the sheets
 	part      string // the name of its XML in the file
-	isDefault bool   // whether nobody asked for this sheet
 	width     int
 	arrays    []area // the cells that array formulas fill
 	sortables []sortable
@@ -66,7 +66,7 @@ func Read(data []byte, name string) (*Sheet, error) {
 	case index < 0:
 		return nil, locale.NewMessage("grade.unknownSheet", "sheet", locale.Quoted(name), "sheets", quoteAll(names))
 	}
-	s := &Sheet{Name: names[index], data: data, book: book, index: index, isDefault: name == ""}
+	s := &Sheet{Name: names[index], data: data, book: book, index: index, IsDefault: name == ""}
 	s.Others = append(s.Others, slices.Delete(names, index, index+1)...)
 	s.labels, s.isCalculable = map[string]bool{}, isCalculable(book)
 	if err := s.readCells(); err != nil {
@@ -77,7 +77,7 @@ func Read(data []byte, name string) (*Sheet, error) {
 
 // Refusal says which sheet an error is about and, if that was only the default, how to choose another.
 func (s *Sheet) Refusal(err error) error {
-	if s.isDefault && len(s.Others) > 0 {
+	if s.IsDefault && len(s.Others) > 0 {
 		return locale.NewMessage("grade.inDefaultSheet", "sheet", locale.Quoted(s.Name), "error", err,
 			"others", quoteAll(s.Others))
 	}
