@@ -15,7 +15,8 @@ import (
 type lostEditError struct{ *locale.Message }
 
 func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *grading.Results) lostEditError {
-	loss := locale.NewMessage("grade.lostAssignments", "path", lost.Path, "assignments", strings.Join(lost.Titles, ", "))
+	titles := strings.Join(lost.Titles, ", ")
+	loss := locale.NewMessage("grade.lostAssignments", "path", lost.Path, "assignments", titles)
 	if lost.Example != "" {
 		loss = locale.NewMessage("grade.lostScore", "loss", loss, "title", lost.Titles[0], "student", lost.Example)
 	}

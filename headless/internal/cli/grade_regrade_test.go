@@ -41,7 +41,7 @@ func TestRegradeFindsTheColumnWithItsScores(t *testing.T) {
 		"renamed, with a penalty": {
 			edited: "Name,HW1\nAda,1\nBob,1.5\nEve,\n", want: "Name,HW1\nAda,1\nBob,1.5\nEve,3\n"},
 		"renamed and moved": {
-			edited: "Name,Quiz,HW1\nAda,1,1\nBob,7,2\nEve,,\n", want: "Name,Quiz,HW1\nAda,1,1\nBob,7,2\nEve,,3\n"},
+			edited: "Name,Team,HW1\nAda,A,1\nBob,B,2\nEve,,\n", want: "Name,Team,HW1\nAda,A,1\nBob,B,2\nEve,,3\n"},
 		"renamed, and --column is repeated": {first: "--column=HW1", again: "--column=HW1",
 			edited: "Name,Lab\nAda,1\nBob,2\nEve,\n", want: "Name,Lab\nAda,1\nBob,2\nEve,3\n"},
 		"respelled": {first: "--column=HW1",
@@ -70,6 +70,37 @@ func TestNeighborIsNotTakenForADeletedColumn(t *testing.T) {
 	assertGradebook(t, "Name,Quiz,Week 1\nAda,1,1\nBob,2,2\nEve,,3\n")
 }
 
+func TestAnotherWeeksColumnIsNotOffered(t *testing.T) {
+	startTerm(t)
+	gradeFirstWeek(t, "--out-of=6")
+	addSubmission(t, "week-2", "Ada", "offline")
+	gradeWeek(t, "week-2", "--roster", ownGradebook)
+	editGradebook(t, "Name,HW2\nAda,1\nBob,\nEve,\n")
+	gradeWeek(t, "week-1", "--roster", ownGradebook)
+	assertGradebook(t, "Name,HW2,Week 1\nAda,1,1\nBob,,2\nEve,,3\n")
+}
+
+func TestWrongColumnIsForgottenOnceItsScoresAreCleared(t *testing.T) {
+	startTerm(t)
+	gradeFirstWeek(t)
+	addSubmission(t, "week-2", "Eve", "offline")
+	gradeWeek(t, "week-2", "--roster", ownGradebook, "--column=Week 1", "--out-of=3")
+	editGradebook(t, "Name,Week 1\nAda,1\nBob,2\nEve,\n")
+	gradeWeek(t, "week-2", "--roster", ownGradebook)
+	assertGradebook(t, "Name,Week 1,Week 2\nAda,1,\nBob,2,\nEve,,1\n")
+}
+
+func TestCopyOfTheGradebookWithAClearedScoreCausesNoStop(t *testing.T) {
+	startTerm(t)
+	addSubmission(t, "week-1", "Bob", "offline")
+	gradeTwoWeeks(t, "roster.csv", ownGradebook)
+	const cleared = "Name,Week 1,Week 2\nAda,,1\nBob,1,\nEve,,\n"
+	editGradebook(t, cleared)
+	writeFile(t, ".", "copy.csv", []byte(cleared))
+	addSubmission(t, "week-3", "Ada", "offline")
+	gradeWeek(t, "week-3", "--roster", "copy.csv")
+}
+
 func TestColumnThatIsInDoubtIsAskedFor(t *testing.T) {
 	t.Run("renamed and curved", func(t *testing.T) {
 		startTerm(t)
@@ -78,11 +109,23 @@ func TestColumnThatIsInDoubtIsAskedFor(t *testing.T) {
 		addSubmission(t, "week-2", "Ada", "offline")
 		gradeWeek(t, "week-2", "--roster", ownGradebook)
 		assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook),
-			"with --column HW1, or start a new one with --column D:D")
+			"with --column HW1 --out-of 6\nIf you have deleted them, or want a new column, "+
+				"use --column D:D")
 		assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook, "--column=HW1"), "was out of 6")
 		gradeWeek(t, "week-1", "--roster", ownGradebook, "--column=HW1", "--out-of=6")
 		assertGradebook(t, "Name,HW1,Week 2\nAda,3,1\nBob,5,\nEve,6,\n")
 	})
+	for name, c := range map[string]struct{ edited, offered string }{
+		"replaced by a similar one": {"Name,Quiz\nAda,3\nBob,2\nEve,\n", "with --column Quiz\n"},
+		"curved beside a copy":      {"Name,HW1,Copy\nAda,2,1\nBob,3,2\nEve,,\n", "HW1 --out-of 3 or --column Copy"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			startTerm(t)
+			gradeFirstWeek(t)
+			editGradebook(t, c.edited)
+			assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook), c.offered)
+		})
+	}
 	t.Run("two columns", func(t *testing.T) {
 		startTerm(t)
 		gradeFirstWeek(t, "--column=HW1")
@@ -99,6 +142,7 @@ func TestRescalingIsRememberedWhileOtherWeeksAreGraded(t *testing.T) {
 	addSubmission(t, "week-2", "Ada", "offline")
 	gradeWeek(t, "week-2", "--roster", ownGradebook)
 	assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook), "was out of 6")
+	assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook, "--column=B:B"), "was out of 6")
 }
 
 func TestRegradeStopsForAnOmittedFlag(t *testing.T) {
@@ -120,11 +164,12 @@ func TestRegradeStopsForAnOmittedFlag(t *testing.T) {
 		"wider":          {leader, "--withdraw failover", ""},
 		"other value":    {"--attempts 1", "--attempts 2", ""},
 		"default value":  {"--attempts 3", "", ""},
+		"unused columns": {"--match-column Name --match-column Notes", "", ""},
 		"overwrite":      {"--withdraw offline --latest", "--overwrite", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			startTerm(t)
-			writeFile(t, ".", "roster.csv", []byte("Name,ID,File\nAda,1,\nBob,2,\nEve,3,\n"))
+			writeFile(t, ".", "roster.csv", []byte("Name,ID,File,Notes\nAda,1,,\nBob,2,,\nEve,3,a.json,\n"))
 			gradeFirstWeek(t, split(c.first)...)
 			addSubmission(t, "week-2", "Ada", "offline")
 			gradeWeek(t, "week-2", "--roster", ownGradebook) // which needs none of them

@@ -4,7 +4,8 @@ package grading
 
 import (
 	"cmp"
-	"slices"
+	"fmt"
+	"strings"
 
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
@@ -42,24 +43,50 @@ func (r *Results) chooseColumn() (lms.Column, error) {
 	isCertain := true
 	for _, earlier := range r.options.History.columns {
 		// A --column that is only repeated means the same column, even if that has been renamed.
-		if earlier.Assignment == r.Assignment && (choice == "" || choice == earlier.Flags.Column) {
-			found, isFound := earlier.locate(roster)
-			columns = append(columns, found...)
-			isCertain = isCertain && isFound
+		if earlier.Assignment != r.Assignment || choice != "" && choice != earlier.Flags.Column {
+			continue
+		}
+		found, isFound := earlier.locate(roster)
+		for _, c := range found {
+			if earlier.remainsIn(roster, c) && r.recorded(c).Assignment == r.Assignment {
+				columns = append(columns, c)
+				// If every score differs, the instructor may have undone a run that went to the wrong column.
+				likeness := earlier.compare(roster, c)
+				isCertain = isCertain && isFound && (likeness.same > 0 || likeness == comparison{})
+			}
 		}
 	}
-	switch columns = slices.DeleteFunc(columns, func(c lms.Column) bool { return !roster.HasScores(c) }); {
+	switch {
 	case len(columns) == 0:
 		return column, nil
 	case len(columns) == 1 && isCertain:
 		return columns[0], nil
 	}
-	var flags []string
-	for _, c := range columns {
-		flags = append(flags, "--column "+QuoteArgument(roster.Choice(c)))
+	return column, r.askForColumn(columns, column)
+}
+
+// askForColumn offers the flags for each column that may have the earlier scores, and for a new one.
+func (r *Results) askForColumn(columns []lms.Column, next lms.Column) error {
+	roster := r.options.Roster
+	var choices []string
+	var doubted float64
+	for _, column := range columns {
+		earlier := r.recorded(column)
+		flags := []string{"--column " + QuoteArgument(roster.Choice(column))}
+		flags = append(flags, r.omittedFlags(earlier.Flags, roster.UnusedHeadings())...)
+		hasScale := r.options.OutOf != 0 || column.Maximum != 0
+		if !hasScale && earlier.Maximum != 0 && earlier.compare(roster, column).mayBeRescaled() {
+			doubted = earlier.Maximum
+			flags = append(flags, fmt.Sprint("--out-of ", doubted))
+		}
+		choices = append(choices, strings.Join(flags, " "))
 	}
-	return column, locale.NewMessage("grade.whichColumn", "title", r.Title, "flags", locale.Or(flags),
-		"next", roster.Place(column).Letter)
+	question := locale.NewMessage("grade.whichColumn", "title", r.Title, "flags", locale.Or(choices),
+		"next", roster.Place(next).Letter)
+	if doubted != 0 {
+		return locale.NewMessage("grade.whichScale", "question", question, "maximum", doubted)
+	}
+	return question
 }
 
 // chooseMaximum decides what a full score is in the column.
@@ -69,8 +96,7 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 	if r.options.History.isOwn { // an LMS may have put our scores on another scale
 		earlier = r.earlier
 	}
-	isOther := earlier.Assignment != "" && earlier.Assignment != r.Assignment
-	hasOtherScores := isOther && earlier.HasScores && roster.HasScores(column)
+	hasOtherScores := earlier.Assignment != "" && earlier.Assignment != r.Assignment && roster.HasScores(column)
 	switch {
 	case column.New:
 		return cmp.Or(outOf, float64(r.MaxPoints)), nil
@@ -86,15 +112,16 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 	}
 
 	stated := column.StatedMaximum()
-	same, changed := earlier.compare(roster, column)
-	mayBeRescaled := same == 0 && changed > 1
 	switch {
-	case earlier.Maximum != 0 && !mayBeRescaled:
+	case earlier.Maximum != 0 && !earlier.compare(roster, column).mayBeRescaled():
 		return earlier.Maximum, nil
 	case stated != 0 && (earlier.Maximum == 0 || earlier.Maximum == stated || earlier.Heading != column.Heading):
 		return stated, nil
 	case earlier.Maximum != 0:
-		return 0, locale.NewMessage("grade.changedScores", "column", name, "maximum", earlier.Maximum)
+		flags := r.omittedFlags(earlier.Flags, roster.UnusedHeadings())
+		flags = append(flags, fmt.Sprint("--out-of ", earlier.Maximum))
+		return 0, locale.NewMessage("grade.changedScores", "column", name, "maximum", earlier.Maximum,
+			"flags", strings.Join(flags, " "))
 	}
 	return 0, locale.NewMessage("grade.noMaximum", "column", name, "points", r.MaxPoints)
 }

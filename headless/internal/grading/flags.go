@@ -44,7 +44,7 @@ func (r *Results) checkFlags() error {
 			"flags", strings.Join(omitted, " "), "default", QuoteArgument(roster.Source.Sheet))
 	}
 	if r.isRegrade() && !r.options.Overwrite {
-		omitted = r.omittedFlags(r.earlier.Flags, roster.Headings())
+		omitted = r.omittedFlags(r.earlier.Flags, roster.UnusedHeadings())
 	}
 	if omitted == nil {
 		return nil

@@ -4,6 +4,7 @@ package grading
 
 import (
 	"cmp"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -61,11 +62,10 @@ func (r *Results) recorded(column lms.Column) filledColumn {
 		if !slices.ContainsFunc(columns, column.Is) {
 			continue
 		}
-		same, _ := earlier.compare(roster, column)
 		switch isSame := earlier.Assignment == r.Assignment; {
-		case isCertain && isSame && (isOwn || same > 0):
+		case isCertain && isSame && (isOwn || earlier.compare(roster, column).same > 0):
 			return earlier
-		case isCertain && isOwn:
+		case isCertain && isOwn && (earlier.remainsIn(roster, column) || earlier.Assignment == ""):
 			other = earlier
 		case isSame && isOwn: // by choosing the column, the instructor has said which one it is
 			possible = earlier
@@ -77,9 +77,9 @@ func (r *Results) recorded(column lms.Column) filledColumn {
 	return possible
 }
 
-// isRegrade reports whether an earlier run has graded this assignment into the column, and that still has scores.
+// isRegrade reports whether the column has scores that an earlier run wrote for this assignment.
 func (r *Results) isRegrade() bool {
-	return r.earlier.exists() && r.earlier.Assignment == r.Assignment && r.options.Roster.HasScores(*r.Column)
+	return r.earlier.Assignment == r.Assignment && r.earlier.remainsIn(r.options.Roster, *r.Column)
 }
 
 func (r *Results) rules() rules {
@@ -153,13 +153,14 @@ func (r *Results) recordScores(current *filledColumn) (changesCells bool) {
 		s := r.Students[i]
 		cell, hasScore := roster.Score(*r.Column, i)
 		isChanged := s.isInGradebook && (!hasScore || cell != r.Column.Scale(*s.Points, s.MaxPoints))
+		_, wasWritten := r.earlier.Written[key]
 		changesCells = changesCells || isChanged
 		switch {
 		case key == "":
 			continue
 		case isChanged:
 			current.Written[key] = r.Column.Scale(*s.Points, s.MaxPoints)
-		case r.earlier.isUnchanged(roster, *r.Column, i, key):
+		case wasWritten && hasScore && r.earlier.Assignment == r.Assignment:
 			current.Written[key] = cell
 			if !s.hasOwnScore {
 				current.Final = append(current.Final, key)
@@ -185,7 +186,7 @@ func (r *Results) carryOver(earlier filledColumn) (filledColumn, bool) {
 		return earlier, isOwn && len(columns) > 0 && !r.regrades(earlier)
 	}
 	column := columns[0]
-	isShared := isOwn && !r.regrades(earlier) && !r.options.Overwrite && roster.HasScores(column)
+	isShared := isOwn && !r.regrades(earlier) && earlier.remainsIn(roster, column)
 	if column.Is(*r.Column) && !isShared || !roster.Copies(column) {
 		return earlier, false
 	}
@@ -193,14 +194,15 @@ func (r *Results) carryOver(earlier filledColumn) (filledColumn, bool) {
 	copied := earlier
 	copied.Place, copied.HasScores = roster.Place(column), roster.HasScores(column)
 	copied.OtherHeadings = roster.OtherHeadings(column, *r.Column)
-	copied.Written, copied.Final = map[string]float64{}, nil
+	// A changed score stays in Written, because it may show that the column was rescaled.
+	copied.Written, copied.Final = maps.Clone(earlier.Written), slices.Clone(earlier.Final)
 	for i, key := range studentKeys(roster) {
-		written, wasWritten := earlier.Written[key]
-		if !wasWritten || roster.IsBlank(column, i) {
-			continue
-		}
-		copied.Written[key] = written // even if the cell has changed, which may show that the column was rescaled
-		if !isOwn || slices.Contains(earlier.Final, key) || !earlier.isUnchanged(roster, column, i, key) {
+		_, wasWritten := earlier.Written[key]
+		isOurs := isOwn && earlier.isUnchanged(roster, column, i, key)
+		switch {
+		case roster.IsBlank(column, i):
+			delete(copied.Written, key)
+		case wasWritten && !isOurs && !slices.Contains(copied.Final, key):
 			copied.Final = append(copied.Final, key)
 		}
 	}

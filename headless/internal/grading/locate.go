@@ -14,13 +14,18 @@ func (earlier filledColumn) findIn(roster *lms.Roster) (lms.Column, bool) {
 	if isNamed && !slices.Contains(earlier.OtherHeadings, roster.Heading(named)) {
 		return named, true
 	}
+	candidates := earlier.candidates(roster)
 	isInPlace := func(column lms.Column) bool { return roster.Place(column).Letter == earlier.Letter }
-	alike := earlier.mostAlike(roster)
-	if i := slices.IndexFunc(alike, isInPlace); i >= 0 {
-		return alike[i], true
-	}
-	if len(alike) == 1 {
-		return alike[0], true
+	for _, column := range candidates {
+		likeness := earlier.compare(roster, column)
+		isMoreAlike := func(other lms.Column) bool {
+			return earlier.compare(roster, other).margin() > likeness.margin()
+		}
+		switch {
+		case likeness.same == 0 || slices.ContainsFunc(candidates, isMoreAlike):
+		case isInPlace(column) && likeness.margin() >= 0, len(candidates) == 1 && likeness.margin() > 0:
+			return column, true
+		}
 	}
 	return named, isNamed && isInPlace(named)
 }
@@ -35,35 +40,40 @@ func (earlier filledColumn) candidates(roster *lms.Roster) []lms.Column {
 	})
 }
 
-// mostAlike returns the candidates that agree best with the written scores, provided that at least half are the same.
-func (earlier filledColumn) mostAlike(roster *lms.Roster) (alike []lms.Column) {
-	bestMargin := 0
-	for _, column := range earlier.candidates(roster) {
-		same, changed := earlier.compare(roster, column)
-		switch margin := same - changed; {
-		case same == 0:
-		case margin == bestMargin:
-			alike = append(alike, column)
-		case margin > bestMargin:
-			alike, bestMargin = []lms.Column{column}, margin
-		}
-	}
-	return alike
-}
+// comparison counts what has become of the written scores in a column. It leaves out zeros, which are the same in many
+// columns and on every scale.
+type comparison struct{ same, lowered, raised int }
 
-// compare counts the written scores that a column still has, and those that have become other numbers. It leaves out
-// zeros, which are the same in many columns and on every scale.
-func (earlier filledColumn) compare(roster *lms.Roster, column lms.Column) (same, changed int) {
+// margin is positive if most scores are the same. A raised one counts twice, because no penalty explains it.
+func (c comparison) margin() int { return c.same - c.lowered - 2*c.raised }
+
+// mayBeRescaled reports whether every score has changed. A single one is more likely a penalty.
+func (c comparison) mayBeRescaled() bool { return c.same == 0 && c.lowered+c.raised > 1 }
+
+func (earlier filledColumn) compare(roster *lms.Roster, column lms.Column) (c comparison) {
 	for i, key := range studentKeys(roster) {
 		switch score, hasScore := roster.Score(column, i); {
 		case !hasScore || earlier.Written[key] == 0:
 		case score == earlier.Written[key]:
-			same++
+			c.same++
+		case score < earlier.Written[key]:
+			c.lowered++
 		default:
-			changed++
+			c.raised++
 		}
 	}
-	return same, changed
+	return c
+}
+
+// remainsIn reports whether a column has any score, changed or not, where one was written.
+func (earlier filledColumn) remainsIn(roster *lms.Roster, column lms.Column) bool {
+	for i, key := range studentKeys(roster) {
+		_, wasWritten := earlier.Written[key]
+		if _, hasScore := roster.Score(column, i); wasWritten && hasScore {
+			return true
+		}
+	}
+	return false
 }
 
 // locate returns the column if findIn finds it, or else its candidates.

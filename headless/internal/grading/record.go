@@ -36,7 +36,7 @@ type filledColumn struct {
 	Rules     rules   `json:"rules"`
 	Flags     flags   `json:"flags"`
 
-	// Written has the scores that grade wrote, by student. It leaves out those that were only typed.
+	// Written has the scores in the cells that grade has filled, by student, as the latest regrade left them.
 	Written map[string]float64 `json:"written,omitempty"`
 	// Final has the students whose score in Written is no longer ours to raise: a run has seen their cell changed, has
 	// read it from another roster, or has had other rules.

@@ -27,8 +27,12 @@ func (r *Results) FindLostAssignments(dir, roster string) *LostAssignments {
 	if len(columns) < 2 || !IsGradebook(lost.Path) || isSameFile(lost.Path, roster) {
 		return nil
 	}
+	isEdited := readIfEdited(dir, filepath.Base(lost.Path)) != nil
 	for _, earlier := range columns {
 		isKept, blank := r.rosterHas(earlier)
+		if isEdited && blank != "" {
+			continue // That score may be blank in the gradebook too. FindLostEdit compares the cells.
+		}
 		if isKept || r.regrades(earlier) {
 			continue
 		}
@@ -87,7 +91,8 @@ func (r *Results) EarlierRun(dir string) EarlierRun {
 	columns := readRecord(dir)
 	for _, earlier := range slices.Backward(columns) {
 		if r.regrades(earlier) {
-			return EarlierRun{Maximum: earlier.Maximum, OmittedFlags: r.omittedFlags(earlier.Flags, earlier.OtherHeadings)}
+			omitted := r.omittedFlags(earlier.Flags, earlier.OtherHeadings)
+			return EarlierRun{Maximum: earlier.Maximum, OmittedFlags: omitted}
 		}
 	}
 	return EarlierRun{IsOther: len(columns) > 0}

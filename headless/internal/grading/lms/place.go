@@ -66,19 +66,23 @@ func (r *Roster) Heading(c Column) string {
 	return r.columnName(c.index)
 }
 
-// Headings returns the Heading of every column.
-func (r *Roster) Headings() (headings []string) {
+// UnusedHeadings returns the Heading of each column that would identify students only if --match-column named it.
+func (r *Roster) UnusedHeadings() (headings []string) {
+	used := r.labelColumns()
 	for index := range r.header {
-		headings = append(headings, r.columnName(index))
+		isFilled := slices.ContainsFunc(r.rows, func(row []string) bool { return hasTextAt(row, index) })
+		if isFilled && !slices.Contains(used, index) {
+			headings = append(headings, r.columnName(index))
+		}
 	}
 	return headings
 }
 
 // OtherHeadings returns the Heading of each column but c, in a gradebook that has its scores in target.
 func (r *Roster) OtherHeadings(c, target Column) (headings []string) {
-	for index, heading := range r.Headings() {
+	for index := range r.header {
 		if index != c.index && index != target.index && r.Copies(Column{index: index}) {
-			headings = append(headings, heading)
+			headings = append(headings, r.columnName(index))
 		}
 	}
 	if !c.Is(target) {
