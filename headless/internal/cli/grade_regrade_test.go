@@ -44,6 +44,8 @@ func TestRegradeFindsTheColumnWithItsScores(t *testing.T) {
 			edited: "Name,Team,HW1\nAda,A,1\nBob,B,2\nEve,,\n", want: "Name,Team,HW1\nAda,A,1\nBob,B,2\nEve,,3\n"},
 		"renamed, and --column is repeated": {first: "--column=HW1", again: "--column=HW1",
 			edited: "Name,Lab\nAda,1\nBob,2\nEve,\n", want: "Name,Lab\nAda,1\nBob,2\nEve,3\n"},
+		"renamed, with a zero for a missing file": {
+			edited: "Name,HW1\nAda,1\nBob,2\nEve,0\n", want: "Name,HW1\nAda,1\nBob,2\nEve,0\n"},
 		"respelled": {first: "--column=HW1",
 			edited: "Name,HW 1\nAda,1\nBob,2\nEve,\n", want: "Name,HW 1\nAda,1\nBob,2\nEve,3\n"},
 		"second column on purpose": {first: "--latest", again: "--column=Retake",
@@ -80,14 +82,27 @@ func TestAnotherWeeksColumnIsNotOffered(t *testing.T) {
 	assertGradebook(t, "Name,HW2,Week 1\nAda,1,1\nBob,,2\nEve,,3\n")
 }
 
-func TestWrongColumnIsForgottenOnceItsScoresAreCleared(t *testing.T) {
+func TestWrongColumnIsForgottenOnceTheRunIsUndone(t *testing.T) {
+	for student, flags := range map[string][]string{"Eve": nil, "Bob": {"--overwrite"}} {
+		t.Run(student, func(t *testing.T) {
+			startTerm(t)
+			gradeFirstWeek(t)
+			addSubmission(t, "week-2", student, "offline")
+			gradeWeek(t, "week-2", append(flags, "--roster", ownGradebook, "--column=Week 1", "--out-of=3")...)
+			editGradebook(t, "Name,Week 1\nAda,1\nBob,2\nEve,\n")
+			gradeWeek(t, "week-2", "--roster", ownGradebook)
+			assert.Regexp(t, `^Name,Week 1,Week 2\nAda,1,\nBob,2,1?\nEve,,1?\n$`, string(readFile(t, ownGradebook)))
+		})
+	}
+}
+
+func TestClearedColumnTakesAnotherAssignmentOnItsScale(t *testing.T) {
 	startTerm(t)
-	gradeFirstWeek(t)
-	addSubmission(t, "week-2", "Eve", "offline")
-	gradeWeek(t, "week-2", "--roster", ownGradebook, "--column=Week 1", "--out-of=3")
-	editGradebook(t, "Name,Week 1\nAda,1\nBob,2\nEve,\n")
-	gradeWeek(t, "week-2", "--roster", ownGradebook)
-	assertGradebook(t, "Name,Week 1,Week 2\nAda,1,\nBob,2,\nEve,,1\n")
+	gradeFirstWeek(t, "--column=HW")
+	editGradebook(t, "Name,HW\nAda,\n")
+	addSubmission(t, "week-2", "Ada", "offline")
+	gradeWeek(t, "week-2", "--roster", ownGradebook, "--column=HW")
+	assertGradebook(t, "Name,HW\nAda,3\n")
 }
 
 func TestCopyOfTheGradebookWithAClearedScoreCausesNoStop(t *testing.T) {
@@ -117,6 +132,8 @@ func TestColumnThatIsInDoubtIsAskedFor(t *testing.T) {
 	})
 	for name, c := range map[string]struct{ edited, offered string }{
 		"replaced by a similar one": {"Name,Quiz\nAda,3\nBob,2\nEve,\n", "with --column Quiz\n"},
+		"replaced by a fuller one":  {"Name,Quiz\nAda,0.5\nBob,2\nEve,1\n", "with --column Quiz\n"},
+		"copy in its place":         {"Name,Copy,HW1\nAda,1,2\nBob,2,3\nEve,,\n", "Copy or --column HW1"},
 		"curved beside a copy":      {"Name,HW1,Copy\nAda,2,1\nBob,3,2\nEve,,\n", "HW1 --out-of 3 or --column Copy"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,6 +5,7 @@ package grading
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"controllerscope/core/locale"
@@ -46,13 +47,14 @@ func (r *Results) chooseColumn() (lms.Column, error) {
 		if earlier.Assignment != r.Assignment || choice != "" && choice != earlier.Flags.Column {
 			continue
 		}
-		found, isFound := earlier.locate(roster)
+		found, isFound := r.options.History.locate(earlier, roster)
 		for _, c := range found {
-			if earlier.remainsIn(roster, c) && r.recorded(c).Assignment == r.Assignment {
+			// If every score differs, the instructor may have undone a run that went to the wrong column.
+			likeness := earlier.compare(roster, c)
+			mayBeUndone := likeness.same == 0 && likeness != comparison{}
+			if earlier.remainsIn(roster, c) && !(mayBeUndone && r.hasOtherAssignment(c)) {
 				columns = append(columns, c)
-				// If every score differs, the instructor may have undone a run that went to the wrong column.
-				likeness := earlier.compare(roster, c)
-				isCertain = isCertain && isFound && (likeness.same > 0 || likeness == comparison{})
+				isCertain = isCertain && isFound && !mayBeUndone
 			}
 		}
 	}
@@ -63,6 +65,15 @@ func (r *Results) chooseColumn() (lms.Column, error) {
 		return columns[0], nil
 	}
 	return column, r.askForColumn(columns, column)
+}
+
+// hasOtherAssignment reports whether a column still has scores that were written there for another assignment.
+func (r *Results) hasOtherAssignment(column lms.Column) bool {
+	return slices.ContainsFunc(r.options.History.columns, func(other filledColumn) bool {
+		its, isFound := other.findIn(r.options.Roster)
+		return other.Assignment != r.Assignment && isFound && its.Is(column) &&
+			other.compare(r.options.Roster, column).same > 0
+	})
 }
 
 // askForColumn offers the flags for each column that may have the earlier scores, and for a new one.
@@ -120,7 +131,7 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 	case earlier.Maximum != 0:
 		flags := r.omittedFlags(earlier.Flags, roster.UnusedHeadings())
 		flags = append(flags, fmt.Sprint("--out-of ", earlier.Maximum))
-		return 0, locale.NewMessage("grade.changedScores", "column", name, "maximum", earlier.Maximum,
+		return 0, locale.NewMessage("grade.changedScores", "title", r.Title, "column", name, "maximum", earlier.Maximum,
 			"flags", strings.Join(flags, " "))
 	}
 	return 0, locale.NewMessage("grade.noMaximum", "column", name, "points", r.MaxPoints)

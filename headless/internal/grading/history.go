@@ -58,14 +58,15 @@ func (r *Results) recorded(column lms.Column) filledColumn {
 	var other, possible filledColumn
 	roster, isOwn := r.options.Roster, r.options.History.isOwn
 	for _, earlier := range r.options.History.columns {
-		columns, isCertain := earlier.locate(roster)
+		columns, isCertain := r.options.History.locate(earlier, roster)
 		if !slices.ContainsFunc(columns, column.Is) {
 			continue
 		}
+		isUnknown := earlier.Assignment == "" // see migrateScaleTag
 		switch isSame := earlier.Assignment == r.Assignment; {
 		case isCertain && isSame && (isOwn || earlier.compare(roster, column).same > 0):
 			return earlier
-		case isCertain && isOwn && (earlier.remainsIn(roster, column) || earlier.Assignment == ""):
+		case isCertain && isOwn && (earlier.remainsIn(roster, column) || isUnknown || !roster.HasScores(column)):
 			other = earlier
 		case isSame && isOwn: // by choosing the column, the instructor has said which one it is
 			possible = earlier
@@ -179,7 +180,7 @@ func (r *Results) carryOver(earlier filledColumn) (filledColumn, bool) {
 	if roster.IsOnOtherSheet(earlier.Place) {
 		return earlier, isOwn // The same sheet of another workbook may be blank.
 	}
-	columns, isCertain := earlier.locate(roster)
+	columns, isCertain := r.options.History.locate(earlier, roster)
 	if !isCertain { // Its next regrade asks whether it is one of those columns.
 		earlier.HasScores = false
 		earlier.OtherHeadings = append(slices.Clip(earlier.OtherHeadings), roster.Heading(*r.Column))

@@ -76,10 +76,36 @@ func (earlier filledColumn) remainsIn(roster *lms.Roster, column lms.Column) boo
 	return false
 }
 
-// locate returns the column if findIn finds it, or else its candidates.
-func (earlier filledColumn) locate(roster *lms.Roster) (columns []lms.Column, isCertain bool) {
-	if column, found := earlier.findIn(roster); found {
-		return []lms.Column{column}, true
+// locate returns the columns of a roster that a recorded one may be, and whether it is certainly the only one returned.
+// Scores go to a column of our own gradebook without a question, so a mere likeness is not enough there.
+func (h History) locate(earlier filledColumn, roster *lms.Roster) (columns []lms.Column, isCertain bool) {
+	found, isFound := earlier.findIn(roster)
+	named, isNamed := roster.FindColumn(earlier.Place)
+	if isFound && (!h.isOwn || isNamed && named.Is(found)) {
+		return []lms.Column{found}, true
 	}
-	return earlier.candidates(roster), false
+	isAnothers := func(column lms.Column) bool {
+		return slices.ContainsFunc(h.columns, func(other filledColumn) bool {
+			its, ok := other.findIn(roster)
+			return ok && its.Is(column)
+		})
+	}
+	for _, column := range earlier.candidates(roster) {
+		if isFound && column.Is(found) || !isAnothers(column) {
+			columns = append(columns, column)
+		}
+	}
+	return columns, isFound && len(columns) == 1 && earlier.hasSameBlanks(roster, found)
+}
+
+// hasSameBlanks reports whether a column has scores for just the students who were given one. Others may have a zero.
+func (earlier filledColumn) hasSameBlanks(roster *lms.Roster, column lms.Column) bool {
+	for i, key := range studentKeys(roster) {
+		_, wasWritten := earlier.Written[key]
+		score, _ := roster.Score(column, i)
+		if wasWritten && roster.IsBlank(column, i) || !wasWritten && key != "" && score != 0 {
+			return false
+		}
+	}
+	return true
 }
