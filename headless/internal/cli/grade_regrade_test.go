@@ -133,7 +133,7 @@ func TestColumnThatIsInDoubtIsAskedFor(t *testing.T) {
 	for name, c := range map[string]struct{ edited, offered string }{
 		"replaced by a similar one": {"Name,Quiz\nAda,3\nBob,2\nEve,\n", "with --column Quiz\n"},
 		"replaced by a fuller one":  {"Name,Quiz\nAda,0.5\nBob,2\nEve,1\n", "with --column Quiz\n"},
-		"copy in its place":         {"Name,Copy,HW1\nAda,1,2\nBob,2,3\nEve,,\n", "Copy or --column HW1"},
+		"copy in its place":         {"Name,Copy,HW1\nAda,1,2\nBob,2,3\nEve,,\n", "--column Copy or --column HW1"},
 		"curved beside a copy":      {"Name,HW1,Copy\nAda,2,1\nBob,3,2\nEve,,\n", "HW1 --out-of 3 or --column Copy"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -171,18 +171,18 @@ func TestRegradeStopsForAnOmittedFlag(t *testing.T) {
 		return args
 	}
 	for name, c := range map[string]struct{ first, again, omitted string }{
-		"withdraw":       {leader, "", leader},
-		"only one":       {"--latest --attempts 1", "--latest", "--attempts 1"},
-		"several":        {"--match-column C:C --latest", "", "--latest --match-column File"},
-		"another":        {"--withdraw offline", leader, "--withdraw offline"},
-		"other order":    {"--latest --attempts 1", "--attempts 1 --latest", ""},
-		"other spelling": {"--withdraw offline --match-column C:C", "--withdraw offline/offline --match-column file", ""},
-		"further":        {"--withdraw offline", leader + " --withdraw offline", ""},
-		"wider":          {leader, "--withdraw failover", ""},
-		"other value":    {"--attempts 1", "--attempts 2", ""},
-		"default value":  {"--attempts 3", "", ""},
-		"unused columns": {"--match-column Name --match-column Notes", "", ""},
-		"overwrite":      {"--withdraw offline --latest", "--overwrite", ""},
+		"withdraw":      {leader, "", leader},
+		"only one":      {"--latest --attempts 1", "--latest", "--attempts 1"},
+		"several":       {"--match-column C:C --latest", "", "--latest --match-column File"},
+		"another":       {"--withdraw offline", leader, "--withdraw offline"},
+		"other order":   {"--latest --attempts 1", "--attempts 1 --latest", ""},
+		"respelled":     {"--withdraw offline --match-column C:C", "--withdraw offline/offline --match-column file", ""},
+		"further":       {"--withdraw offline", leader + " --withdraw offline", ""},
+		"wider":         {leader, "--withdraw failover", ""},
+		"other value":   {"--attempts 1", "--attempts 2", ""},
+		"default value": {"--attempts 3", "", ""},
+		"no effect":     {"--match-column Name --match-column Notes", "", ""},
+		"overwrite":     {"--withdraw offline --latest", "--overwrite", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			startTerm(t)
