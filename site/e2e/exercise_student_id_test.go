@@ -2,14 +2,22 @@
 
 package e2e
 
-// This test covers a link that asks for a student ID. The rules for the text are tested in student-id.test.ts.
+// These tests cover a link that asks for a student ID. Its rules are tested in student-id.test.ts and
+// namesakes.test.ts.
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
+)
+
+const (
+	ownerQuestion   = "#owner-question"
+	myWorkButton    = "[data-action=my-work]"
+	notMyWorkButton = "[data-action=not-my-work]"
 )
 
 func TestLinkAsksForAStudentID(t *testing.T) {
@@ -22,13 +30,10 @@ func TestLinkAsksForAStudentID(t *testing.T) {
 	p.continueAs("Ada") // who has started under the earlier link
 	p.waitForCommands("hold 0")
 
-	// She gives her ID for another assignment, and her work is still there when she comes back.
-	p.load("exercises/?assignment=only-10-bounce&studentId=1")
-	p.continueAs("Ada")
-	p.typeInto("#student-id", 0, "1815")
-	p.load(link + "#" + sampleExercise + "/bounce")
-	p.continueAs("Ada")
-	p.waitForCommands("hold 0")
+	// Clearing her only work does not make her a newcomer, who would need an ID.
+	p.click(undoButton)
+	p.waitForCommands()
+	p.runCommand("hold 0")
 
 	p.openAssignment(link+"#"+sampleExercise+"/bounce", "Bob Roe")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
@@ -46,15 +51,81 @@ func TestLinkAsksForAStudentID(t *testing.T) {
 	require.Equal(t, "Continue as Bob Roe …oe", p.text(continueButton))
 	require.NotContains(t, p.text("body"), "broe")
 
-	// A second Ada keeps her ID, although she has no work yet and the first one has.
-	p.openAssignment(link, "Ada")
-	p.typeInto("#student-id", 0, "1852")
-	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
-	p.waitFor("#student-id")
-	require.Equal(t, "1852", p.fieldValue("#student-id"))
+	p.openAssignment(link, strings.Repeat("a", 70))
+	p.typeInto("#student-id", 0, "ada@example.edu")
+	p.waitForText("#name-error", "86 characters")
+	p.click(submitButton)
+	p.waitFor("#student:focus")
+	require.False(t, p.exists(".modal[open]"))
 
 	// The site's own link goes on asking, and says so in the address, for a bookmark.
 	p.load("exercises/?assignment=pair")
 	p.waitFor(continueButton)
 	require.Contains(t, eval[string](p, "location.search"), "studentId=1")
+}
+
+func TestStudentWhoAddsAnIDKeepsHerWork(t *testing.T) {
+	t.Parallel()
+	p := openSample(t, "bounce", pageOptions{})
+	p.runCommand("hold 0")
+
+	p.load("exercises/?assignment=only-10-bounce&class=other&studentId=1")
+	p.continueAs("Ada")
+	p.typeInto("#student", 0, "ADA")
+	p.typeInto("#student-id", 0, "1815")
+	p.waitForRender()
+	require.False(t, p.exists(ownerQuestion), "while she is typing")
+
+	p.load("exercises/?assignment=pair&class=#" + sampleExercise + "/bounce")
+	p.continueAs("ADA …15")
+	p.waitFor(ownerQuestion + ":focus")
+	p.requireAccessible("the question about work without an ID")
+	p.click(notMyWorkButton)
+	p.waitForPart(sampleExercise, "bounce")
+	p.waitForCommands()
+
+	p.openList()
+	p.click("[data-action=change-owner]")
+	p.click(myWorkButton)
+	p.waitForText(".owner-answer", "is yours")
+	file := p.submission()
+	require.Equal(t, []string{"ADA", ""}, []string{file.Student, file.OriginalName})
+
+	p.load("exercises/?resume#" + sampleExercise)
+	p.continueAs("ADA …15")
+	p.waitForCommands("hold 0")
+}
+
+func TestNamesakeLeavesTheOtherWorkAlone(t *testing.T) {
+	t.Parallel()
+	p := openSample(t, "bounce", pageOptions{})
+	p.runCommand("hold 0")
+
+	p.openAssignment("exercises/?assignment=pair&studentId=1#"+sampleExercise+"/bounce", "Ada")
+	p.focus("#student")
+	p.typeKeys(kb.Enter)
+	p.waitFor("#student-id:focus")
+	p.typeKeys("1852")
+	require.NoError(t, chromedp.Do(p.ctx, chromedp.Reload()))
+	p.waitFor(ownerQuestion)
+	require.Equal(t, "1852", p.fieldValue("#student-id"))
+	p.click(notMyWorkButton)
+	p.waitForPart(sampleExercise, "bounce")
+	p.runCommand("broker kill 3")
+	p.waitForCommands("broker kill 3")
+
+	const exported = "[data-slot=exported-homework] "
+	ticked := func() []string { return p.texts(exported + "label:has(:checked)") }
+	p.load("lessons/")
+	p.waitFor(exported + ":checked")
+	require.Equal(t, []string{"Ada …52"}, ticked())
+	p.execute(query(exported+":checked") + ".click(); dispatchEvent(new Event('storage'))")
+	require.Empty(t, ticked(), "after another tab has saved something")
+
+	p.load("exercises/?assignment=pair")
+	p.continueAs("Ada …52")
+	p.removeWork()
+	p.enterName("Ada")
+	p.openPart(sampleExercise, "bounce")
+	p.waitForCommands("hold 0")
 }

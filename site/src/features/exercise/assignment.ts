@@ -25,7 +25,7 @@ import {
   saveAttemptLimit,
   saveClassCode,
 } from './saved/assignments.ts';
-import { hasWorkUnder, loadRecord } from './saved/attempts.ts';
+import { hasStartedUnder, loadRecord } from './saved/attempts.ts';
 import { type Correction, claimsOn, identityOf } from './saved/corrections.ts';
 import {
   codesWithWork,
@@ -33,18 +33,33 @@ import {
   savedClassCode,
   saveSettings,
 } from './saved/settings.ts';
-import { fieldsOf, hasEntered, likelyName, resumeOwnWork, studentName } from './saved/student.ts';
-import { joinID, type NameAndID, normalizeID, splitID } from './saved/student-id.ts';
+import {
+  fieldsOf,
+  hasEntered,
+  likelyName,
+  mustSayWhoseWork,
+  ownSpellings,
+  resumeOwnWork,
+  studentName,
+  workingName,
+  workWithoutID,
+} from './saved/student.ts';
+import { isTooLong, type NameAndID, normalizeID, splitID } from './saved/student-id.ts';
 import { nameTag, sameName } from './saved/values.ts';
 
 /** Returns the assignments that the student has joined, with a class code or a name, or has worked on. */
 export function startedAssignments(): Assignment[] {
   const name = likelyName();
+  // Work that may be theirs leads to the question about it.
+  const work = workWithoutID(name);
+  const names = work && work.isOwn !== false ? [work.withID, work.name] : [name];
   const joined = assignments.filter(
     (other) =>
       (loadOwnClassCode(other, name) ?? loadClassCode(other)) !== undefined || hasEntered(other.id),
   );
-  const workedOn = assignments.filter((other) => codesWithWork(other, name).length > 0);
+  const workedOn = assignments.filter((other) =>
+    names.some((own) => codesWithWork(other, own).length > 0),
+  );
   // Assignments can share an exercise, so work on it also counts for those that were never opened.
   const opened = workedOn.filter(({ id }) => exercisesSeen(id).length > 0);
   return [...new Set([...joined, ...opened, ...workedOn])];
@@ -56,17 +71,17 @@ export function startedAssignmentWith(exercise: string): Assignment | undefined 
 
 /** Reports whether a part is in an assignment that the student has started, and is not yet solved there. */
 export function isOpenHomework(entry: Entry, part: string): boolean {
-  const isOpenIn = (target: Assignment): boolean => {
+  const isSolvedIn = (target: Assignment, name: string): boolean => {
     const identity = identityOf({
       assignment: target.id,
-      class: savedClassCode(target, likelyName(), assignments),
-      name: likelyName(),
+      class: savedClassCode(target, name, assignments),
+      name,
     });
-    return !hasShownFullMarks(loadRecord({ entry, identity }, part));
+    return hasShownFullMarks(loadRecord({ entry, identity }, part));
   };
   return startedAssignments()
     .filter(({ exercises }) => exercises.includes(entry.exercise.id))
-    .some(isOpenIn);
+    .some((target) => !ownSpellings(likelyName()).some((name) => isSolvedIn(target, name)));
 }
 
 export function assignmentLink({ id }: Assignment, code?: string): string {
@@ -125,11 +140,11 @@ function linkAsksForID(target: Assignment): boolean {
 /** Whether the page asks for a student ID as well as a name. */
 export const asksForID = !!assignment && linkAsksForID(assignment);
 
-export const classCode = computed(() => {
-  if (!assignment) return '';
-  const name = studentName();
-  return linkedCode ?? addedFor(name, 'class') ?? savedClassCode(assignment, name, assignments);
-});
+function classCodeOf(target: Assignment, name: string): string {
+  return linkedCode ?? addedFor(name, 'class') ?? savedClassCode(target, name, assignments);
+}
+
+export const classCode = computed(() => (assignment ? classCodeOf(assignment, studentName()) : ''));
 
 /** The number of attempts at each part with questions. The grader applies the instructor's own. */
 export const attemptLimit = computed(() => {
@@ -169,14 +184,16 @@ export function identityFor(name: string): Identity {
 
 /** Returns the name and the student ID in a text. It has no ID unless the page has asked for one. */
 export function nameAndID(text: string): NameAndID {
-  const fields = fieldsOf(text);
-  if (!fields) return asksForID ? splitID(text) : { name: text, id: '' };
-  return sameName(joinID(fields), text) ? fields : { name: fields.name, id: '' };
+  return fieldsOf(text) ?? (asksForID ? splitID(text) : { name: text, id: '' });
 }
 
-/** Reports whether a name leads to work in the open assignment. */
-export function hasStarted(name: string): boolean {
-  return hasWorkUnder(identityFor(name), assignment!.exercises);
+/** Reports whether a name leads to work in the open assignment, with the class code that it would have. */
+function hasStarted(name: string): boolean {
+  const { id, exercises } = assignment!;
+  return hasStartedUnder(
+    identityOf({ assignment: id, class: classCodeOf(assignment!, name), name }),
+    exercises,
+  );
 }
 
 /** Work that was started under an earlier link stays under its name, which selects its variants. */
@@ -192,6 +209,12 @@ export function lacksID(name: string): boolean {
 /** Returns the corrections that keep a name from being used in the open assignment. */
 export function claimsFor(name: string): Correction[] {
   return claimsOn({ assignment: assignment!.id, class: classCode.value, name });
+}
+
+/** Reports whether the open assignment's work may be shown and saved under a name. */
+export function mayWorkAs(name: string): boolean {
+  const isSettled = !mustSayWhoseWork(name) && sameName(workingName(name, hasStarted), name);
+  return isSettled && claimsFor(name).length === 0 && !lacksID(name) && !isTooLong(name);
 }
 
 export const entries = assignment ? entriesOf(assignment) : practiceEntries;
@@ -253,10 +276,11 @@ export function completeAddress(): void {
 }
 
 /**
- * Makes the code and the limit in effect the student's own. Call it once they have given their name or
- * gone on to their work. Opening a link is not enough, because a classmate may have pasted it into their tab.
+ * Resumes the student's own work, and makes the code and the limit in effect theirs. Call it once they have given
+ * their name or gone on to their work. Opening a link is not enough, because a classmate may have pasted it into their tab.
  */
 export function keepSettings(): void {
+  if (assignment) resumeOwnWork(hasStarted);
   const name = studentName();
   if (assignment && name) saveSettings(assignment, name, chosenCode(), attemptLimit.value);
   completeAddress();

@@ -15,6 +15,7 @@ import {
   classCode,
   entries,
   identityFor,
+  keepSettings,
   lacksID,
 } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
@@ -28,7 +29,7 @@ import {
   saveCorrection,
   takeOver,
 } from './saved/corrections.ts';
-import { maskID, saveName, studentName } from './saved/student.ts';
+import { maskID, saveName, studentName, workWithoutID } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 function hasOwnWork(target: Assignment, student: string): boolean {
@@ -87,6 +88,8 @@ function correct(target: Assignment, original: string, name: string): void {
   if (name !== studentName()) {
     saveName(name);
     adoptSettings(target, code, limit);
+  } else {
+    keepSettings();
   }
   focusName();
 }
@@ -94,7 +97,11 @@ function correct(target: Assignment, original: string, name: string): void {
 /** The question before a correction states the points, so it may have to wait for the simulator. */
 const isAsking = signal(false);
 
-function correctionButton(target: Assignment, original: string, name: string): TemplateResult {
+export function correctionButton(
+  target: Assignment,
+  original: string,
+  name: string,
+): TemplateResult {
   const ask = async (): Promise<void> => {
     if (await confirmCorrection(target, original, name)) correct(target, original, name);
   };
@@ -162,9 +169,13 @@ function otherNames(target: Assignment): Content {
   if (lacksID(name)) return nothing; // With their ID, the student may well find their own work.
   const original = identityFor(name).student;
   if (original !== name) return correctedName(target, original, name);
+  // Until the student has said that it is theirs, namesake.ts speaks of the work under their name alone.
+  const work = workWithoutID(name);
+  const unlisted = work && !work.isOwn ? [name, identityFor(work.name).student] : [name];
   const names = savedIdentities(target.exercises)
-    .filter((saved) => sameName(saved.class, classCode.value) && !sameName(saved.student, name))
-    .map(({ student }) => student);
+    .filter((saved) => sameName(saved.class, classCode.value))
+    .map(({ student }) => student)
+    .filter((student) => !unlisted.some((other) => sameName(other, student)));
   if (names.length === 0) return nothing;
   const text = hasOwnWork(target, name) ? 'exercise.separateNames' : 'exercise.otherNames';
   return html`<p class="other-work other-names">

@@ -18,6 +18,7 @@ import { type Assignment, assignments, type Entry } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
 import { claimedName, nameNotes } from './correction.ts';
 import { nameFields, nameQuestion, requireName } from './name-form.ts';
+import { namesakeNote } from './namesake.ts';
 import { removeButton } from './removal.ts';
 import { loadButton } from './resume.ts';
 import { studentName } from './saved/student.ts';
@@ -56,7 +57,7 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       ${classCode.value ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
     <p>${t('exercise.assignmentLead')} ${checking ? rules() : t('exercise.checkingOff')}</p>
-    ${nameFields(target)}`;
+    ${nameFields(target)} ${namesakeNote(target)}`;
 }
 
 function exerciseCards(): TemplateResult {

@@ -1,31 +1,54 @@
 // Asks who is working on an assignment: with fields for the name and perhaps a student ID, or at the start of a
 // visit, with a question about the last one.
 
-import { html, type TemplateResult } from 'lit-html';
+import { signal } from '@preact/signals-core';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { inputValue } from '../../ui/template.ts';
-import { asksForID, hasStarted, keepSettings, nameAndID, needsID } from './assignment.ts';
+import { asksForID, keepSettings, nameAndID, needsID } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import {
-  confirmName,
   declineName,
   enterAssignment,
   forgetUnusedName,
   maskID,
+  mustSayWhoseWork,
   nameToConfirm,
-  resumeOwnWork,
   saveName,
   studentName,
   typedName,
+  withOwnID,
 } from './saved/student.ts';
-import { joinID, maxNameLength, type NameAndID } from './saved/student-id.ts';
+import { isTooLong, joinID, maxNameLength, type NameAndID } from './saved/student-id.ts';
 import { sameName } from './saved/values.ts';
 import { asksForName, openLocation } from './state.ts';
 
-/** Asks for the student's name or ID if the field for it is on the screen and empty. */
+/** Whether the student has changed a field and not yet left it. */
+export const isTyping = signal(false);
+
+function lengthError(): string {
+  if (!isTooLong(studentName())) return '';
+  const text = asksForID ? 'exercise.nameAndIDTooLong' : 'exercise.nameTooLong';
+  return t(text, { n: [...studentName()].length, limit: maxNameLength });
+}
+
+/** Moves the focus to the question in namesake.ts once it is drawn, if it has to be answered. */
+export function focusOwnerQuestion(): void {
+  requestAnimationFrame(() => document.getElementById('owner-question')?.focus());
+}
+
+/** Asks for whatever is missing, if the fields are on the screen: the name, the ID, or whose work is under the name. */
 export function requireName(): boolean {
   const fields = document.querySelectorAll<HTMLInputElement>('.student-form input');
-  return [...fields].every((input) => input.reportValidity());
+  if (![...fields].every((input) => input.reportValidity())) return false;
+  if (lengthError()) {
+    focusName();
+    return false;
+  }
+  isTyping.value = false;
+  if (!mustSayWhoseWork(studentName())) return true;
+  focusOwnerQuestion();
+  return false;
 }
 
 /** Moves the focus to the field once it is drawn, because the button that had the focus disappears. */
@@ -34,6 +57,7 @@ export function focusName(): void {
 }
 
 function workAs(name: string, target: Assignment, fields?: NameAndID): void {
+  isTyping.value = true;
   saveName(name, fields);
   enterAssignment(target.id);
 }
@@ -52,29 +76,35 @@ interface Field {
   id: string;
   label: string;
   value: string;
-  maxLength: number;
   isRequired: boolean;
   onInput: (value: string) => void;
 }
 
-function field({ id, label, value, maxLength, isRequired, onInput }: Field): TemplateResult {
-  // The student may have come by a link to an exercise, which is waiting for the name.
-  const openLinked = (e: KeyboardEvent): void => {
-    if (e.key === 'Enter' && !e.isComposing && requireName()) openLocation();
+function field({ id, label, value, isRequired, onInput }: Field): TemplateResult {
+  const onKey = (e: KeyboardEvent): void => {
+    if (e.key !== 'Enter' || e.isComposing) return;
+    // The ID may be optional, but without it the name would open a namesake's work.
+    const idInput = document.querySelector<HTMLInputElement>('#student-id');
+    if (idInput && idInput !== e.target && !idInput.value) idInput.focus();
+    // The student may have come by a link to an exercise, which is waiting for the name.
+    else if (requireName()) openLocation();
+  };
+  const stopTyping = (): void => {
+    isTyping.value = false;
   };
   return html`<label class="form-field student-form">
     ${label}
     <input
       id=${id}
       ?required=${isRequired}
-      maxlength=${maxLength}
       pattern="[^\\p{Cc}]*\\S\\s*"
       autocomplete="off"
-      aria-describedby="name-hint"
+      aria-describedby=${lengthError() ? 'name-error' : 'name-hint'}
       .value=${value}
       @input=${(e: Event) => onInput(inputValue(e))}
       @change=${completeName}
-      @keydown=${openLinked}
+      @blur=${stopTyping}
+      @keydown=${onKey}
     />
   </label>`;
 }
@@ -84,7 +114,6 @@ function nameOrIDField(target: Assignment): TemplateResult {
     id: 'student',
     label: t('exercise.name'),
     value: typedName(),
-    maxLength: maxNameLength,
     isRequired: true,
     onInput: (name) => workAs(name, target),
   });
@@ -99,21 +128,18 @@ function nameAndIDFields(target: Assignment): TemplateResult {
     const fields = { ...nameAndID(typedName()), ...changed };
     workAs(joinID(fields), target, fields);
   };
-  const roomBeside = (other: string): number => Math.max(0, maxNameLength - 1 - other.length);
   const isOptional = !id && !needsID(studentName());
   const nameInput = field({
     id: 'student',
     label: t('exercise.fullName'),
     value: name,
-    maxLength: roomBeside(id),
     isRequired: true,
-    onInput: (value) => change({ name: value, mayHaveNamesake: true }),
+    onInput: (value) => change({ name: value }),
   });
   const idInput = field({
     id: 'student-id',
     label: t('exercise.studentID'),
     value: id,
-    maxLength: roomBeside(name),
     isRequired: !isOptional,
     onInput: (value) => change({ id: value }),
   });
@@ -124,7 +150,9 @@ function nameAndIDFields(target: Assignment): TemplateResult {
 }
 
 export function nameFields(target: Assignment): TemplateResult {
-  return asksForID ? nameAndIDFields(target) : nameOrIDField(target);
+  const error = lengthError();
+  return html`${asksForID ? nameAndIDFields(target) : nameOrIDField(target)}
+  ${error ? html`<p class="error" id="name-error" role="alert">${error}</p>` : nothing}`;
 }
 
 /** Puts the question in place of whatever is open. It has the focus, so that a stray Enter does not answer it. */
@@ -137,13 +165,13 @@ export function askAgain(): void {
 /** Takes the place of the whole assignment, so that nothing of that student's work shows yet. */
 export function nameQuestion(target: Assignment): TemplateResult {
   const text = nameToConfirm();
-  const name = maskID(text); // It may be the next student who is reading.
+  const name = maskID(withOwnID(text)); // It may be the next student who is reading.
   const accept = (): void => {
-    confirmName(text);
+    saveName(text);
     enterAssignment(target.id);
-    resumeOwnWork(hasStarted);
     keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
+    focusOwnerQuestion();
     openLocation();
   };
   const decline = (): void => {

@@ -30,12 +30,11 @@ import { reply } from '../sandbox/command-line.ts';
 import {
   assignment,
   checking,
-  claimsFor,
   completeAddress,
   entries,
   identityFor,
   keepSettings,
-  lacksID,
+  mayWorkAs,
   terms,
 } from './assignment.ts';
 import type { Entry } from './catalog.ts';
@@ -145,8 +144,7 @@ export const solved = computed(() => complete.value && !sawAnswers(terms, view.v
 export function variantOf(entry: Entry): Variant {
   if (!assignment) return { entry, identity: practiceIdentity(entry.exercise.id) };
   const name = studentName();
-  const mayWork = claimsFor(name).length === 0 && !lacksID(name);
-  return { entry, identity: identityFor(mayWork ? name : '') };
+  return { entry, identity: identityFor(mayWorkAs(name) ? name : '') };
 }
 
 export async function evaluate(variant: Variant, part: string): Promise<View> {

@@ -9,7 +9,13 @@ import { isFull } from '../../lib/storage.ts';
 import { errorMessage } from '../../state/notice.ts';
 import type { MainPaths } from '../../state/progress.ts';
 import { slot } from '../../ui/slot.ts';
-import { likelyName, maskID, namesWithHomework, ownNames } from '../exercise/saved/student.ts';
+import {
+  likelyName,
+  maskID,
+  namesWithHomework,
+  ownNames,
+  ownSpellings,
+} from '../exercise/saved/student.ts';
 import { sameName } from '../exercise/saved/values.ts';
 import { exportProgress, parseProgress } from './format.ts';
 
@@ -33,13 +39,19 @@ async function importChosen(file: File, paths: MainPaths): Promise<string> {
   }
 }
 
+/** What the reader has selected or cleared, by name. The list is drawn again whenever another tab saves something. */
+const chosen = new Map<string, boolean>();
+
 /** The computer may be shared, so only the reader's own homework is selected at first. */
 function offerHomework(): void {
   const own = ownNames(likelyName());
+  const spellings = ownSpellings(likelyName());
   const choices = namesWithHomework().map((name) => {
     const [label, choice] = [document.createElement('label'), document.createElement('input')];
-    Object.assign(choice, { type: 'checkbox', value: name, checked: own.includes(name) });
-    label.append(choice, maskID(sameName(name, likelyName()) ? likelyName() : name));
+    const checked = chosen.get(name) ?? own.includes(name);
+    Object.assign(choice, { type: 'checkbox', value: name, checked });
+    choice.addEventListener('change', () => chosen.set(name, choice.checked));
+    label.append(choice, maskID(spellings.find((typed) => sameName(typed, name)) ?? name));
     return label;
   });
   homework.replaceChildren(homework.querySelector('legend')!, ...choices);

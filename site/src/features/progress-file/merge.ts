@@ -12,6 +12,7 @@ import {
   type Simulator,
   saveMerged,
 } from '../exercise/saved/merge.ts';
+import { mergeOwnership } from '../exercise/saved/namesakes.ts';
 import { mergePracticeVariants } from '../exercise/saved/practice.ts';
 import { mergeLastName } from '../exercise/saved/student.ts';
 
@@ -35,6 +36,7 @@ export async function importProgress(
     mergeLastName(file);
     mergeAssignments(file);
     mergeCorrections(file);
+    mergeOwnership(file);
     mergePracticeVariants(file);
     saveMerged(attempts);
   });

@@ -227,6 +227,11 @@ export function outdatedWork(variant: Variant, part: string): PartWork[] {
     .filter(isStarted);
 }
 
+/** Reports whether an identity has worked on any of the exercises, even if it has cleared that work since. */
+export function hasStartedUnder(identity: Identity, exercises: string[]): boolean {
+  return exercises.some((exercise) => attemptKeys({ ...identity, exercise }).length > 0);
+}
+
 /** Reports whether an identity has used an attempt at any of the exercises. */
 export function hasWorkUnder(identity: Identity, exercises: string[]): boolean {
   return exercises

@@ -1,16 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser, useTab } from '../../../testing/storage.ts';
-import { saveCorrection } from './corrections.ts';
-import {
-  confirmName,
-  fieldsOf,
-  nameToConfirm,
-  resumeOwnWork,
-  saveName,
-  studentName,
-} from './student.ts';
-import { joinID, joinMaskedID, splitID } from './student-id.ts';
+import { fieldsOf, nameToConfirm, saveName } from './student.ts';
+import { isTooLong, joinID, joinMaskedID, splitID } from './student-id.ts';
 
 for (const [name, id, want] of [
   ['Ada Lovelace', '20270108', 'Ada Lovelace 20270108'],
@@ -44,6 +36,10 @@ test('only a last word with a digit or an @ is taken for an ID', () => {
   ]);
 });
 
+test('the limit counts characters, as the grader does', () => {
+  assert.deepEqual(['𠮷'.repeat(80), 'a'.repeat(81)].map(isTooLong), [false, true]);
+});
+
 test('a username stays apart from the name in a new tab, and after it is confirmed', () => {
   useBrowser();
   const fields = { name: 'Ada King', id: 'aking' };
@@ -54,38 +50,4 @@ test('a username stays apart from the name in a new tab, and after it is confirm
   assert.deepEqual(fieldsOf('ada king aking'), fields);
   saveName('Bob');
   assert.deepEqual([fieldsOf('Bob'), fieldsOf('Ada King aking')], [undefined, undefined]);
-});
-
-/** Returns the name that a new visit goes on with, in an assignment where some names have work. */
-function resumedAmong(...started: string[]): string {
-  useTab();
-  confirmName(nameToConfirm());
-  resumeOwnWork((name) => started.includes(name));
-  return studentName();
-}
-
-test('an ID that was added to a name is left out only where the work was started without it', () => {
-  useBrowser();
-  saveName('Tom 42', { name: 'Tom', id: '42' });
-  assert.equal(resumedAmong('Tom'), 'Tom');
-  assert.equal(resumedAmong(), 'Tom 42');
-  assert.equal(resumedAmong('Tom', 'Tom 42'), 'Tom 42');
-});
-
-test('a namesake keeps their ID, until they correct the name without it to their own', () => {
-  useBrowser();
-  saveName('Tom 42', { name: 'Tom', id: '42', mayHaveNamesake: true });
-  resumeOwnWork((name) => name === 'Tom');
-  assert.equal(studentName(), 'Tom 42');
-  saveCorrection({ assignment: 'other', class: '', name: 'Tom 77', original: 'Tom' });
-  assert.equal(resumedAmong('Tom'), 'Tom 42');
-  saveCorrection({ assignment: 'other', class: '', name: 'Tom 42', original: 'Tom' });
-  assert.equal(resumedAmong('Tom'), 'Tom');
-});
-
-test('a student who confirms a name without an ID is not taken for a namesake', () => {
-  useBrowser();
-  saveName('Tom', { name: 'Tom', id: '', mayHaveNamesake: true });
-  assert.equal(resumedAmong('Tom'), 'Tom');
-  assert.deepEqual(fieldsOf('Tom'), { name: 'Tom', id: '' });
 });

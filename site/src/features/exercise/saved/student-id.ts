@@ -5,12 +5,14 @@
 export interface NameAndID {
   name: string;
   id: string;
-  /** Whether work under the name alone may be a namesake's. If not, the student added the ID to a name of their own. */
-  mayHaveNamesake?: boolean;
 }
 
 /** As in core/course/exercise/submission.go. */
 export const maxNameLength = 80;
+
+export function isTooLong(text: string): boolean {
+  return [...text].length > maxNameLength;
+}
 
 /** An input method may type full-width digits, and a card may print them in groups. */
 export function normalizeID(id: string): string {
@@ -36,8 +38,14 @@ export function joinMaskedID(fields: NameAndID): string {
   return `${nameIn(fields)} ${id.replace(/^.+(?=..$)/u, '…')}`.trim();
 }
 
+/** Splits a text that is known to end in an ID. */
+export function splitLastWord(text: string): NameAndID {
+  const [, name = '', id = ''] = /^(.*\S)\s+(\S+)\s*$/.exec(text) ?? [];
+  return { name, id };
+}
+
 /** Splits a text whose fields are not known, such as a file's. Only a last word with a digit or an @ is an ID. */
 export function splitID(text: string): NameAndID {
-  const [, name, id] = /^(.*\S)\s+(\S*[\d@]\S*)\s*$/.exec(text) ?? [];
-  return name && id ? { name, id } : { name: text, id: '' };
+  const fields = splitLastWord(text);
+  return /[\d@]/.test(fields.id) ? fields : { name: text, id: '' };
 }

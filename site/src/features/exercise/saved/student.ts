@@ -6,6 +6,7 @@ import { practiceClass } from '../link.ts';
 import { assignmentsSeenWith, hasAskedForID, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
+import { answeredFields, loadOwnership, ownershipKeys, saveOwnership } from './namesakes.ts';
 import { joinID, joinMaskedID, type NameAndID, nameIn, splitID } from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
@@ -56,59 +57,81 @@ export function likelyName(): string {
   return nameToConfirm() || studentName();
 }
 
-function encodeFields({ name, id, mayHaveNamesake }: NameAndID): string[] {
-  return mayHaveNamesake ? [name, id, 'true'] : [name, id];
-}
-
-function decodeFields([name, id, mayHaveNamesake]: string[]): NameAndID | undefined {
-  if (name === undefined || id === undefined) return undefined;
-  return mayHaveNamesake ? { name, id, mayHaveNamesake: true } : { name, id };
-}
-
-/** Returns the fields that this tab's name, or the browser's last, was typed in, if it had an ID of its own. */
+/**
+ * Returns the fields that a name was typed in, if that was on a link with two and the browser still knows them.
+ * They also have the ID of a student who has resumed work under their name alone.
+ */
 export function fieldsOf(text: string): NameAndID | undefined {
   const [inTab, , ...tabFields] = decodeList(storage.readTab(key));
   const [last, ...lastFields] = decodeList(storage.read(key));
-  const fieldsIf = (saved: string | undefined, fields: string[]): NameAndID | undefined =>
-    saved !== undefined && sameName(saved, text) ? decodeFields(fields) : undefined;
+  const fieldsIf = (saved = '', [name, id]: string[]): NameAndID | undefined => {
+    if (name === undefined || id === undefined) return undefined;
+    return sameName(saved, text) || sameName(joinID({ name, id }), text) ? { name, id } : undefined;
+  };
   // An empty text is no student's, so another tab's half-filled form does not belong to it.
-  return fieldsIf(inTab, tabFields) ?? (text ? fieldsIf(last, lastFields) : undefined);
+  const elsewhere = text ? (fieldsIf(last, lastFields) ?? answeredFields(text)) : undefined;
+  return fieldsIf(inTab, tabFields) ?? elsewhere;
+}
+
+/** Returns a student's name with their ID, even while they work without it. */
+export function withOwnID(text: string): string {
+  const fields = text ? fieldsOf(text) : undefined;
+  return fields ? joinID(fields) : text;
 }
 
 /** Returns as much of a name as a classmate may see. */
 export function maskID(text: string): string {
-  return hasAskedForID() ? joinMaskedID(fieldsOf(text) ?? splitID(text)) : text;
+  if (!hasAskedForID() || !sameName(withOwnID(text), text)) return text;
+  return joinMaskedID(fieldsOf(text) ?? splitID(text));
 }
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
 export function saveName(name: string, fields?: NameAndID): void {
   const known = fields ?? (name ? fieldsOf(name) : undefined);
-  const typed = known ? encodeFields(known) : [];
+  const typed = known ? [known.name, known.id] : [];
   storage.writeTab(key, encodeList([name, String(removals().length), ...typed]));
   storage.writeTab(confirmedKey, 'true');
   storage.write(key, encodeList(name ? [name, ...typed] : [name]));
 }
 
-/** Gives this tab the name that it asked about. If that has no ID, the student has now said that it is theirs. */
-export function confirmName(name: string): void {
-  const fields = fieldsOf(name);
-  saveName(name, fields?.id === '' ? { ...fields, mayHaveNamesake: false } : fields);
+/** The homework under a student's name without their ID, which is theirs or a namesake's. */
+export interface WorkWithoutID {
+  name: string;
+  withID: string;
+  /** Undefined until the student has said. */
+  isOwn: boolean | undefined;
+}
+
+/** Returns undefined unless the student has an ID, and the browser has such work. */
+export function workWithoutID(text: string): WorkWithoutID | undefined {
+  const fields = fieldsOf(text);
+  if (!fields) return undefined;
+  const [name, withID] = [nameIn(fields), joinID(fields)];
+  if (name === withID || withOriginals([name]).flatMap(homeworkOf).length === 0) return undefined;
+  const hasCorrected = withOriginals([withID]).includes(normalizeName(name));
+  return { name, withID, isOwn: hasCorrected || loadOwnership(withID) };
+}
+
+/** Reports whether a student has yet to say whose work is under their name alone. */
+export function mustSayWhoseWork(text: string): boolean {
+  const work = workWithoutID(text);
+  return !!work && work.isOwn === undefined;
 }
 
 /**
- * Leaves the student's ID out of their name if they started an assignment without it, and otherwise puts it back.
- * They may have given it for another assignment since. `hasStarted` reports whether a name has work in this one.
+ * Returns the name that a student works under in an assignment. It has their ID, unless they started without one.
+ * `hasStarted` reports whether a name has work in that assignment.
  */
+export function workingName(text: string, hasStarted: (name: string) => boolean): string {
+  const work = workWithoutID(text);
+  const resumes = work?.isOwn && hasStarted(work.name) && !hasStarted(work.withID);
+  return resumes ? work.name : withOwnID(text);
+}
+
+/** Gives this tab its student's workingName. */
 export function resumeOwnWork(hasStarted: (name: string) => boolean): void {
-  const fields = studentName() ? fieldsOf(studentName()) : undefined;
-  if (!fields) return;
-  const [name, withID] = [nameIn(fields), joinID(fields)];
-  const hasCorrected = savedCorrections().some(
-    (correction) => sameName(correction.original, name) && sameName(correction.name, withID),
-  );
-  const isOwnName = !fields.mayHaveNamesake || hasCorrected;
-  const resumed = isOwnName && hasStarted(name) && !hasStarted(withID) ? name : withID;
-  if (!sameName(resumed, studentName())) saveName(resumed, fields);
+  const name = workingName(studentName(), hasStarted);
+  if (!sameName(name, studentName())) saveName(name, fieldsOf(studentName()));
 }
 
 /** Leaves this tab without a name, and without a question about it. */
@@ -133,10 +156,20 @@ export function hasEntered(id: string): boolean {
   return storage.readTab(`exercise.entered:${id}`) !== '';
 }
 
-/** Returns a name with and without its ID, those that were corrected to either, and so on, in lowercase. */
-export function ownNames(name: string): string[] {
-  const fields = fieldsOf(name);
-  const spellings = fields ? [name, nameIn(fields), joinID(fields)] : [name];
+/** Returns a student's name with their ID, and without it unless that may be a namesake's. */
+export function ownSpellings(text: string): string[] {
+  const [fields, work] = [fieldsOf(text), workWithoutID(text)];
+  if (!fields) return [text];
+  return work && !work.isOwn ? [work.withID] : [joinID(fields), nameIn(fields)];
+}
+
+/** Returns all the names that a student's homework may be under, in lowercase. */
+export function ownNames(text: string): string[] {
+  return withOriginals(ownSpellings(text));
+}
+
+/** Returns some names, those that were corrected to them, and so on, in lowercase. */
+function withOriginals(spellings: string[]): string[] {
   const names = new Set(spellings.map(normalizeName));
   // The loop also visits the names that it adds.
   for (const known of names) {
@@ -198,10 +231,11 @@ function settingKeys(names: string[]): storage.Key[] {
   return ownSettings().flatMap((saved) => (names.includes(saved.name) ? [saved.key] : []));
 }
 
-/** Deletes the class codes and limits of a name that has no work, such as a mistyped one. */
+/** Deletes the class codes, limits and answer of a name that has no work, such as a mistyped one. */
 export function forgetUnusedName(name: string): void {
   if (ownNames(name).flatMap(homeworkOf).length > 0) return;
   for (const own of settingKeys([normalizeName(name)])) storage.write(own, '');
+  saveOwnership(name, undefined);
 }
 
 /** Returns the keys of all that is saved under some names, which are in lowercase. */
@@ -210,6 +244,7 @@ export function keysOfNames(names: string[]): storage.Key[] {
     ...names.flatMap(homeworkOf).flatMap(attemptKeys),
     ...correctionKeys(names),
     ...settingKeys(names),
+    ...ownershipKeys(names),
   ];
   return ownNames(lastName()).some((name) => names.includes(name)) ? [...keys, key] : keys;
 }
