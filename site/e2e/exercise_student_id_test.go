@@ -75,6 +75,8 @@ func TestStudentWhoAddsAnIDKeepsHerWork(t *testing.T) {
 	p.typeInto("#student-id", 0, "1815")
 	p.waitForRender()
 	require.False(t, p.exists(ownerQuestion), "while she is typing")
+	p.click(".card")
+	p.waitFor(".exercise") // The question can wait, because that work is in another assignment.
 
 	p.load("exercises/?assignment=pair&class=#" + sampleExercise + "/bounce")
 	p.continueAs("ADA …15")

@@ -37,7 +37,6 @@ import {
   fieldsOf,
   hasEntered,
   likelyName,
-  mustSayWhoseWork,
   ownSpellings,
   resumeOwnWork,
   studentName,
@@ -188,7 +187,7 @@ export function nameAndID(text: string): NameAndID {
 }
 
 /** Reports whether a name leads to work in the open assignment, with the class code that it would have. */
-function hasStarted(name: string): boolean {
+export function hasStarted(name: string): boolean {
   const { id, exercises } = assignment!;
   return hasStartedUnder(
     identityOf({ assignment: id, class: classCodeOf(assignment!, name), name }),
@@ -209,6 +208,12 @@ export function lacksID(name: string): boolean {
 /** Returns the corrections that keep a name from being used in the open assignment. */
 export function claimsFor(name: string): Correction[] {
   return claimsOn({ assignment: assignment!.id, class: classCode.value, name });
+}
+
+/** Reports whether a student has yet to say whose work is under their name alone, and that decides what opens here. */
+export function mustSayWhoseWork(name: string): boolean {
+  const work = workWithoutID(name);
+  return !!work && work.isOwn === undefined && hasStarted(work.name) && !hasStarted(work.withID);
 }
 
 /** Reports whether the open assignment's work may be shown and saved under a name. */

@@ -17,7 +17,7 @@ import {
 import { type Assignment, assignments, type Entry } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
 import { claimedName, nameNotes } from './correction.ts';
-import { nameFields, nameQuestion, requireName } from './name-form.ts';
+import { askWhoseWork, nameFields, nameQuestion, requireName } from './name-form.ts';
 import { namesakeNote } from './namesake.ts';
 import { removeButton } from './removal.ts';
 import { loadButton } from './resume.ts';
@@ -29,8 +29,13 @@ function exerciseCard(entry: Entry): TemplateResult {
   const { id } = entry.exercise;
   const labels = entry.labels.map((key) => t(key));
   const lesson = entry.lesson === undefined ? [] : [t('exercise.lesson', { n: entry.lesson })];
+  const open = (): void => {
+    if (!requireName()) return;
+    askWhoseWork(); // The exercise then opens after the answer.
+    navigate(id);
+  };
   return html`<li>
-    <button class="card" data-id=${id} @click=${() => requireName() && navigate(id)}>
+    <button class="card" data-id=${id} @click=${open}>
       <span class="hint">${[...lesson, ...labels].join(' · ')}</span>
       <b>${entry.title}</b> <span>${entry.description}</span>
       <span class="hint"
@@ -57,7 +62,7 @@ function assignmentIntroduction(target: Assignment): TemplateResult {
       ${classCode.value ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
     </p>
     <p>${t('exercise.assignmentLead')} ${checking ? rules() : t('exercise.checkingOff')}</p>
-    ${nameFields(target)} ${namesakeNote(target)}`;
+    ${nameFields(target)} ${namesakeNote(target, 'here')}`;
 }
 
 function exerciseCards(): TemplateResult {
@@ -74,7 +79,7 @@ function homework(target: Assignment): TemplateResult {
     <p class="button-row">
       ${loadButton(target)} <span class="hint">${t('exercise.loadHint')}</span>
     </p>
-    ${removeButton(target)}`;
+    ${namesakeNote(target, 'elsewhere')} ${removeButton(target)}`;
 }
 
 function linkTo(target: Assignment): TemplateResult {

@@ -5,14 +5,13 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import { inputValue } from '../../ui/template.ts';
-import { asksForID, keepSettings, nameAndID, needsID } from './assignment.ts';
+import { asksForID, keepSettings, mustSayWhoseWork, nameAndID, needsID } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import {
   declineName,
   enterAssignment,
   forgetUnusedName,
   maskID,
-  mustSayWhoseWork,
   nameToConfirm,
   saveName,
   studentName,
@@ -26,28 +25,33 @@ import { asksForName, openLocation } from './state.ts';
 /** Whether the student has changed a field and not yet left it. */
 export const isTyping = signal(false);
 
-function lengthError(): string {
-  if (!isTooLong(studentName())) return '';
-  const text = asksForID ? 'exercise.nameAndIDTooLong' : 'exercise.nameTooLong';
-  return t(text, { n: [...studentName()].length, limit: maxNameLength });
+/** Returns "" unless the text in the fields is too long for a submission. */
+export function lengthError(): string {
+  const text = asksForID ? withOwnID(studentName()) : studentName();
+  if (!isTooLong(text)) return '';
+  const key = asksForID ? 'exercise.nameAndIDTooLong' : 'exercise.nameTooLong';
+  return t(key, { n: [...text].length, limit: maxNameLength });
 }
 
-/** Moves the focus to the question in namesake.ts once it is drawn, if it has to be answered. */
+/** Moves the focus to the question in namesake.ts once it is drawn. */
 export function focusOwnerQuestion(): void {
   requestAnimationFrame(() => document.getElementById('owner-question')?.focus());
 }
 
-/** Asks for whatever is missing, if the fields are on the screen: the name, the ID, or whose work is under the name. */
-export function requireName(): boolean {
-  const fields = document.querySelectorAll<HTMLInputElement>('.student-form input');
-  if (![...fields].every((input) => input.reportValidity())) return false;
-  if (lengthError()) {
-    focusName();
-    return false;
-  }
+/** Asks whose work is under the student's name alone, if that keeps them from going on. Reports whether it does. */
+export function askWhoseWork(): boolean {
   isTyping.value = false;
-  if (!mustSayWhoseWork(studentName())) return true;
-  focusOwnerQuestion();
+  const asks = mustSayWhoseWork(studentName());
+  if (asks) focusOwnerQuestion();
+  return asks;
+}
+
+/** Asks for the student's name or ID if the field for it is on the screen, and is empty or too long. */
+export function requireName(): boolean {
+  const fields = [...document.querySelectorAll<HTMLInputElement>('.student-form input')];
+  if (!fields.every((input) => input.reportValidity())) return false;
+  if (fields.length === 0 || !lengthError()) return true;
+  focusName();
   return false;
 }
 
@@ -80,14 +84,21 @@ interface Field {
   onInput: (value: string) => void;
 }
 
+function goOn(fromField: string): void {
+  // The ID may be optional, but without it the name would open a namesake's work.
+  const idInput = document.querySelector<HTMLInputElement>('#student-id');
+  if (idInput && fromField !== idInput.id && !idInput.value) {
+    idInput.focus();
+  } else if (requireName() && !askWhoseWork()) {
+    openLocation(); // The student may have come by a link to an exercise, which is waiting for the name.
+  }
+}
+
 function field({ id, label, value, isRequired, onInput }: Field): TemplateResult {
   const onKey = (e: KeyboardEvent): void => {
-    if (e.key !== 'Enter' || e.isComposing) return;
-    // The ID may be optional, but without it the name would open a namesake's work.
-    const idInput = document.querySelector<HTMLInputElement>('#student-id');
-    if (idInput && idInput !== e.target && !idInput.value) idInput.focus();
-    // The student may have come by a link to an exercise, which is waiting for the name.
-    else if (requireName()) openLocation();
+    // The question is drawn only now, so Tab would pass it.
+    if (e.key === 'Tab' && !e.shiftKey && id === 'student-id') askWhoseWork();
+    if (e.key === 'Enter' && !e.isComposing) goOn(id);
   };
   const stopTyping = (): void => {
     isTyping.value = false;
@@ -171,7 +182,7 @@ export function nameQuestion(target: Assignment): TemplateResult {
     enterAssignment(target.id);
     keepSettings();
     document.querySelector<HTMLElement>('#stage')?.focus();
-    focusOwnerQuestion();
+    askWhoseWork();
     openLocation();
   };
   const decline = (): void => {

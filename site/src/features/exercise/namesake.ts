@@ -3,11 +3,11 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
-import { asksForID, keepSettings } from './assignment.ts';
+import { asksForID, hasStarted, keepSettings } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { correctionButton } from './correction.ts';
-import { focusOwnerQuestion, isTyping } from './name-form.ts';
-import { loadOwnership, saveOwnership } from './saved/namesakes.ts';
+import { focusOwnerQuestion, isTyping, lengthError } from './name-form.ts';
+import { saveOwnership } from './saved/namesakes.ts';
 import { studentName, type WorkWithoutID, workWithoutID } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 import { openLocation } from './state.ts';
@@ -49,10 +49,14 @@ function answerNote(target: Assignment, { name, withID, isOwn }: WorkWithoutID):
   </p>`;
 }
 
-export function namesakeNote(target: Assignment): Content {
+/**
+ * Returns the question or its answer, if the work is in the given place. Work in another assignment or class matters
+ * here only to removing and exporting, so the page puts that note further down.
+ */
+export function namesakeNote(target: Assignment, place: 'here' | 'elsewhere'): Content {
   const work = workWithoutID(studentName());
-  if (!work) return nothing;
-  if (work.isOwn === undefined) return isTyping.value ? nothing : question(work);
-  // A correction counts as a yes, and has its own note and its own way back.
-  return loadOwnership(work.withID) === work.isOwn ? answerNote(target, work) : nothing;
+  // A correction has its own note, and its own way back.
+  if (!work || work.isCorrected || hasStarted(work.name) !== (place === 'here')) return nothing;
+  if (work.isOwn !== undefined) return answerNote(target, work);
+  return isTyping.value || lengthError() ? nothing : question(work);
 }

@@ -25,7 +25,7 @@ import {
   pairsOf,
   saveMerged,
 } from './saved/merge.ts';
-import { enterAssignment, saveName, studentName } from './saved/student.ts';
+import { enterAssignment, saveName, studentName, withOwnID } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
 
 /** Shows the questions that have two different unchecked answers, without saying which is right. */
@@ -131,6 +131,7 @@ async function load(file: File, target: Assignment): Promise<void> {
     original: identity.student,
   });
   const typed = studentName();
+  const keepsName = [typed, withOwnID(typed)].some((own) => sameName(own, name));
   saveName(name);
   enterAssignment(target.id);
   adoptSettings(target, submission.class, submission.attempts);
@@ -140,7 +141,7 @@ async function load(file: File, target: Assignment): Promise<void> {
     t(skipped ? 'exercise.loadedExcept' : 'exercise.loaded', { file: file.name, titles: skipped }),
   ];
   const isSameClass = sameName(submission.class, classCode.value);
-  if (typed && !sameName(typed, name)) {
+  if (typed && !keepsName) {
     lines.push(t('exercise.loadedName', { typed, name }));
     if (isSameClass) nameBeforeLoading.value = typed;
   }

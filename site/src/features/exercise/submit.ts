@@ -21,7 +21,7 @@ import {
 import type { Assignment } from './catalog.ts';
 import { classLabel, otherCodeLinks } from './class-code.ts';
 import { bestScore, type GradedPart, gradeVariant } from './grading.ts';
-import { requireName } from './name-form.ts';
+import { askWhoseWork, requireName } from './name-form.ts';
 import { isStarted } from './rules/record.ts';
 import { isGoal, outdatedAttempts, wrongForms } from './rules/scoring.ts';
 import {
@@ -166,7 +166,7 @@ function submitForm(id: string, variants: Variant[], isGrading: boolean): Templa
 }
 
 function showSubmission({ id, title }: Assignment): void {
-  if (!requireName()) return;
+  if (!requireName() || askWhoseWork()) return;
   keepSettings();
   const variants = entries.map(variantOf);
   const outcomes = signal<string[]>([]);

@@ -8,7 +8,6 @@ import { hasStartedUnder, hasWorkUnder, saveEdit } from './attempts.ts';
 import { saveCorrection } from './corrections.ts';
 import { loadOwnership, mergeOwnership, saveOwnership } from './namesakes.ts';
 import {
-  mustSayWhoseWork,
   namesWithHomework,
   nameToConfirm,
   ownNames,
@@ -16,10 +15,16 @@ import {
   resumeOwnWork,
   saveName,
   studentName,
+  workWithoutID,
 } from './student.ts';
 
 function work(student: string): void {
   saveEdit(variantOf(student, ''), 'one', { code: 'x' });
+}
+
+function isAsked(text: string): boolean {
+  const work = workWithoutID(text);
+  return !!work && work.isOwn === undefined;
 }
 
 beforeEach(() => {
@@ -40,7 +45,7 @@ for (const answer of [undefined, false]) {
   test(`with the answer ${answer}, the work is neither resumed nor removed`, () => {
     saveOwnership('Tom 42', answer);
     work('Tom 42');
-    assert.equal(mustSayWhoseWork('Tom 42'), answer === undefined);
+    assert.equal(isAsked('Tom 42'), answer === undefined);
     assert.equal(resumedAmong('Tom'), 'Tom 42');
     removeNames(ownNames(studentName()));
     assert.deepEqual(namesWithHomework(), ['tom']);
@@ -60,7 +65,7 @@ test('a yes can be taken back', () => {
   saveOwnership('Tom 42', true);
   resumedAmong('Tom');
   saveOwnership('Tom 42', undefined);
-  assert.ok(mustSayWhoseWork(studentName()));
+  assert.ok(isAsked(studentName()));
   assert.deepEqual(ownNames(studentName()), ['tom 42']);
   assert.equal(resumedAmong('Tom'), 'Tom 42');
 });
@@ -68,24 +73,24 @@ test('a yes can be taken back', () => {
 test('an answer holds for one ID, in any spelling, even after a classmate has worked', () => {
   saveOwnership('Tom 42', true);
   saveName('Tom 77', { name: 'Tom', id: '77' });
-  assert.ok(mustSayWhoseWork(studentName()));
+  assert.ok(isAsked(studentName()));
   saveName('TOM  42');
   assert.equal(resumedAmong('TOM'), 'TOM');
 });
 
 test('only a correction to the same name and ID counts as a yes', () => {
   saveCorrection({ assignment: 'other', class: '', name: 'Tom 77', original: 'Tom' });
-  assert.ok(mustSayWhoseWork('Tom 42'));
+  assert.ok(isAsked('Tom 42'));
   saveCorrection({ assignment: 'other', class: '', name: 'Tom 42', original: 'Tom' });
   assert.equal(resumedAmong('Tom'), 'Tom');
 });
 
 test('nobody is asked without an ID, or without work under their name alone', () => {
   saveName('Tom', { name: 'Tom', id: '' });
-  assert.ok(!mustSayWhoseWork('Tom'));
+  assert.ok(!isAsked('Tom'));
   work('Ann 42');
   saveName('Ann 77', { name: 'Ann', id: '77' });
-  assert.ok(!mustSayWhoseWork('Ann 77'));
+  assert.ok(!isAsked('Ann 77'));
 });
 
 test('an answer does not outlast the work that it is about', () => {
@@ -108,7 +113,7 @@ for (const saved of ['["Tom","Tom","42"]', '["Tom 42","Tom","42","true"]']) {
   test(`the student that an earlier release saved as ${saved} is asked`, () => {
     storage.write('exercise.who', saved);
     assert.equal(resumedAmong('Tom'), 'Tom 42');
-    assert.ok(mustSayWhoseWork(studentName()));
+    assert.ok(isAsked(studentName()));
   });
 }
 

@@ -100,6 +100,8 @@ export interface WorkWithoutID {
   withID: string;
   /** Undefined until the student has said. */
   isOwn: boolean | undefined;
+  /** Whether they have corrected the one name to the other, which counts as a yes. */
+  isCorrected: boolean;
 }
 
 /** Returns undefined unless the student has an ID, and the browser has such work. */
@@ -108,14 +110,8 @@ export function workWithoutID(text: string): WorkWithoutID | undefined {
   if (!fields) return undefined;
   const [name, withID] = [nameIn(fields), joinID(fields)];
   if (name === withID || withOriginals([name]).flatMap(homeworkOf).length === 0) return undefined;
-  const hasCorrected = withOriginals([withID]).includes(normalizeName(name));
-  return { name, withID, isOwn: hasCorrected || loadOwnership(withID) };
-}
-
-/** Reports whether a student has yet to say whose work is under their name alone. */
-export function mustSayWhoseWork(text: string): boolean {
-  const work = workWithoutID(text);
-  return !!work && work.isOwn === undefined;
+  const isCorrected = withOriginals([withID]).includes(normalizeName(name));
+  return { name, withID, isOwn: isCorrected || loadOwnership(withID), isCorrected };
 }
 
 /**
