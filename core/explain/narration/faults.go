@@ -100,8 +100,11 @@ func (n *Narrator) cutLinks(blamed blamedCommands) (faults []fault) {
 	return faults
 }
 
+// holds leaves out an idle hold from before the narration, such as a lesson's. Only the reader who has made one
+// expects it to have an effect.
 func (n *Narrator) holds(blamed blamedCommands) []fault {
 	effective, idle := view.Holds(n.cluster.Document)
 	held := slices.DeleteFunc(effective, func(name string) bool { return blamed.has(name, is[events.Hold]) })
+	idle = slices.DeleteFunc(idle, func(name string) bool { return !n.ownHolds[name] })
 	return []fault{{key: "fault.held", names: held}, {key: "fault.idleHold", names: idle}}
 }
