@@ -41,7 +41,7 @@ function answerNote(target: Assignment, { name, withID, isOwn }: WorkWithoutID):
   const isResumed = sameName(studentName(), name);
   return html`<p class="other-work owner-answer">
     ${t(isOwn ? 'exercise.ownerSaidYes' : 'exercise.ownerSaidNo', { name })}
-    ${isResumed ? t('exercise.ownerResumed') : nothing}
+    ${isResumed ? html`<span>${t('exercise.ownerResumed')}</span>` : nothing}
     <button class="text-button" data-action="change-owner" @click=${takeBack}>
       ${t('exercise.ownerChange')}
     </button>
