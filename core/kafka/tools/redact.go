@@ -4,6 +4,7 @@ package tools
 // error messages. It knows which arguments are configs; package redact knows which values are secret.
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -49,13 +50,12 @@ func (c Command) ArgsWithoutValues() string {
 	if err != nil {
 		return redact.Placeholder
 	}
-	names := slices.Concat(entityFlags, []string{"entity-type", "entity-name", "election-type"})
 	var words []string
 	for _, given := range parsed {
 		words = append(words, "--"+given.name)
 		switch {
 		case types[given.name] == flagOption:
-		case slices.Contains(names, given.name), types[given.name] == intOption && digits.MatchString(given.value):
+		case given.isNameOrCount(types):
 			words = append(words, given.value)
 		default:
 			words = append(words, redact.Placeholder)
@@ -64,7 +64,43 @@ func (c Command) ArgsWithoutValues() string {
 	return strings.Join(words, " ")
 }
 
-var digits = regexp.MustCompile(`^\d+$`)
+func (o option) isNameOrCount(types optionTypes) bool {
+	names := slices.Concat(entityFlags, []string{"entity-type", "entity-name", "election-type"})
+	return slices.Contains(names, o.name) || types[o.name] == intOption && digits.MatchString(o.value)
+}
+
+var (
+	digits    = regexp.MustCompile(`^\d+$`)
+	valueWord = regexp.MustCompile(`[\pL\pN]+`)
+	jsonKey   = regexp.MustCompile(`[{,]\s*"\w+"\s*:`)
+	// connectionOptions say how to reach a cluster. The tools ignore their values, because Host connects them.
+	connectionOptions = []string{
+		"bootstrap-server", "zookeeper", "command-config", "admin.config", "zk-tls-config-file",
+	}
+)
+
+// MayQuoteValue reports whether a line that one of Kafka's tools has printed may have a value that ArgsWithoutValues
+// hides, or something from a file that such a value names. The tools take values apart, so one word is enough.
+func (c Command) MayQuoteValue(line string) bool {
+	types := definitions[c.Name].options
+	parsed, err := parseOptions(types, c.Args)
+	if err != nil {
+		return true
+	}
+	words := func(text string) []string { return valueWord.FindAllString(strings.ToLower(text), -1) }
+	printed := words(line)
+	isPrinted := func(word string) bool { return slices.Contains(printed, word) }
+	return slices.ContainsFunc(parsed, func(given option) bool {
+		if types[given.name] == flagOption || given.isNameOrCount(types) {
+			return false
+		}
+		if given.value != "" && strings.Contains(line, given.value) {
+			return true
+		}
+		text := jsonKey.ReplaceAllString(given.value+" "+c.Files[path.Clean(given.value)], " ")
+		return !slices.Contains(connectionOptions, given.name) && slices.ContainsFunc(words(text), isPrinted)
+	})
+}
 
 // hideSecrets hides everything after the first secret key, because the end of a malformed value cannot
 // be found. If strict is set, every unknown dotted key counts as secret.

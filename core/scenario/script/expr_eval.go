@@ -27,6 +27,8 @@ type Scope struct {
 	History func() *availability.History
 	// IsPublic reports that the state is known to hold no secret, so that Expr.Explain need hide nothing.
 	IsPublic bool
+	// Hide, if set, removes further secrets from a value that Expr.Explain has redacted.
+	Hide func(path state.Path, value any) any
 
 	snapshot bool
 }

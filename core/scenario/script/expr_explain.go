@@ -36,10 +36,10 @@ func (x Explanation) String() string { return x.Text("en") }
 func (e *Expr) Explain(scope *Scope) Explanation {
 	safe := *scope
 	if scope.Now != nil && !scope.IsPublic {
-		safe.Now = redacted{scope.Now}
+		safe.Now = redacted{scope.Now, scope.Hide}
 	}
 	if scope.Before != nil && !scope.IsPublic {
-		safe.Before = redacted{scope.Before}
+		safe.Before = redacted{scope.Before, scope.Hide}
 	}
 	if scope.Event != nil {
 		event := *scope.Event
@@ -80,9 +80,18 @@ func (e *Expr) Progress(scope *Scope) int {
 }
 
 // redacted is a state document without secrets.
-type redacted struct{ state.Reader }
+type redacted struct {
+	state.Reader
+	hide func(state.Path, any) any // may be nil
+}
 
-func (r redacted) Get(path ...string) any { return redact.StateValue(path, r.Reader.Get(path...)) }
+func (r redacted) Get(path ...string) any {
+	value := redact.StateValue(path, r.Reader.Get(path...))
+	if r.hide != nil {
+		return r.hide(path, value)
+	}
+	return value
+}
 
 // formatValue formats a value for an error message. A subtree is shown by the names of its children.
 func formatValue(value any) string {

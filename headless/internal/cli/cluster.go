@@ -146,7 +146,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) (err error) {
 	config.ShutDown = func(error) { shutDown() } // Stop reports the cause
 	config.Record = func() (*live.Recorder, error) {
 		recorder, err := log.newRecorder(config)
-		if err == nil && opts.guardsSecrets() {
+		if err == nil && (opts.guardsSecrets() || opts.ui.enabled && !opts.asTyped) {
 			recorder.HideSuspectValues(config.Props, a.noteHiddenValues)
 		}
 		if err == nil && printer != nil {

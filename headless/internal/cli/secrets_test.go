@@ -324,6 +324,10 @@ zk create /secret yes
 zk create /answer yes
 zookeeper-shell localhost:2181 create /pw "password CANARY"
 kafka-topics --bootstrap-server localhost:9092 --create --topic t --partitions 2 --config cleanup.policy=CANARY3
+kafka-topics --bootstrap-server k:9092 --command-config jaas.properties --create --topic u --replication-factor 5
+config notify {"pw":"CANARY"}
+zk create /fence token=34
+expect zk[/fence].data = "token=34"
 `
 	const props = "--props=ssl.key.password=CANARY3"
 	events, file, stderr := pipeToCluster(t, input, props)
@@ -332,6 +336,7 @@ kafka-topics --bootstrap-server localhost:9092 --create --topic t --partitions 2
 	assert.Contains(t, stderr, "note: standard input:2: this command may hold a secret")
 	assert.NotContains(t, stderr, "expect:", "the commands run with their values")
 	assert.Contains(t, events, `"--bootstrap-server (redacted) --create --topic t --partitions 2 --config (redacted)"`)
+	assert.Contains(t, events, "Replication factor: 5 larger than available brokers")
 	assert.Contains(t, events, `"created":"/OrdersV2Eu1"`, "a name stays, although it looks generated")
 	for znode, data := range map[string]string{"/plain": "visible", "/secret": "(redacted)", "/answer": "yes"} {
 		assert.Contains(t, events, `["zk","`+znode+`","data"],"after":"`+data+`"`)

@@ -19,8 +19,8 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/trace"
 	"controllerscope/headless/internal/live/controlleronly"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 var (
@@ -278,6 +278,6 @@ func (c *Cluster) Complete(line string) []string {
 	vocabulary := scenario.Vocabulary{Files: maps.Clone(c.files)}
 	c.mu.Unlock()
 	vocabulary.Brokers = c.brokerIDs()
-	c.Recorder.inspect(func(doc *trace.Document) { vocabulary.Znodes = state.Znodes.Names(doc) })
+	c.Recorder.inspect(func(a *livetrace.Assembler) { vocabulary.Znodes = state.Znodes.Names(a.Doc()) })
 	return vocabulary.Complete(supportedCommands(), strings.TrimPrefix(line, "help "))
 }

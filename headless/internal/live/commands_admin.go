@@ -5,6 +5,7 @@ package live
 import (
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -117,7 +118,7 @@ func (in *invocation) runTool() error {
 			Env:       o,
 			Client:    tools.Client{Transport: o},
 			ZooKeeper: o.tracedClient,
-			ReadFile:  in.ReadFile,
+			ReadFile:  keepFiles(in.ReadFile, command.Files),
 			Print: func(line string) {
 				o.print(clean(line))
 				if strings.TrimSpace(line) != "" {
@@ -127,7 +128,11 @@ func (in *invocation) runTool() error {
 		})
 		// The output is left out of the trace, which others may watch, except for an error.
 		if !ok && !tools.IsZooKeeperShell(command.Name) {
-			o.Trace(adminEvent(command.Name, events.ToolPrinted{Tool: command.Name, Line: clean(lastLine)}))
+			printed := events.ToolPrinted{Tool: command.Name, Line: clean(lastLine)}
+			if recorder := in.cluster.Recorder; recorder != nil {
+				recorder.secrets.checkError(command, printed)
+			}
+			o.Trace(adminEvent(command.Name, printed))
 		}
 		o.Trace(adminEvent(command.Name, events.ToolExited{Tool: command.Name, OK: ok}))
 		if !ok {
@@ -135,6 +140,20 @@ func (in *invocation) runTool() error {
 		}
 		return nil
 	})
+}
+
+// keepFiles returns a function like read, which may be nil, that also adds what it reads to files.
+func keepFiles(read func(string) ([]byte, error), files map[string]string) func(string) ([]byte, error) {
+	if read == nil {
+		return nil
+	}
+	return func(name string) ([]byte, error) {
+		data, err := read(name)
+		if err == nil {
+			files[path.Clean(name)] = string(data)
+		}
+		return data, err
+	}
 }
 
 // onFiles returns a handler for a command that defines a file, which exists only in memory.

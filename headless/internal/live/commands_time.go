@@ -10,8 +10,8 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 const (
@@ -60,10 +60,12 @@ func (in *invocation) awaitCondition(timeout time.Duration) (err error) {
 	return cmp.Or(in.ctx.Err(), falseAfter(timeout, values))
 }
 
-// evaluate reports whether the line's expression is true, and the values of its paths.
+// evaluate reports whether the line's expression is true, and the values of its paths without their secrets.
 func (in *invocation) evaluate() (holds bool, values script.Explanation, err error) {
-	if !in.cluster.Recorder.inspect(func(doc *trace.Document) {
-		scope := script.Snapshot(doc)
+	recorder := in.cluster.Recorder
+	if !recorder.inspect(func(a *livetrace.Assembler) {
+		scope := script.Snapshot(a.Doc())
+		scope.Now, scope.Hide = a.Unredacted(), recorder.secrets.hide
 		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope)
 	}) {
 		err = locale.NewMessage("live.noTrace")

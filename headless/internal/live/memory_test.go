@@ -14,7 +14,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
-	"controllerscope/core/trace"
+	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/testkit/memtest"
 )
 
@@ -86,7 +86,7 @@ func createAndDelete(t *testing.T, controller *Broker, topic request.NewTopic) {
 
 // retainedHeap returns the size of the live heap after compacting the recorder's document.
 func retainedHeap(r *Recorder) int {
-	r.inspect(func(doc *trace.Document) { doc.Compact(math.MaxInt) })
+	r.inspect(func(a *livetrace.Assembler) { a.Doc().Compact(math.MaxInt) })
 	return memtest.LiveHeap()
 }
 

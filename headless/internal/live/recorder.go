@@ -207,10 +207,10 @@ func (r *Recorder) Flush() {
 		r.remoteSessions.Store(new(r.assembler.RemoteSessions()))
 		r.unverified.Store(state.Unverified.Get(r.assembler.Doc()))
 		r.scheduleRecheck(b)
-		filtered := r.secrets.apply(events)
-		r.write(filtered)
+		events = r.secrets.apply(events)
+		r.write(events)
 		r.follower.Append(events)
-		r.subscription.send(filtered)
+		r.subscription.send(events)
 	} else if r.assembler != nil {
 		r.assembler = nil
 		r.closeObserver()
@@ -345,9 +345,9 @@ func (r *Recorder) write(events []*trace.Event) {
 	r.out.Flush()
 }
 
-// inspect waits for the current burst to end and calls f with the state document. It reports
+// inspect waits for the current burst to end and calls f with the assembler, which has the state. It reports
 // whether there is one.
-func (r *Recorder) inspect(f func(*trace.Document)) bool {
+func (r *Recorder) inspect(f func(*livetrace.Assembler)) bool {
 	if !r.tracing() {
 		return false
 	}
@@ -360,7 +360,7 @@ func (r *Recorder) inspect(f func(*trace.Document)) bool {
 	r.flushing.Lock()
 	defer r.flushing.Unlock()
 	if r.assembler != nil {
-		f(r.assembler.Doc())
+		f(r.assembler)
 	}
 	return r.assembler != nil
 }

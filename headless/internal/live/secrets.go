@@ -1,9 +1,9 @@
 package live
 
-// This file keeps the values of a command that may hold a secret out of the events that are saved or passed to a
-// subscriber. A script can be refused before it starts, but a command that is typed or piped in has to run.
+// This file keeps the values of a command that may hold a secret out of the events that the recorder passes
+// on. A script can be refused before it starts, but a command that is typed or piped in has to run.
 //
-// The recorder's own state document keeps the values, so that "expect" and "until" can compare them.
+// The assembler keeps the values, so that "expect" and "until" can compare them.
 
 import (
 	"slices"
@@ -32,18 +32,22 @@ type secretFilter struct {
 	words     map[string]bool     // the words in those values that look generated
 	names     map[string]bool     // such words in the names of znodes and topics, which stay
 	paths     map[string][]string // by data, the znodes that suspect commands write it to
+	znodes    map[string]bool     // the znodes that have had such data
 	arguments map[string]string   // what replaces the arguments of their tools
+	harmless  map[string]bool     // the errors of those tools that quote no hidden value
 	inTool    bool                // whether the last tool to start was one of those
 	rewriter  *trace.Rewriter
 }
 
-// HideSuspectValues keeps the values of the commands that may hold a secret out of the saved trace and the
-// subscription, and calls onFirst for the first such command. It may be called once, in Config.Record.
+// HideSuspectValues keeps the values of the commands that may hold a secret out of the saved trace, the
+// subscription, the follower and the errors of conditions. It calls onFirst for the first such command. It may be
+// called once, in Config.Record.
 func (r *Recorder) HideSuspectValues(props map[string]string, onFirst func(*script.Line)) {
 	r.secrets = &secretFilter{
 		onFirst: onFirst, checker: scenario.NewSuspectChecker(props), rewriter: trace.NewRewriter(),
 		words: map[string]bool{}, names: map[string]bool{},
-		paths: map[string][]string{}, arguments: map[string]string{},
+		paths: map[string][]string{}, znodes: map[string]bool{},
+		arguments: map[string]string{}, harmless: map[string]bool{},
 	}
 }
 
@@ -65,8 +69,16 @@ func (f *secretFilter) addIfSuspect(line *script.Line) bool {
 	for _, option := range line.Options {
 		f.addValue(option.Value)
 	}
-	if data, found := line.Arg("DATA"); found {
-		f.addData(line.Text("PATH"), data.Text)
+	for _, arg := range line.Args {
+		// These are names, unless a password has been typed into them.
+		if (arg.Kind == script.Key || arg.Kind == script.HostPort) && redact.GeneratedWords(arg.Text) != nil {
+			f.addValue(arg.Text)
+		}
+	}
+	if scenario.SendsOp(line.Command) {
+		if op := scenario.BuildOp(line); len(op.Data) > 0 {
+			f.addData(op.Path, string(op.Data))
+		}
 	}
 	if line.Shell != nil {
 		f.addTool(scenario.Files{}.Command(line))
@@ -103,6 +115,20 @@ func (f *secretFilter) addTool(command tools.Command) {
 	}
 }
 
+// checkError must be called before a tool's error is traced, or the error of a suspect tool is hidden. The command
+// must have the files that the tool has read.
+func (f *secretFilter) checkError(command tools.Command, printed events.ToolPrinted) {
+	if f == nil {
+		return
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if _, isSuspect := f.arguments[command.RedactedArgs()]; isSuspect {
+		recorded := redact.EventData(printed).(events.ToolPrinted)
+		f.harmless[recorded.Line] = !command.MayQuoteValue(printed.Line)
+	}
+}
+
 // apply returns the next events without the values.
 func (f *secretFilter) apply(burst []*trace.Event) []*trace.Event {
 	if f == nil {
@@ -119,17 +145,34 @@ func (f *secretFilter) apply(burst []*trace.Event) []*trace.Event {
 		return burst
 	}
 	hideValue := func(diff trace.Diff) any {
-		if f.isSuspectData(diff) {
-			return redact.Placeholder
+		if f.isSuspectData(diff.Path, diff.After) {
+			f.znodes[znodeData.Keys(diff.Path)[0]] = true
 		}
-		return redact.MapText(diff.After, f.hideWords)
+		return f.hideValue(diff.Path, diff.After)
 	}
 	filtered := make([]*trace.Event, len(burst))
 	for i, event := range burst {
 		filtered[i] = f.rewriter.Rewrite(event, hideValue)
-		filtered[i].Data = events.MapText(f.hideTool(event.Data), f.hideWords)
+		filtered[i].Data = events.MapText(f.hideQuotes(event), f.hideWords)
 	}
 	return filtered
+}
+
+// hide returns a redacted value of the state document as apply would pass it on.
+func (f *secretFilter) hide(path state.Path, value any) any {
+	if f == nil {
+		return value
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.hideValue(path, value)
+}
+
+func (f *secretFilter) hideValue(path state.Path, value any) any {
+	if f.isSuspectData(path, value) {
+		return redact.Placeholder
+	}
+	return redact.MapText(value, f.hideWords)
 }
 
 func (f *secretFilter) hideWords(text string) string {
@@ -143,19 +186,19 @@ func (f *secretFilter) hideWords(text string) string {
 
 var znodeData = state.Znode(state.Any).Data()
 
-func (f *secretFilter) isSuspectData(diff trace.Diff) bool {
-	data, _ := diff.After.(string)
-	if data == "" || !znodeData.Matches(diff.Path) {
+func (f *secretFilter) isSuspectData(path state.Path, value any) bool {
+	data, _ := value.(string)
+	if data == "" || !znodeData.Matches(path) {
 		return false
 	}
 	// The znode may have a chroot before the path that was typed, and a sequence number after it.
-	znode := znodeData.Keys(diff.Path)[0]
-	return slices.ContainsFunc(f.paths[data], func(path string) bool { return strings.Contains(znode, path) })
+	znode := znodeData.Keys(path)[0]
+	return slices.ContainsFunc(f.paths[data], func(typed string) bool { return strings.Contains(znode, typed) })
 }
 
-// hideTool hides the arguments of a suspect tool, and its error, which may quote them.
-func (f *secretFilter) hideTool(data events.Event) events.Event {
-	switch event := data.(type) {
+// hideQuotes hides the arguments of a suspect tool, and the errors that may quote those or a suspect notification.
+func (f *secretFilter) hideQuotes(traced *trace.Event) events.Event {
+	switch event := traced.Data.(type) {
 	case events.RunTool:
 		var arguments string
 		if arguments, f.inTool = f.arguments[event.Arguments]; f.inTool {
@@ -163,10 +206,15 @@ func (f *secretFilter) hideTool(data events.Event) events.Event {
 		}
 		return event
 	case events.ToolPrinted:
-		if f.inTool {
+		if f.inTool && !f.harmless[event.Line] {
 			event.Line = redact.Placeholder
 		}
 		return event
+	case events.NotificationFailed:
+		if f.znodes[traced.Entity] {
+			event.Error = redact.Placeholder
+		}
+		return event
 	}
-	return data
+	return traced.Data
 }

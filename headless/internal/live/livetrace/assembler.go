@@ -14,6 +14,7 @@
 package livetrace
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -67,6 +68,7 @@ func (o *Observation) isDelivery() bool {
 type Assembler struct {
 	recorder *trace.Recorder
 	doc      *trace.Document
+	hidden   *trace.Document // the real values of the leaves that are redacted in doc
 	tree     *tree
 
 	burst   *burst
@@ -86,7 +88,7 @@ func New() *Assembler {
 	recorder := trace.NewRecorder()
 	recorder.Begin(state.Live.Set(true))
 	a := &Assembler{recorder: recorder, doc: recorder.Doc(), tree: newTree(recorder.Doc())}
-	a.terminated = map[string]bool{}
+	a.hidden, a.terminated = trace.NewDocument(), map[string]bool{}
 	recorder.DiscardEvents = true
 	recorder.Deduce = func(event *trace.Event) []state.Change {
 		a.tree.index(event)
@@ -101,6 +103,21 @@ func (a *Assembler) Header(header trace.Trace) *trace.Trace { return a.recorder.
 
 // Doc returns the current state document, which the caller must not modify.
 func (a *Assembler) Doc() *trace.Document { return a.doc }
+
+// Unredacted returns the current state with its secrets. It is for comparisons, and must not reach any output.
+func (a *Assembler) Unredacted() state.Reader { return unredacted{a.doc, a.hidden} }
+
+type unredacted struct {
+	state.Reader
+	hidden *trace.Document
+}
+
+func (u unredacted) Get(path ...string) any {
+	if value := u.hidden.Get(path...); value != nil {
+		return value
+	}
+	return u.Reader.Get(path...)
+}
 
 // Assemble returns the trace events for the next observations. unanswered lists the brokers'
 // ZooKeeper requests that are still waiting for a response. survey is nil if none was taken.
@@ -189,8 +206,20 @@ func (a *Assembler) record(o *Observation) {
 			causes = append(causes, cause.index)
 		}
 	}
-	o.index = a.recorder.Record(a.current.TimeMS, o.Thread, causes, redact.TraceEvent(o.TraceEvent))
+	o.index = a.recorder.Record(a.current.TimeMS, o.Thread, causes, a.redact(o.TraceEvent))
 	o.recorded = true
+}
+
+// redact returns an event without its secrets, and keeps the values that it has replaced for Unredacted.
+func (a *Assembler) redact(event env.TraceEvent) env.TraceEvent {
+	redacted := redact.TraceEvent(event)
+	for i, change := range event.Changes {
+		if reflect.DeepEqual(change.After, redacted.Changes[i].After) {
+			change.After = nil // which forgets any earlier secret at or below the path
+		}
+		a.hidden.Change(change, nil)
+	}
+	return redacted
 }
 
 // deduce records an event in ZooKeeper that the current observation implies.
