@@ -46,11 +46,11 @@ func TestSessionExpiry(t *testing.T) {
 }
 
 // With the controller paused, all three controlled shutdown attempts time out, and the broker shuts
-// down anyway.
+// down anyway. Each takes request.timeout.ms, as in the recording k16-shutdown-times-out.
 func TestControlledShutdownGivesUp(t *testing.T) {
 	cluster, _ := newCluster(t, 1, 2)
 	require.NoError(t, cluster.SetBrokerProps(2, map[string]string{"controlled.shutdown.enable": "true",
-		"controller.socket.timeout.ms": "1000"}))
+		"request.timeout.ms": "1000", "controller.socket.timeout.ms": "500"}))
 	start(t, cluster, 1, 2)
 	s := cluster.Server(2)
 	require.NoError(t, cluster.PauseBroker(1))

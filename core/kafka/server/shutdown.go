@@ -13,7 +13,10 @@ import (
 
 // The broker shutdown sequence, including controlled shutdown.
 
-var errSocketTimeout = errors.New("no response within controller.socket.timeout.ms")
+// ShutdownBackoff names the timer that follows a failed attempt at a controlled shutdown.
+const ShutdownBackoff = "shutdown-backoff"
+
+var errRequestTimeout = errors.New("no response within request.timeout.ms")
 
 // shutdown stops the components that have started. It also runs after a failed startup. Closing the
 // ZooKeeper session deletes the broker's registration and, on the active controller, /controller in
@@ -61,7 +64,7 @@ func (s *Server) controlledShutdown() {
 			break
 		}
 		// Kafka 2.8.2 backs off even after the last attempt.
-		s.env.Sleep("shutdown-backoff", s.settings.shutdownBackoffMS)
+		s.env.Sleep(ShutdownBackoff, s.settings.shutdownBackoffMS)
 	}
 	c.close()
 }
@@ -136,7 +139,8 @@ func (c *shutdownClient) address(b kafka.Broker) kafka.Endpoint {
 	return kafka.Endpoint{}
 }
 
-// send sends the request and waits up to controller.socket.timeout.ms for the response.
+// send sends the request and waits up to request.timeout.ms for the response. Kafka applies
+// controller.socket.timeout.ms only to connecting, which takes no time here.
 func (c *shutdownClient) send() (response request.Response, err error) {
 	done := false
 	finish := func(r request.Response, e error) {
@@ -145,8 +149,8 @@ func (c *shutdownClient) send() (response request.Response, err error) {
 		}
 	}
 	cancel := c.server.env.After(env.Timer{Name: "controller-socket",
-		MS: c.server.settings.socketTimeoutMS, Quiet: true}, func() {
-		finish(nil, errSocketTimeout)
+		MS: c.server.settings.requestTimeoutMS, Quiet: true}, func() {
+		finish(nil, errRequestTimeout)
 	})
 	c.server.requestCount++
 	epoch := c.server.epoch

@@ -264,6 +264,7 @@ var extendedRecordings = map[string]int{
 	"k13-deletion-two-dead-failover":                    14,
 	"k14-ibp23-dead-replica-deleted":                    9,
 	"k15-retried-stops":                                 11,
+	"k16-shutdown-times-out":                            5,
 	"l01-lost-reply-delete":                             10,
 	"l02-lost-reply-config":                             7,
 	"l03-topic-by-hand":                                 9,
