@@ -66,11 +66,18 @@ func (t *Tracker) explain(r *record, cause Cause) {
 		current = r.history(func(Link) bool { return true })
 	}
 	r.updateDecisive(current)
+	r.Cause = r.withOneSuccessorLink()
 }
 
 func (r *record) forgetCause() {
 	r.Cause = nil
 	r.periods = nil
+}
+
+// discard removes links that have turned out to make no difference, and the periods that they have started.
+func (r *record) discard(isHarmless func(Link) bool) {
+	r.Cause = r.Cause.filter(func(l Link) bool { return !isHarmless(l) })
+	r.periods = slices.DeleteFunc(r.periods, func(p period) bool { return slices.ContainsFunc(p.cause, isHarmless) })
 }
 
 // completeCause looks for a root for a cause that Kafka's dependencies have not traced back to one.
@@ -151,6 +158,7 @@ func (r *record) summarize() {
 	})
 	r.Cause = Cause(nil).Merge(lasted).marked(func(Link) bool { return false })
 	r.Decisive = r.finalDecisive()
+	r.Cause = r.withOneSuccessorLink()
 }
 
 // finalDecisive returns the decisive link of an incident that has ended: the last mechanism that was more than a

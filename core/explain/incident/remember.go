@@ -38,8 +38,6 @@ func (t *Tracker) rememberCommand(event *trace.Event) {
 		p.broker(e.EndsProcess().String()).stopped = t.blame()
 	}
 	switch e := event.Data.(type) {
-	case events.StopBroker:
-		p.broker(e.Broker.String()).shutdown = events.ControlledShutdownAttempted{}
 	case events.KillBroker:
 		p.broker(e.Broker.String()).sessionEnded = t.blame()
 	case events.ExpireSession:

@@ -54,8 +54,6 @@ func (t *Tracker) rememberBrokerEvent(event *trace.Event) {
 		t.past.broker(event.Process()).deletionDisabled = e.DeletionDisabled
 	case events.RemoteEphemeralCreated: // no command in this process explains what becomes of that broker
 		delete(t.past.brokers, e.Broker)
-	case events.ControlledShutdownAttempted:
-		t.past.broker(event.Process()).shutdown = e
 	case events.ProcessExited:
 		t.rememberExit(e.Broker.String())
 	case events.LogDirFailed:

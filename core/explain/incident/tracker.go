@@ -156,6 +156,7 @@ func (t *Tracker) Next() *trace.Event {
 	}
 	t.remember(event)
 	t.observeWrites(event)
+	t.observeShutdown(event)
 	t.observeRefusals(event)
 	t.observeMalfunctions(event)
 	if events.Is[events.FailoverFailed](event.Data) { // failed elections can repeat without a pause

@@ -73,7 +73,7 @@ func (t *Tracker) whyNotAccepted(producer, partition string, to kafka.BrokerID) 
 		return t.whyBelowMinISR(partition, target.broker)
 	case len(misleading) > 0 && awaited.Purpose == "":
 		return join(t.whyMisdirected(target).Commands(), t.whyMisinformed(partition, misleading))
-	case kind != Outage && target.broker != leader && t.hasNobodyToAsk(producer): // whichever request it waits for
+	case kind != Outage && target.broker != leader && t.hasNobodyToAsk(producer, to): // whatever it waits for
 		return t.whyNobodyToAsk(producer)
 	case t.isStaleLeader(target) && leader != "": // the real leader's state makes no difference to this producer
 		return t.whyMisdirected(target)
@@ -113,10 +113,16 @@ func (t *Tracker) whyUnanswered(route state.Route) Cause {
 
 // hasNobodyToAsk reports whether no broker in a producer's metadata responds. It never goes back to
 // bootstrap.servers (KAFKA-8206).
-func (t *Tracker) hasNobodyToAsk(producer string) bool {
-	known := t.writer(producer).brokers
-	responds := func(broker string) bool { return view.IsResponsive(t.doc, broker) }
-	return len(known) > 0 && !slices.ContainsFunc(known, responds)
+func (t *Tracker) hasNobodyToAsk(producer string, to kafka.BrokerID) bool {
+	w := t.writer(producer)
+	// A paused leader keeps its connection open, so the producer asks nobody until a request has timed out. Any other
+	// broker that it knows may be back by then.
+	isAsking := w.needsMetadata || state.Producer(producer).Awaited().Get(t.doc).Purpose == "metadata"
+	isWaiting := !isAsking && view.IsPaused(t.doc, to.String())
+	mayRespond := func(broker string) bool {
+		return view.IsResponsive(t.doc, broker) || isWaiting && broker != to.String()
+	}
+	return len(w.brokers) > 0 && !slices.ContainsFunc(w.brokers, mayRespond)
 }
 
 func (t *Tracker) whyNobodyToAsk(producer string) (cause Cause) {

@@ -145,6 +145,10 @@ func (p phrases) linkKey(link incident.Link) string {
 		return key + pick(link.Broker == "", "", ".broker")
 	case incident.UnwatchedState:
 		return key + pick(link.Broker == "", "", ".broker")
+	case incident.AwaitsRetry:
+		if link.Name != "" && !link.Lapsed {
+			return key + ".unreplicated"
+		}
 	case incident.NoneInSync:
 		return key + pick(len(link.Peers) == 0, ".empty", "")
 	case incident.InitialState, incident.CannotTell:
