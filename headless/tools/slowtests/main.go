@@ -8,6 +8,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -46,7 +47,8 @@ const sizePackage = "testsize"
 // so a namesake can select a test too many, but never one too few.
 type users map[string][]string
 
-// slowTests returns the sorted names of the tests that the tag makes a difference to.
+// slowTests returns the sorted names of the tests that the tag makes a difference to. Finding none is an
+// error, because "go test" would then pass without running a test.
 func slowTests(module fs.FS) ([]string, error) {
 	directories := map[string]users{}
 	err := fs.WalkDir(module, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -75,6 +77,9 @@ func slowTests(module fs.FS) ([]string, error) {
 				tests = append(tests, name)
 			}
 		}
+	}
+	if err == nil && len(tests) == 0 {
+		err = errors.New(`no test depends on the build tag "slow"`)
 	}
 	slices.Sort(tests)
 	return slices.Compact(tests), err

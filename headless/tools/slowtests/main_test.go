@@ -27,6 +27,11 @@ func TestSelectsWhatTheTagChanges(t *testing.T) {
 	assert.Equal(t, []string{"FuzzTagged", "TestDirect", "TestTagged", "TestThroughHelpers"}, tests)
 }
 
+func TestSelectingNothingIsAnError(t *testing.T) {
+	_, err := slowTests(fstest.MapFS{"a/quick_test.go": {Data: []byte("package a\nfunc TestPlain(t *testing.T) {}")}})
+	assert.EqualError(t, err, `no test depends on the build tag "slow"`)
+}
+
 func TestReportsAFileThatDoesNotParse(t *testing.T) {
 	_, err := slowTests(fstest.MapFS{"a/broken_test.go": {Data: []byte("package a\nfunc {")}})
 	assert.ErrorContains(t, err, "a/broken_test.go:2")
