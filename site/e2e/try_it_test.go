@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/events"
@@ -18,7 +19,7 @@ import (
 func TestTryItBranchesFromTheStepAndReturns(t *testing.T) {
 	t.Parallel()
 	step := builtLesson(t, sampleLesson, "en").Steps[1]
-	p := newPage(t, pageOptions{})
+	p := newPage(t, pageOptions{wasm: true})
 	p.visitStep(sampleLesson, 2)
 	p.click("[data-action=try]")
 	p.waitFor(".suggestion")
@@ -63,5 +64,20 @@ func TestTryItMentionsHoldsAndBackReturnsToTheStep(t *testing.T) {
 		p.execute("history.back()")
 		p.waitFor("[data-action=try]")
 		require.Equal(t, index, p.stepIndex())
+	}
+}
+
+func TestTryItMentionsOnlyWhatTheStepHas(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct{ step, click string }{
+		{"01-znodes/#s=watch", "Click a client"},
+		{"11-leader-election/#s=force", "Click a broker"}, // nothing uses the connection that the lesson holds
+	} {
+		p := newPage(t, pageOptions{})
+		p.visit("lessons/" + test.step)
+		p.click("[data-action=try]")
+		p.waitFor("[data-action=leave]")
+		assert.Contains(t, p.text(".step-text"), test.click, test.step)
+		assert.NotContains(t, p.text(".step-text"), "on hold", test.step)
 	}
 }
