@@ -7,11 +7,15 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
@@ -19,6 +23,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/testkit/need"
 	"controllerscope/headless/testkit/testsize"
+	"controllerscope/lessons/load"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmbuild"
 	"controllerscope/wasm/wasmtest"
@@ -45,36 +50,112 @@ func TestWASMMatchesNative(t *testing.T) {
 		compareCalls(t, module, calls)
 	})
 	t.Run("methods", func(t *testing.T) {
-		compareCalls(t, module, []call{
-			{Method: "actions", Request: `{"at":0}`},
-			loadCall(t, runs[0]),
-			{Method: "load", Request: `{"speed":1}`},
-			{Method: "actions", Request: `{"at":30}`},
-			{Method: "actions", Request: `{"at":30,"faultLevel":"heavy"}`},
-			{Method: "act", Request: `{"base":30,"command":"broker kill 0"}`},
-			{Method: "trace", Request: `{"after":-1}`},
-			{Method: "act", Request: `{"base":99999,"command":"until idle"}`},
-			{Method: "act", Request: `{"base":30,"command":"broker kil 0"}`},
-			{Method: "act", Request: `{"base":20,"command":"until idle"}`},
-			{Method: "trace", Request: `{"after":10}`},
-			{Method: "narrate", Request: `{"from":10,"language":"en"}`},
-			{Method: "scene", Request: `{"from":-1,"to":20,"show":{"znodes":["/*"]},"language":"en"}`},
-			{Method: "load", Request: `not JSON`},
-		})
+		calls := slices.Concat(runCalls(t, runs[0]), textCalls(t), exerciseCalls(t))
+		for _, method := range api.Methods() {
+			assert.True(t, slices.ContainsFunc(calls, func(c call) bool { return c.Method == method && !c.mayFail }),
+				"add a call of %q that succeeds", method)
+		}
+		compareCalls(t, module, calls)
 	})
 }
 
+// runCalls returns calls of the methods that use the current run.
+func runCalls(t *testing.T, inputs scenario.Inputs) []call {
+	calls := []call{
+		{Method: "actions", Request: `{"at":0}`, mayFail: true},
+		loadCall(t, inputs),
+		{Method: "load", Request: `{"speed":1}`, mayFail: true},
+		{Method: "prepare", Request: `{"at":30}`},
+		{Method: "actions", Request: `{"at":30}`},
+		{Method: "actions", Request: `{"at":30,"faultLevel":"heavy"}`},
+		{Method: "act", Request: `{"base":30,"command":"broker kill 0"}`},
+		{Method: "trace", Request: `{"after":-1}`},
+		{Method: "act", Request: `{"base":99999,"command":"until idle"}`, mayFail: true},
+		{Method: "act", Request: `{"base":30,"command":"broker kil 0"}`, mayFail: true},
+		{Method: "act", Request: `{"base":20,"command":"until idle"}`},
+		{Method: "trace", Request: `{"after":10}`},
+		{Method: "narrate", Request: `{"from":10,"language":"en"}`},
+		{Method: "scene", Request: `{"from":-1,"to":20,"show":{"znodes":["/*"]},"language":"en"}`},
+		{Method: "beat", Request: `{"from":-1,"after":10,"language":"en"}`},
+		{Method: "open", Request: `{"text":"cluster brokers=0\nbroker start 0\nuntil idle"}`},
+		{Method: "configure", Request: `{"language":"zh"}`},
+		{Method: "load", Request: `not JSON`, mayFail: true},
+	}
+	for event := range 20 { // some of the first events of a startup send a request
+		calls = append(calls, newCall(t, "intercept", object{"event": event, "kind": "request"}))
+	}
+	return calls
+}
+
+// textCalls returns calls of the methods that read or write a text without running it.
+func textCalls(t *testing.T) []call {
+	const script = "cluster brokers=0\nconfig set brokers/0 ssl.key.password=hunter2\nuntil idle\n"
+	tree, err := os.ReadFile("../core/diagnosis/testdata/kafka-3.9/healthy/cluster.tree")
+	require.NoError(t, err)
+	return []call{
+		newCall(t, "identify", object{"sample": script}),
+		newCall(t, "check", object{"text": script}),
+		newCall(t, "split", object{"script": script}),
+		newCall(t, "redact", object{"text": script}),
+		newCall(t, "suspect", object{"text": script}),
+		newCall(t, "export", scenario.Inputs{Script: script, Seed: 1 << 40}),
+		{Method: "summarize", Request: `{"state":{"broker":{"0":{"up":true}},"controller":{"0":{"isActive":true}}}}`},
+		newCall(t, "diagnose", object{"language": "en", "files": []object{{"name": "tree", "text": string(tree)}}}),
+		newCall(t, "explain", object{"language": "en", "text": "[2021-01-01 00:00:00,000] INFO [Controller id=0] " +
+			"Resigned (kafka.controller.KafkaController)"}),
+	}
+}
+
+// exerciseCalls returns the calls with which a page presents, checks, redraws and submits every part of the
+// course. The grader must reach the same variants and scores natively.
+func exerciseCalls(t *testing.T) (calls []call) {
+	const student, class = "Zoë 张", "fall"
+	course, err := load.BuiltInCourse()
+	require.NoError(t, err)
+	var submitted []object
+	for _, builtIn := range course.Exercises {
+		// The solutions of the programming tasks are not embedded.
+		e, err := load.Exercise(os.DirFS("../lessons/"+builtIn.ID), builtIn.ID)
+		require.NoError(t, err)
+		model, err := e.Variant(class, student).Solve()
+		require.NoError(t, err)
+		submitted = append(submitted, object{"exercise": e, "parts": model.Parts})
+		for _, part := range e.Parts {
+			partCall := func(method string, request object) call {
+				maps.Copy(request, object{"exercise": e, "student": student, "class": class, "part": part.ID})
+				return newCall(t, method, request)
+			}
+			solution := model.Parts[part.ID][0]
+			solution.Checked = true
+			calls = append(calls,
+				partCall("exercise", object{"language": "zh", "work": object{}}),
+				partCall("exercise", object{"language": "en", "work": solution}))
+			if len(solution.Answers) > 0 { // only revealed answers call for another variant
+				calls = append(calls, partCall("draw", object{"revealed": []int{0}}))
+			}
+		}
+	}
+	submit := newCall(t, "submit", object{"student": student, "class": class, "attempts": 3, "work": submitted})
+	return append(calls, submit, call{Method: "resume", Request: api.New().Call(submit.Method, submit.Request)})
+}
+
 type call struct {
-	Method      string `json:"method"`
-	Request     string `json:"request"`
-	mustSucceed bool
+	Method  string `json:"method"`
+	Request string `json:"request"`
+	mayFail bool
+}
+
+type object = map[string]any
+
+func newCall(t *testing.T, method string, request any) call {
+	text, err := json.Marshal(request)
+	require.NoError(t, err)
+	return call{Method: method, Request: string(text)}
 }
 
 func loadCall(t *testing.T, inputs scenario.Inputs) call {
 	inputs.Name = ""
-	request, err := json.Marshal(inputs)
-	require.NoError(t, err)
-	return call{Method: "load", Request: string(request), mustSucceed: true}
+	return newCall(t, "load", inputs)
 }
 
 func randomRuns(t *testing.T) []scenario.Inputs {
@@ -98,12 +179,12 @@ func compareCalls(t *testing.T, module string, calls []call) {
 	native := api.New()
 	for i, c := range calls {
 		response := []byte(native.Call(c.Method, c.Request))
-		if c.mustSucceed {
+		if !c.mayFail && bytes.HasPrefix(response, []byte("{")) { // a list reports no problems
 			var problems struct{ Error, Failure, Panic any }
 			require.NoError(t, json.Unmarshal(response, &problems))
-			require.Zero(t, problems, c.Request)
+			require.Zero(t, problems, "%s %.2000s", c.Method, c.Request)
 		}
-		require.Equal(t, fmt.Sprintf("%x", sha256.Sum256(response)), digests[i], "%s %s", c.Method, c.Request)
+		require.Equal(t, fmt.Sprintf("%x", sha256.Sum256(response)), digests[i], "%s %.2000s", c.Method, c.Request)
 	}
 }
 
