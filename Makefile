@@ -45,8 +45,8 @@ SLOW_TEST = $(GO_TEST) -tags slow
 # The slow tests that "make test" runs too: ten browser journeys, and the lessons on real ZooKeeper.
 JOURNEYS := '^(TestJourney|TestLessonsOnOneServer$$)'
 
-# Selects the tests that "make test" has not run at the same size. Under test-all, that is all of them.
-NOT_YET_RUN = $(if $(CONTROLLERSCOPE_TEST_ALL),,-run "$$($(GO) run ./headless/tools/slowtests .)")
+# Prints a pattern for the tests that "make test" has not run at the same size. Under test-all, that is all of them.
+NOT_YET_RUN = $(if $(CONTROLLERSCOPE_TEST_ALL),echo .,$(GO) run ./headless/tools/slowtests .)
 
 # The tests that inject random faults into a live cluster.
 FAULT_TESTS := '^(TestFaultsOnEnsemble|TestNarrationAgreesWithZooKeeperUnderRandomFaults)$$'
@@ -61,7 +61,7 @@ RACE_CLI_TESTS := '^Test(Cluster|OpenUI|Serve[A-Z]|ZooKeeperListens|InterruptEnd
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site test-site build install site release generate kafka-lines check fmt test test-ci \
-	test-slow test-race test-all test-faults bench fuzz fidelity record experiments screenshot
+	test-slow test-race test-all test-browser test-faults bench fuzz fidelity record experiments screenshot
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':[^#]*## ' '{ printf "%-14s%s\n", $$1, $$2 }'
@@ -151,7 +151,7 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 
 # Go's test cache does not see the site's sources, so the browser tests run with -count=1. The packages that
 # take longest are named first, so that they start first. Under test-all, test-slow repeats step 2 with full samples.
-test test-slow: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
+test test-slow test-browser: export CONTROLLERSCOPE_TEST_SITE := $(CURDIR)/out/test-site
 test: ## the quick check: unit tests, real ZooKeeper, and ten browser journeys; with STRICT=1, none is skipped
 	@echo "Checking the tools that the tests need..."
 	@$(SETUP) test
@@ -169,7 +169,8 @@ test-ci: test-slow test-race ## the slow tests, larger samples of the quick ones
 test-slow: test-site ## the first half of test-ci
 	@$(SETUP) test-ci
 	@echo "The browser tests take longest, so they start first. Results may not appear until they end."
-	@$(SLOW_TEST) -count=1 $(NOT_YET_RUN) -skip $(JOURNEYS) ./site/e2e ./core/course/exercise ./site/... ./wasm ./...
+	@tests=$$($(NOT_YET_RUN)) && \
+		$(SLOW_TEST) -count=1 -run "$$tests" -skip $(JOURNEYS) ./site/e2e ./core/course/exercise ./site/... ./wasm ./...
 	@$(SETUP) -report test-ci
 
 test-race: ## the second half of test-ci
@@ -179,6 +180,11 @@ test-race: ## the second half of test-ci
 test-all: site/node_modules ## everything: full matrices, soak tests, the long fuzz search, Firefox, WebKit and real Kafka
 	CONTROLLERSCOPE_TEST_TOOLS=required $(SETUP) test-all
 	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test test-ci STRICT=1 GO_TEST="$(GO_TEST) -p 1"
+
+test-browser: test-site ## the browser tests in Chromium, with full matrices and always on the WASM
+	@$(SETUP) test-ci
+	CONTROLLERSCOPE_TEST_ALL=1 $(SLOW_TEST) -count=1 -skip '^Test(Firefox|WebKit)$$' ./site/e2e
+	@$(SETUP) -report test-ci
 
 test-faults: ## search for faults of the live cluster on real ZooKeeper, with a new random seed
 	CONTROLLERSCOPE_TEST_ALL=1 $(SLOW_TEST) -count=1 -run $(FAULT_TESTS) \

@@ -1,4 +1,4 @@
-name: Fuzz
+name: Fuzz and full matrices
 
 on:
   schedule:
@@ -28,3 +28,18 @@ jobs:
         with:
           cache-zookeeper: true
       - run: make test-faults STRICT=1
+
+  # CI samples the matrices of lessons, viewports, languages and themes, and mostly uses the native simulator.
+  browser:
+    runs-on: ubuntu-latest # includes Java and Chrome
+    timeout-minutes: 240
+    env:
+      CHROME: /usr/bin/google-chrome
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+        with:
+          cache-zookeeper: true
+      - name: Install kcat, and a Chinese font for the layout tests
+        run: sudo apt-get update && sudo apt-get install -y kcat fonts-wqy-microhei
+      - run: make test-browser STRICT=1
