@@ -12,12 +12,13 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
-// selectColumn sets r.Column and r.earlier, if there is a roster.
+// selectColumn sets r.Column, r.locations and r.earlier, if there is a roster.
 func (r *Results) selectColumn() error {
 	roster := r.options.Roster
 	if roster == nil {
 		return nil
 	}
+	r.locations = r.options.History.locate(roster)
 	column, err := r.chooseColumn()
 	if err == nil {
 		r.earlier = r.recorded(column)
@@ -42,19 +43,18 @@ func (r *Results) chooseColumn() (lms.Column, error) {
 	}
 	var columns []lms.Column
 	isCertain := true
-	for _, earlier := range r.options.History.columns {
+	for _, earlier := range r.locations {
 		// A --column that is only repeated means the same column, even if that has been renamed.
 		if earlier.Assignment != r.Assignment || choice != "" && choice != earlier.Flags.Column {
 			continue
 		}
-		found, isFound := r.options.History.locate(earlier, roster)
-		for _, c := range found {
+		for _, c := range earlier.columns {
 			// If every score differs, the instructor may have undone a run that went to the wrong column.
 			likeness := earlier.compare(roster, c)
 			mayBeUndone := likeness.same == 0 && likeness != comparison{}
 			if earlier.remainsIn(roster, c) && !(mayBeUndone && r.hasOtherAssignment(c)) {
 				columns = append(columns, c)
-				isCertain = isCertain && isFound && !mayBeUndone
+				isCertain = isCertain && earlier.isCertain && !mayBeUndone
 			}
 		}
 	}
@@ -69,9 +69,8 @@ func (r *Results) chooseColumn() (lms.Column, error) {
 
 // hasOtherAssignment reports whether a column still has scores that were written there for another assignment.
 func (r *Results) hasOtherAssignment(column lms.Column) bool {
-	return slices.ContainsFunc(r.options.History.columns, func(other filledColumn) bool {
-		its, isFound := other.findIn(r.options.Roster)
-		return other.Assignment != r.Assignment && isFound && its.Is(column) &&
+	return slices.ContainsFunc(r.locations, func(other location) bool {
+		return other.Assignment != r.Assignment && slices.ContainsFunc(other.columns, column.Is) &&
 			other.compare(r.options.Roster, column).same > 0
 	})
 }

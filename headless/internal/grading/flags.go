@@ -37,16 +37,13 @@ func (r *Results) checkFlags() error {
 	if roster == nil {
 		return nil
 	}
-	var omitted []string
 	if sheet := r.omittedSheet(); sheet != nil {
-		omitted = append(r.omittedFlags(sheet.Flags, sheet.OtherHeadings), "--sheet "+QuoteArgument(sheet.Sheet))
+		omitted := append(r.omittedFlags(sheet.Flags, sheet.OtherHeadings), "--sheet "+QuoteArgument(sheet.Sheet))
 		return locale.NewMessage("grade.omittedSheet", "title", r.Title, "sheet", locale.Quoted(sheet.Sheet),
 			"flags", strings.Join(omitted, " "), "default", QuoteArgument(roster.Source.Sheet))
 	}
-	if r.isRegrade() && !r.options.Overwrite {
-		omitted = r.omittedFlags(r.earlier.Flags, roster.UnusedHeadings())
-	}
-	if omitted == nil {
+	omitted := r.omittedFlags(r.earlier.Flags, roster.UnusedHeadings())
+	if omitted == nil || !r.isRegrade() || r.options.Overwrite {
 		return nil
 	}
 	return locale.NewMessage("grade.omittedFlags", "title", r.Title, "column", locale.Quoted(r.Column.Name()),

@@ -1,10 +1,8 @@
 package grading
 
-// This file compares the record of earlier runs with the roster, and brings it up to date.
+// This file compares the record of earlier runs with the roster.
 
 import (
-	"cmp"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -57,9 +55,9 @@ func studentKeys(roster *lms.Roster) []string {
 func (r *Results) recorded(column lms.Column) filledColumn {
 	var other, possible filledColumn
 	roster, isOwn := r.options.Roster, r.options.History.isOwn
-	for _, earlier := range r.options.History.columns {
-		columns, isCertain := r.options.History.locate(earlier, roster)
-		if !slices.ContainsFunc(columns, column.Is) {
+	for _, l := range r.locations {
+		earlier, isCertain := l.filledColumn, l.isCertain
+		if !slices.ContainsFunc(l.columns, column.Is) {
 			continue
 		}
 		isUnknown := earlier.Assignment == "" // see migrateScaleTag
@@ -113,99 +111,4 @@ func (earlier filledColumn) isUnchanged(roster *lms.Roster, column lms.Column, s
 	written, wasWritten := earlier.Written[key]
 	score, hasScore := roster.Score(column, student)
 	return wasWritten && hasScore && score == written
-}
-
-// newRecord returns the record of the new gradebook.
-func (r *Results) newRecord() (columns record) {
-	roster := r.options.Roster
-	current := filledColumn{Assignment: r.Assignment, Title: r.Title, Rules: r.rules(), Flags: r.flags()}
-	if roster == nil {
-		current.Heading, current.Maximum = pointsHeading, float64(r.MaxPoints)
-		current.HasScores = slices.ContainsFunc(r.Students, func(s *Student) bool { return s.Status == Graded })
-		return record{current}
-	}
-	for _, earlier := range r.options.History.columns {
-		if copied, ok := r.carryOver(earlier); ok {
-			columns = append(columns, copied)
-		}
-	}
-	scores, kept := r.countScores()
-	current.Place, current.HasScores = roster.Place(*r.Column), scores > 0
-	current.OtherHeadings = roster.OtherHeadings(*r.Column, *r.Column)
-	if earlier := r.earlier.Maximum; kept == 0 || earlier == 0 || earlier == r.Column.Maximum {
-		current.Maximum = r.Column.Maximum
-	}
-	changesCells := r.recordScores(&current)
-	if r.isRegrade() {
-		current.Flags.Column = cmp.Or(current.Flags.Column, r.earlier.Flags.Column)
-		if !changesCells && kept > 0 && !r.options.Overwrite { // Any new rules were only tried, and are in no score.
-			current.Flags.Withdraw, current.Flags.Attempts = r.earlier.Flags.Withdraw, r.earlier.Flags.Attempts
-		}
-	}
-	return append(columns, current)
-}
-
-// recordScores notes the scores in the new gradebook's column that this run or an earlier one has written. It reports
-// whether this run writes any.
-func (r *Results) recordScores(current *filledColumn) (changesCells bool) {
-	roster := r.options.Roster
-	current.Written = map[string]float64{}
-	for i, key := range studentKeys(roster) {
-		s := r.Students[i]
-		cell, hasScore := roster.Score(*r.Column, i)
-		isChanged := s.isInGradebook && (!hasScore || cell != r.Column.Scale(*s.Points, s.MaxPoints))
-		_, wasWritten := r.earlier.Written[key]
-		changesCells = changesCells || isChanged
-		switch {
-		case key == "":
-			continue
-		case isChanged:
-			current.Written[key] = r.Column.Scale(*s.Points, s.MaxPoints)
-		case wasWritten && hasScore && r.earlier.Assignment == r.Assignment:
-			current.Written[key] = cell
-			if !s.hasOwnScore {
-				current.Final = append(current.Final, key)
-			}
-		}
-		if s.hasReassignedFile {
-			current.Reassigned = append(current.Reassigned, key)
-		}
-	}
-	return changesCells
-}
-
-// carryOver returns the record of an earlier column, if the new gradebook copies that from the roster.
-func (r *Results) carryOver(earlier filledColumn) (filledColumn, bool) {
-	roster, isOwn := r.options.Roster, r.options.History.isOwn
-	if roster.IsOnOtherSheet(earlier.Place) {
-		return earlier, isOwn // The same sheet of another workbook may be blank.
-	}
-	columns, isCertain := r.options.History.locate(earlier, roster)
-	if !isCertain { // Its next regrade asks whether it is one of those columns.
-		earlier.HasScores = false
-		earlier.OtherHeadings = append(slices.Clip(earlier.OtherHeadings), roster.Heading(*r.Column))
-		return earlier, isOwn && len(columns) > 0 && !r.regrades(earlier)
-	}
-	column := columns[0]
-	isShared := isOwn && !r.regrades(earlier) && earlier.remainsIn(roster, column)
-	if column.Is(*r.Column) && !isShared || !roster.Copies(column) {
-		return earlier, false
-	}
-
-	copied := earlier
-	copied.Place, copied.HasScores = roster.Place(column), roster.HasScores(column)
-	copied.OtherHeadings = roster.OtherHeadings(column, *r.Column)
-	// A changed score stays in Written, because it may show that the column was rescaled.
-	copied.Written, copied.Final = maps.Clone(earlier.Written), slices.Clone(earlier.Final)
-	for i, key := range studentKeys(roster) {
-		_, wasWritten := earlier.Written[key]
-		isOurs := isOwn && earlier.isUnchanged(roster, column, i, key)
-		switch {
-		case roster.IsBlank(column, i):
-			delete(copied.Written, key)
-		case wasWritten && !isOurs && !slices.Contains(copied.Final, key):
-			copied.Final = append(copied.Final, key)
-		}
-	}
-	return copied, true
 }

@@ -16,13 +16,15 @@ func (earlier filledColumn) findIn(roster *lms.Roster) (lms.Column, bool) {
 	}
 	candidates := earlier.candidates(roster)
 	isInPlace := func(column lms.Column) bool { return roster.Place(column).Letter == earlier.Letter }
+	var likenesses []comparison
 	for _, column := range candidates {
-		likeness := earlier.compare(roster, column)
-		isMoreAlike := func(other lms.Column) bool {
-			return earlier.compare(roster, other).margin() > likeness.margin()
-		}
+		likenesses = append(likenesses, earlier.compare(roster, column))
+	}
+	for i, column := range candidates {
+		likeness := likenesses[i]
+		isMoreAlike := func(other comparison) bool { return other.margin() > likeness.margin() }
 		switch {
-		case likeness.same == 0 || slices.ContainsFunc(candidates, isMoreAlike):
+		case likeness.same == 0 || slices.ContainsFunc(likenesses, isMoreAlike):
 		case isInPlace(column) && likeness.margin() >= 0, len(candidates) == 1 && likeness.margin() > 0:
 			return column, true
 		}
@@ -76,26 +78,38 @@ func (earlier filledColumn) remainsIn(roster *lms.Roster, column lms.Column) boo
 	return false
 }
 
-// locate returns the columns of a roster that a recorded one may be, and whether it is certainly the only one returned.
-// Scores go to a column of our own gradebook without a question, so a mere likeness is not enough there.
-func (h History) locate(earlier filledColumn, roster *lms.Roster) (columns []lms.Column, isCertain bool) {
-	found, isFound := earlier.findIn(roster)
-	named, isNamed := roster.FindColumn(earlier.Place)
-	if isFound && (!h.isOwn || isNamed && named.Is(found)) {
-		return []lms.Column{found}, true
-	}
-	isAnothers := func(column lms.Column) bool {
-		return slices.ContainsFunc(h.columns, func(other filledColumn) bool {
-			its, ok := other.findIn(roster)
-			return ok && its.Is(column)
-		})
-	}
-	for _, column := range earlier.candidates(roster) {
-		if isFound && column.Is(found) || !isAnothers(column) {
-			columns = append(columns, column)
+// location says where in a roster a recorded column is.
+type location struct {
+	filledColumn
+	columns   []lms.Column // those that it may be
+	isCertain bool         // that it is the only one of those
+}
+
+// locate returns the location of each recorded column. Scores go to a column of our own gradebook without a question,
+// so a mere likeness is not certain enough there.
+func (h History) locate(roster *lms.Roster) []location {
+	locations := make([]location, len(h.columns))
+	var taken []lms.Column
+	for i, earlier := range h.columns {
+		locations[i].filledColumn = earlier
+		if column, isFound := earlier.findIn(roster); isFound {
+			locations[i].columns, locations[i].isCertain = []lms.Column{column}, true
+			taken = append(taken, column)
 		}
 	}
-	return columns, isFound && len(columns) == 1 && earlier.hasSameBlanks(roster, found)
+	for i := range locations {
+		l := &locations[i]
+		named, isNamed := roster.FindColumn(l.Place)
+		if l.isCertain && (!h.isOwn || isNamed && named.Is(l.columns[0])) {
+			continue
+		}
+		found := l.columns
+		l.columns = slices.DeleteFunc(l.candidates(roster), func(column lms.Column) bool {
+			return slices.ContainsFunc(taken, column.Is) && !slices.ContainsFunc(found, column.Is)
+		})
+		l.isCertain = l.isCertain && len(l.columns) == 1 && l.hasSameBlanks(roster, l.columns[0])
+	}
+	return locations
 }
 
 // hasSameBlanks reports whether a column has scores for just the students who were given one. Others may have a zero.
