@@ -79,15 +79,18 @@ func (t *Tracker) whyAttemptFailed(broker string, result events.ShutdownResult) 
 	case events.ShutdownPartitionsRemain:
 		return t.whyNoSuccessor(broker, t.withoutSuccessor(broker))
 	}
-	return t.whyNoResponse(broker).or(func() Cause { // the obstacle may have ended just too late
-		if r := t.open[Key{Kind: BlockedShutdown, Broker: broker}]; r != nil && r.Decisive.Reason == Unanswered {
-			return r.present()
-		}
-		if vacancy := t.open[Key{Kind: NoController}]; vacancy != nil {
-			return vacancy.Cause.thenIfKnown(t.link(Unanswered, broker))
-		}
-		return nil
-	})
+	cause := t.whyNoResponse(broker)
+	if r := t.open[Key{Kind: BlockedShutdown, Broker: broker}]; cause == nil && r != nil {
+		cause = r.present().Current().Commands() // what it has waited for may have ended just too late
+	}
+	if vacancy := t.open[Key{Kind: NoController}]; vacancy != nil {
+		return cause.or(func() Cause { return vacancy.Cause }).thenIfKnown(t.link(Unanswered, broker))
+	}
+	controller, _ := t.controller()
+	if t.whyNoControl() == nil && t.whyBlocked(state.RequestRoute(broker, controller, "shutdown")) == nil {
+		return cause.Commands() // the trouble was its own, such as an expired session
+	}
+	return cause
 }
 
 // whyNoResponse explains why an attempt would get no response from a controller now.
@@ -115,12 +118,15 @@ func (t *Tracker) whyNotShutDown(broker string) Cause {
 		return join(lapsedUnless(nil), b.stopped, t.whyUnresponsive(broker))
 	case b.attempt.failure == nil:
 		return nil
-	case !hadResponse:
-		return join(b.stopped, lapsedUnless(t.whyNoResponse(broker)).then(t.link(Unanswered, broker)))
+	case !hadResponse: // Those commands are still why it has to wait, even if they have been undone.
+		obstacle := t.whyNoResponse(broker)
+		hasEnded := func(l Link) bool { return !l.IsRoot() && l.Reason != Unanswered && !obstacle.has(l) }
+		return join(b.stopped, b.attempt.failure.marked(hasEnded))
 	}
 	wait := t.link(NoRetryLeft, broker)
 	if !b.attempt.Last {
 		wait = t.link(AwaitsRetry, broker).withName(t.unreplicated(broker))
+		wait.IsCutOff = t.whyNoResponse(broker) != nil
 	}
 	return join(lapsedUnless(nil).filter(Link.IsRoot), b.stopped).then(wait)
 }

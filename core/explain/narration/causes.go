@@ -146,8 +146,8 @@ func (p phrases) linkKey(link incident.Link) string {
 	case incident.UnwatchedState:
 		return key + pick(link.Broker == "", "", ".broker")
 	case incident.AwaitsRetry:
-		if link.Name != "" && !link.Lapsed {
-			return key + ".unreplicated"
+		if !link.Lapsed && (link.IsCutOff || link.Name != "") {
+			return key + pick(link.IsCutOff, ".cut-off", ".unreplicated")
 		}
 	case incident.NoneInSync:
 		return key + pick(len(link.Peers) == 0, ".empty", "")
