@@ -80,8 +80,8 @@ func (t *Tracker) whyAttemptFailed(broker string, result events.ShutdownResult) 
 		return t.whyNoSuccessor(broker, t.withoutSuccessor(broker))
 	}
 	cause := t.whyNoResponse(broker)
-	if r := t.open[Key{Kind: BlockedShutdown, Broker: broker}]; cause == nil && r != nil {
-		cause = r.present().Current().Commands() // what it has waited for may have ended just too late
+	if r := t.open[Key{Kind: BlockedShutdown, Broker: broker}]; r != nil && r.Decisive.Reason == Unanswered {
+		cause = join(r.present().Current().Commands(), cause) // what it has waited for may have just ended
 	}
 	if vacancy := t.open[Key{Kind: NoController}]; vacancy != nil {
 		return cause.or(func() Cause { return vacancy.Cause }).thenIfKnown(t.link(Unanswered, broker))
