@@ -127,9 +127,9 @@ func TestAssignmentAndClassSelection(t *testing.T) {
 	options.Class = new("e")
 	assert.Equal(t, map[string]string{"Eve": "1"}, outcomes(grade(t, options, eve)))
 
-	options.Assignment = "week-3"
+	options.Assignment = "week-4"
 	_, err = Grade(nil, options)
-	assert.ErrorContains(t, err, `unknown assignment "week-3" (the course has week-1, week-2;`)
+	assert.ErrorContains(t, err, `unknown assignment "week-4" (the course has week-1, week-2, week-3;`)
 }
 
 func TestProgress(t *testing.T) {
