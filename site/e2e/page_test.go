@@ -26,6 +26,7 @@ import (
 	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/inspector"
 	cdlog "github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	cdpage "github.com/chromedp/cdproto/page"
@@ -121,6 +122,11 @@ func newTab(t *testing.T, base string, options pageOptions) *page {
 	t.Cleanup(cancel)
 	p := &page{t: t, ctx: ctx, base: base}
 	chromedp.Listen(ctx, p.logErrors)
+	chromedp.Listen(ctx, func(ev any) {
+		if _, hasCrashed := ev.(*inspector.EventTargetCrashed); hasCrashed {
+			go cancel() // or a call to the tab would wait forever
+		}
+	})
 	t.Cleanup(func() { assert.Empty(t, p.unexpectedErrors(), "the page logged errors") })
 	// chromedp has the browser report every request, element and style sheet, which slows each page down.
 	for _, command := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
@@ -177,6 +183,8 @@ func (p *page) logErrors(ev any) {
 		if e.Entry.Level == "error" && !strings.Contains(e.Entry.Text, "'beforeunload' confirmation") {
 			p.errors = append(p.errors, fmt.Sprintf("%s: %s (%s)", e.Entry.Source, e.Entry.Text, e.Entry.URL))
 		}
+	case *inspector.EventTargetCrashed:
+		p.errors = append(p.errors, "the browser's tab has crashed")
 	case *runtime.EventExceptionThrown:
 		p.errors = append(p.errors, "exception: "+e.ExceptionDetails.Text+" "+describe(e.ExceptionDetails.Exception))
 	}
