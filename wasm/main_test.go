@@ -75,6 +75,7 @@ func runCalls(t *testing.T, inputs scenario.Inputs) []call {
 		{Method: "act", Request: `{"base":20,"command":"until idle"}`},
 		{Method: "trace", Request: `{"after":10}`},
 		{Method: "narrate", Request: `{"from":10,"language":"en"}`},
+		{Method: "why", Request: `{"at":20,"sources":[["broker"]],"language":"en"}`},
 		{Method: "scene", Request: `{"from":-1,"to":20,"show":{"znodes":["/*"]},"language":"en"}`},
 		{Method: "beat", Request: `{"from":-1,"after":10,"language":"en"}`},
 		{Method: "open", Request: `{"text":"cluster brokers=0\nbroker start 0\nuntil idle"}`},

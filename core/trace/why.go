@@ -17,7 +17,7 @@ import (
 //
 // The path may extend into a leaf, for example to a field of a znode's JSON data.
 func Why(t *Trace, path state.Path, index int) []Link {
-	writer := lastWriter(t, path, index)
+	writer, _ := LastChange(t, index, path)
 	if writer == nil {
 		return nil
 	}
@@ -81,14 +81,15 @@ func causalChain(t *Trace, start *Event) []*Event {
 	root, command := noEvent, noEvent
 	for queue := []int{start.Index}; len(queue) > 0; queue = queue[1:] {
 		event := t.Events[queue[0]]
-		if len(event.Causes) == 0 {
+		causes := t.causesOf(event)
+		if len(causes) == 0 {
 			root = max(root, event.Index)
 			if event.IsCommand() {
 				command = max(command, event.Index)
 			}
 		}
 		// Among paths of equal length, prefer the one through more recent events.
-		for _, cause := range slices.Backward(slices.Sorted(slices.Values(event.Causes))) {
+		for _, cause := range slices.Backward(slices.Sorted(slices.Values(causes))) {
 			if _, seen := effectOf[cause]; !seen {
 				effectOf[cause] = event.Index
 				queue = append(queue, cause)
@@ -150,38 +151,19 @@ func (l *Link) limitFacts(queried state.Path) {
 func readFacts(t *Trace, event *Event, before *Document) []Fact {
 	var facts []Fact
 	for _, path := range event.Reads {
+		writer, _ := LastChange(t, event.Index-1, path)
 		facts = append(facts, Fact{
 			Path:     path,
 			Value:    before.Get(path...),
 			Children: before.Names(path...),
-			Writer:   lastWriter(t, path, event.Index-1),
+			Writer:   writer,
 		})
 	}
 	return facts
-}
-
-// lastWriter returns the last event at or before index that changed path, or nil.
-func lastWriter(t *Trace, path state.Path, index int) *Event {
-	for i := min(index, len(t.Events)-1); i >= 0; i-- {
-		if t.Events[i].wrote(path) {
-			return t.Events[i]
-		}
-	}
-	return nil
-}
-
-func (e *Event) wrote(path state.Path) bool {
-	return slices.ContainsFunc(e.Diff, func(diff Diff) bool { return overlaps(diff.Path, path) })
 }
 
 // concerns reports whether the event read or wrote path or has entity as its subject.
 func (e *Event) concerns(path state.Path, entity string) bool {
 	read := slices.ContainsFunc(e.Reads, func(read state.Path) bool { return overlaps(read, path) })
 	return read || e.wrote(path) || entity != "" && e.Entity == entity
-}
-
-// overlaps reports whether one path is a prefix of the other.
-func overlaps(a, b state.Path) bool {
-	n := min(len(a), len(b))
-	return slices.Equal(a[:n], b[:n])
 }

@@ -117,6 +117,21 @@ func TestSandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
 	require.Contains(t, p.text(".reasons li:last-child"), "Broker 2 becomes")
 }
 
+// TestWhyIgnoresWhatTheValueDoesNotShow has a producer, which changes the offsets of every replica.
+func TestWhyIgnoresWhatTheValueDoesNotShow(t *testing.T) {
+	t.Parallel()
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.clickInDiagram("replica:0:orders-0")
+	p.click(".why summary")
+	p.waitForText(".reasons li:first-child", "asks to create topic orders")
+
+	p.click(":popover-open details:not(.why) summary")
+	require.Contains(t, p.text(":popover-open pre"), "logEndOffset")
+	p.click(":popover-open details:not(.why) button")
+	p.waitForText(".details-causes li:first-child", "becomes the leader")
+}
+
 func TestSandboxFollowsAPartition(t *testing.T) {
 	t.Parallel()
 	p := newPage(t, pageOptions{})

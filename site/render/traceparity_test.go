@@ -40,11 +40,12 @@ for (const line of readFileSync(0, 'utf8').split('\n')) {
 const causesScript = `
 import { readFileSync } from 'node:fs';
 import { parseRecording } from './src/engine/recording.ts';
-import { explain, lastWriteTo } from './src/engine/causes.ts';
+import { explain } from './src/engine/causes.ts';
+import { lastChange } from './src/engine/last-change.ts';
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   const { trace, queries } = JSON.parse(line);
   const r = parseRecording(JSON.stringify(trace));
-  const causes = ([path, at]) => explain(r, lastWriteTo(r, path, at), path).map((event) => event.index);
+  const causes = ([path, at]) => explain(r, lastChange(r, at, [path]), path).map((event) => event.index);
   console.log(JSON.stringify(queries.map(causes)));
 }`
 
@@ -123,7 +124,8 @@ func TestFrontEndReportsCorruptEvent(t *testing.T) {
 	}
 }
 
-// TestFrontEndFindsSameCauses compares the causal chains of the changes in every seventh event.
+// TestFrontEndFindsSameCauses compares the causal chains of the changes in every seventh event. Of a
+// record, it asks about one field.
 func TestFrontEndFindsSameCauses(t *testing.T) {
 	var inputs [][]byte
 	var want []string
@@ -131,11 +133,15 @@ func TestFrontEndFindsSameCauses(t *testing.T) {
 		queries, chains := [][2]any{}, [][]int{}
 		for i := 0; i < len(tr.Events); i += 7 {
 			for _, change := range tr.Events[i].Diff {
+				path := change.Path
+				if record, ok := change.After.(state.Record); ok && len(record) > 0 {
+					path = trace.Part(state.Node{Path: path}, record[i%len(record)].Name)
+				}
 				chain := []int{}
-				for _, link := range trace.Why(tr, change.Path, i) {
+				for _, link := range trace.Why(tr, path, i) {
 					chain = append(chain, link.Event.Index)
 				}
-				queries = append(queries, [2]any{change.Path, i})
+				queries = append(queries, [2]any{path, i})
 				chains = append(chains, chain)
 			}
 		}

@@ -16,6 +16,7 @@
 //   - redact replaces the known secrets in new script text. Load and act do not, so that stored runs replay.
 //   - suspect lists the lines of script text that may still hold a secret.
 //   - narrate explains the current run as a list of steps.
+//   - why explains a value in the diagram.
 //   - scene builds the animated diagram of one step.
 //   - beat builds the next second or so of continuous playback.
 //   - summarize derives the values that the Details view shows beside a state.
@@ -136,6 +137,7 @@ var handlers = map[string]func(*API, string) (any, error){
 	"redact":    jsonHandler((*API).redact),
 	"suspect":   jsonHandler((*API).suspect),
 	"narrate":   jsonHandler((*API).narrate),
+	"why":       jsonHandler((*API).why),
 	"diagnose":  jsonHandler((*API).diagnose),
 	"explain":   jsonHandler((*API).explain),
 	"exercise":  jsonHandler((*API).exercise),

@@ -79,7 +79,7 @@ func TestInvalidRequests(t *testing.T) {
 		{"actions", `{"at":0}`, "no run is loaded; load one first"},
 		{"save", `{}`, "unknown method \"save\" (want one of " +
 			"[act actions beat check configure diagnose draw exercise explain export identify intercept load " +
-			"narrate open prepare redact resume scene split submit summarize suspect trace])"},
+			"narrate open prepare redact resume scene split submit summarize suspect trace why])"},
 		{"load", `{"setup":{},"script":"","seed":1}`, "invalid request: field setup: got object, want string"},
 		{"load", `{"script":"","sead":1}`, `unknown field "sead"`},
 		{"load", `{`, "invalid request: unexpected EOF"},

@@ -7,6 +7,7 @@ import (
 	"controllerscope/core/explain/diagram"
 	"controllerscope/core/explain/narration"
 	"controllerscope/core/explain/timeline"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafkalog"
 	"controllerscope/core/scenario"
 )
@@ -185,6 +186,19 @@ type narratedStep struct {
 type explainRequest struct {
 	Text     string `json:"text"`
 	Language string `json:"language"`
+}
+
+// whyRequest asks what led to the last change, up to event At, of the diagram.Item.Sources of a value.
+type whyRequest struct {
+	At       int          `json:"at"`
+	Sources  []state.Path `json:"sources" ts:"string[][]"`
+	Language string       `json:"language"`
+}
+
+// whyResponse has the titles of the steps that led to a change, oldest first. Routine work has none.
+type whyResponse struct {
+	Changed bool     `json:"changed"`
+	Reasons []string `json:"reasons,omitempty"`
 }
 
 // beatRequest asks for the narration.Beat that follows event After and the virtual time TimeMS, in the

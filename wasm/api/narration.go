@@ -11,7 +11,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-// This file implements the API methods that present the current run as narrated steps ("narrate")
+// This file implements the API methods that present the current run as narrated steps ("narrate" and "why")
 // and animated diagrams ("scene" and "beat").
 
 // presentation is a trace in one language. It is kept between calls and follows the run as that grows and
@@ -68,6 +68,18 @@ func (a *API) narrate(request narrateRequest) (any, error) {
 		previous = step.To
 	}
 	return steps, nil
+}
+
+func (a *API) why(request whyRequest) (any, error) {
+	text, err := a.catalog(request.Language)
+	if err != nil {
+		return nil, err
+	}
+	if a.current == nil {
+		return nil, errNoRun
+	}
+	reasons, changed := narration.Reasons(a.current.Trace(), request.At, request.Sources, text)
+	return whyResponse{changed, reasons}, nil
 }
 
 // minBeatMS is the shortest time for which a beat is shown. While nothing happens, the clock on the

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
@@ -64,6 +65,9 @@ func (s *snapshot) cacheField(broker, name string) []Item {
 	item, cache := Item{ID: CachePrefix + broker + ":" + name, Label: s.format("cache." + name)}, state.Context(broker)
 	if field := cacheFields[name]; field != nil {
 		item.Path = field(cache).Path
+		if name != "broker-epochs" {
+			item.Sources = []state.Path{trace.NamesOf(field(cache))}
+		}
 	}
 	var parts []valuePart
 	switch metric, isMetric := strings.CutPrefix(name, "metric:"); {
@@ -80,6 +84,7 @@ func (s *snapshot) cacheField(broker, name string) []Item {
 	case slices.Contains(workInProgress, name):
 		if name == "deletions" {
 			item.Note = s.deletionsOnHold(broker)
+			item.Sources = append(item.Sources, cache.TopicsIneligibleForDeletion().Path)
 		}
 		return []Item{s.markedIfStale(broker, s.withPendingWork(item))}
 	default:
@@ -129,6 +134,8 @@ func (s *snapshot) cachedPartitions(field Item, controller, name string) []Item 
 		case name == "leaders":
 			cached := cache.Leadership(partition).Get(s.doc)
 			parts = []valuePart{{"leader", s.brokerOrNone(cached.Leader)}, {"isr", s.brokerList(cached.ISR)}}
+			leaf := cache.Leadership(partition).Node
+			item.Sources = []state.Path{trace.Part(leaf, "leader"), trace.Part(leaf, "isr")}
 		default:
 			cached := cache.Assignment(partition).Get(s.doc)
 			parts = s.assignmentSummary(cached.Replicas, cached.Adding, cached.Removing)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 )
 
@@ -70,6 +71,10 @@ func (s *snapshot) brokerField(broker, name string) []Item {
 		parts = number("broker", state.Controller(broker).ActiveControllerID().Node)
 	case "metadata":
 		item.Path, parts = local.Metadata().Path, s.metadataSummary(broker)
+		item.Sources = []state.Path{trace.NamesOf(local.Metadata().Brokers().Node)}
+		for _, partition := range s.drawn {
+			item.Sources = append(item.Sources, trace.Part(local.Metadata().Partition(partition).Node, "leader"))
+		}
 	default:
 		entityType, entity, key, ok := parseConfigField(name)
 		if !ok {
@@ -78,9 +83,11 @@ func (s *snapshot) brokerField(broker, name string) []Item {
 		config := state.Config(broker, entityType, entity)
 		value, isSet := config.Get(s.doc)[key]
 		item.Label, item.Path = key, config.Path
+		item.Sources = []state.Path{trace.Part(config.Node, key)}
 		effective := state.BrokerConfig(broker, key)
 		if entity == "" {
 			item.Path, value, isSet = effective.Path, effective.Get(s.doc).Value, effective.Get(s.doc).Source != ""
+			item.Sources = []state.Path{trace.Part(effective.Node, "value")}
 		}
 		parts = []valuePart{{"plain", s.format("default")}}
 		if isSet {

@@ -15,7 +15,7 @@ func (s *selection) marksStale() bool { return s.hasDetail("stale") }
 
 // asStale marks an item. It must follow withValue, because a copy that falls behind has not changed.
 func (w wording) asStale(item Item) Item {
-	item.Style, item.Note = "problem", joinNonEmpty(separator, w.format("stale"), item.Note)
+	item.Stale, item.Style, item.Note = true, "problem", joinNonEmpty(separator, w.format("stale"), item.Note)
 	return item
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
 
@@ -65,6 +66,7 @@ func (s *snapshot) znodeItem(slot znodeSlot) Item {
 		}
 	}
 	value := readZnode(s.doc, znode)
+	item.Sources = s.znodeSources(znode, value)
 	switch {
 	case !value.exists:
 		item.Style = "absent"
@@ -87,6 +89,27 @@ func (s *snapshot) znodeItem(slot znodeSlot) Item {
 		parts = append(parts, s.zxidPart("czxid", stat.Czxid()), s.zxidPart("mzxid", stat.Mzxid()))
 	}
 	return s.withValue(item, parts)
+}
+
+// znodeSources returns the Item.Sources of a znode. Who watches it is not a part of its value.
+func (s *snapshot) znodeSources(znode string, value znodeValue) []state.Path {
+	stat := state.Znode(znode)
+	sources := []state.Path{stat.Czxid().Path}
+	switch {
+	case !value.exists:
+		return sources
+	case s.isDirectory(znode, value):
+		return append(sources, stat.Pzxid().Path)
+	case s.hasDetail("versions"), s.hasDetail("zxids"):
+		return append(sources, stat.Mzxid().Path, stat.Version().Path)
+	case path.Dir(znode) == zkdata.BrokerIDsPath && !s.hasDetail("addresses"):
+		return sources
+	case statePartition(znode) != "":
+		data := stat.Data().Node
+		sources = append(sources, trace.Part(data, "leader"), trace.Part(data, "isr"))
+		return pick(s.hides("leader-epoch"), sources, append(sources, trace.Part(data, "leader_epoch")))
+	}
+	return append(sources, stat.Data().Path)
 }
 
 // isDirectory reports whether a znode is shown by its children, because it has no data.

@@ -1,5 +1,7 @@
 package diagram
 
+import "controllerscope/core/kafka/state"
+
 // This file defines a scene: the contents of the animated cluster diagram for one step. The site's
 // TypeScript types are generated from it.
 
@@ -114,6 +116,11 @@ type Item struct {
 	Changed bool `json:"changed,omitempty"`
 	// Path locates the value in the state document, for inspecting it.
 	Path []string `json:"path,omitempty"`
+	// Sources holds the paths of the fields that the text is made from, if that is not all of Path. "Why?"
+	// explains their last change. A path may select a part of a leaf; see trace.Part.
+	Sources []state.Path `json:"sources,omitempty" ts:"string[][]"`
+	// Stale marks a copy that differs from ZooKeeper. Note says the same.
+	Stale bool `json:"stale,omitempty"`
 }
 
 // Log is an excerpt of a replica's log.

@@ -2,7 +2,66 @@
 // core/trace, so that a page can explain a run without loading the simulator.
 
 import type { TraceEvent } from '../gen/trace.ts';
+import { isEvent, statePath } from './event.ts';
+import { lastChange, overlaps, type Path } from './last-change.ts';
 import type { Recording } from './recording.ts';
+
+/** Returns the last event before another that changed each path, if there is one. */
+function writersBefore(recording: Recording, event: TraceEvent, paths: Path[]): TraceEvent[] {
+  return paths.flatMap((path) => lastChange(recording, event.index - 1, [path]) ?? []);
+}
+
+/** Returns the commands that still keep followers from fetching the partition of a leader's event. */
+function fetchFaults(recording: Recording, event: TraceEvent, followers: number[]): TraceEvent[] {
+  const faults = followers
+    .map(String)
+    .flatMap((follower) => [
+      statePath('broker', follower, 'lagging', event.entity ?? ''),
+      statePath('unreachable', follower, event.thread),
+      statePath('isolatedBroker', follower),
+    ]);
+  return writersBefore(recording, event, faults).filter(({ diff }) =>
+    diff?.some(({ after }) => after !== undefined),
+  );
+}
+
+function sendsAlterIsr(event: TraceEvent): boolean {
+  return isEvent(event, 'RequestSent') && event.args.api === 'AlterIsr';
+}
+
+/** Returns the ISRs that a leader has proposed since its AlterIsr request before this one. */
+function unsentProposals(recording: Recording, sent: TraceEvent): TraceEvent[] {
+  const [leader] = sent.thread.split('>');
+  const proposals: TraceEvent[] = [];
+  for (let i = sent.index - 1; i >= 0; i--) {
+    const event = recording.event(i)!;
+    if (event.thread.split(/[.>]/)[0] !== leader) continue;
+    if (sendsAlterIsr(event)) break;
+    if (isEvent(event, 'IsrExpansionProposed', 'IsrShrinkProposed')) proposals.push(event);
+  }
+  return proposals;
+}
+
+/** Returns the events that queued the work which an event takes up. */
+function enqueuers(recording: Recording, event: TraceEvent): TraceEvent[] {
+  if (isEvent(event, 'EventStarted')) return writersBefore(recording, event, event.reads ?? []);
+  if (isEvent(event, 'ControlRequestSent', 'ScanStarted')) {
+    return writersBefore(recording, event, event.diff?.map(({ path }) => path) ?? []);
+  }
+  return sendsAlterIsr(event) ? unsentProposals(recording, event) : [];
+}
+
+/** Returns the direct causes of an event, without the unrelated work that it only had to wait for. */
+function causesOf(recording: Recording, event: TraceEvent): number[] {
+  const causes = event.causes ?? [];
+  if (isEvent(event, 'TimerFired') && event.args.name === 'auto-leader-rebalance-task') return [];
+  if (isEvent(event, 'IsrShrinkProposed')) {
+    const followers = event.args.isr.filter((id) => !event.args.proposed.includes(id));
+    return fetchFaults(recording, event, followers).map(({ index }) => index);
+  }
+  const queued = enqueuers(recording, event).map(({ index }) => index);
+  return queued.length > 0 && causes.length > 0 ? [...queued, ...causes.slice(1)] : causes;
+}
 
 /**
  * Returns the shortest causal path that ends at event `to`, as event indexes, oldest first. It
@@ -17,10 +76,11 @@ export function pathFromRootCause(recording: Recording, to: number): number[] {
     const i = queue[k]!;
     const event = recording.event(i)!;
     const isCommand = event.thread === 'admin';
-    if (!event.causes?.length && (isCommand === rootIsCommand ? i > root : isCommand)) {
+    const causes = causesOf(recording, event);
+    if (causes.length === 0 && (isCommand === rootIsCommand ? i > root : isCommand)) {
       [root, rootIsCommand] = [i, isCommand];
     }
-    for (const cause of [...(event.causes ?? [])].sort((a, b) => b - a)) {
+    for (const cause of [...causes].sort((a, b) => b - a)) {
       if (next.has(cause)) continue;
       next.set(cause, i);
       queue.push(cause);
@@ -29,22 +89,6 @@ export function pathFromRootCause(recording: Recording, to: number): number[] {
   const path: number[] = [];
   for (let i = root; i >= 0; i = next.get(i) ?? -1) path.push(i);
   return path;
-}
-
-type Path = readonly string[];
-
-/** Reports whether one path is a prefix of the other. */
-function overlaps(a: Path, b: Path): boolean {
-  const n = Math.min(a.length, b.length);
-  for (let i = 0; i < n; i++) if (a[i] !== b[i]) return false;
-  return true;
-}
-
-/** Returns the last event up to `to` that changed `path`, an ancestor or a descendant. */
-export function lastWriteTo(recording: Recording, path: Path, to: number): TraceEvent | undefined {
-  return recording.findLast(to, 0, (event) =>
-    (event.diff ?? []).some((change) => overlaps(change.path, path)),
-  );
 }
 
 function mentions(event: TraceEvent, path: Path | undefined, entity: string | undefined): boolean {
@@ -58,9 +102,7 @@ function mentions(event: TraceEvent, path: Path | undefined, entity: string | un
 
 /** Reports whether `reader` read a value that `writer` wrote. */
 function readsFrom(recording: Recording, reader: TraceEvent, writer: TraceEvent): boolean {
-  return (reader.reads ?? []).some(
-    (path) => lastWriteTo(recording, path, reader.index - 1)?.index === writer.index,
-  );
+  return writersBefore(recording, reader, reader.reads ?? []).includes(writer);
 }
 
 /**

@@ -171,6 +171,7 @@ interface Methods {
   redact: [api.RunFile, api.RedactResponse];
   suspect: [api.RunFile, string[]];
   narrate: [api.NarrateRequest, api.NarratedStep[]];
+  why: [api.WhyRequest, api.WhyResponse];
   scene: [api.SceneRequest, Scene];
   beat: [api.BeatRequest, api.BeatResponse];
   summarize: [api.SummarizeRequest, Summary];
@@ -422,6 +423,19 @@ export function narrate(run: api.Inputs, from: number): Promise<api.NarratedStep
   return exclusive(async () => {
     await ensureLoaded(run);
     return call('narrate', { from, language: pageLanguage() });
+  });
+}
+
+/** Explains the last change, up to event `at`, of the fields that a value is made from. */
+export function why(
+  run: api.Inputs,
+  at: number,
+  paths: (readonly string[])[],
+): Promise<api.WhyResponse> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    const sources = paths.map((path) => [...path]);
+    return call('why', { at, sources, language: pageLanguage() });
   });
 }
 

@@ -183,6 +183,19 @@ export interface ExplainRequest {
   language: string;
 }
 
+/** WhyRequest asks what led to the last change, up to event At, of the diagram.Item.Sources of a value. */
+export interface WhyRequest {
+  at: number;
+  sources: string[][];
+  language: string;
+}
+
+/** WhyResponse has the titles of the steps that led to a change, oldest first. Routine work has none. */
+export interface WhyResponse {
+  changed: boolean;
+  reasons?: string[];
+}
+
 /**
  * BeatRequest asks for the narration.Beat that follows event After and the virtual time TimeMS, in the
  * current run as narrated after event From. The fields that are set in Show override the beat's own.

@@ -125,6 +125,13 @@ export interface Item {
   changed?: boolean;
   /** `path` locates the value in the state document, for inspecting it. */
   path?: string[];
+  /**
+   * `sources` holds the paths of the fields that the text is made from, if that is not all of Path. "Why?"
+   * explains their last change. A path may select a part of a leaf; see trace.Part.
+   */
+  sources?: string[][];
+  /** `stale` marks a copy that differs from ZooKeeper. Note says the same. */
+  stale?: boolean;
 }
 
 /** Log is an excerpt of a replica's log. */

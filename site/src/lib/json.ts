@@ -11,3 +11,8 @@ export function parseJSONObject(value: Value | undefined): Record<string, Value>
     return undefined;
   }
 }
+
+/** Returns the fields of a record, or of a string that holds a JSON object. */
+export function fieldsOf(value: Value | undefined): Record<string, Value> | undefined {
+  return typeof value === 'object' && !Array.isArray(value) ? value : parseJSONObject(value);
+}

@@ -53,6 +53,8 @@ export interface Session extends StepOptions {
   run?: (commands: Command[], ran: (count: number) => void) => Promise<void>;
   /** Runs a script that defines its own cluster, or a trace, if the page permits that. */
   openScript?: (script: string) => Promise<boolean>;
+  /** Whether the reader has to find out what has happened, so that "Why?" must not tell. */
+  hidesCauses?: () => boolean;
   /** Whether Undo can bring the session back after it has been closed or replaced. */
   isRestorable?: boolean;
 }

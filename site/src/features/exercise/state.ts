@@ -170,6 +170,7 @@ function enterPart({ screen }: View): void {
     allowed: screen.commands ?? [],
     run: appendCommands,
     adapt: (steps) => adaptNarration(view.value!.screen, view.value!.revealed, steps),
+    hidesCauses: () => view.value!.screen.kind === 'incident' && !view.value!.revealed,
   };
   autoRun.value = !screen.manual;
   hintsShown.value = promptIndex.value = 0;

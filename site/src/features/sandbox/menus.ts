@@ -7,28 +7,19 @@ import * as engine from '../../engine/client.ts';
 import type { Item, Message, Node } from '../../gen/diagram.ts';
 import { t } from '../../lib/i18n.ts';
 import { brokerMenu } from '../../session/available.ts';
-import { loadRecording } from '../../session/history.ts';
 import { currentEntry, enqueue, isAllowed, runOperation, session } from '../../session/session.ts';
-import { currentSnapshot, cursor, player } from '../../state/player.ts';
-import { engineStatus } from '../../ui/engine-status.ts';
+import { currentSnapshot, player } from '../../state/player.ts';
 import { closePopover, openPopover } from '../../ui/popover.ts';
 import type { Content } from '../../ui/template.ts';
 import type { PartButton } from '../../views/cluster/buttons.ts';
 import { isKind, nameOf } from '../../views/cluster/ids.ts';
 import type { Selection } from '../../views/cluster/part.ts';
-import { inspect } from '../../views/details/selection.ts';
-import { withCode } from '../../views/narration/prose.ts';
+import { inspect, type Subject } from '../../views/details/selection.ts';
+import { loading } from './loading.ts';
 import { brokerOf, menuItem } from './menu-item.ts';
 import { showOperationForm } from './operation-form.ts';
 import { fullValue } from './value.ts';
-import { reasons } from './why.ts';
-
-function loading(): TemplateResult {
-  const { phase } = engine.status.value;
-  if (phase === 'loading') return html`${engineStatus(true)}`;
-  if (phase === 'stopped') return html`<p>${t('engine.stopped')}</p>`;
-  return html`<p>${t(phase === 'failed' ? 'sandbox.unavailable' : 'shell.loading')}</p>`;
-}
+import { whySection } from './why.ts';
 
 function operationItems(operations: engine.Operation[], base?: number): TemplateResult {
   const offered = operations.filter(({ script, advanced }) =>
@@ -74,39 +65,13 @@ function messageMenu(message: Message): () => Content {
   };
 }
 
-function whySection(path: string[]): () => Content {
-  const titles = signal<string[] | undefined>(undefined);
-  const explain = async (): Promise<void> => {
-    const entry = currentEntry.value;
-    if (!entry || titles.value) return;
-    const steps = await engine.narrate(entry.inputs, -1);
-    titles.value = reasons(
-      await loadRecording(entry),
-      session.value?.adapt?.(steps) ?? steps,
-      path,
-      cursor.value,
-    );
-  };
-  const answer = (): Content => {
-    if (!titles.value) return loading();
-    if (titles.value.length === 0) return html`<p>${t('sandbox.unchanged')}</p>`;
-    return html`<ol class="reasons">
-      ${titles.value.map((title) => html`<li>${withCode(title)}</li>`)}
-    </ol>`;
-  };
-  return () =>
-    html`<details class="why" @toggle=${() => enqueue(explain)}>
-      <summary>${t('sandbox.why')}</summary>
-      ${answer()}
-    </details>`;
-}
-
-function valueSection(path: string[], open: boolean): Content {
+function valueSection(subject: Subject, open: boolean): Content {
+  const { path } = subject;
   const full = currentSnapshot.value && fullValue(currentSnapshot.value.state, path);
   if (full === '') return nothing;
   const showDetails = (): void => {
     closePopover();
-    inspect(path);
+    inspect(subject);
     player.setView('details');
   };
   return html`<details ?open=${open}>
@@ -117,13 +82,14 @@ function valueSection(path: string[], open: boolean): Content {
 }
 
 /** Values cover most of a broker, so a click on one may well have been meant for the broker. */
-function itemMenu({ id, value, note, path }: Item): () => Content {
+function itemMenu({ id, value, note, path, sources, stale = false }: Item): () => Content {
   const readOnly = session.value?.allowed?.length === 0;
   const broker = readOnly ? undefined : brokerOf(id);
-  const why = path && whySection(path);
+  const subject = path && { path, sources: sources ?? [path], isStale: stale };
+  const why = subject && !session.value?.hidesCauses?.() ? whySection(subject) : undefined;
   return () =>
     html`<p>${[value, note].filter(Boolean).join(' · ')}</p>
-      ${path && valueSection(path, !broker)} ${why?.()}
+      ${subject && valueSection(subject, !broker)} ${why?.()}
       ${
         broker &&
         html`<h3>${t('scene.title.broker', { name: broker })}</h3>

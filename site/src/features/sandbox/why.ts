@@ -1,35 +1,35 @@
-// Answers "Why?" for a value with the titles of the narrated steps that its causes pass through.
+// The "Why?" section of a value's popover. The simulator finds the reasons when it is opened.
 
-import { lastWriteTo, pathFromRootCause } from '../../engine/causes.ts';
-import type { Recording } from '../../engine/recording.ts';
-import type { Step } from '../../gen/diagram.ts';
+import { signal } from '@preact/signals-core';
+import { html, nothing } from 'lit-html';
+import * as engine from '../../engine/client.ts';
+import type { WhyResponse } from '../../gen/api.ts';
+import { t } from '../../lib/i18n.ts';
+import { currentEntry, enqueue } from '../../session/session.ts';
+import { cursor } from '../../state/player.ts';
+import type { Content } from '../../ui/template.ts';
+import type { Subject } from '../../views/details/selection.ts';
+import { withCode } from '../../views/narration/prose.ts';
+import { loading } from './loading.ts';
 
-const maxReasons = 8;
-
-/**
- * Returns an event and all its causes since the command behind it, oldest first. The shortest path
- * alone would skip decisions, such as an election, that a beginner needs to hear about.
- */
-function allCauses(recording: Recording, event: number): number[] {
-  const root = pathFromRootCause(recording, event)[0] ?? event;
-  const found = new Set([event]);
-  for (const i of found) {
-    for (const cause of recording.event(i)?.causes ?? []) if (cause >= root) found.add(cause);
-  }
-  return [...found].sort((a, b) => a - b);
+function answer({ changed, reasons }: WhyResponse, isStale: boolean): Content {
+  if (!reasons) return html`<p>${t(changed ? 'sandbox.routineChange' : 'sandbox.unchanged')}</p>`;
+  return html`<ol class="reasons">
+      ${reasons.map((title) => html`<li>${withCode(title)}</li>`)}
+    </ol>
+    ${isStale ? html`<p>${t('details.staleSince')}</p>` : nothing}`;
 }
 
-/** Returns the titles, oldest first, or none if the value has not changed up to event `at`. */
-export function reasons(recording: Recording, steps: Step[], path: string[], at: number): string[] {
-  const writer = lastWriteTo(recording, path, at);
-  if (!writer) return [];
-  const causes = allCauses(recording, writer.index);
-  const titles: string[] = [];
-  let next = 0;
-  for (const { to, title } of steps) {
-    const first = next;
-    while (next < causes.length && causes[next]! <= to) next++;
-    if (next > first && title !== titles.at(-1)) titles.push(title);
-  }
-  return titles.length > maxReasons ? [titles[0]!, '…', ...titles.slice(2 - maxReasons)] : titles;
+export function whySection({ sources, isStale }: Subject): () => Content {
+  const response = signal<WhyResponse | undefined>(undefined);
+  const explain = async (): Promise<void> => {
+    const entry = currentEntry.value;
+    if (!entry || response.value) return;
+    response.value = await engine.why(entry.inputs, cursor.value, sources);
+  };
+  return () =>
+    html`<details class="why" @toggle=${() => enqueue(explain)}>
+      <summary>${t('sandbox.why')}</summary>
+      ${response.value ? answer(response.value, isStale) : loading()}
+    </details>`;
 }

@@ -60,7 +60,7 @@ function configTable(state: State, summary: Summary): Table {
         const value: Link = {
           text: text || t('value.none'),
           path: statePath('config', id, type, name),
-          warning: stale ? t('details.differs') : undefined,
+          isStale: stale,
         };
         return [{ cells: [processName(id), `${type}/${name}`, value] }];
       }),
@@ -92,6 +92,7 @@ function replicaTable(state: State, summary: Summary): Table {
           {
             text: roleText(state.broker?.[id]?.replica?.[partition]?.role),
             path: statePath('broker', id, 'replica', partition),
+            sources: [statePath('broker', id, 'replica', partition, 'role')],
           },
           brokerText(state.broker?.[id]?.replica?.[partition]?.leader),
           t(inISR ? 'value.yes' : 'value.no'),

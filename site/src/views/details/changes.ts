@@ -1,12 +1,8 @@
 // Narrows a change to a record, or to a znode's JSON data, down to the fields that differ.
 
 import { valuesEqual } from '../../engine/recording.ts';
-import type { Diff, Value } from '../../gen/trace.ts';
-import { parseJSONObject } from '../../lib/json.ts';
-
-function fieldsOf(value: Value | undefined): Record<string, Value> | undefined {
-  return typeof value === 'object' && !Array.isArray(value) ? value : parseJSONObject(value);
-}
+import type { Diff } from '../../gen/trace.ts';
+import { fieldsOf } from '../../lib/json.ts';
 
 export function fieldChanges(change: Diff): Diff[] {
   const [before, after] = [fieldsOf(change.before), fieldsOf(change.after)];

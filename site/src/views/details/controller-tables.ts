@@ -8,7 +8,7 @@ import { formatBrokerEpoch } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import { brokerText, listText, processName, threadName, valueText } from './labels.ts';
 import type { Position } from './position.ts';
-import type { Table } from './table.ts';
+import type { Link, Table } from './table.ts';
 
 export function controllerTables(position: Position, summary: Summary): Table[] {
   const { state } = position;
@@ -43,10 +43,7 @@ function threadTable({ state, recording, at }: Position, summary: Summary): Tabl
       return {
         cells: [
           processName(id),
-          {
-            text: roleText(controller, summary.controllers?.[id]),
-            path: statePath('controller', id, 'isActive'),
-          },
+          roleLink(id, controller, summary.controllers?.[id]),
           controller.isActive
             ? {
                 text: valueText(state.context?.[id]?.epoch),
@@ -65,6 +62,18 @@ function threadTable({ state, recording, at }: Position, summary: Summary): Tabl
       };
     }),
   };
+}
+
+/** A controller that ZooKeeper no longer names has its role from what has become of /controller. */
+function roleLink(
+  id: string,
+  controller: Controller,
+  summary: ControllerSummary | undefined,
+): Link {
+  const path = statePath('controller', id, 'isActive');
+  const isDeposed = controller.isActive && summary && summary.role !== 'active';
+  const sources = isDeposed ? [path, statePath('zk', '/controller', 'czxid')] : [path];
+  return { text: roleText(controller, summary), path, sources };
 }
 
 function roleText(controller: Controller, summary: ControllerSummary | undefined): string {
@@ -87,7 +96,11 @@ function requestTable(state: State): Table {
     rows: sortedEntries(state.request).flatMap(([channel, requests]) =>
       sortedEntries(requests).map(([id, request]) => ({
         cells: [
-          { text: valueText(request.api), path: statePath('request', channel, id) },
+          {
+            text: valueText(request.api),
+            path: statePath('request', channel, id),
+            sources: [statePath('request', channel, id, 'api')],
+          },
           threadName(channel),
           request.state && t(`details.request.${request.state}`),
           request.controllerEpoch,
@@ -116,9 +129,10 @@ function partitionTable(state: State, { primary: id = '' }: Summary): Table {
           {
             text: valueText(replicas),
             path: statePath('context', id, 'partitionAssignments', name),
+            sources: [statePath('context', id, 'partitionAssignments', name, 'replicas')],
           },
-          { text: brokerText(leadership?.leader), path },
-          { text: valueText(leadership?.isr), path },
+          { text: brokerText(leadership?.leader), path, sources: [[...path, 'leader']] },
+          { text: valueText(leadership?.isr), path, sources: [[...path, 'isr']] },
         ],
       };
     }),

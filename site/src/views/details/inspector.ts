@@ -4,7 +4,8 @@
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
-import { explain, lastWriteTo } from '../../engine/causes.ts';
+import { explain } from '../../engine/causes.ts';
+import { lastChange } from '../../engine/last-change.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Diff, TraceEvent } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
@@ -14,7 +15,7 @@ import { fieldChanges } from './changes.ts';
 import { eventSummary, eventTitle } from './events.ts';
 import { fieldName, pathName, pathNames, valueAt, valueText } from './labels.ts';
 import type { Position } from './position.ts';
-import { inspectEvent, inspected, type Path } from './selection.ts';
+import { inspectEvent, inspected, type Subject } from './selection.ts';
 import { sourceLinks, violations } from './source.ts';
 import { breakable, moreButton } from './table.ts';
 
@@ -47,7 +48,7 @@ function closeOnEscape(e: KeyboardEvent): void {
 export function inspector(position: Position): Content {
   const subject = inspected.value;
   if (typeof subject === 'object') {
-    return panel(pathName(subject), valueDetails(position, subject));
+    return panel(pathName(subject.path), valueDetails(position, subject));
   }
   const event = subject && position.event;
   return event ? panel(eventTitle(event), eventDetails(position, event)) : nothing;
@@ -69,7 +70,8 @@ function panel(title: string, content: TemplateResult): TemplateResult {
   </section>`;
 }
 
-function valueDetails(position: Position, path: Path): TemplateResult {
+function valueDetails(position: Position, subject: Subject): TemplateResult {
+  const { path } = subject;
   const value = valueAt(position.state, path);
   const isRecord = value && typeof value === 'object' && !Array.isArray(value);
   const fields = isRecord ? Object.entries(value) : [[t('details.value'), value] as const];
@@ -81,27 +83,27 @@ function valueDetails(position: Position, path: Path): TemplateResult {
       )}
     </dl>
     <h3>${t('details.why')}</h3>
-    ${whyList(position.recording, position.at, path, inspectEvent)}`;
+    ${whyList(position.recording, position.at, subject)}`;
 }
 
 /** Lists the events that led to a value as of event `at`, newest first. */
 function whyList(
   recording: Recording,
   at: number,
-  path: Path,
-  onSelect?: (index: number) => void,
+  { path, sources, isStale }: Subject,
 ): TemplateResult {
-  const writer = lastWriteTo(recording, path, at);
+  const writer = lastChange(recording, at, sources);
   if (!writer) return html`<p>${t('details.neverChanged')}</p>`;
-  return causeList(explain(recording, writer, path), onSelect);
+  return html`${isStale ? html`<p>${t('details.staleSince')}</p>` : nothing}
+  ${causeList(explain(recording, writer, path))}`;
 }
 
-function causeList(chain: TraceEvent[], onSelect?: (index: number) => void): TemplateResult {
+function causeList(chain: TraceEvent[]): TemplateResult {
   if (chain.length === 0) return html`<p>${t('details.noCause')}</p>`;
   const item = (event: TraceEvent): TemplateResult =>
-    onSelect
-      ? html`<li><button @click=${() => onSelect(event.index)}>${eventSummary(event)}</button></li>`
-      : html`<li>${eventSummary(event)}</li>`;
+    html`<li>
+      <button @click=${() => inspectEvent(event.index)}>${eventSummary(event)}</button>
+    </li>`;
   const omitted = chain.length - maxCauses - 1;
   return html`<ol class="details-causes">
     ${chain.slice(0, -1).slice(0, maxCauses).map(item)}
@@ -115,7 +117,7 @@ function eventDetails(position: Position, event: TraceEvent): TemplateResult {
   return html`<p>${describeEvent(event)}</p>
     ${violations(event)} ${changeList(event)} ${sourceLinks(event)}
     <h3>${t('details.why')}</h3>
-    ${causeList(causes, inspectEvent)}`;
+    ${causeList(causes)}`;
 }
 
 function changeList(event: TraceEvent): Content {

@@ -10,8 +10,18 @@ export type Path = readonly string[];
 export const activeTab = signal<Tab>('zookeeper');
 export const searchText = signal('');
 
-/** The inspector's subject: a path in the state document, or the current event. */
-export const inspected = signal<Path | 'event' | undefined>(undefined);
+/** A value to inspect. */
+export interface Subject {
+  /** Where it is in the state document, with all its fields. */
+  path: Path;
+  /** The fields that its text is made from. "Why?" explains their last change. */
+  sources: Path[];
+  /** Whether it is a copy that differs from ZooKeeper. */
+  isStale: boolean;
+}
+
+/** The inspector's subject: a value, or the current event. */
+export const inspected = signal<Subject | 'event' | undefined>(undefined);
 
 export function inspectEvent(index: number): void {
   goToEvent(index);
@@ -19,8 +29,9 @@ export function inspectEvent(index: number): void {
 }
 
 /** Opens the inspector on a value, next to the tab that lists it. */
-export function inspect(path: Path): void {
-  inspected.value = path;
+export function inspect(subject: Subject): void {
+  const { path } = subject;
+  inspected.value = subject;
   searchText.value = '';
   if (isUnder(path, 'zk') || isUnder(path, 'session')) activeTab.value = 'zookeeper';
   else activeTab.value = isUnder(path, 'broker') ? 'brokers' : 'controller';

@@ -17,6 +17,10 @@ import { inspected, matchesSearch, type Path, searchText } from './selection.ts'
 export interface Link {
   text: string;
   path: Path;
+  /** The fields that the text is made from, if that is not all of `path`. */
+  sources?: Path[];
+  /** Whether it is a copy that differs from ZooKeeper. */
+  isStale?: boolean | undefined;
   warning?: string;
 }
 
@@ -60,7 +64,7 @@ export function relevantRows(rows: Row[], changed: ReadonlySet<string>): Row[] {
   const having = (test: (link: Link) => unknown): Row[] =>
     rows.filter((row) => row.cells.filter(isLink).some(test));
   const ranked = new Set([
-    ...having((link) => link.warning),
+    ...having((link) => link.isStale || link.warning),
     ...having((link) => changed.has(pathKey(link.path))),
     ...rows.filter((row) => !row.minor || searchText.value),
   ]);
@@ -127,16 +131,19 @@ function cellView(cell: Cell, changed: Set<string>): Content {
   if (!isLink(cell)) return html`<span>${breakable(cellText(cell))}</span>`;
   if (!cell.text) return nothing;
   const key = pathKey(cell.path);
-  const selected = typeof inspected.value === 'object' && pathKey(inspected.value) === key;
+  const { path, sources = [path], isStale = false } = cell;
+  const selected =
+    typeof inspected.value === 'object' && String(inspected.value.sources) === String(sources);
+  const warning = isStale ? t('details.differs') : cell.warning;
   return html`<button
     class=${classNames({ 'details-value': true, 'details-changed': changed.has(key) })}
     title=${changed.has(key) ? t('details.changed') : nothing}
     aria-pressed=${selected}
     @click=${() => {
-      inspected.value = cell.path;
+      inspected.value = { path, sources, isStale };
     }}
   >
     <span>${breakable(cell.text)}</span>
-    ${cell.warning ? html`<b class="details-warning">${cell.warning}</b>` : nothing}
+    ${warning ? html`<b class="details-warning">${warning}</b>` : nothing}
   </button>`;
 }

@@ -15,7 +15,8 @@ import { formatBrokerEpoch, formatSeconds, formatTags } from '../../lib/format.t
 import { t } from '../../lib/i18n.ts';
 import { parseJSONObject } from '../../lib/json.ts';
 import { brokerText, listText, processName, valueAt, valueText } from './labels.ts';
-import type { Cell, Table } from './table.ts';
+import type { Path } from './selection.ts';
+import type { Cell, Link, Table } from './table.ts';
 
 const maxListedPartitions = 6;
 
@@ -68,7 +69,7 @@ function znodeTable(state: State, summary: Summary): Table {
       minor: minor && state.broker !== undefined,
       cells: [
         path,
-        { text: znodeText(state, path), path: statePath('zk', path) },
+        znodeLink(state, path),
         ...caches.map((cell) => cell(path)),
         { text: watchers(state, path), path: statePath('watch', path) },
       ],
@@ -86,18 +87,27 @@ function watchers(state: State, path: string): string {
 }
 
 /** Summarizes a znode's data in the same words as its cached copy. The inspector has the rest. */
-function znodeText(state: State, path: string): string {
-  const znode = state.zk?.[path];
-  if (!znode) return t('scene.znode.missing');
+function znodeLink(state: State, name: string): Link {
+  const [znode, path] = [state.zk?.[name], statePath('zk', name)];
+  // The creation of a child changes other fields of the znode, which the text does not show.
+  const link = (text: string, ...fields: Path[]): Link => {
+    return { text, path, sources: [['czxid'], ...fields].map((field) => [...path, ...field]) };
+  };
+  if (!znode) return link(t('scene.znode.missing'));
   const data = parseJSONObject(znode.data);
-  if (!data) return formatTags(znode.data || t('scene.znode.empty'));
-  if (path === '/controller' && 'brokerid' in data) return processName(String(data.brokerid));
-  if (path.startsWith('/brokers/ids/')) return brokerEpochText(znode.czxid);
-  if (path.startsWith('/brokers/topics/')) {
-    if (data.partitions) return assignmentText(Object.entries(data.partitions));
-    if (data.isr) return leadershipText(data.leader, data.isr, data.leader_epoch, znode.version);
+  if (!data) return link(formatTags(znode.data || t('scene.znode.empty')), ['data']);
+  if (name === '/controller' && 'brokerid' in data) {
+    return link(processName(String(data.brokerid)), ['data', 'brokerid']);
   }
-  return valueText(data.config ?? data.entity_path ?? data) || t('value.none');
+  if (name.startsWith('/brokers/ids/')) return link(brokerEpochText(znode.czxid));
+  if (name.startsWith('/brokers/topics/') && data.partitions) {
+    return link(assignmentText(Object.entries(data.partitions)), ['data', 'partitions']);
+  }
+  if (name.startsWith('/brokers/topics/') && data.isr) {
+    const text = leadershipText(data.leader, data.isr, data.leader_epoch, znode.version);
+    return link(text, ['data'], ['version']);
+  }
+  return link(valueText(data.config ?? data.entity_path ?? data) || t('value.none'), ['data']);
 }
 
 function brokerEpochText(zxid: unknown): string {
@@ -147,8 +157,14 @@ function cacheColumn(
   return (znode) => {
     const entry = cache[znode];
     if (!entry) return undefined;
-    const warning = entry.stale ? t('details.differs') : undefined;
-    return { text: cacheText(state, entry, assignments), path: entry.source, warning };
+    const { source: path, stale: isStale } = entry;
+    const [, , field, topic = ''] = path;
+    // The copy of a topic's znode is the assignments of its partitions.
+    const partitions = (field === 'allTopics' && assignments.get(topic)) || [];
+    const shown = partitions.map(([n]) =>
+      statePath('context', controller, 'partitionAssignments', `${topic}-${n}`, 'replicas'),
+    );
+    return { text: cacheText(state, entry, assignments), path, sources: [path, ...shown], isStale };
   };
 }
 
@@ -194,6 +210,7 @@ function sessionTable(state: State, nowMs: number): Table {
         {
           text: t(`details.session.${session.state ?? 'connected'}`),
           path: statePath('session', id),
+          sources: [statePath('session', id, 'state')],
         },
         seconds(session.timeoutMs ?? 0),
         session.expiresAtMs === undefined ? undefined : seconds(session.expiresAtMs - nowMs),
