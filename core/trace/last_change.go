@@ -13,9 +13,11 @@ import (
 
 // This file finds the event that last changed a value, which may be only a part of a leaf.
 
+// These end a path that stands for a property of a value. The site's engine/last-change.ts reads them too.
 const (
-	namesSegment = "*"
-	memberPrefix = "="
+	namesSegment    = "*"
+	decreaseSegment = "<"
+	includesPrefix  = "="
 )
 
 // Part returns the path of a field within a leaf that is a record or a JSON object.
@@ -24,10 +26,13 @@ func Part(leaf state.Node, fields ...string) state.Path { return slices.Concat(l
 // NamesOf returns a path that stands for the keys of a map of leaves or of a record, without their values.
 func NamesOf(node state.Node) state.Path { return Part(node, namesSegment) }
 
-// MemberOf returns a path that stands for whether a list has an element, whatever else is in it.
-func MemberOf(list state.Path, element string) state.Path {
-	return Part(state.Node{Path: list}, memberPrefix+element)
+// Includes returns a path that stands for whether a value is an element or, if it is a list, has it.
+func Includes(value state.Path, element string) state.Path {
+	return Part(state.Node{Path: value}, includesPrefix+element)
 }
+
+// DecreaseOf returns a path that changes only when a number goes down.
+func DecreaseOf(number state.Leaf[int64]) state.Path { return Part(number.Node, decreaseSegment) }
 
 // LastChange returns the last event at or before index that changed the value at any of the paths, and which
 // one that was. The event is nil if there is none.
@@ -52,6 +57,10 @@ func (d Diff) changes(path state.Path) bool {
 		return slices.Equal(d.Path[:last], path[:last]) && (d.Before == nil || d.After == nil)
 	case !overlaps(d.Path, path):
 		return false
+	case len(d.Path) == last && path[last] == decreaseSegment:
+		before, _ := d.Before.(int64)
+		after, _ := d.After.(int64)
+		return after < before
 	}
 	before, after := d.Before, d.After
 	for _, segment := range path[min(len(d.Path), len(path)):] {
@@ -62,10 +71,12 @@ func (d Diff) changes(path state.Path) bool {
 
 // partOf returns what a path segment selects from a value. A value without fields counts as a whole.
 func partOf(value any, segment string) any {
-	if element, ok := strings.CutPrefix(segment, memberPrefix); ok {
-		if list, isList := value.([]any); isList {
-			return slices.ContainsFunc(list, func(v any) bool { return fmt.Sprint(v) == element })
+	if element, ok := strings.CutPrefix(segment, includesPrefix); ok {
+		list, isList := value.([]any)
+		if !isList {
+			list = []any{value}
 		}
+		return slices.ContainsFunc(list, func(v any) bool { return fmt.Sprint(v) == element })
 	}
 	fields, ok := fieldsOf(value)
 	switch {

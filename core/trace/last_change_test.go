@@ -11,6 +11,7 @@ import (
 
 func TestLastChangeLooksOnlyAtTheSelectedPart(t *testing.T) {
 	data, live := state.Znode("/state").Data(), state.Context("0").LiveBrokers()
+	log := state.Broker("0").Log("orders-0")
 	r := NewRecorder()
 	for _, change := range []state.Change{
 		0: data.Set(`{"leader":1,"isr":[1,2,3]}`),
@@ -18,11 +19,14 @@ func TestLastChangeLooksOnlyAtTheSelectedPart(t *testing.T) {
 		2: data.Set(`{"leader":1,"isr":[1]}`),
 		3: live.At("1").Set(state.BrokerInfo{Rack: "a"}),
 		4: live.At("1").Set(state.BrokerInfo{Rack: "b"}),
+		5: log.Set(9),
+		6: log.Set(5),
+		7: log.Set(6),
 	} {
 		r.Record(0, "main", nil, env.TraceEvent{Data: filler, Changes: state.Changes{change}})
 	}
 	last := func(paths ...state.Path) int {
-		if event, _ := LastChange(r.Trace(Trace{}), 4, paths...); event != nil {
+		if event, _ := LastChange(r.Trace(Trace{}), 7, paths...); event != nil {
 			return event.Index
 		}
 		return -1
@@ -30,7 +34,10 @@ func TestLastChangeLooksOnlyAtTheSelectedPart(t *testing.T) {
 	leader, isr := Part(data.Node, "leader"), Part(data.Node, "isr")
 	assert.Equal(t, 0, last(leader))
 	assert.Equal(t, 2, last(leader, isr))
-	assert.Equal(t, 1, last(MemberOf(isr, "2")))
+	assert.Equal(t, 1, last(Includes(isr, "2")))
+	assert.Equal(t, 0, last(Includes(leader, "1")))
+	assert.Equal(t, -1, last(Includes(leader, "2")))
+	assert.Equal(t, 6, last(DecreaseOf(log)))
 	assert.Equal(t, -1, last(Part(data.Node, "version")))
 	assert.Equal(t, 3, last(Part(live.At("1").Node, "endpoints")))
 	assert.Equal(t, 3, last(NamesOf(live.Node)))

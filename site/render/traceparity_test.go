@@ -45,7 +45,10 @@ import { lastChange } from './src/engine/last-change.ts';
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   const { trace, queries } = JSON.parse(line);
   const r = parseRecording(JSON.stringify(trace));
-  const causes = ([path, at]) => explain(r, lastChange(r, at, [path]), path).map((event) => event.index);
+  const causes = ([path, at]) => {
+    const change = lastChange(r, at, [path]);
+    return change ? explain(r, change, path).map((event) => event.index) : [];
+  };
   console.log(JSON.stringify(queries.map(causes)));
 }`
 
@@ -124,8 +127,28 @@ func TestFrontEndReportsCorruptEvent(t *testing.T) {
 	}
 }
 
-// TestFrontEndFindsSameCauses compares the causal chains of the changes in every seventh event. Of a
-// record, it asks about one field.
+// partOf returns the path of a change or of a part of its value, depending on n.
+func partOf(change trace.Diff, n int) state.Path {
+	leaf := state.Node{Path: change.Path}
+	switch value := change.After.(type) {
+	case state.Record:
+		if n%2 == 0 && len(value) > 0 {
+			return trace.Part(leaf, value[n/2%len(value)].Name)
+		}
+		return trace.NamesOf(leaf)
+	case []any:
+		return trace.Includes(leaf.Path, "1")
+	case int64:
+		if n%2 == 0 {
+			return trace.DecreaseOf(state.Leaf[int64]{Node: leaf})
+		}
+	case bool:
+		return trace.NamesOf(state.Node{Path: leaf.Path[:len(leaf.Path)-1]})
+	}
+	return leaf.Path
+}
+
+// TestFrontEndFindsSameCauses compares the causal chains of the changes in every seventh event.
 func TestFrontEndFindsSameCauses(t *testing.T) {
 	var inputs [][]byte
 	var want []string
@@ -133,10 +156,7 @@ func TestFrontEndFindsSameCauses(t *testing.T) {
 		queries, chains := [][2]any{}, [][]int{}
 		for i := 0; i < len(tr.Events); i += 7 {
 			for _, change := range tr.Events[i].Diff {
-				path := change.Path
-				if record, ok := change.After.(state.Record); ok && len(record) > 0 {
-					path = trace.Part(state.Node{Path: path}, record[i%len(record)].Name)
-				}
+				path := partOf(change, i/7)
 				chain := []int{}
 				for _, link := range trace.Why(tr, path, i) {
 					chain = append(chain, link.Event.Index)

@@ -20,7 +20,8 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 		item.Mark = broker
 	}
 	role, key := replica.Role().Get(s.doc), ""
-	item.Sources = []state.Path{replica.Role().Path}
+	// A follower takes up its role anew with each leader.
+	item.Sources = []state.Path{replica.Role().Path, replica.Leader().Path}
 	switch {
 	case role == "" && !state.Broker(broker).Logs().Has(s.doc, partition):
 		if _, existed := s.past.startValues[item.ID]; !existed || !slices.Contains(s.drawn, partition) {
@@ -36,8 +37,7 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 		item.Style, key = "problem", "role.diskFailed"
 	case role == state.RoleLeader && s.hasSuccessor(broker, partition):
 		item.Style, key = "problem", "role.stale"
-		stored, _ := view.StoredState(s.doc, partition)
-		item.Sources = append(item.Sources, state.Broker(stored.Leader.String()).Replica(partition).Role().Path)
+		item.Stale, item.Sources = true, append(item.Sources, trace.Includes(storedField(partition, "leader"), broker))
 	case role == state.RoleFollower && state.Broker(broker).Lagging().Has(s.doc, partition):
 		item.Style, key = "problem", "role.stalled"
 		item.Sources = append(item.Sources, state.Broker(broker).Lagging().At(partition).Path)
@@ -51,7 +51,6 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 	if role == state.RoleFollower && slices.Contains(s.show.Brokers, "leader") {
 		follows := []valuePart{{"follows", s.brokerOrNone(replica.Leader().Get(s.doc))}}
 		value = pick(key == "", follows, append(value, follows...))
-		item.Sources = append(item.Sources, replica.Leader().Path)
 	}
 	if s.hides("roles") {
 		item.Style, value = "", literal("")
@@ -68,6 +67,9 @@ func (s *snapshot) replica(broker, partition string) (item Item, ok bool) {
 		item.Note = joinNonEmpty(separator, records, item.Note)
 	} else if partition == s.logPartition || showsAllLogs {
 		item.Log = s.log(item.ID, broker, partition, role)
+		if truncated, unflushed := s.removed(broker, partition); truncated+unflushed > 0 { // its note says so
+			item.Sources = append(item.Sources, trace.DecreaseOf(state.Broker(broker).Log(partition)))
+		}
 	}
 	item = s.withValue(item, value)
 	// A replaced leader already says that it is stale.
@@ -100,9 +102,8 @@ func (s *snapshot) withISRNote(item Item, broker, partition string, role state.R
 		item.Note = s.format("value.isr", "value", s.brokerList(isr.Get(s.doc)))
 		item.Sources = append(item.Sources, isr.Path)
 	case role == state.RoleFollower && !s.hides("controller") && s.isOutsideISR(broker, partition):
-		isr := trace.Part(state.Znode(view.StateZnode(partition)).Data().Node, "isr")
 		item.Note = s.format("replica.notInISR")
-		item.Sources = append(item.Sources, trace.MemberOf(isr, broker))
+		item.Sources = append(item.Sources, trace.Includes(storedField(partition, "isr"), broker))
 	}
 	return item
 }
@@ -112,4 +113,9 @@ func (s *snapshot) hasSuccessor(broker, partition string) bool {
 	stored, ok := view.StoredState(s.doc, partition)
 	leader := stored.Leader.String()
 	return ok && leader != broker && state.Broker(leader).Replica(partition).Role().Get(s.doc) == state.RoleLeader
+}
+
+// storedField returns the path of a field in a partition's state znode.
+func storedField(partition, field string) state.Path {
+	return trace.Part(state.Znode(view.StateZnode(partition)).Data().Node, field)
 }

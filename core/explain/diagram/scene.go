@@ -119,7 +119,7 @@ type Item struct {
 	// Sources holds the paths of the fields that the text is made from, if that is not all of Path. "Why?"
 	// explains their last change. A path may select a part of a leaf; see trace.Part.
 	Sources []state.Path `json:"sources,omitempty" ts:"string[][]"`
-	// Stale marks a copy that differs from ZooKeeper. Note says the same.
+	// Stale marks a copy that differs from ZooKeeper. The text says the same.
 	Stale bool `json:"stale,omitempty"`
 }
 

@@ -92,7 +92,7 @@ func announces(t *trace.Trace, event *trace.Event, origins []*trace.Event) bool 
 		change, _ := trace.LastChange(t, event.Index, node.Path)
 		return change
 	}
-	wrote := func(znode string) bool { return slices.Contains(origins, lastChange(state.Znode(znode).Czxid().Node)) }
+	wrote := func(znode string) bool { return slices.Contains(origins, lastChange(state.Znode(znode).Mzxid().Node)) }
 	switch broker := event.Process(); e := event.Data.(type) {
 	case events.ControllerElected:
 		return wrote(zkdata.ControllerPath)
@@ -100,6 +100,8 @@ func announces(t *trace.Trace, event *trace.Event, origins []*trace.Event) bool 
 		return wrote(zkdata.BrokerIDsPath + "/" + broker)
 	case events.DeletionCompleted:
 		return wrote(zkdata.TopicPath(e.Topic))
+	case events.ReassignmentAccepted, events.ReassignmentCompleted:
+		return wrote(zkdata.TopicPath(kafka.TopicOf(event.Entity)))
 	case events.ContextInitialized: // the cache is loaded in many writes, since the election
 		change, elected := origins[len(origins)-1], lastChange(state.Controller(broker).IsActive().Node)
 		isLoading := elected != nil && elected.Index < change.Index && change.Index < event.Index

@@ -61,6 +61,12 @@ func TestReasons(t *testing.T) {
 		{"a new leader", "broker crash 0; until idle; play 3s", "replica:2:orders-0", election},
 		{"a new leader whose ISR has grown", "broker crash 0; until idle; broker start 0; until idle",
 			"replica:2:orders-0", election},
+		{"a follower of a new leader", "broker crash 0; until idle", "replica:1:orders-0", election},
+		{"a stale leader whose successor has been replaced", "broker isolate 1; play 25s; broker stop 0; play 25s",
+			"replica:1:orders-1", list{
+				"Broker 1 is isolated", "Broker 1's session expires", "The controller notices that broker 1 is gone",
+				"orders-1 needs a new leader", "The controller elects a new leader",
+			}},
 		{"a write that is announced afterward", "broker crash 0; until idle", "znode:/controller", takeover},
 		{"a stopped broker", "broker stop 1; until idle", "replica:1:orders-1", list{
 			"Broker 1 is asked to shut down", "Broker 1 requests a controlled shutdown",

@@ -1,5 +1,5 @@
 // Finds the event that last changed a value, which may be a field within a leaf. It mirrors LastChange
-// in the Go package core/trace, without the paths for names and members, which only the diagram uses.
+// in the Go package core/trace, which also explains the segments "*", "<" and "=ELEMENT".
 
 import type { Diff, TraceEvent, Value } from '../gen/trace.ts';
 import { fieldsOf } from '../lib/json.ts';
@@ -14,14 +14,26 @@ export function overlaps(a: Path, b: Path): boolean {
   return true;
 }
 
-/** Returns a field of a value. A value without fields counts as a whole. */
-function partOf(value: Value | undefined, field: string): Value | undefined {
+/** Returns a path without any last segment that stands for a property of the value. */
+export function fieldOf(path: Path): Path {
+  return /^([*<]$|=)/.test(path.at(-1) ?? '') ? path.slice(0, -1) : path;
+}
+
+/** Returns what a path segment selects from a value. A value without fields counts as a whole. */
+function partOf(value: Value | undefined, segment: string): Value | undefined {
+  if (segment.startsWith('=')) return [value].flat().map(String).includes(segment.slice(1));
   const fields = fieldsOf(value);
-  return fields ? fields[field] : value;
+  if (!fields) return value;
+  return segment === '*' ? Object.keys(fields).sort() : fields[segment];
 }
 
 function changes(diff: Diff, path: Path): boolean {
+  if (path.at(-1) === '*' && diff.path.length === path.length) {
+    const addsOrRemoves = diff.before === undefined || diff.after === undefined;
+    return addsOrRemoves && overlaps(diff.path, fieldOf(path));
+  }
   if (!overlaps(diff.path, path)) return false;
+  if (path.at(-1) === '<') return Number(diff.after ?? 0) < Number(diff.before ?? 0);
   const fields = path.slice(diff.path.length);
   return !valuesEqual(fields.reduce(partOf, diff.before), fields.reduce(partOf, diff.after));
 }

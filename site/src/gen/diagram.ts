@@ -130,7 +130,7 @@ export interface Item {
    * explains their last change. A path may select a part of a leaf; see trace.Part.
    */
   sources?: string[][];
-  /** `stale` marks a copy that differs from ZooKeeper. Note says the same. */
+  /** `stale` marks a copy that differs from ZooKeeper. The text says the same. */
   stale?: boolean;
 }
 

@@ -92,7 +92,11 @@ function replicaTable(state: State, summary: Summary): Table {
           {
             text: roleText(state.broker?.[id]?.replica?.[partition]?.role),
             path: statePath('broker', id, 'replica', partition),
-            sources: [statePath('broker', id, 'replica', partition, 'role')],
+            // A follower takes up its role anew with each leader.
+            sources: [
+              statePath('broker', id, 'replica', partition, 'role'),
+              statePath('broker', id, 'replica', partition, 'leader'),
+            ],
           },
           brokerText(state.broker?.[id]?.replica?.[partition]?.leader),
           t(inISR ? 'value.yes' : 'value.no'),

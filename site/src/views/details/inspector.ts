@@ -5,7 +5,7 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { explain } from '../../engine/causes.ts';
-import { lastChange } from '../../engine/last-change.ts';
+import { fieldOf, lastChange } from '../../engine/last-change.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Diff, TraceEvent } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
@@ -13,7 +13,7 @@ import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { fieldChanges } from './changes.ts';
 import { eventSummary, eventTitle } from './events.ts';
-import { fieldName, pathName, pathNames, valueAt, valueText } from './labels.ts';
+import { fieldName, listText, pathName, pathNames, valueAt, valueText } from './labels.ts';
 import type { Position } from './position.ts';
 import { inspectEvent, inspected, type Subject } from './selection.ts';
 import { sourceLinks, violations } from './source.ts';
@@ -83,7 +83,15 @@ function valueDetails(position: Position, subject: Subject): TemplateResult {
       )}
     </dl>
     <h3>${t('details.why')}</h3>
-    ${whyList(position.recording, position.at, subject)}`;
+    ${explainedFields(subject)} ${whyList(position.recording, position.at, subject)}`;
+}
+
+/** Names the fields that "Why?" is about, if the inspector shows others beside them. */
+function explainedFields({ path, sources }: Subject): Content {
+  const fields = sources.map(fieldOf);
+  if (fields.some((field) => String(field) === String(path))) return nothing;
+  const names = new Set(fields.map((field) => fieldName(field.at(-1)!)));
+  return html`<p>${t('details.explainedFields', { fields: listText([...names]) })}</p>`;
 }
 
 /** Lists the events that led to a value as of event `at`, newest first. */
