@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 )
 
@@ -74,36 +75,47 @@ func (f Fact) Text() string {
 
 const maxFacts = 5
 
-// causalChain returns a shortest path along causes from start to the most recent script command
-// among its ancestors or, if there is no such command, to the most recent ancestor without causes.
+// causalChain returns a path along causes from start to the most recent script command among its ancestors or, if
+// there is no such command, to the most recent ancestor without causes.
+//
+// Each step takes the first cause that leads there. The shortest path would cut across by way of something that an
+// event has read, and miss decisions such as an election.
 func causalChain(t *Trace, start *Event) []*Event {
-	effectOf := map[int]int{start.Index: noEvent} // the breadth-first search tree
+	causes := map[int][]int{start.Index: t.causesOf(start)} // of all ancestors
 	root, command := noEvent, noEvent
 	for queue := []int{start.Index}; len(queue) > 0; queue = queue[1:] {
 		event := t.Events[queue[0]]
-		causes := t.causesOf(event)
-		if len(causes) == 0 {
+		if len(causes[event.Index]) == 0 {
 			root = max(root, event.Index)
 			if event.IsCommand() {
 				command = max(command, event.Index)
 			}
 		}
-		// Among paths of equal length, prefer the one through more recent events.
-		for _, cause := range slices.Backward(slices.Sorted(slices.Values(causes))) {
-			if _, seen := effectOf[cause]; !seen {
-				effectOf[cause] = event.Index
-				queue = append(queue, cause)
+		for _, cause := range causes[event.Index] {
+			if _, seen := causes[cause]; !seen {
+				causes[cause], queue = t.causesOf(t.Events[cause]), append(queue, cause)
 			}
 		}
 	}
 	if command != noEvent {
 		root = command
 	}
-	var chain []*Event
-	for i := root; i != noEvent; i = effectOf[i] {
-		chain = append(chain, t.Events[i])
+	next := map[int]int{root: noEvent} // of the ancestors that follow from the root
+	leadsToRoot := func(cause int) bool { _, ok := next[cause]; return ok }
+	for i := root + 1; i <= start.Index; i++ {
+		if first := slices.IndexFunc(causes[i], leadsToRoot); first >= 0 {
+			next[i] = causes[i][first]
+		}
 	}
-	slices.Reverse(chain)
+	var chain []*Event
+	for i := start.Index; i != noEvent; i = next[i] {
+		// The controller's next event follows each request that it sends, but not because of it.
+		event := t.Events[i]
+		if !events.Is[events.ControlRequestSent](event.Data) || i == start.Index ||
+			chain[len(chain)-1].Thread == event.Thread {
+			chain = append(chain, event)
+		}
+	}
 	return chain
 }
 
@@ -165,5 +177,6 @@ func readFacts(t *Trace, event *Event, before *Document) []Fact {
 // concerns reports whether the event read or wrote path or has entity as its subject.
 func (e *Event) concerns(path state.Path, entity string) bool {
 	read := slices.ContainsFunc(e.Reads, func(read state.Path) bool { return overlaps(read, path) })
-	return read || e.wrote(path) || entity != "" && e.Entity == entity
+	wrote := slices.ContainsFunc(e.Diff, func(diff Diff) bool { return overlaps(diff.Path, path) })
+	return read || wrote || entity != "" && e.Entity == entity
 }

@@ -22,7 +22,7 @@ func TestWhy(t *testing.T) {
 		ids = append(ids, l.Event.ID+" "+PathText(l.Path))
 	}
 	assert.Equal(t, []string{
-		"0.controller#2 context[0].offlinePartitionCount", "zk#2 zk[/brokers/ids/1].data", "admin#2 ",
+		"0.controller#2 context[0].offlinePartitionCount", "0.controller#1 ", "zk#2 ", "admin#2 ",
 	}, ids, "the chain ends at the most recent root cause")
 	facts := links[0].Facts
 	assert.Equal(t, queuedEvent.Path, facts[0].Path)
@@ -32,7 +32,7 @@ func TestWhy(t *testing.T) {
 	assert.Equal(t, "zk#2", facts[1].Writer.ID)
 	assert.Equal(t, `queue[0].e1 = {"args":{"text":"<zxid:0x11>"},"name":"BrokerChange"}`, facts[0].Text())
 	assert.Equal(t, `zk[/brokers/ids/1].data = none`, facts[1].Text())
-	assert.Equal(t, `zk[/brokers/ids/1]: czxid, data`, links[1].Facts[0].Text(), "a subtree lists its children")
+	assert.Equal(t, `zk[/brokers/ids/1]: czxid, data`, links[2].Facts[0].Text(), "a subtree lists its children")
 
 	links = Why(tr, append(registration.Data().Path, "host"), 2)
 	assert.Equal(t, "zk#1", links[0].Event.ID, "the path may extend into a leaf")

@@ -129,7 +129,7 @@ func TestWhyIgnoresWhatTheValueDoesNotShow(t *testing.T) {
 	p.click(":popover-open details:not(.why) summary")
 	require.Contains(t, p.text(":popover-open pre"), "logEndOffset")
 	p.click(":popover-open details:not(.why) button")
-	p.waitForText(".details-causes li:first-child", "becomes the leader")
+	p.waitForText(".details-causes li:first-child", "The broker leads orders-0")
 }
 
 func TestSandboxFollowsAPartition(t *testing.T) {

@@ -44,7 +44,7 @@ func Reasons(t *trace.Trace, at int, fields []state.Path, text *locale.Catalog) 
 	}
 	var reasons []reason
 	for _, g := range groupOrigins(t, change, at, subjectOf(field)) {
-		title := phrases{text}.describe(g, change.Index).title
+		title := phrases{text}.describe(g, at).title
 		if !slices.ContainsFunc(reasons, func(r reason) bool { return r.title == title }) {
 			reasons = append(reasons, reason{title, g.weight()})
 		}

@@ -123,3 +123,20 @@ func TestValueFromTheSetupHasNoReasons(t *testing.T) {
 	assert.Empty(t, reasons)
 	assert.False(t, changed)
 }
+
+// TestEveryChangeHasPresentableReasons also takes runs from the middle, as a lesson's setup does.
+func TestEveryChangeHasPresentableReasons(t *testing.T) {
+	text := load(t, "en")
+	check := func(t *testing.T, run *trace.Trace) {
+		for i := 0; i < len(run.Events); i += 1 + len(run.Events)/100 {
+			if diffs := run.Events[i].Diff; len(diffs) > 0 {
+				reasons, changed := Reasons(run, len(run.Events)-1, []state.Path{diffs[0].Path}, text)
+				require.True(t, changed)
+				require.LessOrEqual(t, len(reasons), maxReasons)
+				require.NotRegexp(t, placeholder, reasons)
+			}
+		}
+	}
+	forRandomRuns(t, check)
+	check(t, simulate(t, busyCluster, "reassign orders-0 [2,1]; play 3s; broker stop 1; play 3s"))
+}

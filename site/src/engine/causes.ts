@@ -64,31 +64,35 @@ function causesOf(recording: Recording, event: TraceEvent): number[] {
 }
 
 /**
- * Returns the shortest causal path that ends at event `to`, as event indexes, oldest first. It
- * starts at the latest script command that contributed, or else at the latest uncaused event.
+ * Returns a causal path that ends at event `to`, as event indexes, oldest first. It starts at the
+ * latest script command that contributed, or else at the latest uncaused event. Each event on it
+ * follows from its first cause that leads there.
  */
 export function pathFromRootCause(recording: Recording, to: number): number[] {
-  const next = new Map<number, number>([[to, -1]]);
-  const queue = [to];
+  const ancestors = new Map([[to, causesOf(recording, recording.event(to)!)]]);
   let root = -1;
   let rootIsCommand = false;
-  for (let k = 0; k < queue.length; k++) {
-    const i = queue[k]!;
-    const event = recording.event(i)!;
-    const isCommand = event.thread === 'admin';
-    const causes = causesOf(recording, event);
+  for (const [i, causes] of ancestors) {
+    const isCommand = recording.event(i)!.thread === 'admin';
     if (causes.length === 0 && (isCommand === rootIsCommand ? i > root : isCommand)) {
       [root, rootIsCommand] = [i, isCommand];
     }
-    for (const cause of [...causes].sort((a, b) => b - a)) {
-      if (next.has(cause)) continue;
-      next.set(cause, i);
-      queue.push(cause);
+    for (const cause of causes) {
+      if (!ancestors.has(cause)) ancestors.set(cause, causesOf(recording, recording.event(cause)!));
     }
   }
+  const previous = new Map([[root, -1]]);
+  for (let i = root + 1; i <= to; i++) {
+    const first = ancestors.get(i)?.find((cause) => previous.has(cause));
+    if (first !== undefined) previous.set(i, first);
+  }
   const path: number[] = [];
-  for (let i = root; i >= 0; i = next.get(i) ?? -1) path.push(i);
-  return path;
+  for (let i = to; i >= 0; i = previous.get(i)!) {
+    // The controller's next event follows each request that it sends, but not because of it.
+    const [event, effect] = [recording.event(i)!, recording.event(path.at(-1) ?? i)!];
+    if (effect.thread === event.thread || !isEvent(event, 'ControlRequestSent')) path.push(i);
+  }
+  return path.reverse();
 }
 
 function mentions(event: TraceEvent, path: Path | undefined, entity: string | undefined): boolean {

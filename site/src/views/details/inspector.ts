@@ -5,7 +5,7 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { explain } from '../../engine/causes.ts';
-import { fieldOf, lastChange } from '../../engine/last-change.ts';
+import { fieldOf, lastChange, overlaps } from '../../engine/last-change.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Diff, TraceEvent } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
@@ -15,7 +15,7 @@ import { fieldChanges } from './changes.ts';
 import { eventSummary, eventTitle } from './events.ts';
 import { fieldName, listText, pathName, pathNames, valueAt, valueText } from './labels.ts';
 import type { Position } from './position.ts';
-import { inspectEvent, inspected, type Subject } from './selection.ts';
+import { inspectEvent, inspected, type Path, type Subject } from './selection.ts';
 import { sourceLinks, violations } from './source.ts';
 import { breakable, moreButton } from './table.ts';
 
@@ -90,7 +90,9 @@ function valueDetails(position: Position, subject: Subject): TemplateResult {
 function explainedFields({ path, sources }: Subject): Content {
   const fields = sources.map(fieldOf);
   if (fields.some((field) => String(field) === String(path))) return nothing;
-  const names = new Set(fields.map((field) => fieldName(field.at(-1)!)));
+  const nameOf = (field: Path): string =>
+    overlaps(field, path) ? field.slice(path.length).map(fieldName).join(' › ') : pathName(field);
+  const names = new Set(fields.map(nameOf));
   return html`<p>${t('details.explainedFields', { fields: listText([...names]) })}</p>`;
 }
 
