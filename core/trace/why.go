@@ -77,9 +77,6 @@ const maxFacts = 5
 
 // causalChain returns a path along causes from start to the most recent script command among its ancestors or, if
 // there is no such command, to the most recent ancestor without causes.
-//
-// Each step takes the first cause that leads there. The shortest path would cut across by way of something that an
-// event has read, and miss decisions such as an election.
 func causalChain(t *Trace, start *Event) []*Event {
 	causes := map[int][]int{start.Index: t.causesOf(start)} // of all ancestors
 	root, command := noEvent, noEvent
@@ -101,10 +98,10 @@ func causalChain(t *Trace, start *Event) []*Event {
 		root = command
 	}
 	next := map[int]int{root: noEvent} // of the ancestors that follow from the root
-	leadsToRoot := func(cause int) bool { _, ok := next[cause]; return ok }
+	leadsElsewhere := func(cause int) bool { _, ok := next[cause]; return !ok }
 	for i := root + 1; i <= start.Index; i++ {
-		if first := slices.IndexFunc(causes[i], leadsToRoot); first >= 0 {
-			next[i] = causes[i][first]
+		if candidates := slices.DeleteFunc(slices.Clone(causes[i]), leadsElsewhere); len(candidates) > 0 {
+			next[i] = t.mainCause(t.Events[i], candidates)
 		}
 	}
 	var chain []*Event
@@ -119,9 +116,21 @@ func causalChain(t *Trace, start *Event) []*Event {
 	return chain
 }
 
+// mainCause chooses the cause of an event that a chain follows: the latest input that its own thread has computed,
+// or else the one that set it off. The shortest path would cut across by way of a znode that the event has read,
+// and miss decisions such as an election.
+func (t *Trace) mainCause(event *Event, causes []int) int {
+	isForeign := func(cause int) bool { return t.Events[cause].Thread != event.Thread }
+	inputs := slices.DeleteFunc(slices.Clone(causes[1:]), isForeign)
+	if len(inputs) == 0 || event.Thread == "zk" {
+		return causes[0]
+	}
+	return slices.Max(inputs)
+}
+
 // relevantLinks drops the links that are in the chain only because a thread executed them in
 // between. It keeps both ends, links at which the chain changes threads, links that wrote something
-// a kept link read, and links that concern the queried path or entity.
+// a kept link read, decisions about a znode, and links that concern the queried path or entity.
 func relevantLinks(links []Link) []Link {
 	queried, entity := links[0].Path, links[0].Event.Entity
 	kept := []Link{links[0]}
@@ -132,7 +141,8 @@ func relevantLinks(links []Link) []Link {
 		}
 		thread := link.Event.Thread
 		atBoundary := i == len(links)-1 || thread != previous.Thread || thread != links[i+1].Event.Thread
-		if atBoundary || link.Path != nil || link.Event.concerns(queried, entity) {
+		readsZnodes := len(link.Event.Reads) > 0 && strings.HasPrefix(link.Event.Entity, "/")
+		if atBoundary || readsZnodes || link.Path != nil || link.Event.concerns(queried, entity) {
 			kept = append(kept, link)
 		}
 	}

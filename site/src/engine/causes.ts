@@ -63,10 +63,15 @@ function causesOf(recording: Recording, event: TraceEvent): number[] {
   return queued.length > 0 && causes.length > 0 ? [...queued, ...causes.slice(1)] : causes;
 }
 
+/** Chooses the latest input that an event's own thread has computed, or else what set it off. */
+function mainCause(recording: Recording, { thread }: TraceEvent, causes: number[]): number {
+  const inputs = causes.slice(1).filter((cause) => recording.event(cause)!.thread === thread);
+  return inputs.length === 0 || thread === 'zk' ? causes[0]! : Math.max(...inputs);
+}
+
 /**
  * Returns a causal path that ends at event `to`, as event indexes, oldest first. It starts at the
- * latest script command that contributed, or else at the latest uncaused event. Each event on it
- * follows from its first cause that leads there.
+ * latest script command that contributed, or else at the latest uncaused event.
  */
 export function pathFromRootCause(recording: Recording, to: number): number[] {
   const ancestors = new Map([[to, causesOf(recording, recording.event(to)!)]]);
@@ -83,8 +88,8 @@ export function pathFromRootCause(recording: Recording, to: number): number[] {
   }
   const previous = new Map([[root, -1]]);
   for (let i = root + 1; i <= to; i++) {
-    const first = ancestors.get(i)?.find((cause) => previous.has(cause));
-    if (first !== undefined) previous.set(i, first);
+    const causes = ancestors.get(i)?.filter((cause) => previous.has(cause)) ?? [];
+    if (causes.length > 0) previous.set(i, mainCause(recording, recording.event(i)!, causes));
   }
   const path: number[] = [];
   for (let i = to; i >= 0; i = previous.get(i)!) {
@@ -129,7 +134,9 @@ export function explain(
     const crossesThreads =
       event.thread !== chain[i - 1]!.thread || (!last && event.thread !== chain[i + 1]!.thread);
     const suppliesInput: boolean = keptPrevious && readsFrom(recording, chain[i - 1]!, event);
-    keptPrevious = last || crossesThreads || suppliesInput || mentions(event, path, first.entity);
+    const readsZnodes = event.reads !== undefined && event.entity?.startsWith('/') === true;
+    keptPrevious =
+      last || crossesThreads || suppliesInput || readsZnodes || mentions(event, path, first.entity);
     if (keptPrevious) kept.push(event);
   }
   return kept;
