@@ -18,8 +18,23 @@ var schedulerCommands = []command{
 	{
 		name:   "release",
 		params: []script.Param{targetParam},
-		help:   "Undoes hold.",
+		help:   "Undoes hold or stage.",
 		run:    onWord(targetParam, (*sim.Simulation).Release),
+	},
+	{
+		name:   "stage",
+		params: []script.Param{targetParam},
+		help: "Like hold, but only sets the pace. The state does not show it, the narration does not mention it, " +
+			"and the sandbox ends it before your next command.",
+		run: onWord(targetParam, (*sim.Simulation).Stage),
+	},
+	{
+		name: "unstage",
+		help: "Releases everything that stage has suspended.",
+		run: func(r *Run, _ *script.Line) error {
+			r.simulation.Unstage()
+			return nil
+		},
 	},
 	{
 		name:   "deliver",

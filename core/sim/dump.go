@@ -35,7 +35,7 @@ func (sim *Simulation) Dump(d *state.Changes) {
 	sim.dumpProducers(d)
 	sim.dumpNetwork(d)
 	sim.dumpEnsemble(d)
-	for _, target := range slices.Sorted(maps.Keys(sim.held)) {
+	for _, target := range sim.Held() {
 		d.Add(state.Hold(target).Set(true))
 	}
 	for _, target := range slices.Sorted(maps.Keys(sim.waits)) {

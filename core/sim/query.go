@@ -174,5 +174,7 @@ func (sim *Simulation) GuardEnabled(name string) bool {
 	return on || !set
 }
 
-// Held returns the full names of all held targets, sorted.
-func (sim *Simulation) Held() []string { return slices.Sorted(maps.Keys(sim.held)) }
+// Held returns the full names of all held targets, sorted, without the staging.
+func (sim *Simulation) Held() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(sim.held)), func(name string) bool { return sim.staged[name] })
+}

@@ -22,6 +22,7 @@ func (sim *Simulation) Hold(target string) error {
 		return err
 	}
 	sim.held[name] = true
+	delete(sim.staged, name)
 	sim.command(env.TraceEvent{
 		Data: events.Hold{Name: name, Route: routeOf(name)}, Entity: name,
 		Changes: state.Changes{state.Hold(name).Set(true)},
@@ -29,7 +30,7 @@ func (sim *Simulation) Hold(target string) error {
 	return nil
 }
 
-// Release undoes Hold.
+// Release undoes Hold or Stage.
 func (sim *Simulation) Release(target string) error {
 	name, err := sim.resolveHoldTarget(target)
 	if err != nil {
@@ -39,6 +40,11 @@ func (sim *Simulation) Release(target string) error {
 		return err
 	}
 	delete(sim.held, name)
+	if sim.staged[name] {
+		delete(sim.staged, name)
+		sim.traceStaging(name, sim.unblock)
+		return nil
+	}
 	sim.command(env.TraceEvent{
 		Data: events.Release{Name: name, Route: routeOf(name)}, Entity: name,
 		Changes: state.Changes{state.Hold(name).Unset()},

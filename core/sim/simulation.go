@@ -61,6 +61,7 @@ type Simulation struct {
 	connections       map[connectionKey]*connection
 	connectionCounts  map[string]int // connections opened so far, by name
 	held              map[string]bool
+	staged            map[string]bool        // the part of held that is staging
 	delayed           []*Action              // by DelayAction
 	waits             map[string]state.Route // as the trace has them; see waitChanges
 	guards            map[string]bool        // enabled if absent
@@ -97,6 +98,7 @@ func New(cfg Config) *Simulation {
 		connections:      map[connectionKey]*connection{},
 		connectionCounts: map[string]int{},
 		held:             map[string]bool{},
+		staged:           map[string]bool{},
 		guards:           map[string]bool{},
 		fixes:            map[string]bool{},
 		repliesToLose:    map[string][]string{},

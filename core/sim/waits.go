@@ -69,12 +69,13 @@ func (sim *Simulation) holdChanges() (changes []state.Change) {
 	sim.delayed = slices.DeleteFunc(sim.delayed, func(a *Action) bool { return a.done })
 	waits := map[string]state.Route{}
 	for name := range sim.held { // order is irrelevant
-		if route := routeOf(name); !route.IsSingle && sim.isInUse(name, route) {
+		if route := routeOf(name); !route.IsSingle && !sim.staged[name] && sim.isInUse(name, route) {
 			waits[name] = route
 		}
 	}
 	for _, action := range slices.Concat(sim.queue, sim.blockedActions) {
-		if !action.done && (sim.held[action.ID()] || slices.Contains(sim.delayed, action)) {
+		isHeld := sim.held[action.ID()] && !sim.staged[action.ID()]
+		if !action.done && (isHeld || slices.Contains(sim.delayed, action)) {
 			waits[action.ID()] = action.route()
 		}
 	}

@@ -33,6 +33,7 @@ runs:
       until idle
       broker stop 2
       until idle
+    staging: [2.startup, 2.controller]
     steps:
       - id: down
         show:

@@ -49,6 +49,7 @@ runs:
       until idle
       broker start 0
       until idle
+    staging: [0, 1, 2, zk.0, zk.1, zk.2]
     steps:
       - id: no-controller
         from: event.name = ZkGetData and event.entity = /controller
@@ -320,6 +321,7 @@ runs:
       zk lose-reply 0 /controller
       release 0
       until idle
+    staging: [0]
     steps:
       - id: lost-response
         from: zk[/controller]

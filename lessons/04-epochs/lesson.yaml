@@ -31,6 +31,7 @@ runs:
       broker resume 0
       release net.0>2
       clock +2s
+    staging: [0, 2]
     steps:
       - id: cluster
         show:
@@ -148,6 +149,7 @@ runs:
       until idle
       release 0
       until idle
+    staging: [2]
     steps:
       - id: stalled
         section: writes
@@ -224,6 +226,7 @@ runs:
       until idle
       release 0
       until idle
+    staging: [2]
     steps:
       - id: diverged
         section: unfenced

@@ -34,6 +34,7 @@ runs:
       clock +20ms
       release zk.1
       until idle
+    staging: [2, zk.1]
     steps:
       - id: crash
         show:
@@ -132,6 +133,7 @@ runs:
       until zk[/brokers/topics/orders/partitions/0/state]
       broker crash 0
       clock +20s
+    staging: [2]
     steps:
       - id: recorded
         section: unfinished
@@ -172,6 +174,7 @@ runs:
       until event.name = ResignationCompleted
       hold 1                        # lets broker 2 win
       until idle
+    staging: [1, 2]
     steps:
       - id: resign
         section: resigning

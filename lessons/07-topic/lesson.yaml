@@ -33,6 +33,7 @@ runs:
       until idle
       topic add-partitions orders [2,0,1]
       until idle
+    staging: [net.2>1.fetch/2]
     steps:
       - id: request
         show:

@@ -32,6 +32,7 @@ runs:
       until idle
       clock 5m until broker[2].replica[orders-0].role = leader
       until idle
+    staging: [zk.0]
     steps:
       - id: degraded
         from: event.name = ClockAdvanced

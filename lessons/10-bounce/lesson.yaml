@@ -32,6 +32,7 @@ runs:
       clock 6ms
       release zk.0
       clock 7500ms
+    staging: [zk.0]
     steps:
       - id: healthy
         from: event.name = ClockAdvanced

@@ -39,6 +39,7 @@ runs:
       until idle
       reassign orders-0 [3,0]
       until idle
+    staging: [net.1>2.fetch, 1.shutdown]
     steps:
       - id: candidates
         show:

@@ -81,6 +81,7 @@ runs:
       until event.name = ZkMulti
       release net.producer-app>1.produce
       clock +500ms
+    staging: [zk.0, net.producer-app>1.produce]
     steps:
       - id: request
         section: handover

@@ -39,6 +39,7 @@ runs:
       release zk.0
       clock +800ms
       clock +1100ms
+    staging: [net.3>1.fetch, zk.0]
     steps:
       - id: empty-broker
         show:
@@ -210,6 +211,7 @@ runs:
       clock +20s
       release net.3>1.fetch
       clock +1s
+    staging: [net.3>1.fetch]
     steps:
       - id: crash
         section: recovery
@@ -257,6 +259,7 @@ runs:
       clock +1s
       reassign cancel orders-0
       clock +50ms
+    staging: [net.3>1.fetch]
     steps:
       - id: stalled
         section: special-cases

@@ -46,6 +46,7 @@ runs:
       clock +5m
       config set topics/orders retention.ms=604800000 broker=0
       until idle
+    staging: [0, 2]
     steps:
       - id: problem
         section: notifications

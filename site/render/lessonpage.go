@@ -50,12 +50,14 @@ func (b *builder) lessonDocument(r *lessonRenderer) (lessonjson.Lesson, error) {
 	for _, s := range l.Sections {
 		doc.Sections = append(doc.Sections, lessonjson.Section{Title: r.text.Sections[s.ID], Optional: s.Optional})
 	}
-	for _, file := range l.traceFiles {
-		doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(file)})
+	for i, file := range l.traceFiles {
+		inputs := l.Experiment(l.Runs[i])
+		doc.Runs = append(doc.Runs, lessonjson.Run{Trace: path.Base(file), Setup: inputs.Setup, Script: inputs.Script})
 	}
 	for _, s := range l.steps {
 		step := r.step(s.ResolvedStep)
 		step.Scene, step.Log, step.Slider = s.pictures[r.lang].Scene, s.log, r.slider(s)
+		step.Held = s.held
 		if s.pictures[r.lang].Practice != nil {
 			step.Question.Practice = b.writePractice(r, s)
 		}

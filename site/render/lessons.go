@@ -46,8 +46,9 @@ func (b *builder) traceLesson(l *lesson.Lesson) (*tracedLesson, error) {
 func newTracedLesson(l *lesson.Lesson, r recording) *tracedLesson {
 	traced := &tracedLesson{Lesson: l, number: l.Number(), traceFiles: r.TraceFiles}
 	for i, step := range l.Steps() {
-		resolved := lesson.ResolvedStep{Step: step, From: r.Steps[i].From, To: r.Steps[i].To}
-		traced.steps = append(traced.steps, tracedStep{resolved, traced, r.Steps[i].Log, r.Steps[i].Pictures})
+		recorded := r.Steps[i]
+		resolved := lesson.ResolvedStep{Step: step, From: recorded.From, To: recorded.To}
+		traced.steps = append(traced.steps, tracedStep{resolved, traced, recorded.Held, recorded.Log, recorded.Pictures})
 	}
 	return traced
 }
@@ -68,6 +69,7 @@ func (b *builder) findLesson(id string) (*tracedLesson, error) {
 type tracedStep struct {
 	lesson.ResolvedStep
 	lesson   *tracedLesson
+	held     bool
 	log      []kafkalog.LogLine
 	pictures map[string]pictures // by language
 }

@@ -25,7 +25,8 @@ type recording struct {
 }
 
 type recordedStep struct {
-	From, To int // as in lesson.ResolvedStep
+	From, To int  // as in lesson.ResolvedStep
+	Held     bool // see lessonjson.Step
 	Log      []kafkalog.LogLine
 	Pictures map[string]pictures // by language
 }
@@ -104,8 +105,13 @@ func (b *builder) recordSteps(l *lesson.Lesson, run playedRun) (steps []recorded
 	if err := cmp.Or(problems...); err != nil { // the languages would report the same problem
 		return nil, err
 	}
+	cursor := trace.NewCursor(run.trace)
 	for i, s := range run.steps {
-		step := recordedStep{s.From, s.To, logReference().Logged(run.trace, s.From, s.To), map[string]pictures{}}
+		cursor.Seek(s.To)
+		step := recordedStep{
+			From: s.From, To: s.To, Held: l.HasStoryHold(l.Runs[s.RunIndex], cursor.Doc()),
+			Log: logReference().Logged(run.trace, s.From, s.To), Pictures: map[string]pictures{},
+		}
 		for j, lang := range languages {
 			step.Pictures[lang] = drawn[j][i]
 		}

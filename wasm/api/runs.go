@@ -102,12 +102,14 @@ func (a *API) newRunResponse(run *scenario.Run) runResponse {
 	return response
 }
 
-// runAt returns an open run that matches the current run and has stopped after the given event.
+// runAt returns an open run that matches the current run and has stopped after the given event. The reader
+// takes over there, so any staging has ended.
 func (a *API) runAt(index int) (*scenario.Run, error) {
 	switch {
 	case a.current == nil:
 		return nil, errNoRun
-	case index == a.current.EventCount()-1 && (a.current.Err() == nil || isFull(a.current.Err())):
+	case index == a.current.EventCount()-1 && !isStaged(a.current) &&
+		(a.current.Err() == nil || isFull(a.current.Err())):
 		return a.current, nil
 	case a.replay != nil && a.replayIndex == index:
 		return a.replay, nil
@@ -122,8 +124,13 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 	}
 	closeRun(a.replay)
 	a.replay, a.replayIndex = run, index
+	if isStaged(run) && run.Err() == nil {
+		return run, run.Append("unstage")
+	}
 	return run, nil
 }
+
+func isStaged(run *scenario.Run) bool { return run.Simulation() != nil && run.Simulation().IsStaged() }
 
 // execute runs a script and leaves the run open. A script failure, such as an unmet expectation or too many
 // events, is not an error here, because the user needs the trace to see what went wrong.

@@ -56,7 +56,10 @@ type Run struct {
 	ID     string `yaml:"id"`
 	Setup  string `yaml:"setup"`
 	Script string `yaml:"script"`
-	Steps  []Step `yaml:"steps"`
+	// Staging lists the targets of the holds that only set the pace or pick a winner. They end when the reader
+	// takes over, whereas the other holds belong to the story.
+	Staging []string `yaml:"staging"`
+	Steps   []Step   `yaml:"steps"`
 }
 
 // SummaryID names a lesson's summary in links, which otherwise name a step by its ID or its number.

@@ -63,6 +63,9 @@ func (l *Lesson) validateRuns() error {
 		); err != nil {
 			return err
 		}
+		if err := l.validateStaging(r); err != nil {
+			return l.ErrorAt(field+".staging", err)
+		}
 	}
 	return nil
 }

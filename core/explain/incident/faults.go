@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
 // faultNodes lists the parts of the state that exist only while a fault is in effect.
@@ -24,7 +26,7 @@ var initialState = Link{Reason: InitialState, Moment: Moment{Event: -1}}
 func faultKey(node state.Node) string { return strings.Join(node.Path, " ") }
 
 // fault returns the command that has set a part of the state, or nil if that part does not exist. If a loaded cluster
-// has had it from the start, the cause is the initial state.
+// has had it from the start, the cause is the initial state, except for a hold.
 func (t *Tracker) fault(node state.Node) Cause {
 	if !node.Exists(t.doc) {
 		return nil
@@ -34,9 +36,20 @@ func (t *Tracker) fault(node state.Node) Cause {
 		if node.Path[0] == state.Guards.Path[0] {
 			return Cause{initialState.withName(GuardOff)}
 		}
+		if state.Waits.Matches(node.Path) && state.Holds.Has(t.doc, node.Path[1]) {
+			t.past.faults[faultKey(node)] = t.initialHold(node.Path[1])
+			return t.past.faults[faultKey(node)]
+		}
 		return Cause{initialState.withName(Fault)}
 	}
 	return cause
+}
+
+// initialHold returns the command behind a hold from a run's setup. The trace lacks it, but the state says all that
+// it did.
+func (t *Tracker) initialHold(name string) Cause {
+	hold := events.Hold{Name: name, Route: state.Wait(name).Get(t.doc)}
+	return t.linkTo(&trace.Event{Index: -1, Entity: name, Data: hold})
 }
 
 // isInEffect reports whether a link blames a command whose fault is still part of the state.

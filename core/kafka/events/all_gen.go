@@ -77,6 +77,7 @@ var all = []Event{
 	FailLogDir{},
 	Hold{},
 	Release{},
+	StagingChanged{},
 	DropMessage{},
 	DelayAction{},
 	DuplicateRequest{},

@@ -302,6 +302,14 @@ type Release struct {
 	Route state.Route
 }
 
+// StagingChanged records the command "stage", or the release of its target. It is not a [Command], because it is
+// no part of what happens to the cluster.
+type StagingChanged struct {
+	event
+	Name string
+	Held bool
+}
+
 // DropMessage records the command "drop".
 type DropMessage struct {
 	command

@@ -99,8 +99,8 @@ type ZkMessageLost struct {
 	Description string
 }
 
-// ZkResponseLost reports that a client's connection broke after its write was applied and before the
-// response arrived. The write is one of its causes.
+// ZkResponseLost reports that a client's connection broke after its request was handled and before the
+// response arrived. The request is one of its causes.
 type ZkResponseLost struct {
 	event
 	Client string

@@ -109,6 +109,8 @@ client resume A
 client close A
 hold 0.controller
 release 0
+stage zk.0
+unstage
 deliver 0>1/r3
 drop 0>1/r3
 delay 0>1/r3 +5s

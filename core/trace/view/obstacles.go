@@ -39,10 +39,11 @@ func IsCutOff(doc *trace.Document, a, b string) bool {
 }
 
 // Holds returns the targets of the command "hold" that something waits for or would, and the others, such
-// as a connection that has since been closed.
+// as a connection that has since been closed. The thread of a broker that has exited is neither.
 func Holds(doc *trace.Document) (effective, idle []string) {
 	for _, name := range state.Holds.Names(doc) {
-		switch {
+		switch route := state.Wait(name).Get(doc); {
+		case route.Kind == state.ToThread && state.Brokers.Has(doc, route.Process) && !IsUp(doc, route.Process):
 		case state.Waits.Has(doc, name):
 			effective = append(effective, name)
 		case !state.Brokers.Has(doc, name) && !state.Clients.Has(doc, name): // those are paused

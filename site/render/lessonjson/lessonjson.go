@@ -30,6 +30,9 @@ type Lesson struct {
 // Run is one simulation of a lesson.
 type Run struct {
 	Trace string `json:"trace"` // file name
+	// Setup and Script are for "Try it yourself"; see lesson.Lesson.Experiment.
+	Setup  string `json:"setup"`
+	Script string `json:"script"`
 }
 
 // Section is a titled group of consecutive steps.
@@ -56,6 +59,8 @@ type Step struct {
 	// NewRun is a plain-text sentence that introduces the run, on the first step of each later run.
 	NewRun string        `json:"newRun,omitempty"`
 	Scene  diagram.Scene `json:"scene" ts:"Scene"`
+	// Held is set if the step ends with a hold in effect that "Try it yourself" keeps.
+	Held bool `json:"held,omitempty"`
 	// Pinned is the picture that "Try it yourself" keeps, if any.
 	Pinned *diagram.Show `json:"pinned,omitempty" ts:"Show"`
 	// Log holds the lines that Kafka would log.

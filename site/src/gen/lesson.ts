@@ -23,6 +23,9 @@ export interface Lesson {
 export interface Run {
   /** file name */
   trace: string;
+  /** `setup` and Script are for "Try it yourself"; see lesson.Lesson.Experiment. */
+  setup: string;
+  script: string;
 }
 
 /** Section is a titled group of consecutive steps. */
@@ -53,6 +56,8 @@ export interface Step {
   /** `newRun` is a plain-text sentence that introduces the run, on the first step of each later run. */
   newRun?: string;
   scene: Scene;
+  /** `held` is set if the step ends with a hold in effect that "Try it yourself" keeps. */
+  held?: boolean;
   /** `pinned` is the picture that "Try it yourself" keeps, if any. */
   pinned?: Show;
   /** `log` holds the lines that Kafka would log. */

@@ -289,6 +289,7 @@ export interface EventArgs {
   SetGuard: {name: string; on: boolean};
   SetLatency: {broker: number; zkMs: number; networkMs: number};
   SkewClock: {broker: number; ms: number};
+  StagingChanged: {name: string; held: boolean};
   StaleBrokerEpoch: {api: string; controller: number; epoch: string; currentEpoch: string};
   StaleControllerEpoch: {api: string; controller: number; epoch: number; currentEpoch: number};
   StartBroker: {broker: number};

@@ -3,6 +3,7 @@
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
 import type { PlayerStep } from '../engine/player.ts';
+import type { Scene } from '../gen/diagram.ts';
 import type { Lesson, Question, Slider, Step } from '../gen/lesson.ts';
 import { player } from './player.ts';
 
@@ -12,6 +13,9 @@ export interface LessonEntry extends PlayerStep {
   anchor: string;
   /** The authored step. For the summary, it is the step before. */
   step: Step;
+  scene: Scene;
+  /** Whether its picture has a hold in effect that "Try it yourself" keeps. */
+  isHeld?: boolean | undefined;
   question?: Question;
   slider?: Slider;
 }

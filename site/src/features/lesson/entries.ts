@@ -46,6 +46,7 @@ function stepEntry(step: Step, lesson: Lesson): LessonEntry {
   return {
     step,
     question,
+    isHeld: step.held,
     anchor: step.id,
     title,
     text: textWith(prompt),

@@ -28,14 +28,14 @@ effect(() => {
   const entry = requested.value;
   if (!entry) return;
   const sandbox = sandboxModule();
-  const [recording, run] = [entry.recording?.(), entry.slider && stateOf(entry.slider).run];
-  if (!sandbox || !(recording || run)) return;
+  const run = entry.slider && stateOf(entry.slider).run;
+  if (!sandbox || !(entry.recording || run)) return;
   requested.value = undefined;
   loadedSandbox.value = sandbox;
   if (lessonEntry.value !== entry) return;
   untracked(() => {
     if (run) sandbox.startSliderDetour(run);
-    else if (recording) sandbox.startDetour(entry, recording);
+    else sandbox.startDetour(entry);
   });
 });
 

@@ -5,15 +5,18 @@ import { effect } from '@preact/signals-core';
 import { html } from 'lit-html';
 import type { Inputs } from '../../engine/client.ts';
 import type { PlayerStep } from '../../engine/player.ts';
-import type { Recording } from '../../engine/recording.ts';
-import type { Scene } from '../../gen/diagram.ts';
 import type { SliderRun } from '../../gen/lesson.ts';
 import { t } from '../../lib/i18n.ts';
 import { closeSession, openImmediately, pinShow, session } from '../../session/session.ts';
 import { askBeforeLeaving } from '../../session/unsaved.ts';
-import { type LessonEntry, lessonEntry, returnToLesson } from '../../state/lesson.ts';
-import { isKind } from '../../views/cluster/ids.ts';
+import {
+  currentLesson,
+  type LessonEntry,
+  lessonEntry,
+  returnToLesson,
+} from '../../state/lesson.ts';
 import type { PlayerSlots } from '../player/layout.ts';
+import { invitation } from './invitation.ts';
 import { sandboxSlots } from './slots.ts';
 import { addToolShortcuts } from './tools.ts';
 
@@ -27,29 +30,16 @@ effect(() => {
   if (lessonEntry.value) closeSession();
 });
 
-/** Says what to click. A lesson about ZooKeeper alone has clients in place of brokers. */
-function invitation({ start }: Scene): string {
-  const hasOnlyClients = start.nodes?.every(({ id }) => isKind(id, 'client'));
-  return t(hasOnlyClients ? 'sandbox.invitation.clients' : 'sandbox.invitation');
-}
-
-export function startDetour({ to, scene, step }: LessonEntry, recording: Recording): void {
-  const { trace } = recording;
-  // Threads and connections have a dot in their names. A paused broker is plain to see.
-  const { hold = {}, wait = {} } = recording.docAt(to).state;
-  const holds = Object.keys(hold).filter((name) => name in wait); // the others have no effect
-  const hasHolds = holds.some((name) => name.includes('.') && !/^zk\.(quorum|server)/.test(name));
-  // The lesson's assertions need not hold once the reader interferes. They emit no events.
-  const script = trace.script.replace(/^\s*never .*$/gm, '');
-  const text = [t('tryIt.about'), ...(hasHolds ? [t('tryIt.held')] : []), invitation(step.scene)];
-  const inputs = { setup: String(trace.setup), seed: trace.seed, script };
-  open(inputs, { at: to, scene, title: t('tryIt.start'), text });
+export function startDetour({ run, to, scene, step, isHeld }: LessonEntry): void {
+  const { setup, script } = currentLesson.value!.runs[run!]!;
+  const text = [t('tryIt.about'), ...(isHeld ? [t('tryIt.held')] : []), ...invitation(scene)];
+  open({ setup, script, seed: 1 }, { at: to, scene, title: t('tryIt.start'), text });
   if (step.pinned) pinShow(step.pinned);
 }
 
 /** Opens the run behind a point of a slider's chart, at the moment that the diagram shows. */
 export function startSliderDetour({ last, scene, setup, script, seed }: SliderRun): void {
-  const text = [t('slider.stopped'), invitation(scene)];
+  const text = [t('slider.stopped'), ...invitation(scene)];
   open({ setup, script, seed }, { at: last, scene, title: t('tryIt.start'), text });
 }
 
