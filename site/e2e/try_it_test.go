@@ -70,14 +70,16 @@ func TestTryItMentionsHoldsAndBackReturnsToTheStep(t *testing.T) {
 func TestTryItMentionsOnlyWhatTheStepHas(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ step, click string }{
-		{"01-znodes/#s=watch", "Click a client"},
-		{"11-leader-election/#s=force", "Click a broker"}, // nothing uses the connection that the lesson holds
+		{"01-znodes/#s=watch", "Click a client to send a request, a message to delay it, or a value"},
+		{"03-election/#s=overlap", "Click a broker to crash or restart it."}, // on a time axis
+		{"11-leader-election/#s=force", "Click a broker"},                    // nothing uses the connection that the lesson holds
+		{"14-reassignment/#s=empty-broker", "restart it, or a value"},        // its hold is staging
 	} {
 		p := newPage(t, pageOptions{})
 		p.visit("lessons/" + test.step)
 		p.click("[data-action=try]")
 		p.waitFor("[data-action=leave]")
 		assert.Contains(t, p.text(".step-text"), test.click, test.step)
-		assert.NotContains(t, p.text(".step-text"), "on hold", test.step)
+		assert.Equal(t, strings.HasSuffix(test.step, "overlap"), strings.Contains(p.text(".step-text"), "on hold"))
 	}
 }

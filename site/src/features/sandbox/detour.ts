@@ -32,7 +32,9 @@ effect(() => {
 
 export function startDetour({ run, to, scene, step, isHeld }: LessonEntry): void {
   const { setup, script } = currentLesson.value!.runs[run!]!;
-  const text = [t('tryIt.about'), ...(isHeld ? [t('tryIt.held')] : []), ...invitation(scene)];
+  // A pinned picture is drawn anew, without the step's messages.
+  const picture = step.pinned ? { ...scene, messages: [] } : scene;
+  const text = [t('tryIt.about'), ...(isHeld ? [t('tryIt.held')] : []), ...invitation(picture)];
   open({ setup, script, seed: 1 }, { at: to, scene, title: t('tryIt.start'), text });
   if (step.pinned) pinShow(step.pinned);
 }
