@@ -38,6 +38,9 @@ type grader struct {
 	json                         bool
 }
 
+// rosterFlags mean nothing without --roster.
+var rosterFlags = []string{"sheet", "match-column", "header-row", "column", "out-of", "overwrite", "share-column"}
+
 func (a *app) gradeCommand() *cobra.Command {
 	g := &grader{app: a}
 	cmd := &cobra.Command{
@@ -53,8 +56,9 @@ numbered folder in DIR/previous. A different score that is already in the
 roster is kept, unless you pass --overwrite. A formula is always kept. If you
 have edited the gradebook in DIR, pass it as --roster to keep your changes. Do
 the same to add another assignment to it. A score that this command wrote there
-then gives way to a higher one. A regrade uses the same column and scale, and
-stops if it omits a flag that decided the earlier scores.
+then gives way to a higher one. A regrade uses the same column and scale. With
+any roster, a run stops if it omits a flag that the assignment was graded with
+in DIR, unless you pass --new-rules.
 
 Work from before you edited an exercise is graded on the version that it was
 done on. Pass a copy of the course from that time with --earlier; without it,
@@ -78,7 +82,7 @@ make the exit code 1. The rest of the class is still graded.`,
 			if row := g.rosterOptions.HeaderRow; cmd.Flags().Changed("header-row") && row < 1 {
 				return locale.NewMessage("grade.invalidHeaderRow", "value", row)
 			}
-			for _, flag := range []string{"sheet", "match-column", "header-row", "column", "out-of", "overwrite"} {
+			for _, flag := range rosterFlags {
 				if cmd.Flags().Changed(flag) && g.rosterFile == "" && cmd.Flag(flag).Value.String() != "false" {
 					return locale.NewMessage("grade.needsRoster", "flag", flag)
 				}
@@ -105,6 +109,8 @@ make the exit code 1. The rest of the class is still graded.`,
 		"the roster's column `NAME` for scores, or its letter as in F:F (default: the title)")
 	flags.Float64Var(&g.options.OutOf, "out-of", 0, "scale scores to `N` if the roster gives no maximum")
 	flags.BoolVar(&g.options.Overwrite, "overwrite", false, "replace different scores in the roster, as in a regrade")
+	flags.BoolVar(&g.options.NewRules, "new-rules", false, "drop the flags of earlier runs that this one omits")
+	flags.BoolVar(&g.options.ShareColumn, "share-column", false, "use a column that has another assignment's scores")
 	flags.BoolVar(&g.options.Latest, "latest", false, "score the last of a student's Blackboard attempts")
 	flags.StringVarP(&g.outputDir, "output", "o", "", "write the gradebook, feedback and report to `DIR`")
 	flags.StringVar(&g.gradescopeFile, "gradescope", "", "run as a Gradescope autograder and write results to `FILE`")
@@ -136,7 +142,11 @@ func (g *grader) run(ctx context.Context, paths []string) error {
 	if err := g.loadRoster(); err != nil {
 		return err
 	}
-	g.options.History = grading.ReadHistory(resolveSymlinks(g.rosterFile), g.outputDir)
+	history, err := grading.ReadHistory(resolveSymlinks(g.rosterFile), g.outputDir)
+	if err != nil {
+		return err
+	}
+	g.options.History = history
 	files, err := g.readFiles(paths)
 	if err != nil {
 		return err
@@ -191,6 +201,9 @@ func (g *grader) checkOutput(paths []string) error {
 	}
 	if g.outputDir == "" {
 		return nil
+	}
+	if err := grading.CheckRecognized(g.outputDir, g.rosterFile); err != nil {
+		return err
 	}
 	if !grading.IsGradebook(resolveSymlinks(g.rosterFile)) { // which is read first, and kept in DIR/previous
 		sources = append(sources, source{"--roster", g.rosterFile})
@@ -283,7 +296,7 @@ func (g *grader) saveAndPrint(ctx context.Context, results *grading.Results) err
 	if errors.Is(err, context.Canceled) {
 		return withExitCode(exitInterrupted, locale.NewMessage("grade.interrupted", "folder", g.outputDir))
 	}
-	if _, isLostEdit := errors.AsType[lostEditError](err); isLostEdit {
+	if _, isUnsafe := errors.AsType[unsafeRunError](err); isUnsafe {
 		return err // the scores would not be the gradebook's
 	}
 	g.outliveReader() // the last line must still say where the earlier output went
@@ -316,6 +329,9 @@ func (g *grader) save(ctx context.Context, results *grading.Results) (string, er
 	}
 	if lost := output.FindLostEdit(g.outputDir, g.rosterFile); lost != nil {
 		return "", g.explainLostEdit(lost, results)
+	}
+	if err := results.CheckFlags(); err != nil {
+		return "", unsafeRunError{err}
 	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()

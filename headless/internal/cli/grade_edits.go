@@ -11,10 +11,10 @@ import (
 	"controllerscope/headless/internal/grading"
 )
 
-// lostEditError stops a run that would replace a gradebook with one that lacks an edit or an assignment.
-type lostEditError struct{ *locale.Message }
+// unsafeRunError stops a run whose gradebook would lack an edit or an assignment, or have scores by other rules.
+type unsafeRunError struct{ *locale.Message }
 
-func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *grading.Results) lostEditError {
+func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *grading.Results) unsafeRunError {
 	titles := strings.Join(lost.Titles, ", ")
 	loss := locale.NewMessage("grade.lostAssignments", "path", lost.Path, "assignments", titles)
 	if lost.Example != "" {
@@ -24,16 +24,16 @@ func (g *grader) explainLostAssignments(lost *grading.LostAssignments, results *
 	if g.needsItsExport(results) {
 		advice = locale.NewMessage("grade.importFirst", "title", results.Title)
 	}
-	return lostEditError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
+	return unsafeRunError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
 }
 
 // needsItsExport reports whether the roster is an LMS's export, and the output folder's gradebook cannot take its
 // place, because it lacks the assignment's column and scale.
 func (g *grader) needsItsExport(results *grading.Results) bool {
-	return g.options.Roster != nil && g.options.Roster.IsExport() && results.EarlierRun(g.outputDir).IsOther
+	return g.options.Roster != nil && g.options.Roster.IsExport() && results.EarlierRun().IsOther
 }
 
-func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Results) lostEditError {
+func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Results) unsafeRunError {
 	loss := locale.NewMessage("grade.editedFile", "path", lost.Path)
 	if lost.Row != nil {
 		row, text := lost.Row.Number, fmt.Sprintf("%.200s", lost.Row.Text)
@@ -54,13 +54,13 @@ func (g *grader) explainLostEdit(lost *grading.LostEdit, results *grading.Result
 	default:
 		advice = locale.NewMessage("grade.keepEdits", "advice", g.adviseAsRoster(lost.Path, results))
 	}
-	return lostEditError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
+	return unsafeRunError{locale.NewMessage("grade.lostEdit", "loss", loss, "advice", advice)}
 }
 
 // adviseAsRoster returns the flags that make this run take a gradebook as its roster.
 func (g *grader) adviseAsRoster(gradebook string, results *grading.Results) *locale.Message {
-	add, omit := []string{"--roster", grading.QuoteArgument(gradebook)}, []string{}
-	column, earlier := results.Column, results.EarlierRun(g.outputDir)
+	add, omit := []string{"--roster", grading.QuoteArgument(filepath.ToSlash(gradebook))}, []string{}
+	column, earlier := results.Column, results.EarlierRun()
 	if outOf := g.options.OutOf; outOf != 0 && earlier.Maximum != 0 && outOf != earlier.Maximum && column.New {
 		add = append(add, "--out-of", fmt.Sprint(earlier.Maximum)) // or the column would have scores on two scales
 	}

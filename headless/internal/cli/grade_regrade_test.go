@@ -48,7 +48,7 @@ func TestRegradeFindsTheColumnWithItsScores(t *testing.T) {
 			edited: "Name,HW1\nAda,1\nBob,2\nEve,0\n", want: "Name,HW1\nAda,1\nBob,2\nEve,0\n"},
 		"respelled": {first: "--column=HW1",
 			edited: "Name,HW 1\nAda,1\nBob,2\nEve,\n", want: "Name,HW 1\nAda,1\nBob,2\nEve,3\n"},
-		"second column on purpose": {first: "--latest", again: "--column=Retake",
+		"second column on purpose": {first: "--latest", again: "--column=Retake --new-rules",
 			edited: "Name,Week 1\nAda,1\nBob,2\nEve,\n", want: "Name,Week 1,Retake\nAda,1,1\nBob,2,2\nEve,,3\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -88,7 +88,7 @@ func TestWrongColumnIsForgottenOnceTheRunIsUndone(t *testing.T) {
 			startTerm(t)
 			gradeFirstWeek(t)
 			addSubmission(t, "week-2", student, "offline")
-			gradeWeek(t, "week-2", append(flags, "--roster", ownGradebook, "--column=Week 1", "--out-of=3")...)
+			gradeWeek(t, "week-2", append(flags, "--roster", ownGradebook, "--column=Week 1", "--share-column")...)
 			editGradebook(t, "Name,Week 1\nAda,1\nBob,2\nEve,\n")
 			gradeWeek(t, "week-2", "--roster", ownGradebook)
 			assert.Regexp(t, `^Name,Week 1,Week 2\nAda,1,\nBob,2,1?\nEve,,1?\n$`, string(readFile(t, ownGradebook)))
@@ -183,7 +183,8 @@ func TestRegradeStopsForAnOmittedFlag(t *testing.T) {
 		"other value":   {"--attempts 1", "--attempts 2", ""},
 		"default value": {"--attempts 3", "", ""},
 		"no effect":     {"--match-column Name --match-column Notes", "", ""},
-		"overwrite":     {"--withdraw offline --latest", "--overwrite", ""},
+		"overwrite":     {"--withdraw offline --latest", "--overwrite", "--withdraw offline --latest"},
+		"new rules":     {"--withdraw offline --latest", "--new-rules", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			startTerm(t)
@@ -216,20 +217,6 @@ func TestFlagThatChangedNoScoreIsNotRequired(t *testing.T) {
 	addSubmission(t, "week-1", "Bob", "offline")
 	gradeWeek(t, "week-1", "--roster", ownGradebook)
 	assertGradebook(t, "Name,Week 1\nAda,1\nBob,1\nEve,\n")
-}
-
-func TestRegradeFromAnExportStopsOnlyIfItHasOurScores(t *testing.T) {
-	const canvas = "Student,ID,SIS User ID,Week 1 (7)\nPoints Possible,,,6\n"
-	startTerm(t)
-	addSubmission(t, "week-1", "Ada", "failover")
-	writeFile(t, ".", "roster.csv", []byte(canvas+"Ada,1,s1,\nBob,2,s2,5\n"))
-	gradeWeek(t, "week-1", "--roster", "roster.csv", "--latest")
-	gradeWeek(t, "week-1", "--roster", "roster.csv", "--withdraw=offline")
-	writeFile(t, ".", "roster.csv", []byte(canvas+"Ada,1,s1,6.00\nBob,2,s2,5\n"))
-	for range 2 {
-		assert.Contains(t, requireStop(t, "week-1", "--roster", "roster.csv"), "add --withdraw offline\n")
-		gradeWeek(t, "week-1", "--roster", "roster.csv", "--withdraw=offline")
-	}
 }
 
 func TestClassmatesFileRaisesNoScoreOnceItsColumnIsGone(t *testing.T) {
@@ -265,7 +252,7 @@ func TestRegradeStopsForAnOmittedSheet(t *testing.T) {
 				assert.Contains(t, requireStop(t, "week-1", flags...), "add --latest --sheet Labs\n")
 				flags = append(flags, "--sheet=Sheet1")
 			}
-			gradeWeek(t, "week-1", flags...)
+			gradeWeek(t, "week-1", append(flags, "--latest")...)
 		})
 	}
 }
@@ -278,10 +265,10 @@ func TestColumnOfAnotherAssignmentNeedsAConfirmation(t *testing.T) {
 	gradeWeek(t, "week-2", "--roster", "roster.csv", "--column=HW")
 	flags := []string{"--roster", ownGradebook, "--column=HW"}
 	assert.Contains(t, requireStop(t, "week-3", flags...), "has the scores of Week 2, not Week 3")
-	requireStop(t, "week-3", append(flags, "--overwrite")...)
+	requireStop(t, "week-3", append(flags, "--overwrite", "--out-of=1")...)
 
 	// The two have the same rules and scale, but Ada's 0 is not for this assignment.
-	gradeWeek(t, "week-3", append(flags, "--out-of=1")...)
+	gradeWeek(t, "week-3", append(flags, "--share-column")...)
 	assertGradebook(t, "Name,HW\nAda,0\nBob,1\nEve,\n")
 	for _, week := range []string{"week-2", "week-3"} {
 		gradeWeek(t, week, "--roster", ownGradebook)
@@ -354,7 +341,7 @@ func TestRecordWithoutFlagsKeepsWorking(t *testing.T) {
 	const leader = "failover/elect/leader orders-0"
 	startTerm(t)
 	gradeFirstWeek(t, "--column=HW1", "--out-of=10", "--attempts=2", "--withdraw=offline", "--withdraw="+leader)
-	record := regexp.MustCompile(`(?s)<!-- The gradebook's columns.*?-->\n`)
+	record := regexp.MustCompile(`(?s)<!-- The gradebook's columns.*?\]\n-->\n<!-- The flags.*?-->\n`)
 	writeFile(t, "out", "report.html", record.ReplaceAllLiteral(readFile(t, "out/report.html"), []byte(releasedRecord)))
 	assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook),
 		`add --withdraw "`+leader+`" --withdraw offline/offline --attempts 2`)

@@ -107,8 +107,6 @@ func TestGradeOutputFolderIsNoInput(t *testing.T) {
 	mustRun(t, strings.Fields(grade+"subs --roster roster.csv -o out")...)
 	mustRun(t, strings.Fields(grade+"subs --roster out/gradebook.csv --out-of 3 -o out")...)
 
-	writeFile(t, ".", "out/gradebook.xlsx", []byte("mine"))
-	assertRefused(t, grade+"subs --roster out/gradebook.xlsx -o out", "--roster out/gradebook.xlsx")
 	assertRefused(t, grade+"subs --roster out/scores.csv -o out", "--roster out/scores.csv")
 	require.NoError(t, os.Mkdir("out/feedback/old", 0o700))
 	assertRefused(t, grade+"subs --earlier out/feedback/old -o out", "--earlier out/feedback/old")

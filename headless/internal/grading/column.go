@@ -106,15 +106,17 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 	if r.options.History.isOwn { // an LMS may have put our scores on another scale
 		earlier = r.earlier
 	}
-	hasOtherScores := earlier.Assignment != "" && earlier.Assignment != r.Assignment && roster.HasScores(column)
+	other := r.earlier
+	isTaken := other.Assignment != "" && other.Assignment != r.Assignment && roster.HasScores(column) &&
+		!r.options.ShareColumn
 	switch {
 	case column.New:
 		return cmp.Or(outOf, float64(r.MaxPoints)), nil
-	case hasOtherScores && outOf == 0 && roster.IsExport():
-		return 0, locale.NewMessage("grade.otherAssignmentInExport", "column", name, "other", earlier.Title,
+	case isTaken && r.options.History.isOwn && roster.IsExport():
+		return 0, locale.NewMessage("grade.otherAssignmentInExport", "column", name, "other", other.Title,
 			"title", r.Title)
-	case hasOtherScores && outOf == 0:
-		return 0, locale.NewMessage("grade.otherAssignment", "column", name, "other", earlier.Title, "title", r.Title)
+	case isTaken:
+		return 0, locale.NewMessage("grade.otherAssignment", "column", name, "other", other.Title, "title", r.Title)
 	case column.Maximum != 0 && outOf != 0 && outOf != column.Maximum:
 		return 0, locale.NewMessage("grade.otherMaximum", "column", name, "maximum", column.Maximum, "given", outOf)
 	case column.Maximum != 0 || outOf != 0:
@@ -132,6 +134,13 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 		flags = append(flags, fmt.Sprint("--out-of ", earlier.Maximum))
 		return 0, locale.NewMessage("grade.changedScores", "title", r.Title, "column", name, "maximum", earlier.Maximum,
 			"flags", strings.Join(flags, " "))
+	}
+	for _, recorded := range slices.Backward(r.options.History.columns) {
+		if recorded.Assignment == r.Assignment && recorded.Maximum != 0 {
+			flags := append(r.allOmittedFlags(), fmt.Sprint("--out-of ", recorded.Maximum))
+			return 0, locale.NewMessage("grade.recordedMaximum", "column", name, "title", r.Title,
+				"maximum", recorded.Maximum, "flags", strings.Join(flags, " "))
+		}
 	}
 	return 0, locale.NewMessage("grade.noMaximum", "column", name, "points", r.MaxPoints)
 }

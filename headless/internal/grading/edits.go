@@ -27,8 +27,8 @@ func readIfEdited(dir, name string) []byte {
 	if err != nil || !wasWritten(dir, name) {
 		return nil
 	}
-	report, _ := os.ReadFile(filepath.Join(dir, reportFile)) // without it, the cells are compared
-	if bytes.Contains(report, checksumTag(name, data)) {
+	report, _ := os.ReadFile(filepath.Join(dir, reportFile))              // without it, the cells are compared
+	if bytes.Contains(report, bytes.TrimSpace(checksumTag(name, data))) { // Git may have changed its line end
 		return nil
 	}
 	return data

@@ -1,11 +1,11 @@
 package grading
 
-// This file stops a regrade that omits a flag of the earlier run, because the column would then mix two kinds of score.
+// This file stops a run that omits a flag of an earlier one, because the class would then have two kinds of score.
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/course/exercise"
@@ -31,23 +31,42 @@ func (r *Results) flags() flags {
 	return current
 }
 
-// checkFlags fails if the assignment has scores in the roster, from a run with a flag that this one omits.
-func (r *Results) checkFlags() error {
-	roster := r.options.Roster
-	if roster == nil {
-		return nil
+// earlierFlags returns the flags that the assignment has been graded with for this class, if it has. If it is in
+// several columns, each has its own.
+func (r *Results) earlierFlags() (earlier usedFlags, wasGraded bool) {
+	used := r.options.History.used
+	if i := slices.IndexFunc(used, usedFlags{Assignment: r.Assignment, Class: r.Class}.isFor); i >= 0 {
+		earlier, wasGraded = used[i], true
 	}
+	if r.isRegrade() && r.earlier.Class == r.Class {
+		earlier.Flags, wasGraded = r.earlier.Flags, true
+	}
+	return earlier, wasGraded
+}
+
+// CheckFlags returns an error if this run omits a flag that the assignment has been graded with. Grade calls it if the roster is
+// our own gradebook. Otherwise, the caller must, once it has found no need for that gradebook: the advice to use it
+// has the omitted flags too, so one stop is enough.
+func (r *Results) CheckFlags() *locale.Message {
 	if sheet := r.omittedSheet(); sheet != nil {
 		omitted := append(r.omittedFlags(sheet.Flags, sheet.OtherHeadings), "--sheet "+QuoteArgument(sheet.Sheet))
 		return locale.NewMessage("grade.omittedSheet", "title", r.Title, "sheet", locale.Quoted(sheet.Sheet),
-			"flags", strings.Join(omitted, " "), "default", QuoteArgument(roster.Source.Sheet))
+			"flags", strings.Join(omitted, " "), "default", QuoteArgument(r.options.Roster.Source.Sheet))
 	}
-	omitted := r.omittedFlags(r.earlier.Flags, roster.UnusedHeadings())
-	if omitted == nil || !r.isRegrade() || r.options.Overwrite {
-		return nil
+	if omitted := r.allOmittedFlags(); omitted != nil {
+		return locale.NewMessage("grade.omittedFlags", "title", r.Title, "flags", strings.Join(omitted, " "))
 	}
-	return locale.NewMessage("grade.omittedFlags", "title", r.Title, "column", locale.Quoted(r.Column.Name()),
-		"flags", strings.Join(omitted, " "))
+	return nil
+}
+
+// allOmittedFlags returns the omittedFlags of earlierFlags.
+func (r *Results) allOmittedFlags() []string {
+	var headings []string
+	if roster := r.options.Roster; roster != nil {
+		headings = roster.UnusedHeadings()
+	}
+	earlier, _ := r.earlierFlags()
+	return r.omittedFlags(earlier.Flags, headings)
 }
 
 // omittedSheet returns the column in which these students have the assignment's scores, if that is on another sheet
@@ -70,6 +89,9 @@ func (r *Results) omittedSheet() *filledColumn {
 // omittedFlags returns the earlier flags that this run lacks, as they are typed. It leaves out any that would make no
 // difference, or that name something which is gone. headings has those of the roster that they would be used with.
 func (r *Results) omittedFlags(earlier flags, headings []string) (omitted []string) {
+	if r.options.NewRules {
+		return nil
+	}
 	current := r.flags()
 	for _, path := range earlier.Withdraw {
 		if r.counts(path) {
@@ -102,10 +124,16 @@ func (r *Results) counts(path string) bool {
 	})
 }
 
-// QuoteArgument returns an argument as it must be typed in a shell.
+var needsNoQuotes = regexp.MustCompile(`^[\pL\pN_@%+:,./-]+$`)
+
+// QuoteArgument returns an argument as it must be typed in a shell. It prefers double quotes, which also work on
+// Windows, but a POSIX shell expands some characters within them.
 func QuoteArgument(argument string) string {
-	if strings.ContainsAny(argument, ` ()[]'"&|;<>#*?`) {
-		return strconv.Quote(argument)
+	switch {
+	case needsNoQuotes.MatchString(argument):
+		return argument
+	case !strings.ContainsAny(argument, "$`\\\"!"):
+		return `"` + argument + `"`
 	}
-	return argument
+	return "'" + strings.ReplaceAll(argument, "'", `'\''`) + "'"
 }

@@ -31,7 +31,7 @@ const (
 	generatorTag = `<meta name="generator" content="controllerscope grade">`
 	// workbookTag in the report shows that the run wrote a workbook. Without it, a file of that name is the
 	// instructor's, such as gradebook.csv saved by Excel.
-	workbookTag = "<!-- written with " + workbookFile + " -->\n"
+	workbookTag = "<!-- written with " + workbookFile + " -->"
 )
 
 // outputNames has the top level of an Output. The report is moved in first and out last, so that what
@@ -90,6 +90,24 @@ func IsOutput(path string) bool {
 func IsGradebook(path string) bool {
 	name := filepath.Base(path)
 	return (name == gradebookFile || name == workbookFile) && IsOutput(path)
+}
+
+// CheckRecognized fails if dir has the output of an earlier run that would not be taken for it. Another folder would
+// be no way out, because it lacks the record. roster is the path of the roster, or "".
+func CheckRecognized(dir, roster string) error {
+	has := func(name string) bool {
+		_, err := os.Lstat(filepath.Join(dir, name))
+		return !errors.Is(err, fs.ErrNotExist)
+	}
+	workbook, gradebook := filepath.Join(dir, workbookFile), filepath.Join(dir, gradebookFile)
+	switch {
+	case !has(reportFile) && has(scoresFile) && has(problemsFile):
+		return locale.NewMessage("grade.missingReport", "path", filepath.Join(dir, reportFile),
+			"advice", locale.NewMessage("grade.withoutRecord"))
+	case isSameFile(roster, workbook) && wasWritten(dir, reportFile) && !wasWritten(dir, workbookFile):
+		return locale.NewMessage("grade.savedAsWorkbook", "workbook", workbook, "gradebook", gradebook)
+	}
+	return nil
 }
 
 // IsGradescopeResults reports whether a regular file has the contents that Results.Gradescope returns.
@@ -170,7 +188,7 @@ func (o Output) withTags(dir, roster string) Output {
 	tags := o.checksums(dir, roster)
 	if o[workbookFile] != nil {
 		// This also makes the report differ from that of a run without a workbook, so no stale one stays.
-		tags = append(tags, workbookTag...)
+		tags = append(tags, workbookTag+"\n"...)
 	}
 	tagged := maps.Clone(o)
 	tagged[reportFile] = slices.Concat(o[reportFile], tags)

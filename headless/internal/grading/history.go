@@ -10,23 +10,45 @@ import (
 	"controllerscope/headless/internal/grading/lms"
 )
 
-// History is what earlier runs have recorded about the columns that a roster may have.
+// History is what earlier runs have recorded about the columns that a roster may have, and about their flags.
 type History struct {
-	columns record
+	columns []filledColumn
+	used    []usedFlags
+	// output has the columns of the gradebook in the output folder, which this run replaces.
+	output []filledColumn
 	// isOwn is set if the roster is the very gradebook that those runs wrote. Any other may be a copy of it, or an
 	// LMS's export after an import, and so have the same columns. Its scores are never taken for ours.
 	isOwn bool
 }
 
-// ReadHistory takes the paths of the roster and of the output folder. Either may be "".
-func ReadHistory(roster, dir string) History {
-	switch {
-	case IsGradebook(roster):
-		return History{columns: readRecord(filepath.Dir(roster)), isOwn: true}
-	case dir == "":
-		return History{}
+// ReadHistory takes the paths of the roster and of the output folder. Either may be "". It fails if a record is
+// damaged, because the run would then be checked against nothing.
+func ReadHistory(roster, dir string) (History, error) {
+	var output record
+	var err error
+	if dir != "" {
+		output, err = readRecord(dir)
 	}
-	return History{columns: readRecord(dir)}
+	h := History{columns: output.columns, used: output.used, output: output.columns}
+	if err != nil || !IsGradebook(roster) {
+		return h, err
+	}
+	own, err := readRecord(filepath.Dir(roster))
+	h.columns, h.isOwn = own.columns, true
+	for _, used := range own.used {
+		h.remember(used)
+	}
+	return h, err
+}
+
+// remember adds the flags of an assignment and class, in place of any earlier ones.
+func (h *History) remember(used usedFlags) {
+	h.used = slices.Clone(h.used)
+	if i := slices.IndexFunc(h.used, used.isFor); i >= 0 {
+		h.used[i] = used
+	} else {
+		h.used = append(h.used, used)
+	}
 }
 
 // studentKeys returns the key in filledColumn.Written of each of a roster's students. It is "" for those who would
@@ -51,7 +73,8 @@ func studentKeys(roster *lms.Roster) []string {
 }
 
 // recorded returns what is known about a column of the roster. If several assignments share it, this run's is
-// preferred. Of a roster that is not our gradebook, it knows only a column that has this assignment's written scores.
+// preferred. Of a roster that is not our gradebook, it knows only a column that has this assignment's written scores,
+// or one that --column names and that has mostly another's.
 func (r *Results) recorded(column lms.Column) filledColumn {
 	var other, possible filledColumn
 	roster, isOwn := r.options.Roster, r.options.History.isOwn
@@ -66,6 +89,9 @@ func (r *Results) recorded(column lms.Column) filledColumn {
 			return earlier
 		case isCertain && isOwn && (earlier.remainsIn(roster, column) || isUnknown || !roster.HasScores(column)):
 			other = earlier
+		case isCertain && !isOwn && !isUnknown && r.options.Column != "" && earlier.Heading == column.Heading &&
+			earlier.compare(roster, column).margin() > 0:
+			other = earlier
 		case isSame && isOwn: // by choosing the column, the instructor has said which one it is
 			possible = earlier
 		}
@@ -78,7 +104,7 @@ func (r *Results) recorded(column lms.Column) filledColumn {
 
 // isRegrade reports whether the column has scores that an earlier run wrote for this assignment.
 func (r *Results) isRegrade() bool {
-	return r.earlier.Assignment == r.Assignment && r.earlier.remainsIn(r.options.Roster, *r.Column)
+	return r.Column != nil && r.earlier.Assignment == r.Assignment && r.earlier.remainsIn(r.options.Roster, *r.Column)
 }
 
 func (r *Results) rules() rules {

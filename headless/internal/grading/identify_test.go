@@ -52,7 +52,7 @@ func TestAnotherColumnIsSuggestedOnce(t *testing.T) {
 	var out strings.Builder
 	results.Print(&out, terminal.Style{})
 	assert.Equal(t, 1, strings.Count(out.String(), "--match-column"))
-	assert.Regexp(t, ` 2 files .* --match-column "Pinyin"(?s:.*)Columns that identify students: “Name”\n`, out.String())
+	assert.Regexp(t, ` 2 files .* --match-column Pinyin(?s:.*)Columns that identify students: “Name”\n`, out.String())
 
 	results = grade(t, testOptions(t, roster, "Pinyin"), files...)
 	assert.Equal(t, map[string]string{"李娜": "3", "Ada": "3", "王伟": "3"}, outcomes(results))
@@ -152,6 +152,6 @@ func TestUnmatchedFilesShowTheirOwnScores(t *testing.T) {
 func TestFamilyNamesAreSuggestedOnlyIfTheyAreWhole(t *testing.T) {
 	for roster, want := range map[string]bool{"Surname\nVan Dyke\n李娜\n": true, "Surname\nVan Dyke\n李\n": false} {
 		problems := grade(t, testOptions(t, roster), submit(t, "Van Dyke")).Problems
-		assert.Equal(t, want, strings.Contains(problems[len(problems)-1].Message, `--match-column "Surname"`), roster)
+		assert.Equal(t, want, strings.Contains(problems[len(problems)-1].Message, `--match-column Surname`), roster)
 	}
 }

@@ -49,8 +49,8 @@ type comparison struct{ same, lowered, raised int }
 // margin is positive if most scores are the same. A raised one counts twice, because no penalty explains it.
 func (c comparison) margin() int { return c.same - c.lowered - 2*c.raised }
 
-// mayBeRescaled reports whether every score has changed. A single one is more likely a penalty.
-func (c comparison) mayBeRescaled() bool { return c.same == 0 && c.lowered+c.raised > 1 }
+// mayBeRescaled reports whether every score has changed. A single lower one is more likely a penalty.
+func (c comparison) mayBeRescaled() bool { return c.same == 0 && (c.lowered > 1 || c.raised > 0) }
 
 func (earlier filledColumn) compare(roster *lms.Roster, column lms.Column) (c comparison) {
 	for i, key := range studentKeys(roster) {

@@ -9,33 +9,68 @@ import (
 )
 
 // newRecord returns the record of the new gradebook.
-func (r *Results) newRecord() (columns record) {
-	roster := r.options.Roster
-	current := filledColumn{Assignment: r.Assignment, Title: r.Title, Rules: r.rules(), Flags: r.flags()}
-	if roster == nil {
+func (r *Results) newRecord() record {
+	var columns []filledColumn
+	current := filledColumn{Assignment: r.Assignment, Title: r.Title, Class: r.Class, Rules: r.rules()}
+	scores, isOnlyTried := r.countGraded(), false
+	if roster := r.options.Roster; roster == nil {
 		current.Heading, current.Maximum = pointsHeading, float64(r.MaxPoints)
-		current.HasScores = slices.ContainsFunc(r.Students, func(s *Student) bool { return s.Status == Graded })
-		return record{current}
-	}
-	for _, l := range r.locations {
-		if copied, ok := r.carryOver(l); ok {
-			columns = append(columns, copied)
+	} else {
+		for _, l := range r.locations {
+			if copied, ok := r.carryOver(l); ok {
+				columns = append(columns, copied)
+			}
 		}
+		var kept int
+		scores, kept = r.countScores()
+		current.Place, current.OtherHeadings = roster.Place(*r.Column), roster.OtherHeadings(*r.Column, *r.Column)
+		if earlier := r.earlier.Maximum; kept == 0 || earlier == 0 || earlier == r.Column.Maximum {
+			current.Maximum = r.Column.Maximum
+		}
+		changesCells := r.recordScores(&current)
+		isOnlyTried = r.isRegrade() && !changesCells && kept > 0 && !r.options.Overwrite
 	}
-	scores, kept := r.countScores()
-	current.Place, current.HasScores = roster.Place(*r.Column), scores > 0
-	current.OtherHeadings = roster.OtherHeadings(*r.Column, *r.Column)
-	if earlier := r.earlier.Maximum; kept == 0 || earlier == 0 || earlier == r.Column.Maximum {
-		current.Maximum = r.Column.Maximum
+	used, history := r.newFlags(scores, isOnlyTried), r.options.History
+	current.HasScores, current.Flags = scores > 0, used.Flags
+	if r.Assignment != "" { // Practice has no ID, so nothing says that two runs are about the same work.
+		history.remember(used)
 	}
-	changesCells := r.recordScores(&current)
+	return record{append(columns, current), history.used}
+}
+
+// newFlags returns the flags that later runs must repeat, given the number of scores in the column. isOnlyTried is
+// set if this run has changed none of those, so that any new rules are in no score.
+func (r *Results) newFlags(scores int, isOnlyTried bool) usedFlags {
+	used := usedFlags{Assignment: r.Assignment, Class: r.Class, Flags: r.flags(), Scores: scores}
 	if r.isRegrade() {
-		current.Flags.Column = cmp.Or(current.Flags.Column, r.earlier.Flags.Column)
-		if !changesCells && kept > 0 && !r.options.Overwrite { // Any new rules were only tried, and are in no score.
-			current.Flags.Withdraw, current.Flags.Attempts = r.earlier.Flags.Withdraw, r.earlier.Flags.Attempts
+		used.Flags.Column = cmp.Or(used.Flags.Column, r.earlier.Flags.Column)
+	}
+	earlier, wasGraded := r.earlierFlags()
+	if !wasGraded || r.options.NewRules {
+		return used
+	}
+	used.Scores = max(scores, earlier.Scores)
+	if isOnlyTried {
+		used.Flags.Withdraw = earlier.Flags.Withdraw
+	}
+	if isOnlyTried || 2*r.countGraded() <= used.Scores { // An exception for a few is not the class's limit.
+		used.Flags.Attempts = earlier.Flags.Attempts
+	}
+	for _, heading := range earlier.Flags.MatchColumns { // This roster lacks it, but the next one may not.
+		if !slices.Contains(used.Flags.MatchColumns, heading) {
+			used.Flags.MatchColumns = append(used.Flags.MatchColumns, heading)
 		}
 	}
-	return append(columns, current)
+	return used
+}
+
+func (r *Results) countGraded() (count int) {
+	for _, s := range r.Students {
+		if s.Status == Graded {
+			count++
+		}
+	}
+	return count
 }
 
 // recordScores notes the scores in the new gradebook's column that this run or an earlier one has written. It reports

@@ -31,7 +31,7 @@ func (r *Results) Output() (Output, error) {
 	gradebook, gradebookErr := r.gradebook()
 	scores, scoresErr := r.scoreTable()
 	problems, problemsErr := r.problemTable()
-	record, recordErr := r.newRecord().comment()
+	record, recordErr := r.newRecord().comments()
 	output := Output{
 		reportFile:    append(report, record...),
 		gradebookFile: gradebook,

@@ -2,31 +2,35 @@ package grading
 
 // This file stores what a run has written, so that one gradebook can last a term. A gradebook alone
 // does not show a column's maximum or flags, nor which of its scores the instructor has typed. So each report ends
-// with a record of the columns that grade has filled, as JSON in a comment.
+// with a record of the columns that grade has filled and the flags that it was given, as JSON in comments.
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
 const (
-	recordStart = "<!-- The gradebook's columns that grade has filled:\n"
-	recordEnd   = "\n-->\n" // JSON escapes the ">" in any text
+	columnsStart = "<!-- The gradebook's columns that grade has filled:\n"
+	flagsStart   = "<!-- The flags that each assignment is graded with:\n"
+	commentEnd   = "\n-->\n" // JSON escapes the ">" in any text
 )
 
-// record lists the columns that grade has filled in one gradebook.
-type record []filledColumn
+// record is what an output folder remembers.
+type record struct {
+	columns []filledColumn // in its gradebook
+	used    []usedFlags    // of every assignment that has been graded into it
+}
 
 type filledColumn struct {
 	Assignment string `json:"assignment"`
 	Title      string `json:"title"`
+	Class      string `json:"class"`
 	lms.Place
 	// OtherHeadings has those of the gradebook's other columns, which tells a renamed column from its neighbors.
 	OtherHeadings []string `json:"otherHeadings,omitempty"`
@@ -54,61 +58,73 @@ type rules struct {
 	Withdrawn string `json:"withdrawn,omitempty"`
 }
 
-// readRecord returns the record of the gradebook in an output folder, or nil if it has none.
-func readRecord(dir string) (columns record) {
-	report, _ := os.ReadFile(filepath.Join(dir, reportFile))
-	_, rest, found := bytes.Cut(report, []byte(recordStart))
+// usedFlags has the flags that an assignment is graded with for one class. Unlike a filledColumn, it stays in the
+// record when the scores have left the gradebook, as they do with each new export from an LMS.
+type usedFlags struct {
+	Assignment string `json:"assignment"`
+	Class      string `json:"class"`
+	Flags      flags  `json:"flags"`
+	// Scores is the most that its column has had, which tells the whole class from a few students.
+	Scores int `json:"scores"`
+}
+
+func (u usedFlags) isFor(other usedFlags) bool {
+	return u.Assignment == other.Assignment && u.Class == other.Class
+}
+
+// readRecord returns the record in an output folder. It is empty if grade has not written a report there.
+func readRecord(dir string) (record, error) {
+	if !wasWritten(dir, reportFile) {
+		return record{}, nil
+	}
+	path := filepath.Join(dir, reportFile)
+	report, err := os.ReadFile(path)
+	if err != nil {
+		return record{}, err
+	}
+	r, err := parseRecord(bytes.ReplaceAll(report, []byte("\r\n"), []byte("\n"))) // as Git may check it out
+	if err != nil {
+		return r, locale.NewMessage("grade.damagedRecord", "path", path, "error", err,
+			"advice", locale.NewMessage("grade.withoutRecord"))
+	}
+	return r, nil
+}
+
+func parseRecord(report []byte) (r record, err error) {
+	page, comments, isWhole := bytes.Cut(report, []byte("</html>"))
+	hasColumns, columnsErr := parseComment(comments, columnsStart, &r.columns)
+	hasFlags, flagsErr := parseComment(comments, flagsStart, &r.used)
+	switch {
+	case columnsErr != nil || flagsErr != nil:
+		return r, cmp.Or(columnsErr, flagsErr)
+	case !isWhole, !hasColumns && bytes.Contains(comments, []byte(`"assignment"`)),
+		!hasFlags && bytes.Contains(comments, []byte(`"class": "`)):
+		return r, locale.NewMessage("grade.incompleteRecord")
+	case !hasColumns:
+		r.columns = migrateScaleTag(report)
+	case !bytes.Contains(comments, []byte(`"flags": {`)):
+		migrateRules(r.columns)
+	}
+	if !hasFlags {
+		r.migrateFlags(page)
+	}
+	return r, nil
+}
+
+// parseComment decodes the JSON in the comment with a given start, if there is one.
+func parseComment(comments []byte, start string, value any) (found bool, err error) {
+	_, rest, found := bytes.Cut(comments, []byte(start))
 	if !found {
-		return migrateScaleTag(report)
+		return false, nil
 	}
 	text, _, _ := bytes.Cut(rest, []byte("-->"))
-	if json.Unmarshal(text, &columns) != nil {
-		return nil // Every score then counts as the instructor's, which loses nothing.
-	}
-	if !bytes.Contains(text, []byte(`"flags": {`)) {
-		columns.migrateRules()
-	}
-	return columns
+	return true, json.Unmarshal(text, value)
 }
 
-// migrateRules completes a record that has no flags and no other headings, as far as the rest of it shows them.
-func (columns record) migrateRules() {
-	for i := range columns {
-		c := &columns[i]
-		c.Flags = flags{Withdraw: splitPaths(c.Rules.Withdrawn), Attempts: c.Rules.Attempts}
-		for j, other := range columns {
-			if j != i && other.Sheet == c.Sheet {
-				c.OtherHeadings = append(c.OtherHeadings, other.Heading)
-			}
-		}
-	}
-}
-
-// splitPaths splits rules.Withdrawn. Each path starts with "EXERCISE/", and the ID of a move has spaces.
-func splitPaths(withdrawn string) (paths []string) {
-	for _, word := range strings.Fields(withdrawn) {
-		if paths == nil || strings.Index(word, "/") > 0 {
-			paths = append(paths, word)
-		} else {
-			paths[len(paths)-1] += " " + word
-		}
-	}
-	return paths
-}
-
-// migrateScaleTag reads a report that has no record, but only the heading and maximum of its own column.
-func migrateScaleTag(report []byte) record {
-	_, rest, _ := bytes.Cut(report, []byte("<!-- column "))
-	column := filledColumn{HasScores: true}
-	if _, err := fmt.Sscanf(string(rest), "%x out of %g", &column.Heading, &column.Maximum); err != nil {
-		return nil
-	}
-	column.Title = column.Heading
-	return record{column}
-}
-
-// comment returns the record as it appears in the report.
-func (columns record) comment() ([]byte, error) {
-	text, err := json.MarshalIndent(columns, "", "  ")
-	return slices.Concat([]byte(recordStart), text, []byte(recordEnd)), err
+// comments returns the record as it appears in the report.
+func (r record) comments() ([]byte, error) {
+	columns, columnsErr := json.MarshalIndent(r.columns, "", "  ")
+	used, usedErr := json.MarshalIndent(r.used, "", "  ")
+	text := columnsStart + string(columns) + commentEnd + flagsStart + string(used) + commentEnd
+	return []byte(text), cmp.Or(columnsErr, usedErr)
 }

@@ -23,7 +23,7 @@ func (r *Results) FindLostAssignments(dir, roster string) *LostAssignments {
 	if wasWritten(dir, workbookFile) { // gradebook.csv then has only the latest column
 		lost.Path = filepath.Join(dir, workbookFile)
 	}
-	columns := slices.DeleteFunc(readRecord(dir), func(c filledColumn) bool { return !c.HasScores })
+	columns := slices.DeleteFunc(slices.Clone(r.options.History.output), func(c filledColumn) bool { return !c.HasScores })
 	if len(columns) < 2 || !IsGradebook(lost.Path) || isSameFile(lost.Path, roster) {
 		return nil
 	}
@@ -86,14 +86,17 @@ type EarlierRun struct {
 	IsOther bool
 }
 
-// EarlierRun reads the record in dir.
-func (r *Results) EarlierRun(dir string) EarlierRun {
-	columns := readRecord(dir)
+// EarlierRun looks at the record of the output folder.
+func (r *Results) EarlierRun() EarlierRun {
+	columns := r.options.History.output
 	for _, earlier := range slices.Backward(columns) {
 		if r.regrades(earlier) {
-			omitted := r.omittedFlags(earlier.Flags, earlier.OtherHeadings)
-			return EarlierRun{Maximum: earlier.Maximum, OmittedFlags: omitted}
+			run := EarlierRun{Maximum: earlier.Maximum}
+			if earlier.Class == r.Class {
+				run.OmittedFlags = r.omittedFlags(earlier.Flags, earlier.OtherHeadings)
+			}
+			return run
 		}
 	}
-	return EarlierRun{IsOther: len(columns) > 0}
+	return EarlierRun{OmittedFlags: r.allOmittedFlags(), IsOther: len(columns) > 0}
 }

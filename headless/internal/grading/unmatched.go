@@ -7,7 +7,6 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/headless/internal/grading/lms"
@@ -151,7 +150,7 @@ func (g *registry) addPossibleFile(u *upload, rows ...int) {
 func (g *registry) adviseOnColumns(filesByColumn map[string]int) {
 	for _, column := range slices.Sorted(maps.Keys(filesByColumn)) {
 		message := g.text("matchColumn", "column", column, "count", filesByColumn[column],
-			"flag", "--match-column "+strconv.Quote(column))
+			"flag", "--match-column "+QuoteArgument(column))
 		g.columnProblems = append(g.columnProblems, Problem{Kind: NotOnRoster, Message: printable(message)})
 	}
 }

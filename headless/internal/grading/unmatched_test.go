@@ -49,7 +49,7 @@ func TestNamesDecideIfTheClassTypesAnotherKindOfID(t *testing.T) {
 
 	const roster = "ID,Name,Nummer\n1,Ada,20270001\n"
 	file := submit(t, "Ada 20270001")
-	assert.Contains(t, printed(grade(t, testOptions(t, roster), file)), `--match-column "Nummer"`)
+	assert.Contains(t, printed(grade(t, testOptions(t, roster), file)), `--match-column Nummer`)
 	assert.Empty(t, grade(t, testOptions(t, roster, "Nummer"), file).Problems)
 }
 
