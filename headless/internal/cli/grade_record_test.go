@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -24,6 +25,14 @@ const (
 	omitsFlags   = "was graded with flags that this run omits"
 	canvasExport = "Student,ID,SIS User ID,Week 1 (7),Week 2 (8)\nPoints Possible,,,6,6\nAda,1,s1,,\nBob,2,s2,,\n"
 )
+
+// replaceRecord gives the report the record of an earlier release.
+func replaceRecord(t *testing.T, record string) {
+	parts := regexp.MustCompile(`(?s)<meta name="record".*?\n(.*</html>\n).*<!-- The flags.*?-->\n`)
+	report := readFile(t, "out/report.html")
+	require.Regexp(t, parts, string(report))
+	writeFile(t, "out", "report.html", parts.ReplaceAll(report, []byte("${1}"+record)))
+}
 
 func TestRandomTermsStopForJustTheOmittedFlags(t *testing.T) {
 	choices := map[string][]string{
@@ -96,11 +105,19 @@ func TestOneStudentsAttemptsAreNotTheClasss(t *testing.T) {
 			startTerm(t)
 			gradeFirstWeek(t)
 			gradeWeek(t, "week-1/Eve.json", "--roster", roster, "--attempts=5")
-			gradeWeek(t, "week-1", "--roster", ownGradebook)
+			gradeWeek(t, "week-1", "--roster", roster)
 			gradeWeek(t, "week-1", "--roster", ownGradebook, "--attempts=5")
 			assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook), "add --attempts 5\n")
 		})
 	}
+}
+
+func TestSmallColumnHasItsOwnAttempts(t *testing.T) {
+	startTerm(t)
+	gradeFirstWeek(t)
+	flags := []string{"--roster", ownGradebook, "--column=Strict"}
+	gradeWeek(t, "week-1/Eve.json", append(flags, "--attempts=1")...)
+	assert.Regexp(t, `(?s)in column "Strict".*add --attempts 1\n`, requireStop(t, "week-1", flags...))
 }
 
 func TestCopyOfTheGradebookIsCheckedAgainstTheRecord(t *testing.T) {
@@ -130,6 +147,8 @@ func TestRecordIsReadOrTheRunStops(t *testing.T) {
 		"bad JSON":      {func(r string) string { return strings.Replace(r, `": true`, `": tru`, 1) }, "invalid"},
 		"cut in record": {func(r string) string { return r[:strings.LastIndex(r, `"latest"`)] }, "unexpected end"},
 		"cut in page":   {func(r string) string { return r[:strings.Index(r, "</html>")] }, "part of it is missing"},
+		"cut off":       {func(r string) string { return r[:strings.Index(r, "<!-- The grade")] }, "is missing"},
+		"emptied":       {func(string) string { return "" }, "no longer the report"},
 		"edited start":  {func(r string) string { return strings.Replace(r, "The flags", "", 1) }, "is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {

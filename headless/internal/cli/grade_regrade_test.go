@@ -341,8 +341,7 @@ func TestRecordWithoutFlagsKeepsWorking(t *testing.T) {
 	const leader = "failover/elect/leader orders-0"
 	startTerm(t)
 	gradeFirstWeek(t, "--column=HW1", "--out-of=10", "--attempts=2", "--withdraw=offline", "--withdraw="+leader)
-	record := regexp.MustCompile(`(?s)<!-- The gradebook's columns.*?\]\n-->\n<!-- The flags.*?-->\n`)
-	writeFile(t, "out", "report.html", record.ReplaceAllLiteral(readFile(t, "out/report.html"), []byte(releasedRecord)))
+	replaceRecord(t, releasedRecord)
 	assert.Contains(t, requireStop(t, "week-1", "--roster", ownGradebook),
 		`add --withdraw "`+leader+`" --withdraw offline/offline --attempts 2`)
 	addSubmission(t, "week-1", "Ada", "failover")

@@ -260,9 +260,7 @@ func TestOutputFolderWithoutARecordKeepsItsScaleAndScores(t *testing.T) {
 	addSubmission(t, "week-1", "Ada", "offline")
 	gradeWeek(t, "week-1", "--roster", "roster.csv", "--out-of=7.5")
 	const scaleTag = "<!-- column 5765656b2031 out of 7.5 -->"
-	record := regexp.MustCompile(`(?s)<!-- The gradebook's columns.*?<!-- The flags.*?-->`)
-	require.Regexp(t, record, string(readFile(t, "out/report.html")))
-	writeFile(t, "out", "report.html", record.ReplaceAll(readFile(t, "out/report.html"), []byte(scaleTag)))
+	replaceRecord(t, scaleTag)
 	addSubmission(t, "week-1", "Ada", "failover")
 	addSubmission(t, "week-1", "Bob", "failover")
 	gradeWeek(t, "week-1", "--roster", ownGradebook)

@@ -54,7 +54,11 @@ func (r *Results) CheckFlags() *locale.Message {
 			"flags", strings.Join(omitted, " "), "default", QuoteArgument(r.options.Roster.Source.Sheet))
 	}
 	if omitted := r.allOmittedFlags(); omitted != nil {
-		return locale.NewMessage("grade.omittedFlags", "title", r.Title, "flags", strings.Join(omitted, " "))
+		var subject any = r.Title
+		if r.isRegrade() {
+			subject = locale.NewMessage("grade.inColumn", "title", r.Title, "column", locale.Quoted(r.Column.Name()))
+		}
+		return locale.NewMessage("grade.omittedFlags", "title", subject, "flags", strings.Join(omitted, " "))
 	}
 	return nil
 }

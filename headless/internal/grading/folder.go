@@ -101,7 +101,7 @@ func CheckRecognized(dir, roster string) error {
 	}
 	workbook, gradebook := filepath.Join(dir, workbookFile), filepath.Join(dir, gradebookFile)
 	switch {
-	case !has(reportFile) && has(scoresFile) && has(problemsFile):
+	case !wasWritten(dir, reportFile) && has(scoresFile) && has(problemsFile):
 		return locale.NewMessage("grade.missingReport", "path", filepath.Join(dir, reportFile),
 			"advice", locale.NewMessage("grade.withoutRecord"))
 	case isSameFile(roster, workbook) && wasWritten(dir, reportFile) && !wasWritten(dir, workbookFile):

@@ -30,38 +30,41 @@ func (r *Results) newRecord() record {
 		changesCells := r.recordScores(&current)
 		isOnlyTried = r.isRegrade() && !changesCells && kept > 0 && !r.options.Overwrite
 	}
-	used, history := r.newFlags(scores, isOnlyTried), r.options.History
-	current.HasScores, current.Flags = scores > 0, used.Flags
+	earlier, wasGraded := r.earlierFlags()
+	used := usedFlags{Assignment: r.Assignment, Class: r.Class, Flags: r.flags(), Scores: scores}
+	current.HasScores, current.Flags = scores > 0, r.flags()
+	if wasGraded && !r.options.NewRules {
+		// A new column, such as another section's, may have few scores. Those do not speak for the whole class.
+		used.Scores = max(scores, earlier.Scores)
+		used.Flags = r.flagsAfter(earlier.Flags, used.Scores, isOnlyTried)
+		current.Flags = r.flagsAfter(earlier.Flags, scores, isOnlyTried)
+	}
+	if r.isRegrade() {
+		current.Flags.Column = cmp.Or(current.Flags.Column, r.earlier.Flags.Column)
+	}
+	history := r.options.History
 	if r.Assignment != "" { // Practice has no ID, so nothing says that two runs are about the same work.
 		history.remember(used)
 	}
 	return record{append(columns, current), history.used}
 }
 
-// newFlags returns the flags that later runs must repeat, given the number of scores in the column. isOnlyTried is
-// set if this run has changed none of those, so that any new rules are in no score.
-func (r *Results) newFlags(scores int, isOnlyTried bool) usedFlags {
-	used := usedFlags{Assignment: r.Assignment, Class: r.Class, Flags: r.flags(), Scores: scores}
-	if r.isRegrade() {
-		used.Flags.Column = cmp.Or(used.Flags.Column, r.earlier.Flags.Column)
-	}
-	earlier, wasGraded := r.earlierFlags()
-	if !wasGraded || r.options.NewRules {
-		return used
-	}
-	used.Scores = max(scores, earlier.Scores)
+// flagsAfter returns the flags that later runs must repeat, for a number of scores that had the earlier ones.
+// isOnlyTried is set if this run has changed none of those, so that any new rules are in no score.
+func (r *Results) flagsAfter(earlier flags, scores int, isOnlyTried bool) flags {
+	after := r.flags()
 	if isOnlyTried {
-		used.Flags.Withdraw = earlier.Flags.Withdraw
+		after.Withdraw = earlier.Withdraw
 	}
-	if isOnlyTried || 2*r.countGraded() <= used.Scores { // An exception for a few is not the class's limit.
-		used.Flags.Attempts = earlier.Flags.Attempts
+	if isOnlyTried || 2*r.countGraded() <= scores { // An exception for a few students is not the class's limit.
+		after.Attempts = earlier.Attempts
 	}
-	for _, heading := range earlier.Flags.MatchColumns { // This roster lacks it, but the next one may not.
-		if !slices.Contains(used.Flags.MatchColumns, heading) {
-			used.Flags.MatchColumns = append(used.Flags.MatchColumns, heading)
+	for _, heading := range earlier.MatchColumns { // This roster may lack it, and the next one have it again.
+		if !slices.Contains(after.MatchColumns, heading) {
+			after.MatchColumns = append(after.MatchColumns, heading)
 		}
 	}
-	return used
+	return after
 }
 
 func (r *Results) countGraded() (count int) {

@@ -10,12 +10,16 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"controllerscope/core/locale"
 	"controllerscope/headless/internal/grading/lms"
 )
 
 const (
+	// recordTag in a report's head shows that its end must have both comments.
+	recordTag = `<meta name="record" content="columns, flags">`
+
 	columnsStart = "<!-- The gradebook's columns that grade has filled:\n"
 	flagsStart   = "<!-- The flags that each assignment is graded with:\n"
 	commentEnd   = "\n-->\n" // JSON escapes the ">" in any text
@@ -82,7 +86,8 @@ func readRecord(dir string) (record, error) {
 	if err != nil {
 		return record{}, err
 	}
-	r, err := parseRecord(bytes.ReplaceAll(report, []byte("\r\n"), []byte("\n"))) // as Git may check it out
+	lineEnds := strings.NewReplacer("\r\n", "\n", "\r", "\n") // Git or an editor may have changed them
+	r, err := parseRecord([]byte(lineEnds.Replace(string(report))))
 	if err != nil {
 		return r, locale.NewMessage("grade.damagedRecord", "path", path, "error", err,
 			"advice", locale.NewMessage("grade.withoutRecord"))
@@ -98,7 +103,7 @@ func parseRecord(report []byte) (r record, err error) {
 	case columnsErr != nil || flagsErr != nil:
 		return r, cmp.Or(columnsErr, flagsErr)
 	case !isWhole, !hasColumns && bytes.Contains(comments, []byte(`"assignment"`)),
-		!hasFlags && bytes.Contains(comments, []byte(`"class": "`)):
+		!hasFlags && bytes.Contains(page, []byte(recordTag)):
 		return r, locale.NewMessage("grade.incompleteRecord")
 	case !hasColumns:
 		r.columns = migrateScaleTag(report)
