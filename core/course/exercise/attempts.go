@@ -57,7 +57,8 @@ const candidateDraws = 16
 // answer to every yes-or-no question has flipped.
 func (v *Variant) NextDraw(partID string, revealed []int) (int, error) {
 	index, err := v.partIndex(partID)
-	if err != nil || len(revealed) == 0 {
+	// A programming task has only one variant. Revealed answers are from when the part had questions.
+	if err != nil || len(revealed) == 0 || v.exercise.Parts[index].Kind == Program {
 		return 0, err
 	}
 	known := make([]map[string]*answerKey, len(revealed))

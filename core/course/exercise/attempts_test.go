@@ -44,6 +44,15 @@ func TestBestAttemptWithinTheLimitCounts(t *testing.T) {
 	assert.Equal(t, exercise.History{Used: 3, Scores: []int{0, 1}}, report.Parts[0].History)
 }
 
+func TestProgrammingPartHasNothingToDraw(t *testing.T) {
+	part := exercise.Part{ID: "once-a-question", Kind: exercise.Program}
+	part.Goals = []exercise.Goal{{ID: "built-in"}}
+	e := &exercise.Exercise{ID: "rule", Parts: []exercise.Part{part}}
+	draw, err := e.Variant("", "Ada").NextDraw("once-a-question", []int{0, 2})
+	require.NoError(t, err)
+	assert.Zero(t, draw)
+}
+
 func TestBestSolutionCounts(t *testing.T) {
 	e := sample(t, "restore")
 	solved := []string{"broker start 2", "elect preferred orders-0"}
