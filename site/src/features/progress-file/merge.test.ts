@@ -24,6 +24,7 @@ import { MemoryStorage, useBrowser, useTab } from '../../testing/storage.ts';
 import { loadWork, saveEdit } from '../exercise/saved/attempts.ts';
 import { identityOf, saveCorrection } from '../exercise/saved/corrections.ts';
 import type { Simulator } from '../exercise/saved/merge.ts';
+import { loadOwnership, saveOwnership } from '../exercise/saved/namesakes.ts';
 import { advancePracticeVariant, practiceIdentity } from '../exercise/saved/practice.ts';
 import { nameToConfirm, saveName, studentName } from '../exercise/saved/student.ts';
 import { exportProgress, parseProgress } from './format.ts';
@@ -115,6 +116,18 @@ test('an import gives a tab no name, and leads no name away from its work', asyn
     ['Adax', 'Bob'],
   );
   assert.equal(practiceIdentity('sample').student, '0');
+});
+
+test("an import keeps this browser's answers about whose work it is", async () => {
+  const file = fileAfter(() => {
+    saveOwnership('Ada 1', true);
+    saveOwnership('Ada 2', false);
+    saveOwnership('Ada 3', true);
+  });
+  saveOwnership('Ada 1', false);
+  saveOwnership('Ada 2', true);
+  await importText(file);
+  assert.deepEqual(['Ada 1', 'Ada 2', 'Ada 3'].map(loadOwnership), [false, true, true]);
 });
 
 test("an export leaves out a classmate's homework, name and corrections", () => {
