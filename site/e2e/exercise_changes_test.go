@@ -123,7 +123,7 @@ func TestWorkFromAnEarlierReleaseIsKept(t *testing.T) {
 	p.execute(strings.Replace(savedCommands, ".commands", "/1.engine", 1) + " = '0.0.1'")
 	p.load("exercises/?assignment=only-" + sampleExercise + "#" + sampleExercise + "/bounce")
 	p.continueAs("Ada")
-	p.waitForText(".exercise-work", "simulator was updated")
+	p.waitForText(".exercise-work", "Your answers are kept. The simulator was updated")
 	require.Equal(t, "0.0.1", p.submission().Work[sampleExercise].Parts["bounce"][1].Engine)
 }
 

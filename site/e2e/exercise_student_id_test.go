@@ -131,3 +131,55 @@ func TestNamesakeLeavesTheOtherWorkAlone(t *testing.T) {
 	p.openPart(sampleExercise, "bounce")
 	p.waitForCommands("hold 0")
 }
+
+// clickAgain sends an element the second click of a double click that began elsewhere.
+func (p *page) clickAgain(selector string) {
+	p.t.Helper()
+	p.waitFor(selector)
+	p.execute(query(selector) + ".dispatchEvent(new MouseEvent('click', {bubbles: true, detail: 2}))")
+	p.waitForRender()
+}
+
+func TestExportAndRemoveAskWhoseWorkItIs(t *testing.T) {
+	t.Parallel()
+	const (
+		link     = "exercises/?assignment=pair&class=other&studentId=1"
+		dialog   = ".modal[open] "
+		exported = "[data-slot=exported-homework] "
+	)
+	p := openSample(t, "bounce", pageOptions{})
+	p.runCommand("hold 0")
+	p.openAssignment(link, "Ada")
+	p.typeInto("#student-id", 0, "1815")
+	p.click(".card[data-id=" + quote(sampleExercise) + "]")
+	p.waitForPart(sampleExercise, "bounce")
+	p.runCommand("broker kill 3")
+
+	p.load("lessons/")
+	p.waitForText(exported, "ada (no student ID)")
+	p.click("[data-action=export]")
+	p.waitFor(dialog + "p:focus")
+	p.requireAccessible("the question before an export")
+	p.click(dialog + myWorkButton)
+	p.waitUntil("e2e.downloads.length > 0")
+	require.Contains(t, string(p.download(".json")), "hold 0")
+
+	p.openAssignment("exercises/?assignment=pair&class=", "Ada")
+	p.endVisit()
+	p.continueAs("Ada (no student ID)")
+
+	p.openAssignment(link, "Ada")
+	p.typeInto("#student-id", 0, "1815")
+	p.focus("#student-id")
+	p.focus("[data-action=remove]")
+	p.clickAgain(myWorkButton)
+	require.True(t, p.exists(ownerQuestion), "neither the export nor a double click has answered it")
+
+	p.click("[data-action=remove]")
+	p.click(dialog + myWorkButton)
+	p.waitForText(".removed-names", "ada (no student ID)")
+	p.clickAgain(confirmButton)
+	p.click(confirmButton)
+	p.waitUntil(query("#student") + "?.value === ''")
+	require.NotContains(t, eval[string](p, "JSON.stringify(localStorage)"), "hold 0")
+}

@@ -11,6 +11,7 @@ import {
   declineName,
   enterAssignment,
   forgetUnusedName,
+  markMissingID,
   maskID,
   nameToConfirm,
   saveName,
@@ -176,7 +177,7 @@ export function askAgain(): void {
 /** Takes the place of the whole assignment, so that nothing of that student's work shows yet. */
 export function nameQuestion(target: Assignment): TemplateResult {
   const text = nameToConfirm();
-  const name = maskID(withOwnID(text)); // It may be the next student who is reading.
+  const name = markMissingID(maskID(withOwnID(text))); // It may be the next student who is reading.
   const accept = (): void => {
     saveName(text);
     enterAssignment(target.id);

@@ -7,6 +7,7 @@ import { asksForID, hasStarted, keepSettings } from './assignment.ts';
 import type { Assignment } from './catalog.ts';
 import { correctionButton } from './correction.ts';
 import { focusOwnerQuestion, isTyping, lengthError } from './name-form.ts';
+import { ownerQuestion } from './owner-question.ts';
 import { saveOwnership } from './saved/namesakes.ts';
 import { studentName, type WorkWithoutID, workWithoutID } from './saved/student.ts';
 import { sameName } from './saved/values.ts';
@@ -20,15 +21,7 @@ function question({ name, withID }: WorkWithoutID): TemplateResult {
     openLocation(); // The student may have come by a link to an exercise.
   };
   return html`<div class="other-work" role="group" aria-labelledby="owner-question">
-    <p id="owner-question" tabindex="-1">${t('exercise.ownerQuestion', { name })}</p>
-    <div class="button-row name-choices">
-      <button class="box" data-action="my-work" @click=${() => answer(true)}>
-        ${t('exercise.ownerYes')}
-      </button>
-      <button class="box" data-action="not-my-work" @click=${() => answer(false)}>
-        ${t('exercise.ownerNo')}
-      </button>
-    </div>
+    ${ownerQuestion('owner-question', name, answer)}
   </div>`;
 }
 

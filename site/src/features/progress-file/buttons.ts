@@ -2,19 +2,24 @@
 
 import { effect } from '@preact/signals-core';
 import { downloadBlob } from '../../lib/download.ts';
-import { DownloadError, failDownload } from '../../lib/fetch.ts';
-import { interpolate } from '../../lib/i18n.ts';
+import { DownloadError, failDownload, fetchJSON } from '../../lib/fetch.ts';
+import { addCatalog, hasTemplate, interpolate } from '../../lib/i18n.ts';
 import { FileError, readFile } from '../../lib/read-file.ts';
 import { isFull } from '../../lib/storage.ts';
 import { errorMessage } from '../../state/notice.ts';
 import type { MainPaths } from '../../state/progress.ts';
+import { showLoadFailure } from '../../ui/load-failure.ts';
 import { slot } from '../../ui/slot.ts';
 import {
+  hasNamesakeWithID,
   likelyName,
+  markMissingID,
   maskID,
   namesWithHomework,
   ownNames,
   ownSpellings,
+  withOriginals,
+  workWithoutID,
 } from '../exercise/saved/student.ts';
 import { sameName } from '../exercise/saved/values.ts';
 import { exportProgress, parseProgress } from './format.ts';
@@ -42,6 +47,15 @@ async function importChosen(file: File, paths: MainPaths): Promise<string> {
 /** What the reader has selected or cleared, by name. The list is drawn again whenever another tab saves something. */
 const chosen = new Map<string, boolean>();
 
+function hasStrings(): boolean {
+  return hasTemplate('exercise.nameWithoutID');
+}
+
+/** The page comes without the scripts' strings, which it needs only for namesakes. */
+async function loadStrings(): Promise<void> {
+  if (!hasStrings()) addCatalog(await fetchJSON(document.body.dataset.strings!));
+}
+
 /** The computer may be shared, so only the reader's own homework is selected at first. */
 function offerHomework(): void {
   const own = ownNames(likelyName());
@@ -51,7 +65,11 @@ function offerHomework(): void {
     const checked = chosen.get(name) ?? own.includes(name);
     Object.assign(choice, { type: 'checkbox', value: name, checked });
     choice.addEventListener('change', () => chosen.set(name, choice.checked));
-    label.append(choice, maskID(spellings.find((typed) => sameName(typed, name)) ?? name));
+    const shown = maskID(spellings.find((typed) => sameName(typed, name)) ?? name);
+    const text = new Text(shown);
+    if (hasNamesakeWithID(name))
+      loadStrings().then(() => text.replaceWith(markMissingID(shown)), showLoadFailure);
+    label.append(choice, text);
     return label;
   });
   homework.replaceChildren(homework.querySelector('legend')!, ...choices);
@@ -63,14 +81,43 @@ function classmates(): string[] {
   return [...choices].map(({ value }) => value);
 }
 
+/**
+ * Asks whether to include the work under the reader's name alone, unless they have said. Reports whether to go on.
+ * The answer is not saved, because this page has not asked who the reader is: it may be the namesake.
+ */
+async function settleOwner(title: string): Promise<boolean> {
+  const work = workWithoutID(likelyName());
+  if (!work || work.isOwn !== undefined) return true;
+  const names = withOriginals([work.name]).filter(
+    (name) => namesWithHomework().includes(name) && !chosen.has(name),
+  );
+  if (names.length === 0) return true;
+  const [{ askOwnerInDialog }] = await Promise.all([
+    import('../exercise/owner-question.ts').catch(failDownload),
+    loadStrings(),
+  ]);
+  const isOwn = await askOwnerInDialog(title, work.name);
+  if (isOwn === undefined) return false;
+  const own = ownNames(likelyName());
+  for (const name of names) chosen.set(name, isOwn || own.includes(name));
+  offerHomework();
+  return true;
+}
+
+async function exportChosen(title: string): Promise<void> {
+  if (!(await settleOwner(title))) return;
+  const progress = new Blob([exportProgress(classmates())], { type: 'application/json' });
+  downloadBlob('controllerscope-progress.json', progress);
+}
+
 export function initProgressFileButtons(paths: MainPaths): void {
   effect(offerHomework);
   const [input, message] = [box.querySelector('input')!, slot(box, 'message')];
   box.hidden = false;
-  box.querySelector('[data-action="export"]')!.addEventListener('click', () => {
-    const progress = new Blob([exportProgress(classmates())], { type: 'application/json' });
-    downloadBlob('controllerscope-progress.json', progress);
-  });
+  const exportButton = box.querySelector('[data-action="export"]')!;
+  exportButton.addEventListener('click', () =>
+    exportChosen(exportButton.textContent!).catch(showLoadFailure),
+  );
   box.querySelector('[data-action="import"]')!.addEventListener('click', () => input.click());
   input.addEventListener('change', async () => {
     const file = input.files?.[0];

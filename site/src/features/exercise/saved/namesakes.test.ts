@@ -8,6 +8,7 @@ import { hasStartedUnder, hasWorkUnder, saveEdit } from './attempts.ts';
 import { saveCorrection } from './corrections.ts';
 import { loadOwnership, mergeOwnership, saveOwnership } from './namesakes.ts';
 import {
+  hasNamesakeWithID,
   namesWithHomework,
   nameToConfirm,
   ownNames,
@@ -107,6 +108,17 @@ test("an answer goes into its student's progress file, and not into a namesake's
   useBrowser();
   mergeOwnership(file);
   assert.equal(loadOwnership('Tom 42'), true);
+});
+
+test('a name is marked only if the browser also has it with an ID', () => {
+  assert.ok(!hasNamesakeWithID('Tom'));
+  work('Tom Lee');
+  assert.ok(!hasNamesakeWithID('Tom'));
+  work('Tom 42');
+  assert.deepEqual(['TOM', 'Tom 42', 'Tom Lee', ''].filter(hasNamesakeWithID), ['TOM']);
+  work('Tom Lee tlee');
+  storage.write('exercise.asksForID:week', 'true');
+  assert.ok(hasNamesakeWithID('Tom Lee'));
 });
 
 for (const saved of ['["Tom","Tom","42"]', '["Tom 42","Tom","42","true"]']) {

@@ -1,13 +1,21 @@
 // Who is working in this tab. The computer may be shared, so a tab works under a name only after it was
 // typed, confirmed or loaded from a file there, and only until that visit ends: see visit.ts.
 
+import { t } from '../../../lib/i18n.ts';
 import * as storage from '../../../lib/storage.ts';
 import { practiceClass } from '../link.ts';
 import { assignmentsSeenWith, hasAskedForID, ownSettings } from './assignments.ts';
 import { attemptKeys, type Owner, savedOwners } from './attempts.ts';
 import { correctionKeys, savedCorrections } from './corrections.ts';
 import { answeredFields, loadOwnership, ownershipKeys, saveOwnership } from './namesakes.ts';
-import { joinID, joinMaskedID, type NameAndID, nameIn, splitID } from './student-id.ts';
+import {
+  joinID,
+  joinMaskedID,
+  type NameAndID,
+  nameIn,
+  splitID,
+  splitLastWord,
+} from './student-id.ts';
 import { decodeList, encodeList, nameTag, normalizeName, sameName } from './values.ts';
 
 const key = 'exercise.who';
@@ -83,6 +91,20 @@ export function withOwnID(text: string): string {
 export function maskID(text: string): string {
   if (!hasAskedForID() || !sameName(withOwnID(text), text)) return text;
   return joinMaskedID(fieldsOf(text) ?? splitID(text));
+}
+
+/** Reports whether the browser has homework under the same name with a student ID added. */
+export function hasNamesakeWithID(name: string): boolean {
+  // Where a link has asked for an ID, it may be one of letters only.
+  const split = hasAskedForID() ? splitLastWord : splitID;
+  return namesWithHomework()
+    .map(split)
+    .some((other) => other.id !== '' && sameName(other.name, name));
+}
+
+/** Says that a name has no ID, if a namesake who has one could otherwise take it for their own. */
+export function markMissingID(name: string): string {
+  return hasNamesakeWithID(name) ? t('exercise.nameWithoutID', { name }) : name;
 }
 
 /** Gives this tab a name, which is also the one that new tabs ask about. */
@@ -165,7 +187,7 @@ export function ownNames(text: string): string[] {
 }
 
 /** Returns some names, those that were corrected to them, and so on, in lowercase. */
-function withOriginals(spellings: string[]): string[] {
+export function withOriginals(spellings: string[]): string[] {
   const names = new Set(spellings.map(normalizeName));
   // The loop also visits the names that it adds.
   for (const known of names) {
