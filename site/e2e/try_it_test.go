@@ -72,7 +72,7 @@ func TestTryItMentionsOnlyWhatTheStepHas(t *testing.T) {
 	for _, test := range []struct{ step, click string }{
 		{"01-znodes/#s=watch", "Click a client to send a request, a message to delay it, or a value"},
 		{"03-election/#s=overlap", "Click a broker to crash or restart it."}, // on a time axis
-		{"11-leader-election/#s=force", "Click a broker"},                    // nothing uses the connection that the lesson holds
+		{"11-leader-election/#s=force", "Click a broker"},                    // its held connection is idle
 		{"14-reassignment/#s=empty-broker", "restart it, or a value"},        // its hold is staging
 	} {
 		p := newPage(t, pageOptions{})

@@ -48,7 +48,8 @@ func newTracedLesson(l *lesson.Lesson, r recording) *tracedLesson {
 	for i, step := range l.Steps() {
 		recorded := r.Steps[i]
 		resolved := lesson.ResolvedStep{Step: step, From: recorded.From, To: recorded.To}
-		traced.steps = append(traced.steps, tracedStep{resolved, traced, recorded.Held, recorded.Log, recorded.Pictures})
+		traced.steps = append(traced.steps,
+			tracedStep{resolved, traced, recorded.Held, recorded.Log, recorded.Pictures})
 	}
 	return traced
 }

@@ -53,12 +53,14 @@ func TestRandomTermsStopForJustTheOmittedFlags(t *testing.T) {
 			random, used := rand.New(rand.NewPCG(seed, 0)), map[string][]string{}
 			for range 12 {
 				week, isNew := fmt.Sprint("week-", 1+random.IntN(2)), random.IntN(5) == 0
-				given := slices.DeleteFunc(slices.Clone(choices[week]), func(string) bool { return random.IntN(3) == 0 })
+				isForgotten := func(string) bool { return random.IntN(3) == 0 }
+				given := slices.DeleteFunc(slices.Clone(choices[week]), isForgotten)
 				flags := slices.Concat(rosters[random.IntN(len(rosters))], strings.Fields(strings.Join(given, " ")))
 				if isNew {
 					flags = append(flags, "--new-rules")
 				}
-				omits := slices.ContainsFunc(used[week], func(flag string) bool { return !slices.Contains(given, flag) })
+				isOmitted := func(flag string) bool { return !slices.Contains(given, flag) }
+				omits := slices.ContainsFunc(used[week], isOmitted)
 				_, _, stderr := runWeek(week, flags...)
 				t.Log(week, flags, stderr)
 				// A run can also stop for the sake of another week's scores.

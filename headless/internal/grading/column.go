@@ -137,7 +137,8 @@ func (r *Results) chooseMaximum(column lms.Column) (float64, error) {
 	}
 	for _, recorded := range slices.Backward(r.options.History.columns) {
 		if recorded.Assignment == r.Assignment && recorded.Class == r.Class && recorded.Maximum != 0 {
-			flags := append(r.omittedFlags(recorded.Flags, roster.UnusedHeadings()), fmt.Sprint("--out-of ", recorded.Maximum))
+			flags := r.omittedFlags(recorded.Flags, roster.UnusedHeadings())
+			flags = append(flags, fmt.Sprint("--out-of ", recorded.Maximum))
 			return 0, locale.NewMessage("grade.recordedMaximum", "column", name, "title", r.Title,
 				"maximum", recorded.Maximum, "flags", strings.Join(flags, " "))
 		}

@@ -44,9 +44,9 @@ func (r *Results) earlierFlags() (earlier usedFlags, wasGraded bool) {
 	return earlier, wasGraded
 }
 
-// CheckFlags returns an error if this run omits a flag that the assignment has been graded with. Grade calls it if the roster is
-// our own gradebook. Otherwise, the caller must, once it has found no need for that gradebook: the advice to use it
-// has the omitted flags too, so one stop is enough.
+// CheckFlags returns an error if this run omits a flag that the assignment has been graded with. Grade calls it if
+// the roster is our own gradebook. Otherwise, the caller must, once it has found no need for that gradebook: the
+// advice to use it has the omitted flags too, so one stop is enough.
 func (r *Results) CheckFlags() *locale.Message {
 	if sheet := r.omittedSheet(); sheet != nil {
 		omitted := append(r.omittedFlags(sheet.Flags, sheet.OtherHeadings), "--sheet "+QuoteArgument(sheet.Sheet))

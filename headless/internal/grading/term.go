@@ -23,7 +23,8 @@ func (r *Results) FindLostAssignments(dir, roster string) *LostAssignments {
 	if wasWritten(dir, workbookFile) { // gradebook.csv then has only the latest column
 		lost.Path = filepath.Join(dir, workbookFile)
 	}
-	columns := slices.DeleteFunc(slices.Clone(r.options.History.output), func(c filledColumn) bool { return !c.HasScores })
+	isEmpty := func(c filledColumn) bool { return !c.HasScores }
+	columns := slices.DeleteFunc(slices.Clone(r.options.History.output), isEmpty)
 	if len(columns) < 2 || !IsGradebook(lost.Path) || isSameFile(lost.Path, roster) {
 		return nil
 	}
