@@ -72,8 +72,27 @@ func TestSandboxLinkWithoutHistory(t *testing.T) {
 	}
 }
 
+// In the version that made these links, the positions were at the ends of the commands' runs.
+func TestLinkFromAnotherVersionKeepsItsCommands(t *testing.T) {
+	t.Parallel()
+	const idle = "until idle"
+	root := []any{-1, -1, "", ""}
+	p := newPage(t, pageOptions{})
+	for name, history := range map[string][]any{
+		"shorter now": {root, []any{0, 9000, "broker stop 0", idle}, []any{1, 9500, "broker start 0", idle},
+			[]any{2, 9900, "topic create t 1x1", idle}},
+		"longer now": {root, []any{0, -1, "broker stop 0", idle}, []any{1, 1, "broker start 0", idle},
+			[]any{2, 2, "topic create t 1x1", idle}},
+	} {
+		p.load("sandbox/" + historyLink(t, history) + "&c=00000000")
+		p.waitForHistory(4)
+		require.Regexp(t, `^This link was made with another version[^.]*\.\s*✕$`, p.text(".notice"), name)
+		require.Regexp(t, `(?s)broker stop 0.*broker start 0.*topic create t`, p.requireMatchesNativeRun().Script, name)
+	}
+}
+
 // TestCorruptHistoryLinkIsReported checks that a malformed history is ignored, whereas one with
-// an invalid command loads up to that command.
+// an invalid command loads without that command.
 func TestCorruptHistoryLinkIsReported(t *testing.T) {
 	t.Parallel()
 	root := []any{-1, -1, "", ""}

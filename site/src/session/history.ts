@@ -10,6 +10,7 @@ import {
   type Command,
   preferUntilIdle,
   tick,
+  untilIdle,
   untilQuiet,
   withoutPosition,
   withTick,
@@ -36,7 +37,7 @@ export interface HistoryEntry extends Command {
   skipped?: boolean;
 }
 
-/** A history that was rebuilt up to the first command that failed, if any. */
+/** A history that was rebuilt without any commands that failed, and the first of their errors. */
 export interface Replay {
   entries: HistoryEntry[];
   error?: string;
@@ -154,14 +155,35 @@ export function serialize(entries: readonly HistoryEntry[]): SerializedEntry[] {
   });
 }
 
+/**
+ * Runs a saved command. With another version of the simulator, the parent's run may end before
+ * `base`, or not be ready for the command there. It then goes as early as it can after that run.
+ */
+async function replay(parent: HistoryEntry, base: number, command: Command): Promise<HistoryEntry> {
+  const end = lastEvent(parent);
+  if (command.script === '') return extend(parent, end, command); // the clock runs only at the end
+  return extend(parent, Math.min(base, end), command).catch((error: unknown) =>
+    extend(parent, end, command)
+      .catch(() => extend(parent, end, { ...command, script: `${untilIdle}\n${command.script}` }))
+      .catch(() => Promise.reject(error)),
+  );
+}
+
 export async function deserialize(root: HistoryEntry, saved: SerializedEntry[]): Promise<Replay> {
-  const entries = [root];
-  try {
-    for (const [parent, base, script, followUp] of saved.slice(1)) {
-      entries.push(await extend(entries[parent]!, base, { script, followUp }));
+  const replayed: Replay = { entries: [root] };
+  const results = [root]; // by index in `saved`; that of a command that failed is its parent
+  for (const [index, base, script, followUp] of saved.slice(1)) {
+    const parent = results[index]!;
+    // Once a command has moved, a saved position could come before it, and cut it off.
+    const hasMoved = index > 0 && parent.base !== saved[index]![1];
+    try {
+      const entry = await replay(parent, hasMoved ? lastEvent(parent) : base, { script, followUp });
+      replayed.entries.push(entry);
+      results.push(entry);
+    } catch (error) {
+      replayed.error ??= errorMessage(error);
+      results.push(parent);
     }
-  } catch (error) {
-    return { entries, error: errorMessage(error) };
   }
-  return { entries };
+  return replayed;
 }

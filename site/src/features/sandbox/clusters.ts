@@ -90,18 +90,18 @@ export function sessionOf(run: engine.Inputs, at: number): Session {
   return { ...sandboxSession(), opening: preset && openingOf(preset, at) };
 }
 
-/** Shows a run after replaying its history. If a command fails, it shows the earlier ones and throws. */
+/** Shows a run after replaying its history. It returns the error of a command that has failed, if any. */
 export async function showRun(
   loaded: engine.LoadResponse,
   history: SerializedEntry[] = [],
-): Promise<void> {
+): Promise<string | undefined> {
   const root = rootEntry(loaded);
   const { entries, error } = await deserialize(root, history);
   const opened = sessionOf(loaded.inputs, lastEvent(root));
   openSession(opened, entries, await stepsOf(entries.at(-1)!, opened));
   const show = topicShow(entries.at(-1)!, opened.opening);
   if (show) pinShow(show);
-  if (error) throw new Error(error);
+  return error;
 }
 
 async function playFromStart(loaded: engine.LoadResponse): Promise<void> {

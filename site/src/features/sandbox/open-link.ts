@@ -42,13 +42,15 @@ async function replayLink(params: URLSearchParams): Promise<void> {
   if (!linked) throw new Error(t('sandbox.badLink'));
   if (linked === 'tooLarge')
     throw new Error(t('sandbox.linkTooLarge', { limit: maxLinkBytes >> 20 }));
-  await showRun(await engine.openRun(linked.run), linked.history);
+  const error = await showRun(await engine.openRun(linked.run), linked.history);
   sharedEntry.value = isShared ? currentEntry.value : undefined;
   const expected = params.get('c');
   await loadRecording(currentEntry.value!);
   const actual = finalHash(currentEntry.value!);
   // A hash that has lost its end says nothing about the version.
-  if (expected && !actual.startsWith(expected)) notice.value = t('sandbox.differs');
+  const differs = expected && !actual.startsWith(expected);
+  if (differs || error)
+    notice.value = [differs && t('sandbox.differs'), error].filter(Boolean).join(' ');
 }
 
 /** Falls back to the default cluster if the page's URL has no usable run. */
