@@ -158,8 +158,8 @@ func messagesOf(event events.Event) (ids []string) {
 		log("session-expired")
 	case events.ControlledShutdownAttempted:
 		logIf(e.Result == events.ShutdownSucceeded, "shutdown-succeeded")
-		logIf(e.Result != events.ShutdownSucceeded, "shutdown-retried") // even after the last attempt
-		logIf(e.Result != events.ShutdownSucceeded && e.Last, "shutdown-unclean")
+		logIf(e.Result.IsRetried(), "shutdown-retried") // even after the last attempt
+		logIf(e.Result.IsRetried() && e.Last, "shutdown-unclean")
 
 	// KafkaApis, ReplicaManager and Partition
 	case events.StaleBrokerEpoch:

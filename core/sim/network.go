@@ -142,6 +142,11 @@ func numbered(first string, n int) string {
 	return first + "/" + strconv.Itoa(n)
 }
 
+// CanConnect implements request.Partitionable.
+func (n network) CanConnect(c request.Conn) bool {
+	return !n.proc.sim.isCutOff(&exchange{from: n.proc, conn: c})
+}
+
 // Drop implements request.Transport. It discards the responses and closes the connection.
 func (n network) Drop(c request.Conn) {
 	for _, x := range n.proc.sim.exchanges {

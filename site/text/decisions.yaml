@@ -334,7 +334,7 @@
 - event: ReplicaStopped
   code: [{in: broker.Broker.stopReplica, mark: ['if p != nil']}]
 - event: ControlledShutdownAttempted
-  code: [{in: server.Server.controlledShutdown, mark: ['result, outcome :=', 'if result ==']}]
+  code: [{in: server.Server.controlledShutdown, mark: ['result, outcome :=', 'if !result.IsRetried']}]
 - event: ResignationStarted
   code:
     - {in: controller.Controller.onControllerResignation, mark: ['c.channelManager.shutdown', 'c.ctx.resetContext']}

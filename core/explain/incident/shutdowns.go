@@ -52,7 +52,7 @@ func (t *Tracker) observeShutdown(event *trace.Event) {
 		broker := event.Process()
 		t.past.broker(broker).attempt = attempt{
 			ControlledShutdownAttempted: e, endedMS: event.TimeMS, failure: t.whyAttemptFailed(broker, e.Result),
-			isBackingOff: e.Result != events.ShutdownSucceeded,
+			isBackingOff: e.Result.IsRetried(),
 		}
 	case events.TimerFired:
 		if e.Name != server.ShutdownBackoff {
@@ -77,7 +77,10 @@ func (t *Tracker) whyAttemptFailed(broker string, result events.ShutdownResult) 
 	case events.ShutdownSucceeded:
 		return nil
 	case events.ShutdownPartitionsRemain:
-		return t.whyNoSuccessor(broker, t.withoutSuccessor(broker))
+		// A deposed controller gives the same response, because ZooKeeper rejects its writes.
+		if stuck := t.withoutSuccessor(broker); len(stuck) > 0 {
+			return t.whyNoSuccessor(broker, stuck)
+		}
 	}
 	cause := t.whyNoResponse(broker)
 	if r := t.open[Key{Kind: BlockedShutdown, Broker: broker}]; r != nil && r.Decisive.Reason == Unanswered {
@@ -110,15 +113,15 @@ func (t *Tracker) whyNotShutDown(broker string) Cause {
 	lapsedUnless := func(obstacle Cause) Cause {
 		return b.attempt.failure.marked(func(l Link) bool { return !obstacle.has(l) })
 	}
-	hadResponse := b.attempt.Result == events.ShutdownPartitionsRemain
+	hadNoSuccessor := slices.ContainsFunc(b.attempt.failure, func(l Link) bool { return l.Reason == NoSuccessor })
 	switch stuck := t.withoutSuccessor(broker); {
-	case hadResponse && len(stuck) > 0:
+	case hadNoSuccessor && len(stuck) > 0:
 		return join(b.stopped, lapsedUnless(t.whyNoSuccessor(broker, stuck)))
 	case view.IsPaused(t.doc, broker): // it does not get past its backoff
 		return join(lapsedUnless(nil), b.stopped, t.whyUnresponsive(broker))
 	case b.attempt.failure == nil:
 		return nil
-	case !hadResponse: // Those commands are still why it has to wait, even if they have been undone.
+	case !hadNoSuccessor: // Those commands are still why it has to wait, even if they have been undone.
 		obstacle := t.whyNoResponse(broker)
 		hasEnded := func(l Link) bool { return !l.IsRoot() && l.Reason != Unanswered && !obstacle.has(l) }
 		return join(b.stopped, b.attempt.failure.marked(hasEnded))

@@ -82,7 +82,12 @@ func (n *Narrator) problem(s *story, told []statement, sharesCause bool) Problem
 
 	for _, link := range s.Cause {
 		if p.holdsFact(link) {
-			problem.Why = append(problem.Why, Link{Text: p.say(s.inTense(alone(link))), Event: link.Event})
+			why := Link{Text: p.say(s.inTense(alone(link))), Event: link.Event}
+			// A command can happen twice. Other links may differ only in what their sentence leaves out.
+			isRepeat := slices.ContainsFunc(problem.Why, func(earlier Link) bool { return earlier.Text == why.Text })
+			if link.Reason == incident.Command || !isRepeat {
+				problem.Why = append(problem.Why, why)
+			}
 		}
 		if link.Reason == incident.KnownBug {
 			problem.Bug = cmp.Or(problem.Bug, link.Name)

@@ -165,6 +165,19 @@ func TestWhyIsOfferedOnlyIfItAddsSomething(t *testing.T) {
 	}
 }
 
+// The writes wait first for the crashed follower alone, and then also for the one that was stopped.
+func TestWhyStatesEachFactOnce(t *testing.T) {
+	const setup = threeBrokers + "topic create orders [0,2,1] [1,0,2]; run; producer start app orders-0 acks=all"
+	run := simulate(t, setup, "play 2500ms; broker crash 2; play 2s; broker stop 1; play 30s")
+	var most int
+	for _, step := range Narrate(run, -1, load(t, "en")) {
+		for _, problem := range step.Problems {
+			most = max(most, strings.Count(strings.Join(chains(problem), " "), "`acks=all`"))
+		}
+	}
+	assert.Equal(t, 1, most)
+}
+
 func TestContinuingProblemGivesAReasonOnlyWhileItHolds(t *testing.T) {
 	const deleteState = "zk delete /brokers/topics/t/partitions/0/state; "
 	for _, test := range []struct {

@@ -135,7 +135,7 @@ func TestRulesDeclareWhatTheirTextStates(t *testing.T) {
 			}
 			declared := slices.Concat(r.same, list{"names", "count", "brokers", "Brokers", "batch", "writes"})
 			if !r.anyProcess {
-				declared = append(declared, "process", "client", "theController", "TheController")
+				declared = append(declared, "process", "client", "actor", "theController", "TheController")
 			}
 			key := "narration." + text.keyFor(r)
 			for _, name := range placeholder.FindAllString(templates[key+".title"]+templates[key+".text"], -1) {

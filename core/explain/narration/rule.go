@@ -228,11 +228,17 @@ func (s snapshot) owner(znode string) string {
 	return state.Session(state.Znode(znode).EphemeralOwner().Get(s)).Client().Get(s)
 }
 
+// The session timeouts that ZooKeeper grants with its default tickTime. The trace does not have the requested one.
+const minSessionTimeoutMS, maxSessionTimeoutMS = 4000, 40_000
+
 // withSessionTimeout adds the timeout of a broker's session to r, if its registration can expire.
 func (s snapshot) withSessionTimeout(r rule, broker kafka.BrokerID) rule {
 	session := state.Znode(zkdata.BrokerIDsPath + "/" + broker.String()).EphemeralOwner().Get(s)
 	if ms := state.Session(session).TimeoutMS().Get(s); ms > 0 && !state.QuorumLost.Get(s) {
 		r.note, r.args = "sessionTimeout", []any{"timeout", millis(ms)}
+		if ms == minSessionTimeoutMS || ms == maxSessionTimeoutMS {
+			r.note = "sessionTimeout.limit"
+		}
 	}
 	return r
 }

@@ -321,9 +321,13 @@ const (
 	ShutdownSucceeded        ShutdownResult = "succeeded"
 	ShutdownPartitionsRemain ShutdownResult = "partitionsRemain"
 	ShutdownFailed           ShutdownResult = "failed"
+	ShutdownAborted          ShutdownResult = "aborted" // by an error from ZooKeeper
 )
+
+// IsRetried reports whether the broker backs off after this result, and then tries again if it has an attempt left.
+func (r ShutdownResult) IsRetried() bool { return r == ShutdownPartitionsRemain || r == ShutdownFailed }
 
 // Values implements state.Enum.
 func (ShutdownResult) Values() []string {
-	return state.Names(ShutdownSucceeded, ShutdownPartitionsRemain, ShutdownFailed)
+	return state.Names(ShutdownSucceeded, ShutdownPartitionsRemain, ShutdownFailed, ShutdownAborted)
 }

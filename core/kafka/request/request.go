@@ -59,6 +59,12 @@ type Transport interface {
 	Drop(c Conn)
 }
 
+// Partitionable is a Transport whose network can be cut.
+type Partitionable interface {
+	// CanConnect reports whether the packets that open c would get through.
+	CanConnect(c Conn) bool
+}
+
 // Conn identifies an outgoing connection. Each controller channel has its own, as do fetchers,
 // AlterIsr, controlled shutdown and admin clients. Ordinal distinguishes a new connection from the
 // one it replaces.

@@ -16,7 +16,10 @@ import (
 // ShutdownBackoff names the timer that follows a failed attempt at a controlled shutdown.
 const ShutdownBackoff = "shutdown-backoff"
 
-var errRequestTimeout = errors.New("no response within request.timeout.ms")
+var (
+	errConnectTimeout = errors.New("no connection within controller.socket.timeout.ms")
+	errRequestTimeout = errors.New("no response within request.timeout.ms")
+)
 
 // shutdown stops the components that have started. It also runs after a failed startup. Closing the
 // ZooKeeper session deletes the broker's registration and, on the active controller, /controller in
@@ -60,7 +63,7 @@ func (s *Server) controlledShutdown() {
 			Attempt: int(s.settings.shutdownRetries - left + 1), Last: left == 1, Controller: c.controllerID(),
 			Result: result, Outcome: outcome,
 		})
-		if result == events.ShutdownSucceeded {
+		if !result.IsRetried() {
 			break
 		}
 		// Kafka 2.8.2 backs off even after the last attempt.
@@ -75,6 +78,7 @@ type shutdownClient struct {
 	server     *Server
 	controller *kafka.Broker
 	conn       request.Conn
+	connected  bool
 	broken     bool
 }
 
@@ -88,7 +92,7 @@ func (c *shutdownClient) controllerID() kafka.BrokerID {
 // attempt sends one request and describes the outcome. "NONE" means that no partitions remain.
 func (c *shutdownClient) attempt() (result events.ShutdownResult, outcome string) {
 	if err := c.findController(); err != nil {
-		return events.ShutdownFailed, err.Error()
+		return events.ShutdownAborted, err.Error() // Kafka catches only an IOException
 	}
 	if c.controller == nil {
 		return events.ShutdownFailed, "no controller"
@@ -121,7 +125,7 @@ func (c *shutdownClient) findController() error {
 		!slices.Equal(c.controller.Endpoints, info.Endpoints) {
 		c.close()
 		to := info.Broker
-		c.controller, c.broken = &to, false
+		c.controller, c.connected, c.broken = &to, false, false
 		c.conn = request.Conn{To: id, Address: c.address(to), Purpose: "shutdown", Ordinal: c.conn.Ordinal + 1}
 	}
 	return nil
@@ -139,9 +143,20 @@ func (c *shutdownClient) address(b kafka.Broker) kafka.Endpoint {
 	return kafka.Endpoint{}
 }
 
-// send sends the request and waits up to request.timeout.ms for the response. Kafka applies
-// controller.socket.timeout.ms only to connecting, which takes no time here.
+// connect waits up to controller.socket.timeout.ms for a new connection, and reports whether there is one.
+func (c *shutdownClient) connect() bool {
+	network, canBeCut := c.server.net.(request.Partitionable)
+	isReachable := func() bool { return !canBeCut || network.CanConnect(c.conn) }
+	c.connected = c.connected || isReachable() ||
+		env.WaitUpTo(c.server.env, c.server.settings.socketTimeoutMS, "controller-connect", isReachable)
+	return c.connected
+}
+
+// send connects if it must, sends the request, and then waits up to request.timeout.ms for the response.
 func (c *shutdownClient) send() (response request.Response, err error) {
+	if !c.connect() {
+		return nil, errConnectTimeout
+	}
 	done := false
 	finish := func(r request.Response, e error) {
 		if !done {
