@@ -72,7 +72,7 @@ func TestSandboxLinkWithoutHistory(t *testing.T) {
 	}
 }
 
-// In the version that made these links, the positions were at the ends of the commands' runs.
+// In the version that made these links, each position came after the previous command.
 func TestLinkFromAnotherVersionKeepsItsCommands(t *testing.T) {
 	t.Parallel()
 	const idle = "until idle"
@@ -83,6 +83,8 @@ func TestLinkFromAnotherVersionKeepsItsCommands(t *testing.T) {
 			[]any{2, 9900, "topic create t 1x1", idle}},
 		"longer now": {root, []any{0, -1, "broker stop 0", idle}, []any{1, 1, "broker start 0", idle},
 			[]any{2, 2, "topic create t 1x1", idle}},
+		"commands start later now": {root, []any{0, -1, "broker stop 0", idle}, []any{1, -1, "broker start 0", idle},
+			[]any{2, -1, "topic create t 1x1", idle}},
 	} {
 		p.load("sandbox/" + historyLink(t, history) + "&c=00000000")
 		p.waitForHistory(4)

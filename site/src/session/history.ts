@@ -169,15 +169,19 @@ async function replay(parent: HistoryEntry, base: number, command: Command): Pro
   );
 }
 
+/** Returns a saved position, or a later one if it would cut off the parent's command in this version's run. */
+function positionAfter(parent: HistoryEntry, savedParentBase: number, base: number): number {
+  return parent.base === savedParentBase ? Math.max(base, parent.from) : lastEvent(parent);
+}
+
 export async function deserialize(root: HistoryEntry, saved: SerializedEntry[]): Promise<Replay> {
   const replayed: Replay = { entries: [root] };
   const results = [root]; // by index in `saved`; that of a command that failed is its parent
   for (const [index, base, script, followUp] of saved.slice(1)) {
     const parent = results[index]!;
-    // Once a command has moved, a saved position could come before it, and cut it off.
-    const hasMoved = index > 0 && parent.base !== saved[index]![1];
     try {
-      const entry = await replay(parent, hasMoved ? lastEvent(parent) : base, { script, followUp });
+      const at = index === 0 ? base : positionAfter(parent, saved[index]![1], base);
+      const entry = await replay(parent, at, { script, followUp });
       replayed.entries.push(entry);
       results.push(entry);
     } catch (error) {

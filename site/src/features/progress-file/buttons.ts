@@ -81,22 +81,33 @@ function classmates(): string[] {
   return [...choices].map(({ value }) => value);
 }
 
-/**
- * Asks whether to include the work under the reader's name alone, unless they have said. Reports whether to go on.
- * The answer is not saved, because this page has not asked who the reader is: it may be the namesake.
- */
-async function settleOwner(title: string): Promise<boolean> {
+/** Returns the names whose homework may be the reader's, unless they have said so or have made their own choice. */
+function unsettledNames(): string[] {
   const work = workWithoutID(likelyName());
-  if (!work || work.isOwn !== undefined) return true;
-  const names = withOriginals([work.name]).filter(
+  if (!work || work.isOwn !== undefined) return [];
+  if (ownNames(likelyName()).some((name) => chosen.get(name) === false)) return [];
+  return withOriginals([work.name]).filter(
     (name) => namesWithHomework().includes(name) && !chosen.has(name),
   );
-  if (names.length === 0) return true;
-  const [{ askOwnerInDialog }] = await Promise.all([
+}
+
+async function loadQuestion(): Promise<typeof import('../exercise/owner-question.ts')> {
+  const [question] = await Promise.all([
     import('../exercise/owner-question.ts').catch(failDownload),
     loadStrings(),
   ]);
-  const isOwn = await askOwnerInDialog(title, work.name);
+  return question;
+}
+
+/**
+ * Asks whether to include the work under the reader's name alone. Reports whether to go on.
+ * The answer is not saved, because this page has not asked who the reader is: it may be the namesake.
+ */
+async function settleOwner(title: string): Promise<boolean> {
+  const names = unsettledNames();
+  if (names.length === 0) return true;
+  const { askOwnerInDialog } = await loadQuestion();
+  const isOwn = await askOwnerInDialog(title, workWithoutID(likelyName())!.name);
   if (isOwn === undefined) return false;
   const own = ownNames(likelyName());
   for (const name of names) chosen.set(name, isOwn || own.includes(name));
@@ -112,6 +123,10 @@ async function exportChosen(title: string): Promise<void> {
 
 export function initProgressFileButtons(paths: MainPaths): void {
   effect(offerHomework);
+  // The reader may be offline by the time of the export.
+  effect(() => {
+    if (unsettledNames().length > 0) loadQuestion().catch(showLoadFailure);
+  });
   const [input, message] = [box.querySelector('input')!, slot(box, 'message')];
   box.hidden = false;
   const exportButton = box.querySelector('[data-action="export"]')!;
