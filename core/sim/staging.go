@@ -1,7 +1,7 @@
 package sim
 
-// This file implements staging: holds that only set the pace of a lesson or pick the winner of a race. They are no
-// part of the story, so they leave no mark in the state document, and nothing can blame or mention them.
+// This file implements staging: holds that only set the pace of a lesson or pick the winner of a race. They are
+// not part of the story, so the state document omits them, and nothing can blame or mention them.
 
 import (
 	"controllerscope/core/kafka/env"

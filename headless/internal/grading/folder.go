@@ -92,8 +92,8 @@ func IsGradebook(path string) bool {
 	return (name == gradebookFile || name == workbookFile) && IsOutput(path)
 }
 
-// CheckRecognized fails if dir has the output of an earlier run that would not be taken for it. Another folder would
-// be no way out, because it lacks the record. roster is the path of the roster, or "".
+// CheckRecognized fails if dir has the output of an earlier run that would not be recognized. It does not suggest
+// another folder, which would lack the record. roster is the path of the roster, or "".
 func CheckRecognized(dir, roster string) error {
 	has := func(name string) bool {
 		_, err := os.Lstat(filepath.Join(dir, name))

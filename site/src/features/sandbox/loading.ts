@@ -1,4 +1,4 @@
-// Stands in for what a menu has yet to get from the simulator.
+// The placeholder that a menu shows while it waits for the simulator.
 
 import { html, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
